@@ -75,6 +75,10 @@ test('home bill: what neighbours and grid had of a day, up to what is settled', 
   assert.match(out, /grid +sold 0 kWh, bought 1.4 kWh\n/);
   assert.match(out, /estimated +1 periods .* until it arrives, you pay 2.00 CNY for them\n/);
   assert.match(out, /corrected +1 periods were corrected, so you get 1.50 CNY more/);
+  // A seller is 1 kWh short: neighbours cover 0.7 kWh of that, and the grid the rest.
+  const short = { importWh: 0n, exportWh: 1000n, soldWh: 2000n, boughtWh: 700n };
+  bill.take(0n, { ...line, ...short, startMs: day + 72 * HOUR });
+  assert.match((await run(...at, '2024-10-07')).out, /grid +sold 0 kWh, bought 0.3 kWh\n/);
   assert.match((await run(...at, '2024-10-01')).out, /no period of this day has been settled/);
   for (const wrong of ['2024-02-30', 'today', '2024-1-1'])
     assert.equal((await run(...at, wrong)).code, 'USAGE');

@@ -40,13 +40,20 @@ export function dayBill(dir: string, given: string | undefined): DayBill {
   const shown = new MeterPast(keep).since(fromMs - 1).filter(({ endMs }) => endMs <= toMs);
   const periods = bill.between(fromMs, toMs);
   const counted = settledIn(periods) ?? countedIn(shown, bill);
+  const passedOnWh = sumOf(periods.map(computePassedOnWh));
   const grid = counted && {
-    soldWh: largest(0n, counted.exportWh - soldWh),
-    boughtWh: largest(0n, counted.importWh - boughtWh),
+    soldWh: largest(0n, counted.exportWh - soldWh + passedOnWh),
+    boughtWh: largest(0n, counted.importWh - boughtWh + passedOnWh),
   };
   const substituted = tally(periods.flatMap((one) => (one.isGuess === true ? one.money : [])));
   const corrected = tally(periods.flatMap(({ cameBack }) => cameBack ?? []));
   return { day, home, soldWh, boughtWh, grid, money, gridOnly, substituted, corrected };
+}
+
+/** Energy that a home bought and sold again in one period, without its meter counting it. */
+function computePassedOnWh({ importWh, exportWh = 0n, soldWh, boughtWh }: Billed): bigint {
+  if (importWh === undefined || soldWh === 0n || boughtWh === 0n) return 0n;
+  return largest(largest(boughtWh - importWh, soldWh - exportWh), 0n);
 }
 
 const tally = (amounts: readonly bigint[]) => ({ periods: amounts.length, money: sumOf(amounts) });

@@ -2,6 +2,7 @@
 // tariffs. Every household may call these methods, and none of them returns a member's values.
 import { decode } from '../../../core/src/codec/codec.js';
 import { ProtocolError } from '../../../core/src/errors.js';
+import { computeNeighbourEnergy, subtractEnergy } from '../../../core/src/excess.js';
 import { MAX_TX_BYTES } from '../../../core/src/limits.js';
 import { type SharingTariff, sharingTariff } from '../../../core/src/sharingTariff.js';
 import { DAY_MS, HOUR_MS } from '../../../core/src/time.js';
@@ -68,7 +69,8 @@ export async function fetchPrepaidPast(
     const isWithheld = from.exportWh === null || to.exportWh === null;
     const supplyWh = subtract(isWithheld ? 'soldWh' : 'exportWh');
     const demandWh = subtract('importWh');
-    const hour = { startMs, supplyWh, demandWh, sharedWh: subtract('boughtWh') };
+    const sharedWh = Number(computeNeighbourEnergy(subtractEnergy(to, from)).importWh);
+    const hour = { startMs, supplyWh, demandWh, sharedWh };
     // Nothing at all was counted before the community began.
     return supplyWh >= 0 && demandWh >= 0 && supplyWh + demandWh > 0 ? [hour] : [];
   });

@@ -1,5 +1,4 @@
 // The prices that hold for one member, followed by the changes that are already decided.
-import { MARKET_PARAMS } from '../../../core/src/marketParams.js';
 import { middlePrice, wheelingOf } from '../../../core/src/markets.js';
 import { ALWAYS, type PriceBand, SHARING_PRICE_DECIMALS } from '../../../core/src/sharingTariff.js';
 import { findTariff } from '../../../market/src/sharing/invoice.js';
@@ -59,7 +58,7 @@ function createRange(kind: Price['kind'], prices: readonly bigint[]): Price {
   return { kind, bands: [createBand(lowest)], highest: highest > lowest ? highest : undefined };
 }
 
-function listMarketPrices(params: Params, version: number): Pick<PriceList, 'prices' | 'fees'> {
+function listMarketPrices(params: Params): Pick<PriceList, 'prices' | 'fees'> {
   const read = (name: string): bigint => BigInt(String(params[name] ?? 0));
   // `marketConfig` writes a band of the grid's tariff as [season, minute, retail, feedIn].
   const bands = ((params.tariffs ?? []) as readonly (readonly string[])[]).map((band) => ({
@@ -73,10 +72,7 @@ function listMarketPrices(params: Params, version: number): Pick<PriceList, 'pri
     wheelingC2: read('wheelingC2'),
     wheelingC3: read('wheelingC3'),
   };
-  const followsBands =
-    bands.length > 0 &&
-    params.fixedPrice !== true &&
-    version >= MARKET_PARAMS.residualSharing.broughtBy;
+  const followsBands = bands.length > 0 && params.fixedPrice !== true;
   const pool = followsBands
     ? bands.map((band) => middlePrice({ ...band, ...fees, tick: read('tick') }))
     : [read('price')];
@@ -115,7 +111,7 @@ export async function listPrepaidPrices(of: PrepaidAccount, zone: string): Promi
       {
         ...head,
         decimals: Number(chain.money.priceDecimals),
-        ...listMarketPrices(params, Number(chain.version)),
+        ...listMarketPrices(params),
       },
     ];
   });

@@ -7,7 +7,6 @@ import { decodeEventProof } from '../../../core/src/eventProof.js';
 import { decodeHeader, headerHash } from '../../../core/src/header.js';
 import { type NamedLine, readLine } from '../../../core/src/line.js';
 import { MAX_TOTALS } from '../../../core/src/limits.js';
-import { MARKET_PARAMS } from '../../../core/src/marketParams.js';
 import { supports } from '../../../core/src/rules.js';
 import { hasTraded, sumTieAmounts, type TieSum } from '../../../core/src/tieTotals.js';
 import { NOTHING_SHARED } from '../../../core/src/shared.js';
@@ -61,8 +60,7 @@ export async function buildStatement(node: Caller, wish: Wish): Promise<Statemen
     edges,
   );
   // A `call` pays its contracts before their period enters the totals.
-  const isCut = version >= MARKET_PARAMS.residualSharing.broughtBy;
-  const settled = isCut ? edges.map((ms) => least(ms, settledMs)) : edges;
+  const settled = edges.map((ms) => least(ms, settledMs));
   const neighbours = wish.withNeighbours
     ? await neighboursOf(node, { facts, edges: settled, sum: subtractTies(sums.all, ties) }).catch(
         omitIfPruned,
