@@ -79,7 +79,7 @@ for (const mechanism of ['uniform', 'call'] as const) {
     return street;
   };
 
-  test(`market-bilateral G12: a centre ends the suspension that it took over (${mechanism})`, () => {
+  test(`market-bilateral G12: a centre ends a suspension that it took over (${mechanism})`, () => {
     const street = ruined();
     street.block([street.suspend('sun')]);
     const body = { market: '', account: street.id('sun') };

@@ -207,7 +207,7 @@ test('market-metered 13: what has no meaning here is refused by name', () => {
 
 test('limits: refused elsewhere by code, and on chains of earlier versions', () => {
   const bodyAt = (chain: TestChain, who = 'ann'): Tx => limitsOf(chain, who, {});
-  const call = new TestChain(testGenesis(HOMES), QUICK);
+  const call = new TestChain({ ...testGenesis(HOMES), format: 6 }, QUICK);
   assertRefused(call, { tx: bodyAt(call), timeMs: 1000n, code: 'WRONG_MECHANISM' });
   const old = new TestChain({ ...testGenesis(HOMES), format: 2 }, QUICK);
   assertRefused(old, { tx: bodyAt(old), timeMs: 1000n, code: 'NOT_SUPPORTED' });

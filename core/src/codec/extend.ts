@@ -10,6 +10,7 @@ export function extendRecord<Old extends object, New extends object, Name extend
   type Either = Old & { readonly [N in Name]?: New[N] | undefined };
   return {
     ...longer,
+    parts: { ...old.parts, ...longer.parts },
     toWire: (value) =>
       value[name] === undefined ? old.toWire(value) : longer.toWire(value as unknown as New),
     fromWire(wire) {

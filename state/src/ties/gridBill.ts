@@ -41,8 +41,8 @@ export const computeTiedBill = (position: TiePosition, energy: GridEnergy): Grid
   priceEnergy(position, subtractTraded(energy, splitPosition(position)));
 
 /**
- * What a household's contracts over ties leave for residual sharing. A purchase that still waits for
- * its proof is left out too, or the household would buy that energy twice.
+ * What a household's contracts over ties leave for residual sharing. A purchase that still waits
+ * for its proof is left out too, or the household would buy that energy twice.
  */
 export function subtractTies(step: MarketStep, account: AccountId, energy: GridEnergy): GridEnergy {
   const { market, period } = step.due;

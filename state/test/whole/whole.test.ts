@@ -12,6 +12,7 @@ import { shrink } from './shrink.js';
 const SEEDS = 40;
 /** A change of the rules changes what each seed draws, so rare cases may need further seeds. */
 const MAX_SEEDS = 500;
+const PROGRESS_EVERY = 10;
 
 function assertPasses(seed: number, options: ScenarioOptions = {}): Coverage {
   const outcome = runSeed(seed, options);
@@ -22,8 +23,11 @@ function assertPasses(seed: number, options: ScenarioOptions = {}): Coverage {
 test('random histories pass every check, and exercise every kind, step and parameter', (t) => {
   const coverage = new Coverage();
   let seeds = 0;
-  while (seeds < SEEDS || (seeds < MAX_SEEDS && coverage.listMissing().length > 0))
+  while (seeds < SEEDS || (seeds < MAX_SEEDS && coverage.listMissing().length > 0)) {
     coverage.add(assertPasses(++seeds));
+    // The test runner ends a file that prints nothing for long.
+    if (seeds % PROGRESS_EVERY === 0) console.log(`random histories: ${seeds} seeds have passed`);
+  }
   t.diagnostic(`seeds 1 to ${seeds}, ${coverage.counts.get('blocks')} blocks`);
   assert.deepEqual(coverage.listMissing(), [], 'Extend the generators in state/test/whole.');
 });

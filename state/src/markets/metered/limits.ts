@@ -7,7 +7,8 @@ import {
   type PeriodIndex,
   type Price,
 } from '../../../../core/src/amount.js';
-import type { MarketConfig } from '../../../../core/src/markets.js';
+import { hasParam, type MarketConfig } from '../../../../core/src/markets.js';
+import { hasPool } from '../../../../core/src/mechanismTraits.js';
 import { defaultTerms, type Terms } from '../../../../market/src/metered/share.js';
 import { supports } from '../../../../core/src/rules.js';
 import { marketOf, marketWith } from '../../chain.js';
@@ -24,6 +25,7 @@ export const limits: TxRule<'limits'> = ({ world, chain, sender: home, timeMs },
     ? (marketOf(chain, tx.body.market) ?? 'UNKNOWN_MARKET')
     : marketWith(chain, 'metered', { market: tx.body.market });
   if (typeof market === 'string') return market;
+  if (!hasPool(market) && !hasParam(market.mechanism, 'residualSharing')) return 'WRONG_MECHANISM';
   if (home.role !== 'prosumer') return 'NOT_ALLOWED';
   // Where it is enrolled from a later period on, its terms may be there before.
   if (meterOf(world, home)?.market !== market.id) return 'NOT_ENROLLED';
