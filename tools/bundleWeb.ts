@@ -19,6 +19,9 @@ const ABOUT_SINGLE = /^(export const \w+ = single\(.*, )(?:'[^']*'|"[^"]*")\);$/
 /** esbuild takes the spreads in this list for side effects, and would keep every table for them. */
 const ALL_TABLES = /^(export const TABLES = )(\[[^;]*\]);$/m;
 
+/** The definition of one table, which esbuild would also keep for the calls in it. */
+const ONE_TABLE = /^(export const \w+ = )(table\(\{$.*?^\}\));$/gms;
+
 /** Leaves out the tables and transactions that a page does not use, and their descriptions. */
 const LEAN_TABLES: Plugin = {
   name: 'lean tables',
@@ -31,6 +34,7 @@ const LEAN_TABLES: Plugin = {
       contents: readFileSync(path, 'utf8')
         .replace(ABOUT, '')
         .replace(ABOUT_SINGLE, "$1'');")
+        .replace(ONE_TABLE, '$1/* @__PURE__ */ (() => $2)();')
         .replace(ALL_TABLES, '$1/* @__PURE__ */ (() => $2)();'),
     }));
   },
