@@ -131,16 +131,19 @@ test('the gain of an experiment is set against the running cost', async () => {
   const market = await runCommand([sim], ['sim', 'market', file, '--out', dir, '--json']);
   const { saved } = JSON.parse(market.out).tables.runs[0];
   const { out } = await run(`--node-price 8 --traffic-price 0.01 --experiment ${file} --json`);
-  const { balance, costs, all } = JSON.parse(out).tables;
+  const { balance, costs, time } = JSON.parse(out).tables;
   const [{ gain, cost, net, homes, breakEvenHomes }] = balance;
   assert.ok(saved > 0 && Math.abs(gain - 30 * saved) < 1e-3, `${gain} for ${saved} a day`);
   assert.equal(cost, costs[0].total);
   assert.ok(Math.abs(net - (gain - cost)) < 1e-3);
   assert.equal(breakEvenHomes, Math.ceil(cost / (gain / homes)));
-  assert.ok(all[0].txPerSecond < 0.1, 'ten homes send a reading each quarter of an hour');
+  assert.ok(time[0].finalTxPerSecond < 0.1, 'ten homes send a reading each quarter of an hour');
 
   const foreseeing = join(dir, 'foresight.toml');
   writeFileSync(foreseeing, '[[run]]\nmarket = "call"\n');
-  await assert.rejects(run(`--node-price 8 --experiment ${foreseeing}`), /know their future/);
-  await assert.rejects(run(`--experiment ${file}`), /needs a cost/);
+  assert.match(
+    (await run(`--node-price 8 --experiment ${foreseeing}`)).message,
+    /know their future/,
+  );
+  assert.match((await run(`--experiment ${file}`)).message, /needs a cost/);
 });

@@ -56,7 +56,7 @@ test('energy-sources 6: a template has a source, and its price follows the tarif
   );
 });
 
-test('energy-sources 7: both parties sign the source, and the chain holds the seller to it', async (t) => {
+test('energy-sources 7: both parties sign the source, and the seller is held to it', async (t) => {
   const genesis = pairsGenesis({ homes: ['ann', 'bob'], validators: 1 });
   const keys = ['ann', 'bob', 'centre', 'v0'];
   const desk = await Desk.open(t, { genesis, modules: [account, contract], keys });

@@ -256,8 +256,11 @@ test(
     assert.deepEqual(locks(paid), [collateral + amount, 0n]);
     // market-call 19: 2 % of the money, the green seller 2.16 %; both did what they declared.
     const [sellerReward, buyerReward] = [(amount * 216n) / 10_000n, (amount * 2n) / 100n];
-    const sold = amount - METERED.seller.importWh * retail + sellerReward;
-    const bought = METERED.buyer.exportWh * feedIn - amount + buyerReward;
+    // Residual sharing gives the buyer's export to the seller, which imported more than that.
+    const sharedWh = METERED.buyer.exportWh;
+    const shared = (sharedWh * (retail + feedIn)) / 2n;
+    const sold = amount - shared - (METERED.seller.importWh - sharedWh) * retail + sellerReward;
+    const bought = shared - amount + buyerReward;
     assert.deepEqual(after.seller, {
       ...{ available: before.seller.available + sold, locked: 0n, arrears: 0n },
     });

@@ -12,6 +12,7 @@ import { computeCents, formatReport } from '../../operator/test/monthFiles.js';
 import { Community, HOUR_MS, type Recorded } from '../released/community.js';
 import { missing } from '../released/questions.js';
 import { listArchives, releases, unpackArchive } from '../released/stored.js';
+import { until } from './devNetwork.js';
 
 const UNSENT_MAIL = /\.(mail: waiting became uncertain|mailReason: +became restored)$/;
 
@@ -42,8 +43,16 @@ async function billPrepaid(community: Community): Promise<bigint> {
   const startMs = Date.parse('2026-05-01T01:00:00Z');
   await community.submitReadings(startMs + HOUR_MS, 8);
   await community.submitReadings(startMs + 21 * HOUR_MS, 8);
+  // A day is closed once a period of the next day is settled, which takes two more readings.
+  for (const hours of [23, 24]) await community.submitReadings(startMs + hours * HOUR_MS, 8);
   await community.advanceTo(startMs + 25 * HOUR_MS);
-  await community.site.call('billing_close', { to: '2026-05-01' });
+  // The node settles the periods that the clock skipped over several blocks.
+  const day = { to: '2026-05-01' };
+  await until('the day is settled', async () => {
+    const { obstacles } = await community.site.call('billing_preview', day);
+    return obstacles.length === 0 || undefined;
+  });
+  await community.site.call('billing_close', day);
   // In each of four hours it got 2.4 kWh from its neighbour at 19 cents, and 1.6 kWh at 30.
   return BigInt(Math.round(4 * 2.4 * 19) + Math.round(4 * 1.6 * 30));
 }

@@ -45,7 +45,11 @@ async function begins(net: Processes, file: string): Promise<string> {
   await net.stop(LOST);
   rmSync(data, { recursive: true });
   const bytes = readFileSync(file);
-  bytes[bytes.length - 9] = (bytes[bytes.length - 9] as number) ^ 1;
+  // A changed public key leaves the file's format intact, so only the state root can show it.
+  const { accounts } = JSON.parse(readFileSync(join(net.dir, 'genesis.json'), 'utf8'));
+  const at = bytes.lastIndexOf(Buffer.from(accounts[0].publicKey, 'hex'));
+  assert.ok(at > 0, 'the snapshot holds the key');
+  bytes[at] = (bytes[at] as number) ^ 1;
   writeFileSync(`${file}.bad`, bytes);
   assert.equal(
     codeOf(await busbar('snapshot', 'import', `${file}.bad`, '--dir', dir)),

@@ -18,8 +18,9 @@ const forecast = (wh: number): Record<string, string> => ({
 test('quotes that miss in round 1 trade in round 2, with nobody typing', async (t) => {
   const market = new UnattendedMarket();
   t.after(() => market.close());
-  // A buyer's first bid is nearly always below the retail price, which this seller insists on.
-  const dear = { ...forecast(500), 'terms.json': '{ "sellFrom": "0.30" }' };
+  // A buyer's first bid is nearly always below the most that it would pay: a tenth of the
+  // tariffs' gap above the pool's price of 0.19. This seller insists on that price.
+  const dear = { ...forecast(500), 'terms.json': '{ "sellFrom": "0.212" }' };
   const homes = [
     { roofKw: 8, files: dear },
     { roofKw: 0, files: forecast(-500) },
@@ -33,5 +34,5 @@ test('quotes that miss in round 1 trade in round 2, with nobody typing', async (
   };
   const { signed, energyWh } = await until('a contract of round 2', findContract, LIMIT_MS);
   assert.deepEqual([signed, energyWh], [{ buyer: true, seller: true, grid: true }, '500']);
-  assert.match(market.readLog(2), /in round 2, the home bids for 0\.5 kWh at 0\.300 EUR/);
+  assert.match(market.readLog(2), /in round 2, the home bids for 0\.5 kWh at 0\.212 EUR/);
 });

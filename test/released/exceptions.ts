@@ -12,14 +12,14 @@ export interface Broken {
 export const BROKEN: readonly Broken[] = [
   ...['dev', 'genesis new'].map((command) => ({
     release: 'a219cf1',
-    name: `busbar ${command} --rules: default`,
+    name: `busbar ${command} --rules`,
     reason: 'in every release, a new chain uses the newest rules version',
   })),
-  {
-    release: 'a219cf1',
+  ...['acc54ab', '0d3e8c1', '3a3c839', '0b7e97b', 'fbb737e', 'a219cf1'].map((release) => ({
+    release,
     name: 'busbar demo --forecast-error: default',
     reason: 'homes that knew their future showed a saving that no real home would get',
-  },
+  })),
 ];
 
 const halfTicks = 'it refused contracts at the mean of two quotes, which may be half a tick';

@@ -167,8 +167,8 @@ export function register(program: Command): void {
     )
     .option(
       '--unreliable <n>',
-      'number of homes that default on their orders, until their validators can no longer be drawn; ' +
-        'credit is then judged each period',
+      'number of homes that default on their orders, until their validators can no longer be ' +
+        'drawn; credit is then judged each period',
       countOf('--unreliable'),
       0,
     )

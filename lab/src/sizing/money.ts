@@ -93,9 +93,9 @@ function describeGains({ runs, notes }: Gains): readonly string[] {
   const days = Math.round((runs[0]?.durationMs ?? 0) / DAY_MS);
   return [
     'Gain: what the households save against the grid alone when they bid by forecasts, less ' +
-      `battery wear and fuel. It is scaled up or down from ${days} day${days === 1 ? '' : 's'} of ` +
-      'data, so it holds only for that season. "Break-even" assumes the same gain per household ' +
-      'and the same cost in a community of another size.',
+      `battery wear and fuel. It is scaled up or down from ${days} day${days === 1 ? '' : 's'} ` +
+      'of data, so it holds only for that season. "Break-even" assumes the same gain per ' +
+      'household and the same cost in a community of another size.',
     ...notes,
   ];
 }
