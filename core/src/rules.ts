@@ -136,6 +136,8 @@ const FEATURES = {
       'limitsEverywhere',
       // A centre may suspend a household that is suspended for its credit (market-bilateral G12).
       'suspendsForGood',
+      // An outage gives an unwound period no new reading deadline (consensus 5b.7d).
+      'keepsUnwoundClosed',
     ],
   },
 } as const satisfies Record<Version, Features<string>>;

@@ -4,6 +4,7 @@ import { test } from 'node:test';
 import { toHex } from '../../core/src/bytes.js';
 import { TRADING_MECHANISMS, type Mechanism } from '../../core/src/markets.js';
 import { type Due, STEPS } from '../src/boundary/step.js';
+import { periodTimes } from '../src/boundary/timing.js';
 import type { OnWrite } from '../src/containment/supervisor.js';
 import { PARKED, UNWOUND } from '../src/parking/tables.js';
 import { BALANCES, CLOSED, PERIODS, SETTLEMENTS } from '../src/schema.js';
@@ -170,4 +171,24 @@ for (const mechanism of TRADING_MECHANISMS)
 
 test('every boundary step had a bug above', () => {
   assert.deepEqual([...covered].sort(), Object.keys(STEPS).sort());
+});
+
+/** Parks the period before delivery, and unwinds it in the first block after an outage. */
+function unwindAfterOutage(format: number): TradedPeriod {
+  const run = new TradedPeriod('uniform', { format });
+  const { opens, deliveryEnd, settle } = periodTimes(run.market, KEY.period);
+  run.advance(opens);
+  run.block(0n, [run.sign('ann', 'order', { side: 'sell', energyWh: 10n, price: 150n, type: '' })]);
+  run.chain.onWrite = failAt(`clear.1 part 0 of ${KEY.market}/${KEY.period}`);
+  run.advance(deliveryEnd);
+  run.chain.onWrite = undefined;
+  run.vote('unwind');
+  run.advance(settle);
+  assert.ok(run.chain.world().get(UNWOUND, KEY));
+  return run;
+}
+
+test('consensus 5b.7d: an outage gives an unwound period no new deadline', () => {
+  assert.equal(unwindAfterOutage(7).chain.world().get(PERIODS, KEY), undefined);
+  assert.ok(unwindAfterOutage(6).chain.world().get(PERIODS, KEY), 'version 6 keeps its rules');
 });

@@ -10,10 +10,11 @@ const BENCHMARK = fileURLToPath(new URL('../bench/period.js', import.meta.url));
 /** Few blocks, whose own leaves and hashes would hide those of the homes. */
 const SMALL_RUN = '--homes 100 --warmup 3 --periods 1 --max-idle-ms 3600000 --json'.split(' ');
 
+// In `call`, a home whose trades differ from its meter also gets a `sharedTotal` line.
 const CEILINGS = [
-  { market: 'call', layout: 'tree', leaves: 16.5, lines: 13.5, hashes: 190 },
+  { market: 'call', layout: 'tree', leaves: 16.5, lines: 14.2, hashes: 190 },
   { market: 'metered', layout: 'tree', leaves: 7.5, lines: 6.5, hashes: 80 },
-  { market: 'call', layout: 'sheets', leaves: 0.6, lines: 13.5, hashes: 100 },
+  { market: 'call', layout: 'sheets', leaves: 0.6, lines: 14.2, hashes: 100 },
   { market: 'metered', layout: 'sheets', leaves: 0.3, lines: 6.5, hashes: 44 },
 ];
 

@@ -4,6 +4,7 @@
 import { type ChainMs, largest, type PeriodIndex } from '../../../core/src/amount.js';
 import { present } from '../../../core/src/assert.js';
 import type { MarketConfig } from '../../../core/src/markets.js';
+import { supports } from '../../../core/src/rules.js';
 import { type Chain, marketOf } from '../chain.js';
 import {
   CURSOR,
@@ -26,7 +27,7 @@ import { limitRounds } from '../markets/reputation/rounds.js';
 import { type Due, type StepName, stepNumber, stepOf } from './step.js';
 import { periodTimes } from './timing.js';
 import { isParked } from '../parking/hold.js';
-import { PARKED } from '../parking/tables.js';
+import { PARKED, UNWOUND } from '../parking/tables.js';
 import { scheduleOf } from '../schedules.js';
 import { needsSettlement } from '../ties/retention.js';
 
@@ -213,6 +214,8 @@ function nextMark(
     const timeMs = periodTimes(market, key.period).markReading as ChainMs;
     const due: Due = { step: 'markReading', biddingRound: 1, timeMs, part: 0, ...key };
     if (!span.isAhead(due) || world.get(PERIODS, key) !== undefined) continue;
+    // Unwinding does not move the cursor, which may therefore still stand before this step.
+    if (supports(chain.version, 'keepsUnwoundClosed') && world.get(UNWOUND, key)) continue;
     // Homes may have enrolled in a market that is still to open.
     if (marketOf(chain, market.id, key.period) !== undefined && !isParked(world, key)) return due;
   }
