@@ -1,6 +1,6 @@
 // Residual sharing (settlement 12): after contracts and ties, the households of a trading market
 // share the rest of their energy in the pool of pool.ts, and only what is left goes to the grid.
-import { largest, type Money, type Price, type WattHour } from '../../../core/src/amount.js';
+import { largest, least, type Money, type Price, type WattHour } from '../../../core/src/amount.js';
 import { present } from '../../../core/src/assert.js';
 import type { AccountId } from '../../../core/src/ids.js';
 import { wheelingOf } from '../../../core/src/markets.js';
@@ -26,6 +26,7 @@ import {
   TRADES,
 } from '../schema.js';
 import { type GridEnergy, subtractTies } from '../ties/gridBill.js';
+import { TIE_POSITIONS } from '../ties/tables.js';
 import { freeOf } from '../tx/standing.js';
 import { isBarred } from './credits.js';
 import { type Energy, orderKey } from './homes.js';
@@ -91,7 +92,7 @@ function describeHome(step: MarketStep, home: ResidualHome, grid: Grid | undefin
     isOut: energy.quality === 'substitute' || isOffFeeder || isBarred(step, account),
     available: freeOf(world, account) + largest(lock - owed, 0n) - penalty,
   });
-  return fedWh > energy.exportWh ? { ...member, green: false } : member;
+  return fedWh > least(energy.exportWh, rest.fedWh) ? { ...member, green: false } : member;
 }
 
 interface Loads {
@@ -154,8 +155,8 @@ export function addShared(line: Settlement, shared: Shared | undefined): Settlem
 }
 
 /**
- * Whether a pair's seller has shared more than its meter exported, or its buyer more than its meter
- * imported. That party only passes energy on, so the pair moves no guarantee (settlement 12.5).
+ * Whether a party of a pair may only be passing energy on: it has shared more than its meter
+ * counted, or trades the other way over a tie. Such a pair moves no guarantee (settlement 12.5).
  */
 export function isPassedOn(
   step: MarketStep,
@@ -164,7 +165,11 @@ export function isPassedOn(
   if (!step.market.params.residualSharing) return false;
   const seller = step.world.get(SETTLEMENTS, orderKey(step, pair.seller));
   const buyer = step.world.get(SETTLEMENTS, orderKey(step, pair.buyer));
+  const findTieSide = (account: AccountId): string | undefined =>
+    step.world.get(TIE_POSITIONS, orderKey(step, account))?.side;
   return (
+    findTieSide(pair.seller) === 'buy' ||
+    findTieSide(pair.buyer) === 'sell' ||
     (seller?.shared !== undefined && seller.shared.soldWh > seller.exportWh) ||
     (buyer?.shared !== undefined && buyer.shared.boughtWh > buyer.importWh)
   );

@@ -2,7 +2,7 @@
 // transactions that households and a relay send.
 import assert from 'node:assert/strict';
 import type { ChainMs, Money, PeriodIndex, Price, WattHour } from '../../../core/src/amount.js';
-import type { Block } from '../../../core/src/block.js';
+import type { Block, Receipt } from '../../../core/src/block.js';
 import { keyText } from '../../../core/src/bytes.js';
 import { type Hash, ZERO_HASH } from '../../../core/src/hash.js';
 import { inclusionPath } from '../../../core/src/merkle.js';
@@ -43,6 +43,7 @@ export class Region {
   readonly chain: TestChain;
   readonly market: string;
   readonly blocks: Block[];
+  readonly receipts: Receipt[] = [];
   peer: Region = this;
   #offers = 0;
 
@@ -73,6 +74,7 @@ export class Region {
     const { parent } = this.chain.at;
     const built = this.chain.block(timeMs > parent.timeMs ? timeMs : parent.timeMs + 1n, txs);
     this.blocks.push(built.block);
+    this.receipts.push(...built.receipts);
     return built.refused.map(({ code }) => code);
   }
 

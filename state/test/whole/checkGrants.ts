@@ -24,6 +24,7 @@ import {
   SETTLEMENTS,
   TRADES,
 } from '../../src/schema.js';
+import { TIE_POSITIONS } from '../../src/ties/tables.js';
 import { VERIFIER_DUTIES } from '../../src/verification/dutyTables.js';
 import { VERIFYING } from '../../src/verification/tables.js';
 import { findPeriodVersion } from '../../src/versions/versions.js';
@@ -181,6 +182,8 @@ export class GrantCheck implements Check {
           world.get(SETTLEMENTS, { ...key, account }),
       );
       const isResold =
+        world.get(TIE_POSITIONS, { ...key, account: value.seller })?.side === 'buy' ||
+        world.get(TIE_POSITIONS, { ...key, account: value.buyer })?.side === 'sell' ||
         (seller?.shared !== undefined && seller.shared.soldWh > seller.exportWh) ||
         (buyer?.shared !== undefined && buyer.shared.boughtWh > buyer.importWh);
       this.#deliveries.set(name, {
