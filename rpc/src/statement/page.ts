@@ -34,7 +34,10 @@ export const pageOf = (
 /** Give a seal only if `checkStatement` found no fault: the page then says that it is proved. */
 export function statementPage(statement: Statement, language: Language, seal?: Seal): string {
   const parts = splitSum(statement);
-  const words = { ...WORDS[language], ...(parts && PART_WORDS[language].energies) };
+  const all = WORDS[language];
+  // Only a sole validator makes a block final with one signature.
+  const signed = seal?.signers === 1 ? all.signedAlone : all.signed;
+  const words = { ...all, signed, ...(parts && PART_WORDS[language].energies) };
   const view: v1.View = { statement, language, words, tieWords: TIE_WORDS[language] };
   const time = spanWritten(language, statement.span.from, statement.span.to);
   return pageOf({ language, title: `${words.title}, ${time}` }, [

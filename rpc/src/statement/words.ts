@@ -58,6 +58,10 @@ const en = {
     '{community} has one ledger of all meters and trades. Several parties keep it, and none can ' +
     'change it alone: {signers} of them signed it on {time}. Each figure on these pages, but for ' +
     'the split among neighbours, follows from it.',
+  signedAlone:
+    '{community} has one ledger of all meters and trades. A single validator keeps it, and ' +
+    'signed it on {time}. Each figure on these pages, but for the split among neighbours, ' +
+    'follows from it. Keep this file: it proves what was signed, should the ledger be rewritten.',
   unsigned:
     'The figures come from a node of {community} and were not checked when this page was made.',
   check:
@@ -123,6 +127,11 @@ const de: Words = {
     '{community} führt ein Buch über alle Zähler und Geschäfte. Mehrere führen es gemeinsam, und ' +
     'keiner kann es allein ändern: {signers} von ihnen haben es am {time} unterschrieben. Jede ' +
     'Zahl auf diesen Seiten, bis auf die Aufteilung nach Nachbarn, folgt daraus.',
+  signedAlone:
+    '{community} führt ein Buch über alle Zähler und Geschäfte. Ein einziger Validator führt es ' +
+    'und hat es am {time} unterschrieben. Jede Zahl auf diesen Seiten, bis auf die Aufteilung ' +
+    'nach Nachbarn, folgt daraus. Bewahren Sie diese Datei auf: Sie belegt, was unterschrieben ' +
+    'wurde, falls das Buch später umgeschrieben wird.',
   unsigned:
     'Die Zahlen stammen von einem Knoten von {community} und wurden beim Erstellen nicht ' +
     'geprüft.',
@@ -184,6 +193,9 @@ const zh: Words = {
   signed:
     '{community} 有一本账，记录所有电表和交易。它由多方共同保管，任何一方都不能单独改动：其中 {signers} 方于 {time} ' +
     '签了名。除按邻居的拆分外，本账单的每个数字都由它得出。',
+  signedAlone:
+    '{community} 有一本账，记录所有电表和交易。它由唯一的验证者保管，该验证者于 {time} 签了名。' +
+    '除按邻居的拆分外，本账单的每个数字都由它得出。请保存此文件：若账本日后被改写，它可以证明当时签名的内容。',
   unsigned: '这些数字来自 {community} 的一个节点，生成时未经核对。',
   check: '任何人都可以自行核对，无需询问：本页的文件自带证明，{command} 会指出任何被改动的数字。',
   block: '区块 {height}：{hash}',

@@ -30,3 +30,10 @@ test('a page that a browser saved holds', { skip: noBrowser }, async () => {
     await browser.close();
   }
 });
+
+test('a page says when a single validator keeps the ledger', async () => {
+  const { built, known } = await made({ name: NAME });
+  const seal = sealOf(checkStatement(built, known));
+  assert.match(statementPage(built, 'en', seal), /A single validator keeps it/);
+  assert.match(statementPage(built, 'en', { ...seal, signers: 3 }), /none can change it alone/);
+});
