@@ -228,6 +228,8 @@ export function parameters(): Page {
     'The genesis file uses decimals. The defaults and ranges below are in base units, as in the',
     'state and in `chain_parameters`, and assume prices with three decimals.',
     '"all" means every mechanism except `sharing`, which has no market parameters.',
+    'A market with `residualSharing` also has `price`, `fixedPrice` and `netting`; there,',
+    '`netting` is off by default.',
     '',
     ...table(
       ['in files', 'in the state', 'unit', 'default', 'range', 'mechanisms', 'part of'],

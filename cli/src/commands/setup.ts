@@ -1,10 +1,7 @@
 // `busbar setup`: a community on this one machine, from a few answers to its console.
 import { type Command, Option } from 'commander';
 import { wholeOption } from '../../../operator/src/arguments.js';
-import { MARKETS } from '../../../operator/src/setup/answers.js';
 import type { SetUpOptions } from '../../../operator/src/setup/command.js';
-
-const PRIVATE_GRID_KINDS = MARKETS.filter((kind) => kind !== 'sharing').join(', ');
 
 const HELP = `
 At a terminal it asks for what is missing. An existing community is never overwritten: it is started
@@ -27,7 +24,7 @@ export function register(program: Command): void {
     .option('--name <name>', 'name of the community')
     .option('--country <code>', 'two letters, such as AT')
     .option('--zone <zone>', "time zone; default: the country's, if it has one")
-    .option('--market <kind>', `sharing (public grid), or on a private grid ${PRIVATE_GRID_KINDS}`)
+    .option('--market <kind>', 'sharing (public grid), metered or an auction, such as call')
     .option('--price <price>', 'price of a shared kWh, before VAT; optional for auctions')
     .option('--retail <price>', 'price of a kWh from the grid; not for sharing')
     .option('--feed-in <price>', 'price that the grid pays for a kWh; not for sharing')

@@ -98,8 +98,11 @@ export function addressOf(options: NodeOptions): NodeAddress {
   if (!existsSync(join(dir, FILE))) throw new ProtocolError('NOT_FOUND', notRunning(dir));
   const endpoints = readEndpoints(dir);
   const found = node === undefined ? endpoints[0] : endpoints.find((e) => e.name === node);
-  if (found === undefined)
-    throw new ProtocolError('NOT_FOUND', `unknown node ${node ?? ''} in ${join(dir, FILE)}`);
+  if (found === undefined) {
+    const names = endpoints.map(({ name }) => name).join(', ');
+    const message = `unknown node ${node ?? ''} in ${join(dir, FILE)}; give --node one of ${names}`;
+    throw new ProtocolError('NOT_FOUND', message);
+  }
   return { url: urlOf(found.rpc), token: token ?? found.token ?? '' };
 }
 
