@@ -23,9 +23,9 @@ const { metafile } = await build({
   entryPoints: [
     `${DIST}cli/src/main.js`,
     `${DIST}node/src/crypto/verifyWorker.js`,
-    `${DIST}operator/src/invoicePdf/pdfReadWorker.js`,
-    `${DIST}operator/src/console/server/serverWorker.js`,
-    `${DIST}operator/src/console/server/jobWorker.js`,
+    `${DIST}community/src/invoicePdf/pdfReadWorker.js`,
+    `${DIST}community/src/console/server/serverWorker.js`,
+    `${DIST}community/src/console/server/jobWorker.js`,
   ],
   entryNames: '[name]',
   outdir: OUT,

@@ -2,7 +2,11 @@
 import { cpSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { basename, dirname, join } from 'node:path';
-import { ASSET_FOLDER, listAssets, resolvePackageFile } from '../operator/src/invoicePdf/assets.js';
+import {
+  ASSET_FOLDER,
+  listAssets,
+  resolvePackageFile,
+} from '../community/src/invoicePdf/assets.js';
 
 /** Returns the source files, whose licences must be passed on. */
 export function copyPdfAssets(out: string): string[] {

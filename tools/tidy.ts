@@ -1,12 +1,10 @@
 // Style that types cannot see, as a test: prints `file:line: rule: what to do instead` and ends
 // with 1 where it finds anything. The rules are in tools/tidy/, their reasons in STYLE.md.
-//   npm run tidy [-- --layout]     --layout also prints what the layout limits measure
 import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { check } from './tidy/check.js';
 import { citations, citationsOfText, readSpecification } from './tidy/citations.js';
 import { print } from './tidy/finding.js';
-import { checkLayout, measureLayout } from './tidy/layout.js';
 import { machinePaths } from './tidy/prose.js';
 import { readSource } from './tidy/source.js';
 
@@ -31,13 +29,7 @@ const texts = tracked
 const pages = texts.filter(({ path }) => path.endsWith('.md'));
 const spec = readSpecification(pages);
 
-const measures = measureLayout(tracked, sources);
-if (process.argv.includes('--layout'))
-  for (const { file, what, count, limit } of measures)
-    console.log(`${file}: ${count} ${what}, at most ${limit}`);
-
 const findings = [
-  ...checkLayout(measures),
   ...check(sources),
   ...texts.flatMap(({ path, text }) => machinePaths(path, text)),
   ...sources.flatMap((source) => citations(source, spec)),

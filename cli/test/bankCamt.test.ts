@@ -4,28 +4,28 @@ import { execFileSync, spawn } from 'node:child_process';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { type TestContext, test } from 'node:test';
 import { strToU8, zipSync } from 'fflate';
-import { referenceOf } from '../../home/src/money/reference.js';
+import { referenceOf } from '../../bills/src/payment/reference.js';
 import {
   assignEntries,
   bookByHand,
   undoByHand,
   undoEntry,
-} from '../../operator/src/bank/decisions.js';
-import { listOpenItems } from '../../operator/src/bank/openItems.js';
+} from '../../community/src/bank/decisions.js';
+import { listOpenItems } from '../../community/src/bank/openItems.js';
 import {
   acceptPayoutRequests,
   countPayoutRequests,
   issueDueTopups,
   readChainFacts,
-} from '../../operator/src/bank/prepaid.js';
-import { createPayoutFile } from '../../operator/src/bank/sepa.js';
-import { listBookings, listUnmatched } from '../../operator/src/bank/suggestions.js';
-import { summariseBank } from '../../operator/src/bank/summary.js';
+} from '../../community/src/bank/prepaid.js';
+import { createPayoutFile } from '../../community/src/bank/sepa.js';
+import { listBookings, listUnmatched } from '../../community/src/bank/suggestions.js';
+import { summariseBank } from '../../community/src/bank/summary.js';
 import { openClient } from '../../operator/src/connection/client.js';
-import type { Office } from '../../operator/src/console/route.js';
-import { locateRegister } from '../../operator/src/register/database.js';
+import type { Office } from '../../community/src/console/route.js';
+import { locateRegister } from '../../community/src/register/database.js';
 import { openCentre } from '../../operator/src/signing/submit.js';
-import { addPayer, BankAccount, listTexts, writeCamt } from '../../operator/test/bankAccount.js';
+import { addPayer, BankAccount, listTexts, writeCamt } from '../../community/test/bankAccount.js';
 import { person, testGenesis } from '../../state/test/harness.js';
 import * as account from '../src/commands/account.js';
 import * as points from '../src/commands/points.js';

@@ -7,14 +7,14 @@ import { join } from 'node:path';
 import { after, test } from 'node:test';
 import fc from 'fast-check';
 import type { AccountId } from '../../core/src/ids.js';
-import { referenceOf, referencesIn } from '../../home/src/money/reference.js';
-import { findPayers, type PayerOptions } from '../../operator/src/bank/payers.js';
+import { referenceOf, referencesIn } from '../../bills/src/payment/reference.js';
+import { findPayers, type PayerOptions } from '../../formats/src/bank/payers.js';
 import {
   formatPayoutReference,
   hasPayoutReference,
-} from '../../operator/src/bank/payoutReference.js';
-import { readStatement, type StatementOptions } from '../../operator/src/bank/statement.js';
-import { readBankTable } from '../../operator/src/bank/table.js';
+} from '../../formats/src/bank/payoutReference.js';
+import { readStatement, type StatementOptions } from '../../formats/src/bank/statement.js';
+import { readBankTable } from '../../formats/src/bank/table.js';
 
 const dir = mkdtempSync(join(tmpdir(), 'busbar-bank-'));
 after(() => rmSync(dir, { recursive: true }));

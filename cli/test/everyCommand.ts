@@ -9,7 +9,7 @@ import { toHex } from '../../core/src/bytes.js';
 import { parseAccount } from '../../core/src/ids.js';
 import { homePaths } from '../../home/src/folder/paths.js';
 import { writeSettings } from '../../home/src/folder/settings.js';
-import { referenceOf } from '../../home/src/money/reference.js';
+import { referenceOf } from '../../bills/src/payment/reference.js';
 import { person } from '../../state/test/harness.js';
 import { repGenesis } from '../../state/test/reputationTrade.js';
 import type { CommandModule } from './run.js';

@@ -15,7 +15,7 @@ import type { Method } from '../../rpc/src/server/method.js';
 import { person, testGenesis } from '../../state/test/harness.js';
 import * as admit from '../src/commands/admit.js';
 import * as invite from '../src/commands/invite.js';
-import { readMembers } from '../../operator/src/members/memberFile.js';
+import { readMembers } from '../../community/src/members/memberFile.js';
 import { TestNode } from './testNode.js';
 
 const dir = mkdtempSync(join(tmpdir(), 'busbar-members-'));

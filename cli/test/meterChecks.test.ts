@@ -13,9 +13,13 @@ import {
   FeederCheck,
   findingText,
   reportOf,
-} from '../../operator/src/meterChecks/feeder.js';
-import { metersOf } from '../../operator/src/meterChecks/meters.js';
-import { type Counted, type Mistake, suspectsIn } from '../../operator/src/meterChecks/suspects.js';
+} from '../../community/src/meterChecks/feeder.js';
+import { metersOf } from '../../community/src/meterChecks/meters.js';
+import {
+  type Counted,
+  type Mistake,
+  suspectsIn,
+} from '../../community/src/meterChecks/suspects.js';
 import { community, DAY, moveIn, NAMES, trade } from './community.js';
 
 const FIVE_PERCENT = 50_000n;

@@ -2,8 +2,8 @@
 import assert from 'node:assert/strict';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { type TestContext, test } from 'node:test';
-import { hopsOf, readStatement } from '../../rpc/src/statement/form.js';
-import { embeddedIn } from '../../rpc/src/statement/markup.js';
+import { hopsOf, readStatement } from '../../bills/src/statement/form.js';
+import { embeddedIn } from '../../bills/src/statement/markup.js';
 import { toHex } from '../../core/src/bytes.js';
 import { headerHash } from '../../core/src/header.js';
 import { printAccount } from '../../core/src/ids.js';

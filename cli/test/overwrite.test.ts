@@ -8,7 +8,7 @@ import { after, test } from 'node:test';
 import { writePack } from '../../node/src/backup/pack.js';
 import { encodePart } from '../../node/src/snapshot/form.js';
 import { PROGRAM } from '../../operator/src/installation.js';
-import { checkReplaceable } from '../../operator/src/files/overwrite.js';
+import { checkReplaceable } from '../../formats/src/files/overwrite.js';
 
 const dir = mkdtempSync(join(tmpdir(), 'busbar-overwrite-'));
 const file = join(dir, 'grid.json');

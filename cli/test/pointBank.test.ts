@@ -4,7 +4,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { toHex } from '../../core/src/bytes.js';
 import { PAYOUT_MEMO } from '../../home/src/money/payout.js';
-import { printReference, referenceOf } from '../../home/src/money/reference.js';
+import { printReference, referenceOf } from '../../bills/src/payment/reference.js';
 import { person, testGenesis } from '../../state/test/harness.js';
 import * as account from '../src/commands/account.js';
 import * as points from '../src/commands/points.js';

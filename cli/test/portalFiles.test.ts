@@ -6,10 +6,10 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { after, test } from 'node:test';
 import { zipSync } from 'fflate';
-import { readData } from '../../operator/src/data/folder.js';
-import { columnsOption, type DataOptions } from '../../operator/src/data/options.js';
-import { readTableSeries } from '../../operator/src/data/readTable.js';
-import { type Understood, understoodOf } from '../../operator/src/data/understood.js';
+import { readData } from '../../formats/src/portal/folder.js';
+import { columnsOption, type DataOptions } from '../../formats/src/portal/options.js';
+import { readTableSeries } from '../../formats/src/portal/readTable.js';
+import { type Understood, understoodOf } from '../../formats/src/portal/understood.js';
 
 const ROOT = mkdtempSync(join(tmpdir(), 'busbar-portals-'));
 after(() => rmSync(ROOT, { recursive: true }));

@@ -5,11 +5,11 @@ import { join } from 'node:path';
 import { type TestContext, test } from 'node:test';
 import { DAY_MS } from '../../core/src/time.js';
 import { writeKeyFile } from '../../node/src/signer/keyfile.js';
-import { locateRegister } from '../../operator/src/register/database.js';
-import { addErasures, computeErasureMark } from '../../operator/src/register/erasureList.js';
-import { importData } from '../../operator/src/register/importData.js';
-import { addMember, listMembers, type Member } from '../../operator/src/register/members.js';
-import { savePoint } from '../../operator/src/register/points.js';
+import { locateRegister } from '../../community/src/register/database.js';
+import { addErasures, computeErasureMark } from '../../community/src/register/erasureList.js';
+import { importData } from '../../community/src/register/importData.js';
+import { addMember, listMembers, type Member } from '../../community/src/register/members.js';
+import { savePoint } from '../../community/src/register/points.js';
 import { person } from '../../state/test/harness.js';
 import { createRegisterFolder, formatValues, readMetered, searchFiles } from './registerFolder.js';
 

@@ -4,11 +4,11 @@ import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSyn
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import type { TestContext } from 'node:test';
-import { parseDay } from '../../rpc/src/sharing/calendar.js';
-import type { Register } from '../../operator/src/register/database.js';
-import { openRegister } from '../../operator/src/register/register.js';
-import { type Settings, writeSettings } from '../../operator/src/register/settings.js';
-import { readDayValues } from '../../operator/src/register/values.js';
+import { parseDay } from '../../bills/src/sharing/calendar.js';
+import type { Register } from '../../community/src/register/database.js';
+import { openRegister } from '../../community/src/register/register.js';
+import { type Settings, writeSettings } from '../../community/src/register/settings.js';
+import { readDayValues } from '../../community/src/register/values.js';
 import * as backup from '../src/commands/backup.js';
 import * as importing from '../src/commands/import.js';
 import * as members from '../src/commands/members.js';

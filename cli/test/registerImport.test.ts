@@ -4,13 +4,13 @@ import { appendFileSync, existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { type TestContext, test } from 'node:test';
 import fc from 'fast-check';
-import type { IntervalFile, Quality } from '../../operator/src/intervals/series.js';
-import { locateRegister } from '../../operator/src/register/database.js';
-import { Calendar, storeLiveValues } from '../../operator/src/register/delivery.js';
-import { importFile } from '../../operator/src/register/importFile.js';
-import { addMember } from '../../operator/src/register/members.js';
-import { savePoint } from '../../operator/src/register/points.js';
-import { FolderWatcher } from '../../operator/src/register/watchFolder.js';
+import type { IntervalFile, Quality } from '../../formats/src/intervals/series.js';
+import { locateRegister } from '../../community/src/register/database.js';
+import { Calendar, storeLiveValues } from '../../community/src/register/delivery.js';
+import { importFile } from '../../community/src/register/importFile.js';
+import { addMember } from '../../community/src/register/members.js';
+import { savePoint } from '../../community/src/register/points.js';
+import { FolderWatcher } from '../../community/src/register/watchFolder.js';
 import {
   createRegisterFolder,
   formatValues,

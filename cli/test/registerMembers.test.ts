@@ -3,10 +3,10 @@ import assert from 'node:assert/strict';
 import { statSync } from 'node:fs';
 import { test } from 'node:test';
 import { strToU8, zipSync } from 'fflate';
-import { locateRegister } from '../../operator/src/register/database.js';
-import { listMembers } from '../../operator/src/register/members.js';
-import { listPoints } from '../../operator/src/register/points.js';
-import { openRegister } from '../../operator/src/register/register.js';
+import { locateRegister } from '../../community/src/register/database.js';
+import { listMembers } from '../../community/src/register/members.js';
+import { listPoints } from '../../community/src/register/points.js';
+import { openRegister } from '../../community/src/register/register.js';
 import { createRegisterFolder } from './registerFolder.js';
 
 const CLUB = [

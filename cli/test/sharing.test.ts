@@ -3,15 +3,15 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { type TestContext, test } from 'node:test';
-import { eraseMember } from '../../operator/src/register/erase.js';
-import { selectMember } from '../../operator/src/register/editMember.js';
-import { addMember, updateMember } from '../../operator/src/register/members.js';
-import { listHolders, savePoint } from '../../operator/src/register/points.js';
-import { describeFinding } from '../../operator/src/sharing/days.js';
-import { listRuns, listTouchedDays } from '../../operator/src/sharing/frozen.js';
-import { listInvoices } from '../../operator/src/sharing/invoices.js';
-import { previewMember, readStatus } from '../../operator/src/sharing/status.js';
-import { parseDay } from '../../rpc/src/sharing/calendar.js';
+import { eraseMember } from '../../community/src/register/erase.js';
+import { selectMember } from '../../community/src/register/editMember.js';
+import { addMember, updateMember } from '../../community/src/register/members.js';
+import { listHolders, savePoint } from '../../community/src/register/points.js';
+import { describeFinding } from '../../community/src/sharing/days.js';
+import { listRuns, listTouchedDays } from '../../community/src/sharing/frozen.js';
+import { listInvoices } from '../../community/src/sharing/invoices.js';
+import { previewMember, readStatus } from '../../community/src/sharing/status.js';
+import { parseDay } from '../../bills/src/sharing/calendar.js';
 import {
   type CommunityOptions,
   type DayRows,

@@ -2,8 +2,8 @@
 // check. Members buy at 20 cents and sell at 10.
 import assert from 'node:assert/strict';
 import { type TestContext, test } from 'node:test';
-import { listRuns } from '../../operator/src/sharing/frozen.js';
-import { formatNotice } from '../../rpc/src/sharing/notices.js';
+import { listRuns } from '../../community/src/sharing/frozen.js';
+import { formatNotice } from '../../bills/src/sharing/notices.js';
 import {
   type CommunityOptions,
   type DayRows,

@@ -1,11 +1,11 @@
 // The DSO's shares that arrive after their day was closed. Members buy at 20 cents and sell at 10.
 import assert from 'node:assert/strict';
 import { type TestContext, test } from 'node:test';
-import { eraseMember } from '../../operator/src/register/erase.js';
-import { listMembers, type Member } from '../../operator/src/register/members.js';
-import { openBooks } from '../../operator/src/sharing/books.js';
-import type { RunReport } from '../../operator/src/sharing/close.js';
-import { rehearseRun } from '../../operator/src/sharing/rehearse.js';
+import { eraseMember } from '../../community/src/register/erase.js';
+import { listMembers, type Member } from '../../community/src/register/members.js';
+import { openBooks } from '../../community/src/sharing/books.js';
+import type { RunReport } from '../../community/src/sharing/close.js';
+import { rehearseRun } from '../../community/src/sharing/rehearse.js';
 import {
   type CommunityOptions,
   type DayRows,

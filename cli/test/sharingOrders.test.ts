@@ -3,16 +3,16 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import fc from 'fast-check';
 import { toHex } from '../../core/src/bytes.js';
-import { readIntervalFiles } from '../../operator/src/intervals/read.js';
-import type { IntervalFile } from '../../operator/src/intervals/series.js';
-import { Calendar } from '../../operator/src/register/delivery.js';
-import { importFile } from '../../operator/src/register/importFile.js';
-import { readSettings } from '../../operator/src/register/settings.js';
-import { fetchPrices, openBooks } from '../../operator/src/sharing/books.js';
-import { freezeRun } from '../../operator/src/sharing/freeze.js';
-import { readDayPoints } from '../../operator/src/sharing/frozen.js';
-import { listInvoices } from '../../operator/src/sharing/invoices.js';
-import { formatDay, parseDay } from '../../rpc/src/sharing/calendar.js';
+import { readIntervalFiles } from '../../formats/src/intervals/read.js';
+import type { IntervalFile } from '../../formats/src/intervals/series.js';
+import { Calendar } from '../../community/src/register/delivery.js';
+import { importFile } from '../../community/src/register/importFile.js';
+import { readSettings } from '../../community/src/register/settings.js';
+import { fetchPrices, openBooks } from '../../community/src/sharing/books.js';
+import { freezeRun } from '../../community/src/sharing/freeze.js';
+import { readDayPoints } from '../../community/src/sharing/frozen.js';
+import { listInvoices } from '../../community/src/sharing/invoices.js';
+import { formatDay, parseDay } from '../../bills/src/sharing/calendar.js';
 import {
   type DayRows,
   formatRows,

@@ -15,9 +15,9 @@ import {
   type InvoiceInput,
 } from '../../market/src/sharing/invoice.js';
 import type { Direction } from '../../market/src/sharing/model.js';
-import { readPriceSeries } from '../../operator/src/sharing/priceSeries.js';
-import { readSupplierFile, readTariffFile } from '../../operator/src/sharing/tariffFile.js';
-import { createLocalDay, formatDay, parseDay } from '../../rpc/src/sharing/calendar.js';
+import { readPriceSeries } from '../../formats/src/prices/priceSeries.js';
+import { readSupplierFile, readTariffFile } from '../../formats/src/prices/tariffFile.js';
+import { createLocalDay, formatDay, parseDay } from '../../bills/src/sharing/calendar.js';
 
 const ZONE = 'Europe/Vienna';
 const QUARTER_MS = 900_000;

@@ -10,7 +10,7 @@ import { NEWEST_VERSION } from '../../core/src/rules.js';
 import { encodeCertificate, PRECOMMIT, packCertificate, voteBytes } from '../../core/src/vote.js';
 import { submitTx } from '../../operator/src/signing/submit.js';
 import { openClient } from '../../operator/src/connection/client.js';
-import { listTroubledTies } from '../../operator/src/console/tieOverview.js';
+import { listTroubledTies } from '../../community/src/console/tieOverview.js';
 import { listTieFindings } from '../../operator/src/doctor/running.js';
 import { type RelayEvent, startRelay } from '../../operator/src/ties/relay.js';
 import { actAs, createSigner, sendOffer, type TestOffer } from '../../operator/test/tieOffers.js';

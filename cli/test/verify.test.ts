@@ -13,7 +13,7 @@ import { testGenesis } from '../../state/test/harness.js';
 import * as account from '../src/commands/account.js';
 import * as points from '../src/commands/points.js';
 import * as verify from '../src/commands/verify.js';
-import type { EvidenceJson } from '../../operator/src/connection/evidence.js';
+import type { EvidenceJson } from '../src/verify/evidence.js';
 import { ownGenesisOf } from '../../operator/src/connection/ownGenesis.js';
 import { TestNode } from './testNode.js';
 import { SEED as seed } from '../../test/seed.js';

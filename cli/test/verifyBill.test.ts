@@ -6,10 +6,10 @@ import { join } from 'node:path';
 import { after, test } from 'node:test';
 import { toHex } from '../../core/src/bytes.js';
 import { printFixed } from '../../core/src/decimal.js';
-import type { Bill } from '../../rpc/src/sharing/bill.js';
-import type { FileSeries } from '../../rpc/src/sharing/compare.js';
-import { renderBill } from '../../rpc/src/sharing/page.js';
-import { LANGUAGES } from '../../rpc/src/statement/words.js';
+import type { Bill } from '../../bills/src/sharing/bill.js';
+import type { FileSeries } from '../../bills/src/sharing/compare.js';
+import { renderBill } from '../../bills/src/sharing/page.js';
+import { LANGUAGES } from '../../bills/src/statement/words.js';
 import {
   createCorrection,
   createDownload,
@@ -18,7 +18,7 @@ import {
   GENESIS,
   NOON,
   Operator,
-} from '../../rpc/test/sharing/operator.js';
+} from '../../bills/test/operator.js';
 import * as verifyCommand from '../src/commands/verify.js';
 import { runCommand } from './run.js';
 

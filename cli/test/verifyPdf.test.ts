@@ -9,33 +9,33 @@ import { inflateSync } from 'node:zlib';
 import PDFDocument from 'pdfkit';
 import { headerHash } from '../../core/src/header.js';
 import { toHex } from '../../core/src/bytes.js';
-import { writeTerms } from '../../operator/src/billing/terms.js';
+import { writeTerms } from '../../community/src/prepaid/terms.js';
 import { openClient } from '../../operator/src/connection/client.js';
-import type { Office } from '../../operator/src/console/route.js';
+import type { Office } from '../../community/src/console/route.js';
 import { MAX_STATEMENT_BYTES } from '../../operator/src/files/statementFile.js';
-import { E_INVOICE_FILE, PROOF_FILE } from '../../operator/src/invoicePdf/attachments.js';
-import { readClaims } from '../../operator/src/invoicePdf/claims.js';
-import { compareWithBill, compareWithText } from '../../operator/src/invoicePdf/compare.js';
-import { createEInvoice } from '../../operator/src/invoicePdf/eInvoice.js';
-import { renderPdf } from '../../operator/src/invoicePdf/render.js';
-import { listDocuments as listIssued } from '../../operator/src/invoices/documents.js';
-import { splitBill } from '../../operator/src/invoices/fromBill.js';
-import type { BillingDocument, DocumentProof } from '../../operator/src/invoices/model.js';
-import { openPrinter } from '../../operator/src/invoices/printable.js';
-import { closeBilling } from '../../operator/src/invoices/runs.js';
-import { releaseRuns } from '../../operator/src/invoices/runTable.js';
-import { writeRunFiles } from '../../operator/src/invoices/write.js';
-import { writeCommunity } from '../../operator/src/register/community.js';
-import { openRegister } from '../../operator/src/register/register.js';
-import { COMMUNITY, createDocument, MEMBER } from '../../operator/test/printables.js';
-import type { Bill } from '../../rpc/src/sharing/bill.js';
+import { E_INVOICE_FILE, PROOF_FILE } from '../../community/src/invoicePdf/attachments.js';
+import { readClaims } from '../../community/src/invoicePdf/claims.js';
+import { compareWithBill, compareWithText } from '../../community/src/invoicePdf/compare.js';
+import { createEInvoice } from '../../community/src/invoicePdf/eInvoice.js';
+import { renderPdf } from '../../community/src/invoicePdf/render.js';
+import { listDocuments as listIssued } from '../../community/src/invoices/documents.js';
+import { splitBill } from '../../bills/src/document/fromBill.js';
+import type { BillingDocument, DocumentProof } from '../../bills/src/document/model.js';
+import { openPrinter } from '../../community/src/invoices/printable.js';
+import { closeBilling } from '../../community/src/invoices/runs.js';
+import { releaseRuns } from '../../community/src/invoices/runTable.js';
+import { writeRunFiles } from '../../community/src/invoices/write.js';
+import { writeCommunity } from '../../community/src/register/community.js';
+import { openRegister } from '../../community/src/register/register.js';
+import { COMMUNITY, createDocument, MEMBER } from '../../community/test/printables.js';
+import type { Bill } from '../../bills/src/sharing/bill.js';
 import {
   createCorrection,
   createSecret,
   type Draft,
   GENESIS,
   Operator,
-} from '../../rpc/test/sharing/operator.js';
+} from '../../bills/test/operator.js';
 import * as verifyCommand from '../src/commands/verify.js';
 import { community as startPrepaid, moveIn, trade } from './community.js';
 import { runCommand } from './run.js';

@@ -4,8 +4,13 @@ import { test } from 'node:test';
 import fc from 'fast-check';
 import { type AccountId, ACCOUNT_ID_BYTES } from '../../core/src/ids.js';
 import { type Balance, balanceWarning } from '../src/money/lasts.js';
-import { byReference, printReference, referenceOf, referencesIn } from '../src/money/reference.js';
-import { ibanIn } from '../src/money/transfer.js';
+import {
+  byReference,
+  printReference,
+  referenceOf,
+  referencesIn,
+} from '../../bills/src/payment/reference.js';
+import { ibanIn } from '../../bills/src/payment/transfer.js';
 
 const anyAccount = fc
   .uint8Array({ minLength: ACCOUNT_ID_BYTES, maxLength: ACCOUNT_ID_BYTES })

@@ -4,7 +4,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { test } from 'node:test';
-import type { IntervalFile, IntervalSeries } from '../../operator/src/intervals/series.js';
+import type { IntervalFile, IntervalSeries } from '../../formats/src/intervals/series.js';
 import { allocateCommunity, compareKeys, readCommunity } from '../src/data/share.js';
 import { formatShares, plotComparison } from '../src/data/shareReport.js';
 import { createPointGrid } from '../src/data/sharingPoints.js';

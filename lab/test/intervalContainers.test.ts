@@ -9,8 +9,8 @@ import {
   MAX_INTERVAL_FILE_BYTES,
   MAX_XML_DEPTH,
 } from '../../core/src/limits.js';
-import { readIntervalFiles } from '../../operator/src/intervals/read.js';
-import { openWorkbook } from '../../operator/src/intervals/xlsx.js';
+import { readIntervalFiles } from '../../formats/src/intervals/read.js';
+import { openWorkbook } from '../../formats/src/table/xlsx.js';
 import { loadSample, readContent, readOne, summarise, writeFolder } from './intervalFiles.js';
 import { createWorkbook, formatEdaSheet } from './workbooks.js';
 

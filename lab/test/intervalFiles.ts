@@ -5,8 +5,8 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { after } from 'node:test';
 import { printMinimal } from '../../core/src/decimal.js';
-import { type ReadOptions, readIntervalFiles } from '../../operator/src/intervals/read.js';
-import type { IntervalFile, IntervalSeries } from '../../operator/src/intervals/series.js';
+import { type ReadOptions, readIntervalFiles } from '../../formats/src/intervals/read.js';
+import type { IntervalFile, IntervalSeries } from '../../formats/src/intervals/series.js';
 
 export const SAMPLES = join(import.meta.dirname, '../../../examples/sharing/formats');
 

@@ -20,7 +20,7 @@ import { energyIn, priceIn } from './arguments.js';
 import type { Scale } from './connection/client.js';
 import { configOf } from './connection/marketConfig.js';
 import { fetchMarketFor } from './connection/marketNow.js';
-import { readText } from './files/read.js';
+import { readText } from '../../formats/src/files/read.js';
 import type { Actor } from './signing/submit.js';
 
 const MAX_TEMPLATE_BYTES = 1 << 16;

@@ -3,8 +3,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { createWorkbook, formatEdaSheet, nameEdaPoint } from '../../lab/test/workbooks.js';
-import { OPERATOR, startTestConsole } from '../../operator/test/console.js';
-import { YEAR } from '../../operator/test/monthFiles.js';
+import { OPERATOR, startTestConsole } from '../../community/test/console.js';
+import { YEAR } from '../../community/test/monthFiles.js';
 import { noBrowser, openBrowser } from '../browser.js';
 import { findBarriers } from './everyView.js';
 

@@ -4,7 +4,7 @@ import { spawnSync } from 'node:child_process';
 import { readdirSync, readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { after, before, test } from 'node:test';
-import { CASES, createPrintable } from '../../operator/test/printables.js';
+import { CASES, createPrintable } from '../../community/test/printables.js';
 import { writeTaggedJson } from '../../rpc/src/protocol/taggedJson.js';
 import { nodePaths } from '../../lab/src/network/files.js';
 import { fastestBackend } from '../../node/src/crypto/backend.js';

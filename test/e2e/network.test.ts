@@ -26,7 +26,7 @@ import { DevNetwork, reporting, until } from './devNetwork.js';
 import { run, scanned, start } from './household.js';
 import { Hand, Signer, windowFrom } from './hand.js';
 import { Outsider } from './outsider.js';
-import { askProven, askWay, check } from '../../operator/src/connection/evidence.js';
+import { askProven, askWay, check } from '../../cli/src/verify/evidence.js';
 import { ownGenesisOf } from '../../operator/src/connection/ownGenesis.js';
 import { toJson } from '../../rpc/src/protocol/encode.js';
 import { alteredAnswers, believes } from './proofs.js';

@@ -7,20 +7,20 @@ import { join } from 'node:path';
 import { after, test } from 'node:test';
 import * as verifyCommand from '../../cli/src/commands/verify.js';
 import { runCommand } from '../../cli/test/run.js';
-import { readInvoicePdf } from '../../operator/src/invoicePdf/read.js';
-import { renderPdf } from '../../operator/src/invoicePdf/render.js';
-import { PDF_WORDS } from '../../operator/src/invoicePdf/words.js';
-import { openBooks } from '../../rpc/src/sharing/books.js';
-import { BILL_TEMPLATES, renderBill } from '../../rpc/src/sharing/page.js';
-import { BILL_WORDS } from '../../rpc/src/sharing/words.js';
-import { embeddedIn } from '../../rpc/src/statement/markup.js';
-import { STATEMENT_TEMPLATES, statementPage } from '../../rpc/src/statement/page.js';
-import { WORDS } from '../../rpc/src/statement/words.js';
+import { readInvoicePdf } from '../../community/src/invoicePdf/read.js';
+import { renderPdf } from '../../community/src/invoicePdf/render.js';
+import { PDF_WORDS } from '../../community/src/invoicePdf/words.js';
+import { openBooks } from '../../bills/src/sharing/books.js';
+import { BILL_TEMPLATES, renderBill } from '../../bills/src/sharing/page.js';
+import { BILL_WORDS } from '../../bills/src/sharing/words.js';
+import { embeddedIn } from '../../bills/src/statement/markup.js';
+import { STATEMENT_TEMPLATES, statementPage } from '../../bills/src/statement/page.js';
+import { WORDS } from '../../bills/src/statement/words.js';
 import {
   NEWEST_TEMPLATE,
   renderTemplateTag,
   TEMPLATE_VERSIONS,
-} from '../../rpc/src/templates/versions.js';
+} from '../../bills/src/templates/versions.js';
 import { listArchives, releases, unpackArchive } from '../released/stored.js';
 import * as templates from '../released/templates.js';
 
@@ -97,7 +97,7 @@ for (const { archive, name, word, render } of PAGES)
   });
 
 test('a PDF names its template, and one of a newer template is refused', async () => {
-  const { createPrintable } = await import('../../operator/test/printables.js');
+  const { createPrintable } = await import('../../community/test/printables.js');
   const dir = unpack('a219cf1', 'sharing');
   const bill = JSON.parse(embeddedIn(readFileSync(join(dir, 'bill-en.html'), 'utf8')) ?? '');
   const pdf = Buffer.from(await renderPdf({ ...createPrintable(), proof: { kind: 'bill', bill } }));

@@ -17,9 +17,9 @@ import * as verify from '../../cli/src/commands/verify.js';
 import { runCommand } from '../../cli/test/run.js';
 import { FLAT_TARIFF, formatRows, ZONE } from '../../cli/test/sharingCommunity.js';
 import { PROGRAM } from '../../operator/src/installation.js';
-import { selectMember } from '../../operator/src/register/editMember.js';
-import { useRegister } from '../../operator/src/register/register.js';
-import { parseDay } from '../../rpc/src/sharing/calendar.js';
+import { selectMember } from '../../community/src/register/editMember.js';
+import { useRegister } from '../../community/src/register/register.js';
+import { parseDay } from '../../bills/src/sharing/calendar.js';
 import { DevNetwork, reporting, until } from './devNetwork.js';
 
 const DAY = '2025-04-01';

@@ -7,9 +7,9 @@ import { once } from 'node:events';
 import { renameSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
-import type { SetUpReport } from '../../operator/src/setup/report.js';
-import { OPERATOR, TestConsole } from '../../operator/test/console.js';
-import { formatStatement, listTransfers } from '../../operator/test/monthFiles.js';
+import type { SetUpReport } from '../../cli/src/setup/report.js';
+import { OPERATOR, TestConsole } from '../../community/test/console.js';
+import { formatStatement, listTransfers } from '../../community/test/monthFiles.js';
 import { until } from '../e2e/devNetwork.js';
 
 export const COMMUNITY_KINDS = ['sharing', 'prepaid'] as const;

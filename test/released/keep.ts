@@ -16,7 +16,7 @@ import { fileURLToPath } from 'node:url';
 import { build } from 'esbuild';
 import { assert, present } from '../../core/src/assert.js';
 import { ProtocolError } from '../../core/src/errors.js';
-import { LANGUAGES } from '../../rpc/src/statement/words.js';
+import { LANGUAGES } from '../../bills/src/statement/words.js';
 import {
   byProgram,
   type Commands,

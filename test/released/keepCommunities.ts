@@ -5,7 +5,7 @@ import * as fs from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { present } from '../../core/src/assert.js';
-import * as files from '../../operator/test/monthFiles.js';
+import * as files from '../../community/test/monthFiles.js';
 import { until } from '../e2e/devNetwork.js';
 import { COMMUNITY_KINDS, Community, type CommunityKind, HOMES, HOUR_MS } from './community.js';
 import { fileOf, keepArchive } from './stored.js';

@@ -4,9 +4,9 @@
 import { createHash } from 'node:crypto';
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { Bill } from '../../rpc/src/sharing/bill.js';
-import type { Seal, Statement } from '../../rpc/src/statement/form.js';
-import { embeddedIn } from '../../rpc/src/statement/markup.js';
+import type { Bill } from '../../bills/src/sharing/bill.js';
+import type { Seal, Statement } from '../../bills/src/statement/form.js';
+import { embeddedIn } from '../../bills/src/statement/markup.js';
 import { unpackArchive } from './stored.js';
 
 export const TEMPLATES_FILE = 'test/released/templates.json';
@@ -34,7 +34,7 @@ const computeDigest = (text: string): string =>
 const IMPORT = /^import [^;]*? from '([^']+)';\n/gm;
 
 export function readSources(version: number): [name: string, text: string][] {
-  const folder = `rpc/src/templates/v${version}`;
+  const folder = `bills/src/templates/v${version}`;
   return readdirSync(folder).map((name) => [name, readFileSync(join(folder, name), 'utf8')]);
 }
 

@@ -4,8 +4,8 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { parseArgs } from 'node:util';
-import { startTestConsole, type TestConsole } from '../../operator/test/console.js';
-import { COMMUNITY, YEAR } from '../../operator/test/monthFiles.js';
+import { startTestConsole, type TestConsole } from '../../community/test/console.js';
+import { COMMUNITY, YEAR } from '../../community/test/monthFiles.js';
 import { formatMemberList, formatReport } from './support/consoleFiles.js';
 
 const CLOSED = `${YEAR}-07`;

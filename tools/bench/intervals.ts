@@ -8,7 +8,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
 import { strToU8, Zip, ZipDeflate } from 'fflate';
-import { readIntervalFiles } from '../../operator/src/intervals/read.js';
+import { readIntervalFiles } from '../../formats/src/intervals/read.js';
 
 const { values: options } = parseArgs({
   options: {

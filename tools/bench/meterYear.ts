@@ -3,7 +3,7 @@
 // the clocks, and 1 % of its readings corrected. Nothing may be left over, and its statements
 // verify.
 import { parseArgs } from 'node:util';
-import { monthOf } from '../../rpc/src/statement/span.js';
+import { monthOf } from '../../bills/src/statement/span.js';
 import { Household } from '../../rpc/test/methods/household.js';
 import { residueOf, verifiedStatement } from '../../rpc/test/methods/residue.js';
 

@@ -18,7 +18,7 @@ import { DAY_MS } from '../../core/src/time.js';
 import { openCrypto } from '../../node/src/crypto/backend.js';
 import { nativeSha256 } from '../../node/src/crypto/sha256.js';
 import type { BlockStore } from '../../node/src/store/store.js';
-import { limitGarbage } from '../../operator/src/setup/garbage.js';
+import { limitGarbage } from '../../community/src/setup/garbage.js';
 import type { Executed } from '../../state/src/transition.js';
 import {
   type BlockObserver,

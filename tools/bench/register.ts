@@ -11,8 +11,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
 import { PROGRAM } from '../../operator/src/installation.js';
-import { useRegister } from '../../operator/src/register/register.js';
-import { writeSettings } from '../../operator/src/register/settings.js';
+import { useRegister } from '../../community/src/register/register.js';
+import { writeSettings } from '../../community/src/register/settings.js';
 
 const { values } = parseArgs({
   options: { points: { type: 'string', default: '500' }, kills: { type: 'string', default: '5' } },

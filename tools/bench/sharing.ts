@@ -7,8 +7,8 @@ import { join } from 'node:path';
 import { parseArgs } from 'node:util';
 import { SharingCommunity, ZONE } from '../../cli/test/sharingCommunity.js';
 import { loadNativeCommitments } from '../../node/src/crypto/commitments.js';
-import { importData } from '../../operator/src/register/importData.js';
-import { createLocalDay, parseDay } from '../../rpc/src/sharing/calendar.js';
+import { importData } from '../../community/src/register/importData.js';
+import { createLocalDay, parseDay } from '../../bills/src/sharing/calendar.js';
 
 const QUARTER_MS = 900_000;
 const INTERVALS = 31 * 96;

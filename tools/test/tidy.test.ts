@@ -144,7 +144,7 @@ test('import directions between rooms', () => {
   assert.deepEqual(of('cli/src/commands/stop.ts', '../../../node/src/process/process.js'), bad);
   assert.deepEqual(of('rpc/src/x.ts', '../../tools/sim/src/a.js'), bad);
   assert.deepEqual(of('node/src/x.ts', '../test/a.js'), bad);
-  for (const name of ['operator', 'home', 'node', 'web', 'rpc'])
+  for (const name of ['operator', 'community', 'formats', 'bills', 'home', 'node', 'web', 'rpc'])
     assert.deepEqual(of(`${name}/src/x.ts`, '../../lab/src/demo/a.js'), bad, name);
   assert.deepEqual(of('cli/src/x.ts', '../../lab/src/demo/a.js'), []);
   assert.deepEqual(of('rpc/src/methods/x.ts', '../server/a.js'), bad);

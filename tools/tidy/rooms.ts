@@ -6,10 +6,13 @@ export const PURE_ROOMS = ['core', 'market', 'state', 'light', 'consensus'] as c
 export const ROOMS = [
   ...PURE_ROOMS,
   'rpc',
+  'bills',
   'node',
+  'formats',
   'home',
-  'web',
   'operator',
+  'community',
+  'web',
   'lab',
   'cli',
   'tools/sim',
@@ -33,7 +36,9 @@ const CLIENT_IMPORTS: readonly Way[] = [
   { to: 'state' },
   { to: 'light' },
   { to: 'home' },
-  { to: 'rpc', only: /^rpc\/src\/(protocol|client|statement|sharing|templates)\// },
+  { to: 'rpc', only: /^rpc\/src\/(protocol|client)\// },
+  { to: 'bills' },
+  { to: 'formats' },
   { to: 'rpc', only: /^rpc\/src\/methods\/(table|openrpc|show)\.ts$/ },
   {
     to: 'node',
@@ -53,9 +58,22 @@ export const WAYS: Readonly<Record<Room, readonly Way[]>> = {
   consensus: [{ to: 'core' }],
   rpc: [
     { to: 'core' },
-    { to: 'market', from: /^rpc\/src\/(methods|sharing|templates)\// },
-    { to: 'state', from: /^rpc\/src\/(methods|client|statement|sharing|templates)\// },
-    { to: 'light', from: /^rpc\/src\/(methods|client|statement|sharing|templates)\// },
+    { to: 'market', from: /^rpc\/src\/methods\// },
+    { to: 'state', from: /^rpc\/src\/(methods|client)\// },
+    { to: 'light', from: /^rpc\/src\/(methods|client)\// },
+  ],
+  bills: [
+    { to: 'core' },
+    { to: 'market' },
+    { to: 'state' },
+    { to: 'light' },
+    { to: 'rpc', only: /^rpc\/src\/client\// },
+  ],
+  formats: [
+    { to: 'core' },
+    { to: 'market' },
+    { to: 'bills' },
+    { to: 'node', only: /^node\/src\/(directory|textFile)\.ts$/ },
   ],
   node: [
     { to: 'core' },
@@ -70,6 +88,7 @@ export const WAYS: Readonly<Record<Room, readonly Way[]>> = {
     { to: 'state' },
     { to: 'light' },
     { to: 'rpc' },
+    { to: 'bills' },
     { to: 'node', only: /^node\/src\/(directory|textFile|signer\/keyfile|crypto\/[a-zA-Z]+)\.ts$/ },
     {
       to: 'node',
@@ -85,13 +104,9 @@ export const WAYS: Readonly<Record<Room, readonly Way[]>> = {
     { to: 'light' },
     { to: 'rpc', only: /^rpc\/src\/(?!server\/)/ },
     { to: 'home', types: true },
-    { to: 'operator', from: /^web\/src\/(console|member)\//, types: true },
+    { to: 'bills' },
+    { to: 'community', from: /^web\/src\/(console|member)\//, types: true },
     { to: 'home', only: /^home\/src\/(agent|my|money)\// },
-    {
-      to: 'operator',
-      from: /^web\/src\/member\/check\//,
-      only: /^operator\/src\/invoices\/fromBill\.ts$/,
-    },
     // A key in the browser trades as a home does, and is kept in the same file.
     {
       to: 'home',
@@ -102,28 +117,29 @@ export const WAYS: Readonly<Record<Room, readonly Way[]>> = {
   ],
   operator: [
     ...CLIENT_IMPORTS,
-    { to: 'rpc', from: /^operator\/src\/console\/server\//, only: /^rpc\/src\/server\/page\.ts$/ },
     { to: 'node', from: /^operator\/src\/snapshot\//, only: /^node\/src\/snapshot\// },
+    { to: 'node', from: /^operator\/src\/doctor\//, only: /^node\/src\/roles\.ts$/ },
+  ],
+  community: [
+    ...CLIENT_IMPORTS,
+    { to: 'operator' },
+    { to: 'rpc', from: /^community\/src\/console\/server\//, only: /^rpc\/src\/server\/page\.ts$/ },
     {
       to: 'node',
-      from: /^operator\/src\/(setup|backups)\//,
+      from: /^community\/src\/(setup|backups)\//,
       only: /^node\/src\/(backup|process|signer|store)\/|^node\/src\/start\.ts$/,
     },
     {
       to: 'node',
-      from: /^operator\/src\/neighbours\//,
+      from: /^community\/src\/neighbours\//,
       only: /^node\/src\/(machines\/invitations|net\/libp2p\/guest)\.ts$/,
     },
-    { to: 'node', from: /^operator\/src\/doctor\//, only: /^node\/src\/roles\.ts$/ },
-    {
-      to: 'node',
-      from: /^operator\/src\/register\//,
-      only: /^node\/src\/process\/owner\.ts$/,
-    },
+    { to: 'node', from: /^community\/src\/register\//, only: /^node\/src\/process\/owner\.ts$/ },
   ],
   lab: [
     ...CLIENT_IMPORTS,
     { to: 'operator' },
+    { to: 'community' },
     { to: 'consensus' },
     // The demo serves the web UI, experiments call the methods in process, and sizing models a
     // node.
@@ -134,6 +150,7 @@ export const WAYS: Readonly<Record<Room, readonly Way[]>> = {
   cli: [
     ...CLIENT_IMPORTS,
     { to: 'operator' },
+    { to: 'community' },
     { to: 'lab' },
     { to: 'node', from: /^cli\/src\/commands\/start\.ts$/ },
     { to: 'node', only: /^node\/src\/(backup\/(save|restore)|signer\/assertUnused)\.ts$/ },
@@ -169,8 +186,8 @@ export const PACKAGES: readonly PackageRule[] = [
   },
   {
     name: /^nodemailer$/,
-    by: /^(home\/src\/alerts|operator\/src\/mail)\//,
-    instead: 'import it in home/src/alerts and operator/src/mail only',
+    by: /^(home\/src\/alerts|community\/src\/mail)\//,
+    instead: 'import it in home/src/alerts and community/src/mail only',
   },
   {
     name: /^hyparquet-writer$/,
@@ -194,8 +211,8 @@ export const PACKAGES: readonly PackageRule[] = [
   },
   {
     name: /^(fastify|@fastify\/.*)$/,
-    by: /^(rpc\/(src\/server|test)|operator\/src\/console\/server)\//,
-    instead: 'import it in rpc/src/server and operator/src/console/server only',
+    by: /^(rpc\/(src\/server|test)|community\/src\/console\/server)\//,
+    instead: 'import it in rpc/src/server and community/src/console/server only',
   },
   {
     name: /^(commander|cli-progress)$/,

@@ -9,10 +9,10 @@ import { Community } from '../../home/test/community.js';
 import { linkTo } from '../../operator/src/connection/showPage.js';
 import { served } from '../../rpc/src/methods/serve.js';
 import { createRpcServer } from '../../rpc/src/server/server.js';
-import type { Bill } from '../../rpc/src/sharing/bill.js';
-import { renderBill } from '../../rpc/src/sharing/page.js';
+import type { Bill } from '../../bills/src/sharing/bill.js';
+import { renderBill } from '../../bills/src/sharing/page.js';
 import { stillTiming } from '../../rpc/test/server/fixture.js';
-import { GENESIS, Operator } from '../../rpc/test/sharing/operator.js';
+import { GENESIS, Operator } from '../../bills/test/operator.js';
 import { person } from '../../state/test/harness.js';
 import { noBrowser, openBrowser } from '../../test/browser.js';
 

@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { Asked } from '../../rpc/src/client/given.js';
-import type { Statement } from '../../rpc/src/statement/form.js';
+import type { Statement } from '../../bills/src/statement/form.js';
 import { printAccount } from '../../core/src/ids.js';
 import { NEWEST_VERSION } from '../../core/src/rules.js';
 import { homeChainOf } from '../../home/src/agent/homeChain.js';

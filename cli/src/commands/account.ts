@@ -26,14 +26,14 @@ import {
   provedAt,
   readEvidence,
   writeEvidence,
-} from '../../../operator/src/connection/evidence.js';
+} from '../verify/evidence.js';
 import { ownGenesisIfThere, ownGenesisOf } from '../../../operator/src/connection/ownGenesis.js';
 import { printDiagnostic, printFound, printJson, printLine } from '../../../operator/src/print.js';
 import { sends } from '../sends.js';
 import { openCentre, type SubmitOptions } from '../../../operator/src/signing/submit.js';
 import { timeOf } from '../../../operator/src/chainTime.js';
 import { accountNamed, type GivenKey, givenKey } from '../../../operator/src/signing/keyInfo.js';
-import { replacedText, replaceKey } from '../../../operator/src/members/replaceKey.js';
+import { replacedText, replaceKey } from '../../../community/src/members/replaceKey.js';
 import { printAccount } from '../../../core/src/ids.js';
 import { toJson } from '../../../rpc/src/protocol/encode.js';
 import { withSubmit } from '../options/signing.js';

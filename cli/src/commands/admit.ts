@@ -7,7 +7,7 @@ import { ProtocolError } from '../../../core/src/errors.js';
 import { asHash } from '../../../core/src/hash.js';
 import { accountIdOf, printAccount } from '../../../core/src/ids.js';
 import type { BodyOf } from '../../../core/src/tx.js';
-import { admitAgain, admitHome, listRequests } from '../../../operator/src/members/admitHome.js';
+import { admitAgain, admitHome, listRequests } from '../../../community/src/members/admitHome.js';
 import {
   energyIn,
   moneyPointed,
@@ -16,9 +16,9 @@ import {
   wholeOption,
 } from '../../../operator/src/arguments.js';
 import { openClient } from '../../../operator/src/connection/client.js';
-import { warnOfNode } from '../../../operator/src/members/feeder.js';
+import { warnOfNode } from '../../../operator/src/grid/feeder.js';
 import { givenKey } from '../../../operator/src/signing/keyInfo.js';
-import { bindMeter, type FactOptions } from '../../../operator/src/members/meterBinding.js';
+import { bindMeter, type FactOptions } from '../../../community/src/members/meterBinding.js';
 import { printDiagnostic } from '../../../operator/src/print.js';
 import { sends, type Typed } from '../sends.js';
 import {

@@ -14,7 +14,7 @@ import {
 import { energyIn, idOf, periodIn, priceIn } from '../../../operator/src/arguments.js';
 import type { Scale } from '../../../operator/src/connection/client.js';
 import { marketThatIs, periodNow } from '../../../operator/src/connection/marketNow.js';
-import { readText } from '../../../operator/src/files/read.js';
+import { readText } from '../../../formats/src/files/read.js';
 import { roundOf } from '../trading/sealedOrder.js';
 import {
   type Actor,

@@ -1,6 +1,6 @@
 // `busbar audit`: checks the books of a `sharing` market against its register.
 import type { Command } from 'commander';
-import { runAudit } from '../../../operator/src/sharing/commands.js';
+import { runAudit } from '../sharing/commands.js';
 import { withNode } from '../options/node.js';
 
 const HELP = `

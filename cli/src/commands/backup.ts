@@ -11,9 +11,9 @@ import {
   firstLineOf,
   type KeyOptions,
 } from '../../../operator/src/signing/keystore.js';
-import { checkReplaceable } from '../../../operator/src/files/overwrite.js';
+import { checkReplaceable } from '../../../formats/src/files/overwrite.js';
 import { printJson, printLine } from '../../../operator/src/print.js';
-import { backUpRegister } from '../../../operator/src/register/backup.js';
+import { backUpRegister } from '../../../community/src/register/backup.js';
 import { exportSnapshot } from '../../../operator/src/snapshot/snapshotFile.js';
 import { withNode } from '../options/node.js';
 import { withPassword } from '../options/signing.js';

@@ -3,36 +3,31 @@
 import { existsSync } from 'node:fs';
 import { extname } from 'node:path';
 import type { Command } from 'commander';
-import { rounded } from '../../../rpc/src/statement/numbers.js';
-import { LANGUAGES } from '../../../rpc/src/statement/words.js';
+import { rounded } from '../../../bills/src/statement/numbers.js';
+import { LANGUAGES } from '../../../bills/src/statement/words.js';
 import { printFixed } from '../../../core/src/decimal.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { energyIn, moneyIn, moneyPointed } from '../../../operator/src/arguments.js';
-import { booksCsv, booksJson, type BooksJson } from '../../../operator/src/billing/export.js';
+import { booksCsv, booksJson, type BooksJson } from '../../../community/src/prepaid/export.js';
 import {
   BILL_ITEMS,
   type BillItem,
   type Compared,
   compareBill,
-} from '../../../operator/src/billing/gridBill.js';
-import { writeInvoices } from '../../../operator/src/billing/invoices.js';
-import { explainNetting, listNettedMarkets } from '../../../operator/src/billing/netting.js';
-import {
-  type BooksOptions,
-  openBooks,
-  titleOf,
-  toleranceIn,
-} from '../../../operator/src/billing/open.js';
+} from '../../../community/src/prepaid/gridBill.js';
+import { writeInvoices } from '../billing/invoices.js';
+import { explainNetting, listNettedMarkets } from '../../../community/src/prepaid/netting.js';
+import { type BooksOptions, openBooks, titleOf, toleranceIn } from '../billing/open.js';
 import {
   type Counterpart,
   COUNTERPARTS,
   reconcile,
-} from '../../../operator/src/billing/reconcile.js';
+} from '../../../community/src/prepaid/reconcile.js';
 import { ENERGY_DECIMALS, scaleOf } from '../../../operator/src/connection/client.js';
-import type { Quality } from '../../../operator/src/meterChecks/gaps.js';
+import type { Quality } from '../../../community/src/meterChecks/gaps.js';
 import { printJson, printLine, printTable, ReportedFailure } from '../../../operator/src/print.js';
-import { languageOf, type LanguageOption } from '../../../operator/src/billing/spanOptions.js';
-import { writeText } from '../../../operator/src/files/write.js';
+import { languageOf, type LanguageOption } from '../../../operator/src/connection/spanOptions.js';
+import { writeText } from '../../../formats/src/files/write.js';
 import { withBooks, withTolerance } from '../options/billing.js';
 
 interface ExportOptions extends BooksOptions, LanguageOption {

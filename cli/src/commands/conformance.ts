@@ -7,7 +7,7 @@ import { parseJson } from '../../../core/src/jsonText.js';
 import { runConformance } from '../../../lab/src/conformance/run.js';
 import type { Report } from '../../../lab/src/conformance/tally.js';
 import { printJson, printLine, printTable } from '../../../operator/src/print.js';
-import { readText } from '../../../operator/src/files/read.js';
+import { readText } from '../../../formats/src/files/read.js';
 
 const HELP = `
 Supported vector formats: light, draws, call, credit, two-round, reputation, neighbourhood.

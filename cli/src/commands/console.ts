@@ -1,6 +1,6 @@
 // `busbar console`: prints and opens a one-time link to the operator's console.
 import { type Command, Option } from 'commander';
-import { runConsole } from '../../../operator/src/console/command.js';
+import { runConsole } from '../console/command.js';
 
 const HELP = `
 The link lets one person choose a name and a password, within a day. Use it to add an operator, or

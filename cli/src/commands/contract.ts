@@ -32,8 +32,8 @@ import { configOf } from '../../../operator/src/connection/marketConfig.js';
 import { fetchMarketFor, marketThatIs } from '../../../operator/src/connection/marketNow.js';
 import { printTerms, readTerms } from '../trading/listingFile.js';
 import { printJson, printLine, printTable } from '../../../operator/src/print.js';
-import { readBytes } from '../../../operator/src/files/read.js';
-import { writeText } from '../../../operator/src/files/write.js';
+import { readBytes } from '../../../formats/src/files/read.js';
+import { writeText } from '../../../formats/src/files/write.js';
 import {
   bytesOf,
   type Actor,

@@ -5,13 +5,13 @@ import { parseDecimal } from '../../../core/src/decimal.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { pointed } from '../../../operator/src/arguments.js';
 import { type Bills, compareBills, WAYS } from '../../../lab/src/data/bills.js';
-import { readData } from '../../../operator/src/data/folder.js';
-import type { DataOptions } from '../../../operator/src/data/options.js';
+import { readData } from '../../../formats/src/portal/folder.js';
+import type { DataOptions } from '../../../formats/src/portal/options.js';
 import {
   type Understood,
   understoodLines,
   understoodOf,
-} from '../../../operator/src/data/understood.js';
+} from '../../../formats/src/portal/understood.js';
 import { priceDecimalsFor } from '../../../operator/src/genesis/prices.js';
 import { kWhMinimal, moneyWords } from '../../../lab/src/demo/show.js';
 import { printJson, printLine, printTable } from '../../../operator/src/print.js';

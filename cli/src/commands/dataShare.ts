@@ -14,8 +14,8 @@ import {
   printComparison,
 } from '../../../lab/src/data/shareReport.js';
 import { SHARING_KEYS, type SharingKey } from '../../../market/src/sharing/model.js';
-import { oneOf } from '../../../operator/src/data/options.js';
-import { writeText } from '../../../operator/src/files/write.js';
+import { oneOf } from '../../../formats/src/portal/options.js';
+import { writeText } from '../../../formats/src/files/write.js';
 import { type JsonOption, printDiagnostic, printJson } from '../../../operator/src/print.js';
 import { addDataOptions } from '../options/data.js';
 

@@ -5,7 +5,7 @@ import type { Money, Price } from '../../../core/src/amount.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { MAX_FEEDER_LINES } from '../../../core/src/limits.js';
 import { flowIn, moneyIn, priceIn } from '../../../operator/src/arguments.js';
-import { type Published, publishedBy } from '../../../operator/src/members/feeder.js';
+import { type Published, publishedBy } from '../../../operator/src/grid/feeder.js';
 import { marketOf } from '../../../operator/src/connection/marketNow.js';
 import { sends } from '../sends.js';
 import {

@@ -20,8 +20,8 @@ import { joinChain, settleHome } from '../../../home/src/join/join.js';
 import type { FirstReading, House } from '../../../home/src/join/request.js';
 import type { MeterSettings } from '../../../home/src/meters/settings.js';
 import { simulatedHome } from '../../../home/src/meters/simulated.js';
-import { meterNumberIn } from '../../../operator/src/members/meterBinding.js';
-import { askForMeter } from '../../../operator/src/meters/ask.js';
+import { meterNumberIn } from '../../../community/src/members/meterBinding.js';
+import { askForMeter } from '../meters/ask.js';
 import { energyIn, pointed } from '../../../operator/src/arguments.js';
 import { askLine } from '../../../operator/src/signing/askLine.js';
 import {
@@ -30,8 +30,8 @@ import {
   passwordOf,
 } from '../../../operator/src/signing/keystore.js';
 import { printDiagnostic, printJson, printLine } from '../../../operator/src/print.js';
-import { readText } from '../../../operator/src/files/read.js';
-import { writeText } from '../../../operator/src/files/write.js';
+import { readText } from '../../../formats/src/files/read.js';
+import { writeText } from '../../../formats/src/files/write.js';
 import { withPassword } from '../options/signing.js';
 
 const HELP = `

@@ -20,8 +20,8 @@ import {
 import { type Link, openLinks } from '../../../home/src/link/link.js';
 import { requirePrepaid } from '../../../home/src/money/invoiced.js';
 import { PAYOUT_MEMO } from '../../../home/src/money/payout.js';
-import { printReference, referenceOf } from '../../../home/src/money/reference.js';
-import { parsePayee, transferCode } from '../../../home/src/money/transfer.js';
+import { printReference, referenceOf } from '../../../bills/src/payment/reference.js';
+import { parsePayee, transferCode } from '../../../bills/src/payment/transfer.js';
 import { type Genesis, readGenesis } from '../../../state/src/genesis/genesis.js';
 import { moneyIn, moneyPointed } from '../../../operator/src/arguments.js';
 import { ENERGY_DECIMALS, type Scale } from '../../../operator/src/connection/client.js';

@@ -1,7 +1,7 @@
 // `busbar import`: interval data from the DSO's files into the member register.
 import type { Command } from 'commander';
 import { wholeOption } from '../../../operator/src/arguments.js';
-import { runImport } from '../../../operator/src/register/importCommand.js';
+import { runImport } from '../register/importCommand.js';
 import { addDataOptions } from '../options/data.js';
 import { withRegister } from '../options/register.js';
 

@@ -14,7 +14,7 @@ import { readGenesis } from '../../../state/src/genesis/genesis.js';
 import { readGenesisJson, writeGenesisJson } from '../../../operator/src/genesis/genesisFile.js';
 import type { KeyOptions } from '../../../operator/src/signing/keystore.js';
 import { printJson, printLine } from '../../../operator/src/print.js';
-import { makeFolder, writeText } from '../../../operator/src/files/write.js';
+import { makeFolder, writeText } from '../../../formats/src/files/write.js';
 import { newPassword } from './keys.js';
 import { withPassword } from '../options/signing.js';
 import { wholeOption } from '../../../operator/src/arguments.js';

@@ -9,9 +9,9 @@ import type { ResultOf, RpcClient } from '../../../rpc/src/client/typedClient.js
 import { type Invited, invitationFile, invitationName } from '../../../rpc/src/client/inviting.js';
 import { energyIn, moneyPointed, pointed, wholeOption } from '../../../operator/src/arguments.js';
 import { type NodeOptions, openClient } from '../../../operator/src/connection/client.js';
-import { checkInvitee, inviteHomes } from '../../../operator/src/members/invitations.js';
-import { isName, type Member, readMembers } from '../../../operator/src/members/memberFile.js';
-import { normaliseName } from '../../../operator/src/register/members.js';
+import { checkInvitee, inviteHomes } from '../../../community/src/members/invitations.js';
+import { isName, type Member, readMembers } from '../../../community/src/members/memberFile.js';
+import { normaliseName } from '../../../community/src/register/members.js';
 import {
   printDiagnostic,
   printFound,
@@ -19,7 +19,7 @@ import {
   printLine,
   printPicture,
 } from '../../../operator/src/print.js';
-import { makeFolder, writeText } from '../../../operator/src/files/write.js';
+import { makeFolder, writeText } from '../../../formats/src/files/write.js';
 import { withNode } from '../options/node.js';
 
 const HELP = `

@@ -8,12 +8,12 @@ import { clearDocument } from '../../../market/src/file/clear.js';
 import { compareDocument } from '../../../market/src/file/compare.js';
 import { parseJson } from '../../../core/src/jsonText.js';
 import { settleDocument } from '../../../market/src/file/settle.js';
-import { atLines, readOrders } from '../../../operator/src/data/orders.js';
-import { decodeText } from '../../../operator/src/data/text.js';
+import { atLines, readOrders } from '../../../formats/src/table/orders.js';
+import { decodeText } from '../../../formats/src/table/text.js';
 import { printDiagnostic, printJson } from '../../../operator/src/print.js';
 import { printClearing, printComparison, printSettlement } from '../printMarket.js';
-import { readBytes } from '../../../operator/src/files/read.js';
-import { writeText } from '../../../operator/src/files/write.js';
+import { readBytes } from '../../../formats/src/files/read.js';
+import { writeText } from '../../../formats/src/files/write.js';
 import { registerTerms } from './marketTerms.js';
 
 const CLEAR_HELP = `

@@ -1,8 +1,8 @@
 // `busbar members`: the member register, which is off the chain.
 import type { Command } from 'commander';
 import { wholeOption } from '../../../operator/src/arguments.js';
-import { oneOf } from '../../../operator/src/data/options.js';
-import * as run from '../../../operator/src/register/memberCommands.js';
+import { oneOf } from '../../../formats/src/portal/options.js';
+import * as run from '../register/memberCommands.js';
 import { withRegister } from '../options/register.js';
 
 const IMPORT_HELP = `

@@ -11,9 +11,9 @@ import {
   type NodeOptions,
   openClient,
 } from '../../../operator/src/connection/client.js';
-import { STALL_ADVICE } from '../../../operator/src/meterChecks/gaps.js';
-import { fetchStalls } from '../../../operator/src/meterChecks/meters.js';
-import { resolveMeter } from '../../../operator/src/members/chainNumber.js';
+import { STALL_ADVICE } from '../../../community/src/meterChecks/gaps.js';
+import { fetchStalls } from '../../../community/src/meterChecks/meters.js';
+import { resolveMeter } from '../../../community/src/members/chainNumber.js';
 import { SIGNERS } from '../../../operator/src/meters/words.js';
 import { printJson, printLine, printFound, printTable } from '../../../operator/src/print.js';
 import { sends, type Typed } from '../sends.js';

@@ -18,9 +18,9 @@ import {
   makeOf,
   type MakeOptions,
   meterNumberIn,
-} from '../../../operator/src/members/meterBinding.js';
-import { prepareNumber } from '../../../operator/src/members/chainNumber.js';
-import { readMeterBook } from '../../../operator/src/members/meterBook.js';
+} from '../../../community/src/members/meterBinding.js';
+import { prepareNumber } from '../../../community/src/members/chainNumber.js';
+import { readMeterBook } from '../../../community/src/members/meterBook.js';
 import { needKind } from '../../../operator/src/connection/rulesOfChain.js';
 import {
   type Actor,

@@ -1,38 +1,33 @@
 // `busbar meter list|compare`: which meters are silent, and which have counted something else than
 // the grid company says.
 import type { Command } from 'commander';
-import { added } from '../../../rpc/src/statement/compose.js';
-import type { Sum } from '../../../rpc/src/statement/figures.js';
+import { added } from '../../../bills/src/statement/compose.js';
+import type { Sum } from '../../../bills/src/statement/figures.js';
 import { largest } from '../../../core/src/amount.js';
 import { printFixed } from '../../../core/src/decimal.js';
 import { normaliseMeterNumber } from '../../../core/src/meterNumber.js';
 import { DAY_MS } from '../../../core/src/time.js';
-import type { Member } from '../../../operator/src/billing/collect.js';
-import { BILLED_WH, isBeyond } from '../../../operator/src/billing/gridBill.js';
-import {
-  type BooksOptions,
-  openBooks,
-  titleOf,
-  toleranceIn,
-} from '../../../operator/src/billing/open.js';
+import type { Member } from '../../../community/src/prepaid/collect.js';
+import { BILLED_WH, isBeyond } from '../../../community/src/prepaid/gridBill.js';
+import { type BooksOptions, openBooks, titleOf, toleranceIn } from '../billing/open.js';
 import { timeOf } from '../../../operator/src/chainTime.js';
 import {
   ENERGY_DECIMALS,
   type NodeOptions,
   openClient,
 } from '../../../operator/src/connection/client.js';
-import { STALL_ADVICE } from '../../../operator/src/meterChecks/gaps.js';
+import { STALL_ADVICE } from '../../../community/src/meterChecks/gaps.js';
 import {
   type CompanyCount,
   readCompanyFile,
-} from '../../../operator/src/meterChecks/companyFile.js';
+} from '../../../community/src/meterChecks/companyFile.js';
 import {
   fetchStalls,
   metersOf,
   missedBy,
   type NamedMeter,
-} from '../../../operator/src/meterChecks/meters.js';
-import { readMeterBook } from '../../../operator/src/members/meterBook.js';
+} from '../../../community/src/meterChecks/meters.js';
+import { readMeterBook } from '../../../community/src/members/meterBook.js';
 import { SIGNERS } from '../../../operator/src/meters/words.js';
 import {
   type JsonOption,

@@ -9,7 +9,7 @@ import { Counter } from '../../../home/src/meters/counter.js';
 import type { Meter, MeterShows } from '../../../home/src/meters/meter.js';
 import { openMeter } from '../../../home/src/meters/open.js';
 import { wholeNumber } from '../../../operator/src/arguments.js';
-import { toleranceIn } from '../../../operator/src/billing/open.js';
+import { toleranceIn } from '../billing/open.js';
 import { timeOf } from '../../../operator/src/chainTime.js';
 import {
   type NodeOptions,
@@ -21,8 +21,8 @@ import {
   FeederCheck,
   findingText,
   reportOf,
-} from '../../../operator/src/meterChecks/feeder.js';
-import { metersOf, type NamedMeter, timesOf } from '../../../operator/src/meterChecks/meters.js';
+} from '../../../community/src/meterChecks/feeder.js';
+import { metersOf, type NamedMeter, timesOf } from '../../../community/src/meterChecks/meters.js';
 import { readMeterFile } from '../../../operator/src/meters/file.js';
 import {
   type JsonOption,

@@ -8,7 +8,7 @@ import {
   gapLines,
   gapsOf,
   qualityText,
-} from '../../../operator/src/meterChecks/gaps.js';
+} from '../../../community/src/meterChecks/gaps.js';
 import { printJson, printLine } from '../../../operator/src/print.js';
 import { withAccount } from '../options/account.js';
 

@@ -1,10 +1,10 @@
 // `busbar points topups`, `payouts`: what homes pay in at a bank, and want to have paid out, for
 // all of them at once. Options and help are here; the work is done in ../bank.
 import { type Command, Option } from 'commander';
-import { DECIMAL_MARKS } from '../../../operator/src/bank/amount.js';
-import { DATE_ORDERS } from '../../../operator/src/bank/date.js';
-import { redeemPayouts } from '../../../operator/src/bank/payouts.js';
-import { issueTopups } from '../../../operator/src/bank/topups.js';
+import { DECIMAL_MARKS } from '../../../formats/src/bank/amount.js';
+import { DATE_ORDERS } from '../../../formats/src/bank/date.js';
+import { redeemPayouts } from '../../../community/src/bank/payouts.js';
+import { issueTopups } from '../../../community/src/bank/topups.js';
 import { withSubmit } from '../options/signing.js';
 import { wholeOption } from '../../../operator/src/arguments.js';
 

@@ -1,6 +1,6 @@
 // `busbar regulator`: the regulator's overview (settlement 11).
 import type { Command } from 'commander';
-import { printOverview } from '../../../operator/src/regulator/overview.js';
+import { printOverview } from '../regulator/overview.js';
 import { withNode } from '../options/node.js';
 
 export function register(program: Command): void {

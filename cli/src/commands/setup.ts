@@ -1,7 +1,7 @@
 // `busbar setup`: a community on this one machine, from a few answers to its console.
 import { type Command, Option } from 'commander';
 import { wholeOption } from '../../../operator/src/arguments.js';
-import type { SetUpOptions } from '../../../operator/src/setup/command.js';
+import type { SetUpOptions } from '../setup/command.js';
 
 const HELP = `
 At a terminal it asks for what is missing. An existing community is never overwritten: it is started
@@ -59,10 +59,10 @@ export function register(program: Command): void {
     .addHelpText('after', HELP)
     .action(async (options: SetUpOptions & { readonly join?: string }) => {
       if (options.join !== undefined) {
-        const { runJoin } = await import('../../../operator/src/neighbours/command.js');
+        const { runJoin } = await import('../neighbours/command.js');
         return runJoin(options.join, options);
       }
-      const { runSetUp } = await import('../../../operator/src/setup/command.js');
+      const { runSetUp } = await import('../setup/command.js');
       await runSetUp(options);
     });
 }

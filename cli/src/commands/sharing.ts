@@ -1,6 +1,6 @@
 // `busbar sharing`: the operator's books of a `sharing` market, from set-up to the members' bills.
 import type { Command } from 'commander';
-import * as run from '../../../operator/src/sharing/commands.js';
+import * as run from '../sharing/commands.js';
 import { withNode } from '../options/node.js';
 import { withRegister } from '../options/register.js';
 import { withKey } from '../options/signing.js';

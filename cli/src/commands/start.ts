@@ -3,8 +3,8 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { type Command, Option } from 'commander';
 import { ProtocolError } from '../../../core/src/errors.js';
-import { findDefaultDir } from '../../../operator/src/setup/defaultDir.js';
-import { holdYoungGeneration } from '../../../operator/src/setup/garbage.js';
+import { findDefaultDir } from '../../../community/src/setup/defaultDir.js';
+import { holdYoungGeneration } from '../../../community/src/setup/garbage.js';
 import { type KeyOptions, passwordGiven } from '../../../operator/src/signing/keystore.js';
 import { withPassword } from '../options/signing.js';
 
@@ -57,7 +57,7 @@ export function register(program: Command): void {
       const config = findConfigFiles(options);
       holdYoungGeneration();
       // The other commands start in a fraction of the time without the node.
-      const { runNodes } = await import('../../../operator/src/setup/runNodes.js');
+      const { runNodes } = await import('../../../community/src/setup/runNodes.js');
       // Nobody is asked: a node also starts where no person is.
       const status = await runNodes(config, { password: passwordGiven(options) });
       // Sockets of a library may linger; everything that matters is on the disk.

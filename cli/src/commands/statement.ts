@@ -1,17 +1,17 @@
 // `busbar statement`: what a household used, sold and paid in a span of time, as a page to print, a
 // table or JSON, each figure with its proof.
 import type { Command } from 'commander';
-import { buildStatement } from '../../../rpc/src/statement/build.js';
-import { checkStatement } from '../../../rpc/src/statement/check.js';
-import { edgesOf } from '../../../rpc/src/statement/compose.js';
-import type { Statement } from '../../../rpc/src/statement/form.js';
-import { sealOf } from '../../../rpc/src/statement/page.js';
-import { limitToMeter, STAGES, splitSum } from '../../../rpc/src/statement/parts.js';
-import { PART_WORDS } from '../../../rpc/src/statement/partWords.js';
-import { spanWritten } from '../../../rpc/src/statement/dates.js';
-import { written } from '../../../rpc/src/statement/numbers.js';
-import { localText, rowsOf } from '../../../rpc/src/statement/span.js';
-import { LANGUAGES } from '../../../rpc/src/statement/words.js';
+import { buildStatement } from '../../../bills/src/statement/build.js';
+import { checkStatement } from '../../../bills/src/statement/check.js';
+import { edgesOf } from '../../../bills/src/statement/compose.js';
+import type { Statement } from '../../../bills/src/statement/form.js';
+import { sealOf } from '../../../bills/src/statement/page.js';
+import { limitToMeter, STAGES, splitSum } from '../../../bills/src/statement/parts.js';
+import { PART_WORDS } from '../../../bills/src/statement/partWords.js';
+import { spanWritten } from '../../../bills/src/statement/dates.js';
+import { written } from '../../../bills/src/statement/numbers.js';
+import { localText, rowsOf } from '../../../bills/src/statement/span.js';
+import { LANGUAGES } from '../../../bills/src/statement/words.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { readSettings } from '../../../home/src/folder/settings.js';
 import {
@@ -20,7 +20,7 @@ import {
   type PageOptions,
 } from '../../../operator/src/connection/accountPage.js';
 import { homeOf } from '../../../operator/src/connection/client.js';
-import { gapsOf, qualityText } from '../../../operator/src/meterChecks/gaps.js';
+import { gapsOf, qualityText } from '../../../community/src/meterChecks/gaps.js';
 import { ownGenesisIfThere } from '../../../operator/src/connection/ownGenesis.js';
 import { omitWhoTold } from '../../../operator/src/connection/ownHome.js';
 import { printDiagnostic, printJson, printLine } from '../../../operator/src/print.js';
@@ -29,7 +29,7 @@ import {
   languageOf,
   spanOf,
   type SpanOptions,
-} from '../../../operator/src/billing/spanOptions.js';
+} from '../../../operator/src/connection/spanOptions.js';
 import { formOf, writeStatement } from '../../../operator/src/files/statementFile.js';
 import { withAccount } from '../options/account.js';
 import { withSpan } from '../options/billing.js';

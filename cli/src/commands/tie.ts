@@ -9,7 +9,7 @@ import {
   relayTie,
   squareTie,
   type TieOptions,
-} from '../../../operator/src/ties/commands.js';
+} from '../ties/commands.js';
 import { withNode } from '../options/node.js';
 import { withKey, withSubmit } from '../options/signing.js';
 

@@ -19,7 +19,7 @@ import type { SubmitOptions } from '../../../operator/src/signing/submit.js';
 import { blocksIn, paceOf } from '../upgrade/height.js';
 import { installIn, type NodeFolders, readAll } from '../upgrade/install.js';
 import { targetOf } from '../upgrade/target.js';
-import { writeText } from '../../../operator/src/files/write.js';
+import { writeText } from '../../../formats/src/files/write.js';
 import { withNode } from '../options/node.js';
 import { withKey, withSubmit } from '../options/signing.js';
 

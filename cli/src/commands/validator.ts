@@ -7,7 +7,7 @@ import { ProtocolError } from '../../../core/src/errors.js';
 import { accountIdOf, type AccountId, parseAccount, printAccount } from '../../../core/src/ids.js';
 import { type NodeOptions, openClient } from '../../../operator/src/connection/client.js';
 import { consentIn, consentText, openHousehold } from '../../../operator/src/governance/credit.js';
-import { proposeElection, showElection } from '../../../operator/src/governance/election.js';
+import { proposeElection, showElection } from '../governance/election.js';
 import { accountNamed } from '../../../operator/src/signing/keyInfo.js';
 import { type KeyOptions, openSigner } from '../../../operator/src/signing/keystore.js';
 import { ownNode } from '../../../operator/src/connection/ownNode.js';
@@ -70,7 +70,7 @@ export function register(program: Command): void {
     .option('--yes', 'do not ask for confirmation')
     .addHelpText('after', PROMOTE_HELP)
     .action(async (names: string[], options: SubmitOptions) => {
-      const { promoteMachines } = await import('../../../operator/src/neighbours/promote.js');
+      const { promoteMachines } = await import('../neighbours/promote.js');
       await promoteMachines(names, options);
     });
   withKey(withNode(validator.command('consent')))

@@ -2,7 +2,7 @@
 import type { Command } from 'commander';
 import { checkEvidence, type Shown } from '../../../rpc/src/client/evidence.js';
 import { showLine } from '../../../rpc/src/methods/show.js';
-import { localText } from '../../../rpc/src/statement/span.js';
+import { localText } from '../../../bills/src/statement/span.js';
 import { fromHex, toHex } from '../../../core/src/bytes.js';
 import { tryDecode } from '../../../core/src/codec/codec.js';
 import { ProtocolError } from '../../../core/src/errors.js';
@@ -11,19 +11,14 @@ import { MAX_LEAF_BYTES } from '../../../core/src/limits.js';
 import { toJson } from '../../../rpc/src/protocol/encode.js';
 import { TABLES } from '../../../state/src/schema.js';
 import type { Table } from '../../../state/src/table.js';
-import { evidenceIn, printProved, provedAt } from '../../../operator/src/connection/evidence.js';
+import { evidenceIn, printProved, provedAt } from '../verify/evidence.js';
 import {
   type GenesisPlace,
   ownGenesisIfThere,
   ownGenesisOf,
 } from '../../../operator/src/connection/ownGenesis.js';
 import { printJson, printLine, ReportedFailure } from '../../../operator/src/print.js';
-import {
-  type BillOptions,
-  findBillFile,
-  isPdfFile,
-  reportBill,
-} from '../../../operator/src/files/billFile.js';
+import { type BillOptions, findBillFile, isPdfFile, reportBill } from '../verify/billFile.js';
 import { addDataOptions } from '../options/data.js';
 import { checkFile, statementIn } from '../../../operator/src/files/statementFile.js';
 
@@ -72,7 +67,7 @@ export function register(program: Command): void {
 
 async function verify(file: string, options: VerifyOptions): Promise<void> {
   if (isPdfFile(file)) {
-    const { reportPdf } = await import('../../../operator/src/invoicePdf/verify.js');
+    const { reportPdf } = await import('../verify/invoicePdf.js');
     const isNamed = (options.header ?? options.dir ?? options.config) !== undefined;
     const trust = isNamed ? findTrust(options) : ownGenesisIfThere(options)?.statement;
     return reportPdf(file, trust, options);

@@ -5,7 +5,7 @@ import {
   oneOf,
   zoneOption,
   unitOption,
-} from '../../../operator/src/data/options.js';
+} from '../../../formats/src/portal/options.js';
 
 export const addDataOptions = (command: Command): Command =>
   command

@@ -1,6 +1,6 @@
 // The options of commands that work on the member register and need no running node.
 import { type Command, Option } from 'commander';
-import { findRegisterDir } from '../../../operator/src/members/meterBook.js';
+import { findRegisterDir } from '../../../community/src/members/meterBook.js';
 
 export const withRegister = (command: Command): Command =>
   command

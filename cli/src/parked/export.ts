@@ -9,7 +9,7 @@ import { readGenesis } from '../../../state/src/genesis/genesis.js';
 import { type NodeOptions, openClient } from '../../../operator/src/connection/client.js';
 import { readGenesisJson } from '../../../operator/src/genesis/genesisFile.js';
 import { programVersion } from '../../../operator/src/installation.js';
-import { checkReplaceable } from '../../../operator/src/files/overwrite.js';
+import { checkReplaceable } from '../../../formats/src/files/overwrite.js';
 import {
   type JsonOption,
   printDiagnostic,

@@ -3,8 +3,8 @@
 import { existsSync, renameSync } from 'node:fs';
 import { z } from 'zod';
 import { ProtocolError } from '../../../core/src/errors.js';
-import { readText } from '../../../operator/src/files/read.js';
-import { writeText } from '../../../operator/src/files/write.js';
+import { readText } from '../../../formats/src/files/read.js';
+import { writeText } from '../../../formats/src/files/write.js';
 
 const MAX_BID_FILE_BYTES = 1 << 22;
 /** Older openings are of no use to anybody. */

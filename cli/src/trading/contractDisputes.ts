@@ -2,7 +2,7 @@
 import type { Command } from 'commander';
 import { type NodeOptions, openClient } from '../../../operator/src/connection/client.js';
 import { printJson, printLine, printTable } from '../../../operator/src/print.js';
-import { printDeliveries } from '../../../operator/src/regulator/deliveries.js';
+import { printDeliveries } from '../regulator/deliveries.js';
 import { withPages } from '../options/account.js';
 import { withNode } from '../options/node.js';
 

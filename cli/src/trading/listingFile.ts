@@ -13,7 +13,7 @@ import { asHash } from '../../../core/src/hash.js';
 import { parseAccount, printAccount } from '../../../core/src/ids.js';
 import type { ListingTerms } from '../../../core/src/listing.js';
 import { CONTRACT_SOURCES } from '../../../core/src/sources.js';
-import { readText } from '../../../operator/src/files/read.js';
+import { readText } from '../../../formats/src/files/read.js';
 import { bytesOf } from '../../../operator/src/signing/submit.js';
 
 const MAX_LISTING_FILE_BYTES = 1 << 16;

@@ -8,7 +8,7 @@ import { writeDurably } from '../folder/durable.js';
 import { changeSettings, readSettings } from '../folder/settings.js';
 import { readFirstValue } from '../meters/firstValue.js';
 import { type MeterSettings, meterForm } from '../meters/settings.js';
-import { parsePayee } from '../money/transfer.js';
+import { parsePayee } from '../../../bills/src/payment/transfer.js';
 import type { Gauge } from '../run/gauge.js';
 import type { MeterTrial, SetupKeeper } from './methods.js';
 

@@ -9,7 +9,7 @@ import { DAY_MS, HOUR_MS } from '../../../core/src/time.js';
 import type { IndexPart } from '../../../market/src/sharing/prices.js';
 import { bytesOf } from '../../../rpc/src/client/transactions.js';
 import type { ResultOf, RpcClient } from '../../../rpc/src/client/typedClient.js';
-import { createLocalDay } from '../../../rpc/src/sharing/calendar.js';
+import { createLocalDay } from '../../../bills/src/sharing/calendar.js';
 import type { CommunityHour, CommunityPast } from './forecast.js';
 
 export type Caller = Pick<RpcClient, 'call'>;

@@ -15,7 +15,7 @@ import { DAY_MS } from '../../../core/src/time.js';
 import { findTariff } from '../../../market/src/sharing/invoice.js';
 import type { LocalDay } from '../../../market/src/sharing/model.js';
 import { computeCost, type IndexPart } from '../../../market/src/sharing/prices.js';
-import { createLocalDay, findLocalDay } from '../../../rpc/src/sharing/calendar.js';
+import { createLocalDay, findLocalDay } from '../../../bills/src/sharing/calendar.js';
 import { SLOT_MS, type SlotTariff } from './signal.js';
 
 export interface PrepaidTerms {

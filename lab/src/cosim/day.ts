@@ -6,7 +6,7 @@ import { parseJson } from '../../../core/src/jsonText.js';
 import type { Customer } from '../powerFlow/feeder.js';
 import { powerIn, type Span } from '../powerFlow/shape.js';
 import { bell, between, chance } from '../../../home/src/agent/draw.js';
-import { readText } from '../../../operator/src/files/read.js';
+import { readText } from '../../../formats/src/files/read.js';
 
 export const STEP_MINUTES = 5;
 export const STEP_HOURS = STEP_MINUTES / 60;

@@ -9,7 +9,7 @@ import { type HomeProfile, meterHome, type Profiles, wholeWh } from '../demo/pro
 import { type Day, type HomeDay, STEP_HOURS, STEPS_PER_DAY } from './day.js';
 import { type DeviceCounts, describeFlexibleCars, listDevices, type Taken } from './devices.js';
 import type { Drawn } from './marketSide.js';
-import { RAW_DECIMALS } from '../../../operator/src/data/quantity.js';
+import { RAW_DECIMALS } from '../../../formats/src/table/quantity.js';
 
 const STEP_MS = STEP_HOURS * HOUR_MS;
 const MIDNIGHT_MS = Math.floor(GENERATED_START_MS / DAY_MS) * DAY_MS;

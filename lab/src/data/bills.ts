@@ -6,11 +6,11 @@ import { ProtocolError } from '../../../core/src/errors.js';
 import { DAY_MS } from '../../../core/src/time.js';
 import { shareDay, shareMetered, type Tariffs } from '../demo/sharing.js';
 import type { Profiles } from '../demo/profiles.js';
-import { dayStart, localDayOf } from '../../../operator/src/data/calendar.js';
+import { dayStart, localDayOf } from '../../../formats/src/table/calendar.js';
 import { profilesOfDay } from './day.js';
-import type { Data } from '../../../operator/src/data/folder.js';
-import { spanOf } from '../../../operator/src/data/gaps.js';
-import type { Fill } from '../../../operator/src/data/options.js';
+import type { Data } from '../../../formats/src/portal/folder.js';
+import { spanOf } from '../../../formats/src/portal/gaps.js';
+import type { Fill } from '../../../formats/src/portal/options.js';
 
 export const WAYS = ['gridOnly', 'static', 'dynamic', 'metered'] as const;
 /** Base units of money, below 0 what the home gets. */

@@ -10,12 +10,12 @@ import {
   type Profiles,
   resample,
 } from '../demo/profiles.js';
-import { dayStart, localDayOf } from '../../../operator/src/data/calendar.js';
-import type { Data } from '../../../operator/src/data/folder.js';
-import { filled, gapsOf, type Span, spanOf } from '../../../operator/src/data/gaps.js';
-import type { Fill } from '../../../operator/src/data/options.js';
-import type { HomeSeries } from '../../../operator/src/data/series.js';
-import { localText } from '../../../operator/src/data/understood.js';
+import { dayStart, localDayOf } from '../../../formats/src/table/calendar.js';
+import type { Data } from '../../../formats/src/portal/folder.js';
+import { filled, gapsOf, type Span, spanOf } from '../../../formats/src/portal/gaps.js';
+import type { Fill } from '../../../formats/src/portal/options.js';
+import type { HomeSeries } from '../../../formats/src/portal/series.js';
+import { localText } from '../../../formats/src/portal/understood.js';
 
 export interface DayOptions {
   /** Counts from 1. */

@@ -10,8 +10,8 @@ import {
 } from '../../../market/src/sharing/allocate.js';
 import type { Direction, PointValues, SharingKey } from '../../../market/src/sharing/model.js';
 import { largestRemainder } from '../../../market/src/shares.js';
-import type { DataOptions } from '../../../operator/src/data/options.js';
-import { readIntervalFiles } from '../../../operator/src/intervals/read.js';
+import type { DataOptions } from '../../../formats/src/portal/options.js';
+import { readIntervalFiles } from '../../../formats/src/intervals/read.js';
 import { createPointGrid, type PointGrid } from './sharingPoints.js';
 import { FACTORS, RANKS, readPointTable, SHARES } from './sharingTables.js';
 import { suggestFractions } from './staticShares.js';

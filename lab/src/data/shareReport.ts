@@ -1,5 +1,5 @@
 // The tables and the plot of `busbar data share`.
-import { csvText } from '../../../operator/src/files/csvOut.js';
+import { csvText } from '../../../formats/src/files/csvOut.js';
 import { printLine, printTable } from '../../../operator/src/print.js';
 import { svgOf } from '../results/chart.js';
 import type { Allocation, KeyComparison } from './share.js';

@@ -3,9 +3,9 @@ import { largest } from '../../../core/src/amount.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { MINUTE_MS } from '../../../core/src/time.js';
 import type { Direction } from '../../../market/src/sharing/model.js';
-import { AS_WRITTEN } from '../../../operator/src/data/calendar.js';
-import type { IntervalFile, IntervalSeries } from '../../../operator/src/intervals/series.js';
-import { normalisePoint } from '../../../operator/src/register/points.js';
+import { AS_WRITTEN } from '../../../formats/src/table/calendar.js';
+import type { IntervalFile, IntervalSeries } from '../../../formats/src/intervals/series.js';
+import { normalisePoint } from '../../../community/src/register/points.js';
 
 const INTERVAL_MS = 15 * MINUTE_MS;
 const QUALITY_RANKS = { provisional: 0, substitute: 1, measured: 2 } as const;

@@ -3,9 +3,9 @@ import { PPM } from '../../../core/src/amount.js';
 import { parseDecimal } from '../../../core/src/decimal.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { MAX_TARIFF_FILE_BYTES } from '../../../core/src/limits.js';
-import { decodeText } from '../../../operator/src/data/text.js';
-import { readBytes } from '../../../operator/src/files/read.js';
-import { readCsvRows } from '../../../operator/src/sharing/csvRows.js';
+import { decodeText } from '../../../formats/src/table/text.js';
+import { readBytes } from '../../../formats/src/files/read.js';
+import { readCsvRows } from '../../../formats/src/table/csvRows.js';
 
 interface Table<T> {
   readonly column: 'share' | 'rank' | 'factor';

@@ -4,8 +4,8 @@
 import { largest, sumOf } from '../../../core/src/amount.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import type { MarketConfig } from '../../../core/src/markets.js';
-import { FeederCheck, type Finding, reportOf } from '../../../operator/src/meterChecks/feeder.js';
-import { metersOf } from '../../../operator/src/meterChecks/meters.js';
+import { FeederCheck, type Finding, reportOf } from '../../../community/src/meterChecks/feeder.js';
+import { metersOf } from '../../../community/src/meterChecks/meters.js';
 import type { Homes } from './homes.js';
 import type { NodePool } from './pool.js';
 import type { Profiles } from './profiles.js';

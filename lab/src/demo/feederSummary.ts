@@ -5,7 +5,7 @@ import type { Caller } from '../../../home/src/agent/news.js';
 import { lineFault } from '../../../market/src/grid/faults.js';
 import { type Flows, flowsWith } from '../../../market/src/grid/flow.js';
 import type { Grid, LineData } from '../../../market/src/grid/tree.js';
-import type { Finding } from '../../../operator/src/meterChecks/feeder.js';
+import type { Finding } from '../../../community/src/meterChecks/feeder.js';
 import type { PeriodLines } from './lineHistory.js';
 import type { FeederWatch } from './feederWatch.js';
 import type { Deal, Places } from './places.js';

@@ -6,7 +6,7 @@ import { ProtocolError } from '../../../core/src/errors.js';
 import type { Grid } from '../../../market/src/grid/tree.js';
 import type { Genesis } from '../../../state/src/genesis/genesis.js';
 import { gridsOf } from '../../../state/src/markets/reputation/network.js';
-import { type Finding, findingText } from '../../../operator/src/meterChecks/feeder.js';
+import { type Finding, findingText } from '../../../community/src/meterChecks/feeder.js';
 import { computeFlows, type FlowSource } from '../../../operator/src/grid/branches.js';
 import { GridProgram, type GridProgramOptions } from '../../../operator/src/grid/program.js';
 import { HOUR_MS } from '../../../core/src/time.js';

@@ -3,7 +3,7 @@
 // Invented, not measured: for trying the product without anybody's data.
 import { bell, between, chance } from '../../../home/src/agent/draw.js';
 import { cutProfiles, meterHome, PROFILE_MS, type Profiles, type RawHome } from './profiles.js';
-import { RAW_DECIMALS } from '../../../operator/src/data/quantity.js';
+import { RAW_DECIMALS } from '../../../formats/src/table/quantity.js';
 
 export interface GenerateOptions {
   readonly seed: number;

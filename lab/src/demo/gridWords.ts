@@ -1,5 +1,5 @@
 // The feeder and the auctioneers of a run as tables for people, and as parts of its JSON document.
-import { findingText } from '../../../operator/src/meterChecks/feeder.js';
+import { findingText } from '../../../community/src/meterChecks/feeder.js';
 import type { Column } from '../../../operator/src/print.js';
 import type { Auctioneer } from './auctioneers.js';
 import {

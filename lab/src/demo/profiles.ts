@@ -5,7 +5,7 @@
 import { sumOf } from '../../../core/src/amount.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import type { Described } from '../../../home/src/devices/equipment.js';
-import { RAW_DECIMALS } from '../../../operator/src/data/quantity.js';
+import { RAW_DECIMALS } from '../../../formats/src/table/quantity.js';
 
 /** What the registers of a meter count in each period, Wh. */
 export interface Flows {

@@ -13,8 +13,8 @@ import { TRADING_MECHANISMS } from '../../../core/src/markets.js';
 import { type Forecast, ownForecast } from '../../../home/src/agent/forecast.js';
 import type { Strategy } from '../../../home/src/agent/strategy.js';
 import { functionIn } from '../../../home/src/own.js';
-import { columnsOption, unitOption, zoneOption } from '../../../operator/src/data/options.js';
-import { readToml } from '../../../operator/src/files/tomlFile.js';
+import { columnsOption, unitOption, zoneOption } from '../../../formats/src/portal/options.js';
+import { readToml } from '../../../formats/src/files/tomlFile.js';
 import { hasTrait } from '../../../core/src/mechanismTraits.js';
 
 /** A text that an option of `busbar demo` reads. */

@@ -7,7 +7,7 @@ import { MAX_FEEDER_FILE_BYTES } from '../../../core/src/limits.js';
 import { listBuses, parseFeederFile } from '../../../operator/src/grid/feederFile.js';
 import type { Fields } from '../../../state/src/genesis/fields.js';
 import type { FeederLine } from '../../../state/src/markets/reputation/tables.js';
-import { readText } from '../../../operator/src/files/read.js';
+import { readText } from '../../../formats/src/files/read.js';
 import { scriptFeeder } from './scriptLayout.js';
 import { hasTrait } from '../../../core/src/mechanismTraits.js';
 

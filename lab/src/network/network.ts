@@ -5,7 +5,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { noteChecked } from '../../../node/src/process/checkedGenesis.js';
 import { PROGRAM } from '../../../operator/src/installation.js';
-import { makeFolder } from '../../../operator/src/files/write.js';
+import { makeFolder } from '../../../formats/src/files/write.js';
 import type { Genesis } from '../../../state/src/genesis/genesis.js';
 import { readGenesis } from '../../../state/src/genesis/genesis.js';
 import { clientOf, type NodeEndpoint } from './client.js';

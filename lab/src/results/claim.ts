@@ -4,7 +4,7 @@ import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { readTextFile } from '../../../node/src/textFile.js';
-import { makeFolder } from '../../../operator/src/files/write.js';
+import { makeFolder } from '../../../formats/src/files/write.js';
 
 export const PAGE = 'index.html';
 /** In the head of each page of results. */

@@ -1,8 +1,8 @@
 // A result as files: a CSV file for each table, an SVG file for each chart, and a page with all.
 import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
-import { type Cell, csvText } from '../../../operator/src/files/csvOut.js';
-import { writeText } from '../../../operator/src/files/write.js';
+import { type Cell, csvText } from '../../../formats/src/files/csvOut.js';
+import { writeText } from '../../../formats/src/files/write.js';
 import { svgOf } from './chart.js';
 import { claimFolder, MARK, PAGE } from './claim.js';
 import { escapeHtml, renderPage, renderTable } from './html.js';

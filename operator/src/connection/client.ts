@@ -13,7 +13,7 @@ import {
 import { loadOptions } from '../../../node/src/config.js';
 import { readTokens } from '../../../node/src/query/tokens.js';
 import { clientOfHome, isHome } from './ownHome.js';
-import { readText } from '../files/read.js';
+import { readText } from '../../../formats/src/files/read.js';
 import { networkPaths, readJson } from './networkPaths.js';
 
 export interface NodeOptions {

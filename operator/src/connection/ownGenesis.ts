@@ -3,8 +3,8 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import type { KnownChain } from '../../../rpc/src/client/evidence.js';
-import type { KnownGenesis } from '../../../rpc/src/statement/check.js';
-import { knownGenesis } from '../../../rpc/src/statement/known.js';
+import type { KnownGenesis } from '../../../bills/src/statement/check.js';
+import { knownGenesis } from '../../../bills/src/statement/known.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { trustedGenesis } from '../../../light/src/start.js';
 import { loadOptions } from '../../../node/src/config.js';

@@ -10,9 +10,9 @@ import { supports } from '../../../core/src/rules.js';
 import { hasTrait, takesMeters } from '../../../core/src/mechanismTraits.js';
 import { isUnknownMethod } from '../../../rpc/src/client/http.js';
 import type { ResultOf, RpcClient } from '../../../rpc/src/client/typedClient.js';
-import { toldBy } from '../../../rpc/src/statement/known.js';
-import { clockIn } from '../../../rpc/src/statement/span.js';
-import { spanOf } from '../billing/spanOptions.js';
+import { toldBy } from '../../../bills/src/statement/known.js';
+import { clockIn } from '../../../bills/src/statement/span.js';
+import { spanOf } from '../connection/spanOptions.js';
 import { moneyOf, type Parameters } from '../connection/client.js';
 import {
   type ExportState,

@@ -6,7 +6,7 @@ import { fileWriter, ParquetWriter, type SchemaElement } from 'hyparquet-writer'
 import { ProtocolError } from '../../../core/src/errors.js';
 import { EXPORT_BUFFER_ROWS } from '../../../core/src/limits.js';
 import { makeDirectory, syncDirectory } from '../../../node/src/directory.js';
-import { clockIn } from '../../../rpc/src/statement/span.js';
+import { clockIn } from '../../../bills/src/statement/span.js';
 import { namePartFiles } from './folder.js';
 import {
   type Cell,

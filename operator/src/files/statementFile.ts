@@ -1,16 +1,16 @@
-// Files with statements (rpc/src/statement): JSON, a page to print, a table for spreadsheets.
+// Files with statements (bills/src/statement): JSON, a page to print, a table for spreadsheets.
 import { extname } from 'node:path';
-import { type Checked, checkStatement } from '../../../rpc/src/statement/check.js';
-import { type Fault, type Statement, STATEMENT_FORM } from '../../../rpc/src/statement/form.js';
-import { embeddedIn } from '../../../rpc/src/statement/markup.js';
-import { type Seal, sealOf, statementPage } from '../../../rpc/src/statement/page.js';
-import { pageFaults } from '../../../rpc/src/statement/pageFaults.js';
-import { statementCsv } from '../../../rpc/src/statement/table.js';
-import type { Language } from '../../../rpc/src/statement/words.js';
-import { readPageTemplate } from '../../../rpc/src/templates/versions.js';
+import { type Checked, checkStatement } from '../../../bills/src/statement/check.js';
+import { type Fault, type Statement, STATEMENT_FORM } from '../../../bills/src/statement/form.js';
+import { embeddedIn } from '../../../bills/src/statement/markup.js';
+import { type Seal, sealOf, statementPage } from '../../../bills/src/statement/page.js';
+import { pageFaults } from '../../../bills/src/statement/pageFaults.js';
+import { statementCsv } from '../../../bills/src/statement/table.js';
+import type { Language } from '../../../bills/src/statement/words.js';
+import { readPageTemplate } from '../../../bills/src/templates/versions.js';
 import { ProtocolError } from '../../../core/src/errors.js';
-import { readText } from './read.js';
-import { writeText } from './write.js';
+import { readText } from '../../../formats/src/files/read.js';
+import { writeText } from '../../../formats/src/files/write.js';
 
 /** A year by day has some 2 MB. */
 export const MAX_STATEMENT_BYTES = 16 << 20;

@@ -7,8 +7,8 @@ import { ADDRESS_LOOKS_LIKE, isPeerAddress } from '../../../core/src/peerAddress
 import { publicKeyIn } from '../signing/keyInfo.js';
 import { parseJson } from '../../../core/src/jsonText.js';
 import { printJson, printLine } from '../print.js';
-import { readText } from '../files/read.js';
-import { writeText } from '../files/write.js';
+import { readText } from '../../../formats/src/files/read.js';
+import { writeText } from '../../../formats/src/files/write.js';
 
 const MAX_GENESIS_BYTES = 64 << 20;
 

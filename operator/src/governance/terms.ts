@@ -22,7 +22,7 @@ import { readMarket } from '../../../state/src/genesis/markets.js';
 import { configOf } from '../connection/marketConfig.js';
 import type { MarketView } from '../connection/marketNow.js';
 import { hasKind } from '../connection/rulesOfChain.js';
-import { isDated } from '../data/stamp.js';
+import { isDated } from '../../../formats/src/table/stamp.js';
 import {
   type Settings,
   createMarketJson,

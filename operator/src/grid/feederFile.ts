@@ -9,7 +9,7 @@ import { looksAtLines } from '../../../state/src/markets/reputation/network.js';
 import type { FeederLine } from '../../../state/src/markets/reputation/tables.js';
 import { configOf } from '../connection/marketConfig.js';
 import { hasKind } from '../connection/rulesOfChain.js';
-import { readText } from '../files/read.js';
+import { readText } from '../../../formats/src/files/read.js';
 import { openNode, propose } from '../governance/proposal.js';
 import type { SubmitOptions } from '../signing/submit.js';
 

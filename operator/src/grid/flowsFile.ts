@@ -7,7 +7,7 @@ import { parseJson } from '../../../core/src/jsonText.js';
 import { MAX_FLOWS_FILE_BYTES } from '../../../core/src/limits.js';
 import { momentIn } from '../chainTime.js';
 import type { Parameters } from '../connection/client.js';
-import { readText } from '../files/read.js';
+import { readText } from '../../../formats/src/files/read.js';
 import { issueText } from '../meters/words.js';
 import type { BusPower, FlowSource } from './branches.js';
 

@@ -17,7 +17,7 @@ import {
   type SubsidyOutcome,
 } from '../../../market/src/reputation/subsidyGame.js';
 import { pagesOf } from '../connection/allPages.js';
-import { type Published, publishedBy } from '../members/feeder.js';
+import { type Published, publishedBy } from './feeder.js';
 import { computeFlows, createGrid, findOverload, type FlowSource } from './branches.js';
 import type { PeriodEvent } from './events.js';
 import { Followers } from './followers.js';

@@ -4,7 +4,7 @@ import { dirname } from 'node:path';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { parseJson } from '../../../core/src/jsonText.js';
 import { type MeterSettings, meterForm } from '../../../home/src/meters/settings.js';
-import { readText } from '../files/read.js';
+import { readText } from '../../../formats/src/files/read.js';
 import { issueText } from './words.js';
 
 /** A meter as it was written down, and as it is understood. */

@@ -23,7 +23,7 @@ import { readKeyFile } from '../../../node/src/signer/keyfile.js';
 import { addressOf, type NodeOptions, type Parameters } from '../connection/client.js';
 import { readKeyInfo } from '../signing/keyInfo.js';
 import { type KeyOptions, passwordOf } from '../signing/keystore.js';
-import { readText } from '../files/read.js';
+import { readText } from '../../../formats/src/files/read.js';
 import { accountOfPublicKey, bytesOf } from '../signing/submit.js';
 import { Batcher } from './batcher.js';
 import { Forwarder } from './forwarder.js';

@@ -15,7 +15,7 @@ import {
 import { readAccounts } from '../../../home/src/folder/keys.js';
 import { homePaths } from '../../../home/src/folder/paths.js';
 import type { BeaconJson } from './beaconClaim.js';
-import { readText } from '../files/read.js';
+import { readText } from '../../../formats/src/files/read.js';
 
 const MAX_KEY_FILE_BYTES = 8192;
 const form = z.union([

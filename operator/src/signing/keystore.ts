@@ -10,7 +10,7 @@ import type { KeyPair } from '../../../node/src/crypto/backend.js';
 import { readKeyFile } from '../../../node/src/signer/keyfile.js';
 import { askLine } from './askLine.js';
 import { readKeyInfo } from './keyInfo.js';
-import { readText } from '../files/read.js';
+import { readText } from '../../../formats/src/files/read.js';
 
 export interface KeyOptions {
   readonly key?: string;

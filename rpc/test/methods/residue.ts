@@ -5,11 +5,11 @@ import { parseDecimal } from '../../../core/src/decimal.js';
 import { printAccount } from '../../../core/src/ids.js';
 import { BALANCES, CORRECTIONS, SUPPLY } from '../../../state/src/schema.js';
 import { person } from '../../../state/test/harness.js';
-import { buildStatement } from '../../src/statement/build.js';
-import { checkStatement } from '../../src/statement/check.js';
-import type { Statement } from '../../src/statement/form.js';
-import { knownGenesis } from '../../src/statement/known.js';
-import type { Span } from '../../src/statement/span.js';
+import { buildStatement } from '../../../bills/src/statement/build.js';
+import { checkStatement } from '../../../bills/src/statement/check.js';
+import type { Statement } from '../../../bills/src/statement/form.js';
+import { knownGenesis } from '../../../bills/src/statement/known.js';
+import type { Span } from '../../../bills/src/statement/span.js';
 import type { Household } from './household.js';
 import { clientOf } from './statements.js';
 

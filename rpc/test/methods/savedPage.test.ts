@@ -3,10 +3,10 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { noBrowser, openBrowser } from '../../../test/browser.js';
-import { checkStatement } from '../../src/statement/check.js';
-import { embeddedIn } from '../../src/statement/markup.js';
-import { sealOf, statementPage } from '../../src/statement/page.js';
-import { pageFaults } from '../../src/statement/pageFaults.js';
+import { checkStatement } from '../../../bills/src/statement/check.js';
+import { embeddedIn } from '../../../bills/src/statement/markup.js';
+import { sealOf, statementPage } from '../../../bills/src/statement/page.js';
+import { pageFaults } from '../../../bills/src/statement/pageFaults.js';
 import { made } from './statements.js';
 
 const NAME = `O'Neil & "Söhne"\u00a0<b>x</b>`;

@@ -6,14 +6,14 @@ import { gzipSync } from 'node:zlib';
 import { before, test } from 'node:test';
 import { build } from 'esbuild';
 import { sha256 } from '../../../core/src/hash.js';
-import { checkStatement, type KnownGenesis } from '../../src/statement/check.js';
-import type { Statement } from '../../src/statement/form.js';
-import { embeddedIn } from '../../src/statement/markup.js';
-import { written } from '../../src/statement/numbers.js';
-import { statementPage } from '../../src/statement/page.js';
-import { pageFaults } from '../../src/statement/pageFaults.js';
-import { monthOf, rowsOf } from '../../src/statement/span.js';
-import { statementCsv } from '../../src/statement/table.js';
+import { checkStatement, type KnownGenesis } from '../../../bills/src/statement/check.js';
+import type { Statement } from '../../../bills/src/statement/form.js';
+import { embeddedIn } from '../../../bills/src/statement/markup.js';
+import { written } from '../../../bills/src/statement/numbers.js';
+import { statementPage } from '../../../bills/src/statement/page.js';
+import { pageFaults } from '../../../bills/src/statement/pageFaults.js';
+import { monthOf, rowsOf } from '../../../bills/src/statement/span.js';
+import { statementCsv } from '../../../bills/src/statement/table.js';
 import { DAY, faultsIn, made, TYPED } from './statements.js';
 
 let statement: Statement;
@@ -157,7 +157,7 @@ test('days and months begin at midnight of their zone, also where clocks leap', 
 });
 
 test('a page that checks statements is small', async () => {
-  const entry = fileURLToPath(new URL('../../src/statement/check.js', import.meta.url));
+  const entry = fileURLToPath(new URL('../../../bills/src/statement/check.js', import.meta.url));
   const { outputFiles, metafile } = await build({
     ...{ entryPoints: [entry], bundle: true, minify: true, write: false, metafile: true },
     ...{ format: 'esm', platform: 'browser', target: 'es2022', logLevel: 'error' },

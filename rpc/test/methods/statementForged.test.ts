@@ -2,10 +2,10 @@
 // together of them, it is not taken for a statement.
 import assert from 'node:assert/strict';
 import { before, test } from 'node:test';
-import { checkStatement, type KnownGenesis } from '../../src/statement/check.js';
-import type { Statement } from '../../src/statement/form.js';
-import { sealOf, statementPage } from '../../src/statement/page.js';
-import { pageFaults } from '../../src/statement/pageFaults.js';
+import { checkStatement, type KnownGenesis } from '../../../bills/src/statement/check.js';
+import type { Statement } from '../../../bills/src/statement/form.js';
+import { sealOf, statementPage } from '../../../bills/src/statement/page.js';
+import { pageFaults } from '../../../bills/src/statement/pageFaults.js';
 import { faultsIn, made } from './statements.js';
 
 let statement: Statement;

@@ -6,8 +6,8 @@ import { printAccount } from '../../../core/src/ids.js';
 import { FakeView } from '../../../node/test/fakeView.js';
 import { PERIOD, person, testGenesis } from '../../../state/test/harness.js';
 import { readingOf } from '../../../state/test/trade.js';
-import { buildStatement, type Caller } from '../../src/statement/build.js';
-import { knownGenesis } from '../../src/statement/known.js';
+import { buildStatement, type Caller } from '../../../bills/src/statement/build.js';
+import { knownGenesis } from '../../../bills/src/statement/known.js';
 import { clientOf, DAY, faultsIn } from './statements.js';
 
 const MAX_IDLE_MS = 120_000;

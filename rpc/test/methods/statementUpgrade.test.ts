@@ -6,9 +6,9 @@ import { printAccount } from '../../../core/src/ids.js';
 import { FakeView } from '../../../node/test/fakeView.js';
 import { CleanRun, cleanGenesis } from '../../../state/test/clean.js';
 import { PERIOD } from '../../../state/test/harness.js';
-import { buildStatement, type Caller } from '../../src/statement/build.js';
-import { checkStatement } from '../../src/statement/check.js';
-import { knownGenesis } from '../../src/statement/known.js';
+import { buildStatement, type Caller } from '../../../bills/src/statement/build.js';
+import { checkStatement } from '../../../bills/src/statement/check.js';
+import { knownGenesis } from '../../../bills/src/statement/known.js';
 import { asksOf } from './asks.js';
 import { clientOf, faultsIn } from './statements.js';
 

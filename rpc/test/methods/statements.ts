@@ -5,9 +5,9 @@ import { printAccount } from '../../../core/src/ids.js';
 import { FakeView } from '../../../node/test/fakeView.js';
 import { toJson } from '../../src/protocol/encode.js';
 import { CleanRun, cleanGenesis } from '../../../state/test/clean.js';
-import { buildStatement, type Caller } from '../../src/statement/build.js';
-import { type Checked, checkStatement } from '../../src/statement/check.js';
-import { knownGenesis } from '../../src/statement/known.js';
+import { buildStatement, type Caller } from '../../../bills/src/statement/build.js';
+import { type Checked, checkStatement } from '../../../bills/src/statement/check.js';
+import { knownGenesis } from '../../../bills/src/statement/known.js';
 import { METHODS } from '../../src/methods/table.js';
 import { asksOf } from './asks.js';
 

@@ -1,5 +1,5 @@
 // The member list and the DSO's reports of a community of any size. Every fifth member has a roof.
-import { createIban, namePoint } from '../../../operator/test/monthFiles.js';
+import { createIban, namePoint } from '../../../community/test/monthFiles.js';
 
 const QUARTER_MS = 900_000;
 const DAYS = 31;

@@ -1,9 +1,9 @@
 // Checks a member's bill of energy sharing in the worker. It is loaded when the first one is given.
 import { ProtocolError } from '../../../core/src/errors.js';
-import { formatNotice } from '../../../rpc/src/sharing/notices.js';
-import { findBill, verifyBill } from '../../../rpc/src/sharing/verify.js';
-import type { KnownGenesis } from '../../../rpc/src/statement/check.js';
-import type { Language } from '../../../rpc/src/statement/words.js';
+import { formatNotice } from '../../../bills/src/sharing/notices.js';
+import { findBill, verifyBill } from '../../../bills/src/sharing/verify.js';
+import type { KnownGenesis } from '../../../bills/src/statement/check.js';
+import type { Language } from '../../../bills/src/statement/words.js';
 import { printFixed } from '../../../core/src/decimal.js';
 import type { BillVerdict } from './messages.js';
 

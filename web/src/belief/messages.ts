@@ -1,6 +1,6 @@
 // What the page and its worker (main.ts) say to each other.
-import type { Span } from '../../../rpc/src/statement/span.js';
-import type { Language } from '../../../rpc/src/statement/words.js';
+import type { Span } from '../../../bills/src/statement/span.js';
+import type { Language } from '../../../bills/src/statement/words.js';
 import type { Json } from '../../../rpc/src/protocol/encode.js';
 
 /** Who is asked, and with what. */

@@ -1,14 +1,14 @@
 // Bills: made of what the node gives and checked by the genesis file, or checked as somebody's file
 // has them (light-clients 4.7). Loaded when the first one is wanted.
 import type { Asked } from '../../../rpc/src/client/given.js';
-import { buildStatement } from '../../../rpc/src/statement/build.js';
-import { type Checked, checkStatement } from '../../../rpc/src/statement/check.js';
-import type { Statement } from '../../../rpc/src/statement/form.js';
-import { knownGenesis } from '../../../rpc/src/statement/known.js';
-import { embeddedIn } from '../../../rpc/src/statement/markup.js';
-import { sealOf } from '../../../rpc/src/statement/page.js';
-import { pageFaults } from '../../../rpc/src/statement/pageFaults.js';
-import { readPageTemplate } from '../../../rpc/src/templates/versions.js';
+import { buildStatement } from '../../../bills/src/statement/build.js';
+import { type Checked, checkStatement } from '../../../bills/src/statement/check.js';
+import type { Statement } from '../../../bills/src/statement/form.js';
+import { knownGenesis } from '../../../bills/src/statement/known.js';
+import { embeddedIn } from '../../../bills/src/statement/markup.js';
+import { sealOf } from '../../../bills/src/statement/page.js';
+import { pageFaults } from '../../../bills/src/statement/pageFaults.js';
+import { readPageTemplate } from '../../../bills/src/templates/versions.js';
 import { toHex } from '../../../core/src/bytes.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { supports } from '../../../core/src/rules.js';

@@ -1,7 +1,7 @@
 // The member's energy over a day, week, month or year: one sentence, the totals and the chart.
 import type { JSX } from 'preact';
 import { useEffect, useMemo, useState } from 'preact/hooks';
-import { findLocalDay, formatDay } from '../../../rpc/src/sharing/calendar.js';
+import { findLocalDay, formatDay } from '../../../bills/src/sharing/calendar.js';
 import type { ResultOf } from '../console/kit/api.js';
 import { type Query, useQuery } from '../console/kit/hooks.js';
 import { Notice } from '../console/kit/notice.js';

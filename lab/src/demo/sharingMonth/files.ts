@@ -5,7 +5,7 @@ import { composeIBAN } from 'ibantools';
 import { printFixed } from '../../../../core/src/decimal.js';
 import { DAY_MS } from '../../../../core/src/time.js';
 import type { Direction } from '../../../../market/src/sharing/model.js';
-import { makeFolder, writeText } from '../../../../operator/src/files/write.js';
+import { makeFolder, writeText } from '../../../../formats/src/files/write.js';
 import { generateProfiles, PERIODS_PER_DAY } from '../generate.js';
 
 /** The last June that has ended: generated profiles have its sun, and it has no clock change. */

@@ -1,6 +1,10 @@
-// Requests of the console and of a member's page to their server (operator/src/console).
+// Requests of the console and of a member's page to their server (community/src/console).
 import { signal } from '@preact/signals';
-import type { ParamsOf, ResultOf, RouteName } from '../../../../operator/src/console/routeTable.js';
+import type {
+  ParamsOf,
+  ResultOf,
+  RouteName,
+} from '../../../../community/src/console/routeTable.js';
 import { readTaggedJson, writeTaggedJson } from '../../../../rpc/src/protocol/taggedJson.js';
 import { saveFile } from '../../source/save.js';
 

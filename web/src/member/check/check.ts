@@ -4,7 +4,7 @@ import { toHex } from '../../../../core/src/bytes.js';
 import { ProtocolError } from '../../../../core/src/errors.js';
 import { DAY_MS } from '../../../../core/src/time.js';
 import type { SignedHeader } from '../../../../light/src/follow.js';
-import type { KnownGenesis } from '../../../../rpc/src/statement/check.js';
+import type { KnownGenesis } from '../../../../bills/src/statement/check.js';
 import { type Call, compareHistory, describeHeader, fetchGenesis, fetchTip } from './chain.js';
 import {
   addFinding,

@@ -1,18 +1,18 @@
 // Whether an invoice, as the page shows it, follows from its proof.
 import { divHalfAway, sumOf } from '../../../../core/src/amount.js';
 import { toHex } from '../../../../core/src/bytes.js';
-import { splitBill } from '../../../../operator/src/invoices/fromBill.js';
-import type { DocumentProof } from '../../../../operator/src/invoices/model.js';
-import type { Bill } from '../../../../rpc/src/sharing/bill.js';
-import { verifyBill } from '../../../../rpc/src/sharing/verify.js';
+import { splitBill } from '../../../../bills/src/document/fromBill.js';
+import type { DocumentProof } from '../../../../bills/src/document/model.js';
+import type { Bill } from '../../../../bills/src/sharing/bill.js';
+import { verifyBill } from '../../../../bills/src/sharing/verify.js';
 import {
   checkStatement,
   type KnownGenesis,
   type Way,
-} from '../../../../rpc/src/statement/check.js';
-import type { FigureName } from '../../../../rpc/src/statement/figures.js';
-import type { Statement } from '../../../../rpc/src/statement/form.js';
-import { digitsOf } from '../../../../rpc/src/statement/numbers.js';
+} from '../../../../bills/src/statement/check.js';
+import type { FigureName } from '../../../../bills/src/statement/figures.js';
+import type { Statement } from '../../../../bills/src/statement/form.js';
+import { digitsOf } from '../../../../bills/src/statement/numbers.js';
 import type { InvoiceFacts, KnownHeader } from './memory.js';
 
 function checkBill(facts: InvoiceFacts, bill: Bill, known: KnownGenesis): Way | undefined {

@@ -1,8 +1,8 @@
 // What do I pay or get, and why? The amount of a month or a day, what it is made of, and its days
 // or hours, each of which opens. All of it is proved before it is shown.
-import type { Statement } from '../../../../rpc/src/statement/form.js';
-import { negate, SIDES, STAGES, splitSum } from '../../../../rpc/src/statement/parts.js';
-import { PART_WORDS } from '../../../../rpc/src/statement/partWords.js';
+import type { Statement } from '../../../../bills/src/statement/form.js';
+import { negate, SIDES, STAGES, splitSum } from '../../../../bills/src/statement/parts.js';
+import { PART_WORDS } from '../../../../bills/src/statement/partWords.js';
 import { Lead } from '../../kit/lead.js';
 import { Seal } from '../../kit/seal.js';
 import { Section } from '../../kit/section.js';

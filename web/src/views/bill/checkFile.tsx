@@ -2,7 +2,7 @@
 // was changed in it is named.
 import { BadgeCheck, ShieldAlert } from 'lucide-preact';
 import { useState } from 'preact/hooks';
-import type { FigureName } from '../../../../rpc/src/statement/figures.js';
+import type { FigureName } from '../../../../bills/src/statement/figures.js';
 import { check } from '../../belief/belief.js';
 import type { BillVerdict } from '../../belief/messages.js';
 import { Section } from '../../kit/section.js';

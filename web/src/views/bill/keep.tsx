@@ -19,12 +19,12 @@ export function Keep({ billed: { checked, statement }, name }: KeepProps) {
   const { keep, keepWhy, keepTold, page, table, data } = billWords();
   if (statement === undefined) return null;
   const asPage = async (): Promise<void> => {
-    const { statementPage } = await import('../../../../rpc/src/statement/page.js');
+    const { statementPage } = await import('../../../../bills/src/statement/page.js');
     const signed = checked && sealIn(checked);
     saveFile(`${name}.html`, 'text/html', statementPage(statement, language.value, signed));
   };
   const asTable = async (): Promise<void> => {
-    const { statementCsv } = await import('../../../../rpc/src/statement/table.js');
+    const { statementCsv } = await import('../../../../bills/src/statement/table.js');
     saveFile(`${name}.csv`, 'text/csv', statementCsv(statement, language.value));
   };
   const asData = (): void =>

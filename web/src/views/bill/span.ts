@@ -1,5 +1,5 @@
 // Which time a bill is of: a month or a day of the community's clocks, named in the address.
-import { rowsOf, type Span } from '../../../../rpc/src/statement/span.js';
+import { rowsOf, type Span } from '../../../../bills/src/statement/span.js';
 import { DAY_MS } from '../../../../core/src/time.js';
 import { unit } from '../../show/numbers.js';
 

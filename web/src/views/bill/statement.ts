@@ -1,7 +1,7 @@
 // The statement of a time, made and proved by the worker of the page.
 import { useEffect, useState } from 'preact/hooks';
-import type { Fault, Statement } from '../../../../rpc/src/statement/form.js';
-import type { Span } from '../../../../rpc/src/statement/span.js';
+import type { Fault, Statement } from '../../../../bills/src/statement/form.js';
+import type { Span } from '../../../../bills/src/statement/span.js';
 import type { Verdict } from '../../belief/messages.js';
 import { checkAll, type Seal } from '../../source/told.js';
 import { who } from '../../source/who.js';

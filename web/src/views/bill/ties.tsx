@@ -1,6 +1,6 @@
 // The part of a bill that went over each tie to another region.
-import type { TieRow } from '../../../../rpc/src/statement/form.js';
-import { TIE_WORDS } from '../../../../rpc/src/statement/tieWords.js';
+import type { TieRow } from '../../../../bills/src/statement/form.js';
+import { TIE_WORDS } from '../../../../bills/src/statement/tieWords.js';
 import { Section } from '../../kit/section.js';
 import { language } from '../../show/language.js';
 import { amountText, energyText } from '../../show/numbers.js';

@@ -3,8 +3,8 @@
 import { useState } from 'preact/hooks';
 import { printFixed } from '../../../../core/src/decimal.js';
 import { parseAccount } from '../../../../core/src/ids.js';
-import { printReference, referenceOf } from '../../../../home/src/money/reference.js';
-import { type Payee, transferCode } from '../../../../home/src/money/transfer.js';
+import { printReference, referenceOf } from '../../../../bills/src/payment/reference.js';
+import { type Payee, transferCode } from '../../../../bills/src/payment/transfer.js';
 import { QrCode } from '../../kit/qrCode.js';
 import { sentenceOf } from '../../kit/refusalNote.js';
 import { Section } from '../../kit/section.js';

@@ -1,7 +1,7 @@
 // The household's contracts or pairs of one settled period, each with a button to dispute it or
 // with the state of its dispute (settlement 10).
 import { useState } from 'preact/hooks';
-import { PART_WORDS } from '../../../../rpc/src/statement/partWords.js';
+import { PART_WORDS } from '../../../../bills/src/statement/partWords.js';
 import { Section } from '../../kit/section.js';
 import { language, wordsOf } from '../../show/language.js';
 import { energy } from '../../show/numbers.js';

@@ -2,7 +2,7 @@
 // proof and arithmetic.
 import type { ComponentChildren } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
-import { PART_WORDS } from '../../../../rpc/src/statement/partWords.js';
+import { PART_WORDS } from '../../../../bills/src/statement/partWords.js';
 import { Lead } from '../../kit/lead.js';
 import { applyNetting, computeGridOnly, type GridTerms } from '../../../../core/src/gridOnly.js';
 import { Seal } from '../../kit/seal.js';

@@ -1,6 +1,6 @@
 // The console's first view: where this month stands, and whether anything needs the operator.
 import type { JSX } from 'preact';
-import type { AttentionKind } from '../../../../../operator/src/console/attention.js';
+import type { AttentionKind } from '../../../../../community/src/console/attention.js';
 import { Section } from '../../../kit/section.js';
 import { whole } from '../../../show/numbers.js';
 import { hrefOf } from '../../../source/route.js';

@@ -1,5 +1,5 @@
 // The words of the console's first view.
-import type { AttentionKind } from '../../../../../operator/src/console/attention.js';
+import type { AttentionKind } from '../../../../../community/src/console/attention.js';
 import { wordsOf } from '../../../show/language.js';
 
 interface Words {

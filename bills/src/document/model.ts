@@ -1,0 +1,112 @@
+// Invoices, credit notes and self-billing notes in one form for all markets. PDFs, e-invoices, bank
+// files and the console read only this form (docs/operators/invoices.md).
+//
+// Every amount is in cents and is positive where the member pays. Days are written as 2026-04-30.
+import type { VatStatus } from '../../../market/src/sharing/invoice.js';
+import type { Bill } from '../sharing/bill.js';
+import type { Statement } from '../statement/form.js';
+import type { Language } from '../statement/words.js';
+
+/** What is not known is the empty string. */
+export interface Party {
+  readonly name: string;
+  /** Its lines are separated by line feeds. */
+  readonly address: string;
+  /** ISO 3166-1 alpha-2. */
+  readonly country: string;
+  readonly vatId: string;
+  readonly iban: string;
+  readonly mail: string;
+}
+
+/** UNCL 5305: standard rate, exempt, reverse charge, not subject to VAT. */
+export type VatCategory = 'S' | 'E' | 'AE' | 'O';
+
+export interface DocumentLine {
+  /** In the document's language. */
+  readonly text: string;
+  /** A second, smaller line, such as a metering point or the registers; may be empty. */
+  readonly detail: string;
+  /** In 10^-6 of the unit. Negative in a correction that takes energy or days back. */
+  readonly microUnits: bigint;
+  readonly unit: 'kWh' | 'day' | 'piece';
+  readonly netCents: bigint;
+  readonly vatCategory: VatCategory;
+  readonly vatPpm: bigint;
+}
+
+/** One for each category and rate, computed on the sum of its lines (EN 16931, BR-S-08). */
+export interface VatBreakdown {
+  readonly category: VatCategory;
+  readonly ratePpm: bigint;
+  readonly netCents: bigint;
+  readonly vatCents: bigint;
+}
+
+/** It never changes once it is issued. */
+export interface BillingDocument {
+  /** At most 20 characters of A-Z, 0-9 and `-`. A preview has the empty string. */
+  readonly number: string;
+  readonly run: number;
+  /** `charges`: the community sells. `credits`: the member sells; the community bills itself. */
+  readonly side: 'charges' | 'credits';
+  /** The documents that this one corrects; empty for an original. */
+  readonly corrects: readonly { readonly number: string; readonly date: string }[];
+  readonly date: string;
+  readonly dueDate: string;
+  /** The member's own first and last billed day. */
+  readonly from: string;
+  readonly to: string;
+  readonly language: Language;
+  readonly currency: string;
+  readonly community: Party & { readonly creditorId: string };
+  readonly member: Party & { readonly number: string; readonly vat: VatStatus };
+  readonly lines: readonly DocumentLine[];
+  readonly vat: readonly VatBreakdown[];
+  readonly netCents: bigint;
+  readonly grossCents: bigint;
+  /** What a prepaid market has already settled in points. */
+  readonly prepaidCents: bigint;
+  /** `grossCents` less `prepaidCents`. */
+  readonly dueCents: bigint;
+  /** What the member still owed from earlier documents on `date`. It is shown and not added. */
+  readonly arrearsCents: bigint;
+  readonly payment: {
+    /** `debit`: by direct debit. `transfer`: the member transfers. `payout`: the community does. */
+    readonly means: 'debit' | 'transfer' | 'payout' | 'none';
+    /** An ISO 11649 creditor reference, unique in the community. */
+    readonly reference: string;
+    readonly mandate: string;
+    readonly mandateDate: string;
+  };
+  /** Against the member's own supplier or the grid's prices. Nothing proves it. */
+  readonly savingCents?: bigint | undefined;
+  /** Sentences in the document's language. */
+  readonly remarks: readonly string[];
+}
+
+/** One day of the member's chart, in Wh. The shared energy is part of the whole. */
+export interface ChartDay {
+  readonly day: string;
+  readonly importWh: number;
+  readonly sharedImportWh: number;
+  readonly exportWh: number;
+  readonly sharedExportWh: number;
+}
+
+export type DocumentProof =
+  | { readonly kind: 'bill'; readonly bill: Bill }
+  | { readonly kind: 'statement'; readonly statement: Statement };
+
+/** All that a PDF is made from. The same input gives the same bytes. */
+export interface Printable {
+  readonly document: BillingDocument;
+  /** Empty for a correction, and after an erasure. */
+  readonly days: readonly ChartDay[];
+  /** Absent for a preview, and once the values behind the document are deleted. */
+  readonly proof?: DocumentProof | undefined;
+  /** PNG or JPEG. */
+  readonly logo?: Uint8Array | undefined;
+  /** A few sentences of the operator, below the totals. */
+  readonly footer: string;
+}

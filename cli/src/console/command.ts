@@ -1,0 +1,37 @@
+// `busbar console`: a one-time link with which an operator chooses a password.
+import { dirname, join } from 'node:path';
+import { ProtocolError } from '../../../core/src/errors.js';
+import { loadOptions } from '../../../node/src/config.js';
+import type { NodeOptions } from '../../../operator/src/connection/client.js';
+import { showPage } from '../../../operator/src/connection/showPage.js';
+import { findCentreConfig, formatLocalUrl, openOffice } from '../../../community/src/office.js';
+import { type JsonOption, printJson, printLine } from '../../../operator/src/print.js';
+import { findDefaultDir } from '../../../community/src/setup/defaultDir.js';
+import { createSignUpLink } from '../../../community/src/console/operators.js';
+
+type Options = NodeOptions & JsonOption & { readonly open: boolean };
+
+export async function runConsole(options: Options): Promise<void> {
+  const config = findCentreConfig({ ...options, dir: options.dir ?? findDefaultDir() });
+  const node = loadOptions(config);
+  if (node.console === undefined) {
+    const advice = 'add the line [console] at its end, and restart the node';
+    throw new ProtocolError('CONFIG', `${config} does not turn the console on: ${advice}`);
+  }
+  const localUrl = formatLocalUrl(node);
+  const { url, remoteUrl } = await openOffice({ config, create: true }, (office) => {
+    const link = createSignUpLink(office.register, localUrl);
+    const isEncrypted = office.publicUrl.startsWith('https:');
+    const remote = isEncrypted ? office.publicUrl + link.slice(localUrl.length) : undefined;
+    return { url: link, remoteUrl: remote };
+  });
+  if (options.json === true) return printJson({ url, remoteUrl });
+  printLine('Open this link once, within a day, and choose a name and a password:');
+  printLine(`  ${url}`);
+  if (remoteUrl !== undefined) printLine(`  or, from another computer: ${remoteUrl}`);
+  if (!(await fetch(`${localUrl}api/ping`).catch(() => undefined))?.ok) {
+    printLine(`The node is not running. Start it: busbar start --dir ${dirname(config)}`);
+    return printLine('If it is, its log says why the console is not, such as a port in use.');
+  }
+  await showPage(url, { open: options.open, file: join(dirname(config), 'console.html') });
+}

@@ -1,0 +1,71 @@
+// `busbar setup --join`: joins a community as a full node and starts it. It can be repeated.
+import { existsSync } from 'node:fs';
+import { join, resolve } from 'node:path';
+import { ProtocolError } from '../../../core/src/errors.js';
+import { openClient } from '../../../operator/src/connection/client.js';
+import { printDiagnostic, printJson, printLine } from '../../../operator/src/print.js';
+import { FOUNDING, runInForeground, type SetUpOptions } from '../setup/command.js';
+import { waitUntilUp, wantsService } from '../setup/command.js';
+import { findDefaultDir, quoteForShell } from '../../../community/src/setup/defaultDir.js';
+import { ANY_PORTS, findFreePorts, USUAL_PORTS } from '../../../community/src/setup/ports.js';
+import { describeService } from '../../../community/src/setup/service.js';
+import {
+  joinCommunity,
+  readInvitation,
+  readJoined,
+} from '../../../community/src/neighbours/join.js';
+
+const NOTES = [
+  'It checks every block itself and only dials out, so your router needs no change.',
+  'Once the community has four machines, the operator can make this one a validator. The billing',
+  'then depends on it: leave it running.',
+];
+
+function checkNoOthers(options: SetUpOptions): void {
+  const others = [...FOUNDING, 'url', 'backups', 'restore'] as const;
+  // --port 0 lets the system choose the port of JSON-RPC.
+  if (others.some((name) => options[name] !== undefined && options[name] !== 0))
+    throw new ProtocolError('USAGE', 'with --join, give only --dir and --service or --no-service');
+}
+
+/** Without a service it returns only once the node has stopped. */
+export async function runJoin(text: string, options: SetUpOptions): Promise<void> {
+  checkNoOthers(options);
+  const invitation = readInvitation(text);
+  const dir = resolve(options.dir ?? findDefaultDir());
+  const config = join(dir, 'node.toml');
+  const service = describeService(dir);
+  if (options.service === true && !service.isAvailable())
+    throw new ProtocolError('CONFIG', 'neither systemd nor launchd answers: use --no-service');
+  if (!existsSync(config)) {
+    printDiagnostic('Asking the centre to admit this machine.');
+    const { rpc } = await findFreePorts({ ...ANY_PORTS, rpc: options.port ?? USUAL_PORTS.rpc });
+    await joinCommunity(invitation, { dir, rpcPort: rpc });
+  }
+  const { name, chainId } = readJoined(config, invitation);
+  const client = openClient({ config });
+  const isUp = async (): Promise<boolean> =>
+    (await client.call('node_status', {}).catch(() => undefined))?.chainId === chainId;
+  const report = (runs: 'service' | 'foreground' | 'elsewhere'): void => {
+    if (options.json === true) {
+      printJson({ dir, chainId, name, runs });
+      return;
+    }
+    printLine(`This machine now keeps a copy of the books of ${name}, in ${dir}.`);
+    for (const line of NOTES) printLine(line);
+    if (runs === 'service') printLine(`Its log: ${service.log}. To stop it: ${service.removal}`);
+    const start = `busbar start --dir ${quoteForShell(dir)}`;
+    if (runs === 'foreground')
+      printLine(`It runs until you press Ctrl-C. To start it again: ${start}`);
+  };
+  if (await isUp()) return report(service.isInstalled() ? 'service' : 'elsewhere');
+  if (await wantsService(service, options)) {
+    for (const warning of service.install()) printDiagnostic(warning);
+    await waitUntilUp(isUp, service.log);
+    return report('service');
+  }
+  await runInForeground(config, async () => {
+    await waitUntilUp(isUp, 'the messages above');
+    report('foreground');
+  });
+}

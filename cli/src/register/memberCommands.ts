@@ -1,0 +1,240 @@
+// The subcommands of `busbar members`: each opens the register, calls it and prints.
+import { join } from 'node:path';
+import { z } from 'zod';
+import { readJson } from '../../../operator/src/connection/networkPaths.js';
+import { writeText } from '../../../formats/src/files/write.js';
+import {
+  printDiagnostic,
+  printFound,
+  printJson,
+  printLine,
+  printTable,
+  ReportedFailure,
+} from '../../../operator/src/print.js';
+import { locateRegister, type Register } from '../../../community/src/register/database.js';
+import { editMember, selectMember } from '../../../community/src/register/editMember.js';
+import {
+  deleteMember,
+  type Erasure,
+  eraseMember,
+  listBackups,
+  listObstacles,
+} from '../../../community/src/register/erase.js';
+import {
+  computeErasureMark,
+  findErasures,
+  locateBackupErasures,
+} from '../../../community/src/register/erasureList.js';
+import { describeMember, exportMember } from '../../../community/src/register/exportMember.js';
+import {
+  checkRegister,
+  type MemberImport,
+  mergeMembers,
+} from '../../../community/src/register/importMembers.js';
+import {
+  type ListOptions,
+  type MemberList,
+  readMemberList,
+} from '../../../community/src/register/memberList.js';
+import {
+  listMembers,
+  type Member,
+  normaliseName,
+} from '../../../community/src/register/members.js';
+import { useRegister } from '../../../community/src/register/register.js';
+import {
+  type Retention,
+  readRetention,
+  writeRetention,
+} from '../../../community/src/register/settings.js';
+
+interface Options {
+  readonly dir: string;
+  readonly json?: boolean;
+}
+
+const INVITATIONS = z.object({
+  invitations: z.array(z.object({ number: z.coerce.string(), name: z.string() })),
+});
+
+function printPreview({ columns }: MemberList, result: MemberImport): void {
+  printTable('Columns', columns, [
+    { title: 'in the list', of: ({ title }) => title },
+    { title: 'read as', of: ({ field }) => field ?? 'left out' },
+  ]);
+  const changed = result.members.filter(({ status }) => status !== 'unchanged');
+  printTable('Members', changed, [
+    { title: 'number', of: ({ number }) => number },
+    { title: 'name', of: ({ name }) => name },
+    { title: 'change', of: ({ status, changes }) => changes.join(', ') || status },
+  ]);
+  for (const warning of result.warnings) printLine(`warning: ${warning}`);
+  for (const error of result.errors) printLine(`error: ${error}`);
+  const counts = ['new', 'changed', 'unchanged'].map(
+    (name) => `${result.members.filter(({ status }) => status === name).length} ${name}`,
+  );
+  printLine(counts.join(', '));
+}
+
+export async function runMemberImport(
+  file: string,
+  options: Options & ListOptions & { readonly yes?: boolean; readonly dryRun?: boolean },
+): Promise<void> {
+  const list = readMemberList(file, options);
+  const merge = (register: Register) =>
+    register.transact(() => {
+      const preview = register.rehearse(() => mergeMembers(register, list));
+      const isAccepted = preview.warnings.length === 0 || options.yes === true;
+      const imported = preview.errors.length === 0 && isAccepted && options.dryRun !== true;
+      return { imported, ...(imported ? mergeMembers(register, list) : preview) };
+    });
+  const result = await useRegister(options.dir, merge, { create: true });
+  if (options.json === true) printJson({ columns: list.columns, ...result });
+  else printPreview(list, result);
+  if (result.imported) return;
+  if (result.errors.length > 0)
+    throw new ReportedFailure('FILE_FORMAT', `${file}: nothing was imported; correct the errors`);
+  if (options.dryRun === true) return printDiagnostic('preview only: nothing was imported');
+  const advice = 'correct the list, name columns with --column, or accept the warnings with --yes';
+  throw new ReportedFailure('CHECK_FAILED', `${file}: nothing was imported; ${advice}`);
+}
+
+export const runMemberList = ({ dir, json }: Options): Promise<void> =>
+  useRegister(dir, (register) => {
+    const members = listMembers(register).map((member) => describeMember(register, member));
+    if (json === true) return printJson({ members });
+    printFound('Members', members, [
+      ...(['number', 'name', 'group', 'mail'] as const).map((title) => ({
+        title,
+        of: (member: (typeof members)[number]) => member[title],
+      })),
+      { title: 'points', of: ({ points }) => [...new Set(points.map(({ id }) => id))].join(', ') },
+    ]);
+  });
+
+function printMember(register: Register, member: Member, { json }: Options): void {
+  const { points, ...details } = describeMember(register, member);
+  if (json === true) {
+    printJson({ ...details, points });
+    return;
+  }
+  for (const [name, value] of Object.entries(details))
+    if (value !== '') printLine(`${name.padEnd(12)} ${value.replaceAll('\n', ', ')}`);
+  const titles = ['id', 'direction', 'from', 'to', 'factor', 'fraction', 'rank'] as const;
+  printFound(
+    'Metering points',
+    points,
+    titles.map((title) => ({ title, of: (point) => String(point[title] ?? '') })),
+  );
+}
+
+export const runMemberShow = (who: string, options: Options): Promise<void> =>
+  useRegister(options.dir, (register) =>
+    printMember(register, selectMember(register, who), options),
+  );
+
+export function runMemberEdit(
+  who: string,
+  pairs: readonly string[],
+  options: Options & { readonly removePoint?: boolean },
+): Promise<void> {
+  const isNew = who === 'new';
+  const edit = (register: Register): void => {
+    const edited = register.transact(() => {
+      const member = isNew ? undefined : selectMember(register, who);
+      return editMember(register, { member, pairs, removePoint: options.removePoint });
+    });
+    for (const warning of checkRegister(register).warnings) printDiagnostic(`warning: ${warning}`);
+    printMember(register, edited, options);
+  };
+  return useRegister(options.dir, edit, { create: isNew });
+}
+
+export const runMemberExport = (who: string, options: Options & { readonly out?: string }) =>
+  useRegister(options.dir, (register) => {
+    const { out } = options;
+    const data = exportMember(register, selectMember(register, who));
+    if (out === undefined) return printJson(data);
+    writeText(out, `${JSON.stringify(data)}\n`, { flag: 'wx', mode: 0o600 });
+    if (options.json === true) return printJson({ file: out });
+    printLine(`written to ${out}; it holds the member's secret, so give it to nobody else`);
+  });
+
+/** Only the node may change its invitations, so an erasure can only point to them. */
+function listInvitations({ dir }: Register, { name }: Member): string[] {
+  return [dir, join(dir, 'centre')].flatMap((nodeDir) => {
+    const file = INVITATIONS.safeParse(readJson(join(nodeDir, 'data', 'invitations.json')));
+    return (file.data?.invitations ?? [])
+      .filter((invitation) => normaliseName(invitation.name) === normaliseName(name))
+      .map(({ number }) => `an invitation: remove it with \`busbar invite --withdraw ${number}\``);
+  });
+}
+
+/** What an erasure does not reach, one sentence each. */
+function listRemains(register: Register, member: Member, erasure: Erasure, isDone: boolean) {
+  const list = locateRegister(register.dir).erasures;
+  const isMarked = (backup: string): boolean =>
+    !isDone || findErasures(locateBackupErasures(backup)).includes(computeErasureMark(member));
+  const backups = listBackups(register).map(({ path, made, exists }) => {
+    const why = exists ? 'nothing can be written beside it' : 'it is no longer there';
+    const advice =
+      exists && isMarked(path)
+        ? `keep ${locateBackupErasures(path)} with it, so that a restore erases again`
+        : `${why}; restore it only with --erasures ${list}`;
+    return `the backup ${path} of ${made.slice(0, 10)} (UTC), until you delete it: ${advice}`;
+  });
+  return [
+    ...erasure.retained,
+    ...backups,
+    ...listInvitations(register, member),
+    ...erasure.originals.map((path) => `the imported file ${path}, until you delete it`),
+    ...(member.account === '' ? [] : [`all that the chain holds about ${member.account}`]),
+    'member lists, bills and exports that were saved outside the register',
+    ...(erasure.days === 0
+      ? []
+      : [
+          "the community's sums of closed days: until retention deletes the days for everybody, " +
+            "the erased curve can be recomputed from the sums and the other members' values",
+        ]),
+  ];
+}
+
+export const runMemberErase = (
+  who: string,
+  options: Options & { readonly yes?: boolean; readonly force?: boolean },
+): Promise<void> =>
+  useRegister(options.dir, (register) => {
+    const member = selectMember(register, who);
+    const erased = options.yes === true;
+    const obstacles = listObstacles(register, member).map(({ reason }) => reason);
+    const erasure = erased
+      ? eraseMember(register, member, options.force)
+      : register.rehearse(() => deleteMember(register, member));
+    const { points, days, sourceFiles } = erasure;
+    const remains = listRemains(register, member, erasure, erased);
+    const { number } = member;
+    if (options.json === true)
+      printJson({ number, erased, points, days, sourceFiles, obstacles, remains });
+    else {
+      printLine(`${erased ? 'Erased' : 'To be erased'}: member ${number}, ${member.name}`);
+      printLine(
+        `  metering points: ${points}, days of values: ${days}, source files: ${sourceFiles}`,
+      );
+      for (const reason of obstacles) printLine(`warning: ${reason}`);
+      printLine('What remains:');
+      for (const line of remains) printLine(`  - ${line}`);
+    }
+    if (!erased)
+      throw new ReportedFailure('CHECK_FAILED', 'nothing was erased; add --yes to erase for good');
+  });
+
+export const runRetention = (options: Options & Partial<Retention>): Promise<void> =>
+  useRegister(options.dir, (register) => {
+    const old = readRetention(register);
+    const { valueMonths = old.valueMonths, invoiceYears = old.invoiceYears } = options;
+    if ((options.valueMonths ?? options.invoiceYears) !== undefined)
+      writeRetention(register, { valueMonths, invoiceYears });
+    if (options.json === true) return printJson({ valueMonths, invoiceYears });
+    printLine(`interval values  ${valueMonths} months after the end of their month`);
+    printLine(`invoices         ${invoiceYears} years after the end of their year`);
+  });

@@ -1,0 +1,291 @@
+// `busbar sharing` and `busbar audit`: opens the register and the node, calls, and prints.
+import { sumOf } from '../../../core/src/amount.js';
+import { printFixed, printMinimal } from '../../../core/src/decimal.js';
+import { ProtocolError } from '../../../core/src/errors.js';
+import { openCrypto } from '../../../node/src/crypto/backend.js';
+import { wholeNumber } from '../../../operator/src/arguments.js';
+import { type LanguageOption, languageOf } from '../../../operator/src/connection/spanOptions.js';
+import { type NodeOptions, openClient } from '../../../operator/src/connection/client.js';
+import { DEFECT_TEXTS, listDefects } from '../../../community/src/invoicePdf/defects.js';
+import { listDocuments } from '../../../community/src/invoices/documents.js';
+import { listHeldRuns } from '../../../community/src/invoices/runTable.js';
+import { backUpHeldRuns } from '../../../community/src/invoices/runs.js';
+import { writeRunFiles } from '../../../community/src/invoices/write.js';
+import { findRegisterDir } from '../../../community/src/members/meterBook.js';
+import { findCentreConfig } from '../../../community/src/office.js';
+import {
+  type JsonOption,
+  printDiagnostic,
+  printLine,
+  printTable,
+  ReportedFailure,
+} from '../../../operator/src/print.js';
+import type { Register } from '../../../community/src/register/database.js';
+import { selectMember } from '../../../community/src/register/editMember.js';
+import { type OpenOptions, useRegister } from '../../../community/src/register/register.js';
+import { readSettings, type Settings } from '../../../community/src/register/settings.js';
+import { openCentre, type SubmitOptions } from '../../../operator/src/signing/submit.js';
+import { auditBooks } from '../../../community/src/sharing/audit.js';
+import { writeBills } from '../../../community/src/sharing/bills.js';
+import { openBooks } from '../../../community/src/sharing/books.js';
+import {
+  type CloseOptions,
+  closeRun,
+  type RunReport,
+} from '../../../community/src/sharing/close.js';
+import { saveSupplier } from '../../../community/src/sharing/invoices.js';
+import { readPriceSeries } from '../../../formats/src/prices/priceSeries.js';
+import { createProgress, printDifferences, printFindings, printResult } from './printFindings.js';
+import { publishIndex, publishTariff } from '../../../community/src/sharing/publishPrices.js';
+import { type SetUp, setUpSharing } from '../../../community/src/sharing/setUp.js';
+import { previewMember, readStatus } from '../../../community/src/sharing/status.js';
+import { readSupplierFile, readTariffFile } from '../../../formats/src/prices/tariffFile.js';
+
+type Options = NodeOptions & JsonOption;
+
+function useOwnRegister<Result>(
+  { dir, config }: NodeOptions,
+  work: (register: Register) => Result | Promise<Result>,
+  options?: OpenOptions,
+): Promise<Result> {
+  const folder = findRegisterDir(
+    config === undefined ? (dir === undefined ? {} : { dir }) : { config },
+  );
+  if (folder === undefined)
+    throw new ProtocolError('USAGE', "which register? Give the centre's directory with --dir DIR");
+  return useRegister(folder, work, options);
+}
+
+/** Commitments are many times faster with the native module. */
+const loadNativeModule = (): unknown => openCrypto(() => undefined);
+
+const formatKwh = (microKwh: bigint): string => printMinimal(microKwh, 6);
+
+function printFallback({ key, fallbackKey }: Settings): void {
+  if (key === 'as-delivered' && fallbackKey !== undefined)
+    printLine(`Until the DSO's files carry shares, days are billed by the key ${fallbackKey}.`);
+}
+
+export async function runInit(options: Options & SetUp): Promise<void> {
+  const client = openClient(options);
+  const setUp = (register: Register) => setUpSharing(register, client, options);
+  const settings = await useOwnRegister(options, setUp, { create: true });
+  printResult(settings, options, () => {
+    const { community, market, key, zone, intervalMs, currency } = settings;
+    printLine(`${community} shares energy in the market ${market} by the key ${key}.`);
+    printLine(
+      `Days in ${zone}, intervals of ${intervalMs / 60_000} minutes, money in ${currency}.`,
+    );
+    printFallback(settings);
+    if (settings.onDifference === 'stop')
+      printLine('A close stops if it would bill other shares than the DSO booked.');
+  });
+}
+
+export async function runTariff(file: string, options: SubmitOptions): Promise<void> {
+  const tariff = readTariffFile(file);
+  const result = await useOwnRegister(options, async (register) =>
+    publishTariff(register, await openCentre(options), tariff),
+  );
+  printResult(result, options, () => {
+    const { number, from, isNew, isRetroactive, closedUntil, indexes } = result;
+    printLine(`Tariff version ${number}, from ${from}, ${isNew ? 'is' : 'was already'} published.`);
+    if (isRetroactive) printLine('It is retroactive, and the bills will say so.');
+    if (isNew && closedUntil)
+      printLine(`The days up to ${closedUntil} are closed and keep their prices.`);
+    for (const name of indexes)
+      printLine(`It needs the prices of: busbar sharing index ${name} FILE`);
+  });
+}
+
+export async function runIndex(name: string, file: string, options: SubmitOptions): Promise<void> {
+  const result = await useOwnRegister(options, async (register) => {
+    const { parts, notes } = readPriceSeries(file, name, readSettings(register).zone);
+    return { ...(await publishIndex(register, await openCentre(options), parts)), notes };
+  });
+  printResult(result, options, () => {
+    const { from, to, published, known, retroactive, notes } = result;
+    for (const note of notes) printLine(note);
+    printLine(`Index ${name}, ${from} to ${to}: ${published} prices published, ${known} known.`);
+    if (retroactive > 0) printLine(`${retroactive} are retroactive, and the bills will say so.`);
+  });
+}
+
+export async function runSupplier(who: string, file: string, options: Options): Promise<void> {
+  const tariff = readSupplierFile(file);
+  const member = await useOwnRegister(options, (register) => {
+    const { id, number } = selectMember(register, who);
+    saveSupplier(register, id, tariff);
+    return number;
+  });
+  printResult({ member }, options, () => printLine(`The bills of ${member} will show the saving.`));
+}
+
+export async function runStatus(options: Options): Promise<void> {
+  const status = await useOwnRegister(options, (register) =>
+    readStatus(register, createProgress()),
+  );
+  printResult(status, options, () => {
+    const { community, key, zone, runs, open, completeUntil, pendingCorrections } = status;
+    printLine(`${community}: key ${key}, ${zone}`);
+    printFallback(status);
+    printTable('Runs', runs, [
+      { title: 'run', of: ({ run }) => String(run), right: true },
+      { title: 'days', of: ({ from, to }) => `${from} to ${to}` },
+      {
+        title: 'state',
+        of: (run) => (run.isClosed ? 'closed' : 'interrupted: busbar sharing close'),
+      },
+    ]);
+    printFindings(status.findings);
+    printTable(
+      'Values or holders changed after closing; the next run corrects them',
+      pendingCorrections,
+      [
+        { title: 'day', of: ({ day }) => day },
+        { title: 'points', of: ({ points }) => points.join(', ') },
+      ],
+    );
+    if (open === undefined) printLine('No open day has values.');
+    else
+      printLine(`Open: ${open.from} to ${open.to}; complete up to: ${completeUntil ?? 'no day'}.`);
+  });
+}
+
+export async function runPreview(who: string, options: Options): Promise<void> {
+  const preview = await useOwnRegister(options, (register) =>
+    previewMember(register, selectMember(register, who), createProgress()),
+  );
+  printResult(preview, options, () => {
+    const { member, name, days, forecast } = preview;
+    printTable(`${name} (${member}): provisional, kWh`, days, [
+      { title: 'day', of: ({ day }) => day },
+      { title: 'point', of: ({ id }) => id },
+      { title: 'direction', of: ({ direction }) => direction },
+      { title: 'metered', of: (day) => printFixed(sumOf(day.meteredMicroKwh), 6), right: true },
+      { title: 'shared, about', of: (day) => formatKwh(day.sharedMicroKwh), right: true },
+    ]);
+    if (forecast === undefined) return printLine(`${member} has no open day.`);
+    const [bought, sold] = [forecast.consumption, forecast.generation].map(formatKwh);
+    printLine(`By ${forecast.to}, at this rate: about ${bought} kWh bought and ${sold} kWh sold.`);
+  });
+}
+
+const OUTCOMES: Readonly<Record<RunReport['outcome'], string>> = {
+  closed: 'is closed. Next: busbar sharing bills --out DIR',
+  resumed: 'had been interrupted and is now closed. Next: busbar sharing bills --out DIR',
+  unchanged: 'was closed before; nothing changed',
+  'dry-run': 'would close like this; nothing was stored or sent',
+};
+
+const FLAGS: Readonly<Record<string, string>> = {
+  gap: '--allow-gaps',
+  provisional: '--allow-provisional',
+  difference: '--allow-differences',
+};
+
+/** The console shows the same errors, so only the command names its options. */
+function nameFlags(error: unknown): never {
+  if (!(error instanceof ProtocolError) || error.data.findings === undefined) throw error;
+  const flags = String(error.data.findings).replace(/\w+/g, (kind) => FLAGS[kind] ?? kind);
+  const keyHint = String(error.data.causes).includes('otherKey')
+    ? ', and `busbar sharing init --key KEY` changes the key'
+    : '';
+  const more =
+    error.data.findings === 'difference'
+      ? `--dry-run lists them all${keyHint}`
+      : '`busbar sharing status` lists them all';
+  const hint = `To accept them, give ${flags}; ${more}`;
+  throw new ProtocolError(error.code, `${error.message}. ${hint}`);
+}
+
+/** Returns why the backup failed, or undefined. */
+async function backUp(register: Register, options: Options): Promise<string | undefined> {
+  const office = { register, onProgress: createProgress() };
+  const error = await backUpHeldRuns(office, () => findCentreConfig(options));
+  if (error !== undefined)
+    printDiagnostic(
+      `the backup failed, so no PDF is written or mailed until one succeeds: ${error}`,
+    );
+  return error;
+}
+
+export async function runClose(options: SubmitOptions & CloseOptions): Promise<void> {
+  loadNativeModule();
+  const report = await useOwnRegister(options, async (register) => {
+    const wish = { ...options, onProgress: createProgress() };
+    const closed = await closeRun(register, await openCentre(options), wish).catch(nameFlags);
+    const backupError = options.dryRun === true ? undefined : await backUp(register, options);
+    return { ...closed, backupError };
+  });
+  printResult(report, options, () => {
+    const { run, from, to, currency, invoices, sharedMicroKwh, totalCents, correctionCents } =
+      report;
+    printTable('Invoices; the member pays a positive amount', invoices, [
+      { title: 'number', of: ({ number }) => number },
+      { title: 'kind', of: ({ kind }) => kind },
+      { title: 'member', of: ({ member, name }) => `${member} ${name}` },
+      { title: currency, of: (invoice) => printFixed(invoice.totalCents, 2), right: true },
+    ]);
+    printFindings(report.findings);
+    printDifferences(report.differences);
+    const [total, corrected] = [totalCents, correctionCents].map((cents) => printFixed(cents, 2));
+    const money = `invoices ${total} ${currency}, corrections ${corrected} ${currency}`;
+    printLine(`Shared ${formatKwh(sharedMicroKwh)} kWh; ${money}.`);
+    printLine(`Run ${run}, ${from} to ${to}, ${OUTCOMES[report.outcome]}`);
+  });
+}
+
+type BillsOptions = Options & LanguageOption & { readonly out: string; readonly run?: string };
+
+export async function runBills(options: BillsOptions): Promise<void> {
+  loadNativeModule();
+  const run = options.run === undefined ? undefined : Number(wholeNumber('--run', options.run));
+  const wish = {
+    out: options.out,
+    run,
+    language: languageOf(options),
+    onProgress: createProgress(),
+  };
+  const written = await useOwnRegister(options, async (register) => {
+    const client = openClient(options);
+    await backUp(register, options);
+    const bills = await writeBills(await openBooks(register, client), wish);
+    if (listHeldRuns(register).includes(bills.run)) return { ...bills, pdfs: [] };
+    const office = { register, client, onProgress: wish.onProgress };
+    const documents = listDocuments(register, { run: bills.run }).map(({ document }) => document);
+    for (const defect of listDefects(documents)) printDiagnostic(DEFECT_TEXTS[defect]);
+    return { ...bills, pdfs: (await writeRunFiles(office, { ...wish, run: bills.run })).files };
+  });
+  printResult(written, options, () => {
+    const { bills, pdfs, table, withoutBill, withoutSaving } = written;
+    printLine(
+      `Run ${written.run}: ${pdfs.length} PDFs and ${bills.length} bills in ${options.out}, ` +
+        `and the table ${table}.`,
+    );
+    if (withoutBill.length > 0)
+      printLine(`Only in the table, because their data are deleted: ${withoutBill.join(', ')}.`);
+    if (withoutSaving.length > 0)
+      printLine(
+        `No saving, because the supplier's index lacks prices: ${withoutSaving.join(', ')}.`,
+      );
+    printLine("A bill holds its member's meter values: send it to that member only.");
+  });
+}
+
+export async function runAudit(options: Options): Promise<void> {
+  loadNativeModule();
+  // An auditor names a copy of the register with --dir, and their own node with --config.
+  const copy = options.dir === undefined ? options : { dir: options.dir };
+  const report = await useOwnRegister(copy, async (register) =>
+    auditBooks(await openBooks(register, openClient(options)), createProgress()),
+  );
+  const { checked, faults, unchecked } = report;
+  printResult({ ok: faults.length === 0, ...report }, options, () => {
+    for (const fault of faults) printLine(`fault: ${fault}`);
+    for (const what of unchecked) printLine(`not checked: ${what}`);
+    const counts = Object.entries(checked).map(([name, count]) => `${name} ${count}`);
+    printLine(`Checked: ${counts.join(', ')}. Faults: ${faults.length || 'none'}.`);
+  });
+  if (faults.length > 0) throw new ReportedFailure('CHECK_FAILED', 'the audit found faults');
+}

@@ -1,0 +1,142 @@
+// Decides what a bank entry pays, and books it. It books only on an id or a reference; names and
+// amounts lead to suggestions for the operator (suggestions.ts).
+import { referencesIn } from '../../../bills/src/payment/reference.js';
+import {
+  bookPayment,
+  findDocument,
+  listDocuments,
+  type Payment,
+  type StoredDocument,
+} from '../invoices/documents.js';
+import type { Register } from '../register/database.js';
+import { absCents, haveSameSign } from '../../../formats/src/bank/cents.js';
+import { type Entry, type EntryReason, formatEntrySource, type Outcome } from './entries.js';
+import { findBatch, findOrder, matchBatch, matchOrder, matchOrderOfItem } from './matchOrders.js';
+import { isPending, listOrders } from './orders.js';
+import { findQuotedPayout } from './payees.js';
+import { hasPayoutReference } from '../../../formats/src/bank/payoutReference.js';
+import { findReferences } from '../../../formats/src/bank/reference.js';
+import { IS_UNPAID_PAYOUT } from './tables.js';
+
+/** The accounts of a prepaid market's homes, as printed, by their top-up references. */
+export type Homes = ReadonlyMap<string, string>;
+
+const leaveUnmatched = (reason: EntryReason): Outcome => ({ state: 'unmatched', reason });
+
+/**
+ * Fills the named documents in turn. What is left of money received goes to the member's other open
+ * invoices, as invoices show arrears; the rest stays on the first as an overpayment.
+ */
+export function bookOnDocuments(
+  register: Register,
+  entry: Entry,
+  named: readonly [StoredDocument, ...StoredDocument[]],
+): Outcome {
+  const [{ member, document: first }] = named;
+  const isFree = ({ document }: StoredDocument): boolean =>
+    !listOrders(register, 'item = ?', document.number).some(isPending);
+  const others = entry.cents > 0n && !entry.isReturn ? listDocuments(register, { member }) : [];
+  const shares = new Map<string, bigint>();
+  let rest = entry.cents;
+  for (const stored of [...named, ...others]) {
+    const { document, openCents } = stored;
+    if (!haveSameSign(rest, openCents) || shares.has(document.number)) continue;
+    if (!named.includes(stored) && !isFree(stored)) continue;
+    const share = absCents(rest) < absCents(openCents) ? rest : openCents;
+    shares.set(document.number, share);
+    rest -= share;
+  }
+  if (rest !== 0n) shares.set(first.number, (shares.get(first.number) ?? 0n) + rest);
+  for (const [document, cents] of shares)
+    bookPayment(register, { document, cents, day: entry.day, source: formatEntrySource(entry.id) });
+  return { state: entry.isReturn ? 'returned' : 'booked', member };
+}
+
+function matchDocument(register: Register, entry: Entry, stored: StoredDocument): Outcome {
+  const { document, openCents } = stored;
+  const ofOrder = matchOrderOfItem(register, entry, document.number);
+  if (ofOrder !== undefined) return ofOrder;
+  const paidCents = document.dueCents - openCents;
+  if (entry.isReturn && haveSameSign(-entry.cents, paidCents))
+    return absCents(entry.cents) <= absCents(paidCents)
+      ? bookOnDocuments(register, entry, [stored])
+      : leaveUnmatched('amount');
+  if (entry.isReturn) return leaveUnmatched('reversal');
+  // A member may reuse the reference of a paid invoice for the next one.
+  if (openCents === 0n) return leaveUnmatched('paid');
+  const fits = entry.cents > 0n ? openCents > 0n : entry.cents >= openCents;
+  return fits ? bookOnDocuments(register, entry, [stored]) : leaveUnmatched('amount');
+}
+
+/** A member may deduct a credit note from an invoice, so the signs may differ. */
+function matchSeveral(register: Register, entry: Entry, named: readonly StoredDocument[]): Outcome {
+  const openCents = named.reduce((sum, stored) => sum + stored.openCents, 0n);
+  if (openCents !== entry.cents || entry.isReturn) return leaveUnmatched('several');
+  const source = formatEntrySource(entry.id);
+  for (const { document, openCents: cents } of named.filter((one) => one.openCents !== 0n))
+    bookPayment(register, { document: document.number, cents, day: entry.day, source });
+  return { state: 'booked', member: named[0]?.member };
+}
+
+/** Counts as `busbar points topups` does, so that each finds what the other issued. */
+export function planTopup(register: Register, entry: Entry, account: string, isByHand: 0 | 1) {
+  const taken = register.all<{ position: number }>(
+    'SELECT position FROM bank_entries WHERE (day, cents, account, isByHand) = (?, ?, ?, ?)',
+    ...[entry.day, entry.cents, account, isByHand],
+  );
+  let position = 1;
+  while (taken.some((one) => one.position === position)) position++;
+  const member = register.get<{ id: number }>('SELECT id FROM members WHERE account = ?', account);
+  return { state: 'due', member: member?.id, account, position, isByHand } satisfies Outcome;
+}
+
+/** Settles a requested payout that was paid without a file. Returns its member, if it was open. */
+export function payRequest(
+  register: Register,
+  { document, cents, day, source }: Payment,
+): number | undefined {
+  const where = `number = ? AND cents = ? AND isRedeemed AND ${IS_UNPAID_PAYOUT}`;
+  const sql = `SELECT member FROM bank_payouts WHERE ${where}`;
+  const member = register.get<{ member: number }>(sql, document, cents)?.member;
+  register.run(
+    `UPDATE bank_payouts SET paidBy = ?, paidDay = ? WHERE ${where}`,
+    ...[source, day, document, cents],
+  );
+  return member;
+}
+
+function matchRequest(register: Register, { id, cents, day, text }: Entry): Outcome | undefined {
+  const document = findQuotedPayout(register, { text, cents });
+  if (document === undefined) return undefined;
+  const member = payRequest(register, { document, cents, day, source: formatEntrySource(id) });
+  return member === undefined ? undefined : { state: 'booked', member };
+}
+
+export function matchEntry(register: Register, entry: Entry, homes: Homes): Outcome {
+  const order = findOrder(register, entry);
+  const batch = findBatch(register, entry);
+  const named = findReferences(`${entry.text} / ${entry.endToEndId}`).flatMap((reference) =>
+    listDocuments(register, { reference }),
+  );
+  if (order !== undefined) {
+    const outcome = matchOrder(register, entry, order);
+    if (outcome !== undefined) return outcome;
+    const stored = findDocument(register, order.item);
+    // The bank executed the same order again, which is money that the member gets back.
+    const isTwice = entry.cents === order.cents && stored !== undefined;
+    return isTwice ? bookOnDocuments(register, entry, [stored]) : leaveUnmatched('amount');
+  }
+  const [stored, second] = named;
+  const ofBatch = batch === undefined ? undefined : matchBatch(register, entry, batch);
+  const ofOwn = ofBatch ?? matchRequest(register, entry);
+  if (ofOwn !== undefined) return ofOwn;
+  const [account, other] = referencesIn(entry.text).flatMap((one) => homes.get(one) ?? []);
+  if (other !== undefined || (account !== undefined && stored !== undefined))
+    return leaveUnmatched('several');
+  if (second !== undefined) return matchSeveral(register, entry, named);
+  if (stored !== undefined) return matchDocument(register, entry, stored);
+  if (entry.isReturn || (entry.cents > 0n && hasPayoutReference(entry.text)))
+    return leaveUnmatched('reversal');
+  if (account !== undefined && entry.cents > 0n) return planTopup(register, entry, account, 0);
+  return leaveUnmatched(batch === undefined ? 'unknown' : 'amount');
+}

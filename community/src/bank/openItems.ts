@@ -1,0 +1,142 @@
+// What members owe and are owed: documents that are not settled and payouts that homes requested,
+// each with the reason, if any, why it cannot go into a bank file.
+import { formatDay, parseDay } from '../../../bills/src/sharing/calendar.js';
+import { computeState, IS_RELEASED, OPEN_CENTS } from '../invoices/documents.js';
+import { findToday } from '../register/community.js';
+import type { Register } from '../register/database.js';
+import { listMembers, type Member } from '../register/members.js';
+import { haveSameSign } from '../../../formats/src/bank/cents.js';
+import { findEntry } from './entries.js';
+import { findHindrance, type Hindrance } from './hindrance.js';
+import { isPending, listOrders, type Order } from './orders.js';
+import { findPayee } from './payees.js';
+import { IS_UNPAID_PAYOUT } from './tables.js';
+
+export interface OpenItem {
+  /** Of the document, or PAYOUT and 16 characters. */
+  readonly number: string;
+  /** Undefined for a requested payout. */
+  readonly run: number | undefined;
+  /** Negative for the other centre of a tie. */
+  readonly member: number;
+  readonly memberNumber: string;
+  readonly name: string;
+  /** Positive where the member pays. */
+  readonly cents: bigint;
+  readonly currency: string;
+  readonly reference: string;
+  readonly date: string;
+  readonly dueDate: string;
+  readonly ageDays: number;
+  /** False while the member has not been given the document. */
+  readonly isSent: boolean;
+  readonly state: 'open' | 'overdue' | 'inFile' | 'returned';
+  /** The bank's reason for a return, such as AM04; may be empty. */
+  readonly returnCode: string;
+  readonly hindrance: Hindrance | undefined;
+}
+
+type Debt = Omit<OpenItem, 'ageDays' | 'returnCode'>;
+
+interface DocumentRow extends Pick<Debt, 'number' | 'run' | 'member' | 'cents' | 'reference'> {
+  readonly day: number;
+  readonly dueDay: number;
+  readonly sentMs: number | undefined;
+  /** A JSON array. */
+  readonly texts: string;
+}
+
+/** A view makes several requests for this, and parsing whole documents would take too long. */
+const OPEN_DOCUMENTS = `SELECT number, run, member, reference, day, dueDay, sentMs,
+  ${OPEN_CENTS} AS cents,
+  json_extract(data, '$.currency', '$.payment.means', '$.member.number', '$.member.name') AS texts
+  FROM documents WHERE cents != 0 AND ${IS_RELEASED} ORDER BY id`;
+
+function listDocumentDebts(register: Register, members: Members, today: string): Debt[] {
+  return register.all<DocumentRow>(OPEN_DOCUMENTS).map((row) => {
+    const { number, run, reference, sentMs } = row;
+    const [currency, means, billedNumber, billedName] = JSON.parse(row.texts);
+    const [cents, dueDate] = [BigInt(row.cents), formatDay(row.dueDay)];
+    const member = members.get(row.member);
+    const state = computeState({ document: { dueDate }, sentMs, openCents: cents }, today);
+    const isTransfer = cents > 0n && means !== 'debit';
+    return {
+      number,
+      run,
+      member: row.member,
+      memberNumber: member?.number ?? billedNumber,
+      name: member?.name ?? billedName,
+      cents,
+      currency,
+      reference,
+      date: formatDay(row.day),
+      dueDate,
+      isSent: sentMs !== undefined,
+      state: cents > 0n && state === 'overdue' ? 'overdue' : 'open',
+      hindrance:
+        findHindrance({ cents, currency }, member, today) ?? (isTransfer ? 'transfer' : undefined),
+    };
+  });
+}
+
+type Members = ReadonlyMap<number, Member>;
+
+function listPayoutDebts(register: Register, today: string): Debt[] {
+  const rows = register.all<
+    Pick<Debt, 'number' | 'member' | 'cents' | 'currency'> & { day: number }
+  >(
+    `SELECT number, member, cents, currency, day FROM bank_payouts
+     WHERE isRedeemed AND ${IS_UNPAID_PAYOUT}`,
+  );
+  return rows.map(({ day, ...row }) => {
+    const member = findPayee(register, row.member);
+    const reference = member?.reference ?? row.number;
+    const debt = { ...row, cents: BigInt(row.cents), run: undefined, reference };
+    return {
+      ...{ ...debt, memberNumber: member?.number ?? '', name: member?.name ?? '' },
+      ...{ date: formatDay(day), dueDate: formatDay(day), state: 'open', isSent: true },
+      hindrance: findHindrance(debt, member, today),
+    };
+  });
+}
+
+function holdUnpaidCredits(register: Register, items: readonly OpenItem[]): OpenItem[] {
+  const unpaid = items.filter(({ cents, state }) => cents > 0n && state !== 'inFile');
+  const rows = register.all<{ document: string }>(
+    'SELECT document FROM document_corrections WHERE corrected IN (SELECT value FROM json_each(?))',
+    JSON.stringify(unpaid.map(({ number }) => number)),
+  );
+  const held = new Set(rows.map(({ document }) => document));
+  return items.map((item) =>
+    item.cents < 0n && held.has(item.number) ? { ...item, hindrance: 'unpaid' } : item,
+  );
+}
+
+/** Oldest first. */
+export function listOpenItems(register: Register, run?: number): OpenItem[] {
+  const todayDay = findToday(register);
+  const today = formatDay(todayDay);
+  const members = new Map(listMembers(register).map((member) => [member.id, member]));
+  const debts = [
+    ...listDocumentDebts(register, members, today),
+    ...listPayoutDebts(register, today),
+  ];
+  const ofDebts = 'item IN (SELECT value FROM json_each(?)) AND NOT isCancelled';
+  const byItem = new Map<string, Order[]>(debts.map(({ number }) => [number, []]));
+  for (const order of listOrders(register, ofDebts, JSON.stringify([...byItem.keys()])))
+    byItem.get(order.item)?.push(order);
+  const items = debts.map((debt): OpenItem => {
+    const orders = byItem.get(debt.number) ?? [];
+    const last = orders.at(-1);
+    const returnedBy = last && haveSameSign(last.cents, debt.cents) ? last.returnedBy : undefined;
+    const entry = returnedBy === undefined ? undefined : findEntry(register, returnedBy);
+    const state = entry === undefined ? debt.state : 'returned';
+    return {
+      ...debt,
+      state: orders.some(isPending) ? 'inFile' : state,
+      returnCode: entry?.returnCode ?? '',
+      ageDays: todayDay - parseDay(debt.date),
+    };
+  });
+  return holdUnpaidCredits(register, items).filter((item) => run === undefined || item.run === run);
+}

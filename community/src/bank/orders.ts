@@ -1,0 +1,79 @@
+// Orders are the transactions of the files that go to the bank. An order is pending until a
+// statement settles or returns it; its payments on the document follow from these two entries.
+import { bookPayment, findDocument } from '../invoices/documents.js';
+import type { Register, SqlValue } from '../register/database.js';
+import { absCents, haveSameSign } from '../../../formats/src/bank/cents.js';
+import { findEntry } from './entries.js';
+
+export interface Order {
+  readonly endToEndId: string;
+  readonly batch: number;
+  /** The number of a document or of a requested payout. */
+  readonly item: string;
+  readonly member: number;
+  /** Positive for a direct debit. */
+  readonly cents: bigint;
+  /** Empty after an erasure. */
+  readonly name: string;
+  readonly iban: string;
+  readonly mandate: string;
+  readonly mandateDate: string;
+  readonly text: string;
+  /** The ids of bank entries, or BY_HAND. */
+  readonly settledBy: number | undefined;
+  readonly returnedBy: number | undefined;
+  /** The day of its batch. */
+  readonly day: number;
+  /** Its batch was cancelled, and no statement has shown this order. */
+  readonly isCancelled: 0 | 1;
+}
+
+/** The operator confirmed the batch without a statement. */
+export const BY_HAND = 0;
+
+/** In the order of creation. */
+export const listOrders = (register: Register, where: string, ...values: SqlValue[]): Order[] =>
+  register
+    .all<Order>(
+      `SELECT * FROM (
+         SELECT bank_orders.*, bank_orders.rowid AS place, day,
+           isCancelled AND settledBy IS NULL AND returnedBy IS NULL AS isCancelled
+         FROM bank_orders JOIN bank_batches ON id = batch
+       ) WHERE ${where} ORDER BY place`,
+      ...values,
+    )
+    .map((order) => ({ ...order, cents: BigInt(order.cents) }));
+
+export const isPending = ({ isCancelled, settledBy, returnedBy }: Order): boolean =>
+  isCancelled === 0 && settledBy === undefined && returnedBy === undefined;
+
+/** Changes the entries that settled and returned an order, and books its payments again. */
+export function updateOrder(
+  register: Register,
+  before: Order,
+  changes: Partial<Pick<Order, 'settledBy' | 'returnedBy'>>,
+): void {
+  const { endToEndId, item: document, cents, day, ...order } = { ...before, ...changes };
+  register.run(
+    'UPDATE bank_orders SET settledBy = ?, returnedBy = ? WHERE endToEndId = ?',
+    ...[order.settledBy, order.returnedBy, endToEndId],
+  );
+  const [settlement, refund] = [`order ${endToEndId}`, `return ${endToEndId}`];
+  register.run('DELETE FROM payments WHERE source IN (?, ?)', settlement, refund);
+  const stored = findDocument(register, document);
+  if (stored === undefined) return;
+  const book = (entry: number, amount: bigint, source: string): boolean =>
+    bookPayment(register, {
+      ...{ document, cents: amount, source },
+      day: findEntry(register, entry)?.day ?? day,
+    });
+  if (order.settledBy !== undefined) book(order.settledBy, cents, settlement);
+  // A return that is read before its collection must not double what the member owes.
+  const paidCents = stored.document.dueCents - stored.openCents;
+  const isPaidOtherwise =
+    haveSameSign(paidCents, cents) &&
+    absCents(paidCents) >= absCents(cents) &&
+    listOrders(register, 'item = ? AND settledBy IS NOT NULL', document).length === 0;
+  if (order.returnedBy !== undefined && (order.settledBy !== undefined || isPaidOtherwise))
+    book(order.returnedBy, -cents, refund);
+}

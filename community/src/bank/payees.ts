@@ -1,0 +1,76 @@
+// Whom the community pays: its members, and the centres at the other ends of its ties. A centre's
+// bank details stay in the register and never reach the chain.
+import { referencesIn } from '../../../bills/src/payment/reference.js';
+import type { Register } from '../register/database.js';
+import { findMember, type Member } from '../register/members.js';
+import { findPayoutReference } from '../../../formats/src/bank/payoutReference.js';
+import { IS_UNPAID_PAYOUT } from './tables.js';
+import type { Transaction } from '../../../formats/src/bank/transaction.js';
+
+export type Payee = Pick<Member, 'id' | 'number' | 'name' | 'iban' | 'mandate' | 'mandateDate'>;
+
+/** A squaring that has begun, and whose transactions may or may not be final. */
+export interface Squaring {
+  /** The number of its payout, which is also its reference on the chain. */
+  readonly number: string;
+  readonly cents: string;
+  /** Chain time before its first transaction. */
+  readonly fromMs: string;
+}
+
+export interface TieCentre extends Pick<Payee, 'name' | 'iban'> {
+  /** Negative: it stands in the place of a member's id in payouts and orders. */
+  readonly id: number;
+  /** Of this chain's end of the tie. */
+  readonly account: string;
+  /** What a payment to the other centre quotes. */
+  readonly reference: string;
+  readonly squaring?: Squaring | undefined;
+}
+
+const META = 'tieCentres';
+
+const listCentres = (register: Register): readonly TieCentre[] =>
+  register.readMeta<TieCentre[]>(META) ?? [];
+
+export const isCentreId = (id: number): boolean => id < 0;
+
+export const findCentre = (register: Register, account: string): TieCentre | undefined =>
+  listCentres(register).find((centre) => centre.account === account);
+
+export function updateCentre(
+  register: Register,
+  changes: Pick<TieCentre, 'account'> & Partial<Omit<TieCentre, 'id'>>,
+): TieCentre {
+  return register.transact(() => {
+    const others = listCentres(register).filter(({ account }) => account !== changes.account);
+    const blank = { id: -1 - others.length, name: '', iban: '', reference: '' };
+    const centre = { ...(findCentre(register, changes.account) ?? blank), ...changes };
+    register.writeMeta(META, [...others, centre]);
+    return centre;
+  });
+}
+
+/** Only a centre has a `reference`. */
+export function findPayee(
+  register: Register,
+  id: number,
+): (Payee & { readonly reference?: string }) | undefined {
+  if (!isCentreId(id)) return findMember(register, id);
+  const centre = listCentres(register).find((one) => one.id === id);
+  return centre && { ...centre, number: '', mandate: '', mandateDate: '' };
+}
+
+/** The number of the payout that an entry quotes, or of the unpaid one to the centre it quotes. */
+export function findQuotedPayout(
+  register: Register,
+  { text, cents }: Pick<Transaction, 'text' | 'cents'>,
+): string | undefined {
+  const quoted = findPayoutReference(text);
+  if (quoted !== undefined || cents > 0n) return quoted;
+  const references = referencesIn(text);
+  const centre = listCentres(register).find(({ reference }) => references.includes(reference));
+  const sql = `SELECT number FROM bank_payouts
+    WHERE member = ? AND cents = ? AND ${IS_UNPAID_PAYOUT} ORDER BY rowid`;
+  return centre && register.get<{ number: string }>(sql, centre.id, cents)?.number;
+}

@@ -1,0 +1,199 @@
+// `busbar points payouts`: redeems the points that homes asked to have paid out, and lists the
+// transfers to make at the bank. Names and IBANs go into the list only, never on the chain.
+import { appendFileSync } from 'node:fs';
+import type { ResultOf, RpcClient } from '../../../rpc/src/client/typedClient.js';
+import { toHex } from '../../../core/src/bytes.js';
+import { printMinimal } from '../../../core/src/decimal.js';
+import { ProtocolError } from '../../../core/src/errors.js';
+import { accountIdOf, type PublicKey, parseAccount, printAccount } from '../../../core/src/ids.js';
+import { DAY_MS } from '../../../core/src/time.js';
+import { PAYOUT_MEMO } from '../../../home/src/money/payout.js';
+import { referenceOf } from '../../../bills/src/payment/reference.js';
+import { type Account, accountsOf, pagesOf } from '../../../operator/src/connection/allPages.js';
+import { asText } from '../../../formats/src/files/csvOut.js';
+import { findRegisterDir } from '../members/meterBook.js';
+import { printFound, printJson, printLine } from '../../../operator/src/print.js';
+import { hasRegister, useRegister } from '../register/register.js';
+import {
+  type Actor,
+  bytesOf,
+  openCentre,
+  type SubmitOptions,
+} from '../../../operator/src/signing/submit.js';
+import { writeText } from '../../../formats/src/files/write.js';
+import { findPayers, type Payer, type PayerOptions } from '../../../formats/src/bank/payers.js';
+import { formatPayoutReference } from '../../../formats/src/bank/payoutReference.js';
+import type { StatementOptions } from '../../../formats/src/bank/statement.js';
+import {
+  createClock,
+  formatKey,
+  type PointChange,
+  readAudit,
+  submitChanges,
+} from './submitChanges.js';
+import { readBankTable } from '../../../formats/src/bank/table.js';
+import { readStatementForChain } from './topups.js';
+
+export interface PayoutOptions extends SubmitOptions, StatementOptions, PayerOptions {
+  readonly days: number;
+  readonly out?: string;
+  readonly statement?: string;
+  readonly dryRun?: boolean;
+}
+
+interface PayoutRequest {
+  readonly change: PointChange;
+  readonly home: Account;
+}
+
+interface ListedPayout {
+  readonly account: string;
+  readonly name: string;
+  /** Only a name from the statement is known to be that of the account holder. */
+  readonly nameSource: 'statement' | 'member' | 'none';
+  readonly amount: string;
+  readonly iban: string;
+  readonly reference: string;
+  state: 'open' | 'redeemed' | 'redeemed before';
+}
+
+export async function redeemPayouts(options: PayoutOptions): Promise<void> {
+  const { out, statement } = options;
+  const table = statement === undefined ? undefined : readBankTable(statement, options);
+  const actor = await openCentre(options);
+  const payers =
+    table && findPayers(table, readStatementForChain(actor, table, options).received, options);
+  const members = await readMemberNames(actor);
+  const sinceMs = (await createClock(actor))(Date.now() - options.days * DAY_MS);
+  const requests = await findRequests(actor.client, sinceMs);
+  const audit = await readAudit(actor.client, sinceMs);
+  const rows = new Map<PointChange, ListedPayout>();
+  const accepted = await listAcceptedPayouts(options);
+  for (const { change, home } of requests) {
+    const reference = formatPayoutReference(bytesOf(change.reference));
+    if (accepted.has(reference)) continue;
+    rows.set(change, {
+      account: home.account,
+      ...choosePayee(
+        payers?.get(referenceOf(parseAccount(home.account))),
+        members.get(home.account) ?? home.organisation,
+      ),
+      amount: printMinimal(change.amount, actor.scale.money),
+      reference,
+      state: audit.times.has(formatKey(change)) ? 'redeemed before' : 'open',
+    });
+  }
+  if (options.dryRun === true) return printPayouts(actor, [...rows.values()], options);
+  // Redeem nothing unless the list can be written.
+  if (out !== undefined) writeText(out, 'name,iban,amount,reference,account\n', { flag: 'wx' });
+  const onFinal = (change: PointChange): void => {
+    const row = rows.get(change);
+    if (row === undefined) return;
+    row.state = 'redeemed';
+    if (out !== undefined) appendFileSync(out, formatCsvRow(row));
+  };
+  const open = [...rows].filter(([, { state }]) => state === 'open').map(([change]) => change);
+  try {
+    await submitChanges(actor, open, { audit, options, onFinal });
+  } finally {
+    // What was redeemed has to be paid, even if the rest failed.
+    const redeemed = [...rows.values()].filter(({ state }) => state === 'redeemed');
+    printPayouts(actor, redeemed, options);
+  }
+}
+
+/** The console pays these, even if it was interrupted before it redeemed their points. */
+async function listAcceptedPayouts(options: SubmitOptions): Promise<ReadonlySet<string>> {
+  const dir = findRegisterDir(options);
+  if (dir === undefined || !hasRegister(dir)) return new Set();
+  const rows = await useRegister(dir, (register) =>
+    register.all<{ number: string }>('SELECT number FROM bank_payouts'),
+  );
+  return new Set(rows.map(({ number }) => number));
+}
+
+function choosePayee(
+  payer: Payer | undefined,
+  memberName: string,
+): Pick<ListedPayout, 'name' | 'nameSource' | 'iban'> {
+  const iban = payer?.iban ?? '';
+  if (payer?.name) return { name: payer.name, nameSource: 'statement', iban };
+  return { name: memberName, nameSource: memberName === '' ? 'none' : 'member', iban };
+}
+
+/** The names under which homes were invited, by account. The node keeps them off the chain. */
+async function readMemberNames({ client, chainId }: Actor): Promise<ReadonlyMap<string, string>> {
+  const names = new Map<string, string>();
+  try {
+    for (const { name, home } of (await client.call('home_invitations', {})).invitations) {
+      // Nodes of 0.6.0 do not return the key.
+      const key = home ? (bytesOf(home) as PublicKey) : undefined;
+      if (key !== undefined) names.set(printAccount(accountIdOf(chainId, key)), name);
+    }
+  } catch (error) {
+    // The node serves no homes, or the token may not read invitations. The list shows the gaps.
+    if (!(error instanceof ProtocolError) || error.code === 'RPC_UNREACHABLE') throw error;
+  }
+  return names;
+}
+
+function formatCsvRow({ name, iban, amount, reference, account }: ListedPayout): string {
+  const text = asText(name.replace(/[\s\p{Cc}]+/gu, ' ')).replaceAll('"', '""');
+  return `"${text}",${iban},${amount},${reference},${account}\n`;
+}
+
+function printPayouts(actor: Actor, rows: readonly ListedPayout[], options: PayoutOptions): void {
+  const { currency } = actor.parameters.money;
+  if (options.json === true) {
+    printJson({ payouts: rows, currency });
+    return;
+  }
+  printFound(options.dryRun === true ? 'Requested payouts' : 'To be paid at your bank', rows, [
+    { title: 'name', of: ({ name }) => name },
+    { title: currency, of: ({ amount }) => amount, right: true },
+    { title: 'IBAN', of: ({ iban }) => iban },
+    { title: 'reference', of: ({ reference }) => reference },
+    { title: 'account', of: ({ account }) => account },
+    { title: 'state', of: ({ state }) => state },
+  ]);
+  for (const { reference, iban, nameSource, state } of rows) {
+    if (state === 'redeemed before' || (iban !== '' && nameSource === 'statement')) continue;
+    const missing = iban === '' ? "its IBAN and the account holder's name" : "the holder's name";
+    printLine(
+      `${reference}: the bank statements do not reliably give the payee's details; ask the ` +
+        `home for ${missing}`,
+    );
+  }
+}
+
+/** Transfers to a centre with the payout memo, oldest first. */
+export async function findRequests(
+  client: RpcClient,
+  fromMs: bigint,
+): Promise<readonly PayoutRequest[]> {
+  const accounts = await accountsOf(client);
+  const homes = new Map(accounts.map((home) => [home.account, home]));
+  const found: PayoutRequest[] = [];
+  for (const { account: centre } of accounts.filter(({ role }) => role === 'centre')) {
+    const pages = await pagesOf((more) =>
+      client.call('account_journal', { account: centre, from: String(fromMs), ...more }),
+    );
+    for (const entry of pages.flatMap(({ entries }) => entries).reverse()) {
+      const home = homes.get(entry.counterparty ?? '');
+      const amount = BigInt(entry.available);
+      if (entry.type !== 'transfer' || amount <= 0n || home === undefined) continue;
+      if (!(await isPayout(client, entry))) continue;
+      const reference = entry.cause;
+      found.push({ home, change: { kind: 'redeem', account: centre, amount, reference } });
+    }
+  }
+  return found;
+}
+
+type Entry = ResultOf<'account_journal'>['entries'][number];
+
+async function isPayout(client: RpcClient, { height, cause }: Entry): Promise<boolean> {
+  const pages = await pagesOf((more) => client.call('chain_block', { height, ...more }));
+  const tx = pages.flatMap(({ transactions }) => transactions).find(({ id }) => id === cause);
+  return (tx?.body as { readonly memo?: unknown } | undefined)?.memo === toHex(PAYOUT_MEMO);
+}

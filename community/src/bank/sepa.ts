@@ -1,0 +1,169 @@
+// Creates the files for the bank from the open items, and records each as a batch, so that nothing
+// is collected or paid twice (docs/operators/bank.md).
+import { randomBytes } from 'node:crypto';
+import { ProtocolError } from '../../../core/src/errors.js';
+import { formatDay, parseDay } from '../../../bills/src/sharing/calendar.js';
+import { findToday, readCommunity } from '../register/community.js';
+import type { Register } from '../register/database.js';
+import { findBankDay } from './bankDays.js';
+import { type BankFile, loadBankFile } from './batches.js';
+import {
+  compactIdentifier,
+  isBic,
+  isCreditorId,
+  readIban,
+} from '../../../formats/src/bank/iban.js';
+import { listOpenItems, type OpenItem } from './openItems.js';
+import { listOrders } from './orders.js';
+import { type AccountHolder, type BatchKind, toSepaName, toSepaText } from './pain.js';
+import { findPayee, isCentreId, type Payee } from './payees.js';
+import { areFilesHeld } from './restoreHold.js';
+
+export interface FileOptions {
+  /** Only the documents of this run; otherwise everything that is open. */
+  readonly run?: number | undefined;
+  /** Only the open item of this number. */
+  readonly item?: string | undefined;
+  /** Of collection or execution, as 2026-04-30; the next bank day is taken if it is none. */
+  readonly date?: string | undefined;
+  /** Also debits invoices that asked for a transfer, where the member now has a mandate. */
+  readonly includesTransfers?: boolean | undefined;
+}
+
+export interface FilePlan {
+  readonly items: readonly OpenItem[];
+  /** Each has a `hindrance`. */
+  readonly leftOut: readonly OpenItem[];
+  /** What the community's settings lack. */
+  readonly missing: readonly ('iban' | 'creditorId')[];
+  /** The register was restored, and the operator has not yet compared it with the bank account. */
+  readonly isHeld: boolean;
+  /** No debit comes before the due date, which its invoice has announced. */
+  readonly earliestDate: string;
+}
+
+/** Guards against a mistyped year. Many banks accept less. */
+const MAX_DAYS_AHEAD = 366;
+/** The SEPA schemes' largest amount. */
+const MAX_CENTS = 99_999_999_999n;
+
+/** What a new file would hold. */
+export function planFile(register: Register, kind: BatchKind, options: FileOptions = {}): FilePlan {
+  const isDebit = kind === 'debit';
+  const open = listOpenItems(register, options.run).filter(
+    ({ number, cents, state }) =>
+      cents > 0n === isDebit && state !== 'inFile' && number === (options.item ?? number),
+  );
+  const isIncluded = ({ hindrance }: OpenItem): boolean =>
+    hindrance === undefined || (hindrance === 'transfer' && options.includesTransfers === true);
+  const items = open.filter(isIncluded);
+  const { iban, creditorId } = readCommunity(register);
+  const today = findToday(register);
+  // The debtor's bank needs a debit one bank day ahead, and our own bank takes a day to pass it on.
+  const earliest = isDebit ? findBankDay(findBankDay(today + 1) + 1) : findBankDay(today);
+  const dueDays = isDebit ? items.map(({ dueDate }) => parseDay(dueDate)) : [];
+  return {
+    items,
+    leftOut: open.filter((item) => !isIncluded(item)),
+    missing: [
+      ...(readIban(iban) === undefined ? (['iban'] as const) : []),
+      ...(isDebit && !isCreditorId(creditorId) ? (['creditorId'] as const) : []),
+    ],
+    isHeld: areFilesHeld(register),
+    earliestDate: formatDay(findBankDay(dueDays.reduce((a, b) => Math.max(a, b), earliest))),
+  };
+}
+
+function checkPlan({ items, leftOut, missing, isHeld }: FilePlan, kind: BatchKind): void {
+  if (isHeld)
+    throw new ProtocolError(
+      'NOT_READY',
+      'the community was restored from a backup, which may lack payments and bank files: compare ' +
+        'the open items with the bank account, and confirm that in the Bank view',
+    );
+  const foreign = leftOut.find(({ hindrance }) => hindrance === 'currency');
+  if (items.length === 0 && foreign !== undefined)
+    throw new ProtocolError(
+      'NOT_ALLOWED',
+      `SEPA ${kind === 'debit' ? 'direct debits' : 'transfers'} are in EUR only, and ` +
+        `${foreign.number} is in ${foreign.currency}: settle it by an ordinary transfer`,
+    );
+  const names = missing.map((name) => (name === 'iban' ? 'IBAN' : 'creditor identifier'));
+  if (names.length > 0)
+    throw new ProtocolError(
+      'NOT_READY',
+      `enter the community's ${names.join(' and ')} in the settings first`,
+    );
+  if (items.length === 0)
+    throw new ProtocolError(
+      'NOT_FOUND',
+      `there is nothing to ${kind === 'debit' ? 'collect' : 'pay out'}: every open item is in a ` +
+        'file already, or is left out',
+    );
+  const large = items.find(({ cents }) => cents > MAX_CENTS || -cents > MAX_CENTS);
+  if (large !== undefined)
+    throw new ProtocolError('TOO_LARGE', `${large.number} is above the largest SEPA amount`);
+}
+
+function chooseDay(plan: FilePlan, date = plan.earliestDate): number {
+  const [day, earliest] = [parseDay(date), parseDay(plan.earliestDate)];
+  if (day >= earliest && day <= earliest + MAX_DAYS_AHEAD) return findBankDay(day);
+  throw new ProtocolError('USAGE', `choose a date within a year from ${plan.earliestDate} on`);
+}
+
+function readAccountHolder(register: Register): AccountHolder {
+  const { name, iban, bic, creditorId } = readCommunity(register);
+  return {
+    name: toSepaName(name, 'Energy community'),
+    iban: compactIdentifier(iban),
+    bic: isBic(bic) ? compactIdentifier(bic) : '',
+    creditorId: compactIdentifier(creditorId),
+  };
+}
+
+function addOrder(register: Register, batch: number, item: OpenItem): void {
+  const { number, reference, cents } = item;
+  const { id, name, iban, mandate, mandateDate } = findPayee(register, item.member) as Payee;
+  // The other centre would take a payment that quotes a payout's number for a returned one.
+  const isCentre = isCentreId(id);
+  const attempt = listOrders(register, 'item = ?', number).length + 1;
+  register.run(
+    `INSERT INTO bank_orders
+       (endToEndId, batch, item, member, cents, name, iban, mandate, mandateDate, text)
+     VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?)`,
+    ...[`${number.replace(' ', '-')}.${attempt}`, batch, number, id, cents],
+    ...[toSepaName(name, isCentre ? 'Energy community' : `Member ${item.memberNumber}`), iban],
+    ...(cents > 0n ? [mandate, mandateDate] : ['', '']),
+    toSepaText(reference === number || isCentre ? reference : `${reference} / ${number}`),
+  );
+}
+
+export interface CreatedFile extends BankFile {
+  readonly leftOut: readonly OpenItem[];
+}
+
+function createFile(register: Register, kind: BatchKind, options: FileOptions): CreatedFile {
+  return register.transact(() => {
+    const plan = planFile(register, kind, options);
+    checkPlan(plan, kind);
+    const day = chooseDay(plan, options.date);
+    // Banks refuse a message id that they know, and a restored register would repeat a counter.
+    const random = randomBytes(4).toString('hex').toUpperCase();
+    const messageId = `BB${formatDay(findToday(register)).replaceAll('-', '')}${random}`;
+    const { id } = register.run(
+      `INSERT INTO bank_batches (messageId, kind, createdMs, day, community)
+       VALUES (?, ?, ?, ?, ?)`,
+      ...[messageId, kind, register.now(), day, JSON.stringify(readAccountHolder(register))],
+    );
+    for (const item of plan.items) addOrder(register, id, item);
+    return { ...loadBankFile(register, id), leftOut: plan.leftOut };
+  });
+}
+
+/** Throws NOT_FOUND if nothing can be collected; NOT_READY, NOT_ALLOWED, USAGE, TOO_LARGE. */
+export const createDebitFile = (register: Register, options: FileOptions = {}): CreatedFile =>
+  createFile(register, 'debit', options);
+
+/** Credit notes, overpayments and requested payouts. Throws as `createDebitFile` does. */
+export const createPayoutFile = (register: Register, options: FileOptions = {}): CreatedFile =>
+  createFile(register, 'payout', options);

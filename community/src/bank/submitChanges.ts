@@ -1,0 +1,137 @@
+// Issues and redeems points in batches, each at most once. The chain does not enforce that: the
+// audit trail is searched for the reference of each change before it is sent.
+import type { RpcClient } from '../../../rpc/src/client/typedClient.js';
+import type { ChainMs, Money } from '../../../core/src/amount.js';
+import { utf8ToBytes } from '../../../core/src/bytes.js';
+import { ProtocolError } from '../../../core/src/errors.js';
+import { sha256 } from '../../../core/src/hash.js';
+import { parseAccount } from '../../../core/src/ids.js';
+import { pagesOf } from '../../../operator/src/connection/allPages.js';
+import {
+  type Actor,
+  bytesOf,
+  chainNow,
+  finalTime,
+  type SubmitOptions,
+  submitTx,
+} from '../../../operator/src/signing/submit.js';
+
+export interface PointChange {
+  readonly kind: 'issue' | 'redeem';
+  readonly account: string;
+  /** Base units. */
+  readonly amount: bigint;
+  /** Hex. */
+  readonly reference: string;
+}
+
+export const formatKey = ({ kind, account, amount, reference }: PointChange): string =>
+  [kind, account, amount, reference].join(' ');
+
+export interface Audit {
+  /** Chain time of each issue and redemption, by `formatKey`. */
+  readonly times: ReadonlyMap<string, bigint>;
+  /** Chain time up to which `times` is complete. */
+  readonly untilMs: bigint;
+}
+
+export async function readAudit(client: RpcClient, fromMs: bigint): Promise<Audit> {
+  const untilMs = await finalTime(client);
+  const from = String(fromMs);
+  const pages = await pagesOf((more) => client.call('points_audit', { from, ...more }));
+  const times = new Map<string, bigint>();
+  for (const { type: kind, account, amount, reference, time } of pages.flatMap((p) => p.entries)) {
+    if (kind === 'grant') continue;
+    times.set(formatKey({ kind, account, amount: BigInt(amount), reference }), BigInt(time));
+  }
+  return { times, untilMs };
+}
+
+/** Converts wall time in the past to chain time; 0 for a time before the chain began. */
+export async function createClock(actor: Actor): Promise<(wallMs: number) => bigint> {
+  const chainMs = await chainNow(actor);
+  const nowMs = Date.now();
+  return (wallMs) => {
+    const ago = BigInt(Math.max(0, nowMs - wallMs)) * BigInt(actor.parameters.clock.rate);
+    return chainMs > ago ? chainMs - ago : 0n;
+  };
+}
+
+/** Undefined: the node does not keep the block. */
+async function readBlockTime(client: RpcClient, height: bigint): Promise<bigint | undefined> {
+  try {
+    return BigInt((await client.call('chain_block', { height: String(height) })).header.time);
+  } catch (error) {
+    if (error instanceof ProtocolError && error.code === 'HISTORY_PRUNED') return undefined;
+    throw error;
+  }
+}
+
+/**
+ * A node that began from a snapshot has no audit trail before it, and would show issued payments
+ * as new. Throws HISTORY_PRUNED unless the node keeps all blocks from `fromMs` on.
+ */
+export async function requireHistory(client: RpcClient, fromMs: bigint): Promise<void> {
+  let high = BigInt((await client.call('node_status', {})).height.final);
+  if (high === 0n || (await readBlockTime(client, 1n)) !== undefined) return;
+  for (let low = 2n; low <= high; ) {
+    const middle = (low + high) / 2n;
+    const time = await readBlockTime(client, middle);
+    if (time === undefined) low = middle + 1n;
+    else if (time < fromMs) return;
+    else high = middle - 1n;
+  }
+  throw new ProtocolError(
+    'HISTORY_PRUNED',
+    'this node lacks the blocks that show whether the oldest payments were issued: use a node ' +
+      'with all blocks, or a statement that begins later',
+  );
+}
+
+interface Batch {
+  /** The audit trail in which the changes were not found. */
+  readonly audit: Audit;
+  readonly options: SubmitOptions;
+  /** Called when a change is final. */
+  onFinal(change: PointChange): void;
+}
+
+/** Changes that are sent together, and so share a block or two. */
+const BATCH_SIZE = 25;
+const SALT_BYTES = 8;
+
+/**
+ * Sends the changes that the chain still lacks. If the command is stopped and run again before a
+ * change is final, it builds the same transaction, which the chain takes once. For that the
+ * transaction is valid from the final time that was read before the audit trail.
+ */
+export async function submitChanges(
+  actor: Actor,
+  changes: readonly PointChange[],
+  { audit, options, onFinal }: Batch,
+): Promise<void> {
+  const made = new Set<string>();
+  let { untilMs } = audit;
+  for (let i = 0; i < changes.length; i += BATCH_SIZE) {
+    const recent = await readAudit(actor.client, untilMs);
+    for (const key of recent.times.keys()) made.add(key);
+    untilMs = recent.untilMs;
+    const fromMs = untilMs as ChainMs;
+    const open = changes.slice(i, i + BATCH_SIZE).filter((one) => !made.has(formatKey(one)));
+    const results = await Promise.allSettled(
+      open.map(async (change) => {
+        const body = {
+          market: '',
+          account: parseAccount(change.account),
+          amount: change.amount as Money,
+          reference: bytesOf(change.reference),
+        };
+        const salt = sha256(utf8ToBytes(formatKey(change))).slice(0, SALT_BYTES);
+        const tx = { kind: change.kind, body, once: { salt, fromMs } };
+        await submitTx(actor, tx, { ...options, wait: true });
+        onFinal(change);
+      }),
+    );
+    for (const result of results) if (result.status === 'rejected') throw result.reason;
+  }
+}

@@ -1,0 +1,107 @@
+// The register's tables of bank files, statement entries and requested payouts. Amounts are in
+// cents and positive where money comes to the community; days count from 1970-01-01.
+import { formatDay } from '../../../bills/src/sharing/calendar.js';
+import type { Register } from '../register/database.js';
+import type { Obstacle, RegisterExtension } from '../register/extension.js';
+import type { Member } from '../register/members.js';
+
+// Ids are never used again, because `payments` and the orders name entries by them. `paidBy` is
+// the source, as in `payments`, of a requested payout that was paid without a file.
+const FIRST_SCHEMA = `
+CREATE TABLE bank_batches (
+  id INTEGER PRIMARY KEY AUTOINCREMENT, messageId TEXT NOT NULL UNIQUE, kind TEXT NOT NULL,
+  createdMs INTEGER NOT NULL, day INTEGER NOT NULL, community TEXT NOT NULL,
+  isCancelled INTEGER NOT NULL DEFAULT 0, isBackedUp INTEGER NOT NULL DEFAULT 0
+) STRICT;
+CREATE TABLE bank_orders (
+  endToEndId TEXT PRIMARY KEY, batch INTEGER NOT NULL REFERENCES bank_batches ON DELETE CASCADE,
+  item TEXT NOT NULL, member INTEGER NOT NULL, cents INTEGER NOT NULL, name TEXT NOT NULL,
+  iban TEXT NOT NULL, mandate TEXT NOT NULL, mandateDate TEXT NOT NULL, text TEXT NOT NULL,
+  settledBy INTEGER, returnedBy INTEGER
+) STRICT;
+CREATE INDEX bank_orders_by_batch ON bank_orders (batch);
+CREATE INDEX bank_orders_by_item ON bank_orders (item);
+CREATE INDEX bank_orders_by_settlement ON bank_orders (settledBy);
+CREATE INDEX bank_orders_by_return ON bank_orders (returnedBy);
+CREATE TABLE bank_entries (
+  id INTEGER PRIMARY KEY AUTOINCREMENT, format TEXT NOT NULL, day INTEGER NOT NULL,
+  cents INTEGER NOT NULL, totalCents INTEGER NOT NULL, entryId TEXT NOT NULL,
+  detailId TEXT NOT NULL, endToEndId TEXT NOT NULL, batchId TEXT NOT NULL, name TEXT NOT NULL,
+  iban TEXT NOT NULL, text TEXT NOT NULL, isReturn INTEGER NOT NULL, returnCode TEXT NOT NULL,
+  state TEXT NOT NULL DEFAULT 'unmatched', reason TEXT NOT NULL DEFAULT 'unknown', member INTEGER,
+  account TEXT, position INTEGER, isByHand INTEGER
+) STRICT;
+CREATE INDEX bank_entries_by_day ON bank_entries (day);
+CREATE INDEX bank_entries_by_state ON bank_entries (state);
+CREATE TABLE bank_payouts (
+  number TEXT PRIMARY KEY, member INTEGER NOT NULL, cents INTEGER NOT NULL, day INTEGER NOT NULL,
+  currency TEXT NOT NULL, isRedeemed INTEGER NOT NULL DEFAULT 0, paidBy TEXT, paidDay INTEGER
+) STRICT;
+CREATE INDEX payments_by_source ON payments (source);
+`;
+
+/** SQL for a row of `bank_payouts`. */
+export const IS_UNPAID_PAYOUT = `paidBy IS NULL AND number NOT IN
+  (SELECT item FROM bank_orders WHERE settledBy IS NOT NULL AND returnedBy IS NULL)`;
+
+/** Unmatched entries have no member yet. The parameters are the member's id, IBAN and name. */
+const OF_MEMBER = `member = ?1 OR (member IS NULL AND
+  ((iban != '' AND iban = ?2) OR (name != '' AND name = ?3 COLLATE NOCASE)))`;
+const FORGET_PAYER = "UPDATE bank_entries SET name = '', iban = '', text = '', reason = 'erased'";
+
+function listObstacles(register: Register, { id }: Member): Obstacle[] {
+  const checks = {
+    'a direct debit or payout is not yet on a bank statement': `bank_orders
+      JOIN bank_batches ON id = batch
+      WHERE member = ? AND NOT isCancelled AND settledBy IS NULL AND returnedBy IS NULL`,
+    'the points for a top-up are not yet issued': "bank_entries WHERE member = ? AND state = 'due'",
+    'a requested payout is not yet paid': `bank_payouts WHERE member = ? AND ${IS_UNPAID_PAYOUT}`,
+  };
+  return Object.entries(checks)
+    .filter(([, rows]) => register.get(`SELECT 1 FROM ${rows}`, id) !== undefined)
+    .map(([reason]) => ({ reason, canForce: true }));
+}
+
+function eraseMember(register: Register, { id, iban, name }: Member): string[] {
+  const entries = register.run(`${FORGET_PAYER} WHERE ${OF_MEMBER}`, id, iban, name).changes;
+  const blanks = "name = '', iban = '', mandate = '', mandateDate = ''";
+  const orders = register.run(`UPDATE bank_orders SET ${blanks} WHERE member = ?`, id).changes;
+  register.run('DELETE FROM bank_payouts WHERE member = ?', id);
+  return entries + orders === 0
+    ? []
+    : ['the days and amounts of bank payments, without name, IBAN or text'];
+}
+
+function exportMember(register: Register, { id, iban, name }: Member): unknown {
+  const list = (sql: string, ...values: readonly (string | number)[]): unknown[] =>
+    register
+      .all<{ day: number; cents: number }>(sql, ...values)
+      .map((row) => ({ ...row, day: formatDay(row.day), cents: String(row.cents) }));
+  return {
+    entries: list(
+      `SELECT day, cents, name, iban, text, state FROM bank_entries WHERE ${OF_MEMBER}`,
+      ...[id, iban, name],
+    ),
+    orders: list(
+      `SELECT day, cents, endToEndId, name, iban, mandate, mandateDate
+       FROM bank_orders JOIN bank_batches ON id = batch WHERE member = ?`,
+      id,
+    ),
+    payouts: list('SELECT day, cents, number FROM bank_payouts WHERE member = ?', id),
+  };
+}
+
+export const BANK_TABLES: RegisterExtension = {
+  name: 'bank',
+  migrations: [FIRST_SCHEMA],
+  listObstacles,
+  eraseMember,
+  exportMember,
+  applyRetention(register, { valuesBeforeDay, invoicesBeforeDay }) {
+    for (const table of ['bank_payouts', 'bank_batches', 'bank_entries'])
+      register.run(`DELETE FROM ${table} WHERE day < ?`, invoicesBeforeDay);
+    // Ignored entries concern other people than members, and no invoice needs them.
+    const isStale = "state = 'ignored' AND reason != 'erased' AND day < ?";
+    register.run(`${FORGET_PAYER} WHERE ${isStale}`, valuesBeforeDay);
+  },
+};

@@ -1,0 +1,178 @@
+// `busbar points topups`: issues points for the payments in a bank statement that the chain does
+// not have yet, and reports what became of every row.
+import { toHex, utf8ToBytes } from '../../../core/src/bytes.js';
+import { printMinimal } from '../../../core/src/decimal.js';
+import { parseAccount, printAccount } from '../../../core/src/ids.js';
+import { MAX_BANK_STATEMENT_BYTES } from '../../../core/src/limits.js';
+import { DAY_MS } from '../../../core/src/time.js';
+import { byReference } from '../../../bills/src/payment/reference.js';
+import { type Account, accountsOf, nameOfHome } from '../../../operator/src/connection/allPages.js';
+import { readBytes } from '../../../formats/src/files/read.js';
+import {
+  printFound,
+  printJson,
+  printLine,
+  printTable,
+  ReportedFailure,
+} from '../../../operator/src/print.js';
+import {
+  type Actor,
+  openCentre,
+  type SubmitOptions,
+} from '../../../operator/src/signing/submit.js';
+import { isCamt } from '../../../formats/src/bank/camt.js';
+import { readCamtTopups } from './camtTopups.js';
+import { parseDay } from '../../../formats/src/bank/date.js';
+import { identifyPayments, SEARCH_MARGIN_MS } from './identity.js';
+import {
+  type Payment,
+  readStatement,
+  type SkippedRow,
+  type Statement,
+  type StatementOptions,
+} from '../../../formats/src/bank/statement.js';
+import {
+  createClock,
+  type PointChange,
+  readAudit,
+  requireHistory,
+  submitChanges,
+} from './submitChanges.js';
+import { type BankTable, readBankTable } from '../../../formats/src/bank/table.js';
+
+export interface TopupOptions extends SubmitOptions, StatementOptions {
+  readonly dryRun?: boolean;
+}
+
+interface Topup {
+  readonly payment: Payment;
+  readonly home: Account | undefined;
+  state: 'issued' | 'issued before' | 'to be issued' | 'no such home' | 'no reference';
+  /** The reference on the chain, where 0.6.0 spelled the day in another way. */
+  issuedAs?: string;
+}
+
+export const readStatementForChain = (
+  { parameters, scale }: Actor,
+  table: BankTable,
+  options: StatementOptions,
+): Statement =>
+  readStatement(table, options, {
+    currency: parameters.money.currency,
+    decimals: scale.money,
+    nowMs: Date.now(),
+  });
+
+export async function issueTopups(file: string, options: TopupOptions): Promise<void> {
+  const bytes = readBytes(file, MAX_BANK_STATEMENT_BYTES);
+  const table = isCamt(bytes) ? undefined : readBankTable(file, options, bytes);
+  const actor = await openCentre(options);
+  const { payments, skipped } =
+    table === undefined
+      ? await readCamtTopups(actor, { file, bytes }, options)
+      : readStatementForChain(actor, table, options);
+  const topups = matchHomes(payments, await accountsOf(actor.client));
+  const ofHomes = topups.flatMap((topup) =>
+    topup.home === undefined ? [] : [{ ...topup.payment, account: topup.home.account, topup }],
+  );
+  const toChainTime = await createClock(actor);
+  const oldestMs = ofHomes.reduce((min, { day }) => Math.min(min, parseDay(day)), Date.now());
+  if (ofHomes.length > 0) await requireHistory(actor.client, toChainTime(oldestMs - DAY_MS));
+  const audit = await readAudit(actor.client, toChainTime(oldestMs - SEARCH_MARGIN_MS));
+  const open = new Map<PointChange, Topup>();
+  const history = { times: audit.times, toChainTime };
+  for (const { payment, change, issuedAs } of identifyPayments(ofHomes, history)) {
+    const { topup } = payment;
+    if (issuedAs === undefined) open.set(change, topup);
+    else topup.state = 'issued before';
+    if (issuedAs !== undefined && toHex(utf8ToBytes(issuedAs)) !== change.reference)
+      topup.issuedAs = issuedAs;
+  }
+  const onFinal = (change: PointChange): void => {
+    const topup = open.get(change);
+    if (topup !== undefined) topup.state = 'issued';
+  };
+  try {
+    if (options.dryRun !== true)
+      await submitChanges(actor, [...open.keys()], { audit, options, onFinal });
+  } finally {
+    if (options.json === true) printReportJson(topups, skipped);
+    else printReport(actor, topups, skipped);
+  }
+  failIfUnresolved(file, skipped);
+}
+
+function matchHomes(payments: readonly Payment[], accounts: readonly Account[]): readonly Topup[] {
+  const ids = byReference(accounts.map(({ account }) => parseAccount(account)));
+  const homes = new Map(accounts.map((home) => [home.account, home]));
+  return payments.map((payment) => {
+    const [id, other] = payment.references.flatMap((reference) => ids.get(reference) ?? []);
+    const home = id !== undefined && other === undefined ? homes.get(printAccount(id)) : undefined;
+    if (home !== undefined) return { payment, home, state: 'to be issued' };
+    const state = payment.references.length > 0 ? 'no such home' : 'no reference';
+    return { payment, home: undefined, state };
+  });
+}
+
+/** A home may have paid and got nothing, so a script must not see success. */
+function failIfUnresolved(file: string, skipped: readonly SkippedRow[]): void {
+  const [first, ...others] = skipped.filter(
+    ({ state, references }) =>
+      references.length > 0 && (state === 'not understood' || state === 'other currency'),
+  );
+  if (first === undefined) return;
+  const more = others.length === 0 ? '' : ` (and ${others.length} more with a reference)`;
+  const { line, reason } = first;
+  throw new ReportedFailure('FILE_FORMAT', `${file}:${line}: not issued: ${reason}${more}`, {
+    file,
+    line,
+  });
+}
+
+function printReportJson(topups: readonly Topup[], skipped: readonly SkippedRow[]): void {
+  printJson({
+    payments: topups.map(({ payment: { line, day, amount }, home, state, issuedAs }) => ({
+      line,
+      day,
+      amount: String(amount),
+      state,
+      account: home?.account,
+      issuedAs,
+    })),
+    skipped: skipped.map(({ line, state, reason }) => ({ line, state, reason })),
+  });
+}
+
+function printReport(actor: Actor, topups: readonly Topup[], skipped: readonly SkippedRow[]): void {
+  const formatMoney = (units: bigint): string =>
+    `${printMinimal(units, actor.scale.money)} ${actor.parameters.money.currency}`;
+  const formatState = ({ state, issuedAs }: Topup): string =>
+    issuedAs === undefined ? state : `${state}, as "${issuedAs}"`;
+  const referenced = topups.filter(({ state }) => state !== 'no reference');
+  printFound('Payments', referenced, [
+    { title: 'line', of: ({ payment }) => String(payment.line), right: true },
+    { title: 'day', of: ({ payment }) => payment.day },
+    { title: 'amount', of: ({ payment }) => formatMoney(payment.amount), right: true },
+    { title: 'home', of: ({ home }) => (home === undefined ? '' : nameOfHome(home)) },
+    { title: 'account', of: ({ home }) => home?.account ?? '' },
+    { title: 'state', of: formatState },
+  ]);
+  const listed = skipped.filter(
+    ({ state, references }) =>
+      references.length > 0 || !['outgoing', 'not booked', 'filtered out'].includes(state),
+  );
+  printTable('Not issued', listed, [
+    { title: 'line', of: ({ line }) => String(line), right: true },
+    { title: 'state', of: ({ state }) => state },
+    { title: 'reason', of: ({ reason }) => reason },
+  ]);
+  const lines = topups.filter(({ state }) => state === 'no reference').map((t) => t.payment.line);
+  if (lines.length > 0)
+    printLine(
+      `${lines.length} more without a reference, in lines ${lines.join(', ')}: issue their ` +
+        'points manually with busbar points issue',
+    );
+  const unlisted = skipped.length - listed.length;
+  if (unlisted > 0)
+    printLine(`${unlisted} more without a reference: outgoing, not booked or filtered out`);
+}

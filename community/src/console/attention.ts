@@ -1,0 +1,93 @@
+// What needs the operator, gathered from every subject for the console's first view.
+import { DAY_MS } from '../../../core/src/time.js';
+import { listBackups } from '../backups/backUp.js';
+import { summariseBank } from '../bank/summary.js';
+import { listOpenVotes } from './votes.js';
+import { summariseRuns } from '../invoices/overview.js';
+import { listJoinRequests } from '../members/invitations.js';
+import { listSilentMeters } from '../meterChecks/silent.js';
+import { listMachines } from '../neighbours/machines.js';
+import { readCommunity } from '../register/community.js';
+import { summariseData } from '../register/completeness.js';
+import { listMembers } from '../register/members.js';
+import { findSettings } from '../register/settings.js';
+import type { Office } from './route.js';
+import { listTroubledTies } from './tieOverview.js';
+
+/** In the order of urgency. */
+const ATTENTION_KINDS = [
+  ...(['halted', 'degraded', 'parked', 'oldBackup', 'returned', 'mails', 'offline'] as const),
+  ...(['ties', 'noDetails', 'noMembers', 'joinRequests', 'votes', 'silent', 'gaps'] as const),
+  ...(['unmatched', 'toIssue', 'overdue', 'corrections', 'sameDisk'] as const),
+];
+export type AttentionKind = (typeof ATTENTION_KINDS)[number];
+
+export interface Attention {
+  readonly kind: AttentionKind;
+  readonly count: number;
+  /** The first few of the people, machines or faults concerned. */
+  readonly names: readonly string[];
+}
+
+/** A count, a yes or no, or what is concerned. */
+type Findings = Partial<
+  Record<AttentionKind, number | boolean | readonly { readonly name: string }[]>
+>;
+
+const MAX_NAMES = 5;
+/** A running console backs up at least weekly. */
+const OLD_BACKUP_MS = 8 * DAY_MS;
+
+async function inspectChain(office: Office): Promise<Findings> {
+  const [status, parked, machines, votes, joinRequests, silent, ties] = await Promise.all([
+    office.client.call('node_status', {}),
+    office.client.call('market_parked', {}),
+    listMachines(office),
+    listOpenVotes(office),
+    listJoinRequests(office),
+    listSilentMeters(office),
+    listTroubledTies(office),
+  ]);
+  return {
+    halted: status.trouble !== undefined,
+    // That code only records a restore, and asks nothing of the operator.
+    degraded: status.degraded.flatMap((name) => (name === 'SIGN_STATE_ASSERTED' ? [] : { name })),
+    parked: parked.periods.length,
+    offline: machines.filter(({ isOnline }) => !isOnline),
+    votes: votes.filter(({ ownVote, place }) => !ownVote && place !== 'nowhere').length,
+    joinRequests,
+    ties,
+    silent: silent.map(({ name, number }) => ({ name: name || number })),
+  };
+}
+
+function inspectRegister(office: Office): Findings {
+  const { register } = office;
+  const { address, iban } = readCommunity(register);
+  const hasMembers = listMembers(register).length > 0;
+  const data = findSettings(register) && hasMembers ? summariseData(register) : undefined;
+  const [bank, runs] = [summariseBank(register), summariseRuns(register)];
+  const { backups, isOnSameDisk } = listBackups(office);
+  const backupAgeMs = register.now() - (backups[0]?.madeMs ?? 0);
+  return {
+    ...{ noDetails: address === '' || iban === '', noMembers: !hasMembers },
+    // Before the first file, the checklist says that there are no values.
+    ...{ gaps: data?.completeDays === 0 ? [] : data?.gaps, corrections: data?.corrections },
+    ...{ returned: bank.returned.count, overdue: bank.overdue.count },
+    ...{ unmatched: bank.unmatched, toIssue: bank.toIssue.count },
+    mails: runs.reduce((sum, { mails }) => sum + mails.failed + mails.uncertain, 0),
+    oldBackup: runs.length > 0 && backupAgeMs > OLD_BACKUP_MS,
+    sameDisk: runs.length > 0 && isOnSameDisk,
+  };
+}
+
+export async function listAttention(office: Office): Promise<Attention[]> {
+  const findings = { ...(await inspectChain(office)), ...inspectRegister(office) };
+  return ATTENTION_KINDS.flatMap((kind) => {
+    const found = findings[kind] ?? 0;
+    const isList = typeof found === 'object';
+    const count = isList ? found.length : Number(found);
+    const names = isList ? found.slice(0, MAX_NAMES).map(({ name }) => name) : [];
+    return count === 0 ? [] : [{ kind, count, names }];
+  });
+}

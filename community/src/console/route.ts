@@ -1,0 +1,90 @@
+// How a subject offers its work to the console and to members' pages. This API is private to those
+// two pages and may change with any release; programs use JSON-RPC and the CLI.
+import type { z } from 'zod';
+import type { RpcClient } from '../../../rpc/src/client/typedClient.js';
+import type { Register } from '../register/database.js';
+import type { Member } from '../register/members.js';
+import type { Actor } from '../../../operator/src/signing/submit.js';
+
+/** What work on a community needs, in the console and in commands alike. */
+export interface Office {
+  /** The path of the centre's node.toml. */
+  readonly config: string;
+  readonly register: Register;
+  readonly client: RpcClient;
+  /** Signs with the centre's key. In the console it refuses what would change the validators. */
+  openCentre(): Promise<Actor>;
+  /** Where members reach their pages, ending in a slash. */
+  readonly publicUrl: string;
+  readonly onProgress?: ((step: string, done: number, total: number) => void) | undefined;
+}
+
+export interface Upload {
+  /** As the browser named it, without folders. */
+  readonly name: string;
+  /** A temporary file, which ends in `name`. */
+  readonly path: string;
+}
+
+export interface OperatorContext extends Office {
+  /** The name under which the operator signed in. */
+  readonly operator: string;
+  /** The file that `uploadFile` of the page sent. Throws NOT_FOUND once it has expired. */
+  findUpload(id: string): Upload;
+}
+
+export interface MemberContext extends Omit<Office, 'openCentre'> {
+  /** The holder of the personal link. A route returns nothing about anybody else. */
+  readonly member: Member;
+}
+
+/** A result that the page saves as a file. */
+export class Download {
+  readonly name: string;
+  readonly type: string;
+  readonly bytes: Uint8Array;
+
+  constructor(name: string, type: string, bytes: Uint8Array) {
+    this.name = name;
+    this.type = type;
+    this.bytes = bytes;
+  }
+}
+
+interface Definition<Context, Params extends z.ZodType, Result> {
+  readonly params: Params;
+  /** Results may hold `bigint`, but no bytes, maps or sets. */
+  run(context: Context, params: z.output<Params>): Result | Promise<Result>;
+  /** For work that can take over a second: it gets a thread of its own and reports progress. */
+  readonly isLong?: boolean;
+  /** For long work that changes many days' values or points: see prepareViews.ts. */
+  readonly changesValues?: boolean;
+}
+
+interface Change<Params extends z.ZodType> {
+  /** The details for the audit log: numbers and ids, never a name, address or bank detail. */
+  describe(params: z.output<Params>): string;
+  /** For what redirects money or cannot be undone: the page asks for the password again. */
+  readonly needsPassword?: boolean | ((params: z.output<Params>) => boolean);
+}
+
+export interface Route<Params extends z.ZodType = z.ZodType, Result = unknown>
+  extends Definition<never, Params, Result>,
+    Partial<Change<Params>> {
+  readonly access: 'operator' | 'member';
+}
+
+/** An operator's request that changes nothing. */
+export const defineQuery = <Params extends z.ZodType, Result>(
+  definition: Definition<OperatorContext, Params, Result>,
+): Route<Params, Result> => ({ ...definition, access: 'operator' });
+
+/** An operator's request that changes something or exports data. It enters the audit log. */
+export const defineAction = <Params extends z.ZodType, Result>(
+  definition: Definition<OperatorContext, Params, Result> & Change<Params>,
+): Route<Params, Result> => ({ ...definition, access: 'operator' });
+
+/** A request from a member's own page. */
+export const defineMemberQuery = <Params extends z.ZodType, Result>(
+  definition: Omit<Definition<MemberContext, Params, Result>, 'isLong' | 'changesValues'>,
+): Route<Params, Result> => ({ ...definition, access: 'member' });

@@ -1,0 +1,115 @@
+// The billing run: preview, close, and the issued documents.
+import { z } from 'zod';
+import { readTerms, writeTerms } from '../../prepaid/terms.js';
+import { listDocumentRows } from '../../invoices/overview.js';
+import { openPrinter } from '../../invoices/printable.js';
+import {
+  closeBilling,
+  previewBilling,
+  previewDocument,
+  readBillingStatus,
+} from '../../invoices/runs.js';
+import { printDocument, renderFile, selectDocument, zipRun } from '../../invoices/write.js';
+import { markSent } from '../../mail/send.js';
+import { Download, defineAction, defineQuery } from '../route.js';
+
+const MAX_MARKED = 5000;
+const PDF = 'application/pdf';
+
+const day = z.string().regex(/^\d{4}-\d\d-\d\d$/);
+const id = z.int().positive();
+export const documentNumber = z.string().regex(/^[A-Z0-9-]{1,20}$/);
+const decimal = z.string().max(20);
+
+/** A month or a last day. `from` lets the first run begin later than the first values. */
+const span = {
+  month: z
+    .string()
+    .regex(/^\d{4}-\d\d$/)
+    .optional(),
+  to: day.optional(),
+  from: day.optional(),
+};
+
+export const billingRoutes = {
+  billing_runs: defineQuery({ params: z.strictObject({}), run: readBillingStatus }),
+  billing_preview: defineQuery({ params: z.strictObject(span), isLong: true, run: previewBilling }),
+  billing_previewPdf: defineAction({
+    params: z.strictObject({ ...span, member: id, place: z.int().min(0).default(0) }),
+    isLong: true,
+    describe: ({ member }) => `member ${member}`,
+    async run(office, params) {
+      const { name, bytes } = await renderFile(await previewDocument(office, params));
+      return new Download(name, PDF, bytes);
+    },
+  }),
+  billing_close: defineAction({
+    params: z.strictObject({
+      ...span,
+      allowGaps: z.boolean().optional(),
+      allowProvisional: z.boolean().optional(),
+      allowDifferences: z.boolean().optional(),
+    }),
+    isLong: true,
+    needsPassword: ({ month, to }) => (month ?? to) !== undefined,
+    describe: ({ month, to, allowGaps, allowProvisional, allowDifferences }) =>
+      [
+        month ?? to ?? 'resume',
+        allowGaps && 'with gaps',
+        allowProvisional && 'with provisional values',
+        allowDifferences && "with shares that differ from the DSO's",
+      ]
+        .filter(Boolean)
+        .join(', '),
+    run: closeBilling,
+  }),
+  billing_documents: defineQuery({
+    params: z.strictObject({
+      run: id.optional(),
+      member: id.optional(),
+      isOpen: z.boolean().optional(),
+    }),
+    run: ({ register }, filter) => listDocumentRows(register, filter),
+  }),
+  billing_pdf: defineAction({
+    params: z.strictObject({ number: documentNumber }),
+    isLong: true,
+    describe: ({ number }) => number,
+    async run(office, { number }) {
+      const stored = selectDocument(office.register, number);
+      const printer = await openPrinter(office, stored.document.run);
+      const { name, bytes } = await printDocument(printer, stored);
+      return new Download(name, PDF, bytes);
+    },
+  }),
+  billing_zip: defineAction({
+    // `toPrint` selects the documents of members without a mail address.
+    params: z.strictObject({ run: id, toPrint: z.boolean().optional() }),
+    isLong: true,
+    describe: ({ run }) => `run ${run}`,
+    async run(office, { run, toPrint }) {
+      const rows = listDocumentRows(office.register, { run }).filter(
+        ({ mail }) => mail === 'print',
+      );
+      const numbers = toPrint === true ? new Set(rows.map(({ number }) => number)) : undefined;
+      const bytes = await zipRun(office, { run, numbers });
+      return new Download(`invoices-run-${run}.zip`, 'application/zip', bytes);
+    },
+  }),
+  billing_markSent: defineAction({
+    params: z.strictObject({ numbers: z.array(documentNumber).min(1).max(MAX_MARKED) }),
+    describe: ({ numbers }) => `${numbers.length} from ${numbers[0]}`,
+    run: ({ register }, { numbers }) => markSent(register, numbers),
+  }),
+  billing_terms: defineQuery({
+    params: z.strictObject({}),
+    run: ({ register }) => readTerms(register),
+  }),
+  billing_setTerms: defineAction({
+    params: z.strictObject({ vatPercent: decimal, creditVatPercent: decimal, monthlyFee: decimal }),
+    needsPassword: true,
+    describe: ({ vatPercent, creditVatPercent, monthlyFee }) =>
+      `VAT ${vatPercent}, on credits ${creditVatPercent}, fee ${monthlyFee}`,
+    run: ({ register }, terms) => writeTerms(register, terms),
+  }),
+};

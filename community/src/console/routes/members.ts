@@ -1,0 +1,286 @@
+// The view "Members": the register, personal links, and the households of a prepaid market.
+import { z } from 'zod';
+import { ProtocolError } from '../../../../core/src/errors.js';
+import { DIRECTIONS } from '../../../../core/src/sharing.js';
+import { createFlatPrice } from '../../../../core/src/sharingTariff.js';
+import { invitationFile, invitationName } from '../../../../rpc/src/client/inviting.js';
+import { formatDay } from '../../../../bills/src/sharing/calendar.js';
+import { LANGUAGES } from '../../../../bills/src/statement/words.js';
+import { energyIn } from '../../../../operator/src/arguments.js';
+import { DATE_ORDERS } from '../../../../formats/src/bank/date.js';
+import { endMeter, setSuspension, topUp } from '../../members/accounts.js';
+import { admitRequest } from '../../members/admitHome.js';
+import {
+  checkInvitee,
+  fetchInvitations,
+  inviteHomes,
+  listJoinRequests,
+} from '../../members/invitations.js';
+import { listRoster } from '../../members/roster.js';
+import { deleteMember, eraseMember, listBackups, listObstacles } from '../../register/erase.js';
+import { describeMember, exportMember } from '../../register/exportMember.js';
+import { checkRegister } from '../../register/importMembers.js';
+import { MAX_FIELD_CHARS } from '../../register/limits.js';
+import { FIELDS } from '../../register/memberFields.js';
+import {
+  moveOut,
+  PAYMENT_DETAILS,
+  requireMember,
+  saveMemberForm,
+} from '../../register/memberForm.js';
+import { dropEmpty } from '../../register/memberList.js';
+import { DETAIL_NAMES, listMembers, normaliseName } from '../../register/members.js';
+import { listMemberPoints } from '../../register/points.js';
+import { findSettings } from '../../register/settings.js';
+import { createExampleList, importList, previewList } from '../../register/uploads.js';
+import { listRuns } from '../../sharing/frozen.js';
+import { findSupplier, saveSupplier } from '../../sharing/invoices.js';
+import { amount } from '../../../../formats/src/prices/tariffFile.js';
+import { findLink, formatLink, issueLink, revokeLink } from '../links.js';
+import { Download, defineAction, defineQuery, type Office } from '../route.js';
+
+/** Metering points in one form, and columns of one list. */
+const MAX_FORM_ROWS = 1000;
+const INVITATION_DAYS = 7;
+
+const id = z.int().positive();
+const text = z.string().max(MAX_FIELD_CHARS);
+const decimal = z.string().regex(/^\d{1,12}(\.\d{1,3})?$/);
+const one = z.strictObject({ id });
+const describeOne = (params: { readonly id: number }): string => `member ${params.id}`;
+
+const pointForm = z.strictObject({
+  ...{ row: id.optional(), id: text, direction: z.enum(DIRECTIONS) },
+  ...{ from: text, to: text, factor: text, fraction: text, rank: text },
+});
+
+const listChoices = z.strictObject({
+  upload: text,
+  columns: z
+    .array(z.strictObject({ title: text.min(1), field: z.enum(FIELDS).nullable() }))
+    .max(MAX_FORM_ROWS)
+    .default([]),
+  dates: z.enum(DATE_ORDERS).optional(),
+});
+
+async function describePage(office: Office, memberId: number) {
+  const entry = (await listRoster(office)).find((other) => other.id === memberId);
+  const { register } = office;
+  const member = requireMember(register, memberId);
+  const { points, ...details } = describeMember(register, member);
+  const rows = listMemberPoints(register, memberId).map(({ row }) => row);
+  const lastClosedDay = listRuns(register).at(-1)?.lastDay;
+  return {
+    ...{ id: memberId, details, entry, supplier: findSupplier(register, memberId) },
+    points: points.map((point, i) => ({ ...point, row: rows[i] as number })),
+    hasExcessFractions: checkRegister(register).warnings.length > 0,
+    linkExpiresMs: findLink(register, memberId)?.expiresMs,
+    closedUntil: lastClosedDay === undefined ? undefined : formatDay(lastClosedDay),
+  };
+}
+
+/** An invitation holds the name too. Those of a namesake cannot be told apart, and stay. */
+async function withdrawInvitations({ register, client }: Office, name: string): Promise<void> {
+  const isSame = (other: { readonly name: string }): boolean =>
+    normaliseName(other.name) === normaliseName(name);
+  if (listMembers(register).some(isSame)) return;
+  for (const { number } of (await fetchInvitations(client)).filter(isSame))
+    await client.call('home_withdraw', { number });
+}
+
+const registerRoutes = {
+  members_list: defineQuery({ params: z.strictObject({}), run: listRoster }),
+  members_get: defineQuery({
+    params: one,
+    run: (office, params) => describePage(office, params.id),
+  }),
+  members_save: defineAction({
+    params: z.strictObject({
+      id: id.optional(),
+      details: z.partialRecord(z.enum(DETAIL_NAMES), text).default({}),
+      points: z.array(pointForm).max(MAX_FORM_ROWS).default([]),
+      removed: z.array(id).max(MAX_FORM_ROWS).default([]),
+    }),
+    needsPassword: ({ details, points, removed }) =>
+      points.length + removed.length > 0 ||
+      PAYMENT_DETAILS.some((name) => details[name] !== undefined),
+    describe({ id: member = 'new', details, points, removed }) {
+      const changes = [...Object.keys(details), `${points.length + removed.length} points`];
+      return `member ${member}: ${changes.join(', ')}`;
+    },
+    run: ({ register }, form) => ({ id: saveMemberForm(register, form).id }),
+  }),
+  members_moveOut: defineAction({
+    params: one.extend({ day: z.iso.date(), successor: z.union([id, text]).optional() }),
+    needsPassword: true,
+    describe: (move) => `${describeOne(move)} until ${move.day}`,
+    run: ({ register }, move) => ({ successor: moveOut(register, move)?.id }),
+  }),
+  members_example: defineQuery({
+    params: z.strictObject({ language: z.enum(LANGUAGES) }),
+    run({ register }, { language }) {
+      const list = createExampleList(language, findSettings(register) !== undefined);
+      return new Download('members.csv', 'text/csv', Buffer.from(list));
+    },
+  }),
+  members_previewList: defineQuery({
+    params: listChoices,
+    isLong: true,
+    run: ({ register, findUpload }, choices) =>
+      previewList(register, findUpload(choices.upload), choices),
+  }),
+  members_importList: defineAction({
+    params: listChoices.extend({ mayChangePayment: z.boolean().default(false) }),
+    isLong: true,
+    changesValues: true,
+    needsPassword: ({ mayChangePayment }) => mayChangePayment,
+    describe: ({ mayChangePayment }) => `${mayChangePayment ? 'with' : 'without'} payment details`,
+    run: ({ register, findUpload }, choices) =>
+      importList(register, findUpload(choices.upload), choices),
+  }),
+  members_setSupplier: defineAction({
+    params: one.extend({ prices: z.strictObject({ buy: amount, sell: amount }).optional() }),
+    describe: describeOne,
+    run({ register }, { id: member, prices }) {
+      requireMember(register, member);
+      const tariff = prices && {
+        buy: createFlatPrice(prices.buy),
+        sell: createFlatPrice(prices.sell),
+      };
+      saveSupplier(register, member, tariff);
+    },
+  }),
+  members_issueLink: defineAction({
+    params: one,
+    describe: describeOne,
+    async run({ register, client, publicUrl }, params) {
+      const { chainId } = await client.call('chain_parameters', {});
+      const link = issueLink(register, requireMember(register, params.id).id);
+      return { url: formatLink(publicUrl, link, chainId), expiresMs: link.expiresMs };
+    },
+  }),
+  members_revokeLink: defineAction({
+    params: one,
+    describe: describeOne,
+    run: ({ register }, params) => revokeLink(register, params.id),
+  }),
+  members_export: defineAction({
+    params: one,
+    isLong: true,
+    // The export holds the member's secret.
+    needsPassword: true,
+    describe: describeOne,
+    run({ register }, params) {
+      const json = JSON.stringify(exportMember(register, requireMember(register, params.id)));
+      return new Download(`member-${params.id}.json`, 'application/json', Buffer.from(`${json}\n`));
+    },
+  }),
+  members_previewErasure: defineQuery({
+    params: one,
+    isLong: true,
+    run({ register }, params) {
+      const member = requireMember(register, params.id);
+      const { points, days, sourceFiles } = register.rehearse(() => deleteMember(register, member));
+      const backups = listBackups(register).length;
+      return { points, days, sourceFiles, backups, obstacles: listObstacles(register, member) };
+    },
+  }),
+  members_erase: defineAction({
+    params: one.extend({ force: z.boolean().default(false) }),
+    isLong: true,
+    needsPassword: true,
+    describe: describeOne,
+    async run(office, params) {
+      const member = requireMember(office.register, params.id);
+      try {
+        eraseMember(office.register, member, params.force);
+      } finally {
+        // An erasure can fail after the member is gone, and cannot be repeated then.
+        await withdrawInvitations(office, member.name);
+      }
+    },
+  }),
+};
+
+const readEnergy = (given: string | undefined): bigint | undefined =>
+  given === undefined ? undefined : energyIn(given);
+
+const capacities = { maxImport: decimal.optional(), maxExport: decimal.optional() };
+const registers = { import: decimal.optional(), export: decimal.optional() };
+
+const homeRoutes = {
+  members_invitations: defineQuery({
+    params: z.strictObject({}),
+    run: async (office) => ({
+      requests: await listJoinRequests(office),
+      open: (await fetchInvitations(office.client))
+        .filter(({ state }) => state === 'open')
+        .map(({ number, name, expiresMs }) => ({
+          ...{ number: Number(number), name, expiresMs: Number(expiresMs) },
+        })),
+    }),
+  }),
+  members_invite: defineAction({
+    params: z.strictObject({
+      ...{ name: z.string().trim().min(1).max(64), money: decimal.optional() },
+      ...capacities,
+    }),
+    describe: ({ money = '0' }) => `opening balance ${money}`,
+    async run({ client }, { name, money, maxImport, maxExport }) {
+      const plan = { money, maxImportW: readEnergy(maxImport), maxExportW: readEnergy(maxExport) };
+      const parameters = await client.call('chain_parameters', {});
+      const invitee = checkInvitee({ name, ...dropEmpty(plan) }, parameters);
+      const [made] = await inviteHomes(client, [invitee], INVITATION_DAYS);
+      if (made === undefined) throw new ProtocolError('RPC_FAULT', 'the node made no invitation');
+      return { ...made, fileName: `${invitationName(made)}.txt`, file: invitationFile(made) };
+    },
+  }),
+  members_withdrawInvitation: defineAction({
+    params: z.strictObject({ number: id }),
+    describe: ({ number }) => `invitation ${number}`,
+    run: ({ client }, { number }) => client.call('home_withdraw', { number: String(number) }),
+  }),
+  members_admit: defineAction({
+    params: z.strictObject({
+      ...{ number: id, digits: z.string().max(16), market: text.optional() },
+      ...{ ...capacities, ...registers },
+    }),
+    needsPassword: true,
+    describe: ({ number }) => `request ${number}`,
+    async run({ register, openCentre }, given) {
+      const { account } = await admitRequest(await openCentre(), given.number, {
+        ...{ dir: register.dir, market: given.market },
+        ...{ green: undefined, gridNode: undefined, money: undefined },
+        ...{ maxImportW: readEnergy(given.maxImport), maxExportW: readEnergy(given.maxExport) },
+        ...{ importWh: readEnergy(given.import), exportWh: readEnergy(given.export) },
+        // Another request may have replaced the one whose digits the operator compared.
+        dialog: { say: () => {}, confirm: async (digits) => digits === given.digits },
+      });
+      return { id: listMembers(register).find((member) => member.account === account)?.id };
+    },
+  }),
+  members_suspend: defineAction({
+    params: one.extend({ isSuspended: z.boolean() }),
+    needsPassword: true,
+    describe: (params) =>
+      `${describeOne(params)} ${params.isSuspended ? 'suspended' : 'readmitted'}`,
+    run: async ({ register, openCentre }, params) =>
+      setSuspension(await openCentre(), requireMember(register, params.id), params.isSuspended),
+  }),
+  members_topUp: defineAction({
+    params: one.extend({ amount: decimal, reference: z.string().regex(/^[0-9a-f]{32}$/) }),
+    needsPassword: true,
+    describe: (params) => `${describeOne(params)}: ${params.amount}`,
+    run: async ({ register, openCentre }, params) =>
+      topUp(await openCentre(), requireMember(register, params.id), params),
+  }),
+  members_endMeter: defineAction({
+    params: one.extend(registers),
+    needsPassword: true,
+    describe: describeOne,
+    run: async ({ register, openCentre }, params) =>
+      endMeter(await openCentre(), requireMember(register, params.id), params),
+  }),
+};
+
+export const membersRoutes = { ...registerRoutes, ...homeRoutes };

@@ -1,0 +1,28 @@
+// What the console's frame and its first view show.
+import { z } from 'zod';
+import { hasTrait } from '../../../../core/src/mechanismTraits.js';
+import { findLocalDay, formatDay } from '../../../../bills/src/sharing/calendar.js';
+import { readCommunity } from '../../register/community.js';
+import { listMembers } from '../../register/members.js';
+import { listAttention } from '../attention.js';
+import { defineQuery } from '../route.js';
+
+export const overviewRoutes = {
+  session: defineQuery({
+    params: z.strictObject({}),
+    async run({ register, client, operator, publicUrl }) {
+      const { name, zone } = readCommunity(register);
+      const { chainId, money, markets, ...chain } = await client.call('chain_parameters', {});
+      return {
+        ...{ operator, publicUrl, chainId, zone, community: name || chain.name },
+        ...{ currency: money.currency, priceDecimals: Number(money.priceDecimals) },
+        members: listMembers(register).length,
+        today: formatDay(findLocalDay(zone, register.now())),
+        /** Whether it bills afterwards from the DSO's files; otherwise members prepay. */
+        isSharing: markets.some(({ mechanism }) => hasTrait(mechanism, 'publishesBooks')),
+        hasTies: (await client.call('tie_list', {})).ties.length > 0,
+      };
+    },
+  }),
+  attention: defineQuery({ params: z.strictObject({}), run: listAttention }),
+};

@@ -1,0 +1,105 @@
+// The community's own details and logo, its operators, and the audit log.
+import { readFileSync, statSync } from 'node:fs';
+import { z } from 'zod';
+import { ProtocolError } from '../../../../core/src/errors.js';
+import { LANGUAGES } from '../../../../bills/src/statement/words.js';
+import {
+  compactIdentifier,
+  isBic,
+  isCreditorId,
+  readIban,
+} from '../../../../formats/src/bank/iban.js';
+import { findLogo, readCommunity, writeCommunity, writeLogo } from '../../register/community.js';
+import { MAX_FIELD_CHARS } from '../../register/limits.js';
+import { listAuditEntries } from '../auditLog.js';
+import { listOperators, removeOperator } from '../operators.js';
+import { defineAction, defineQuery, type OperatorContext } from '../route.js';
+
+const MAX_DUE_DAYS = 120;
+const MAX_FOOTER_CHARS = 600;
+
+const lines = (most: number) =>
+  z
+    .string()
+    .max(most)
+    .transform((text) => text.replace(/\r\n?/g, '\n').trim().normalize('NFC'))
+    .refine((text) => !/[^\P{Cc}\n]/u.test(text), 'contains a control character');
+const line = lines(MAX_FIELD_CHARS).refine((text) => !text.includes('\n'), 'expected one line');
+
+const identifier = (isValid: (text: string) => boolean, what: string) =>
+  line
+    .transform(compactIdentifier)
+    .refine(
+      (text) => text === '' || isValid(text),
+      `this is not a valid ${what}: check for a typo`,
+    );
+
+const details = z.strictObject({
+  name: line.refine((text) => text !== '', 'the community needs a name'),
+  address: lines(MAX_FIELD_CHARS),
+  country: identifier((text) => /^[A-Z]{2}$/.test(text), 'two-letter country code'),
+  vatId: identifier(
+    (text) => /^[A-Z]{2}[A-Z0-9.+*-]{2,24}$/.test(text),
+    'VAT number with its country code',
+  ),
+  iban: identifier((text) => readIban(text) !== undefined, 'IBAN'),
+  bic: identifier(isBic, 'BIC'),
+  creditorId: identifier(isCreditorId, 'creditor identifier'),
+  mail: line.pipe(z.union([z.literal(''), z.email({ pattern: z.regexes.html5Email })])),
+  language: z.enum(LANGUAGES),
+  dueDays: z.int().min(1).max(MAX_DUE_DAYS),
+  footer: lines(MAX_FOOTER_CHARS),
+});
+
+async function setLogo(context: OperatorContext, upload: string | undefined): Promise<void> {
+  if (upload === undefined) return writeLogo(context.register, undefined);
+  const { checkLogo, MAX_LOGO_BYTES } = await import('../../invoicePdf/logo.js');
+  const { path } = context.findUpload(upload);
+  if (statSync(path).size > MAX_LOGO_BYTES) {
+    const why = `the logo is larger than ${MAX_LOGO_BYTES / 1024} kB: save it at a smaller size`;
+    throw new ProtocolError('TOO_LARGE', why);
+  }
+  const logo = readFileSync(path);
+  checkLogo(logo);
+  writeLogo(context.register, logo);
+}
+
+export const settingsRoutes = {
+  settings_get: defineQuery({
+    params: z.strictObject({}),
+    run({ register }) {
+      const logo = findLogo(register);
+      const type = logo?.[0] === 0xff ? 'jpeg' : 'png';
+      const logoUrl = logo && `data:image/${type};base64,${Buffer.from(logo).toString('base64')}`;
+      return { details: readCommunity(register), logoUrl, operators: listOperators(register) };
+    },
+  }),
+  // The footer and the logo could show another IBAN as well as the field for it.
+  settings_save: defineAction({
+    params: details.partial(),
+    needsPassword: true,
+    describe: (changes) => Object.keys(changes).join(', '),
+    run: ({ register }, changes) => writeCommunity(register, changes),
+  }),
+  settings_setLogo: defineAction({
+    params: z.strictObject({ upload: z.string().max(64).optional() }),
+    isLong: true,
+    needsPassword: true,
+    describe: ({ upload }) => (upload === undefined ? 'removed' : 'replaced'),
+    run: (context, { upload }) => setLogo(context, upload),
+  }),
+  settings_removeOperator: defineAction({
+    params: z.strictObject({ name: z.string().max(100) }),
+    needsPassword: true,
+    describe: ({ name }) => name,
+    run({ register, operator }, { name }) {
+      if (name === operator)
+        throw new ProtocolError('USAGE', 'only another operator can remove you');
+      removeOperator(register, name);
+    },
+  }),
+  settings_auditLog: defineQuery({
+    params: z.strictObject({ beforeId: z.int().optional() }),
+    run: ({ register }, { beforeId }) => listAuditEntries(register, beforeId),
+  }),
+};

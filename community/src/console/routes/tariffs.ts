@@ -1,0 +1,195 @@
+// The view "Prices": the tariffs of a `sharing` market, the prices of prepaid markets, and votes.
+import { z } from 'zod';
+import { largest, least } from '../../../../core/src/amount.js';
+import { ProtocolError } from '../../../../core/src/errors.js';
+import { hasPool, hasTrait, takesMeters } from '../../../../core/src/mechanismTraits.js';
+import { SHARING_KEYS } from '../../../../core/src/sharing.js';
+import { HOUR_MS } from '../../../../core/src/time.js';
+import { createLocalDay, parseDay } from '../../../../bills/src/sharing/calendar.js';
+import { configOf } from '../../../../operator/src/connection/marketConfig.js';
+import { createTerms } from '../../../../operator/src/governance/terms.js';
+import { castVote, listDifferences, listOpenVotes } from '../votes.js';
+import { readCommunity } from '../../register/community.js';
+import { findSettings, readSettings } from '../../register/settings.js';
+import { readUpload } from '../../register/uploads.js';
+import { openBooks } from '../../sharing/books.js';
+import { holdBooks } from '../../sharing/lock.js';
+import {
+  createSimpleTariff,
+  describeSharingPrices,
+  previewKey,
+  previewTariff,
+  simpleTariffForm,
+} from '../../sharing/priceForms.js';
+import { readPriceSeries } from '../../../../formats/src/prices/priceSeries.js';
+import { publishIndex, publishTariff } from '../../sharing/publishPrices.js';
+import { setUpSharing } from '../../sharing/setUp.js';
+import { readTariffFile } from '../../../../formats/src/prices/tariffFile.js';
+import { finalTime, submitTx } from '../../../../operator/src/signing/submit.js';
+import { defineAction, defineQuery, type Office, type OperatorContext } from '../route.js';
+
+const short = z.string().max(64);
+
+const tariffSource = z.strictObject({
+  form: simpleTariffForm.optional(),
+  upload: short.optional(),
+});
+
+async function readTariff(context: OperatorContext, source: z.output<typeof tariffSource>) {
+  const books = await openBooks(context.register, context.client);
+  const { form, upload } = source;
+  if (form !== undefined) return { books, tariff: await createSimpleTariff(books, form) };
+  if (upload === undefined) throw new ProtocolError('USAGE', 'give the prices or a tariff file');
+  return { books, tariff: readUpload(context.findUpload(upload), readTariffFile) };
+}
+
+const indexSource = z.strictObject({ name: z.string().regex(/^[\w.-]{1,32}$/), upload: short });
+
+const readIndex = (context: OperatorContext, { name, upload }: z.output<typeof indexSource>) =>
+  readUpload(context.findUpload(upload), (path) =>
+    readPriceSeries(path, name, readSettings(context.register).zone),
+  );
+
+const keyChoice = z.strictObject({ key: z.enum(SHARING_KEYS) });
+
+/** Prices that are left out keep their values. */
+const proposal = z.strictObject({
+  market: z.string().regex(/^[\x21-\x7e]{1,32}$/),
+  from: z.iso.date().optional(),
+  prices: z.partialRecord(z.enum(['retail', 'feedIn', 'price']), short),
+});
+
+async function createProposal(office: Office, { market, from, prices }: z.output<typeof proposal>) {
+  const actor = await office.openCentre();
+  if (!actor.parameters.markets.some(({ id }) => id === market))
+    throw new ProtocolError('NOT_FOUND', `there is no market ${market}`);
+  const { zone } = readCommunity(office.register);
+  // A quarter of an hour divides every day, in any zone.
+  const day = from === undefined ? undefined : createLocalDay(zone, parseDay(from), HOUR_MS / 4);
+  const options = {
+    param: Object.entries(prices),
+    from: day && new Date(day.startMs).toISOString(),
+  };
+  return { actor, ...(await createTerms(actor, market, options)) };
+}
+
+async function listPrepaidMarkets({ client }: Office) {
+  const { markets } = await client.call('market_list', {});
+  const nowMs = Number(await finalTime(client));
+  return markets.filter(takesMeters).map((market) => {
+    const all = market.terms ?? [{ from: '0', closed: false, params: market.params }];
+    const terms = all.map(({ from, closed, params: shown }) => {
+      const { retail, feedIn, price, fixedPrice, tariffs } = configOf({
+        ...market,
+        params: shown,
+      }).params;
+      const sharesEnergy = hasPool({ mechanism: market.mechanism, params: shown });
+      const hasOnePrice = sharesEnergy && (fixedPrice || tariffs.length === 0);
+      return {
+        ...{ fromMs: Number(from), isClosed: closed, retail, feedIn, bands: tariffs },
+        sharesEnergy,
+        price: hasOnePrice ? price : undefined,
+      };
+    });
+    const sharesByMeter = hasTrait(market.mechanism, 'sharesByMeter');
+    return { id: market.id, isOpen: (terms[0]?.fromMs ?? 0) <= nowMs, sharesByMeter, terms };
+  });
+}
+
+export const tariffsRoutes = {
+  tariffs_list: defineQuery({
+    params: z.strictObject({}),
+    async run(office) {
+      const { register, client } = office;
+      const sharing =
+        findSettings(register) && (await describeSharingPrices(await openBooks(register, client)));
+      const markets = await listPrepaidMarkets(office);
+      return { sharing, markets, hasTariff: sharing?.hasTariff ?? markets.length > 0 };
+    },
+  }),
+  tariffs_preview: defineQuery({
+    params: tariffSource,
+    isLong: true,
+    async run(context, source) {
+      const { books, tariff } = await readTariff(context, source);
+      return previewTariff(books, tariff, context.onProgress);
+    },
+  }),
+  tariffs_publish: defineAction({
+    params: tariffSource,
+    needsPassword: true,
+    describe: ({ form }) => (form === undefined ? 'from a file' : `from ${form.from}`),
+    async run(context, source) {
+      const { tariff } = await readTariff(context, source);
+      return publishTariff(context.register, await context.openCentre(), tariff);
+    },
+  }),
+  tariffs_previewIndex: defineQuery({
+    params: indexSource,
+    isLong: true,
+    run(context, source) {
+      const { parts, notes } = readIndex(context, source);
+      const prices = parts.flatMap((part) => part.prices);
+      const ends = parts.map((part) => part.startMs + part.intervalMs * part.prices.length);
+      return {
+        ...{
+          notes,
+          count: prices.length,
+          fromMs: parts[0]?.startMs ?? 0,
+          untilMs: ends.at(-1) ?? 0,
+        },
+        lowest: prices.reduce((a, b) => least(a, b)),
+        highest: prices.reduce((a, b) => largest(a, b)),
+      };
+    },
+  }),
+  tariffs_publishIndex: defineAction({
+    params: indexSource,
+    isLong: true,
+    needsPassword: true,
+    describe: ({ name }) => `index ${name}`,
+    run: async (context, source) =>
+      publishIndex(context.register, await context.openCentre(), readIndex(context, source).parts),
+  }),
+  tariffs_previewKey: defineQuery({
+    params: keyChoice,
+    isLong: true,
+    run: async ({ register, client, onProgress }, { key }) =>
+      previewKey(await openBooks(register, client), key, onProgress),
+  }),
+  tariffs_setKey: defineAction({
+    params: keyChoice,
+    needsPassword: true,
+    describe: ({ key }) => key,
+    run: ({ register, client }, { key }) =>
+      holdBooks(register, async () => ({
+        key: (await setUpSharing(register, client, { key })).key,
+      })),
+  }),
+  tariffs_previewProposal: defineQuery({
+    params: proposal,
+    async run(office, given) {
+      const { actor, tx, before } = await createProposal(office, given);
+      const { config, period } = tx.body;
+      const differences = listDifferences(before ?? config, config, actor.scale.price);
+      return { fromMs: Number(period * config.periodMs), differences };
+    },
+  }),
+  tariffs_propose: defineAction({
+    params: proposal,
+    needsPassword: true,
+    describe: ({ market, from }) => `market ${market} from ${from ?? 'the default day'}`,
+    async run(office, given) {
+      const { actor, tx } = await createProposal(office, given);
+      const { id } = await submitTx(actor, tx, { wait: true });
+      return { isOpen: (await listOpenVotes(office)).some((vote) => vote.id === id) };
+    },
+  }),
+  votes_list: defineQuery({ params: z.strictObject({}), run: listOpenVotes }),
+  votes_cast: defineAction({
+    params: z.strictObject({ id: z.string().regex(/^[0-9a-f]{64}$/), isFor: z.boolean() }),
+    needsPassword: true,
+    describe: ({ id, isFor }) => `${isFor ? 'for' : 'against'} ${id}`,
+    run: async (office, { id, isFor }) => castVote(await office.openCentre(), id, isFor),
+  }),
+};

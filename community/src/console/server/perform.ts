@@ -1,0 +1,64 @@
+// Runs one route, in the server's thread or in the thread for long work, and turns its result or
+// error into data that can pass between threads.
+import { publicKeyOf, sign } from '../../../../core/src/ed25519.js';
+import { ProtocolError } from '../../../../core/src/errors.js';
+import { loadOptions } from '../../../../node/src/config.js';
+import { writeTaggedJson } from '../../../../rpc/src/protocol/taggedJson.js';
+import { openClient } from '../../../../operator/src/connection/client.js';
+import { findRegisterDir } from '../../members/meterBook.js';
+import { formatPublicUrl } from '../../office.js';
+import { openRegister } from '../../register/register.js';
+import { createActor } from '../../../../operator/src/signing/submit.js';
+import { Download, type Office, type OperatorContext, type Route } from '../route.js';
+import { ROUTES } from '../routeTable.js';
+import { checkConsoleTx } from '../signingPolicy.js';
+import { rewordAdvice } from './advice.js';
+import type { ConsoleSetup, Outcome } from './messages.js';
+import { findUpload } from './uploads.js';
+
+export const findRoute = (name: string): Route | undefined =>
+  Object.hasOwn(ROUTES, name) ? (ROUTES as Readonly<Record<string, Route>>)[name] : undefined;
+
+/** The caller closes its register. */
+export function openConsoleOffice({ config, seed }: ConsoleSetup, now?: () => number): Office {
+  const client = openClient({ config });
+  const signer = { publicKey: publicKeyOf(seed), sign: (bytes: Uint8Array) => sign(seed, bytes) };
+  return {
+    ...{ config, client, publicUrl: formatPublicUrl(loadOptions(config)) },
+    register: openRegister(findRegisterDir({ config }) as string, { create: true, now }),
+    openCentre: async () => ({
+      ...(await createActor(client, await client.call('chain_parameters', {}), signer)),
+      checkTx: (tx) => checkConsoleTx(client, tx),
+    }),
+  };
+}
+
+export const createOperatorContext = (office: Office, operator: string): OperatorContext => ({
+  ...office,
+  operator,
+  findUpload: (id) => findUpload(office.register, id),
+});
+
+export function describeFailure(error: unknown): Outcome {
+  if (error instanceof ProtocolError)
+    return { kind: 'failure', code: error.code, message: rewordAdvice(error.message) };
+  const { code } = (error ?? {}) as NodeJS.ErrnoException;
+  if (code === 'ENOSPC' || code === 'EDQUOT')
+    return { kind: 'failure', code: 'STORE_WRITE', message: 'the disk is full' };
+  const message = "Busbar has hit a bug. The node's log has the details: please report them.";
+  const { name = 'Error', stack = '' } = error instanceof Error ? error : {};
+  // The first line of a stack can quote personal data.
+  const frames = stack.split('\n').filter((line) => /^\s+at /.test(line));
+  return { kind: 'failure', code: 'OWN_FAULT', message, stack: [name, ...frames].join('\n') };
+}
+
+/** Never throws. */
+export async function perform(work: () => unknown): Promise<Outcome> {
+  try {
+    const result = await work();
+    if (!(result instanceof Download)) return { kind: 'json', text: writeTaggedJson(result) };
+    return { kind: 'file', name: result.name, type: result.type, bytes: result.bytes };
+  } catch (error) {
+    return describeFailure(error);
+  }
+}

@@ -1,0 +1,51 @@
+// What the centre's key may sign on behalf of the console. It is an allow list, checked where
+// transactions are signed, so that no request can change the validators, a key or the rules.
+import { toHex } from '../../../core/src/bytes.js';
+import type { ChangeKind } from '../../../core/src/changes.js';
+import { ProtocolError } from '../../../core/src/errors.js';
+import { printAccount } from '../../../core/src/ids.js';
+import type { Tx, TxKind } from '../../../core/src/tx.js';
+import type { RpcClient } from '../../../rpc/src/client/typedClient.js';
+import { pagesOf } from '../../../operator/src/connection/allPages.js';
+import { accountAt } from '../../../operator/src/signing/submit.js';
+
+export const MARKET_CHANGES: readonly ChangeKind[] = ['terms', 'closeMarket', 'retry', 'unwind'];
+
+const ALWAYS_ALLOWED: ReadonlySet<TxKind> = new Set([
+  ...MARKET_CHANGES,
+  ...(['bindMeter', 'bindHashedMeter', 'describeMeter', 'unbindMeter', 'replaceMeter'] as const),
+  ...(['issue', 'redeem', 'correct'] as const),
+  ...(['sharingTariff', 'sharingIndex', 'sharingPoints', 'sharingDay'] as const),
+  ...(['sharingInvoices', 'sharingSources', 'sharingRun'] as const),
+]);
+
+const MEMBER_ROLES: readonly string[] = ['prosumer', 'full'];
+
+async function isAllowed(client: RpcClient, tx: Tx): Promise<boolean> {
+  if (tx.kind === 'admit') return MEMBER_ROLES.includes(tx.body.role);
+  if (tx.kind === 'suspend' || tx.kind === 'readmit') {
+    const roles = (await accountAt(client, tx.body.account))?.roles ?? [];
+    // A promoted machine keeps the role `full`.
+    const { validators } = await client.call('chain_validators', {});
+    if (validators.some(({ id }) => id === printAccount(tx.body.account))) return false;
+    return roles.every((role) => MEMBER_ROLES.includes(role));
+  }
+  if (tx.kind !== 'approve' && tx.kind !== 'withdrawProposal') return ALWAYS_ALLOWED.has(tx.kind);
+  const id = toHex(tx.body.change);
+  const pages = await pagesOf((more) => client.call('chain_changes', { open: true, ...more }));
+  const change = pages.flatMap(({ changes }) => changes).find((one) => one.id === id);
+  if (change === undefined) throw new ProtocolError('NOT_FOUND', 'this vote is no longer open');
+  return MARKET_CHANGES.some((kind) => kind === change.kind);
+}
+
+/** Throws NOT_ALLOWED. */
+export async function checkConsoleTx(
+  client: RpcClient,
+  tx: Pick<Tx, 'kind' | 'body'>,
+): Promise<void> {
+  if (await isAllowed(client, tx as Tx)) return;
+  throw new ProtocolError(
+    'NOT_ALLOWED',
+    'the console cannot change validators, keys or rules: use a terminal on the centre',
+  );
+}

@@ -1,0 +1,175 @@
+// Compares a PDF's e-invoice with its proof, and its text with the e-invoice.
+import { divHalfAway, magnitude, PPM, sumOf } from '../../../core/src/amount.js';
+import { printFixed } from '../../../core/src/decimal.js';
+import type { VatStatus } from '../../../market/src/sharing/invoice.js';
+import type { InvoiceData } from '../../../bills/src/sharing/bill.js';
+import type { Told } from '../../../bills/src/statement/form.js';
+import { digitsOf, rounded } from '../../../bills/src/statement/numbers.js';
+import { LANGUAGES } from '../../../bills/src/statement/words.js';
+import { PDF_LABELS } from '../../../bills/src/templates/v1/pdfLabels.js';
+import type { TemplateVersion } from '../../../bills/src/templates/versions.js';
+import { findIbans } from '../../../formats/src/bank/iban.js';
+import { SETTLED } from '../prepaid/template.js';
+import { type BillPart, splitBill } from '../../../bills/src/document/fromBill.js';
+import type { BillingDocument } from '../../../bills/src/document/model.js';
+import { CLAIM_NAMES, type ClaimName, type Claims, readClaims, readTotals } from './claims.js';
+import { createEInvoice } from './eInvoice.js';
+import { computeSign, formatMoney } from './presentation.js';
+import { PDF_WORDS } from './words.js';
+
+export interface Findings {
+  readonly faults: readonly string[];
+  /** What the PDF says on the operator's word alone. */
+  readonly unproved: readonly string[];
+  /** The account into which the member pays, if the proof gives it. */
+  readonly account?: string | undefined;
+}
+
+const MAX_QUOTED = 120;
+export const quote = (texts: readonly string[]): string =>
+  texts.length === 0 ? 'nothing' : `"${texts.join(', ').slice(0, MAX_QUOTED)}"`;
+
+const describeDifference = (name: ClaimName, claims: Claims, proved: readonly string[]): string =>
+  `${name}: the e-invoice has ${quote(claims[name])}, but the proof gives ${quote(proved)}`;
+
+/** A member who moved in or out is billed for fewer days than the proof covers. */
+function comparePeriod(claims: Claims, span: { from: string; to: string }): string[] {
+  const [from, to] = [span.from.replaceAll('-', ''), span.to.replaceAll('-', '')];
+  const isOutside = claims.period.some((day) => day < from || day > to);
+  return isOutside ? [describeDifference('period', claims, [from, to])] : [];
+}
+
+/** What the bill does not hold is left empty, and is not compared. */
+function createProvedDocument(invoice: InvoiceData, part: BillPart): BillingDocument {
+  const { issuer, member, date, from, to, currency } = invoice;
+  const unknown = { country: '', mail: '' };
+  return {
+    ...{ ...part, date, from, to, currency, run: Number(invoice.run), dueDate: date },
+    lines: part.lines.map((line) => ({ ...line, text: '', detail: '' })),
+    community: { ...issuer, ...unknown, creditorId: '' },
+    member: { ...member, ...unknown, iban: '', vat: member.vat as VatStatus },
+    ...{ prepaidCents: 0n, dueCents: part.grossCents, arrearsCents: 0n },
+    payment: { means: 'none', reference: '', mandate: '', mandateDate: '' },
+    ...{ language: 'en', corrects: [], remarks: [] },
+  };
+}
+
+const NOT_IN_A_BILL: readonly ClaimName[] = ['period', 'items', 'account'];
+
+export function compareWithBill(claims: Claims, invoice: InvoiceData): Findings {
+  const parts = splitBill(invoice);
+  const part = parts.find(({ number }) => number === claims.number[0]);
+  if (part === undefined) {
+    const numbers = parts.map(({ number }) => number);
+    return { faults: [describeDifference('number', claims, numbers)], unproved: [] };
+  }
+  const proved = readClaims(createEInvoice(createProvedDocument(invoice, part)));
+  const faults = CLAIM_NAMES.filter((name) => !NOT_IN_A_BILL.includes(name))
+    .filter((name) => JSON.stringify(claims[name]) !== JSON.stringify(proved[name]))
+    .map((name) => describeDifference(name, claims, proved[name]));
+  const { iban } = invoice.issuer;
+  const isAccountProved = part.grossCents > 0n && iban !== '';
+  if (isAccountProved && claims.account.some((account) => account !== iban))
+    faults.push(describeDifference('account', claims, [iban]));
+  const isCorrection = invoice.kind === 'correction';
+  if (!isCorrection) faults.push(...comparePeriod(claims, invoice));
+  const unproved = [
+    `the ${isAccountProved ? '' : 'bank account, '}due date, payment reference and mandate`,
+    `the ${isCorrection ? 'corrected days and invoices, ' : ''}arrears, saving, chart and wording`,
+  ];
+  return { faults, unproved, account: isAccountProved ? iban : undefined };
+}
+
+const CREDITS: readonly string[] = ['soldMoney', 'gridCredit'];
+
+/** Each kind of money that the chain settled, in cents that are positive where the member paid. */
+function listSettledCents({ sum, community }: Told, side: BillingDocument['side']): bigint[] {
+  const scale = 10n ** BigInt(community.moneyDecimals);
+  return Object.entries(SETTLED)
+    .filter(([name]) => CREDITS.includes(name) === (side === 'credits'))
+    .map(([name, { sign }]) =>
+      divHalfAway(sign * digitsOf(sum[name as keyof typeof SETTLED]) * 100n, scale),
+    );
+}
+
+/** A settled amount is a line's net amount, or includes its VAT within a cent of rounding. */
+function listUnsettledLines(claims: Claims, lineCents: readonly bigint[], settled: bigint[]) {
+  const rates = claims['VAT rates']
+    .filter((text) => /^\d{1,3}(\.\d{1,4})?$/.test(text))
+    .map((percent) => digitsOf(rounded(percent, 4)));
+  const includesVat = (gross: bigint, net: bigint): boolean =>
+    rates.some((ppm) => ppm > 0n && magnitude(divHalfAway(gross * PPM, PPM + ppm) - net) <= 1n);
+  return lineCents.flatMap((net, i) => {
+    const place = settled.findIndex((cents) => cents === net || includesVat(cents, net));
+    if (place >= 0) settled.splice(place, 1);
+    return place >= 0 ? [] : [`the line "${claims.items[i]}" of ${claims['line amounts'][i]}`];
+  });
+}
+
+export function compareWithStatement(claims: Claims, proved: Told): Findings {
+  const totals = readTotals(claims);
+  const settled = listSettledCents(proved, totals.side);
+  const expected = {
+    currency: [proved.community.currency],
+    'prepaid amount': [printFixed(sumOf(settled) * computeSign(totals), 2)],
+  };
+  const faults = (Object.keys(expected) as (keyof typeof expected)[])
+    .filter((name) => claims[name].join() !== expected[name].join())
+    .map((name) => describeDifference(name, claims, expected[name]));
+  faults.push(...comparePeriod(claims, proved.span));
+  const addsUp =
+    sumOf(totals.lineCents) === totals.netCents &&
+    totals.netCents + totals.vatCents === totals.grossCents &&
+    totals.grossCents - totals.prepaidCents === totals.dueCents;
+  if (!addsUp) faults.push('the amounts of the e-invoice do not add up');
+  const unproved = [
+    'the number, parties, quantities, VAT, bank account and any remaining amount',
+    'that the account is yours',
+    ...listUnsettledLines(claims, totals.lineCents, settled),
+  ];
+  return { faults, unproved };
+}
+
+const LABELS: Readonly<Record<TemplateVersion, typeof PDF_LABELS>> = {
+  1: PDF_LABELS,
+  2: PDF_WORDS,
+};
+
+export interface PrintedText {
+  readonly text: string;
+  readonly template: TemplateVersion;
+}
+
+/** It finds a page that was exchanged or edited, but not text that is hidden or covered. */
+export function compareWithText(
+  claims: Claims,
+  { text, template }: PrintedText,
+  account?: string,
+): Findings {
+  const totals = readTotals(claims);
+  const { number, currency, grossCents, dueCents } = totals;
+  const squeeze = (spaced: string): string => spaced.replace(/\s/g, '');
+  const printed = squeeze(text);
+  const hasAmounts = LANGUAGES.some((language) => {
+    const { total, youPay, youReceive, nothingDue } = LABELS[template][language];
+    const due = dueCents === 0n ? nothingDue : dueCents > 0n ? youPay : youReceive;
+    const isPrinted = (label: string, cents: bigint): boolean =>
+      printed.includes(squeeze(label + formatMoney({ language, currency }, magnitude(cents))));
+    return isPrinted(total, grossCents) && isPrinted(due, dueCents);
+  });
+  const accounts = account === undefined ? claims.account : [account];
+  const missing = [number, ...(dueCents > 0n ? accounts : [])].filter(
+    (wanted) => !printed.includes(squeeze(wanted)),
+  );
+  const faults = [
+    ...(hasAmounts ? [] : ['the page does not show the total and amount due of the e-invoice']),
+    ...missing.map((wanted) => `the page does not show ${quote([wanted])}`),
+  ];
+  // The foot of a page may show the right account while its text asks for payment to another.
+  const others = dueCents > 0n ? findIbans(text).filter((iban) => !accounts.includes(iban)) : [];
+  const unproved = [
+    'the payment code, and that the page shows the parties, lines and dates of the e-invoice',
+    ...others.map((iban) => `the account ${iban}, which the page shows`),
+  ];
+  return { faults, unproved };
+}

@@ -1,0 +1,97 @@
+// Issued documents in the register, their payments, and the state that follows from both.
+import { readTaggedJson, writeTaggedJson } from '../../../rpc/src/protocol/taggedJson.js';
+import { parseDay } from '../../../bills/src/sharing/calendar.js';
+import type { Register } from '../register/database.js';
+import type { BillingDocument } from '../../../bills/src/document/model.js';
+
+export interface StoredDocument {
+  readonly document: BillingDocument;
+  /** The `id` of the member, who may have been erased since. */
+  readonly member: number;
+  /** When it was mailed or marked as handed over, in ms since 1970. */
+  readonly sentMs: number | undefined;
+  /** `dueCents` less all payments. */
+  readonly openCents: bigint;
+}
+
+export type DocumentState = 'closed' | 'sent' | 'overdue' | 'paid';
+
+export function saveDocument(register: Register, member: number, document: BillingDocument): void {
+  const { number, run, date, dueDate, grossCents, dueCents, payment } = document;
+  register.run(
+    `INSERT INTO documents (number, run, member, day, reference, dueDay, grossCents, dueCents, data)
+     VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?)`,
+    ...[number, run, member, parseDay(date), payment.reference, parseDay(dueDate)],
+    ...[grossCents, dueCents, writeTaggedJson(document)],
+  );
+  for (const corrected of document.corrects)
+    register.run('INSERT INTO document_corrections VALUES (?, ?)', corrected.number, number);
+}
+
+export interface DocumentFilter {
+  readonly number?: string;
+  readonly run?: number;
+  readonly member?: number;
+  readonly reference?: string;
+  /** Also those of a run that is not yet published and backed up, which nobody may be given. */
+  readonly includesHeld?: boolean;
+}
+
+/** SQL for what is open of a row of `documents`. */
+export const OPEN_CENTS =
+  '(dueCents - (SELECT COALESCE(SUM(cents), 0) FROM payments WHERE payments.document = number))';
+
+export const IS_RELEASED = "run NOT IN (SELECT run FROM document_runs WHERE stage != 'released')";
+
+interface Row extends Pick<StoredDocument, 'member' | 'sentMs'> {
+  readonly data: string;
+  readonly paidCents: number | bigint;
+}
+
+/** In the order of issue. */
+export function listDocuments(register: Register, filter: DocumentFilter = {}): StoredDocument[] {
+  const fields = (['number', 'run', 'member', 'reference'] as const).filter(
+    (field) => filter[field] !== undefined,
+  );
+  const released = filter.includesHeld === true ? '1' : IS_RELEASED;
+  const where = [released, ...fields.map((field) => `${field} = ?`)].join(' AND ');
+  const paid = 'SELECT COALESCE(SUM(cents), 0) FROM payments WHERE document = number';
+  const sql = `SELECT member, sentMs, data, (${paid}) AS paidCents FROM documents WHERE ${where}`;
+  const rows = register.all<Row>(`${sql} ORDER BY id`, ...fields.map((field) => filter[field]));
+  return rows.map(({ member, sentMs, data, paidCents }) => {
+    const document = readTaggedJson(data) as BillingDocument;
+    return { document, member, sentMs, openCents: document.dueCents - BigInt(paidCents) };
+  });
+}
+
+export const findDocument = (register: Register, number: string): StoredDocument | undefined =>
+  listDocuments(register, { number })[0];
+
+/** `today` is written as 2026-04-30. */
+export function computeState(
+  stored: Omit<StoredDocument, 'document' | 'member'> & { readonly document: { dueDate: string } },
+  today: string,
+): DocumentState {
+  const { document, sentMs, openCents } = stored;
+  if (openCents === 0n) return 'paid';
+  if (sentMs === undefined) return 'closed';
+  return today > document.dueDate ? 'overdue' : 'sent';
+}
+
+export interface Payment {
+  /** The number of the document. */
+  readonly document: string;
+  /** Positive: money came from the member. Negative: a payout, or a returned debit. */
+  readonly cents: bigint;
+  /** Days since 1970-01-01. */
+  readonly day: number;
+  /** Names the bank entry or the manual booking. One source pays one document at most once. */
+  readonly source: string;
+}
+
+/** Returns false if this source was booked on the document before. */
+export function bookPayment(register: Register, payment: Payment): boolean {
+  const { document, cents, day, source } = payment;
+  const sql = 'INSERT OR IGNORE INTO payments (document, cents, day, source) VALUES (?, ?, ?, ?)';
+  return register.transact(() => register.run(sql, document, cents, day, source).changes > 0);
+}

@@ -1,0 +1,111 @@
+// Completes what a market has computed into documents, and stores those of a run.
+import { largest } from '../../../core/src/amount.js';
+import { ProtocolError } from '../../../core/src/errors.js';
+import { formatDay } from '../../../bills/src/sharing/calendar.js';
+import type { Language } from '../../../bills/src/statement/words.js';
+import { findHindrance } from '../bank/hindrance.js';
+import { createReference } from '../../../formats/src/bank/reference.js';
+import { renewHold } from '../bank/restoreHold.js';
+import { type Community, readCommunity } from '../register/community.js';
+import type { Register } from '../register/database.js';
+import type { Member } from '../register/members.js';
+import { OPEN_CENTS, saveDocument } from './documents.js';
+import type { BillingDocument, ChartDay } from '../../../bills/src/document/model.js';
+import { type DocumentRun, saveDocumentRun } from './runTable.js';
+
+/** The part of a document that depends on the market. */
+export type Draft = Pick<
+  BillingDocument,
+  | ('number' | 'side' | 'corrects' | 'from' | 'to' | 'lines' | 'vat' | 'remarks')
+  | ('netCents' | 'grossCents' | 'prepaidCents' | 'savingCents')
+>;
+
+export interface Issuing {
+  readonly register: Register;
+  readonly community: Community;
+  readonly run: number;
+  /** The date of the documents. */
+  readonly day: number;
+  readonly currency: string;
+}
+
+/** The documents of one invoice, or of one correction. */
+export interface Issued {
+  readonly member: Member;
+  readonly isCorrection: boolean;
+  readonly documents: readonly BillingDocument[];
+  readonly days: readonly ChartDay[];
+}
+
+export const selectLanguage = (community: Community, member: Member): Language =>
+  member.language || community.language;
+
+/** What the community owes the member is set against it. */
+function computeArrears({ register, run }: Issuing, member: Member): bigint {
+  const sql = `SELECT SUM(${OPEN_CENTS}) AS cents FROM documents WHERE member = ? AND run < ?`;
+  return largest(BigInt(register.get<{ cents?: number }>(sql, member.id, run)?.cents ?? 0), 0n);
+}
+
+/** A debit is announced only if a debit file can take it. */
+function selectMeans({ community, currency, day }: Issuing, member: Member, dueCents: bigint) {
+  if (dueCents <= 0n) return dueCents === 0n ? 'none' : 'payout';
+  const hindrance = findHindrance({ cents: dueCents, currency }, member, formatDay(day));
+  return hindrance === undefined && community.creditorId !== '' ? 'debit' : 'transfer';
+}
+
+/** Arrears appear on the first document only, and not on a correction. */
+export function completeDrafts(
+  issuing: Issuing,
+  { member, isCorrection }: Pick<Issued, 'member' | 'isCorrection'>,
+  drafts: readonly Draft[],
+): BillingDocument[] {
+  const { community, run, day, currency } = issuing;
+  const { name, address, country, vatId, iban, mail, creditorId } = community;
+  const common = {
+    ...{ run, currency, date: formatDay(day), dueDate: formatDay(day + community.dueDays) },
+    language: selectLanguage(community, member),
+    community: { name, address, country, vatId, iban, mail, creditorId },
+  };
+  // Neighbours share their country. A document outlives an erasure, so it holds no mail address,
+  // and only the bank details that its payment uses.
+  const party = {
+    ...{ number: member.number, name: member.name, address: member.address, country },
+    ...{ vat: member.vat, vatId: member.vatId, mail: '' },
+  };
+  return drafts.map((draft, place): BillingDocument => {
+    const dueCents = draft.grossCents - draft.prepaidCents;
+    const means = selectMeans(issuing, member, dueCents);
+    const { mandate = '', mandateDate = '' } = means === 'debit' ? member : {};
+    const payment = {
+      means,
+      reference: createReference(draft.number),
+      mandate,
+      mandateDate,
+    } as const;
+    const own = { ...party, iban: means === 'debit' || means === 'payout' ? member.iban : '' };
+    const arrearsCents = place === 0 && !isCorrection ? computeArrears(issuing, member) : 0n;
+    return { ...draft, ...common, member: own, dueCents, arrearsCents, payment };
+  });
+}
+
+const MAX_NAMED_MEMBERS = 10;
+
+/** Inside the caller's transaction. Throws CHECK_FAILED if a document is addressed to nobody. */
+export function saveRunDocuments(
+  register: Register,
+  run: Omit<DocumentRun, 'zone' | 'footer'>,
+  issued: readonly Issued[],
+): void {
+  const nameless = issued.filter(({ member }) => member.name.trim() === '');
+  if (nameless.length > 0) {
+    const some = nameless.slice(0, MAX_NAMED_MEMBERS);
+    const who = some.map(({ member }) => member.account || member.number).join(', ');
+    const why = `nothing was closed, because members have no name: ${who}. Enter their names first`;
+    throw new ProtocolError('CHECK_FAILED', why);
+  }
+  const { zone, footer } = readCommunity(register);
+  saveDocumentRun(register, { ...run, zone, footer });
+  renewHold(register, run.lastDay);
+  for (const { member, documents } of issued)
+    for (const document of documents) saveDocument(register, member.id, document);
+}

@@ -1,0 +1,176 @@
+// Issued documents and their runs as lists for the console. They read no document in full.
+import { sumOf } from '../../../core/src/amount.js';
+import { formatDay } from '../../../bills/src/sharing/calendar.js';
+import { findToday } from '../register/community.js';
+import type { Register } from '../register/database.js';
+import { computeState, type DocumentState, OPEN_CENTS } from './documents.js';
+import type { BillingDocument } from '../../../bills/src/document/model.js';
+import { listDocumentRuns, type RunStage } from './runTable.js';
+
+/**
+ * `waiting`: still to be mailed. `print`: the member has no mail address. `failed`: the server
+ * refused it, and the next sending tries again. `uncertain`: it may have left.
+ */
+export const MAIL_STATES = [
+  'waiting',
+  'print',
+  'failed',
+  'uncertain',
+  'mailed',
+  'handedOver',
+] as const;
+export type MailState = (typeof MAIL_STATES)[number];
+
+/** A corrected document keeps the state of its payment for as long as something is open. */
+export type RowState = DocumentState | 'corrected';
+const ROW_STATES: readonly RowState[] = ['closed', 'sent', 'overdue', 'paid', 'corrected'];
+
+export interface DocumentRow
+  extends Pick<BillingDocument, 'number' | 'run' | 'side' | 'date' | 'dueDate'>,
+    Pick<BillingDocument, 'grossCents' | 'dueCents'> {
+  /** The member's `id`; number and name are those on the document. */
+  readonly member: number;
+  readonly memberNumber: string;
+  readonly name: string;
+  readonly openCents: bigint;
+  readonly means: BillingDocument['payment']['means'];
+  readonly state: RowState;
+  readonly corrects: readonly string[];
+  readonly correctedBy: readonly string[];
+  readonly mail: MailState;
+  /** Why a mail failed or is uncertain: an SMTP code such as 550, an error code, or `restored`. */
+  readonly mailReason: string;
+  readonly sentMs: number | undefined;
+}
+
+interface Row extends Pick<DocumentRow, 'number' | 'run' | 'member' | 'sentMs'> {
+  readonly day: number;
+  readonly dueDay: number;
+  readonly grossCents: number;
+  readonly dueCents: number;
+  readonly openCents: number;
+  /** A JSON array. */
+  readonly texts: string;
+  readonly corrects: string | undefined;
+  readonly correctedBy: string | undefined;
+  readonly hasAddress: number | undefined;
+  readonly mailState: MailState | undefined;
+  readonly reason: string | undefined;
+}
+
+const STATES = `dueDay, grossCents, sentMs, ${OPEN_CENTS} AS openCents,
+  document_mails.state AS mailState,
+  (SELECT group_concat(c.document) FROM document_corrections AS c
+    WHERE corrected = number) AS correctedBy,
+  (SELECT mail != '' FROM members WHERE members.id = member) AS hasAddress
+  FROM documents LEFT JOIN document_mails ON document_mails.document = number`;
+
+const SELECT = `SELECT number, run, member, day, dueCents, reason,
+  json_extract(data, '$.member.number', '$.member.name', '$.side', '$.payment.means') AS texts,
+  (SELECT group_concat(corrected) FROM document_corrections AS c
+    WHERE c.document = number) AS corrects, ${STATES}`;
+
+function selectMailState(row: Pick<Row, 'mailState' | 'sentMs' | 'hasAddress'>): MailState {
+  const { mailState, sentMs, hasAddress } = row;
+  if (sentMs !== undefined) return mailState ?? 'handedOver';
+  return hasAddress === 1 ? (mailState ?? 'waiting') : 'print';
+}
+
+type StateField = 'dueDay' | 'sentMs' | 'openCents' | 'correctedBy';
+
+function selectState(
+  { dueDay, sentMs, openCents, correctedBy }: Pick<Row, StateField>,
+  today: string,
+): RowState {
+  const document = { dueDate: formatDay(dueDay) };
+  const state = computeState({ document, sentMs, openCents: BigInt(openCents) }, today);
+  return state === 'paid' && correctedBy !== undefined ? 'corrected' : state;
+}
+
+function convertRow(row: Row, today: string): DocumentRow {
+  const { number, run, member, sentMs } = row;
+  const [memberNumber, name, side, means] = JSON.parse(row.texts);
+  const [dueDate, openCents] = [formatDay(row.dueDay), BigInt(row.openCents)];
+  return {
+    ...{ number, run, member, memberNumber, name, side, means, date: formatDay(row.day), dueDate },
+    ...{ grossCents: BigInt(row.grossCents), dueCents: BigInt(row.dueCents), openCents, sentMs },
+    state: selectState(row, today),
+    ...{ corrects: row.corrects?.split(',') ?? [], correctedBy: row.correctedBy?.split(',') ?? [] },
+    ...{ mail: selectMailState(row), mailReason: row.reason ?? '' },
+  };
+}
+
+export interface RowFilter {
+  readonly run?: number | undefined;
+  readonly member?: number | undefined;
+  /** Only those of which something is open. */
+  readonly isOpen?: boolean | undefined;
+}
+
+/** In the order of issue, with those that wait for a backup. */
+export function listDocumentRows(register: Register, filter: RowFilter = {}): DocumentRow[] {
+  const fields = (['run', 'member'] as const).filter((field) => filter[field] !== undefined);
+  const open = filter.isOpen === true ? `${OPEN_CENTS} != 0` : '1';
+  const where = [open, ...fields.map((field) => `${field} = ?`)].join(' AND ');
+  const today = formatDay(findToday(register));
+  return register
+    .all<Row>(`${SELECT} WHERE ${where} ORDER BY id`, ...fields.map((field) => filter[field]))
+    .map((row) => convertRow(row, today));
+}
+
+export interface RunSummary {
+  readonly run: number;
+  readonly from: string;
+  readonly to: string;
+  /** Of its documents. */
+  readonly date: string;
+  readonly stage: RunStage;
+  readonly documents: number;
+  readonly states: Readonly<Record<RowState, number>>;
+  readonly mails: Readonly<Record<MailState, number>>;
+  /** Gross sums. As everywhere, what members get is negative. */
+  readonly chargesCents: bigint;
+  readonly creditsCents: bigint;
+  /** What is still open, each as a positive amount. */
+  readonly toCollectCents: bigint;
+  readonly toPayOutCents: bigint;
+}
+
+/** Documents of one run that agree in all that their states depend on, with their sums. */
+interface Group extends Pick<Row, StateField | 'mailState' | 'hasAddress' | 'grossCents'> {
+  readonly side: DocumentRow['side'];
+  readonly count: number;
+}
+
+/** Years of runs have too many documents to read each. */
+const GROUPS = `WITH own AS MATERIALIZED
+    (SELECT json_extract(data, '$.side') AS side, ${STATES} WHERE run = ?)
+  SELECT count(*) AS count, sum(grossCents) AS grossCents, sum(openCents) AS openCents, side,
+    dueDay, mailState, hasAddress, max(sentMs) AS sentMs, max(correctedBy) AS correctedBy
+  FROM own GROUP BY side, dueDay, mailState, hasAddress,
+    sign(openCents), sentMs IS NULL, correctedBy IS NULL`;
+
+/** Newest first; with `only`, just that run. */
+export function summariseRuns(register: Register, only?: number): RunSummary[] {
+  const runs = listDocumentRuns(register).filter(({ run }) => run === (only ?? run));
+  const today = formatDay(findToday(register));
+  return runs.reverse().map(({ run, firstDay, lastDay, day, stage }) => {
+    const groups = register.all<Group>(GROUPS, run);
+    const add = (read: (group: Group) => number): bigint => sumOf(groups.map(read).map(BigInt));
+    const countBy = <Key extends string>(keys: readonly Key[], select: (group: Group) => Key) => {
+      const counts = Object.fromEntries(keys.map((key) => [key, 0])) as Record<Key, number>;
+      for (const group of groups) counts[select(group)] += group.count;
+      return counts;
+    };
+    return {
+      ...{ run, from: formatDay(firstDay), to: formatDay(lastDay), date: formatDay(day), stage },
+      documents: Number(add(({ count }) => count)),
+      states: countBy(ROW_STATES, (group) => selectState(group, today)),
+      mails: countBy(MAIL_STATES, selectMailState),
+      chargesCents: add(({ side, grossCents }) => (side === 'charges' ? grossCents : 0)),
+      creditsCents: add(({ side, grossCents }) => (side === 'credits' ? grossCents : 0)),
+      toCollectCents: add(({ openCents }) => (openCents > 0 ? openCents : 0)),
+      toPayOutCents: add(({ openCents }) => (openCents < 0 ? -openCents : 0)),
+    };
+  });
+}

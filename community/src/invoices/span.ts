@@ -1,0 +1,67 @@
+// The days of the next billing run, in any market. Runs leave no day out.
+import { ProtocolError } from '../../../core/src/errors.js';
+import { MAX_RUN_DAYS } from '../../../core/src/limits.js';
+import { computeDate } from '../../../market/src/sharing/dates.js';
+import { formatDay, parseDay } from '../../../bills/src/sharing/calendar.js';
+
+export interface SpanWish {
+  /** As 2026-04. */
+  readonly month?: string | undefined;
+  /** The last day, as 2026-04-30. */
+  readonly to?: string | undefined;
+  /** The first day of the first run; by default the first day with values. */
+  readonly from?: string | undefined;
+}
+
+function refuse(why: string): never {
+  throw new ProtocolError('USAGE', why);
+}
+
+export function findMonthEnd(day: number): number {
+  const { dayOfMonth, daysInMonth } = computeDate(day);
+  return day + daysInMonth - dayOfMonth;
+}
+
+/** `start` is the first day of the month, if one was named. Throws USAGE. */
+export function parseSpan({ month, to }: SpanWish): { start?: number; lastDay?: number } {
+  if (month !== undefined && to !== undefined) refuse('name a month or a last day, not both');
+  if (month === undefined) return to === undefined ? {} : { lastDay: parseDay(to) };
+  if (!/^\d{4}-(0[1-9]|1[0-2])$/.test(month))
+    refuse(`expected a month such as 2026-04, not "${month}"`);
+  const start = parseDay(`${month}-01`);
+  return { start, lastDay: findMonthEnd(start) };
+}
+
+export const parseLastDay = (wish: SpanWish): number =>
+  parseSpan(wish).lastDay ?? refuse('name the month or the last day to bill');
+
+interface OpenDays extends Pick<SpanWish, 'from'> {
+  /** The first day that is not billed. */
+  readonly open: number;
+  readonly isFirstRun: boolean;
+  readonly lastDay: number;
+}
+
+/** Returns the run's first day. Throws USAGE. */
+export function checkFirstDay({ open, isFirstRun, from, lastDay }: OpenDays): number {
+  const firstDay = from === undefined ? open : parseDay(from);
+  if (!isFirstRun && firstDay !== open)
+    refuse(`runs leave no day out, so the next begins on ${formatDay(open)}`);
+  if (firstDay > lastDay)
+    refuse(`the first open day is ${formatDay(firstDay)}, after ${formatDay(lastDay)}`);
+  if (lastDay - firstDay >= MAX_RUN_DAYS) refuse(`a run has at most ${MAX_RUN_DAYS} days`);
+  return firstDay;
+}
+
+/** Whether the run would take in days before the month that was named. */
+export const hasEarlierDays = (wish: SpanWish, firstDay: number): boolean =>
+  firstDay < (parseSpan(wish).start ?? firstDay);
+
+/** Throws USAGE. */
+export function checkNoneLeftOpen(wish: SpanWish, firstDay: number): void {
+  if (hasEarlierDays(wish, firstDay))
+    refuse(
+      `the days from ${formatDay(firstDay)} are still open: close them first, or take them in by ` +
+        'naming a last day instead of a month. Only the first run may begin on a later day',
+    );
+}

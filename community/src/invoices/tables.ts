@@ -1,0 +1,101 @@
+// The register's tables of issued documents, and their part in export, erasure and retention.
+import { printFixed } from '../../../core/src/decimal.js';
+import { formatDay } from '../../../bills/src/sharing/calendar.js';
+import type { Register } from '../register/database.js';
+import type { Obstacle, RegisterExtension } from '../register/extension.js';
+import type { Member } from '../register/members.js';
+import { findSettings } from '../register/settings.js';
+import { listDocuments } from './documents.js';
+import { listDocumentRuns } from './runTable.js';
+
+// Documents have no foreign key: the law has them kept after their member is erased. The columns
+// between `reference` and `data` repeat what sums over all runs need of `data`.
+const FIRST_SCHEMA = `
+CREATE TABLE documents (
+  id INTEGER PRIMARY KEY, number TEXT NOT NULL UNIQUE, run INTEGER NOT NULL,
+  member INTEGER NOT NULL, day INTEGER NOT NULL, reference TEXT NOT NULL UNIQUE,
+  dueDay INTEGER NOT NULL, grossCents INTEGER NOT NULL, dueCents INTEGER NOT NULL,
+  data TEXT NOT NULL, sentMs INTEGER
+) STRICT;
+CREATE INDEX documents_by_member ON documents (member);
+CREATE INDEX documents_by_run ON documents (run);
+CREATE TRIGGER document_is_final
+BEFORE UPDATE OF number, run, day, reference, dueDay, grossCents, dueCents, data ON documents BEGIN
+  SELECT RAISE(ABORT, 'an issued document never changes');
+END;
+CREATE TABLE payments (
+  document TEXT NOT NULL REFERENCES documents (number) ON DELETE CASCADE, cents INTEGER NOT NULL,
+  day INTEGER NOT NULL, source TEXT NOT NULL, PRIMARY KEY (document, source)
+) STRICT;
+CREATE TABLE document_corrections (
+  corrected TEXT NOT NULL, document TEXT NOT NULL REFERENCES documents (number) ON DELETE CASCADE,
+  PRIMARY KEY (document, corrected)
+) STRICT;
+CREATE INDEX corrections_by_corrected ON document_corrections (corrected);
+CREATE TABLE document_mails (
+  document TEXT PRIMARY KEY REFERENCES documents (number) ON DELETE CASCADE, state TEXT NOT NULL,
+  reason TEXT NOT NULL
+) STRICT;
+CREATE TABLE document_runs (
+  run INTEGER PRIMARY KEY, firstDay INTEGER NOT NULL, lastDay INTEGER NOT NULL, zone TEXT NOT NULL,
+  day INTEGER NOT NULL, footer TEXT NOT NULL, stage TEXT NOT NULL
+) STRICT;
+CREATE TABLE document_accounts (
+  run INTEGER NOT NULL, member INTEGER NOT NULL REFERENCES members ON DELETE CASCADE,
+  account TEXT NOT NULL, PRIMARY KEY (member, run)
+) STRICT;
+`;
+
+function exportMember(register: Register, { id: member }: Member): unknown {
+  const sql = 'SELECT cents, day FROM payments WHERE document = ? ORDER BY day';
+  const all = listDocuments(register, { member }).map(({ document, sentMs, openCents }) => ({
+    ...{ ...document, openCents },
+    sent: sentMs === undefined ? null : new Date(sentMs).toISOString(),
+    payments: register
+      .all<{ cents: number; day: number }>(sql, document.number)
+      .map(({ cents, day }) => ({ cents: String(cents), day: formatDay(day) })),
+  }));
+  return JSON.parse(JSON.stringify(all, (_, v) => (typeof v === 'bigint' ? String(v) : v)));
+}
+
+const listRetained = (register: Register, { id: member }: Member): string[] =>
+  listDocuments(register, { member, includesHeld: true }).map(({ document, openCents }) => {
+    const { number, date, currency } = document;
+    const open = openCents === 0n ? '' : `; ${printFixed(openCents, 2)} ${currency} are open`;
+    return `document ${number} of ${date}, with name, address and any bank details${open}`;
+  });
+
+/** A close of a prepaid market needs the name of every home that had energy on its days. */
+function findUnbilledDay(register: Register, { id: member, account }: Member): string | undefined {
+  const last = listDocumentRuns(register).at(-1);
+  if (account === '' || last === undefined || findSettings(register) !== undefined)
+    return undefined;
+  const billedTo = listDocuments(register, { member, includesHeld: true }).at(-1)?.document.to;
+  const hasLeft = billedTo !== undefined && billedTo < formatDay(last.lastDay);
+  return hasLeft ? undefined : formatDay(last.lastDay + 1);
+}
+
+/** An erasure deletes the bank details and the mail address that an open document needs. */
+function listObstacles(register: Register, member: Member): Obstacle[] {
+  const day = findUnbilledDay(register, member);
+  const reasons = listDocuments(register, { member: member.id, includesHeld: true })
+    .filter(({ openCents }) => openCents !== 0n)
+    .map(({ document }) => `document ${document.number} is open`);
+  if (day !== undefined) reasons.push(`the days from ${day} on are not billed yet`);
+  return reasons.map((reason) => ({ reason, canForce: true }));
+}
+
+export const DOCUMENT_TABLES: RegisterExtension = {
+  name: 'documents',
+  migrations: [FIRST_SCHEMA],
+  listObstacles,
+  exportMember,
+  eraseMember: listRetained,
+  applyRetention(register, { invoicesBeforeDay }) {
+    register.run('DELETE FROM documents WHERE day < ?', invoicesBeforeDay);
+    register.run(
+      'DELETE FROM document_accounts WHERE run IN (SELECT run FROM document_runs WHERE day < ?)',
+      invoicesBeforeDay,
+    );
+  },
+};

@@ -1,0 +1,81 @@
+// Issued documents as PDF files.
+import { join } from 'node:path';
+import { ProtocolError } from '../../../core/src/errors.js';
+import { makeFolder, writeText } from '../../../formats/src/files/write.js';
+import type { Register } from '../register/database.js';
+import { listDocuments, type StoredDocument } from './documents.js';
+import type { Printable } from '../../../bills/src/document/model.js';
+import { openPrinter, type Printer, type PrintOffice, selectReleasedRun } from './printable.js';
+
+export interface PdfFile {
+  readonly name: string;
+  readonly bytes: Uint8Array;
+}
+
+const MAX_NAME_CHARS = 40;
+
+export async function renderFile(printable: Printable): Promise<PdfFile> {
+  const { renderPdf } = await import('../invoicePdf/render.js');
+  const { number, member } = printable.document;
+  const suffix = member.number.replace(/[^A-Za-z0-9-]/g, '_').slice(0, MAX_NAME_CHARS);
+  return { name: `${number || 'preview'}-${suffix}.pdf`, bytes: await renderPdf(printable) };
+}
+
+export const printDocument = async (printer: Printer, stored: StoredDocument): Promise<PdfFile> =>
+  renderFile(await printer.load(stored));
+
+/** Also one that is held, so that the caller can say what it waits for. Throws NOT_FOUND. */
+export function selectDocument(register: Register, number: string): StoredDocument {
+  const [stored] = listDocuments(register, { number, includesHeld: true });
+  if (stored !== undefined) return stored;
+  throw new ProtocolError('NOT_FOUND', `there is no invoice or credit note ${number}`);
+}
+
+async function* printAll(office: PrintOffice, run: number, all: readonly StoredDocument[]) {
+  const printer = await openPrinter(office, run);
+  for (const [i, stored] of all.entries()) {
+    yield { stored, file: await printDocument(printer, stored) };
+    office.onProgress?.('writing PDFs', i + 1, all.length);
+  }
+}
+
+export interface RunFiles {
+  readonly run: number;
+  readonly files: readonly { number: string; member: string; file: string }[];
+}
+
+/** Writes the PDFs of a run, by default of the last. Throws NOT_FOUND, NOT_READY, FILE_FORMAT. */
+export async function writeRunFiles(
+  office: PrintOffice,
+  options: { readonly run?: number | undefined; readonly out: string },
+): Promise<RunFiles> {
+  const { run } = selectReleasedRun(office.register, options.run);
+  const all = listDocuments(office.register, { run });
+  makeFolder(options.out);
+  const files: RunFiles['files'][number][] = [];
+  for await (const { stored, file } of printAll(office, run, all)) {
+    const path = join(options.out, file.name);
+    writeText(path, file.bytes, { mode: 0o600 });
+    files.push({
+      number: stored.document.number,
+      member: stored.document.member.number,
+      file: path,
+    });
+  }
+  return { run, files };
+}
+
+/** `numbers` selects some of the run's documents. Throws NOT_FOUND, NOT_READY. */
+export async function zipRun(
+  office: PrintOffice,
+  { run, numbers }: { readonly run: number; readonly numbers?: ReadonlySet<string> | undefined },
+): Promise<Uint8Array> {
+  const { zipSync } = await import('fflate');
+  const all = listDocuments(office.register, { run }).filter(
+    ({ document }) => numbers?.has(document.number) ?? true,
+  );
+  const entries: Record<string, Uint8Array> = {};
+  for await (const { file } of printAll(office, run, all)) entries[file.name] = file.bytes;
+  // A PDF is compressed already.
+  return zipSync(entries, { level: 0 });
+}

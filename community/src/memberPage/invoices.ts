@@ -1,0 +1,75 @@
+// A member's own invoices: their list, and the proof, PDF and payment code of one of them.
+import { ProtocolError } from '../../../core/src/errors.js';
+import { MINUTE_MS } from '../../../core/src/time.js';
+import type { MemberContext } from '../console/route.js';
+import { computeState, listDocuments, type StoredDocument } from '../invoices/documents.js';
+import type { BillingDocument, Printable } from '../../../bills/src/document/model.js';
+import { openPrinter } from '../invoices/printable.js';
+import { readCommunity } from '../register/community.js';
+import { Cache } from '../register/cache.js';
+
+export interface InvoiceRow
+  extends Pick<BillingDocument, 'number' | 'date' | 'dueDate' | 'from' | 'to'>,
+    Pick<BillingDocument, 'side' | 'grossCents' | 'prepaidCents'>,
+    Pick<BillingDocument['payment'], 'means' | 'reference'> {
+  readonly isCorrection: boolean;
+  readonly openCents: bigint;
+  /** Its direct debit came back, so nothing is collected by itself. */
+  readonly isReturned: boolean;
+  readonly state: 'open' | 'overdue' | 'paid';
+}
+
+const RETURNED = 'SELECT 1 FROM payments WHERE document = ? AND cents < 0';
+
+/** The newest first. `listDocuments` leaves out the runs that are not yet backed up. */
+export function listOwnInvoices({ register, member }: MemberContext, today: string): InvoiceRow[] {
+  const rows = listDocuments(register, { member: member.id }).map((stored): InvoiceRow => {
+    const { document, openCents } = stored;
+    const { number, date, dueDate, from, to, side, grossCents, prepaidCents } = document;
+    const { corrects, payment } = document;
+    const state = computeState(stored, today);
+    // The member is not late with a payout, nor with a debit that the community has to collect.
+    const isLate = state === 'overdue' && openCents > 0n && payment.means === 'transfer';
+    return {
+      ...{ number, date, dueDate, from, to, side, grossCents, prepaidCents, openCents },
+      ...{ means: payment.means, reference: payment.reference, isCorrection: corrects.length > 0 },
+      isReturned: payment.means === 'debit' && register.get(RETURNED, number) !== undefined,
+      state: state === 'paid' ? state : isLate ? 'overdue' : 'open',
+    };
+  });
+  return rows.reverse();
+}
+
+/** Another member's number gets the same NOT_FOUND as one that does not exist. */
+function findOwnDocument({ register, member }: MemberContext, number: string): StoredDocument {
+  const [stored] = listDocuments(register, { member: member.id, number });
+  if (stored === undefined) throw new ProtocolError('NOT_FOUND', 'there is no such invoice');
+  return stored;
+}
+
+const MAX_CACHED_RUNS = 3;
+/** A printer also holds the logo and the footer, which the operator may change. */
+const PRINTER_LIFE_MS = 10 * MINUTE_MS;
+/** Collecting a run's proofs is the same work for all its members. */
+const printers = new Cache<ReturnType<typeof openPrinter>>(MAX_CACHED_RUNS);
+
+export async function loadOwnInvoice(context: MemberContext, number: string): Promise<Printable> {
+  const stored = findOwnDocument(context, number);
+  const { register, client } = context;
+  const { run } = stored.document;
+  const version = String(Math.floor(register.now() / PRINTER_LIFE_MS));
+  const open = () => openPrinter({ register, client }, run);
+  return (await printers.share(register, { key: run, version }, open)).load(stored);
+}
+
+/** The EPC QR code for what is still open; undefined outside the euro's bank transfers. */
+export async function createPaymentCode(
+  context: MemberContext,
+  number: string,
+): Promise<string | undefined> {
+  const { document, openCents } = findOwnDocument(context, number);
+  const { name, iban } = readCommunity(context.register);
+  const { createEpcPayload } = await import('../invoicePdf/paymentCode.js');
+  const community = { ...document.community, name, iban };
+  return createEpcPayload({ ...document, community, dueCents: openCents });
+}

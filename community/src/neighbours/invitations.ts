@@ -1,0 +1,126 @@
+// Invites neighbours' machines (joining 5.1). What the operator calls a machine stays in the
+// register, because it is often a person's name; the chain knows only a label such as machine-2.
+import { randomBytes } from 'node:crypto';
+import { isIP } from 'node:net';
+import { DAY_MS } from '../../../core/src/time.js';
+import { toHex } from '../../../core/src/bytes.js';
+import { publicKeyOf } from '../../../core/src/ed25519.js';
+import { ProtocolError } from '../../../core/src/errors.js';
+import { asHash } from '../../../core/src/hash.js';
+import type { PublicKey } from '../../../core/src/ids.js';
+import { MACHINE_INVITATION } from '../../../core/src/joining.js';
+import { isPeerAddress, NO_LISTEN } from '../../../core/src/peerAddress.js';
+import { keyFileOf, loadOptions } from '../../../node/src/config.js';
+import { MachineInvitations } from '../../../node/src/machines/invitations.js';
+import { accountsOf } from '../../../operator/src/connection/allPages.js';
+import type { Office } from '../console/route.js';
+import type { Register } from '../register/database.js';
+import { readKeyInfo } from '../../../operator/src/signing/keyInfo.js';
+import { bytesOf } from '../../../operator/src/signing/submit.js';
+
+export const INVITATION_LIFE_MS = 7 * DAY_MS;
+const MAX_OPEN_INVITATIONS = 20;
+const META = 'machines';
+const LABEL = /^machine-([0-9]{1,9})$/;
+
+export interface InvitedMachine {
+  readonly label: string;
+  readonly name: string;
+  /** The public half of the one-time key, in hex. */
+  readonly key: string;
+}
+
+export const listInvited = (register: Register): readonly InvitedMachine[] =>
+  register.readMeta<InvitedMachine[]>(META) ?? [];
+
+export const findOwnKey = (config: string): PublicKey =>
+  readKeyInfo(keyFileOf(loadOptions(config))).publicKey as PublicKey;
+
+const openStore = (config: string): MachineInvitations =>
+  new MachineInvitations(loadOptions(config).dataDir);
+
+/** When an invitation was last made, used or withdrawn; 0 if there never was one. */
+export const findInvitationMs = (config: string): number => openStore(config).findChangeMs();
+
+/** Those that have neither been used nor expired. */
+export function listOpenInvitations({ config, register }: Office) {
+  const store = openStore(config);
+  return listInvited(register).flatMap(({ label, name, key }) => {
+    const stored = store.find(key);
+    const isOpen = stored && stored.usedBy === undefined && stored.expiresMs > register.now();
+    return isOpen ? [{ label, name, expiresMs: stored.expiresMs }] : [];
+  });
+}
+
+/** Where other machines probably reach the centre; the operator can correct it. */
+export function suggestAddress({ config, publicUrl }: Office): { host: string; port: number } {
+  const { listen, homes, console: site } = loadOptions(config);
+  const ofPages = new URL(publicUrl).hostname.replace(/^\[|\]$/g, '');
+  const host = site?.url === undefined ? (homes.address?.split('/')[2] ?? '') : ofPages;
+  return { host, port: listen === NO_LISTEN ? 0 : Number(listen.split('/').at(-1)) };
+}
+
+export interface NewMachine {
+  readonly name: string;
+  /** The name or IP address under which the machine reaches the centre. */
+  readonly host: string;
+  readonly port: number;
+}
+
+function formatAddress({ host, port }: NewMachine): string {
+  const family = isIP(host);
+  const address = `/${family === 0 ? 'dns' : `ip${family}`}/${host}/tcp/${port}`;
+  if (isPeerAddress(address) && (family !== 0 || !/^[\d.]+$/.test(host))) return address;
+  throw new ProtocolError(
+    'USAGE',
+    'give a name such as energy.example or an IP address, without https:// or a port',
+  );
+}
+
+/** The secret is stored nowhere, so the text can be shown only once. */
+export async function inviteMachine(office: Office, machine: NewMachine) {
+  const { config, register, client } = office;
+  const { listen, gossip } = loadOptions(config);
+  if (listen === NO_LISTEN || gossip !== 'direct')
+    throw new ProtocolError(
+      'CONFIG',
+      'to invite machines, node.toml needs an address in listen, and gossip = "direct"',
+    );
+  const centre = { publicKey: findOwnKey(config), address: formatAddress(machine) };
+  const chainId = asHash(bytesOf((await client.call('node_status', {})).chainId));
+  // A register from a backup may lack machines that the chain has admitted since.
+  const onChain = (await accountsOf(client)).map(({ organisation }) => organisation);
+  if (listOpenInvitations(office).length >= MAX_OPEN_INVITATIONS)
+    throw new ProtocolError(
+      'TOO_LARGE',
+      `${MAX_OPEN_INVITATIONS} invitations are already open: withdraw one first`,
+    );
+  const secret = new Uint8Array(randomBytes(32));
+  const key = toHex(publicKeyOf(secret));
+  const expiresMs = register.now() + INVITATION_LIFE_MS;
+  register.transact(() => {
+    const invited = listInvited(register);
+    const labels = [...onChain, ...invited.map(({ label }) => label)];
+    const last = Math.max(1, ...labels.map((label) => Number(LABEL.exec(label)?.[1] ?? 0)));
+    const label = `machine-${last + 1}`;
+    register.writeMeta(META, [...invited, { label, name: machine.name, key }]);
+    openStore(config).write(key, { label, expiresMs });
+  });
+  return { text: MACHINE_INVITATION.print({ chainId, centre, secret }), expiresMs };
+}
+
+/** Ends the invitation and forgets the name. The label is never given out again. */
+export function forgetMachine({ config, register }: Office, label: string): void {
+  register.transact(() => {
+    const invited = listInvited(register);
+    for (const one of invited) if (one.label === label) openStore(config).remove(one.key);
+    const forget = (one: InvitedMachine) => (one.label === label ? { ...one, name: '' } : one);
+    register.writeMeta(META, invited.map(forget));
+  });
+}
+
+export function withdrawInvitation(office: Office, label: string): void {
+  if (!listOpenInvitations(office).some((one) => one.label === label))
+    throw new ProtocolError('NOT_FOUND', 'this invitation has been used, or has expired');
+  forgetMachine(office, label);
+}

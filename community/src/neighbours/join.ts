@@ -1,0 +1,142 @@
+// `busbar setup --join`: creates the folder of a full node that only dials out, and has the centre
+// admit it (joining 5.2).
+import { randomBytes } from 'node:crypto';
+import { existsSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { stringify } from 'smol-toml';
+import { equalBytes, toHex } from '../../../core/src/bytes.js';
+import { encode, tryDecode } from '../../../core/src/codec/codec.js';
+import { publicKeyOf } from '../../../core/src/ed25519.js';
+import { ProtocolError } from '../../../core/src/errors.js';
+import type { PublicKey } from '../../../core/src/ids.js';
+import { MACHINE_INVITATION, type MachineInvitation } from '../../../core/src/joining.js';
+import { machineAnswer, machineRequest } from '../../../core/src/joining.js';
+import { MAX_DIRECT_MESSAGE_BYTES } from '../../../core/src/limits.js';
+import { isPeerAddress, NO_LISTEN } from '../../../core/src/peerAddress.js';
+import { loadOptions } from '../../../node/src/config.js';
+import { replaceFile } from '../../../node/src/directory.js';
+import { askAsGuest } from '../../../node/src/net/libp2p/guest.js';
+import { readKeyFile, writeKeyFile } from '../../../node/src/signer/keyfile.js';
+import { readGenesis } from '../../../state/src/genesis/genesis.js';
+import { checkUnused, markFinished, prepareFolder, SCRYPT_N } from '../setup/create.js';
+import { readOwnGenesis } from '../setup/restore.js';
+import { firstLineOf } from '../../../operator/src/signing/keystore.js';
+import { pause } from '../../../operator/src/signing/submit.js';
+
+const ADMITTED_WITHIN_MS = 120_000;
+const POLL_MS = 300;
+/** Holds the public half of the invitation that the folder has used. */
+const INVITED = 'invited';
+
+const identify = ({ secret }: MachineInvitation): string => toHex(publicKeyOf(secret));
+
+/** The invitation may be surrounded by other text. Throws USAGE. */
+export function readInvitation(text: string): MachineInvitation {
+  const invitation = MACHINE_INVITATION.read(text);
+  if (invitation !== undefined && isPeerAddress(invitation.centre.address)) return invitation;
+  throw new ProtocolError(
+    'USAGE',
+    'this is not an invitation for a machine: copy all of it, from "busbarnode1" to its end',
+  );
+}
+
+/** The key of an interrupted attempt is kept, because it may have claimed the invitation. */
+function prepareKey(dir: string): PublicKey {
+  checkUnused(dir);
+  const [keyFile, passwordFile] = [join(dir, 'keys', 'node.json'), join(dir, 'password')];
+  if (existsSync(keyFile) && existsSync(passwordFile)) {
+    const options = { password: firstLineOf(passwordFile), allowPlain: false };
+    return publicKeyOf(readKeyFile(keyFile, options).secret);
+  }
+  prepareFolder(dir);
+  const password = randomBytes(24).toString('base64url');
+  const secret = new Uint8Array(randomBytes(32));
+  const publicKey = publicKeyOf(secret);
+  replaceFile(passwordFile, `${password}\n`);
+  writeKeyFile(keyFile, { kind: 'ed25519', secret, publicKey }, { password, n: SCRYPT_N });
+  return publicKey;
+}
+
+async function askCentre({ centre, secret }: MachineInvitation, publicKey: PublicKey) {
+  const node = { key: toHex(centre.publicKey), address: centre.address };
+  const request = encode(machineRequest, { publicKey });
+  const bytes = await askAsGuest(secret, node, request).catch((cause: Error) => {
+    const [, , host, , port] = centre.address.split('/');
+    throw new ProtocolError(
+      'RPC_UNREACHABLE',
+      `the centre at ${host}, TCP port ${port}, refused or did not answer (${cause.message}). ` +
+        'Ask the operator whether it is running, whether that port is open in the router, and ' +
+        'whether the invitation was withdrawn; then run this command again',
+    );
+  });
+  return tryDecode(machineAnswer, bytes, { maxBytes: MAX_DIRECT_MESSAGE_BYTES });
+}
+
+/** Returns the text of the genesis file. */
+async function waitForAdmission(invitation: MachineInvitation, key: PublicKey): Promise<string> {
+  const advice = 'ask the operator for a new one';
+  for (const end = Date.now() + ADMITTED_WITHIN_MS; Date.now() < end; await pause(POLL_MS)) {
+    const answer = await askCentre(invitation, key);
+    if (answer?.status === 'admitted') return new TextDecoder().decode(answer.genesis);
+    if (answer?.status === 'used')
+      throw new ProtocolError(
+        'INVITATION_USED',
+        `another machine has used this invitation: ${advice}`,
+      );
+    if (answer?.status === 'expired')
+      throw new ProtocolError('INVITATION_OVER', `this invitation has expired: ${advice}`);
+    if (answer?.status !== 'waiting')
+      throw new ProtocolError('NOT_ALLOWED', 'the centre refused this key: use a new folder');
+  }
+  throw new ProtocolError(
+    'NOT_READY',
+    "the centre's chain has not admitted this machine yet: run this command again later",
+  );
+}
+
+function checkGenesis(text: string, { chainId }: MachineInvitation): void {
+  try {
+    if (equalBytes(readGenesis(JSON.parse(text)).chainId, chainId)) return;
+  } catch (error) {
+    if (!(error instanceof SyntaxError)) throw error;
+  }
+  throw new ProtocolError('WRONG_CHAIN', 'the centre runs another chain than the invitation names');
+}
+
+/** After a failure, the same call can be repeated. */
+export async function joinCommunity(
+  invitation: MachineInvitation,
+  { dir, rpcPort }: { readonly dir: string; readonly rpcPort: number },
+): Promise<void> {
+  const genesis = await waitForAdmission(invitation, prepareKey(dir));
+  checkGenesis(genesis, invitation);
+  const { publicKey, address } = invitation.centre;
+  const options = {
+    ...{ name: 'neighbour', dataDir: 'data', genesis: 'genesis.json', listen: NO_LISTEN },
+    verifyWorkers: 0,
+    keys: { file: 'keys/node.json' },
+    rpc: { host: '127.0.0.1', port: rpcPort, tokens: 'tokens.json' },
+    peers: [{ publicKey: toHex(publicKey), address }],
+  };
+  const token = { token: randomBytes(24).toString('hex'), scopes: ['read', 'trade', 'operate'] };
+  replaceFile(join(dir, options.genesis), genesis);
+  replaceFile(join(dir, options.rpc.tokens), JSON.stringify([token]));
+  replaceFile(join(dir, INVITED), identify(invitation));
+  replaceFile(join(dir, 'node.toml'), `${stringify(options)}\n`);
+  markFinished(dir);
+}
+
+/** Throws CONFLICT unless the node has joined with this invitation. */
+export function readJoined(config: string, invitation: MachineInvitation) {
+  const options = loadOptions(config);
+  const { chainId, name } = readOwnGenesis(options);
+  const invited = join(dirname(config), INVITED);
+  // A machine that was removed and invited again must not seem to be back with its old key.
+  if (existsSync(invited) && firstLineOf(invited) === identify(invitation))
+    return { chainId: toHex(chainId), name };
+  throw new ProtocolError(
+    'CONFLICT',
+    `${dirname(config)} holds a node that did not use this invitation: stop that node and ` +
+      'move its folder away, or name a new folder with --dir',
+  );
+}

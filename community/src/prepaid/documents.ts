@@ -1,0 +1,120 @@
+// The documents of one home in a prepaid market, from the same amounts as `books invoices`.
+import { divHalfAway, PPM, sumOf } from '../../../core/src/amount.js';
+import { FIGURES } from '../../../bills/src/statement/figures.js';
+import { formatPartNumber, MICRO } from '../../../bills/src/document/fromBill.js';
+import { type Draft, type Issuing, selectLanguage } from '../invoices/issue.js';
+import type { DocumentLine } from '../../../bills/src/document/model.js';
+import {
+  listBreakdowns,
+  selectUntaxedCategory,
+  type Side,
+  SIDES,
+  sumBreakdowns,
+  type VatParties,
+} from '../../../bills/src/document/vat.js';
+import {
+  describeParts,
+  describeRegisters,
+  describeTies,
+  formatMoney,
+  WORDS,
+} from '../invoices/words.js';
+import type { Member } from '../register/members.js';
+import { listMemberTies } from './collect.js';
+import { type InvoiceLine, invoiceOf } from './invoice.js';
+import type { HomeMembership } from './membership.js';
+import { createTemplateLines, type Terms } from './terms.js';
+
+const CENT_DECIMALS = 2;
+const MICRO_KWH_PER_WH = 1000n;
+
+const findSide = ({ of }: InvoiceLine): Side =>
+  of.settled === 'soldMoney' || of.settled === 'gridCredit' ? 'credits' : 'charges';
+
+/** A template's percentage has four decimals, and so is in parts of a million. */
+const readRate = ({ of }: InvoiceLine): bigint => of.tax ?? 0n;
+
+/** Included VAT is taken from a running sum, so that the lines add up to the net of their sum. */
+function listNetCents(lines: readonly InvoiceLine[]): bigint[] {
+  const grossByRate = new Map<bigint, bigint>();
+  return lines.map((line) => {
+    if (!line.of.taxIncluded) return line.amount;
+    const rate = readRate(line);
+    const before = grossByRate.get(rate) ?? 0n;
+    grossByRate.set(rate, before + line.amount);
+    const computeNet = (gross: bigint): bigint => gross - divHalfAway(gross * rate, PPM + rate);
+    return computeNet(before + line.amount) - computeNet(before);
+  });
+}
+
+function readQuantity({ wh, days }: InvoiceLine): Pick<DocumentLine, 'microUnits' | 'unit'> {
+  if (wh !== undefined) return { microUnits: wh * MICRO_KWH_PER_WH, unit: 'kWh' };
+  return { microUnits: BigInt(days ?? 1) * MICRO, unit: days === undefined ? 'piece' : 'day' };
+}
+
+function computeSide(
+  side: Side,
+  own: readonly InvoiceLine[],
+  { meter, ...parties }: VatParties & { readonly meter: string },
+) {
+  const untaxed = selectUntaxedCategory(side, parties, own.map(readRate));
+  const nets = listNetCents(own);
+  const lines = own.map(
+    (line, i): DocumentLine => ({
+      ...{ text: line.of.text, detail: line.wh === undefined ? '' : meter, ...readQuantity(line) },
+      ...{ netCents: nets[i] as bigint, vatPpm: readRate(line) },
+      vatCategory: readRate(line) > 0n ? 'S' : untaxed,
+    }),
+  );
+  const vat = listBreakdowns(lines, (rate, netCents) => {
+    const taxed = own.filter((line) => readRate(line) === rate);
+    // Where points have paid everything, rounding must not leave a cent to pay.
+    if (taxed.every(({ of }) => of.taxIncluded))
+      return sumOf(taxed.map(({ amount }) => amount)) - netCents;
+    return divHalfAway(netCents * rate, PPM);
+  });
+  const prepaidCents = sumOf(own.map(({ of, amount }) => (of.settled ? amount : 0n)));
+  return { side, lines, vat, prepaidCents, ...sumBreakdowns(vat) };
+}
+
+export interface HomeFacts extends HomeMembership {
+  readonly member: Member;
+  readonly number: string;
+  readonly terms: Terms;
+  /** Of the home's sums. */
+  readonly moneyDecimals: number;
+}
+
+/** None if the home had neither energy nor money. */
+export function draftDocuments({ community, currency }: Issuing, facts: HomeFacts): Draft[] {
+  const { home, member, moneyDecimals, from, to } = facts;
+  const language = selectLanguage(community, member);
+  const words = WORDS[language];
+  const template = { decimals: CENT_DECIMALS, line: createTemplateLines(facts.terms, language) };
+  const holder = { sum: home.sum, excess: home.excess, feeDays: facts.feeDays, vat: member.vat };
+  const { lines } = invoiceOf(holder, template, moneyDecimals);
+  const toCents = (units: bigint): bigint =>
+    divHalfAway(units * 10n ** BigInt(CENT_DECIMALS), 10n ** BigInt(moneyDecimals));
+  const [{ substituted }, unpaid] = [home.quality, toCents(home.arrears)];
+  const remarks = [
+    ...describeRegisters(language, facts.registers),
+    ...describeParts(language, home.parts, currency),
+    ...describeTies(language, listMemberTies(home), { currency, moneyDecimals }),
+    ...(substituted > 0 ? [words.estimated(substituted)] : []),
+    ...(unpaid > 0n ? [words.unpaidPoints(formatMoney(language, unpaid, currency))] : []),
+  ];
+  const first = { remarks, savingCents: toCents(FIGURES.saved.of(home.sum)) };
+  const parties = { community, member, meter: home.number && words.meter(home.number) };
+  return SIDES.map((side) =>
+    computeSide(
+      side,
+      lines.filter((line) => findSide(line) === side),
+      parties,
+    ),
+  )
+    .filter((part) => part.lines.length > 0)
+    .map((part, place) => ({
+      ...{ ...part, number: formatPartNumber(facts.number, place), corrects: [], from, to },
+      ...(place === 0 ? first : { remarks: [] }),
+    }));
+}

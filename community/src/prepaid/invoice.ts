@@ -1,0 +1,117 @@
+// The amounts of one invoice, in the smallest coin. Each line is rounded once, half away from zero,
+// and a tax is taken of the sum of its rounded lines: so whoever adds up the page gets its total.
+import { FIGURES } from '../../../bills/src/statement/figures.js';
+import { divHalfAway, largest } from '../../../core/src/amount.js';
+import { computeDate } from '../../../market/src/sharing/dates.js';
+import type { VatStatus } from '../../../market/src/sharing/invoice.js';
+import { ENERGY_DECIMALS } from '../../../operator/src/connection/client.js';
+import { computeGridWh, type Member } from './collect.js';
+import {
+  type Energy,
+  PERCENT_DECIMALS,
+  PRICE_DECIMALS,
+  SETTLED,
+  type Template,
+  type TemplateLine,
+} from './template.js';
+
+export interface InvoiceLine {
+  readonly of: TemplateLine;
+  readonly wh: bigint | undefined;
+  /** Of a fee per day or month. */
+  readonly days?: number;
+  /** Positive: the member pays. */
+  readonly amount: bigint;
+}
+
+export interface Tax {
+  /** Percent, in the units of the template. */
+  readonly rate: bigint;
+  readonly isIncluded: boolean;
+  /** Of its lines. */
+  readonly base: bigint;
+  readonly amount: bigint;
+}
+
+export interface Invoice {
+  readonly lines: readonly InvoiceLine[];
+  readonly taxes: readonly Tax[];
+  readonly total: bigint;
+  /** What the chain has taken or given in points. */
+  readonly settled: bigint;
+  /** Outside the chain. */
+  readonly due: bigint;
+}
+
+/** What an invoice depends on besides the member's sums. */
+export interface Holder {
+  /** The days for which the member pays fees, since 1970-01-01. */
+  readonly feeDays: readonly number[];
+  readonly vat: VatStatus;
+}
+
+/** The least common multiple of 28, 29, 30 and 31: a day is a whole number of these parts. */
+const PARTS_PER_MONTH = 377_580n;
+
+const HUNDRED = 100n * 10n ** BigInt(PERCENT_DECIMALS);
+const sumOf = (all: readonly { readonly amount: bigint }[]): bigint =>
+  all.reduce((sum, { amount }) => sum + amount, 0n);
+
+type Sums = Pick<Member, 'sum' | 'excess'>;
+
+/** With `payment` "contract" neighbours are paid for what was traded: maybe more than flowed. */
+function energyOf(sums: Sums, name: Energy): bigint {
+  if (name === 'gridImportKwh') return largest(0n, computeGridWh(sums).importWh);
+  if (name === 'gridExportKwh') return largest(0n, computeGridWh(sums).exportWh);
+  return FIGURES[name].of(sums.sum);
+}
+
+function taxesOf(lines: readonly InvoiceLine[]): readonly Tax[] {
+  const groups = new Map<string, Omit<Tax, 'amount'>>();
+  for (const { of, amount } of lines) {
+    if (!of.tax) continue;
+    const name = `${of.tax} ${of.taxIncluded}`;
+    const base = (groups.get(name)?.base ?? 0n) + amount;
+    groups.set(name, { rate: of.tax, isIncluded: of.taxIncluded, base });
+  }
+  return [...groups.values()].map((tax) => {
+    const whole = tax.isIncluded ? HUNDRED + tax.rate : HUNDRED;
+    return { ...tax, amount: divHalfAway(tax.base * tax.rate, whole) };
+  });
+}
+
+/** `moneyDecimals`: of the amounts in `sum`. */
+export function invoiceOf(
+  { feeDays, vat, ...sums }: Holder & Sums,
+  template: Pick<Template, 'line' | 'decimals'>,
+  moneyDecimals: number,
+): Invoice {
+  const coins = (units: bigint, decimals: number, parts = 1n): bigint =>
+    divHalfAway(units * 10n ** BigInt(template.decimals), 10n ** BigInt(decimals) * parts);
+  const lineOf = (given: TemplateLine): InvoiceLine => {
+    const of = vat === 'liable' ? { ...given, tax: given.liableTax ?? given.tax } : given;
+    const { settled, price = 0n, per = 'invoice' } = of;
+    if (settled !== undefined) {
+      const { sign, energy } = SETTLED[settled];
+      const amount = coins(sign * FIGURES[settled].of(sums.sum), moneyDecimals);
+      return { of, wh: energy && energyOf(sums, energy), amount };
+    }
+    if (per === 'invoice') return { of, wh: undefined, amount: coins(price, PRICE_DECIMALS) };
+    if (per === 'day' || per === 'month') {
+      const parts = feeDays.reduce(
+        (all, day) =>
+          all + PARTS_PER_MONTH / BigInt(per === 'day' ? 1 : computeDate(day).daysInMonth),
+        0n,
+      );
+      const amount = coins(price * parts, PRICE_DECIMALS, PARTS_PER_MONTH);
+      return { of, wh: undefined, days: feeDays.length, amount };
+    }
+    const wh = energyOf(sums, per);
+    return { of, wh, amount: coins(price * wh, PRICE_DECIMALS + ENERGY_DECIMALS) };
+  };
+  const lines = template.line.map(lineOf).filter(({ amount, wh }) => amount !== 0n || wh);
+  const taxes = taxesOf(lines);
+  const total = sumOf(lines) + sumOf(taxes.filter(({ isIncluded }) => !isIncluded));
+  const settled = sumOf(lines.filter(({ of }) => of.settled !== undefined));
+  return { lines, taxes, total, settled, due: total - settled };
+}

@@ -1,0 +1,190 @@
+// A billing run of a prepaid market: the chain's books of some days, issued as documents.
+import { ProtocolError } from '../../../core/src/errors.js';
+import { DAY_MS } from '../../../core/src/time.js';
+import { findLocalDay, formatDay, parseDay } from '../../../bills/src/sharing/calendar.js';
+import { buildStatement } from '../../../bills/src/statement/build.js';
+import { toldBy } from '../../../bills/src/statement/known.js';
+import { findSharedRow, readEnergy } from '../../../bills/src/statement/parts.js';
+import { fetchFirstBlockMs } from '../../../operator/src/chainTime.js';
+import type { Parameters } from '../../../operator/src/connection/client.js';
+import type { Office } from '../console/route.js';
+import { completeDrafts, type Issued, saveRunDocuments } from '../invoices/issue.js';
+import type { Printable } from '../../../bills/src/document/model.js';
+import type { BillingFinding, Rehearsal } from '../invoices/rehearsal.js';
+import {
+  type DocumentRun,
+  formatNumber,
+  listDocumentRuns,
+  takeSeries,
+} from '../invoices/runTable.js';
+import {
+  checkFirstDay,
+  checkNoneLeftOpen,
+  parseLastDay,
+  parseSpan,
+  type SpanWish,
+} from '../invoices/span.js';
+import { readMeterBook } from '../members/meterBook.js';
+import { findToday, readCommunity } from '../register/community.js';
+import type { Register } from '../register/database.js';
+import { addMember, listMembers } from '../register/members.js';
+import { type Books, collectBooks } from './collect.js';
+import { draftDocuments } from './documents.js';
+import {
+  createChartDay,
+  findDayStart,
+  type HomeMembership,
+  readMemberships,
+} from './membership.js';
+import { readTerms } from './terms.js';
+
+type Reader = Pick<Office, 'register' | 'client' | 'onProgress'>;
+
+/** The day after the last run, or before any run the chain's first day. */
+export async function findFirstUnbilledDay(
+  { register, client }: Reader,
+  parameters: Parameters,
+): Promise<number> {
+  const last = listDocumentRuns(register).at(-1);
+  if (last !== undefined) return last.lastDay + 1;
+  const { aheadMs } = toldBy(parameters).community;
+  const startMs = (await fetchFirstBlockMs(client)) + Number(aheadMs);
+  return findLocalDay(readCommunity(register).zone, startMs);
+}
+
+interface Collected extends Pick<Rehearsal, 'firstDay' | 'lastDay' | 'isOver'> {
+  readonly run: number;
+  readonly community: Books['community'];
+  readonly memberships: readonly HomeMembership[];
+}
+
+async function collectRun(
+  { register, client, onProgress }: Reader,
+  wish: SpanWish,
+): Promise<Collected> {
+  const parameters = await client.call('chain_parameters', {});
+  const askedDay = parseLastDay(wish);
+  const run = listDocumentRuns(register).length + 1;
+  // A community that used to bill in another way begins with any month.
+  const start = (run === 1 ? parseSpan(wish).start : undefined) ?? 0;
+  const open = Math.max(await findFirstUnbilledDay({ register, client }, parameters), start);
+  const firstDay = checkFirstDay({
+    open,
+    isFirstRun: run === 1,
+    from: wish.from,
+    lastDay: askedDay,
+  });
+  const { zone } = readCommunity(register);
+  const { community } = toldBy(parameters);
+  const tipMs = BigInt((await client.call('node_status', {})).time ?? 0);
+  const tipDay = findLocalDay(zone, Number(tipMs + BigInt(community.aheadMs)));
+  const lastDay = Math.max(firstDay, Math.min(askedDay, tipDay));
+  const span = { from: formatDay(firstDay), to: formatDay(lastDay), zone };
+  const books = await collectBooks(client, {
+    ...{ parameters, span, book: readMeterBook({ dir: register.dir }), allowsNone: true },
+    onProgress: (done, total) => onProgress?.('reading the books', done, total),
+  });
+  const memberships = await readMemberships(client, books, (done, total) =>
+    onProgress?.('reading days', done, total),
+  );
+  const isQuiet = tipMs > findDayStart(books, askedDay + 1) + BigInt(DAY_MS);
+  const isOver = askedDay < tipDay && (memberships.length > 0 ? books.isClosed : isQuiet);
+  return { run, firstDay, lastDay, isOver, community, memberships };
+}
+
+/** Inside a transaction, because a home that the register lacks becomes a member. */
+function issueRun(register: Register, collected: Collected, day: number): Rehearsal {
+  const { run, memberships } = collected;
+  const { currency, name, moneyDecimals } = collected.community;
+  const own = readCommunity(register);
+  const issuing = { register, community: { ...own, name: own.name || name }, run, day, currency };
+  const common = { terms: readTerms(register), moneyDecimals: Number(moneyDecimals) };
+  const series = takeSeries(register, { isNewRun: true });
+  const members = new Map(listMembers(register).map((member) => [member.account, member]));
+  const issued: Issued[] = [];
+  const findings: BillingFinding[] = [];
+  const newMembers: number[] = [];
+  for (const membership of memberships) {
+    const { home, from, to, days } = membership;
+    const known =
+      members.get(home.account) ?? addMember(register, { name: home.name, account: home.account });
+    if (!members.has(home.account)) newMembers.push(known.id);
+    const member = { ...known, name: known.name || home.name };
+    const number = formatNumber(series, run, issued.length + 1);
+    const drafts = draftDocuments(issuing, { ...membership, ...common, member, number });
+    if (drafts.length === 0) continue;
+    const who = { member, isCorrection: false };
+    issued.push({ ...who, days, documents: completeDrafts(issuing, who, drafts) });
+    if (home.quality.substituted > 0)
+      findings.push({
+        ...{ kind: 'estimated', member: member.id, name: member.name, point: home.number },
+        ...{ direction: undefined, from, to, intervals: home.quality.substituted },
+      });
+  }
+  return { ...collected, currency, issued, findings, newMembers };
+}
+
+/** Stores nothing. Throws USAGE, NOT_SUPPORTED. */
+export async function rehearsePrepaidRun(office: Reader, wish: SpanWish): Promise<Rehearsal> {
+  const { register } = office;
+  const collected = await collectRun(office, wish);
+  return register.rehearse(() => issueRun(register, collected, findToday(register)));
+}
+
+/** The caller holds the books. Throws NOT_READY until the days are settled, USAGE, CHECK_FAILED. */
+export async function closePrepaidRun(office: Reader, wish: SpanWish): Promise<number> {
+  const { register } = office;
+  const collected = await collectRun(office, wish);
+  const { run, firstDay, lastDay } = collected;
+  checkNoneLeftOpen(wish, firstDay);
+  if (!collected.isOver)
+    throw new ProtocolError(
+      'NOT_READY',
+      `${formatDay(parseLastDay(wish))} is not fully settled, so amounts may still change: wait ` +
+        'until it is, or choose earlier days',
+    );
+  register.transact(() => {
+    const day = findToday(register);
+    const { issued } = issueRun(register, collected, day);
+    saveRunDocuments(register, { run, firstDay, lastDay, day, stage: 'closed' }, issued);
+    for (const { member } of issued)
+      register.run(
+        'INSERT INTO document_accounts VALUES (?, ?, ?)',
+        run,
+        member.id,
+        member.account,
+      );
+  });
+  return run;
+}
+
+const DATE_CHARS = 10;
+
+/** Without a proof after an erasure, or where the node no longer has those days. */
+export async function loadStatement(
+  { register, client }: Reader,
+  { run, firstDay, lastDay, zone }: DocumentRun,
+  member: number,
+): Promise<Pick<Printable, 'days' | 'proof'>> {
+  const sql = 'SELECT account FROM document_accounts WHERE member = ? AND run = ?';
+  const account = register.get<{ account: string }>(sql, member, run)?.account;
+  if (account === undefined) return { days: [] };
+  const span = { from: formatDay(firstDay), to: formatDay(lastDay), zone };
+  try {
+    const statement = await buildStatement(client, { account, span, withNeighbours: false });
+    // A statement of one day lists hours, and a long one lists months.
+    const days =
+      firstDay === lastDay
+        ? [createChartDay(firstDay, readEnergy(statement.sum, statement.shared?.sum))]
+        : statement.rows
+            .filter(({ of }) => of.length === DATE_CHARS)
+            .map((row) =>
+              createChartDay(parseDay(row.of), readEnergy(row, findSharedRow(statement, row))),
+            );
+    return { days, proof: { kind: 'statement', statement } };
+  } catch (error) {
+    if (error instanceof ProtocolError && ['NOT_FOUND', 'HISTORY_PRUNED'].includes(error.code))
+      return { days: [] };
+    throw error;
+  }
+}

@@ -1,0 +1,68 @@
+// The VAT and the fee of a prepaid community, kept in its register, and the lines that follow from
+// them (docs/operators/invoices.md).
+import { parseDecimal, printFixed, printMinimal } from '../../../core/src/decimal.js';
+import { ProtocolError } from '../../../core/src/errors.js';
+import type { Language } from '../../../bills/src/statement/words.js';
+import { WORDS } from '../invoices/words.js';
+import type { Register } from '../register/database.js';
+import { PERCENT_DECIMALS, PRICE_DECIMALS, type Settled, type TemplateLine } from './template.js';
+
+/** Decimals with a point. */
+export interface Terms {
+  /** The community's VAT: included in what the chain charges, and added to the fee. */
+  readonly vatPercent: string;
+  /** Added to what a member who is liable for VAT sells. */
+  readonly creditVatPercent: string;
+  /** Before VAT, for a whole month of membership. */
+  readonly monthlyFee: string;
+}
+
+const META = 'terms';
+const NO_TERMS: Terms = { vatPercent: '0', creditVatPercent: '0', monthlyFee: '0.00' };
+const MAX_VAT_PPM = 1_000_000n;
+const MAX_FEE_CENTS = 10_000_000n;
+
+const parse = (text: string, field: string, decimals: number): bigint =>
+  parseDecimal(text.trim().replace(',', '.'), { field, decimals });
+
+export const readTerms = (register: Register): Terms => register.readMeta<Terms>(META) ?? NO_TERMS;
+
+/** They hold for all days that are not closed. Throws AMOUNT_GRAMMAR, TOO_LARGE. */
+export function writeTerms(register: Register, given: Terms): Terms {
+  const vat = parse(given.vatPercent, 'VAT', PERCENT_DECIMALS);
+  const creditVat = parse(given.creditVatPercent, 'VAT on credits', PERCENT_DECIMALS);
+  const fee = parse(given.monthlyFee, 'monthly fee', 2);
+  if (vat > MAX_VAT_PPM || creditVat > MAX_VAT_PPM)
+    throw new ProtocolError('TOO_LARGE', 'a VAT rate is at most 100 %');
+  if (fee > MAX_FEE_CENTS)
+    throw new ProtocolError(
+      'TOO_LARGE',
+      `a monthly fee is at most ${printFixed(MAX_FEE_CENTS, 2)}`,
+    );
+  const terms = {
+    vatPercent: printMinimal(vat, PERCENT_DECIMALS),
+    creditVatPercent: printMinimal(creditVat, PERCENT_DECIMALS),
+    monthlyFee: printFixed(fee, 2),
+  };
+  register.transact(() => register.writeMeta(META, terms));
+  return terms;
+}
+
+/** The lines of the built-in template. */
+export function createTemplateLines(terms: Terms, language: Language): TemplateLine[] {
+  const words = WORDS[language];
+  const tax = parse(terms.vatPercent, 'VAT', PERCENT_DECIMALS);
+  const liableTax = parse(terms.creditVatPercent, 'VAT on credits', PERCENT_DECIMALS);
+  const price = parse(terms.monthlyFee, 'monthly fee', PRICE_DECIMALS);
+  const createLine = (settled: Settled, more: Partial<TemplateLine> = {}): TemplateLine => ({
+    ...{ text: words.settled[settled], settled, taxIncluded: false },
+    ...more,
+  });
+  const taxed = { tax, taxIncluded: true };
+  return [
+    ...[createLine('boughtMoney', taxed), createLine('gridCharge', taxed)],
+    ...[createLine('soldMoney', { liableTax }), createLine('gridCredit', { liableTax })],
+    ...[createLine('fees', taxed), createLine('penalties'), createLine('rewards')],
+    { text: words.monthlyFee, price, per: 'month', tax, taxIncluded: false },
+  ];
+}

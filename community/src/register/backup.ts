@@ -1,0 +1,106 @@
+// The register's part in `busbar backup` and `busbar restore`.
+import { chmodSync, existsSync, rmSync } from 'node:fs';
+import { join, relative, resolve } from 'node:path';
+import { setTimeout } from 'node:timers/promises';
+import { ProtocolError } from '../../../core/src/errors.js';
+import { makeFolder } from '../../../formats/src/files/write.js';
+import { listHeldRuns, recordRestore, releaseRuns } from '../invoices/runTable.js';
+import { findRegisterDir } from '../members/meterBook.js';
+import { printDiagnostic } from '../../../operator/src/print.js';
+import { locateRegister, Register } from './database.js';
+import { addErasures, locateBackupErasures, readErasures } from './erasureList.js';
+import { BACKUP_BUSY_MS } from './limits.js';
+import { hasRegister, openRegister, useRegister } from './register.js';
+import { listSources, locateSource } from './sources.js';
+
+/** A file of the backup, under its name in the restored folder. */
+interface BackupFile {
+  readonly name: string;
+  readonly from: { readonly path: string };
+}
+
+function recordBackup(register: Register, file: string, verb: 'REPLACE' | 'IGNORE'): void {
+  const sql = `INSERT OR ${verb} INTO backups VALUES (?, ?)`;
+  register.transact(() => register.run(sql, resolve(file), register.now()));
+}
+
+const LOCK_AGAIN_MS = 100;
+
+/** Waits for a backup that another thread or process is making. Throws NOT_READY. */
+async function holdLock<Result>(dir: string, work: () => Promise<Result>): Promise<Result> {
+  const lock = new Register(join(locateRegister(dir).folder, 'backup.lock'), Date.now);
+  try {
+    for (let waitedMs = 0; ; waitedMs += LOCK_AGAIN_MS) {
+      try {
+        lock.exec('PRAGMA busy_timeout = 0; BEGIN IMMEDIATE');
+        break;
+      } catch (error) {
+        const isHeld = error instanceof ProtocolError && error.code === 'NOT_READY';
+        if (!isHeld || waitedMs >= BACKUP_BUSY_MS) throw error;
+        await setTimeout(LOCK_AGAIN_MS);
+      }
+    }
+    return await work().finally(() => lock.exec('ROLLBACK'));
+  } finally {
+    lock.close();
+  }
+}
+
+/** Calls `save` with a consistent copy of the node's register, or with no files if it has none. */
+export async function backUpRegister<Result>(
+  from: { readonly config: string; readonly file: string; readonly dir?: string },
+  save: (files: readonly BackupFile[]) => Promise<Result>,
+): Promise<Result> {
+  const { config, file, dir = findRegisterDir({ config }) } = from;
+  if (dir === undefined || !hasRegister(dir)) return save([]);
+  const { database, erasures, backupCopy } = locateRegister(dir);
+  const copyAndSave = async (register: Register): Promise<Result> => {
+    recordBackup(register, file, 'REPLACE');
+    rmSync(backupCopy, { recursive: true, force: true });
+    makeFolder(backupCopy);
+    try {
+      const copy = join(backupCopy, 'register.db');
+      const held = listHeldRuns(register);
+      register.run('VACUUM INTO ?', copy);
+      chmodSync(copy, 0o600);
+      const sources = listSources(register).map(({ hash }) => locateSource(register, hash));
+      const others = [erasures, ...sources].filter((path) => existsSync(path));
+      const result = await save([
+        { name: relative(dir, database), from: { path: copy } },
+        ...others.map((path) => ({ name: relative(dir, path), from: { path } })),
+      ]);
+      releaseRuns(register, held);
+      return result;
+    } finally {
+      rmSync(backupCopy, { recursive: true, force: true });
+    }
+  };
+  return holdLock(dir, () => useRegister(dir, copyAndSave));
+}
+
+/**
+ * Erases again, in the unpacked backup in `dir`, whoever is on the list beside the backup or on the
+ * given one. Throws NOT_FOUND, FILE_FORMAT.
+ */
+export function restoreRegister(
+  dir: string,
+  { file, erasures }: { readonly file: string; readonly erasures?: string | undefined },
+): void {
+  if (!hasRegister(dir)) return;
+  const lists = [locateBackupErasures(file)].filter((path) => existsSync(path));
+  if (erasures !== undefined) lists.push(erasures);
+  addErasures(locateRegister(dir).erasures, lists.flatMap(readErasures));
+  const register = openRegister(dir);
+  try {
+    recordBackup(register, file, 'IGNORE');
+    recordRestore(register);
+  } finally {
+    register.close();
+  }
+  printDiagnostic(
+    lists.length > 0
+      ? `the member register is restored, without the members erased in ${lists.join(' and ')}`
+      : `the member register is restored. There is no ${locateBackupErasures(file)}: if members ` +
+          'were erased after this backup, erase them again, or restore with --erasures FILE',
+  );
+}

@@ -1,0 +1,146 @@
+// Turns a series into deliveries, one for each local day, and stores those of live meters.
+import { ProtocolError } from '../../../core/src/errors.js';
+import { DAY_MS, MINUTE_MS } from '../../../core/src/time.js';
+import type { LocalDay } from '../../../market/src/sharing/model.js';
+import { createLocalDay } from '../../../bills/src/sharing/calendar.js';
+import type { IntervalValue } from '../../../formats/src/intervals/series.js';
+import type { Register } from './database.js';
+import { MAX_INTERVAL_MICRO_KWH } from './limits.js';
+import { coversDay, listHolders, type PointName } from './points.js';
+import { readFirstKeptDay, readSettings, type Settings } from './settings.js';
+import {
+  LIVE_SOURCE,
+  listDeliveries,
+  NO_VERSION,
+  QUALITIES,
+  readQuality,
+  SLOT_BYTES,
+  saveDelivery,
+} from './values.js';
+
+/** A community's local days, each computed once because Intl is slow. */
+export class Calendar {
+  readonly #settings: Settings;
+  readonly #days = new Map<number, LocalDay>();
+
+  constructor(settings: Settings) {
+    this.#settings = settings;
+  }
+
+  getDay(day: number): LocalDay {
+    const { zone, intervalMs } = this.#settings;
+    const local = this.#days.get(day) ?? createLocalDay(zone, day, intervalMs);
+    this.#days.set(day, local);
+    return local;
+  }
+
+  findDay(ms: number): LocalDay {
+    const utcDay = Math.floor(ms / DAY_MS);
+    const next = this.getDay(utcDay + 1);
+    if (next.startMs <= ms) return next;
+    const same = this.getDay(utcDay);
+    return same.startMs <= ms ? same : this.getDay(utcDay - 1);
+  }
+}
+
+export interface PackedSeries {
+  readonly days: ReadonlyMap<number, Uint8Array>;
+  /** Intervals that shorter values cover only in part. They count as missing. */
+  readonly incomplete: number;
+}
+
+interface Slot {
+  readonly local: LocalDay;
+  readonly index: number;
+  microKwh: bigint;
+  coveredMs: number;
+  quality: number;
+}
+
+const END_OF_TIME_MS = Date.UTC(2200, 0);
+
+function findSlot(calendar: Calendar, value: IntervalValue, subject: string): Slot {
+  const { startMs, durationMs } = value;
+  if (!(startMs >= DAY_MS && startMs < END_OF_TIME_MS))
+    throw new ProtocolError(
+      'FILE_FORMAT',
+      `${subject}: a value is dated before 1970 or after 2199`,
+    );
+  const local = calendar.findDay(startMs);
+  const sinceMs = startMs - local.startMs;
+  if ((sinceMs % local.intervalMs) + durationMs > local.intervalMs)
+    throw new ProtocolError(
+      'FILE_FORMAT',
+      `${subject}: the ${durationMs / MINUTE_MS} minutes from ${new Date(startMs).toISOString()} ` +
+        `do not fit one of the community's intervals of ${local.intervalMs / MINUTE_MS} minutes; ` +
+        'ask for values of that length',
+    );
+  const index = Math.floor(sinceMs / local.intervalMs);
+  return { local, index, microKwh: 0n, coveredMs: 0, quality: QUALITIES.length };
+}
+
+/** Shorter values are summed; longer ones are refused. Throws FILE_FORMAT, TOO_LARGE. */
+export function packSeries(
+  calendar: Calendar,
+  values: readonly IntervalValue[],
+  subject: string,
+): PackedSeries {
+  const slots: Slot[] = [];
+  for (const value of values) {
+    const [last, found] = [slots.at(-1), findSlot(calendar, value, subject)];
+    const slot = last?.local === found.local && last.index === found.index ? last : found;
+    if (slot === found) slots.push(slot);
+    slot.microKwh += value.microKwh;
+    slot.coveredMs += value.durationMs;
+    slot.quality = Math.min(slot.quality, QUALITIES.indexOf(value.quality));
+  }
+  const complete = slots.filter(({ local, coveredMs }) => coveredMs === local.intervalMs);
+  const days = new Map<number, Buffer>();
+  for (const { local, index, microKwh, quality } of complete) {
+    if (microKwh < 0n || microKwh > MAX_INTERVAL_MICRO_KWH)
+      throw new ProtocolError(
+        'TOO_LARGE',
+        `${subject}: a value is not between 0 and a million kWh (MAX_INTERVAL_MICRO_KWH)`,
+      );
+    const data = days.get(local.day) ?? Buffer.alloc(local.clockMinutes.length * SLOT_BYTES);
+    days.set(local.day, data);
+    data.writeUInt8(quality, index * SLOT_BYTES);
+    data.writeBigUInt64BE(microKwh, index * SLOT_BYTES + 1);
+  }
+  return { days, incomplete: slots.length - complete.length };
+}
+
+/** Fills the intervals that `data` lacks from `earlier`, in place. */
+export function fillGaps(data: Uint8Array, earlier: Uint8Array): void {
+  for (let at = 0; at < data.length; at += SLOT_BYTES)
+    if (readQuality(data, at / SLOT_BYTES) === 0)
+      data.set(earlier.subarray(at, at + SLOT_BYTES), at);
+}
+
+/**
+ * Stores a live meter's energy per interval, sorted by start. It is provisional, replaces earlier
+ * live values, and yields to any file. Returns the number of days stored; days on which no member
+ * holds the point are dropped.
+ */
+export function storeLiveValues(
+  register: Register,
+  point: PointName,
+  values: readonly Omit<IntervalValue, 'quality'>[],
+): number {
+  return register.transact(() => {
+    const provisional = values.map((value) => ({ ...value, quality: 'provisional' as const }));
+    const { days } = packSeries(new Calendar(readSettings(register)), provisional, 'live meter');
+    const holders = listHolders(register, point.id).filter((p) => p.direction === point.direction);
+    const firstKeptDay = readFirstKeptDay(register);
+    const held = [...days].filter(
+      ([day]) => day >= firstKeptDay && holders.some((holder) => coversDay(holder, day)),
+    );
+    for (const [day, data] of held) {
+      const series = { ...point, quantity: 'metered', day } as const;
+      const earlier = listDeliveries(register, series).find((one) => one.source === LIVE_SOURCE);
+      if (earlier !== undefined) fillGaps(data, earlier.data);
+      saveDelivery(register, series, { source: LIVE_SOURCE, versionMs: NO_VERSION, data });
+    }
+    return held.length;
+  });
+}

@@ -1,0 +1,167 @@
+// Finds the member whom an operator names, and changes single fields of a member or a point.
+import { ProtocolError } from '../../../core/src/errors.js';
+import { formatDay, parseDay } from '../../../bills/src/sharing/calendar.js';
+import type { Register } from './database.js';
+import { checkRegister } from './importMembers.js';
+import {
+  ACCOUNT,
+  createPartReader,
+  DIRECTIONS,
+  type FieldReader,
+  IBAN,
+  LANGUAGE,
+  MAIL,
+  POINT,
+  RANK,
+  TEXT,
+  VAT,
+} from './memberFields.js';
+import { dropEmpty } from './memberList.js';
+import {
+  addMember,
+  DETAIL_NAMES,
+  findMemberByNumber,
+  listMembers,
+  type Member,
+  type MemberDetails,
+  normaliseName,
+  updateMember,
+} from './members.js';
+import { listHolders, type Point, savePoint } from './points.js';
+
+const DAY: FieldReader<number> = { expected: 'a date', read: parseDay };
+const DETAIL_READERS: Readonly<Partial<Record<keyof MemberDetails, FieldReader<string>>>> = {
+  ...{ mail: MAIL, iban: IBAN, vat: VAT, account: ACCOUNT, language: LANGUAGE },
+  mandateDate: { expected: 'a date', read: (text) => formatDay(parseDay(text)) },
+  address: { ...TEXT, read: (text) => TEXT.read(text.replaceAll('\\n', '\n')) },
+};
+const POINT_FIELDS = ['point', 'direction', 'from', 'to', 'factor', 'fraction', 'rank'] as const;
+const REQUIRED = ['number', 'name', 'vat', 'point', 'direction', 'factor', 'fraction', 'rank'];
+
+type Changes = ReadonlyMap<string, string>;
+
+/** By number, else by name, mail address, account or point. Throws NOT_FOUND, USAGE. */
+export function selectMember(register: Register, text: string): Member {
+  const numbered = findMemberByNumber(register, text);
+  if (numbered !== undefined) return numbered;
+  const holders = new Set(listHolders(register, text).map(({ member }) => member));
+  const found = listMembers(register).filter(
+    ({ id, name, mail, account }) =>
+      holders.has(id) ||
+      [name, mail, account].some((one) => one !== '' && normaliseName(one) === normaliseName(text)),
+  );
+  const [first] = found;
+  if (first === undefined)
+    throw new ProtocolError('NOT_FOUND', `no member "${text}": see \`busbar members list\``);
+  if (found.length === 1) return first;
+  const numbers = found.map(({ number }) => number).join(', ');
+  throw new ProtocolError('USAGE', `"${text}" fits several members; give one of ${numbers}`);
+}
+
+function parseChanges(pairs: readonly string[]): Changes {
+  const known: readonly string[] = [...DETAIL_NAMES, ...POINT_FIELDS];
+  const changes = new Map<string, string>();
+  for (const pair of pairs) {
+    const [, field = '', value = ''] = /^(\w+)=(.*)$/s.exec(pair) ?? [];
+    if (!known.includes(field))
+      throw new ProtocolError('USAGE', `"${pair}": expected FIELD=VALUE with ${known.join(', ')}`);
+    if (changes.has(field)) throw new ProtocolError('USAGE', `${field} is given twice`);
+    if (value.trim() === '' && REQUIRED.includes(field))
+      throw new ProtocolError('USAGE', `${field} cannot be empty`);
+    changes.set(field, value.normalize('NFC').trim());
+  }
+  return changes;
+}
+
+function readField<Value>(changes: Changes, field: string, reader: FieldReader<Value>) {
+  const text = changes.get(field);
+  if (text === undefined || text === '') return undefined;
+  const value = reader.read(text);
+  if (value !== undefined) return value;
+  throw new ProtocolError('USAGE', `${field}: expected ${reader.expected}`);
+}
+
+/** The hold that `from` names, or else the latest, unless `from` lies after its end. */
+function selectHold(holds: readonly Point[], firstDay: number | undefined): Point | undefined {
+  const latest = holds.at(-1);
+  const isLater = (firstDay ?? -Infinity) > (latest?.lastDay ?? Infinity);
+  const named = holds.find((hold) => firstDay !== undefined && hold.firstDay === firstDay);
+  return named ?? (isLater ? undefined : latest);
+}
+
+function editPoint(register: Register, member: number, changes: Changes, remove: boolean): void {
+  const id = readField(changes, 'point', POINT);
+  if (id === undefined) throw new ProtocolError('USAGE', 'say which point: point=NUMBER');
+  const holds = listHolders(register, id).filter((point) => point.member === member);
+  const held = [...new Set(holds.map(({ direction }) => direction))];
+  const directions = readField(changes, 'direction', DIRECTIONS) ?? held;
+  if (directions.length === 0)
+    throw new ProtocolError('USAGE', `${id} is new: add direction=${DIRECTIONS.expected}`);
+  const [firstDay, lastDay] = [readField(changes, 'from', DAY), readField(changes, 'to', DAY)];
+  const fractionPpm = readField(changes, 'fraction', createPartReader(false));
+  if (fractionPpm && !directions.includes('consumption'))
+    throw new ProtocolError('USAGE', 'only a point of consumption has a fraction');
+  for (const direction of directions) {
+    const same = holds.filter((hold) => hold.direction === direction);
+    const old = selectHold(same, firstDay);
+    if (remove && old === undefined)
+      throw new ProtocolError('NOT_FOUND', `the member does not hold ${id} (${direction})`);
+    const { factorPpm, fractionPpm: fractionBefore, rank } = same.at(-1) ?? {};
+    if (remove) removeHold(register, old as Point);
+    else
+      savePoint(register, {
+        ...dropEmpty({ factorPpm, fractionPpm: fractionBefore, rank }),
+        ...{ id, ...old, member, direction },
+        ...(changes.has('from') && { firstDay }),
+        ...(changes.has('to') && { lastDay }),
+        ...dropEmpty({
+          factorPpm: readField(changes, 'factor', createPartReader(false)),
+          fractionPpm: direction === 'consumption' ? fractionPpm : undefined,
+          rank: readField(changes, 'rank', RANK),
+        }),
+      });
+  }
+}
+
+/** Values that no hold leads to would escape the member's erasure. */
+export function removeHold(register: Register, { row, id }: Point): void {
+  const sql = `SELECT 1 FROM points JOIN deliveries USING (point, direction) WHERE row = ?1
+    AND (day BETWEEN coalesce(firstDay, day) AND coalesce(lastDay, day) OR NOT EXISTS (
+      SELECT 1 FROM points AS other
+      WHERE other.point = points.point AND other.direction = points.direction AND other.row != ?1
+    )) LIMIT 1`;
+  if (register.get(sql, row) !== undefined)
+    throw new ProtocolError('CONFLICT', `${id} has interval values: end it with to=DAY instead`);
+  register.run('DELETE FROM points WHERE row = ?', row);
+}
+
+export interface MemberEdit {
+  /** Undefined adds a member. */
+  readonly member: Member | undefined;
+  /** FIELD=VALUE; an empty value clears the field. */
+  readonly pairs: readonly string[];
+  readonly removePoint?: boolean | undefined;
+}
+
+/** Throws USAGE, CONFLICT, NOT_FOUND, and then changes nothing. */
+export function editMember(register: Register, edit: MemberEdit): Member {
+  const changes = parseChanges(edit.pairs);
+  const details: Partial<MemberDetails> = Object.fromEntries(
+    DETAIL_NAMES.filter((name) => changes.has(name)).map((name) => [
+      name,
+      readField(changes, name, DETAIL_READERS[name] ?? TEXT) ?? '',
+    ]),
+  );
+  const { name = edit.member?.name } = details;
+  if (name === undefined) throw new ProtocolError('USAGE', 'a new member needs name=NAME');
+  return register.transact(() => {
+    const member = { ...(edit.member ?? addMember(register, { ...details, name })), ...details };
+    updateMember(register, member);
+    const remove = edit.removePoint === true;
+    if (remove || POINT_FIELDS.some((field) => changes.has(field)))
+      editPoint(register, member.id, changes, remove);
+    const [error] = checkRegister(register).errors;
+    if (error !== undefined) throw new ProtocolError('CONFLICT', error);
+    return member;
+  });
+}

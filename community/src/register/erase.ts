@@ -1,0 +1,189 @@
+// Erases a member for good: identity, secret, points, values and source files, and the traces of
+// all these in SQLite's free pages and log (docs/operators/register.md).
+import { existsSync, readFileSync, rmSync } from 'node:fs';
+import { ProtocolError } from '../../../core/src/errors.js';
+import { isZip, listZipEntries } from '../../../formats/src/table/zip.js';
+import { locateRegister, type Register } from './database.js';
+import {
+  addErasures,
+  computeErasureMark,
+  findErasures,
+  locateBackupErasures,
+} from './erasureList.js';
+import type { Obstacle } from './extension.js';
+import { EXTENSIONS } from './extensions.js';
+import { listMembers, type Member } from './members.js';
+import { listMemberPoints, normalisePoint } from './points.js';
+import {
+  DROP_SOURCES,
+  listSources,
+  locateSource,
+  type Source,
+  sweepSourceFiles,
+} from './sources.js';
+
+export interface KnownBackup {
+  readonly path: string;
+  readonly made: string;
+  /** False if it has been moved or deleted. */
+  readonly exists: boolean;
+}
+
+export interface Erasure {
+  readonly points: number;
+  readonly days: number;
+  readonly sourceFiles: number;
+  /** What the register keeps, one sentence each. */
+  readonly retained: readonly string[];
+  /** The files that were imported, where they are still in their place. They are not Busbar's. */
+  readonly originals: readonly string[];
+}
+
+/** Shorter text would match source files by chance. */
+const MIN_SEARCH_CHARS = 6;
+
+/** Deliveries of a member's points, except on days on which somebody else holds them. */
+const OF_MEMBER = `deliveries WHERE point IN (SELECT point FROM points WHERE member = ?1)
+  AND NOT EXISTS (SELECT 1 FROM points AS other
+    WHERE other.member != ?1 AND other.point = deliveries.point
+      AND other.direction = deliveries.direction
+      AND day BETWEEN coalesce(other.firstDay, day) AND coalesce(other.lastDay, day))`;
+
+export const listObstacles = (register: Register, member: Member): Obstacle[] =>
+  EXTENSIONS.flatMap((extension) => extension.listObstacles?.(register, member) ?? []);
+
+export const listBackups = (register: Register): KnownBackup[] =>
+  register
+    .all<{ path: string; madeMs: number }>('SELECT * FROM backups ORDER BY madeMs')
+    .map(({ path, madeMs }) => ({
+      ...{ path, made: new Date(madeMs).toISOString() },
+      exists: existsSync(path),
+    }));
+
+/** A workbook is searched unpacked, piece by piece. One that is damaged counts as a match. */
+function containsAny(path: string, texts: readonly string[]): boolean {
+  const bytes = readFileSync(path);
+  if (!isZip(bytes)) return texts.some((text) => bytes.includes(text));
+  const overlap = Math.max(1, ...texts.map((text) => Buffer.byteLength(text)));
+  let window = Buffer.alloc(0);
+  try {
+    for (const entry of listZipEntries(path, bytes))
+      for (const piece of entry.inflate()) {
+        window = Buffer.concat([window.subarray(-overlap), piece]);
+        if (texts.some((text) => window.includes(text))) return true;
+      }
+  } catch (error) {
+    if (error instanceof ProtocolError) return true;
+    throw error;
+  }
+  return false;
+}
+
+/** Files with the member's values, and those that only mention the member. */
+function findSources(register: Register, member: Member): Source[] {
+  const rows = register.all<{ source: number }>(
+    `SELECT DISTINCT source FROM ${OF_MEMBER}`,
+    member.id,
+  );
+  const withValues = new Set(rows.map(({ source }) => source));
+  const isOwn = (id: string): boolean =>
+    register.get(
+      'SELECT 1 FROM points WHERE point = ? AND member != ?',
+      ...[normalisePoint(id), member.id],
+    ) === undefined;
+  const ids = listMemberPoints(register, member.id).map(({ id }) => id);
+  const texts = [member.name, member.iban, member.mail, ...ids.filter(isOwn)].filter(
+    (text) => text.length >= MIN_SEARCH_CHARS,
+  );
+  return listSources(register).filter((source) => {
+    if (withValues.has(source.id) || texts.some((text) => source.name.includes(text))) return true;
+    const path = locateSource(register, source.hash);
+    return existsSync(path) && containsAny(path, texts);
+  });
+}
+
+/** Deletes the member's rows, inside a transaction. Files follow in `scrubRegister`. */
+export function deleteMember(register: Register, member: Member): Erasure {
+  const sources = findSources(register, member);
+  const points = listMemberPoints(register, member.id).length;
+  const sql = `SELECT count(DISTINCT day) AS days FROM ${OF_MEMBER}`;
+  const days = register.get<{ days: number }>(sql, member.id)?.days ?? 0;
+  const retained = EXTENSIONS.flatMap((one) => one.eraseMember?.(register, member) ?? []);
+  register.run(`DELETE FROM ${OF_MEMBER}`, member.id);
+  register.run('DELETE FROM members WHERE id = ?', member.id);
+  for (const { id } of sources) register.run(`${DROP_SOURCES} WHERE id = ?`, id);
+  register.writeMeta('needsScrub', true);
+  const sourceFiles = sources.filter(({ isStored }) => isStored === 1).length;
+  const originals = [...new Set(sources.map(({ name }) => findOriginal(name)))];
+  return { points, days, sourceFiles, retained, originals: originals.filter(Boolean) };
+}
+
+/** The file, or the archive that held it; empty if it is gone. */
+function findOriginal(name: string): string {
+  const path = /^.*?\.zip(?=\/)/i.exec(name)?.[0] ?? name;
+  return path !== '' && existsSync(path) ? path : '';
+}
+
+/** Removes deleted data from the disk. False if another process holds on to the log. */
+export function scrubRegister(register: Register): boolean {
+  sweepSourceFiles(register);
+  rmSync(locateRegister(register.dir).backupCopy, { recursive: true, force: true });
+  register.vacuum();
+  if (!register.emptyLog()) return false;
+  register.transact(() => register.writeMeta('needsScrub', false));
+  return true;
+}
+
+/**
+ * Adds members to the list of erasures, and copies it beside each backup that is still in its
+ * place. Call it last in the transaction: from then on the erasure happens even after a crash.
+ */
+export function recordErasures(register: Register, members: readonly Member[]): void {
+  const { erasures } = locateRegister(register.dir);
+  addErasures(erasures, members.map(computeErasureMark));
+  const marks = findErasures(erasures);
+  for (const { path } of listBackups(register).filter(({ exists }) => exists)) {
+    try {
+      addErasures(locateBackupErasures(path), marks);
+    } catch (error) {
+      // A backup on a read-only disk must not prevent the erasure; the command names it.
+      if (!(error instanceof ProtocolError)) throw error;
+    }
+  }
+}
+
+/** Throws NOT_READY for an obstacle. `force` overrides those that allow it. */
+export function eraseMember(register: Register, member: Member, force = false): Erasure {
+  const erasure = register.transact(() => {
+    const obstacles = listObstacles(register, member).filter((one) => !(force && one.canForce));
+    if (obstacles.length > 0) {
+      const reasons = obstacles.map(({ reason }) => reason).join('; ');
+      const advice = obstacles.every((one) => one.canForce) ? ' (--force erases anyway)' : '';
+      throw new ProtocolError('NOT_READY', `${member.number} is not erased: ${reasons}${advice}`);
+    }
+    const deleted = deleteMember(register, member);
+    recordErasures(register, [member]);
+    return deleted;
+  });
+  // Files that were dropped on the console in the last hour may name the member.
+  rmSync(locateRegister(register.dir).uploads, { recursive: true, force: true });
+  if (!scrubRegister(register))
+    throw new ProtocolError(
+      'NOT_READY',
+      `${member.number} is erased, but another command is reading the register, so its log still ` +
+        'holds old data: when that command has ended, run `busbar members list` to finish',
+    );
+  return erasure;
+}
+
+/** Finishes interrupted erasures, and repeats them on a restored database. */
+export function applyErasures(register: Register): void {
+  const marks = new Set(findErasures(locateRegister(register.dir).erasures));
+  const listErased = (): Member[] =>
+    listMembers(register).filter((member) => marks.has(computeErasureMark(member)));
+  if (marks.size > 0 && listErased().length > 0)
+    register.transact(() => {
+      for (const member of listErased()) deleteMember(register, member);
+    });
+  if (register.readMeta('needsScrub') === true) scrubRegister(register);
+}

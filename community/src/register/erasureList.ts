@@ -1,0 +1,35 @@
+// The list of erased members, which outlives the database so that a restored backup does not bring
+// them back. A line is a hash of a member's secret: it identifies nobody once that secret is gone.
+import { createHash } from 'node:crypto';
+import { existsSync } from 'node:fs';
+import { ProtocolError } from '../../../core/src/errors.js';
+import { replaceFile } from '../../../node/src/directory.js';
+import { readText } from '../../../formats/src/files/read.js';
+import { MAX_ERASURE_LIST_BYTES } from './limits.js';
+import type { Member } from './members.js';
+
+const HEAD = '# Busbar erasures 1';
+
+/** The copy of the list that lies beside a backup. */
+export const locateBackupErasures = (backup: string): string => `${backup}.erasures`;
+
+export const computeErasureMark = ({ secret }: Member): string =>
+  createHash('sha256').update('busbar erased member').update(secret).digest('hex');
+
+/** Throws NOT_FOUND, FILE_FORMAT. */
+export function readErasures(file: string): string[] {
+  const [head, ...marks] = readText(file, MAX_ERASURE_LIST_BYTES).trim().split(/\r?\n/);
+  if (head !== HEAD || !marks.every((mark) => /^[0-9a-f]{64}$/.test(mark)))
+    throw new ProtocolError('FILE_FORMAT', `${file}: not a list of erasures, or a damaged one`);
+  return marks;
+}
+
+export const findErasures = (file: string): string[] =>
+  existsSync(file) ? readErasures(file) : [];
+
+/** Throws STORE_WRITE. */
+export function addErasures(file: string, marks: readonly string[]): void {
+  const known = findErasures(file);
+  const all = [...new Set([...known, ...marks])];
+  if (all.length > known.length) replaceFile(file, `${[HEAD, ...all].join('\n')}\n`);
+}

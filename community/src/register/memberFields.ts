@@ -1,0 +1,163 @@
+// The fields of a member and a point as people write them: their column names in several
+// languages, and how their text is read. The import and `members edit` share them.
+import { printAccount, accountIn } from '../../../core/src/ids.js';
+import type { Direction } from '../../../market/src/sharing/model.js';
+import { LANGUAGES, type Language } from '../../../bills/src/statement/words.js';
+import { readIban } from '../../../formats/src/bank/iban.js';
+import { words } from '../../../formats/src/portal/names.js';
+import { MAX_FIELD_CHARS, MAX_RANK } from './limits.js';
+import { VAT_STATUSES, type VatStatus } from './members.js';
+import { WHOLE_PPM } from './points.js';
+
+const COLUMN_NAMES = {
+  number: `member number, member no, member id, customer number, mitgliedsnummer, mitgliedsnr,
+    mitglieds nr, mitgl nr,
+    kundennummer, teilnehmernummer, numéro de membre, lidnummer, número de socio, 户号`,
+  firstName: 'first name, given name, vorname, name 1, prénom, voornaam, nombre',
+  name: `name, full name, last name, surname, family name, household, home, member, nachname,
+    familienname, name 2, haushalt, mitglied, teilnehmer, nom, membre, foyer, naam, achternaam, lid,
+    apellidos, socio, 姓名, 户名, 用户`,
+  company: 'company, organisation, firma, firmenname, société, bedrijf, empresa',
+  address: `address, street, adresse, anschrift, straße, strasse, rue, adres, straat, dirección,
+    calle, 地址`,
+  houseNumber: 'house number, hausnummer, hausnr, huisnummer',
+  postcode: 'postcode, postal code, zip, plz, postleitzahl, code postal, npa, código postal, 邮编',
+  city: 'city, town, ort, wohnort, stadt, ville, localité, plaats, woonplaats, gemeente, ciudad',
+  country: 'country, land, pays, país',
+  mail: 'mail, email, e mail, email address, e mail adresse, courriel, correo, 邮箱',
+  iban: 'iban',
+  mandate: 'mandate, mandate reference, mandat, mandatsreferenz, sepa mandat, mandaat, rum',
+  mandateDate: 'mandate date, mandatsdatum, date du mandat, mandaatdatum',
+  vat: 'vat, vat status, ust, umsatzsteuer, mwst, tva, btw, iva',
+  vatId: 'vat id, vat number, uid, uid nummer, ust id, ust idnr, umsatzsteuernr, btw nummer',
+  group: 'group, tariff group, tariff, tarif, tarifgruppe, gruppe, groupe, tarief, tarifa',
+  account: 'account, chain account, busbar account',
+  language: 'language, sprache, langue, taal, idioma, 语言',
+  point: `point, metering point, meter, meter number, zählpunkt, zählpunktnummer,
+    zählpunktbezeichnung, messpunkt, marktlokation, malo, zählernummer, zähler, compteur, pdl, prm,
+    pod, ean, ean code, meternummer, cups, nmi, 电表号`,
+  consumptionPoint: `consumption point, zählpunkt bezug, zählpunkt verbrauch, bezugszählpunkt,
+    verbrauchszählpunkt, ean afname`,
+  generationPoint: `generation point, zählpunkt einspeisung, zählpunkt erzeugung,
+    einspeisezählpunkt, erzeugungszählpunkt, ean injectie`,
+  direction: 'direction, richtung, energierichtung, sens, richting',
+  from: `from, since, start, first day, joined, von, ab, seit, gültig ab, beitritt, eintritt,
+    mitglied seit, début, vanaf, desde`,
+  to: 'to, until, end, last day, left, bis, gültig bis, austritt, fin, tot, hasta',
+  factor: 'factor, participation factor, teilnahmefaktor, faktor',
+  fraction: `fraction, share, anteil, zugeteilte menge, quote, clé, coefficient, aandeel,
+    coeficiente`,
+  rank: 'rank, priority, rang, priorität, priorité, prioriteit',
+} as const;
+
+export type Field = keyof typeof COLUMN_NAMES;
+export const FIELDS = Object.keys(COLUMN_NAMES) as readonly Field[];
+
+export const PERCENT_SIGN = /%|(in )?(percent|prozent|procent)/i;
+
+const simplify = (text: string): string =>
+  text
+    .replace(PERCENT_SIGN, '')
+    .toLowerCase()
+    .normalize('NFD')
+    .replace(/[^\p{L}\p{N}]/gu, '')
+    .replace(/ae/g, 'a');
+
+const FIELD_BY_NAME = new Map(
+  FIELDS.flatMap((field) => words(COLUMN_NAMES[field]).map((name) => [simplify(name), field])),
+);
+
+export const findField = (title: string): Field | undefined => FIELD_BY_NAME.get(simplify(title));
+
+/** Returns the value of a text, or undefined if it is not what `expected` describes. */
+export interface FieldReader<Value> {
+  readonly expected: string;
+  read(text: string): Value | undefined;
+}
+
+function createChoice<Value>(expected: string, choices: readonly (readonly [Value, string])[]) {
+  const read = (text: string): Value | undefined =>
+    choices.find(([, names]) => words(names).map(simplify).includes(simplify(text)))?.[0];
+  return { expected, read };
+}
+
+export const TEXT: FieldReader<string> = {
+  expected: `at most ${MAX_FIELD_CHARS} characters, without control characters`,
+  read: (text) => (text.length > MAX_FIELD_CHARS || /[^\P{Cc}\n\t]/u.test(text) ? undefined : text),
+};
+
+export const MAIL: FieldReader<string> = {
+  expected: 'one mail address',
+  read: (text) => (TEXT.read(text) && /^[^\s@]+@[^\s@]+\.[^\s@]+$/.test(text) ? text : undefined),
+};
+
+export const IBAN: FieldReader<string> = {
+  expected: 'an IBAN with correct check digits',
+  read: (text) => (TEXT.read(text) ? readIban(text) : undefined),
+};
+
+export const ACCOUNT: FieldReader<string> = {
+  expected: 'an account on the chain, as `busbar account` prints it',
+  read(text) {
+    const account = accountIn(text);
+    return account && printAccount(account);
+  },
+};
+
+export const VAT: FieldReader<VatStatus> = createChoice(VAT_STATUSES.join(', '), [
+  ['private', 'private, privat, no, nein, non, nee, false, 0, particulier'],
+  ['exempt', 'exempt, small business, kleinunternehmer, befreit'],
+  ['liable', 'liable, yes, ja, oui, true, x, 1, pflichtig, ust pflichtig, assujetti'],
+  ['reverse-charge', 'reverse charge'],
+]);
+
+export const LANGUAGE: FieldReader<Language> = createChoice(LANGUAGES.join(', '), [
+  ['en', 'en, english, englisch, 英语, 英文'],
+  ['de', 'de, german, deutsch, 德语, 德文'],
+  ['zh', 'zh, chinese, chinesisch, 中文, 汉语'],
+]);
+
+export const DIRECTIONS: FieldReader<readonly Direction[]> = createChoice<readonly Direction[]>(
+  'consumption, generation or both',
+  [
+    [
+      ['consumption'],
+      `consumption, consumer, import, verbrauch, verbraucher, bezug, consommation, soutirage,
+      afname, consumo, 用电`,
+    ],
+    [
+      ['generation'],
+      `generation, producer, production, export, erzeugung, erzeuger, einspeisung, injection,
+      injectie, generación, 发电`,
+    ],
+    [['consumption', 'generation'], 'both, beide, beides, prosumer'],
+  ],
+);
+
+export const POINT: FieldReader<string> = {
+  expected: 'a metering point in full; a spreadsheet rounds long numbers unless they are text',
+  read(cell) {
+    const text = cell.normalize('NFKC').replace(/^'/, '');
+    const isRounded = /^\d([.,]\d+)?e\+?\d{1,2}$/i.test(text) || /^\d{15}0{3,}$/.test(text);
+    return isRounded || /[\n;]/.test(text) || !/[\p{L}\p{N}]/u.test(text) || !TEXT.read(text)
+      ? undefined
+      : text;
+  },
+};
+
+export const RANK: FieldReader<number> = {
+  expected: `a whole number up to ${MAX_RANK}`,
+  read: (text) => (/^\d{1,5}$/.test(text) && Number(text) <= MAX_RANK ? Number(text) : undefined),
+};
+
+/** Reads ppm, rounded down. A number without a percent sign is a part of 1 unless `isPercent`. */
+export const createPartReader = (isPercent: boolean): FieldReader<bigint> => ({
+  expected: 'a part from 0% to 100%, such as 12.5%',
+  read(text) {
+    const [, whole, decimals = '', sign] = /^(\d{1,3})(?:[.,](\d{1,20}))?\s*(%)?$/.exec(text) ?? [];
+    if (whole === undefined) return undefined;
+    const scale = 10n ** BigInt(decimals.length) * (isPercent || sign ? 100n : 1n);
+    const ppm = (BigInt(whole + decimals) * WHOLE_PPM) / scale;
+    return ppm <= WHOLE_PPM ? ppm : undefined;
+  },
+});

@@ -1,0 +1,131 @@
+// Changes a member as the console's forms do: details and metering points at once, or moving out.
+import { ProtocolError } from '../../../core/src/errors.js';
+import type { Direction } from '../../../market/src/sharing/model.js';
+import { formatDay, parseDay } from '../../../bills/src/sharing/calendar.js';
+import type { Register } from './database.js';
+import { editMember, removeHold } from './editMember.js';
+import { createPartReader, type FieldReader, POINT, RANK } from './memberFields.js';
+import { findMember, type Member, type MemberDetails } from './members.js';
+import { listMemberPoints, type Point, savePoint } from './points.js';
+
+/** Like the metering points, these decide what a member pays, or where money and invoices go. */
+export const PAYMENT_DETAILS = [
+  ...(['iban', 'mandate', 'mandateDate', 'mail', 'account'] as const),
+  ...(['vat', 'group'] as const),
+];
+
+/** As people type it. Days are written as 2026-04-30 or are empty, and parts are percentages. */
+export interface PointForm {
+  /** Of the hold that it changes. */
+  readonly row?: number | undefined;
+  readonly id: string;
+  readonly direction: Direction;
+  readonly from: string;
+  readonly to: string;
+  readonly factor: string;
+  readonly fraction: string;
+  readonly rank: string;
+}
+
+export interface MemberForm {
+  /** Undefined adds a member. */
+  readonly id?: number | undefined;
+  /** Only those that change; an empty one is cleared. */
+  readonly details: { readonly [Name in keyof MemberDetails]?: string | undefined };
+  readonly points: readonly PointForm[];
+  /** The rows of the holds to delete. */
+  readonly removed: readonly number[];
+}
+
+/** Throws NOT_FOUND. */
+export function requireMember(register: Register, id: number): Member {
+  const member = findMember(register, id);
+  if (member !== undefined) return member;
+  throw new ProtocolError('NOT_FOUND', 'there is no such member; they may have been erased');
+}
+
+function readText<Value>(what: string, text: string, reader: FieldReader<Value>): Value {
+  const value = reader.read(text.trim());
+  if (value !== undefined) return value;
+  throw new ProtocolError('USAGE', `${what}: expected ${reader.expected}`);
+}
+
+function readPoint(form: PointForm): Omit<Point, 'row' | 'member'> {
+  const id = readText('metering point', form.id, POINT);
+  const percentage = createPartReader(true);
+  const fractionPpm = readText(`${id}: fraction`, form.fraction || '0', percentage);
+  if (fractionPpm > 0n && form.direction !== 'consumption')
+    throw new ProtocolError('USAGE', `${id}: only a point of consumption has a fraction`);
+  return {
+    ...{ id, direction: form.direction, fractionPpm },
+    firstDay: form.from === '' ? undefined : parseDay(form.from),
+    lastDay: form.to === '' ? undefined : parseDay(form.to),
+    factorPpm: readText(`${id}: factor`, form.factor || '100', percentage),
+    rank: readText(`${id}: rank`, form.rank || '0', RANK),
+  };
+}
+
+/** Throws USAGE, CONFLICT, NOT_FOUND, and then changes nothing. */
+export function saveMemberForm(register: Register, form: MemberForm): Member {
+  return register.transact(() => {
+    const pairs = Object.entries(form.details).flatMap(([name, value]) =>
+      value === undefined ? [] : `${name}=${value}`,
+    );
+    const old = form.id === undefined ? undefined : requireMember(register, form.id);
+    const member = editMember(register, { member: old, pairs });
+    const holds = listMemberPoints(register, member.id);
+    const findHold = (row: number): Point => {
+      const hold = holds.find((one) => one.row === row);
+      if (hold !== undefined) return hold;
+      throw new ProtocolError('CONFLICT', 'the metering points have changed: open the form again');
+    };
+    for (const row of form.removed) removeHold(register, findHold(row));
+    for (const given of form.points) {
+      const point = { ...readPoint(given), member: member.id };
+      const hold = given.row === undefined ? undefined : findHold(given.row);
+      // The values of a renamed point would belong to nobody, and so escape erasure.
+      if (hold !== undefined && (hold.id !== point.id || hold.direction !== point.direction))
+        throw new ProtocolError('CONFLICT', `${hold.id} cannot be renamed: add a new point`);
+      savePoint(register, { ...hold, ...point });
+    }
+    return member;
+  });
+}
+
+export interface Move {
+  readonly id: number;
+  /** The member's last day, as 2026-04-30. */
+  readonly day: string;
+  /** Takes the metering points from the next day on: a member's `id`, or a new member's name. */
+  readonly successor?: number | string | undefined;
+}
+
+/** Returns the successor. Throws USAGE, CONFLICT, NOT_FOUND, and then changes nothing. */
+export function moveOut(register: Register, move: Move): Member | undefined {
+  const lastDay = parseDay(move.day);
+  return register.transact(() => {
+    const { id, number } = requireMember(register, move.id);
+    if (move.successor === id)
+      throw new ProtocolError('USAGE', 'a member cannot be their own successor');
+    const holds = listMemberPoints(register, id).filter(
+      (hold) => (hold.lastDay ?? Infinity) > lastDay,
+    );
+    if (holds.length === 0)
+      throw new ProtocolError('CONFLICT', `member ${number} has no metering point after that day`);
+    const successor =
+      typeof move.successor === 'string'
+        ? editMember(register, { member: undefined, pairs: [`name=${move.successor}`] })
+        : move.successor === undefined
+          ? undefined
+          : requireMember(register, move.successor);
+    for (const { row, ...hold } of holds) {
+      if (hold.firstDay !== undefined && hold.firstDay > lastDay) {
+        const why = `${hold.id} only begins on ${formatDay(hold.firstDay)}`;
+        throw new ProtocolError('CONFLICT', `${why}: choose a later day, or remove the point`);
+      }
+      savePoint(register, { ...hold, row, lastDay });
+      if (successor) savePoint(register, { ...hold, member: successor.id, firstDay: lastDay + 1 });
+    }
+    return successor;
+  });
+}

@@ -1,0 +1,250 @@
+// Reads a club's own list of members. Every column is either used or named as left out, and every
+// cell that cannot be read is named with its line.
+import { ProtocolError } from '../../../core/src/errors.js';
+import { parseDay } from '../../../bills/src/sharing/calendar.js';
+import { createDateReader, type DateOrder } from '../../../formats/src/bank/date.js';
+import type { Row } from '../../../formats/src/table/table.js';
+import { isSum, readMemberSheet } from '../../../formats/src/table/sheet.js';
+import { MAX_MEMBER_FILE_BYTES } from './limits.js';
+import {
+  ACCOUNT,
+  createPartReader,
+  DIRECTIONS,
+  FIELDS,
+  type Field,
+  type FieldReader,
+  findField,
+  IBAN,
+  LANGUAGE,
+  MAIL,
+  PERCENT_SIGN,
+  POINT,
+  RANK,
+  TEXT,
+  VAT,
+} from './memberFields.js';
+import type { MemberDetails } from './members.js';
+import type { NewPoint } from './points.js';
+
+export type ListedPoint = Omit<NewPoint, 'member' | 'row'>;
+
+/** One row. It has only the fields whose cells are filled. */
+export interface ListEntry {
+  readonly line: number;
+  readonly details: Partial<MemberDetails>;
+  readonly points: readonly ListedPoint[];
+}
+
+export interface Findings {
+  /** What is left out or assumed; the operator may accept it. */
+  readonly warnings: string[];
+  /** What would make a bill wrong; nothing is imported. */
+  readonly errors: string[];
+}
+
+export interface MemberList extends Findings {
+  /** The field is null where the column is left out. */
+  readonly columns: readonly { readonly title: string; readonly field: Field | null }[];
+  /** A cell of each of these columns. */
+  readonly samples: readonly string[];
+  readonly entries: readonly ListEntry[];
+}
+
+export interface ListOptions {
+  /** Pairs such as `Kunde=name`, or `Notiz=` to leave a column out. */
+  readonly column?: readonly string[];
+  readonly dates?: DateOrder;
+}
+
+const NAME_FIELDS: readonly (Field | null | undefined)[] = ['name', 'firstName', 'company'];
+const POINT_COLUMNS = ['point', 'consumptionPoint', 'generationPoint'] as const;
+
+/** Drops the fields that are undefined or empty. */
+export const dropEmpty = <Fields extends object>(fields: Fields) =>
+  Object.fromEntries(
+    Object.entries(fields).filter(([, value]) => value !== undefined && value !== ''),
+  ) as { [Name in keyof Fields]?: Exclude<Fields[Name], undefined> };
+
+function parseColumnOptions(pairs: readonly string[]): Map<string, Field | null> {
+  return new Map(
+    pairs.map((pair) => {
+      const [, title, name] = /^(.+)=(\w*)$/s.exec(pair) ?? [];
+      const field = name === '' ? null : FIELDS.find((one) => one === name);
+      if (title !== undefined && field !== undefined) return [title.trim().toLowerCase(), field];
+      const form = `TITLE=FIELD with one of ${FIELDS.join(', ')}`;
+      throw new ProtocolError('USAGE', `--column ${pair}: expected ${form}`);
+    }),
+  );
+}
+
+function assignColumns(titles: readonly string[], chosen: ReadonlyMap<string, Field | null>) {
+  for (const title of chosen.keys())
+    if (!titles.some((one) => one.toLowerCase() === title))
+      throw new ProtocolError('USAGE', `--column: the list has no column "${title}"`);
+  const taken = new Set<Field | null>(chosen.values());
+  const found = titles.map(findField);
+  // A meter's serial number often stands beside the metering point, which the DSO's files name.
+  const isSerial = (title: string): boolean => /^(z(ä|ae)hler|meter(?!ing)|compteur)/i.test(title);
+  const hasPoint = titles.some((title, i) => /point$/i.test(found[i] ?? '') && !isSerial(title));
+  return titles.map((title, i) => {
+    const given = chosen.get(title.toLowerCase());
+    if (given !== undefined) return { title, field: given };
+    const field = found[i] ?? null;
+    if (taken.has(field) || (hasPoint && isSerial(title))) return { title, field: null };
+    taken.add(field);
+    return { title, field };
+  });
+}
+
+class RowReader implements Findings {
+  readonly warnings: string[] = [];
+  readonly errors: string[] = [];
+  readonly #columns: MemberList['columns'];
+  readonly #day: FieldReader<string>;
+  readonly #parts: Readonly<Record<'factor' | 'fraction', FieldReader<bigint>>>;
+  pointsWithoutDirection = 0;
+
+  constructor(columns: MemberList['columns'], rows: readonly Row[], dates?: DateOrder) {
+    this.#columns = columns;
+    const listCells = (...fields: Field[]): string[] =>
+      rows.flatMap((row) => fields.map((field) => this.getCell(row, field))).filter(Boolean);
+    const readDates = createDateReader(listCells('from', 'to', 'mandateDate'), dates);
+    this.#day = {
+      expected: 'an unambiguous date since 1970, such as 2026-04-01 (see --dates)',
+      read(text) {
+        const [day = '', other] = readDates(text);
+        return other === undefined && day >= '1970' ? day : undefined;
+      },
+    };
+    this.#parts = {
+      factor: this.#choosePartReader('factor', listCells('factor')),
+      fraction: this.#choosePartReader('fraction', listCells('fraction')),
+    };
+  }
+
+  getCell({ cells }: Row, field: Field): string {
+    const at = this.#columns.findIndex((column) => column.field === field);
+    return (cells[at] ?? '').normalize('NFC').trim();
+  }
+
+  readEntry(row: Row): ListEntry {
+    const text = (field: Field) => this.#read(row, field, TEXT, this.errors);
+    const join = (mark: string, ...parts: (string | undefined)[]) =>
+      parts.filter(Boolean).join(mark);
+    const person = join(' ', text('firstName'), text('name'));
+    const company = text('company');
+    const details = dropEmpty({
+      number: text('number'),
+      name: (company ?? person).replace(/\s+/g, ' '),
+      address: join(
+        '\n',
+        company && person,
+        join(' ', text('address'), text('houseNumber')),
+        join(' ', text('postcode'), text('city')),
+        text('country'),
+      ),
+      mail: this.#read(row, 'mail', MAIL, this.warnings),
+      iban: this.#read(row, 'iban', IBAN, this.warnings),
+      mandate: text('mandate'),
+      mandateDate: this.#read(row, 'mandateDate', this.#day, this.warnings),
+      vat: this.#read(row, 'vat', VAT, this.errors),
+      vatId: text('vatId'),
+      group: text('group'),
+      account: this.#read(row, 'account', ACCOUNT, this.warnings),
+      language: this.#read(row, 'language', LANGUAGE, this.warnings),
+    });
+    return { line: row.line, details, points: this.#readPoints(row) };
+  }
+
+  #readPoints(row: Row): ListedPoint[] {
+    const [id, consumption, generation] = POINT_COLUMNS.map((field) =>
+      this.#read(row, field, POINT, this.errors),
+    );
+    if ((id ?? consumption ?? generation) === undefined) return [];
+    const [firstDay, lastDay] = (['from', 'to'] as const).map((field) => {
+      const day = this.#read(row, field, this.#day, this.errors);
+      return day === undefined ? undefined : parseDay(day);
+    });
+    const settings = dropEmpty({
+      ...{ firstDay, lastDay, rank: this.#read(row, 'rank', RANK, this.errors) },
+      factorPpm: this.#read(row, 'factor', this.#parts.factor, this.errors),
+    });
+    // The static key divides the generation among consumers.
+    const fractionPpm = this.#read(row, 'fraction', this.#parts.fraction, this.errors);
+    const directions = this.#read(row, 'direction', DIRECTIONS, this.errors);
+    if (id !== undefined && this.getCell(row, 'direction') === '') this.pointsWithoutDirection++;
+    const named = [
+      ...(directions ?? ['consumption']).map((direction) => ({ id, direction })),
+      { id: consumption, direction: 'consumption' },
+      { id: generation, direction: 'generation' },
+    ] as const;
+    return named.flatMap(({ id, direction }) => {
+      const fraction = direction === 'consumption' ? dropEmpty({ fractionPpm }) : {};
+      return id === undefined ? [] : [{ id, direction, ...settings, ...fraction }];
+    });
+  }
+
+  #read<Value>(row: Row, field: Field, reader: FieldReader<Value>, findings: string[]) {
+    const cell = this.getCell(row, field);
+    const value = cell === '' ? undefined : reader.read(cell);
+    if (cell !== '' && value === undefined) {
+      const fate = findings === this.warnings ? '; it is left out' : '';
+      const what = `${this.#getTitle(field)} "${cell.slice(0, 60)}"`;
+      findings.push(`line ${row.line}: ${what}: expected ${reader.expected}${fate}`);
+    }
+    return value;
+  }
+
+  #getTitle(field: Field): string {
+    return this.#columns.find((column) => column.field === field)?.title ?? field;
+  }
+
+  /** A workbook stores 50% as 0.5, and people also write it as 50. */
+  #choosePartReader(field: Field, cells: readonly string[]): FieldReader<bigint> {
+    const title = this.#getTitle(field);
+    const bare = cells.filter((cell) => !cell.includes('%'));
+    const isSmall = bare.every((cell) => !(Number(cell.replace(',', '.')) > 1));
+    const namesPercent = PERCENT_SIGN.test(title) || bare.length < cells.length;
+    if (isSmall && namesPercent && bare.some((cell) => /[1-9]/.test(cell)))
+      this.warnings.push(
+        `column "${title}": no number is above 1, so 0.5 is read as 50%; write 0.5% otherwise`,
+      );
+    return createPartReader(!isSmall);
+  }
+}
+
+/** Throws NOT_FOUND, FILE_FORMAT, TOO_LARGE, USAGE. */
+export function readMemberList(file: string, options: ListOptions = {}): MemberList {
+  const chosen = parseColumnOptions(options.column ?? []);
+  const isHead = ({ cells }: Row): boolean =>
+    cells.some((cell) => NAME_FIELDS.includes(chosen.get(cell.toLowerCase()) ?? findField(cell)));
+  const { head, rows, notes } = readMemberSheet(file, MAX_MEMBER_FILE_BYTES, isHead);
+  if (head === undefined || rows.length === 0) {
+    const why = head ? 'the list has no members' : 'no column is called name (see --column)';
+    throw new ProtocolError('FILE_FORMAT', `${file}: ${why}`, { file });
+  }
+  const width = rows.reduce((most, { cells }) => Math.max(most, cells.length), head.cells.length);
+  const titles = Array.from({ length: width }, (_, i) => head.cells[i] || `column ${i + 1}`);
+  const columns = assignColumns(titles, chosen);
+  const isTotal = ({ cells }: Row): boolean => isSum(cells.find(Boolean) ?? '');
+  const people = rows.filter((row) => !isTotal(row) && row.cells.join() !== head.cells.join());
+  const reader = new RowReader(columns, people, options.dates);
+  const entries = people.map((row) => reader.readEntry(row));
+  const isFilled = (i: number): boolean => people.some(({ cells }) => cells[i]);
+  const leftOut = columns.filter(
+    ({ title, field }, i) => field === null && isFilled(i) && !chosen.has(title.toLowerCase()),
+  );
+  const count = reader.pointsWithoutDirection;
+  const warnings = [
+    ...notes,
+    ...leftOut.map(({ title }) => `column "${title}" is left out`),
+    ...(count > 0 ? [`metering points without a direction, read as consumption: ${count}`] : []),
+    ...reader.warnings,
+  ];
+  const shown = columns.filter(({ field }, i) => field !== null || isFilled(i));
+  const samples = shown.map((column) => {
+    const i = columns.indexOf(column);
+    return people.find(({ cells }) => cells[i])?.cells[i] ?? '';
+  });
+  return { columns: shown, samples, entries, warnings, errors: reader.errors };
+}

@@ -1,0 +1,98 @@
+// Opens the member register, DIR/register/register.db (docs/operators/register.md). It is off the
+// chain. See settings.ts, members.ts, points.ts, values.ts and sources.ts for its content, and
+// extension.ts for adding tables.
+import { existsSync, writeFileSync } from 'node:fs';
+import { ProtocolError } from '../../../core/src/errors.js';
+import { makeFolder } from '../../../formats/src/files/write.js';
+import { handOverRegister, loadLibsql, locateRegister, Register } from './database.js';
+import { applyErasures } from './erase.js';
+import { EXTENSIONS } from './extensions.js';
+import { applyRetention } from './retention.js';
+
+export interface OpenOptions {
+  /** Creates the register if there is none; otherwise that is NOT_FOUND. */
+  readonly create?: boolean;
+  /** Leaves erasure and retention, which wait for locks and take long, to other commands. */
+  readonly skipsUpkeep?: boolean;
+  /** The clock, in ms since 1970. */
+  readonly now?: () => number;
+}
+
+export const hasRegister = (dir: string): boolean => existsSync(locateRegister(dir).database);
+
+function createFile(dir: string): void {
+  const { folder, database } = locateRegister(dir);
+  // An empty register that cannot be opened would stop every command that looks for one.
+  loadLibsql();
+  makeFolder(folder);
+  try {
+    // SQLite gives its log files the mode of the database file.
+    writeFileSync(database, '', { flag: 'wx', mode: 0o600 });
+  } catch (cause) {
+    const { code } = cause as NodeJS.ErrnoException;
+    if (code !== 'EEXIST')
+      throw new ProtocolError('STORE_WRITE', `${database}: cannot write file (${code})`);
+  }
+  handOverRegister(dir);
+}
+
+function listPendingMigrations(register: Register) {
+  const rows = register.all<{ name: string; count: number }>('SELECT name, count FROM migrations');
+  const done = new Map(rows.map(({ name, count }) => [name, count]));
+  const known = new Map(EXTENSIONS.map(({ name, migrations }) => [name, migrations.length]));
+  if (rows.some(({ name, count }) => count > (known.get(name) ?? 0)))
+    throw new ProtocolError(
+      'FILE_FORMAT',
+      `the register in ${register.dir} was written by a newer Busbar: upgrade this program`,
+    );
+  return EXTENSIONS.flatMap(({ name, migrations }) =>
+    migrations.map((sql, i) => ({ name, sql, count: i + 1 })).slice(done.get(name) ?? 0),
+  );
+}
+
+function migrate(register: Register): void {
+  register.exec('CREATE TABLE IF NOT EXISTS migrations (name TEXT PRIMARY KEY, count INTEGER)');
+  if (listPendingMigrations(register).length === 0) return;
+  register.transact(() => {
+    // Another process may have migrated while this one waited for the lock.
+    for (const { name, sql, count } of listPendingMigrations(register)) {
+      register.exec(sql);
+      register.run('INSERT OR REPLACE INTO migrations VALUES (?, ?)', name, count);
+    }
+  });
+}
+
+/** The caller closes it. Throws NOT_FOUND, FILE_FORMAT, STORE_WRITE, NOT_READY. */
+export function openRegister(dir: string, options: OpenOptions = {}): Register {
+  if (!hasRegister(dir)) {
+    const advice = 'create it with `busbar members import` or `busbar sharing init`';
+    if (options.create !== true)
+      throw new ProtocolError('NOT_FOUND', `${dir} has no member register: ${advice}`);
+    createFile(dir);
+  }
+  const register = new Register(locateRegister(dir).database, options.now ?? Date.now);
+  try {
+    migrate(register);
+    if (options.skipsUpkeep === true) return register;
+    applyErasures(register);
+    register.afterWrite = () => applyRetention(register);
+    return register;
+  } catch (error) {
+    register.close();
+    throw error;
+  }
+}
+
+/** Opens the register for the duration of `work`. */
+export async function useRegister<Result>(
+  dir: string,
+  work: (register: Register) => Result | Promise<Result>,
+  options: OpenOptions = {},
+): Promise<Result> {
+  const register = openRegister(dir, options);
+  try {
+    return await work(register);
+  } finally {
+    register.close();
+  }
+}

@@ -1,0 +1,252 @@
+// Writes the folder of a community that runs on one machine, whose centre is its only validator.
+import { randomBytes } from 'node:crypto';
+import { existsSync, readdirSync, rmSync, statSync } from 'node:fs';
+import { dirname, join, resolve } from 'node:path';
+import { stringify } from 'smol-toml';
+import { toHex } from '../../../core/src/bytes.js';
+import { parseDecimal } from '../../../core/src/decimal.js';
+import { publicKeyOf } from '../../../core/src/ed25519.js';
+import { ProtocolError } from '../../../core/src/errors.js';
+import type { Mechanism } from '../../../core/src/markets.js';
+import { hasTrait } from '../../../core/src/mechanismTraits.js';
+import { NEWEST_VERSION } from '../../../core/src/rules.js';
+import { ALWAYS, SHARING_PRICE_DECIMALS } from '../../../core/src/sharingTariff.js';
+import { checkOptions } from '../../../node/src/config.js';
+import { replaceFile } from '../../../node/src/directory.js';
+import { writeKeyFile } from '../../../node/src/signer/keyfile.js';
+import { parseDay } from '../../../bills/src/sharing/calendar.js';
+import { readGenesis } from '../../../state/src/genesis/genesis.js';
+import type { Office } from '../console/route.js';
+import { makeFolder, writeText } from '../../../formats/src/files/write.js';
+import { type GenesisJson, writeGenesisJson } from '../../../operator/src/genesis/genesisFile.js';
+import {
+  createSetupMarket,
+  findSetupPriceDecimals,
+} from '../../../operator/src/genesis/setupMarket.js';
+import { readCommunity, writeCommunity } from '../register/community.js';
+import { useRegister } from '../register/register.js';
+import { findSettings } from '../register/settings.js';
+import { publishTariff } from '../sharing/publishPrices.js';
+import { setUpSharing } from '../sharing/setUp.js';
+import * as answers from './answers.js';
+import { findOwnHost } from './nodeFile.js';
+import type { Ports } from './ports.js';
+
+/** Texts are as the user gave them; prices are per kWh, with a decimal point or comma. */
+export interface NewCommunity {
+  readonly dir: string;
+  readonly name: string;
+  readonly country: string;
+  readonly zone: string;
+  readonly market: string;
+  /** Needed by `sharing`, optional in `metered`, and refused by auctions. */
+  readonly price?: string | undefined;
+  /** The grid's prices, which every market but `sharing` needs. */
+  readonly feedIn?: string | undefined;
+  readonly retail?: string | undefined;
+  /** These three follow from the country by default. */
+  readonly currency?: string | undefined;
+  readonly language?: string | undefined;
+  readonly intervalMinutes?: number | undefined;
+  /** The first day of the first tariff; by default 1 January of the previous year. */
+  readonly from?: string | undefined;
+  /** Where members reach their pages. */
+  readonly url?: string | undefined;
+  readonly backups?: string | undefined;
+  /** See `findFreePorts`. */
+  readonly ports: Ports;
+  /** The address on which neighbours' nodes and home programs are awaited; by default all. */
+  readonly host?: string | undefined;
+  /** Replaces consensus parameters of the genesis file. */
+  readonly consensus?: Readonly<Record<string, number>> | undefined;
+}
+
+export interface CreatedCommunity {
+  readonly dir: string;
+  readonly config: string;
+  /** In hex. */
+  readonly chainId: string;
+}
+
+/** The password is 192 random bits, so a costly scrypt would add nothing but 256 MB of memory. */
+export const SCRYPT_N = 2 ** 12;
+const PASSWORD_BYTES = 24;
+/** A transaction still gets its block at once. */
+const MAX_IDLE_MS = 120_000;
+/** Marks a folder whose content is left from an interrupted setup. */
+const UNFINISHED = 'setup.part';
+const FIRST_TARIFF_META = 'firstTariff';
+/** A new community bills the DSO's shares where its files carry them. */
+const DSO_SHARES = { key: 'as-delivered', fallbackKey: 'dynamic', onDifference: 'stop' } as const;
+const PRIVATE = { flag: 'wx', mode: 0o600, flush: true } as const;
+
+interface FirstTariff {
+  readonly fromDay: number;
+  readonly price: string;
+}
+
+const toUnits = (price: string): bigint =>
+  parseDecimal(price, { field: 'price', decimals: SHARING_PRICE_DECIMALS });
+
+const readCurrency = ({ currency, country }: NewCommunity): string =>
+  answers.parseCurrency(currency ?? answers.findCurrency(answers.parseCountry(country)));
+
+function readPrices(given: NewCommunity, mechanism: Mechanism) {
+  const [price, feedIn, retail] = (
+    [
+      ['--price', given.price],
+      ['--feed-in', given.feedIn],
+      ['--retail', given.retail],
+    ] as const
+  ).map(([flag, text]) =>
+    text === undefined ? undefined : answers.parsePrice(flag, text, readCurrency(given)),
+  );
+  const refuse = (why: string): never => {
+    throw new ProtocolError('USAGE', why);
+  };
+  if (hasTrait(mechanism, 'publishesBooks')) {
+    if ((feedIn ?? retail) !== undefined)
+      refuse('--feed-in and --retail do not apply to sharing: members keep their own supplier');
+    return { price: price ?? refuse('give the price of a shared kWh with --price') };
+  }
+  if (given.from !== undefined) refuse('--from applies only to sharing');
+  if (feedIn === undefined || retail === undefined)
+    return refuse("give the grid's prices with --feed-in and --retail");
+  if (toUnits(feedIn) >= toUnits(retail)) refuse('--feed-in must be below --retail');
+  if (price && (toUnits(price) < toUnits(feedIn) || toUnits(price) > toUnits(retail)))
+    refuse('--price must lie between --feed-in and --retail');
+  return { price, feedIn, retail };
+}
+
+function createKey() {
+  const secret = new Uint8Array(randomBytes(32));
+  return { kind: 'ed25519', secret, publicKey: publicKeyOf(secret) } as const;
+}
+
+function createGenesis(given: NewCommunity, keys: { centre: string; grid: string }): GenesisJson {
+  const mechanism = answers.parseMarket(given.market);
+  const country = answers.parseCountry(given.country);
+  const { price, feedIn, retail } = readPrices(given, mechanism);
+  const isSharing = hasTrait(mechanism, 'publishesBooks');
+  const minutes =
+    given.intervalMinutes ?? (isSharing ? answers.findIntervalMinutes(country) : undefined);
+  const market = { mechanism, feedIn, retail, price, minutes };
+  return {
+    format: NEWEST_VERSION,
+    layout: 'sheets',
+    name: answers.parseName(given.name),
+    time: 0,
+    money: {
+      currency: readCurrency(given),
+      priceDecimals: findSetupPriceDecimals(market),
+    },
+    consensus: { maxIdleMs: MAX_IDLE_MS, ...given.consensus },
+    centres: [{ name: 'centre', publicKey: keys.centre }],
+    validators: [{ name: 'centre', organisation: 'centre', publicKey: keys.centre }],
+    grid: { publicKey: keys.grid },
+    peers: [],
+    accounts: [],
+    markets: [createSetupMarket(market)],
+  };
+}
+
+function createOptions({ ports, backups, ...given }: NewCommunity) {
+  const host = answers.parseHost(given.host);
+  const url = given.url === undefined ? undefined : answers.parseUrl(given.url);
+  return {
+    ...{ name: 'centre', role: 'centre', dataDir: 'data', genesis: 'genesis.json' },
+    listen: `/ip4/${host}/tcp/${ports.peers}`,
+    // A community of this size has too few signatures to be worth the threads' memory.
+    verifyWorkers: 0,
+    keys: { file: 'keys/node.json' },
+    rpc: { host: '127.0.0.1', port: ports.rpc, tokens: 'tokens.json' },
+    homes: {
+      listen: `/ip4/${host}/tcp/${ports.homes}`,
+      address: `${findOwnHost(url, host)}/tcp/${ports.homes}`,
+    },
+    console: {
+      port: ports.console,
+      ...(url !== undefined && { url }),
+      ...(backups !== undefined && { backups: resolve(backups) }),
+    },
+  };
+}
+
+/** Throws CONFLICT unless the folder is absent, empty, or left from an interrupted setup. */
+export function checkUnused(dir: string): void {
+  if (!existsSync(dir)) return;
+  const names = statSync(dir).isDirectory() ? readdirSync(dir) : ['a file'];
+  if (names.length === 0 || (names.includes(UNFINISHED) && !names.includes('node.toml'))) return;
+  throw new ProtocolError('CONFLICT', `${dir} is not empty: name a new folder with --dir`);
+}
+
+export function prepareFolder(dir: string): void {
+  checkUnused(dir);
+  makeFolder(dir);
+  writeText(join(dir, UNFINISHED), '', { flush: true });
+  for (const name of ['keys', 'password', 'genesis.json', 'tokens.json', 'register'])
+    rmSync(join(dir, name), { recursive: true, force: true });
+  for (const name of ['keys', 'data']) makeFolder(join(dir, name));
+}
+
+export const markFinished = (dir: string): void => rmSync(join(dir, UNFINISHED), { force: true });
+
+/** Nothing is written unless all answers are sound. Throws USAGE, CONFLICT, PARAM_RANGE, CONFIG. */
+export async function createCommunity(given: NewCommunity): Promise<CreatedCommunity> {
+  const dir = resolve(given.dir);
+  const [centre, grid] = [createKey(), createKey()];
+  const json = createGenesis(given, {
+    centre: toHex(centre.publicKey),
+    grid: toHex(grid.publicKey),
+  });
+  const { chainId, name } = readGenesis(json);
+  const options = createOptions(given);
+  checkOptions(options);
+  const country = answers.parseCountry(given.country);
+  const zone = answers.parseZone(given.zone);
+  const language = answers.parseLanguage(given.language ?? answers.findLanguage(country));
+  const fromDay = parseDay(given.from ?? `${new Date().getUTCFullYear() - 1}-01-01`);
+  const { price, retail } = readPrices(given, answers.parseMarket(given.market));
+
+  prepareFolder(dir);
+  const password = randomBytes(PASSWORD_BYTES).toString('base64url');
+  writeText(join(dir, 'password'), `${password}\n`, PRIVATE);
+  writeKeyFile(join(dir, options.keys.file), centre, { password, n: SCRYPT_N });
+  writeKeyFile(join(dir, 'keys', 'grid.json'), grid, { password, n: SCRYPT_N });
+  writeGenesisJson(join(dir, options.genesis), json, true);
+  const token = { token: randomBytes(24).toString('hex'), scopes: ['read', 'trade', 'operate'] };
+  writeText(join(dir, options.rpc.tokens), JSON.stringify([token]), PRIVATE);
+  await useRegister(
+    dir,
+    (register) =>
+      register.transact(() => {
+        writeCommunity(register, { name, zone, country, language });
+        if (retail === undefined) register.writeMeta(FIRST_TARIFF_META, { fromDay, price });
+      }),
+    { create: true },
+  );
+  // The folder is a community from the moment that this file exists.
+  const config = join(dir, 'node.toml');
+  replaceFile(config, stringify(options));
+  markFinished(dir);
+  return { dir, config, chainId: toHex(chainId) };
+}
+
+/** Does what needs the running node. It can be repeated, and then changes nothing. */
+export async function finishSetUp(office: Office): Promise<void> {
+  const { register, client, config } = office;
+  markFinished(dirname(config));
+  const first = register.readMeta<FirstTariff | null>(FIRST_TARIFF_META);
+  if (!first) return;
+  const { name, zone } = readCommunity(register);
+  if (findSettings(register) === undefined)
+    await setUpSharing(register, client, { name, zone, ...DSO_SHARES });
+  const unindexed = { index: undefined, factorPpm: 0n, floor: undefined, cap: undefined };
+  const price = [{ ...ALWAYS, ...unindexed, base: toUnits(first.price) }];
+  const prices = { buy: price, sell: price, restBuy: undefined, restSell: undefined };
+  await publishTariff(register, await office.openCentre(), {
+    ...{ fromDay: first.fromDay, chargeVatPpm: 0n, creditVatPpm: 0n },
+    groups: [{ number: 1, name: 'Standard', ...prices, fees: [] }],
+  });
+  register.transact(() => register.writeMeta(FIRST_TARIFF_META, null));
+}

@@ -1,0 +1,38 @@
+// Runs nodes in this process, each with its console, for `busbar start` and `busbar setup`.
+import type { LiveBatch } from '../../../core/src/liveReadings.js';
+import { keyFileOf, loadOptions, type Overrides } from '../../../node/src/config.js';
+import { type ProcessOptions, runProcess } from '../../../node/src/process/process.js';
+import { createConsoleStarter } from '../console/server/thread.js';
+import { programVersion } from '../../../operator/src/installation.js';
+import { findKeptPassword } from '../../../operator/src/signing/keystore.js';
+import { limitGarbage } from './garbage.js';
+
+/** Most nodes never get a live reading, and so never load the register's code. */
+function loadLiveSink(config: string): (batch: LiveBatch) => Promise<bigint> {
+  let sink: Promise<(batch: LiveBatch) => bigint> | undefined;
+  return async (batch) => {
+    sink ??= import('../register/liveSink.js').then((module) => module.createLiveSink(config));
+    return (await sink)(batch);
+  };
+}
+
+export interface RunOptions extends Pick<ProcessOptions, 'logTo'> {
+  /** By default the one that is kept beside each node.toml. */
+  readonly password?: string | undefined;
+  readonly overrides?: Overrides;
+}
+
+/** Resolves with the exit status, after a signal or a fatal error. */
+export function runNodes(configs: readonly string[], given: RunOptions): Promise<number> {
+  const nodes = configs.map((file) => ({ file, options: loadOptions(file, given.overrides) }));
+  limitGarbage(nodes.some(({ options }) => options.console !== undefined));
+  const version = programVersion();
+  return runProcess(
+    nodes.map(({ file, options }) => {
+      const password = given.password ?? findKeptPassword(keyFileOf(options));
+      const onStarted = options.console && createConsoleStarter(file);
+      const liveSink = loadLiveSink(file);
+      return { options, version, password, liveSink, onStarted, logTo: given.logTo };
+    }),
+  );
+}

@@ -1,0 +1,325 @@
+// Opens every commitment of the closed runs and recomputes the books from the imported files to the
+// invoices (docs/operators/sharing.md). It believes the node that it asks.
+import { equalBytes, toHex } from '../../../core/src/bytes.js';
+import { DIRECTIONS } from '../../../core/src/sharing.js';
+import { commitDay, commitInvoice, hashSalted } from '../../../core/src/sharingCommitments.js';
+import { allocateShares, computeExpectedShare } from '../../../market/src/sharing/allocate.js';
+import {
+  computeInvoice,
+  findTariff,
+  type Invoice,
+  type VatStatus,
+} from '../../../market/src/sharing/invoice.js';
+import type { LocalDay } from '../../../market/src/sharing/model.js';
+import { encodeInvoice, formatAmounts, type InvoiceData } from '../../../bills/src/sharing/bill.js';
+import { formatDay } from '../../../bills/src/sharing/calendar.js';
+import {
+  SHARING_DAYS,
+  SHARING_RUNS,
+  type SharingDay,
+} from '../../../state/src/markets/sharing/tables.js';
+import { listMembers } from '../register/members.js';
+import {
+  coversDay,
+  listPoints,
+  normalisePoint,
+  type Point,
+  type PointName,
+} from '../register/points.js';
+import { readFirstKeptDay } from '../register/settings.js';
+import { listSources } from '../register/sources.js';
+import { LIVE_SOURCE, readDay } from '../register/values.js';
+import { findSourceFault } from './auditSources.js';
+import { type Books, fetchPrices, isSameValue, readLeaf } from './books.js';
+import { hasSameValues, isSameList, prepareCorrections, selectPrices } from './corrections.js';
+import { collectPoint, createCalendars, type OnProgress } from './days.js';
+import {
+  type FrozenPoint,
+  type FrozenSums,
+  findNewestVersion,
+  hasAllDays,
+  isTouched,
+  listDays,
+  listRuns,
+  listVersions,
+  type Run,
+  readDayPoints,
+  readMemberPoints,
+  readSums,
+} from './frozen.js';
+import { groupByDay, listInvoices, type Prices, type StoredInvoice } from './invoices.js';
+import { computeTotals, formatEntry, listSourceHashes, runTotals } from './publishRun.js';
+
+export interface AuditReport {
+  /** How many of each were opened or recomputed. */
+  readonly checked: Record<'runs' | 'days' | 'commitments' | 'invoices' | 'files', number>;
+  /** The books are right if there is none. */
+  readonly faults: string[];
+  /** What could not be checked, and why. */
+  readonly unchecked: string[];
+}
+
+interface Auditing extends AuditReport {
+  readonly books: Books;
+  readonly prices: Prices;
+  readonly points: readonly Point[];
+  readonly members: ReadonlySet<number>;
+  readonly findCalendar: (day: number) => LocalDay;
+}
+
+const namePoint = ({ id, direction }: PointName): string => `${id} (${direction})`;
+
+/** Without the erased points, a share can only be compared with what the sums give. */
+function auditShares(audit: Auditing, sums: FrozenSums, points: readonly FrozenPoint[]): void {
+  const { key, consumption, generation } = sums;
+  const isWhole = points.length === consumption.count + generation.count;
+  const shares = isWhole ? allocateShares(key, points) : undefined;
+  const followsFromSums = (point: FrozenPoint): boolean =>
+    point.shared.every((shared, i) => {
+      const expected = computeExpectedShare(
+        key,
+        { ...point, measured: point.measured[i] ?? 0n },
+        {
+          ...{ consumption: consumption.measured[i] ?? 0n, shared: consumption.shared[i] ?? 0n },
+          generation: generation.measured[i] ?? 0n,
+        },
+      );
+      return expected === undefined || shared === expected || shared === expected + 1n;
+    });
+  for (const [i, point] of points.entries())
+    if (!(shares ? isSameList(shares[i]?.shared, point.shared) : followsFromSums(point)))
+      audit.faults.push(
+        `${formatDay(point.day)}: the shares of ${namePoint(point)} do not follow from the key`,
+      );
+}
+
+interface AuditedDay {
+  readonly day: number;
+  readonly leaf: SharingDay;
+  readonly points: readonly FrozenPoint[];
+  /** The points on that day in the retained invoices of erased members. */
+  readonly erased: InvoiceData['points'];
+}
+
+async function auditCommitments(audit: Auditing, { day, leaf, points, erased }: AuditedDay) {
+  const { client, market } = audit.books;
+  const { parts } = await client.call('sharing_day', { market, day: String(day) });
+  const published = new Set(parts.flatMap(({ commitments }) => commitments));
+  const date = formatDay(day);
+  for (const point of points)
+    if (!published.delete(toHex(commitDay(point, point.blinding))))
+      audit.faults.push(`${date}: the values of ${namePoint(point)} open no published commitment`);
+  audit.checked.commitments += points.length;
+  for (const direction of DIRECTIONS) {
+    const known = [...points, ...erased].filter((point) => point.direction === direction).length;
+    if (known !== leaf[direction].count)
+      audit.faults.push(
+        `${date}: the chain has ${leaf[direction].count} points of ${direction}, ` +
+          `the register ${known}`,
+      );
+  }
+}
+
+/** Compares the newest version of a day with the values in force. True if a correction is due. */
+function auditValues(audit: Auditing, { day, leaf }: AuditedDay): boolean {
+  const { register } = audit.books;
+  const lastSource = listRuns(register).at(-1)?.lastSource ?? 0;
+  const billed = readDayPoints(register, findNewestVersion(register, day));
+  const source = {
+    calendar: audit.findCalendar(day),
+    key: billed[0]?.key ?? leaf.key,
+    lookUp: readDay(register, day),
+  };
+  let isPending = false;
+  for (const point of billed) {
+    const sources = new Set<number>();
+    if (hasSameValues(point, collectPoint(point, { ...source, sources }))) continue;
+    if ([...sources].some((id) => id > lastSource || id === LIVE_SOURCE)) isPending = true;
+    else
+      audit.faults.push(
+        `${formatDay(day)}: ${namePoint(point)} was not billed with the imported values`,
+      );
+  }
+  const names = new Set(billed.map(({ id, direction }) => `${direction} ${normalisePoint(id)}`));
+  for (const point of audit.points.filter((one) => coversDay(one, day)))
+    if (
+      !names.has(`${point.direction} ${normalisePoint(point.id)}`) &&
+      source.lookUp(point, 'metered')
+    ) {
+      if (point.firstDay !== undefined && isTouched(register, day)) isPending = true;
+      else
+        audit.faults.push(
+          `${formatDay(day)}: ${namePoint(point)} has values but was left out; if it joined ` +
+            'later, give it a first day',
+        );
+    }
+  return isPending;
+}
+
+async function auditDay(audit: Auditing, run: Run, at: Pick<AuditedDay, 'day' | 'erased'>) {
+  const { books, faults } = audit;
+  const { register, market } = books;
+  const version = { run: run.run, day: at.day };
+  const leaf = await readLeaf(books, SHARING_DAYS, { market, day: at.day });
+  const sums = readSums(register, version);
+  if (!leaf || !sums || !isSameValue(SHARING_DAYS.value, leaf, { run: run.run, ...sums })) {
+    faults.push(`${formatDay(at.day)}: the sums on the chain are not those of the register`);
+    return false;
+  }
+  const audited = { ...at, leaf, points: readDayPoints(register, version) };
+  await auditCommitments(audit, audited);
+  auditShares(audit, leaf, audited.points);
+  audit.checked.days++;
+  return auditValues(audit, audited);
+}
+
+const hasAmounts = (data: InvoiceData, amounts: Invoice): boolean =>
+  equalBytes(encodeInvoice(data), encodeInvoice({ ...data, ...formatAmounts(amounts) }));
+
+function auditAmounts(audit: Auditing, run: Run, invoices: readonly StoredInvoice[]): void {
+  const { books, prices, findCalendar, faults } = audit;
+  const { register } = books;
+  const stored = new Map(invoices.map((one) => [`${one.member} ${one.isCorrection}`, one.data]));
+  const computeCorrection = prepareCorrections({ register, run: run.run, prices, findCalendar });
+  const canCorrect = run.firstCorrectedDay >= readFirstKeptDay(register);
+  if (!canCorrect) audit.unchecked.push(`run ${run.run}: it corrects days that are deleted`);
+  for (const { id, number } of listMembers(register)) {
+    const compare = (kind: string, amounts: Invoice | undefined): void => {
+      const data = stored.get(`${id} ${kind === 'correction'}`);
+      if (data === undefined && amounts !== undefined)
+        faults.push(`run ${run.run}: member ${number} has no ${kind}, but should have one`);
+      if (data !== undefined && (amounts === undefined || !hasAmounts(data, amounts)))
+        faults.push(`${kind} ${data.number} does not follow from the shares and the tariff`);
+    };
+    const days = groupByDay(readMemberPoints(register, id, { run }), findCalendar);
+    const vat = (stored.get(`${id} false`)?.member.vat ?? 'private') as VatStatus;
+    const input = { ...selectPrices(prices, run), days, vat };
+    compare('invoice', days.length > 0 ? computeInvoice(input) : undefined);
+    if (canCorrect) compare('correction', computeCorrection(id)?.amounts);
+  }
+}
+
+async function auditSeals(audit: Auditing, run: Run, invoices: readonly StoredInvoice[]) {
+  const { client, market, register } = audit.books;
+  const chain = await client.call('sharing_run', { market, run: String(run.run) });
+  const entries = new Set(
+    chain.invoices.flatMap((part) =>
+      part.entries.map((one) => `${one.commitment} ${one.hash} ${one.isCorrection}`),
+    ),
+  );
+  for (const { data, blinding, isCorrection } of invoices) {
+    const opening = {
+      boughtMicroKwh: isCorrection ? 0n : BigInt(data.boughtMicroKwh),
+      soldMicroKwh: isCorrection ? 0n : BigInt(data.soldMicroKwh),
+      totalCents: BigInt(data.totalCents),
+    };
+    const [commitment, hash] = [
+      commitInvoice(opening, blinding),
+      hashSalted(blinding, encodeInvoice(data)),
+    ];
+    if (!entries.delete(formatEntry({ commitment, hash, isCorrection })))
+      audit.faults.push(`${data.kind} ${data.number} is not the one on the chain`);
+  }
+  audit.checked.invoices += invoices.length;
+  const sources = new Map(listSources(register).map((source) => [source.id, source]));
+  const own = listSourceHashes(register, run.run).map(({ source }) => {
+    const found = sources.get(source);
+    return found && toHex(hashSalted(found.salt, found.hash));
+  });
+  const published = chain.sources.flatMap(({ hashes }) => hashes);
+  if (hasAllDays(register, run) && own.sort().join() !== published.sort().join())
+    audit.faults.push(`run ${run.run}: the source files are not those whose hashes were published`);
+}
+
+async function auditDays(audit: Auditing, run: Run, onProgress?: OnProgress): Promise<void> {
+  const { register } = audit.books;
+  const name = `run ${run.run}`;
+  const erased = listInvoices(register, run).filter(({ member }) => !audit.members.has(member));
+  const spans = erased.flatMap(({ data }) => data.points);
+  const days = listDays(run).filter((day) => day >= readFirstKeptDay(register));
+  const pending: string[] = [];
+  for (const [i, day] of days.entries()) {
+    const date = formatDay(day);
+    const held = spans.filter(({ from, to }) => from <= date && date <= to);
+    if (await auditDay(audit, run, { day, erased: held })) pending.push(date);
+    onProgress?.(`auditing the days of ${name}`, i + 1, days.length);
+  }
+  for (const version of listVersions(register, run.run).filter(({ day }) => day < run.firstDay)) {
+    const sums = readSums(register, version);
+    if (sums !== undefined) auditShares(audit, sums, readDayPoints(register, version));
+  }
+  if (pending.length > 0)
+    audit.unchecked.push(
+      `${name}: values replaced since await their correction (${pending.join(', ')})`,
+    );
+  if (erased.length === 0) return;
+  const others = ['dynamic', 'static'].includes(run.key)
+    ? "the others' shares were compared with the public sums only"
+    : `the others' shares under the key ${run.key} were not recomputed`;
+  audit.unchecked.push(
+    `${name}: the values and amounts behind ${erased.map(({ data }) => data.number).join(', ')} ` +
+      `are erased, so their commitments stay closed and could hide a false sum; ${others}`,
+  );
+}
+
+async function auditRun(audit: Auditing, run: Run, onProgress?: OnProgress): Promise<void> {
+  const { books, faults, unchecked } = audit;
+  const { register, market } = books;
+  const name = `run ${run.run}`;
+  const leaf = await readLeaf(books, SHARING_RUNS, { market, run: run.run });
+  if (leaf === undefined) return void faults.push(`${name} is not on the chain`);
+  const invoices = listInvoices(register, run);
+  const isKept = run.firstDay >= readFirstKeptDay(register);
+  if (!isKept && invoices.length === 0) return void unchecked.push(`${name}: deleted by retention`);
+  if (!isSameValue(runTotals, leaf, computeTotals(books, run)))
+    faults.push(`${name}: the totals on the chain are not those of the register's invoices`);
+  const tariffs = audit.prices.tariffs.slice(0, leaf.publishedTariffs);
+  const due = new Set(listDays(run).map((day) => tariffs.indexOf(findTariff(tariffs, day)) + 1));
+  if (due.size !== run.tariffs.length || !run.tariffs.every((number) => due.has(number)))
+    faults.push(`${name} was not billed with the tariff versions that held on its days`);
+  await auditSeals(audit, run, invoices);
+  await auditDays(audit, run, onProgress);
+  if (isKept) auditAmounts(audit, run, invoices);
+  else unchecked.push(`${name}: retention has deleted values, so its invoices were not recomputed`);
+  audit.checked.runs++;
+}
+
+function auditSources(audit: Auditing, onProgress?: OnProgress): void {
+  const { register } = audit.books;
+  const sources = listSources(register);
+  const stored = sources.filter(({ isStored }) => isStored === 1);
+  for (const [i, source] of stored.entries()) {
+    const fault = findSourceFault(register, source);
+    if (fault !== undefined) audit.faults.push(`${source.name}: ${fault}`);
+    audit.checked.files++;
+    onProgress?.('reading the source files', i + 1, stored.length);
+  }
+  if (stored.length < sources.length)
+    audit.unchecked.push(
+      `${sources.length - stored.length} of ${sources.length} source files are not kept (after ` +
+        'an erasure, retention, or because they held data of non-members), so their values were ' +
+        'not read again',
+    );
+}
+
+export async function auditBooks(books: Books, onProgress?: OnProgress): Promise<AuditReport> {
+  const { register, client, market } = books;
+  const audit: Auditing = {
+    ...{ books, faults: [], unchecked: [], prices: await fetchPrices(books) },
+    checked: { runs: 0, days: 0, commitments: 0, invoices: 0, files: 0 },
+    points: listPoints(register),
+    members: new Set(listMembers(register).map(({ id }) => id)),
+    findCalendar: createCalendars(books.settings),
+  };
+  const runs = listRuns(register);
+  const published = Number((await client.call('sharing_books', { market })).runs);
+  if (published > runs.length)
+    audit.faults.push(`the chain has ${published} closed runs, the register only ${runs.length}`);
+  for (const run of runs) {
+    if (run.isClosed || run.run <= published) await auditRun(audit, run, onProgress);
+    else audit.unchecked.push(`run ${run.run}: its close was interrupted`);
+  }
+  auditSources(audit, onProgress);
+  const { checked, faults, unchecked } = audit;
+  return { checked, faults, unchecked };
+}

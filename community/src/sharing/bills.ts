@@ -1,0 +1,176 @@
+// Members' bills of a closed run, and its table for bookkeeping (docs/operators/sharing.md).
+import { join } from 'node:path';
+import { sumOf } from '../../../core/src/amount.js';
+import { printFixed } from '../../../core/src/decimal.js';
+import { ProtocolError } from '../../../core/src/errors.js';
+import {
+  computeSavingCents,
+  type InvoiceInput,
+  type SupplierTariff,
+  type VatStatus,
+} from '../../../market/src/sharing/invoice.js';
+import type { LocalDay } from '../../../market/src/sharing/model.js';
+import {
+  assembleBill,
+  collectRunProof,
+  type RunProof,
+} from '../../../bills/src/sharing/assemble.js';
+import type { Bill } from '../../../bills/src/sharing/bill.js';
+import { renderBill } from '../../../bills/src/sharing/page.js';
+import type { Language } from '../../../bills/src/statement/words.js';
+import { type Cell, csvText } from '../../../formats/src/files/csvOut.js';
+import { makeFolder, writeText } from '../../../formats/src/files/write.js';
+import { findMember, listMembers } from '../register/members.js';
+import { type Books, fetchIndex, fetchPrices } from './books.js';
+import { selectPrices } from './corrections.js';
+import { createCalendars, type OnProgress } from './days.js';
+import { hasAllDays, listRuns, type Run, readMemberPoints } from './frozen.js';
+import {
+  findSupplier,
+  groupByDay,
+  listInvoices,
+  type Prices,
+  type StoredInvoice,
+} from './invoices.js';
+
+/** What all bills of one run have in common. */
+export interface BilledRun {
+  readonly books: Books;
+  readonly run: Run;
+  readonly prices: Prices;
+  readonly proof: RunProof;
+  readonly findCalendar: (day: number) => LocalDay;
+}
+
+/** Adds the series that only members' own suppliers use. */
+export async function addSupplierIndexes(books: Books, prices: Prices): Promise<Prices> {
+  const suppliers = listMembers(books.register).flatMap(
+    ({ id }) => findSupplier(books.register, id) ?? [],
+  );
+  const bands = suppliers.flatMap(({ buy, sell }) => [...buy, ...sell]);
+  const indexes = [...prices.indexes];
+  for (const name of new Set(bands.flatMap(({ index }) => index ?? [])))
+    if (!indexes.some((part) => part.name === name))
+      indexes.push(...(await fetchIndex(books, name)));
+  return { ...prices, indexes };
+}
+
+/** Undefined where the supplier's index lacks a price. */
+export function findSavingCents(input: InvoiceInput, supplier: SupplierTariff): bigint | undefined {
+  try {
+    return computeSavingCents(input, supplier);
+  } catch (error) {
+    if (error instanceof ProtocolError && error.code === 'NOT_FOUND') return undefined;
+    throw error;
+  }
+}
+
+/** By default the last closed run. Throws NOT_FOUND. */
+export async function openBilledRun(books: Books, number?: number): Promise<BilledRun> {
+  const closed = listRuns(books.register).filter(({ isClosed }) => isClosed);
+  const run = number === undefined ? closed.at(-1) : closed[number - 1];
+  if (run === undefined) {
+    const what = number === undefined ? 'no run is closed' : `run ${number} is not closed`;
+    throw new ProtocolError('NOT_FOUND', what);
+  }
+  const prices = await addSupplierIndexes(books, selectPrices(await fetchPrices(books), run));
+  const query = { market: books.market, run: run.run, indexes: prices.indexes };
+  const proof = await collectRunProof(books.client, query);
+  return { books, run, prices, proof, findCalendar: createCalendars(books.settings) };
+}
+
+/** Undefined once the member is erased, or retention has deleted the invoice's values. */
+export function buildMemberBill(billed: BilledRun, stored: StoredInvoice): Bill | undefined {
+  const { books, run, prices, proof, findCalendar } = billed;
+  const { register } = books;
+  const { data: invoice, exposedIntervals, isCorrection } = stored;
+  const member = findMember(register, stored.member);
+  if (member === undefined) return undefined;
+  const { secret } = member;
+  if (isCorrection) return assembleBill(proof, { invoice, secret, days: [] });
+  if (!hasAllDays(register, run)) return undefined;
+  const days = groupByDay(readMemberPoints(register, member.id, { run }), findCalendar);
+  const supplier = findSupplier(register, member.id);
+  const vat = invoice.member.vat as VatStatus;
+  const savingCents = supplier && findSavingCents({ ...prices, days, vat }, supplier);
+  return assembleBill(proof, { invoice, secret, days, savingCents, exposedIntervals });
+}
+
+const COLUMNS = [
+  ...['invoice', 'kind', 'date', 'from', 'to', 'member', 'name', 'bought_kwh', 'sold_kwh'],
+  ...['net', 'vat_on_charges', 'vat_on_credits', 'total', 'currency', 'iban', 'mandate'],
+];
+
+function createRow({ register }: Books, { data, member }: StoredInvoice): Cell[] {
+  const energy = (microKwh: string): Cell => ({ decimal: printFixed(BigInt(microKwh), 6) });
+  const money = (cents: string | bigint): Cell => ({ decimal: printFixed(BigInt(cents), 2) });
+  const sumVat = (on: string): Cell =>
+    money(sumOf(data.vatLines.map((line) => (line.on === on ? BigInt(line.cents) : 0n))));
+  const { iban = '', mandate = '' } = findMember(register, member) ?? {};
+  return [
+    ...[
+      data.number,
+      data.kind,
+      data.date,
+      data.from,
+      data.to,
+      data.member.number,
+      data.member.name,
+    ],
+    ...[energy(data.boughtMicroKwh), energy(data.soldMicroKwh), money(data.netCents)],
+    ...[sumVat('charges'), sumVat('credits'), money(data.totalCents), data.currency, iban, mandate],
+  ];
+}
+
+export interface BillOptions {
+  readonly out: string;
+  readonly run?: number | undefined;
+  readonly language?: Language | undefined;
+  readonly onProgress?: OnProgress | undefined;
+}
+
+export interface WrittenBills {
+  readonly run: number;
+  readonly table: string;
+  readonly bills: readonly {
+    readonly member: string;
+    readonly invoice: string;
+    readonly file: string;
+  }[];
+  /** The numbers of invoices that are only in the table, after an erasure or retention. */
+  readonly withoutBill: readonly string[];
+  /** Those whose bill shows no saving, because the index of the member's supplier lacks prices. */
+  readonly withoutSaving: readonly string[];
+}
+
+/** A bill holds its member's meter values. */
+const PRIVATE = { mode: 0o600 } as const;
+
+/** Writes each bill as a page that embeds its proof. Throws NOT_FOUND, FILE_FORMAT. */
+export async function writeBills(books: Books, options: BillOptions): Promise<WrittenBills> {
+  const { out, language = 'en' } = options;
+  const billed = await openBilledRun(books, options.run);
+  const { run } = billed.run;
+  const invoices = listInvoices(books.register, { run });
+  makeFolder(out);
+  const [bills, withoutBill]: [WrittenBills['bills'][number][], string[]] = [[], []];
+  const withoutSaving: string[] = [];
+  for (const [i, stored] of invoices.entries()) {
+    const { kind, number, member } = stored.data;
+    const bill = buildMemberBill(billed, stored);
+    if (bill === undefined) withoutBill.push(number);
+    else {
+      const suffix = member.number.replace(/[^A-Za-z0-9-]/g, '_').slice(0, 40);
+      const file = join(out, `${kind}-${number}-${suffix}.html`);
+      writeText(file, renderBill(bill, language), PRIVATE);
+      bills.push({ member: member.number, invoice: number, file });
+      const lacksSaving = !stored.isCorrection && bill.savingCents === undefined;
+      if (lacksSaving && findSupplier(books.register, stored.member)) withoutSaving.push(number);
+    }
+    options.onProgress?.('writing bills', i + 1, invoices.length);
+  }
+  const table = join(out, `run-${run}.csv`);
+  const rows = invoices.map((stored) => createRow(books, stored));
+  writeText(table, csvText([COLUMNS, ...rows], language), PRIVATE);
+  return { run, table, bills, withoutBill, withoutSaving };
+}

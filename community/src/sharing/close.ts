@@ -1,0 +1,298 @@
+// Closes a billing run: freezes it in the register, then publishes it (docs/operators/sharing.md).
+import { printMinimal } from '../../../core/src/decimal.js';
+import { ProtocolError } from '../../../core/src/errors.js';
+import { findLocalDay, formatDay, parseDay } from '../../../bills/src/sharing/calendar.js';
+import { SHARING_DAYS, SHARING_RUNS } from '../../../state/src/markets/sharing/tables.js';
+import { saveRunDocuments } from '../invoices/issue.js';
+import { awaitCurrentNode } from '../../../operator/src/connection/currentNode.js';
+import { markClosed, markMailsUncertain, takeSeries } from '../invoices/runTable.js';
+import { checkFirstDay, checkNoneLeftOpen, parseSpan, type SpanWish } from '../invoices/span.js';
+import type { Register } from '../register/database.js';
+import { listPoints } from '../register/points.js';
+import { readFirstKeptDay, selectDayKey } from '../register/settings.js';
+import { accountAt, type Actor, bytesOf } from '../../../operator/src/signing/submit.js';
+import { addSupplierIndexes } from './bills.js';
+import { type Books, fetchPrices, openBooks, readLeaf } from './books.js';
+import { describeFinding, type Finding, type OnProgress } from './days.js';
+import { freezeWithDocuments } from './documents.js';
+import type { DifferenceCause, ShareDifference } from './dsoShares.js';
+import type { RunPlan } from './freeze.js';
+import { findUnfinishedRun, listDays, listRuns, type Run, saveRun } from './frozen.js';
+import { listInvoices } from './invoices.js';
+import { holdBooks } from './lock.js';
+import { checkDay, computeTotals, publishRun, refuseOtherBooks } from './publishRun.js';
+import { findFirstOpenDay } from './tables.js';
+
+/** Without `month` and `to`, only an interrupted run is finished. */
+export interface CloseOptions extends SpanWish {
+  /** The date of the invoices; by default today. */
+  readonly date?: string | undefined;
+  readonly allowGaps?: boolean | undefined;
+  readonly allowProvisional?: boolean | undefined;
+  /** Bills shares that differ from those which the DSO booked. */
+  readonly allowDifferences?: boolean | undefined;
+  /** Computes everything, and neither stores nor sends anything. */
+  readonly dryRun?: boolean | undefined;
+  readonly onProgress?: OnProgress | undefined;
+}
+
+export interface RunReport {
+  readonly run: number;
+  readonly from: string;
+  readonly to: string;
+  /** `resumed`: an interrupted close was finished. `unchanged`: the run had been closed before. */
+  readonly outcome: 'closed' | 'resumed' | 'unchanged' | 'dry-run';
+  readonly currency: string;
+  readonly sharedMicroKwh: bigint;
+  /** Positive: the members pay. */
+  readonly totalCents: bigint;
+  readonly correctionCents: bigint;
+  readonly invoices: readonly {
+    readonly number: string;
+    readonly kind: string;
+    readonly member: string;
+    readonly name: string;
+    readonly totalCents: bigint;
+  }[];
+  /** These two are known only to the command that freezes the run. */
+  readonly findings: readonly Finding[];
+  readonly differences: readonly ShareDifference[];
+}
+
+/** Findings that a message names; its data have all. */
+export const MAX_NAMED_FINDINGS = 20;
+
+function checkFindings(
+  findings: readonly Finding[],
+  { register, settings }: Books,
+  options: CloseOptions,
+): void {
+  const refused = findings.filter(
+    ({ kind }) =>
+      (kind === 'gap' && options.allowGaps !== true) ||
+      (kind === 'provisional' && options.allowProvisional !== true),
+  );
+  if (refused.length === 0 || options.dryRun === true) return;
+  const kinds = [...new Set(refused.map(({ kind }) => kind))];
+  const named = refused
+    .slice(0, MAX_NAMED_FINDINGS)
+    .map((one) => `${one.kind === 'gap' ? 'missing' : one.kind} at ${describeFinding(one)}`);
+  const more = refused.length - named.length;
+  if (more > 0) named.push(`and ${more} more`);
+  const needsShares = refused.some(({ kind, first }) => {
+    const day = parseDay(first.slice(0, 'YYYY-MM-DD'.length));
+    return kind === 'gap' && selectDayKey(register, settings, day) === 'as-delivered';
+  });
+  const hint = needsShares
+    ? "The key as-delivered needs the DSO's shares as well as the metered values; if the DSO " +
+      'does not deliver them for every point, change the key. '
+    : '';
+  throw new ProtocolError(
+    'CHECK_FAILED',
+    `nothing was closed, because values are ${named.join('; ')}. ${hint}Import the final ` +
+      'values, close fewer days, or accept them and let a later run correct them',
+    { findings: kinds.join(' ') },
+  );
+}
+
+const REMEDIES: Readonly<Record<DifferenceCause, string>> = {
+  adjusted:
+    "The DSO's shares of consumers and producers do not add up. Check that the member list has " +
+    'every metering point and its factor, ask the DSO for complete values, ' +
+    'or accept the differences',
+  incomplete:
+    "The DSO's shares are incomplete, so the fallback key bills those days. Import the shares of " +
+    'every consumer and interval, or accept the differences',
+  otherKey: "Change the key to as-delivered to bill the DSO's shares, or accept the differences",
+  closedKey:
+    "Closed days keep their key, so no run bills the DSO's shares for them. If the shares are " +
+    'wrong, import corrected ones; otherwise accept the differences, ' +
+    'and settle them with the members',
+};
+
+function describeDifference(difference: ShareDifference): string {
+  const { member, name, direction, from, to } = difference;
+  const [billed, booked] = [difference.billedMicroKwh, difference.bookedMicroKwh].map((microKwh) =>
+    printMinimal(microKwh, 6),
+  );
+  const days = from === to ? `day ${from}` : `days ${from} to ${to}`;
+  const when = difference.isClosed ? ` on the closed ${days}` : '';
+  return `${member} ${name} (${direction}) ${billed} kWh, booked ${booked} kWh${when}`;
+}
+
+function checkDifferences(
+  differences: readonly ShareDifference[],
+  { settings }: Books,
+  options: CloseOptions,
+): void {
+  if (differences.length === 0 || settings.onDifference !== 'stop') return;
+  if (options.allowDifferences === true || options.dryRun === true) return;
+  const named = differences.slice(0, MAX_NAMED_FINDINGS).map(describeDifference);
+  if (differences.length > named.length)
+    named.push(`and ${differences.length - named.length} more`);
+  const causes = [...new Set(differences.map(({ cause }) => cause))];
+  throw new ProtocolError(
+    'CHECK_FAILED',
+    'nothing was closed, because the invoices would have other shares than the DSO booked: ' +
+      `${named.join('; ')}. ${causes.map((cause) => REMEDIES[cause]).join('. ')}`,
+    { findings: 'difference', causes: causes.join(' ') },
+  );
+}
+
+/** Throws NOT_FOUND where there is nothing to bill, and USAGE. */
+export function selectFirstDay(
+  register: Register,
+  from: string | undefined,
+  lastDay: number,
+): number {
+  const open = findFirstOpenDay(register);
+  if ((from ?? open) === undefined || listPoints(register).length === 0)
+    throw new ProtocolError(
+      'NOT_FOUND',
+      'there is nothing to bill: import members and meter values',
+    );
+  const isFirstRun = listRuns(register).length === 0;
+  const firstDay = checkFirstDay({ open: open ?? 0, isFirstRun, from, lastDay });
+  if (firstDay < readFirstKeptDay(register))
+    throw new ProtocolError('USAGE', `retention has deleted the values of ${formatDay(firstDay)}`);
+  return firstDay;
+}
+
+/**
+ * A register that was restored from an older backup lacks runs that the chain has. It may freeze
+ * them again, and this returns the check that it then arrives at what was published.
+ */
+async function readPublished(books: Books, plan: Pick<Run, 'run' | 'firstDay' | 'lastDay'>) {
+  const { register, client, market } = books;
+  const { run } = plan;
+  const closed = await readLeaf(books, SHARING_RUNS, { market, run });
+  const published = await client.call('sharing_run', { market, run: String(run) });
+  const days = [...new Set([...listDays(plan), ...published.days.map(Number)])];
+  const leaves = [];
+  for (const day of days) leaves.push(await readLeaf(books, SHARING_DAYS, { market, day }));
+  const hashes = published.invoices.flatMap(({ entries }) =>
+    entries.map(({ hash }) => bytesOf(hash)),
+  );
+  const check = (found: readonly Parameters<typeof checkDay>[2][]) => (): void => {
+    for (const [i, day] of days.entries()) checkDay(register, { run, day }, found[i]);
+    if (closed === undefined) return;
+    const own = listInvoices(register, { run }).map(({ hash }) => hash);
+    const [a, b] = [own, hashes].map((all) => all.map(String).sort().join());
+    if (a !== b) throw refuseOtherBooks(`run ${run}`);
+  };
+  return { closed, check: check(leaves) };
+}
+
+/** A frozen run that the chain never takes would block every erasure. */
+async function checkMarketOpen({ client, market }: Books): Promise<void> {
+  const { markets } = await client.call('market_list', {});
+  const found = markets.find(({ id }) => id === market);
+  if (found !== undefined && found.terms?.[0]?.closed !== true) return;
+  const why = `the market ${market} is closed, so the chain takes no further run`;
+  throw new ProtocolError('UNKNOWN_MARKET', why);
+}
+
+async function freezeNext(books: Books, actor: Actor, options: CloseOptions, lastDay: number) {
+  const { register, settings } = books;
+  const today = findLocalDay(settings.zone, register.now());
+  if (lastDay >= today)
+    throw new ProtocolError('USAGE', `${formatDay(lastDay)} is not over yet in ${settings.zone}`);
+  const issueDay = options.date === undefined ? today : parseDay(options.date);
+  if (issueDay < lastDay || issueDay > today)
+    throw new ProtocolError('USAGE', "--date: expected a day from the run's last day until today");
+  const run = listRuns(register).length + 1;
+  const span = { run, firstDay: selectFirstDay(register, options.from, lastDay), lastDay };
+  checkNoneLeftOpen(options, span.firstDay);
+  if (!(await accountAt(actor.client, actor.account))?.roles.includes('centre'))
+    throw new ProtocolError('NOT_ALLOWED', 'only a trading centre closes runs: give its --key');
+  // After a restore, an outdated node would let a run be frozen that the chain has already.
+  if (options.dryRun !== true) await awaitCurrentNode(actor.client);
+  const { closed, check } = await readPublished(books, span);
+  if (closed === undefined) await checkMarketOpen(books);
+  const { tariffs, indexes } = await addSupplierIndexes(books, await fetchPrices(books));
+  const plan: Omit<RunPlan, 'issueDay'> = {
+    ...{ ...span, chainId: actor.chainId, onProgress: options.onProgress },
+    prices: { tariffs: tariffs.slice(0, closed?.publishedTariffs), indexes },
+    checkFindings({ findings, differences }) {
+      checkFindings(findings, books, options);
+      checkDifferences(differences, books, options);
+    },
+  };
+  const freeze = (): RunReport => {
+    const series = takeSeries(register, { isNewRun: closed === undefined });
+    const { findings, differences, issued } = freezeWithDocuments(register, {
+      ...plan,
+      issueDay,
+      series,
+    });
+    check();
+    if (options.dryRun !== true)
+      saveRunDocuments(register, { ...span, day: issueDay, stage: 'frozen' }, issued);
+    if (closed !== undefined) markMailsUncertain(register, run);
+    const outcome = options.dryRun === true ? 'dry-run' : 'closed';
+    return {
+      ...reportRun(books, listRuns(register).at(-1) as Run, outcome),
+      findings,
+      differences,
+    };
+  };
+  return options.dryRun === true ? register.rehearse(freeze) : register.transact(freeze);
+}
+
+function reportRun(books: Books, run: Run, outcome: RunReport['outcome']): RunReport {
+  const { boughtMicroKwh, totalCents, correctionCents } = computeTotals(books, run);
+  return {
+    ...{ run: run.run, from: formatDay(run.firstDay), to: formatDay(run.lastDay), outcome },
+    ...{ currency: books.settings.currency, sharedMicroKwh: boughtMicroKwh },
+    totalCents,
+    correctionCents,
+    findings: [],
+    differences: [],
+    invoices: listInvoices(books.register, run).map(({ data }) => ({
+      ...{ number: data.number, kind: data.kind, member: data.member.number },
+      ...{ name: data.member.name, totalCents: BigInt(data.totalCents) },
+    })),
+  };
+}
+
+async function prepareRun(books: Books, actor: Actor, options: CloseOptions): Promise<RunReport> {
+  const { lastDay } = parseSpan(options);
+  const unfinished = findUnfinishedRun(books.register);
+  if (unfinished !== undefined) {
+    if (options.dryRun !== true && (lastDay ?? unfinished.lastDay) === unfinished.lastDay)
+      return reportRun(books, unfinished, 'resumed');
+    const what = `run ${unfinished.run}, to ${formatDay(unfinished.lastDay)}, was interrupted`;
+    throw new ProtocolError('CONFLICT', `${what}: finish that close first`);
+  }
+  if (lastDay === undefined)
+    throw new ProtocolError(
+      'USAGE',
+      'no run is interrupted: name the month or the last day to close',
+    );
+  const done = listRuns(books.register).find((run) => run.lastDay === lastDay);
+  return done ? reportRun(books, done, 'unchanged') : freezeNext(books, actor, options, lastDay);
+}
+
+/**
+ * Closes the open days up to the one given, or finishes an interrupted close. Throws CHECK_FAILED
+ * for gaps, provisional values and shares that differ from the DSO's, NOT_FOUND for missing prices,
+ * CONFLICT during another close.
+ */
+export function closeRun(
+  register: Register,
+  actor: Actor,
+  options: CloseOptions,
+): Promise<RunReport> {
+  return holdBooks(register, async () => {
+    const books = await openBooks(register, actor.client);
+    const report = await prepareRun(books, actor, options);
+    const run = findUnfinishedRun(register);
+    if (run === undefined) return report;
+    await publishRun(books, actor, { run, onProgress: options.onProgress });
+    register.transact(() => {
+      saveRun(register, { ...run, isClosed: true });
+      markClosed(register, run.run);
+    });
+    return report;
+  });
+}

@@ -1,0 +1,306 @@
+// Values and holders of points that changed after their run closed. One such change moves the
+// shares of every member, so the whole day is allocated again (docs/operators/sharing.md).
+import { largest, PPM, sumOf } from '../../../core/src/amount.js';
+import { DIRECTIONS } from '../../../core/src/sharing.js';
+import { sumDayOpenings } from '../../../core/src/sharingCommitments.js';
+import { allocateShares } from '../../../market/src/sharing/allocate.js';
+import {
+  computeInvoice,
+  type Invoice,
+  type VatStatus,
+} from '../../../market/src/sharing/invoice.js';
+import type { LocalDay, PointShares, SharingKey } from '../../../market/src/sharing/model.js';
+import type { InvoiceData } from '../../../bills/src/sharing/bill.js';
+import { formatDay } from '../../../bills/src/sharing/calendar.js';
+import type { Register } from '../register/database.js';
+import { findMember } from '../register/members.js';
+import {
+  coversDay,
+  listPoints,
+  normalisePoint,
+  type Point,
+  type PointName,
+} from '../register/points.js';
+import { readDay } from '../register/values.js';
+import { collectPoint } from './days.js';
+import type { LookUpValues } from './dsoShares.js';
+import {
+  type DayVersion,
+  type FrozenPoint,
+  type FrozenSums,
+  type HeldPoint,
+  hasAllDays,
+  listRuns,
+  listTouchedDays,
+  listVersions,
+  type Run,
+  readDayPoints,
+  readMemberPoints,
+  readSums,
+} from './frozen.js';
+import { groupByDay, listInvoices, type Prices, subtractInvoices } from './invoices.js';
+
+export const isSameList = (a: readonly bigint[] = [], b: readonly bigint[] = []): boolean =>
+  a.length === b.length && a.every((value, i) => value === b[i]);
+
+export const hasSameValues = (a: HeldPoint, b: HeldPoint): boolean =>
+  isSameList(a.metered, b.metered) && isSameList(a.delivered, b.delivered);
+
+/** A closed day for which values have arrived, or holders were edited, since the last run. */
+export interface TouchedDay extends DayVersion {
+  /** The run that first billed the day. */
+  readonly billedIn: Run;
+  readonly lookUp: LookUpValues;
+  readonly calendar: LocalDay;
+  readonly sums: FrozenSums;
+  /** That of `sums`, unless the DSO's shares have arrived for a day billed by the fallback key. */
+  readonly key: SharingKey;
+  readonly before: readonly FrozenPoint[];
+  /** With the values and holders in force. A holder's settings stay as they were billed. */
+  readonly after: readonly FrozenPoint[];
+  /** The numbers of the points that differ; without any, the day needs no correction. */
+  readonly points: readonly string[];
+  readonly sources: ReadonlySet<number>;
+}
+
+const namePoint = ({ id, direction }: PointName): string => `${direction} ${normalisePoint(id)}`;
+
+/** The tariff group of a point whose holder is new; the close that corrects the day chooses it. */
+export const NO_GROUP = -1;
+
+/**
+ * Who holds the points of a closed day now. A point that was deleted altogether stays as it was
+ * billed, and one that was not billed joins only by its first day: neither edit speaks of the past.
+ */
+function listHeldNow(
+  day: number,
+  before: readonly FrozenPoint[],
+  points: readonly Point[],
+): Omit<FrozenPoint, 'key'>[] {
+  const billed = new Map(before.map((point) => [namePoint(point), point]));
+  const known = new Set(points.map(namePoint));
+  const held = points.flatMap((point): Omit<FrozenPoint, 'key'>[] => {
+    const old = billed.get(namePoint(point));
+    if (!coversDay(point, day) || (old ?? point.firstDay) === undefined) return [];
+    if (old?.member === point.member) return [old];
+    const { id, direction, member, fractionPpm, rank, factorPpm } = point;
+    const values = { metered: [], measured: [], shared: [], blinding: new Uint8Array(0) };
+    const settings = { member, fractionPpm, rank, factorPpm, group: NO_GROUP };
+    return [{ id, direction, day, ...values, ...settings }];
+  });
+  return [...held, ...before.filter((point) => !known.has(namePoint(point)))];
+}
+
+function listUnmatched(
+  some: readonly FrozenPoint[],
+  others: readonly FrozenPoint[],
+): FrozenPoint[] {
+  const byName = new Map(others.map((point) => [namePoint(point), point]));
+  return some.filter((point) => {
+    const other = byName.get(namePoint(point));
+    return other?.member !== point.member || !hasSameValues(point, other);
+  });
+}
+
+/** A run is final once retention has deleted any of its days. */
+export function* readTouchedDays(
+  register: Register,
+  findCalendar: (day: number) => LocalDay,
+  versions: readonly DayVersion[] = listTouchedDays(register),
+): Generator<TouchedDay> {
+  const runs = listRuns(register).filter((run) => hasAllDays(register, run));
+  const holders = listPoints(register);
+  for (const version of versions) {
+    const { day } = version;
+    const sums = readSums(register, version);
+    const run = runs.find(({ firstDay, lastDay }) => firstDay <= day && day <= lastDay);
+    if (sums === undefined || run === undefined) continue;
+    const [calendar, sources] = [findCalendar(day), new Set<number>()];
+    const lookUp = readDay(register, day);
+    const before = readDayPoints(register, version);
+    const held = listHeldNow(day, before, holders);
+    const hasShares = (point: PointName): boolean =>
+      point.direction === 'generation' ||
+      (lookUp(point, 'shared')?.qualities.every(Boolean) ?? false);
+    const isBooked =
+      run.key === 'as-delivered' &&
+      held.some(({ direction }) => direction === 'consumption') &&
+      held.every(hasShares);
+    const key = isBooked ? run.key : sums.key;
+    const source = { calendar, key, lookUp, sources };
+    const after = held.map((point) => ({
+      ...point,
+      key,
+      ...collectPoint(point, source),
+    }));
+    const changed = [...listUnmatched(after, before), ...listUnmatched(before, after)];
+    const points = [...new Set(changed.map(({ id }) => id))];
+    yield {
+      ...version,
+      billedIn: run,
+      lookUp,
+      calendar,
+      sums,
+      key,
+      before,
+      after,
+      points,
+      sources,
+    };
+  }
+}
+
+/** The touched days that the next run corrects. */
+export function* listChangedDays(
+  register: Register,
+  findCalendar: (day: number) => LocalDay,
+  versions?: readonly DayVersion[],
+): Generator<TouchedDay> {
+  for (const touched of readTouchedDays(register, findCalendar, versions))
+    if (touched.points.length > 0) yield touched;
+}
+
+/**
+ * Erased members still count in the others' shares. For each direction, one stand-in takes what
+ * the day's sums hold beyond the remaining points. It exists only in memory.
+ */
+function createStandIns({ day, sums, before }: TouchedDay): FrozenPoint[] {
+  return DIRECTIONS.flatMap((direction) => {
+    const side = before.filter((point) => point.direction === direction);
+    const all = sums[direction];
+    const count = all.count - side.length;
+    if (count <= 0) return [];
+    const subtract = (field: 'measured' | 'shared'): bigint[] =>
+      all[field].map((sum, i) => largest(sum - sumOf(side.map((one) => one[field][i] ?? 0n)), 0n));
+    const [measured, shared] = [subtract('measured'), subtract('shared')];
+    const ranks = Number(all.rank) - side.reduce((sum, { rank }) => sum + rank, 0);
+    return {
+      ...{ id: '', member: 0, day, direction, key: sums.key, group: 0, factorPpm: PPM },
+      fractionPpm: all.fractionPpm - sumOf(side.map((one) => one.fractionPpm)),
+      rank: Math.round(ranks / count),
+      ...{ metered: measured, measured, shared, delivered: shared, blinding: new Uint8Array(0) },
+    };
+  });
+}
+
+export function sumPoints(
+  key: SharingKey,
+  intervals: number,
+  points: readonly FrozenPoint[],
+): FrozenSums {
+  const [consumption, generation] = DIRECTIONS.map((direction) =>
+    sumDayOpenings(
+      intervals,
+      points
+        .filter((point) => point.direction === direction)
+        .map((opening) => ({ opening, blinding: opening.blinding })),
+    ),
+  ) as [FrozenSums['consumption'], FrozenSums['generation']];
+  return { key, consumption, generation };
+}
+
+/** The new version of a day. Its sums stay in the register: the chain never sees them. */
+export function allocateAgain(changed: TouchedDay): { sums: FrozenSums; points: FrozenPoint[] } {
+  const { sums: old, key, before, after, calendar } = changed;
+  const all = [...after, ...createStandIns(changed)];
+  const shares = allocateShares(key, all);
+  // One stand-in for several members is inexact, so unchanged intervals keep their shares.
+  const billed = new Map(before.map((point) => [namePoint(point), point]));
+  const olds = after.map((point) => billed.get(namePoint(point)));
+  const hasOtherHolders =
+    after.length !== before.length || after.some(({ member }, i) => member !== olds[i]?.member);
+  const isChanged = calendar.clockMinutes.map(
+    (_, at) =>
+      hasOtherHolders ||
+      after.some(
+        ({ metered, delivered }, i) =>
+          metered[at] !== olds[i]?.metered[at] || delivered?.[at] !== olds[i]?.delivered?.[at],
+      ),
+  );
+  const points = all.map((point, i) => {
+    const { measured, shared: anew } = shares[i] as PointShares;
+    const shared = anew.map((share, at) => (isChanged[at] ? share : (point.shared[at] ?? 0n)));
+    return { ...point, measured, shared, blinding: new Uint8Array(0), commitment: undefined };
+  });
+  const sums = sumPoints(key, calendar.clockMinutes.length, points);
+  const [consumption, generation] = DIRECTIONS.map((direction) => {
+    const computeGrowth = (read: (point: FrozenPoint) => bigint): bigint => {
+      const [now = 0n, then = 0n] = [after, before].map((some) =>
+        sumOf(some.filter((point) => point.direction === direction).map(read)),
+      );
+      return now - then;
+    };
+    const { count, fractionPpm, rank } = old[direction];
+    return {
+      ...{ ...old[direction], count: count + Number(computeGrowth(() => 1n)) },
+      fractionPpm: fractionPpm + computeGrowth((point) => point.fractionPpm),
+      rank: rank + computeGrowth((point) => BigInt(point.rank)),
+      ...{ measured: sums[direction].measured, shared: sums[direction].shared },
+    };
+  }) as [FrozenSums['consumption'], FrozenSums['generation']];
+  return { sums: { key, consumption, generation }, points: points.slice(0, after.length) };
+}
+
+export interface CorrectionContext {
+  readonly register: Register;
+  /** The run that carries the corrections; its versions of the changed days are stored. */
+  readonly run: number;
+  /** All published prices. */
+  readonly prices: Prices;
+  readonly findCalendar: (day: number) => LocalDay;
+}
+
+export interface Correction {
+  readonly amounts: Invoice;
+  readonly remarks: readonly string[];
+  /** The runs whose amounts change, with the member's invoice in each. */
+  readonly corrected: readonly { readonly run: Run; readonly invoice: InvoiceData | undefined }[];
+}
+
+/** The prices with which a run was billed; tariffs published later do not reach it. */
+export const selectPrices = (prices: Prices, run: Run): Prices => ({
+  tariffs: prices.tariffs.filter((_, i) => run.tariffs.includes(i + 1)),
+  indexes: prices.indexes,
+});
+
+/** The earlier runs of which `run` has stored a day again. */
+export function listCorrectedRuns(register: Register, run: number): Run[] {
+  const versions = listVersions(register, run);
+  return listRuns(register).filter(
+    (one) => one.run < run && versions.some(({ day }) => one.firstDay <= day && day <= one.lastDay),
+  );
+}
+
+/** Returns a function that gives a member's correction, or undefined if no cent changes. */
+export function prepareCorrections(
+  context: CorrectionContext,
+): (member: number) => Correction | undefined {
+  const { register, prices, findCalendar } = context;
+  const corrected = listCorrectedRuns(register, context.run);
+  return (member) => {
+    const invoices = corrected.length === 0 ? [] : listInvoices(register, { member });
+    const pairs = corrected.flatMap((run) => {
+      // A member who took over a point after its run closed has no invoice in that run.
+      const next = invoices.find((one) => one.run >= run.run);
+      const invoice = next?.run === run.run && !next.isCorrection ? next.data : undefined;
+      const vat = (next?.data.member.vat ?? findMember(register, member)?.vat) as VatStatus;
+      const compute = (asOf: number): Invoice => {
+        const days = groupByDay(readMemberPoints(register, member, { run, asOf }), findCalendar);
+        return computeInvoice({ ...selectPrices(prices, run), days, vat });
+      };
+      const pair = { before: compute(context.run - 1), after: compute(context.run) };
+      const { lines } = subtractInvoices([pair]);
+      return lines.some(({ cents }) => cents !== 0n) ? [{ ...pair, run, invoice }] : [];
+    });
+    const amounts = subtractInvoices(pairs);
+    // Changes to two runs can cancel, and a bill without a document would skip a number.
+    if (amounts.lines.length + amounts.vatLines.length === 0) return undefined;
+    const remarks = pairs.map(({ run, invoice }) => {
+      const days = `${formatDay(run.firstDay)} to ${formatDay(run.lastDay)}`;
+      const what =
+        invoice === undefined ? `the days ${days}` : `invoice ${invoice.number} (${days})`;
+      return `Corrects ${what}, because meter values or a point's holder changed afterwards.`;
+    });
+    return { amounts, remarks, corrected: pairs };
+  };
+}

@@ -1,0 +1,106 @@
+// The documents of a `sharing` run: each bill's parts, worded in the member's language.
+import { divHalfAway, sumOf } from '../../../core/src/amount.js';
+import type { Direction } from '../../../market/src/sharing/model.js';
+import { formatDay } from '../../../bills/src/sharing/calendar.js';
+import { BILL_WORDS } from '../../../bills/src/sharing/words.js';
+import { dayWritten, spanWritten } from '../../../bills/src/statement/dates.js';
+import type { Language } from '../../../bills/src/statement/words.js';
+import { type BillPart, type PartLine, splitBill } from '../../../bills/src/document/fromBill.js';
+import { completeDrafts, type Draft, type Issued, selectLanguage } from '../invoices/issue.js';
+import type { ChartDay, DocumentLine } from '../../../bills/src/document/model.js';
+import { WORDS } from '../invoices/words.js';
+import { readCommunity } from '../register/community.js';
+import type { Register } from '../register/database.js';
+import { readSettings } from '../register/settings.js';
+import { findSavingCents } from './bills.js';
+import { type FrozenBill, freezeRun, type RunFindings, type RunPlan } from './freeze.js';
+import { findSupplier, type MemberDay } from './invoices.js';
+
+const MICRO_KWH_PER_WH = 1000n;
+
+export function listChartDays(days: readonly MemberDay[]): ChartDay[] {
+  return days.map(({ day, points }) => {
+    const sumWh = (direction: Direction, field: 'metered' | 'shared'): number => {
+      const own = points.filter((point) => point.direction === direction);
+      return Number(divHalfAway(sumOf(own.map((point) => sumOf(point[field]))), MICRO_KWH_PER_WH));
+    };
+    return {
+      day: formatDay(day),
+      importWh: sumWh('consumption', 'metered'),
+      sharedImportWh: sumWh('consumption', 'shared'),
+      exportWh: sumWh('generation', 'metered'),
+      sharedExportWh: sumWh('generation', 'shared'),
+    };
+  });
+}
+
+function wordLines(lines: readonly PartLine[], language: Language): DocumentLine[] {
+  const words = WORDS[language];
+  const titles: Readonly<Record<string, string>> = BILL_WORDS[language].lines;
+  const hasPriceChange = new Set(lines.map(({ tariffFrom }) => tariffFrom)).size > 1;
+  return lines.map(({ kind, name, group: _, tariffFrom, ...amounts }) => {
+    const details = [
+      kind === 'fee' || name === '' ? '' : words.point(name),
+      hasPriceChange ? words.tariffFrom(dayWritten(language, tariffFrom)) : '',
+    ];
+    const text = (kind === 'fee' && name) || (titles[kind] as string);
+    return { text, detail: details.filter(Boolean).join(' · '), ...amounts };
+  });
+}
+
+type Wording = Pick<Draft, 'corrects' | 'from' | 'to' | 'remarks'>;
+
+function describeInvoice({ days, remarkKinds }: FrozenBill, language: Language): Wording {
+  const [from, to] = [formatDay(days[0]?.day ?? 0), formatDay(days.at(-1)?.day ?? 0)];
+  return { corrects: [], from, to, remarks: remarkKinds.map((kind) => WORDS[language][kind]) };
+}
+
+/** A correction names the document of its own side, or else the member's other one. */
+function describeCorrection(bill: FrozenBill, { side }: BillPart, language: Language): Wording {
+  const words = WORDS[language];
+  const all = bill.corrected.map(({ run, invoice }) => {
+    const parts = invoice === undefined ? [] : splitBill(invoice);
+    const number = (parts.find((part) => part.side === side) ?? parts[0])?.number;
+    const [from, to] = [formatDay(run.firstDay), formatDay(run.lastDay)];
+    const days = spanWritten(language, from, to);
+    if (invoice === undefined || number === undefined)
+      return { from, to, corrects: [], remark: words.addsDays(days) };
+    const corrects = [{ number, date: invoice.date }];
+    return { from, to, corrects, remark: words.corrects(number, days) };
+  });
+  return {
+    ...{ from: all[0]?.from ?? bill.data.from, to: all.at(-1)?.to ?? bill.data.to },
+    corrects: all.flatMap(({ corrects }) => corrects),
+    remarks: all.map(({ remark }) => remark),
+  };
+}
+
+/** Freezes the run, and returns its documents without storing them. Throws as `freezeRun`. */
+export function freezeWithDocuments(
+  register: Register,
+  plan: RunPlan,
+): RunFindings & { readonly issued: readonly Issued[] } {
+  const community = readCommunity(register);
+  const { currency } = readSettings(register);
+  const issuing = { register, community, currency, run: plan.run, day: plan.issueDay };
+  const issued: Issued[] = [];
+  const onBill = (bill: FrozenBill): void => {
+    const { member, data, days } = bill;
+    const language = selectLanguage(community, member);
+    const isCorrection = data.kind === 'correction';
+    const supplier = isCorrection ? undefined : findSupplier(register, member.id);
+    const saving = supplier && findSavingCents({ ...plan.prices, days, vat: member.vat }, supplier);
+    const drafts = splitBill(data).map(
+      (part, place): Draft => ({
+        ...{ ...part, lines: wordLines(part.lines, language), prepaidCents: 0n },
+        ...(isCorrection
+          ? describeCorrection(bill, part, language)
+          : describeInvoice(bill, language)),
+        ...(place === 0 && saving !== undefined && { savingCents: saving }),
+      }),
+    );
+    const documents = completeDrafts(issuing, { member, isCorrection }, drafts);
+    issued.push({ member, isCorrection, documents, days: listChartDays(days) });
+  };
+  return { issued, ...freezeRun(register, { ...plan, onBill }) };
+}

@@ -1,0 +1,165 @@
+// Compares the shares that the DSO booked with those that a run bills (docs/operators/sharing.md).
+// A supplier bills whatever the DSO did not book as shared, so a member who is billed more than
+// that pays twice.
+import { largest, magnitude } from '../../../core/src/amount.js';
+import {
+  applyFactor,
+  computeSumRounding,
+  DSO_ROUNDING_MICRO_KWH,
+} from '../../../market/src/sharing/allocate.js';
+import { formatDay } from '../../../market/src/sharing/dates.js';
+import type { Direction, SharingKey } from '../../../market/src/sharing/model.js';
+import type { Quantity } from '../../../formats/src/intervals/series.js';
+import type { Member } from '../register/members.js';
+import type { PointName } from '../register/points.js';
+import type { DayValues } from '../register/values.js';
+import type { DifferingShare, FrozenPoint, HeldPoint } from './frozen.js';
+
+export type LookUpValues = (point: PointName, quantity: Quantity) => DayValues | undefined;
+
+/** What the DSO booked for a point on one day. A producer's share can follow from its surplus. */
+export function findBookedShares(
+  point: Pick<HeldPoint, 'id' | 'direction' | 'factorPpm' | 'metered'>,
+  lookUp: LookUpValues,
+): DayValues | undefined {
+  const shared = lookUp(point, 'shared');
+  if (shared !== undefined || point.direction === 'consumption') return shared;
+  const surplus = lookUp(point, 'surplus');
+  if (surplus === undefined) return undefined;
+  const microKwh = surplus.microKwh.map((left, at) =>
+    largest(applyFactor(point.metered[at] ?? 0n, point.factorPpm) - left, 0n),
+  );
+  return { ...surplus, microKwh };
+}
+
+/**
+ * `adjusted`: the DSO's shares do not add up. `incomplete`: the fallback key stands in for them.
+ * `otherKey`, `closedKey`: the key is not the DSO's, on open days and on closed ones.
+ */
+export type DifferenceCause = 'adjusted' | 'incomplete' | 'otherKey' | 'closedKey';
+
+/** One direction of a member who is billed other shares than the DSO booked. */
+export interface ShareDifference {
+  /** The member's number. */
+  readonly member: string;
+  readonly name: string;
+  readonly direction: Direction;
+  readonly cause: DifferenceCause;
+  /** Whether it concerns days of earlier runs. */
+  readonly isClosed: boolean;
+  /** Both sums cover the intervals with a booked share; of closed days, only days that differ. */
+  readonly billedMicroKwh: bigint;
+  readonly bookedMicroKwh: bigint;
+  /** How many values differ by more than rounding, and the first and last day that has one. */
+  readonly intervals: number;
+  readonly from: string;
+  readonly to: string;
+}
+
+type Tally = { -readonly [Field in keyof ShareDifference]: ShareDifference[Field] };
+
+export interface ComparedDay {
+  /** With the shares that stand billed after the run. */
+  readonly points: readonly FrozenPoint[];
+  readonly lookUp: LookUpValues;
+  /** The key of the run that bills the day. A point's key may be its fallback key. */
+  readonly runKey: SharingKey;
+  /** Present if an earlier run closed the day. */
+  readonly closed?: {
+    readonly erasedPoints: number;
+    readonly listAccepted: (point: FrozenPoint) => readonly DifferingShare[];
+  };
+}
+
+function findCause({ key }: FrozenPoint, { runKey, closed }: ComparedDay): DifferenceCause {
+  if (key === 'as-delivered') return 'adjusted';
+  if (runKey === 'as-delivered') return 'incomplete';
+  return closed === undefined ? 'otherKey' : 'closedKey';
+}
+
+function removeAccepted(
+  shares: readonly DifferingShare[],
+  accepted: readonly DifferingShare[],
+): DifferingShare[] {
+  const known = new Set(accepted.map((share) => share.join()));
+  return shares.filter((share) => !known.has(share.join()));
+}
+
+/** Compares days in order of time. */
+export class ShareComparison {
+  readonly #members: ReadonlyMap<number, Member>;
+  readonly #tallies = new Map<string, Tally>();
+
+  constructor(members: ReadonlyMap<number, Member>) {
+    this.#members = members;
+  }
+
+  /** Returns the differences of each point that has any, without those accepted earlier. */
+  addDay(day: ComparedDay): Map<FrozenPoint, DifferingShare[]> {
+    const { points, lookUp, closed } = day;
+    const booked = points.map((point) => findBookedShares(point, lookUp));
+    // The figures of erased members are gone, but their rounding is still part of the sums.
+    const erased = Array.from({ length: closed?.erasedPoints ?? 0 }, () =>
+      points[0]?.shared.map(() => DSO_ROUNDING_MICRO_KWH),
+    );
+    const sumRounding = computeSumRounding([...booked.map((one) => one?.microKwh), ...erased]);
+    const found = new Map<FrozenPoint, DifferingShare[]>();
+    for (const [i, point] of points.entries()) {
+      const values = booked[i];
+      if (values === undefined) continue;
+      const dependsOnSum = point.direction === 'generation' || point.key === 'as-delivered';
+      let [billedSum, bookedSum] = [0n, 0n];
+      let differing: DifferingShare[] = [];
+      for (const [at, bookedMicroKwh] of values.microKwh.entries()) {
+        if (values.qualities[at] === undefined) continue;
+        const billedMicroKwh = point.shared[at] ?? 0n;
+        billedSum += billedMicroKwh;
+        bookedSum += bookedMicroKwh;
+        const rounding = dependsOnSum ? (sumRounding[at] as bigint) : DSO_ROUNDING_MICRO_KWH;
+        if (magnitude(billedMicroKwh - bookedMicroKwh) > rounding)
+          differing.push([BigInt(at), billedMicroKwh, bookedMicroKwh]);
+      }
+      if (closed !== undefined && differing.length > 0)
+        differing = removeAccepted(differing, closed.listAccepted(point));
+      if (closed !== undefined && differing.length === 0) continue;
+      const tally = this.#openTally(point, day);
+      tally.billedMicroKwh += billedSum;
+      tally.bookedMicroKwh += bookedSum;
+      if (differing.length === 0) continue;
+      tally.intervals += differing.length;
+      tally.to = formatDay(point.day);
+      tally.from ||= tally.to;
+      found.set(point, differing);
+    }
+    return found;
+  }
+
+  /** The largest difference comes first. */
+  list(): ShareDifference[] {
+    const measure = (one: Tally): bigint => magnitude(one.billedMicroKwh - one.bookedMicroKwh);
+    return [...this.#tallies.values()]
+      .filter(({ intervals }) => intervals > 0)
+      .sort((a, b) => Number(measure(b) - measure(a)));
+  }
+
+  #openTally(point: FrozenPoint, day: ComparedDay): Tally {
+    const { member, direction } = point;
+    const [cause, isClosed] = [findCause(point, day), day.closed !== undefined];
+    const { number, name } = this.#members.get(member) as Member;
+    const id = `${direction} ${member} ${cause} ${isClosed}`;
+    const tally = this.#tallies.get(id) ?? {
+      member: number,
+      name,
+      direction,
+      cause,
+      isClosed,
+      billedMicroKwh: 0n,
+      bookedMicroKwh: 0n,
+      intervals: 0,
+      from: '',
+      to: '',
+    };
+    this.#tallies.set(id, tally);
+    return tally;
+  }
+}

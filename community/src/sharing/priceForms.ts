@@ -1,0 +1,124 @@
+// Tariffs and suppliers' prices as the console's forms give them, and as its pages list them.
+import { z } from 'zod';
+import {
+  createFlatPrice,
+  listIndexNames,
+  type SharingTariff,
+} from '../../../core/src/sharingTariff.js';
+import { findTariff } from '../../../market/src/sharing/invoice.js';
+import type { SharingKey } from '../../../market/src/sharing/model.js';
+import { findLocalDay, formatDay, parseDay } from '../../../bills/src/sharing/calendar.js';
+import type { Language } from '../../../bills/src/statement/words.js';
+import { readCommunity } from '../register/community.js';
+import type { Register } from '../register/database.js';
+import { listMembers } from '../register/members.js';
+import { listPoints } from '../register/points.js';
+import { type Books, fetchIndex, fetchTariffs } from './books.js';
+import type { OnProgress } from './days.js';
+import { listRuns } from './frozen.js';
+import { computePriceEffect, findMemberGroup } from './priceEffect.js';
+import { findFirstOpenDay } from './tables.js';
+import { amount, percent } from '../../../formats/src/prices/tariffFile.js';
+
+/** One price for everybody and all times. Prices are per kWh, and VAT rates are percentages. */
+export const simpleTariffForm = z.strictObject({
+  from: z.iso.date(),
+  buy: amount,
+  sell: amount,
+  monthlyFee: amount,
+  vat: percent,
+  creditVat: percent,
+});
+
+const FEE_NAMES: Readonly<Record<Language, string>> = {
+  en: 'Membership fee',
+  de: 'Mitgliedsbeitrag',
+  zh: '会费',
+};
+
+const findTariffOn = (tariffs: readonly SharingTariff[], day: number): SharingTariff | undefined =>
+  tariffs.some(({ fromDay }) => fromDay <= day) ? findTariff(tariffs, day) : undefined;
+
+/** It keeps the names of the group and the fee that it replaces, which members may refer to. */
+export async function createSimpleTariff(
+  books: Books,
+  form: z.output<typeof simpleTariffForm>,
+): Promise<SharingTariff> {
+  const fromDay = parseDay(form.from);
+  const old = findTariffOn(await fetchTariffs(books), fromDay)?.groups[0];
+  const name =
+    old?.fees.find(({ per }) => per === 'month')?.name ??
+    FEE_NAMES[readCommunity(books.register).language];
+  const group = {
+    ...{ number: 1, name: old?.name ?? 'standard', restBuy: undefined, restSell: undefined },
+    ...{ buy: createFlatPrice(form.buy), sell: createFlatPrice(form.sell) },
+    fees: form.monthlyFee === 0n ? [] : [{ name, per: 'month', amount: form.monthlyFee } as const],
+  };
+  return { fromDay, chargeVatPpm: form.vat, creditVatPpm: form.creditVat, groups: [group] };
+}
+
+export interface TariffVersion extends SharingTariff {
+  readonly number: number;
+  readonly from: string;
+  readonly state: 'past' | 'current' | 'coming';
+}
+
+/** The published versions by first day, without those that another of the same day replaced. */
+export async function describeSharingPrices(books: Books) {
+  const { register, settings } = books;
+  const today = findLocalDay(settings.zone, register.now());
+  const all = await fetchTariffs(books);
+  const current = findTariffOn(all, today);
+  const versions = all.flatMap((tariff, i): TariffVersion[] => {
+    if (findTariff(all, tariff.fromDay) !== tariff) return [];
+    const state = tariff === current ? 'current' : tariff.fromDay > today ? 'coming' : 'past';
+    return [{ ...tariff, number: i + 1, from: formatDay(tariff.fromDay), state }];
+  });
+  const indexes = [...new Set(versions.flatMap(listIndexNames))].map(async (name) => {
+    const parts = await fetchIndex(books, name);
+    const ends = parts.map((part) => part.startMs + part.intervalMs * part.prices.length);
+    return { name, untilMs: ends.length === 0 ? undefined : Math.max(...ends) };
+  });
+  const firstOpenDay = findFirstOpenDay(register);
+  return {
+    key: settings.key,
+    fallbackKey: settings.fallbackKey,
+    versions: versions.sort((a, b) => a.fromDay - b.fromDay),
+    indexes: await Promise.all(indexes),
+    /** The first day that is billed next, once there are values. */
+    firstOpenDay: firstOpenDay === undefined ? undefined : formatDay(firstOpenDay),
+    /** Whether a tariff holds on that day, or else today. */
+    hasTariff: findTariffOn(all, firstOpenDay ?? today) !== undefined,
+  };
+}
+
+/** The members who could not be billed under the tariff, because it lacks their group. */
+function listUngrouped(register: Register, tariff: SharingTariff): string[] {
+  const holds = listPoints(register).filter(({ lastDay = Infinity }) => lastDay >= tariff.fromDay);
+  const holders = new Set(holds.map(({ member }) => member));
+  return listMembers(register)
+    .filter((member) => holders.has(member.id) && findMemberGroup(tariff, member) === undefined)
+    .map(({ name }) => name);
+}
+
+/** Compares the tariff with the one that would otherwise hold on its first day. */
+export async function previewTariff(books: Books, tariff: SharingTariff, onProgress?: OnProgress) {
+  const { register, settings } = books;
+  const { key, zone } = settings;
+  const old = { key, tariff: findTariffOn(await fetchTariffs(books), tariff.fromDay) };
+  const lastClosedDay = listRuns(register).at(-1)?.lastDay ?? -1;
+  return {
+    ...{ tariff, from: formatDay(tariff.fromDay), ungrouped: listUngrouped(register, tariff) },
+    isRetroactive: tariff.fromDay <= findLocalDay(zone, register.now()),
+    closedUntil: tariff.fromDay <= lastClosedDay ? formatDay(lastClosedDay) : undefined,
+    effect: await computePriceEffect(books, [old, { key, tariff }], onProgress),
+  };
+}
+
+/** Compares two keys under the tariff of the day that is billed next. */
+export async function previewKey(books: Books, key: SharingKey, onProgress?: OnProgress) {
+  const tariffs = await fetchTariffs(books);
+  const tariff = findTariffOn(tariffs, findFirstOpenDay(books.register) ?? 0) ?? tariffs.at(-1);
+  const old = { key: books.settings.key, tariff };
+  return computePriceEffect(books, [old, { key, tariff }], onProgress);
+}

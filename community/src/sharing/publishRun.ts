@@ -1,0 +1,179 @@
+// Publishes a frozen run (market-sharing 3.4 to 3.7). Every transaction follows from the register
+// alone, and what the chain has is skipped, so it can be interrupted and repeated at any moment.
+import { sumOf } from '../../../core/src/amount.js';
+import { present } from '../../../core/src/assert.js';
+import { toHex } from '../../../core/src/bytes.js';
+import { record } from '../../../core/src/codec/codec.js';
+import { ProtocolError } from '../../../core/src/errors.js';
+import type { Hash } from '../../../core/src/hash.js';
+import {
+  DIRECTIONS,
+  type InvoiceEntry,
+  RUN_FIELDS,
+  splitIntoParts,
+} from '../../../core/src/sharing.js';
+import { commitDay, sumBlindings } from '../../../core/src/sharingCommitments.js';
+import { formatDay } from '../../../bills/src/sharing/calendar.js';
+import {
+  SHARING_DAYS,
+  SHARING_INVOICES,
+  SHARING_POINTS,
+  SHARING_RUNS,
+  SHARING_SOURCES,
+  type SharingDay,
+} from '../../../state/src/markets/sharing/tables.js';
+import type { Register } from '../register/database.js';
+import type { Actor } from '../../../operator/src/signing/submit.js';
+import { type Books, isSameValue, type Publication, publishAll, readLeaf } from './books.js';
+import type { OnProgress } from './days.js';
+import { listDays, type Run, readDayPoints, readSums, saveCommitment } from './frozen.js';
+import { listInvoices } from './invoices.js';
+
+export const runTotals = record('totals of a run', RUN_FIELDS);
+
+export const listSourceHashes = (register: Register, run: number) =>
+  register.all<{ source: number; hash: Hash }>('SELECT * FROM run_sources WHERE run = ?', run);
+
+/** What `sharingRun` states. */
+export function computeTotals({ register, settings }: Books, run: Run) {
+  const all = listInvoices(register, run);
+  const invoices = all.filter(({ isCorrection }) => !isCorrection);
+  const corrections = all.filter(({ isCorrection }) => isCorrection);
+  const add = (some: typeof all, field: 'boughtMicroKwh' | 'soldMicroKwh' | 'totalCents') =>
+    sumOf(some.map(({ data }) => BigInt(data[field])));
+  return {
+    ...{ firstDay: run.firstDay, lastDay: run.lastDay, zone: settings.zone },
+    invoices: invoices.length,
+    boughtMicroKwh: add(invoices, 'boughtMicroKwh'),
+    soldMicroKwh: add(invoices, 'soldMicroKwh'),
+    totalCents: add(invoices, 'totalCents'),
+    blinding: sumBlindings(invoices.map(({ blinding }) => blinding)),
+    corrections: corrections.length,
+    correctionCents: add(corrections, 'totalCents'),
+    correctionBlinding: sumBlindings(corrections.map(({ blinding }) => blinding)),
+    sources: listSourceHashes(register, run.run).length,
+    tariffs: run.tariffs,
+  };
+}
+
+export const formatEntry = ({ commitment, hash, isCorrection }: InvoiceEntry): string =>
+  `${toHex(commitment)} ${toHex(hash)} ${isCorrection}`;
+
+export const refuseOtherBooks = (what: string): ProtocolError =>
+  new ProtocolError(
+    'CONFLICT',
+    `the chain has ${what} with other content than this register gives: restore the backup of ` +
+      'the register that published it, or close with the same files, days and --date',
+  );
+
+/** Whether the chain has the day as it is frozen. Throws CONFLICT if it has it otherwise. */
+export function checkDay(
+  register: Register,
+  version: { readonly run: number; readonly day: number },
+  leaf: SharingDay | undefined,
+): boolean {
+  if (leaf === undefined) return false;
+  const sums = readSums(register, version);
+  if (sums && isSameValue(SHARING_DAYS.value, leaf, { run: version.run, ...sums })) return true;
+  throw refuseOtherBooks(formatDay(version.day));
+}
+
+function createDayPublication(books: Books, run: number, day: number): Publication {
+  const { register, market } = books;
+  const sums = present(readSums(register, { run, day }), 'retention spares an unfinished run');
+  return {
+    tx: { kind: 'sharingDay', body: { market, run, day, ...sums } },
+    what: `the sums of ${formatDay(day)}`,
+    isPublished: async () =>
+      checkDay(register, { run, day }, await readLeaf(books, SHARING_DAYS, { market, day })),
+  };
+}
+
+/** Computes and stores the commitments that the day still lacks. */
+function listPointParts(books: Books, run: number, day: number): Publication[] {
+  const { register, market } = books;
+  const points = readDayPoints(register, { run, day }).map((point) => ({
+    ...point,
+    commitment: point.commitment ?? commitDay(point, point.blinding),
+  }));
+  register.transact(() => {
+    for (const point of points) saveCommitment(register, { run, day }, point);
+  });
+  return DIRECTIONS.flatMap((direction) => {
+    const side = points.flatMap((point) =>
+      point.direction === direction ? [point.commitment] : [],
+    );
+    return splitIntoParts(side, (bytes) => bytes).map((commitments, part): Publication => {
+      const key = { market, day, direction, part };
+      return {
+        tx: { kind: 'sharingPoints', body: { ...key, run, commitments } },
+        what: `the commitments of ${formatDay(day)}`,
+        async isPublished() {
+          const leaf = await readLeaf(books, SHARING_POINTS, key);
+          return leaf?.run === run && leaf.commitments.join() === commitments.join();
+        },
+      };
+    });
+  });
+}
+
+function listRunParts(books: Books, run: number): Publication[] {
+  const { register, market } = books;
+  const sealed = listInvoices(register, { run }).map(({ commitment, hash, isCorrection }) => ({
+    ...{ commitment, hash, isCorrection },
+  }));
+  const invoices = splitIntoParts(sealed, (entry) => entry.commitment).map(
+    (entries, part): Publication => ({
+      tx: { kind: 'sharingInvoices', body: { market, run, part, entries } },
+      what: 'the invoices',
+      async isPublished() {
+        const leaf = await readLeaf(books, SHARING_INVOICES, { market, run, part });
+        return leaf?.entries.map(formatEntry).join() === entries.map(formatEntry).join();
+      },
+    }),
+  );
+  const all = listSourceHashes(register, run).map(({ hash }) => hash);
+  const sources = splitIntoParts(all, (hash) => hash).map(
+    (hashes, part): Publication => ({
+      tx: { kind: 'sharingSources', body: { market, run, part, hashes } },
+      what: 'the hashes of the source files',
+      isPublished: async () =>
+        (await readLeaf(books, SHARING_SOURCES, { market, run, part }))?.hashes.join() ===
+        hashes.join(),
+    }),
+  );
+  return [...invoices, ...sources];
+}
+
+/** Returns when the run is final on the chain. */
+export async function publishRun(
+  books: Books,
+  actor: Actor,
+  { run, onProgress }: { readonly run: Run; readonly onProgress?: OnProgress | undefined },
+): Promise<void> {
+  const key = { market: books.market, run: run.run };
+  const totals = computeTotals(books, run);
+  async function isClosed(): Promise<boolean> {
+    const leaf = await readLeaf(books, SHARING_RUNS, key);
+    if (leaf === undefined) return false;
+    if (isSameValue(runTotals, leaf, { ...totals, sources: leaf.sources })) return true;
+    throw refuseOtherBooks(`run ${run.run}`);
+  }
+  if (await isClosed()) return;
+  const days = listDays(run);
+  const sums = days.map((day) => createDayPublication(books, run.run, day));
+  async function* listParts(): AsyncGenerator<Publication> {
+    for (const [i, day] of days.entries()) {
+      if (!(await sums[i]?.isPublished())) yield* listPointParts(books, run.run, day);
+      onProgress?.('committing days', i + 1, days.length);
+    }
+    yield* listRunParts(books, run.run);
+  }
+  const tx = { kind: 'sharingRun', body: { ...key, ...totals } } as const;
+  // A node takes sums only after their parts are final, and a run only after its days.
+  const stages = [listParts(), sums, [{ tx, what: `run ${run.run}`, isPublished: isClosed }]];
+  for (const [i, stage] of stages.entries()) {
+    await publishAll(actor, stage);
+    onProgress?.('publishing', i + 1, stages.length);
+  }
+}

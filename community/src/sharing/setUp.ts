@@ -1,0 +1,133 @@
+// Ties a register to a `sharing` market, and keeps who issues the invoices.
+import { ProtocolError } from '../../../core/src/errors.js';
+import { hasTrait } from '../../../core/src/mechanismTraits.js';
+import { SHARING_KEYS } from '../../../core/src/sharing.js';
+import type { RpcClient } from '../../../rpc/src/client/typedClient.js';
+import type { InvoiceData } from '../../../bills/src/sharing/bill.js';
+import { createLocalDay, findLocalDay } from '../../../bills/src/sharing/calendar.js';
+import type { Parameters } from '../../../operator/src/connection/client.js';
+import { marketOf } from '../../../operator/src/connection/marketNow.js';
+import { readCommunity, writeCommunity } from '../register/community.js';
+import type { Register } from '../register/database.js';
+import { MAX_FIELD_CHARS } from '../register/limits.js';
+import {
+  findSettings,
+  recordImportedShares,
+  type Settings,
+  writeSettings,
+} from '../register/settings.js';
+import { CHAIN_META } from './books.js';
+import { listRuns } from './frozen.js';
+
+/** What is left out stays as it is. */
+export interface SetUp {
+  readonly zone?: string | undefined;
+  readonly key?: string | undefined;
+  /** A key other than `as-delivered`, or `none`. */
+  readonly fallbackKey?: string | undefined;
+  readonly onDifference?: string | undefined;
+  readonly market?: string | undefined;
+  readonly name?: string | undefined;
+  readonly address?: string | undefined;
+  readonly vatId?: string | undefined;
+  readonly iban?: string | undefined;
+}
+
+export type Issuer = InvoiceData['issuer'];
+
+export function readIssuer(register: Register): Issuer {
+  const { name, address, vatId, iban } = readCommunity(register);
+  return { name, address, vatId, iban };
+}
+
+function selectMarket(parameters: Parameters, id: string | undefined) {
+  const all = id === undefined ? parameters.markets : [marketOf({ parameters }, id)];
+  const [market, ...others] = all.filter((one) => hasTrait(one.mechanism, 'publishesBooks'));
+  if (others.length > 0)
+    throw new ProtocolError('USAGE', 'this chain has several sharing markets: give --market ID');
+  if (market !== undefined) return market;
+  const why = id === undefined ? 'this chain has no sharing market' : `${id} is no sharing market`;
+  throw new ProtocolError('WRONG_MECHANISM', `${why}: see docs/operators/sharing.md`);
+}
+
+/** A setting that was never given stays absent. */
+function parseShareSettings(
+  given: SetUp,
+  old?: Settings,
+): Pick<Settings, 'fallbackKey' | 'onDifference'> {
+  const parse = <Word extends string>(
+    flag: string,
+    text: string | undefined,
+    words: readonly Word[],
+  ): Word | undefined => {
+    const word = words.find((one) => one === text);
+    if (word !== undefined || text === undefined) return word;
+    throw new ProtocolError('USAGE', `${flag}: expected one of ${words.join(', ')}`);
+  };
+  const keys = ['dynamic', 'static', 'priority', 'none'] as const;
+  const fallbackKey = parse('--fallback-key', given.fallbackKey, keys) ?? old?.fallbackKey;
+  const onDifference =
+    parse('--on-difference', given.onDifference, ['stop', 'warn'] as const) ?? old?.onDifference;
+  return {
+    ...(fallbackKey !== undefined && fallbackKey !== 'none' && { fallbackKey }),
+    ...(onDifference !== undefined && { onDifference }),
+  };
+}
+
+function createSettings(parameters: Parameters, given: SetUp, old?: Settings): Settings {
+  const market = selectMarket(parameters, given.market ?? old?.market);
+  const zone = given.zone ?? old?.zone;
+  // The chain takes only such names, and Intl also knows offsets such as +01:00.
+  if (zone === undefined || !/^[A-Za-z][A-Za-z0-9_+/-]*$/.test(zone))
+    throw new ProtocolError('USAGE', '--zone: give the time zone, such as Europe/Vienna');
+  const key = SHARING_KEYS.find((one) => one === (given.key ?? old?.key ?? 'dynamic'));
+  if (key === undefined)
+    throw new ProtocolError('USAGE', `--key: expected one of ${SHARING_KEYS.join(', ')}`);
+  const community = (given.name ?? old?.community ?? parameters.name).trim();
+  if (community === '') throw new ProtocolError('USAGE', '--name: the community needs a name');
+  const intervalMs = Number(market.periodMs);
+  return {
+    community,
+    zone,
+    intervalMs,
+    key,
+    market: market.id,
+    currency: parameters.money.currency,
+    ...parseShareSettings(given, old),
+  };
+}
+
+/** A new key holds for all days that are not closed. Throws USAGE, WRONG_MECHANISM, CONFLICT. */
+export async function setUpSharing(
+  register: Register,
+  client: RpcClient,
+  given: SetUp,
+): Promise<Settings> {
+  const parameters = await client.call('chain_parameters', {});
+  for (const field of ['name', 'address', 'vatId', 'iban'] as const)
+    if ((given[field]?.length ?? 0) > MAX_FIELD_CHARS)
+      throw new ProtocolError('TOO_LARGE', `${field}: more than ${MAX_FIELD_CHARS} characters`);
+  return register.transact(() => {
+    const old = findSettings(register);
+    const settings = createSettings(parameters, given, old);
+    const { zone, intervalMs } = settings;
+    // This refuses an unknown zone, and an interval that does not divide a day.
+    createLocalDay(zone, findLocalDay(zone, register.now()), intervalMs);
+    const isSame =
+      register.readMeta(CHAIN_META) === parameters.chainId &&
+      old?.market === settings.market &&
+      old.zone === zone;
+    if (!isSame && listRuns(register).length > 0)
+      throw new ProtocolError(
+        'CONFLICT',
+        'chain, market and zone cannot change after the first run',
+      );
+    writeSettings(register, settings);
+    if (given.fallbackKey !== undefined) recordImportedShares(register);
+    const issuer = readIssuer(register);
+    const { address = issuer.address, vatId = issuer.vatId, iban = issuer.iban } = given;
+    writeCommunity(register, { address, vatId, iban });
+    register.writeMeta(CHAIN_META, parameters.chainId);
+    return settings;
+  });
+}

@@ -1,0 +1,215 @@
+// Backups of a running community, and `busbar setup --restore` on a new machine.
+import assert from 'node:assert/strict';
+import {
+  copyFileSync,
+  existsSync,
+  readdirSync,
+  readFileSync,
+  utimesSync,
+  writeFileSync,
+} from 'node:fs';
+import { join } from 'node:path';
+import { after, test } from 'node:test';
+import { setTimeout } from 'node:timers/promises';
+import { toHex } from '../../core/src/bytes.js';
+import { keyFileOf, loadOptions } from '../../node/src/config.js';
+import { SIGN_STATE_FILE } from '../../node/src/signer/signer.js';
+import { createLocalDay, parseDay } from '../../bills/src/sharing/calendar.js';
+import { backUpCommunity, backUpIfDue, listBackups } from '../src/backups/backUp.js';
+import { selectSurplus } from '../src/backups/rotation.js';
+import { openClient } from '../../operator/src/connection/client.js';
+import type { Office } from '../src/console/route.js';
+import { listOpenInvitations } from '../src/neighbours/invitations.js';
+import { openOffice } from '../src/office.js';
+import { locateRegister } from '../src/register/database.js';
+import { importData } from '../src/register/importData.js';
+import { addMember } from '../src/register/members.js';
+import { savePoint } from '../src/register/points.js';
+import { useRegister } from '../src/register/register.js';
+import { createCommunity } from '../src/setup/create.js';
+import { editNodeFile } from '../src/setup/nodeFile.js';
+import { ANY_PORTS, findFreePorts } from '../src/setup/ports.js';
+import { finishRestore, restoreCommunity } from '../src/setup/restore.js';
+import { auditBooks } from '../src/sharing/audit.js';
+import { openBooks } from '../src/sharing/books.js';
+import { closeRun } from '../src/sharing/close.js';
+import { publicKeyIn } from '../../operator/src/signing/keyInfo.js';
+import { startTestConsole } from './console.js';
+import { root, startBusbar, startSetUp } from './setupRun.js';
+
+const DAY_MS = 86_400_000;
+const DAYS = ['2025-05-01', '2025-05-02'] as const;
+const site = await startTestConsole({ intervalMinutes: 60, consensus: { minBlockMs: 50 } });
+after(() => site.stop());
+
+function enterData({ register }: Office): void {
+  const rows = ['generation', 'consumption', 'consumption'].flatMap((side, i) => {
+    const direction = side as 'generation' | 'consumption';
+    register.transact(() => {
+      const member = addMember(register, { name: `Member ${i + 1}` }).id;
+      savePoint(register, { id: `P${i}`, member, direction });
+    });
+    const { startMs } = createLocalDay('Europe/Vienna', parseDay(DAYS[0]), 3_600_000);
+    return Array.from({ length: 48 }, (_, hour) =>
+      [new Date(startMs + hour * 3_600_000).toISOString(), `P${i}`, side, i + 1, 60].join(),
+    );
+  });
+  const file = join(root, 'values.csv');
+  writeFileSync(file, `ts,point,direction,kwh,minutes\n${rows.join('\n')}\n`);
+  assert.deepEqual(importData(register, [file]).refused, []);
+}
+
+const close = async (office: Office, to: string) =>
+  closeRun(office.register, await office.openCentre(), { to });
+
+async function backUp(office: Office): Promise<string> {
+  const { name } = await backUpCommunity(office);
+  return join(listBackups(office).folder, name);
+}
+
+async function runBusbar(...args: readonly string[]): Promise<string> {
+  const { status, out, err } = await startBusbar(args).ended;
+  assert.equal(status, 0, err);
+  return out;
+}
+
+async function waitFor(isDone: () => Promise<boolean>): Promise<void> {
+  for (
+    const endMs = Date.now() + 120_000;
+    !(await isDone().catch(() => false));
+    await setTimeout(100)
+  )
+    assert.ok(Date.now() < endMs, `still waiting for ${isDone}`);
+}
+
+test('the newest backups are kept, and the last of recent days and months', () => {
+  const endMs = Date.UTC(2026, 11, 20, 18);
+  const all = Array.from({ length: 1600 }, (_, i) => ({ madeMs: endMs - (i * DAY_MS) / 4 }));
+  const surplus = new Set(selectSurplus(all));
+  assert.deepEqual(
+    all.flatMap((one) =>
+      surplus.has(one) ? [] : [new Date(one.madeMs).toISOString().slice(5, 13)],
+    ),
+    [
+      ...['12-20T18', '12-20T12', '12-20T06', '12-19T18', '12-18T18', '12-17T18', '12-16T18'],
+      ...['11-30T18', '10-31T18', '09-30T18', '08-31T18', '07-31T18'],
+    ],
+  );
+});
+
+test('a backup is due after a day with changes, or after a week', async () => {
+  // The running console makes its own backups, so this one works on a copy of the options.
+  const config = join(site.dir, 'copy.toml');
+  writeFileSync(config, readFileSync(join(site.dir, 'node.toml')));
+  editNodeFile(config, (file) => {
+    file.console = { ...file.console, backups: root };
+  });
+  await site.halt();
+  writeFileSync(join(root, 'other.backup'), '');
+  let nowMs = Date.UTC(2026, 0, 10);
+  const work = async (register: Office['register']): Promise<void> => {
+    const office = { config, register };
+    const isDueAfter = async (days: number): Promise<boolean> => {
+      nowMs += days * DAY_MS;
+      return (await backUpIfDue(office)) !== undefined;
+    };
+    assert.deepEqual(
+      [await isDueAfter(0), await isDueAfter(2), await isDueAfter(5), await isDueAfter(0.5)],
+      [true, false, true, false],
+    );
+    const later = new Date(Date.now() + 60_000);
+    utimesSync(locateRegister(site.dir).database, later, later);
+    assert.deepEqual([await isDueAfter(0), await isDueAfter(0.5)], [false, true]);
+    await Promise.all([backUpCommunity(office), backUpCommunity(office)]);
+    for (let i = 0; i < 3; i++) await backUpCommunity(office);
+    assert.equal(listBackups(office).backups.length, 5);
+  };
+  await useRegister(site.dir, work, { now: () => nowMs });
+  assert.equal(readdirSync(root).length, 6);
+  await site.start();
+});
+
+test('a restore on a new machine has the same books and blocks, and goes on billing', async () => {
+  const first = await site.useOffice((office) => {
+    enterData(office);
+    return close(office, DAYS[0]);
+  });
+  const { address } = await site.call('neighbours_list', {});
+  await site.call('neighbours_invite', { name: 'Machine 2', ...address });
+  const { name } = await site.call('backups_create', {});
+  const { folder, backups, isOnSameDisk } = await site.call('backups_list', {});
+  assert.ok(isOnSameDisk && backups.some((one) => one.name === name));
+  assert.equal((await site.call('backups_reach', {})).kind, 'local');
+  const [file, dir] = [join(folder, name), join(root, 'restored')];
+  const readBlock = async ({ client }: Office) =>
+    (await client.call('chain_block', { height: '1' })).hash;
+  const block = await site.useOffice(readBlock);
+
+  const unconfirmed = await startBusbar(['setup', '--restore', file, '--dir', dir]).ended;
+  assert.match(unconfirmed.err, /USAGE: --old-machine-off is missing/);
+  await assert.rejects(restoreCommunity(file, dir), { code: 'CONFLICT', message: /still runs/ });
+  await site.halt('SIGKILL');
+  const cut = join(root, 'cut.backup');
+  writeFileSync(cut, readFileSync(file).subarray(0, -20));
+  await assert.rejects(restoreCommunity(cut, dir), { code: 'FILE_FORMAT' });
+  assert.ok(!existsSync(dir));
+
+  const run = await startSetUp(['--restore', file, '--dir', dir, '--old-machine-off']);
+  assert.deepEqual([run.report.origin, run.report.isSignUp], ['restored', false]);
+  await openOffice({ dir }, async (office) => {
+    assert.deepEqual(await readBlock(office), block);
+    assert.equal(listOpenInvitations(office).length, 1);
+    const again = await close(office, DAYS[0]);
+    assert.deepEqual([again.outcome, again.invoices], ['unchanged', first.invoices]);
+    assert.equal((await close(office, DAYS[1])).run, 2);
+    const books = await openBooks(office.register, office.client);
+    assert.deepEqual((await auditBooks(books, () => undefined)).faults, []);
+  });
+  await run.stop('SIGKILL');
+});
+
+const neighbour = join(root, 'neighbour');
+
+function startNeighbour(centreDir: string) {
+  const centre = loadOptions(centreDir);
+  const peer = { publicKey: toHex(publicKeyIn(keyFileOf(centre))), address: centre.listen };
+  editNodeFile(join(neighbour, 'node.toml'), (file) => {
+    delete file.console;
+    Object.assign(file, { role: 'full', peers: [peer] });
+  });
+  return startBusbar(['start', '--dir', neighbour]);
+}
+
+test("a restore takes a neighbour's blocks, and never vouches beside a validator", async () => {
+  await site.start();
+  // The folder of a second community gives the neighbour a key, a token and free ports.
+  await createCommunity({
+    ...{ dir: neighbour, name: 'Neighbour', country: 'AT', zone: 'UTC', market: 'sharing' },
+    ...{ price: '0', ports: await findFreePorts(ANY_PORTS), host: '127.0.0.1' },
+  });
+  copyFileSync(join(site.dir, 'genesis.json'), join(neighbour, 'genesis.json'));
+  const key = join(neighbour, 'keys', 'node.json');
+  await runBusbar('admit', '--key-of', key, '--role', 'full', '--wait', '--dir', site.dir);
+  const older = await site.useOffice(backUp);
+  const apply = ['validator', 'apply', '--name', 'neighbour', '--key', key, '--wait', '--json'];
+  const { id, height } = JSON.parse(await runBusbar(...apply, '--dir', site.dir));
+  let node = startNeighbour(site.dir);
+  const client = openClient({ dir: neighbour });
+  await waitFor(async () => Boolean(await client.call('chain_block', { height })));
+  await Promise.all([site.halt('SIGKILL'), node.stop('SIGTERM')]);
+
+  const [sole, beside] = [join(root, 'sole'), join(root, 'beside')];
+  await restoreCommunity(older, sole);
+  await assert.rejects(finishRestore(sole, false, 0), { code: 'NOT_READY', message: /^1 of 1 / });
+  node = startNeighbour(sole);
+  const centre = await startSetUp(['--dir', sole]);
+  // Only the neighbour's blocks have this proposal.
+  await runBusbar('approve', id, '--yes', '--wait', '--dir', sole);
+  await waitFor(async () => (await client.call('chain_validators', {})).validators.length === 2);
+  const newer = await openOffice({ dir: sole }, backUp);
+  await Promise.all([centre.stop('SIGKILL'), node.stop('SIGKILL')]);
+
+  await restoreCommunity(newer, beside);
+  assert.equal(await finishRestore(beside, true), false);
+  assert.ok(!existsSync(join(beside, 'data', SIGN_STATE_FILE)));
+});

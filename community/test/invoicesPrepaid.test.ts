@@ -1,0 +1,92 @@
+// The documents of a prepaid market, against sums by hand.
+import assert from 'node:assert/strict';
+import { readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { type TestContext, test } from 'node:test';
+import * as books from '../../cli/src/commands/books.js';
+import { community, DAY, moveIn, NAMES, trade } from '../../cli/test/community.js';
+import { writeTerms } from '../src/prepaid/terms.js';
+import { openClient } from '../../operator/src/connection/client.js';
+import type { Office } from '../src/console/route.js';
+import { listDocuments } from '../src/invoices/documents.js';
+import { openPrinter } from '../src/invoices/printable.js';
+import { closeBilling, previewBilling, readBillingStatus } from '../src/invoices/runs.js';
+import { releaseRuns } from '../src/invoices/runTable.js';
+import { eraseMember } from '../src/register/erase.js';
+import { addMember, listMembers } from '../src/register/members.js';
+import { openRegister } from '../src/register/register.js';
+
+const FIRST_DAY = { to: '1970-01-01' };
+
+async function start(t: TestContext) {
+  const registers: { close(): void }[] = [];
+  t.after(() => registers[0]?.close());
+  const { node, run } = await community(t, [books]);
+  const register = openRegister(node.dir, { create: true, now: () => Date.UTC(2026, 0, 15) });
+  registers.push(register);
+  const office: Office = {
+    ...{ register, client: openClient({ dir: node.dir }), config: node.file('node.toml') },
+    ...{ openCentre: () => assert.fail('nothing is signed'), publicUrl: 'http://127.0.0.1/' },
+  };
+  trade(run);
+  addMember(register, { name: 'Member 1', account: node.idOf('sun'), vat: 'liable' });
+  addMember(register, { name: 'Member 2', account: node.idOf('shade'), language: 'de' });
+  return { node, run, register, office };
+}
+
+test('a prepaid run deducts the points, and charges the fee by days', async (t) => {
+  const { run, register, office } = await start(t);
+  const terms = { vatPercent: '19', creditVatPercent: '19', monthlyFee: '31,00' };
+  assert.throws(() => writeTerms(register, { ...terms, vatPercent: '190' }), { code: 'TOO_LARGE' });
+  assert.equal(writeTerms(register, terms).monthlyFee, '31.00');
+  assert.equal((await readBillingStatus(office)).next?.month, '1970-01');
+  const early = await previewBilling(office, { month: '1970-01' });
+  assert.deepEqual([early.to, early.obstacles], ['1970-01-01', ['notOver']]);
+  assert.deepEqual(early.rows.find(({ name }) => name === NAMES[3])?.warnings[0], 'notRegistered');
+  assert.equal(listMembers(register).length, 2);
+  await assert.rejects(closeBilling(office, FIRST_DAY), { code: 'NOT_READY' });
+
+  moveIn(run);
+  const { sums } = await previewBilling(office, FIRST_DAY);
+  const closed = await closeBilling(office, FIRST_DAY);
+  assert.equal(closed.chargesCents + closed.creditsCents, sums.totalCents);
+  assert.equal((await closeBilling(office, FIRST_DAY)).outcome, 'unchanged');
+  releaseRuns(register, [1]);
+  const all = listDocuments(register);
+  const [sold, bought] = [all[1], all[2]].map((stored) => stored?.document ?? assert.fail());
+  // 24.00 and a partly estimated 96.00 include VAT, and 19 % are added to one day's fee of 1.00.
+  assert.deepEqual(
+    bought?.lines.map(({ text, netCents }) => `${text} ${netCents}`),
+    ['Strom von Nachbarn 2017', 'Strom aus dem Netz 8067', 'Mitgliedsbeitrag 100'],
+  );
+  assert.deepEqual(bought?.vat, [
+    { category: 'S', ratePpm: 190_000n, netCents: 10_184n, vatCents: 1935n },
+  ]);
+  assert.deepEqual([bought?.prepaidCents, bought?.dueCents], [12_000n, 119n]);
+  assert.match(bought?.remarks.join() ?? '', /geschätzte Perioden: \d+/);
+  // 28.00 were credited in points; their VAT is paid out.
+  assert.deepEqual([sold?.number, sold?.prepaidCents, sold?.dueCents], ['1-0001-C', -2800n, -532n]);
+  const hasFee = (name: string): boolean | undefined =>
+    all
+      .find(({ document }) => document.member.name === name)
+      ?.document.lines.some(({ unit }) => unit === 'day');
+  assert.deepEqual([hasFee(NAMES[3] ?? ''), hasFee('Heir')], [false, true], 'the day of a move');
+  const { proof, days } = await (await openPrinter(office, 1)).load(all[2] ?? assert.fail());
+  assert.deepEqual([proof?.kind, days[0]?.sharedImportWh], ['statement', 120_000]);
+  const member = listMembers(register)[0] ?? assert.fail();
+  assert.throws(() => eraseMember(register, member), /from 1970-01-02 on are not billed/);
+});
+
+test("fee-for-part-of-month: books invoices names and charges a member's own days", async (t) => {
+  const { node, run } = await start(t);
+  moveIn(run);
+  const out = node.file('invoices');
+  const template = join('examples', 'books', 'invoice.toml');
+  await node.json('books', 'invoices', ...DAY, '--template', template, '--out', out);
+  const read = (name: string): string =>
+    readFileSync(join(out, readdirSync(out).find((file) => file.includes(name)) ?? ''), 'utf8');
+  assert.match(read('Heir'), /membership \(1 day\).*0\.11/);
+  assert.doesNotMatch(read('Coal'), /membership/);
+  assert.match(read('Coal'), /Meter reading, import: .*20\.000 kWh/);
+  assert.match(read('Member-1'), /Sold to neighbours.*19 %/);
+});

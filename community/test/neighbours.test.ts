@@ -1,0 +1,224 @@
+// A community grows from one validator to four, three of which only dial out, on real processes.
+import assert from 'node:assert/strict';
+import { type ChildProcess, execFile, spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { after, before, test } from 'node:test';
+import { setTimeout } from 'node:timers/promises';
+import { findDirection, formatRows } from '../../cli/test/sharingCommunity.js';
+import { toHex } from '../../core/src/bytes.js';
+import { publicKeyOf } from '../../core/src/ed25519.js';
+import type { Hash } from '../../core/src/hash.js';
+import { MACHINE_INVITATION } from '../../core/src/joining.js';
+import { MachineInvitations } from '../../node/src/machines/invitations.js';
+import { findBill, verifyBill } from '../../bills/src/sharing/verify.js';
+import { backUpIfDue, listBackups } from '../src/backups/backUp.js';
+import { openClient } from '../../operator/src/connection/client.js';
+import { ownGenesisOf } from '../../operator/src/connection/ownGenesis.js';
+import { PROGRAM } from '../../operator/src/installation.js';
+import { joinCommunity, readInvitation, readJoined } from '../src/neighbours/join.js';
+import { openOffice } from '../src/office.js';
+import { importData } from '../src/register/importData.js';
+import { addMember } from '../src/register/members.js';
+import { savePoint } from '../src/register/points.js';
+import { writeBills } from '../src/sharing/bills.js';
+import { openBooks } from '../src/sharing/books.js';
+import { closeRun } from '../src/sharing/close.js';
+import { startTestConsole, type TestConsole } from './console.js';
+import { startBusbar, startSetUp } from './setupRun.js';
+
+const NAMES = ['Machine <b>&"=1+1', 'Machine B', 'Machine C'];
+const POINTS = ['P1', 'P2G'];
+const PATIENCE_MS = 180_000;
+
+let site: TestConsole;
+const nodes: ChildProcess[] = [];
+const findPath = (name: string): string => join(site.dir, '..', name);
+const listMachines = async () => (await site.call('neighbours_list', {})).machines;
+
+before(async () => {
+  site = await startTestConsole({ intervalMinutes: 60, consensus: { minBlockMs: 50 } });
+});
+after(async () => {
+  for (const node of nodes) if (node.kill('SIGKILL')) await once(node, 'exit');
+  await site.stop();
+});
+
+async function waitUntil(what: string, holds: () => Promise<boolean>): Promise<void> {
+  for (const end = Date.now() + PATIENCE_MS; !(await holds()); await setTimeout(200))
+    assert.ok(Date.now() < end, `${what}\n${site.log.slice(-2000)}`);
+}
+
+async function invite(name: string): Promise<string> {
+  const { address } = await site.call('neighbours_list', {});
+  return (await site.call('neighbours_invite', { name, ...address })).text;
+}
+
+/** Resolves with stdout and stderr, also after a failure. */
+const promote = (...args: string[]): Promise<string> =>
+  new Promise((resolve) => {
+    const all = [PROGRAM, 'validator', 'promote', '--dir', site.dir, ...args];
+    execFile(process.execPath, all, (_, stdout, stderr) => resolve(stdout + stderr));
+  });
+
+async function startNeighbour(name: string, index: number): Promise<void> {
+  const place = ['--dir', findPath(`node${index}`), '--port', '0', '--no-service'];
+  const args = [PROGRAM, 'setup', '--join', await invite(name), ...place];
+  nodes.push(spawn(process.execPath, args, { stdio: ['ignore', 'ignore', 'inherit'] }));
+  await waitUntil(`${name} is online`, async () =>
+    (await listMachines()).some((one) => one.name === name && one.isOnline),
+  );
+}
+
+const closeDay = (day: string, dir = site.dir) =>
+  openOffice({ dir }, async ({ register, openCentre }) => {
+    const rows = POINTS.map((point) => ({ day, point, kwh: { 12: '1' } }));
+    writeFileSync(findPath(`${day}.csv`), formatRows(rows, 3_600_000));
+    assert.deepEqual(importData(register, [findPath(`${day}.csv`)]).refused, []);
+    await closeRun(register, await openCentre(), { to: day });
+  });
+
+/** Writes the bills of a run with new proofs, and returns their texts. */
+const readBills = (run: number): Promise<string[]> =>
+  site.useOffice(async ({ register, client }) => {
+    const out = findPath(`bills-${(await client.call('node_status', {})).height.final}-${run}`);
+    const { bills } = await writeBills(await openBooks(register, client), { out, run });
+    return bills.map(({ file }) => readFileSync(file, 'utf8'));
+  });
+
+test('joining 5.2: an invitation admits one machine to its own chain, until it ends', async () => {
+  const joinAs = (text: string, dir: string) =>
+    joinCommunity(readInvitation(text), { dir: findPath(dir), rpcPort: 0 });
+  const text = await invite('Guest');
+  assert.throws(() => readInvitation(text.slice(0, -1)), { code: 'USAGE' });
+  await site.useOffice(backUpIfDue);
+  const other = { ...readInvitation(text), chainId: new Uint8Array(32) as Hash };
+  await assert.rejects(joinAs(MACHINE_INVITATION.print(other), 'guest'), { code: 'WRONG_CHAIN' });
+  await joinAs(text, 'guest');
+  await assert.rejects(joinAs(text, 'second'), { code: 'INVITATION_USED' });
+
+  assert.ok(await site.useOffice(backUpIfDue), 'a backup must know every neighbour');
+
+  const late = await invite('Late');
+  const joined = join(findPath('guest'), 'node.toml');
+  assert.equal(readJoined(joined, readInvitation(text)).name, 'Test Community');
+  assert.throws(() => readJoined(joined, readInvitation(late)), { code: 'CONFLICT' });
+  const key = toHex(publicKeyOf(readInvitation(late).secret));
+  new MachineInvitations(join(site.dir, 'data')).write(key, { label: 'machine-3', expiresMs: 1 });
+  await assert.rejects(joinAs(late, 'second'), { code: 'INVITATION_OVER' });
+  const withdrawn = await invite('Withdrawn');
+  await site.call('neighbours_withdraw', { label: 'machine-4' });
+  await assert.rejects(joinAs(withdrawn, 'second'), { code: 'RPC_UNREACHABLE' });
+  const badHost = { name: 'Bad', host: 'https://energy.example', port: 9000 };
+  await assert.rejects(site.call('neighbours_invite', badHost), { code: 'USAGE' });
+
+  const [, guest, ...others] = await listMachines();
+  assert.deepEqual(
+    [guest?.name, guest?.role, guest?.isOnline, others],
+    ['Guest', 'full', false, []],
+  );
+  await site.call('neighbours_remove', { account: guest?.account ?? '' });
+  assert.equal((await listMachines()).length, 1);
+});
+
+test('consensus 8.5i: growing to four validators that dial out keeps every bill', async () => {
+  await site.useOffice(({ register }) =>
+    register.transact(() => {
+      for (const [index, id] of POINTS.entries()) {
+        const member = addMember(register, { name: `Member ${index + 1}` }).id;
+        savePoint(register, { id, member, direction: findDirection(id) });
+      }
+    }),
+  );
+  await closeDay('2025-03-03');
+  const earlier = await readBills(1);
+  assert.match(await promote('--yes'), /need 3 full nodes, not 0/);
+  for (const [index, name] of NAMES.entries()) await startNeighbour(name, index);
+  assert.match(await promote(), /Machine B \(machine-\d\).*nothing was changed/s);
+  assert.match(await promote('--yes'), /now has four validators/);
+  await waitUntil('four validate', async () => (await listMachines()).every((m) => m.isValidator));
+  const [, first] = await listMachines();
+  const removal = site.call('neighbours_remove', { account: first?.account ?? '' });
+  await assert.rejects(removal, { code: 'NOT_ALLOWED' });
+
+  const neighbour = openClient({ config: join(findPath('node0'), 'node.toml') });
+  const findMissing = async () =>
+    (await neighbour.call('node_why', {})).causes.find(({ code }) => code === 'missing')?.detail;
+  await waitUntil('nobody is missing', async () => (await findMissing()) === undefined);
+  assert.equal((await neighbour.call('node_peers', {})).peers.length, 1);
+  // A node that never saw its promotion would take its sign-state for lost (consensus 8.3).
+  const { height } = await site.useOffice(({ client }) => client.call('node_status', {}));
+  const third = openClient({ config: join(findPath('node2'), 'node.toml') });
+  await waitUntil(
+    'the third has the blocks',
+    async () => BigInt((await third.call('node_status', {})).height.final) >= BigInt(height.final),
+  );
+  nodes[2]?.kill('SIGKILL');
+  await waitUntil('one is missing', async () => (await findMissing()) !== undefined);
+  await closeDay('2025-03-04');
+
+  const genesis = ownGenesisOf({ dir: site.dir }).statement;
+  const bills = [...earlier, ...(await readBills(1)), ...(await readBills(2))];
+  assert.equal(bills.length, 6);
+  for (const text of bills)
+    assert.deepEqual(verifyBill(findBill(text) ?? assert.fail(), genesis).faults, []);
+});
+
+test('the explorer finds the promotion, and shows who signed a block by name', async () => {
+  const { rows } = await site.call('explorer_blocks', {});
+  const findBlock = (kind: string) => {
+    const { height } = rows.find(({ kinds }) => kinds.includes(kind)) ?? assert.fail(kind);
+    return site.call('explorer_block', { height: String(height) });
+  };
+  const search = (text: string) => site.call('explorer_search', { text });
+  const block = await findBlock('sharingRun');
+  const signers = block.draw.filter(({ hasSigned }) => hasSigned).map(({ party }) => party.name);
+  assert.deepEqual(signers.sort(), [NAMES[0], NAMES[1], 'centre']);
+  assert.deepEqual(new Set(block.draw.map(({ weightPpm }) => weightPpm)), new Set([250_000]));
+  const match = { kind: 'block', id: String(block.height), name: '' };
+  assert.deepEqual(await search(block.hashes.block.toUpperCase()), [match]);
+  assert.deepEqual((await search(`#${block.height}`))[0], match);
+
+  const { id } = (await findBlock('promote')).transactions.at(-1) ?? assert.fail();
+  assert.deepEqual(await search(id), [{ kind: 'transaction', id, name: '' }]);
+  const { subjects } = await site.call('explorer_transaction', { id });
+  assert.deepEqual(
+    subjects.map(({ name }) => name),
+    NAMES,
+  );
+  const [found] = await search('machine b');
+  const { party } = await site.call('explorer_account', { account: found?.id ?? '' });
+  assert.deepEqual([party.name, party.role], ['Machine B', 'full']);
+  assert.deepEqual(
+    (await search('member 2')).map(({ kind }) => kind),
+    ['member'],
+  );
+  assert.deepEqual(await search('0'.repeat(64)), []);
+  await assert.rejects(site.call('explorer_block', { height: '999999' }), { code: 'NOT_FOUND' });
+});
+
+test('a centre that is restored beside three validators goes on billing', async () => {
+  const { folder, backups } = await site.useOffice(listBackups);
+  const [file, dir] = [join(folder, backups[0]?.name ?? ''), findPath('restored')];
+  await site.halt('SIGKILL');
+  // Only the neighbours have the run of 4 March, and they answer after its close has begun.
+  for (const node of nodes) node.kill('SIGSTOP');
+  const third = startBusbar(['start', '--dir', findPath('node2')]);
+  const centre = await startSetUp(['--restore', file, '--dir', dir, '--old-machine-off']);
+  // It has not waited for neighbours, so the backup was made after the promotion.
+  assert.doesNotMatch(centre.output.err, /Waiting up to/);
+  assert.equal(centre.report.validators, 4);
+  void setTimeout(2000).then(() => nodes.map((node) => node.kill('SIGCONT')));
+  // The centre votes again after a few more blocks.
+  let day = 4;
+  const closeNextDay = () => closeDay(`2025-03-${String(day++).padStart(2, '0')}`, dir);
+  const client = openClient({ dir });
+  do await closeNextDay();
+  while ((await client.call('node_status', {})).degraded.includes('SIGN_STATE'));
+  await third.stop('SIGKILL');
+  await closeNextDay();
+  await centre.stop('SIGKILL');
+  assert.match(centre.output.err, /"level":"warn"/);
+  assert.deepEqual(JSON.parse(centre.output.out), centre.report);
+});

@@ -1,0 +1,200 @@
+// Collects the values and notes of one file, and turns them into sorted series without overlaps.
+// Values are kept in typed arrays: as objects, a month of 500 points would take 300 MB.
+import { ProtocolError } from '../../../core/src/errors.js';
+import { MAX_INTERVAL_VALUES } from '../../../core/src/limits.js';
+import { DAY_MS } from '../../../core/src/time.js';
+import { type Calendar, zoneOf } from '../table/calendar.js';
+import type { IntervalFile, IntervalSeries, IntervalValue, Quality } from './series.js';
+
+export type SeriesKey = Omit<IntervalSeries, 'values'>;
+export type FileContent = Pick<IntervalFile, 'format' | 'series' | 'notes' | 'timeZone'>;
+
+/** From the best to the worst. */
+const QUALITIES: readonly Quality[] = ['measured', 'substitute', 'provisional'];
+/** How many values of a file stay expanded into objects. */
+const CACHED_VALUES = 10_000;
+const LAST_START_MS = Date.UTC(2200, 0, 1);
+
+/** A zone is slow to create, and a folder may hold thousands of files. */
+const zones = new Map<string, Calendar>();
+
+export const pickWorseQuality = (a: Quality, b: Quality): Quality =>
+  QUALITIES.indexOf(a) > QUALITIES.indexOf(b) ? a : b;
+
+/** The values of one series, in the order in which they were added. */
+export class ValueList {
+  readonly #check: (value: IntervalValue) => void;
+  #length = 0;
+  /** For each value, its start, and four times its duration plus the index of its quality. */
+  #times = new Float64Array(16);
+  #energies = new BigInt64Array(8);
+
+  constructor(check: (value: IntervalValue) => void) {
+    this.#check = check;
+  }
+
+  get length(): number {
+    return this.#length;
+  }
+
+  add(value: IntervalValue): void {
+    this.#check(value);
+    if (this.#length === this.#energies.length) this.#grow();
+    const index = this.#length++;
+    this.#times[2 * index] = value.startMs;
+    this.#times[2 * index + 1] = value.durationMs * 4 + QUALITIES.indexOf(value.quality);
+    this.#energies[index] = value.microKwh;
+  }
+
+  #grow(): void {
+    const capacity = Math.ceil(this.#length * 1.5);
+    const times = new Float64Array(2 * capacity);
+    const energies = new BigInt64Array(capacity);
+    times.set(this.#times);
+    energies.set(this.#energies);
+    this.#times = times;
+    this.#energies = energies;
+  }
+
+  expand(): IntervalValue[] {
+    const values: IntervalValue[] = [];
+    for (let index = 0; index < this.#length; index++) {
+      const packed = this.#times[2 * index + 1] as number;
+      values.push({
+        startMs: this.#times[2 * index] as number,
+        durationMs: Math.floor(packed / 4),
+        microKwh: this.#energies[index] as bigint,
+        quality: QUALITIES[packed % 4] as Quality,
+      });
+    }
+    return values;
+  }
+
+  /** Whether each value begins at or after the end of the one before. */
+  isOrdered(): boolean {
+    const times = this.#times;
+    for (let at = 2; at < 2 * this.#length; at += 2) {
+      const endMs = (times[at - 2] as number) + Math.floor((times[at - 1] as number) / 4);
+      if ((times[at] as number) < endMs) return false;
+    }
+    return true;
+  }
+}
+
+export class Collector {
+  readonly file: string;
+  /** The line that is being read, for messages; 0 where the format has no lines. */
+  line = 0;
+  /** That of the first number; a second mark would be a thousands separator. */
+  decimalMark: string | undefined;
+  readonly #series = new Map<string, { readonly key: SeriesKey; readonly list: ValueList }>();
+  readonly #notes = new Set<string>();
+  #count = 0;
+  #timeZone: string | undefined;
+
+  constructor(file: string) {
+    this.file = file;
+  }
+
+  refuse(why: string, code: 'FILE_FORMAT' | 'TOO_LARGE' = 'FILE_FORMAT'): never {
+    const { file, line } = this;
+    if (line === 0) throw new ProtocolError(code, `${file}: ${why}`, { file });
+    throw new ProtocolError(code, `${file}:${line}: ${why}`, { file, line });
+  }
+
+  /** The same sentence is kept once. */
+  note(sentence: string): void {
+    this.#notes.add(sentence);
+  }
+
+  /** Records the time zone of the country that the format belongs to. */
+  useZone(name: string): Calendar {
+    this.#timeZone = name;
+    const zone = zones.get(name) ?? zoneOf(name);
+    zones.set(name, zone);
+    return zone;
+  }
+
+  /** A list that belongs to no series yet. */
+  createList(): ValueList {
+    return new ValueList(({ startMs, durationMs }) => {
+      if (!(startMs >= 0 && startMs < LAST_START_MS))
+        this.refuse('a time lies outside the years 1970 to 2199');
+      if (!(Number.isInteger(durationMs) && durationMs > 0 && durationMs <= 400 * DAY_MS))
+        this.refuse(`the interval at ${new Date(startMs).toISOString()} has an invalid length`);
+      if (++this.#count > MAX_INTERVAL_VALUES) {
+        const why = `more than ${MAX_INTERVAL_VALUES} values (MAX_INTERVAL_VALUES); split the file`;
+        this.refuse(why, 'TOO_LARGE');
+      }
+    });
+  }
+
+  /** The list of a series, which is created on first use. */
+  openSeries(key: SeriesKey): ValueList {
+    if (key.point === '') this.refuse('the metering point is missing');
+    const id = `${key.direction} ${key.quantity} ${key.versionMs} ${key.point}`;
+    const series = this.#series.get(id) ?? { key, list: this.createList() };
+    this.#series.set(id, series);
+    return series.list;
+  }
+
+  /** Throws FILE_FORMAT if values contradict each other, or if there are none. */
+  finish(format: string): FileContent {
+    this.line = 0;
+    const expand = createExpander();
+    const series: IntervalSeries[] = [];
+    for (const { key, list } of this.#series.values()) {
+      if (list.length === 0) continue;
+      const ordered = list.isOrdered() ? list : this.#sort(key, list);
+      series.push({
+        ...key,
+        get values() {
+          return expand(ordered);
+        },
+      });
+    }
+    const notes = [...this.#notes];
+    if (series.length === 0)
+      this.refuse([`${format} without energy values`, ...notes.slice(0, 3)].join('; '));
+    return { format, series, notes, timeZone: this.#timeZone };
+  }
+
+  #sort({ point, direction }: SeriesKey, list: ValueList): ValueList {
+    const sorted = new ValueList(() => {});
+    let last: IntervalValue | undefined;
+    for (const value of list.expand().sort((a, b) => a.startMs - b.startMs)) {
+      if (last === undefined || value.startMs >= last.startMs + last.durationMs) sorted.add(value);
+      else if (isSameValue(last, value)) this.note('repeated values were counted once');
+      else {
+        const time = new Date(value.startMs).toISOString();
+        this.refuse(`${point} has two different values of ${direction} for ${time}; keep one`);
+      }
+      last = value;
+    }
+    return sorted;
+  }
+}
+
+const isSameValue = (a: IntervalValue, b: IntervalValue): boolean =>
+  a.startMs === b.startMs &&
+  a.durationMs === b.durationMs &&
+  a.microKwh === b.microKwh &&
+  a.quality === b.quality;
+
+function createExpander(): (list: ValueList) => readonly IntervalValue[] {
+  const cache = new Map<ValueList, readonly IntervalValue[]>();
+  let cached = 0;
+  return (list) => {
+    const known = cache.get(list);
+    if (known !== undefined) return known;
+    for (const oldest of cache.keys()) {
+      if (cached <= CACHED_VALUES || cache.size < 4) break;
+      cache.delete(oldest);
+      cached -= oldest.length;
+    }
+    const values = list.expand();
+    cache.set(list, values);
+    cached += values.length;
+    return values;
+  };
+}

@@ -1,0 +1,177 @@
+// Busbar's own table: `ts,point,direction,kwh`, with the optional columns `quality`, `version`,
+// `quantity` and `minutes` (docs/operators/meter-data.md).
+import { MINUTE_MS } from '../../../core/src/time.js';
+import type { Direction } from '../../../market/src/sharing/model.js';
+import { AS_WRITTEN, type Calendar, zoneOf } from '../table/calendar.js';
+import type { DataOptions } from '../portal/options.js';
+import type { Row } from '../table/table.js';
+import type { Collector, SeriesKey, ValueList } from './collector.js';
+import {
+  createStampParser,
+  detach,
+  LocalClock,
+  parseEnergy,
+  parseVersion,
+  quote,
+} from './fields.js';
+import type { Quality, Quantity } from './series.js';
+import type { Table } from './table.js';
+
+const REQUIRED = ['ts', 'point', 'direction', 'kwh'];
+const COLUMNS = [...REQUIRED, 'quality', 'version', 'quantity', 'minutes'];
+const DIRECTIONS = new Map<string, Direction>([
+  ['consumption', 'consumption'],
+  ['import', 'consumption'],
+  ['generation', 'generation'],
+  ['export', 'generation'],
+]);
+const QUALITIES = new Map<string, Quality>([
+  ['measured', 'measured'],
+  ['substitute', 'substitute'],
+  ['provisional', 'provisional'],
+  ['l1', 'measured'],
+  ['l2', 'substitute'],
+  ['l3', 'provisional'],
+]);
+const QUANTITIES = new Map<string, Quantity>([
+  ['metered', 'metered'],
+  ['shared', 'shared'],
+  ['surplus', 'surplus'],
+]);
+const QUARTER_MS = 15 * MINUTE_MS;
+/** Stands for a length that the file does not state, until all rows are read. */
+const UNSTATED_MS = 1;
+
+interface Draft {
+  readonly key: SeriesKey;
+  readonly list: ValueList;
+  readonly clock: LocalClock;
+}
+
+const isHeader = ({ cells }: Row): boolean =>
+  REQUIRED.every((name) => cells.some((cell) => cell.toLowerCase() === name));
+
+export const isPlainTable = ({ head }: Table): boolean => head.some(isHeader);
+
+export function readPlainTable(into: Collector, table: Table, options: DataOptions): void {
+  const header = table.head.find(isHeader) as Row;
+  const columns = findColumns(into, header);
+  const zone = options.timezone === undefined ? AS_WRITTEN : zoneOf(options.timezone);
+  const parseStamp = createStampParser(into, options.dates);
+  const drafts = new Map<string, Draft>();
+  let lastRow = header;
+  table.visitRows((row) => {
+    if (row.line <= header.line || row.cells.join() === header.cells.join()) return;
+    into.line = row.line;
+    lastRow = row;
+    if (row.cells.slice(header.cells.length).some((cell) => cell !== ''))
+      into.refuse('the row has more cells than the header; put a decimal comma in quotes');
+    const [ts = '', point = '', direction = '', kwh, quality, version, quantity, minutes] =
+      columns.map((column) => row.cells[column]);
+    const id = `${direction}\n${quantity}\n${version}\n${point}`;
+    const draft = drafts.get(id) ?? {
+      key: {
+        point: parsePoint(into, point),
+        direction: parseWord(into, direction, DIRECTIONS),
+        quantity: parseWord(into, quantity || 'metered', QUANTITIES),
+        versionMs: parseVersionCell(into, version, zone),
+      },
+      list: into.createList(),
+      clock: new LocalClock(into, zone, options.stamps),
+    };
+    drafts.set(id, draft);
+    const { localMs, offsetMs } = parseStamp(ts);
+    if (offsetMs === undefined && zone === AS_WRITTEN)
+      into.note('times without an offset were read as UTC; --timezone names another zone');
+    const startMs = offsetMs === undefined ? draft.clock.resolve(localMs) : localMs - offsetMs;
+    if (!kwh) return into.note(`${point}: rows without a value were left as gaps`);
+    draft.list.add({
+      startMs,
+      durationMs: minutes ? Number(minutes) * MINUTE_MS : UNSTATED_MS,
+      microKwh: parseEnergy(into, kwh),
+      quality: parseWord(into, quality || 'measured', QUALITIES),
+    });
+  });
+  if (table.isUnterminated && lastRow.cells.length < header.cells.length)
+    into.refuse('the last row is incomplete; the file may be cut off');
+  if (table.isUnterminated) into.note('the last line has no line break; check that it is complete');
+  into.line = 0;
+  addDrafts(into, [...drafts.values()], options.stamps === 'end');
+}
+
+/** The positions of `COLUMNS` in the header; -1 for those that it lacks. */
+function findColumns(into: Collector, header: Row): number[] {
+  const names = header.cells.map((cell) => cell.toLowerCase());
+  into.line = header.line;
+  for (const [index, name] of names.entries()) {
+    if (name === '') continue;
+    if (names.indexOf(name) !== index) into.refuse(`the column ${quote(name)} appears twice`);
+    if (!COLUMNS.includes(name)) into.note(`the column ${quote(name)} was left out`);
+  }
+  return COLUMNS.map((name) => names.indexOf(name));
+}
+
+function parseWord<T>(into: Collector, text: string, words: ReadonlyMap<string, T>): T {
+  const word = words.get(text.toLowerCase());
+  return word ?? into.refuse(`${quote(text)} is not one of ${[...words.keys()].join(', ')}`);
+}
+
+function parsePoint(into: Collector, text: string): string {
+  if (text === '') into.refuse('the metering point is missing');
+  if (/^\d[.,]\d+E\+\d+$/i.test(text))
+    into.refuse(`a spreadsheet has shortened the metering point to ${text}; format it as text`);
+  const point = detach(text).normalize().replace(/\s+/g, ' ');
+  if (/\p{Cc}/u.test(point)) into.refuse('the metering point contains a control character');
+  return point;
+}
+
+/** A small whole number counts as that many milliseconds, so that 2 replaces 1. */
+const parseVersionCell = (
+  into: Collector,
+  text: string | undefined,
+  zone: Calendar,
+): number | undefined =>
+  /^\d{1,6}$/.test(text ?? '') ? Number(text) : parseVersion(into, text, zone);
+
+function addDrafts(into: Collector, drafts: readonly Draft[], isStampedAtEnd: boolean): void {
+  const byPoint = new Map<string, Draft[]>();
+  for (const draft of drafts) {
+    const id = `${draft.key.direction} ${draft.key.point}`;
+    const group = byPoint.get(id) ?? [];
+    byPoint.set(id, group);
+    group.push(draft);
+  }
+  for (const group of byPoint.values()) {
+    const expanded = group.map(({ key, list }) => ({ key, values: list.expand() }));
+    const unstated = expanded.flatMap(({ values }) =>
+      values.filter(({ durationMs }) => durationMs === UNSTATED_MS).map(({ startMs }) => startMs),
+    );
+    const stepMs = unstated.length === 0 ? QUARTER_MS : inferStep(into, unstated);
+    for (const { key, values } of expanded) {
+      const series = into.openSeries(key);
+      for (const { startMs: stampMs, durationMs: statedMs, microKwh, quality } of values) {
+        const durationMs = statedMs === UNSTATED_MS ? stepMs : statedMs;
+        const startMs = isStampedAtEnd ? stampMs - durationMs : stampMs;
+        series.add({ startMs, durationMs, microKwh, quality });
+      }
+    }
+  }
+}
+
+/**
+ * The shortest distance between the times of a point. A few scattered rows, as in a file of
+ * corrections, say nothing about it, and count as quarter hours.
+ */
+function inferStep(into: Collector, times: readonly number[]): number {
+  const sorted = [...new Set(times)].sort((a, b) => a - b);
+  const steps = sorted.slice(1).map((ms, index) => ms - (sorted[index] as number));
+  const shortest = steps.reduce((a, b) => Math.min(a, b), Number.POSITIVE_INFINITY);
+  if (shortest === QUARTER_MS) return QUARTER_MS;
+  const count = steps.filter((step) => step === shortest).length;
+  const isRegular = count >= 3 && count * 2 > steps.length && shortest <= 60 * MINUTE_MS;
+  const stepMs = shortest < QUARTER_MS || isRegular ? shortest : QUARTER_MS;
+  if (steps.some((step) => step % stepMs !== 0))
+    into.refuse('the times of a point are not evenly spaced; add a column "minutes"');
+  into.note(`intervals were read as ${stepMs / MINUTE_MS} minutes; a column "minutes" can say so`);
+  return stepMs;
+}

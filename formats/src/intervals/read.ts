@@ -1,0 +1,154 @@
+// The one reader of interval data (docs/operators/meter-data.md): walks files, folders and ZIP
+// files, and yields the series of each file in turn.
+import { readdirSync, realpathSync, type Stats, statSync } from 'node:fs';
+import { basename, join } from 'node:path';
+import { ProtocolError } from '../../../core/src/errors.js';
+import {
+  MAX_ARCHIVE_DEPTH,
+  MAX_INFLATED_BYTES,
+  MAX_INTERVAL_FILE_BYTES,
+  MAX_INTERVAL_FILES,
+} from '../../../core/src/limits.js';
+import type { DataOptions } from '../portal/options.js';
+import { readBytes } from '../files/read.js';
+import { readOtherTable } from './otherTable.js';
+import { readKnownFormat } from './recognise.js';
+import type { IntervalFile } from './series.js';
+import { isWorkbook } from '../table/xlsx.js';
+import { isZip, listZipEntries } from '../table/zip.js';
+
+export interface ReadOptions extends DataOptions {
+  /** Called for each file that cannot be read, in place of throwing its error. */
+  readonly onSkipped?: (name: string, error: ProtocolError) => void;
+}
+
+/** A file that has been found, but not yet loaded. */
+interface Source {
+  readonly name: string;
+  load(): Uint8Array;
+}
+
+/** What an archive and those inside it have used of the limits. */
+interface Budget {
+  entries: number;
+  bytes: number;
+}
+
+/** What operating systems and office programs leave beside people's files. */
+const SYSTEM_FILE = /^(\.DS_Store|\._.*|\.~lock\..*|~\$.*|Thumbs\.db|desktop\.ini|\.git)$/i;
+
+/**
+ * Lazy: one file is in memory at a time. Folders and archives are read in the order of their names.
+ * Throws NOT_FOUND, FILE_FORMAT, TOO_LARGE, USAGE.
+ */
+export function* readIntervalFiles(
+  paths: readonly string[],
+  options: ReadOptions = {},
+): Iterable<IntervalFile> {
+  for (const path of paths) {
+    const sources: Source[] = [];
+    listSources(path, sources, new Set());
+    if (sources.length === 0)
+      skip(path, new ProtocolError('NOT_FOUND', `${path}: the folder has no files`), options);
+    for (const source of sources) yield* readSource(source, options, 0, { entries: 0, bytes: 0 });
+  }
+}
+
+function listSources(path: string, sources: Source[], visited: Set<string>): void {
+  const addFailure = (code: 'NOT_FOUND' | 'FILE_FORMAT' | 'TOO_LARGE', why: string): void => {
+    sources.push({ name: path, load: () => refuse(code, path, why) });
+  };
+  let stats: Stats;
+  let names: string[] = [];
+  try {
+    stats = statSync(path);
+    if (stats.isDirectory() && !visited.has(realpathSync(path))) {
+      visited.add(realpathSync(path));
+      names = readdirSync(path).filter((name) => !SYSTEM_FILE.test(name));
+    }
+  } catch (error) {
+    const { code } = error as NodeJS.ErrnoException;
+    if (code === 'ENOENT') addFailure('NOT_FOUND', 'no such file or folder to read data from');
+    else addFailure('FILE_FORMAT', `cannot be read (${code})`);
+    return;
+  }
+  if (sources.length + names.length > MAX_INTERVAL_FILES)
+    refuse('TOO_LARGE', path, `more than ${MAX_INTERVAL_FILES} files (MAX_INTERVAL_FILES)`);
+  if (stats.isDirectory())
+    for (const name of names.sort()) listSources(join(path, name), sources, visited);
+  else if (!stats.isFile() && visited.size > 0) addFailure('FILE_FORMAT', 'not a regular file');
+  else if (stats.size > MAX_INTERVAL_FILE_BYTES) addFailure('TOO_LARGE', TOO_LONG);
+  else sources.push({ name: path, load: () => readBytes(path, MAX_INTERVAL_FILE_BYTES) });
+}
+
+const TOO_LONG =
+  `larger than ${MAX_INTERVAL_FILE_BYTES} bytes (MAX_INTERVAL_FILE_BYTES); ` +
+  'export a shorter period';
+
+function* readSource(
+  { name, load }: Source,
+  options: ReadOptions,
+  depth: number,
+  budget: Budget,
+): Generator<IntervalFile> {
+  let file: IntervalFile | undefined;
+  let members: readonly Source[] = [];
+  try {
+    const bytes = load();
+    if (isZip(bytes) && !isWorkbook(name, bytes)) {
+      if (depth === MAX_ARCHIVE_DEPTH)
+        refuse('TOO_LARGE', name, `archives nested more than ${depth} deep (MAX_ARCHIVE_DEPTH)`);
+      members = listMembers(name, bytes, budget);
+    } else file = readIntervalBytes(name, bytes, options);
+  } catch (error) {
+    skip(name, error, options);
+  }
+  if (file !== undefined) yield file;
+  for (const member of members) yield* readSource(member, options, depth + 1, budget);
+}
+
+function listMembers(archive: string, bytes: Uint8Array, budget: Budget): Source[] {
+  const entries = listZipEntries(archive, bytes).filter(
+    ({ name }) => !SYSTEM_FILE.test(basename(name)),
+  );
+  if (entries.length === 0) refuse('FILE_FORMAT', archive, 'the archive has no files');
+  if (entries.some(({ name }) => name === 'mimetype' || name === '[Content_Types].xml'))
+    refuse('FILE_FORMAT', archive, 'this office document is no XLSX file; save it as XLSX or CSV');
+  budget.entries += entries.length;
+  budget.bytes += entries.reduce((sum, { size }) => sum + size, 0);
+  if (budget.entries > MAX_INTERVAL_FILES)
+    refuse('TOO_LARGE', archive, `more than ${MAX_INTERVAL_FILES} files (MAX_INTERVAL_FILES)`);
+  if (budget.bytes > MAX_INFLATED_BYTES) {
+    const why = `unpacks to more than ${MAX_INFLATED_BYTES} bytes (MAX_INFLATED_BYTES)`;
+    refuse('TOO_LARGE', archive, `${why}; unpack it first`);
+  }
+  return entries
+    .sort((a, b) => Number(a.name > b.name) - Number(a.name < b.name))
+    .map((entry) => {
+      const name = `${archive}/${entry.name}`;
+      const load = (): Uint8Array =>
+        entry.size > MAX_INTERVAL_FILE_BYTES
+          ? refuse('TOO_LARGE', name, TOO_LONG)
+          : Buffer.concat([...entry.inflate()]);
+      return { name, load };
+    });
+}
+
+/** One file that is no archive. */
+export function readIntervalBytes(
+  name: string,
+  bytes: Uint8Array,
+  options: DataOptions,
+): IntervalFile {
+  const content = readKnownFormat(name, bytes, options) ?? readOtherTable(name, bytes, options);
+  return { name, bytes, ...content };
+}
+
+function skip(name: string, error: unknown, { onSkipped }: ReadOptions): void {
+  if (onSkipped === undefined || !(error instanceof ProtocolError)) throw error;
+  onSkipped(name, error);
+}
+
+function refuse(code: 'NOT_FOUND' | 'FILE_FORMAT' | 'TOO_LARGE', file: string, why: string): never {
+  throw new ProtocolError(code, `${file}: ${why}`, { file });
+}

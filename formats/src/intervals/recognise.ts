@@ -1,0 +1,137 @@
+// Recognises the format of one file by its content, and hands it to that format's reader.
+import { ProtocolError } from '../../../core/src/errors.js';
+import type { DataOptions } from '../portal/options.js';
+import { decodeText } from '../table/text.js';
+import { Collector, type FileContent } from './collector.js';
+import { isDatadis, readDatadis } from './datadis.js';
+import { isEdaReport, readEdaReport } from './edaReport.js';
+import { readEdaXml } from './edaXml.js';
+import { isEnedis, readEnedis } from './enedis.js';
+import { quote } from './fields.js';
+import { isFluvius, readFluvius } from './fluvius.js';
+import { isGreenButton, readGreenButton } from './greenButton.js';
+import { parseJson } from './json.js';
+import { isEdifact, readMscons } from './mscons.js';
+import { isNem12, readNem12 } from './nem12.js';
+import { isPlainTable, readPlainTable } from './plain.js';
+import { isSdat, readSdatBlock } from './sdat.js';
+import { createSheetTable, listCsvTables, splitText, type Table } from './table.js';
+import { openWorkbook, type Sheet } from '../table/xlsx.js';
+import { parseXml } from '../table/xml.js';
+import { isZip } from '../table/zip.js';
+
+interface Format<Input> {
+  readonly name: string;
+  matches(input: Input): boolean;
+  read(into: Collector, input: Input, options: DataOptions): void;
+}
+
+const EDA_SHEET = 'Energiedaten';
+const TABLE_FORMATS: readonly Format<Table>[] = [
+  { name: 'EDA report', matches: isEdaReport, read: readEdaReport },
+  { name: 'NEM12', matches: isNem12, read: readNem12 },
+  { name: 'plain table', matches: isPlainTable, read: readPlainTable },
+];
+const JSON_FORMATS: readonly Format<unknown>[] = [
+  { name: 'Enedis', matches: isEnedis, read: readEnedis },
+  { name: 'Datadis', matches: isDatadis, read: readDatadis },
+  { name: 'Fluvius', matches: isFluvius, read: readFluvius },
+];
+
+/**
+ * The series of a file in a DSO's format or the plain one; undefined for any other table. `bytes`
+ * are text or a workbook. Throws FILE_FORMAT, TOO_LARGE.
+ */
+export function readKnownFormat(
+  file: string,
+  bytes: Uint8Array,
+  options: DataOptions,
+): FileContent | undefined {
+  if (isZip(bytes)) return readWorkbook(file, openWorkbook(file, bytes), options);
+  const into = new Collector(file);
+  const format = readText(into, bytes, options);
+  return format === undefined ? undefined : into.finish(format);
+}
+
+/** Where edited copies contradict the EDA portal's own sheet, only that sheet is read. */
+function readWorkbook(
+  file: string,
+  sheets: readonly Sheet[],
+  options: DataOptions,
+): FileContent | undefined {
+  const into = new Collector(file);
+  const format = readSheets(into, sheets, options);
+  if (format === undefined) return undefined;
+  try {
+    return into.finish(format);
+  } catch (error) {
+    const own = sheets.filter(({ name }) => name === EDA_SHEET);
+    const hasCopies = sheets.some(({ name }) => name !== EDA_SHEET && name.startsWith(EDA_SHEET));
+    if (!(error instanceof ProtocolError) || own.length === 0 || !hasCopies) throw error;
+    const alone = new Collector(file);
+    alone.note(`the sheets contradict each other, so only ${quote(EDA_SHEET)} was read`);
+    return alone.finish(readSheets(alone, own, options) ?? format);
+  }
+}
+
+/** This function and those below return the name of the format that they have read. */
+function readSheets(
+  into: Collector,
+  sheets: readonly Sheet[],
+  options: DataOptions,
+): string | undefined {
+  let name: string | undefined;
+  for (const sheet of sheets) {
+    const table = createSheetTable(sheet);
+    const format = TABLE_FORMATS.find(({ matches }) => matches(table));
+    format?.read(into, table, options);
+    name ??= format?.name;
+    if (format === undefined && table.head.length > 0)
+      into.note(`the sheet ${quote(sheet.name)} was left out`);
+  }
+  return name;
+}
+
+function readText(into: Collector, bytes: Uint8Array, options: DataOptions): string | undefined {
+  const [first = bytes, ...rest] = splitText(bytes);
+  const { text } = decodeText(first, into.file);
+  const decodeAll = (): string => (rest.length === 0 ? text : decodeText(bytes, into.file).text);
+  if (/^\s*<[?!\w]/.test(text)) return readXml(into, decodeAll());
+  if (/^\s*(\{\s*["}]|\[\s*[{\]])/.test(text)) return readJson(into, decodeAll(), options);
+  if (isEdifact(text)) {
+    readMscons(into, decodeAll());
+    return 'MSCONS';
+  }
+  for (const table of listCsvTables(into.file, text, rest)) {
+    const format = TABLE_FORMATS.find(({ matches }) => matches(table));
+    if (format === undefined) continue;
+    format.read(into, table, options);
+    return format.name;
+  }
+  return undefined;
+}
+
+function readXml(into: Collector, text: string): string {
+  const root = parseXml(into.file, text, (element, [top]) => {
+    if (element.name !== 'MeteringData' || top === undefined || !isSdat(top)) return false;
+    readSdatBlock(into, element, top);
+    return true;
+  });
+  if (isSdat(root)) return 'SDAT-CH E66';
+  if (root.name === 'ConsumptionRecord') {
+    readEdaXml(into, root);
+    return 'EDA XML';
+  }
+  if (!isGreenButton(root))
+    into.refuse(`XML with the root ${quote(root.name)} is not EDA, SDAT-CH E66 or Green Button`);
+  readGreenButton(into, root);
+  return 'Green Button';
+}
+
+function readJson(into: Collector, text: string, options: DataOptions): string {
+  const json = parseJson(into, text);
+  const format = JSON_FORMATS.find(({ matches }) => matches(json));
+  if (format === undefined) into.refuse('this JSON holds no data of Enedis, Datadis or Fluvius');
+  format.read(into, json, options);
+  return format.name;
+}

@@ -1,0 +1,47 @@
+// Interval data as every reader yields it, whatever the format of the file.
+import type { Direction } from '../../../market/src/sharing/model.js';
+import type { Series, TableHome } from '../portal/series.js';
+
+/** `substitute` is an estimate that the DSO has made final; `provisional` may still be replaced. */
+export type Quality = 'measured' | 'substitute' | 'provisional';
+
+/**
+ * `metered` is all energy at the point. `shared` is the part that the DSO booked for the community,
+ * and `surplus` the part of a generation that the community did not take.
+ */
+export type Quantity = 'metered' | 'shared' | 'surplus';
+
+export interface IntervalValue {
+  /** Milliseconds since 1970, UTC. */
+  readonly startMs: number;
+  readonly durationMs: number;
+  /** In 10^-6 kWh; never negative. */
+  readonly microKwh: bigint;
+  readonly quality: Quality;
+}
+
+export interface IntervalSeries {
+  /** The metering point as the file prints it, or the household's name where it has no number. */
+  readonly point: string;
+  readonly direction: Direction;
+  readonly quantity: Quantity;
+  /** When the file says that it was made, in ms since 1970; a later version replaces an earlier. */
+  readonly versionMs: number | undefined;
+  /** Sorted by start, without overlaps; gaps are allowed. */
+  readonly values: readonly IntervalValue[];
+}
+
+export interface IntervalFile {
+  /** The path; for a member of a ZIP file, the path of the archive and the name inside it. */
+  readonly name: string;
+  /** The format that was recognised, for people. */
+  readonly format: string;
+  readonly bytes: Uint8Array;
+  readonly series: readonly IntervalSeries[];
+  /** What was left out or assumed, one sentence each. */
+  readonly notes: readonly string[];
+  /** The IANA zone of the market that the format belongs to, where it has one. */
+  readonly timeZone?: string | undefined;
+  /** Only for a table that `readTableSeries` read: its homes, with empty cells and all decimals. */
+  readonly table?: Series<TableHome> | undefined;
+}

@@ -1,0 +1,142 @@
+// Finds the row with the names of a table's columns, below any titles.
+import { ProtocolError } from '../../../core/src/errors.js';
+import { type ColumnName, type Role, readName, type Unit, unitOf } from './names.js';
+import type { Columns } from './options.js';
+import { isNothing, isNumber } from '../table/quantity.js';
+import { isDated, readStamp } from '../table/stamp.js';
+import { type CsvText, firstRows, isEmpty, type Row, SEPARATORS } from '../table/table.js';
+
+const TITLE_ROWS = 60;
+const LOOK_AHEAD = 4;
+
+export interface Head {
+  readonly csv: CsvText;
+  readonly titles: readonly Row[];
+  readonly names: readonly ColumnName[];
+  readonly units: readonly (Unit | undefined)[];
+  /** The first rows of data. */
+  readonly data: readonly Row[];
+  /** The columns of a table with longer intervals that stands beside the one that is read. */
+  readonly beside: ReadonlySet<number>;
+}
+
+/** In the order in which they are preferred as the time of a row. */
+export const TIME_ROLES: readonly (Role | undefined)[] = [
+  'stamp',
+  'start',
+  'date',
+  'time',
+  undefined,
+  'end',
+];
+
+export const isTime = (role: Role | undefined): boolean =>
+  role !== undefined && TIME_ROLES.includes(role);
+
+/** Throws FILE_FORMAT. */
+export function findHead(file: string, text: string, columns: Columns): Head {
+  let best: Head | undefined;
+  for (const separator of SEPARATORS) {
+    const head = chooseHead(listHeads({ file, text, separator }, columns));
+    if (head !== undefined && head.names.length > (best?.names.length ?? 1)) best = head;
+  }
+  if (best === undefined) return refuseFile({ file, text, separator: ',' }, columns);
+  return { ...best, beside: findCoarserColumns(best) };
+}
+
+/** Says what the file looks like in place of what is wanted. */
+function refuseFile(csv: CsvText, columns: Columns): never {
+  const { file } = csv;
+  const first = firstRows(csv, TITLE_ROWS).find((row) => !isEmpty(row));
+  const isCount = csv.text.match(/^["']?[2-6][0-9]{4}(\.[0-9]+)?["']?[,;\t]/m) !== null;
+  const missing = [...columns.values()].find((name) => !csv.text.includes(name));
+  const why =
+    first === undefined
+      ? 'the file is empty'
+      : missing !== undefined
+        ? `--columns: there is no column "${missing}"`
+        : !/\n[^\n]*[0-9]/.test(csv.text.trim())
+          ? 'column names without any rows below them'
+          : isCount
+            ? 'times are Excel day numbers: format the column as date and time, and save again'
+            : 'no header row followed by rows with a date and numbers; the file begins with ' +
+              `"${first.cells.join(',').slice(0, 60)}"`;
+  const line = first?.line ?? 1;
+  throw new ProtocolError('FILE_FORMAT', `${file}:${line}: ${why}`, { file, line });
+}
+
+function listHeads(csv: CsvText, columns: Columns): readonly Head[] {
+  const rows = firstRows(csv, TITLE_ROWS + LOOK_AHEAD).filter((row) => !isEmpty(row));
+  return rows.flatMap(({ cells }, i): Head[] => {
+    const below = rows[i + 1];
+    if (cells.length < 2 || isUnits(cells) || below === undefined) return [];
+    const hasUnits = isUnits(below.cells);
+    const from = hasUnits ? i + 2 : i + 1;
+    const data = rows.slice(from, from + LOOK_AHEAD);
+    if (!isHead(cells, data)) return [];
+    const units = hasUnits ? below.cells.map(unitOf) : [];
+    const names = readNames(cells, columns);
+    return [{ csv, titles: rows.slice(0, i), names, units, data, beside: new Set() }];
+  });
+}
+
+const findDated = (data: readonly Row[]): number => data[0]?.cells.findIndex(isDated) ?? -1;
+
+/** A title above "Begin;18.03.2025" looks like a head too, but few dates follow it. */
+function chooseHead(heads: readonly Head[]): Head | undefined {
+  const isNamed = ({ names, data }: Head): boolean => isTime(names[findDated(data)]?.role);
+  const [first] = heads;
+  if (first === undefined) return undefined;
+  const dated = findDated(first.data);
+  const isTable =
+    !isNumber(first.names[dated]?.text ?? '') &&
+    first.data.every(({ cells }) => isDated(cells[dated] ?? ''));
+  return isTable ? first : (heads.find(isNamed) ?? first);
+}
+
+/** A row of units, or of dashes, between names and data. */
+const isUnits = (cells: readonly string[]): boolean =>
+  cells.every((cell) => isNothing(cell) || unitOf(cell) !== undefined);
+
+/** Names stand above a date and above a number or nothing, and are no dates themselves. */
+function isHead(cells: readonly string[], data: readonly Row[]): boolean {
+  const [first] = data;
+  if (first === undefined || first.cells.length < 2) return false;
+  if (cells.some((cell) => isDated(cell) && !/^[0-9]+$/.test(cell))) return false;
+  const dated = findDated(data);
+  if (dated < 0 || dated >= cells.length) return false;
+  return first.cells.some((cell, i) => i !== dated && (isNothing(cell) || isNumber(cell)));
+}
+
+/** --columns goes before what a name says by itself; "A+B" names two columns that are added. */
+function readNames(cells: readonly string[], columns: Columns): readonly ColumnName[] {
+  const names = cells.map(readName);
+  const exists = (text: string): boolean => names.some((name) => name.text === text);
+  const said = new Map<string, Pick<ColumnName, 'role' | 'part'>>();
+  for (const [kind, text] of columns) {
+    const role = kind === 'time' ? 'stamp' : kind;
+    const terms = text.split('+').map((term) => term.trim());
+    if (exists(text) || !terms.every(exists)) said.set(text, { role });
+    else for (const term of terms) said.set(term, { role, part: 'tariff' });
+  }
+  const roles = new Set([...said.values()].map(({ role }) => role));
+  return names.map((name) => {
+    const meant = said.get(name.text);
+    if (meant !== undefined) return { text: name.text, unit: name.unit, rest: '', ...meant };
+    return roles.has(name.role) ? { ...name, role: 'other' } : name;
+  });
+}
+
+/** Tables side by side repeat the name of their time; the one with the shortest interval counts. */
+function findCoarserColumns({ names, data }: Head): ReadonlySet<number> {
+  const timeName = names[findDated(data)]?.text;
+  const starts = names.flatMap(({ text }, i) => (text === timeName && text !== '' ? [i] : []));
+  const steps = starts.map((start) => {
+    const [a, b] = data.map(({ cells }) => readStamp(cells[start] ?? '', 'dmy')?.localMs);
+    return a === undefined || b === undefined ? Number.POSITIVE_INFINITY : Math.abs(b - a);
+  });
+  const finest = Math.min(...steps);
+  const isCoarser = (column: number): boolean =>
+    (steps[starts.findLastIndex((start) => start <= column)] ?? finest) > finest;
+  return new Set([...names.keys()].filter(isCoarser));
+}

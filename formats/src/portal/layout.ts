@@ -1,0 +1,200 @@
+// Finds what each column of a table holds: a row per home and time, a column per home, a row per
+// direction, or a file of one home. Columns that are of no use are left out and named.
+import { basename } from 'node:path';
+import { ProtocolError } from '../../../core/src/errors.js';
+import {
+  applyTitles,
+  type Candidate,
+  chooseEnergies,
+  type Energies,
+  type EnergyOptions,
+} from './energies.js';
+import { findHead, type Head, isTime, TIME_ROLES } from './head.js';
+import { plain, readName, type Unit, unitOf } from './names.js';
+import type { Columns } from './options.js';
+import { findPoint, unwrapText } from './points.js';
+import { isNothing, isNumber, unitApart } from '../table/quantity.js';
+import { hasClock, isClock, isDated, isHour } from '../table/stamp.js';
+import type { CsvText } from '../table/table.js';
+
+/** The columns that describe a row, by index. */
+interface Labels {
+  readonly home: number | undefined;
+  readonly point: number | undefined;
+  readonly direction: number | undefined;
+  readonly unit: number | undefined;
+}
+
+export interface Layout extends Labels {
+  readonly csv: CsvText;
+  /** Columns that have a name. */
+  readonly width: number;
+  /** Line of the first row of data. */
+  readonly fromLine: number;
+  readonly time: { readonly date: number; readonly clock?: number; readonly isEnd: boolean };
+  /** The name of the time column says that its times are UTC. */
+  readonly isUtc: boolean;
+  readonly energies: readonly Energies[];
+  /** `isFlag`: any mark in the column means a substitute value. */
+  readonly quality: { readonly index: number; readonly isFlag: boolean } | undefined;
+  /** The metering point in the titles, the column names or the name of the file. */
+  readonly filePoint: string | undefined;
+  readonly notes: readonly string[];
+}
+
+/** Throws FILE_FORMAT. */
+export function findLayout(file: string, text: string, options: EnergyOptions): Layout {
+  const columns: Columns = options.columns ?? new Map();
+  const head = findHead(file, text, columns);
+  const time = findTime(head, columns);
+  const found = findLabels(head, columns);
+  const taken = new Set([time.date, time.clock, found.home, found.point, found.unit]);
+  const candidates = listCandidates(head, found).filter(({ index }) => !taken.has(index));
+  const hasHomes = found.home !== undefined;
+  const chosen = chooseEnergies(head, candidates, { ...options, hasHomes });
+  const isSaid = columns.has('load') || columns.has('pv') || columns.has('net');
+  const hasRows = !isSaid && chosen.length === 1 && found.direction !== undefined;
+  const labels = {
+    ...found,
+    // A meter may be exchanged, and its metering point stays.
+    home: hasRows && !columns.has('home') ? (found.point ?? found.home) : found.home,
+    direction: hasRows ? found.direction : undefined,
+  };
+  const energies = hasRows ? chosen : applyTitles(head, chosen);
+  const used = new Set([...taken, labels.direction, ...energies.map(({ index }) => index)]);
+  const texts = [...head.titles.flatMap(({ cells }) => cells), ...energies.map(({ name }) => name)];
+  const isRoof = chosen[0]?.kind !== energies[0]?.kind;
+  return {
+    ...{ csv: head.csv, width: head.names.length, fromLine: head.data[0]?.line ?? 1, time },
+    ...{ ...labels, energies, quality: findQuality(head) },
+    isUtc: [time.date, time.clock].some((i) => UTC_NAME.test(head.names[i ?? -1]?.text ?? '')),
+    filePoint: findPoint(...texts) ?? findPoint(basename(file)),
+    notes: [
+      ...listIgnored(head, used),
+      ...(isRoof ? ['read as generation, as the title or the name of the file says'] : []),
+      ...(hasRows ? [] : describeEnergies(energies)),
+    ],
+  };
+}
+
+function findTime({ names, data, csv, beside }: Head, columns: Columns): Layout['time'] {
+  const byRole = (is: (cell: string) => boolean): number => {
+    for (const role of TIME_ROLES) {
+      const index = names.findIndex(
+        (name, i) =>
+          name.role === role && !beside.has(i) && data.some(({ cells }) => is(cells[i] ?? '')),
+      );
+      if (index >= 0) return index;
+    }
+    // Whatever it is called.
+    return names.findIndex((_, i) =>
+      data.every(({ cells }) => is(cells[i] ?? '') && !isNumber(cells[i] ?? '')),
+    );
+  };
+  const named = columns.get('time');
+  const date =
+    named === undefined
+      ? byRole(isDated)
+      : names.findIndex((n, i) => n.text === named && !beside.has(i));
+  if (date < 0)
+    throw new ProtocolError(
+      'FILE_FORMAT',
+      `${csv.file}: no time column found; name it with --columns time=`,
+    );
+  const isEnd = (index: number): boolean => names[index]?.role === 'end';
+  if (data.some(({ cells }) => hasClock(cells[date] ?? ''))) return { date, isEnd: isEnd(date) };
+  const hour = names.findIndex(
+    ({ role }, i) => role === 'time' && data.every(({ cells }) => isHour(cells[i] ?? '')),
+  );
+  const clock = Math.max(byRole(isClock), hour);
+  return clock < 0 ? { date, isEnd: isEnd(date) } : { date, clock, isEnd: isEnd(clock) };
+}
+
+const UTC_NAME = /(?<![a-z])(utc|gmt)(?![a-z]|\s*[+-]\s*\d)/i;
+const POINT_NAME = /\b(ean|cups|pod|prm|pdl|point|zahlpunkt\w*|messpunkt\w*|meteringpoint\w*)\b/;
+const DIRECTION_NAME = /^(energy |flow )?(direction|(energie)?richtung|richting|sens)$/;
+const UNIT_NAME = /^(unit|units|uom|einheit|masseinheit|eenheid|unite|unidad)$/;
+const QUALITY_NAME = /^(ersatzwerte?|substitute)|(status|quality|qualitat)$/;
+
+function findLabels({ names, data, beside }: Head, columns: Columns): Labels {
+  const findColumn = (is: (name: string, cells: string[], index: number) => boolean) => {
+    const index = names.findIndex(({ text }, i) => {
+      const cells = data.map((row) => unwrapText(row.cells[i] ?? ''));
+      return !beside.has(i) && is(plain(text), cells, i);
+    });
+    return index < 0 ? undefined : index;
+  };
+  const point = findColumn((name, cells) =>
+    cells.every((cell) =>
+      findPoint(cell) === undefined
+        ? /^(metering )?point$/.test(name) && cell !== ''
+        : POINT_NAME.test(name) || !isNumber(cell),
+    ),
+  );
+  const named = findColumn((_name, _cells, i) => names[i]?.role === 'home');
+  const home = named ?? (columns.has('home') ? undefined : point);
+  const isDirection = (cell: string): boolean => {
+    const { role, rest } = readName(cell);
+    return (role === 'load' || role === 'pv') && rest === '';
+  };
+  return {
+    home,
+    point,
+    direction: findColumn(
+      (name, cells, i) => i !== home && (DIRECTION_NAME.test(name) || cells.some(isDirection)),
+    ),
+    unit: findColumn((name, cells) => UNIT_NAME.test(name) && cells.some((cell) => unitOf(cell))),
+  };
+}
+
+function findQuality({ names, beside }: Head): Layout['quality'] {
+  const index = names.findIndex(({ text }, i) => !beside.has(i) && QUALITY_NAME.test(plain(text)));
+  if (index < 0) return undefined;
+  return { index, isFlag: /^(ersatz|substitute)/i.test(names[index]?.text ?? '') };
+}
+
+function listCandidates(head: Head, labels: Labels): readonly Candidate[] {
+  const { names, data, units, beside } = head;
+  const inRows = data.map(({ cells }) => unitOf(cells[labels.unit ?? -1] ?? '')).find(Boolean);
+  const stated = inRows ?? findTitleUnit(head);
+  return names.flatMap((name, index) => {
+    const holds = data.some(({ cells }) => isNumber(cells[index] ?? ''));
+    const isEmptyCell = data.every(({ cells }) => isNothing(cells[index] ?? ''));
+    if (beside.has(index) || (!holds && !isEmptyCell)) return [];
+    const inCell = unitOf(unitApart(data[0]?.cells[index] ?? '').unit ?? '');
+    return [{ ...name, index, unit: units[index] ?? name.unit ?? inCell ?? stated }];
+  });
+}
+
+/** A unit that stands alone above the names, or after a word such as "Unit". */
+function findTitleUnit({ titles, beside }: Head): Unit | undefined {
+  const units = titles.flatMap(({ cells }) => {
+    const own = cells.filter((cell, i) => !beside.has(i) && !UNIT_NAME.test(plain(cell)) && cell);
+    return own.every((cell) => unitOf(cell)) ? own.map(unitOf) : [];
+  });
+  return new Set(units).size === 1 ? units[0] : undefined;
+}
+
+function listIgnored({ names, beside }: Head, used: ReadonlySet<number | undefined>): string[] {
+  const left = names.filter(
+    ({ text, role }, i) => !used.has(i) && !beside.has(i) && text !== '' && !isTime(role),
+  );
+  return [
+    ...(left.length === 0 ? [] : [`columns ignored: ${left.map(({ text }) => text).join(', ')}`]),
+    ...(beside.size === 0 ? [] : ['a second table with longer intervals is ignored']),
+  ];
+}
+
+function describeEnergies(energies: readonly Energies[]): readonly string[] {
+  const notes: string[] = [];
+  if (energies.every(({ kind }) => kind === 'load')) notes.push('no generation column');
+  if (energies.every(({ kind }) => kind === 'pv')) notes.push('no load column');
+  const homes = new Set(energies.map(({ home }) => home));
+  if (!homes.has(undefined)) notes.push(`one column per home: ${homes.size} homes`);
+  const sums = new Map<string, string[]>();
+  for (const { home, kind, name } of energies)
+    sums.set(`${kind} ${home}`, [...(sums.get(`${kind} ${home}`) ?? []), name]);
+  for (const terms of sums.values())
+    if (terms.length > 1) notes.push(`columns added: ${terms.join(' + ')}`);
+  return notes;
+}

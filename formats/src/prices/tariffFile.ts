@@ -1,0 +1,167 @@
+// Reads the TOML files in which people write the tariffs of energy sharing
+// (docs/markets/sharing.md).
+import { z } from 'zod';
+import { PPM } from '../../../core/src/amount.js';
+import { isTextOf } from '../../../core/src/codec/text.js';
+import { parseDecimal } from '../../../core/src/decimal.js';
+import { ProtocolError } from '../../../core/src/errors.js';
+import {
+  MAX_TARIFF_BANDS,
+  MAX_TARIFF_FEES,
+  MAX_TARIFF_FILE_BYTES,
+  MAX_TARIFF_GROUPS,
+  MAX_TARIFF_NAME_BYTES,
+} from '../../../core/src/limits.js';
+import {
+  ALWAYS,
+  FEE_UNITS,
+  findPriceFault,
+  findTariffFault,
+  type PriceBand,
+  SHARING_PRICE_DECIMALS,
+  type SharingPrice,
+  type SharingTariff,
+} from '../../../core/src/sharingTariff.js';
+import { minuteOf, seasonOf } from '../../../core/src/tariffs.js';
+import { parseWeekdays, WEEKDAYS_EXPECTED } from '../../../core/src/weekdays.js';
+import type { SupplierTariff } from '../../../market/src/sharing/invoice.js';
+import { parseDay } from '../../../bills/src/sharing/calendar.js';
+import { readToml } from '../files/tomlFile.js';
+
+/** The value that `parse` makes of a text or number; `expected` where it throws or makes none. */
+const parsed = <T>(expected: string, parse: (text: string) => T | undefined) =>
+  z.unknown().transform((given, context): T => {
+    try {
+      const text = given instanceof Date ? given.toISOString() : given;
+      const isScalar = typeof text === 'string' || typeof text === 'number';
+      const value = isScalar ? parse(String(text)) : undefined;
+      if (value !== undefined) return value;
+    } catch (error) {
+      if (!(error instanceof ProtocolError)) throw error;
+    }
+    context.addIssue({ code: 'custom', message: expected });
+    return z.NEVER;
+  });
+
+const decimal = (decimals: number, example: string, signed = true) =>
+  parsed(`expected a number with at most ${decimals} decimals, such as "${example}"`, (text) =>
+    /^-?\d{10}/.test(text) ? undefined : parseDecimal(text, { field: '', decimals, signed }),
+  );
+
+export const amount = decimal(SHARING_PRICE_DECIMALS, '0.0803');
+export const percent = decimal(4, '20', false)
+  .refine((ppm) => ppm === 0n || ppm >= PPM / 100n, 'expected a percentage, such as "20"')
+  .default(0n);
+
+const name = z
+  .string()
+  .min(1)
+  .refine((text) => isTextOf('all', text), 'expected a name without control characters')
+  .refine(
+    (text) => Buffer.byteLength(text) <= MAX_TARIFF_NAME_BYTES,
+    `expected a name of at most ${MAX_TARIFF_NAME_BYTES} bytes`,
+  );
+
+function parseRange(text: string, parseEnd: (end: string) => number | undefined) {
+  const ends = text.split(' to ').map(parseEnd);
+  const [from, to] = ends;
+  return ends.length === 2 && from !== undefined && to !== undefined ? { from, to } : undefined;
+}
+
+const bandFields = z.strictObject({
+  season: parsed('expected days of the year, such as "04-01 to 09-30"', (text) =>
+    parseRange(text, seasonOf),
+  ).optional(),
+  days: parsed(WEEKDAYS_EXPECTED, parseWeekdays).optional(),
+  hours: parsed('expected times of day, such as "22:00 to 06:00"', (text) =>
+    parseRange(text, minuteOf),
+  ).optional(),
+  price: amount.optional(),
+  index: z
+    .string()
+    .regex(/^[\w.-]{1,32}$/, 'expected 1 to 32 letters, digits and hyphens')
+    .optional(),
+  factor: decimal(6, '0.9').optional(),
+  plus: amount.optional(),
+  floor: amount.optional(),
+  cap: amount.optional(),
+});
+
+const band = bandFields
+  .refine(
+    ({ price, index }) => (price === undefined) !== (index === undefined),
+    'expected either "price" or "index"',
+  )
+  .refine(
+    ({ index, factor, plus, floor, cap }) =>
+      index !== undefined || (factor ?? plus ?? floor ?? cap) === undefined,
+    '"factor", "plus", "floor" and "cap" need an "index"',
+  )
+  .transform(
+    ({ season, days, hours, price, index, factor, plus, floor, cap }): PriceBand => ({
+      firstDate: season?.from ?? ALWAYS.firstDate,
+      lastDate: season?.to ?? ALWAYS.lastDate,
+      weekdays: days ?? ALWAYS.weekdays,
+      fromMinute: hours?.from ?? ALWAYS.fromMinute,
+      // "00:00" as an end is midnight.
+      untilMinute: hours?.to || ALWAYS.untilMinute,
+      base: price ?? plus ?? 0n,
+      index,
+      factorPpm: index === undefined ? 0n : (factor ?? PPM),
+      floor,
+      cap,
+    }),
+  );
+
+/** A number is short for one band with that price, and a table for a list of one band. */
+function listBands(given: unknown): unknown {
+  if (given === undefined || Array.isArray(given)) return given;
+  return [typeof given === 'object' ? given : { price: given }];
+}
+
+const price: z.ZodType<SharingPrice> = z
+  .preprocess(listBands, z.array(band, 'expected a price').max(MAX_TARIFF_BANDS))
+  .transform((bands, context) => {
+    const message = findPriceFault(bands);
+    if (message !== undefined) context.addIssue({ code: 'custom', message });
+    return bands;
+  });
+
+const group = z.strictObject({
+  name,
+  buy: price,
+  sell: price,
+  restBuy: price.optional(),
+  restSell: price.optional(),
+  fees: z
+    .array(z.strictObject({ name, per: z.enum(FEE_UNITS), amount }))
+    .max(MAX_TARIFF_FEES)
+    .default([]),
+});
+
+const tariffForm = z.strictObject({
+  from: parsed('expected the first day, such as 2026-04-01', parseDay),
+  vat: percent,
+  creditVat: percent,
+  group: z.array(group, 'expected at least one [[group]]').max(MAX_TARIFF_GROUPS),
+});
+
+/** Groups are numbered from 1 in the file's order. Throws NOT_FOUND, TOO_LARGE, FILE_FORMAT. */
+export function readTariffFile(file: string): SharingTariff {
+  const read = readToml(file, tariffForm, MAX_TARIFF_FILE_BYTES);
+  const tariff: SharingTariff = {
+    fromDay: read.from,
+    chargeVatPpm: read.vat,
+    creditVatPpm: read.creditVat,
+    groups: read.group.map(({ name, buy, sell, restBuy, restSell, fees }, i) => ({
+      ...{ number: i + 1, name, buy, sell, restBuy, restSell, fees },
+    })),
+  };
+  const fault = findTariffFault(tariff);
+  if (fault !== undefined) throw new ProtocolError('FILE_FORMAT', `${file}: ${fault}`, { file });
+  return tariff;
+}
+
+/** The prices of a member's own supplier. Throws as `readTariffFile` does. */
+export const readSupplierFile = (file: string): SupplierTariff =>
+  readToml(file, z.strictObject({ buy: price, sell: price.prefault('0') }), MAX_TARIFF_FILE_BYTES);
