@@ -2,9 +2,11 @@
 // with 1 where it finds anything. The rules are in tools/tidy/, their reasons in STYLE.md.
 import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
+import { LIST_PATH, parseExemptions } from './lint/exemptions.js';
 import { check } from './tidy/check.js';
 import { citations, citationsOfText, readSpecification } from './tidy/citations.js';
 import { print } from './tidy/finding.js';
+import { findSpreadLiterals } from './tidy/literals.js';
 import { machinePaths } from './tidy/prose.js';
 import { readSource } from './tidy/source.js';
 
@@ -29,7 +31,10 @@ const texts = tracked
 const pages = texts.filter(({ path }) => path.endsWith('.md'));
 const spec = readSpecification(pages);
 
+const exempt = new Set(parseExemptions(readFileSync(LIST_PATH, 'utf8')).map((one) => one.current));
+
 const findings = [
+  ...sources.filter(({ path }) => !exempt.has(path)).flatMap(findSpreadLiterals),
   ...check(sources),
   ...texts.flatMap(({ path, text }) => machinePaths(path, text)),
   ...sources.flatMap((source) => citations(source, spec)),

@@ -43,22 +43,33 @@ export const OPERATOR = 4;
 
 const START_MS = (FIRST_DAY - 10) * DAY_MS;
 export const GENESIS = testGenesis([], {
-  ...{ time: START_MS, money: { currency: 'EUR', priceDecimals: 3 } },
+  time: START_MS,
+  money: { currency: 'EUR', priceDecimals: 3 },
   clock: { wallStartMs: START_MS, chainStartMs: START_MS, rate: 1 },
   markets: [{ id: MARKET, mechanism: 'sharing', periodMs: HOUR_MS }],
 });
 
 export const createBand = (base: bigint, more: Partial<PriceBand> = {}): PriceBand => ({
-  ...{ ...ALWAYS, base, index: undefined, factorPpm: 0n, floor: undefined, cap: undefined },
+  ...ALWAYS,
+  base,
+  index: undefined,
+  factorPpm: 0n,
+  floor: undefined,
+  cap: undefined,
   ...more,
 });
 
 /** Members buy at `buy`, and 5 cents dearer from 13:00; they sell at the index. */
 export const createTariff = (fromDay: number, buy: bigint): SharingTariff => ({
-  ...{ fromDay, chargeVatPpm: 200_000n, creditVatPpm: 200_000n },
+  fromDay,
+  chargeVatPpm: 200_000n,
+  creditVatPpm: 200_000n,
   groups: [
     {
-      ...{ number: 1, name: 'members', restBuy: undefined, restSell: undefined },
+      number: 1,
+      name: 'members',
+      restBuy: undefined,
+      restSell: undefined,
       buy: [createBand(buy + 5000n, { fromMinute: 780 }), createBand(buy)],
       sell: [createBand(0n, { index: 'spot', factorPpm: 1_000_000n })],
       fees: [{ name: 'Membership', per: 'day', amount: 10_000n }],
@@ -121,9 +132,14 @@ export const createDownload = (member: number): FileSeries[] =>
     points
       .filter((point) => point.member === member)
       .map(({ id, direction, metered }) => ({
-        ...{ point: id, direction, quantity: 'metered', versionMs: undefined },
+        point: id,
+        direction,
+        quantity: 'metered',
+        versionMs: undefined,
         values: metered.map((microKwh, i) => ({
-          ...{ startMs: calendar.startMs + i * HOUR_MS, durationMs: HOUR_MS, microKwh },
+          startMs: calendar.startMs + i * HOUR_MS,
+          durationMs: HOUR_MS,
+          microKwh,
         })),
       })),
   );
@@ -260,9 +276,17 @@ export class Operator {
       .filter(({ points }) => points.length > 0);
     const [address, vat] = ['Street 1\n1010 Town', 'private' as const];
     return {
-      ...{ to: member, kind: 'invoice', chainId: toHex(this.view.chain.chainId), market: MARKET },
-      ...{ run: 1, firstDay: FIRST_DAY, lastDay: FIRST_DAY + 2, days },
-      ...{ number: `2025-${member}`, date: '2025-04-03', currency: 'EUR' },
+      to: member,
+      kind: 'invoice',
+      chainId: toHex(this.view.chain.chainId),
+      market: MARKET,
+      run: 1,
+      firstDay: FIRST_DAY,
+      lastDay: FIRST_DAY + 2,
+      days,
+      number: `2025-${member}`,
+      date: '2025-04-03',
+      currency: 'EUR',
       issuer: { name: 'Test <community>', address, vatId: 'ATU00000000', iban: '' },
       member: { number: `M${member}`, name: `Member ${member}`, address, vatId: '', vat },
       amounts: computeInvoice({ ...prices, days, vat }),
@@ -283,8 +307,15 @@ export class Operator {
     const invoices = sealed.filter((one) => !one.isCorrection);
     const corrections = sealed.filter((one) => one.isCorrection);
     const totals = {
-      ...{ market: MARKET, run: 1, firstDay: FIRST_DAY, lastDay: FIRST_DAY + 2, zone: ZONE },
-      ...{ invoices: invoices.length, corrections: corrections.length, sources: 0, tariffs: [2] },
+      market: MARKET,
+      run: 1,
+      firstDay: FIRST_DAY,
+      lastDay: FIRST_DAY + 2,
+      zone: ZONE,
+      invoices: invoices.length,
+      corrections: corrections.length,
+      sources: 0,
+      tariffs: [2],
       boughtMicroKwh: sumOf(invoices.map(({ opening }) => opening.boughtMicroKwh)),
       soldMicroKwh: sumOf(invoices.map(({ opening }) => opening.soldMicroKwh)),
       totalCents: sumOf(invoices.map(({ opening }) => opening.totalCents)),

@@ -43,7 +43,10 @@ async function openMarket(t: TestContext) {
   const bank = new BankAccount(t);
   const options = { dir: node.dir, key: node.file('centre.json') };
   const office: Office = {
-    ...{ config: '', publicUrl: '', register: bank.register, client: openClient(options) },
+    config: '',
+    publicUrl: '',
+    register: bank.register,
+    client: openClient(options),
     openCentre: () => openCentre(options),
   };
   bank.homes = (await readChainFacts(office.client)).homes;
@@ -57,7 +60,11 @@ async function openMarket(t: TestContext) {
     return rows.map(({ state }) => state);
   };
   return {
-    ...{ desk, bank, office, runCommand, text: referenceOf(node.view.test.id(person('ann'))) },
+    desk,
+    bank,
+    office,
+    runCommand,
+    text: referenceOf(node.view.test.id(person('ann'))),
     member: addPayer(bank.register, 1, { account: node.idOf('ann') }),
     readGain: async (): Promise<number> => (await readBalance()) - before,
   };

@@ -97,8 +97,10 @@ test('a guessed word fails like any unknown command and names the right one', ()
   assert.deepEqual([unknown.status, unknown.stdout], [2, '']);
   assert.equal(runBusbar(['help', 'nonsense']).status, 2);
   const expected = {
-    ...{ join: 'home join', bill: 'home bill', invoice: 'books invoices' },
-    ...{ tariff: 'market propose' },
+    join: 'home join',
+    bill: 'home bill',
+    invoice: 'books invoices',
+    tariff: 'market propose',
   };
   for (const [word, command] of Object.entries(expected))
     for (const args of [

@@ -37,9 +37,15 @@ async function startNode(t: TestContext, format = 6): Promise<TestNode> {
   t.after(() => node.stop());
   node.view.block(1000n);
   node.view.homes = new HomePort({
-    ...{ name: 'v1', dataDir: node.dir, genesis: node.view.genesis, publicKey: person('v1').key },
-    ...{ listen: '', address: '/ip4/127.0.0.1/tcp/9200', peerAddress: undefined },
-    ...{ others: () => [], world: () => node.view.world() },
+    name: 'v1',
+    dataDir: node.dir,
+    genesis: node.view.genesis,
+    publicKey: person('v1').key,
+    listen: '',
+    address: '/ip4/127.0.0.1/tcp/9200',
+    peerAddress: undefined,
+    others: () => [],
+    world: () => node.view.world(),
   });
   return node;
 }

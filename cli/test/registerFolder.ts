@@ -17,8 +17,12 @@ import { runCommand } from './run.js';
 
 export const QUARTER_MS = 900_000;
 export const SETTINGS: Settings = {
-  ...{ community: 'Test', zone: 'Europe/Vienna', intervalMs: QUARTER_MS },
-  ...{ key: 'dynamic', market: 'sharing', currency: 'EUR' },
+  community: 'Test',
+  zone: 'Europe/Vienna',
+  intervalMs: QUARTER_MS,
+  key: 'dynamic',
+  market: 'sharing',
+  currency: 'EUR',
 };
 
 export interface Rows {

@@ -102,7 +102,10 @@ test('the value in force does not depend on the order of arrival', (t) => {
   const createImport = (versionMs: number | undefined, quality: Quality, microKwh: bigint) => {
     const values = [{ ...value, microKwh, quality }];
     const file: IntervalFile = {
-      ...{ name: 'file', format: 'test', bytes: Buffer.from(`${microKwh}`), notes: [] },
+      name: 'file',
+      format: 'test',
+      bytes: Buffer.from(`${microKwh}`),
+      notes: [],
       series: [
         { point: POINT.id, direction: POINT.direction, quantity: 'metered', versionMs, values },
       ],

@@ -34,8 +34,13 @@ test('a list with warnings is previewed, then imported once', async (t) => {
     ['7', 'Member Ä', 'Weg 1\n1010 Wien', 'AT611904300234573201'],
   );
   assert.deepEqual(first.points[0], {
-    ...{ id: 'AT001', direction: 'consumption', from: '2026-04-01', to: null },
-    ...{ factor: '100%', fraction: '12.5%', rank: 0 },
+    id: 'AT001',
+    direction: 'consumption',
+    from: '2026-04-01',
+    to: null,
+    factor: '100%',
+    fraction: '12.5%',
+    rank: 0,
   });
   const second = await json('members', 'show', '8');
   assert.deepEqual([second.name, second.iban, second.points.length], ["Member B') --", '', 2]);

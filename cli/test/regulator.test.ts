@@ -48,9 +48,14 @@ function sell(view: FakeView, mechanism: Mechanism, { period, price, exportWh }:
   });
   const orders = bids.map(({ who, side }) =>
     chain.tx(who, 'order', {
-      ...{ market: 'spot', period: period as PeriodIndex, side, type: '' },
-      ...{ energyWh: 1000n as WattHour, price: price as Price },
-      ...{ reserve: undefined, right: undefined },
+      market: 'spot',
+      period: period as PeriodIndex,
+      side,
+      type: '',
+      energyWh: 1000n as WattHour,
+      price: price as Price,
+      reserve: undefined,
+      right: undefined,
     }),
   );
   const startMs = view.tip().timeMs > opensMs ? view.tip().timeMs : opensMs;

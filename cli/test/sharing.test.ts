@@ -78,7 +78,8 @@ test('a replaced value corrects every affected member once, at the old prices', 
   const usual = ['M1 invoice -100', 'M2 invoice 100', 'M3 invoice 100'];
   assert.deepEqual(listAmounts(await community.close(DAY_1)), usual);
   const sums = await community.actor.client.call('sharing_day', {
-    ...{ market: 'share', day: String(parseDay(DAY_1)) },
+    market: 'share',
+    day: String(parseDay(DAY_1)),
   });
   community.import({ day: DAY_1, point: 'flatC', kwh: { 12: '30' }, version: LATER });
   assert.deepEqual(readStatus(register).pendingCorrections, [{ day: DAY_1, points: ['flatC'] }]);
@@ -96,7 +97,8 @@ test('a replaced value corrects every affected member once, at the old prices', 
   community.import({ day: DAY_1, point: 'flatC', kwh: { 12: '30' }, version: LATER });
   assert.deepEqual(listAmounts(await community.close(DAY_3)), dear);
   const after = await community.actor.client.call('sharing_day', {
-    ...{ market: 'share', day: String(parseDay(DAY_1)) },
+    market: 'share',
+    day: String(parseDay(DAY_1)),
   });
   assert.deepEqual({ ...after, at: sums.at }, sums);
   assert.equal((await community.verifyBills(1)).length, 3);

@@ -46,7 +46,11 @@ test('1,000 orders of arrival, with repeats and replacements, give identical bil
   const files = [...readIntervalFiles(paths)];
   const day = parseDay(date);
   const plan = {
-    ...{ run: 1, firstDay: day, lastDay: day, issueDay: day + 1, chainId: actor.chainId },
+    run: 1,
+    firstDay: day,
+    lastDay: day,
+    issueDay: day + 1,
+    chainId: actor.chainId,
     prices: await fetchPrices(await openBooks(register, actor.client)),
     checkFindings: () => undefined,
   };
@@ -112,7 +116,8 @@ test('a kill after any write or submission of import or close books nothing twic
   t.after(() => community.stop());
   const createDay = (at: number, roof: string): DayRows[] =>
     members.flat().map((point) => ({
-      ...{ day: formatDay(parseDay('2025-04-01') + at), point },
+      day: formatDay(parseDay('2025-04-01') + at),
+      point,
       kwh: { 12: point === 'roofG' ? roof : '10' },
     }));
   community.import(...createDay(0, '10'));

@@ -61,7 +61,10 @@ function verify(pdf: Uint8Array, options: readonly string[] = WITH_GENESIS) {
 const listDocuments = ({ invoice }: Bill): BillingDocument[] =>
   splitBill(invoice).map((part) =>
     createDocument({
-      ...{ ...part, date: invoice.date, from: invoice.from, to: invoice.to },
+      ...part,
+      date: invoice.date,
+      from: invoice.from,
+      to: invoice.to,
       lines: part.lines.map((line) => ({ ...line, text: line.kind, detail: '' })),
       community: { ...COMMUNITY, ...invoice.issuer },
       member: { ...MEMBER, ...invoice.member, vat: 'private' },

@@ -39,8 +39,11 @@ export function openOffice<Result>(
 ): Promise<Result> {
   const config = findCentreConfig(options);
   const parts = {
-    ...{ config, client: openClient(options), openCentre: () => openCentre(options) },
-    ...{ publicUrl: formatPublicUrl(loadOptions(config)), onProgress: options.onProgress },
+    config,
+    client: openClient(options),
+    openCentre: () => openCentre(options),
+    publicUrl: formatPublicUrl(loadOptions(config)),
+    onProgress: options.onProgress,
   };
   const dir = findRegisterDir({ config }) as string;
   return useRegister(dir, (register) => work({ ...parts, register }), options);

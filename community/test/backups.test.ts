@@ -184,8 +184,14 @@ test("a restore takes a neighbour's blocks, and never vouches beside a validator
   await site.start();
   // The folder of a second community gives the neighbour a key, a token and free ports.
   await createCommunity({
-    ...{ dir: neighbour, name: 'Neighbour', country: 'AT', zone: 'UTC', market: 'sharing' },
-    ...{ price: '0', ports: await findFreePorts(ANY_PORTS), host: '127.0.0.1' },
+    dir: neighbour,
+    name: 'Neighbour',
+    country: 'AT',
+    zone: 'UTC',
+    market: 'sharing',
+    price: '0',
+    ports: await findFreePorts(ANY_PORTS),
+    host: '127.0.0.1',
   });
   copyFileSync(join(site.dir, 'genesis.json'), join(neighbour, 'genesis.json'));
   const key = join(neighbour, 'keys', 'node.json');

@@ -89,8 +89,11 @@ export function writeCamt(
 
 export const addPayer = (register: Register, n: number, details: Partial<MemberDetails> = {}) =>
   addMember(register, {
-    ...{ name: `Member ${n}`, iban: createIban(n), mandate: `MANDATE-${n}` },
-    ...{ mandateDate: '2025-01-09', ...details },
+    name: `Member ${n}`,
+    iban: createIban(n),
+    mandate: `MANDATE-${n}`,
+    mandateDate: '2025-01-09',
+    ...details,
   });
 
 export function addDocument(
@@ -102,10 +105,13 @@ export function addDocument(
   const reference = createReference(changes.number);
   const means = cents < 0n ? 'payout' : mandate && iban ? 'debit' : 'transfer';
   const document = createDocument({
-    ...{ date: '2025-05-05', dueDate: '2025-05-19', side: cents < 0n ? 'credits' : 'charges' },
+    date: '2025-05-05',
+    dueDate: '2025-05-19',
+    side: cents < 0n ? 'credits' : 'charges',
     member: { ...MEMBER, name, number, iban },
     lines: [createLine({ netCents: cents, vatCategory: 'O', vatPpm: 0n })],
-    ...{ payment: { means, reference, mandate, mandateDate }, ...changes },
+    payment: { means, reference, mandate, mandateDate },
+    ...changes,
   });
   register.transact(() => saveDocument(register, member.id, document));
   return reference;

@@ -102,7 +102,9 @@ function collectThree(t: TestContext) {
   const { xml, id } = createDebitFile(bank.register);
   const [amounts, texts] = [listTexts(xml, 'InstdAmt'), listTexts(xml, 'Ustrd')];
   const details = listTexts(xml, 'EndToEndId').map((endToEndId, i) => ({
-    ...{ endToEndId, amount: amounts[i] as string, text: texts[i] as string },
+    endToEndId,
+    amount: amounts[i] as string,
+    text: texts[i] as string,
   }));
   const batchId = listTexts(xml, 'PmtInfId')[0] as string;
   const reports: Record<string, BankEntry[]> = {

@@ -34,12 +34,17 @@ export async function startCommunity(t: TestContext, options: Partial<CommunityO
   t.after(() => community.stop());
   const { register, actor, node } = community;
   writeCommunity(register, {
-    ...{ address: 'Street 1\n1010 Town', country: 'AT', vatId: 'ATU12345678' },
+    address: 'Street 1\n1010 Town',
+    country: 'AT',
+    vatId: 'ATU12345678',
     iban: 'AT611904300234573201',
   });
   const office: Office = {
-    ...{ register, client: actor.client, config: node.file('node.toml') },
-    ...{ openCentre: async () => actor, publicUrl: 'https://energy.example/' },
+    register,
+    client: actor.client,
+    config: node.file('node.toml'),
+    openCentre: async () => actor,
+    publicUrl: 'https://energy.example/',
   };
   const edit = (id: number, changes: Partial<Member>): void =>
     updateMember(register, { ...(findMember(register, id) as Member), ...changes });

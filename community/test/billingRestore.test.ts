@@ -64,7 +64,8 @@ const readDocuments = (site: TestConsole) =>
 async function serveMail(t: TestContext, site: TestConsole): Promise<unknown[]> {
   const recipients: unknown[] = [];
   const server = new SMTPServer({
-    ...{ authOptional: true, disableReverseLookup: true },
+    authOptional: true,
+    disableReverseLookup: true,
     onData: (stream, { envelope }, done) =>
       void stream.resume().on('end', async () => {
         if (recipients.push(envelope.rcptTo[0]?.address) === 1) await site.halt('SIGKILL');

@@ -116,7 +116,9 @@ test('settlement 6.2: the books list each tie, and add up to zero on every day',
 test('the export has firm contracts as trades, and late ones as corrections', () => {
   const rows: Record<string, Cell | undefined>[] = [];
   const maker = new RowMaker({
-    ...{ chainId: view.chain.chainId, markets: view.chain.markets, aheadMs: 0n },
+    chainId: view.chain.chainId,
+    markets: view.chain.markets,
+    aheadMs: 0n,
     carried: { totals: [], payments: [] },
     emit: (table, cells) =>
       rows.push(Object.fromEntries(TABLES[table].map(([name], i) => [name, cells[i]]))),

@@ -128,8 +128,16 @@ export async function startTestConsole(given: Partial<NewCommunity> = {}): Promi
       : { feedIn: '0.08', retail: '0.30' };
   const ports = await findFreePorts(ANY_PORTS);
   await createCommunity({
-    ...{ dir, name: 'Test Community', country: 'AT', zone: 'Europe/Vienna', market, ...prices },
-    ...{ language: 'en', ports, host: '127.0.0.1', ...given },
+    dir,
+    name: 'Test Community',
+    country: 'AT',
+    zone: 'Europe/Vienna',
+    market,
+    ...prices,
+    language: 'en',
+    ports,
+    host: '127.0.0.1',
+    ...given,
   });
   const site = new TestConsole(dir, `http://127.0.0.1:${ports.console}/`);
   await site.start().catch(async (error) => {

@@ -33,8 +33,10 @@ const createCode = async () =>
 /** As it arrives through a proxy on the same machine. */
 function postFrom(address: string, name: string, params: object, protocol = 'https') {
   const headers = {
-    ...{ 'content-type': 'application/json', authorization: `Bearer ${site.token}` },
-    ...{ 'x-forwarded-for': address, 'x-forwarded-proto': protocol },
+    'content-type': 'application/json',
+    authorization: `Bearer ${site.token}`,
+    'x-forwarded-for': address,
+    'x-forwarded-proto': protocol,
   };
   const body = JSON.stringify(params);
   return fetch(`${site.url}api/${name}`, { method: 'POST', headers, body });

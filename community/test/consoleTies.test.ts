@@ -37,7 +37,10 @@ const send = <K extends TxKind>(site: TestConsole, kind: K, body: BodyOf<K>) =>
 
 const TERMS = {
   units: { currency: 'EUR', priceDecimals: 4, periodMs: PERIOD_MS },
-  ...{ exportW: 20_000n, importW: 10_000n, fee: 0n as Price, limit: (10_000n * CENT) as Money },
+  exportW: 20_000n,
+  importW: 10_000n,
+  fee: 0n as Price,
+  limit: (10_000n * CENT) as Money,
 };
 
 const readChainId = async (site: TestConsole): Promise<Hash> =>

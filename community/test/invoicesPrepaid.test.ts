@@ -25,8 +25,11 @@ async function start(t: TestContext) {
   const register = openRegister(node.dir, { create: true, now: () => Date.UTC(2026, 0, 15) });
   registers.push(register);
   const office: Office = {
-    ...{ register, client: openClient({ dir: node.dir }), config: node.file('node.toml') },
-    ...{ openCentre: () => assert.fail('nothing is signed'), publicUrl: 'http://127.0.0.1/' },
+    register,
+    client: openClient({ dir: node.dir }),
+    config: node.file('node.toml'),
+    openCentre: () => assert.fail('nothing is signed'),
+    publicUrl: 'http://127.0.0.1/',
   };
   trade(run);
   addMember(register, { name: 'Member 1', account: node.idOf('sun'), vat: 'liable' });

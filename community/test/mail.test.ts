@@ -21,8 +21,12 @@ async function start(t: TestContext, options: SMTPServerOptions = {}) {
   const server = await mailServer({ authOptional: true, disableReverseLookup: true, ...options });
   t.after(() => server.stop());
   const settings = {
-    ...{ host: '127.0.0.1', port: Number(server.address.split(':')[1]), security: 'none' as const },
-    ...{ allowSelfSigned: false, user: '', from: 'billing@example.org' },
+    host: '127.0.0.1',
+    port: Number(server.address.split(':')[1]),
+    security: 'none' as const,
+    allowSelfSigned: false,
+    user: '',
+    from: 'billing@example.org',
   } as const;
   writeMailSettings(register, settings);
   const listStates = (): string =>

@@ -19,7 +19,8 @@ export const namePoint = (n: number, isRoof = false): string =>
   `AT009999${String(isRoof ? 500 + n : 100 + n).padStart(25, '0')}`;
 
 export const COMMUNITY = {
-  ...{ address: 'Main Road 1\n1234 Town', iban: createIban(0) },
+  address: 'Main Road 1\n1234 Town',
+  iban: createIban(0),
   creditorId: 'AT61ZZZ01234567890',
 };
 

@@ -4,25 +4,43 @@ import { divHalfAway, PPM, sumOf } from '../../core/src/amount.js';
 import type { BillingDocument, DocumentLine, Printable } from '../../bills/src/document/model.js';
 
 export const COMMUNITY: BillingDocument['community'] = {
-  ...{ name: 'Energy Community 1', address: 'Street 1\n4020 Linz', country: 'AT' },
-  ...{ vatId: 'ATU12345675', iban: 'AT611904300234573201', mail: 'office@example.org' },
+  name: 'Energy Community 1',
+  address: 'Street 1\n4020 Linz',
+  country: 'AT',
+  vatId: 'ATU12345675',
+  iban: 'AT611904300234573201',
+  mail: 'office@example.org',
   creditorId: 'AT61ZZZ01234567890',
 };
 
 export const MEMBER: BillingDocument['member'] = {
-  ...{ name: 'Member 1', address: 'Street 12\n4020 Linz', country: 'AT', vatId: '' },
-  ...{ iban: 'AT483200000012345864', mail: 'member1@example.org', number: 'M1', vat: 'private' },
+  name: 'Member 1',
+  address: 'Street 12\n4020 Linz',
+  country: 'AT',
+  vatId: '',
+  iban: 'AT483200000012345864',
+  mail: 'member1@example.org',
+  number: 'M1',
+  vat: 'private',
 };
 
 export const createLine = (changes: Partial<DocumentLine> = {}): DocumentLine => ({
-  ...{ text: 'Energy from the community', detail: 'AT0030000000000000000000000000001' },
-  ...{ microUnits: 142_318_000n, unit: 'kWh', netCents: 1_708n },
-  ...{ vatCategory: 'S', vatPpm: 200_000n, ...changes },
+  text: 'Energy from the community',
+  detail: 'AT0030000000000000000000000000001',
+  microUnits: 142_318_000n,
+  unit: 'kWh',
+  netCents: 1_708n,
+  vatCategory: 'S',
+  vatPpm: 200_000n,
+  ...changes,
 });
 
 const FEE = createLine({
-  ...{ text: 'Membership fee', detail: '' },
-  ...{ microUnits: 30_000_000n, unit: 'day', netCents: 200n },
+  text: 'Membership fee',
+  detail: '',
+  microUnits: 30_000_000n,
+  unit: 'day',
+  netCents: 200n,
 });
 
 /** The totals and the means of payment follow from the lines. */
@@ -39,10 +57,26 @@ export function createDocument(changes: Partial<BillingDocument> = {}): BillingD
   const dueCents = grossCents - prepaidCents;
   const means = dueCents === 0n ? 'none' : dueCents > 0n ? 'transfer' : 'payout';
   return {
-    ...{ number: '2026-00017', run: 1, side: 'charges', corrects: [], language: 'en' },
-    ...{ date: '2026-05-04', dueDate: '2026-05-18', from: '2026-04-01', to: '2026-04-30' },
-    ...{ currency: 'EUR', community: COMMUNITY, member: MEMBER, lines, vat, remarks: [] },
-    ...{ netCents, grossCents, prepaidCents, dueCents, arrearsCents: 0n },
+    number: '2026-00017',
+    run: 1,
+    side: 'charges',
+    corrects: [],
+    language: 'en',
+    date: '2026-05-04',
+    dueDate: '2026-05-18',
+    from: '2026-04-01',
+    to: '2026-04-30',
+    currency: 'EUR',
+    community: COMMUNITY,
+    member: MEMBER,
+    lines,
+    vat,
+    remarks: [],
+    netCents,
+    grossCents,
+    prepaidCents,
+    dueCents,
+    arrearsCents: 0n,
     payment: { means, reference: 'RF18539007547034', mandate: '', mandateDate: '' },
     ...changes,
   };

@@ -22,8 +22,13 @@ import { root, startBusbar, startSetUp } from './setupRun.js';
 
 const NAME = '<b>&"=1+1 Sonne';
 const SOUND: NewCommunity = {
-  ...{ dir: join(root, 'unused'), name: NAME, country: 'ch', zone: 'europe/zurich' },
-  ...{ market: 'sharing', price: '0,12', ports: { peers: 1, rpc: 2, homes: 3, console: 4 } },
+  dir: join(root, 'unused'),
+  name: NAME,
+  country: 'ch',
+  zone: 'europe/zurich',
+  market: 'sharing',
+  price: '0,12',
+  ports: { peers: 1, rpc: 2, homes: 3, console: 4 },
 };
 const PREPAID = { market: 'metered', feedIn: '0.08', retail: '0.3' };
 

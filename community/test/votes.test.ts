@@ -14,7 +14,9 @@ import { type Actor, openActor, submitTx } from '../../operator/src/signing/subm
 import { NEWEST_VERSION } from '../../core/src/rules.js';
 
 const validators = ['centre', 'v2', 'v3', 'v4'].map((name) => ({
-  ...{ name, organisation: name, publicKey: toHex(person(name).key) },
+  name,
+  organisation: name,
+  publicKey: toHex(person(name).key),
 }));
 
 test('the console votes on prices, and sends an upgrade to the terminal', async (t) => {

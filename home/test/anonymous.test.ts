@@ -69,14 +69,28 @@ function listValues({ view }: Village, accounts: readonly string[], fromHeight: 
   ];
   const now = timeMs / (view.chain.markets[0]?.periodMs ?? 1n);
   return {
-    ...{ account: accounts, meter: accounts, market: ['spot'], height: heights.map(String) },
+    account: accounts,
+    meter: accounts,
+    market: ['spot'],
+    height: heights.map(String),
     period: [-3n, -2n, 1n, 2n, 3n].filter((n) => now + n >= 0n).map((n) => String(now + n)),
     id: [...txs.map(({ id }) => id), ...contracts].map(toHex),
-    ...{ from: ['0'], to: ['9999999999'], at: [['999999999']], kind: ['entry', 'trade'] },
-    ...{ fromHeight: ['0'], fromHash: [toHex(chainId)], publicKey: [toHex(person('mill').key)] },
-    ...{ aggregator: accounts, name: ['spot'], day: ['1'], run: ['1'] },
+    from: ['0'],
+    to: ['9999999999'],
+    at: [['999999999']],
+    kind: ['entry', 'trade'],
+    fromHeight: ['0'],
+    fromHash: [toHex(chainId)],
+    publicKey: [toHex(person('mill').key)],
+    aggregator: accounts,
+    name: ['spot'],
+    day: ['1'],
+    run: ['1'],
     kinds: [['entry', 'trade']],
-    ...{ tie: ['valley'], side: ['buy'], fromPeriod: ['0'], periods: ['4'] },
+    tie: ['valley'],
+    side: ['buy'],
+    fromPeriod: ['0'],
+    periods: ['4'],
   };
 }
 
@@ -222,8 +236,12 @@ test('a buyer chooses a seller by its alias, which changes with each bid', async
   const [, dearer = assert.fail('no board')] = await readBoard(1n);
   const choose = (partner: string): Tx =>
     view.test.tx(person('flat'), 'choose', {
-      ...{ market: 'spot', period: 1n as PeriodIndex, biddingRound: 1, decline: false },
-      ...{ energyWh: undefined, partners: [parseAccount(partner)] },
+      market: 'spot',
+      period: 1n as PeriodIndex,
+      biddingRound: 1,
+      decline: false,
+      energyWh: undefined,
+      partners: [parseAccount(partner)],
     });
   const { refused } = view.block(370_000n, [choose(village.accountOf('idle')), choose(dearer)]);
   assert.deepEqual(refused, [], 'no refusal tells who has no quote');

@@ -10,8 +10,14 @@ import { computeShares } from '../src/my/shares.js';
 const FIRST_MS = Date.parse('2026-01-01');
 
 const createPeriod = (startMs: number, importWh: number): MyPeriod => ({
-  ...{ start: String(startMs), state: 'settled', importWh: String(importWh), exportWh: '0' },
-  ...{ soldWh: '0', boughtWh: '100', money: '-5', gridOnly: '-7' },
+  start: String(startMs),
+  state: 'settled',
+  importWh: String(importWh),
+  exportWh: '0',
+  soldWh: '0',
+  boughtWh: '100',
+  money: '-5',
+  gridOnly: '-7',
 });
 
 test('a day is corrected while it is open, and stays when its periods are gone', async () => {
@@ -19,7 +25,8 @@ test('a day is corrected while it is open, and stays when its periods are gone',
   let periods = [createPeriod(FIRST_MS, 400)];
   const open = (timeZone = 'UTC') =>
     new DayBook({
-      ...{ keep, timeZone },
+      keep,
+      timeZone,
       listPeriods: async (fromMs, toMs) =>
         periods.filter(({ start }) => Number(start) >= fromMs && Number(start) < toMs),
     });

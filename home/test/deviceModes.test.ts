@@ -12,8 +12,14 @@ import type { Slot } from '../src/agent/devices/slot.js';
 /** Slots are hours, so that W are Wh. */
 const createHours = (all: readonly Partial<Slot>[]): Slot[] =>
   all.map((one, i) => ({
-    ...{ startMs: i * HOUR_MS, lengthMs: HOUR_MS, houseWh: 0n, buy: 300n, sell: 80n },
-    ...{ promised: {}, connection: {}, ...one },
+    startMs: i * HOUR_MS,
+    lengthMs: HOUR_MS,
+    houseWh: 0n,
+    buy: 300n,
+    sell: 80n,
+    promised: {},
+    connection: {},
+    ...one,
   }));
 
 const BATTERY = { capacityWh: 6000n, mostW: 2000n, lossPercent: 0n, wear: 0n, reserveWh: 0n };
@@ -30,7 +36,9 @@ test('every step is what one of its modes does, whatever prices and trades ask f
   const hour = fc
     .tuple(whole(-4000, 4000), whole(-200, 500), whole(0, 300), fc.option(whole(-3000, -1)))
     .map(([houseWh, sell, more, soldWh]) => ({
-      ...{ houseWh, sell, buy: sell + more },
+      houseWh,
+      sell,
+      buy: sell + more,
       promised: { mostWh: soldWh ?? undefined },
     }));
   const others = fc.subarray<BatteryMode>(['hold', 'charge', 'holdcharge']);
@@ -69,7 +77,10 @@ test('it leaves a surplus to neighbours only if it has the mode for that', () =>
 function planCharging(charger: Partial<Charger>, needsWh: bigint) {
   const slots = createHours([{ houseWh: -1000n }, { houseWh: -2000n }, {}, { buy: 100n }]);
   const stay = {
-    ...{ fromMs: 0, toMs: 4 * HOUR_MS, needsWh, mostW: 11_000n },
+    fromMs: 0,
+    toMs: 4 * HOUR_MS,
+    needsWh,
+    mostW: 11_000n,
     charger: { leastW: 1380n, mostW: 11_000n, isAlwaysOn: false, ...charger },
   };
   return planDevices({ slots, stay }).steps.map(({ car }) => car?.wh);

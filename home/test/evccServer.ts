@@ -7,12 +7,28 @@ const MODES = ['unknown', 'normal', 'hold', 'charge', 'holdcharge'];
 const HOUR_MS = 3_600_000;
 
 const createLoadpoint = (): Record<string, unknown> => ({
-  ...{ title: 'Carport', mode: 'pv', connected: true, chargedEnergy: 0, limitEnergy: 0 },
-  ...{ chargerFeatureHeating: false, chargerPhases1p3p: true, chargerSinglePhase: false },
-  ...{ phasesConfigured: 0, phasesActive: 1, effectiveMinCurrent: 6, effectiveMaxCurrent: 16 },
-  ...{ vehicleName: 'golf', vehicleSoc: 40, effectiveLimitSoc: 100 },
-  ...{ effectivePlanSoc: 0, effectivePlanTime: null, planEnergy: 0, planOverrun: 0 },
-  ...{ plan: null, planProjectedStart: null, planProjectedEnd: null },
+  title: 'Carport',
+  mode: 'pv',
+  connected: true,
+  chargedEnergy: 0,
+  limitEnergy: 0,
+  chargerFeatureHeating: false,
+  chargerPhases1p3p: true,
+  chargerSinglePhase: false,
+  phasesConfigured: 0,
+  phasesActive: 1,
+  effectiveMinCurrent: 6,
+  effectiveMaxCurrent: 16,
+  vehicleName: 'golf',
+  vehicleSoc: 40,
+  effectiveLimitSoc: 100,
+  effectivePlanSoc: 0,
+  effectivePlanTime: null,
+  planEnergy: 0,
+  planOverrun: 0,
+  plan: null,
+  planProjectedStart: null,
+  planProjectedEnd: null,
 });
 
 export class MockEvcc {
@@ -80,7 +96,9 @@ export class MockEvcc {
     if (end === undefined) return [404, {}];
     const start = new Date(Date.parse(end) - HOUR_MS).toISOString();
     Object.assign(this.point, {
-      ...{ effectivePlanTime: end, planProjectedStart: start, planProjectedEnd: end },
+      effectivePlanTime: end,
+      planProjectedStart: start,
+      planProjectedEnd: end,
       [soc ? 'effectivePlanSoc' : 'planEnergy']: Number(value),
       plan: this.isOld ? undefined : [{ start, end, value: 0 }],
     });
@@ -98,9 +116,13 @@ export class MockEvcc {
     }
     const { power, soc, capacity } = this.battery;
     return {
-      ...{ version: this.isOld ? '0.204.0' : '0.313.2', grid: this.grid },
-      ...{ pvPower: 0, pvEnergy: 830.25, loadpoints: this.loadpoints },
-      ...{ batteryMode: this.mode, batteryModeExternal: this.external },
+      version: this.isOld ? '0.204.0' : '0.313.2',
+      grid: this.grid,
+      pvPower: 0,
+      pvEnergy: 830.25,
+      loadpoints: this.loadpoints,
+      batteryMode: this.mode,
+      batteryModeExternal: this.external,
       batteryGridChargeActive: this.isGridCharging,
       vehicles: { golf: { title: 'e-Golf', capacity: 44 } },
       ...(this.isOld

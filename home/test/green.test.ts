@@ -29,7 +29,9 @@ const MARKETS: Readonly<Record<string, { mechanism: string; params?: object }>> 
 function createHome(name: string, netWh: number, price: number, terms?: Partial<Terms>): Villager {
   const side = netWh > 0 ? 'sell' : 'buy';
   return {
-    ...{ name, netWh, isAlone: true },
+    name,
+    netWh,
+    isAlone: true,
     change: {
       strategy: () => ({ side, energyWh: Math.abs(netWh), price }),
       terms: () => ({ ...DEFAULT_TERMS, ...terms }),
@@ -143,7 +145,10 @@ for (const name of ['call', 'reputation', 'bilateral', 'metered'])
 test('a suspended home does not send a preference that the chain would refuse', async () => {
   const flat = createHome('flat', -500, 0.25, { onlyGreen: true });
   const account = (): OwnAccount => ({
-    ...{ available: 0n, pMaxImportW: 0n, pMaxExportW: 0n, barred: 'suspended' },
+    available: 0n,
+    pMaxImportW: 0n,
+    pMaxExportW: 0n,
+    barred: 'suspended',
     sourcing: { source: 'other', preference: undefined },
   });
   const village = createVillage('uniform', [{ ...flat, change: { ...flat.change, account } }]);

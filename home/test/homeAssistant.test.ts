@@ -142,7 +142,9 @@ test("the meter's totals include a break of the home, but no exchange of the met
 test('the four flows add up to what the meter counted', () => {
   const bill = { startMs: 0, money: 0n, gridOnly: 0n, importWh: 300n, exportWh: 50n };
   assert.deepEqual(splitBill({ ...bill, boughtWh: 200n, soldWh: 80n }).flows, {
-    ...{ fromNeighbours: 200, fromGrid: 100 },
-    ...{ toNeighbours: 50, toGrid: 0 },
+    fromNeighbours: 200,
+    fromGrid: 100,
+    toNeighbours: 50,
+    toGrid: 0,
   });
 });

@@ -135,7 +135,10 @@ async function openSubscriber(t: TestContext, settings: object) {
   );
   const events: unknown[] = [];
   const meter = await openMeter(meterForm.parse({ kind: 'mqtt', server, ...settings }), {
-    ...{ dir, now: () => 0, chainAt: (ms: number) => ms, everyMs: 1000 },
+    dir,
+    now: () => 0,
+    chainAt: (ms: number) => ms,
+    everyMs: 1000,
     began: { atMs: 0, importWh: 0n, exportWh: 0n },
     take: ({ importWh, exportWh }) => void events.push([importWh, exportWh]),
     trouble: (why) => void events.push(why),
@@ -147,7 +150,8 @@ async function openSubscriber(t: TestContext, settings: object) {
   await waitFor(() => meter.missing !== undefined);
   const packet = { cmd: 'publish', qos: 0, dup: false, retain: false } as const;
   return {
-    ...{ events, waitFor },
+    events,
+    waitFor,
     waitForText: (text: string) => waitFor(() => describeMeter(meter).includes(text)),
     publish: (topic: string, payload: string) =>
       new Promise((done) => aedes.publish({ ...packet, topic, payload }, done)),

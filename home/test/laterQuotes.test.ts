@@ -69,7 +69,8 @@ test('a home that sat a period out starts from its CEP too', async () => {
     DEAR_SUN,
     { name: 'flat', netWh: -500, change: SHY },
     {
-      ...{ name: 'barn', netWh: 500 },
+      name: 'barn',
+      netWh: 500,
       change: { ...late, terms: () => ({ ...DEFAULT_TERMS, paused: village.nowMs < HOUR_MS }) },
     },
   ]);
@@ -83,7 +84,8 @@ test("no later quote passes the owner's limit, reserve or own strategy", async (
   // Its bond comes back with the first reveal, and then its money is gone.
   const account = () => ({
     available: village.nowMs < 300_000 ? 100_000_000n : 1000n,
-    ...{ pMaxImportW: 10_000n, pMaxExportW: 10_000n },
+    pMaxImportW: 10_000n,
+    pMaxExportW: 10_000n,
   });
   const village: Village = createVillage([
     DEAR_SUN,

@@ -15,8 +15,13 @@ import { parseReport } from '../src/devices/report.js';
 /** One slot an hour: what the house needs in Wh, or the fields that differ from the usual ones. */
 const createSlots = (...hours: readonly (number | Partial<Slot>)[]): Slot[] =>
   hours.map((hour, i) => ({
-    ...{ startMs: i * HOUR_MS, lengthMs: HOUR_MS, buy: 300n, sell: 80n, houseWh: 0n },
-    ...{ promised: {}, connection: {} },
+    startMs: i * HOUR_MS,
+    lengthMs: HOUR_MS,
+    buy: 300n,
+    sell: 80n,
+    houseWh: 0n,
+    promised: {},
+    connection: {},
     ...(typeof hour === 'number' ? { houseWh: BigInt(hour) } : hour),
   }));
 const createStay = (needsWh: bigint, hours: number): Stay => ({

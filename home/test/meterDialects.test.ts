@@ -52,7 +52,11 @@ async function readOnce(settings: object): Promise<Registers & { warning?: strin
   try {
     const { importWh, exportWh } = await new Promise<MeterShows>((take, fail) => {
       opening = openMeter(meterForm.parse({ ...PATIENT, ...settings }), {
-        ...{ dir, now: Date.now, chainAt: (ms) => ms, everyMs: 1000, take },
+        dir,
+        now: Date.now,
+        chainAt: (ms) => ms,
+        everyMs: 1000,
+        take,
         began: { atMs: 0, ...toRegisters(0, 0) },
         trouble: (why) => fail(new Error(why)),
       });
@@ -303,7 +307,12 @@ test('netting: a home continues from the chain, and after a restart from its dis
     const past = new MeterPast(keep);
     const before = past.since(0).length;
     const gauge = new Gauge({
-      ...{ dir, home: { clock }, keep, past, events: new HomeEvents(), onChain: () => chain },
+      dir,
+      home: { clock },
+      keep,
+      past,
+      events: new HomeEvents(),
+      onChain: () => chain,
       settings: meterForm.parse({ kind: 'modbus', port, map, everySeconds: 0.05, ...PATIENT }),
       market: (() => market) as GaugeOptions['market'],
     });
@@ -324,7 +333,12 @@ test("netting: a meter's test compares netted registers with the chain", async (
   const home = { clock: { now: () => 0 } } as GaugeOptions['home'];
   const known = { endMs: 0n, ...toRegisters(1_200_000, 54_460) };
   const gauge = new Gauge({
-    ...{ dir, settings, home, keep, past: new MeterPast(keep), events: new HomeEvents() },
+    dir,
+    settings,
+    home,
+    keep,
+    past: new MeterPast(keep),
+    events: new HomeEvents(),
     onChain: () => ({ known, connection: { pMaxImportW: 30_000n, pMaxExportW: 30_000n } }),
     market: () => undefined,
   });

@@ -202,8 +202,11 @@ test('an hourly list gives the reading of each full hour in time, and no stall',
   let nowMs = 0;
   const ends: [hour: number, isInTime: boolean][] = [];
   const counter = new Counter({
-    ...{ periodMs: () => HOUR_MS / 4, deadlineMs: () => 600_000, last: undefined },
-    ...{ now: () => nowMs, chainNow: () => nowMs },
+    periodMs: () => HOUR_MS / 4,
+    deadlineMs: () => 600_000,
+    last: undefined,
+    now: () => nowMs,
+    chainNow: () => nowMs,
     onEnd: ({ atMs }) => void ends.push([atMs / HOUR_MS, nowMs - atMs < 600_000]),
     onRetract: () => assert.fail('retracted'),
     onFinding: ({ kind }) => assert.fail(kind),
@@ -271,8 +274,13 @@ test('a meter that sends mostly power may pause for an hour', async (t) => {
     take = done;
   });
   const meter = await openMeter(meterForm.parse({ kind: 'dlms', port }), {
-    ...{ dir, began, now: () => 1, chainAt: (ms) => ms, everyMs: 1000 },
-    ...{ take, trouble: assert.fail },
+    dir,
+    began,
+    now: () => 1,
+    chainAt: (ms) => ms,
+    everyMs: 1000,
+    take,
+    trouble: assert.fail,
   });
   t.after(() => meter.close());
   assert.deepEqual(await taken, { atMs: 1, ...SHOWS });

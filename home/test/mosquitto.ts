@@ -72,7 +72,11 @@ export async function watchTopics(
   const got: { topic: string; text: string }[] = [];
   await new Promise<void>((onReady, onTrouble) => {
     const client = stayConnected({
-      ...{ ...ANONYMOUS, server, topics: ['#'], onReady, onTrouble },
+      ...ANONYMOUS,
+      server,
+      topics: ['#'],
+      onReady,
+      onTrouble,
       hear: (topic, bytes) => got.push({ topic, text: String(bytes) }),
     });
     t.after(() => client.close());

@@ -37,7 +37,9 @@ async function startAedes(t: TestContext, options: AedesOptions = {}): Promise<s
 function listen(t: TestContext, server: string) {
   const seen = { lengths: [] as number[], troubles: [] as string[], ready: 0, breaks: 0 };
   const client = stayConnected({
-    ...{ ...ANONYMOUS, server, topics: ['meter/import'] },
+    ...ANONYMOUS,
+    server,
+    topics: ['meter/import'],
     hear: (_topic, bytes) => seen.lengths.push(bytes.length),
     onTrouble: (why) => seen.troubles.push(why),
     onReady: () => seen.ready++,

@@ -23,8 +23,13 @@ const BATTERY: Battery = {
 };
 
 const createSlot = (index: number, sell: bigint, houseWh: bigint): Slot => ({
-  ...{ startMs: index * PERIOD_MS, lengthMs: PERIOD_MS, houseWh },
-  ...{ sell, buy: sell + FEES, promised: {}, connection: {} },
+  startMs: index * PERIOD_MS,
+  lengthMs: PERIOD_MS,
+  houseWh,
+  sell,
+  buy: sell + FEES,
+  promised: {},
+  connection: {},
 });
 
 const feedsInAtLoss = (step: Step): boolean =>

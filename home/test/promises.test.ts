@@ -7,8 +7,14 @@ import { BID, type Promised, Promises } from '../src/agent/promises.js';
 const PERIOD_MS = 900_000;
 
 const createBid = (period: number, isOver: boolean): Promised => ({
-  ...{ market: 'spot', period: BigInt(period), startMs: period * PERIOD_MS, name: BID },
-  ...{ side: 'sell', energyWh: 100n, price: 20n, isOver },
+  market: 'spot',
+  period: BigInt(period),
+  startMs: period * PERIOD_MS,
+  name: BID,
+  side: 'sell',
+  energyWh: 100n,
+  price: 20n,
+  isOver,
 });
 
 /** A promise that is over matters until its delivery begins. */

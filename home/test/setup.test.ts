@@ -30,8 +30,13 @@ async function openSetup(t: TestContext) {
   const url = `http://127.0.0.1:${(server.address() as AddressInfo).port}/`;
   const keep = new MemoryKeep();
   const gauge = new Gauge({
-    ...{ dir, keep, past: new MeterPast(keep), events: new HomeEvents() },
-    ...{ settings: { kind: 'post' }, market: () => undefined, onChain: () => undefined },
+    dir,
+    keep,
+    past: new MeterPast(keep),
+    events: new HomeEvents(),
+    settings: { kind: 'post' },
+    market: () => undefined,
+    onChain: () => undefined,
     home: { clock: { now: Date.now } } as GaugeOptions['home'],
   });
   const setup = new Setup({ dir, gauge, signal: new AbortController().signal });

@@ -185,18 +185,26 @@ const createBand = (base: bigint, more: Partial<PriceBand>): PriceBand => ({
 });
 
 const GROUP = {
-  ...{ sell: createFlatPrice(9000n), restBuy: undefined, restSell: undefined },
+  sell: createFlatPrice(9000n),
+  restBuy: undefined,
+  restSell: undefined,
   fees: [{ name: 'grid', per: 'kWh-bought', amount: 2000n } as const],
 };
 const TARIFF: SharingTariff = {
-  ...{ fromDay: 0, chargeVatPpm: 200_000n, creditVatPpm: 100_000n },
+  fromDay: 0,
+  chargeVatPpm: 200_000n,
+  creditVatPpm: 100_000n,
   groups: [
     {
-      ...{ number: 1, name: 'standard', ...GROUP },
+      number: 1,
+      name: 'standard',
+      ...GROUP,
       buy: [createBand(8000n, { fromMinute: 780, untilMinute: 840 }), createBand(10_000n, {})],
     },
     {
-      ...{ number: 2, name: 'spot', ...GROUP },
+      number: 2,
+      name: 'spot',
+      ...GROUP,
       buy: [createBand(0n, { index: 'day-ahead', factorPpm: 1_000_000n })],
     },
   ],

@@ -58,7 +58,8 @@ export async function startSourceServer(world: World): Promise<SourceServer> {
   await once(server.listen(0, '127.0.0.1'), 'listening');
   const mock: SourceServer = {
     url: `http://127.0.0.1:${(server.address() as AddressInfo).port}`,
-    ...{ requests: [], override: undefined },
+    requests: [],
+    override: undefined,
     close: () => server.close().closeAllConnections(),
   };
   return mock;

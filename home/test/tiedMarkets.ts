@@ -35,9 +35,16 @@ export class TiedMarkets {
     this.#town = new Region(view.test, 'town');
     [this.#village.peer, this.#town.peer] = [this.#town, this.#village];
     const admit = view.test.tx(person('centre'), 'admit', {
-      ...{ market: '', publicKey: person('relay').key, role: 'full', organisation: 'relay' },
-      ...{ pMaxImportW: 0n, pMaxExportW: 0n, green: false, node: '' },
-      ...{ expiresMs: 0n as never, commitment: undefined },
+      market: '',
+      publicKey: person('relay').key,
+      role: 'full',
+      organisation: 'relay',
+      pMaxImportW: 0n,
+      pMaxExportW: 0n,
+      green: false,
+      node: '',
+      expiresMs: 0n as never,
+      commitment: undefined,
     });
     const units = { currency: 'CNY', priceDecimals: 3, periodMs: this.#periodMs };
     const votes = [this.#village, this.#town].map((end) => end.propose({ units, ...change }));

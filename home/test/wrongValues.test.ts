@@ -46,7 +46,11 @@ class Reader {
   #createGauge(): Gauge {
     const { keep, events } = this;
     return new Gauge({
-      ...{ dir: '.', settings: this.#settings, keep, events, past: new MeterPast(keep) },
+      dir: '.',
+      settings: this.#settings,
+      keep,
+      events,
+      past: new MeterPast(keep),
       behind: { roof: behindForm.parse({ kind: 'post' }) },
       home: { clock: { rate: 1, now: () => this.nowMs, wallAt: (ms) => ms } },
       market: () => market as MarketConfig,

@@ -34,7 +34,10 @@ async function chooseClock(t: TestContext, machine: Pick<PrepareOptions, 'cpuSha
   } as const;
   const lines: string[] = [];
   const { running } = await prepareNetwork({
-    ...{ processes: 0, phaseMs: 300_000, rate: 360, ...machine },
+    processes: 0,
+    phaseMs: 300_000,
+    rate: 360,
+    ...machine,
     make: (clock) => makeNetwork(join(parent, 'net'), wanted, { ...fresh, ...clock }),
     run: async (network) => ({
       network,

@@ -81,7 +81,10 @@ test('an EDA report agrees with the key once its participation factor is given',
 function createFile(minutes: number, kwh: bigint[], more: Partial<IntervalSeries>): IntervalFile {
   const durationMs = minutes * 60_000;
   const values = kwh.map((microKwh, i) => ({
-    ...{ startMs: i * durationMs, durationMs, microKwh, quality: 'measured' as const },
+    startMs: i * durationMs,
+    durationMs,
+    microKwh,
+    quality: 'measured' as const,
   }));
   const series = { point: 'a', direction: 'consumption', quantity: 'metered' } as const;
   const all = [{ ...series, versionMs: undefined, values, ...more }];

@@ -20,7 +20,13 @@ import {
 const create =
   (direction: Direction) =>
   (id: string, metered: bigint, more: Partial<PointValues> = {}): PointValues => ({
-    ...{ id, direction, metered: [metered], fractionPpm: 0n, rank: 0, factorPpm: PPM, ...more },
+    id,
+    direction,
+    metered: [metered],
+    fractionPpm: 0n,
+    rank: 0,
+    factorPpm: PPM,
+    ...more,
   });
 const [user, roof] = [create('consumption'), create('generation')];
 const share = (key: SharingKey, points: PointValues[]): (bigint | undefined)[] =>

@@ -83,7 +83,8 @@ async function drop(store: BlockStore, days: RetentionDays): Promise<void> {
 
 const findTotal = (store: BlockStore) =>
   new TotalLines(store).newest({
-    ...{ market: 'spot', account: chain.id(person('ann')) },
+    market: 'spot',
+    account: chain.id(person('ann')),
     period: 1n as PeriodIndex,
   });
 

@@ -22,7 +22,10 @@ test('consensus 8.4: voting resumes at T + 3, and never at the height under way'
       lockDevice: new MemoryDevice(),
     });
     const start = new VotingStart({
-      ...{ signer, timers, log: quietLog, dialsOutOnly: false },
+      signer,
+      timers,
+      log: quietLog,
+      dialsOutOnly: false,
       executor: { world: () => executor.world(), at: { parent: { height: ownTip } } },
       store: { readJournal: async () => [] },
       links: { connected: () => [] },

@@ -32,7 +32,10 @@ test('meters appoint the first key, which signs for all; neighbours stay unseen'
   for (const member of members) batcher.join(member);
   const carry = (member: Member, from: bigint, importWh: bigint) =>
     batcher.carry({
-      ...{ member, maxTxBytes: 16_384, waitMs: 600_000, turnMs: 1 },
+      member,
+      maxTxBytes: 16_384,
+      waitMs: 600_000,
+      turnMs: 1,
       registers: { endMs: Number(PERIOD), importWh, exportWh: 0n },
       window: { from, until: from + PERIOD },
     });
@@ -67,7 +70,9 @@ test('a reading takes no work for the other meters, and the signer follows the g
   const sign = ({ body }: { body: { gatewayKey: number } }) => signers.push(body.gatewayKey);
   const createMember = (place: number, keyHolder = 'operator') =>
     ({
-      ...{ place, publicKey: place, wallet: { sign } },
+      place,
+      publicKey: place,
+      wallet: { sign },
       get keyHolder() {
         looks += 1;
         return keyHolder;

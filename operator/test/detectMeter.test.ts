@@ -37,8 +37,13 @@ async function listen(t: TestContext, server: Server): Promise<string> {
 
 async function simulate(t: TestContext, kind: SimulatedKind): Promise<string> {
   const { port, close } = await startSimulator({
-    ...{ kind, port: 'tcp://127.0.0.1:0', baud: 9600, bits: '8N1', everyMs: 5 },
-    ...{ addresses: [NUMBER] as const, shows: () => SHOWS },
+    kind,
+    port: 'tcp://127.0.0.1:0',
+    baud: 9600,
+    bits: '8N1',
+    everyMs: 5,
+    addresses: [NUMBER] as const,
+    shows: () => SHOWS,
     wire: new BadWire({ percent: 0, faults: [], seed: 1 }),
   });
   t.after(close);

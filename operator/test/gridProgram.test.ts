@@ -17,7 +17,8 @@ import { FlowsFile } from '../src/grid/flowsFile.js';
 import { GridProgram, type GridProgramOptions } from '../src/grid/program.js';
 
 const createHome = (name: string, netWh: number, terms: Partial<Terms>): Villager => ({
-  ...{ name, netWh },
+  name,
+  netWh,
   change: { terms: () => ({ ...DEFAULT_TERMS, ...terms }) },
 });
 

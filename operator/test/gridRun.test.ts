@@ -81,7 +81,10 @@ test('it signs and publishes, says what is wrong, and goes on after an outage', 
   const said: string[] = [];
   const stop = new AbortController();
   const options = {
-    ...{ rpc: await server.listen(), token: 'T', flows, signal: stop.signal },
+    rpc: await server.listen(),
+    token: 'T',
+    flows,
+    signal: stop.signal,
     report: (_: unknown, text: string) => said.push(text),
   };
   const hasCode = (code: string) => (error: unknown) =>

@@ -12,7 +12,10 @@ function createOffer(id: number, energyWh: bigint, price: bigint, deadlineMs = 1
 }
 
 const createSide = (offers: readonly Offer[], change: Partial<Side> = {}): Side => ({
-  ...{ offers, roomWh: 10n ** 9n, roomMoney: 10n ** 12n, roomContracts: 1000 },
+  offers,
+  roomWh: 10n ** 9n,
+  roomMoney: 10n ** 12n,
+  roomContracts: 1000,
   ...change,
 });
 

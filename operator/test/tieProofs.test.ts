@@ -39,8 +39,12 @@ const listHashes = (count: number): Hash[] => headers.slice(0, count).map(header
 for (let height = 1; height <= 5; height++)
   headers.push(
     encodeHeader({
-      ...{ ...base, height: BigInt(height), time: BigInt(height), beaconProof: new Uint8Array(96) },
-      ...{ setRoot: computeRoot(height), nextSetRoot: computeRoot(height + 1) },
+      ...base,
+      height: BigInt(height),
+      time: BigInt(height),
+      beaconProof: new Uint8Array(96),
+      setRoot: computeRoot(height),
+      nextSetRoot: computeRoot(height + 1),
       historyRoot: listRoot(listHashes(height - 1)),
     } as Header),
   );
@@ -83,7 +87,8 @@ test('ties 3.1: the relay carries the changes of the largest validator set', asy
     const { update } = await fetchNextHeader(peer as never, trusted, 5n);
     const createTx = (path: readonly Hash[]) =>
       town.chain.tx(person('relay'), 'tieHeader', {
-        ...{ market: 'spot', tie: TIE },
+        market: 'spot',
+        tie: TIE,
         update: { ...update, path },
       });
     town.send(0n, createTx(update.path));

@@ -16,8 +16,13 @@ const HOMES = ['cheap', 'eager', 'dear', 'buyer', 'taker'];
 
 function placeOrder({ chain }: Pairs, home: string, [side, price]: [Side, bigint]): Tx {
   return chain.tx(person(home), 'order', {
-    ...{ ...AT, side, type: '' },
-    ...{ energyWh: 1000n as WattHour, price: price as Price, reserve: undefined, right: undefined },
+    ...AT,
+    side,
+    type: '',
+    energyWh: 1000n as WattHour,
+    price: price as Price,
+    reserve: undefined,
+    right: undefined,
   });
 }
 

@@ -49,9 +49,16 @@ test('market-reputation 1.11: parameters that start later change no grant before
     const street = createStreet(6, [describeMarket()]);
     street.take([changeLater(street, { grants })]);
     const admission = street.chain.tx(centre, 'admit', {
-      ...{ market: '', publicKey: person('newcomer').key, role: 'prosumer', organisation: '' },
-      ...{ pMaxImportW: 1000n, pMaxExportW: 0n, green: false, node: '' },
-      ...{ expiresMs: 0n as ChainMs, commitment: undefined },
+      market: '',
+      publicKey: person('newcomer').key,
+      role: 'prosumer',
+      organisation: '',
+      pMaxImportW: 1000n,
+      pMaxExportW: 0n,
+      green: false,
+      node: '',
+      expiresMs: 0n as ChainMs,
+      commitment: undefined,
     });
     street.take([admission]);
     assertAllPaid(street, 1n);

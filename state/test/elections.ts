@@ -16,8 +16,10 @@ export function createElectionGenesis(
   consensus: object = { electionHours: 1, electionMinKwh: 1 },
 ): object {
   const validators = Object.entries(HOUSEHOLDS).map(([name, home]) => ({
-    ...{ name, organisation: name },
-    ...{ publicKey: toHex(person(name).key), creditOf: toHex(person(home).key) },
+    name,
+    organisation: name,
+    publicKey: toHex(person(name).key),
+    creditOf: toHex(person(home).key),
   }));
   return { ...cleanGenesis({ ...ELECTION_OPTIONS, consensus }), validators };
 }

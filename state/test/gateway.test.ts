@@ -35,8 +35,13 @@ class Building extends MeterStreet {
       .map(([name, wh]) => ({ id: this.chain.id(meter(name)), wh }))
       .sort((a, b) => compareBytes(a.id, b.id));
     const body = {
-      ...{ market: '', endMs: count * PERIOD, sequence: count, meters: rows.map(({ id }) => id) },
-      ...{ importWh: rows.map(({ wh }) => wh), exportWh: rows.map(() => 0n), ...change },
+      market: '',
+      endMs: count * PERIOD,
+      sequence: count,
+      meters: rows.map(({ id }) => id),
+      importWh: rows.map(({ wh }) => wh),
+      exportWh: rows.map(() => 0n),
+      ...change,
     };
     return this.chain.tx(meter('ann'), 'readings', body as never);
   }
@@ -144,8 +149,12 @@ test("each reading counts towards a proposer's limit on transactions", () => {
   const candidates = [street.batch(1n, ALL), street.batch(2n, ALL)];
   const { proposer } = street.chain.build(2n * PERIOD + 1n, []).block.head;
   const request = {
-    ...{ round: 0, timeMs: (2n * PERIOD + 1n) as ChainMs, proposer, candidates },
-    ...{ parentCertificate: new Uint8Array(0), verify: () => true },
+    round: 0,
+    timeMs: (2n * PERIOD + 1n) as ChainMs,
+    proposer,
+    candidates,
+    parentCertificate: new Uint8Array(0),
+    verify: () => true,
   };
   const count = (maxTxs: number) => buildBlock(street.chain.at, { ...request, maxTxs }).txs.length;
   assert.deepEqual([count(3), count(4)], [1, 2]);

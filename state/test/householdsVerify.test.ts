@@ -197,8 +197,11 @@ test('verification 6: a correction or a late reading makes no honest verifier wr
   const { chain } = street;
   const correct = (exportWh: bigint): Tx =>
     chain.tx(person('centre'), 'correct', {
-      ...{ market: 'spot', meter: chain.id(person('sun meter')), reason: 'misread' },
-      ...{ endMs: street.endMs as ChainMs, importWh: 0n as WattHour },
+      market: 'spot',
+      meter: chain.id(person('sun meter')),
+      reason: 'misread',
+      endMs: street.endMs as ChainMs,
+      importWh: 0n as WattHour,
       exportWh: exportWh as WattHour,
     });
   street.deliver(400n);

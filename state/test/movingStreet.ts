@@ -89,9 +89,16 @@ export class MovingStreet {
     const zero = 0n as WattHour;
     return () =>
       this.chain.tx(centre, 'replaceMeter', {
-        ...{ market: '', participant: this.chain.id(ann), number: '000000000077' },
-        ...{ atMs: toMs(minute), finalImportWh: finalWh as WattHour, finalExportWh: zero },
-        ...{ firstImportWh: zero, firstExportWh: zero, resolutionWh: zero, wrapWh: zero },
+        market: '',
+        participant: this.chain.id(ann),
+        number: '000000000077',
+        atMs: toMs(minute),
+        finalImportWh: finalWh as WattHour,
+        finalExportWh: zero,
+        firstImportWh: zero,
+        firstExportWh: zero,
+        resolutionWh: zero,
+        wrapWh: zero,
       });
   }
 

@@ -45,7 +45,9 @@ const NAMES = TABLE_1.map(([name]) => name);
 /** Nobody is admitted as green, and the loads cannot export at all. */
 function clearTable1(preferences: Readonly<Record<string, GreenPreference>>): TestChain {
   const accounts = TABLE_1.map(([name, side], i) => ({
-    ...{ publicKey: toHex(person(name).key), balance: '1000', pMaxImport: '1000' },
+    publicKey: toHex(person(name).key),
+    balance: '1000',
+    pMaxImport: '1000',
     pMaxExport: side === 'sell' ? '1000' : '0',
     meter: {
       number: String(i).padStart(12, '0'),
@@ -175,8 +177,14 @@ test('energy-sources 1, 3: types and resales in a continuous market', () => {
   const chain = new TestChain(testGenesis(HOMES, { markets }), QUICK);
   const order = (home: string, side: Side, more: { type?: string; right?: Hash } = {}): Tx =>
     chain.tx(person(home), 'order', {
-      ...{ market: 'spot', period: 2n as PeriodIndex, side, type: '' },
-      ...{ energyWh: 100n as WattHour, price: 200n as Price, reserve: undefined, right: undefined },
+      market: 'spot',
+      period: 2n as PeriodIndex,
+      side,
+      type: '',
+      energyWh: 100n as WattHour,
+      price: 200n as Price,
+      reserve: undefined,
+      right: undefined,
       ...more,
     });
   chain.block(1000n, [vouch(chain, 'a', 'wind'), want(chain, 'd', 'only')]);

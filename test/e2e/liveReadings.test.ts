@@ -67,14 +67,14 @@ before(async () => {
     dir,
     { ...wanted, validators: 1, centresValidate: true },
     {
-      ...{
-        names: ['home-1', 'home-2'],
-        green: () => true,
-        retail: '0.30',
-        feedIn: '0.08',
-        currency: 'EUR',
-      },
-      ...{ rate: 900, wallStartMs: Date.now(), chainStartMs: Date.UTC(2026, 3, 1, 12) },
+      names: ['home-1', 'home-2'],
+      green: () => true,
+      retail: '0.30',
+      feedIn: '0.08',
+      currency: 'EUR',
+      rate: 900,
+      wallStartMs: Date.now(),
+      chainStartMs: Date.UTC(2026, 3, 1, 12),
     },
   );
   writeNodeFiles(dir, plan, 'debug');

@@ -29,7 +29,9 @@ const RATE = 720;
 /** A contract needs three final blocks within one period, which a busy machine often misses. */
 const PATIENCE_MS = 480_000;
 const MARKET = {
-  ...{ id: 'spot', mechanism: 'uniform', periodMs: Number(HOUR) },
+  id: 'spot',
+  mechanism: 'uniform',
+  periodMs: Number(HOUR),
   // These meters send no readings, which must not suspend their households.
   params: { feedIn: '0.08', retail: '0.30', suspendBelow: 0 },
   offsets: { clear: 2_700_000 },
@@ -200,8 +202,13 @@ async function killRelayAt(kind: string, command: string): Promise<void> {
 const tradeInTown = (): Promise<true> =>
   town.tryPeriods('a trade within the town', async (period) => {
     const order = {
-      ...{ market: 'spot', period, energyWh: 500n as WattHour, price: 150n as Price },
-      ...{ type: '', reserve: undefined, right: undefined },
+      market: 'spot',
+      period,
+      energyWh: 500n as WattHour,
+      price: 150n as Price,
+      type: '',
+      reserve: undefined,
+      right: undefined,
     };
     const [seller, buyer] = [await actAs(town.client, 'ben'), await actAs(town.client, 'cleo')];
     await submitTx(seller, { kind: 'order', body: { ...order, side: 'sell' } }, {});

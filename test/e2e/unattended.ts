@@ -55,14 +55,23 @@ export class UnattendedMarket {
     const { plan, genesis } = await makeNetwork(
       dir,
       {
-        ...{ kind: 'dev', market: 'reputation', rate, homes: homes.length },
-        ...{ validators: 1, centresValidate: true },
+        kind: 'dev',
+        market: 'reputation',
+        rate,
+        homes: homes.length,
+        validators: 1,
+        centresValidate: true,
       },
       {
         names: homes.map((_, i) => `home-${i + 1}`),
         green: (i) => homes[i]?.roofKw !== 0,
-        ...{ retail: '0.30', feedIn: '0.08', currency: 'EUR', params: { cepFactors: true } },
-        ...{ rate, chainStartMs, wallStartMs: Date.now() - Math.floor(LEAD_MS / rate) },
+        retail: '0.30',
+        feedIn: '0.08',
+        currency: 'EUR',
+        params: { cepFactors: true },
+        rate,
+        chainStartMs,
+        wallStartMs: Date.now() - Math.floor(LEAD_MS / rate),
         timeoutFactor: 5,
       },
     );
@@ -81,7 +90,11 @@ export class UnattendedMarket {
       writeKeys(folder, { owner: owner.seed, meter: meter.seed }, undefined);
       copyFileSync(paths.genesis, homePaths(folder).genesis);
       writeSettings(folder, {
-        ...{ format: 1, name, port: 0, nodes, chainId: toHex(genesis.chainId) },
+        format: 1,
+        name,
+        port: 0,
+        nodes,
+        chainId: toHex(genesis.chainId),
         meter: { kind: 'simulated', seed: i + 1, roofKw },
       });
       for (const [file, text] of Object.entries(files)) writeFileSync(join(folder, file), text);
@@ -96,7 +109,8 @@ export class UnattendedMarket {
       if (child.exitCode !== null)
         throw new ProtocolError('CHECK_FAILED', `${name} ended with ${child.exitCode}: ${said()}`);
     return present(this.#client, 'a started market').call('market_period', {
-      ...{ market: MARKET_ID, account: this.#grid },
+      market: MARKET_ID,
+      account: this.#grid,
       ...(period !== undefined && { period: String(period) }),
     });
   }

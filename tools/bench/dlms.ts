@@ -87,8 +87,14 @@ if (folder === undefined) {
 }
 
 const totals = {
-  ...{ same: 0, sameWithSettings: 0, missed: 0, wrong: 0, readOnlyHere: 0, readByNone: 0 },
-  ...{ changesTried: 0, changesAccepted: 0 },
+  same: 0,
+  sameWithSettings: 0,
+  missed: 0,
+  wrong: 0,
+  readOnlyHere: 0,
+  readByNone: 0,
+  changesTried: 0,
+  changesAccepted: 0,
 };
 for (const name of readdirSync(folder).filter((file) => file.endsWith('.json'))) {
   const capture = captureForm.parse(JSON.parse(readFileSync(join(folder, name), 'utf8')));

@@ -183,7 +183,12 @@ async function measure(store: BlockStore): Promise<object> {
     { cpuUs: round(toUs(step.cpuMs), 1), longestMs: round(step.longestMs, 0) },
   ]);
   return {
-    ...{ market: mechanism, layout, gateways, homes, periods, steady: warmup >= steadyAfter },
+    market: mechanism,
+    layout,
+    gateways,
+    homes,
+    periods,
+    steady: warmup >= steadyAfter,
     cpuSignatures: round(toUs(run.cpuMs) / run.unitUs),
     cpuUs: round(toUs(run.cpuMs), 1),
     signatureUs: round(run.unitUs, 0),

@@ -202,7 +202,9 @@ const listSecondRounds = ({ dataDir }: EndpointFile): Promise<readonly number[]>
   });
 
 const running = await runNetwork(network, {
-  ...{ restart: false, logLevel: 'info', readyMs: 10 * SETUP_MS },
+  restart: false,
+  logLevel: 'info',
+  readyMs: 10 * SETUP_MS,
   note: console.error,
 });
 for (const signal of ['SIGINT', 'SIGTERM'])

@@ -17,8 +17,12 @@ function drawEnergy(): bigint {
 const points = Array.from({ length: count }, (_, i): PointValues => {
   const metered = Array.from({ length: 96 }, drawEnergy);
   return {
-    ...{ id: `point ${i}`, direction: i % 5 === 0 ? 'generation' : 'consumption', metered },
-    ...{ fractionPpm: PPM / BigInt(count), rank: i % 3, factorPpm: PPM },
+    id: `point ${i}`,
+    direction: i % 5 === 0 ? 'generation' : 'consumption',
+    metered,
+    fractionPpm: PPM / BigInt(count),
+    rank: i % 3,
+    factorPpm: PPM,
     delivered: metered.map((energy) => energy / 8n),
   };
 });

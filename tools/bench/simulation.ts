@@ -49,7 +49,11 @@ const spentMs = cpuMs() - startMs;
 const verifyUs = (beforeUs + signatureUs()) / 2;
 const cpuUs = (1000 * spentMs) / (homes * days * (DAY_MS / periodMsOf(market)));
 const result = {
-  ...{ market, forecast, homes, days, signatureUs: verifyUs },
+  market,
+  forecast,
+  homes,
+  days,
+  signatureUs: verifyUs,
   cpuSeconds: Math.round(spentMs / 100) / 10,
   cpuUs: Math.round(cpuUs),
   cpuSignatures: Math.round((10 * cpuUs) / verifyUs) / 10,

@@ -48,13 +48,20 @@ function createRegion(name: string) {
   const homes = Array.from({ length: contracts }, createKey);
   const named = (name: string) => ({ name, publicKey: toHex(createKey()) });
   const genesis = readGenesis({
-    ...{ format: NEWEST_VERSION, layout: 'sheets', name, demo: true, time: 0 },
+    format: NEWEST_VERSION,
+    layout: 'sheets',
+    name,
+    demo: true,
+    time: 0,
     money: { currency: 'EUR', priceDecimals: 3 },
     centres: [named('centre')],
     validators: ['v1', 'v2', 'v3', 'v4'].map((one) => ({ ...named(one), organisation: one })),
     grid: { publicKey: toHex(createKey()) },
     accounts: homes.map((key, index) => ({
-      ...{ publicKey: toHex(key), balance: '1000', pMaxImport: '17', pMaxExport: '17' },
+      publicKey: toHex(key),
+      balance: '1000',
+      pMaxImport: '17',
+      pMaxExport: '17',
       meter: {
         number: `${index}`.padStart(12, '0'),
         publicKey: toHex(createKey()),
@@ -101,9 +108,14 @@ function execute({ chain, name }: Region, txs: readonly Tx[]): void {
 
 function openEnd(region: Region): void {
   const proposal = sign(region, 'tie', {
-    ...{ ...AT, peerChain: findPeer(region).chain.id, peerMarket: AT.market },
+    ...AT,
+    peerChain: findPeer(region).chain.id,
+    peerMarket: AT.market,
     units: { currency: 'EUR', priceDecimals: 3, periodMs: PERIOD_MS },
-    ...{ exportW: 10_000_000n, importW: 10_000_000n, fee: 10n, limit: 10n ** 12n },
+    exportW: 10_000_000n,
+    importW: 10_000_000n,
+    fee: 10n,
+    limit: 10n ** 12n,
     checkpoint: findPeer(region).chain.createCheckpoint(),
   });
   execute(region, [proposal, ...region.chain.approve(proposal)]);
@@ -132,7 +144,8 @@ function sendHeader(region: Region, table: typeof TIE_LOCKS) {
   const update = chain.createUpdate(chain.tip, present(trusted, 'a checkpoint').height);
   execute(region, [sign(region, 'tieHeader', { ...AT, update })]);
   return (contract: Hash) => ({
-    ...{ height: chain.tip.head.height, update: undefined },
+    height: chain.tip.head.height,
+    update: undefined,
     proof: proveValue(chain.tip, table.kind, table.keyBytes({ tie, contract })),
   });
 }

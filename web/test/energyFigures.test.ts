@@ -33,8 +33,10 @@ test('spans follow the calendar, also when the clocks change', () => {
 test('a forecast is in no total, and a bar with a gap is incomplete', () => {
   const span = findSpan('week', Date.parse('2026-06-01T12:00Z'), 'UTC');
   const at = (hours: number, state?: 'planned' | 'missing') => ({
-    ...{ startMs: span.fromMs + hours * HOUR_MS, state },
-    ...{ used: { grid: state === 'missing' ? 0 : 100 }, given: {} },
+    startMs: span.fromMs + hours * HOUR_MS,
+    state,
+    used: { grid: state === 'missing' ? 0 : 100 },
+    given: {},
   });
   const buckets = [at(0), at(1, 'missing'), at(24, 'missing'), at(48), at(49, 'planned')];
   const bars = createBars([...buckets, at(72, 'planned')], span, QUARTER_MS);
@@ -59,8 +61,13 @@ test('a day without readings is a gap, and the month of joining is incomplete', 
   const nowMs = Date.parse('2026-06-05T12:00Z');
   const wh = { roof: '0', battery: '0', neighbours: '0', grid: '100' };
   const days = ['2026-05-31', '2026-06-01', '2026-06-02', '2026-06-04'].map((day) => ({
-    ...{ start: String(Date.parse(day)), hasGaps: false, madeWh: null, saved: null },
-    ...{ usedWh: wh, givenWh: wh, storedWh: wh },
+    start: String(Date.parse(day)),
+    hasGaps: false,
+    madeWh: null,
+    saved: null,
+    usedWh: wh,
+    givenWh: wh,
+    storedWh: wh,
   }));
   const listStates = (kind: 'week' | 'year', known: typeof days) => {
     const span = findSpan(kind, nowMs, 'UTC');
@@ -78,8 +85,11 @@ function addUp(hours: readonly (readonly number[])[], hasExports = true): Totals
   const sum = (end: number, column: number): string =>
     String(hours.slice(0, end).reduce((total, hour) => total + (hour[column] ?? 0), 0));
   return Array.from({ length: hours.length + 1 }, (_, end) => ({
-    ...{ importWh: sum(end, 0), exportWh: hasExports ? sum(end, 1) : null },
-    ...{ soldWh: sum(end, 2), boughtWh: sum(end, 2), saved: '0' },
+    importWh: sum(end, 0),
+    exportWh: hasExports ? sum(end, 1) : null,
+    soldWh: sum(end, 2),
+    boughtWh: sum(end, 2),
+    saved: '0',
   }));
 }
 

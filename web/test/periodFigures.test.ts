@@ -24,8 +24,14 @@ test('a trace never explains a forgotten period by prices that have varied', () 
 test('the neighbours have the share of the flow that they had in the last settled period', () => {
   const flow: MyFlow = { at: '2000000', importW: '2000', exportW: '0', neighboursW: '0' };
   const settled: MyPeriod = {
-    ...{ start: '0', state: 'settled', money: '-1', gridOnly: '-2' },
-    ...{ importWh: '400', exportWh: '0', soldWh: '0', boughtWh: '300' },
+    start: '0',
+    state: 'settled',
+    money: '-1',
+    gridOnly: '-2',
+    importWh: '400',
+    exportWh: '0',
+    soldWh: '0',
+    boughtWh: '300',
   };
   const counted: MyPeriod = { ...settled, start: '900000', state: 'counted', boughtWh: '0' };
   assert.equal(estimateNeighboursW(flow, [settled, counted]), 1500);

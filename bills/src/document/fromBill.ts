@@ -34,8 +34,15 @@ function listSideLines(invoice: InvoiceData, side: Side): BillLine[] {
     ({ on, ratePpm }) => on === side && !lines.some(({ vatPpm }) => vatPpm === ratePpm),
   );
   const empty = bare.map(({ ratePpm }) => ({
-    ...{ kind: side === 'charges' ? 'bought' : 'sold', name: '', group: '', unit: 'microKwh' },
-    ...{ tariffFrom: invoice.from, quantity: '0', amount: '0', cents: '0', vatPpm: ratePpm },
+    kind: side === 'charges' ? 'bought' : 'sold',
+    name: '',
+    group: '',
+    unit: 'microKwh',
+    tariffFrom: invoice.from,
+    quantity: '0',
+    amount: '0',
+    cents: '0',
+    vatPpm: ratePpm,
   }));
   return [...lines, ...empty];
 }
@@ -47,7 +54,12 @@ function createPart(invoice: InvoiceData, side: Side): Omit<BillPart, 'number'> 
   const untaxed = selectUntaxedCategory(side, { community: invoice.issuer, member }, rates);
   const lines = own.map(
     ({ kind, name, group, tariffFrom, quantity, unit, cents, vatPpm }): PartLine => ({
-      ...{ kind, name, group, tariffFrom, netCents: BigInt(cents), vatPpm: BigInt(vatPpm) },
+      kind,
+      name,
+      group,
+      tariffFrom,
+      netCents: BigInt(cents),
+      vatPpm: BigInt(vatPpm),
       microUnits: BigInt(quantity) * (unit === 'day' ? MICRO : 1n),
       unit: unit === 'day' ? 'day' : 'kWh',
       vatCategory: BigInt(vatPpm) > 0n ? 'S' : untaxed,

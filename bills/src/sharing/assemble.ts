@@ -158,7 +158,11 @@ export function assembleBill(proof: RunProof, books: MemberBooks): Bill {
     });
   });
   return {
-    ...{ form: BILL_FORM, invoice, openingKey: toHex(openingKey), aheadMs: proof.aheadMs, values },
+    form: BILL_FORM,
+    invoice,
+    openingKey: toHex(openingKey),
+    aheadMs: proof.aheadMs,
+    values,
     ...(savingCents !== undefined && { savingCents: String(savingCents) }),
     ...(exposedIntervals !== undefined && { exposedIntervals: String(exposedIntervals) }),
     proof: { hops: proof.hops, leaves: [...new Set(needed)].filter((leaf) => leaf !== undefined) },

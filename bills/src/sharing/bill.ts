@@ -146,8 +146,10 @@ function listSpans(days: readonly BillDay[]): PointSpan[] {
   for (const { day, points } of [...days].sort((a, b) => a.day - b.day))
     for (const { id, direction, group, fractionPpm, rank, factorPpm } of points) {
       const settings = {
-        ...{ group: String(group), fractionPpm: String(fractionPpm) },
-        ...{ rank: String(rank), factorPpm: String(factorPpm) },
+        group: String(group),
+        fractionPpm: String(fractionPpm),
+        rank: String(rank),
+        factorPpm: String(factorPpm),
       };
       const name = JSON.stringify([id, direction, settings]);
       const span = open.get(name);
@@ -165,13 +167,21 @@ function listSpans(days: readonly BillDay[]): PointSpan[] {
 /** The amounts of an invoice as its canonical data hold them. */
 export const formatAmounts = (amounts: Invoice) => ({
   lines: amounts.lines.map((line) => ({
-    ...{ kind: line.kind, name: line.name, group: line.group },
-    ...{ tariffFrom: formatDay(line.tariffFromDay), quantity: String(line.quantity) },
-    ...{ unit: line.unit, amount: String(line.amount), cents: String(line.cents) },
+    kind: line.kind,
+    name: line.name,
+    group: line.group,
+    tariffFrom: formatDay(line.tariffFromDay),
+    quantity: String(line.quantity),
+    unit: line.unit,
+    amount: String(line.amount),
+    cents: String(line.cents),
     vatPpm: String(line.vatPpm),
   })),
   vatLines: amounts.vatLines.map(({ on, ratePpm, netCents, cents }) => ({
-    ...{ on, ratePpm: String(ratePpm), netCents: String(netCents), cents: String(cents) },
+    on,
+    ratePpm: String(ratePpm),
+    netCents: String(netCents),
+    cents: String(cents),
   })),
   boughtMicroKwh: String(amounts.boughtMicroKwh),
   soldMicroKwh: String(amounts.soldMicroKwh),
@@ -183,12 +193,22 @@ export const formatAmounts = (amounts: Invoice) => ({
 export function createInvoiceData(facts: InvoiceFacts): InvoiceData {
   const { kind, chainId, market, number, date, currency, issuer, member } = facts;
   return {
-    ...{ kind, chainId, market, run: String(facts.run) },
-    ...{ from: formatDay(facts.firstDay), to: formatDay(facts.lastDay), number, date, currency },
+    kind,
+    chainId,
+    market,
+    run: String(facts.run),
+    from: formatDay(facts.firstDay),
+    to: formatDay(facts.lastDay),
+    number,
+    date,
+    currency,
     issuer: { name: issuer.name, address: issuer.address, vatId: issuer.vatId, iban: issuer.iban },
     member: {
-      ...{ number: member.number, name: member.name, address: member.address },
-      ...{ vatId: member.vatId, vat: member.vat },
+      number: member.number,
+      name: member.name,
+      address: member.address,
+      vatId: member.vatId,
+      vat: member.vat,
     },
     points: listSpans(facts.days),
     ...formatAmounts(facts.amounts),
@@ -231,7 +251,10 @@ export function sealInvoiceWithKey(invoice: InvoiceData, openingKey: Uint8Array)
   const blinding = expandBlinding(openingKey, {
     chainId: bytesOf<Hash>(invoice.chainId, 'invoice.chainId'),
     kind: isCorrection ? 'correction' : 'invoice',
-    ...{ point: '', day: parseDay(invoice.from), run: Number(invoice.run), values: opening },
+    point: '',
+    day: parseDay(invoice.from),
+    run: Number(invoice.run),
+    values: opening,
   });
   const hash = hashSalted(blinding, encodeInvoice(invoice));
   return { commitment: commitInvoice(opening, blinding), hash, isCorrection, opening, blinding };
@@ -252,7 +275,11 @@ export function sealPointDay(point: BillPoint, context: PointDayContext): Uint8A
   const values = { day, direction, key, fractionPpm, rank, factorPpm, group, measured, shared };
   const blinding = expandBlinding(openingKey, {
     chainId: bytesOf<Hash>(invoice.chainId, 'invoice.chainId'),
-    ...{ kind: 'day', point: point.id, day, run: Number(invoice.run), values },
+    kind: 'day',
+    point: point.id,
+    day,
+    run: Number(invoice.run),
+    values,
   });
   return commitDay(values, blinding);
 }
@@ -285,18 +312,39 @@ const VALUES: Grammar = [
 /** By the path of a field, or else by its name. Any other field is free text. */
 const GRAMMARS: ReadonlyMap<string, Grammar> = new Map(
   Object.entries({
-    ...{ form: oneOf(BILL_FORM), openingKey: BYTES_32, chainId: BYTES_32 },
+    form: oneOf(BILL_FORM),
+    openingKey: BYTES_32,
+    chainId: BYTES_32,
     'invoice.kind': oneOf('invoice', 'correction'),
     'invoice.lines.kind': oneOf('bought', 'sold', 'rest-bought', 'rest-sold', 'fee'),
-    ...{ direction: oneOf(...DIRECTIONS), vat: oneOf(...VAT_STATUSES) },
-    ...{ unit: oneOf('microKwh', 'day'), on: oneOf('charges', 'credits') },
-    ...{ from: DAY, to: DAY, date: DAY, day: DAY, tariffFrom: DAY },
-    ...{ run: COUNT, rank: COUNT, 'invoice.points.group': COUNT, exposedIntervals: COUNT },
-    ...{ fractionPpm: COUNT, factorPpm: COUNT, vatPpm: COUNT, ratePpm: COUNT },
-    ...{ quantity: ENERGY, boughtMicroKwh: ENERGY, soldMicroKwh: ENERGY },
-    ...{ amount: MONEY, cents: MONEY, netCents: MONEY, totalCents: ENERGY, savingCents: MONEY },
+    direction: oneOf(...DIRECTIONS),
+    vat: oneOf(...VAT_STATUSES),
+    unit: oneOf('microKwh', 'day'),
+    on: oneOf('charges', 'credits'),
+    from: DAY,
+    to: DAY,
+    date: DAY,
+    day: DAY,
+    tariffFrom: DAY,
+    run: COUNT,
+    rank: COUNT,
+    'invoice.points.group': COUNT,
+    exposedIntervals: COUNT,
+    fractionPpm: COUNT,
+    factorPpm: COUNT,
+    vatPpm: COUNT,
+    ratePpm: COUNT,
+    quantity: ENERGY,
+    boughtMicroKwh: ENERGY,
+    soldMicroKwh: ENERGY,
+    amount: MONEY,
+    cents: MONEY,
+    netCents: MONEY,
+    totalCents: ENERGY,
+    savingCents: MONEY,
     aheadMs: matching('a whole number', /^-?\d{1,14}$/),
-    ...{ metered: VALUES, shared: VALUES },
+    metered: VALUES,
+    shared: VALUES,
   }),
 );
 

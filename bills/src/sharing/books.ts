@@ -50,8 +50,13 @@ function readPoint(span: PointSpan, values: Bill['values'][number]): BookPoint {
   const factorPpm = BigInt(span.factorPpm);
   const metered = values.metered.split(' ').map(BigInt);
   return {
-    ...{ id: span.id, direction: span.direction as Direction, group: Number(span.group) },
-    ...{ fractionPpm: BigInt(span.fractionPpm), rank: Number(span.rank), factorPpm, metered },
+    id: span.id,
+    direction: span.direction as Direction,
+    group: Number(span.group),
+    fractionPpm: BigInt(span.fractionPpm),
+    rank: Number(span.rank),
+    factorPpm,
+    metered,
     measured: metered.map((value) => applyFactor(value, factorPpm)),
     shared: values.shared.split(' ').map(BigInt),
   };

@@ -119,6 +119,10 @@ export function readIndexes(leaves: Leaves, of: RunKey): (IndexPart & Published)
     .list(SHARING_INDEXES)
     .filter(({ key, value }) => key.market === of.market && value.publishedMs <= closedMs)
     .map(({ key, value: { stepMs, prices, publishedMs } }) => ({
-      ...{ name: key.name, startMs: Number(key.startMs), intervalMs: stepMs, prices, publishedMs },
+      name: key.name,
+      startMs: Number(key.startMs),
+      intervalMs: stepMs,
+      prices,
+      publishedMs,
     }));
 }

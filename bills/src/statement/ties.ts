@@ -23,9 +23,13 @@ export function printTieRow(sum: TieSum, moneyDecimals: number): TieRow {
   const kwh = (wh: bigint): string => printFixed(wh, decimalsOf('soldKwh', moneyDecimals));
   const money = (units: bigint): string => printFixed(units, moneyDecimals);
   return {
-    ...{ market: sum.market, tie: sum.tie },
-    ...{ boughtKwh: kwh(sum.boughtWh), boughtMoney: money(sum.boughtMoney) },
-    ...{ soldKwh: kwh(sum.soldWh), soldMoney: money(sum.soldMoney), fees: money(sum.fees) },
+    market: sum.market,
+    tie: sum.tie,
+    boughtKwh: kwh(sum.boughtWh),
+    boughtMoney: money(sum.boughtMoney),
+    soldKwh: kwh(sum.soldWh),
+    soldMoney: money(sum.soldMoney),
+    fees: money(sum.fees),
   };
 }
 

@@ -165,11 +165,16 @@ function finish(dir: string) {
     const { folder, isOnSameDisk } = listBackups(office);
     const community = readCommunity(register);
     return {
-      ...{ dir, chainId, name: community.name || name, zone: community.zone },
-      ...{ currency: money.currency, market: markets[0]?.mechanism ?? '' },
+      dir,
+      chainId,
+      name: community.name || name,
+      zone: community.zone,
+      currency: money.currency,
+      market: markets[0]?.mechanism ?? '',
       intervalMinutes: Number(markets[0]?.periodMs ?? 0) / 60_000,
       validators: validators.length,
-      ...{ isSignUp, console: isSignUp ? createSignUpLink(register, url) : `${url}console/` },
+      isSignUp,
+      console: isSignUp ? createSignUpLink(register, url) : `${url}console/`,
       backups: { folder, isOnSameDisk },
       reach: await checkReach(office),
     };

@@ -62,24 +62,34 @@ const KINDS_EXPLAINED = [
 /** Throws USAGE, which names the flag, for an answer that is unsound or cannot be asked for. */
 export async function askAnswers(given: GivenAnswers): Promise<Answers> {
   const name = await ask(given.name, {
-    ...{ flag: '--name', text: 'Name of the community', parse: answers.parseName },
+    flag: '--name',
+    text: 'Name of the community',
+    parse: answers.parseName,
   });
   const country = await ask(given.country, {
-    ...{ flag: '--country', text: 'Country (two letters)', parse: answers.parseCountry },
+    flag: '--country',
+    text: 'Country (two letters)',
+    parse: answers.parseCountry,
     offer: given.country ?? answers.findMachineCountry(),
   });
   const zone = await ask(given.zone ?? (canAsk() ? undefined : answers.findMainZone(country)), {
-    ...{ flag: '--zone', text: 'Time zone', parse: answers.parseZone },
+    flag: '--zone',
+    text: 'Time zone',
+    parse: answers.parseZone,
     offer: answers.findMachineZone(country) ?? answers.findMainZone(country),
   });
   const market = await ask(given.market, {
-    ...{ flag: '--market', text: 'Kind', explanation: KINDS_EXPLAINED, offer: '1' },
+    flag: '--market',
+    text: 'Kind',
+    explanation: KINDS_EXPLAINED,
+    offer: '1',
     parse: (text) => answers.parseMarket(Object.hasOwn(KINDS, text) ? `${KINDS[text]}` : text),
   });
   const currency = answers.parseCurrency(given.currency ?? answers.findCurrency(country));
   const askPrice = (text: string | undefined, flag: string, what: string): Promise<string> =>
     ask(text, {
-      ...{ flag, text: `${what}, in ${currency} per kWh` },
+      flag,
+      text: `${what}, in ${currency} per kWh`,
       parse: (typed) => answers.parsePrice(flag, typed, currency),
     });
   const isSharing = hasTrait(market, 'publishesBooks');

@@ -185,7 +185,9 @@ export async function proposeTie(tie: string, options: ProposeOptions): Promise<
   const isNew = !ties.some((one) => one.tie === tie && one.market === own.market);
   const trusted = isNew || options.newCheckpoint === true ? checkpoint : undefined;
   const about = {
-    ...{ tie, peerChain: there.chainId, peerMarket: market },
+    tie,
+    peerChain: there.chainId,
+    peerMarket: market,
     ...(trusted && { checkpointHeight: trusted.height, checkpointHash: trusted.hash }),
   };
   if (options.dryRun === true) return printUnsent({ market: own.market, ...about }, options);

@@ -127,7 +127,10 @@ export function reportBill(
   if (json === true) {
     const time = new Date(Number(header.time)).toISOString();
     printJson({
-      ...{ valid, faults, invoice: books.bill.invoice, against },
+      valid,
+      faults,
+      invoice: books.bill.invoice,
+      against,
       notices: notices.map((notice) => ({ ...notice, message: formatNotice(notice) })),
       proved: { height: String(header.height), time, signed: String(signers) },
     });

@@ -160,9 +160,14 @@ export async function reportPdf(
     const { number, currency, grossCents, dueCents } = readTotals(claims);
     const { notes, against, way, data } = checked;
     printJson({
-      ...{ valid: holds && trust !== undefined, selfConsistent: faults.length === 0 },
+      valid: holds && trust !== undefined,
+      selfConsistent: faults.length === 0,
       document: { number, currency, grossCents: String(grossCents), dueCents: String(dueCents) },
-      ...{ faults, unproved, notes, against, ...data },
+      faults,
+      unproved,
+      notes,
+      against,
+      ...data,
       proved: way && { height: String(way.header.height), signed: String(way.signers) },
     });
   } else {

@@ -54,7 +54,8 @@ export async function readCamtTopups(
     nowMs: Date.now(),
   });
   const toRow = ({ line, text }: CamtTransaction) => ({
-    ...{ line, cells: [text] },
+    line,
+    cells: [text],
     references: referencesIn(text),
   });
   const skipped = statements.flat().flatMap((one): SkippedRow[] => {

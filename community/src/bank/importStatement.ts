@@ -66,8 +66,16 @@ function readCsv({ file, currency }: ImportOptions, nowMs: number): Contents {
   const transactions = payments.map(({ cells, day, amount }): Transaction => {
     const others = cells.filter((cell, index) => cell !== '' && !used.includes(index));
     return {
-      ...{ format: 'csv', day: parseDay(day), cents: amount, totalCents: amount, isReturn: false },
-      ...{ entryId: '', detailId: '', endToEndId: '', batchId: '', returnCode: '' },
+      format: 'csv',
+      day: parseDay(day),
+      cents: amount,
+      totalCents: amount,
+      isReturn: false,
+      entryId: '',
+      detailId: '',
+      endToEndId: '',
+      batchId: '',
+      returnCode: '',
       name: cleanText(cells[nameIndex] ?? ''),
       iban: readIban(cells[ibanIndex] ?? '') ?? '',
       text: cleanText(others.join(' / ')),
@@ -139,8 +147,16 @@ function recordStatement(register: Register, statement: readonly Transaction[], 
 export function importStatement(register: Register, options: ImportOptions): ImportResult {
   const { statements, skipped } = readContents(register, options);
   const counts = {
-    ...{ booked: 0, returned: 0, topups: 0, unmatched: 0, known: 0 },
-    ...{ notBooked: 0, otherCurrency: 0, otherAccount: 0, outgoing: 0, unclear: 0 },
+    booked: 0,
+    returned: 0,
+    topups: 0,
+    unmatched: 0,
+    known: 0,
+    notBooked: 0,
+    otherCurrency: 0,
+    otherAccount: 0,
+    outgoing: 0,
+    unclear: 0,
   };
   const recorded = register.transact(() =>
     statements.flatMap((statement) => recordStatement(register, statement, options.homes)),

@@ -93,8 +93,13 @@ function listPayoutDebts(register: Register, today: string): Debt[] {
     const reference = member?.reference ?? row.number;
     const debt = { ...row, cents: BigInt(row.cents), run: undefined, reference };
     return {
-      ...{ ...debt, memberNumber: member?.number ?? '', name: member?.name ?? '' },
-      ...{ date: formatDay(day), dueDate: formatDay(day), state: 'open', isSent: true },
+      ...debt,
+      memberNumber: member?.number ?? '',
+      name: member?.name ?? '',
+      date: formatDay(day),
+      dueDate: formatDay(day),
+      state: 'open',
+      isSent: true,
       hindrance: findHindrance(debt, member, today),
     };
   });

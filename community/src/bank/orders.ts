@@ -64,7 +64,9 @@ export function updateOrder(
   if (stored === undefined) return;
   const book = (entry: number, amount: bigint, source: string): boolean =>
     bookPayment(register, {
-      ...{ document, cents: amount, source },
+      document,
+      cents: amount,
+      source,
       day: findEntry(register, entry)?.day ?? day,
     });
   if (order.settledBy !== undefined) book(order.settledBy, cents, settlement);

@@ -60,12 +60,12 @@ export async function markIssuedTopups(office: Office) {
   const audit = await readAudit(actor.client, toChainTime(oldestMs - SEARCH_MARGIN_MS));
   const open = new Map<PointChange, Entry>();
   const payments = entries.map((entry) => ({
-    ...{ entry, account: entry.account ?? '', position: entry.position },
-    ...{
-      amount: entry.cents * computeUnitsPerCent(actor),
-      day: formatDay(entry.day),
-      dateCell: '',
-    },
+    entry,
+    account: entry.account ?? '',
+    position: entry.position,
+    amount: entry.cents * computeUnitsPerCent(actor),
+    day: formatDay(entry.day),
+    dateCell: '',
   }));
   const named = payments.filter(({ entry }) => entry.isByHand === 0);
   for (const found of identifyPayments(named, { times: audit.times, toChainTime }))

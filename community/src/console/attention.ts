@@ -70,11 +70,15 @@ function inspectRegister(office: Office): Findings {
   const { backups, isOnSameDisk } = listBackups(office);
   const backupAgeMs = register.now() - (backups[0]?.madeMs ?? 0);
   return {
-    ...{ noDetails: address === '' || iban === '', noMembers: !hasMembers },
+    noDetails: address === '' || iban === '',
+    noMembers: !hasMembers,
     // Before the first file, the checklist says that there are no values.
-    ...{ gaps: data?.completeDays === 0 ? [] : data?.gaps, corrections: data?.corrections },
-    ...{ returned: bank.returned.count, overdue: bank.overdue.count },
-    ...{ unmatched: bank.unmatched, toIssue: bank.toIssue.count },
+    gaps: data?.completeDays === 0 ? [] : data?.gaps,
+    corrections: data?.corrections,
+    returned: bank.returned.count,
+    overdue: bank.overdue.count,
+    unmatched: bank.unmatched,
+    toIssue: bank.toIssue.count,
     mails: runs.reduce((sum, { mails }) => sum + mails.failed + mails.uncertain, 0),
     oldBackup: runs.length > 0 && backupAgeMs > OLD_BACKUP_MS,
     sameDisk: runs.length > 0 && isOnSameDisk,

@@ -31,7 +31,14 @@ async function assessTie(client: RpcClient, listed: TieView) {
   const [balance, limit] = [BigInt(listed.balance), BigInt(listed.limit)];
   const lockedMoney = BigInt(listed.lockedMoney);
   return {
-    ...{ account, name, market, peerMarket, status, balance, limit, lockedMoney },
+    account,
+    name,
+    market,
+    peerMarket,
+    status,
+    balance,
+    limit,
+    lockedMoney,
     isLocal: isLocalTie(listed),
     isNearLimit: status === 'open' && magnitude(balance) * 100n > limit * NEAR_LIMIT_PERCENT,
     overdueLocks: await countOverdueLocks(client, listed),

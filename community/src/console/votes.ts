@@ -88,8 +88,12 @@ export async function listOpenVotes(
     const own = votes.find(isOwn);
     const place = MARKET_CHANGES.some((one) => one === kind) ? 'console' : 'terminal';
     return {
-      ...{ id, kind, about, ...describeEffect(change, markets, scale.price) },
-      ...{ proposer: formatName(change.proposer), untilMs: Number(change.until) },
+      id,
+      kind,
+      about,
+      ...describeEffect(change, markets, scale.price),
+      proposer: formatName(change.proposer),
+      untilMs: Number(change.until),
       approvals: votes.filter(({ yes }) => yes).map(formatName),
       objections: votes.filter(({ yes }) => !yes).map(formatName),
       missing: Number(change.missing),

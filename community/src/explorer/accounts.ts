@@ -11,16 +11,25 @@ export async function describeAccount(office: Office, account: string, cursor?: 
   const entries = [];
   for (const { place, height, time, type, counterparty, available, locked } of journal.entries)
     entries.push({
-      ...{ place, type, height: BigInt(height), timeMs: Number(time) },
-      ...{ available: BigInt(available), locked: BigInt(locked) },
+      place,
+      type,
+      height: BigInt(height),
+      timeMs: Number(time),
+      available: BigInt(available),
+      locked: BigInt(locked),
       party: counterparty === null ? null : await findParty(counterparty),
     });
   const { status, publicKey, meter, available = 0, locked = 0, arrears = 0 } = found;
   // A household links to its meter, and a meter to its household.
   const related = meter && (meter.id === account ? meter.participant : meter.id);
   return {
-    ...{ party: await findParty(account), status, publicKey, entries },
-    ...{ available: BigInt(available), locked: BigInt(locked), arrears: BigInt(arrears) },
+    party: await findParty(account),
+    status,
+    publicKey,
+    entries,
+    available: BigInt(available),
+    locked: BigInt(locked),
+    arrears: BigInt(arrears),
     related: related === null ? null : await findParty(related),
     older: journal.cursor ?? null,
   };

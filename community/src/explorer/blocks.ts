@@ -81,11 +81,15 @@ export async function describeBlock(office: Office, height: bigint, from = 0) {
     transactions.push(await summariseTransaction({ client, findParty }, tx, block));
   const { time, round, stateRoot, parentHash } = block.header;
   return {
-    ...{ height, timeMs: Number(time), round: Number(round), tip: BigInt(block.at.height) },
+    height,
+    timeMs: Number(time),
+    round: Number(round),
+    tip: BigInt(block.at.height),
     hashes: { block: block.hash, parent: parentHash, state: stateRoot },
     proposer: account === null ? null : await findParty(account),
     draw: await describeDraw(office, block, findParty),
-    ...{ transactions, count: Number(block.transactionCount) },
+    transactions,
+    count: Number(block.transactionCount),
     next: block.cursor === undefined ? null : Number(block.cursor),
   };
 }

@@ -41,7 +41,9 @@ export async function summariseTransaction(
   const { id, kind, sender, body } = tx;
   const plain = Object.entries(body).filter(([, value]) => typeof value !== 'object');
   return {
-    ...{ id, kind, code: receipts.find((one) => one.id === id)?.code ?? 'OK' },
+    id,
+    kind,
+    code: receipts.find((one) => one.id === id)?.code ?? 'OK',
     sender: sender === null ? null : await findParty(sender),
     subjects: await Promise.all((await listSubjects(client, tx)).map(findParty)),
     fields: Object.fromEntries(plain.map(([name, value]) => [name, String(value)])),
@@ -67,13 +69,18 @@ export async function describeTransaction(
     const movements = [];
     for (const { account, fields } of entries.slice(0, MAX_MOVEMENTS))
       movements.push({
-        ...{ party: await findParty(account), type: String(fields.type) },
-        ...{ available: BigInt(fields.available ?? 0), locked: BigInt(fields.locked ?? 0) },
+        party: await findParty(account),
+        type: String(fields.type),
+        available: BigInt(fields.available ?? 0),
+        locked: BigInt(fields.locked ?? 0),
       });
     return {
       ...(await summariseTransaction({ client, findParty }, tx, block)),
-      ...{ height: BigInt(height), timeMs: Number(block.header.time) },
-      ...{ movements, movementCount: entries.length, json: JSON.stringify(tx.body, null, 2) },
+      height: BigInt(height),
+      timeMs: Number(block.header.time),
+      movements,
+      movementCount: entries.length,
+      json: JSON.stringify(tx.body, null, 2),
     };
   }
   throw new ProtocolError('NOT_FOUND', 'no block contains this transaction');

@@ -56,7 +56,10 @@ export function createSwissAddress(party: Party, defaultCountry: string): Debtor
   const fits = name !== '' && town !== '' && town.length <= 35 && street.length <= 70;
   if (!fits || !SWISS_CHARACTERS.test(name + line + town)) return undefined;
   return {
-    ...{ name, address: street, zip: postcode, city: town },
+    name,
+    address: street,
+    zip: postcode,
+    city: town,
     country: party.country || defaultCountry,
     ...(buildingNumber !== undefined && { buildingNumber }),
   };

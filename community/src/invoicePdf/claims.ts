@@ -96,9 +96,13 @@ export function readTotals(claims: Claims): ClaimedTotals {
       ? sign * parseDecimal(text, { field: name, decimals: 2, signed: true })
       : refuse(name);
   return {
-    ...{ number: readOne('number'), side, currency: readOne('currency') },
-    ...{ netCents: readCents('net total'), grossCents: readCents('total') },
-    ...{ prepaidCents: readCents('prepaid amount'), dueCents: readCents('amount due') },
+    number: readOne('number'),
+    side,
+    currency: readOne('currency'),
+    netCents: readCents('net total'),
+    grossCents: readCents('total'),
+    prepaidCents: readCents('prepaid amount'),
+    dueCents: readCents('amount due'),
     vatCents: readCents('VAT total'),
     lineCents: claims['line amounts'].map((text) => readCents('line amounts', text)),
   };

@@ -44,13 +44,23 @@ function createProvedDocument(invoice: InvoiceData, part: BillPart): BillingDocu
   const { issuer, member, date, from, to, currency } = invoice;
   const unknown = { country: '', mail: '' };
   return {
-    ...{ ...part, date, from, to, currency, run: Number(invoice.run), dueDate: date },
+    ...part,
+    date,
+    from,
+    to,
+    currency,
+    run: Number(invoice.run),
+    dueDate: date,
     lines: part.lines.map((line) => ({ ...line, text: '', detail: '' })),
     community: { ...issuer, ...unknown, creditorId: '' },
     member: { ...member, ...unknown, iban: '', vat: member.vat as VatStatus },
-    ...{ prepaidCents: 0n, dueCents: part.grossCents, arrearsCents: 0n },
+    prepaidCents: 0n,
+    dueCents: part.grossCents,
+    arrearsCents: 0n,
     payment: { means: 'none', reference: '', mandate: '', mandateDate: '' },
-    ...{ language: 'en', corrects: [], remarks: [] },
+    language: 'en',
+    corrects: [],
+    remarks: [],
   };
 }
 

@@ -86,7 +86,9 @@ function createParty(document: BillingDocument, party: Party, id: string): Conte
     Name: party.name || id,
     PostalTradeAddress: {
       PostcodeCode: postcode,
-      ...{ LineOne: lines[0], LineTwo: lines[1], LineThree: lines.slice(2).join(', ') },
+      LineOne: lines[0],
+      LineTwo: lines[1],
+      LineThree: lines.slice(2).join(', '),
       CityName: town,
       CountryID: findCountry(document, party),
     },

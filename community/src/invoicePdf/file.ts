@@ -26,15 +26,21 @@ function attachFile(pdf: PDFKit.PDFDocument, text: string, about: Attachment & {
   const { name, type, relationship, description, date } = about;
   const bytes = Buffer.from(text);
   const content = pdf.ref({
-    ...{ Type: 'EmbeddedFile', Subtype: type.replace('/', '#2F'), Filter: 'FlateDecode' },
+    Type: 'EmbeddedFile',
+    Subtype: type.replace('/', '#2F'),
+    Filter: 'FlateDecode',
     Params: { CreationDate: date, ModDate: date, Size: bytes.length },
   });
   content.end(deflateSync(bytes, { level: constants.Z_BEST_SPEED }));
   // PDFKit writes a primitive string as a name, and a wrapped one as text.
   const [F, Desc] = [Object(name), Object(description)];
   const file = pdf.ref({
-    ...{ Type: 'Filespec', AFRelationship: relationship },
-    ...{ F, UF: F, Desc, EF: { F: content } },
+    Type: 'Filespec',
+    AFRelationship: relationship,
+    F,
+    UF: F,
+    Desc,
+    EF: { F: content },
   });
   file.end(undefined);
   pdf.addNamedEmbeddedFile(name, file);
@@ -46,13 +52,17 @@ function attachFiles(pdf: PDFKit.PDFDocument, { document, proof }: Printable, da
   const attach = (text: string, about: Attachment): void =>
     attachFile(pdf, text, { ...about, date });
   attach(createEInvoice(document), {
-    ...{ name: E_INVOICE_FILE, type: 'text/xml', relationship: 'Alternative' },
+    name: E_INVOICE_FILE,
+    type: 'text/xml',
+    relationship: 'Alternative',
     description: 'Factur-X invoice',
   });
   pdf.appendXML(FACTUR_X_XMP);
   if (proof === undefined) return;
   attach(JSON.stringify(proof.kind === 'bill' ? proof.bill : proof.statement), {
-    ...{ name: PROOF_FILE, type: 'application/json', relationship: 'Supplement' },
+    name: PROOF_FILE,
+    type: 'application/json',
+    relationship: 'Supplement',
     description: 'The proof that busbar verify checks',
   });
 }
@@ -63,9 +73,14 @@ export function createPdf(printable: Printable): Promise<Uint8Array> {
   // PDFKit derives the file's identifier from `info`, so nothing depends on the clock.
   const date = new Date(`${document.date}T12:00:00Z`);
   const pdf = new PDFDocument({
-    ...{ pdfVersion: '1.7', subset: 'PDF/A-3b', lang: language, displayTitle: true },
+    pdfVersion: '1.7',
+    subset: 'PDF/A-3b',
+    lang: language,
+    displayTitle: true,
     // The default font cannot be embedded.
-    ...{ font: '', autoFirstPage: false, bufferPages: true },
+    font: '',
+    autoFirstPage: false,
+    bufferPages: true,
     info: {
       Title: `${findTitle(document)} ${number || `(${PDF_WORDS[language].preview})`}`,
       Author: cleanXmlText(document.community.name),

@@ -56,10 +56,13 @@ export function createSwissBill(document: BillingDocument): SwissQRBill | undefi
   const debtor = createSwissAddress(document.member, creditor.country);
   return new SwissQRBill(
     {
-      ...{ currency, creditor: { ...creditor, account: iban }, ...(debtor && { debtor }) },
+      currency,
+      creditor: { ...creditor, account: iban },
+      ...(debtor && { debtor }),
       // The library takes a number and prints two decimals, which is exact up to MAX_CENTS.
       amount: Number(printFixed(dueCents, 2)),
-      ...{ reference: payment.reference, message: document.number },
+      reference: payment.reference,
+      message: document.number,
     },
     { language: document.language === 'de' ? 'DE' : 'EN', fontName: 'Liberation Sans' },
   );

@@ -93,7 +93,10 @@ export class Sheet {
       if (run.isOutlined) this.pdf.strokeColor(colour).lineWidth(size / 36);
       this.pdf.text(run.text, x * POINTS_PER_MM, at.y * POINTS_PER_MM, {
         ...this.#select(run, style),
-        ...{ lineBreak: false, baseline: 'alphabetic', fill: true, stroke: run.isOutlined },
+        lineBreak: false,
+        baseline: 'alphabetic',
+        fill: true,
+        stroke: run.isOutlined,
       });
       x += this.#measureRun(run, style);
     }

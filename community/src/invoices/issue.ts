@@ -62,15 +62,23 @@ export function completeDrafts(
   const { community, run, day, currency } = issuing;
   const { name, address, country, vatId, iban, mail, creditorId } = community;
   const common = {
-    ...{ run, currency, date: formatDay(day), dueDate: formatDay(day + community.dueDays) },
+    run,
+    currency,
+    date: formatDay(day),
+    dueDate: formatDay(day + community.dueDays),
     language: selectLanguage(community, member),
     community: { name, address, country, vatId, iban, mail, creditorId },
   };
   // Neighbours share their country. A document outlives an erasure, so it holds no mail address,
   // and only the bank details that its payment uses.
   const party = {
-    ...{ number: member.number, name: member.name, address: member.address, country },
-    ...{ vat: member.vat, vatId: member.vatId, mail: '' },
+    number: member.number,
+    name: member.name,
+    address: member.address,
+    country,
+    vat: member.vat,
+    vatId: member.vatId,
+    mail: '',
   };
   return drafts.map((draft, place): BillingDocument => {
     const dueCents = draft.grossCents - draft.prepaidCents;

@@ -92,11 +92,24 @@ function convertRow(row: Row, today: string): DocumentRow {
   const [memberNumber, name, side, means] = JSON.parse(row.texts);
   const [dueDate, openCents] = [formatDay(row.dueDay), BigInt(row.openCents)];
   return {
-    ...{ number, run, member, memberNumber, name, side, means, date: formatDay(row.day), dueDate },
-    ...{ grossCents: BigInt(row.grossCents), dueCents: BigInt(row.dueCents), openCents, sentMs },
+    number,
+    run,
+    member,
+    memberNumber,
+    name,
+    side,
+    means,
+    date: formatDay(row.day),
+    dueDate,
+    grossCents: BigInt(row.grossCents),
+    dueCents: BigInt(row.dueCents),
+    openCents,
+    sentMs,
     state: selectState(row, today),
-    ...{ corrects: row.corrects?.split(',') ?? [], correctedBy: row.correctedBy?.split(',') ?? [] },
-    ...{ mail: selectMailState(row), mailReason: row.reason ?? '' },
+    corrects: row.corrects?.split(',') ?? [],
+    correctedBy: row.correctedBy?.split(',') ?? [],
+    mail: selectMailState(row),
+    mailReason: row.reason ?? '',
   };
 }
 
@@ -163,7 +176,11 @@ export function summariseRuns(register: Register, only?: number): RunSummary[] {
       return counts;
     };
     return {
-      ...{ run, from: formatDay(firstDay), to: formatDay(lastDay), date: formatDay(day), stage },
+      run,
+      from: formatDay(firstDay),
+      to: formatDay(lastDay),
+      date: formatDay(day),
+      stage,
       documents: Number(add(({ count }) => count)),
       states: countBy(ROW_STATES, (group) => selectState(group, today)),
       mails: countBy(MAIL_STATES, selectMailState),

@@ -90,10 +90,13 @@ function sumAmounts(issued: readonly Issued[]): PreviewAmounts {
     );
   const days = issued.flatMap((one) => one.days);
   return {
-    ...{ chargesCents: addSide('charges'), creditsCents: addSide('credits') },
+    chargesCents: addSide('charges'),
+    creditsCents: addSide('credits'),
     correctionCents: add(all, 'grossCents') - add(originals, 'grossCents'),
-    ...{ totalCents: add(all, 'grossCents'), prepaidCents: add(all, 'prepaidCents') },
-    ...{ dueCents: add(all, 'dueCents'), arrearsCents: add(all, 'arrearsCents') },
+    totalCents: add(all, 'grossCents'),
+    prepaidCents: add(all, 'prepaidCents'),
+    dueCents: add(all, 'dueCents'),
+    arrearsCents: add(all, 'arrearsCents'),
     boughtWh: days.reduce((sum, day) => sum + day.sharedImportWh, 0),
     soldWh: days.reduce((sum, day) => sum + day.sharedExportWh, 0),
   };
@@ -153,13 +156,18 @@ export function presentRehearsal(
     byMember.set(one.member.id, [...(byMember.get(one.member.id) ?? []), one]);
   const rows = [...byMember.values()].map((own) => createRow(own, rehearsal));
   return {
-    ...{ from: formatDay(rehearsal.firstDay), to: formatDay(rehearsal.lastDay), currency },
-    ...{ rows, findings, sums: sumAmounts(issued) },
+    from: formatDay(rehearsal.firstDay),
+    to: formatDay(rehearsal.lastDay),
+    currency,
+    rows,
+    findings,
+    sums: sumAmounts(issued),
     differences,
     communityWarnings: listCommunityWarnings(community, listAll(issued)),
     defects: listDefects(listAll(issued)),
     obstacles: listTrue<CloseObstacle>({
-      ...{ ...known, notOver: !rehearsal.isOver },
+      ...known,
+      notOver: !rehearsal.isOver,
       noName: rows.some(({ warnings }) => warnings.includes('noName')),
       gap: findings.some(({ kind }) => kind === 'gap'),
       provisional: findings.some(({ kind }) => kind === 'provisional'),

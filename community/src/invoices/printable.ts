@@ -58,7 +58,8 @@ export async function openPrinter(office: PrintOffice, run: number): Promise<Pri
   const common = { logo: findLogo(register), footer: released.footer };
   return {
     load: async (stored) => ({
-      ...{ document: stored.document, ...common },
+      document: stored.document,
+      ...common,
       ...(await loadEvidence(stored)),
     }),
   };

@@ -51,8 +51,10 @@ export async function readBillingStatus({ register, client }: Reader): Promise<B
     : await findFirstUnbilledDay({ register, client }, parameters);
   return register.read(() => {
     return {
-      ...{ runs: summariseRuns(register), next: open === undefined ? open : describeMonth(open) },
-      ...{ interrupted: findInterrupted(register), held: listHeldRuns(register) },
+      runs: summariseRuns(register),
+      next: open === undefined ? open : describeMonth(open),
+      interrupted: findInterrupted(register),
+      held: listHeldRuns(register),
     };
   });
 }
@@ -89,7 +91,9 @@ export async function previewDocument(
   const { document, days } = found;
   return {
     document: { ...document, number: '', payment: { ...document.payment, reference: '' } },
-    ...{ days, logo: findLogo(office.register), footer: readCommunity(office.register).footer },
+    days,
+    logo: findLogo(office.register),
+    footer: readCommunity(office.register).footer,
   };
 }
 

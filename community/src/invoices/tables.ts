@@ -49,7 +49,8 @@ CREATE TABLE document_accounts (
 function exportMember(register: Register, { id: member }: Member): unknown {
   const sql = 'SELECT cents, day FROM payments WHERE document = ? ORDER BY day';
   const all = listDocuments(register, { member }).map(({ document, sentMs, openCents }) => ({
-    ...{ ...document, openCents },
+    ...document,
+    openCents,
     sent: sentMs === undefined ? null : new Date(sentMs).toISOString(),
     payments: register
       .all<{ cents: number; day: number }>(sql, document.number)

@@ -45,7 +45,8 @@ function judgeFailure({ code, responseCode, command, syscall, message }: SmtpErr
   const isCertain = isRefused || syscall === 'connect' || CODES_BEFORE_DATA.includes(code);
   const isOfMail = code === 'EMESSAGE' || (code === 'EENVELOPE' && command !== 'MAIL FROM');
   return {
-    ...{ state: isCertain ? 'failed' : 'uncertain', reason: String(responseCode ?? code ?? '') },
+    state: isCertain ? 'failed' : 'uncertain',
+    reason: String(responseCode ?? code ?? ''),
     canContinue: isCertain && isOfMail,
     message: toOneLine(message).slice(0, MAX_MESSAGE_CHARS),
   };
@@ -57,12 +58,18 @@ export async function openMailer(settings: MailSettings, community: Community): 
   const { host, port, security, user, password } = settings;
   // No pool: it would send a mail again by itself after a lost connection.
   const transport = createTransport({
-    ...{ host, port, secure: security === 'tls' },
-    ...{ requireTLS: security === 'starttls', ignoreTLS: security === 'none' },
+    host,
+    port,
+    secure: security === 'tls',
+    requireTLS: security === 'starttls',
+    ignoreTLS: security === 'none',
     tls: { rejectUnauthorized: !settings.allowSelfSigned },
     ...(user !== '' && { auth: { user, pass: password } }),
-    ...{ connectionTimeout: CONNECT_MS, greetingTimeout: CONNECT_MS, socketTimeout: ANSWER_MS },
-    ...{ disableFileAccess: true, disableUrlAccess: true },
+    connectionTimeout: CONNECT_MS,
+    greetingTimeout: CONNECT_MS,
+    socketTimeout: ANSWER_MS,
+    disableFileAccess: true,
+    disableUrlAccess: true,
   });
   try {
     await transport.verify();
@@ -80,9 +87,13 @@ export async function openMailer(settings: MailSettings, community: Community): 
         from: { name: toOneLine(community.name), address: settings.from },
         to: { name: toOneLine(to.name), address: to.address },
         ...(community.mail !== '' && { replyTo: { name: '', address: community.mail } }),
-        ...{ subject: toOneLine(subject), text, headers: { 'Auto-Submitted': 'auto-generated' } },
+        subject: toOneLine(subject),
+        text,
+        headers: { 'Auto-Submitted': 'auto-generated' },
         attachments: pdfs.map(({ name, bytes }) => ({
-          ...{ filename: name, content: Buffer.from(bytes), contentType: 'application/pdf' },
+          filename: name,
+          content: Buffer.from(bytes),
+          contentType: 'application/pdf',
         })),
       });
       return { state: 'mailed', reason: '', canContinue: true, message: '' };

@@ -39,8 +39,10 @@ export async function fetchAncestor(
 ): Promise<NonNullable<Path['ancestor']>> {
   const { chainId } = await client.call('chain_parameters', {});
   const { ancestor } = await client.call('light_path', {
-    ...{ fromHeight: '0', fromHash: chainId },
-    ...{ toHeight: String(under), ancestorHeight: String(height) },
+    fromHeight: '0',
+    fromHash: chainId,
+    toHeight: String(under),
+    ancestorHeight: String(height),
   });
   if (ancestor === undefined) throw nonsense();
   return ancestor;

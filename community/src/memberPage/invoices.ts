@@ -31,8 +31,18 @@ export function listOwnInvoices({ register, member }: MemberContext, today: stri
     // The member is not late with a payout, nor with a debit that the community has to collect.
     const isLate = state === 'overdue' && openCents > 0n && payment.means === 'transfer';
     return {
-      ...{ number, date, dueDate, from, to, side, grossCents, prepaidCents, openCents },
-      ...{ means: payment.means, reference: payment.reference, isCorrection: corrects.length > 0 },
+      number,
+      date,
+      dueDate,
+      from,
+      to,
+      side,
+      grossCents,
+      prepaidCents,
+      openCents,
+      means: payment.means,
+      reference: payment.reference,
+      isCorrection: corrects.length > 0,
       isReturned: payment.means === 'debit' && register.get(RETURNED, number) !== undefined,
       state: state === 'paid' ? state : isLate ? 'overdue' : 'open',
     };

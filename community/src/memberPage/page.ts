@@ -57,8 +57,12 @@ export async function readHome(context: MemberContext) {
   const { currency, priceDecimals } = chain.money;
   return {
     community: {
-      ...{ name: name || chain.name, zone, iban, logo: formatLogo(register) },
-      ...{ currency, priceDecimals: Number(priceDecimals) },
+      name: name || chain.name,
+      zone,
+      iban,
+      logo: formatLogo(register),
+      currency,
+      priceDecimals: Number(priceDecimals),
     },
     member: { id: member.id, number: member.number, name: member.name },
     isSharing: isSharingChain(chain),

@@ -45,8 +45,12 @@ export async function listSharingPrices(books: Books, member: Member): Promise<P
 type Params = ResultOf<'market_list'>['markets'][number]['params'];
 
 const createBand = (base: bigint): PriceBand => ({
-  ...{ ...ALWAYS, base, factorPpm: 0n },
-  ...{ index: undefined, floor: undefined, cap: undefined },
+  ...ALWAYS,
+  base,
+  factorPpm: 0n,
+  index: undefined,
+  floor: undefined,
+  cap: undefined,
 });
 
 type Price = PriceList['prices'][number];

@@ -114,7 +114,10 @@ export async function readSharingEnergy(
     }));
   return {
     buckets: days.firstDay === days.lastDay ? listIntervals() : daily,
-    ...{ periodMs: intervalMs, total: sumEnergy(daily), isOpen: open.length > 0, isPending },
+    periodMs: intervalMs,
+    total: sumEnergy(daily),
+    isOpen: open.length > 0,
+    isPending,
   };
 }
 

@@ -25,7 +25,8 @@ async function fetchOwnMarket(
   const view = (await client.call('market_list', {})).markets.find(({ id }) => id === own);
   if (view === undefined) throw new ProtocolError('NOT_READY', 'the member is in no market');
   const terms = (view.terms ?? []).map(({ from, closed, params }) => ({
-    ...{ fromMs: BigInt(from) as ChainMs, closed },
+    fromMs: BigInt(from) as ChainMs,
+    closed,
     market: configOf({ ...view, params }),
   }));
   return { market: configOf(view), terms };
@@ -58,8 +59,12 @@ export class MemberSignal {
   ): Promise<EvccRate[]> {
     const { register } = this.#community;
     const { slots } = await this.#signal.compute({
-      ...{ nowMs: register.now(), member: String(id), market: { sharing: market, zone } },
-      ...{ group, supplier: findSupplier(register, id), isVatLiable: vat === 'liable' },
+      nowMs: register.now(),
+      member: String(id),
+      market: { sharing: market, zone },
+      group,
+      supplier: findSupplier(register, id),
+      isVatLiable: vat === 'liable',
       outside: this.#findOutside(),
     });
     return listEvccRates(slots, tariff);
@@ -74,7 +79,9 @@ export class MemberSignal {
       return { startMs: startMs - aheadMs, endMs: endMs - aheadMs, value };
     });
     const { slots } = await this.#signal.compute({
-      ...{ nowMs: register.now() - aheadMs, member: member.account, outside: { irradiance } },
+      nowMs: register.now() - aheadMs,
+      member: member.account,
+      outside: { irradiance },
       market: { ...own, priceDecimals: Number(chain.money.priceDecimals) },
     });
     // The chain's prices include the community's VAT, but not the one that a seller charges.

@@ -50,7 +50,8 @@ export async function endMeter(
   const { meter } = await actor.client.call('account_get', { account });
   if (meter === null) throw new ProtocolError('NOT_FOUND', `member ${member.number} has no meter`);
   const body = {
-    ...{ market: '', participant: parseAccount(account) },
+    market: '',
+    participant: parseAccount(account),
     importWh: chooseLastRegister(last.import, meter.importWh, 'import'),
     exportWh: chooseLastRegister(last.export, meter.exportWh, 'export'),
   };

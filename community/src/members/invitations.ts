@@ -87,12 +87,18 @@ export async function listJoinRequests({ client }: Pick<Office, 'client'>): Prom
     if (request === null) return [];
     const readMs = Number(request.readMs);
     return {
-      ...{ number: Number(number), name, digits: digitsOf(bytesOf(chainId), request) },
+      number: Number(number),
+      name,
+      digits: digitsOf(bytesOf(chainId), request),
       maxImportW: BigInt(plan.maxImportW ?? request.maxImportW),
       maxExportW: BigInt(plan.maxExportW ?? request.maxExportW),
-      ...{ importWh: BigInt(request.importWh), exportWh: BigInt(request.exportWh) },
-      ...{ meter: request.number, readMs, isReadingOld: Date.now() - readMs > OLD_MS },
-      ...{ money: plan.money ?? '', markets: plan.market === undefined ? open : [plan.market] },
+      importWh: BigInt(request.importWh),
+      exportWh: BigInt(request.exportWh),
+      meter: request.number,
+      readMs,
+      isReadingOld: Date.now() - readMs > OLD_MS,
+      money: plan.money ?? '',
+      markets: plan.market === undefined ? open : [plan.market],
     };
   });
 }

@@ -103,26 +103,38 @@ export async function listRoster(
   const describeHome = (account: string) => {
     const [found, meter] = [accounts.get(account), meters.get(account)];
     return {
-      ...{ state: computePrepaidState(found, meter), meters: meter ? [meter.number] : [] },
+      state: computePrepaidState(found, meter),
+      meters: meter ? [meter.number] : [],
       points: found && BigInt(found.available),
     };
   };
   const today = findLocalDay(readCommunity(register).zone, register.now());
   const [holds, bills] = [readHolds(register), readBills(register)];
   const describeHolder = (own: readonly Hold[] = []) => ({
-    ...{ state: computeSharingState(own, today), points: undefined },
+    state: computeSharingState(own, today),
+    points: undefined,
     meters: [...new Set(own.map(({ id }) => id))],
   });
   const members = listMembers(register).map(({ id, number, name, mail, account }) => ({
-    ...{ id, number, name, mail, account, ...(bills.get(id) ?? NO_BILLS) },
+    id,
+    number,
+    name,
+    mail,
+    account,
+    ...(bills.get(id) ?? NO_BILLS),
     ...(isSharing ? describeHolder(holds.get(id)) : describeHome(account)),
   }));
   const known = new Set(members.map(({ account }) => account));
   const others = chainAccounts
     .filter(({ role, account }) => role === 'prosumer' && !known.has(account))
     .map((home) => ({
-      ...{ id: undefined, number: '', name: nameOfHome(home), mail: '', account: home.account },
-      ...{ ...NO_BILLS, ...describeHome(home.account) },
+      id: undefined,
+      number: '',
+      name: nameOfHome(home),
+      mail: '',
+      account: home.account,
+      ...NO_BILLS,
+      ...describeHome(home.account),
     }));
   return [...members, ...others];
 }

@@ -54,9 +54,14 @@ export async function listMeterStates({ register, client }: Reader): Promise<Met
     const reports = isLate ? late : inTime;
     return [
       {
-        ...{ account, member: member?.id, name, number: numbers.get(number) ?? number },
-        ...{ state: meter.bound ? reports : 'ended', lastMs: Number(meter.endMs) },
-        ...{ importWh: BigInt(meter.importWh ?? 0), exportWh: BigInt(meter.exportWh ?? 0) },
+        account,
+        member: member?.id,
+        name,
+        number: numbers.get(number) ?? number,
+        state: meter.bound ? reports : 'ended',
+        lastMs: Number(meter.endMs),
+        importWh: BigInt(meter.importWh ?? 0),
+        exportWh: BigInt(meter.exportWh ?? 0),
       },
     ];
   });

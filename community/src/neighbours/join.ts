@@ -112,7 +112,10 @@ export async function joinCommunity(
   checkGenesis(genesis, invitation);
   const { publicKey, address } = invitation.centre;
   const options = {
-    ...{ name: 'neighbour', dataDir: 'data', genesis: 'genesis.json', listen: NO_LISTEN },
+    name: 'neighbour',
+    dataDir: 'data',
+    genesis: 'genesis.json',
+    listen: NO_LISTEN,
     verifyWorkers: 0,
     keys: { file: 'keys/node.json' },
     rpc: { host: '127.0.0.1', port: rpcPort, tokens: 'tokens.json' },

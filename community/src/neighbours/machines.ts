@@ -47,7 +47,11 @@ export async function listMachines({ client, register, config }: Office): Promis
       ? status.height.final
       : peers.find((peer) => peer.publicKey === publicKey)?.height;
     machines.push({
-      ...{ account, label, name: names.get(label) || label, isValidator, isOwn },
+      account,
+      label,
+      name: names.get(label) || label,
+      isValidator,
+      isOwn,
       role: role === 'centre' ? role : isValidator ? 'validator' : 'full',
       isOnline: height !== undefined,
       height: BigInt(height ?? 0),

@@ -61,8 +61,11 @@ function computeSide(
   const nets = listNetCents(own);
   const lines = own.map(
     (line, i): DocumentLine => ({
-      ...{ text: line.of.text, detail: line.wh === undefined ? '' : meter, ...readQuantity(line) },
-      ...{ netCents: nets[i] as bigint, vatPpm: readRate(line) },
+      text: line.of.text,
+      detail: line.wh === undefined ? '' : meter,
+      ...readQuantity(line),
+      netCents: nets[i] as bigint,
+      vatPpm: readRate(line),
       vatCategory: readRate(line) > 0n ? 'S' : untaxed,
     }),
   );
@@ -114,7 +117,11 @@ export function draftDocuments({ community, currency }: Issuing, facts: HomeFact
   )
     .filter((part) => part.lines.length > 0)
     .map((part, place) => ({
-      ...{ ...part, number: formatPartNumber(facts.number, place), corrects: [], from, to },
+      ...part,
+      number: formatPartNumber(facts.number, place),
+      corrects: [],
+      from,
+      to,
       ...(place === 0 ? first : { remarks: [] }),
     }));
 }

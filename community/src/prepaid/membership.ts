@@ -130,7 +130,10 @@ export async function readMemberships(
     const times = { startMs: largest(endMs - lengthMs, 0n), endMs };
     starts.push(times.startMs);
     all.push({
-      ...{ home, from: formatDay(first), to: formatDay(last), feeDays },
+      home,
+      from: formatDay(first),
+      to: formatDay(last),
+      feeDays,
       days: feeDays.map((day) => createChartDay(day, sums[day - firstDay] as TradedEnergy)),
       registers: settled.length > 0 ? await readRegisters(node, home, times) : [],
     });

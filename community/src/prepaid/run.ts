@@ -81,7 +81,10 @@ async function collectRun(
   const lastDay = Math.max(firstDay, Math.min(askedDay, tipDay));
   const span = { from: formatDay(firstDay), to: formatDay(lastDay), zone };
   const books = await collectBooks(client, {
-    ...{ parameters, span, book: readMeterBook({ dir: register.dir }), allowsNone: true },
+    parameters,
+    span,
+    book: readMeterBook({ dir: register.dir }),
+    allowsNone: true,
     onProgress: (done, total) => onProgress?.('reading the books', done, total),
   });
   const memberships = await readMemberships(client, books, (done, total) =>
@@ -117,8 +120,14 @@ function issueRun(register: Register, collected: Collected, day: number): Rehear
     issued.push({ ...who, days, documents: completeDrafts(issuing, who, drafts) });
     if (home.quality.substituted > 0)
       findings.push({
-        ...{ kind: 'estimated', member: member.id, name: member.name, point: home.number },
-        ...{ direction: undefined, from, to, intervals: home.quality.substituted },
+        kind: 'estimated',
+        member: member.id,
+        name: member.name,
+        point: home.number,
+        direction: undefined,
+        from,
+        to,
+        intervals: home.quality.substituted,
       });
   }
   return { ...collected, currency, issued, findings, newMembers };

@@ -55,7 +55,9 @@ export function createTemplateLines(terms: Terms, language: Language): TemplateL
   const liableTax = parse(terms.creditVatPercent, 'VAT on credits', PERCENT_DECIMALS);
   const price = parse(terms.monthlyFee, 'monthly fee', PRICE_DECIMALS);
   const createLine = (settled: Settled, more: Partial<TemplateLine> = {}): TemplateLine => ({
-    ...{ text: words.settled[settled], settled, taxIncluded: false },
+    text: words.settled[settled],
+    settled,
+    taxIncluded: false,
     ...more,
   });
   const taxed = { tax, taxIncluded: true };

@@ -29,8 +29,18 @@ export interface Community {
 
 const META = 'community';
 const DEFAULTS: Community = {
-  ...{ name: '', zone: 'UTC', address: '', country: '', vatId: '', iban: '', bic: '' },
-  ...{ creditorId: '', mail: '', language: 'en', dueDays: 14, footer: '' },
+  name: '',
+  zone: 'UTC',
+  address: '',
+  country: '',
+  vatId: '',
+  iban: '',
+  bic: '',
+  creditorId: '',
+  mail: '',
+  language: 'en',
+  dueDays: 14,
+  footer: '',
 };
 
 /** The settings of a `sharing` market decide the name and the zone. */

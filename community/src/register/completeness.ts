@@ -73,7 +73,9 @@ function openSurvey(register: Register): Survey {
   const settings = readSettings(register);
   const members = new Map(listMembers(register).map((member) => [member.id, member]));
   return {
-    ...{ register, settings, calendar: new Calendar(settings) },
+    register,
+    settings,
+    calendar: new Calendar(settings),
     points: listPoints(register).map((point) => ({
       key: `${point.direction} ${normalisePoint(point.id)}`,
       ...point,
@@ -146,7 +148,10 @@ function openGrades(survey: Survey): (day: number) => PointGrade[] {
     cache
       .obtain(day, () => gradeDay(survey, day).sort(compareGrades))
       .map(({ id, direction, grade, intervals, member }) => ({
-        ...{ id, direction, grade, intervals },
+        id,
+        direction,
+        grade,
+        intervals,
         ...survey.findName(member),
       }));
 }
@@ -231,8 +236,11 @@ export function summariseData(register: Register, month?: string): DataSummary {
     const count = (...grades: readonly DaySummary['grade'][]): number =>
       days.filter(({ grade }) => grades.includes(grade)).length;
     return {
-      ...{ month: shown, days, corrections: summariseCorrections(survey) },
-      ...{ dueDays: count(...GRADES), completeDays: count('complete', 'substitute') },
+      month: shown,
+      days,
+      corrections: summariseCorrections(survey),
+      dueDays: count(...GRADES),
+      completeDays: count('complete', 'substitute'),
       gaps: [...gaps.values()].sort((a, b) => b.missingDays - a.missingDays),
     };
   });

@@ -31,7 +31,11 @@ import { listHolders, type Point, savePoint } from './points.js';
 
 const DAY: FieldReader<number> = { expected: 'a date', read: parseDay };
 const DETAIL_READERS: Readonly<Partial<Record<keyof MemberDetails, FieldReader<string>>>> = {
-  ...{ mail: MAIL, iban: IBAN, vat: VAT, account: ACCOUNT, language: LANGUAGE },
+  mail: MAIL,
+  iban: IBAN,
+  vat: VAT,
+  account: ACCOUNT,
+  language: LANGUAGE,
   mandateDate: { expected: 'a date', read: (text) => formatDay(parseDay(text)) },
   address: { ...TEXT, read: (text) => TEXT.read(text.replaceAll('\\n', '\n')) },
 };
@@ -111,7 +115,10 @@ function editPoint(register: Register, member: number, changes: Changes, remove:
     else
       savePoint(register, {
         ...dropEmpty({ factorPpm, fractionPpm: fractionBefore, rank }),
-        ...{ id, ...old, member, direction },
+        id,
+        ...old,
+        member,
+        direction,
         ...(changes.has('from') && { firstDay }),
         ...(changes.has('to') && { lastDay }),
         ...dropEmpty({

@@ -56,7 +56,8 @@ export const listBackups = (register: Register): KnownBackup[] =>
   register
     .all<{ path: string; madeMs: number }>('SELECT * FROM backups ORDER BY madeMs')
     .map(({ path, madeMs }) => ({
-      ...{ path, made: new Date(madeMs).toISOString() },
+      path,
+      made: new Date(madeMs).toISOString(),
       exists: existsSync(path),
     }));
 

@@ -20,7 +20,8 @@ const KWH_DECIMALS = 6;
 const PPM_PERCENT_DECIMALS = 4;
 
 const describePoint = (point: Point) => ({
-  ...{ id: point.id, direction: point.direction },
+  id: point.id,
+  direction: point.direction,
   from: point.firstDay === undefined ? null : formatDay(point.firstDay),
   to: point.lastDay === undefined ? null : formatDay(point.lastDay),
   factor: `${printMinimal(point.factorPpm, PPM_PERCENT_DECIMALS)}%`,
@@ -45,8 +46,11 @@ function exportDeliveries(register: Register, member: Member, calendar: Calendar
   return rows.map((row) => {
     const { microKwh, qualities } = resolveDeliveries([row]);
     return {
-      ...{ point: row.id, direction: row.direction, quantity: row.quantity },
-      ...{ day: formatDay(row.day), start: formatTime(calendar.getDay(row.day).startMs) },
+      point: row.id,
+      direction: row.direction,
+      quantity: row.quantity,
+      day: formatDay(row.day),
+      start: formatTime(calendar.getDay(row.day).startMs),
       source: row.source === LIVE_SOURCE ? 'live' : 'file',
       version: row.versionMs === NO_VERSION ? null : formatTime(row.versionMs),
       imported: row.importedMs === undefined ? null : formatTime(row.importedMs),
@@ -65,7 +69,8 @@ export function exportMember(register: Register, member: Member) {
     );
     return {
       form: 'busbar-member/1',
-      ...{ community: settings ?? null, retention: readRetention(register) },
+      community: settings ?? null,
+      retention: readRetention(register),
       member: { ...describeMember(register, member), secret: toHex(member.secret) },
       values: settings ? exportDeliveries(register, member, new Calendar(settings)) : [],
       ...Object.fromEntries(extensions),

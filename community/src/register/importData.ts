@@ -124,7 +124,11 @@ export function importData(
   onProgress?.('looking for missing values');
   return {
     files: imports.map(({ days: _days, unknown: _unknown, ...file }) => file),
-    ...{ refused, values, keepsUnknown: keepUnknown, firstDay, lastDay },
+    refused,
+    values,
+    keepsUnknown: keepUnknown,
+    firstDay,
+    lastDay,
     unknown: [...new Map(unknown.map((one) => [`${one.direction} ${one.id}`, one])).values()],
     ...register.read(() => findMissing(register, calendar, days)),
   };

@@ -66,7 +66,11 @@ interface DayDelivery extends SeriesDay {
 const SALT_BYTES = 32;
 
 export const createCounts = (): ValueCounts => ({
-  ...{ new: 0, replaced: 0, unchanged: 0, outdated: 0, conflicting: 0 },
+  new: 0,
+  replaced: 0,
+  unchanged: 0,
+  outdated: 0,
+  conflicting: 0,
 });
 
 const isSameSlot = (a: Uint8Array, b: Uint8Array, slot: number): boolean =>

@@ -57,7 +57,9 @@ function readPoint(form: PointForm): Omit<Point, 'row' | 'member'> {
   if (fractionPpm > 0n && form.direction !== 'consumption')
     throw new ProtocolError('USAGE', `${id}: only a point of consumption has a fraction`);
   return {
-    ...{ id, direction: form.direction, fractionPpm },
+    id,
+    direction: form.direction,
+    fractionPpm,
     firstDay: form.from === '' ? undefined : parseDay(form.from),
     lastDay: form.to === '' ? undefined : parseDay(form.to),
     factorPpm: readText(`${id}: factor`, form.factor || '100', percentage),

@@ -166,7 +166,9 @@ class RowReader implements Findings {
       return day === undefined ? undefined : parseDay(day);
     });
     const settings = dropEmpty({
-      ...{ firstDay, lastDay, rank: this.#read(row, 'rank', RANK, this.errors) },
+      firstDay,
+      lastDay,
+      rank: this.#read(row, 'rank', RANK, this.errors),
       factorPpm: this.#read(row, 'factor', this.#parts.factor, this.errors),
     });
     // The static key divides the generation among consumers.

@@ -39,8 +39,18 @@ export interface Member extends MemberDetails {
 
 const SECRET_BYTES = 32;
 export const NO_DETAILS: MemberDetails = {
-  ...{ number: '', name: '', address: '', mail: '', iban: '', mandate: '', mandateDate: '' },
-  ...{ vat: 'private', vatId: '', group: '', account: '', language: '' },
+  number: '',
+  name: '',
+  address: '',
+  mail: '',
+  iban: '',
+  mandate: '',
+  mandateDate: '',
+  vat: 'private',
+  vatId: '',
+  group: '',
+  account: '',
+  language: '',
 };
 export const DETAIL_NAMES = Object.keys(NO_DETAILS) as readonly (keyof MemberDetails)[];
 const COLUMNS = DETAIL_NAMES.map((name) => `"${name}"`).join(', ');

@@ -64,7 +64,9 @@ function readList(path: string, { columns, dates }: ListChoices): MemberList {
         field: columns.find((one) => one.title === title)?.field ?? null,
       })),
       samples: titled.map(([i]) => rows[0]?.cells[i] ?? ''),
-      ...{ entries: [], warnings: [], errors: ['choose the column that holds the names'] },
+      entries: [],
+      warnings: [],
+      errors: ['choose the column that holds the names'],
     };
   }
 }
@@ -184,16 +186,26 @@ export function importUploads(
       onProgress: () => onProgress?.('files', count, ++count + uploads.length - place - 1),
     });
     const describe = (name: string, notes: readonly string[]) => ({
-      ...{ upload: place, name: hideFolder(upload, name), ...describeNotes(upload, notes) },
+      upload: place,
+      name: hideFolder(upload, name),
+      ...describeNotes(upload, notes),
     });
     return [
       ...refused.map(({ name, message }) => ({
         ...describe(name, [message.replace(`${name}: `, '')]),
-        ...{ format: '', values: createCounts(), days: 0, unknown: [], isRefused: true },
+        format: '',
+        values: createCounts(),
+        days: 0,
+        unknown: [],
+        isRefused: true,
       })),
       ...imports.map(({ name, notes, format, values, days, unknown }) => ({
         ...describe(name, notes),
-        ...{ format, values, days: days.length, unknown, isRefused: false },
+        format,
+        values,
+        days: days.length,
+        unknown,
+        isRefused: false,
       })),
     ];
   });

@@ -154,7 +154,10 @@ function createOptions({ ports, backups, ...given }: NewCommunity) {
   const host = answers.parseHost(given.host);
   const url = given.url === undefined ? undefined : answers.parseUrl(given.url);
   return {
-    ...{ name: 'centre', role: 'centre', dataDir: 'data', genesis: 'genesis.json' },
+    name: 'centre',
+    role: 'centre',
+    dataDir: 'data',
+    genesis: 'genesis.json',
     listen: `/ip4/${host}/tcp/${ports.peers}`,
     // A community of this size has too few signatures to be worth the threads' memory.
     verifyWorkers: 0,
@@ -245,7 +248,9 @@ export async function finishSetUp(office: Office): Promise<void> {
   const price = [{ ...ALWAYS, ...unindexed, base: toUnits(first.price) }];
   const prices = { buy: price, sell: price, restBuy: undefined, restSell: undefined };
   await publishTariff(register, await office.openCentre(), {
-    ...{ fromDay: first.fromDay, chargeVatPpm: 0n, creditVatPpm: 0n },
+    fromDay: first.fromDay,
+    chargeVatPpm: 0n,
+    creditVatPpm: 0n,
     groups: [{ number: 1, name: 'Standard', ...prices, fees: [] }],
   });
   register.transact(() => register.writeMeta(FIRST_TARIFF_META, null));

@@ -133,7 +133,9 @@ function createSystemdService(job: Job, name: string, { uid, servicesDir }: Mach
   const scope = uid === 0 ? [] : ['--user'];
   const file = join(servicesDir, `${name}.service`);
   return {
-    ...{ name, file, log: ['journalctl', ...scope, '-u', name].join(' ') },
+    name,
+    file,
+    log: ['journalctl', ...scope, '-u', name].join(' '),
     removal: ['systemctl', ...scope, 'disable --now', name].join(' '),
     isAvailable: () => tryCommand(['systemctl', ...scope, 'show-environment']) === undefined,
     isActive: () => tryCommand(['systemctl', ...scope, 'is-active', name]) === undefined,
@@ -176,7 +178,10 @@ function createLaunchdService(job: Job, name: string, { uid, servicesDir }: Mach
   const [file, log] = [join(servicesDir, `${name}.plist`), join(job.dir, job.logName)];
   const [domain, target] = [`gui/${uid}`, `gui/${uid}/${name}`];
   return {
-    ...{ name, file, log, removal: `launchctl disable ${target}; launchctl bootout ${target}` },
+    name,
+    file,
+    log,
+    removal: `launchctl disable ${target}; launchctl bootout ${target}`,
     isAvailable: () => tryCommand(['launchctl', 'print', domain]) === undefined,
     install() {
       writeService(file, formatPropertyList(job, name, log));

@@ -80,7 +80,8 @@ function auditShares(audit: Auditing, sums: FrozenSums, points: readonly FrozenP
         key,
         { ...point, measured: point.measured[i] ?? 0n },
         {
-          ...{ consumption: consumption.measured[i] ?? 0n, shared: consumption.shared[i] ?? 0n },
+          consumption: consumption.measured[i] ?? 0n,
+          shared: consumption.shared[i] ?? 0n,
           generation: generation.measured[i] ?? 0n,
         },
       );
@@ -305,7 +306,10 @@ function auditSources(audit: Auditing, onProgress?: OnProgress): void {
 export async function auditBooks(books: Books, onProgress?: OnProgress): Promise<AuditReport> {
   const { register, client, market } = books;
   const audit: Auditing = {
-    ...{ books, faults: [], unchecked: [], prices: await fetchPrices(books) },
+    books,
+    faults: [],
+    unchecked: [],
+    prices: await fetchPrices(books),
     checked: { runs: 0, days: 0, commitments: 0, invoices: 0, files: 0 },
     points: listPoints(register),
     members: new Set(listMembers(register).map(({ id }) => id)),

@@ -74,7 +74,9 @@ export async function fetchIndex({ client, market }: Books, name: string): Promi
   return pages
     .flatMap(({ parts }) => parts)
     .map(({ startMs, stepMs, prices }) => ({
-      ...{ name, startMs: Number(startMs), intervalMs: Number(stepMs) },
+      name,
+      startMs: Number(startMs),
+      intervalMs: Number(stepMs),
       prices: prices.map(BigInt),
     }));
 }

@@ -211,7 +211,9 @@ async function freezeNext(books: Books, actor: Actor, options: CloseOptions, las
   if (closed === undefined) await checkMarketOpen(books);
   const { tariffs, indexes } = await addSupplierIndexes(books, await fetchPrices(books));
   const plan: Omit<RunPlan, 'issueDay'> = {
-    ...{ ...span, chainId: actor.chainId, onProgress: options.onProgress },
+    ...span,
+    chainId: actor.chainId,
+    onProgress: options.onProgress,
     prices: { tariffs: tariffs.slice(0, closed?.publishedTariffs), indexes },
     checkFindings({ findings, differences }) {
       checkFindings(findings, books, options);
@@ -242,15 +244,22 @@ async function freezeNext(books: Books, actor: Actor, options: CloseOptions, las
 function reportRun(books: Books, run: Run, outcome: RunReport['outcome']): RunReport {
   const { boughtMicroKwh, totalCents, correctionCents } = computeTotals(books, run);
   return {
-    ...{ run: run.run, from: formatDay(run.firstDay), to: formatDay(run.lastDay), outcome },
-    ...{ currency: books.settings.currency, sharedMicroKwh: boughtMicroKwh },
+    run: run.run,
+    from: formatDay(run.firstDay),
+    to: formatDay(run.lastDay),
+    outcome,
+    currency: books.settings.currency,
+    sharedMicroKwh: boughtMicroKwh,
     totalCents,
     correctionCents,
     findings: [],
     differences: [],
     invoices: listInvoices(books.register, run).map(({ data }) => ({
-      ...{ number: data.number, kind: data.kind, member: data.member.number },
-      ...{ name: data.member.name, totalCents: BigInt(data.totalCents) },
+      number: data.number,
+      kind: data.kind,
+      member: data.member.number,
+      name: data.member.name,
+      totalCents: BigInt(data.totalCents),
     })),
   };
 }

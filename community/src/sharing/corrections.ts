@@ -175,10 +175,20 @@ function createStandIns({ day, sums, before }: TouchedDay): FrozenPoint[] {
     const [measured, shared] = [subtract('measured'), subtract('shared')];
     const ranks = Number(all.rank) - side.reduce((sum, { rank }) => sum + rank, 0);
     return {
-      ...{ id: '', member: 0, day, direction, key: sums.key, group: 0, factorPpm: PPM },
+      id: '',
+      member: 0,
+      day,
+      direction,
+      key: sums.key,
+      group: 0,
+      factorPpm: PPM,
       fractionPpm: all.fractionPpm - sumOf(side.map((one) => one.fractionPpm)),
       rank: Math.round(ranks / count),
-      ...{ metered: measured, measured, shared, delivered: shared, blinding: new Uint8Array(0) },
+      metered: measured,
+      measured,
+      shared,
+      delivered: shared,
+      blinding: new Uint8Array(0),
     };
   });
 }
@@ -232,10 +242,12 @@ export function allocateAgain(changed: TouchedDay): { sums: FrozenSums; points: 
     };
     const { count, fractionPpm, rank } = old[direction];
     return {
-      ...{ ...old[direction], count: count + Number(computeGrowth(() => 1n)) },
+      ...old[direction],
+      count: count + Number(computeGrowth(() => 1n)),
       fractionPpm: fractionPpm + computeGrowth((point) => point.fractionPpm),
       rank: rank + computeGrowth((point) => BigInt(point.rank)),
-      ...{ measured: sums[direction].measured, shared: sums[direction].shared },
+      measured: sums[direction].measured,
+      shared: sums[direction].shared,
     };
   }) as [FrozenSums['consumption'], FrozenSums['generation']];
   return { sums: { key, consumption, generation }, points: points.slice(0, after.length) };

@@ -69,7 +69,8 @@ function describeCorrection(bill: FrozenBill, { side }: BillPart, language: Lang
     return { from, to, corrects, remark: words.corrects(number, days) };
   });
   return {
-    ...{ from: all[0]?.from ?? bill.data.from, to: all.at(-1)?.to ?? bill.data.to },
+    from: all[0]?.from ?? bill.data.from,
+    to: all.at(-1)?.to ?? bill.data.to,
     corrects: all.flatMap(({ corrects }) => corrects),
     remarks: all.map(({ remark }) => remark),
   };
@@ -92,7 +93,9 @@ export function freezeWithDocuments(
     const saving = supplier && findSavingCents({ ...plan.prices, days, vat: member.vat }, supplier);
     const drafts = splitBill(data).map(
       (part, place): Draft => ({
-        ...{ ...part, lines: wordLines(part.lines, language), prepaidCents: 0n },
+        ...part,
+        lines: wordLines(part.lines, language),
+        prepaidCents: 0n,
         ...(isCorrection
           ? describeCorrection(bill, part, language)
           : describeInvoice(bill, language)),

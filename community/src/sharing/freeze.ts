@@ -222,9 +222,14 @@ function listRemarkKinds(
 function freezeInvoices(freezing: Freezing, run: Run): void {
   const { register, settings, prices, findCalendar, members } = freezing;
   const common = {
-    ...{ chainId: toHex(freezing.chainId), market: settings.market, currency: settings.currency },
-    ...{ run: run.run, firstDay: run.firstDay, lastDay: run.lastDay },
-    ...{ date: formatDay(freezing.issueDay), issuer: readIssuer(register) },
+    chainId: toHex(freezing.chainId),
+    market: settings.market,
+    currency: settings.currency,
+    run: run.run,
+    firstDay: run.firstDay,
+    lastDay: run.lastDay,
+    date: formatDay(freezing.issueDay),
+    issuer: readIssuer(register),
   };
   let count = 0;
   const issue = (
@@ -270,11 +275,16 @@ export function freezeRun(register: Register, plan: RunPlan): RunFindings {
   const settings = readSettings(register);
   const members = new Map(listMembers(register).map((member) => [member.id, member]));
   const freezing: Freezing = {
-    ...{ ...plan, register, settings, findCalendar: createCalendars(settings) },
+    ...plan,
+    register,
+    settings,
+    findCalendar: createCalendars(settings),
     members,
     comparison: new ShareComparison(members),
     points: listPoints(register),
-    ...{ findings: new Findings(), sources: new Set<number>(), exposed: new Map() },
+    findings: new Findings(),
+    sources: new Set<number>(),
+    exposed: new Map(),
   };
   const days = listDays(plan);
   const { tariffs } = plan.prices;
@@ -288,7 +298,10 @@ export function freezeRun(register: Register, plan: RunPlan): RunFindings {
   plan.checkFindings(found);
   const sources = listSources(register);
   const run: Run = {
-    ...{ run: plan.run, firstDay: plan.firstDay, lastDay: plan.lastDay, key: settings.key },
+    run: plan.run,
+    firstDay: plan.firstDay,
+    lastDay: plan.lastDay,
+    key: settings.key,
     tariffs: [...used].sort((a, b) => a - b),
     lastSource: sources.at(-1)?.id ?? 0,
     firstCorrectedDay: listCorrectedRuns(register, plan.run)[0]?.firstDay ?? plan.firstDay,

@@ -122,9 +122,12 @@ export function subtractInvoices(
   const add = (field: Exclude<keyof Invoice, 'lines' | 'vatLines'>): bigint =>
     sumOf(terms.map(([sign, invoice]) => sign * invoice[field]));
   return {
-    ...{ lines: addLines(terms), vatLines: addVat(terms) },
-    ...{ boughtMicroKwh: add('boughtMicroKwh'), soldMicroKwh: add('soldMicroKwh') },
-    ...{ netCents: add('netCents'), totalCents: add('totalCents') },
+    lines: addLines(terms),
+    vatLines: addVat(terms),
+    boughtMicroKwh: add('boughtMicroKwh'),
+    soldMicroKwh: add('soldMicroKwh'),
+    netCents: add('netCents'),
+    totalCents: add('totalCents'),
   };
 }
 

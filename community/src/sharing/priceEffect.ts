@@ -125,11 +125,13 @@ export async function computePriceEffect(
       throw error;
     }
     return {
-      ...{ from: formatDay(firstDay), to: formatDay(lastDay) },
+      from: formatDay(firstDay),
+      to: formatDay(lastDay),
       sharedMicroKwh: [before.sharedMicroKwh, after.sharedMicroKwh],
       members: members
         .map(({ id, name }) => ({
-          ...{ id, name },
+          id,
+          name,
           cents: [before.computeCents(id), after.computeCents(id)] as const,
         }))
         .filter(({ cents }) => cents.some((amount) => amount !== 0n)),

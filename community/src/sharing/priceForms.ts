@@ -50,8 +50,12 @@ export async function createSimpleTariff(
     old?.fees.find(({ per }) => per === 'month')?.name ??
     FEE_NAMES[readCommunity(books.register).language];
   const group = {
-    ...{ number: 1, name: old?.name ?? 'standard', restBuy: undefined, restSell: undefined },
-    ...{ buy: createFlatPrice(form.buy), sell: createFlatPrice(form.sell) },
+    number: 1,
+    name: old?.name ?? 'standard',
+    restBuy: undefined,
+    restSell: undefined,
+    buy: createFlatPrice(form.buy),
+    sell: createFlatPrice(form.sell),
     fees: form.monthlyFee === 0n ? [] : [{ name, per: 'month', amount: form.monthlyFee } as const],
   };
   return { fromDay, chargeVatPpm: form.vat, creditVatPpm: form.creditVat, groups: [group] };
@@ -108,7 +112,9 @@ export async function previewTariff(books: Books, tariff: SharingTariff, onProgr
   const old = { key, tariff: findTariffOn(await fetchTariffs(books), tariff.fromDay) };
   const lastClosedDay = listRuns(register).at(-1)?.lastDay ?? -1;
   return {
-    ...{ tariff, from: formatDay(tariff.fromDay), ungrouped: listUngrouped(register, tariff) },
+    tariff,
+    from: formatDay(tariff.fromDay),
+    ungrouped: listUngrouped(register, tariff),
     isRetroactive: tariff.fromDay <= findLocalDay(zone, register.now()),
     closedUntil: tariff.fromDay <= lastClosedDay ? formatDay(lastClosedDay) : undefined,
     effect: await computePriceEffect(books, [old, { key, tariff }], onProgress),

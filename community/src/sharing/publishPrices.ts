@@ -62,7 +62,10 @@ export function publishTariff(
     await publishAll(actor, [{ tx, what: 'the tariff', isPublished }]);
     const lastDay = listRuns(register).at(-1)?.lastDay ?? -1;
     return {
-      ...{ number, from: formatDay(tariff.fromDay), isNew, indexes: listIndexNames(tariff) },
+      number,
+      from: formatDay(tariff.fromDay),
+      isNew,
+      indexes: listIndexNames(tariff),
       isRetroactive:
         isNew && createCalendars(books.settings)(tariff.fromDay).startMs < register.now(),
       closedUntil: tariff.fromDay <= lastDay ? formatDay(lastDay) : undefined,
@@ -155,9 +158,12 @@ export function publishIndex(
     const starts = listStarts(fresh);
     const formatTime = (ms: number): string => formatDay(findLocalDay(books.settings.zone, ms));
     return {
-      ...{ name, published: starts.length, known: listStarts(parts).length - starts.length },
+      name,
+      published: starts.length,
+      known: listStarts(parts).length - starts.length,
       retroactive: starts.filter((ms) => ms < register.now()).length,
-      ...{ from: formatTime(first.startMs), to: formatTime(computeEndMs(last) - 1) },
+      from: formatTime(first.startMs),
+      to: formatTime(computeEndMs(last) - 1),
     };
   });
 }

@@ -42,7 +42,9 @@ export function computeTotals({ register, settings }: Books, run: Run) {
   const add = (some: typeof all, field: 'boughtMicroKwh' | 'soldMicroKwh' | 'totalCents') =>
     sumOf(some.map(({ data }) => BigInt(data[field])));
   return {
-    ...{ firstDay: run.firstDay, lastDay: run.lastDay, zone: settings.zone },
+    firstDay: run.firstDay,
+    lastDay: run.lastDay,
+    zone: settings.zone,
     invoices: invoices.length,
     boughtMicroKwh: add(invoices, 'boughtMicroKwh'),
     soldMicroKwh: add(invoices, 'soldMicroKwh'),
@@ -120,7 +122,9 @@ function listPointParts(books: Books, run: number, day: number): Publication[] {
 function listRunParts(books: Books, run: number): Publication[] {
   const { register, market } = books;
   const sealed = listInvoices(register, { run }).map(({ commitment, hash, isCorrection }) => ({
-    ...{ commitment, hash, isCorrection },
+    commitment,
+    hash,
+    isCorrection,
   }));
   const invoices = splitIntoParts(sealed, (entry) => entry.commitment).map(
     (entries, part): Publication => ({

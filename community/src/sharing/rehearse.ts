@@ -28,8 +28,12 @@ function groupFindings(register: Register, findings: readonly Finding[]): Billin
     const key = `${kind} ${direction} ${point}`;
     const known = groups.get(key);
     groups.set(key, {
-      ...{ kind, point, direction, intervals: (known?.intervals ?? 0) + intervals },
-      ...{ from: known?.from ?? first.slice(0, DATE_CHARS), to: last.slice(0, DATE_CHARS) },
+      kind,
+      point,
+      direction,
+      intervals: (known?.intervals ?? 0) + intervals,
+      from: known?.from ?? first.slice(0, DATE_CHARS),
+      to: last.slice(0, DATE_CHARS),
     });
   }
   const names = new Map(listMembers(register).map(({ id, name }) => [id, name]));
@@ -58,12 +62,22 @@ export async function rehearseRun(
     const knownDay = Math.max(firstDay, listValueDays(register).at(-1) ?? firstDay);
     const lastDay = isOver ? askedDay : Math.min(askedDay, knownDay);
     const { findings, differences, issued } = freezeWithDocuments(register, {
-      ...{ run: listRuns(register).length + 1, firstDay, lastDay, issueDay: today, prices },
+      run: listRuns(register).length + 1,
+      firstDay,
+      lastDay,
+      issueDay: today,
+      prices,
       chainId: chainId as RunPlan['chainId'],
-      ...{ checkFindings: () => undefined, onProgress: wish.onProgress },
+      checkFindings: () => undefined,
+      onProgress: wish.onProgress,
     });
     return {
-      ...{ firstDay, lastDay, isOver, issued, currency: settings.currency, newMembers: [] },
+      firstDay,
+      lastDay,
+      isOver,
+      issued,
+      currency: settings.currency,
+      newMembers: [],
       findings: groupFindings(register, findings),
       differences,
       stopsAtDifference: settings.onDifference === 'stop',

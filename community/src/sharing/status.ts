@@ -67,9 +67,15 @@ export function readStatus(register: Register, onProgress?: OnProgress): Sharing
       pendingCorrections.push({ day: formatDay(day), points });
     const [first, last = 0] = [days[0], days.at(-1)];
     return {
-      ...{ ...settings, completeUntil, findings: findings.list(), pendingCorrections },
+      ...settings,
+      completeUntil,
+      findings: findings.list(),
+      pendingCorrections,
       runs: listRuns(register).map(({ run, firstDay, lastDay, isClosed }) => ({
-        ...{ run, from: formatDay(firstDay), to: formatDay(lastDay), isClosed },
+        run,
+        from: formatDay(firstDay),
+        to: formatDay(lastDay),
+        isClosed,
       })),
       open:
         first === undefined

@@ -118,8 +118,11 @@ function exportMember(register: Register, { id: member }: Member): unknown {
   return {
     invoices: runs.flatMap(({ run }) => listInvoices(register, { run, member }).map((i) => i.data)),
     billedDays: days.map(({ day, id, direction, metered, shared }) => ({
-      ...{ day: formatDay(day), id, direction },
-      ...{ meteredMicroKwh: metered.map(String), sharedMicroKwh: shared.map(String) },
+      day: formatDay(day),
+      id,
+      direction,
+      meteredMicroKwh: metered.map(String),
+      sharedMicroKwh: shared.map(String),
     })),
     supplierTariff: JSON.parse(
       JSON.stringify(supplier ?? null, (_, v) => (typeof v === 'bigint' ? String(v) : v)),

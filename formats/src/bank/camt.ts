@@ -161,8 +161,12 @@ function readEntry(entry: XmlElement, at: Place): CamtTransaction[] {
   return parts
     .filter(({ cents }) => cents !== 0n)
     .map((part) => ({
-      ...{ ...shared, ...part, batchId, exclusion },
-      ...{ entryId: readId(entry, 'AcctSvcrRef'), text: part.text || remark },
+      ...shared,
+      ...part,
+      batchId,
+      exclusion,
+      entryId: readId(entry, 'AcctSvcrRef'),
+      text: part.text || remark,
     }));
 }
 

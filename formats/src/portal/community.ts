@@ -117,7 +117,11 @@ function createTablePiece(
     return askZone(file, 'the clocks change among them');
   };
   return {
-    ...{ file, name: home.name, flow, versionMs: 0, durationsMs: new Set([stepMs]) },
+    file,
+    name: home.name,
+    flow,
+    versionMs: 0,
+    durationsMs: new Set([stepMs]),
     home: isLocal ? undefined : home,
     visitValues(visit) {
       for (const [i, ms] of home.atMs.entries())

@@ -125,8 +125,10 @@ const moment = z.int().min(0).max(Date.UTC(2200, 0));
 const awattarForm = z.object({
   data: z.array(
     z.object({
-      ...{ start_timestamp: moment, end_timestamp: moment },
-      ...{ marketprice: z.number().nullable(), unit: z.string() },
+      start_timestamp: moment,
+      end_timestamp: moment,
+      marketprice: z.number().nullable(),
+      unit: z.string(),
     }),
   ),
 });

@@ -154,7 +154,13 @@ export function readTariffFile(file: string): SharingTariff {
     chargeVatPpm: read.vat,
     creditVatPpm: read.creditVat,
     groups: read.group.map(({ name, buy, sell, restBuy, restSell, fees }, i) => ({
-      ...{ number: i + 1, name, buy, sell, restBuy, restSell, fees },
+      number: i + 1,
+      name,
+      buy,
+      sell,
+      restBuy,
+      restSell,
+      fees,
     })),
   };
   const fault = findTariffFault(tariff);

@@ -41,8 +41,12 @@ export const listOpenTies = ({ ties }: ResultOf<'tie_list'>, market: string): re
   ties
     .filter((one) => one.market === market && one.status === 'open')
     .map(({ tie, peerChain, peerMarket, exportW, importW, fee }) => ({
-      ...{ tie, peerMarket, peerChain: asHash(readHex(peerChain, 32)) },
-      ...{ exportW: BigInt(exportW), importW: BigInt(importW), fee: BigInt(fee) },
+      tie,
+      peerMarket,
+      peerChain: asHash(readHex(peerChain, 32)),
+      exportW: BigInt(exportW),
+      importW: BigInt(importW),
+      fee: BigInt(fee),
     }));
 
 const readHex = (hex: string, length: number): Uint8Array =>

@@ -80,9 +80,13 @@ function connectWith(protocolVersion: 4 | 5, session: Session): Promise<MqttClie
   const { server, user, password, trust = {}, presence, signal, onOversized } = session;
   signal.throwIfAborted();
   const options: IClientOptions = {
-    ...{ protocolVersion, reconnectPeriod: 0, connectTimeout: CONNECT_MS },
+    protocolVersion,
+    reconnectPeriod: 0,
+    connectTimeout: CONNECT_MS,
     // The library's cache of encoded numbers would take megabytes.
-    ...{ keepalive: KEEP_ALIVE_SECONDS, resubscribe: false, writeCache: false },
+    keepalive: KEEP_ALIVE_SECONDS,
+    resubscribe: false,
+    writeCache: false,
     ...(protocolVersion === 5 && { properties: { maximumPacketSize: MAX_PACKET_BYTES } }),
     ...(user !== undefined && { username: user }),
     ...(password !== undefined && { password }),

@@ -108,7 +108,10 @@ export class Setup implements SetupKeeper {
     // A meter that another program posts has nothing to read before it is saved.
     const state = settings.kind === 'post' ? 'passed' : 'running';
     const trial: Trial = {
-      ...{ written, settings, secret, abort: new AbortController() },
+      written,
+      settings,
+      secret,
+      abort: new AbortController(),
       shown: { id, state, importWh: null, exportWh: null, problem: null },
     };
     this.#trial = trial;
@@ -171,7 +174,10 @@ export class Setup implements SetupKeeper {
       if (trial.secret !== undefined) writeDurably(secretPath, `${trial.secret}\n`);
       const settings = { ...trial.settings, ...nameSecret(trial, TRIAL_SECRET_FILE) };
       return await readFirstValue(settings, {
-        ...{ dir, seconds: TRIAL_SECONDS, needs: 'import', signal: trial.abort.signal },
+        dir,
+        seconds: TRIAL_SECONDS,
+        needs: 'import',
+        signal: trial.abort.signal,
         advice: 'check the settings and the connection',
       });
     } finally {

@@ -13,7 +13,8 @@ export interface HomeSourcesOptions {
 
 export const createHomeSources = ({ settings, dir, clock, events }: HomeSourcesOptions): Sources =>
   new Sources({
-    ...{ settings, dir },
+    settings,
+    dir,
     convertTime: (wallMs) => Math.round((wallMs - clock.wallAt(0)) * clock.rate),
     tell: (weight, text) => events.tell(weight, 'program', text),
   });

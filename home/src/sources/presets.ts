@@ -47,22 +47,34 @@ export function describeWeather(settings: WeatherSettings): Source {
     ...(keyFile === undefined ? [] : ['apikey={key}']),
   ];
   return {
-    ...{ ...common, url: addQuery(url, query), keyFile, certificateFile },
+    ...common,
+    url: addQuery(url, query),
+    keyFile,
+    certificateFile,
     // Its radiation is the mean of the preceding hour.
-    ...{ time: 'hourly.time', value: 'hourly.shortwave_radiation', timeIs: 'end' },
+    time: 'hourly.time',
+    value: 'hourly.shortwave_radiation',
+    timeIs: 'end',
   };
 }
 
 export function describePrices(settings: PricesSettings): Source {
   const unit = settings.preset === undefined ? settings.unit : '/MWh';
   const common = {
-    ...{ unit, factor: KWH_FACTORS[unit], lowest: -MAX_PRICE, highest: MAX_PRICE },
+    unit,
+    factor: KWH_FACTORS[unit],
+    lowest: -MAX_PRICE,
+    highest: MAX_PRICE,
     backMs: 2 * DAY_MS,
   };
   if (settings.preset === undefined) return { ...settings, ...common };
   const { preset, url = AWATTAR_URLS[preset] } = settings;
   return {
-    ...{ ...common, url: addQuery(url, ['start={startMs}', 'end={endMs}']) },
-    ...{ list: 'data', time: 'start_timestamp', value: 'marketprice', timeIs: 'start' },
+    ...common,
+    url: addQuery(url, ['start={startMs}', 'end={endMs}']),
+    list: 'data',
+    time: 'start_timestamp',
+    value: 'marketprice',
+    timeIs: 'start',
   };
 }

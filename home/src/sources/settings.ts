@@ -15,8 +15,12 @@ const access = { keyFile: file, certificateFile: file };
 
 /** With `list`, `time` and `value` are paths within each entry; without, those of two lists. */
 const generic = {
-  ...{ preset: z.undefined().optional(), url, ...access },
-  ...{ list: path.optional(), time: path, value: path },
+  preset: z.undefined().optional(),
+  url,
+  ...access,
+  list: path.optional(),
+  time: path,
+  value: path,
   /** Which end of its interval a time names. It has no default, as a wrong one shows nowhere. */
   timeIs: z.enum(['start', 'end']),
 };
@@ -25,7 +29,9 @@ const weatherForm = z.discriminatedUnion(
   'preset',
   [
     z.strictObject({
-      ...{ preset: z.literal('open-meteo'), url: url.optional(), ...access },
+      preset: z.literal('open-meteo'),
+      url: url.optional(),
+      ...access,
       latitude: z.number().min(-90).max(90),
       longitude: z.number().min(-180).max(180),
     }),

@@ -120,8 +120,12 @@ export function planAlone(home: HomeProfile, horizon: Horizon): readonly Taken[]
     load && stayOf(load, { isPlugged: isWithinHours(load, utcMinuteAt(startMs)) }, moment);
   const { battery, car, heatPump, appliance, generator } = equipmentOf(home.devices, decimals);
   const { steps } = planDevices({
-    ...{ slots, generator, battery: battery && { storedWh: battery.reserveWh, ...battery } },
-    ...{ stay: findStay(car), heatPump: findStay(heatPump), appliance: findStay(appliance) },
+    slots,
+    generator,
+    battery: battery && { storedWh: battery.reserveWh, ...battery },
+    stay: findStay(car),
+    heatPump: findStay(heatPump),
+    appliance: findStay(appliance),
   });
   return steps.map((step) => ({
     batteryWh: step.battery?.wh ?? 0n,

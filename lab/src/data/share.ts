@@ -51,7 +51,9 @@ export function readCommunity(
     return { ...point, metered: point.metered.map((energy) => applyFactor(energy, ppm)) };
   });
   return {
-    ...{ startsMs: grid.startsMs, points, consumers },
+    startsMs: grid.startsMs,
+    points,
+    consumers,
     fractions: shares === undefined ? undefined : readPointTable(shares, SHARES, context),
     ranks: ranks === undefined ? undefined : readPointTable(ranks, RANKS, context),
   };
@@ -101,7 +103,10 @@ function computeTotals(community: Community, key: SharingKey): Allocation {
   return {
     shared: formatKwh(sumOf(bought.map((point) => sumOf(point.shared)))),
     points: shares.map(({ id, direction, measured, shared }) => ({
-      ...{ id, direction, measured: formatKwh(sumOf(measured)), shared: formatKwh(sumOf(shared)) },
+      id,
+      direction,
+      measured: formatKwh(sumOf(measured)),
+      shared: formatKwh(sumOf(shared)),
     })),
   };
 }
@@ -118,8 +123,11 @@ export function allocateCommunity(community: Community, key: SharingKey): Alloca
   const against = fractions ? 'static' : ranks ? 'priority' : 'dynamic';
   const differences = listDifferences(listPointValues(community), against).map((one) => ({
     start: new Date(startsMs[one.interval] as number).toISOString().replace(':00.000', ''),
-    ...{ id: one.id, direction: one.direction, kind: one.kind },
-    ...{ delivered: formatKwh(one.delivered), computed: formatKwh(one.computed) },
+    id: one.id,
+    direction: one.direction,
+    kind: one.kind,
+    delivered: formatKwh(one.delivered),
+    computed: formatKwh(one.computed),
   }));
   return { ...totals, differences };
 }
@@ -146,7 +154,8 @@ export function compareKeys(community: Community): KeyComparison {
   const suggested = suggestFractions(points);
   const byKey = (key: SharingKey) => ({ key, ...computeTotals(community, key) });
   const byShares = (shares: 'equal' | 'given' | 'suggested', table: Community['fractions']) => ({
-    ...{ key: 'static' as const, shares },
+    key: 'static' as const,
+    shares,
     ...computeTotals({ ...community, fractions: table }, 'static'),
   });
   const sumSide = (direction: Direction): string =>

@@ -68,7 +68,11 @@ function pack(series: IntervalSeries): PackedSeries {
   const { point, direction, quantity, versionMs } = series;
   const slots = resample(series);
   return {
-    ...{ point, direction, quantity, versionMs, intervals: Int32Array.from(slots.keys()) },
+    point,
+    direction,
+    quantity,
+    versionMs,
+    intervals: Int32Array.from(slots.keys()),
     microKwh: BigInt64Array.from(slots.values(), (slot) => slot.microKwh),
     coveredMs: Int32Array.from(slots.values(), (slot) => slot.coveredMs),
     qualities: Uint8Array.from(slots.values(), (slot) => slot.quality),

@@ -61,8 +61,10 @@ export class TieWatch implements HomeTies {
       if (answer?.ok !== true) continue;
       const { position: found } = answer.result;
       const position = found && {
-        ...{ energyWh: BigInt(found.energyWh), pendingWh: BigInt(found.pendingWh) },
-        ...{ amount: BigInt(found.amount), fees: BigInt(found.fees) },
+        energyWh: BigInt(found.energyWh),
+        pendingWh: BigInt(found.pendingWh),
+        amount: BigInt(found.amount),
+        fees: BigInt(found.fees),
       };
       agent.seeTies({ period, timeMs, position: position ?? undefined }, nowMs);
     }

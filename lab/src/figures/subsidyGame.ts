@@ -56,11 +56,15 @@ const MOVE_COLUMNS: readonly ColumnOf<Move>[] = [
   { name: 'budget', title: 'budget', decimals: 2, of: ({ budget }) => toMoney(budget) },
   ...listOutcomeColumns<Move>(({ chosen }) => chosen),
   {
-    ...{ name: 'bruteForceSubsidy', title: 'brute force: subsidy', decimals: 3 },
+    name: 'bruteForceSubsidy',
+    title: 'brute force: subsidy',
+    decimals: 3,
     of: ({ bruteForce }) => toPrice(bruteForce.subsidy),
   },
   {
-    ...{ name: 'bruteForceCleanKwh', title: 'clean kWh', decimals: 3 },
+    name: 'bruteForceCleanKwh',
+    title: 'clean kWh',
+    decimals: 3,
     of: ({ bruteForce }) => toKwh(bruteForce.cleanWh),
   },
 ];
@@ -70,8 +74,10 @@ function createChart(outcomes: readonly SubsidyOutcome[], moves: readonly Move[]
     all.map((one) => [toPrice(one.subsidy), toKwh(one[of])] as const);
   const chosen = moves.map((move) => move.chosen);
   return {
-    ...{ name: 'game', title: 'How the followers answer to a subsidy' },
-    ...{ x: { title: 'subsidy per clean kWh' }, y: { title: 'kWh traded', includesZero: true } },
+    name: 'game',
+    title: 'How the followers answer to a subsidy',
+    x: { title: 'subsidy per clean kWh' },
+    y: { title: 'kWh traded', includesZero: true },
     series: [
       { name: 'clean energy', kind: 'line', points: plot(outcomes, 'cleanWh') },
       { name: 'all energy', kind: 'dashed', points: plot(outcomes, 'tradedWh') },

@@ -45,7 +45,10 @@ function computeMonthlyCost(outcome: Outcome, { nodePrice, trafficPrice, homes }
   const total = nodeCost + trafficCost;
   const transactions = (txPerSecond * MONTH_MS) / 1000;
   return {
-    ...{ gigabytes, nodeCost, trafficCost, total },
+    gigabytes,
+    nodeCost,
+    trafficCost,
+    total,
     perMillionTx: transactions > 0 ? (total * 1e6) / transactions : undefined,
     perHome: homes === undefined ? undefined : total / homes,
   };
@@ -110,7 +113,9 @@ export function reportCosts(
   const columns = (Object.keys(TITLES) as (keyof typeof TITLES)[])
     .filter((name) => name !== 'perHome' || prices.homes !== undefined)
     .map((name) => ({
-      ...{ name, title: TITLES[name], decimals: 2 },
+      name,
+      title: TITLES[name],
+      decimals: 2,
       of: (outcome: Outcome) => computeMonthlyCost(outcome, prices)?.[name] ?? null,
     }));
   const about = { name: 'costs', title: `Running costs for ${MONTH_DAYS} days` };

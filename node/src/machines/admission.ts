@@ -53,8 +53,16 @@ export class MachineAdmission implements Guests {
     if (key === guest || !checkKey(publicKey)) return 'refused';
     if (usedBy === undefined) this.#invitations.write(guest, { ...invitation, usedBy: key });
     await this.#node.ownTxs.send('admit', {
-      ...{ market: '', publicKey, role: 'full', organisation: label, node: '', green: false },
-      ...{ pMaxImportW: 0n, pMaxExportW: 0n, expiresMs: 0n as ChainMs, commitment: undefined },
+      market: '',
+      publicKey,
+      role: 'full',
+      organisation: label,
+      node: '',
+      green: false,
+      pMaxImportW: 0n,
+      pMaxExportW: 0n,
+      expiresMs: 0n as ChainMs,
+      commitment: undefined,
     });
     return 'waiting';
   }

@@ -22,8 +22,12 @@ export interface GrantOptions {
 const MAX_DAYS = 3660n;
 
 export const REVOCATION: BodyOf<'mandate'> = {
-  ...{ market: '', aggregator: undefined, sellFrom: undefined, buyUpTo: undefined },
-  ...{ energyWh: 0n as WattHour, untilMs: 0n as ChainMs },
+  market: '',
+  aggregator: undefined,
+  sellFrom: undefined,
+  buyUpTo: undefined,
+  energyWh: 0n as WattHour,
+  untilMs: 0n as ChainMs,
 };
 
 export const fetchMandate = ({ client, account }: Actor): Promise<ResultOf<'account_mandate'>> =>

@@ -19,7 +19,7 @@ export interface WireSearch {
 
 export interface FoundWire {
   /** The fields for home.json. */
-  readonly written: { readonly kind: string };
+  readonly written: { readonly kind: string; readonly [field: string]: unknown };
   readonly isEncrypted?: boolean | undefined;
 }
 
@@ -70,12 +70,12 @@ const describeSpeed = (port: string, { baud, bits }: Speed): string =>
 
 /** Leaves out the speed of a converter, and what is the kind's default. */
 function writeFields(kind: string, port: string, { baud, bits }: Speed): FoundWire['written'] {
-  if (tcpOf(port) !== undefined) return { kind, ...{ port } };
+  if (tcpOf(port) !== undefined) return { kind, port };
   const map = kind === 'modbus' ? { map: '.' } : {};
   const usual = meterForm.parse({ kind, port, ...map }) as Speed;
   return {
     kind,
-    ...{ port },
+    port,
     ...(baud !== usual.baud && { baud }),
     ...(bits !== usual.bits && { bits }),
   };
@@ -110,8 +110,13 @@ async function isAnswering(settings: MeterSettings): Promise<boolean> {
     hasEnded = true;
   };
   const meter: Meter = await openMeter(settings, {
-    ...{ dir: '.', now: Date.now, chainAt: (wallMs: number) => wallMs, everyMs: LOOK_MS },
-    ...{ began: { atMs: 0, importWh: 0n, exportWh: 0n }, take: end, trouble: end },
+    dir: '.',
+    now: Date.now,
+    chainAt: (wallMs: number) => wallMs,
+    everyMs: LOOK_MS,
+    began: { atMs: 0, importWh: 0n, exportWh: 0n },
+    take: end,
+    trouble: end,
   });
   while (!hasEnded && meter.counts?.good === 0) await pause(LOOK_MS);
   meter.close();
@@ -133,7 +138,7 @@ async function ask(question: Question, { given }: WireSearch): Promise<FoundWire
   const { findShippedMap } = await import('../../../home/src/meters/modbus.js');
   const map = await findShippedMap(settings, shipped('examples/meters')).catch(() => null);
   if (map === null) return undefined;
-  if (map !== undefined) return { written: { ...written, ...{ map } } };
+  if (map !== undefined) return { written: { ...written, map } };
   throw meterFault(
     `${port}: a Modbus device responds, but no shipped mapping file fits it. Write one from its ` +
       `manual, and add it as "map" to ${JSON.stringify(written)}`,

@@ -63,14 +63,18 @@ function collectFields(kind: string, flags: MeterFlags): object {
     ...wireFields(flags),
     address: kind === 'modbus' ? numberIn(address) : address,
     scaler: scaler !== undefined && /^-?[0-9]$/.test(scaler) ? Number(scaler) : scaler,
-    ...{ server, topic, user },
+    server,
+    topic,
+    user,
     // The home has another folder than this command.
     ...Object.fromEntries(FILE_FLAGS.map((name) => [name, flags[name] && resolve(flags[name])])),
   });
 }
 
 const parseFields = (written: object): Found => ({
-  ...{ written, printed: written, dir: '.' },
+  written,
+  printed: written,
+  dir: '.',
   settings: settingsOfFlags(written),
 });
 
@@ -156,7 +160,9 @@ export async function runTrial(what: string | undefined, options: TrialOptions):
     throw refuse('--unit applies only to a search at a web address or an MQTT server');
   const { settings, dir, printed, notes = [] } = await findMeter(what, options);
   const value = await readFirstValue(settings, {
-    ...{ dir, seconds, needs },
+    dir,
+    seconds,
+    needs,
     advice: 'check the settings, or wait longer with --seconds',
     onSlow: (meter) => onProgress(`Waiting for ${meter} ...`),
   });

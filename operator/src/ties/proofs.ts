@@ -85,8 +85,11 @@ export async function fetchNextHeader(
   height: bigint,
 ): Promise<NextHeader> {
   const path = await peer.client.call('light_path', {
-    ...{ fromHeight: trusted.height, fromHash: trusted.hash, toHeight: String(height) },
-    ...{ ancestorHeight: trusted.height, start: true },
+    fromHeight: trusted.height,
+    fromHash: trusted.hash,
+    toHeight: String(height),
+    ancestorHeight: trusted.height,
+    start: true,
   });
   const next = readFirstHop(peer, path, givenBytes(trusted.hash));
   // The path to the ancestor belongs to the requested height.

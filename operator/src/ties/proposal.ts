@@ -110,8 +110,11 @@ export async function buildTieProposal(
   const { chainId } = peer.parameters;
   const body = {
     ...terms,
-    ...{ market: own.market, peerChain: givenBytes<Hash>(chainId), peerMarket: peer.market },
-    ...{ units: listUnits(peer), checkpoint: undefined },
+    market: own.market,
+    peerChain: givenBytes<Hash>(chainId),
+    peerMarket: peer.market,
+    units: listUnits(peer),
+    checkpoint: undefined,
   };
   if (chainId === own.parameters.chainId) return { body, checkpoint: undefined };
   const { height, finalHash: hash } = await peer.client.call('node_status', {});

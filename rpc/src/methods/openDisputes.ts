@@ -66,7 +66,12 @@ function describeDispute(state: MarketState, deal: Deal, votes: Votes | undefine
     ? (world.get(DELIVERY_PERIODS, at)?.receiptMs ?? end) + newest.params.disputeMs
     : end + keepMs(newest);
   return {
-    ...{ id: computeDealId(state, key), ...at, end, holdsPayment, deadline, energyWh },
+    id: computeDealId(state, key),
+    ...at,
+    end,
+    holdsPayment,
+    deadline,
+    energyWh,
     by: by === undefined ? null : printAccount(by),
     deliveredWh: world.get(DELIVERIES, key)?.deliveredWh ?? null,
     verifiers: votes ?? null,

@@ -155,7 +155,12 @@ function computeOverview(view: NodeView, config: MarketConfig, budget: Budget): 
   const deals = shown.flatMap((one) => one.deals);
   const { id: market, mechanism, periodMs, params } = config;
   return {
-    ...{ market, mechanism, periodMs, alarmPpm: params.cepAlarmPpm, periods, alarms },
+    market,
+    mechanism,
+    periodMs,
+    alarmPpm: params.cepAlarmPpm,
+    periods,
+    alarms,
     sellers: computeShares(deals, 'seller'),
     buyers: computeShares(deals, 'buyer'),
   };

@@ -107,8 +107,11 @@ function describeTies(view: NodeView): readonly z.output<typeof tie>[] {
     const newest = client?.headers.at(-1);
     const trusted = client &&
       newest && {
-        ...{ height: newest.height, hash: newest.hash, time: newest.time },
-        ...{ version: client.peerVersion, frozenAt: client.frozenAt ?? null },
+        height: newest.height,
+        hash: newest.hash,
+        time: newest.time,
+        version: client.peerVersion,
+        frozenAt: client.frozenAt ?? null,
       };
     const status = findStatus({ world, chain: view.chain }, { id, tie: value });
     const balance = freeOf(world, id);
@@ -254,8 +257,12 @@ export const tieMethods = {
       const key = { market, period: period as PeriodIndex, account: id };
       const found = view.world().get(TIE_POSITIONS, key);
       const position = found && {
-        ...{ side: found.side, energyWh: found.energyWh, pendingWh: found.pendingWh },
-        ...{ amount: found.amount, fees: found.fees, grid: found.grid ?? null },
+        side: found.side,
+        energyWh: found.energyWh,
+        pendingWh: found.pendingWh,
+        amount: found.amount,
+        fees: found.fees,
+        grid: found.grid ?? null,
       };
       return { account: printAccount(id), position: position ?? null, at: atTip(view) };
     },

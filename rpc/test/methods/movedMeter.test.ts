@@ -37,8 +37,12 @@ test('periods and gaps are reported for each market that the meter was in', () =
     ['spot: 100', 'seven: 180', 'quarter: 170'],
   );
   const correction = chain.tx(person('centre'), 'correct', {
-    ...{ market: 'spot', meter: chain.id(person('ann meter')), endMs: toMs(5), reason: 'misread' },
-    ...{ importWh: 40n as WattHour, exportWh: 0n as WattHour },
+    market: 'spot',
+    meter: chain.id(person('ann meter')),
+    endMs: toMs(5),
+    reason: 'misread',
+    importWh: 40n as WattHour,
+    exportWh: 0n as WattHour,
   });
   assert.equal(strayCorrection(chain.world(), correction), undefined);
 });

@@ -95,7 +95,8 @@ test('the tie_ methods return terms, offers, open contracts, flows and positions
   }
   const { at: _, ...flows } = asks.tie_flows({ ...AT, fromPeriod: 0n, periods: 5 });
   assert.deepEqual(flows, {
-    ...{ maxExportWh: 5000n, maxImportWh: 2000n },
+    maxExportWh: 5000n,
+    maxImportWh: 2000n,
     flows: [{ period, exportWh: 2000n, importWh: 500n, pendingWh: 300n }],
   });
   const findPosition = (name: string) =>
@@ -197,8 +198,11 @@ async function listAnswers(trading: ReturnType<typeof trade>, token: string, lea
     ),
   );
   const calls = {
-    ...{ ...usual, 'rpc.discover': [], event_proof: [...usual.event_proof, ...events] },
-    ...{ proof_get: leaves, light_leaves: [] },
+    ...usual,
+    'rpc.discover': [],
+    event_proof: [...usual.event_proof, ...events],
+    proof_get: leaves,
+    light_leaves: [],
   };
   const node = await serve(village);
   const answers = new Map<string, string>();

@@ -16,9 +16,20 @@ export const appoint: ChangeRule<'appoint'> = {
     const old = world.get(ACCOUNTS, id);
     if (old === undefined)
       return openAccount(world, id, {
-        ...{ publicKey, role, status: 'active', organisation: role, expiresMs: 0n as ChainMs },
-        ...{ pMaxImportW: 0n, pMaxExportW: 0n, green: false, node: '' },
-        ...{ commitment: undefined, partner: undefined, credit: FULL_CREDIT, correct: 0, wrong: 0 },
+        publicKey,
+        role,
+        status: 'active',
+        organisation: role,
+        expiresMs: 0n as ChainMs,
+        pMaxImportW: 0n,
+        pMaxExportW: 0n,
+        green: false,
+        node: '',
+        commitment: undefined,
+        partner: undefined,
+        credit: FULL_CREDIT,
+        correct: 0,
+        wrong: 0,
       });
     world.delete(KEYS, old.publicKey);
     world.set(KEYS, publicKey, { account: id });

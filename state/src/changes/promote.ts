@@ -13,8 +13,13 @@ import { countJoinsLeft, newestValidators } from './set.js';
 
 /** Each node's own credit counts, and it registers its beacon key itself (consensus 4.5f). */
 const createApplication = (name: string): BodyOf<'join'> => ({
-  ...{ market: '', name, organisation: name, beaconKey: NO_KEY, beaconProof: NO_KEY },
-  ...{ creditOf: undefined, consent: undefined },
+  market: '',
+  name,
+  organisation: name,
+  beaconKey: NO_KEY,
+  beaconProof: NO_KEY,
+  creditOf: undefined,
+  consent: undefined,
 });
 
 export const promote: ChangeRule<'promote'> = {

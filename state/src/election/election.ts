@@ -51,8 +51,11 @@ function rankCandidates({ world, chain, timeMs }: At, minKwh: number): ElectionC
   });
   // All households have one grid and so one emission factor, which cannot change their order.
   const candidates = all.map(({ energy, bar, credit }) => ({
-    ...{ emissionG: energy.uncoveredWh, meteredWh: energy.meteredWh },
-    ...{ votes: 0, reputation: BigInt(credit), normal: bar === undefined },
+    emissionG: energy.uncoveredWh,
+    meteredWh: energy.meteredWh,
+    votes: 0,
+    reputation: BigInt(credit),
+    normal: bar === undefined,
   }));
   const order = electionOf(candidates, all.length, BigInt(minKwh) * WH_PER_KWH);
   const ranked = new Set(order.flatMap((index) => all[index] ?? []));

@@ -60,9 +60,17 @@ export const tieLock: TxRule<'tieLock'> = (context, tx) => {
   if (typeof party === 'string') return party;
   const { id, tie, own, peer, startMs } = end;
   const contract: TieContract = {
-    ...{ tie: tie.tie, sellerChain: peer.chainId, sellerMarket: peer.market },
-    ...{ buyerChain: own.chainId, buyerMarket: own.market, sequence: tie.sequence },
-    ...{ units: listUnits(chain, end.market), period, energyWh, sell, buy: party.offer.quote },
+    tie: tie.tie,
+    sellerChain: peer.chainId,
+    sellerMarket: peer.market,
+    buyerChain: own.chainId,
+    buyerMarket: own.market,
+    sequence: tie.sequence,
+    units: listUnits(chain, end.market),
+    period,
+    energyWh,
+    sell,
+    buy: party.offer.quote,
   };
   const { account } = party.key;
   const [amount, fee] = [computeAmount(contract), energyWh * party.offer.fee];

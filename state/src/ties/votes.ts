@@ -20,8 +20,13 @@ import { TIE_CLIENTS, TIE_LOCKS, TIES } from './tables.js';
 const MAX_LIMIT = MAX_AMOUNT / 4n / BigInt(MAX_TIES);
 
 const UNUSED = {
-  ...{ sequence: 0n, lockedMoney: NO_MONEY, openLocks: 0, openSales: 0 },
-  ...{ exportedWh: NO_ENERGY, importedWh: NO_ENERGY, writtenOff: NO_MONEY },
+  sequence: 0n,
+  lockedMoney: NO_MONEY,
+  openLocks: 0,
+  openSales: 0,
+  exportedWh: NO_ENERGY,
+  importedWh: NO_ENERGY,
+  writtenOff: NO_MONEY,
 };
 
 function checkPeer(context: CheckContext, body: BodyOf<'tie'>): ErrorCode | undefined {

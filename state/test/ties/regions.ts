@@ -34,9 +34,16 @@ export const createChain = (name: string, change: object = {}, signing = QUICK):
 
 const admitRelay = (chain: TestChain): Tx =>
   chain.tx(person('centre'), 'admit', {
-    ...{ market: '', publicKey: person('relay').key, role: 'full', organisation: 'relay' },
-    ...{ pMaxImportW: 0n, pMaxExportW: 0n, green: false, node: '' },
-    ...{ expiresMs: 0n as ChainMs, commitment: undefined },
+    market: '',
+    publicKey: person('relay').key,
+    role: 'full',
+    organisation: 'relay',
+    pMaxImportW: 0n,
+    pMaxExportW: 0n,
+    green: false,
+    node: '',
+    expiresMs: 0n as ChainMs,
+    commitment: undefined,
   });
 
 export class Region {
@@ -112,7 +119,10 @@ export class Region {
       certificate: encodeCertificate(
         packCertificate(subject as never, 1, [{ index: 0, signature }]),
       ),
-      ...{ set: undefined, nextSet: undefined, beaconListRoot: root, nextBeaconListRoot: root },
+      set: undefined,
+      nextSet: undefined,
+      beaconListRoot: root,
+      nextBeaconListRoot: root,
       ancestor: ancestor ?? ZERO_HASH,
       path: ancestor === undefined ? [] : inclusionPath(hashes, Number(height) - 1),
     };
@@ -134,9 +144,15 @@ export class Region {
   propose(change: Partial<BodyOf<'tie'>> = {}): Tx {
     const { peer } = this;
     return this.chain.tx(person('v1'), 'tie', {
-      ...{ market: this.market, tie: TIE, peerChain: peer.end.chainId, peerMarket: peer.market },
+      market: this.market,
+      tie: TIE,
+      peerChain: peer.end.chainId,
+      peerMarket: peer.market,
       units: { currency: 'CNY', priceDecimals: 3, periodMs: PERIOD },
-      ...{ exportW: 20_000n, importW: 20_000n, fee: 10n as Price, limit: 5_000_000n as Money },
+      exportW: 20_000n,
+      importW: 20_000n,
+      fee: 10n as Price,
+      limit: 5_000_000n as Money,
       checkpoint: this.isLocal ? undefined : peer.checkpoint(),
       ...change,
     });
@@ -146,7 +162,9 @@ export class Region {
     const oneTime = person(`one-time ${side} ${this.#offers++}`);
     const period = of.period as PeriodIndex;
     const quote = {
-      ...{ key: oneTime.key, energyWh: of.energyWh as WattHour, price: of.price as Price },
+      key: oneTime.key,
+      energyWh: of.energyWh as WattHour,
+      price: of.price as Price,
       deadlineMs: (period * PERIOD) as ChainMs,
     };
     const at = { tie: TIE, own: this.end, peer: this.peer.end, period, side };
@@ -157,8 +175,13 @@ export class Region {
 
   lock(buy: Offer, sell: Offer, energyWh: bigint, sender = 'relay'): Tx {
     return this.chain.tx(person(sender), 'tieLock', {
-      ...{ market: this.market, period: buy.period, tie: TIE, energyWh: energyWh as WattHour },
-      ...{ buyerKey: buy.quote.key, sell: sell.quote, signature: sell.signature },
+      market: this.market,
+      period: buy.period,
+      tie: TIE,
+      energyWh: energyWh as WattHour,
+      buyerKey: buy.quote.key,
+      sell: sell.quote,
+      signature: sell.signature,
     });
   }
 

@@ -100,11 +100,17 @@ function drawPeerLocks(scene: Scene, end: End): readonly TieContract[] {
   return scene.random.some(listOffers(scene, end, 'sell'), 0.4).map(
     ({ quote, restWh }) =>
       ({
-        ...{ tie: end.tie.tie, sellerChain: own.chainId, sellerMarket: own.market },
-        ...{ buyerChain: peer.chainId, buyerMarket: peer.market },
-        ...{ sequence: BigInt(scene.memory.serial++), period: delivery.period },
-        ...{ units: listUnits(scene.chain, delivery.config), energyWh: drawShare(scene, restWh) },
-        ...{ sell: quote, buy: drawCounterQuote(scene, quote, 'buy') },
+        tie: end.tie.tie,
+        sellerChain: own.chainId,
+        sellerMarket: own.market,
+        buyerChain: peer.chainId,
+        buyerMarket: peer.market,
+        sequence: BigInt(scene.memory.serial++),
+        period: delivery.period,
+        units: listUnits(scene.chain, delivery.config),
+        energyWh: drawShare(scene, restWh),
+        sell: quote,
+        buy: drawCounterQuote(scene, quote, 'buy'),
       }) as TieContract,
   );
 }
@@ -159,8 +165,13 @@ function drawProposal(scene: Scene, config: MarketConfig, peer: Peer): Draft<'ti
   const { hourlyCost, style } = scene.memory.setup;
   const drawWatts = (): bigint => random.pick([style.watts / 3n, style.watts, style.watts]);
   const body = {
-    ...{ market: config.id, tie: peer.tie, peerChain: peer.peerChain, peerMarket: peer.peerMarket },
-    ...{ units: listUnits(chain, config), exportW: drawWatts(), importW: drawWatts() },
+    market: config.id,
+    tie: peer.tie,
+    peerChain: peer.peerChain,
+    peerMarket: peer.peerMarket,
+    units: listUnits(chain, config),
+    exportW: drawWatts(),
+    importW: drawWatts(),
     fee: random.pick([0n, 1n, style.retail / 10n]),
     limit: random.chance(0.75) ? hourlyCost * 500n : scene.drawMoney(),
     checkpoint: equalBytes(peer.peerChain, PEER_CHAIN) ? drawCheckpoint(scene) : undefined,
@@ -301,8 +312,13 @@ const tieReceipt: Generator<'tieReceipt'> = {
 };
 
 export const TIE_GENERATORS: Generators<keyof typeof TIE_BODIES> = {
-  ...{ tie, tieOffer, tieLock, tieAccept, tieReceipt },
-  ...{ tieCommit: createDecider(true), tieRefund: createDecider(false) },
+  tie,
+  tieOffer,
+  tieLock,
+  tieAccept,
+  tieReceipt,
+  tieCommit: createDecider(true),
+  tieRefund: createDecider(false),
   closeTie: {
     rate: 0.01,
     draw: (scene) =>

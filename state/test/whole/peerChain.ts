@@ -38,11 +38,26 @@ const computeSetRoot = (set: readonly Validator[]): Hash => setRootOf(setListRoo
 
 const createHeader = ({ chain, timeMs }: Scene, fields: Partial<Header>): Uint8Array =>
   encodeHeader({
-    ...{ tag: 'header', version: chain.version, chainId: PEER_CHAIN, height: 1n, round: 0 },
-    ...{ time: timeMs, proposer: person('v0').key, beaconProof: new Uint8Array(0), flags: 0 },
-    ...{ parentHash: ZERO_HASH, commitHash: ZERO_HASH, txRoot: ZERO_HASH, receiptRoot: ZERO_HASH },
-    ...{ stateRoot: ZERO_HASH, setRoot: ZERO_HASH, nextSetRoot: ZERO_HASH, drawRoot: ZERO_HASH },
-    ...{ paramsRoot: ZERO_HASH, historyRoot: ZERO_HASH, beacon: ZERO_HASH },
+    tag: 'header',
+    version: chain.version,
+    chainId: PEER_CHAIN,
+    height: 1n,
+    round: 0,
+    time: timeMs,
+    proposer: person('v0').key,
+    beaconProof: new Uint8Array(0),
+    flags: 0,
+    parentHash: ZERO_HASH,
+    commitHash: ZERO_HASH,
+    txRoot: ZERO_HASH,
+    receiptRoot: ZERO_HASH,
+    stateRoot: ZERO_HASH,
+    setRoot: ZERO_HASH,
+    nextSetRoot: ZERO_HASH,
+    drawRoot: ZERO_HASH,
+    paramsRoot: ZERO_HASH,
+    historyRoot: ZERO_HASH,
+    beacon: ZERO_HASH,
     ...fields,
   } as Header);
 
@@ -75,15 +90,23 @@ export function drawUpdate(scene: Scene, end: End, { isFork, ...fields }: NextHe
   const { historyRoot, path } = createHistory(ancestor, trusted.height);
   const nextSet = scene.random.chance(0.1) ? drawValidators(scene) : undefined;
   const header = createHeader(scene, {
-    ...{ height, historyRoot, setRoot: computeSetRoot(client.nextSet) },
-    ...{ nextSetRoot: computeSetRoot(nextSet ?? client.nextSet), ...fields },
+    height,
+    historyRoot,
+    setRoot: computeSetRoot(client.nextSet),
+    nextSetRoot: computeSetRoot(nextSet ?? client.nextSet),
+    ...fields,
   });
   const subject = { step: PRECOMMIT, height, round: 0, blockHash: headerHash(header) } as const;
   const votes = client.nextSet.map((_, index) => ({ index, signature: SIGNATURE }));
   const update: HeaderUpdate = {
-    ...{ header, certificate: encodeCertificate(packCertificate(subject, votes.length, votes)) },
-    ...{ set: undefined, nextSet, beaconListRoot: ZERO_HASH, nextBeaconListRoot: ZERO_HASH },
-    ...{ ancestor, path },
+    header,
+    certificate: encodeCertificate(packCertificate(subject, votes.length, votes)),
+    set: undefined,
+    nextSet,
+    beaconListRoot: ZERO_HASH,
+    nextBeaconListRoot: ZERO_HASH,
+    ancestor,
+    path,
   };
   return { height, update };
 }

@@ -113,11 +113,16 @@ export class Answers {
     const { time } = view.genesis;
     const { timeMs } = view.tip();
     return {
-      ...{ account, meter: account, aggregator: account, kinds: ['settlement'] },
-      ...{ market: key?.market, period: key && `${key.period}` },
+      account,
+      meter: account,
+      aggregator: account,
+      kinds: ['settlement'],
+      market: key?.market,
+      period: key && `${key.period}`,
       ...(tie && { tie: tie.value.tie, fromPeriod: `${key?.period}`, periods: 4 }),
       id: trade && toHex(contractIdOf(view.chain.chainId, trade.key)),
-      ...{ from: `${random.pick([time, random.amount(time, timeMs)])}`, to: `${timeMs}` },
+      from: `${random.pick([time, random.amount(time, timeMs)])}`,
+      to: `${timeMs}`,
     };
   }
 

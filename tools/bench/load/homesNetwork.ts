@@ -61,9 +61,17 @@ function createGenesisJson(
   const keyAt = (index: number): string => toHex(present(nodes[index], 'a node').secret.publicKey);
   const timeMs = startMs - (startMs % DEFAULT_PERIOD_MS.call);
   const options = {
-    ...{ name: 'bench', centre: keyAt(0), standby: keyAt(1), grid: toHex(gridKey) },
-    ...{ 'feed-in': '0.08', retail: '0.30', reward: homes.length },
-    ...{ time: timeMs, 'chain-start': timeMs, 'wall-start': startMs, rate: speed },
+    name: 'bench',
+    centre: keyAt(0),
+    standby: keyAt(1),
+    grid: toHex(gridKey),
+    'feed-in': '0.08',
+    retail: '0.30',
+    reward: homes.length,
+    time: timeMs,
+    'chain-start': timeMs,
+    'wall-start': startMs,
+    rate: speed,
   };
   const args = Object.entries(options).flatMap(([name, value]) => [`--${name}`, `${value}`]);
   execFileSync(process.execPath, [PROGRAM, 'genesis', 'new', file, '--demo', ...args]);
@@ -71,7 +79,9 @@ function createGenesisJson(
     ...JSON.parse(readFileSync(file, 'utf8')),
     ...(layout === 'sheets' && { layout }),
     validators: nodes.map(({ node: { name }, secret }, index) => ({
-      ...{ name, organisation: name, publicKey: keyAt(index) },
+      name,
+      organisation: name,
+      publicKey: keyAt(index),
       ...beaconJsonOf(secret.seed),
     })),
     peers: nodes.map(({ node }, i) => ({ publicKey: keyAt(i), address: listenAddress(node) })),
@@ -81,8 +91,13 @@ function createGenesisJson(
 
 export async function createHomesNetwork(options: HomesNetworkOptions): Promise<Network> {
   const plan = await newPlan({
-    ...{ kind: 'dev', market: 'call', rate: options.speed, homes: options.homes.length },
-    ...{ validators: 4, centresValidate: true, newToken },
+    kind: 'dev',
+    market: 'call',
+    rate: options.speed,
+    homes: options.homes.length,
+    validators: 4,
+    centresValidate: true,
+    newToken,
   });
   return createNetwork(options.dir, {
     plan,

@@ -7,7 +7,8 @@ const DAYS = 31;
 function listPoints(members: number) {
   return Array.from({ length: members }, (_, i) => i + 1).flatMap((n) =>
     (n % 5 === 0 ? [false, true] : [false]).map((isRoof) => ({
-      ...{ n, isRoof },
+      n,
+      isRoof,
       id: namePoint(2 * n + Number(isRoof)),
     })),
   );

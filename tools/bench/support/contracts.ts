@@ -94,7 +94,13 @@ export class Negotiations {
       const buyer = parties[index + 1]?.account;
       if (index % 2 === 1 || buyer === undefined) return [];
       const body = {
-        ...{ market: this.#market.id, period, seller, buyer, count: 1, energyWh, price },
+        market: this.#market.id,
+        period,
+        seller,
+        buyer,
+        count: 1,
+        energyWh,
+        price,
         replaces: undefined,
         noteHash: this.#filler.drawBytes(32) as Hash,
         signature: this.#filler.drawBytes(64),

@@ -133,7 +133,10 @@ export class Traders {
         .sort((a, b) => compareBytes(a.meter, b.meter));
       const registers = homes.map((home) => this.#advanceMeter(home, period));
       const body = {
-        ...{ market, endMs, sequence, meters: homes.map(({ meter }) => meter) },
+        market,
+        endMs,
+        sequence,
+        meters: homes.map(({ meter }) => meter),
         importWh: registers.map(({ importWh }) => importWh),
         exportWh: registers.map(({ exportWh }) => exportWh),
       };

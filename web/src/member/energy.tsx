@@ -80,7 +80,8 @@ const listBuckets = (data: SpanEnergy | undefined): EnergyBucket[] =>
   (data?.buckets ?? []).map(({ startMs, importWh, exportWh, shared, isProvisional }) => {
     const [from = 0, to = 0] = [shared?.importWh, shared?.exportWh];
     return {
-      ...{ startMs, state: isProvisional ? 'estimated' : undefined },
+      startMs,
+      state: isProvisional ? 'estimated' : undefined,
       used: { neighbours: from, grid: importWh - from },
       given: { neighbours: to, grid: exportWh - to },
     };

@@ -99,7 +99,8 @@ const formatPpm = (ppm: bigint): string =>
 
 const formatUtc = (ms: number, options: Intl.DateTimeFormatOptions): string =>
   new Date(ms).toLocaleString(language.value === 'en' ? 'en-GB' : language.value, {
-    ...{ timeZone: 'UTC', ...options },
+    timeZone: 'UTC',
+    ...options,
   });
 
 /** 2024 is a leap year, and begins on a Monday. */
@@ -109,7 +110,8 @@ function describeTimes(band: PriceBand): string {
   const { firstDate, lastDate, weekdays, fromMinute, untilMinute } = band;
   const formatSeason = (date: number): string =>
     formatUtc(Date.UTC(YEAR, Math.floor(date / 100) - 1, date % 100), {
-      ...{ day: 'numeric', month: 'short' },
+      day: 'numeric',
+      month: 'short',
     });
   const formatMinute = (minute: number): string =>
     `${Math.floor(minute / 60)}:${String(minute % 60).padStart(2, '0')}`;
@@ -153,7 +155,9 @@ function listRows({ prices, fees, decimals }: PriceList): Row[] {
     })),
   );
   const charged = fees.map(({ name, per, amount }) => ({
-    ...{ name: name || words().fee, notes: [words()[per]], figure: format(amount) },
+    name: name || words().fee,
+    notes: [words()[per]],
+    figure: format(amount),
   }));
   return [...energy, ...charged];
 }

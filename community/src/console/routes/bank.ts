@@ -172,7 +172,9 @@ export const bankRoutes = {
   }),
   bank_journal: defineAction({
     params: z.strictObject({
-      ...{ from: day, to: day, format: z.enum(['csv', 'xlsx']) },
+      from: day,
+      to: day,
+      format: z.enum(['csv', 'xlsx']),
       language: z.enum(['en', 'de', 'zh']),
     }),
     describe: ({ from, to }) => `${from} to ${to}`,

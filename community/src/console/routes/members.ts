@@ -50,8 +50,14 @@ const one = z.strictObject({ id });
 const describeOne = (params: { readonly id: number }): string => `member ${params.id}`;
 
 const pointForm = z.strictObject({
-  ...{ row: id.optional(), id: text, direction: z.enum(DIRECTIONS) },
-  ...{ from: text, to: text, factor: text, fraction: text, rank: text },
+  row: id.optional(),
+  id: text,
+  direction: z.enum(DIRECTIONS),
+  from: text,
+  to: text,
+  factor: text,
+  fraction: text,
+  rank: text,
 });
 
 const listChoices = z.strictObject({
@@ -71,7 +77,10 @@ async function describePage(office: Office, memberId: number) {
   const rows = listMemberPoints(register, memberId).map(({ row }) => row);
   const lastClosedDay = listRuns(register).at(-1)?.lastDay;
   return {
-    ...{ id: memberId, details, entry, supplier: findSupplier(register, memberId) },
+    id: memberId,
+    details,
+    entry,
+    supplier: findSupplier(register, memberId),
     points: points.map((point, i) => ({ ...point, row: rows[i] as number })),
     hasExcessFractions: checkRegister(register).warnings.length > 0,
     linkExpiresMs: findLink(register, memberId)?.expiresMs,
@@ -216,13 +225,16 @@ const homeRoutes = {
       open: (await fetchInvitations(office.client))
         .filter(({ state }) => state === 'open')
         .map(({ number, name, expiresMs }) => ({
-          ...{ number: Number(number), name, expiresMs: Number(expiresMs) },
+          number: Number(number),
+          name,
+          expiresMs: Number(expiresMs),
         })),
     }),
   }),
   members_invite: defineAction({
     params: z.strictObject({
-      ...{ name: z.string().trim().min(1).max(64), money: decimal.optional() },
+      name: z.string().trim().min(1).max(64),
+      money: decimal.optional(),
       ...capacities,
     }),
     describe: ({ money = '0' }) => `opening balance ${money}`,
@@ -242,17 +254,25 @@ const homeRoutes = {
   }),
   members_admit: defineAction({
     params: z.strictObject({
-      ...{ number: id, digits: z.string().max(16), market: text.optional() },
-      ...{ ...capacities, ...registers },
+      number: id,
+      digits: z.string().max(16),
+      market: text.optional(),
+      ...capacities,
+      ...registers,
     }),
     needsPassword: true,
     describe: ({ number }) => `request ${number}`,
     async run({ register, openCentre }, given) {
       const { account } = await admitRequest(await openCentre(), given.number, {
-        ...{ dir: register.dir, market: given.market },
-        ...{ green: undefined, gridNode: undefined, money: undefined },
-        ...{ maxImportW: readEnergy(given.maxImport), maxExportW: readEnergy(given.maxExport) },
-        ...{ importWh: readEnergy(given.import), exportWh: readEnergy(given.export) },
+        dir: register.dir,
+        market: given.market,
+        green: undefined,
+        gridNode: undefined,
+        money: undefined,
+        maxImportW: readEnergy(given.maxImport),
+        maxExportW: readEnergy(given.maxExport),
+        importWh: readEnergy(given.import),
+        exportWh: readEnergy(given.export),
         // Another request may have replaced the one whose digits the operator compared.
         dialog: { say: () => {}, confirm: async (digits) => digits === given.digits },
       });

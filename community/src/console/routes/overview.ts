@@ -14,8 +14,13 @@ export const overviewRoutes = {
       const { name, zone } = readCommunity(register);
       const { chainId, money, markets, ...chain } = await client.call('chain_parameters', {});
       return {
-        ...{ operator, publicUrl, chainId, zone, community: name || chain.name },
-        ...{ currency: money.currency, priceDecimals: Number(money.priceDecimals) },
+        operator,
+        publicUrl,
+        chainId,
+        zone,
+        community: name || chain.name,
+        currency: money.currency,
+        priceDecimals: Number(money.priceDecimals),
         members: listMembers(register).length,
         today: formatDay(findLocalDay(zone, register.now())),
         /** Whether it bills afterwards from the DSO's files; otherwise members prepay. */

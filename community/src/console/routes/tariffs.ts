@@ -86,7 +86,11 @@ async function listPrepaidMarkets({ client }: Office) {
       const sharesEnergy = hasPool({ mechanism: market.mechanism, params: shown });
       const hasOnePrice = sharesEnergy && (fixedPrice || tariffs.length === 0);
       return {
-        ...{ fromMs: Number(from), isClosed: closed, retail, feedIn, bands: tariffs },
+        fromMs: Number(from),
+        isClosed: closed,
+        retail,
+        feedIn,
+        bands: tariffs,
         sharesEnergy,
         price: hasOnePrice ? price : undefined,
       };
@@ -132,12 +136,10 @@ export const tariffsRoutes = {
       const prices = parts.flatMap((part) => part.prices);
       const ends = parts.map((part) => part.startMs + part.intervalMs * part.prices.length);
       return {
-        ...{
-          notes,
-          count: prices.length,
-          fromMs: parts[0]?.startMs ?? 0,
-          untilMs: ends.at(-1) ?? 0,
-        },
+        notes,
+        count: prices.length,
+        fromMs: parts[0]?.startMs ?? 0,
+        untilMs: ends.at(-1) ?? 0,
         lowest: prices.reduce((a, b) => least(a, b)),
         highest: prices.reduce((a, b) => largest(a, b)),
       };

@@ -34,8 +34,13 @@ export interface ConsoleServer {
 
 const LOOPBACK = /^(::ffff:)?127\.|^::1$/;
 const STATUS_BY_CODE: Readonly<Record<string, number>> = {
-  ...{ RPC_TOKEN: 401, NOT_ALLOWED: 403, PASSWORD_NEEDED: 403, NOT_FOUND: 404 },
-  ...{ TOO_LARGE: 413, RPC_LIMIT: 429, OWN_FAULT: 500 },
+  RPC_TOKEN: 401,
+  NOT_ALLOWED: 403,
+  PASSWORD_NEEDED: 403,
+  NOT_FOUND: 404,
+  TOO_LARGE: 413,
+  RPC_LIMIT: 429,
+  OWN_FAULT: 500,
 };
 
 function describeCaller({ headers, socket }: FastifyRequest): Caller {
@@ -185,7 +190,9 @@ export async function startConsoleServer(
   const office = openConsoleOffice(setup, options.now);
   const jobs = new Jobs(setup, (days) => addCachedDays(office.register, days));
   const app = fastify({
-    ...{ logger: false, bodyLimit: limits.MAX_REQUEST_BYTES, forceCloseConnections: true },
+    logger: false,
+    bodyLimit: limits.MAX_REQUEST_BYTES,
+    forceCloseConnections: true,
     requestTimeout: limits.REQUEST_TIMEOUT_MS,
     http: { headersTimeout: limits.HEADERS_TIMEOUT_MS },
   });

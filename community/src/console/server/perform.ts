@@ -24,7 +24,9 @@ export function openConsoleOffice({ config, seed }: ConsoleSetup, now?: () => nu
   const client = openClient({ config });
   const signer = { publicKey: publicKeyOf(seed), sign: (bytes: Uint8Array) => sign(seed, bytes) };
   return {
-    ...{ config, client, publicUrl: formatPublicUrl(loadOptions(config)) },
+    config,
+    client,
+    publicUrl: formatPublicUrl(loadOptions(config)),
     register: openRegister(findRegisterDir({ config }) as string, { create: true, now }),
     openCentre: async () => ({
       ...(await createActor(client, await client.call('chain_parameters', {}), signer)),

@@ -71,7 +71,9 @@ export function announceProblems(
 
 function listComponents(account: string, currency: string): Record<keyof Figures, object> {
   const sensor = (name: string, unit: string, more: object): object => ({
-    ...{ platform: 'sensor', name, unit_of_measurement: unit },
+    platform: 'sensor',
+    name,
+    unit_of_measurement: unit,
     ...more,
   });
   const energy = { device_class: 'energy', state_class: 'total_increasing' };

@@ -52,8 +52,10 @@ export function splitBill(bill: Billed): PeriodFlows {
   const fromNeighbours = Math.min(Number(boughtWh), Number(importWh));
   const toNeighbours = Math.min(Number(soldWh), Number(exportWh));
   const flows = {
-    ...{ fromNeighbours, fromGrid: Number(importWh) - fromNeighbours },
-    ...{ toNeighbours, toGrid: Number(exportWh) - toNeighbours },
+    fromNeighbours,
+    fromGrid: Number(importWh) - fromNeighbours,
+    toNeighbours,
+    toGrid: Number(exportWh) - toNeighbours,
   };
   return { startMs, flows };
 }

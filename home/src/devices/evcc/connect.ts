@@ -177,7 +177,9 @@ export async function connectEvcc(url: string, options: ConnectOptions): Promise
     ...(certificateFile && { certificateFile: CERTIFICATE_FILE }),
   };
   const poll: Poll = (paths) => ({
-    ...{ kind: 'poll', tokenFile: access.tokenFile, certificateFile: access.certificateFile },
+    kind: 'poll',
+    tokenFile: access.tokenFile,
+    certificateFile: access.certificateFile,
     ...Object.fromEntries(
       Object.entries(paths).map(([key, path]) => [
         key,

@@ -23,8 +23,14 @@ const SIGNED: Readonly<Record<number, number>> = { 5: 4, 15: 1, 16: 2, 20: 8 };
 const UNSIGNED: Readonly<Record<number, number>> = { 6: 4, 17: 1, 18: 2, 21: 8, 22: 1 };
 /** Null, boolean, BCD, two floats, date with time, date, time. */
 const OTHER: Readonly<Record<number, number>> = {
-  ...{ 0: 0, 3: 1, 13: 1, 23: 4 },
-  ...{ 24: 8, 25: 12, 26: 5, 27: 4 },
+  0: 0,
+  3: 1,
+  13: 1,
+  23: 4,
+  24: 8,
+  25: 12,
+  26: 5,
+  27: 4,
 };
 
 /** A length of up to 65,535; undefined if it is malformed or the bytes end within it. */

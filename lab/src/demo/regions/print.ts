@@ -40,13 +40,17 @@ function describeTie(summary: RegionsSummary): object {
     capacityPerPeriod: kWhMinimal(summary.capacityWh),
     fee: tie.fee,
     ends: regions.map(({ name, exportWh, importWh, end }) => ({
-      ...{ region: name, export: kWhMinimal(exportWh), import: kWhMinimal(importWh) },
+      region: name,
+      export: kWhMinimal(exportWh),
+      import: kWhMinimal(importWh),
       balance: moneyMinimal(end.balance),
     })),
     missedPeriods: listMissed(summary).map(({ period }) => String(period)),
     periods: periods.map(({ period, startMs, soldWh, isFull }) => ({
-      ...{ period: String(period), start: new Date(startMs).toISOString() },
-      ...{ energy: kWhMinimal(sumOf(soldWh)), capacityReached: isFull },
+      period: String(period),
+      start: new Date(startMs).toISOString(),
+      energy: kWhMinimal(sumOf(soldWh)),
+      capacityReached: isFull,
     })),
   };
 }

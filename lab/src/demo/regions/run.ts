@@ -119,8 +119,13 @@ function planNetwork({ options, scenario }: Pick<Setting, 'options' | 'scenario'
   const { market, rate, validators } = options;
   const { name, profiles } = region;
   const wanted: LocalOptions = {
-    ...{ kind: 'demo', market, rate, validators, homes: profiles.homes.length },
-    ...{ paysVerifiers: true, centresValidate: true },
+    kind: 'demo',
+    market,
+    rate,
+    validators,
+    homes: profiles.homes.length,
+    paysVerifiers: true,
+    centresValidate: true,
   };
   const genesis = {
     name,
@@ -149,7 +154,8 @@ async function startNetworks(setting: Setting): Promise<Started> {
       return runNetwork(network, { restart, logLevel: 'info', note, readyMs: READY_MS });
     },
     setUp: (running) => openTie(toPair(running), setting.tie),
-    ...{ say, stop },
+    say,
+    stop,
   });
   return { networks: toPair(all), finalityMs };
 }
@@ -185,8 +191,15 @@ async function runRegion(
   const { profiles } = region;
   let summary: Summary | undefined;
   await runDemo({
-    ...{ network, endpoints, profiles, finalityMs, stop, goesOn: false, hasTies: true },
-    ...{ seed: options.seed, forecastError: options.forecastError },
+    network,
+    endpoints,
+    profiles,
+    finalityMs,
+    stop,
+    goesOn: false,
+    hasTies: true,
+    seed: options.seed,
+    forecastError: options.forecastError,
     progress: {
       say: (text) => progress.say(`${region.name}: ${text}`),
       show: (state) => void (side === 0 && showFlow(setting, running, state)),

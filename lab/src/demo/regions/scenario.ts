@@ -104,8 +104,10 @@ export function createScenario(options: ScenarioOptions): Scenario {
     ],
     // The fee covers the difference between the tariffs (decision 0050).
     tie: {
-      ...{ name: 'valley', capacityW: homes * CAPACITY_W_PER_HOME },
-      ...{ fee: '0.02', limit: String(homes * LIMIT_PER_HOME) },
+      name: 'valley',
+      capacityW: homes * CAPACITY_W_PER_HOME,
+      fee: '0.02',
+      limit: String(homes * LIMIT_PER_HOME),
     },
   };
 }

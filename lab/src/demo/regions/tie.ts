@@ -87,14 +87,23 @@ async function openEnd(own: RunningNetwork, peer: RunningNetwork, options: TieOp
   const { terms, relay, stop } = options;
   const { priceDecimals: decimals } = own.network.genesis;
   const admission = {
-    ...{ market: '', publicKey: relay.publicKey, role: 'full', organisation: 'relay' },
-    ...{ pMaxImportW: 0n, pMaxExportW: 0n, green: false, node: '' },
-    ...{ expiresMs: 0n as ChainMs, commitment: undefined },
+    market: '',
+    publicKey: relay.publicKey,
+    role: 'full',
+    organisation: 'relay',
+    pMaxImportW: 0n,
+    pMaxExportW: 0n,
+    green: false,
+    node: '',
+    expiresMs: 0n as ChainMs,
+    commitment: undefined,
   } as const;
   const admit = async (): Promise<Draft> => ({ kind: 'admit', body: admission, name: 'relay' });
   const propose = async (): Promise<Draft> => {
     const { body } = await buildTieProposal(await fetchRegion(own), await fetchRegion(peer), {
-      ...{ tie: terms.name, exportW: BigInt(terms.capacityW), importW: BigInt(terms.capacityW) },
+      tie: terms.name,
+      exportW: BigInt(terms.capacityW),
+      importW: BigInt(terms.capacityW),
       fee: parseDecimal(terms.fee, { field: 'fee', decimals }) as Price,
       limit: parseDecimal(terms.limit, {
         field: 'limit',

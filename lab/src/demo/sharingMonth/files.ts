@@ -84,8 +84,12 @@ const createIban = (account: number): string =>
   composeIBAN({ countryCode: 'AT', bban: String(account).padStart(16, '0') }) ?? '';
 
 export const COMMUNITY = {
-  ...{ name: 'Linden Energy Community', address: 'Linden Road 1\n1234 Lindenhof', country: 'AT' },
-  ...{ vatId: 'ATU00000000', iban: createIban(1000), creditorId: 'AT61ZZZ01234567890' },
+  name: 'Linden Energy Community',
+  address: 'Linden Road 1\n1234 Lindenhof',
+  country: 'AT',
+  vatId: 'ATU00000000',
+  iban: createIban(1000),
+  creditorId: 'AT61ZZZ01234567890',
   mail: 'office@community.example',
 };
 

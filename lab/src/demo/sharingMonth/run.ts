@@ -133,7 +133,9 @@ async function billMonth(demo: SharingDemo): Promise<Omit<SharingSummary, 'membe
     await showCommand(demo, explanation, `${command} --dir .`);
   const written = await verifyInvoices(demo);
   return openOffice({ dir }, async (office) => ({
-    ...{ month: MONTH, ...written, debitFile: writeDebitFile(office, dir) },
+    month: MONTH,
+    ...written,
+    debitFile: writeDebitFile(office, dir),
     ...(await createLinks(office)),
   }));
 }

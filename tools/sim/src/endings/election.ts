@@ -20,9 +20,13 @@ const [FIRST_HOME, FIRST_METER] = [2000, 3000];
 function createTown(seed: number, liars: readonly number[] = []): Town {
   const households = IMPORTS_WH.map((_, node) => FIRST_HOME + node);
   const accounts = households.map((home, node) => ({
-    ...{ publicKey: toHex(keyOfPerson(home)), balance: '100', pMaxImport: '17', pMaxExport: '17' },
+    publicKey: toHex(keyOfPerson(home)),
+    balance: '100',
+    pMaxImport: '17',
+    pMaxExport: '17',
     meter: {
-      ...{ number: String(node).padStart(12, '0'), market: 'spot' },
+      number: String(node).padStart(12, '0'),
+      market: 'spot',
       publicKey: toHex(keyOfPerson(FIRST_METER + node)),
     },
   }));

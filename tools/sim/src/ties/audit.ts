@@ -141,7 +141,9 @@ function computeExchange(home: Home, period: bigint, bill: Bill) {
   const drawnWh = largest(overIn, 0n) + largest(-overOut, 0n) - sumTiedWh(home, 'buy', period);
   const fedWh = largest(overOut, 0n) - sumTiedWh(home, 'sell', period);
   return {
-    ...{ soldWh, boughtWh, unpaidWh: largest(-overIn, 0n) },
+    soldWh,
+    boughtWh,
+    unpaidWh: largest(-overIn, 0n),
     drawnWh: largest(drawnWh, 0n) + largest(-fedWh, 0n),
     fedWh: largest(fedWh, 0n) + largest(-drawnWh, 0n),
   };

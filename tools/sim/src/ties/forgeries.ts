@@ -38,7 +38,10 @@ export function inventHeader(
   const { tip } = chain;
   const head = {
     ...tip.head,
-    ...{ height: tip.head.height + 1n, time: tip.head.time + 1n, parentHash: tip.hash, round: 7 },
+    height: tip.head.height + 1n,
+    time: tip.head.time + 1n,
+    parentHash: tip.hash,
+    round: 7,
     stateRoot: computeStateRoot(tree),
     historyRoot: listRoot(chain.history.map(({ hash }) => hash)),
     setRoot: computeSetRoot(set),
@@ -154,7 +157,10 @@ function inventLocks(scene: Scene, end: End): Task[] {
   const offers = end.offers.filter((one) => one.period === period && one.side === 'sell');
   return [...offers, ...offers].map(({ quote: sell }, index) => {
     const sound = {
-      ...{ ...nameParties(end.peer), sequence: BigInt(index), period, sell },
+      ...nameParties(end.peer),
+      sequence: BigInt(index),
+      period,
+      sell,
       energyWh: drawAmount(scene, 1, Number(sell.energyWh)),
       buy: drawQuote(scene, 'buy'),
     } as TieContract;

@@ -117,18 +117,27 @@ function checkParty(at: Judging, { home, side, quote }: Offer, contract: TieCont
 export function createDeal(contract: TieContract, buyer?: Offer): Deal {
   const { energyWh, sell, buy } = contract;
   return {
-    ...{ id: computeContractId(contract), contract, buyer: buyer?.home, seller: undefined },
+    id: computeContractId(contract),
+    contract,
+    buyer: buyer?.home,
+    seller: undefined,
     amount: (energyWh * (sell.price + buy.price)) / 2n,
     fee: energyWh * (buyer?.fee ?? 0n),
     deadlineMs: least(sell.deadlineMs, buy.deadlineMs),
-    ...{ lock: buyer === undefined ? 'invented' : 'open', sale: 'none', isLie: false },
+    lock: buyer === undefined ? 'invented' : 'open',
+    sale: 'none',
+    isLie: false,
   };
 }
 
 /** The fields that tie a contract to the end that buys. */
 export const nameParties = ({ tie, region, peer }: End) => ({
-  ...{ tie, sellerChain: peer.region.at.chainId, sellerMarket: peer.region.at.market },
-  ...{ buyerChain: region.at.chainId, buyerMarket: region.at.market, units: UNITS },
+  tie,
+  sellerChain: peer.region.at.chainId,
+  sellerMarket: peer.region.at.market,
+  buyerChain: region.at.chainId,
+  buyerMarket: region.at.market,
+  units: UNITS,
 });
 
 function judgeLock(at: Judging, end: End, { body, sender }: TxOf<'tieLock'>): void {

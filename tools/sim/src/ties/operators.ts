@@ -35,8 +35,16 @@ export function prepareChain(scene: Scene, site: Site): void {
   for (const publicKey of [site.relay, site.spare])
     site.inbox.push(
       createMessage(site.chain.centre, 'admit', {
-        ...{ market: '', publicKey, role: 'full', organisation: 'operator', green: false },
-        ...{ pMaxImportW: 0n, pMaxExportW: 0n, node: '', expiresMs: 0n, commitment: undefined },
+        market: '',
+        publicKey,
+        role: 'full',
+        organisation: 'operator',
+        green: false,
+        pMaxImportW: 0n,
+        pMaxExportW: 0n,
+        node: '',
+        expiresMs: 0n,
+        commitment: undefined,
       }),
     );
   for (const { account } of listHomes(site).filter(() => scene.random.chance(0.15))) {
@@ -57,7 +65,10 @@ export function proposeTie(end: End, terms: Terms, hasCheckpoint: boolean): void
   const { site, at } = end.peer.region;
   propose(end.region.site, 'tie', {
     ...terms,
-    ...{ ...nameEnd(end), peerChain: at.chainId, peerMarket: at.market, units: UNITS },
+    ...nameEnd(end),
+    peerChain: at.chainId,
+    peerMarket: at.market,
+    units: UNITS,
     checkpoint: hasCheckpoint && !isLocal(end) ? site.chain.createCheckpoint() : undefined,
   });
 }

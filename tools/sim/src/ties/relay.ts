@@ -111,6 +111,10 @@ export function drawLock(scene: Scene, end: End): Message | undefined {
   const sender = random.chance(0.03) ? buy.home.key : end.region.site.relay;
   return createMessage(sender, 'tieLock', {
     ...nameEnd(end),
-    ...{ period, energyWh, buyerKey: buy.quote.key, sell: quote, signature },
+    period,
+    energyWh,
+    buyerKey: buy.quote.key,
+    sell: quote,
+    signature,
   });
 }

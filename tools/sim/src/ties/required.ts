@@ -20,8 +20,15 @@ const REFUSALS = {
   tieReceipt: [...PROOF, 'NOT_FOUND', 'TIE_UNDECIDED'],
   tieHeader: ['NOT_NEWER', 'TIE_FROZEN'],
   writeOffTie: ['TIE_OPEN'],
-  ...{ tie: ['TIE_FROZEN'], closeTie: [], issue: ['TIE_LIMIT'], redeem: [] },
-  ...{ promote: [], leave: [], layout: [], order: [], revealBid: [] },
+  tie: ['TIE_FROZEN'],
+  closeTie: [],
+  issue: ['TIE_LIMIT'],
+  redeem: [],
+  promote: [],
+  leave: [],
+  layout: [],
+  order: [],
+  revealBid: [],
 };
 
 const FORGERIES = [

@@ -259,7 +259,13 @@ function drain(run: Run): void {
 export function runTieSeed(seed: number, coverage: Coverage, trace?: Scene['trace']): void {
   const random = createPrng(seed);
   const run: Run = {
-    ...{ random, coverage, trace, ...drawNetwork(random), tick: 0, nowMs: 0n, delayed: [] },
+    random,
+    coverage,
+    trace,
+    ...drawNetwork(random),
+    tick: 0,
+    nowMs: 0n,
+    delayed: [],
     faults: {
       withheld: random.pick([undefined, undefined, undefined, 'tieCommit', 'tieRefund']),
       loss: random.pick([0, 0.15, 0.3, 0.6]),

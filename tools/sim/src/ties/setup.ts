@@ -53,14 +53,19 @@ function writeGenesis(plan: Plan): object {
     consensus: { maxBoundarySteps: 1024 },
     centres: [{ name: 'centre', ...name(CENTRE) }],
     validators: [0, 1, 2, 3].map((i) => ({
-      ...{ name: `v${i}`, organisation: `o${i}` },
+      name: `v${i}`,
+      organisation: `o${i}`,
       ...name(FIRST_VALIDATOR + i),
     })),
     grid: name(GRID),
     accounts: regions.flatMap(({ homes, market }, place) =>
       homes.map(({ key, meterKey }, home) => ({
-        ...{ publicKey: toHex(key), balance: printMinimal(START_MONEY, 6), node: 'street' },
-        ...{ pMaxImport: '1', pMaxExport: '1', green: home === 0 },
+        publicKey: toHex(key),
+        balance: printMinimal(START_MONEY, 6),
+        node: 'street',
+        pMaxImport: '1',
+        pMaxExport: '1',
+        green: home === 0,
         meter: { number: `${place}${home}`.padStart(12, '0'), publicKey: toHex(meterKey), market },
       })),
     ),
@@ -74,7 +79,9 @@ function writeGenesis(plan: Plan): object {
       mechanism,
       periodMs: Number(PERIOD_MS),
       params: {
-        ...{ retail: printMinimal(retail, 3), feedIn: printMinimal(feedIn, 3), correctionDays: 1 },
+        retail: printMinimal(retail, 3),
+        feedIn: printMinimal(feedIn, 3),
+        correctionDays: 1,
         ...(hasTrait(mechanism, 'signsContracts') && { disputeMs: 3_600_000 }),
       },
     })),
@@ -89,8 +96,14 @@ function createSite(plan: Plan): Site {
   genesisByPlan.set(text, genesis);
   const chain = new SimChain(genesis, { sign: sealWith, verify: isSealOf });
   const site: Site = {
-    ...{ name: `chain-${plan.index}`, chain, regions: [], inbox: [], haltedUntil: 0 },
-    ...{ relay: findKey(plan, RELAY), spare: findKey(plan, SPARE), fork: undefined },
+    name: `chain-${plan.index}`,
+    chain,
+    regions: [],
+    inbox: [],
+    haltedUntil: 0,
+    relay: findKey(plan, RELAY),
+    spare: findKey(plan, SPARE),
+    fork: undefined,
   };
   for (const { market, homes, ...terms } of listRegions(plan)) {
     const at = { chainId: chain.id, market };
@@ -98,9 +111,18 @@ function createSite(plan: Plan): Site {
     site.regions.push(region);
     for (const { key, meterKey } of homes)
       region.homes.push({
-        ...{ region, key, meterKey, account: accountIdOf(chain.id, key), bills: new Map() },
-        ...{ deals: [], importWh: 0n, exportWh: 0n, startMoney: START_MONEY },
-        ...{ hasOrdered: false, isSuspended: false, eventsDue: 0 },
+        region,
+        key,
+        meterKey,
+        account: accountIdOf(chain.id, key),
+        bills: new Map(),
+        deals: [],
+        importWh: 0n,
+        exportWh: 0n,
+        startMoney: START_MONEY,
+        hasOrdered: false,
+        isSuspended: false,
+        eventsDue: 0,
       });
   }
   return site;
@@ -108,10 +130,20 @@ function createSite(plan: Plan): Site {
 
 function createEnd(tie: string, region: Region): End {
   const end: Omit<End, 'peer'> = {
-    ...{ tie, region, account: computeTieAccount(region.at, tie), terms: undefined },
-    ...{ highestLimit: 0n, offers: [], purchases: [], balance: 0n, incoming: 0n },
-    ...{ isClosed: false, isPaused: false, isFrozen: false },
-    ...{ sawNewerRules: false, mustFreeze: false },
+    tie,
+    region,
+    account: computeTieAccount(region.at, tie),
+    terms: undefined,
+    highestLimit: 0n,
+    offers: [],
+    purchases: [],
+    balance: 0n,
+    incoming: 0n,
+    isClosed: false,
+    isPaused: false,
+    isFrozen: false,
+    sawNewerRules: false,
+    mustFreeze: false,
   };
   region.ends.push(end as End);
   return end as End;

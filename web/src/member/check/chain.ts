@@ -42,8 +42,10 @@ export async function fetchTip(call: Call, known: KnownGenesis): Promise<SignedH
 }
 
 export const describeHeader = (tip: SignedHeader): KnownHeader => ({
-  ...{ height: String(tip.header.height), hash: toHex(tip.hash) },
-  ...{ header: toHex(tip.headerBytes), certificate: toHex(tip.certificateBytes) },
+  height: String(tip.header.height),
+  hash: toHex(tip.hash),
+  header: toHex(tip.headerBytes),
+  certificate: toHex(tip.certificateBytes),
 });
 
 export type Relation = 'contained' | 'shorter' | 'altered';

@@ -41,8 +41,14 @@ export function createTrial(kind: Kind, form: FormData): MyMethods['my_meter_try
   const [url, baud] = [read('url'), read('baud')];
   const exported = { url: read('exportUrl') ?? url, path: read('exportPath') };
   const meter = {
-    ...{ kind, port: read('port'), address: read('address'), baud: baud && Number(baud) },
-    ...{ server: read('server'), topic: read('topic'), user: read('user'), bits: read('bits') },
+    kind,
+    port: read('port'),
+    address: read('address'),
+    baud: baud && Number(baud),
+    server: read('server'),
+    topic: read('topic'),
+    user: read('user'),
+    bits: read('bits'),
     import: url && { url, path: read('importPath') },
     export: (read('exportUrl') ?? exported.path) && exported,
   };

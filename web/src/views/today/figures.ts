@@ -80,7 +80,9 @@ export function computeFigures(days: readonly MyDay[]): Figures {
   const isRoofUnknown = !hasRoof && sharedWh + sumWh(days, ({ givenWh }) => givenWh.grid) > 0;
   const saved = days.flatMap((day) => (day.saved === null ? [] : BigInt(day.saved)));
   return {
-    ...{ usedWh: use.all, sharedWh, isRoofUnknown },
+    usedWh: use.all,
+    sharedWh,
+    isRoofUnknown,
     receivedWh:
       sumWh(days, ({ usedWh }) => usedWh.neighbours) +
       sumWh(days, ({ storedWh }) => storedWh.neighbours),

@@ -18,7 +18,9 @@ const words = wordsOf({
     about:
       'The regulator, or else the trading centre, then sees both meters’ readings for this ' +
       'period. If one was wrong, the period is settled again. A dispute costs nothing.',
-    ...{ open: 'In dispute', upheld: 'The settlement stands', refunded: 'Refunded' },
+    open: 'In dispute',
+    upheld: 'The settlement stands',
+    refunded: 'Refunded',
   },
   de: {
     title: 'Wurde etwas falsch gezählt?',
@@ -26,13 +28,17 @@ const words = wordsOf({
     about:
       'Die Aufsicht, sonst die Zentrale, prüft dann die Stände beider Zähler in diesem Zeitraum. ' +
       'War einer falsch, wird neu abgerechnet. Ein Einspruch kostet nichts.',
-    ...{ open: 'Einspruch läuft', upheld: 'Die Abrechnung gilt', refunded: 'Erstattet' },
+    open: 'Einspruch läuft',
+    upheld: 'Die Abrechnung gilt',
+    refunded: 'Erstattet',
   },
   zh: {
     title: '计量有误吗？',
     dispute: '提出争议',
     about: '监管方（若无则为交易中心）将核对双方电表在此时段的读数。如有错误，将重新结算。不收费。',
-    ...{ open: '争议处理中', upheld: '维持原结算', refunded: '已退款' },
+    open: '争议处理中',
+    upheld: '维持原结算',
+    refunded: '已退款',
   },
 });
 

@@ -63,7 +63,8 @@ function describeRun(run: Run, bank: ResultOf<'bank_summary'> | undefined): Step
   const waiting = words().toCollect(formatCents(toCollect.cents), formatCents(toPayOut.cents));
   const open = receivable.count + payable.count;
   return {
-    ...{ ...before, ...after },
+    ...before,
+    ...after,
     collect: createStep(isCollected, isCollected ? words().collected : waiting),
     match: createStep(open === 0, open === 0 ? words().settled : words().stillOpen(open)),
   };
@@ -103,7 +104,9 @@ export function useSteps(status: Status, run: Run | undefined): Steps {
       text: words().previewHint,
     },
     close: { ...LATER, text: isWaiting ? words().notOver(formatDate(next.to)) : words().closeHint },
-    ...{ send: LATER, collect: LATER, match: LATER },
+    send: LATER,
+    collect: LATER,
+    match: LATER,
   };
 }
 

@@ -80,8 +80,12 @@ export function SendPart({ run: { run, mails } }: { readonly run: Run }): JSX.El
 }
 
 const TONES: Partial<Readonly<Record<Row['state'] | Row['mail'], Tone>>> = {
-  ...{ paid: 'good', mailed: 'good', handedOver: 'good' },
-  ...{ overdue: 'alarm', failed: 'alarm', uncertain: 'alarm' },
+  paid: 'good',
+  mailed: 'good',
+  handedOver: 'good',
+  overdue: 'alarm',
+  failed: 'alarm',
+  uncertain: 'alarm',
 };
 
 const listColumns = (): Column<Row>[] => [

@@ -11,13 +11,11 @@ import { formatBill } from './standing.js';
 
 const words = wordsOf({
   en: {
-    ...{
-      title: 'Invoices',
-      number: 'Number',
-      state: 'State',
-      amount: 'Amount',
-      empty: 'None yet.',
-    },
+    title: 'Invoices',
+    number: 'Number',
+    state: 'State',
+    amount: 'Amount',
+    empty: 'None yet.',
     states: {
       closed: 'Not sent',
       sent: 'Sent',
@@ -27,13 +25,11 @@ const words = wordsOf({
     },
   },
   de: {
-    ...{
-      title: 'Rechnungen',
-      number: 'Nummer',
-      state: 'Status',
-      amount: 'Betrag',
-      empty: 'Noch keine.',
-    },
+    title: 'Rechnungen',
+    number: 'Nummer',
+    state: 'Status',
+    amount: 'Betrag',
+    empty: 'Noch keine.',
     states: {
       closed: 'Nicht versandt',
       sent: 'Versandt',
@@ -43,7 +39,11 @@ const words = wordsOf({
     },
   },
   zh: {
-    ...{ title: '账单', number: '编号', state: '状态', amount: '金额', empty: '暂无账单。' },
+    title: '账单',
+    number: '编号',
+    state: '状态',
+    amount: '金额',
+    empty: '暂无账单。',
     states: {
       closed: '未发送',
       sent: '已发送',

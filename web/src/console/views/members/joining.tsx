@@ -17,30 +17,48 @@ import { memberWords } from './words.js';
 
 const words = wordsOf({
   en: {
-    ...{ invite: 'Invite a home', create: 'Create invitation', name: 'Name of the household' },
-    ...{ maxImport: 'Connection, import (kW)', maxExport: 'Connection, export (kW)' },
-    ...{ money: 'Opening balance', optional: 'Left empty, the household states it.' },
+    invite: 'Invite a home',
+    create: 'Create invitation',
+    name: 'Name of the household',
+    maxImport: 'Connection, import (kW)',
+    maxExport: 'Connection, export (kW)',
+    money: 'Opening balance',
+    optional: 'Left empty, the household states it.',
     ready: (name: string) => `Invitation for ${name}`,
     only: (until: string) =>
       `Give the file or the code only to this household. Until ${until}, anybody who has ` +
       'it can ask to join in its name. It is shown only now.',
-    ...{ save: 'Save the file', joining: 'Joining', admit: 'Admit', decline: 'Decline' },
-    ...{ withdraw: 'Withdraw', market: 'Market', asks: 'asks to join' },
+    save: 'Save the file',
+    joining: 'Joining',
+    admit: 'Admit',
+    decline: 'Decline',
+    withdraw: 'Withdraw',
+    market: 'Market',
+    asks: 'asks to join',
     invited: (until: string) => `invited until ${until}`,
     compare: 'Ask the household to read out its six digits. If they differ, decline the request.',
     same: 'The household read out these digits',
     old: 'Its meter reading is too old. Ask what the meter shows now.',
   },
   de: {
-    ...{ invite: 'Haushalt einladen', create: 'Einladung erstellen', name: 'Name des Haushalts' },
-    ...{ maxImport: 'Anschluss, Bezug (kW)', maxExport: 'Anschluss, Einspeisung (kW)' },
-    ...{ money: 'Startguthaben', optional: 'Leer: Der Haushalt gibt es selbst an.' },
+    invite: 'Haushalt einladen',
+    create: 'Einladung erstellen',
+    name: 'Name des Haushalts',
+    maxImport: 'Anschluss, Bezug (kW)',
+    maxExport: 'Anschluss, Einspeisung (kW)',
+    money: 'Startguthaben',
+    optional: 'Leer: Der Haushalt gibt es selbst an.',
     ready: (name) => `Einladung für ${name}`,
     only: (until) =>
       `Geben Sie Datei oder Code nur diesem Haushalt. Bis ${until} kann damit jeder in ` +
       'dessen Namen um Aufnahme bitten. Beides wird nur jetzt angezeigt.',
-    ...{ save: 'Datei speichern', joining: 'Beitritte', admit: 'Aufnehmen', decline: 'Ablehnen' },
-    ...{ withdraw: 'Zurückziehen', market: 'Markt', asks: 'bittet um Aufnahme' },
+    save: 'Datei speichern',
+    joining: 'Beitritte',
+    admit: 'Aufnehmen',
+    decline: 'Ablehnen',
+    withdraw: 'Zurückziehen',
+    market: 'Markt',
+    asks: 'bittet um Aufnahme',
     invited: (until) => `eingeladen bis ${until}`,
     compare:
       'Lassen Sie sich die sechs Ziffern vorlesen. Weichen sie ab, lehnen Sie die Anfrage ab.',
@@ -48,14 +66,23 @@ const words = wordsOf({
     old: 'Der Zählerstand ist zu alt. Fragen Sie, was der Zähler jetzt anzeigt.',
   },
   zh: {
-    ...{ invite: '邀请住户', create: '创建邀请', name: '住户名称' },
-    ...{ maxImport: '接入容量：用电（kW）', maxExport: '接入容量：上网（kW）' },
-    ...{ money: '起始余额', optional: '留空则由住户自行填写。' },
+    invite: '邀请住户',
+    create: '创建邀请',
+    name: '住户名称',
+    maxImport: '接入容量：用电（kW）',
+    maxExport: '接入容量：上网（kW）',
+    money: '起始余额',
+    optional: '留空则由住户自行填写。',
     ready: (name) => `给${name}的邀请`,
     only: (until) =>
       `请只把文件或二维码交给该住户。在 ${until} 之前，任何持有者都能以其名义申请加入。邀请仅显示这一次。`,
-    ...{ save: '保存文件', joining: '加入申请', admit: '接纳', decline: '拒绝' },
-    ...{ withdraw: '撤回', market: '市场', asks: '申请加入' },
+    save: '保存文件',
+    joining: '加入申请',
+    admit: '接纳',
+    decline: '拒绝',
+    withdraw: '撤回',
+    market: '市场',
+    asks: '申请加入',
     invited: (until) => `邀请有效至 ${until}`,
     compare: '请住户读出其六位数字。如果不一致，请拒绝该申请。',
     same: '住户读出的正是这些数字',
@@ -113,13 +140,19 @@ function AdmitSheet({ request, onClose }: { request: Request; onClose: () => voi
   const admit = (values: Values) => {
     const read = (name: string) => readDecimal(values[name], WH_DECIMALS);
     return call('members_admit', {
-      ...{ number, digits, market: values.market },
-      ...{ maxImport: read('maxImport'), maxExport: read('maxExport') },
-      ...{ import: read('import'), export: read('export') },
+      number,
+      digits,
+      market: values.market,
+      maxImport: read('maxImport'),
+      maxExport: read('maxExport'),
+      import: read('import'),
+      export: read('export'),
     });
   };
   const bind = (name: 'maxImport' | 'maxExport') => ({
-    ...{ name, label: words()[name], value: writeAmount(request[`${name}W`], WH_DECIMALS) },
+    name,
+    label: words()[name],
+    value: writeAmount(request[`${name}W`], WH_DECIMALS),
   });
   const title = `${words().admit}: ${request.name}`;
   return (

@@ -13,20 +13,37 @@ import { memberWords } from './words.js';
 
 const words = wordsOf({
   en: {
-    ...{ add: 'Add a member', edit: 'Edit member', bank: 'Bank and tax', remove: 'Remove' },
-    ...{ addPoint: 'Add a metering point', shares: 'Shares', usual: 'As the community' },
-    ...{ numberHint: 'Left empty, Busbar gives one.', groupHint: 'Empty: the standard prices.' },
+    add: 'Add a member',
+    edit: 'Edit member',
+    bank: 'Bank and tax',
+    remove: 'Remove',
+    addPoint: 'Add a metering point',
+    shares: 'Shares',
+    usual: 'As the community',
+    numberHint: 'Left empty, Busbar gives one.',
+    groupHint: 'Empty: the standard prices.',
   },
   de: {
-    ...{ add: 'Mitglied anlegen', edit: 'Mitglied bearbeiten', bank: 'Bank und Steuer' },
-    ...{ remove: 'Entfernen', addPoint: 'Zählpunkt hinzufügen', shares: 'Anteile' },
+    add: 'Mitglied anlegen',
+    edit: 'Mitglied bearbeiten',
+    bank: 'Bank und Steuer',
+    remove: 'Entfernen',
+    addPoint: 'Zählpunkt hinzufügen',
+    shares: 'Anteile',
     usual: 'Wie die Gemeinschaft',
-    ...{ numberHint: 'Leer: Busbar vergibt eine.', groupHint: 'Leer: die Standardpreise.' },
+    numberHint: 'Leer: Busbar vergibt eine.',
+    groupHint: 'Leer: die Standardpreise.',
   },
   zh: {
-    ...{ add: '添加成员', edit: '编辑成员', bank: '银行与税务', remove: '移除' },
-    ...{ addPoint: '添加计量点', shares: '份额', usual: '与社区相同' },
-    ...{ numberHint: '留空则由 Busbar 自动编号。', groupHint: '留空则使用标准价格。' },
+    add: '添加成员',
+    edit: '编辑成员',
+    bank: '银行与税务',
+    remove: '移除',
+    addPoint: '添加计量点',
+    shares: '份额',
+    usual: '与社区相同',
+    numberHint: '留空则由 Busbar 自动编号。',
+    groupHint: '留空则使用标准价格。',
   },
 });
 
@@ -35,21 +52,33 @@ type PointForm = NonNullable<ParamsOf<'members_save'>['points']>[number];
 type Draft = PointForm & { readonly slot: number };
 
 export const NEW_POINT: PointForm = {
-  ...{ id: '', direction: 'consumption', from: '', to: '' },
-  ...{ factor: '100', fraction: '0', rank: '0' },
+  id: '',
+  direction: 'consumption',
+  from: '',
+  to: '',
+  factor: '100',
+  fraction: '0',
+  rank: '0',
 };
 const POINT_FIELDS = Object.keys(NEW_POINT) as Exclude<keyof PointForm, 'row'>[];
 
 const createDraft = (point: Page['points'][number], slot: number): Draft => ({
-  ...{ slot, row: point.row, id: point.id, direction: point.direction },
-  ...{ from: point.from ?? '', to: point.to ?? '', rank: String(point.rank) },
-  ...{ factor: point.factor.replace('%', ''), fraction: point.fraction.replace('%', '') },
+  slot,
+  row: point.row,
+  id: point.id,
+  direction: point.direction,
+  from: point.from ?? '',
+  to: point.to ?? '',
+  rank: String(point.rank),
+  factor: point.factor.replace('%', ''),
+  fraction: point.fraction.replace('%', ''),
 });
 
 function PointFields({ draft, onRemove }: { draft: Draft; onRemove: () => void }): JSX.Element {
   const { fields, directions } = memberWords();
   const bind = (field: (typeof POINT_FIELDS)[number]) => ({
-    ...{ name: `${draft.slot}.${field}`, value: draft[field] },
+    name: `${draft.slot}.${field}`,
+    value: draft[field],
     label: fields[field === 'id' ? 'point' : field],
   });
   return (

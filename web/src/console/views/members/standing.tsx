@@ -11,8 +11,14 @@ export type Entry = ResultOf<'members_list'>[number];
 export type Page = ResultOf<'members_get'>;
 
 const TONES: Readonly<Record<Entry['state'], Tone>> = {
-  ...{ active: 'good', movedOut: 'open', notJoined: 'open', noMeter: 'open', noData: 'open' },
-  ...{ silent: 'alarm', neverReported: 'alarm', suspended: 'alarm' },
+  active: 'good',
+  movedOut: 'open',
+  notJoined: 'open',
+  noMeter: 'open',
+  noData: 'open',
+  silent: 'alarm',
+  neverReported: 'alarm',
+  suspended: 'alarm',
   waiting: 'open',
 };
 

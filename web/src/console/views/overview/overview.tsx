@@ -19,12 +19,25 @@ import { joinNames } from '../billing/preview.js';
 import { words } from './words.js';
 
 const VIEW_BY_KIND: Readonly<Record<AttentionKind, string>> = {
-  ...{ halted: 'neighbours', degraded: 'neighbours', offline: 'neighbours' },
-  ...{ parked: 'tariffs', votes: 'tariffs', mails: 'billing', ties: 'ties' },
-  ...{ oldBackup: 'settings', sameDisk: 'settings', noDetails: 'settings' },
-  ...{ returned: 'bank', unmatched: 'bank', toIssue: 'bank', overdue: 'bank' },
-  ...{ noMembers: 'members', joinRequests: 'members' },
-  ...{ silent: 'data', gaps: 'data', corrections: 'data' },
+  halted: 'neighbours',
+  degraded: 'neighbours',
+  offline: 'neighbours',
+  parked: 'tariffs',
+  votes: 'tariffs',
+  mails: 'billing',
+  ties: 'ties',
+  oldBackup: 'settings',
+  sameDisk: 'settings',
+  noDetails: 'settings',
+  returned: 'bank',
+  unmatched: 'bank',
+  toIssue: 'bank',
+  overdue: 'bank',
+  noMembers: 'members',
+  joinRequests: 'members',
+  silent: 'data',
+  gaps: 'data',
+  corrections: 'data',
 };
 const URGENT: readonly AttentionKind[] = ['halted', 'degraded', 'parked', 'oldBackup', 'returned'];
 

@@ -14,7 +14,8 @@ const SUBMISSION_PORT = 587;
 const save = (values: Readonly<Record<string, string>>): Promise<unknown> =>
   call('mail_setSettings', {
     ...(values as unknown as ParamsOf<'mail_setSettings'>),
-    ...{ port: Number(values.port), allowSelfSigned: 'allowSelfSigned' in values },
+    port: Number(values.port),
+    allowSelfSigned: 'allowSelfSigned' in values,
     password: values.password || undefined,
   });
 

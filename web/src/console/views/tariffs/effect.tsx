@@ -9,12 +9,13 @@ import { formatBill } from '../members/standing.js';
 export const effectWords = wordsOf({
   en: {
     title: (from: string, to: string) => `What it would have meant from ${from} to ${to}`,
-    ...{ before: 'Before', after: 'After', shared: 'Shared energy', charged: 'Net payers pay' },
-    ...{
-      credited: 'Net receivers get',
-      kept: 'Left over, including VAT',
-      member: 'Largest changes',
-    },
+    before: 'Before',
+    after: 'After',
+    shared: 'Shared energy',
+    charged: 'Net payers pay',
+    credited: 'Net receivers get',
+    kept: 'Left over, including VAT',
+    member: 'Largest changes',
     total: 'In total',
     about: 'With VAT, and to within a few cents. Missing values count as 0.',
     noValues: 'There are no meter data yet with which to compare.',
@@ -22,17 +23,13 @@ export const effectWords = wordsOf({
   },
   de: {
     title: (from, to) => `Was das von ${from} bis ${to} bedeutet hätte`,
-    ...{
-      before: 'Vorher',
-      after: 'Nachher',
-      shared: 'Geteilte Energie',
-      charged: 'Nettozahler zahlen',
-    },
-    ...{
-      credited: 'Nettoempfänger erhalten',
-      kept: 'Überschuss mit Umsatzsteuer',
-      member: 'Größte Änderungen',
-    },
+    before: 'Vorher',
+    after: 'Nachher',
+    shared: 'Geteilte Energie',
+    charged: 'Nettozahler zahlen',
+    credited: 'Nettoempfänger erhalten',
+    kept: 'Überschuss mit Umsatzsteuer',
+    member: 'Größte Änderungen',
     total: 'Insgesamt',
     about: 'Mit Umsatzsteuer und auf wenige Cent genau. Fehlende Werte zählen als 0.',
     noValues: 'Noch gibt es keine Messdaten für einen Vergleich.',
@@ -40,8 +37,13 @@ export const effectWords = wordsOf({
   },
   zh: {
     title: (from, to) => `若在 ${from} 至 ${to} 适用`,
-    ...{ before: '调整前', after: '调整后', shared: '共享电量', charged: '净付款成员支付' },
-    ...{ credited: '净收款成员获得', kept: '结余（含税）', member: '变化最大的成员' },
+    before: '调整前',
+    after: '调整后',
+    shared: '共享电量',
+    charged: '净付款成员支付',
+    credited: '净收款成员获得',
+    kept: '结余（含税）',
+    member: '变化最大的成员',
     total: '合计',
     about: '含增值税，误差在几分以内。缺失的数据按 0 计。',
     noValues: '还没有可供比较的电表数据。',
@@ -87,7 +89,10 @@ export function Effect({ effect }: { effect: ResultOf<'tariffs_previewKey'> }): 
   if (typeof effect === 'string') return <p class="note">{words[effect]}</p>;
   const { members, sharedMicroKwh } = effect;
   const compare = (label: string, format: (side: 0 | 1) => string): Comparison => ({
-    ...{ key: label, label, before: format(0), after: format(1) },
+    key: label,
+    label,
+    before: format(0),
+    after: format(1),
   });
   const add = (pick: (cents: bigint) => bigint) => (side: 0 | 1) =>
     formatCents(members.reduce((sum, { cents }) => sum + pick(cents[side]), 0n));

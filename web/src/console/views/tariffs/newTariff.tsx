@@ -20,12 +20,15 @@ import { PERCENT_DECIMALS, priceWords, TariffTable } from './tariffTable.js';
 
 export const tariffWords = wordsOf({
   en: {
-    ...{ title: 'New prices', from: 'From', monthlyFee: 'Monthly fee', vat: 'VAT (%)' },
-    ...{
-      creditVat: 'VAT on credits (%)',
-      creditHint: 'Only for producers who are liable for VAT.',
-    },
-    ...{ net: 'Enter all prices before VAT.', preview: 'Preview', publish: 'Publish' },
+    title: 'New prices',
+    from: 'From',
+    monthlyFee: 'Monthly fee',
+    vat: 'VAT (%)',
+    creditVat: 'VAT on credits (%)',
+    creditHint: 'Only for producers who are liable for VAT.',
+    net: 'Enter all prices before VAT.',
+    preview: 'Preview',
+    publish: 'Publish',
     file: 'Price groups, times of day or an index need a tariff file',
     drop: 'Drop a tariff file here (TOML), or choose it',
     flattens: 'The present prices have groups, times or fees that this form would replace.',
@@ -35,10 +38,15 @@ export const tariffWords = wordsOf({
     ungrouped: 'These prices lack the price group of these members, who could not be billed:',
   },
   de: {
-    ...{ title: 'Neue Preise', from: 'Ab', monthlyFee: 'Monatsbeitrag', vat: 'Umsatzsteuer (%)' },
+    title: 'Neue Preise',
+    from: 'Ab',
+    monthlyFee: 'Monatsbeitrag',
+    vat: 'Umsatzsteuer (%)',
     creditVat: 'Umsatzsteuer auf Gutschriften (%)',
     creditHint: 'Nur für steuerpflichtige Erzeuger.',
-    ...{ net: 'Geben Sie alle Preise netto an.', preview: 'Vorschau', publish: 'Veröffentlichen' },
+    net: 'Geben Sie alle Preise netto an.',
+    preview: 'Vorschau',
+    publish: 'Veröffentlichen',
     file: 'Preisgruppen, Tageszeiten oder ein Index brauchen eine Tarifdatei',
     drop: 'Tarifdatei (TOML) hier ablegen oder auswählen',
     flattens:
@@ -50,9 +58,15 @@ export const tariffWords = wordsOf({
     ungrouped: 'Es fehlt die Preisgruppe dieser Mitglieder; sie ließen sich nicht abrechnen:',
   },
   zh: {
-    ...{ title: '新价格', from: '生效日', monthlyFee: '月费', vat: '增值税（%）' },
-    ...{ creditVat: '付款的增值税（%）', creditHint: '仅适用于须缴增值税的发电方。' },
-    ...{ net: '所有价格均填写税前金额。', preview: '预览', publish: '发布' },
+    title: '新价格',
+    from: '生效日',
+    monthlyFee: '月费',
+    vat: '增值税（%）',
+    creditVat: '付款的增值税（%）',
+    creditHint: '仅适用于须缴增值税的发电方。',
+    net: '所有价格均填写税前金额。',
+    preview: '预览',
+    publish: '发布',
     file: '价格组、分时电价或指数价格需要使用价格文件',
     drop: '将价格文件（TOML）拖到这里，或点击选择',
     flattens: '现行价格含有分组、时段或费用，使用此表单会将其替换。',
@@ -86,8 +100,12 @@ function readForm(values: Values): Source {
   const vat = readRate('vat') ?? '0';
   return {
     form: {
-      ...{ from: values.from ?? '', buy: readPrice('buy'), sell: readPrice('sell') },
-      ...{ monthlyFee: readPrice('monthlyFee'), vat, creditVat: readRate('creditVat') ?? vat },
+      from: values.from ?? '',
+      buy: readPrice('buy'),
+      sell: readPrice('sell'),
+      monthlyFee: readPrice('monthlyFee'),
+      vat,
+      creditVat: readRate('creditVat') ?? vat,
     },
   };
 }

@@ -18,7 +18,8 @@ import { formatRate, TariffTable } from './tariffTable.js';
 const words = wordsOf({
   en: {
     current: (day: string) => `Current prices, since ${day}`,
-    ...{ past: 'Earlier prices', empty: 'There are no prices yet. Invoices need them.' },
+    past: 'Earlier prices',
+    empty: 'There are no prices yet. Invoices need them.',
     uncovered: (day: string) => `No prices hold on ${day}, which is billed next. Publish some.`,
     index: (name: string) => `Index prices: ${name}`,
     until: (time: string) => `Published up to ${time}.`,
@@ -27,7 +28,8 @@ const words = wordsOf({
     prices: (count: string, span: string, range: string) =>
       `${count} prices for ${span}: ${range} per kWh.`,
     final: 'A published price never changes. Known prices are skipped.',
-    ...{ key: 'How the energy is divided', change: 'Use this key' },
+    key: 'How the energy is divided',
+    change: 'Use this key',
     keyHint: 'The key holds for all days that are not closed yet.',
     fallback: (key: string) => `Until its files carry shares, the key is “${key}”.`,
     keys: {
@@ -42,7 +44,8 @@ const words = wordsOf({
   },
   de: {
     current: (day) => `Aktuelle Preise, seit ${day}`,
-    ...{ past: 'Frühere Preise', empty: 'Noch gibt es keine Preise. Rechnungen brauchen sie.' },
+    past: 'Frühere Preise',
+    empty: 'Noch gibt es keine Preise. Rechnungen brauchen sie.',
     uncovered: (day) => `Für den ${day}, der als Nächstes abgerechnet wird, fehlen Preise.`,
     index: (name) => `Indexpreise: ${name}`,
     until: (time) => `Veröffentlicht bis ${time}.`,
@@ -50,7 +53,8 @@ const words = wordsOf({
     dropIndex: 'Preisdatei (CSV, ENTSO-E oder aWATTar) hier ablegen oder auswählen',
     prices: (count, span, range) => `${count} Preise für ${span}: ${range} je kWh.`,
     final: 'Ein veröffentlichter Preis ändert sich nie. Bekannte Preise werden übersprungen.',
-    ...{ key: 'So wird die Energie aufgeteilt', change: 'Diesen Schlüssel verwenden' },
+    key: 'So wird die Energie aufgeteilt',
+    change: 'Diesen Schlüssel verwenden',
     keyHint: 'Der Schlüssel gilt für alle Tage, die noch nicht abgeschlossen sind.',
     fallback: (key) => `Bis seine Dateien Anteile enthalten, gilt „${key}“.`,
     keys: {
@@ -68,7 +72,8 @@ const words = wordsOf({
   },
   zh: {
     current: (day) => `现行价格（自 ${day} 起）`,
-    ...{ past: '以往价格', empty: '还没有价格。出账单需要先设定价格。' },
+    past: '以往价格',
+    empty: '还没有价格。出账单需要先设定价格。',
     uncovered: (day) => `下一个待结算日 ${day} 没有适用的价格，请先发布。`,
     index: (name) => `指数价格：${name}`,
     until: (time) => `已发布至 ${time}。`,
@@ -76,7 +81,8 @@ const words = wordsOf({
     dropIndex: '将价格文件（CSV、ENTSO-E 或 aWATTar）拖到这里，或点击选择',
     prices: (count, span, range) => `${span} 共 ${count} 个价格：每 kWh ${range}。`,
     final: '价格一经发布便不可更改。已有的价格会被跳过。',
-    ...{ key: '电量的分配方式', change: '使用此分配方式' },
+    key: '电量的分配方式',
+    change: '使用此分配方式',
     keyHint: '该方式适用于所有尚未结算的日期。',
     fallback: (key) => `在其文件包含份额之前，采用“${key}”。`,
     keys: {

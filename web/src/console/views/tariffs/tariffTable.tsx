@@ -13,8 +13,11 @@ import { unit, writeAmount } from '../../../show/numbers.js';
 
 export const priceWords = wordsOf({
   en: {
-    ...{ buy: 'Buyers pay', sell: 'Producers get', perKwh: 'per kWh' },
-    ...{ restBuy: 'Other energy bought', restSell: 'Other energy sold' },
+    buy: 'Buyers pay',
+    sell: 'Producers get',
+    perKwh: 'per kWh',
+    restBuy: 'Other energy bought',
+    restSell: 'Other energy sold',
     per: {
       'kWh-bought': 'per kWh bought',
       'kWh-sold': 'per kWh sold',
@@ -24,11 +27,16 @@ export const priceWords = wordsOf({
     vat: (rate: string, credit: string) =>
       `Before VAT: ${rate} % on charges, and ${credit} % on credits to members who are ` +
       'liable for it.',
-    ...{ noVat: 'No VAT is charged.', floor: 'at least', cap: 'at most' },
+    noVat: 'No VAT is charged.',
+    floor: 'at least',
+    cap: 'at most',
   },
   de: {
-    ...{ buy: 'Abnehmer zahlen', sell: 'Erzeuger erhalten', perKwh: 'je kWh' },
-    ...{ restBuy: 'Übriger Bezug', restSell: 'Übrige Einspeisung' },
+    buy: 'Abnehmer zahlen',
+    sell: 'Erzeuger erhalten',
+    perKwh: 'je kWh',
+    restBuy: 'Übriger Bezug',
+    restSell: 'Übrige Einspeisung',
     per: {
       'kWh-bought': 'je bezogener kWh',
       'kWh-sold': 'je gelieferter kWh',
@@ -38,15 +46,22 @@ export const priceWords = wordsOf({
     vat: (rate, credit) =>
       `Zuzüglich Umsatzsteuer: ${rate} % auf Rechnungen, ${credit} % auf Gutschriften an ` +
       'steuerpflichtige Mitglieder.',
-    ...{ noVat: 'Es fällt keine Umsatzsteuer an.', floor: 'mindestens', cap: 'höchstens' },
+    noVat: 'Es fällt keine Umsatzsteuer an.',
+    floor: 'mindestens',
+    cap: 'höchstens',
   },
   zh: {
-    ...{ buy: '用电方支付', sell: '发电方获得', perKwh: '每 kWh' },
-    ...{ restBuy: '其余用电', restSell: '其余上网电量' },
+    buy: '用电方支付',
+    sell: '发电方获得',
+    perKwh: '每 kWh',
+    restBuy: '其余用电',
+    restSell: '其余上网电量',
     per: { 'kWh-bought': '每购入 kWh', 'kWh-sold': '每售出 kWh', day: '每天', month: '每月' },
     vat: (rate, credit) =>
       `以上为税前价格：收费的增值税率为 ${rate}%，向纳税成员付款的税率为 ${credit}%。`,
-    ...{ noVat: '不收取增值税。', floor: '最低', cap: '最高' },
+    noVat: '不收取增值税。',
+    floor: '最低',
+    cap: '最高',
   },
 });
 

@@ -18,7 +18,9 @@ import { Differences, Votes, voteWords } from './votes.js';
 
 const words = wordsOf({
   en: {
-    ...{ title: 'Prices', current: 'Current prices', propose: 'Propose' },
+    title: 'Prices',
+    current: 'Current prices',
+    propose: 'Propose',
     fromHint: 'Left empty: in seven days, so that members can prepare.',
     middleHint: 'Left as it is, a price midway between the other two stays midway.',
     decided:
@@ -26,7 +28,9 @@ const words = wordsOf({
     bands: 'These prices by time of day take precedence (from the grid / to the grid):',
   },
   de: {
-    ...{ title: 'Preise', current: 'Aktuelle Preise', propose: 'Vorschlagen' },
+    title: 'Preise',
+    current: 'Aktuelle Preise',
+    propose: 'Vorschlagen',
     fromHint: 'Leer: in sieben Tagen, damit sich die Mitglieder darauf einstellen können.',
     middleHint: 'Unverändert bleibt ein Preis in der Mitte der beiden anderen auch in der Mitte.',
     decided:
@@ -35,7 +39,9 @@ const words = wordsOf({
     bands: 'Diese Preise nach Tageszeit haben Vorrang (aus dem Netz / ins Netz):',
   },
   zh: {
-    ...{ title: '价格', current: '现行价格', propose: '提议' },
+    title: '价格',
+    current: '现行价格',
+    propose: '提议',
     fromHint: '留空则在七天后生效，以便成员做好准备。',
     middleHint: '若不修改，原本取另两个价格中间值的价格仍取中间值。',
     decided: '由验证节点表决。如果本机是唯一的验证节点，提议会立即通过。',
