@@ -105,7 +105,7 @@ async function exportBooks(options: ExportOptions): Promise<void> {
     );
   if (reconciled.residue === 0n && reconciled.residueWh === 0n) return;
   const next = books.isClosed
-    ? 'try another node; if it gives the same result, see "A residue" in docs/operators/billing.md'
+    ? 'try another node; if it gives the same result, see "A residue" in docs/operators/prepaid.md'
     : 'a period is being settled: try again in a moment';
   const left = `${json.residue} ${books.community.currency} and ${json.residueKwh} kWh`;
   throw new ReportedFailure(

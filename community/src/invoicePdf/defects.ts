@@ -1,5 +1,5 @@
 // What the PDF of a document would lack, for the operator to put right before the close
-// (docs/operators/invoice-pdf.md). This file loads no PDF or XML library.
+// (docs/operators/invoices.md). This file loads no PDF or XML library.
 import { isQRIBAN } from 'ibantools';
 import type { BillingDocument, Party } from '../../../bills/src/document/model.js';
 import { createSwissAddress } from './address.js';

@@ -1,4 +1,4 @@
-// An invoice, credit note or self-billing note as a PDF (docs/operators/invoice-pdf.md).
+// An invoice, credit note or self-billing note as a PDF (docs/operators/invoices.md).
 import type { Printable } from '../../../bills/src/document/model.js';
 
 /** The same input gives the same bytes. Throws as `checkLogo` does. */

@@ -1,4 +1,4 @@
-// The template of invoices, a TOML file (docs/operators/billing.md): who sends them, their words,
+// The template of invoices, a TOML file (docs/operators/prepaid.md): who sends them, their words,
 // and which lines they have. Each kind of money that the chain settles has to be in it, so that no
 // invoice leaves out what a member paid.
 import { z } from 'zod';

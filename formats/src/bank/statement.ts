@@ -1,5 +1,5 @@
 // Sorts the rows of a bank statement into payments that arrived and rows to skip, each with its
-// reason. No row is dropped and nothing is guessed. The rules: docs/operators/money.md.
+// reason. No row is dropped and nothing is guessed. The rules: docs/operators/bank.md.
 import { MAX_AMOUNT } from '../../../core/src/amount.js';
 import { referencesIn } from '../../../bills/src/payment/reference.js';
 import type { Row } from '../table/table.js';
