@@ -5,6 +5,7 @@
 export const PURE_ROOMS = ['core', 'market', 'state', 'light', 'consensus'] as const;
 export const ROOMS = [
   ...PURE_ROOMS,
+  'messages',
   'rpc',
   'bills',
   'node',
@@ -32,6 +33,7 @@ export interface Way {
 /** What a program needs that calls a node over JSON-RPC and reads the node's files. */
 const CLIENT_IMPORTS: readonly Way[] = [
   { to: 'core' },
+  { to: 'messages' },
   { to: 'market' },
   { to: 'state' },
   { to: 'light' },
@@ -56,6 +58,7 @@ export const WAYS: Readonly<Record<Room, readonly Way[]>> = {
   state: [{ to: 'core' }, { to: 'market' }, { to: 'light', from: /^state\/src\/ties\// }],
   light: [{ to: 'core' }],
   consensus: [{ to: 'core' }],
+  messages: [],
   rpc: [
     { to: 'core' },
     { to: 'market', from: /^rpc\/src\/methods\// },
@@ -64,6 +67,7 @@ export const WAYS: Readonly<Record<Room, readonly Way[]>> = {
   ],
   bills: [
     { to: 'core' },
+    { to: 'messages' },
     { to: 'market' },
     { to: 'state' },
     { to: 'light' },
@@ -71,6 +75,7 @@ export const WAYS: Readonly<Record<Room, readonly Way[]>> = {
   ],
   formats: [
     { to: 'core' },
+    { to: 'messages' },
     { to: 'market' },
     { to: 'bills' },
     { to: 'node', only: /^node\/src\/(directory|textFile)\.ts$/ },
@@ -84,6 +89,7 @@ export const WAYS: Readonly<Record<Room, readonly Way[]>> = {
   ],
   home: [
     { to: 'core' },
+    { to: 'messages' },
     { to: 'market' },
     { to: 'state' },
     { to: 'light' },
@@ -99,6 +105,7 @@ export const WAYS: Readonly<Record<Room, readonly Way[]>> = {
   // Browsers run it: of the home what trades, of the rest what is pure.
   web: [
     { to: 'core' },
+    { to: 'messages' },
     { to: 'market' },
     { to: 'state' },
     { to: 'light' },
