@@ -5,7 +5,7 @@ import type { Command } from 'commander';
 import { parseAccount } from '../../core/src/ids.js';
 import { BODIES, type BodyOf, type TxKind } from '../../core/src/tx.js';
 import { energyIn, idOf, moneyIn, wholeOf } from '../../operator/src/arguments.js';
-import { accountNamed } from '../../operator/src/signing/keyInfo.js';
+import { accountNamed } from '../../operator/src/keys/keyInfo.js';
 import { type Actor, openActor, submitAndPrint } from '../../operator/src/signing/submit.js';
 
 /** Arguments and options by their names. */

@@ -8,7 +8,7 @@ import { after, test } from 'node:test';
 import { toHex } from '../../core/src/bytes.js';
 import { sha256 } from '../../core/src/hash.js';
 import { accountIdOf, printAccount } from '../../core/src/ids.js';
-import { accountNamed, publicKeyIn } from '../../operator/src/signing/keyInfo.js';
+import { accountNamed, publicKeyIn } from '../../operator/src/keys/keyInfo.js';
 
 const dir = mkdtempSync(join(tmpdir(), 'busbar-'));
 after(() => rmSync(dir, { recursive: true }));

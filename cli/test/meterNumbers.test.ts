@@ -17,7 +17,7 @@ import { keepMeterNumber } from '../../home/src/folder/meterNumber.js';
 import { askToJoin } from '../../home/src/join/request.js';
 import { HomePort } from '../../node/src/homes/homePort.js';
 import { addMember, listMembers } from '../../community/src/register/members.js';
-import { useRegister } from '../../community/src/register/register.js';
+import { useRegister } from '../../community/src/office/openRegister.js';
 import { toJson } from '../../rpc/src/protocol/encode.js';
 import type { Method } from '../../rpc/src/server/method.js';
 import { METERS } from '../../state/src/schema.js';

@@ -6,9 +6,9 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { after, test } from 'node:test';
 import { zipSync } from 'fflate';
-import { readData } from '../../formats/src/portal/folder.js';
+import { readData } from '../../formats/src/intervals/folder.js';
 import { columnsOption, type DataOptions } from '../../formats/src/portal/options.js';
-import { readTableSeries } from '../../formats/src/portal/readTable.js';
+import { readTableSeries } from '../../formats/src/intervals/readTable.js';
 import { type Understood, understoodOf } from '../../formats/src/portal/understood.js';
 
 const ROOT = mkdtempSync(join(tmpdir(), 'busbar-portals-'));

@@ -6,7 +6,7 @@ import { dirname, join } from 'node:path';
 import type { TestContext } from 'node:test';
 import { parseDay } from '../../bills/src/sharing/calendar.js';
 import type { Register } from '../../community/src/register/database.js';
-import { openRegister } from '../../community/src/register/register.js';
+import { openRegister } from '../../community/src/office/openRegister.js';
 import { type Settings, writeSettings } from '../../community/src/register/settings.js';
 import { readDayValues } from '../../community/src/register/values.js';
 import * as backup from '../src/commands/backup.js';

@@ -6,7 +6,7 @@ import { strToU8, zipSync } from 'fflate';
 import { locateRegister } from '../../community/src/register/database.js';
 import { listMembers } from '../../community/src/register/members.js';
 import { listPoints } from '../../community/src/register/points.js';
-import { openRegister } from '../../community/src/register/register.js';
+import { openRegister } from '../../community/src/office/openRegister.js';
 import { createRegisterFolder } from './registerFolder.js';
 
 const CLUB = [

@@ -9,7 +9,7 @@ import { readMeterBook, recordMeter } from '../../community/src/members/meterBoo
 import { locateRegister } from '../../community/src/register/database.js';
 import { addMember } from '../../community/src/register/members.js';
 import { savePoint } from '../../community/src/register/points.js';
-import { hasRegister } from '../../community/src/register/register.js';
+import { hasRegister } from '../../community/src/office/openRegister.js';
 import { listSources } from '../../community/src/register/sources.js';
 import { FolderWatcher } from '../../community/src/register/watchFolder.js';
 import { findSourceFault } from '../../community/src/sharing/auditSources.js';

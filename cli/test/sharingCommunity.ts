@@ -8,7 +8,7 @@ import type { Register } from '../../community/src/register/database.js';
 import { importData } from '../../community/src/register/importData.js';
 import { addMember } from '../../community/src/register/members.js';
 import { type NewPoint, savePoint } from '../../community/src/register/points.js';
-import { openRegister } from '../../community/src/register/register.js';
+import { openRegister } from '../../community/src/office/openRegister.js';
 import { type AuditReport, auditBooks } from '../../community/src/sharing/audit.js';
 import { writeBills } from '../../community/src/sharing/bills.js';
 import { openBooks } from '../../community/src/sharing/books.js';

@@ -1,7 +1,7 @@
 // The DSO's shares that arrive after their day was closed. Members buy at 20 cents and sell at 10.
 import assert from 'node:assert/strict';
 import { type TestContext, test } from 'node:test';
-import { eraseMember } from '../../community/src/register/erase.js';
+import { eraseMember } from '../../community/src/office/erase.js';
 import { listMembers, type Member } from '../../community/src/register/members.js';
 import { openBooks } from '../../community/src/sharing/books.js';
 import type { RunReport } from '../../community/src/sharing/close.js';

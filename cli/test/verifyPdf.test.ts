@@ -21,12 +21,12 @@ import { renderPdf } from '../../community/src/invoicePdf/render.js';
 import { listDocuments as listIssued } from '../../community/src/invoices/documents.js';
 import { splitBill } from '../../bills/src/document/fromBill.js';
 import type { BillingDocument, DocumentProof } from '../../bills/src/document/model.js';
-import { openPrinter } from '../../community/src/invoices/printable.js';
-import { closeBilling } from '../../community/src/invoices/runs.js';
+import { openPrinter } from '../../community/src/billing/printable.js';
+import { closeBilling } from '../../community/src/billing/runs.js';
 import { releaseRuns } from '../../community/src/invoices/runTable.js';
-import { writeRunFiles } from '../../community/src/invoices/write.js';
+import { writeRunFiles } from '../../community/src/billing/write.js';
 import { writeCommunity } from '../../community/src/register/community.js';
-import { openRegister } from '../../community/src/register/register.js';
+import { openRegister } from '../../community/src/office/openRegister.js';
 import { COMMUNITY, createDocument, MEMBER } from '../../community/test/printables.js';
 import type { Bill } from '../../bills/src/sharing/bill.js';
 import {

@@ -12,7 +12,7 @@ import type { BillingDocument } from '../../bills/src/document/model.js';
 import { writeCommunity } from '../src/register/community.js';
 import type { Register } from '../src/register/database.js';
 import { addMember, type Member, type MemberDetails } from '../src/register/members.js';
-import { openRegister } from '../src/register/register.js';
+import { openRegister } from '../src/office/openRegister.js';
 import { COMMUNITY, createDocument, createLine, MEMBER } from './printables.js';
 
 export const createIban = (n: number): string =>

@@ -10,8 +10,8 @@ import { listOpenItems } from '../src/bank/openItems.js';
 import { createDebitFile, createPayoutFile } from '../src/bank/sepa.js';
 import { listBookings, listUnmatched } from '../src/bank/suggestions.js';
 import { summariseBank } from '../src/bank/summary.js';
-import { eraseMember } from '../src/register/erase.js';
-import { exportMember } from '../src/register/exportMember.js';
+import { eraseMember } from '../src/office/erase.js';
+import { exportMember } from '../src/office/exportMember.js';
 import {
   addDocument,
   BankAccount,

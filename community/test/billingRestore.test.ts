@@ -13,7 +13,7 @@ import { listBatches } from '../src/bank/batches.js';
 import { listDocuments } from '../src/invoices/documents.js';
 import { loadOptions } from '../../node/src/config.js';
 import { listDocumentRows } from '../src/invoices/overview.js';
-import { formatLocalUrl } from '../src/office.js';
+import { formatLocalUrl } from '../src/office/open.js';
 import { importData } from '../src/register/importData.js';
 import { writeCommunity } from '../src/register/community.js';
 import { addMember } from '../src/register/members.js';

@@ -41,8 +41,8 @@ import { exportParquet } from '../../operator/src/export/exportParquet.js';
 import { createSetupMarket } from '../../operator/src/genesis/setupMarket.js';
 import { describeParts } from '../src/invoices/words.js';
 import { readMemberships } from '../src/prepaid/membership.js';
-import { readPrepaidEnergy } from '../src/memberPage/prepaid.js';
-import { listPrepaidPrices } from '../src/memberPage/prices.js';
+import { readPrepaidEnergy } from '../src/memberData/prepaid.js';
+import { listPrepaidPrices } from '../src/memberData/prices.js';
 import { listSpareHours } from '../../web/src/views/today/spareHours.js';
 import type { RpcClient } from '../../rpc/src/client/typedClient.js';
 

@@ -14,11 +14,11 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
 import { readTaggedJson, writeTaggedJson } from '../../rpc/src/protocol/taggedJson.js';
-import { createSignUpLink } from '../src/console/operators.js';
+import { createSignUpLink } from '../src/access/operators.js';
 import type { Office } from '../src/console/route.js';
 import type { ParamsOf, ResultOf, RouteName } from '../src/console/routeTable.js';
 import { PROGRAM } from '../../operator/src/installation.js';
-import { openOffice } from '../src/office.js';
+import { openOffice } from '../src/office/open.js';
 import { createCommunity, finishSetUp, type NewCommunity } from '../src/setup/create.js';
 import { ANY_PORTS, findFreePorts } from '../src/setup/ports.js';
 

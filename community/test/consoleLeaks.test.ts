@@ -8,11 +8,11 @@ import { extractText, getDocumentProxy } from 'unpdf';
 import { toHex } from '../../core/src/bytes.js';
 import { keyFileOf, loadOptions } from '../../node/src/config.js';
 import { readKeyFile } from '../../node/src/signer/keyfile.js';
-import { createToken, issueLink, revokeLink } from '../src/console/links.js';
+import { createToken, issueLink, revokeLink } from '../src/access/links.js';
 import type { Route } from '../src/console/route.js';
 import { ROUTES } from '../src/console/routeTable.js';
 import { listMembers } from '../src/register/members.js';
-import { firstLineOf } from '../../operator/src/signing/keystore.js';
+import { firstLineOf } from '../../operator/src/keys/keystore.js';
 import { startTestConsole, type TestConsole } from './console.js';
 import * as files from './monthFiles.js';
 

@@ -7,7 +7,7 @@ import { zipSync } from 'fflate';
 import { type DayRows, formatRows } from '../../cli/test/sharingCommunity.js';
 import { formatDay, parseDay } from '../../bills/src/sharing/calendar.js';
 import { LANGUAGES } from '../../bills/src/statement/words.js';
-import { closeBilling } from '../src/invoices/runs.js';
+import { closeBilling } from '../src/billing/runs.js';
 import { startTestConsole, type TestConsole } from './console.js';
 
 const ODD_NAME = '<b>&"=1+1';

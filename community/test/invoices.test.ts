@@ -6,19 +6,19 @@ import { parseDay } from '../../bills/src/sharing/calendar.js';
 import { bookPayment, listDocuments } from '../src/invoices/documents.js';
 import { splitBill } from '../../bills/src/document/fromBill.js';
 import { listDocumentRows } from '../src/invoices/overview.js';
-import { openPrinter } from '../src/invoices/printable.js';
+import { openPrinter } from '../src/billing/printable.js';
 import {
   closeBilling,
   previewBilling,
   previewDocument,
   readBillingStatus,
-} from '../src/invoices/runs.js';
+} from '../src/billing/runs.js';
 import { DOCUMENT_TABLES } from '../src/invoices/tables.js';
 import type { Register } from '../src/register/database.js';
-import { eraseMember } from '../src/register/erase.js';
-import { exportMember } from '../src/register/exportMember.js';
+import { eraseMember } from '../src/office/erase.js';
+import { exportMember } from '../src/office/exportMember.js';
 import { findMember, type Member } from '../src/register/members.js';
-import { openRegister } from '../src/register/register.js';
+import { openRegister } from '../src/office/openRegister.js';
 import { listInvoices } from '../src/sharing/invoices.js';
 import { createDay, startCommunity } from './billedCommunity.js';
 

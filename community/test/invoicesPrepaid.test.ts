@@ -9,12 +9,12 @@ import { writeTerms } from '../src/prepaid/terms.js';
 import { openClient } from '../../operator/src/connection/client.js';
 import type { Office } from '../src/console/route.js';
 import { listDocuments } from '../src/invoices/documents.js';
-import { openPrinter } from '../src/invoices/printable.js';
-import { closeBilling, previewBilling, readBillingStatus } from '../src/invoices/runs.js';
+import { openPrinter } from '../src/billing/printable.js';
+import { closeBilling, previewBilling, readBillingStatus } from '../src/billing/runs.js';
 import { releaseRuns } from '../src/invoices/runTable.js';
-import { eraseMember } from '../src/register/erase.js';
+import { eraseMember } from '../src/office/erase.js';
 import { addMember, listMembers } from '../src/register/members.js';
-import { openRegister } from '../src/register/register.js';
+import { openRegister } from '../src/office/openRegister.js';
 
 const FIRST_DAY = { to: '1970-01-01' };
 

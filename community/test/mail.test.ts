@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { type TestContext, test } from 'node:test';
 import type { SMTPServerOptions } from 'smtp-server';
 import { mailServer } from '../../home/test/alertServers.js';
-import { findLink } from '../src/console/links.js';
+import { findLink } from '../src/access/links.js';
 import { listDocumentRows } from '../src/invoices/overview.js';
 import { markSent, resendDocument, sendRun, sendTestMail } from '../src/mail/send.js';
 import { readMailSettings, showMailSettings, writeMailSettings } from '../src/mail/settings.js';

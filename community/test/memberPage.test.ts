@@ -27,9 +27,9 @@ import {
   type Memory,
   NO_MEMORY,
 } from '../../web/src/member/check/memory.js';
-import { issueLink, revokeLink } from '../src/console/links.js';
+import { issueLink, revokeLink } from '../src/access/links.js';
 import { startConsoleServer } from '../src/console/server/http.js';
-import { closeBilling } from '../src/invoices/runs.js';
+import { closeBilling } from '../src/billing/runs.js';
 import { importData } from '../src/register/importData.js';
 import { addMember } from '../src/register/members.js';
 import { savePoint } from '../src/register/points.js';

@@ -25,9 +25,9 @@ import type { MemberContext } from '../src/console/route.js';
 import { memberRoutes } from '../src/console/routes/member.js';
 import { releaseRuns } from '../src/invoices/runTable.js';
 import { MemberSignal } from '../src/memberPage/signal.js';
-import { findSpareHours } from '../src/memberPage/spareHours.js';
+import { findSpareHours } from '../src/memberData/spareHours.js';
 import { addMember } from '../src/register/members.js';
-import { openRegister } from '../src/register/register.js';
+import { openRegister } from '../src/office/openRegister.js';
 
 async function checkSignal(context: Pick<MemberContext, 'register' | 'client' | 'member'>) {
   const { register, member } = context;

@@ -8,8 +8,8 @@ import { person, testGenesis } from '../../state/test/harness.js';
 import { checkConsoleTx } from '../src/console/signingPolicy.js';
 import { createTerms } from '../../operator/src/governance/terms.js';
 import { castVote, listOpenVotes } from '../src/console/votes.js';
-import { listRoster } from '../src/members/roster.js';
-import { useRegister } from '../src/register/register.js';
+import { listRoster } from '../src/console/roster.js';
+import { useRegister } from '../src/office/openRegister.js';
 import { type Actor, openActor, submitTx } from '../../operator/src/signing/submit.js';
 import { NEWEST_VERSION } from '../../core/src/rules.js';
 

@@ -5,7 +5,7 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { compareBills } from '../src/data/bills.js';
-import { readData } from '../../formats/src/portal/folder.js';
+import { readData } from '../../formats/src/intervals/folder.js';
 
 const DATA = join(import.meta.dirname, '../../../../shared/data/gsy-rebase-20');
 const skip = existsSync(DATA) ? false : 'the folder shared/data is not beside the repository';

@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { profilesSince } from '../src/data/day.js';
-import { readData } from '../../formats/src/portal/folder.js';
+import { readData } from '../../formats/src/intervals/folder.js';
 import { generateProfiles } from '../src/demo/generate.js';
 import { liveProfiles } from '../src/demo/live.js';
 import { flowedBy, type Profiles, registerAt, registersOf } from '../src/demo/profiles.js';

@@ -8,7 +8,7 @@ import fc from 'fast-check';
 import { sumOf } from '../../core/src/amount.js';
 import { ProtocolError } from '../../core/src/errors.js';
 import { profilesOfDay } from '../src/data/day.js';
-import { readData } from '../../formats/src/portal/folder.js';
+import { readData } from '../../formats/src/intervals/folder.js';
 import { generateProfiles, PERIODS_PER_DAY } from '../src/demo/generate.js';
 import {
   balanceOf,

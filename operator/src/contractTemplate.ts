@@ -18,8 +18,8 @@ import {
 } from '../../core/src/sources.js';
 import { energyIn, priceIn } from './arguments.js';
 import type { Scale } from './connection/client.js';
-import { configOf } from './connection/marketConfig.js';
-import { fetchMarketFor } from './connection/marketNow.js';
+import { configOf } from './participant/marketConfig.js';
+import { fetchMarketFor } from './participant/marketNow.js';
 import { readText } from '../../formats/src/files/read.js';
 import type { Actor } from './signing/submit.js';
 

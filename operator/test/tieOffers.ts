@@ -8,7 +8,7 @@ import type { KeyPair } from '../../node/src/crypto/backend.js';
 import { givenBytes } from '../../rpc/src/client/given.js';
 import type { RpcClient } from '../../rpc/src/client/typedClient.js';
 import { person } from '../../state/test/harness.js';
-import { marketOf } from '../src/connection/marketNow.js';
+import { marketOf } from '../src/participant/marketNow.js';
 import { type Actor, createActor, submitTx } from '../src/signing/submit.js';
 import { fetchTie } from '../src/ties/ends.js';
 

@@ -18,7 +18,7 @@ import { runCommand } from '../../cli/test/run.js';
 import { FLAT_TARIFF, formatRows, ZONE } from '../../cli/test/sharingCommunity.js';
 import { PROGRAM } from '../../operator/src/installation.js';
 import { selectMember } from '../../community/src/register/editMember.js';
-import { useRegister } from '../../community/src/register/register.js';
+import { useRegister } from '../../community/src/office/openRegister.js';
 import { parseDay } from '../../bills/src/sharing/calendar.js';
 import { DevNetwork, reporting, until } from './devNetwork.js';
 

@@ -13,7 +13,7 @@ import type { PeriodIndex, Price, WattHour } from '../../core/src/amount.js';
 import { ProtocolError } from '../../core/src/errors.js';
 import { accountIdOf, type PublicKey, printAccount } from '../../core/src/ids.js';
 import { openClient } from '../../operator/src/connection/client.js';
-import { periodNow } from '../../operator/src/connection/marketNow.js';
+import { periodNow } from '../../operator/src/participant/marketNow.js';
 import { PROGRAM } from '../../operator/src/installation.js';
 import { finalTime, submitTx } from '../../operator/src/signing/submit.js';
 import { actAs, sendOffer } from '../../operator/test/tieOffers.js';

@@ -3,7 +3,7 @@
 //   npm run bench -- forecasts [--from DAY] [--homes FIRST-LAST] FILE...
 import { parseArgs } from 'node:util';
 import { profilesSince } from '../../lab/src/data/day.js';
-import { readData } from '../../formats/src/portal/folder.js';
+import { readData } from '../../formats/src/intervals/folder.js';
 import { spanOf } from '../../formats/src/portal/gaps.js';
 import type { HomeProfile } from '../../lab/src/demo/profiles.js';
 import { DAY_MS } from '../../core/src/time.js';

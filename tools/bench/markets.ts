@@ -24,7 +24,7 @@ import { trade } from '../../lab/src/experiments/trade.js';
 import { mechanismOf, periodMsOf } from '../../lab/src/network/genesis.js';
 import { Working } from '../../lab/src/results/working.js';
 import { wholeOption } from '../../operator/src/arguments.js';
-import { readData } from '../../formats/src/portal/folder.js';
+import { readData } from '../../formats/src/intervals/folder.js';
 import { spanOf } from '../../formats/src/portal/gaps.js';
 import { marketJson, type Settings, setting } from '../../operator/src/genesis/genesisMarket.js';
 import { ForecastCache } from './support/forecastCache.js';

@@ -11,7 +11,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
 import { PROGRAM } from '../../operator/src/installation.js';
-import { useRegister } from '../../community/src/register/register.js';
+import { useRegister } from '../../community/src/office/openRegister.js';
 import { writeSettings } from '../../community/src/register/settings.js';
 
 const { values } = parseArgs({

@@ -9,7 +9,7 @@ import { generateProfiles } from '../../lab/src/demo/generate.js';
 import type { Profiles } from '../../lab/src/demo/profiles.js';
 import { BEHAVIOURS, type Outcome, simulateStreet } from '../../lab/test/signalMonth.js';
 import { wholeOption } from '../../operator/src/arguments.js';
-import { readData } from '../../formats/src/portal/folder.js';
+import { readData } from '../../formats/src/intervals/folder.js';
 import { spanOf } from '../../formats/src/portal/gaps.js';
 
 const [HOMES, DAYS, MIN_GAIN] = [20, 30, 1.1];

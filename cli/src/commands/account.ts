@@ -10,7 +10,7 @@ import {
   openAccount,
   type PageOptions,
   printMore,
-} from '../../../operator/src/connection/accountPage.js';
+} from '../../../operator/src/participant/accountPage.js';
 import {
   ENERGY_DECIMALS,
   moneyOf,
@@ -32,7 +32,7 @@ import { printDiagnostic, printFound, printJson, printLine } from '../../../oper
 import { sends } from '../sends.js';
 import { openCentre, type SubmitOptions } from '../../../operator/src/signing/submit.js';
 import { timeOf } from '../../../operator/src/chainTime.js';
-import { accountNamed, type GivenKey, givenKey } from '../../../operator/src/signing/keyInfo.js';
+import { accountNamed, type GivenKey, givenKey } from '../../../operator/src/keys/keyInfo.js';
 import { replacedText, replaceKey } from '../../../community/src/members/replaceKey.js';
 import { printAccount } from '../../../core/src/ids.js';
 import { toJson } from '../../../rpc/src/protocol/encode.js';

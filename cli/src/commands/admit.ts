@@ -17,7 +17,7 @@ import {
 } from '../../../operator/src/arguments.js';
 import { openClient } from '../../../operator/src/connection/client.js';
 import { warnOfNode } from '../../../operator/src/grid/feeder.js';
-import { givenKey } from '../../../operator/src/signing/keyInfo.js';
+import { givenKey } from '../../../operator/src/keys/keyInfo.js';
 import { bindMeter, type FactOptions } from '../../../community/src/members/meterBinding.js';
 import { printDiagnostic } from '../../../operator/src/print.js';
 import { sends, type Typed } from '../sends.js';

@@ -9,7 +9,7 @@ import {
 } from '../../../operator/src/aggregator/mandate.js';
 import { runAggregator } from '../../../operator/src/aggregator/run.js';
 import { printJson, printLine } from '../../../operator/src/print.js';
-import { attachTerminal } from '../../../operator/src/connection/service.js';
+import { attachTerminal } from '../../../operator/src/participant/service.js';
 import {
   openActor,
   type SubmitOptions,

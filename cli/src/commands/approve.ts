@@ -4,7 +4,7 @@ import type { Command } from 'commander';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { printChange } from '../../../operator/src/governance/changeList.js';
 import { createVote } from '../../../community/src/console/votes.js';
-import { confirmed } from '../../../operator/src/signing/keystore.js';
+import { confirmed } from '../../../operator/src/keys/keystore.js';
 import { openNode } from '../../../operator/src/governance/proposal.js';
 import { submitAndPrint, type SubmitOptions } from '../../../operator/src/signing/submit.js';
 import { withSubmit } from '../options/signing.js';

@@ -13,7 +13,7 @@ import {
 } from '../../../state/src/markets/neighbourhood/contracts.js';
 import { energyIn, idOf, periodIn, priceIn } from '../../../operator/src/arguments.js';
 import type { Scale } from '../../../operator/src/connection/client.js';
-import { marketThatIs, periodNow } from '../../../operator/src/connection/marketNow.js';
+import { marketThatIs, periodNow } from '../../../operator/src/participant/marketNow.js';
 import { readText } from '../../../formats/src/files/read.js';
 import { roundOf } from '../trading/sealedOrder.js';
 import {

@@ -10,10 +10,10 @@ import {
   findKeptPassword,
   firstLineOf,
   type KeyOptions,
-} from '../../../operator/src/signing/keystore.js';
+} from '../../../operator/src/keys/keystore.js';
 import { checkReplaceable } from '../../../formats/src/files/overwrite.js';
 import { printJson, printLine } from '../../../operator/src/print.js';
-import { backUpRegister } from '../../../community/src/register/backup.js';
+import { backUpRegister } from '../../../community/src/backups/register.js';
 import { exportSnapshot } from '../../../operator/src/snapshot/snapshotFile.js';
 import { withNode } from '../options/node.js';
 import { withPassword } from '../options/signing.js';

@@ -4,7 +4,7 @@ import type { Command } from 'commander';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { parseAccount } from '../../../core/src/ids.js';
 import type { ResultOf } from '../../../rpc/src/client/typedClient.js';
-import { accountOfKey } from '../../../operator/src/connection/accountPage.js';
+import { accountOfKey } from '../../../operator/src/participant/accountPage.js';
 import { wholeOf } from '../../../operator/src/arguments.js';
 import { type NodeOptions, openClient } from '../../../operator/src/connection/client.js';
 import { printFound, printJson, printLine, printTable } from '../../../operator/src/print.js';

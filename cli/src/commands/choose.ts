@@ -5,7 +5,7 @@ import { ProtocolError } from '../../../core/src/errors.js';
 import { type AccountId, parseAccount } from '../../../core/src/ids.js';
 import { MAX_PARTNERS } from '../../../core/src/limits.js';
 import { energyIn, periodIn } from '../../../operator/src/arguments.js';
-import { marketOf, periodNow } from '../../../operator/src/connection/marketNow.js';
+import { marketOf, periodNow } from '../../../operator/src/participant/marketNow.js';
 import { roundOf } from '../trading/sealedOrder.js';
 import {
   openActor,

@@ -15,7 +15,7 @@ import {
   openAccount,
   type PageOptions,
   printMore,
-} from '../../../operator/src/connection/accountPage.js';
+} from '../../../operator/src/participant/accountPage.js';
 import { countIn, idOf, periodIn } from '../../../operator/src/arguments.js';
 import {
   ENERGY_DECIMALS,
@@ -28,8 +28,8 @@ import { checkProposal } from '../trading/contractCheck.js';
 import { confirmReceipt, type Found, registerParty } from '../trading/contractParty.js';
 import { registerDisputes } from '../trading/contractDisputes.js';
 import { registerWaiting } from '../trading/contractWaiting.js';
-import { configOf } from '../../../operator/src/connection/marketConfig.js';
-import { fetchMarketFor, marketThatIs } from '../../../operator/src/connection/marketNow.js';
+import { configOf } from '../../../operator/src/participant/marketConfig.js';
+import { fetchMarketFor, marketThatIs } from '../../../operator/src/participant/marketNow.js';
 import { printTerms, readTerms } from '../trading/listingFile.js';
 import { printJson, printLine, printTable } from '../../../operator/src/print.js';
 import { readBytes } from '../../../formats/src/files/read.js';

@@ -5,7 +5,7 @@ import { parseDecimal } from '../../../core/src/decimal.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { pointed } from '../../../operator/src/arguments.js';
 import { type Bills, compareBills, WAYS } from '../../../lab/src/data/bills.js';
-import { readData } from '../../../formats/src/portal/folder.js';
+import { readData } from '../../../formats/src/intervals/folder.js';
 import type { DataOptions } from '../../../formats/src/portal/options.js';
 import {
   type Understood,

@@ -5,7 +5,7 @@ import { join, resolve } from 'node:path';
 import type { Command } from 'commander';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { profilesOfDay, profilesSince } from '../../../lab/src/data/day.js';
-import { readData } from '../../../formats/src/portal/folder.js';
+import { readData } from '../../../formats/src/intervals/folder.js';
 import type { DataOptions } from '../../../formats/src/portal/options.js';
 import { understoodLines, understoodOf } from '../../../formats/src/portal/understood.js';
 import { measureCpuShare } from '../../../lab/src/demo/cpuShare.js';

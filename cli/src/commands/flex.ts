@@ -10,7 +10,7 @@ import {
   fetchMarketFor,
   marketThatIs,
   periodNow,
-} from '../../../operator/src/connection/marketNow.js';
+} from '../../../operator/src/participant/marketNow.js';
 import {
   openActor,
   submitAndPrint,

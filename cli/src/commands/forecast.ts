@@ -2,7 +2,7 @@
 // holds against its meter (market-neighbourhood 1.2).
 import type { Command } from 'commander';
 import { flowIn, periodIn } from '../../../operator/src/arguments.js';
-import { marketOf, periodNow } from '../../../operator/src/connection/marketNow.js';
+import { marketOf, periodNow } from '../../../operator/src/participant/marketNow.js';
 import {
   openActor,
   submitAndPrint,

@@ -5,7 +5,7 @@ import type { Command } from 'commander';
 import { takesMeters } from '../../../core/src/mechanismTraits.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { supports } from '../../../core/src/rules.js';
-import { beaconJsonIn, type BeaconJson } from '../../../operator/src/signing/beaconClaim.js';
+import { beaconJsonIn, type BeaconJson } from '../../../operator/src/keys/beaconClaim.js';
 import {
   addressWord,
   type GenesisJson,
@@ -18,7 +18,7 @@ import {
   type MarketOptions,
   createMarketJson,
 } from '../../../operator/src/genesis/genesisMarket.js';
-import { readKeyInfo } from '../../../operator/src/signing/keyInfo.js';
+import { readKeyInfo } from '../../../operator/src/keys/keyInfo.js';
 import type { JsonOption } from '../../../operator/src/print.js';
 import { writeSound } from '../../../operator/src/genesis/soundGenesis.js';
 import { withFile, withMarket } from '../options/genesis.js';

@@ -6,7 +6,7 @@ import { ProtocolError } from '../../../core/src/errors.js';
 import { MAX_FEEDER_LINES } from '../../../core/src/limits.js';
 import { flowIn, moneyIn, priceIn } from '../../../operator/src/arguments.js';
 import { type Published, publishedBy } from '../../../operator/src/grid/feeder.js';
-import { marketOf } from '../../../operator/src/connection/marketNow.js';
+import { marketOf } from '../../../operator/src/participant/marketNow.js';
 import { sends } from '../sends.js';
 import {
   openActor,
@@ -15,7 +15,7 @@ import {
 } from '../../../operator/src/signing/submit.js';
 import { proposeFeeder } from '../../../operator/src/grid/feederFile.js';
 import type { GridRunOptions } from '../../../operator/src/grid/run.js';
-import { attachTerminal } from '../../../operator/src/connection/service.js';
+import { attachTerminal } from '../../../operator/src/participant/service.js';
 import type { JsonOption } from '../../../operator/src/print.js';
 import { withNode } from '../options/node.js';
 import { withKey, withSubmit } from '../options/signing.js';

@@ -16,8 +16,8 @@ import {
 } from '../../../home/src/alerts/setUp.js';
 import { webAddress } from '../../../home/src/alerts/webhook.js';
 import { type HomeSettings, readSettings } from '../../../home/src/folder/settings.js';
-import { accountOfHome } from '../../../operator/src/signing/keyInfo.js';
-import { askSecret, firstLineOf } from '../../../operator/src/signing/keystore.js';
+import { accountOfHome } from '../../../operator/src/keys/keyInfo.js';
+import { askSecret, firstLineOf } from '../../../operator/src/keys/keystore.js';
 import { printJson, printLine, ReportedFailure } from '../../../operator/src/print.js';
 
 interface AlertOptions {

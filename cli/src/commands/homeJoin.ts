@@ -23,12 +23,12 @@ import { simulatedHome } from '../../../home/src/meters/simulated.js';
 import { meterNumberIn } from '../../../community/src/members/meterBinding.js';
 import { askForMeter } from '../meters/ask.js';
 import { energyIn, pointed } from '../../../operator/src/arguments.js';
-import { askLine } from '../../../operator/src/signing/askLine.js';
+import { askLine } from '../../../operator/src/keys/askLine.js';
 import {
   findHomePassword,
   type KeyOptions,
   passwordOf,
-} from '../../../operator/src/signing/keystore.js';
+} from '../../../operator/src/keys/keystore.js';
 import { printDiagnostic, printJson, printLine } from '../../../operator/src/print.js';
 import { readText } from '../../../formats/src/files/read.js';
 import { writeText } from '../../../formats/src/files/write.js';

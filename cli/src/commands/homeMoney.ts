@@ -25,9 +25,9 @@ import { parsePayee, transferCode } from '../../../bills/src/payment/transfer.js
 import { type Genesis, readGenesis } from '../../../state/src/genesis/genesis.js';
 import { moneyIn, moneyPointed } from '../../../operator/src/arguments.js';
 import { ENERGY_DECIMALS, type Scale } from '../../../operator/src/connection/client.js';
-import { accountOfHome } from '../../../operator/src/signing/keyInfo.js';
-import { findHomePassword, type KeyOptions } from '../../../operator/src/signing/keystore.js';
-import { marketOf, periodNow } from '../../../operator/src/connection/marketNow.js';
+import { accountOfHome } from '../../../operator/src/keys/keyInfo.js';
+import { findHomePassword, type KeyOptions } from '../../../operator/src/keys/keystore.js';
+import { marketOf, periodNow } from '../../../operator/src/participant/marketNow.js';
 import { printJson, printLine } from '../../../operator/src/print.js';
 import { isSealed, periodOf } from '../trading/sealedOrder.js';
 import { accountAt, type Actor, submitAndPrint } from '../../../operator/src/signing/submit.js';

@@ -19,7 +19,7 @@ import {
   getTimeZone,
 } from '../../../home/src/timeZone.js';
 import { type ErrorCode, ProtocolError } from '../../../core/src/errors.js';
-import { findHomePassword, type KeyOptions } from '../../../operator/src/signing/keystore.js';
+import { findHomePassword, type KeyOptions } from '../../../operator/src/keys/keystore.js';
 import { untilSignal } from '../../../operator/src/signals.js';
 import { printJson, printLine } from '../../../operator/src/print.js';
 import { isAtTerminal, linkTo, showPage } from '../../../operator/src/connection/showPage.js';

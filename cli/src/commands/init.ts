@@ -12,7 +12,7 @@ import { checkOptions, DEFAULT_RPC_PORT, NODE_EXPORTER_CLASH } from '../../../no
 import { writeKeyFile } from '../../../node/src/signer/keyfile.js';
 import { readGenesis } from '../../../state/src/genesis/genesis.js';
 import { readGenesisJson, writeGenesisJson } from '../../../operator/src/genesis/genesisFile.js';
-import type { KeyOptions } from '../../../operator/src/signing/keystore.js';
+import type { KeyOptions } from '../../../operator/src/keys/keystore.js';
 import { printJson, printLine } from '../../../operator/src/print.js';
 import { makeFolder, writeText } from '../../../formats/src/files/write.js';
 import { newPassword } from './keys.js';

@@ -8,13 +8,13 @@ import { ProtocolError } from '../../../core/src/errors.js';
 import { asHash } from '../../../core/src/hash.js';
 import { accountIdOf, printAccount, type PublicKey } from '../../../core/src/ids.js';
 import { writeKeyFile } from '../../../node/src/signer/keyfile.js';
-import { type KeyInfo, readKeyInfo } from '../../../operator/src/signing/keyInfo.js';
+import { type KeyInfo, readKeyInfo } from '../../../operator/src/keys/keyInfo.js';
 import {
   confirmed,
   type KeyOptions,
   passwordGiven,
   passwordOf,
-} from '../../../operator/src/signing/keystore.js';
+} from '../../../operator/src/keys/keystore.js';
 import { printJson, printLine } from '../../../operator/src/print.js';
 import { withPassword } from '../options/signing.js';
 
@@ -140,7 +140,7 @@ async function beaconIn(file: string, { plain }: KeyInfo, options: KeysOptions) 
     const password = plain ? undefined : passwordGiven(options);
     if (!plain && password === undefined) return undefined;
     // The curve takes a while to load.
-    const { beaconJsonIn } = await import('../../../operator/src/signing/beaconClaim.js');
+    const { beaconJsonIn } = await import('../../../operator/src/keys/beaconClaim.js');
     return beaconJsonIn(file, { allowPlain: true, ...(password !== undefined && { password }) });
   } catch (error) {
     if (plain || options.passwordFile !== undefined) throw error;

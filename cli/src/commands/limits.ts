@@ -12,7 +12,7 @@ import {
   type MarketView,
   marketOf,
   periodNow,
-} from '../../../operator/src/connection/marketNow.js';
+} from '../../../operator/src/participant/marketNow.js';
 import { printJson, printLine } from '../../../operator/src/print.js';
 import {
   type Actor,

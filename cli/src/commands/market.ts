@@ -9,7 +9,7 @@ import { compareDocument } from '../../../market/src/file/compare.js';
 import { parseJson } from '../../../core/src/jsonText.js';
 import { settleDocument } from '../../../market/src/file/settle.js';
 import { atLines, readOrders } from '../../../formats/src/table/orders.js';
-import { decodeText } from '../../../formats/src/table/text.js';
+import { decodeText } from '../../../formats/src/files/text.js';
 import { printDiagnostic, printJson } from '../../../operator/src/print.js';
 import { printClearing, printComparison, printSettlement } from '../printMarket.js';
 import { readBytes } from '../../../formats/src/files/read.js';

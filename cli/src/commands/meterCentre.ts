@@ -7,7 +7,7 @@ import { printAccount } from '../../../core/src/ids.js';
 import { energyIn, pointed } from '../../../operator/src/arguments.js';
 import { momentIn, timeOf } from '../../../operator/src/chainTime.js';
 import { ENERGY_DECIMALS } from '../../../operator/src/connection/client.js';
-import { accountNamed } from '../../../operator/src/signing/keyInfo.js';
+import { accountNamed } from '../../../operator/src/keys/keyInfo.js';
 import {
   bindMeter,
   type BindOptions,

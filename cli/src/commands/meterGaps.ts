@@ -1,6 +1,6 @@
 // `busbar meter gaps`: where the meter of a home was not read, and what that cost.
 import type { Command } from 'commander';
-import { openAccount, type PageOptions } from '../../../operator/src/connection/accountPage.js';
+import { openAccount, type PageOptions } from '../../../operator/src/participant/accountPage.js';
 import { momentIn, timeOf } from '../../../operator/src/chainTime.js';
 import { moneyOf } from '../../../operator/src/connection/client.js';
 import {

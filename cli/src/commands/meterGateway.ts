@@ -3,7 +3,7 @@
 import type { Command } from 'commander';
 import { timeText } from '../../../home/src/events.js';
 import type { NodeOptions } from '../../../operator/src/connection/client.js';
-import type { KeyOptions } from '../../../operator/src/signing/keystore.js';
+import type { KeyOptions } from '../../../operator/src/keys/keystore.js';
 import { untilSignal } from '../../../operator/src/signals.js';
 import { printLine } from '../../../operator/src/print.js';
 import { withNode } from '../options/node.js';

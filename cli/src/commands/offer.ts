@@ -4,10 +4,10 @@ import type { Command } from 'commander';
 import type { ChainMs } from '../../../core/src/amount.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { printMinimal } from '../../../core/src/decimal.js';
-import { printMore } from '../../../operator/src/connection/accountPage.js';
+import { printMore } from '../../../operator/src/participant/accountPage.js';
 import { energyIn, periodIn, priceIn, sideOf } from '../../../operator/src/arguments.js';
 import { ENERGY_DECIMALS } from '../../../operator/src/connection/client.js';
-import { marketOf } from '../../../operator/src/connection/marketNow.js';
+import { marketOf } from '../../../operator/src/participant/marketNow.js';
 import { type FilterOptions, openList, withFilter } from '../trading/offerList.js';
 import { printJson, printFound } from '../../../operator/src/print.js';
 import {

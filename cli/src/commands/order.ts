@@ -12,12 +12,16 @@ import {
   openAccount,
   type PageOptions,
   printMore,
-} from '../../../operator/src/connection/accountPage.js';
+} from '../../../operator/src/participant/accountPage.js';
 import { energyIn, idOf, periodIn, priceIn, sideOf } from '../../../operator/src/arguments.js';
 import { checkBid } from '../trading/bidCheck.js';
 import { registerAdjust } from '../trading/adjustOrder.js';
 import { ENERGY_DECIMALS } from '../../../operator/src/connection/client.js';
-import { marketOf, periodNow, periodWhenOpen } from '../../../operator/src/connection/marketNow.js';
+import {
+  marketOf,
+  periodNow,
+  periodWhenOpen,
+} from '../../../operator/src/participant/marketNow.js';
 import { printJson, printFound } from '../../../operator/src/print.js';
 import {
   bidOf,

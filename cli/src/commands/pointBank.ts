@@ -3,8 +3,8 @@
 import { type Command, Option } from 'commander';
 import { DECIMAL_MARKS } from '../../../formats/src/bank/amount.js';
 import { DATE_ORDERS } from '../../../formats/src/bank/date.js';
-import { redeemPayouts } from '../../../community/src/bank/payouts.js';
-import { issueTopups } from '../../../community/src/bank/topups.js';
+import { redeemPayouts } from '../billing/payouts.js';
+import { issueTopups } from '../billing/topups.js';
 import { withSubmit } from '../options/signing.js';
 import { wholeOption } from '../../../operator/src/arguments.js';
 

@@ -13,7 +13,7 @@ import {
   openClient,
   scaleOf,
 } from '../../../operator/src/connection/client.js';
-import { accountNamed } from '../../../operator/src/signing/keyInfo.js';
+import { accountNamed } from '../../../operator/src/keys/keyInfo.js';
 import { printJson, printLine, printTable } from '../../../operator/src/print.js';
 import { sends, type Typed } from '../sends.js';
 import { checkSpending } from '../trading/spending.js';

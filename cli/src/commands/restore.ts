@@ -6,7 +6,7 @@ import { loadOptions } from '../../../node/src/config.js';
 import { restoreBackup } from '../../../node/src/backup/restore.js';
 import { hasStore } from '../../../node/src/store/stopped.js';
 import { printDiagnostic, printJson, printLine } from '../../../operator/src/print.js';
-import { restoreRegister } from '../../../community/src/register/backup.js';
+import { restoreRegister } from '../../../community/src/backups/register.js';
 import { type Imported, importSnapshot } from '../../../operator/src/snapshot/snapshotFile.js';
 
 interface RestoreOptions {

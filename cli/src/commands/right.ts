@@ -3,7 +3,7 @@ import type { Command } from 'commander';
 import type { ChainMs, PeriodIndex } from '../../../core/src/amount.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { printMinimal } from '../../../core/src/decimal.js';
-import { printMore } from '../../../operator/src/connection/accountPage.js';
+import { printMore } from '../../../operator/src/participant/accountPage.js';
 import { energyIn, idOf, priceIn } from '../../../operator/src/arguments.js';
 import { ENERGY_DECIMALS } from '../../../operator/src/connection/client.js';
 import { type FilterOptions, openList, withFilter } from '../trading/offerList.js';

@@ -4,7 +4,7 @@ import { type Command, Option } from 'commander';
 import { ProtocolError } from '../../../core/src/errors.js';
 import type { NodeOptions as NodeFile } from '../../../node/src/config.js';
 import type { NodeOptions } from '../../../operator/src/connection/client.js';
-import type { KeyOptions } from '../../../operator/src/signing/keystore.js';
+import type { KeyOptions } from '../../../operator/src/keys/keystore.js';
 import { checkReplaceable } from '../../../formats/src/files/overwrite.js';
 import { printJson, printLine } from '../../../operator/src/print.js';
 import {

@@ -5,7 +5,7 @@ import { type Command, Option } from 'commander';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { findDefaultDir } from '../../../community/src/setup/defaultDir.js';
 import { holdYoungGeneration } from '../../../community/src/setup/garbage.js';
-import { type KeyOptions, passwordGiven } from '../../../operator/src/signing/keystore.js';
+import { type KeyOptions, passwordGiven } from '../../../operator/src/keys/keystore.js';
 import { withPassword } from '../options/signing.js';
 
 const EXAMPLES = `

@@ -18,7 +18,7 @@ import {
   type AccountAt,
   openAccount,
   type PageOptions,
-} from '../../../operator/src/connection/accountPage.js';
+} from '../../../operator/src/participant/accountPage.js';
 import { homeOf } from '../../../operator/src/connection/client.js';
 import { gapsOf, qualityText } from '../../../community/src/meterChecks/gaps.js';
 import { ownGenesisIfThere } from '../../../operator/src/connection/ownGenesis.js';

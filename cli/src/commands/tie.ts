@@ -1,6 +1,6 @@
 // `busbar tie propose|list|relay|square|close`: trade with another region.
 import { type Command, Option } from 'commander';
-import { attachTerminal } from '../../../operator/src/connection/service.js';
+import { attachTerminal } from '../../../operator/src/participant/service.js';
 import {
   closeTie,
   listTies,

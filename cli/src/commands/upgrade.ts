@@ -11,7 +11,7 @@ import type { RpcClient } from '../../../rpc/src/client/typedClient.js';
 import { upgradeText } from '../../../node/src/upgrades/file.js';
 import { wholeNumber } from '../../../operator/src/arguments.js';
 import { type NodeOptions, openClient } from '../../../operator/src/connection/client.js';
-import { type KeyOptions, openSigner } from '../../../operator/src/signing/keystore.js';
+import { type KeyOptions, openSigner } from '../../../operator/src/keys/keystore.js';
 import { type JsonOption, printJson, printLine } from '../../../operator/src/print.js';
 import { proposeLayout } from '../../../operator/src/governance/layout.js';
 import { openNode, propose as proposeTo } from '../../../operator/src/governance/proposal.js';

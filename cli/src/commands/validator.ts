@@ -8,8 +8,8 @@ import { accountIdOf, type AccountId, parseAccount, printAccount } from '../../.
 import { type NodeOptions, openClient } from '../../../operator/src/connection/client.js';
 import { consentIn, consentText, openHousehold } from '../../../operator/src/governance/credit.js';
 import { proposeElection, showElection } from '../governance/election.js';
-import { accountNamed } from '../../../operator/src/signing/keyInfo.js';
-import { type KeyOptions, openSigner } from '../../../operator/src/signing/keystore.js';
+import { accountNamed } from '../../../operator/src/keys/keyInfo.js';
+import { type KeyOptions, openSigner } from '../../../operator/src/keys/keystore.js';
 import { ownNode } from '../../../operator/src/connection/ownNode.js';
 import { printJson, printLine, printTable } from '../../../operator/src/print.js';
 import { openNode, propose } from '../../../operator/src/governance/proposal.js';

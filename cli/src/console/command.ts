@@ -4,10 +4,14 @@ import { ProtocolError } from '../../../core/src/errors.js';
 import { loadOptions } from '../../../node/src/config.js';
 import type { NodeOptions } from '../../../operator/src/connection/client.js';
 import { showPage } from '../../../operator/src/connection/showPage.js';
-import { findCentreConfig, formatLocalUrl, openOffice } from '../../../community/src/office.js';
+import {
+  findCentreConfig,
+  formatLocalUrl,
+  openOffice,
+} from '../../../community/src/office/open.js';
 import { type JsonOption, printJson, printLine } from '../../../operator/src/print.js';
 import { findDefaultDir } from '../../../community/src/setup/defaultDir.js';
-import { createSignUpLink } from '../../../community/src/console/operators.js';
+import { createSignUpLink } from '../../../community/src/access/operators.js';
 
 type Options = NodeOptions & JsonOption & { readonly open: boolean };
 

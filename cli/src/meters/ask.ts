@@ -5,7 +5,7 @@ import { ProtocolError } from '../../../core/src/errors.js';
 import { readMeterKeys } from '../../../home/src/meters/keyFile.js';
 import { type MeterSettings, meterForm } from '../../../home/src/meters/settings.js';
 import { printDiagnostic } from '../../../operator/src/print.js';
-import { askLine } from '../../../operator/src/signing/askLine.js';
+import { askLine } from '../../../operator/src/keys/askLine.js';
 import { issueText } from '../../../operator/src/meters/words.js';
 
 const CHOICES = [

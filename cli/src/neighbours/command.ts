@@ -9,11 +9,7 @@ import { waitUntilUp, wantsService } from '../setup/command.js';
 import { findDefaultDir, quoteForShell } from '../../../community/src/setup/defaultDir.js';
 import { ANY_PORTS, findFreePorts, USUAL_PORTS } from '../../../community/src/setup/ports.js';
 import { describeService } from '../../../community/src/setup/service.js';
-import {
-  joinCommunity,
-  readInvitation,
-  readJoined,
-} from '../../../community/src/neighbours/join.js';
+import { joinCommunity, readInvitation, readJoined } from '../../../community/src/setup/join.js';
 
 const NOTES = [
   'It checks every block itself and only dials out, so your router needs no change.',

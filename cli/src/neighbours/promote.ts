@@ -9,9 +9,9 @@ import { backUpCommunity } from '../../../community/src/backups/backUp.js';
 import { hasKind } from '../../../operator/src/connection/rulesOfChain.js';
 import type { Office } from '../../../community/src/console/route.js';
 import { propose } from '../../../operator/src/governance/proposal.js';
-import { openOffice } from '../../../community/src/office.js';
+import { openOffice } from '../../../community/src/office/open.js';
 import { printDiagnostic } from '../../../operator/src/print.js';
-import { confirmed } from '../../../operator/src/signing/keystore.js';
+import { confirmed } from '../../../operator/src/keys/keystore.js';
 import { pause, submitAndPrint, type SubmitOptions } from '../../../operator/src/signing/submit.js';
 import { listMachines, type Machine } from '../../../community/src/neighbours/machines.js';
 

@@ -15,7 +15,7 @@ import {
   type ImportReport,
   importData,
 } from '../../../community/src/register/importData.js';
-import { useRegister } from '../../../community/src/register/register.js';
+import { useRegister } from '../../../community/src/office/openRegister.js';
 import { readSettings } from '../../../community/src/register/settings.js';
 import { FolderWatcher } from '../../../community/src/register/watchFolder.js';
 

@@ -19,13 +19,13 @@ import {
   eraseMember,
   listBackups,
   listObstacles,
-} from '../../../community/src/register/erase.js';
+} from '../../../community/src/office/erase.js';
 import {
   computeErasureMark,
   findErasures,
   locateBackupErasures,
 } from '../../../community/src/register/erasureList.js';
-import { describeMember, exportMember } from '../../../community/src/register/exportMember.js';
+import { describeMember, exportMember } from '../../../community/src/office/exportMember.js';
 import {
   checkRegister,
   type MemberImport,
@@ -41,7 +41,7 @@ import {
   type Member,
   normaliseName,
 } from '../../../community/src/register/members.js';
-import { useRegister } from '../../../community/src/register/register.js';
+import { useRegister } from '../../../community/src/office/openRegister.js';
 import {
   type Retention,
   readRetention,

@@ -4,7 +4,7 @@ import {
   openAccount,
   type PageOptions,
   printMore,
-} from '../../../operator/src/connection/accountPage.js';
+} from '../../../operator/src/participant/accountPage.js';
 import { ENERGY_DECIMALS } from '../../../operator/src/connection/client.js';
 import { printFound, printJson } from '../../../operator/src/print.js';
 

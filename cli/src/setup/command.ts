@@ -8,12 +8,12 @@ import { ProtocolError } from '../../../core/src/errors.js';
 import { loadOptions } from '../../../node/src/config.js';
 import { backUpIfDue, listBackups } from '../../../community/src/backups/backUp.js';
 import { showPage } from '../../../operator/src/connection/showPage.js';
-import { createSignUpLink, listOperators } from '../../../community/src/console/operators.js';
+import { createSignUpLink, listOperators } from '../../../community/src/access/operators.js';
 import { shipped } from '../../../operator/src/installation.js';
-import { formatLocalUrl, openOffice } from '../../../community/src/office.js';
+import { formatLocalUrl, openOffice } from '../../../community/src/office/open.js';
 import { printDiagnostic, printJson } from '../../../operator/src/print.js';
 import { readCommunity } from '../../../community/src/register/community.js';
-import { passwordGiven } from '../../../operator/src/signing/keystore.js';
+import { passwordGiven } from '../../../operator/src/keys/keystore.js';
 import { parseHost, parseUrl } from '../../../community/src/setup/answers.js';
 import {
   checkUnused,
@@ -25,7 +25,7 @@ import { findDefaultDir, formatSetUp } from '../../../community/src/setup/defaul
 import { editNodeFile, renewHomesAddress } from '../../../community/src/setup/nodeFile.js';
 import { ANY_PORTS, findFreePorts, USUAL_PORTS } from '../../../community/src/setup/ports.js';
 import { askAnswers, askYesOrNo, canAsk, type GivenAnswers } from './questions.js';
-import { checkReach, ping } from '../../../community/src/setup/reach.js';
+import { checkReach, ping } from '../../../community/src/office/reach.js';
 import { printReport, type SetUpReport } from './report.js';
 import {
   finishRestore,

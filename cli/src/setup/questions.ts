@@ -2,7 +2,7 @@
 import { ProtocolError } from '../../../core/src/errors.js';
 import { hasTrait } from '../../../core/src/mechanismTraits.js';
 import { printDiagnostic } from '../../../operator/src/print.js';
-import { askLine } from '../../../operator/src/signing/askLine.js';
+import { askLine } from '../../../operator/src/keys/askLine.js';
 import * as answers from '../../../community/src/setup/answers.js';
 import type { NewCommunity } from '../../../community/src/setup/create.js';
 

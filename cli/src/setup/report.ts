@@ -3,7 +3,7 @@ import { hostname, userInfo } from 'node:os';
 import { shipped } from '../../../operator/src/installation.js';
 import { printLine } from '../../../operator/src/print.js';
 import { formatSetUp } from '../../../community/src/setup/defaultDir.js';
-import type { Reach } from '../../../community/src/setup/reach.js';
+import type { Reach } from '../../../community/src/office/reach.js';
 import type { Service } from '../../../community/src/setup/service.js';
 
 export interface SetUpReport {

@@ -9,10 +9,10 @@ import { type NodeOptions, openClient } from '../../../operator/src/connection/c
 import { DEFECT_TEXTS, listDefects } from '../../../community/src/invoicePdf/defects.js';
 import { listDocuments } from '../../../community/src/invoices/documents.js';
 import { listHeldRuns } from '../../../community/src/invoices/runTable.js';
-import { backUpHeldRuns } from '../../../community/src/invoices/runs.js';
-import { writeRunFiles } from '../../../community/src/invoices/write.js';
+import { backUpHeldRuns } from '../../../community/src/billing/runs.js';
+import { writeRunFiles } from '../../../community/src/billing/write.js';
 import { findRegisterDir } from '../../../community/src/members/meterBook.js';
-import { findCentreConfig } from '../../../community/src/office.js';
+import { findCentreConfig } from '../../../community/src/office/open.js';
 import {
   type JsonOption,
   printDiagnostic,
@@ -22,7 +22,7 @@ import {
 } from '../../../operator/src/print.js';
 import type { Register } from '../../../community/src/register/database.js';
 import { selectMember } from '../../../community/src/register/editMember.js';
-import { type OpenOptions, useRegister } from '../../../community/src/register/register.js';
+import { type OpenOptions, useRegister } from '../../../community/src/office/openRegister.js';
 import { readSettings, type Settings } from '../../../community/src/register/settings.js';
 import { openCentre, type SubmitOptions } from '../../../operator/src/signing/submit.js';
 import { auditBooks } from '../../../community/src/sharing/audit.js';

@@ -17,7 +17,7 @@ import {
   scaleOf,
 } from '../../../operator/src/connection/client.js';
 import { needKind } from '../../../operator/src/connection/rulesOfChain.js';
-import { Faults, OUTAGES, type ServiceOptions } from '../../../operator/src/connection/service.js';
+import { Faults, OUTAGES, type ServiceOptions } from '../../../operator/src/participant/service.js';
 import { SHOWN_DIGITS } from '../../../operator/src/governance/changeList.js';
 import {
   openNode,
@@ -32,7 +32,7 @@ import {
   printJson,
   printLine,
 } from '../../../operator/src/print.js';
-import { openSigner } from '../../../operator/src/signing/keystore.js';
+import { openSigner } from '../../../operator/src/keys/keystore.js';
 import {
   type Actor,
   type NewTx,

@@ -10,8 +10,8 @@ import type { ResultOf } from '../../../rpc/src/client/typedClient.js';
 import { refuseOwnSide, refuseTime } from '../../../home/src/agent/listing.js';
 import { checkAmounts, refuseParty } from '../../../state/src/markets/bilateral/terms.js';
 import { limitsIn } from './bidCheck.js';
-import { configOf } from '../../../operator/src/connection/marketConfig.js';
-import { fetchMarketFor } from '../../../operator/src/connection/marketNow.js';
+import { configOf } from '../../../operator/src/participant/marketConfig.js';
+import { fetchMarketFor } from '../../../operator/src/participant/marketNow.js';
 import { accountAt, chainNow, type Actor } from '../../../operator/src/signing/submit.js';
 
 /** The token of a home is not told the connection and the money of others. */

@@ -8,10 +8,10 @@ import {
   type AccountAt,
   openAccount,
   type PageOptions,
-} from '../../../operator/src/connection/accountPage.js';
+} from '../../../operator/src/participant/accountPage.js';
 import { periodIn } from '../../../operator/src/arguments.js';
 import { ENERGY_DECIMALS } from '../../../operator/src/connection/client.js';
-import type { MarketView } from '../../../operator/src/connection/marketNow.js';
+import type { MarketView } from '../../../operator/src/participant/marketNow.js';
 import { type PeriodView, timeOf } from '../../../operator/src/signing/phaseText.js';
 import { printJson, printLine, printTable } from '../../../operator/src/print.js';
 import { withNode } from '../options/node.js';

@@ -9,12 +9,12 @@ import { giveTo, ownerOf } from '../../../node/src/process/owner.js';
 import type { Office } from '../console/route.js';
 import { makeFolder } from '../../../formats/src/files/write.js';
 import { findInvitationMs } from '../neighbours/invitations.js';
-import { backUpRegister } from '../register/backup.js';
+import { backUpRegister } from './register.js';
 import { locateRegister, type Register } from '../register/database.js';
 import { locateBackupErasures } from '../register/erasureList.js';
 import { findSettings } from '../register/settings.js';
-import { readKeyInfo } from '../../../operator/src/signing/keyInfo.js';
-import { findKeptPassword } from '../../../operator/src/signing/keystore.js';
+import { readKeyInfo } from '../../../operator/src/keys/keyInfo.js';
+import { findKeptPassword } from '../../../operator/src/keys/keystore.js';
 import { selectSurplus } from './rotation.js';
 
 type BackupOffice = Pick<Office, 'config' | 'register' | 'onProgress'>;

@@ -7,7 +7,7 @@ import type { Register } from '../register/database.js';
 import { listMembers, type Member } from '../register/members.js';
 import { haveSameSign } from '../../../formats/src/bank/cents.js';
 import { findEntry } from './entries.js';
-import { findHindrance, type Hindrance } from './hindrance.js';
+import { findHindrance, type Hindrance } from '../invoices/hindrance.js';
 import { isPending, listOrders, type Order } from './orders.js';
 import { findPayee } from './payees.js';
 import { IS_UNPAID_PAYOUT } from './tables.js';

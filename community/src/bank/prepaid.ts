@@ -17,7 +17,7 @@ import { type Entry, listEntries } from './entries.js';
 import { identifyPayments, SEARCH_MARGIN_MS } from './identity.js';
 import type { ImportOptions } from './importStatement.js';
 import { formatPayoutReference } from '../../../formats/src/bank/payoutReference.js';
-import { findRequests } from './payouts.js';
+import { findRequests } from '../../../cli/src/billing/payouts.js';
 import {
   createClock,
   formatKey,

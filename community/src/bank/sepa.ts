@@ -17,7 +17,7 @@ import { listOpenItems, type OpenItem } from './openItems.js';
 import { listOrders } from './orders.js';
 import { type AccountHolder, type BatchKind, toSepaName, toSepaText } from './pain.js';
 import { findPayee, isCentreId, type Payee } from './payees.js';
-import { areFilesHeld } from './restoreHold.js';
+import { areFilesHeld } from '../register/restoreHold.js';
 
 export interface FileOptions {
   /** Only the documents of this run; otherwise everything that is open. */

@@ -4,7 +4,7 @@ import type { Register } from '../register/database.js';
 import { absCents, sumCents } from '../../../formats/src/bank/cents.js';
 import { listOpenItems, type OpenItem } from './openItems.js';
 import { isCentreId } from './payees.js';
-import { areFilesHeld } from './restoreHold.js';
+import { areFilesHeld } from '../register/restoreHold.js';
 
 export interface Tally {
   readonly count: number;

@@ -8,7 +8,7 @@ import { listJoinRequests } from '../members/invitations.js';
 import { listSilentMeters } from '../meterChecks/silent.js';
 import { listMachines } from '../neighbours/machines.js';
 import { readCommunity } from '../register/community.js';
-import { summariseData } from '../register/completeness.js';
+import { summariseData } from '../sharing/completeness.js';
 import { listMembers } from '../register/members.js';
 import { findSettings } from '../register/settings.js';
 import type { Office } from './route.js';

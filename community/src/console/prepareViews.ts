@@ -1,7 +1,7 @@
 // Computes after an import what the next views need, so that their first visitor does not wait.
 import { findLocalDay } from '../../../bills/src/sharing/calendar.js';
-import { prepareOpenShares } from '../memberPage/openShares.js';
-import { summariseData } from '../register/completeness.js';
+import { prepareOpenShares } from '../memberData/openShares.js';
+import { summariseData } from '../sharing/completeness.js';
 import type { Register } from '../register/database.js';
 import { findSettings } from '../register/settings.js';
 import { listValueDays } from '../register/values.js';

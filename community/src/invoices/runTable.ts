@@ -1,7 +1,7 @@
 // Billing runs of any market, and the series of their numbers (docs/operators/invoices.md).
 import { randomInt } from 'node:crypto';
 import { ProtocolError } from '../../../core/src/errors.js';
-import { holdFiles } from '../bank/restoreHold.js';
+import { holdFiles } from '../register/restoreHold.js';
 import type { Register } from '../register/database.js';
 
 /**

@@ -1,12 +1,12 @@
 // Mails issued documents, each at most once unless the operator asks again. An attempt is on disk
 // before its mail leaves, so after a crash it shows as uncertain (docs/operators/invoices.md).
 import { ProtocolError } from '../../../core/src/errors.js';
-import { formatLink, issueLink } from '../console/links.js';
+import { formatLink, issueLink } from '../access/links.js';
 import type { Office } from '../console/route.js';
 import { listDocuments, type StoredDocument } from '../invoices/documents.js';
 import { listDocumentRows, type MailState } from '../invoices/overview.js';
-import { openPrinter, type Printer, selectReleasedRun } from '../invoices/printable.js';
-import { printDocument, selectDocument } from '../invoices/write.js';
+import { openPrinter, type Printer, selectReleasedRun } from '../billing/printable.js';
+import { printDocument, selectDocument } from '../billing/write.js';
 import { readCommunity } from '../register/community.js';
 import type { Register } from '../register/database.js';
 import { findMember } from '../register/members.js';

@@ -4,7 +4,7 @@ import { MINUTE_MS } from '../../../core/src/time.js';
 import type { MemberContext } from '../console/route.js';
 import { computeState, listDocuments, type StoredDocument } from '../invoices/documents.js';
 import type { BillingDocument, Printable } from '../../../bills/src/document/model.js';
-import { openPrinter } from '../invoices/printable.js';
+import { openPrinter } from '../billing/printable.js';
 import { readCommunity } from '../register/community.js';
 import { Cache } from '../register/cache.js';
 

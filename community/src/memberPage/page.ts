@@ -9,17 +9,21 @@ import { listPoints } from '../register/points.js';
 import { findSettings } from '../register/settings.js';
 import { openBooks } from '../sharing/books.js';
 import { listOwnInvoices } from './invoices.js';
-import type { Coverage, PriceList, SpanEnergy } from './model.js';
+import type { Coverage, PriceList, SpanEnergy } from '../memberData/model.js';
 import {
   type Balance,
   type ChainFacts,
   findAheadMs,
   readPrepaidAccount,
   readPrepaidEnergy,
-} from './prepaid.js';
-import { listPrepaidPrices, listSharingPrices } from './prices.js';
-import { readSharingCoverage, readSharingEnergy } from './sharingEnergy.js';
-import { fetchPrepaidSpareHours, findSharingSpareHours, type SpareHours } from './spareHours.js';
+} from '../memberData/prepaid.js';
+import { listPrepaidPrices, listSharingPrices } from '../memberData/prices.js';
+import { readSharingCoverage, readSharingEnergy } from '../memberData/sharingEnergy.js';
+import {
+  fetchPrepaidSpareHours,
+  findSharingSpareHours,
+  type SpareHours,
+} from '../memberData/spareHours.js';
 
 const isSharingChain = ({ markets }: ChainFacts): boolean =>
   markets.some(({ mechanism }) => hasTrait(mechanism, 'publishesBooks'));

@@ -8,12 +8,12 @@ import { CommunitySignal } from '../../../home/src/signal/community.js';
 import { type EvccRate, type EvccTariff, listEvccRates } from '../../../home/src/signal/evcc.js';
 import type { PrepaidTerms } from '../../../home/src/signal/tariffs.js';
 import { readTerms } from '../prepaid/terms.js';
-import { configOf } from '../../../operator/src/connection/marketConfig.js';
+import { configOf } from '../../../operator/src/participant/marketConfig.js';
 import type { Office } from '../console/route.js';
 import type { Member } from '../register/members.js';
 import { findSettings, type Settings } from '../register/settings.js';
 import { findSupplier } from '../sharing/invoices.js';
-import { findAheadMs } from './prepaid.js';
+import { findAheadMs } from '../memberData/prepaid.js';
 
 type Community = Pick<Office, 'register' | 'client'>;
 

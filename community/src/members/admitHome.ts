@@ -16,7 +16,7 @@ import { joinBytes, joinDigits, type JoinStatement } from '../../../core/src/joi
 import { isSameNumber } from '../../../core/src/meterNumber.js';
 import type { ResultOf, RpcClient } from '../../../rpc/src/client/typedClient.js';
 import { moneyIn } from '../../../operator/src/arguments.js';
-import { confirmed } from '../../../operator/src/signing/keystore.js';
+import { confirmed } from '../../../operator/src/keys/keystore.js';
 import { type FactOptions, type Facts, factsIn, makeIn, makeOf } from './meterBinding.js';
 import {
   checkHashing,

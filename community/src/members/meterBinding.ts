@@ -16,7 +16,7 @@ import type { BodyOf } from '../../../core/src/tx.js';
 import { MAX_REGISTER_WH } from '../../../state/src/meters/registers.js';
 import { energyIn, pointed, wholeNumber } from '../../../operator/src/arguments.js';
 import { ENERGY_DECIMALS } from '../../../operator/src/connection/client.js';
-import { accountNamed, givenKey, type GivenKey } from '../../../operator/src/signing/keyInfo.js';
+import { accountNamed, givenKey, type GivenKey } from '../../../operator/src/keys/keyInfo.js';
 import { hasKind, needKind } from '../../../operator/src/connection/rulesOfChain.js';
 import {
   type Actor,

@@ -20,7 +20,7 @@ import {
   updateMember,
 } from '../register/members.js';
 import { listPoints } from '../register/points.js';
-import { hasRegister, openRegister } from '../register/register.js';
+import { hasRegister, openRegister } from '../office/openRegister.js';
 
 export interface MeterBook {
   /** The member's name; empty where the register has none. */

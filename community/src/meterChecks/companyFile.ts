@@ -20,7 +20,7 @@ import {
   isEmpty,
   SEPARATORS,
 } from '../../../formats/src/table/table.js';
-import { decodeText } from '../../../formats/src/table/text.js';
+import { decodeText } from '../../../formats/src/files/text.js';
 import { METER_COLUMNS } from '../members/memberFile.js';
 import { isSum } from '../../../formats/src/table/sheet.js';
 import { findField } from '../register/memberFields.js';

@@ -2,7 +2,7 @@
 import type { ResultOf } from '../../../rpc/src/client/typedClient.js';
 import type { Caller } from '../../../bills/src/statement/build.js';
 import { printMinimal } from '../../../core/src/decimal.js';
-import type { AccountAt } from '../../../operator/src/connection/accountPage.js';
+import type { AccountAt } from '../../../operator/src/participant/accountPage.js';
 import { timeOf } from '../../../operator/src/chainTime.js';
 import { ENERGY_DECIMALS } from '../../../operator/src/connection/client.js';
 

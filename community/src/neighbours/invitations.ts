@@ -15,7 +15,7 @@ import { MachineInvitations } from '../../../node/src/machines/invitations.js';
 import { accountsOf } from '../../../operator/src/connection/allPages.js';
 import type { Office } from '../console/route.js';
 import type { Register } from '../register/database.js';
-import { readKeyInfo } from '../../../operator/src/signing/keyInfo.js';
+import { readKeyInfo } from '../../../operator/src/keys/keyInfo.js';
 import { bytesOf } from '../../../operator/src/signing/submit.js';
 
 export const INVITATION_LIFE_MS = 7 * DAY_MS;

@@ -24,7 +24,7 @@ import {
   findSetupPriceDecimals,
 } from '../../../operator/src/genesis/setupMarket.js';
 import { readCommunity, writeCommunity } from '../register/community.js';
-import { useRegister } from '../register/register.js';
+import { useRegister } from '../office/openRegister.js';
 import { findSettings } from '../register/settings.js';
 import { publishTariff } from '../sharing/publishPrices.js';
 import { setUpSharing } from '../sharing/setUp.js';

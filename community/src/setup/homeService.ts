@@ -7,7 +7,7 @@ import { ProtocolError } from '../../../core/src/errors.js';
 import { readKeys } from '../../../home/src/folder/keys.js';
 import { homePaths } from '../../../home/src/folder/paths.js';
 import { readSettings } from '../../../home/src/folder/settings.js';
-import { firstLineOf } from '../../../operator/src/signing/keystore.js';
+import { firstLineOf } from '../../../operator/src/keys/keystore.js';
 import { createService, describeMachine, type Job, type Service } from './service.js';
 
 export interface HomeServiceOptions {

@@ -21,14 +21,14 @@ import { World } from '../../../state/src/world.js';
 import { openClient } from '../../../operator/src/connection/client.js';
 import { writeText } from '../../../formats/src/files/write.js';
 import { PROGRAM } from '../../../operator/src/installation.js';
-import { formatLocalUrl, formatPublicUrl } from '../office.js';
+import { formatLocalUrl, formatPublicUrl } from '../office/open.js';
 import { printDiagnostic } from '../../../operator/src/print.js';
-import { restoreRegister } from '../register/backup.js';
-import { readKeyInfo } from '../../../operator/src/signing/keyInfo.js';
+import { restoreRegister } from '../backups/register.js';
+import { readKeyInfo } from '../../../operator/src/keys/keyInfo.js';
 import { formatSetUp } from './defaultDir.js';
 import { editNodeFile, renewHomesAddress } from './nodeFile.js';
 import { findFreePorts } from './ports.js';
-import { ping } from './reach.js';
+import { ping } from '../office/reach.js';
 
 /** Marks a restored folder whose node has not yet been told from which height it may sign. */
 const RESTORED = 'restore.part';

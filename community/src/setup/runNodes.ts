@@ -4,14 +4,14 @@ import { keyFileOf, loadOptions, type Overrides } from '../../../node/src/config
 import { type ProcessOptions, runProcess } from '../../../node/src/process/process.js';
 import { createConsoleStarter } from '../console/server/thread.js';
 import { programVersion } from '../../../operator/src/installation.js';
-import { findKeptPassword } from '../../../operator/src/signing/keystore.js';
+import { findKeptPassword } from '../../../operator/src/keys/keystore.js';
 import { limitGarbage } from './garbage.js';
 
 /** Most nodes never get a live reading, and so never load the register's code. */
 function loadLiveSink(config: string): (batch: LiveBatch) => Promise<bigint> {
   let sink: Promise<(batch: LiveBatch) => bigint> | undefined;
   return async (batch) => {
-    sink ??= import('../register/liveSink.js').then((module) => module.createLiveSink(config));
+    sink ??= import('../office/liveSink.js').then((module) => module.createLiveSink(config));
     return (await sink)(batch);
   };
 }

@@ -6,7 +6,7 @@ import type { RpcClient } from '../../../rpc/src/client/typedClient.js';
 import type { InvoiceData } from '../../../bills/src/sharing/bill.js';
 import { createLocalDay, findLocalDay } from '../../../bills/src/sharing/calendar.js';
 import type { Parameters } from '../../../operator/src/connection/client.js';
-import { marketOf } from '../../../operator/src/connection/marketNow.js';
+import { marketOf } from '../../../operator/src/participant/marketNow.js';
 import { readCommunity, writeCommunity } from '../register/community.js';
 import type { Register } from '../register/database.js';
 import { MAX_FIELD_CHARS } from '../register/limits.js';

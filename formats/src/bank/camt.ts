@@ -3,7 +3,7 @@
 import { ProtocolError } from '../../../core/src/errors.js';
 import { MAX_BANK_STATEMENT_BYTES } from '../../../core/src/limits.js';
 import { DAY_MS } from '../../../core/src/time.js';
-import { decodeText } from '../table/text.js';
+import { decodeText } from '../files/text.js';
 import { findElement, findText, listChildren, parseXml, type XmlElement } from '../table/xml.js';
 import { isZip, listZipEntries } from '../table/zip.js';
 import { haveSameSign, sumCents } from './cents.js';

@@ -3,7 +3,7 @@
 import { ProtocolError } from '../../../core/src/errors.js';
 import { MAX_BANK_STATEMENT_BYTES } from '../../../core/src/limits.js';
 import { eachRow, firstRows, isEmpty, type Row, SEPARATORS } from '../table/table.js';
-import { decodeText } from '../table/text.js';
+import { decodeText } from '../files/text.js';
 import { readBytes } from '../files/read.js';
 import { findCurrencyInName } from './currency.js';
 import { AMOUNT_COLUMNS, DATE_COLUMNS, normalise } from './vocabulary.js';

@@ -2,7 +2,7 @@
 import { parse, TomlError } from 'smol-toml';
 import type { z } from 'zod';
 import { ProtocolError } from '../../../core/src/errors.js';
-import { decodeText } from '../table/text.js';
+import { decodeText } from './text.js';
 import { readBytes } from './read.js';
 
 /** Throws NOT_FOUND, TOO_LARGE, FILE_FORMAT with the place. */

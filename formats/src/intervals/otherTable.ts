@@ -2,7 +2,7 @@
 import { ProtocolError } from '../../../core/src/errors.js';
 import { MAX_SHEET_CHARS } from '../../../core/src/limits.js';
 import type { DataOptions } from '../portal/options.js';
-import { readTableSeries, type TableSeries } from '../portal/readTable.js';
+import { readTableSeries, type TableSeries } from './readTable.js';
 import { quote } from './fields.js';
 import type { IntervalFile } from './series.js';
 import { openWorkbook, type Sheet } from '../table/xlsx.js';

@@ -1,7 +1,7 @@
 // Recognises the format of one file by its content, and hands it to that format's reader.
 import { ProtocolError } from '../../../core/src/errors.js';
 import type { DataOptions } from '../portal/options.js';
-import { decodeText } from '../table/text.js';
+import { decodeText } from '../files/text.js';
 import { Collector, type FileContent } from './collector.js';
 import { isDatadis, readDatadis } from './datadis.js';
 import { isEdaReport, readEdaReport } from './edaReport.js';

@@ -1,7 +1,7 @@
 // A CSV file or a sheet, as the readers of tables with a fixed layout see it.
 import { isUtf8 } from 'node:buffer';
 import { eachRow, firstRows, isEmpty, type Row, SEPARATORS } from '../table/table.js';
-import { decodeText } from '../table/text.js';
+import { decodeText } from '../files/text.js';
 import type { Sheet } from '../table/xlsx.js';
 
 export interface Table {

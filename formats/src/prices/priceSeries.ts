@@ -9,7 +9,7 @@ import { HOUR_MS, MINUTE_MS } from '../../../core/src/time.js';
 import type { IndexPart } from '../../../market/src/sharing/prices.js';
 import { type Calendar, momentsOf, zoneOf } from '../table/calendar.js';
 import { readStamp } from '../table/stamp.js';
-import { decodeText } from '../table/text.js';
+import { decodeText } from '../files/text.js';
 import { readBytes } from '../files/read.js';
 import { findText, listChildren, parseXml, type XmlElement } from '../table/xml.js';
 import { readCsvRows } from '../table/csvRows.js';

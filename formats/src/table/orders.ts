@@ -7,7 +7,7 @@ import { ORDER_FIELDS } from '../../../market/src/file/clearOrders.js';
 import { ordersOfTable } from '../../../market/src/file/csv.js';
 import { readBytes } from '../files/read.js';
 import { type CsvText, eachRow, firstRows, isEmpty, type Row, SEPARATORS } from './table.js';
-import { decodeText } from './text.js';
+import { decodeText } from '../files/text.js';
 
 export interface OrderRows {
   readonly orders: readonly Record<string, unknown>[];

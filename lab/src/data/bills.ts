@@ -8,7 +8,7 @@ import { shareDay, shareMetered, type Tariffs } from '../demo/sharing.js';
 import type { Profiles } from '../demo/profiles.js';
 import { dayStart, localDayOf } from '../../../formats/src/table/calendar.js';
 import { profilesOfDay } from './day.js';
-import type { Data } from '../../../formats/src/portal/folder.js';
+import type { Data } from '../../../formats/src/intervals/folder.js';
 import { spanOf } from '../../../formats/src/portal/gaps.js';
 import type { Fill } from '../../../formats/src/portal/options.js';
 

@@ -11,7 +11,7 @@ import {
   resample,
 } from '../demo/profiles.js';
 import { dayStart, localDayOf } from '../../../formats/src/table/calendar.js';
-import type { Data } from '../../../formats/src/portal/folder.js';
+import type { Data } from '../../../formats/src/intervals/folder.js';
 import { filled, gapsOf, type Span, spanOf } from '../../../formats/src/portal/gaps.js';
 import type { Fill } from '../../../formats/src/portal/options.js';
 import type { HomeSeries } from '../../../formats/src/portal/series.js';

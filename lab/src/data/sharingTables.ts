@@ -3,7 +3,7 @@ import { PPM } from '../../../core/src/amount.js';
 import { parseDecimal } from '../../../core/src/decimal.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { MAX_TARIFF_FILE_BYTES } from '../../../core/src/limits.js';
-import { decodeText } from '../../../formats/src/table/text.js';
+import { decodeText } from '../../../formats/src/files/text.js';
 import { readBytes } from '../../../formats/src/files/read.js';
 import { readCsvRows } from '../../../formats/src/table/csvRows.js';
 

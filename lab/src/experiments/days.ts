@@ -2,7 +2,7 @@
 import { ProtocolError } from '../../../core/src/errors.js';
 import { MAX_EXPERIMENT_HOME_DAYS } from '../../../core/src/limits.js';
 import { profilesOfDay, profilesSince } from '../data/day.js';
-import { type Data, readData } from '../../../formats/src/portal/folder.js';
+import { type Data, readData } from '../../../formats/src/intervals/folder.js';
 import { understoodLines, understoodOf } from '../../../formats/src/portal/understood.js';
 import { GENERATED_DAYS_BEFORE, generateProfiles, PERIODS_PER_DAY } from '../demo/generate.js';
 import { cutProfiles, PROFILE_MS, type Profiles, resample } from '../demo/profiles.js';

@@ -2,7 +2,7 @@
 import { parseJson } from '../../../core/src/jsonText.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { MAX_MARKET_FILE_BYTES } from '../../../core/src/limits.js';
-import { decodeText } from '../../../formats/src/table/text.js';
+import { decodeText } from '../../../formats/src/files/text.js';
 import { readBytes } from '../../../formats/src/files/read.js';
 
 /** Throws NOT_FOUND, TOO_LARGE, FILE_FORMAT. */

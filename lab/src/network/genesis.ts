@@ -14,7 +14,7 @@ import {
 import { NEWEST_VERSION, supports, type Version } from '../../../core/src/rules.js';
 import type { Layout as StateLayout } from '../../../core/src/sheets.js';
 import { CONSENSUS_RANGES } from '../../../core/src/params.js';
-import type { BeaconJson } from '../../../operator/src/signing/beaconClaim.js';
+import type { BeaconJson } from '../../../operator/src/keys/beaconClaim.js';
 import { priceDecimalsFor } from '../../../operator/src/genesis/prices.js';
 import { listSetupModules, listSetupParams } from '../../../operator/src/genesis/setupMarket.js';
 import { feederJson, type Layout } from './layout.js';

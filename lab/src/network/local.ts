@@ -5,7 +5,7 @@ import { isDeepStrictEqual } from 'node:util';
 import { ProtocolError } from '../../../core/src/errors.js';
 import type { Version } from '../../../core/src/rules.js';
 import type { Layout as StateLayout } from '../../../core/src/sheets.js';
-import { beaconJsonOf } from '../../../operator/src/signing/beaconClaim.js';
+import { beaconJsonOf } from '../../../operator/src/keys/beaconClaim.js';
 import {
   CONNECTION_KW,
   type GenesisHome,

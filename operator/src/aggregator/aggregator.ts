@@ -24,9 +24,9 @@ import type { ResultOf } from '../../../rpc/src/client/typedClient.js';
 import { selectLimit } from '../../../state/src/mandates/rules.js';
 import { refusePhase } from '../../../state/src/tx/orders.js';
 import { pagesOf } from '../connection/allPages.js';
-import { configOf } from '../connection/marketConfig.js';
-import { fetchMarketFor } from '../connection/marketNow.js';
-import { OUTAGES } from '../connection/service.js';
+import { configOf } from '../participant/marketConfig.js';
+import { fetchMarketFor } from '../participant/marketNow.js';
+import { OUTAGES } from '../participant/service.js';
 import { type Actor, chainNow, submitTx } from '../signing/submit.js';
 
 type Household = ResultOf<'aggregator_mandates'>['households'][number];

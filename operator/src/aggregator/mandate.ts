@@ -9,7 +9,7 @@ import type { BodyOf } from '../../../core/src/tx.js';
 import type { ResultOf } from '../../../rpc/src/client/typedClient.js';
 import { energyIn, pointed, priceIn, wholeOf } from '../arguments.js';
 import { ENERGY_DECIMALS } from '../connection/client.js';
-import { accountNamed } from '../signing/keyInfo.js';
+import { accountNamed } from '../keys/keyInfo.js';
 import { type Actor, chainNow } from '../signing/submit.js';
 
 export interface GrantOptions {

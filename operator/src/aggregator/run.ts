@@ -3,7 +3,7 @@ import { toHex } from '../../../core/src/bytes.js';
 import { printMinimal } from '../../../core/src/decimal.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { ENERGY_DECIMALS, type Scale } from '../connection/client.js';
-import { runService, type ServiceOptions } from '../connection/service.js';
+import { runService, type ServiceOptions } from '../participant/service.js';
 import { type Actor, accountAt } from '../signing/submit.js';
 import { Aggregator, type AggregatorEvent } from './aggregator.js';
 

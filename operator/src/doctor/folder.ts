@@ -13,7 +13,7 @@ import { otherRole, rolesIn } from '../../../node/src/roles.js';
 import { hasStore } from '../../../node/src/store/stopped.js';
 import { readTokens } from '../../../node/src/query/tokens.js';
 import type { Genesis } from '../../../state/src/genesis/genesis.js';
-import { readKeyInfo } from '../signing/keyInfo.js';
+import { readKeyInfo } from '../keys/keyInfo.js';
 import { firstStartOf } from './disk.js';
 import { type Finding, fault, warning } from './finding.js';
 import { hostAndPort } from './ports.js';

@@ -4,7 +4,7 @@ import { existsSync } from 'node:fs';
 import { fromHex, toHex } from '../../../core/src/bytes.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { ADDRESS_LOOKS_LIKE, isPeerAddress } from '../../../core/src/peerAddress.js';
-import { publicKeyIn } from '../signing/keyInfo.js';
+import { publicKeyIn } from '../keys/keyInfo.js';
 import { parseJson } from '../../../core/src/jsonText.js';
 import { printJson, printLine } from '../print.js';
 import { readText } from '../../../formats/src/files/read.js';

@@ -2,7 +2,7 @@
 import { toHex } from '../../../core/src/bytes.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { hasKind } from '../connection/rulesOfChain.js';
-import { type GivenKey, givenKey } from '../signing/keyInfo.js';
+import { type GivenKey, givenKey } from '../keys/keyInfo.js';
 import type { SubmitOptions } from '../signing/submit.js';
 import { openNode, propose } from './proposal.js';
 

@@ -11,8 +11,8 @@ import { homePaths } from '../../../home/src/folder/paths.js';
 import { readSettings } from '../../../home/src/folder/settings.js';
 import type { KeyPair } from '../../../node/src/crypto/backend.js';
 import { homeOf, type NodeOptions, openClient } from '../connection/client.js';
-import { accountNamed, accountOfHome } from '../signing/keyInfo.js';
-import { type KeyOptions, openSigner } from '../signing/keystore.js';
+import { accountNamed, accountOfHome } from '../keys/keyInfo.js';
+import { type KeyOptions, openSigner } from '../keys/keystore.js';
 import { accountOfPublicKey, bytesOf } from '../signing/submit.js';
 
 export interface Consent {

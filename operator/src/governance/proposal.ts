@@ -4,7 +4,7 @@ import { ProtocolError } from '../../../core/src/errors.js';
 import { printAccount } from '../../../core/src/ids.js';
 import type { TxKind } from '../../../core/src/tx.js';
 import { SHOWN_DIGITS } from './changeList.js';
-import { confirmed } from '../signing/keystore.js';
+import { confirmed } from '../keys/keystore.js';
 import { centreKeyIn, ownNode } from '../connection/ownNode.js';
 import { printDiagnostic, printJson, printLine } from '../print.js';
 import {

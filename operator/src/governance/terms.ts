@@ -19,8 +19,8 @@ import { differencesOf } from '../../../state/src/changes/differences.js';
 import { firstFreeMs } from '../../../state/src/changes/markets.js';
 import { FormatRules } from '../../../state/src/genesis/formatRules.js';
 import { readMarket } from '../../../state/src/genesis/markets.js';
-import { configOf } from '../connection/marketConfig.js';
-import type { MarketView } from '../connection/marketNow.js';
+import { configOf } from '../participant/marketConfig.js';
+import type { MarketView } from '../participant/marketNow.js';
 import { hasKind } from '../connection/rulesOfChain.js';
 import { isDated } from '../../../formats/src/table/stamp.js';
 import {

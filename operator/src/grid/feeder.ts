@@ -1,7 +1,7 @@
 // The feeder as a node shows it: all its lines, and the nodes on which a home can sit.
 import type { ResultOf, RpcClient } from '../../../rpc/src/client/typedClient.js';
 import { looksAtLines } from '../../../state/src/markets/reputation/network.js';
-import { configOf } from '../connection/marketConfig.js';
+import { configOf } from '../participant/marketConfig.js';
 import { printDiagnostic } from '../print.js';
 import type { Actor } from '../signing/submit.js';
 

@@ -19,7 +19,7 @@ import { findLiveMarket, LiveSender } from '../../../home/src/run/live.js';
 import { type ChainRegisters, nextReading, type Reading } from '../../../home/src/run/readings.js';
 import { periodTimes } from '../../../state/src/boundary/timing.js';
 import type { Parameters } from '../connection/client.js';
-import { configOf } from '../connection/marketConfig.js';
+import { configOf } from '../participant/marketConfig.js';
 import { hasKind } from '../connection/rulesOfChain.js';
 import type { Batcher, Member } from './batcher.js';
 import { countsText, registersText } from './words.js';

@@ -25,7 +25,7 @@ import {
   type Scale,
   scaleOf,
 } from '../connection/client.js';
-import { type KeyOptions, openSigner } from './keystore.js';
+import { type KeyOptions, openSigner } from '../keys/keystore.js';
 import { centreKeyIn } from '../connection/ownNode.js';
 import { askPhase, type PhaseQuestion } from './phaseText.js';
 import { printJson, printLine } from '../print.js';

@@ -9,7 +9,7 @@ import { readGenesis } from '../../../state/src/genesis/genesis.js';
 import { addressOf, type NodeOptions, openClient } from '../connection/client.js';
 import { readGenesisJson } from '../genesis/genesisFile.js';
 import { ownGenesisOf } from '../connection/ownGenesis.js';
-import { type KeyOptions, passwordOf } from '../signing/keystore.js';
+import { type KeyOptions, passwordOf } from '../keys/keystore.js';
 import { printDiagnostic } from '../print.js';
 
 export interface OwnNode {

@@ -5,7 +5,7 @@ import { keyText } from '../../../core/src/bytes.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { findDeadline, type HeaderUpdate, type PeerProof } from '../../../core/src/ties.js';
 import { TIE_LOCKS, TIE_SALES } from '../../../state/src/ties/tables.js';
-import { marketOf } from '../connection/marketNow.js';
+import { marketOf } from '../participant/marketNow.js';
 import {
   type End,
   fetchContracts,

@@ -5,7 +5,7 @@ import { CODES, ProtocolError } from '../../../core/src/errors.js';
 import type { KeyPair } from '../../../node/src/crypto/backend.js';
 import { followEvents } from '../../../rpc/src/client/follow.js';
 import type { RpcClient } from '../../../rpc/src/client/typedClient.js';
-import { Faults } from '../connection/service.js';
+import { Faults } from '../participant/service.js';
 import { openSocket } from '../connection/socket.js';
 import { type Actor, accountAt, computeChainNow, createActor } from '../signing/submit.js';
 import { type End, fetchTie, nameRegion, type TieView } from './ends.js';

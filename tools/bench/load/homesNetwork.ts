@@ -13,7 +13,7 @@ import { createNetwork, type Network, type NodeKey } from '../../../lab/src/netw
 import { listenAddress, newPlan } from '../../../lab/src/network/plan.js';
 import type { KeyPair } from '../../../node/src/crypto/backend.js';
 import { PROGRAM } from '../../../operator/src/installation.js';
-import { beaconJsonOf } from '../../../operator/src/signing/beaconClaim.js';
+import { beaconJsonOf } from '../../../operator/src/keys/beaconClaim.js';
 import { sodium } from './offer.js';
 
 export interface HomeKeyPairs {

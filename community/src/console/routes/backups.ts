@@ -1,7 +1,7 @@
 // Backups, and whether members can reach their pages. No route returns a backup: it holds the key.
 import { z } from 'zod';
 import { backUpCommunity, listBackups } from '../../backups/backUp.js';
-import { checkReach } from '../../setup/reach.js';
+import { checkReach } from '../../office/reach.js';
 import { defineAction, defineQuery } from '../route.js';
 
 const none = z.strictObject({});

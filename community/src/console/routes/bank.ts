@@ -10,7 +10,7 @@ import {
   undoEntry,
 } from '../../bank/decisions.js';
 import { requireEntry } from '../../bank/entries.js';
-import { handOutBankFile } from '../../bank/handOut.js';
+import { handOutBankFile } from '../../billing/handOut.js';
 import { importStatement } from '../../bank/importStatement.js';
 import { createJournal, writeJournalCsv, writeJournalXlsx } from '../../bank/journal.js';
 import { listOpenItems } from '../../bank/openItems.js';
@@ -21,7 +21,7 @@ import {
   markIssuedTopups,
   readChainFacts,
 } from '../../bank/prepaid.js';
-import { liftHold } from '../../bank/restoreHold.js';
+import { liftHold } from '../../register/restoreHold.js';
 import { createDebitFile, createPayoutFile, planFile } from '../../bank/sepa.js';
 import { listBookings, listUnmatched } from '../../bank/suggestions.js';
 import { summariseBank, tally } from '../../bank/summary.js';

@@ -2,14 +2,14 @@
 import { z } from 'zod';
 import { readTerms, writeTerms } from '../../prepaid/terms.js';
 import { listDocumentRows } from '../../invoices/overview.js';
-import { openPrinter } from '../../invoices/printable.js';
+import { openPrinter } from '../../billing/printable.js';
 import {
   closeBilling,
   previewBilling,
   previewDocument,
   readBillingStatus,
-} from '../../invoices/runs.js';
-import { printDocument, renderFile, selectDocument, zipRun } from '../../invoices/write.js';
+} from '../../billing/runs.js';
+import { printDocument, renderFile, selectDocument, zipRun } from '../../billing/write.js';
 import { markSent } from '../../mail/send.js';
 import { Download, defineAction, defineQuery } from '../route.js';
 

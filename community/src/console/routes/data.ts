@@ -3,7 +3,7 @@ import { z } from 'zod';
 import { MAX_INTERVAL_FILES } from '../../../../core/src/limits.js';
 import { type DataOptions, zoneOption } from '../../../../formats/src/portal/options.js';
 import { listMeterStates } from '../../meterChecks/silent.js';
-import { inspectDataDay, summariseData } from '../../register/completeness.js';
+import { inspectDataDay, summariseData } from '../../sharing/completeness.js';
 import { MAX_FIELD_CHARS } from '../../register/limits.js';
 import { dropEmpty } from '../../register/memberList.js';
 import { importUploads } from '../../register/uploads.js';

@@ -7,7 +7,7 @@ import { fetchAncestor, fetchGenesisText, fetchHops } from '../../memberPage/hea
 import { createPaymentCode, loadOwnInvoice } from '../../memberPage/invoices.js';
 import { findHint, readEnergy, readHome } from '../../memberPage/page.js';
 import { findSupplier } from '../../sharing/invoices.js';
-import { derivePriceToken } from '../links.js';
+import { derivePriceToken } from '../../access/links.js';
 import { defineMemberQuery, Download } from '../route.js';
 
 const MAX_SPAN_DAYS = 366;

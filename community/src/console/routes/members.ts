@@ -16,9 +16,9 @@ import {
   inviteHomes,
   listJoinRequests,
 } from '../../members/invitations.js';
-import { listRoster } from '../../members/roster.js';
-import { deleteMember, eraseMember, listBackups, listObstacles } from '../../register/erase.js';
-import { describeMember, exportMember } from '../../register/exportMember.js';
+import { listRoster } from '../roster.js';
+import { deleteMember, eraseMember, listBackups, listObstacles } from '../../office/erase.js';
+import { describeMember, exportMember } from '../../office/exportMember.js';
 import { checkRegister } from '../../register/importMembers.js';
 import { MAX_FIELD_CHARS } from '../../register/limits.js';
 import { FIELDS } from '../../register/memberFields.js';
@@ -36,7 +36,7 @@ import { createExampleList, importList, previewList } from '../../register/uploa
 import { listRuns } from '../../sharing/frozen.js';
 import { findSupplier, saveSupplier } from '../../sharing/invoices.js';
 import { amount } from '../../../../formats/src/prices/tariffFile.js';
-import { findLink, formatLink, issueLink, revokeLink } from '../links.js';
+import { findLink, formatLink, issueLink, revokeLink } from '../../access/links.js';
 import { Download, defineAction, defineQuery, type Office } from '../route.js';
 
 /** Metering points in one form, and columns of one list. */

@@ -11,8 +11,8 @@ import {
 } from '../../../../formats/src/bank/iban.js';
 import { findLogo, readCommunity, writeCommunity, writeLogo } from '../../register/community.js';
 import { MAX_FIELD_CHARS } from '../../register/limits.js';
-import { listAuditEntries } from '../auditLog.js';
-import { listOperators, removeOperator } from '../operators.js';
+import { listAuditEntries } from '../../access/auditLog.js';
+import { listOperators, removeOperator } from '../../access/operators.js';
 import { defineAction, defineQuery, type OperatorContext } from '../route.js';
 
 const MAX_DUE_DAYS = 120;

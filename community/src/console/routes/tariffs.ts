@@ -6,7 +6,7 @@ import { hasPool, hasTrait, takesMeters } from '../../../../core/src/mechanismTr
 import { SHARING_KEYS } from '../../../../core/src/sharing.js';
 import { HOUR_MS } from '../../../../core/src/time.js';
 import { createLocalDay, parseDay } from '../../../../bills/src/sharing/calendar.js';
-import { configOf } from '../../../../operator/src/connection/marketConfig.js';
+import { configOf } from '../../../../operator/src/participant/marketConfig.js';
 import { createTerms } from '../../../../operator/src/governance/terms.js';
 import { castVote, listDifferences, listOpenVotes } from '../votes.js';
 import { readCommunity } from '../../register/community.js';

@@ -2,7 +2,7 @@
 import { Worker } from 'node:worker_threads';
 import { ProtocolError } from '../../../../core/src/errors.js';
 import type { CachedDays } from '../../register/dayCache.js';
-import { createToken } from '../links.js';
+import { createToken } from '../../access/links.js';
 import { JOB_POLL_MS, JOB_RESULT_LIFE_MS, JOB_THREAD_IDLE_MS, MAX_WAITING_JOBS } from './limits.js';
 import type { ConsoleSetup, JobMessage, JobRequest, Outcome, Progress } from './messages.js';
 import { RESOURCE_LIMITS } from './messages.js';

@@ -2,15 +2,15 @@
 import { z } from 'zod';
 import { ProtocolError } from '../../../../core/src/errors.js';
 import type { Member } from '../../register/members.js';
-import { addAuditEntry, setAuditOutcome } from '../auditLog.js';
-import { findLinkHolder, findPriceTokenHolder } from '../links.js';
+import { addAuditEntry, setAuditOutcome } from '../../access/auditLog.js';
+import { findLinkHolder, findPriceTokenHolder } from '../../access/links.js';
 import {
   type Credentials,
   isPassword,
   listOperators,
   normaliseOperator,
   signUp,
-} from '../operators.js';
+} from '../../access/operators.js';
 import type { MemberContext, Office, Route } from '../route.js';
 import type { Job, Jobs } from './jobs.js';
 import {

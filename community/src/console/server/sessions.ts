@@ -2,8 +2,8 @@
 // signs everybody out and a backup holds no session.
 import { ProtocolError } from '../../../../core/src/errors.js';
 import type { Register } from '../../register/database.js';
-import { createToken, hashToken } from '../links.js';
-import { findPasswordVersion } from '../operators.js';
+import { createToken, hashToken } from '../../access/links.js';
+import { findPasswordVersion } from '../../access/operators.js';
 import { PASSWORD_FRESH_MS, type Quota, SESSION_IDLE_MS, SESSION_LIFE_MS } from './limits.js';
 
 export interface Session {

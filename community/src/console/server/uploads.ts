@@ -7,7 +7,7 @@ import { pipeline } from 'node:stream/promises';
 import { ProtocolError } from '../../../../core/src/errors.js';
 import { createDirectories } from '../../../../node/src/directory.js';
 import { locateRegister, type Register } from '../../register/database.js';
-import { createToken } from '../links.js';
+import { createToken } from '../../access/links.js';
 import type { Upload } from '../route.js';
 import { MAX_UPLOAD_BYTES, MAX_UPLOADS, UPLOAD_LIFE_MS } from './limits.js';
 

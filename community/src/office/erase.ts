@@ -3,24 +3,24 @@
 import { existsSync, readFileSync, rmSync } from 'node:fs';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { isZip, listZipEntries } from '../../../formats/src/table/zip.js';
-import { locateRegister, type Register } from './database.js';
+import { locateRegister, type Register } from '../register/database.js';
 import {
   addErasures,
   computeErasureMark,
   findErasures,
   locateBackupErasures,
-} from './erasureList.js';
-import type { Obstacle } from './extension.js';
+} from '../register/erasureList.js';
+import type { Obstacle } from '../register/extension.js';
 import { EXTENSIONS } from './extensions.js';
-import { listMembers, type Member } from './members.js';
-import { listMemberPoints, normalisePoint } from './points.js';
+import { listMembers, type Member } from '../register/members.js';
+import { listMemberPoints, normalisePoint } from '../register/points.js';
 import {
   DROP_SOURCES,
   listSources,
   locateSource,
   type Source,
   sweepSourceFiles,
-} from './sources.js';
+} from '../register/sources.js';
 
 export interface KnownBackup {
   readonly path: string;

@@ -1,16 +1,16 @@
 // A camt file in the form in which `busbar points topups` takes the rows of a CSV export.
 import { referencesIn } from '../../../bills/src/payment/reference.js';
 import { formatDay } from '../../../bills/src/sharing/calendar.js';
-import { findRegisterDir } from '../members/meterBook.js';
-import { readCommunity } from '../register/community.js';
-import { hasRegister, useRegister } from '../register/register.js';
+import { findRegisterDir } from '../../../community/src/members/meterBook.js';
+import { readCommunity } from '../../../community/src/register/community.js';
+import { hasRegister, useRegister } from '../../../community/src/office/openRegister.js';
 import type { Actor, SubmitOptions } from '../../../operator/src/signing/submit.js';
 import { type CamtTransaction, readCamt } from '../../../formats/src/bank/camt.js';
 import type { Skip } from '../../../formats/src/bank/checks.js';
 import { createCurrencyTest } from '../../../formats/src/bank/currency.js';
 import { compactIdentifier } from '../../../formats/src/bank/iban.js';
 import { hasPayoutReference } from '../../../formats/src/bank/payoutReference.js';
-import { findRepeats } from './repeats.js';
+import { findRepeats } from '../../../community/src/bank/repeats.js';
 import type {
   Payment,
   SkippedRow,

@@ -4,7 +4,7 @@
 import { existsSync, writeFileSync } from 'node:fs';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { makeFolder } from '../../../formats/src/files/write.js';
-import { handOverRegister, loadLibsql, locateRegister, Register } from './database.js';
+import { handOverRegister, loadLibsql, locateRegister, Register } from '../register/database.js';
 import { applyErasures } from './erase.js';
 import { EXTENSIONS } from './extensions.js';
 import { applyRetention } from './retention.js';

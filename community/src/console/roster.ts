@@ -1,7 +1,7 @@
 // All members with their state, balance and last bill, in either kind of community.
 import { findLocalDay, formatDay } from '../../../bills/src/sharing/calendar.js';
 import { type Account, accountsOf, nameOfHome } from '../../../operator/src/connection/allPages.js';
-import type { Office } from '../console/route.js';
+import type { Office } from './route.js';
 import { OPEN_CENTS } from '../invoices/documents.js';
 import { listMeterStates, type MeterState } from '../meterChecks/silent.js';
 import { readCommunity } from '../register/community.js';

@@ -2,13 +2,13 @@
 import { basename, extname } from 'node:path';
 import Papa from 'papaparse';
 import { divHalfAway } from '../../../core/src/amount.js';
-import type { IntervalSeries, IntervalValue } from '../intervals/series.js';
-import { findLayout, type Layout } from './layout.js';
-import type { DataOptions } from './options.js';
+import type { IntervalSeries, IntervalValue } from './series.js';
+import { findLayout, type Layout } from '../portal/layout.js';
+import type { DataOptions } from '../portal/options.js';
 import { RAW_PER_MICRO_KWH } from '../table/quantity.js';
-import { readRows } from './rows.js';
-import { type Flow, type Series, seriesOf, type TableHome } from './series.js';
-import { decodeText, type FileText } from '../table/text.js';
+import { readRows } from '../portal/rows.js';
+import { type Flow, type Series, seriesOf, type TableHome } from '../portal/series.js';
+import { decodeText, type FileText } from '../files/text.js';
 
 /** The bytes of a CSV file, or the cells of a sheet by row, with dates as ISO text. */
 export type TableSource = Uint8Array | readonly (readonly string[])[];

@@ -23,7 +23,7 @@ import {
 import { isCamt } from '../../../formats/src/bank/camt.js';
 import { readCamtTopups } from './camtTopups.js';
 import { parseDay } from '../../../formats/src/bank/date.js';
-import { identifyPayments, SEARCH_MARGIN_MS } from './identity.js';
+import { identifyPayments, SEARCH_MARGIN_MS } from '../../../community/src/bank/identity.js';
 import {
   type Payment,
   readStatement,
@@ -37,7 +37,7 @@ import {
   readAudit,
   requireHistory,
   submitChanges,
-} from './submitChanges.js';
+} from '../../../community/src/bank/submitChanges.js';
 import { type BankTable, readBankTable } from '../../../formats/src/bank/table.js';
 
 export interface TopupOptions extends SubmitOptions, StatementOptions {

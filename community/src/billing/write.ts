@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { makeFolder, writeText } from '../../../formats/src/files/write.js';
 import type { Register } from '../register/database.js';
-import { listDocuments, type StoredDocument } from './documents.js';
+import { listDocuments, type StoredDocument } from '../invoices/documents.js';
 import type { Printable } from '../../../bills/src/document/model.js';
 import { openPrinter, type Printer, type PrintOffice, selectReleasedRun } from './printable.js';
 

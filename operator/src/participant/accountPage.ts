@@ -11,8 +11,8 @@ import {
   type Parameters,
   type Scale,
   scaleOf,
-} from './client.js';
-import { accountOfHome, publicKeyIn } from '../signing/keyInfo.js';
+} from '../connection/client.js';
+import { accountOfHome, publicKeyIn } from '../keys/keyInfo.js';
 import { printLine } from '../print.js';
 import { accountOfPublicKey, bytesOf } from '../signing/submit.js';
 

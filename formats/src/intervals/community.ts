@@ -4,10 +4,10 @@ import { basename } from 'node:path';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { MAX_DATA_HOMES } from '../../../core/src/limits.js';
 import { HOUR_MS, MINUTE_MS } from '../../../core/src/time.js';
-import type { IntervalFile, IntervalSeries } from '../intervals/series.js';
+import type { IntervalFile, IntervalSeries } from './series.js';
 import { AS_WRITTEN, type Calendar, momentsOf, zoneOf } from '../table/calendar.js';
 import { RAW_PER_MICRO_KWH } from '../table/quantity.js';
-import type { Flow, HomeSeries, Series, TableHome } from './series.js';
+import type { Flow, HomeSeries, Series, TableHome } from '../portal/series.js';
 
 export type ReadFile = Pick<IntervalFile, 'name' | 'series' | 'table' | 'timeZone'>;
 

@@ -1,12 +1,12 @@
 // Deletes what has outlived its retention period. It runs after the first write of each day.
 import { DAY_MS } from '../../../core/src/time.js';
-import type { Register } from './database.js';
+import type { Register } from '../register/database.js';
 import { deleteMember, listObstacles, recordErasures, scrubRegister } from './erase.js';
 import { EXTENSIONS } from './extensions.js';
-import { RETENTION_GRACE_DAYS } from './limits.js';
-import { findMember, type Member } from './members.js';
-import { readFirstKeptDay, readRetention } from './settings.js';
-import { DROP_SOURCES } from './sources.js';
+import { RETENTION_GRACE_DAYS } from '../register/limits.js';
+import { findMember, type Member } from '../register/members.js';
+import { readFirstKeptDay, readRetention } from '../register/settings.js';
+import { DROP_SOURCES } from '../register/sources.js';
 
 function findFirstNeededDay(register: Register, graceMs: number): number {
   const recent = register.get<{ day?: number }>(

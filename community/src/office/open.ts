@@ -1,13 +1,13 @@
 // Gives a command the same access to a community that the console has.
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { ProtocolError } from '../../core/src/errors.js';
-import { loadOptions, type NodeOptions as NodeConfig } from '../../node/src/config.js';
-import { openClient } from '../../operator/src/connection/client.js';
-import type { Office } from './console/route.js';
-import { findRegisterDir } from './members/meterBook.js';
-import { type OpenOptions, useRegister } from './register/register.js';
-import { openCentre, type SubmitOptions } from '../../operator/src/signing/submit.js';
+import { ProtocolError } from '../../../core/src/errors.js';
+import { loadOptions, type NodeOptions as NodeConfig } from '../../../node/src/config.js';
+import { openClient } from '../../../operator/src/connection/client.js';
+import type { Office } from '../console/route.js';
+import { findRegisterDir } from '../members/meterBook.js';
+import { type OpenOptions, useRegister } from './openRegister.js';
+import { openCentre, type SubmitOptions } from '../../../operator/src/signing/submit.js';
 
 const DEFAULT_CONSOLE_PORT = 9300;
 

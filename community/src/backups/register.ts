@@ -7,11 +7,11 @@ import { makeFolder } from '../../../formats/src/files/write.js';
 import { listHeldRuns, recordRestore, releaseRuns } from '../invoices/runTable.js';
 import { findRegisterDir } from '../members/meterBook.js';
 import { printDiagnostic } from '../../../operator/src/print.js';
-import { locateRegister, Register } from './database.js';
-import { addErasures, locateBackupErasures, readErasures } from './erasureList.js';
-import { BACKUP_BUSY_MS } from './limits.js';
-import { hasRegister, openRegister, useRegister } from './register.js';
-import { listSources, locateSource } from './sources.js';
+import { locateRegister, Register } from '../register/database.js';
+import { addErasures, locateBackupErasures, readErasures } from '../register/erasureList.js';
+import { BACKUP_BUSY_MS } from '../register/limits.js';
+import { hasRegister, openRegister, useRegister } from '../office/openRegister.js';
+import { listSources, locateSource } from '../register/sources.js';
 
 /** A file of the backup, under its name in the restored folder. */
 interface BackupFile {

@@ -9,10 +9,10 @@ import { openBooks } from '../sharing/books.js';
 import { listChartDays } from '../sharing/documents.js';
 import { listRuns, readMemberPoints } from '../sharing/frozen.js';
 import { groupByDay, listInvoices } from '../sharing/invoices.js';
-import type { StoredDocument } from './documents.js';
+import type { StoredDocument } from '../invoices/documents.js';
 import { splitBill } from '../../../bills/src/document/fromBill.js';
 import type { Printable } from '../../../bills/src/document/model.js';
-import { type DocumentRun, selectDocumentRun } from './runTable.js';
+import { type DocumentRun, selectDocumentRun } from '../invoices/runTable.js';
 
 export type PrintOffice = Pick<Office, 'register' | 'client' | 'onProgress'>;
 

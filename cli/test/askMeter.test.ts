@@ -4,7 +4,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { createFolder } from '../../home/test/mosquitto.js';
-import { askForMeter } from '../../cli/src/meters/ask.js';
+import { askForMeter } from '../src/meters/ask.js';
 
 const type = (...answers: string[]) => askForMeter(async () => answers.shift());
 

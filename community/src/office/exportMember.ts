@@ -2,19 +2,19 @@
 import { toHex } from '../../../core/src/bytes.js';
 import { printFixed, printMinimal } from '../../../core/src/decimal.js';
 import { formatDay } from '../../../bills/src/sharing/calendar.js';
-import type { Register } from './database.js';
-import { Calendar } from './delivery.js';
+import type { Register } from '../register/database.js';
+import { Calendar } from '../register/delivery.js';
 import { EXTENSIONS } from './extensions.js';
-import type { Member } from './members.js';
-import { listMemberPoints, type Point } from './points.js';
-import { findSettings, readRetention } from './settings.js';
+import type { Member } from '../register/members.js';
+import { listMemberPoints, type Point } from '../register/points.js';
+import { findSettings, readRetention } from '../register/settings.js';
 import {
   type Delivery,
   LIVE_SOURCE,
   NO_VERSION,
   resolveDeliveries,
   type SeriesDay,
-} from './values.js';
+} from '../register/values.js';
 
 const KWH_DECIMALS = 6;
 const PPM_PERCENT_DECIMALS = 4;

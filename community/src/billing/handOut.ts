@@ -2,7 +2,7 @@
 import { ProtocolError } from '../../../core/src/errors.js';
 import { backUpCommunity } from '../backups/backUp.js';
 import type { Office } from '../console/route.js';
-import { type BankFile, loadBankFile } from './batches.js';
+import { type BankFile, loadBankFile } from '../bank/batches.js';
 
 /** Throws as `loadBankFile`, and NOT_READY if the backup fails. */
 export async function handOutBankFile(office: Office, id: number): Promise<BankFile> {

@@ -4,22 +4,22 @@ import { computeDate } from '../../../market/src/sharing/dates.js';
 import type { Direction } from '../../../market/src/sharing/model.js';
 import { findLocalDay, formatDay, parseDay } from '../../../bills/src/sharing/calendar.js';
 import type { Quantity } from '../../../formats/src/intervals/series.js';
-import { listChangedDays } from '../sharing/corrections.js';
-import { type DayVersion, listDays, listRuns, listTouchedDays } from '../sharing/frozen.js';
-import { findFirstOpenDay } from '../sharing/tables.js';
-import type { Register } from './database.js';
-import { openDayCache } from './dayCache.js';
-import { Calendar } from './delivery.js';
-import { listMembers } from './members.js';
-import { coversDay, listPoints, normalisePoint, type Point } from './points.js';
+import { listChangedDays } from './corrections.js';
+import { type DayVersion, listDays, listRuns, listTouchedDays } from './frozen.js';
+import { findFirstOpenDay } from './tables.js';
+import type { Register } from '../register/database.js';
+import { openDayCache } from '../register/dayCache.js';
+import { Calendar } from '../register/delivery.js';
+import { listMembers } from '../register/members.js';
+import { coversDay, listPoints, normalisePoint, type Point } from '../register/points.js';
 import {
   findFirstShareDay,
   readFirstKeptDay,
   readSettings,
   type Settings,
   selectDayKey,
-} from './settings.js';
-import { chooseDelivery, type Delivery, readQuality } from './values.js';
+} from '../register/settings.js';
+import { chooseDelivery, type Delivery, readQuality } from '../register/values.js';
 
 /** By the quality byte of an interval, from worst to best. */
 const GRADES = ['missing', 'provisional', 'substitute', 'complete'] as const;

@@ -1,11 +1,11 @@
 // The subjects that keep tables in the register, in the order of their migrations.
 import { BANK_TABLES } from '../bank/tables.js';
-import { CONSOLE_TABLES } from '../console/tables.js';
+import { CONSOLE_TABLES } from '../access/tables.js';
 import { DOCUMENT_TABLES } from '../invoices/tables.js';
 import { RUN_TABLES } from '../sharing/tables.js';
-import type { RegisterExtension } from './extension.js';
-import { METER_TABLES } from './meterTables.js';
-import { REGISTER_TABLES } from './schema.js';
+import type { RegisterExtension } from '../register/extension.js';
+import { METER_TABLES } from '../register/meterTables.js';
+import { REGISTER_TABLES } from '../register/schema.js';
 
 export const EXTENSIONS: readonly RegisterExtension[] = [
   REGISTER_TABLES,

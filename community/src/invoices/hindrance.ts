@@ -1,6 +1,6 @@
 // Why an amount cannot go into a file for the bank.
 import { isSEPACountry } from 'ibantools';
-import type { Payee } from './payees.js';
+import type { Payee } from '../bank/payees.js';
 
 /**
  * `transfer`: the invoice asked for a transfer, so a debit may come on top of one. `unpaid`: a

@@ -2,12 +2,12 @@
 // experiments. The reader of interval data lists, unpacks and recognises the files.
 import { basename, relative } from 'node:path';
 import { ProtocolError } from '../../../core/src/errors.js';
-import { readIntervalFiles } from '../intervals/read.js';
+import { readIntervalFiles } from './read.js';
 import { checkIntervals, joinFiles, type ReadFile } from './community.js';
-import { filled, spanOf } from './gaps.js';
-import type { DataOptions } from './options.js';
-import { pairDirections, selectFiles } from './selection.js';
-import type { Series } from './series.js';
+import { filled, spanOf } from '../portal/gaps.js';
+import type { DataOptions } from '../portal/options.js';
+import { pairDirections, selectFiles } from '../portal/selection.js';
+import type { Series } from '../portal/series.js';
 
 export interface Data extends Series {
   /** For people: the names of its files. */

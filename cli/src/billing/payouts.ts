@@ -11,9 +11,9 @@ import { PAYOUT_MEMO } from '../../../home/src/money/payout.js';
 import { referenceOf } from '../../../bills/src/payment/reference.js';
 import { type Account, accountsOf, pagesOf } from '../../../operator/src/connection/allPages.js';
 import { asText } from '../../../formats/src/files/csvOut.js';
-import { findRegisterDir } from '../members/meterBook.js';
+import { findRegisterDir } from '../../../community/src/members/meterBook.js';
 import { printFound, printJson, printLine } from '../../../operator/src/print.js';
-import { hasRegister, useRegister } from '../register/register.js';
+import { hasRegister, useRegister } from '../../../community/src/office/openRegister.js';
 import {
   type Actor,
   bytesOf,
@@ -30,7 +30,7 @@ import {
   type PointChange,
   readAudit,
   submitChanges,
-} from './submitChanges.js';
+} from '../../../community/src/bank/submitChanges.js';
 import { readBankTable } from '../../../formats/src/bank/table.js';
 import { readStatementForChain } from './topups.js';
 

@@ -4,9 +4,9 @@ import { formatDay } from '../../../bills/src/sharing/calendar.js';
 import { listDefects, type PdfDefect } from '../invoicePdf/defects.js';
 import type { Community } from '../register/community.js';
 import type { ShareDifference } from '../sharing/dsoShares.js';
-import type { Issued } from './issue.js';
+import type { Issued } from '../invoices/issue.js';
 import type { BillingDocument } from '../../../bills/src/document/model.js';
-import type { BillingFinding, Rehearsal } from './rehearsal.js';
+import type { BillingFinding, Rehearsal } from '../invoices/rehearsal.js';
 
 /**
  * `noName` stops the close. `notRegistered`: the close adds the home to the register under its name

@@ -5,11 +5,11 @@ import { hasFallen, type LiveBatch, type LiveReading } from '../../../core/src/l
 import { isSameNumber } from '../../../core/src/meterNumber.js';
 import { createLocalDay, findLocalDay } from '../../../bills/src/sharing/calendar.js';
 import { findRegisterDir } from '../members/meterBook.js';
-import type { Register } from './database.js';
-import { MAX_INTERVAL_MICRO_KWH } from './limits.js';
-import { coversDay, listMemberPoints, type Point } from './points.js';
-import { hasRegister, openRegister } from './register.js';
-import { findSettings, readFirstKeptDay, type Settings } from './settings.js';
+import type { Register } from '../register/database.js';
+import { MAX_INTERVAL_MICRO_KWH } from '../register/limits.js';
+import { coversDay, listMemberPoints, type Point } from '../register/points.js';
+import { hasRegister, openRegister } from './openRegister.js';
+import { findSettings, readFirstKeptDay, type Settings } from '../register/settings.js';
 import {
   LIVE_SOURCE,
   listDeliveries,
@@ -17,7 +17,7 @@ import {
   QUALITIES,
   SLOT_BYTES,
   saveDelivery,
-} from './values.js';
+} from '../register/values.js';
 
 const HOUR_MS = 3_600_000n;
 const MICRO_KWH_PER_WH = 1000n;

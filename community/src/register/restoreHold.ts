@@ -1,7 +1,7 @@
 // A restored register may lack payments and bank files, and would collect or pay them again. It
 // therefore creates no file until the operator has compared it with the bank account.
-import { findToday } from '../register/community.js';
-import type { Register } from '../register/database.js';
+import { findToday } from './community.js';
+import type { Register } from './database.js';
 
 interface Hold {
   readonly restoreDay: number;

@@ -14,11 +14,11 @@ import { holdBooks } from '../sharing/lock.js';
 import { rehearseRun } from '../sharing/rehearse.js';
 import { findFirstOpenDay } from '../sharing/tables.js';
 import type { Printable } from '../../../bills/src/document/model.js';
-import { type RunSummary, summariseRuns } from './overview.js';
+import { type RunSummary, summariseRuns } from '../invoices/overview.js';
 import { type BillingPreview, presentRehearsal } from './preview.js';
-import type { Rehearsal } from './rehearsal.js';
-import { listDocumentRuns, listHeldRuns } from './runTable.js';
-import { findMonthEnd, hasEarlierDays, parseSpan, type SpanWish } from './span.js';
+import type { Rehearsal } from '../invoices/rehearsal.js';
+import { listDocumentRuns, listHeldRuns } from '../invoices/runTable.js';
+import { findMonthEnd, hasEarlierDays, parseSpan, type SpanWish } from '../invoices/span.js';
 
 type Reader = Pick<Office, 'register' | 'client' | 'onProgress'>;
 

@@ -18,9 +18,9 @@ import { replaceFile } from '../../../node/src/directory.js';
 import { askAsGuest } from '../../../node/src/net/libp2p/guest.js';
 import { readKeyFile, writeKeyFile } from '../../../node/src/signer/keyfile.js';
 import { readGenesis } from '../../../state/src/genesis/genesis.js';
-import { checkUnused, markFinished, prepareFolder, SCRYPT_N } from '../setup/create.js';
-import { readOwnGenesis } from '../setup/restore.js';
-import { firstLineOf } from '../../../operator/src/signing/keystore.js';
+import { checkUnused, markFinished, prepareFolder, SCRYPT_N } from './create.js';
+import { readOwnGenesis } from './restore.js';
+import { firstLineOf } from '../../../operator/src/keys/keystore.js';
 import { pause } from '../../../operator/src/signing/submit.js';
 
 const ADMITTED_WITHIN_MS = 120_000;

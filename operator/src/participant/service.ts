@@ -6,9 +6,9 @@ import { timeText } from '../../../home/src/events.js';
 import { toJson } from '../../../rpc/src/protocol/encode.js';
 import { type JsonOption, printJson, printLine } from '../print.js';
 import { untilSignal } from '../signals.js';
-import { type KeyOptions, openSigner } from '../signing/keystore.js';
+import { type KeyOptions, openSigner } from '../keys/keystore.js';
 import { type Actor, createActor } from '../signing/submit.js';
-import { type NodeOptions, openClient } from './client.js';
+import { type NodeOptions, openClient } from '../connection/client.js';
 
 export interface ServiceOptions extends NodeOptions, KeyOptions {
   readonly signal: AbortSignal;
