@@ -22,7 +22,7 @@ import { createPayoutFile } from '../../community/src/bank/sepa.js';
 import { listBookings, listUnmatched } from '../../community/src/bank/suggestions.js';
 import { summariseBank } from '../../community/src/bank/summary.js';
 import { openClient } from '../../operator/src/connection/client.js';
-import type { Office } from '../../community/src/console/route.js';
+import type { Office } from '../../community/src/register/office.js';
 import { locateRegister } from '../../community/src/register/database.js';
 import { openCentre } from '../../operator/src/signing/submit.js';
 import { addPayer, BankAccount, listTexts, writeCamt } from '../../community/test/bankAccount.js';

@@ -11,7 +11,7 @@ import { headerHash } from '../../core/src/header.js';
 import { toHex } from '../../core/src/bytes.js';
 import { writeTerms } from '../../community/src/prepaid/terms.js';
 import { openClient } from '../../operator/src/connection/client.js';
-import type { Office } from '../../community/src/console/route.js';
+import type { Office } from '../../community/src/register/office.js';
 import { MAX_STATEMENT_BYTES } from '../../operator/src/files/statementFile.js';
 import { E_INVOICE_FILE, PROOF_FILE } from '../../community/src/invoicePdf/attachments.js';
 import { readClaims } from '../../community/src/invoicePdf/claims.js';

@@ -18,7 +18,7 @@ import { createLocalDay, parseDay } from '../../bills/src/sharing/calendar.js';
 import { backUpCommunity, backUpIfDue, listBackups } from '../src/backups/backUp.js';
 import { selectSurplus } from '../src/backups/rotation.js';
 import { openClient } from '../../operator/src/connection/client.js';
-import type { Office } from '../src/console/route.js';
+import type { Office } from '../src/register/office.js';
 import { listOpenInvitations } from '../src/neighbours/invitations.js';
 import { openOffice } from '../src/office/open.js';
 import { locateRegister } from '../src/register/database.js';
@@ -206,7 +206,10 @@ test("a restore takes a neighbour's blocks, and never vouches beside a validator
 
   const [sole, beside] = [join(root, 'sole'), join(root, 'beside')];
   await restoreCommunity(older, sole);
-  await assert.rejects(finishRestore(sole, false, 0), { code: 'NOT_READY', message: /^1 of 1 / });
+  await assert.rejects(finishRestore(sole, false, { waitMs: 0 }), {
+    code: 'NOT_READY',
+    message: /^1 of 1 /,
+  });
   node = startNeighbour(sole);
   const centre = await startSetUp(['--dir', sole]);
   // Only the neighbour's blocks have this proposal.

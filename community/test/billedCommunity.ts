@@ -5,7 +5,7 @@ import {
   type DayRows,
   SharingCommunity,
 } from '../../cli/test/sharingCommunity.js';
-import type { Office } from '../src/console/route.js';
+import type { Office } from '../src/register/office.js';
 import { writeCommunity } from '../src/register/community.js';
 import { findMember, type Member, updateMember } from '../src/register/members.js';
 

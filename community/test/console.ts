@@ -15,7 +15,7 @@ import { join } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
 import { readTaggedJson, writeTaggedJson } from '../../rpc/src/protocol/taggedJson.js';
 import { createSignUpLink } from '../src/access/operators.js';
-import type { Office } from '../src/console/route.js';
+import type { Office } from '../src/register/office.js';
 import type { ParamsOf, ResultOf, RouteName } from '../src/console/routeTable.js';
 import { PROGRAM } from '../../operator/src/installation.js';
 import { openOffice } from '../src/office/open.js';

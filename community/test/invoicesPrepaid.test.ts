@@ -7,7 +7,7 @@ import * as books from '../../cli/src/commands/books.js';
 import { community, DAY, moveIn, NAMES, trade } from '../../cli/test/community.js';
 import { writeTerms } from '../src/prepaid/terms.js';
 import { openClient } from '../../operator/src/connection/client.js';
-import type { Office } from '../src/console/route.js';
+import type { Office } from '../src/register/office.js';
 import { listDocuments } from '../src/invoices/documents.js';
 import { openPrinter } from '../src/billing/printable.js';
 import { closeBilling, previewBilling, readBillingStatus } from '../src/billing/runs.js';

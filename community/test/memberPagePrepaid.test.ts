@@ -21,7 +21,7 @@ import {
 } from '../../web/src/member/check/memory.js';
 import { closePrepaidRun } from '../src/prepaid/run.js';
 import { writeTerms } from '../src/prepaid/terms.js';
-import type { MemberContext } from '../src/console/route.js';
+import type { MemberContext } from '../src/register/office.js';
 import { memberRoutes } from '../src/console/routes/member.js';
 import { releaseRuns } from '../src/invoices/runTable.js';
 import { MemberSignal } from '../src/memberPage/signal.js';

@@ -4,13 +4,15 @@ import { dead } from './dead.js';
 import { EXCEPTIONS, type Exception } from './exceptions.js';
 import { byPlace, type Finding } from './finding.js';
 import { directions } from './imports.js';
+import { findFolderCycles } from './layers.js';
 import { names } from './path.js';
 import { prose } from './prose.js';
 import { sizes } from './size.js';
 import type { Source } from './source.js';
+import { findTerminalUse } from './terminal.js';
 import { words } from './words.js';
 
-const RULES = [sizes, words, names, directions, prose];
+const RULES = [sizes, words, names, directions, prose, findTerminalUse];
 
 export function check(
   sources: readonly Source[],
@@ -20,6 +22,7 @@ export function check(
     ...sources.flatMap((source) => RULES.flatMap((rule) => rule(source))),
     ...dead(sources),
     ...circles(sources),
+    ...findFolderCycles(sources),
   ];
   const excepts = (finding: Finding) => (exception: Exception) =>
     exception.rule === finding.rule && exception.file === finding.file;

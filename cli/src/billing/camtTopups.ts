@@ -1,7 +1,7 @@
 // A camt file in the form in which `busbar points topups` takes the rows of a CSV export.
 import { referencesIn } from '../../../bills/src/payment/reference.js';
 import { formatDay } from '../../../bills/src/sharing/calendar.js';
-import { findRegisterDir } from '../../../community/src/members/meterBook.js';
+import { findRegisterDir } from '../../../community/src/office/registerDir.js';
 import { readCommunity } from '../../../community/src/register/community.js';
 import { hasRegister, useRegister } from '../../../community/src/office/openRegister.js';
 import type { Actor, SubmitOptions } from '../../../operator/src/signing/submit.js';

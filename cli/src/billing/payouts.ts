@@ -1,17 +1,13 @@
 // `busbar points payouts`: redeems the points that homes asked to have paid out, and lists the
 // transfers to make at the bank. Names and IBANs go into the list only, never on the chain.
 import { appendFileSync } from 'node:fs';
-import type { ResultOf, RpcClient } from '../../../rpc/src/client/typedClient.js';
-import { toHex } from '../../../core/src/bytes.js';
 import { printMinimal } from '../../../core/src/decimal.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { accountIdOf, type PublicKey, parseAccount, printAccount } from '../../../core/src/ids.js';
 import { DAY_MS } from '../../../core/src/time.js';
-import { PAYOUT_MEMO } from '../../../home/src/money/payout.js';
 import { referenceOf } from '../../../bills/src/payment/reference.js';
-import { type Account, accountsOf, pagesOf } from '../../../operator/src/connection/allPages.js';
 import { asText } from '../../../formats/src/files/csvOut.js';
-import { findRegisterDir } from '../../../community/src/members/meterBook.js';
+import { findRegisterDir } from '../../../community/src/office/registerDir.js';
 import { printFound, printJson, printLine } from '../../../operator/src/print.js';
 import { hasRegister, useRegister } from '../../../community/src/office/openRegister.js';
 import {
@@ -33,17 +29,13 @@ import {
 } from '../../../community/src/bank/submitChanges.js';
 import { readBankTable } from '../../../formats/src/bank/table.js';
 import { readStatementForChain } from './topups.js';
+import { findRequests } from '../../../community/src/bank/payoutRequests.js';
 
 export interface PayoutOptions extends SubmitOptions, StatementOptions, PayerOptions {
   readonly days: number;
   readonly out?: string;
   readonly statement?: string;
   readonly dryRun?: boolean;
-}
-
-interface PayoutRequest {
-  readonly change: PointChange;
-  readonly home: Account;
 }
 
 interface ListedPayout {
@@ -164,36 +156,4 @@ function printPayouts(actor: Actor, rows: readonly ListedPayout[], options: Payo
         `home for ${missing}`,
     );
   }
-}
-
-/** Transfers to a centre with the payout memo, oldest first. */
-export async function findRequests(
-  client: RpcClient,
-  fromMs: bigint,
-): Promise<readonly PayoutRequest[]> {
-  const accounts = await accountsOf(client);
-  const homes = new Map(accounts.map((home) => [home.account, home]));
-  const found: PayoutRequest[] = [];
-  for (const { account: centre } of accounts.filter(({ role }) => role === 'centre')) {
-    const pages = await pagesOf((more) =>
-      client.call('account_journal', { account: centre, from: String(fromMs), ...more }),
-    );
-    for (const entry of pages.flatMap(({ entries }) => entries).reverse()) {
-      const home = homes.get(entry.counterparty ?? '');
-      const amount = BigInt(entry.available);
-      if (entry.type !== 'transfer' || amount <= 0n || home === undefined) continue;
-      if (!(await isPayout(client, entry))) continue;
-      const reference = entry.cause;
-      found.push({ home, change: { kind: 'redeem', account: centre, amount, reference } });
-    }
-  }
-  return found;
-}
-
-type Entry = ResultOf<'account_journal'>['entries'][number];
-
-async function isPayout(client: RpcClient, { height, cause }: Entry): Promise<boolean> {
-  const pages = await pagesOf((more) => client.call('chain_block', { height, ...more }));
-  const tx = pages.flatMap(({ transactions }) => transactions).find(({ id }) => id === cause);
-  return (tx?.body as { readonly memo?: unknown } | undefined)?.memo === toHex(PAYOUT_MEMO);
 }

@@ -7,7 +7,12 @@ import { ProtocolError } from '../../../core/src/errors.js';
 import { asHash } from '../../../core/src/hash.js';
 import { accountIdOf, printAccount } from '../../../core/src/ids.js';
 import type { BodyOf } from '../../../core/src/tx.js';
-import { admitAgain, admitHome, listRequests } from '../../../community/src/members/admitHome.js';
+import {
+  admitHome,
+  printRequests,
+  replaceHomeKeys,
+  warnOfUnknownBus,
+} from '../register/admission.js';
 import {
   energyIn,
   moneyPointed,
@@ -16,9 +21,10 @@ import {
   wholeOption,
 } from '../../../operator/src/arguments.js';
 import { openClient } from '../../../operator/src/connection/client.js';
-import { warnOfNode } from '../../../operator/src/grid/feeder.js';
+import { isUnknownBus } from '../../../operator/src/grid/feeder.js';
 import { givenKey } from '../../../operator/src/keys/keyInfo.js';
-import { bindMeter, type FactOptions } from '../../../community/src/members/meterBinding.js';
+import type { FactOptions } from '../../../community/src/members/meterBinding.js';
+import { bindMeter } from '../meters/bind.js';
 import { printDiagnostic } from '../../../operator/src/print.js';
 import { sends, type Typed } from '../sends.js';
 import {
@@ -132,7 +138,7 @@ function commitmentOf(text: string | undefined) {
 }
 
 async function admit(options: AdmitOptions, command: Command): Promise<void> {
-  if (options.requests === true) return listRequests(openClient(options), options.json === true);
+  if (options.requests === true) return printRequests(openClient(options), options.json === true);
   if (options.request !== undefined) return admitWaiting(options.request, options, command);
   if (options.account !== undefined)
     throw new ProtocolError(
@@ -173,7 +179,7 @@ async function admitWaiting(
   };
   const actor = await openCentre(options);
   const { account } = options;
-  if (account !== undefined) return admitAgain(actor, number, { ...options, account });
+  if (account !== undefined) return replaceHomeKeys(actor, number, { ...options, account });
   return admitHome(actor, number, {
     ...options,
     maxImportW: energy('maxImport'),
@@ -195,7 +201,7 @@ async function warn(actor: Actor, body: BodyOf<'admit'>): Promise<void> {
       'the grid connection is permanently set to 0 kW in both directions, so the account can ' +
         'hold points but cannot trade (see --max-import and --max-export)',
     );
-  await warnOfNode(actor, node);
+  if (await isUnknownBus(actor, node)) warnOfUnknownBus(node);
 }
 
 function admitMeter({ participant, number, ...options }: AdmitOptions): Promise<void> {

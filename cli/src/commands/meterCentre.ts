@@ -9,8 +9,6 @@ import { momentIn, timeOf } from '../../../operator/src/chainTime.js';
 import { ENERGY_DECIMALS } from '../../../operator/src/connection/client.js';
 import { accountNamed } from '../../../operator/src/keys/keyInfo.js';
 import {
-  bindMeter,
-  type BindOptions,
   type FactOptions,
   isDescribed,
   makeIn,
@@ -19,6 +17,7 @@ import {
   type MakeOptions,
   meterNumberIn,
 } from '../../../community/src/members/meterBinding.js';
+import { bindMeter, type BindOptions } from '../meters/bind.js';
 import { prepareNumber } from '../../../community/src/members/chainNumber.js';
 import { readMeterBook } from '../../../community/src/members/meterBook.js';
 import { needKind } from '../../../operator/src/connection/rulesOfChain.js';

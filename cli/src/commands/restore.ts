@@ -8,6 +8,7 @@ import { hasStore } from '../../../node/src/store/stopped.js';
 import { printDiagnostic, printJson, printLine } from '../../../operator/src/print.js';
 import { restoreRegister } from '../../../community/src/backups/register.js';
 import { type Imported, importSnapshot } from '../../../operator/src/snapshot/snapshotFile.js';
+import { printRestoreEvent } from '../setup/restoreMessages.js';
 
 interface RestoreOptions {
   readonly dir: string;
@@ -60,9 +61,10 @@ const beginWith =
 
 async function restore(file: string, options: RestoreOptions): Promise<void> {
   const { dir, trust, erasures, json } = options;
-  const { password, state } = await restoreBackup(file, dir, beginWith(trust), (folder) =>
-    restoreRegister(folder, { file, erasures }),
-  );
+  const { password, state } = await restoreBackup(file, dir, beginWith(trust), (folder) => {
+    const erasureLists = restoreRegister(folder, { file, erasures });
+    if (erasureLists !== undefined) printRestoreEvent({ kind: 'register', file, erasureLists });
+  });
   const config = join(dir, 'node.toml');
   if (json === true)
     return printJson({ config, password: password ?? null, height: state?.height ?? null });

@@ -7,7 +7,7 @@ import { MIN_TOLERANT_SET } from '../../../core/src/validators.js';
 import { loadOptions } from '../../../node/src/config.js';
 import { backUpCommunity } from '../../../community/src/backups/backUp.js';
 import { hasKind } from '../../../operator/src/connection/rulesOfChain.js';
-import type { Office } from '../../../community/src/console/route.js';
+import type { Office } from '../../../community/src/register/office.js';
 import { propose } from '../../../operator/src/governance/proposal.js';
 import { openOffice } from '../../../community/src/office/open.js';
 import { printDiagnostic } from '../../../operator/src/print.js';

@@ -1,6 +1,6 @@
 // The options of commands that work on the member register and need no running node.
 import { type Command, Option } from 'commander';
-import { findRegisterDir } from '../../../community/src/members/meterBook.js';
+import { findRegisterDir } from '../../../community/src/office/registerDir.js';
 
 export const withRegister = (command: Command): Command =>
   command

@@ -35,6 +35,7 @@ import {
 } from '../../../community/src/setup/restore.js';
 import { runNodes } from '../../../community/src/setup/runNodes.js';
 import { describeService, type Service } from '../../../community/src/setup/service.js';
+import { printRestoreEvent } from './restoreMessages.js';
 
 export interface SetUpOptions
   extends GivenAnswers,
@@ -87,7 +88,7 @@ async function restore(dir: string, file: string, options: SetUpOptions): Promis
       'nothing was restored: one key must never run on two machines',
     );
   printDiagnostic('Restoring the backup and checking its blocks.');
-  await restoreCommunity(file, dir, options.erasures);
+  await restoreCommunity(file, dir, { erasures: options.erasures, report: printRestoreEvent });
 }
 
 /** Returns whether the public address has changed, which a running node must be restarted for. */
@@ -120,7 +121,9 @@ async function prepareFolder(dir: string, options: SetUpOptions): Promise<SetUpR
   if (ignored.length > 0)
     printDiagnostic(`Ignored, because only a new community takes them: ${ignored.join(', ')}.`);
   if (!isRestoreUnfinished(dir)) return 'existing';
-  if (!(await finishRestore(dir, options.withoutNeighbours === true)))
+  if (
+    !(await finishRestore(dir, options.withoutNeighbours === true, { report: printRestoreEvent }))
+  )
     printDiagnostic(
       'The community has other validators, so this node first fetches their blocks and votes ' +
         `only a few blocks later. Keep all of them running: see ${shipped(BACKUP_PAGE)}`,

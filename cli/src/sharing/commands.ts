@@ -11,7 +11,7 @@ import { listDocuments } from '../../../community/src/invoices/documents.js';
 import { listHeldRuns } from '../../../community/src/invoices/runTable.js';
 import { backUpHeldRuns } from '../../../community/src/billing/runs.js';
 import { writeRunFiles } from '../../../community/src/billing/write.js';
-import { findRegisterDir } from '../../../community/src/members/meterBook.js';
+import { findRegisterDir } from '../../../community/src/office/registerDir.js';
 import { findCentreConfig } from '../../../community/src/office/open.js';
 import {
   type JsonOption,

@@ -11,10 +11,10 @@ import { MAX_NAMED_FINDINGS } from '../../../community/src/sharing/close.js';
 import {
   describeFinding,
   type Finding,
-  type FindingKind,
   type OnProgress,
 } from '../../../community/src/sharing/days.js';
-import type { ShareDifference } from '../../../community/src/sharing/dsoShares.js';
+import type { FindingKind } from '../../../community/src/invoices/rehearsal.js';
+import type { ShareDifference } from '../../../community/src/invoices/rehearsal.js';
 
 const PROGRESS_MS = 2000;
 

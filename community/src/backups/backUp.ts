@@ -6,7 +6,7 @@ import { toHex } from '../../../core/src/bytes.js';
 import { saveBackup } from '../../../node/src/backup/save.js';
 import { keyFileOf, loadOptions } from '../../../node/src/config.js';
 import { giveTo, ownerOf } from '../../../node/src/process/owner.js';
-import type { Office } from '../console/route.js';
+import type { Office } from '../register/office.js';
 import { makeFolder } from '../../../formats/src/files/write.js';
 import { findInvitationMs } from '../neighbours/invitations.js';
 import { backUpRegister } from './register.js';

@@ -5,8 +5,7 @@ import { setTimeout } from 'node:timers/promises';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { makeFolder } from '../../../formats/src/files/write.js';
 import { listHeldRuns, recordRestore, releaseRuns } from '../invoices/runTable.js';
-import { findRegisterDir } from '../members/meterBook.js';
-import { printDiagnostic } from '../../../operator/src/print.js';
+import { findRegisterDir } from '../office/registerDir.js';
 import { locateRegister, Register } from '../register/database.js';
 import { addErasures, locateBackupErasures, readErasures } from '../register/erasureList.js';
 import { BACKUP_BUSY_MS } from '../register/limits.js';
@@ -80,13 +79,14 @@ export async function backUpRegister<Result>(
 
 /**
  * Erases again, in the unpacked backup in `dir`, whoever is on the list beside the backup or on the
- * given one. Throws NOT_FOUND, FILE_FORMAT.
+ * given one. Returns the lists that it applied, or undefined if the backup has no register. Throws
+ * NOT_FOUND, FILE_FORMAT.
  */
 export function restoreRegister(
   dir: string,
   { file, erasures }: { readonly file: string; readonly erasures?: string | undefined },
-): void {
-  if (!hasRegister(dir)) return;
+): readonly string[] | undefined {
+  if (!hasRegister(dir)) return undefined;
   const lists = [locateBackupErasures(file)].filter((path) => existsSync(path));
   if (erasures !== undefined) lists.push(erasures);
   addErasures(locateRegister(dir).erasures, lists.flatMap(readErasures));
@@ -97,10 +97,5 @@ export function restoreRegister(
   } finally {
     register.close();
   }
-  printDiagnostic(
-    lists.length > 0
-      ? `the member register is restored, without the members erased in ${lists.join(' and ')}`
-      : `the member register is restored. There is no ${locateBackupErasures(file)}: if members ` +
-          'were erased after this backup, erase them again, or restore with --erasures FILE',
-  );
+  return lists;
 }

@@ -9,7 +9,7 @@ import { referenceOf } from '../../../bills/src/payment/reference.js';
 import type { RpcClient } from '../../../rpc/src/client/typedClient.js';
 import { formatDay } from '../../../bills/src/sharing/calendar.js';
 import { accountsOf } from '../../../operator/src/connection/allPages.js';
-import type { Office } from '../console/route.js';
+import type { Office } from '../register/office.js';
 import { findToday } from '../register/community.js';
 import { listMembers } from '../register/members.js';
 import { type Actor, bytesOf } from '../../../operator/src/signing/submit.js';
@@ -17,7 +17,7 @@ import { type Entry, listEntries } from './entries.js';
 import { identifyPayments, SEARCH_MARGIN_MS } from './identity.js';
 import type { ImportOptions } from './importStatement.js';
 import { formatPayoutReference } from '../../../formats/src/bank/payoutReference.js';
-import { findRequests } from '../../../cli/src/billing/payouts.js';
+import { findRequests } from './payoutRequests.js';
 import {
   createClock,
   formatKey,

@@ -7,7 +7,7 @@ import { ProtocolError } from '../../../core/src/errors.js';
 import { printAccount } from '../../../core/src/ids.js';
 import { referenceOf } from '../../../bills/src/payment/reference.js';
 import type { RpcClient } from '../../../rpc/src/client/typedClient.js';
-import type { Office } from '../console/route.js';
+import type { Office } from '../register/office.js';
 import { findToday } from '../register/community.js';
 import { type Actor, finalTime } from '../../../operator/src/signing/submit.js';
 import { computePeerAccount, isLocalTie, type TieView } from '../../../operator/src/ties/ends.js';

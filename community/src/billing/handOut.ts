@@ -1,7 +1,7 @@
 // A file leaves for the bank only once a backup has it, so that a restore does not repeat it.
 import { ProtocolError } from '../../../core/src/errors.js';
 import { backUpCommunity } from '../backups/backUp.js';
-import type { Office } from '../console/route.js';
+import type { Office } from '../register/office.js';
 import { type BankFile, loadBankFile } from '../bank/batches.js';
 
 /** Throws as `loadBankFile`, and NOT_READY if the backup fails. */

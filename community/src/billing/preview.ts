@@ -3,7 +3,7 @@ import { sumOf } from '../../../core/src/amount.js';
 import { formatDay } from '../../../bills/src/sharing/calendar.js';
 import { listDefects, type PdfDefect } from '../invoicePdf/defects.js';
 import type { Community } from '../register/community.js';
-import type { ShareDifference } from '../sharing/dsoShares.js';
+import type { ShareDifference } from '../invoices/rehearsal.js';
 import type { Issued } from '../invoices/issue.js';
 import type { BillingDocument } from '../../../bills/src/document/model.js';
 import type { BillingFinding, Rehearsal } from '../invoices/rehearsal.js';

@@ -1,29 +1,17 @@
 // Previews and closes billing runs in either kind of community (docs/operators/invoices.md).
-import { ProtocolError } from '../../../core/src/errors.js';
-import { hasTrait } from '../../../core/src/mechanismTraits.js';
-import { formatDay } from '../../../bills/src/sharing/calendar.js';
-import { backUpCommunity } from '../backups/backUp.js';
-import { closePrepaidRun, findFirstUnbilledDay, rehearsePrepaidRun } from '../prepaid/run.js';
-import type { Parameters } from '../../../operator/src/connection/client.js';
-import type { Office } from '../console/route.js';
-import { findLogo, findToday, readCommunity } from '../register/community.js';
-import type { Register } from '../register/database.js';
-import { openBooks } from '../sharing/books.js';
-import { type CloseOptions, closeRun } from '../sharing/close.js';
-import { holdBooks } from '../sharing/lock.js';
-import { rehearseRun } from '../sharing/rehearse.js';
-import { findFirstOpenDay } from '../sharing/tables.js';
 import type { Printable } from '../../../bills/src/document/model.js';
+import { formatDay } from '../../../bills/src/sharing/calendar.js';
+import { ProtocolError } from '../../../core/src/errors.js';
+import { backUpCommunity } from '../backups/backUp.js';
 import { type RunSummary, summariseRuns } from '../invoices/overview.js';
-import { type BillingPreview, presentRehearsal } from './preview.js';
 import type { Rehearsal } from '../invoices/rehearsal.js';
-import { listDocumentRuns, listHeldRuns } from '../invoices/runTable.js';
-import { findMonthEnd, hasEarlierDays, parseSpan, type SpanWish } from '../invoices/span.js';
-
-type Reader = Pick<Office, 'register' | 'client' | 'onProgress'>;
-
-const isSharing = ({ markets }: Parameters): boolean =>
-  markets.some(({ mechanism }) => hasTrait(mechanism, 'publishesBooks'));
+import { findInterruptedRun, listHeldRuns } from '../invoices/runTable.js';
+import { findMonthEnd, hasEarlierDays, type SpanWish } from '../invoices/span.js';
+import { chooseKind } from '../kinds/choose.js';
+import type { CloseResult, CloseWish, Reader } from '../kinds/kind.js';
+import { findLogo, findToday, readCommunity } from '../register/community.js';
+import type { Office } from '../register/office.js';
+import { type BillingPreview, presentRehearsal } from './preview.js';
 
 export interface BillingStatus {
   /** Newest first. */
@@ -36,42 +24,33 @@ export interface BillingStatus {
   readonly held: readonly number[];
 }
 
-const findInterrupted = (register: Register): number | undefined =>
-  listDocumentRuns(register).find(({ stage }) => stage === 'frozen')?.run;
-
-export async function readBillingStatus({ register, client }: Reader): Promise<BillingStatus> {
-  const parameters = await client.call('chain_parameters', {});
+export async function readBillingStatus(office: Reader): Promise<BillingStatus> {
+  const { register } = office;
   const today = findToday(register);
   const describeMonth = (firstDay: number): BillingStatus['next'] => {
     const [from, lastDay] = [formatDay(firstDay), findMonthEnd(firstDay)];
     return { month: from.slice(0, -3), from, to: formatDay(lastDay), isOver: lastDay < today };
   };
-  const open = isSharing(parameters)
-    ? findFirstOpenDay(register)
-    : await findFirstUnbilledDay({ register, client }, parameters);
+  const open = await (await chooseKind(office)).findFirstOpenDay(office);
   return register.read(() => {
     return {
       runs: summariseRuns(register),
       next: open === undefined ? open : describeMonth(open),
-      interrupted: findInterrupted(register),
+      interrupted: findInterruptedRun(register),
       held: listHeldRuns(register),
     };
   });
 }
 
-async function rehearse(office: Reader, wish: SpanWish): Promise<Rehearsal> {
-  const { register, client, onProgress } = office;
-  if (!isSharing(await client.call('chain_parameters', {})))
-    return rehearsePrepaidRun(office, wish);
-  return rehearseRun(await openBooks(register, client), { ...wish, onProgress });
-}
+const rehearse = async (office: Reader, wish: SpanWish): Promise<Rehearsal> =>
+  (await chooseKind(office)).rehearse(office, wish);
 
 /** Changes nothing. Throws USAGE, and NOT_FOUND for missing members, values, tariffs or prices. */
 export async function previewBilling(office: Reader, wish: SpanWish): Promise<BillingPreview> {
   const { register } = office;
   const rehearsal = await rehearse(office, wish);
   return presentRehearsal(rehearsal, readCommunity(register), {
-    interrupted: findInterrupted(register) !== undefined,
+    interrupted: findInterruptedRun(register) !== undefined,
     earlierOpen: hasEarlierDays(wish, rehearsal.firstDay),
   });
 }
@@ -115,39 +94,9 @@ export async function backUpHeldRuns(
   }
 }
 
-export type CloseWish = SpanWish &
-  Pick<CloseOptions, 'allowGaps' | 'allowProvisional' | 'allowDifferences' | 'date'>;
-
-export interface ClosedRun extends RunSummary {
-  /** `resumed`: an interrupted close was finished. `unchanged`: the run had been closed before. */
-  readonly outcome: 'closed' | 'resumed' | 'unchanged';
+export interface ClosedRun extends RunSummary, CloseResult {
   /** Why the backup failed. The run is closed, but nothing can be sent until one succeeds. */
   readonly backupError: string | undefined;
-}
-
-async function closeOnce(
-  office: Office,
-  wish: CloseWish,
-): Promise<Pick<ClosedRun, 'run' | 'outcome'>> {
-  const { register, client, onProgress } = office;
-  const { lastDay } = parseSpan(wish);
-  const findClosed = (): number | undefined =>
-    listDocumentRuns(register).findLast(
-      (run) => run.stage !== 'frozen' && run.lastDay === (lastDay ?? run.lastDay),
-    )?.run;
-  if (!isSharing(await client.call('chain_parameters', {})))
-    return holdBooks(register, async () => {
-      const run = findClosed();
-      if (run !== undefined) return { run, outcome: 'unchanged' };
-      return { run: await closePrepaidRun(office, wish), outcome: 'closed' };
-    });
-  const closed = findInterrupted(register) === undefined ? findClosed() : undefined;
-  if (closed !== undefined) return { run: closed, outcome: 'unchanged' };
-  const { run, outcome } = await closeRun(register, await office.openCentre(), {
-    ...wish,
-    onProgress,
-  });
-  return { run, outcome: outcome as ClosedRun['outcome'] };
 }
 
 /**
@@ -156,7 +105,7 @@ async function closeOnce(
  * provisional values and members without a name, USAGE, NOT_FOUND, NOT_READY, CONFLICT.
  */
 export async function closeBilling(office: Office, wish: CloseWish): Promise<ClosedRun> {
-  const { run, outcome } = await closeOnce(office, wish);
+  const { run, outcome } = await (await chooseKind(office)).close(office, wish);
   const backupError = await backUpHeldRuns(office, () => office.config);
   return { ...(summariseRuns(office.register, run)[0] as RunSummary), outcome, backupError };
 }

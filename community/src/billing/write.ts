@@ -5,7 +5,8 @@ import { makeFolder, writeText } from '../../../formats/src/files/write.js';
 import type { Register } from '../register/database.js';
 import { listDocuments, type StoredDocument } from '../invoices/documents.js';
 import type { Printable } from '../../../bills/src/document/model.js';
-import { openPrinter, type Printer, type PrintOffice, selectReleasedRun } from './printable.js';
+import { openPrinter, type Printer, selectReleasedRun } from './printable.js';
+import type { Reader } from '../kinds/kind.js';
 
 export interface PdfFile {
   readonly name: string;
@@ -31,7 +32,7 @@ export function selectDocument(register: Register, number: string): StoredDocume
   throw new ProtocolError('NOT_FOUND', `there is no invoice or credit note ${number}`);
 }
 
-async function* printAll(office: PrintOffice, run: number, all: readonly StoredDocument[]) {
+async function* printAll(office: Reader, run: number, all: readonly StoredDocument[]) {
   const printer = await openPrinter(office, run);
   for (const [i, stored] of all.entries()) {
     yield { stored, file: await printDocument(printer, stored) };
@@ -46,7 +47,7 @@ export interface RunFiles {
 
 /** Writes the PDFs of a run, by default of the last. Throws NOT_FOUND, NOT_READY, FILE_FORMAT. */
 export async function writeRunFiles(
-  office: PrintOffice,
+  office: Reader,
   options: { readonly run?: number | undefined; readonly out: string },
 ): Promise<RunFiles> {
   const { run } = selectReleasedRun(office.register, options.run);
@@ -67,7 +68,7 @@ export async function writeRunFiles(
 
 /** `numbers` selects some of the run's documents. Throws NOT_FOUND, NOT_READY. */
 export async function zipRun(
-  office: PrintOffice,
+  office: Reader,
   { run, numbers }: { readonly run: number; readonly numbers?: ReadonlySet<string> | undefined },
 ): Promise<Uint8Array> {
   const { zipSync } = await import('fflate');

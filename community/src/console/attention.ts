@@ -11,7 +11,7 @@ import { readCommunity } from '../register/community.js';
 import { summariseData } from '../sharing/completeness.js';
 import { listMembers } from '../register/members.js';
 import { findSettings } from '../register/settings.js';
-import type { Office } from './route.js';
+import type { Office } from '../register/office.js';
 import { listTroubledTies } from './tieOverview.js';
 
 /** In the order of urgency. */

@@ -1,13 +1,13 @@
 // All members with their state, balance and last bill, in either kind of community.
 import { findLocalDay, formatDay } from '../../../bills/src/sharing/calendar.js';
 import { type Account, accountsOf, nameOfHome } from '../../../operator/src/connection/allPages.js';
-import type { Office } from './route.js';
+import type { Office } from '../register/office.js';
 import { OPEN_CENTS } from '../invoices/documents.js';
 import { listMeterStates, type MeterState } from '../meterChecks/silent.js';
 import { readCommunity } from '../register/community.js';
 import type { Register } from '../register/database.js';
 import { listMembers, type Member } from '../register/members.js';
-import { findSettings } from '../register/settings.js';
+import { chooseKind } from '../kinds/choose.js';
 
 export type MemberState =
   | 'active'
@@ -93,7 +93,7 @@ export async function listRoster(
   office: Pick<Office, 'register' | 'client'>,
 ): Promise<RosterEntry[]> {
   const { register, client } = office;
-  const isSharing = findSettings(register) !== undefined;
+  const { isSharing } = await chooseKind(office);
   const [chainAccounts, states] = isSharing
     ? [[], []]
     : await Promise.all([accountsOf(client), listMeterStates(office)]);

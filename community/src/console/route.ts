@@ -1,41 +1,14 @@
 // How a subject offers its work to the console and to members' pages. This API is private to those
 // two pages and may change with any release; programs use JSON-RPC and the CLI.
 import type { z } from 'zod';
-import type { RpcClient } from '../../../rpc/src/client/typedClient.js';
-import type { Register } from '../register/database.js';
-import type { Member } from '../register/members.js';
-import type { Actor } from '../../../operator/src/signing/submit.js';
-
-/** What work on a community needs, in the console and in commands alike. */
-export interface Office {
-  /** The path of the centre's node.toml. */
-  readonly config: string;
-  readonly register: Register;
-  readonly client: RpcClient;
-  /** Signs with the centre's key. In the console it refuses what would change the validators. */
-  openCentre(): Promise<Actor>;
-  /** Where members reach their pages, ending in a slash. */
-  readonly publicUrl: string;
-  readonly onProgress?: ((step: string, done: number, total: number) => void) | undefined;
-}
-
-export interface Upload {
-  /** As the browser named it, without folders. */
-  readonly name: string;
-  /** A temporary file, which ends in `name`. */
-  readonly path: string;
-}
+import type { MemberContext, Office } from '../register/office.js';
+import type { Upload } from '../register/uploads.js';
 
 export interface OperatorContext extends Office {
   /** The name under which the operator signed in. */
   readonly operator: string;
   /** The file that `uploadFile` of the page sent. Throws NOT_FOUND once it has expired. */
   findUpload(id: string): Upload;
-}
-
-export interface MemberContext extends Omit<Office, 'openCentre'> {
-  /** The holder of the personal link. A route returns nothing about anybody else. */
-  readonly member: Member;
 }
 
 /** A result that the page saves as a file. */

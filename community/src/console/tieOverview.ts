@@ -10,7 +10,7 @@ import { findCentre } from '../bank/payees.js';
 import { requireTie } from '../bank/squaring.js';
 import { finalTime } from '../../../operator/src/signing/submit.js';
 import { isLocalTie, type TieView } from '../../../operator/src/ties/ends.js';
-import type { Office } from './route.js';
+import type { Office } from '../register/office.js';
 
 /** As in the alert BusbarTieNearLimit. */
 const NEAR_LIMIT_PERCENT = 80n;

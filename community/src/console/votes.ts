@@ -7,7 +7,7 @@ import { differencesOf } from '../../../state/src/changes/differences.js';
 import { idOf } from '../../../operator/src/arguments.js';
 import { configOf } from '../../../operator/src/participant/marketConfig.js';
 import type { MarketView } from '../../../operator/src/participant/marketNow.js';
-import type { Office } from './route.js';
+import type { Office } from '../register/office.js';
 import { MARKET_CHANGES } from './signingPolicy.js';
 import { type Actor, type NewTx, submitTx } from '../../../operator/src/signing/submit.js';
 import {

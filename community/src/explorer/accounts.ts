@@ -1,5 +1,5 @@
 // An account as the explorer shows it, with a page of its journal.
-import type { Office } from '../console/route.js';
+import type { Office } from '../register/office.js';
 import { createPartyFinder } from './parties.js';
 
 /** Throws NOT_FOUND. */

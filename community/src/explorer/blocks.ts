@@ -2,7 +2,7 @@
 import { txRootOf } from '../../../core/src/block.js';
 import { toHex } from '../../../core/src/bytes.js';
 import type { ResultOf } from '../../../rpc/src/client/typedClient.js';
-import type { Office } from '../console/route.js';
+import type { Office } from '../register/office.js';
 import { bytesOf } from '../../../operator/src/signing/submit.js';
 import { createPartyFinder, type FindParty } from './parties.js';
 import { summariseTransaction } from './transactions.js';

@@ -1,6 +1,6 @@
 // Puts names to the chain's accounts: those of the register where it has them.
 import { ProtocolError } from '../../../core/src/errors.js';
-import type { Office } from '../console/route.js';
+import type { Office } from '../register/office.js';
 import { listInvited } from '../neighbours/invitations.js';
 import { listMembers } from '../register/members.js';
 

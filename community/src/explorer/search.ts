@@ -1,6 +1,6 @@
 // The explorer's one search box: a height, a hash, an account, or the name of a member or machine.
 import { accountsOf } from '../../../operator/src/connection/allPages.js';
-import type { Office } from '../console/route.js';
+import type { Office } from '../register/office.js';
 import { listInvited } from '../neighbours/invitations.js';
 import { listMembers, normaliseName } from '../register/members.js';
 import { ignoreMissing } from './parties.js';

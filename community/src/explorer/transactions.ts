@@ -1,7 +1,7 @@
 // Transactions as the explorer shows them: who did what to whom, and which money moved.
 import { ProtocolError } from '../../../core/src/errors.js';
 import type { ResultOf, RpcClient } from '../../../rpc/src/client/typedClient.js';
-import type { Office } from '../console/route.js';
+import type { Office } from '../register/office.js';
 import { createPartyFinder, type FindParty, type Party } from './parties.js';
 
 type Block = ResultOf<'chain_block'>;

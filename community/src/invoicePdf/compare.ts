@@ -9,7 +9,7 @@ import { LANGUAGES } from '../../../bills/src/statement/words.js';
 import { PDF_LABELS } from '../../../bills/src/templates/v1/pdfLabels.js';
 import type { TemplateVersion } from '../../../bills/src/templates/versions.js';
 import { findIbans } from '../../../formats/src/bank/iban.js';
-import { SETTLED } from '../prepaid/template.js';
+import { SETTLED } from '../../../bills/src/document/settled.js';
 import { type BillPart, splitBill } from '../../../bills/src/document/fromBill.js';
 import type { BillingDocument } from '../../../bills/src/document/model.js';
 import { CLAIM_NAMES, type ClaimName, type Claims, readClaims, readTotals } from './claims.js';

@@ -1,6 +1,6 @@
 // Why an amount cannot go into a file for the bank.
 import { isSEPACountry } from 'ibantools';
-import type { Payee } from '../bank/payees.js';
+import type { Member } from '../register/members.js';
 
 /**
  * `transfer`: the invoice asked for a transfer, so a debit may come on top of one. `unpaid`: a
@@ -15,7 +15,7 @@ const MANDATE = /^(?!\/)(?!.*\/\/)[A-Za-z0-9+?/:().,' -]{1,35}(?<!\/)$/;
 /** `cents` is positive where the member pays, and `today` is written as 2026-04-30. */
 export function findHindrance(
   { cents, currency }: { readonly cents: bigint; readonly currency: string },
-  member: Payee | undefined,
+  member: Pick<Member, 'iban' | 'mandate' | 'mandateDate'> | undefined,
   today: string,
 ): Hindrance | undefined {
   if (currency !== 'EUR') return 'currency';

@@ -1,8 +1,38 @@
 // What a billing run would issue, as each kind of market reports it to the preview.
 import type { Direction } from '../../../market/src/sharing/model.js';
-import type { FindingKind } from '../sharing/days.js';
-import type { ShareDifference } from '../sharing/dsoShares.js';
 import type { Issued } from './issue.js';
+
+export type FindingKind =
+  | 'gap'
+  | 'provisional'
+  | 'partial'
+  | 'exposed'
+  | 'unreconciled'
+  | 'recomputed';
+
+/**
+ * `adjusted`: the DSO's shares do not add up. `incomplete`: the fallback key stands in for them.
+ * `otherKey`, `closedKey`: the key is not the DSO's, on open days and on closed ones.
+ */
+export type DifferenceCause = 'adjusted' | 'incomplete' | 'otherKey' | 'closedKey';
+
+/** One direction of a member who is billed other shares than the DSO booked. */
+export interface ShareDifference {
+  /** The member's number. */
+  readonly member: string;
+  readonly name: string;
+  readonly direction: Direction;
+  readonly cause: DifferenceCause;
+  /** Whether it concerns days of earlier runs. */
+  readonly isClosed: boolean;
+  /** Both sums cover the intervals with a booked share; of closed days, only days that differ. */
+  readonly billedMicroKwh: bigint;
+  readonly bookedMicroKwh: bigint;
+  /** How many values differ by more than rounding, and the first and last day that has one. */
+  readonly intervals: number;
+  readonly from: string;
+  readonly to: string;
+}
 
 /** All that was found of one kind at one meter. */
 export interface BillingFinding {

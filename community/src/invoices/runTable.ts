@@ -102,3 +102,15 @@ export function takeSeries(register: Register, { isNewRun }: { isNewRun: boolean
 /** `count` begins at 1 in each run. */
 export const formatNumber = (series: string, run: number, count: number): string =>
   [series, String(run), String(count).padStart(COUNT_DIGITS, '0')].filter(Boolean).join('-');
+
+export const findInterruptedRun = (register: Register): number | undefined =>
+  listDocumentRuns(register).find(({ stage }) => stage === 'frozen')?.run;
+
+/** The closed run that ends on `lastDay`, or the newest closed run if no day is given. */
+export const findClosedRun = (
+  register: Register,
+  lastDay: number | undefined,
+): number | undefined =>
+  listDocumentRuns(register).findLast(
+    (run) => run.stage !== 'frozen' && run.lastDay === (lastDay ?? run.lastDay),
+  )?.run;

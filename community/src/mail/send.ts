@@ -2,7 +2,7 @@
 // before its mail leaves, so after a crash it shows as uncertain (docs/operators/invoices.md).
 import { ProtocolError } from '../../../core/src/errors.js';
 import { formatLink, issueLink } from '../access/links.js';
-import type { Office } from '../console/route.js';
+import type { Office } from '../register/office.js';
 import { listDocuments, type StoredDocument } from '../invoices/documents.js';
 import { listDocumentRows, type MailState } from '../invoices/overview.js';
 import { openPrinter, type Printer, selectReleasedRun } from '../billing/printable.js';

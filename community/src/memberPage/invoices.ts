@@ -1,7 +1,7 @@
 // A member's own invoices: their list, and the proof, PDF and payment code of one of them.
 import { ProtocolError } from '../../../core/src/errors.js';
 import { MINUTE_MS } from '../../../core/src/time.js';
-import type { MemberContext } from '../console/route.js';
+import type { MemberContext } from '../register/office.js';
 import { computeState, listDocuments, type StoredDocument } from '../invoices/documents.js';
 import type { BillingDocument, Printable } from '../../../bills/src/document/model.js';
 import { openPrinter } from '../billing/printable.js';

@@ -9,7 +9,7 @@ import { type EvccRate, type EvccTariff, listEvccRates } from '../../../home/src
 import type { PrepaidTerms } from '../../../home/src/signal/tariffs.js';
 import { readTerms } from '../prepaid/terms.js';
 import { configOf } from '../../../operator/src/participant/marketConfig.js';
-import type { Office } from '../console/route.js';
+import type { Office } from '../register/office.js';
 import type { Member } from '../register/members.js';
 import { findSettings, type Settings } from '../register/settings.js';
 import { findSupplier } from '../sharing/invoices.js';

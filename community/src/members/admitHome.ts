@@ -16,7 +16,6 @@ import { joinBytes, joinDigits, type JoinStatement } from '../../../core/src/joi
 import { isSameNumber } from '../../../core/src/meterNumber.js';
 import type { ResultOf, RpcClient } from '../../../rpc/src/client/typedClient.js';
 import { moneyIn } from '../../../operator/src/arguments.js';
-import { confirmed } from '../../../operator/src/keys/keystore.js';
 import { type FactOptions, type Facts, factsIn, makeIn, makeOf } from './meterBinding.js';
 import {
   checkHashing,
@@ -26,9 +25,8 @@ import {
   prepareNumber,
 } from './chainNumber.js';
 import { type MeterBook, readMeterBook } from './meterBook.js';
-import { warnOfNode } from '../../../operator/src/grid/feeder.js';
-import { printDiagnostic, printFound, printJson, printLine } from '../../../operator/src/print.js';
-import { replacedText, replaceKey } from './replaceKey.js';
+import { isUnknownBus } from '../../../operator/src/grid/feeder.js';
+import { replaceKey } from './replaceKey.js';
 import { hasKind } from '../../../operator/src/connection/rulesOfChain.js';
 import {
   accountAt,
@@ -63,34 +61,21 @@ export const digitsOf = (chainId: Uint8Array, { home, meter }: Asked): string =>
 const readSalt = ({ salt }: Asked): Uint8Array | undefined =>
   salt === undefined ? undefined : bytesOf(salt);
 
-const ageMs = ({ readMs }: Asked): number => Date.now() - Number(readMs);
-const kWh = (wh: string): string => (Number(wh) / 1000).toFixed(3);
+export const ageMs = ({ readMs }: Asked): number => Date.now() - Number(readMs);
+export const kWh = (wh: string): string => (Number(wh) / 1000).toFixed(3);
 
 async function waitingAt(client: RpcClient): Promise<readonly (Waiting & { request: Asked })[]> {
   const { invitations } = await client.call('home_invitations', {});
   return invitations.filter((one): one is Waiting & { request: Asked } => one.request !== null);
 }
 
+export type AdmissionRequest = Waiting & { readonly request: Asked; readonly digits: string };
+
 /** Who waits, with the digits that the household reads out. */
-export async function listRequests(client: RpcClient, json: boolean): Promise<void> {
+export async function listRequests(client: RpcClient): Promise<readonly AdmissionRequest[]> {
   const waiting = await waitingAt(client);
   const { chainId } = await client.call('node_status', {});
-  const rows = waiting.map((one) => ({ ...one, digits: digitsOf(bytesOf(chainId), one.request) }));
-  if (json) return printJson({ requests: rows });
-  printFound('Households waiting for admission', rows, [
-    { title: 'request', of: (row) => row.number, right: true },
-    { title: 'name', of: (row) => row.name },
-    { title: 'digits', of: (row) => row.digits },
-    { title: 'meter', of: (row) => row.request.number },
-    { title: 'import kWh', of: (row) => kWh(row.request.importWh), right: true },
-    { title: 'export kWh', of: (row) => kWh(row.request.exportWh), right: true },
-    {
-      title: 'read',
-      of: (row) => `${Math.round(ageMs(row.request) / 60_000)} min ago`,
-      right: true,
-    },
-  ]);
-  if (rows.length > 0) printLine('To admit a household, run: busbar admit --request NUMBER');
+  return waiting.map((one) => ({ ...one, digits: digitsOf(bytesOf(chainId), one.request) }));
 }
 
 async function requestOf(actor: Actor, number: number): Promise<Waiting & { request: Asked }> {
@@ -123,30 +108,25 @@ async function requestOf(actor: Actor, number: number): Promise<Waiting & { requ
   );
 }
 
+/** What has happened during an admission, or needs the operator's attention. */
+export type AdmissionEvent =
+  | {
+      readonly kind: 'request';
+      readonly name: string;
+      readonly meter: string;
+      readonly digits: string;
+    }
+  | { readonly kind: 'unknownBus'; readonly bus: string }
+  | { readonly kind: 'admitted' }
+  | { readonly kind: 'issued'; readonly money: string; readonly currency: string }
+  | { readonly kind: 'notRegistered'; readonly error: ProtocolError }
+  | { readonly kind: 'bound'; readonly market: string };
+
 /** The operator's part in an admission, at a terminal or in the console. */
 export interface AdmissionDialog {
-  readonly say: (text: string) => void;
+  readonly report: (event: AdmissionEvent) => void;
   /** Whether the household reads out these digits. */
   readonly confirm: (digits: string) => Promise<boolean>;
-}
-
-const createTerminalDialog = ({ json }: SubmitOptions): AdmissionDialog => ({
-  say: json === true ? printDiagnostic : printLine,
-  confirm: async (digits) =>
-    (await confirmed(
-      `Does the household read out the digits ${digits}? Type yes to admit it: `,
-    )) !== false,
-});
-
-export async function admitHome(
-  actor: Actor,
-  number: number,
-  options: AdmitHomeOptions,
-): Promise<void> {
-  const dialog = createTerminalDialog(options);
-  const admitted = await admitRequest(actor, number, { ...options, dialog });
-  if (options.json === true) printJson(admitted);
-  else printLine(`account ${admitted.account}`);
 }
 
 /** Admits a home, binds its meter, and gives it what it begins with. */
@@ -164,19 +144,20 @@ export async function admitRequest(
   const described = factsIn(actor, options, 'home');
   const home = accountIdOf(actor.chainId, bytesOf(request.home) as PublicKey);
   await checkFree(actor, home, { request, book: readMeterBook(options) });
-  await warnOfNode(actor, facts.admission.node);
-  const { say } = dialog;
+  const { report } = dialog;
+  const bus = facts.admission.node;
+  if (await isUnknownBus(actor, bus)) report({ kind: 'unknownBus', bus });
   const digits = await compareDigits(actor, found, dialog);
   if ((await accountAt(actor.client, home)) === undefined) {
     const body = { ...facts.admission, publicKey: bytesOf(request.home) as PublicKey };
     await submitTx(actor, { kind: 'admit', body }, { ...options, wait: true });
-    say('admitted');
+    report({ kind: 'admitted' });
   }
   const money = options.money ?? plan.money;
   if (money !== undefined && (await issue(actor, home, { money, options })))
-    say(`${money} ${actor.parameters.money.currency} issued`);
-  if (await bind(actor, home, { number, market: facts.market, options }))
-    say(facts.market === '' ? 'meter bound' : `meter bound in market ${facts.market}`);
+    report({ kind: 'issued', money, currency: actor.parameters.money.currency });
+  if (await bind(actor, home, { number, market: facts.market, options, report }))
+    report({ kind: 'bound', market: facts.market });
   if (described !== undefined) await describe(actor, home, described);
   return { account: printAccount(home), number: String(number), name, digits };
 }
@@ -185,10 +166,10 @@ export async function admitRequest(
 async function compareDigits(
   { chainId }: Actor,
   { name, request }: Waiting & { request: Asked },
-  { say, confirm }: AdmissionDialog,
+  { report, confirm }: AdmissionDialog,
 ): Promise<string> {
   const digits = digitsOf(chainId, request);
-  say(`${name}, meter ${request.number}, digits ${digits}`);
+  report({ kind: 'request', name, meter: request.number, digits });
   if (await confirm(digits)) return digits;
   throw new ProtocolError(
     'USAGE',
@@ -200,8 +181,9 @@ async function compareDigits(
 export async function admitAgain(
   actor: Actor,
   number: number,
-  options: SubmitOptions & FactOptions & { readonly account: string },
-): Promise<void> {
+  options: SubmitOptions &
+    FactOptions & { readonly account: string; readonly dialog: AdmissionDialog },
+) {
   const found = await requestOf(actor, number);
   const { request, name } = found;
   const home = parseAccount(options.account);
@@ -214,9 +196,7 @@ export async function admitAgain(
         `${options.account}: find its owner with busbar meter show ${request.number}`,
     );
   const facts = { keyHolder: 'home' as const, ...makeIn(options, makeOf(meter)) };
-  const dialog = createTerminalDialog(options);
-  const { say } = dialog;
-  const digits = await compareDigits(actor, found, dialog);
+  const digits = await compareDigits(actor, found, options.dialog);
   const isOfGateway = meter.keyHolder === 'operator';
   const keyOf = (hex: string): PublicKey => bytesOf(hex) as PublicKey;
   // The meter first: with its own key the home goes on, and looks for that of its meter.
@@ -229,11 +209,7 @@ export async function admitAgain(
       await describe(actor, home, facts);
     },
   );
-  say(replacedText(told));
-  if (isOfGateway && told.state === 'replaced')
-    say("your gateway keeps the meter's key, so the household must run busbar home join once more");
-  if (options.json === true)
-    printJson({ account: options.account, number: String(number), name, digits, ...told });
+  return { name, digits, isOfGateway, told };
 }
 
 /** The meter may still be that of who lived there before, or of a key that is lost. */
@@ -310,10 +286,15 @@ interface BindOptions {
   readonly number: number;
   readonly market: string;
   readonly options: AdmitHomeOptions;
+  readonly report: AdmissionDialog['report'];
 }
 
 /** False where the home has its meter already. The registers are those of this moment. */
-async function bind(actor: Actor, home: AccountId, { number, market, options }: BindOptions) {
+async function bind(
+  actor: Actor,
+  home: AccountId,
+  { number, market, options, report }: BindOptions,
+) {
   if ((await accountAt(actor.client, home))?.meter != null) return false;
   const { request, name } = await requestOf(actor, number);
   const isTyped = options.importWh !== undefined || options.exportWh !== undefined;
@@ -338,6 +319,7 @@ async function bind(actor: Actor, home: AccountId, { number, market, options }: 
     salt: readSalt(request),
   };
   const onChain = await prepareNumber(actor, meter, options);
+  if (onChain.registerError) report({ kind: 'notRegistered', error: onChain.registerError });
   await submitTx(actor, createBinding(actor, onChain, body), { ...options, wait: true });
   return true;
 }

@@ -37,6 +37,8 @@ export interface ChainNumber {
   /** What the state will hold: the plain number or the reference. */
   readonly stored: string;
   readonly numberHash: Hash | undefined;
+  /** Why the register did not take a plain number, which is bound all the same. */
+  readonly registerError?: ProtocolError | undefined;
 }
 
 /** Throws NOT_SUPPORTED where the rules of the chain cannot bind a number by its hash. */
@@ -113,8 +115,8 @@ export async function prepareNumber(
       `meter ${number} is bound to ${holder.participant}: end that first with busbar meter end`,
     );
   if (!isHashed) {
-    recordMeter(options, { ...meter, stored: number, salt: undefined });
-    return { stored: number, numberHash: undefined };
+    const registerError = recordMeter(options, { ...meter, stored: number, salt: undefined });
+    return { stored: number, numberHash: undefined, registerError };
   }
   const salt = meter.salt ?? new Uint8Array(randomBytes(METER_SALT_BYTES));
   const numberHash = hashMeterNumber(actor.chainId, number, salt);

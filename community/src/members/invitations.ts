@@ -8,7 +8,7 @@ import { type Invited, invite } from '../../../rpc/src/client/inviting.js';
 import type { RpcClient } from '../../../rpc/src/client/typedClient.js';
 import { moneyIn } from '../../../operator/src/arguments.js';
 import { type Parameters, scaleOf } from '../../../operator/src/connection/client.js';
-import type { Office } from '../console/route.js';
+import type { Office } from '../register/office.js';
 import { bytesOf } from '../../../operator/src/signing/submit.js';
 import { digitsOf, OLD_MS } from './admitHome.js';
 import { requireHashedNumbers } from './chainNumber.js';

@@ -8,7 +8,7 @@ import {
   normaliseMeterNumber,
   parseMeterNumber,
 } from '../../../core/src/meterNumber.js';
-import { words } from '../../../formats/src/portal/names.js';
+import { words } from '../../../formats/src/table/wordList.js';
 import { Quantities, unclearWhy } from '../../../formats/src/table/quantity.js';
 import type { Row } from '../../../formats/src/table/table.js';
 import { findField as findRegisterField } from '../register/memberFields.js';

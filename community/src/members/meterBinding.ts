@@ -1,14 +1,8 @@
-// Binds a meter to a home, and tells the chain what it is: who holds its key, in which steps it
-// counts, where it rolls over (meters-and-grid "Who vouches").
+// What the chain is told about a meter: who holds its key, in which steps it counts, and where it
+// rolls over (meters-and-grid "Who vouches").
 import type { WattHour } from '../../../core/src/amount.js';
 import { printMinimal } from '../../../core/src/decimal.js';
 import { ProtocolError } from '../../../core/src/errors.js';
-import {
-  type AccountId,
-  accountIdOf,
-  printAccount,
-  type PublicKey,
-} from '../../../core/src/ids.js';
 import { MAX_RESOLUTION_WH, MIN_WRAP_WH } from '../../../core/src/limits.js';
 import { METER_NUMBER_FORM, parseMeterNumber } from '../../../core/src/meterNumber.js';
 import type { KeyHolder } from '../../../core/src/meters.js';
@@ -16,17 +10,8 @@ import type { BodyOf } from '../../../core/src/tx.js';
 import { MAX_REGISTER_WH } from '../../../state/src/meters/registers.js';
 import { energyIn, pointed, wholeNumber } from '../../../operator/src/arguments.js';
 import { ENERGY_DECIMALS } from '../../../operator/src/connection/client.js';
-import { accountNamed, givenKey, type GivenKey } from '../../../operator/src/keys/keyInfo.js';
 import { hasKind, needKind } from '../../../operator/src/connection/rulesOfChain.js';
-import {
-  type Actor,
-  bytesOf,
-  openCentre,
-  submitAndPrint,
-  type SubmitOptions,
-  submitTx,
-} from '../../../operator/src/signing/submit.js';
-import { createBinding, type NumberOptions, prepareNumber } from './chainNumber.js';
+import type { Actor } from '../../../operator/src/signing/submit.js';
 
 export interface MakeOptions {
   readonly resolution?: string;
@@ -78,53 +63,6 @@ export function meterNumberIn(text: string): string {
   const number = parseMeterNumber(text);
   if (number !== undefined) return number;
   throw new ProtocolError('USAGE', `--number: expected ${METER_NUMBER_FORM}`);
-}
-
-export interface BindOptions extends SubmitOptions, GivenKey, FactOptions, NumberOptions {
-  readonly number: string;
-  readonly market: string;
-  readonly import: string;
-  readonly export: string;
-}
-
-/** Nothing is said of the meter unless something was typed. */
-export async function bindMeter(whose: string, options: BindOptions): Promise<void> {
-  const number = meterNumberIn(options.number);
-  const actor = await openCentre(options);
-  const participant = accountNamed(whose, actor.chainId);
-  const facts = isDescribed(options) ? factsIn(actor, options, 'unknown') : undefined;
-  const isNamed = options.publicKey !== undefined || options.keyOf !== undefined;
-  const before = isNamed ? undefined : await meterBefore(actor, participant);
-  const meterKey = before?.publicKey ?? givenKey(options);
-  const body = {
-    market: options.market || (before?.market ?? ''),
-    ...{ participant, meterKey },
-    importWh: energyIn(options.import, 'import'),
-    exportWh: energyIn(options.export, 'export'),
-  };
-  const account = before?.account ?? printAccount(accountIdOf(actor.chainId, meterKey));
-  const about = { account, participant: printAccount(participant), number };
-  const onChain = await prepareNumber(actor, { account: about.participant, number }, options);
-  // What is said of a meter needs the meter, and only a final hash counts as bound.
-  const wait = facts !== undefined || onChain.numberHash !== undefined || options.wait === true;
-  await submitAndPrint(
-    actor,
-    { about, ...createBinding(actor, onChain, body) },
-    { ...options, wait },
-  );
-  if (facts === undefined) return;
-  const described = { market: '', participant, ...facts };
-  await submitTx(actor, { kind: 'describeMeter', body: described }, options);
-}
-
-/** Key and market of the meter that a home had, for the one that takes its place. */
-async function meterBefore({ client }: Actor, home: AccountId) {
-  const { meter } = await client.call('account_get', { account: printAccount(home) });
-  if (meter === null) return undefined;
-  const { publicKey } = await client.call('account_get', { account: meter.id });
-  if (publicKey === null) return undefined;
-  const key = bytesOf(publicKey) as PublicKey;
-  return { account: meter.id, publicKey: key, market: meter.previousMarket };
 }
 
 /** Many meters show whole kWh, and their readings are finer: a part of one is no step back. */

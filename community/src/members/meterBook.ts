@@ -1,16 +1,14 @@
 // The register's side of meters: whose they are, and which printed number a reference on the chain
 // stands for (docs/operators/members.md).
 import { existsSync } from 'node:fs';
-import { basename, dirname, resolve } from 'node:path';
 import { ProtocolError } from '../../../core/src/errors.js';
 import {
   isPlainNumber,
   isSameNumber,
   normaliseMeterNumber,
 } from '../../../core/src/meterNumber.js';
-import { homeOf, type NodeOptions } from '../../../operator/src/connection/client.js';
-import { networkPaths } from '../../../operator/src/connection/networkPaths.js';
-import { printDiagnostic } from '../../../operator/src/print.js';
+import type { NodeOptions } from '../../../operator/src/connection/client.js';
+import { findRegisterDir } from '../office/registerDir.js';
 import type { Register } from '../register/database.js';
 import {
   addMember,
@@ -40,16 +38,6 @@ export interface MeterRecord {
   /** The plain number or the reference. */
   readonly stored: string;
   readonly salt: Uint8Array | undefined;
-}
-
-/** The folder whose register the options mean. The centre of a local network uses the network's. */
-export function findRegisterDir(options: NodeOptions): string | undefined {
-  if (homeOf(options) !== undefined) return undefined;
-  const dir = options.config === undefined ? options.dir : dirname(options.config);
-  if (dir === undefined || hasRegister(dir)) return dir;
-  const parent = dirname(resolve(dir));
-  const isOfNetwork = basename(resolve(dir)) === 'centre' && existsSync(networkPaths(parent).plan);
-  return isOfNetwork ? parent : dir;
 }
 
 /** Throws USAGE. */
@@ -131,18 +119,22 @@ function writeRecord(dir: string, record: MeterRecord): void {
   }
 }
 
-/** Makes the household a member. Only a hashed number cannot be bound without the register. */
-export function recordMeter(options: NodeOptions, record: MeterRecord): void {
+/**
+ * Makes the household a member. A plain number can be bound without the register, so for one the
+ * register's error is returned rather than thrown.
+ */
+export function recordMeter(options: NodeOptions, record: MeterRecord): ProtocolError | undefined {
   if (record.salt !== undefined) {
     writeRecord(requireRegisterDir(options), record);
-    return;
+    return undefined;
   }
   const dir = findRegisterDir(options);
-  if (dir === undefined || record.name === undefined) return;
+  if (dir === undefined || record.name === undefined) return undefined;
   try {
     writeRecord(dir, record);
+    return undefined;
   } catch (error) {
     if (!(error instanceof ProtocolError)) throw error;
-    printDiagnostic(`the household was not added to the member register: ${error.message}`);
+    return error;
   }
 }

@@ -6,7 +6,7 @@ import {
   normaliseMeterNumber,
   parseMeterNumber,
 } from '../../../core/src/meterNumber.js';
-import { words } from '../../../formats/src/portal/names.js';
+import { words } from '../../../formats/src/table/wordList.js';
 import {
   isNothing,
   Quantities,

@@ -1,7 +1,7 @@
 // The meters of a prepaid market by their members' names, and whether they report.
 import { takesMeters } from '../../../core/src/mechanismTraits.js';
 import { accountsOf, nameOfHome, pagesOf } from '../../../operator/src/connection/allPages.js';
-import type { Office } from '../console/route.js';
+import type { Office } from '../register/office.js';
 import { listMembers } from '../register/members.js';
 import { missedBy } from './meters.js';
 

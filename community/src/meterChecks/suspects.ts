@@ -1,7 +1,7 @@
 // What the meters of homes count has to add up to what the feeder's own meter does, but for the
 // losses of the lines. Where it does not, this finds each single mistake that would explain it: a
 // meter that is connected the wrong way round, or read in the wrong unit. No clock, no node.
-import { WHOLE } from '../prepaid/gridBill.js';
+import { PPM } from '../../../core/src/amount.js';
 
 /** Of one period. */
 export interface Counted {
@@ -75,7 +75,7 @@ interface Sides {
 function fit({ feeder, homes }: Sides, ppm: bigint): boolean {
   const apart = feeder.netWh - homes.netWh;
   // Each of two registers may be a step behind.
-  const allowed = (homes.grossWh * ppm) / WHOLE + 2n * (feeder.stepWh + homes.stepWh);
+  const allowed = (homes.grossWh * ppm) / PPM + 2n * (feeder.stepWh + homes.stepWh);
   return -allowed <= apart && apart <= allowed;
 }
 

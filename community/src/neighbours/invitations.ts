@@ -13,7 +13,7 @@ import { isPeerAddress, NO_LISTEN } from '../../../core/src/peerAddress.js';
 import { keyFileOf, loadOptions } from '../../../node/src/config.js';
 import { MachineInvitations } from '../../../node/src/machines/invitations.js';
 import { accountsOf } from '../../../operator/src/connection/allPages.js';
-import type { Office } from '../console/route.js';
+import type { Office } from '../register/office.js';
 import type { Register } from '../register/database.js';
 import { readKeyInfo } from '../../../operator/src/keys/keyInfo.js';
 import { bytesOf } from '../../../operator/src/signing/submit.js';

@@ -3,7 +3,7 @@ import { toHex } from '../../../core/src/bytes.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { parseAccount } from '../../../core/src/ids.js';
 import { accountsOf } from '../../../operator/src/connection/allPages.js';
-import type { Office } from '../console/route.js';
+import type { Office } from '../register/office.js';
 import { submitTx } from '../../../operator/src/signing/submit.js';
 import { findOwnKey, forgetMachine, listInvited } from './invitations.js';
 

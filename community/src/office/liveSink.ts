@@ -4,7 +4,7 @@ import { ProtocolError } from '../../../core/src/errors.js';
 import { hasFallen, type LiveBatch, type LiveReading } from '../../../core/src/liveReadings.js';
 import { isSameNumber } from '../../../core/src/meterNumber.js';
 import { createLocalDay, findLocalDay } from '../../../bills/src/sharing/calendar.js';
-import { findRegisterDir } from '../members/meterBook.js';
+import { findRegisterDir } from './registerDir.js';
 import type { Register } from '../register/database.js';
 import { MAX_INTERVAL_MICRO_KWH } from '../register/limits.js';
 import { coversDay, listMemberPoints, type Point } from '../register/points.js';

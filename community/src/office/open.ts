@@ -4,8 +4,8 @@ import { join } from 'node:path';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { loadOptions, type NodeOptions as NodeConfig } from '../../../node/src/config.js';
 import { openClient } from '../../../operator/src/connection/client.js';
-import type { Office } from '../console/route.js';
-import { findRegisterDir } from '../members/meterBook.js';
+import type { Office } from '../register/office.js';
+import { findRegisterDir } from './registerDir.js';
 import { type OpenOptions, useRegister } from './openRegister.js';
 import { openCentre, type SubmitOptions } from '../../../operator/src/signing/submit.js';
 

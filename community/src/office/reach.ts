@@ -1,6 +1,6 @@
 // Checks that members can reach their pages at the community's public address.
 import { loadOptions } from '../../../node/src/config.js';
-import type { Office } from '../console/route.js';
+import type { Office } from '../register/office.js';
 
 export interface Reach {
   /**

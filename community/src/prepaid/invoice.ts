@@ -10,10 +10,10 @@ import {
   type Energy,
   PERCENT_DECIMALS,
   PRICE_DECIMALS,
-  SETTLED,
   type Template,
   type TemplateLine,
 } from './template.js';
+import { SETTLED } from '../../../bills/src/document/settled.js';
 
 export interface InvoiceLine {
   readonly of: TemplateLine;

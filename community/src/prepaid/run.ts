@@ -7,7 +7,7 @@ import { toldBy } from '../../../bills/src/statement/known.js';
 import { findSharedRow, readEnergy } from '../../../bills/src/statement/parts.js';
 import { fetchFirstBlockMs } from '../../../operator/src/chainTime.js';
 import type { Parameters } from '../../../operator/src/connection/client.js';
-import type { Office } from '../console/route.js';
+import type { Office } from '../register/office.js';
 import { completeDrafts, type Issued, saveRunDocuments } from '../invoices/issue.js';
 import type { Printable } from '../../../bills/src/document/model.js';
 import type { BillingFinding, Rehearsal } from '../invoices/rehearsal.js';

@@ -6,18 +6,8 @@ import { LANGUAGES } from '../../../bills/src/statement/words.js';
 import { parseDecimal } from '../../../core/src/decimal.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { readToml } from '../../../formats/src/files/tomlFile.js';
+import { SETTLED, type Settled } from '../../../bills/src/document/settled.js';
 
-/** Figures of a statement: whether the member pays them, and the energy that they are for. */
-export const SETTLED = {
-  boughtMoney: { sign: 1n, energy: 'boughtKwh' },
-  gridCharge: { sign: 1n, energy: 'gridImportKwh' },
-  soldMoney: { sign: -1n, energy: 'soldKwh' },
-  gridCredit: { sign: -1n, energy: 'gridExportKwh' },
-  fees: { sign: 1n, energy: undefined },
-  penalties: { sign: 1n, energy: undefined },
-  rewards: { sign: -1n, energy: undefined },
-} as const;
-export type Settled = keyof typeof SETTLED;
 const SETTLED_NAMES = Object.keys(SETTLED) as Settled[];
 
 const ENERGIES = [

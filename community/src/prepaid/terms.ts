@@ -5,7 +5,8 @@ import { ProtocolError } from '../../../core/src/errors.js';
 import type { Language } from '../../../bills/src/statement/words.js';
 import { WORDS } from '../invoices/words.js';
 import type { Register } from '../register/database.js';
-import { PERCENT_DECIMALS, PRICE_DECIMALS, type Settled, type TemplateLine } from './template.js';
+import { PERCENT_DECIMALS, PRICE_DECIMALS, type TemplateLine } from './template.js';
+import type { Settled } from '../../../bills/src/document/settled.js';
 
 /** Decimals with a point. */
 export interface Terms {

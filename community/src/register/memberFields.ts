@@ -4,7 +4,7 @@ import { printAccount, accountIn } from '../../../core/src/ids.js';
 import type { Direction } from '../../../market/src/sharing/model.js';
 import { LANGUAGES, type Language } from '../../../bills/src/statement/words.js';
 import { readIban } from '../../../formats/src/bank/iban.js';
-import { words } from '../../../formats/src/portal/names.js';
+import { words } from '../../../formats/src/table/wordList.js';
 import { MAX_FIELD_CHARS, MAX_RANK } from './limits.js';
 import { VAT_STATUSES, type VatStatus } from './members.js';
 import { WHOLE_PPM } from './points.js';

@@ -4,7 +4,7 @@ import { isDeepStrictEqual } from 'node:util';
 import { ProtocolError } from '../../../core/src/errors.js';
 import type { Language } from '../../../bills/src/statement/words.js';
 import type { DateOrder } from '../../../formats/src/bank/date.js';
-import type { Office, Upload } from '../console/route.js';
+import type { Office } from './office.js';
 import type { DataOptions } from '../../../formats/src/portal/options.js';
 import { csvText } from '../../../formats/src/files/csvOut.js';
 import { readMemberSheet } from '../../../formats/src/table/sheet.js';
@@ -18,6 +18,13 @@ import { PAYMENT_DETAILS } from './memberForm.js';
 import { type MemberList, readMemberList } from './memberList.js';
 import { listMembers, NO_DETAILS } from './members.js';
 import { listPoints } from './points.js';
+
+export interface Upload {
+  /** As the browser named it, without folders. */
+  readonly name: string;
+  /** A temporary file, which ends in `name`. */
+  readonly path: string;
+}
 
 /** Messages name the file as the operator knows it, not the folder in which it waits. */
 const hideFolder = ({ path }: Upload, text: string): string =>

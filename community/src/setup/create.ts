@@ -16,7 +16,7 @@ import { replaceFile } from '../../../node/src/directory.js';
 import { writeKeyFile } from '../../../node/src/signer/keyfile.js';
 import { parseDay } from '../../../bills/src/sharing/calendar.js';
 import { readGenesis } from '../../../state/src/genesis/genesis.js';
-import type { Office } from '../console/route.js';
+import type { Office } from '../register/office.js';
 import { makeFolder, writeText } from '../../../formats/src/files/write.js';
 import { type GenesisJson, writeGenesisJson } from '../../../operator/src/genesis/genesisFile.js';
 import {

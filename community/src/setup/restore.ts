@@ -22,7 +22,6 @@ import { openClient } from '../../../operator/src/connection/client.js';
 import { writeText } from '../../../formats/src/files/write.js';
 import { PROGRAM } from '../../../operator/src/installation.js';
 import { formatLocalUrl, formatPublicUrl } from '../office/open.js';
-import { printDiagnostic } from '../../../operator/src/print.js';
 import { restoreRegister } from '../backups/register.js';
 import { readKeyInfo } from '../../../operator/src/keys/keyInfo.js';
 import { formatSetUp } from './defaultDir.js';
@@ -36,6 +35,23 @@ const RESTORED = 'restore.part';
 const NEIGHBOURS_MS = 180_000;
 const POLL_MS = 200;
 
+/** What the operator should know while a community is restored. */
+export type RestoreEvent =
+  | { readonly kind: 'register'; readonly file: string; readonly erasureLists: readonly string[] }
+  | {
+      readonly kind: 'portChanged';
+      readonly purpose: string;
+      readonly from: number;
+      readonly to: number;
+    }
+  | { readonly kind: 'noBackupFolder'; readonly folder: string }
+  | { readonly kind: 'waiting' }
+  | { readonly kind: 'nodeError'; readonly logLine: string };
+
+interface Reporter {
+  readonly report?: ((event: RestoreEvent) => void) | undefined;
+}
+
 export const readOwnGenesis = ({ genesis, dataDir }: NodeOptions): Genesis =>
   readGenesisFile(genesis ?? join(dataDir, 'genesis.json'));
 
@@ -47,16 +63,14 @@ async function checkOldMachineOff(options: NodeOptions): Promise<void> {
 }
 
 /** Keeps the ports where they are free, because neighbours and home programs know them. */
-async function adaptToMachine(config: string): Promise<void> {
+async function adaptToMachine(config: string, { report }: Reporter): Promise<void> {
   const { listen, rpc, homes, console: web } = loadOptions(config);
   const readPort = (address = ''): number => Number(address.split('/')[4] ?? 0);
   const wanted = { peers: readPort(listen), homes: readPort(homes.listen) };
   const ports = await findFreePorts({ ...wanted, rpc: rpc.port, console: web?.port ?? 0 });
   for (const purpose of ['peers', 'homes'] as const)
     if (wanted[purpose] !== 0 && ports[purpose] !== wanted[purpose])
-      printDiagnostic(
-        `Port ${wanted[purpose]} is in use, so ${purpose} must connect to ${ports[purpose]}.`,
-      );
+      report?.({ kind: 'portChanged', purpose, from: wanted[purpose], to: ports[purpose] });
   editNodeFile(config, (file) => {
     file.listen = listen.replace(/\d+$/, String(ports.peers));
     file.rpc = { ...file.rpc, port: ports.rpc };
@@ -64,9 +78,7 @@ async function adaptToMachine(config: string): Promise<void> {
     if (file.homes?.listen) file.homes.listen = file.homes.listen.replace(/\d+$/, `${ports.homes}`);
     renewHomesAddress(file);
     if (web?.backups === undefined || existsSync(dirname(web.backups))) return;
-    printDiagnostic(
-      `This machine has no ${web.backups}: name a folder for backups with --backups.`,
-    );
+    report?.({ kind: 'noBackupFolder', folder: web.backups });
     delete file.console.backups;
   });
 }
@@ -75,7 +87,7 @@ async function adaptToMachine(config: string): Promise<void> {
 export async function restoreCommunity(
   file: string,
   dir: string,
-  erasures?: string,
+  { erasures, report }: Reporter & { readonly erasures?: string | undefined } = {},
 ): Promise<void> {
   const finish = async (folder: string): Promise<void> => {
     const config = join(folder, 'node.toml');
@@ -86,8 +98,9 @@ export async function restoreCommunity(
     }
     await checkOldMachineOff(options);
     await inspectChain(options);
-    restoreRegister(folder, { file, erasures });
-    await adaptToMachine(config);
+    const erasureLists = restoreRegister(folder, { file, erasures });
+    if (erasureLists !== undefined) report?.({ kind: 'register', file, erasureLists });
+    await adaptToMachine(config, { report });
     writeText(join(folder, RESTORED), '', { flush: true });
   };
   await restoreBackup(file, dir, async () => undefined, finish);
@@ -115,15 +128,17 @@ function inspectChain(options: NodeOptions) {
  * Runs the node, which signs nothing yet, until it has the blocks of all its neighbours: the first
  * to answer may have been off for a week. Returns the keys of those that it lacks after `waitMs`.
  */
-async function catchUp(config: string, neighbours: readonly string[], waitMs: number) {
-  printDiagnostic(
-    "Waiting up to three minutes for the neighbours' nodes, which may have newer blocks.",
-  );
+async function catchUp(
+  config: string,
+  neighbours: readonly string[],
+  { waitMs, report }: Reporter & { readonly waitMs: number },
+) {
+  report?.({ kind: 'waiting' });
   const child = spawn(process.execPath, [PROGRAM, 'start', '--config', config], {
     stdio: ['ignore', 'pipe', 'inherit'],
   });
   createInterface(child.stdout).on('line', (line) => {
-    if (line.includes('"level":"error"')) printDiagnostic(line);
+    if (line.includes('"level":"error"')) report?.({ kind: 'nodeError', logLine: line });
   });
   const ended = once(child, 'exit');
   const missing = new Set(neighbours);
@@ -170,7 +185,7 @@ export const isRestoreUnfinished = (dir: string): boolean => existsSync(join(dir
 export async function finishRestore(
   dir: string,
   withoutNeighbours: boolean,
-  waitMs = NEIGHBOURS_MS,
+  { waitMs = NEIGHBOURS_MS, report }: Reporter & { readonly waitMs?: number } = {},
 ): Promise<boolean> {
   const config = join(dir, 'node.toml');
   const options = loadOptions(config);
@@ -180,7 +195,7 @@ export async function finishRestore(
   while (chain.isSoleValidator && !withoutNeighbours) {
     const awaited = chain.neighbours.filter((key) => !heard.has(key));
     if (awaited.length === 0) break;
-    const silent = await catchUp(config, awaited, waitMs);
+    const silent = await catchUp(config, awaited, { waitMs, report });
     for (const key of awaited) heard.add(key);
     chain = await inspectChain(options);
     const missing = chain.neighbours.filter((key) => silent.includes(key));

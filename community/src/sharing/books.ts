@@ -20,6 +20,7 @@ import {
   bytesOf,
   type NewTx,
   pause,
+  NotAccepted,
   submitTx,
 } from '../../../operator/src/signing/submit.js';
 import type { Prices } from './invoices.js';
@@ -111,8 +112,7 @@ async function send(actor: Actor, { tx }: Publication): Promise<Outcome> {
   try {
     return await submitTx(actor, tx, {});
   } catch (error) {
-    const isRefusal = error instanceof ProtocolError && error.message.startsWith('rejected');
-    if (isRefusal) return { code: error.code };
+    if (error instanceof NotAccepted) return { code: error.code };
     throw error;
   }
 }

@@ -15,7 +15,7 @@ import { addSupplierIndexes } from './bills.js';
 import { type Books, fetchPrices, openBooks, readLeaf } from './books.js';
 import { describeFinding, type Finding, type OnProgress } from './days.js';
 import { freezeWithDocuments } from './documents.js';
-import type { DifferenceCause, ShareDifference } from './dsoShares.js';
+import type { DifferenceCause, ShareDifference } from '../invoices/rehearsal.js';
 import type { RunPlan } from './freeze.js';
 import { findUnfinishedRun, listDays, listRuns, type Run, saveRun } from './frozen.js';
 import { listInvoices } from './invoices.js';

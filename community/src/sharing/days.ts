@@ -9,20 +9,13 @@ import { createLocalDay } from '../../../bills/src/sharing/calendar.js';
 import type { Settings } from '../register/settings.js';
 import { findBookedShares, type LookUpValues } from './dsoShares.js';
 import type { HeldPoint } from './frozen.js';
+import type { FindingKind } from '../invoices/rehearsal.js';
 
 /** Reports the progress of long work. */
 export type OnProgress = (step: string, done: number, total: number) => void;
 
 /** With fewer members on one side of an interval, the public sums show their values. */
 export const MIN_HIDING_MEMBERS = 3;
-
-export type FindingKind =
-  | 'gap'
-  | 'provisional'
-  | 'partial'
-  | 'exposed'
-  | 'unreconciled'
-  | 'recomputed';
 
 /** Consecutive intervals with the same finding. */
 export interface Finding {

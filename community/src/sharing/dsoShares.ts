@@ -8,12 +8,13 @@ import {
   DSO_ROUNDING_MICRO_KWH,
 } from '../../../market/src/sharing/allocate.js';
 import { formatDay } from '../../../market/src/sharing/dates.js';
-import type { Direction, SharingKey } from '../../../market/src/sharing/model.js';
+import type { SharingKey } from '../../../market/src/sharing/model.js';
 import type { Quantity } from '../../../formats/src/intervals/series.js';
 import type { Member } from '../register/members.js';
 import type { PointName } from '../register/points.js';
 import type { DayValues } from '../register/values.js';
 import type { DifferingShare, FrozenPoint, HeldPoint } from './frozen.js';
+import type { DifferenceCause, ShareDifference } from '../invoices/rehearsal.js';
 
 export type LookUpValues = (point: PointName, quantity: Quantity) => DayValues | undefined;
 
@@ -30,30 +31,6 @@ export function findBookedShares(
     largest(applyFactor(point.metered[at] ?? 0n, point.factorPpm) - left, 0n),
   );
   return { ...surplus, microKwh };
-}
-
-/**
- * `adjusted`: the DSO's shares do not add up. `incomplete`: the fallback key stands in for them.
- * `otherKey`, `closedKey`: the key is not the DSO's, on open days and on closed ones.
- */
-export type DifferenceCause = 'adjusted' | 'incomplete' | 'otherKey' | 'closedKey';
-
-/** One direction of a member who is billed other shares than the DSO booked. */
-export interface ShareDifference {
-  /** The member's number. */
-  readonly member: string;
-  readonly name: string;
-  readonly direction: Direction;
-  readonly cause: DifferenceCause;
-  /** Whether it concerns days of earlier runs. */
-  readonly isClosed: boolean;
-  /** Both sums cover the intervals with a booked share; of closed days, only days that differ. */
-  readonly billedMicroKwh: bigint;
-  readonly bookedMicroKwh: bigint;
-  /** How many values differ by more than rounding, and the first and last day that has one. */
-  readonly intervals: number;
-  readonly from: string;
-  readonly to: string;
 }
 
 type Tally = { -readonly [Field in keyof ShareDifference]: ShareDifference[Field] };

@@ -45,7 +45,8 @@ import {
   inspectPartialShares,
   type OnProgress,
 } from './days.js';
-import { type ComparedDay, ShareComparison, type ShareDifference } from './dsoShares.js';
+import { type ComparedDay, ShareComparison } from './dsoShares.js';
+import type { ShareDifference } from '../invoices/rehearsal.js';
 import {
   type FrozenPoint,
   type FrozenSums,

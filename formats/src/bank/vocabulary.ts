@@ -1,6 +1,6 @@
 // The column names and cell values that banks use in their CSV exports, in the form that
 // `normalise` gives them. What follows from them is decided in columns.ts and checks.ts.
-import { words } from '../portal/names.js';
+import { words } from '../table/wordList.js';
 
 /** Lower case, without accents, a unit in brackets, or punctuation other than the slash. */
 export const normalise = (cell: string): string =>

@@ -2,6 +2,7 @@
 // common names in English, German, French, Dutch and Chinese; what it does not know it leaves to
 // the reader.
 import { findMeaning, joinsDirections, type Part } from './vocabulary.js';
+import { words } from '../table/wordList.js';
 
 /** `date`, `time`: halves of a stamp, or a whole one. `value`: an energy, taken as load. */
 export type Role =
@@ -32,9 +33,6 @@ export interface ColumnName {
   readonly isTotal?: boolean;
   readonly isRegister?: boolean;
 }
-
-/** Of a list with commas between them. */
-export const words = (text: string): readonly string[] => text.trim().split(/\s*,\s*/);
 
 const NAMES: Readonly<Record<Exclude<Role, 'unclear'>, readonly string[]>> = {
   stamp: words(`ts, timestamp, time stamp, datetime, date time, date and time, date & time, utc,

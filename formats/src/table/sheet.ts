@@ -1,5 +1,5 @@
 // A list of people as a spreadsheet saves it: CSV with any separator and encoding, or XLSX.
-import { words } from '../portal/names.js';
+import { words } from './wordList.js';
 import { type CsvText, eachRow, firstRows, isEmpty, type Row, SEPARATORS } from './table.js';
 import { decodeText } from '../files/text.js';
 import { readBytes } from '../files/read.js';

@@ -2,7 +2,6 @@
 import type { ResultOf, RpcClient } from '../../../rpc/src/client/typedClient.js';
 import { looksAtLines } from '../../../state/src/markets/reputation/network.js';
 import { configOf } from '../participant/marketConfig.js';
-import { printDiagnostic } from '../print.js';
 import type { Actor } from '../signing/submit.js';
 
 export type Published = Omit<ResultOf<'market_grid'>, 'cursor'>;
@@ -31,12 +30,8 @@ async function gridNodes(actor: Actor): Promise<ReadonlySet<string>> {
   return new Set([...edges, ...lines].flatMap(({ from, to }) => [from, to]));
 }
 
-/** The chain takes any name, a mistyped one too. */
-export async function warnOfNode(actor: Actor, node: string): Promise<void> {
+/** The chain accepts any name of a bus, so a mistyped one can only earn a warning. */
+export async function isUnknownBus(actor: Actor, node: string): Promise<boolean> {
   const nodes = node === '' ? undefined : await gridNodes(actor);
-  if (nodes === undefined || nodes.size === 0 || nodes.has(node)) return;
-  printDiagnostic(
-    `no branch of the feeder leads to bus ${node}: markets that check branch limits will ` +
-      'reject bids from it, and a neighbourhood market treats it as the root of the feeder',
-  );
+  return nodes !== undefined && nodes.size > 0 && !nodes.has(node);
 }

@@ -221,10 +221,13 @@ export async function accountAt(
 const meaningOf = (code: ErrorCode): string =>
   code === 'EXPIRED' ? 'it expired before it entered a block; send it again' : CODES[code].meaning;
 
-function refuse(code: string | undefined, what: string): never {
+/** The node refused the transaction at once, so it is in no mempool and no block. */
+export class NotAccepted extends ProtocolError {}
+
+function refuse(code: string | undefined, what: string, Failure = ProtocolError): never {
   const known = code !== undefined && Object.hasOwn(CODES, code);
   const meaning = known ? meaningOf(code as ErrorCode) : 'the node rejected it';
-  throw new ProtocolError(known ? (code as ErrorCode) : 'RPC_FAULT', `${what}: ${meaning}`);
+  throw new Failure(known ? (code as ErrorCode) : 'RPC_FAULT', `${what}: ${meaning}`);
 }
 
 async function handIn(client: RpcClient, bytes: string): Promise<string> {
@@ -232,7 +235,7 @@ async function handIn(client: RpcClient, bytes: string): Promise<string> {
     const { status, code } = await client.call('tx_submit', { bytes });
     // The chain has taken an earlier try, which no peer had acknowledged.
     if (i > 0 && code === 'DUPLICATE_TX') return 'accepted';
-    if (status === 'rejected') refuse(code, 'rejected');
+    if (status === 'rejected') refuse(code, 'rejected', NotAccepted);
     if (status === 'accepted') return status;
     await pause(AGAIN_MS);
   }

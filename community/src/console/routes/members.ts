@@ -37,7 +37,8 @@ import { listRuns } from '../../sharing/frozen.js';
 import { findSupplier, saveSupplier } from '../../sharing/invoices.js';
 import { amount } from '../../../../formats/src/prices/tariffFile.js';
 import { findLink, formatLink, issueLink, revokeLink } from '../../access/links.js';
-import { Download, defineAction, defineQuery, type Office } from '../route.js';
+import { Download, defineAction, defineQuery } from '../route.js';
+import type { Office } from '../../register/office.js';
 
 /** Metering points in one form, and columns of one list. */
 const MAX_FORM_ROWS = 1000;
@@ -274,7 +275,7 @@ const homeRoutes = {
         importWh: readEnergy(given.import),
         exportWh: readEnergy(given.export),
         // Another request may have replaced the one whose digits the operator compared.
-        dialog: { say: () => {}, confirm: async (digits) => digits === given.digits },
+        dialog: { report: () => {}, confirm: async (digits) => digits === given.digits },
       });
       return { id: listMembers(register).find((member) => member.account === account)?.id };
     },

@@ -1,6 +1,6 @@
 // What the console's frame and its first view show.
 import { z } from 'zod';
-import { hasTrait } from '../../../../core/src/mechanismTraits.js';
+import { chooseKind } from '../../kinds/choose.js';
 import { findLocalDay, formatDay } from '../../../../bills/src/sharing/calendar.js';
 import { readCommunity } from '../../register/community.js';
 import { listMembers } from '../../register/members.js';
@@ -12,7 +12,7 @@ export const overviewRoutes = {
     params: z.strictObject({}),
     async run({ register, client, operator, publicUrl }) {
       const { name, zone } = readCommunity(register);
-      const { chainId, money, markets, ...chain } = await client.call('chain_parameters', {});
+      const { chainId, money, ...chain } = await client.call('chain_parameters', {});
       return {
         operator,
         publicUrl,
@@ -24,7 +24,7 @@ export const overviewRoutes = {
         members: listMembers(register).length,
         today: formatDay(findLocalDay(zone, register.now())),
         /** Whether it bills afterwards from the DSO's files; otherwise members prepay. */
-        isSharing: markets.some(({ mechanism }) => hasTrait(mechanism, 'publishesBooks')),
+        isSharing: (await chooseKind({ register, client })).isSharing,
         hasTies: (await client.call('tie_list', {})).ties.length > 0,
       };
     },

@@ -26,7 +26,8 @@ import { publishIndex, publishTariff } from '../../sharing/publishPrices.js';
 import { setUpSharing } from '../../sharing/setUp.js';
 import { readTariffFile } from '../../../../formats/src/prices/tariffFile.js';
 import { finalTime, submitTx } from '../../../../operator/src/signing/submit.js';
-import { defineAction, defineQuery, type Office, type OperatorContext } from '../route.js';
+import { defineAction, defineQuery, type OperatorContext } from '../route.js';
+import type { Office } from '../../register/office.js';
 
 const short = z.string().max(64);
 

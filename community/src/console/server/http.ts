@@ -11,7 +11,7 @@ import { readTaggedJson } from '../../../../rpc/src/protocol/taggedJson.js';
 import { Page } from '../../../../rpc/src/server/page.js';
 import { MemberSignal } from '../../memberPage/signal.js';
 import { addCachedDays } from '../../register/dayCache.js';
-import type { Office } from '../route.js';
+import type { Office } from '../../register/office.js';
 import { Jobs } from './jobs.js';
 import * as limits from './limits.js';
 import { type ConsoleSetup, type LogEntry, UPKEEP } from './messages.js';

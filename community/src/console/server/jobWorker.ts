@@ -3,7 +3,7 @@ import { type MessagePort, parentPort, workerData } from 'node:worker_threads';
 import { present } from '../../../../core/src/assert.js';
 import { openCrypto } from '../../../../node/src/crypto/backend.js';
 import { backUpIfDue } from '../../backups/backUp.js';
-import type { Office } from '../route.js';
+import type { Office } from '../../register/office.js';
 import { listCachedDays } from '../../register/dayCache.js';
 import { prepareViews } from '../prepareViews.js';
 import { type ConsoleSetup, type JobMessage, type JobRequest, UPKEEP } from './messages.js';

@@ -11,7 +11,8 @@ import {
   normaliseOperator,
   signUp,
 } from '../../access/operators.js';
-import type { MemberContext, Office, Route } from '../route.js';
+import type { Route } from '../route.js';
+import type { MemberContext, Office } from '../../register/office.js';
 import type { Job, Jobs } from './jobs.js';
 import {
   ATTEMPTS_IN_ALL,

@@ -5,7 +5,7 @@ import { MINUTE_MS } from '../../../../core/src/time.js';
 import { sourcesForm } from '../../../../home/src/sources/settings.js';
 import { Sources } from '../../../../home/src/sources/sources.js';
 import { loadOptions } from '../../../../node/src/config.js';
-import type { Office } from '../route.js';
+import type { Office } from '../../register/office.js';
 import type { LogEntry } from './messages.js';
 
 export interface RunningSources {

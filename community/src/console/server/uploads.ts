@@ -8,7 +8,7 @@ import { ProtocolError } from '../../../../core/src/errors.js';
 import { createDirectories } from '../../../../node/src/directory.js';
 import { locateRegister, type Register } from '../../register/database.js';
 import { createToken } from '../../access/links.js';
-import type { Upload } from '../route.js';
+import type { Upload } from '../../register/uploads.js';
 import { MAX_UPLOAD_BYTES, MAX_UPLOADS, UPLOAD_LIFE_MS } from './limits.js';
 
 /** Four bytes each stay below the 255 bytes that file systems allow. */

@@ -13,7 +13,7 @@ import { createDebitFile } from '../../../../community/src/bank/sepa.js';
 import { isAtTerminal, showPage } from '../../../../operator/src/connection/showPage.js';
 import { formatLink, issueLink } from '../../../../community/src/access/links.js';
 import { createSignUpLink } from '../../../../community/src/access/operators.js';
-import type { Office } from '../../../../community/src/console/route.js';
+import type { Office } from '../../../../community/src/register/office.js';
 import { writeText } from '../../../../formats/src/files/write.js';
 import { PROGRAM } from '../../../../operator/src/installation.js';
 import { openOffice } from '../../../../community/src/office/open.js';

@@ -1,0 +1,43 @@
+// Finds the payouts that households have requested on the chain.
+import { toHex } from '../../../core/src/bytes.js';
+import { PAYOUT_MEMO } from '../../../home/src/money/payout.js';
+import { type Account, accountsOf, pagesOf } from '../../../operator/src/connection/allPages.js';
+import type { ResultOf, RpcClient } from '../../../rpc/src/client/typedClient.js';
+import type { PointChange } from './submitChanges.js';
+
+interface PayoutRequest {
+  readonly change: PointChange;
+  readonly home: Account;
+}
+
+/** Transfers to a centre with the payout memo, oldest first. */
+export async function findRequests(
+  client: RpcClient,
+  fromMs: bigint,
+): Promise<readonly PayoutRequest[]> {
+  const accounts = await accountsOf(client);
+  const homes = new Map(accounts.map((home) => [home.account, home]));
+  const found: PayoutRequest[] = [];
+  for (const { account: centre } of accounts.filter(({ role }) => role === 'centre')) {
+    const pages = await pagesOf((more) =>
+      client.call('account_journal', { account: centre, from: String(fromMs), ...more }),
+    );
+    for (const entry of pages.flatMap(({ entries }) => entries).reverse()) {
+      const home = homes.get(entry.counterparty ?? '');
+      const amount = BigInt(entry.available);
+      if (entry.type !== 'transfer' || amount <= 0n || home === undefined) continue;
+      if (!(await isPayout(client, entry))) continue;
+      const reference = entry.cause;
+      found.push({ home, change: { kind: 'redeem', account: centre, amount, reference } });
+    }
+  }
+  return found;
+}
+
+type Entry = ResultOf<'account_journal'>['entries'][number];
+
+async function isPayout(client: RpcClient, { height, cause }: Entry): Promise<boolean> {
+  const pages = await pagesOf((more) => client.call('chain_block', { height, ...more }));
+  const tx = pages.flatMap(({ transactions }) => transactions).find(({ id }) => id === cause);
+  return (tx?.body as { readonly memo?: unknown } | undefined)?.memo === toHex(PAYOUT_MEMO);
+}

@@ -1,0 +1,56 @@
+// What differs between the two kinds of community: one that shares its DSO's interval values
+// (`sharing`), and one whose households trade in a prepaid market. choose.ts picks the kind.
+import type { Printable } from '../../../bills/src/document/model.js';
+import type { StoredDocument } from '../invoices/documents.js';
+import type { Rehearsal } from '../invoices/rehearsal.js';
+import type { DocumentRun } from '../invoices/runTable.js';
+import type { SpanWish } from '../invoices/span.js';
+import type { Coverage, PriceList, SpanEnergy } from '../memberData/model.js';
+import type { Balance, ChainFacts } from '../memberData/prepaid.js';
+import type { SpareHours } from '../memberData/spareHours.js';
+import type { MemberContext, Office } from '../register/office.js';
+import type { CloseOptions } from '../sharing/close.js';
+
+/** Enough for work that signs nothing. */
+export type Reader = Pick<Office, 'register' | 'client' | 'onProgress'>;
+
+export type CloseWish = SpanWish &
+  Pick<CloseOptions, 'allowGaps' | 'allowProvisional' | 'allowDifferences' | 'date'>;
+
+export interface CloseResult {
+  readonly run: number;
+  /** `resumed`: an interrupted close was finished. `unchanged`: the run had been closed before. */
+  readonly outcome: 'closed' | 'resumed' | 'unchanged';
+}
+
+export type LoadProof = (stored: StoredDocument) => Promise<Pick<Printable, 'days' | 'proof'>>;
+
+export interface MemberOverview extends Coverage {
+  readonly prices: readonly PriceList[];
+  /** Only in a prepaid market. */
+  readonly balance?: Balance;
+}
+
+export const EMPTY_OVERVIEW: MemberOverview = { meters: [], range: undefined, prices: [] };
+
+/** Both days are included, and written as 2026-04-30. */
+export interface DayRange {
+  readonly from: string;
+  readonly to: string;
+}
+
+export interface CommunityKind {
+  /** Tells the pages which forms and views to show. */
+  readonly isSharing: boolean;
+  /** The first day that no run has billed; undefined while there is nothing to bill. */
+  findFirstOpenDay(office: Reader): Promise<number | undefined>;
+  /** Computes what a close would issue, and changes nothing. */
+  rehearse(office: Reader, wish: SpanWish): Promise<Rehearsal>;
+  close(office: Office, wish: CloseWish): Promise<CloseResult>;
+  /** Fetches once what the proofs of a closed run have in common. */
+  openProofs(office: Reader, run: DocumentRun): Promise<LoadProof>;
+  readMemberOverview(context: MemberContext, chain: ChainFacts): Promise<MemberOverview>;
+  /** Throws NOT_READY for a member without an account or settings. */
+  readMemberEnergy(context: MemberContext, days: DayRange): Promise<SpanEnergy>;
+  findSpareHours(context: MemberContext): Promise<SpareHours | undefined>;
+}

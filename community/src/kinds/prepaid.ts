@@ -1,0 +1,62 @@
+// A community whose households trade in a prepaid market, and whose invoices follow from the chain.
+import { findLocalDay } from '../../../bills/src/sharing/calendar.js';
+import { ProtocolError } from '../../../core/src/errors.js';
+import { findClosedRun } from '../invoices/runTable.js';
+import { parseSpan } from '../invoices/span.js';
+import { findAheadMs, readPrepaidAccount, readPrepaidEnergy } from '../memberData/prepaid.js';
+import { listPrepaidPrices } from '../memberData/prices.js';
+import { fetchPrepaidSpareHours } from '../memberData/spareHours.js';
+import {
+  closePrepaidRun,
+  findFirstUnbilledDay,
+  loadStatement,
+  rehearsePrepaidRun,
+} from '../prepaid/run.js';
+import { readCommunity } from '../register/community.js';
+import { holdBooks } from '../sharing/lock.js';
+import { type CloseResult, type CommunityKind, EMPTY_OVERVIEW } from './kind.js';
+
+export const PREPAID: CommunityKind = {
+  isSharing: false,
+  findFirstOpenDay: async (office) =>
+    findFirstUnbilledDay(office, await office.client.call('chain_parameters', {})),
+  rehearse: rehearsePrepaidRun,
+
+  async close(office, wish) {
+    const { lastDay } = parseSpan(wish);
+    return holdBooks(office.register, async (): Promise<CloseResult> => {
+      const run = findClosedRun(office.register, lastDay);
+      if (run !== undefined) return { run, outcome: 'unchanged' };
+      return { run: await closePrepaidRun(office, wish), outcome: 'closed' };
+    });
+  },
+
+  openProofs: async (office, run) => (stored) => loadStatement(office, run, stored.member),
+
+  async readMemberOverview({ register, client, member: { account } }, chain) {
+    if (account === '') return EMPTY_OVERVIEW;
+    const [own, { zone }] = [{ client, chain, account }, readCommunity(register)];
+    return { ...(await readPrepaidAccount(own, zone)), prices: await listPrepaidPrices(own, zone) };
+  },
+
+  async readMemberEnergy({ register, client, member: { account } }, days) {
+    if (account === '')
+      throw new ProtocolError(
+        'NOT_READY',
+        'this member has no account yet: admit the household first',
+      );
+    const chain = await client.call('chain_parameters', {});
+    const { zone } = readCommunity(register);
+    return readPrepaidEnergy({ client, chain, account }, { ...days, zone });
+  },
+
+  async findSpareHours({ register, client }) {
+    const chain = await client.call('chain_parameters', {});
+    if (chain.at.height === '0') return undefined;
+    const { zone } = readCommunity(register);
+    const aheadMs = findAheadMs(chain);
+    const { time } = await client.call('chain_header', { height: chain.at.height });
+    const yesterday = findLocalDay(zone, Number(time) + aheadMs) - 1;
+    return fetchPrepaidSpareHours({ register, client, zone, aheadMs }, yesterday);
+  },
+};

@@ -1,0 +1,81 @@
+// A community that bills the interval values in its register, and publishes its books.
+import { splitBill } from '../../../bills/src/document/fromBill.js';
+import { parseDay } from '../../../bills/src/sharing/calendar.js';
+import { type DocumentRun, findClosedRun, findInterruptedRun } from '../invoices/runTable.js';
+import { parseSpan } from '../invoices/span.js';
+import { listSharingPrices } from '../memberData/prices.js';
+import { readSharingCoverage, readSharingEnergy } from '../memberData/sharingEnergy.js';
+import { findSharingSpareHours } from '../memberData/spareHours.js';
+import type { Office } from '../register/office.js';
+import { listPoints } from '../register/points.js';
+import { findSettings } from '../register/settings.js';
+import { buildMemberBill, openBilledRun } from '../sharing/bills.js';
+import { openBooks } from '../sharing/books.js';
+import { closeRun } from '../sharing/close.js';
+import { listChartDays } from '../sharing/documents.js';
+import { readMemberPoints } from '../sharing/frozen.js';
+import { groupByDay, listInvoices } from '../sharing/invoices.js';
+import { rehearseRun } from '../sharing/rehearse.js';
+import { findFirstOpenDay } from '../sharing/tables.js';
+import {
+  type CloseResult,
+  type CloseWish,
+  type CommunityKind,
+  EMPTY_OVERVIEW,
+  type LoadProof,
+  type Reader,
+} from './kind.js';
+
+async function close(office: Office, wish: CloseWish): Promise<CloseResult> {
+  const { register, onProgress } = office;
+  const { lastDay } = parseSpan(wish);
+  const closed =
+    findInterruptedRun(register) === undefined ? findClosedRun(register, lastDay) : undefined;
+  if (closed !== undefined) return { run: closed, outcome: 'unchanged' };
+  const { run, outcome } = await closeRun(register, await office.openCentre(), {
+    ...wish,
+    onProgress,
+  });
+  return { run, outcome: outcome as CloseResult['outcome'] };
+}
+
+async function openProofs({ register, client }: Reader, { run }: DocumentRun): Promise<LoadProof> {
+  const billed = await openBilledRun(await openBooks(register, client), run);
+  return async ({ document, member }) => {
+    const invoice = listInvoices(register, { run, member }).find(({ data }) =>
+      splitBill(data).some(({ number }) => number === document.number),
+    );
+    const bill = invoice && buildMemberBill(billed, invoice);
+    if (bill === undefined) return { days: [] };
+    const points = invoice?.isCorrection ? [] : readMemberPoints(register, member, billed);
+    const days = listChartDays(groupByDay(points, billed.findCalendar));
+    return { days, proof: { kind: 'bill', bill } };
+  };
+}
+
+export const SHARING: CommunityKind = {
+  isSharing: true,
+  findFirstOpenDay: async ({ register }) => findFirstOpenDay(register),
+  rehearse: async ({ register, client, onProgress }, wish) =>
+    rehearseRun(await openBooks(register, client), { ...wish, onProgress }),
+  close,
+  openProofs,
+
+  async readMemberOverview({ register, client, member }) {
+    if (findSettings(register) === undefined) return EMPTY_OVERVIEW;
+    const prices = await listSharingPrices(await openBooks(register, client), member);
+    return { ...readSharingCoverage(register, member.id), prices };
+  },
+
+  readMemberEnergy: async ({ register, member }, { from, to }) =>
+    readSharingEnergy(register, member.id, { firstDay: parseDay(from), lastDay: parseDay(to) }),
+
+  async findSpareHours({ register, member }) {
+    if (findSettings(register) === undefined) return undefined;
+    // A member who owns the community's only generator needs no hint.
+    const hasOtherGenerator = listPoints(register).some(
+      (point) => point.direction === 'generation' && point.member !== member.id,
+    );
+    return hasOtherGenerator ? findSharingSpareHours(register) : undefined;
+  },
+};
