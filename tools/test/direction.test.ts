@@ -6,7 +6,7 @@ import { findSpreadLiterals } from '../tidy/literals.js';
 import { readSource } from '../tidy/source.js';
 import { findTerminalUse } from '../tidy/terminal.js';
 
-test('folders may not import each other in a cycle, even through different files or by type', () => {
+test('folders may not import each other in a cycle, through any files or by type', () => {
   const countCycles = (name: string, last: string) =>
     findFolderCycles([
       readSource(`${name}/src/a/one.ts`, "import { x } from '../b/one.js';"),

@@ -58,7 +58,7 @@ export const WAYS: Readonly<Record<Room, readonly Way[]>> = {
   state: [{ to: 'core' }, { to: 'market' }, { to: 'light', from: /^state\/src\/ties\// }],
   light: [{ to: 'core' }],
   consensus: [{ to: 'core' }],
-  messages: [],
+  messages: [{ to: 'core' }],
   rpc: [
     { to: 'core' },
     { to: 'market', from: /^rpc\/src\/methods\// },
@@ -138,7 +138,7 @@ export const WAYS: Readonly<Record<Room, readonly Way[]>> = {
     },
     {
       to: 'node',
-      from: /^community\/src\/neighbours\//,
+      from: /^community\/src\/(neighbours|setup)\//,
       only: /^node\/src\/(machines\/invitations|net\/libp2p\/guest)\.ts$/,
     },
     { to: 'node', from: /^community\/src\/register\//, only: /^node\/src\/process\/owner\.ts$/ },

@@ -8,12 +8,12 @@ import { PREPAID } from './prepaid.js';
 import { SHARING } from './sharing.js';
 
 export async function chooseKind({ register, client }: Reader): Promise<CommunityKind> {
-  // Only a chain with a `sharing` market gives its register settings, so the node need not be asked.
+  // Only a chain with a `sharing` market gives its register settings, which saves a request.
   if (findSettings(register) !== undefined) return SHARING;
   const { markets } = await client.call('chain_parameters', {});
   return markets.some(({ mechanism }) => hasTrait(mechanism, 'publishesBooks')) ? SHARING : PREPAID;
 }
 
-/** A run keeps the kind that closed it, even if the community has since added a `sharing` market. */
+/** A run keeps the kind that closed it, even if the chain has since got a `sharing` market. */
 export const chooseKindOfRun = (register: Register, run: number): CommunityKind =>
   listRuns(register).some((one) => one.run === run) ? SHARING : PREPAID;

@@ -1,6 +1,7 @@
 // A community whose households trade in a prepaid market, and whose invoices follow from the chain.
 import { findLocalDay } from '../../../bills/src/sharing/calendar.js';
-import { ProtocolError } from '../../../core/src/errors.js';
+import { ExplainedError } from '../../../messages/src/explainedError.js';
+import { explain } from '../../../messages/src/explanation.js';
 import { findClosedRun } from '../invoices/runTable.js';
 import { parseSpan } from '../invoices/span.js';
 import { findAheadMs, readPrepaidAccount, readPrepaidEnergy } from '../memberData/prepaid.js';
@@ -40,11 +41,7 @@ export const PREPAID: CommunityKind = {
   },
 
   async readMemberEnergy({ register, client, member: { account } }, days) {
-    if (account === '')
-      throw new ProtocolError(
-        'NOT_READY',
-        'this member has no account yet: admit the household first',
-      );
+    if (account === '') throw new ExplainedError('NOT_READY', explain('errors.prepaid.noAccount'));
     const chain = await client.call('chain_parameters', {});
     const { zone } = readCommunity(register);
     return readPrepaidEnergy({ client, chain, account }, { ...days, zone });
