@@ -2,16 +2,14 @@
 // a second version of the shares would show a neighbour's changed values. Open days have the
 // member's own values and one rounded share for each whole day, as in `previewMember`.
 import { sumOf } from '../../../core/src/amount.js';
-import { DAY_MS } from '../../../core/src/time.js';
 import type { Direction } from '../../../market/src/sharing/model.js';
 import { findLocalDay, formatDay } from '../../../bills/src/sharing/calendar.js';
-import { rowsOf } from '../../../bills/src/statement/span.js';
+import { findDayStart } from '../../../bills/src/calendar.js';
 import type { Register } from '../register/database.js';
 import { coversDay, listMemberPoints, normalisePoint, type Point } from '../register/points.js';
 import { readSettings } from '../register/settings.js';
 import { readDayValues } from '../register/values.js';
 import { listDays, listRuns, readMemberPoints } from '../sharing/frozen.js';
-import { Cache } from '../register/cache.js';
 import { type Bucket, type Coverage, type Energy, type SpanEnergy, sumEnergy } from './model.js';
 import { findOpenShares } from './openShares.js';
 
@@ -26,16 +24,6 @@ interface Series {
   readonly metered: readonly bigint[];
   readonly shared?: readonly bigint[];
   readonly isProvisional?: boolean;
-}
-
-const MAX_CACHED_DAYS = 4000;
-const dayStarts = new Cache<number>(MAX_CACHED_DAYS);
-
-function findDayStart(register: Register, zone: string, day: number): number {
-  const known = dayStarts.find(register, day, zone);
-  if (known !== undefined) return known;
-  const [row] = rowsOf({ from: formatDay(day), to: formatDay(day + 1), zone });
-  return dayStarts.save(register, day, row?.fromMs ?? day * DAY_MS, zone);
 }
 
 function readBilledDays(register: Register, member: number, days: Days): Map<number, Series[]> {
@@ -102,7 +90,7 @@ export async function readSharingEnergy(
   const daily = found.map(({ day, series }): Bucket => {
     const own = addSeries(series, sumOf);
     const shared = own.shared ?? limitShare(own, byDay.get(day));
-    const startMs = findDayStart(register, zone, day);
+    const startMs = findDayStart(zone, day);
     return { ...own, shared, startMs, isProvisional: !billed.has(day) };
   });
   const series = found[0]?.series ?? [];
@@ -145,7 +133,7 @@ export function readSharingCoverage(register: Register, member: number): Coverag
   const days = all.flatMap(({ firstDay, lastDay }) => [firstDay ?? [], lastDay ?? []].flat());
   const meters = [...byMeter.values()];
   if (days.length === 0) return { meters, range: undefined };
-  const firstMs = findDayStart(register, zone, Math.min(...days));
-  const lastMs = findDayStart(register, zone, Math.max(...days) + 1) - 1;
+  const firstMs = findDayStart(zone, Math.min(...days));
+  const lastMs = findDayStart(zone, Math.max(...days) + 1) - 1;
   return { meters, range: { firstMs, lastMs } };
 }

@@ -1,11 +1,12 @@
 // Joins the files that were read into one community: homes on one calendar and one interval, each
 // with the two directions of its metering point.
+import { listMoments } from '../../../bills/src/calendar.js';
 import { basename } from 'node:path';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { MAX_DATA_HOMES } from '../../../core/src/limits.js';
 import { HOUR_MS, MINUTE_MS } from '../../../core/src/time.js';
 import type { IntervalFile, IntervalSeries } from './series.js';
-import { AS_WRITTEN, type Calendar, momentsOf, zoneOf } from '../table/calendar.js';
+import { AS_WRITTEN, type Calendar, zoneOf } from '../table/calendar.js';
 import { RAW_PER_MICRO_KWH } from '../table/quantity.js';
 import type { Flow, HomeSeries, Series, TableHome } from '../portal/series.js';
 
@@ -112,7 +113,7 @@ function createTablePiece(
   const { stepMs, calendar: own } = table as Series;
   const isLocal = own === AS_WRITTEN && calendar !== AS_WRITTEN;
   const convert = (localMs: number): number => {
-    const [moment, second] = momentsOf(calendar, localMs);
+    const [moment, second] = listMoments(calendar, localMs);
     if (moment !== undefined && second === undefined) return moment;
     return askZone(file, 'the clocks change among them');
   };

@@ -2,7 +2,7 @@
 // at their end, so that the last of a day is 24:00.
 import { z } from 'zod';
 import { DAY_MS, HOUR_MS, MINUTE_MS } from '../../../core/src/time.js';
-import { type Calendar, dayStart } from '../table/calendar.js';
+import { type Calendar, findDayStart } from '../../../bills/src/calendar.js';
 import type { DataOptions } from '../portal/options.js';
 import { readStamp } from '../table/stamp.js';
 import type { Collector } from './collector.js';
@@ -60,8 +60,8 @@ function listEnds(
 ): number[] {
   const date = day[0]?.date ?? '';
   const { localMs } = readStamp(date, 'dmy') ?? into.refuse(`${quote(date)} is not a date`);
-  const fromMs = dayStart(zone, localMs);
-  const lengthMs = dayStart(zone, localMs + DAY_MS) - fromMs;
+  const fromMs = findDayStart(zone, localMs / DAY_MS);
+  const lengthMs = findDayStart(zone, localMs / DAY_MS + 1) - fromMs;
   const times = day.map(
     ({ time }) => Number(time.slice(0, 2)) * HOUR_MS + Number(time.slice(3)) * MINUTE_MS,
   );

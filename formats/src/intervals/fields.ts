@@ -1,9 +1,9 @@
 // The energies and times of DSO files. Unlike portal exports, these formats have no thousands
 // separators, and either state their offset from UTC or belong to one country's time zone.
+import { type Calendar, listMoments } from '../../../bills/src/calendar.js';
 import { divHalfAway } from '../../../core/src/amount.js';
 import { MAX_DECIMAL_CHARS } from '../../../core/src/decimal.js';
 import { HOUR_MS } from '../../../core/src/time.js';
-import { type Calendar, momentsOf } from '../table/calendar.js';
 import { type DateOrder, orderIn, readStamp, type Stamp } from '../table/stamp.js';
 import type { Collector } from './collector.js';
 
@@ -137,10 +137,10 @@ export class LocalClock {
   }
 
   #listMoments(localMs: number): readonly number[] {
-    const moments = momentsOf(this.#zone, localMs);
+    const moments = listMoments(this.#zone, localMs);
     if (this.#stamps === 'start') return moments;
     // An interval that ends at a clock change may bear the time before or after the change.
-    const before = momentsOf(this.#zone, localMs - 1).map((ms) => ms + 1);
+    const before = listMoments(this.#zone, localMs - 1).map((ms) => ms + 1);
     return [...new Set([...moments, ...before])].sort((a, b) => a - b);
   }
 }

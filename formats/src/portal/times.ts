@@ -1,7 +1,8 @@
 // From the stamps of a file to moments, its interval, and whether a stamp is the start or the end.
+import { listMoments } from '../../../bills/src/calendar.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { DAY_MS, HOUR_MS, MINUTE_MS } from '../../../core/src/time.js';
-import { AS_WRITTEN, type Calendar, momentsOf, writtenOffsets, zoneOf } from '../table/calendar.js';
+import { AS_WRITTEN, type Calendar, writtenOffsets, zoneOf } from '../table/calendar.js';
 import type { DataOptions } from './options.js';
 import { type FileRows, type HomeRows, refuse } from './rows.js';
 import { type DateOrder, orderIn, readStamp, type Stamp } from '../table/stamp.js';
@@ -21,7 +22,7 @@ export function readTimes(rows: FileRows, options: DataOptions): Times {
   const moments = stamps.map(({ localMs, offsetMs }, i) => {
     if (offsetMs !== undefined) return [localMs - offsetMs];
     if (rows.layout.isUtc) return [localMs];
-    const found = momentsOf(calendar, localMs);
+    const found = listMoments(calendar, localMs);
     if (found.length > 0) return found;
     const { text, line = 1 } = rows.stamps[i] ?? {};
     return refuse(

@@ -1,5 +1,6 @@
 // Reads a series of index prices from CSV, aWATTar JSON or ENTSO-E XML (docs/markets/sharing.md).
 // Published prices never change, so a unit, zone or duration that is unclear is refused.
+import { listMoments } from '../../../bills/src/calendar.js';
 import { z } from 'zod';
 import { divHalfAway } from '../../../core/src/amount.js';
 import { ProtocolError } from '../../../core/src/errors.js';
@@ -7,7 +8,7 @@ import { MAX_FILE_PRICES, MAX_PRICE_FILE_BYTES } from '../../../core/src/limits.
 import { SHARING_PRICE_DECIMALS } from '../../../core/src/sharingTariff.js';
 import { HOUR_MS, MINUTE_MS } from '../../../core/src/time.js';
 import type { IndexPart } from '../../../market/src/sharing/prices.js';
-import { type Calendar, momentsOf, zoneOf } from '../table/calendar.js';
+import { type Calendar, zoneOf } from '../table/calendar.js';
 import { readStamp } from '../table/stamp.js';
 import { decodeText } from '../files/text.js';
 import { readBytes } from '../files/read.js';
@@ -67,7 +68,7 @@ function parseMoment(reading: Reading, text: string, afterMs = Number.NEGATIVE_I
     refuse(reading, `"${text}" is not a time such as 2026-04-01T00:00+02:00`);
   if (stamp.offsetMs !== undefined) return stamp.localMs - stamp.offsetMs;
   const zone = reading.zone ?? refuse(reading, `"${text}" needs an offset, such as +02:00`);
-  const moments = momentsOf(zone, stamp.localMs);
+  const moments = listMoments(zone, stamp.localMs);
   const moment = moments.find((ms) => ms > afterMs) ?? moments[0];
   return moment ?? refuse(reading, `"${text}" does not exist in ${zone.name}`);
 }

@@ -3,7 +3,7 @@
 import { DAY_MS, HOUR_MS } from '../../../core/src/time.js';
 import type { Keep } from '../agent/keep.js';
 import { PAST_DAYS } from '../agent/past.js';
-import { dayStart, daysOf } from './days.js';
+import { findBounds, listDayStarts } from '../../../bills/src/calendar.js';
 import type { MyDay, MyPeriod } from './my.js';
 import { computePeriodShares, type Shares } from './shares.js';
 
@@ -83,7 +83,11 @@ export class DayBook {
   /** Writes down the days that are over. Throws STORE_WRITE. */
   async record(nowMs: number): Promise<void> {
     const { keep, timeZone } = this.#options;
-    for (const day of await this.#sumOpenDays(0, dayStart(nowMs, timeZone), nowMs)) {
+    for (const day of await this.#sumOpenDays(
+      0,
+      findBounds(timeZone, 'day', nowMs).fromMs,
+      nowMs,
+    )) {
       const text = JSON.stringify(day);
       if (this.#days.get(Number(day.start)) === text) continue;
       keep.put(NAME + day.start, text);
@@ -100,7 +104,7 @@ export class DayBook {
     const { timeZone, listPeriods } = this.#options;
     const firstMs = Math.max(fromMs, Math.floor(nowMs) - PAST_DAYS * DAY_MS);
     if (firstMs >= Math.min(toMs, nowMs)) return [];
-    const edges = daysOf(firstMs, Math.min(toMs, nowMs), timeZone);
+    const edges = listDayStarts(timeZone, firstMs, Math.min(toMs, nowMs));
     const days: MyDay[] = [];
     for (const [i, endMs] of edges.slice(1).entries()) {
       const startMs = edges[i] as number;

@@ -6,7 +6,7 @@ import { DAY_MS } from '../../../core/src/time.js';
 import type { Outlook } from '../agent/outlook.js';
 import type { Past, Registers } from '../agent/past.js';
 import type { Billed } from '../run/bill.js';
-import { daysOf } from './days.js';
+import { listDayStarts } from '../../../bills/src/calendar.js';
 import type { MyHomeAnswer, MyPeriod } from './my.js';
 
 export interface PeriodsOptions {
@@ -152,7 +152,7 @@ function daysIn(options: PeriodsOptions, timeZone: string): readonly Period[] {
   const untilMs = Math.min(toMs, nowMs);
   if (untilMs <= fromMs) return [];
   const single = singleIn({ ...options, toMs: untilMs });
-  const starts = daysOf(Math.max(fromMs, single[0]?.startMs ?? untilMs), untilMs, timeZone);
+  const starts = listDayStarts(timeZone, Math.max(fromMs, single[0]?.startMs ?? untilMs), untilMs);
   let next = 0;
   return starts.slice(1).flatMap((endMs, i) => {
     const of: Period[] = [];

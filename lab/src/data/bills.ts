@@ -3,10 +3,9 @@
 import { middlePrice } from '../../../core/src/markets.js';
 import { sumGridOnlyIncome } from '../../../core/src/gridOnly.js';
 import { ProtocolError } from '../../../core/src/errors.js';
-import { DAY_MS } from '../../../core/src/time.js';
 import { shareDay, shareMetered, type Tariffs } from '../demo/sharing.js';
 import type { Profiles } from '../demo/profiles.js';
-import { dayStart, localDayOf } from '../../../formats/src/table/calendar.js';
+import { findDayStart, findLocalDay } from '../../../bills/src/calendar.js';
 import { profilesOfDay } from './day.js';
 import type { Data } from '../../../formats/src/intervals/folder.js';
 import { spanOf } from '../../../formats/src/portal/gaps.js';
@@ -68,9 +67,9 @@ export function compareBills(data: Data, tariffs: Tariffs, fill?: Fill): Compare
 
 function daysOf(data: Data): number {
   const { fromMs, toMs } = spanOf(data);
-  const first = localDayOf(data.calendar, fromMs);
+  const first = findLocalDay(data.calendar, fromMs);
   let days = 0;
-  while (dayStart(data.calendar, first + days * DAY_MS) < toMs) days++;
+  while (findDayStart(data.calendar, first + days) < toMs) days++;
   return days;
 }
 

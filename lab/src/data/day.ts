@@ -10,7 +10,7 @@ import {
   type Profiles,
   resample,
 } from '../demo/profiles.js';
-import { dayStart, localDayOf } from '../../../formats/src/table/calendar.js';
+import { findDayStart, findLocalDay } from '../../../bills/src/calendar.js';
 import type { Data } from '../../../formats/src/intervals/folder.js';
 import { filled, gapsOf, type Span, spanOf } from '../../../formats/src/portal/gaps.js';
 import type { Fill } from '../../../formats/src/portal/options.js';
@@ -30,10 +30,10 @@ export interface DayOptions {
 /** Throws NOT_FOUND for a day or homes that there are not, FILE_FORMAT for a gap. */
 export function profilesOfDay(data: Data, options: DayOptions): Profiles {
   const { calendar, stepMs, source } = data;
-  const localMs = localDayOf(calendar, spanOf(data).fromMs) + (options.day - 1) * DAY_MS;
+  const localDay = findLocalDay(calendar, spanOf(data).fromMs) + options.day - 1;
   const span = {
-    fromMs: dayStart(calendar, localMs),
-    toMs: dayStart(calendar, localMs + DAY_MS),
+    fromMs: findDayStart(calendar, localDay),
+    toMs: findDayStart(calendar, localDay + 1),
     stepMs,
   };
   const there = data.homes.filter(({ atMs }) =>
@@ -51,7 +51,7 @@ export function profilesOfDay(data: Data, options: DayOptions): Profiles {
   const unitMs = stepMs < PROFILE_MS ? Math.min(options.periodMs, PROFILE_MS) : PROFILE_MS;
   const profiles = {
     source: `${source}, day ${options.day}`,
-    startMs: localMs,
+    startMs: localDay * DAY_MS,
     periods: (span.toMs - span.fromMs) / unitMs,
     homes: homes.map((home) => {
       const { load, pv } = wholeDay(home, { data, span, fill: options.fill });

@@ -11,7 +11,7 @@ import { hasTrait, takesMeters } from '../../../core/src/mechanismTraits.js';
 import { isUnknownMethod } from '../../../rpc/src/client/http.js';
 import type { ResultOf, RpcClient } from '../../../rpc/src/client/typedClient.js';
 import { toldBy } from '../../../bills/src/statement/known.js';
-import { clockIn } from '../../../bills/src/statement/span.js';
+import { findZone } from '../../../bills/src/calendar.js';
 import { spanOf } from '../connection/spanOptions.js';
 import { moneyOf, type Parameters } from '../connection/client.js';
 import {
@@ -54,7 +54,7 @@ const SHARING_ADVICE =
 
 export async function exportParquet(node: Caller, options: ExportOptions): Promise<ExportResult> {
   const { dir, zone, fromHeight } = options;
-  if (zone !== undefined) clockIn(zone);
+  if (zone !== undefined) findZone(zone);
   if (fromHeight !== undefined && !/^[1-9]\d{0,17}$/.test(fromHeight))
     throw new ProtocolError('USAGE', '--from-height: expected a block height, 1 or more');
   const client = retryWhenBusy(node);

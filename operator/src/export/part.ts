@@ -6,7 +6,7 @@ import { fileWriter, ParquetWriter, type SchemaElement } from 'hyparquet-writer'
 import { ProtocolError } from '../../../core/src/errors.js';
 import { EXPORT_BUFFER_ROWS } from '../../../core/src/limits.js';
 import { makeDirectory, syncDirectory } from '../../../node/src/directory.js';
-import { clockIn } from '../../../bills/src/statement/span.js';
+import { type Calendar, findZone, readClock } from '../../../bills/src/calendar.js';
 import { namePartFiles } from './folder.js';
 import {
   type Cell,
@@ -57,17 +57,18 @@ export class Part {
   readonly #options: PartOptions;
   readonly #files = new Map<string, OpenFile>();
   readonly #months = new Map<bigint, string>();
-  readonly #clock: (ms: number) => number;
+  readonly #calendar: Calendar;
 
   constructor(options: PartOptions) {
     this.#options = options;
-    this.#clock = clockIn(options.zone);
+    this.#calendar = findZone(options.zone);
   }
 
   add(table: TableName, row: Row): void {
     const [time] = row;
     const month =
-      this.#months.get(time) ?? new Date(this.#clock(Number(time))).toISOString().slice(0, 7);
+      this.#months.get(time) ??
+      new Date(readClock(this.#calendar, Number(time))).toISOString().slice(0, 7);
     this.#months.set(time, month);
     const key = `${table}/month=${month}`;
     (this.#files.get(key) ?? this.#open(table, key)).rows.push(row);

@@ -1,7 +1,7 @@
 // Energy, money and times as the reader's language writes them: one decimal of energy and two of
 // money in overviews, all of them in the arithmetic.
 import { signal } from '@preact/signals';
-import { dayStart as startOfDay, monthStart as startOfMonth } from '../../../home/src/my/days.js';
+import { findBounds, readClock } from '../../../bills/src/calendar.js';
 import { language } from './language.js';
 
 /** What a community counts in; known as soon as the home or the chain has answered. */
@@ -83,14 +83,13 @@ export const month = (ms: Whole): string => time(ms, { month: 'long', year: 'num
 
 /** From 1. */
 export const dayOfMonth = (ms: number): number =>
-  Number(
-    new Intl.DateTimeFormat('en', { timeZone: unit.value.timeZone, day: 'numeric' }).format(ms),
-  );
+  new Date(readClock(unit.value.timeZone, ms)).getUTCDate();
 
 /** Where the day of a moment begins, by the community's clocks. */
-export const dayStart = (ms: number): number => startOfDay(ms, unit.value.timeZone);
+export const dayStart = (ms: number): number => findBounds(unit.value.timeZone, 'day', ms).fromMs;
 
-export const monthStart = (ms: number): number => startOfMonth(ms, unit.value.timeZone);
+export const monthStart = (ms: number): number =>
+  findBounds(unit.value.timeZone, 'month', ms).fromMs;
 
 /** An amount that a person typed, in base units; null: nothing was typed; undefined: it is none. */
 export function readAmount(text: string, decimals: number): string | null | undefined {

@@ -1,6 +1,6 @@
 // A home's periods and days as buckets of the energy chart, and the figures beside it.
 import { DAY_MS } from '../../../../core/src/time.js';
-import { dayStart, daysOf, monthStart } from '../../../../home/src/my/days.js';
+import { findBounds, listDayStarts } from '../../../../bills/src/calendar.js';
 import type { MyDay, MyPeriod } from '../../../../home/src/my/my.js';
 import { computePeriodShares } from '../../../../home/src/my/shares.js';
 import { type BySource, type EnergyBucket, SOURCES } from '../../kit/energyBars.js';
@@ -34,10 +34,11 @@ export function convertDays(days: readonly MyDay[], span: Span, nowMs: number): 
   const known = new Map(days.map((day) => [Number(day.start), convertDay(day)]));
   const [firstMs] = known.keys();
   if (firstMs === undefined) return [];
-  const fromMs = kind === 'year' ? monthStart(firstMs, timeZone) : firstMs;
+  const fromMs = kind === 'year' ? findBounds(timeZone, 'month', firstMs).fromMs : firstMs;
   // Days that were recorded in another time zone begin at another hour.
-  const seen = new Set([...known.keys()].map((ms) => dayStart(ms + DAY_MS / 2, timeZone)));
-  const gaps = daysOf(fromMs, Math.min(toMs, dayStart(nowMs, timeZone)), timeZone)
+  const findStart = (ms: number): number => findBounds(timeZone, 'day', ms).fromMs;
+  const seen = new Set([...known.keys()].map((ms) => findStart(ms + DAY_MS / 2)));
+  const gaps = listDayStarts(timeZone, fromMs, Math.min(toMs, findStart(nowMs)))
     .slice(0, -1)
     .filter((startMs) => !seen.has(startMs))
     .map((startMs): EnergyBucket => ({ startMs, state: 'missing', used: {}, given: {} }));
