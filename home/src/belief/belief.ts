@@ -4,7 +4,7 @@
 import { present } from '../../../core/src/assert.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import type { BelieveOptions, Disbelief, TrustedHeader } from '../../../light/src/believe.js';
-import { follow, isStale, lasting, type SignedHeader } from '../../../light/src/follow.js';
+import { isStale, type Refused } from '../../../light/src/follow.js';
 import type { ChainClock } from '../agent/clock.js';
 import { type HomeEvents, timeText } from '../events.js';
 import type { HomePaths } from '../folder/paths.js';
@@ -13,6 +13,7 @@ import type { Nodes } from '../nodes.js';
 import { type Believed, keepBelieved, readBelieved } from './believed.js';
 import { conflictIn, contradictionOf, keepConflict } from './conflict.js';
 import { ShorterChain } from './shorter.js';
+import { followHeaders, HeaderStore } from '../../../rpc/src/client/follower.js';
 import { askWay } from '../../../rpc/src/client/given.js';
 
 export interface BeliefOptions {
@@ -128,20 +129,17 @@ export class Belief {
   async #wayOf(link: Link, from: TrustedHeader): Promise<Believed | undefined> {
     const { believe, clock, maxIdleMs } = this.#options;
     const now = (): bigint => BigInt(Math.floor(clock.now()));
-    let newest: Believed | undefined;
-    for (let trusted = from; ; ) {
-      const { hops, tip } = await this.#hops(link, trusted);
-      if (hops.length === 0) break;
-      const way = follow(trusted, hops, now(), lasting(trusted, hops, believe));
-      if (way.code !== 'ok')
-        throw new ProtocolError(
-          way.code,
-          `${link.name} ${WORDS[way.code] ?? 'sent headers that failed verification'}`,
-        );
-      trusted = way.trusted;
-      newest = { ...(way.believed.at(-1) as SignedHeader), trusted };
-      if (trusted.height >= tip) break;
-    }
+    const createError = ({ code }: Refused): ProtocolError =>
+      new ProtocolError(
+        code,
+        `${link.name} ${WORDS[code] ?? 'sent headers that failed verification'}`,
+      );
+    // Each node starts from a new store: its headers count only once the checks below have passed.
+    const newest = await followHeaders({
+      provider: (trusted) => this.#hops(link, trusted),
+      store: new HeaderStore(from),
+      policy: { ...believe, now, createError },
+    });
     if (newest === undefined && this.#believed === undefined)
       throw new ProtocolError('NOT_READY', `${link.name} has no block yet`);
     const { time } = newest?.trusted ?? from;

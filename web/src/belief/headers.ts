@@ -7,7 +7,13 @@ import { asHash } from '../../../core/src/hash.js';
 import type { Header } from '../../../core/src/header.js';
 import type { HomeChain } from '../../../home/src/agent/homeChain.js';
 import type { BelieveOptions, TrustedHeader } from '../../../light/src/believe.js';
-import { follow, isStale, lasting, type Pace } from '../../../light/src/follow.js';
+import { isStale, type Pace } from '../../../light/src/follow.js';
+import {
+  followHeaders,
+  type HeaderProvider,
+  HeaderStore,
+  type TrustPolicy,
+} from '../../../rpc/src/client/follower.js';
 import { type Json, toJson } from '../../../rpc/src/protocol/encode.js';
 import { givenBy } from './node.js';
 
@@ -30,18 +36,18 @@ export class Headers {
   readonly #homeChain: HomeChain;
   readonly #believe: BelieveOptions;
   readonly #known = new Map<bigint, Promise<Believed>>();
-  /** In ascending height; the first is that of genesis. */
-  readonly #trusted: TrustedHeader[];
+  readonly #store: HeaderStore;
 
   constructor(homeChain: HomeChain, kept: TrustedHeader | undefined) {
     const { chainId, consensus } = homeChain.chain;
     this.#homeChain = homeChain;
     this.#believe = { chainId, trustingPeriodMs: BigInt(consensus.trustingPeriodMs) };
-    this.#trusted = [homeChain.first, ...(kept ? [kept] : [])];
+    this.#store = new HeaderStore(homeChain.first);
+    if (kept) this.#store.add(kept);
   }
 
   get newest(): TrustedHeader {
-    return this.#trusted.at(-1) as TrustedHeader;
+    return this.#store.newest;
   }
 
   /** UTC ms of the newest. */
@@ -84,32 +90,21 @@ export class Headers {
   }
 
   async #follow(node: Asked, height: bigint): Promise<Believed> {
-    let from = this.#trusted.findLast((one) => one.height < height) ?? this.#homeChain.first;
-    for (let asked = 0; asked < MAX_ASKED; asked++) {
-      const { hops } = await askWay(node, from, height);
-      const way = follow(from, hops, this.#now(), lasting(from, hops, this.#believe));
-      if (way.code !== 'ok') throw new ProtocolError(way.code, `hop ${way.hop} of ${node.name}`);
-      const last = way.believed.at(-1);
-      if (last === undefined) break;
-      from = way.trusted;
-      this.#trust(from);
-      if (from.height < height) continue;
-      const validators = hops.at(-1)?.set.length ?? 0;
-      if (from.height > height) break;
-      return { header: last.header, trusted: from, signers: last.signers.length, validators };
-    }
-    throw new ProtocolError(
-      'BAD_HEADER',
-      `${node.name} sent no verifiable header for height ${height}`,
-    );
-  }
-
-  #trust(header: TrustedHeader): void {
-    const place = this.#trusted.findLastIndex((one) => one.height <= header.height);
-    if (this.#trusted[place]?.height === header.height) return;
-    this.#trusted.splice(place + 1, 0, header);
-    // That of genesis stays: from there all others can be reached.
-    if (this.#trusted.length > MAX_KNOWN) this.#trusted.splice(1, 1);
+    const policy: TrustPolicy = {
+      ...this.#believe,
+      now: () => this.#now(),
+      maxRequests: MAX_ASKED,
+      createError: ({ code, hop }) => new ProtocolError(code, `hop ${hop} of ${node.name}`),
+    };
+    const provider: HeaderProvider = (from, to) => askWay(node, from, to);
+    const found = await followHeaders({ provider, store: this.#store, policy }, height);
+    if (found?.trusted.height !== height)
+      throw new ProtocolError(
+        'BAD_HEADER',
+        `${node.name} sent no verifiable header for height ${height}`,
+      );
+    const { header, trusted, signers, validators } = found;
+    return { header, trusted, signers: signers.length, validators };
   }
 
   /**

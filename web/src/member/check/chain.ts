@@ -5,7 +5,8 @@ import { ProtocolError } from '../../../../core/src/errors.js';
 import type { Hash } from '../../../../core/src/hash.js';
 import { headerHash } from '../../../../core/src/header.js';
 import { verifyInclusion } from '../../../../core/src/merkle.js';
-import { follow, type SignedHeader } from '../../../../light/src/follow.js';
+import type { SignedHeader } from '../../../../light/src/follow.js';
+import { followHeaders, HeaderStore } from '../../../../rpc/src/client/follower.js';
 import type { KnownGenesis } from '../../../../bills/src/statement/check.js';
 import { bytesOf, hopsOf } from '../../../../bills/src/statement/form.js';
 import { knownGenesis } from '../../../../bills/src/statement/known.js';
@@ -33,12 +34,18 @@ export async function fetchGenesis(call: Call): Promise<KnownGenesis> {
 }
 
 /** Undefined before the first block. Throws the codes of light-clients 3.4. */
-export async function fetchTip(call: Call, known: KnownGenesis): Promise<SignedHeader | undefined> {
-  const { hops } = await call('member_headers', {});
-  const options = { chainId: known.chainId, trustingPeriodMs: BigInt(known.trustingPeriodMs) };
-  const way = follow(known.genesis, hopsOf(hops), known.now, options);
-  if (way.code !== 'ok') throw new ProtocolError(way.code, 'a header failed verification');
-  return way.believed.at(-1);
+export function fetchTip(call: Call, known: KnownGenesis): Promise<SignedHeader | undefined> {
+  return followHeaders({
+    // The console sends the whole way from genesis in one response, and claims no newer height.
+    provider: async () => ({ hops: hopsOf((await call('member_headers', {})).hops), tip: 0n }),
+    store: new HeaderStore(known.genesis),
+    policy: {
+      chainId: known.chainId,
+      trustingPeriodMs: BigInt(known.trustingPeriodMs),
+      now: () => known.now,
+      createError: ({ code }) => new ProtocolError(code, 'a header failed verification'),
+    },
+  });
 }
 
 export const describeHeader = (tip: SignedHeader): KnownHeader => ({
