@@ -1,215 +1,132 @@
-// What one home costs a node in one period: CPU, disk, memory, and counts of the work done.
-//   npm run bench -- period [--homes 200] [--market call] [--layout tree|sheets] [--json]
-//       [--periods 4 | --days N] [--warmup PERIODS] [--correction-days 1] [--max-idle-ms 15000]
-//       [--gateways]
-// The warm-up lasts until settled periods expire, unless --warmup shortens it. docs/performance.md
-// says what each figure means. `tip` tells whether two programs made the same chain.
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+// What one home costs a node in one period: CPU, disk and memory.
+//   npm run bench -- period [--homes 200] [--market call] [--warmup 4] [--periods 3] [--json]
+//       [--against DIR] [--rules 6] [--no-console] [--layout sheets|tree] [--gateways]
+//       [--max-idle-ms 120000] [--counts]
+// `--against` runs the same community with another built checkout. Each build has its own process
+// and its node's heap settings, and both begin each period together; pin them to one core with
+// `taskset`, so that they meet the same changes of its speed. With `--rules`, the chains must be
+// equal. Settled periods expire after a day, which a warm-up of 104 periods includes.
+import { fork } from 'node:child_process';
+import { once } from 'node:events';
+import { resolve } from 'node:path';
+import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
-import { toHex } from '../../core/src/bytes.js';
-import { backendOf, installSha256 } from '../../core/src/hash.js';
 import { MAX_ACCOUNTS_AT_GENESIS } from '../../core/src/limits.js';
-import { DEFAULT_PERIOD_MS, hasParam } from '../../core/src/markets.js';
-import { DEFAULT_CONSENSUS } from '../../core/src/params.js';
+import { hasParam } from '../../core/src/markets.js';
+import { NEWEST_VERSION } from '../../core/src/rules.js';
 import { LAYOUTS } from '../../core/src/sheets.js';
 import { DAY_MS } from '../../core/src/time.js';
-import { openCrypto } from '../../node/src/crypto/backend.js';
-import { nativeSha256 } from '../../node/src/crypto/sha256.js';
-import type { BlockStore } from '../../node/src/store/store.js';
-import { limitGarbage } from '../../community/src/setup/garbage.js';
-import type { Executed } from '../../state/src/transition.js';
-import {
-  type BlockObserver,
-  Community,
-  cpuMs,
-  openUnsynced,
-  signatureUs,
-} from './support/community.js';
 import { parseChoice, parseCount } from './support/options.js';
+import type { PeriodCost, PeriodRequest, PeriodSetup } from './support/periodRun.js';
 import { DRIVEN_MECHANISMS } from './support/traders.js';
 
 const { values } = parseArgs({
   options: {
     homes: { type: 'string', default: '200' },
     market: { type: 'string', default: 'call' },
+    warmup: { type: 'string', default: '4' },
+    periods: { type: 'string', default: '3' },
+    against: { type: 'string' },
+    rules: { type: 'string' },
+    'no-console': { type: 'boolean', default: false },
     layout: { type: 'string', default: 'sheets' },
-    periods: { type: 'string', default: '4' },
-    days: { type: 'string' },
-    warmup: { type: 'string' },
-    'correction-days': { type: 'string', default: '1' },
-    'max-idle-ms': { type: 'string', default: `${DEFAULT_CONSENSUS.maxIdleMs}` },
     gateways: { type: 'boolean', default: false },
+    'max-idle-ms': { type: 'string', default: '120000' },
+    counts: { type: 'boolean', default: false },
     json: { type: 'boolean', default: false },
   },
 });
 const homes = parseCount('homes', values.homes, [2, MAX_ACCOUNTS_AT_GENESIS]);
 const mechanism = parseChoice('market', values.market, DRIVEN_MECHANISMS);
-const layout = parseChoice('layout', values.layout, LAYOUTS);
-const correctionDays = parseCount('correction-days', values['correction-days'], [1, 400]);
-const { gateways } = values;
-const maxIdleMs = parseCount('max-idle-ms', values['max-idle-ms'], [1000, 3_600_000]);
-const periodsOfDay = DAY_MS / DEFAULT_PERIOD_MS[mechanism];
-const periods =
-  values.days === undefined
-    ? parseCount('periods', values.periods, [1, 100_000])
-    : parseCount('days', values.days, [1, 1000]) * periodsOfDay;
-/** Trades begin within five periods, and expiry runs every quarter of an hour. */
-const steadyAfter = correctionDays * periodsOfDay + 8;
-const warmup = parseCount('warmup', values.warmup ?? `${steadyAfter}`, [2, 100_000]);
+const warmup = parseCount('warmup', values.warmup, [2, 100_000]);
+const periods = parseCount('periods', values.periods, [1, 100_000]);
+const community: PeriodSetup['community'] = {
+  homes,
+  mechanism,
+  format: parseCount('rules', values.rules ?? `${NEWEST_VERSION}`, [6, NEWEST_VERSION]),
+  layout: parseChoice('layout', values.layout, LAYOUTS),
+  consensus: { maxIdleMs: parseCount('max-idle-ms', values['max-idle-ms'], [1000, 3_600_000]) },
+  // The time for disputes must fit into `correctionDays`.
+  params: { correctionDays: 1, ...(hasParam(mechanism, 'disputeMs') && { disputeMs: DAY_MS / 2 }) },
+  gateways: values.gateways,
+  idle: true,
+};
 
 const PROGRESS_EVERY_MS = 5000;
-/** The speed of a shared machine changes, so the unit is measured all through the run. */
-const SIGNATURE_EVERY_CPU_MS = 2000;
-const MIB = 1024 * 1024;
 
-/** Adds up what the blocks cost. What happens between blocks is the benchmark's own work. */
-class Tally implements BlockObserver {
-  sums = Tally.#createSums();
-  isInBlock = false;
-  #startMs = 0;
-  #decodedMs = 0;
-
-  static #createSums() {
-    const steps = new Map<string, { cpuMs: number; longestMs: number }>();
-    return { steps, cpuMs: 0, longestMs: 0, blocks: 0, leaves: 0, lines: 0 };
-  }
-
-  /** Returns the sums so far and begins new ones. */
-  takeSums() {
-    const { sums } = this;
-    this.sums = Tally.#createSums();
-    return sums;
-  }
-
-  onStart(): void {
-    this.isInBlock = true;
-    this.#startMs = cpuMs();
-  }
-
-  onDecoded(): void {
-    this.#decodedMs = cpuMs();
-  }
-
-  onStored(activity: string, { writes, receipts }: Executed): void {
-    const [endMs, { sums }] = [cpuMs(), this];
-    this.isInBlock = false;
-    this.#addStep('decode', this.#decodedMs - this.#startMs);
-    this.#addStep(activity, endMs - this.#decodedMs);
-    sums.cpuMs += endMs - this.#startMs;
-    sums.longestMs = Math.max(sums.longestMs, endMs - this.#startMs);
-    sums.blocks += 1;
-    sums.leaves += writes.length;
-    for (const { lines } of receipts) sums.lines += lines.length;
-  }
-
-  #addStep(name: string, ms: number): void {
-    const step = this.sums.steps.get(name) ?? { cpuMs: 0, longestMs: 0 };
-    this.sums.steps.set(name, { cpuMs: step.cpuMs + ms, longestMs: Math.max(step.longestMs, ms) });
-  }
-}
-
+const locate = (path: string): string => resolve(fileURLToPath(new URL(path, import.meta.url)));
 const round = (value: number, digits = 2): number => Number(value.toFixed(digits));
-const readRssMiB = (): number => Math.round(process.memoryUsage.rss() / MIB);
+const sum = (numbers: readonly number[]): number => numbers.reduce((a, b) => a + b, 0);
 
-let reportedAt = performance.now();
-function reportProgress(phase: string, done: number, all: number): void {
-  if (performance.now() - reportedAt < PROGRESS_EVERY_MS) return;
-  reportedAt = performance.now();
-  console.error(`${phase}: period ${done} of ${all}, ${readRssMiB()} MiB`);
-}
-
-async function weighStore(store: BlockStore): Promise<number> {
-  await store.compact(true);
-  return store.rawSize();
-}
-
-/** Runs one more period without the native calls that compute many hashes at once. */
-async function countHashes(community: Community, tally: Tally): Promise<number> {
-  const { one } = nativeSha256();
-  let hashes = 0;
-  installSha256(
-    backendOf((bytes) => {
-      if (tally.isInBlock) hashes += 1;
-      return one(bytes);
-    }),
-  );
-  await community.period();
-  return hashes;
-}
-
-async function runMeasuredPeriods(community: Community, tally: Tally) {
-  const [signaturesUs, rssMiBByDay] = [[signatureUs()], [] as number[]];
-  tally.takeSums();
-  for (let done = 1; done <= periods; done++) {
-    await community.period();
-    if (done === periods || tally.sums.cpuMs > signaturesUs.length * SIGNATURE_EVERY_CPU_MS)
-      signaturesUs.push(signatureUs());
-    if (done % periodsOfDay === 0) rssMiBByDay.push(readRssMiB());
-    reportProgress('measuring', done, periods);
-  }
-  const unitUs = signaturesUs.reduce((sum, us) => sum + us) / signaturesUs.length;
-  const rssMiB = Math.round(process.resourceUsage().maxRSS / 1024);
-  return { unitUs, rssMiB, rssMiBByDay, ...tally.takeSums() };
-}
-
-async function measure(store: BlockStore): Promise<object> {
-  const tally = new Tally();
-  // The time for disputes must fit into `correctionDays`.
-  const disputes = hasParam(mechanism, 'disputeMs') && { disputeMs: DAY_MS / 2 };
-  const params = { correctionDays, ...disputes };
-  const choices = { mechanism, layout, consensus: { maxIdleMs }, params };
-  const community = new Community(store, {
-    ...choices,
-    homes,
-    gateways,
-    idle: true,
-    observer: tally,
+async function startBuild(checkout: string) {
+  const setup: PeriodSetup = { checkout, community, hasConsole: !values['no-console'] };
+  const child = fork(locate('support/periodRun.js'), [JSON.stringify(setup)]);
+  child.once('exit', (status) => {
+    if (status === 0) return;
+    console.error(`The run in ${checkout} failed. Check that \`npm run build\` has run there.`);
+    process.exit(1);
   });
-  for (let done = 1; done <= warmup; done++) {
-    await community.period();
-    // LevelDB drops overwritten values only when it merges tables, so it needs a first one.
-    if (done === 1) await store.compact(true);
-    reportProgress('warming up', done, warmup);
-  }
-  const bytesBefore = await weighStore(store);
-  const run = await runMeasuredPeriods(community, tally);
-  const bytes = (await weighStore(store)) - bytesBefore;
-  const homePeriods = homes * periods;
-  const toUs = (ms: number): number => (1000 * ms) / homePeriods;
-  const steps = [...run.steps].map(([name, step]) => [
-    name,
-    { cpuUs: round(toUs(step.cpuMs), 1), longestMs: round(step.longestMs, 0) },
-  ]);
+  await once(child, 'message');
+  const costs: PeriodCost[] = [];
+  const runPeriod = async (request: PeriodRequest): Promise<void> => {
+    child.send(request);
+    costs.push((await once(child, 'message'))[0]);
+  };
+  return { checkout, child, costs, runPeriod };
+}
+
+function summariseBlocks(blocks: PeriodCost['blocks']) {
+  const timesMs = blocks.map(({ cpuMs }) => cpuMs);
   return {
-    market: mechanism,
-    layout,
-    gateways,
-    homes,
-    periods,
-    steady: warmup >= steadyAfter,
-    cpuSignatures: round(toUs(run.cpuMs) / run.unitUs),
-    cpuUs: round(toUs(run.cpuMs), 1),
-    signatureUs: round(run.unitUs, 0),
-    bytes: round(bytes / homePeriods, 0),
-    longestBlockMs: round(run.longestMs, 0),
-    rssMiB: run.rssMiB,
-    rssMiBByDay: run.rssMiBByDay,
-    leaves: round(run.leaves / homePeriods),
-    lines: round(run.lines / homePeriods),
-    hashes: round((await countHashes(community, tally)) / homes),
-    blocksPerPeriod: round(run.blocks / periods),
-    steps: Object.fromEntries(steps),
-    tip: toHex(community.executor.at.parent.hash).slice(0, 16),
+    cpuUs: round((1000 * sum(timesMs)) / (homes * periods), 1),
+    longestBlockMs: Math.round(timesMs.reduce((a, b) => Math.max(a, b), 0)),
   };
 }
 
-limitGarbage(false);
-openCrypto(console.error);
-const dir = mkdtempSync(join(tmpdir(), 'busbar-bench-'));
-process.once('exit', () => rmSync(dir, { recursive: true, force: true }));
-process.once('SIGINT', () => process.exit(130));
-const store = await openUnsynced(dir);
-const figures = await measure(store).finally(() => store.close());
-console.log(values.json ? JSON.stringify(figures) : figures);
+function summarise(checkout: string, costs: readonly PeriodCost[]) {
+  const measured = costs.slice(warmup, warmup + periods);
+  const [before, last] = [costs[warmup - 1], measured.at(-1)] as [PeriodCost, PeriodCost];
+  const blocks = measured.flatMap((cost) => cost.blocks);
+  const steps = [...new Set(blocks.map(({ step }) => step))].map(
+    (name) => [name, summariseBlocks(blocks.filter(({ step }) => step === name))] as const,
+  );
+  const counts = Object.entries(costs[warmup + periods]?.counts ?? {});
+  return {
+    checkout,
+    ...summariseBlocks(blocks),
+    peakMiB: last.peakMiB,
+    storeBytes: Math.round((last.storeBytes - before.storeBytes) / (homes * periods)),
+    signatureUs: Math.round(sum(measured.map((cost) => cost.signatureUs)) / periods),
+    ...Object.fromEntries(counts.map(([name, count]) => [name, round(count / homes)])),
+    tip: last.tip,
+    steps: Object.fromEntries(steps),
+  };
+}
+
+const checkouts = [locate('../../..'), ...(values.against ? [resolve(values.against)] : [])];
+const builds = await Promise.all(checkouts.map(startBuild));
+let reportedAt = performance.now();
+for (let done = 1; done <= warmup + periods; done++) {
+  // LevelDB drops overwritten values only when it merges tables, so it needs a first one.
+  const weighsStore = [1, warmup, warmup + periods].includes(done);
+  await Promise.all(builds.map((build) => build.runPeriod({ weighsStore })));
+  if (performance.now() - reportedAt < PROGRESS_EVERY_MS) continue;
+  reportedAt = performance.now();
+  console.error(`period ${done} of ${warmup + periods}`);
+}
+if (values.counts) await Promise.all(builds.map((one) => one.runPeriod({ countsHashes: true })));
+for (const { child } of builds) child.disconnect();
+
+const results = builds.map(({ checkout, costs }) => summarise(checkout, costs));
+const [own, other] = results;
+const ratios = own &&
+  other && {
+    cpu: round(own.cpuUs / other.cpuUs),
+    longestBlock: round(own.longestBlockMs / other.longestBlockMs),
+    peakMemory: round(own.peakMiB / other.peakMiB),
+    areChainsEqual: own.tip === other.tip,
+  };
+const report = { market: mechanism, homes, ...own, ...(other && { against: other, ratios }) };
+if (values.json) console.log(JSON.stringify(report));
+else console.dir(report, { depth: null });
+if (values.rules !== undefined && ratios?.areChainsEqual === false) process.exitCode = 1;

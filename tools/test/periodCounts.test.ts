@@ -8,7 +8,7 @@ import { promisify } from 'node:util';
 
 const BENCHMARK = fileURLToPath(new URL('../bench/period.js', import.meta.url));
 /** Few blocks, whose own leaves and hashes would hide those of the homes. */
-const SMALL_RUN = '--homes 100 --warmup 3 --periods 1 --max-idle-ms 3600000 --json'.split(' ');
+const SMALL_RUN = '--homes 100 --warmup 3 --periods 1 --max-idle-ms 3600000 --counts --json';
 
 // In `call`, a home whose trades differ from its meter also gets a `sharedTotal` line.
 const CEILINGS = [
@@ -23,7 +23,13 @@ const runBenchmark = (...args: string[]) =>
 
 for (const { market, layout, ...ceilings } of CEILINGS)
   test(`a home-period of ${market} in the ${layout} layout stays within its counts`, async () => {
-    const { stdout } = await runBenchmark('--market', market, '--layout', layout, ...SMALL_RUN);
+    const { stdout } = await runBenchmark(
+      '--market',
+      market,
+      '--layout',
+      layout,
+      ...SMALL_RUN.split(' '),
+    );
     const figures = JSON.parse(stdout);
     for (const [name, ceiling] of Object.entries(ceilings)) {
       assert.ok(figures[name] <= ceiling, `${name}: ${figures[name]} exceeds ${ceiling}`);

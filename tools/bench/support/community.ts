@@ -10,6 +10,7 @@ import { type Hash, sha256 } from '../../../core/src/hash.js';
 import type { PublicKey } from '../../../core/src/ids.js';
 import { DEFAULT_PERIOD_MS, hasParam, type Mechanism } from '../../../core/src/markets.js';
 import { hasTrait } from '../../../core/src/mechanismTraits.js';
+import { NEWEST_VERSION } from '../../../core/src/rules.js';
 import { decodeTx } from '../../../core/src/tx.js';
 import { encodeCertificate, packCertificate, PRECOMMIT, PREVOTE } from '../../../core/src/vote.js';
 import { type CommitNeeds, Committer } from '../../../node/src/engine/commit.js';
@@ -69,6 +70,8 @@ export interface ChainChoices {
   /** That of another release's chain. Account ids depend on it, and they decide ties in shares. */
   readonly chainId?: Hash | undefined;
   readonly mechanism?: Mechanism;
+  /** The rules version; by default the newest. */
+  readonly format?: number;
   readonly layout?: string | undefined;
   /** As in a genesis file. */
   readonly consensus?: object;
@@ -98,7 +101,10 @@ export function genesisOf(homes: number, choices: ChainChoices = {}): Genesis {
   const clock = { wallStartMs: time, chainStartMs: time, rate: 1 };
   const pools = { reward: `${100 * homes}` };
   const file = { markets, time, clock, pools, consensus, layout: layout ?? 'tree' };
-  const json = testGenesis(['green', 'grey'], file);
+  const json = testGenesis(['green', 'grey'], {
+    ...file,
+    format: choices.format ?? NEWEST_VERSION,
+  });
   const genesis = readGenesis(hasTrait(mechanism, 'needsFeeder') ? addFeeder(json, homes) : json);
   const keyOf = (name: string) => sha256(utf8ToBytes(name)) as Uint8Array as PublicKey;
   const accounts = Array.from({ length: homes }, (_, i) => {
