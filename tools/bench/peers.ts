@@ -2,13 +2,15 @@
 // voting validators each and 1,000 accounts. CometBFT runs a minimal application, and one with an
 // IAVL tree, receipts and an index. Needs Go and Linux; a round takes some ten minutes.
 //   npm run bench -- peers [--rounds 2] [--seconds 8] [--warmup 50] [--six] [--bank]
+//   npm run bench -- peers --peak [--against DIR]...
 //   npm run bench -- peers --quick [--rate 1500]
-// `--quick`: one short round at one rate. `--six`: also with centre and standby in processes of
-// their own. `--bank`: also the bank application of the Cosmos SDK, without a network.
+// `--quick`: one short round at one rate. `--peak`: without the auction. `--against`: also another
+// built checkout of Busbar. `--six`: also with centre and standby in processes of their own.
+// `--bank`: also the bank application of the Cosmos SDK, without a network.
 // docs/performance.md says what each figure means.
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { basename, join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
 import { printTable } from '../../operator/src/print.js';
 import { fastestBackend } from '../../node/src/crypto/backend.js';
@@ -32,6 +34,8 @@ const { values } = parseArgs({
     seconds: { type: 'string', default: '8' },
     warmup: { type: 'string' },
     quick: { type: 'boolean', default: false },
+    peak: { type: 'boolean', default: false },
+    against: { type: 'string', multiple: true, default: [] },
     rate: { type: 'string', default: '1500' },
     bank: { type: 'boolean', default: false },
     six: { type: 'boolean', default: false },
@@ -54,20 +58,26 @@ interface Run {
   readonly usual: LoadFigures;
   readonly held: LoadFigures | undefined;
   readonly most: LoadFigures;
+}
+
+interface RunWithAuction extends Run {
   readonly auction: AuctionMs;
 }
 
 type Start = (dir: string, clockRate: number) => Promise<LoadedNetwork>;
 const busbarOf =
-  (processes: 4 | 6): Start =>
+  (processes: 4 | 6, program?: string): Start =>
   (dir, clockRate) =>
-    startBusbar({ dir, accounts, processes, clockRate });
+    startBusbar({ dir, accounts, processes, clockRate, program });
 const YARDSTICKS: Readonly<Record<string, Start>> = {
   minimal: (dir) => startCometBft(dir, accounts, 'minimal'),
   IAVL: (dir) => startCometBft(dir, accounts, 'iavl'),
 };
 const SIDES: Readonly<Record<string, Start>> = {
   ...YARDSTICKS,
+  ...Object.fromEntries(
+    values.against.map((dir) => [basename(dir), busbarOf(4, resolve(dir, 'bin', 'busbar.js'))]),
+  ),
   Busbar: busbarOf(4),
   ...(values.six && { 'Busbar, six': busbarOf(6) }),
 };
@@ -77,7 +87,7 @@ process.once('exit', () => rmSync(parent, { recursive: true, force: true }));
 const newDir = (): string => mkdtempSync(join(parent, 'network-'));
 
 /** Ever more is offered, until two rates in a row are not held. */
-async function climb(network: LoadedNetwork): Promise<Omit<Run, 'auction'>> {
+async function climb(network: LoadedNetwork): Promise<Run> {
   const tried = async (rate: number, time: number): Promise<LoadFigures> => {
     const figures = await offerFor(network, rate, time);
     console.error(`  ${figuresText(figures)}`);
@@ -97,9 +107,13 @@ async function climb(network: LoadedNetwork): Promise<Omit<Run, 'auction'>> {
   return { usual, held: all.filter(isHeld).at(-1), most };
 }
 
-async function runOf(start: Start): Promise<Run> {
+async function findPeak(start: Start): Promise<Run> {
   const loaded = await start(newDir(), 1);
-  const rates = await climb(loaded).finally(() => loaded.stop());
+  return climb(loaded).finally(() => loaded.stop());
+}
+
+async function runOf(start: Start): Promise<RunWithAuction> {
+  const rates = await findPeak(start);
   const market = await start(newDir(), AUCTION_CLOCK);
   // The first one warms up.
   const auction = await market
@@ -119,9 +133,6 @@ const ROWS: Readonly<Record<string, (run: Run) => number>> = {
   'CPU a transaction and process at the most, us': ({ most }) => most.cpuUs,
   'memory of a process at 1,000/s, MiB': ({ usual }) => usual.memoryMib,
   'memory of a process at the most, MiB': ({ most }) => most.memoryMib,
-  '1,000 bids sealed, ms': ({ auction }) => auction.seal,
-  '1,000 bids opened, ms': ({ auction }) => auction.reveal,
-  '1,000 bids cleared, ms': ({ auction }) => auction.clear,
   'one signature meanwhile, us': ({ most }) => most.signatureUs,
   'held, in the time of 1,000 signatures': ({ held }) =>
     held ? (held.rate * held.signatureUs) / 1000 : 0,
@@ -129,6 +140,11 @@ const ROWS: Readonly<Record<string, (run: Run) => number>> = {
   'p50, in signatures': ({ usual }) => inSignatures(usual.p50Ms * 1000, usual),
   'p99, in signatures': ({ usual }) => inSignatures(usual.p99Ms * 1000, usual),
   'CPU at the most, in signatures': ({ most }) => inSignatures(most.cpuUs, most),
+};
+const AUCTION_ROWS: Readonly<Record<string, (run: RunWithAuction) => number>> = {
+  '1,000 bids sealed, ms': ({ auction }) => auction.seal,
+  '1,000 bids opened, ms': ({ auction }) => auction.reveal,
+  '1,000 bids cleared, ms': ({ auction }) => auction.clear,
 };
 
 async function runOneRate(start: Start): Promise<LoadFigures> {
@@ -194,7 +210,8 @@ if (!hasGo()) {
   process.exit(1);
 }
 if (values.quick) await compareSides(runOneRate, QUICK_ROWS);
-else await compareSides(runOf, ROWS);
+else if (values.peak) await compareSides(findPeak, ROWS);
+else await compareSides(runOf, { ...ROWS, ...AUCTION_ROWS });
 if (values.bank) {
   console.error('Cosmos SDK: building and running');
   const { checking, executing } = await measureBank(newDir(), accounts);

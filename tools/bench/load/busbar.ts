@@ -1,5 +1,5 @@
 // A network of `busbar dev` under load: transfers round its accounts, or one sealed auction.
-import { spawn } from 'node:child_process';
+import { execFileSync, spawn } from 'node:child_process';
 import { randomBytes } from 'node:crypto';
 import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
@@ -44,10 +44,15 @@ const VALIDATORS = 4;
 const SILENCE_MS = 10_000;
 const WINDOW_MS = 3_000_000n;
 
+/** Release 0.6.0 has only the layout `tree`. */
+const hasLayouts = (program: string): boolean =>
+  execFileSync(process.execPath, [program, 'dev', '--help']).includes('--layout');
+
 export async function startBusbar(options: BusbarLoadOptions): Promise<LoadedNetwork> {
   const { dir, accounts, processes, clockRate = 1, program = PROGRAM } = options;
   const args = [program, 'dev', '--dir', dir, '--rate', `${clockRate}`, '--homes', `${accounts}`];
   if (processes === VALIDATORS) args.push('--centres-validate');
+  if (hasLayouts(program)) args.push('--layout', 'sheets');
   const child = spawn(process.execPath, [...args, '--json'], {
     stdio: ['ignore', 'pipe', 'inherit'],
   });
