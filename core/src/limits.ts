@@ -104,6 +104,10 @@ export const RPC_SHARE_PERCENT = 25;
 export const RPC_BURST_MS = 100;
 /** How long a call waits for its turn before it is refused. */
 export const RPC_PATIENCE_MS = 2000;
+/** How long a call that reads many or old blocks waits behind others of its token. */
+export const RPC_QUEUE_MS = 50_000;
+/** How long a command repeats one call that a busy node refuses with `retryAfterMs`. */
+export const RPC_MAX_BUSY_MS = 300_000;
 /**
  * Time charged for an HTTP request, which takes 126 us in a warm process and up to 750 in a new
  * one.

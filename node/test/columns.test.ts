@@ -12,10 +12,10 @@ import { encode } from '../../core/src/codec/codec.js';
 import { isLineOf, receiptRootOf } from '../../core/src/receipt.js';
 import { served } from '../../rpc/src/methods/serve.js';
 import type { NodeView } from '../../rpc/src/methods/view.js';
+import { Budget, Share } from '../../rpc/src/server/budget.js';
 import { PERIOD, person } from '../../state/test/harness.js';
 import { type Bid, revealOf, sealOf } from '../../state/test/trade.js';
 import { syncRequest } from '../src/net/wire.js';
-import { ArchiveQueue } from '../src/query/archiveQueue.js';
 import { TotalLines } from '../src/query/totalLines.js';
 import { linksOf } from '../src/start.js';
 import { archiveSome } from '../src/store/archiving.js';
@@ -101,7 +101,7 @@ test('the archive gives the same answers, and no transaction has a record of its
   await assert.rejects(checkAll(open(kv)), { code: 'STORE_DAMAGED' });
 });
 
-/** An archive of six bundles, twice as many as stay open, none of which is unpacked. */
+/** An archive of six bundles, more than stay open, none of which is unpacked. */
 async function openCold(): Promise<BlockStore> {
   const kv = whole.kv.copy();
   const store = open(kv);
@@ -121,17 +121,13 @@ async function countTurns(work: unknown): Promise<number> {
 
 test('queries give way while bundles are unpacked, and end although they need many', async () => {
   const store = await openCold();
-  const queue = new ArchiveQueue(store.archive);
   const answers = Promise.all([
     store.archive.read(() => readAll(store)),
-    store.archive.read(
-      async () => readAll(store),
-      (work) => queue.run(work),
-    ),
+    store.archive.read(async () => readAll(store), new Budget(new Share())),
   ]);
   assert.ok((await countTurns(answers)) > 6);
   assert.deepEqual(await answers, [readAll(whole.store), readAll(whole.store)]);
-  await store.archive.read(() => store.receipts(1n));
+  await store.archive.read(() => store.block(2n));
   assert.ok(store.archive.read(() => store.block(2n)) instanceof Uint8Array, 'now without a wait');
 });
 
@@ -145,12 +141,12 @@ test('a damaged bundle fails its query, and not the next one', async () => {
   assert.deepEqual(await read(10n), whole.store.block(10n));
 });
 
-test('a peer that syncs gets archived blocks, and consensus a turn before each', async () => {
+test('a peer that syncs gets archived blocks, and consensus a turn before each bundle', async () => {
   const executor = { at: { parent: { height: TIP } } };
   const serve = (store: BlockStore) =>
     new Sync({ store, executor } as SyncNeeds).serve(encode(syncRequest, { from: 1n, count: 18 }));
   const answer = serve(await openCold());
-  assert.ok((await countTurns(answer)) >= 18);
+  assert.ok((await countTurns(answer)) >= 6);
   assert.deepEqual(await answer, await serve(whole.store));
 });
 
@@ -164,13 +160,14 @@ test('RPC methods and subscriptions wait for archived blocks', async () => {
       headerBytes: (height: bigint) => store.header(height),
       receiptsOf: (height: bigint) => decodeReceipts(present(store.receipts(height), 'receipts')),
       readArchived: <T>(query: () => T) => store.archive.read(query),
+      scanBlocks: <T>(step: () => T | undefined) => store.archive.scan(step),
     }) as unknown as NodeView;
   const [cold, plain] = [served(createView(await openCold())), served(createView(whole.store))];
   const caller = { session: { scopes: new Set(['read', 'operate']) } } as never;
   const answer = cold.methods.chain_events?.call(caller, { kinds: ['total'] });
   assert.ok((await countTurns(answer)) > 6);
   assert.deepEqual(await answer, plain.methods.chain_events?.call(caller, { kinds: ['total'] }));
-  const unpacking = cold.port.unpackEvents?.(2n, 'account');
+  const unpacking = cold.port.unpackEvents?.(2n, 'account', new Budget(new Share()));
   assert.ok(unpacking instanceof Promise);
   await unpacking;
   assert.deepEqual(cold.port.events(2n)?.upTo('account'), plain.port.events(2n)?.upTo('account'));

@@ -78,10 +78,11 @@ export class PastSets {
 
   /** Of a stored block. Throws HISTORY_PRUNED with the next height of which they are known. */
   async of(height: bigint): Promise<readonly ValidatorView[]> {
+    // Before the wait, so that an archived header is unpacked in slices.
+    const bytes = this.#store.header(height);
     const below = { prefix: PREFIX, after: keyOf(height + 1n), limit: 1, reverse: true };
     const [found] = (await this.#store.scanIndex(below)).items;
     const validators = found && read(found.value);
-    const bytes = this.#store.header(height);
     const head = bytes && decodeHeader(bytes);
     if (validators && head && isSetOf(head, validators)) return validators;
     const above = { prefix: PREFIX, after: keyOf(height), limit: 1 };

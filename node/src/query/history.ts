@@ -16,6 +16,7 @@ import {
   type Peaks,
   rootOfWhole,
 } from '../../../core/src/merkle.js';
+import type { Pace } from '../../../rpc/src/server/budget.js';
 import { HISTORY } from '../../../state/src/schema.js';
 import type { StateAt } from '../../../state/src/transition.js';
 import { World } from '../../../state/src/world.js';
@@ -52,7 +53,7 @@ export function peaksIn(world: World): readonly KvWrite[] {
 /** Headers of an older version's blocks that are read before the node does something else. */
 const AT_ONCE = 64n;
 
-type Store = Pick<BlockStore, 'header' | 'index' | 'noteIndex' | 'tip'>;
+type Store = Pick<BlockStore, 'header' | 'index' | 'noteIndex' | 'tip' | 'archive'>;
 
 export class HeaderHistory {
   readonly #store: Store;
@@ -70,13 +71,15 @@ export class HeaderHistory {
   }
 
   /** From the header of a height up to the root over the first `count`. Throws HISTORY_PRUNED. */
-  async path(height: bigint, count: bigint): Promise<readonly Hash[]> {
+  async path(height: bigint, count: bigint, pace?: Pace): Promise<readonly Hash[]> {
     await (this.#whole ??= this.#makeWhole().catch((error: unknown) => {
       this.#whole = undefined;
       throw error;
     }));
     const place = { index: Number(height - 1n), count: Number(count) };
-    return pathBy(place, (from, to) => rootOfWhole(from, to, (...of) => this.#root(...of)));
+    const findPath = (): readonly Hash[] =>
+      pathBy(place, (from, to) => rootOfWhole(from, to, (...of) => this.#root(...of)));
+    return this.#store.archive.read(findPath, pace);
   }
 
   #root(size: number, end: number): Hash {

@@ -15,7 +15,7 @@ import type { Version } from '../../../core/src/rules.js';
 import { explainClockProblem } from '../clockGuard/problem.js';
 import type { Role } from '../config.js';
 import { degradedOf } from '../health/degraded.js';
-import { ArchiveQueue } from './archiveQueue.js';
+import { runCall } from './callerView.js';
 import { committeeView } from '../engine/committee.js';
 import type {
   CommitteeView,
@@ -53,8 +53,7 @@ export function viewOf(parts: NodeParts, options: ViewOptions): NodeView {
   const { executor, committer, store, mempool, intake, sync } = parts;
   const { genesis, clock, dataDir } = parts.options;
   const snapshots = new Snapshots({ store, dataDir });
-  const archiveQueue = new ArchiveQueue(store.archive);
-  return {
+  const view: NodeView = {
     genesis,
     // An upgrade changes it.
     get chain() {
@@ -84,15 +83,14 @@ export function viewOf(parts: NodeParts, options: ViewOptions): NodeView {
     certificateBytes: (height) => store.certificate(height),
     committeeCertificateBytes: (height) => store.committeeCertificate(height),
     receiptsOf: (height) => receiptsOf(parts, height),
-    readArchived: (query) => store.archive.read(query, (work) => archiveQueue.run(work)),
+    readArchived: (query, pace) => store.archive.read(query, pace),
+    runCall: (run, pace) => runCall(run, { view, archive: store.archive, pace }),
     heightOf: (hash) => store.heightOf(hash),
     submitTx: (bytes) => refuseWhileHolding(parts) ?? intake.submit(bytes),
     txStatus: (id) => txStatus(parts, mempool.refusedWith(id), id),
-    historyPath: (height, count) => committer.history.path(height, count),
-    totalLine: (of) =>
-      archiveQueue.run(() =>
-        committer.totalLines.newest(of, executor.world().get(TOTALS, of)?.number ?? 0n),
-      ),
+    historyPath: (height, count, pace) => committer.history.path(height, count, pace),
+    totalLine: (of, pace) =>
+      committer.totalLines.newest({ pace, ...of }, executor.world().get(TOTALS, of)?.number ?? 0n),
     totalHeights: (market, period) => committer.totalLines.listHeights(market, period),
     validators: (height) => validatorsAt(parts, height),
     committee: (height, round) => committeeAt(parts, height, round),
@@ -101,6 +99,7 @@ export function viewOf(parts: NodeParts, options: ViewOptions): NodeView {
     metrics: options.metrics ?? (async () => ''),
     clockOffsetMs: () => parts.peerClocks.offsetMs(parts.links.connected(), genesis.rate),
   };
+  return view;
 }
 
 /** A transaction would be judged by a clock that may be wrong, and could not become final. */
@@ -132,7 +131,7 @@ function receiptsOf({ store }: NodeParts, height: bigint): readonly Receipt[] | 
   // A search that skipped them would give a wrong answer.
   if (bytes === undefined && store.retention.mayLack(height))
     throw createDroppedError(height, store.retention.findFirst('events'));
-  return bytes && decodeReceipts(bytes);
+  return bytes && decodeReceipts(bytes, true);
 }
 
 function txStatus(parts: NodeParts, refused: ErrorCode | undefined, id: Hash): TxStatus {
@@ -170,20 +169,21 @@ async function committeeAt(
   height: bigint,
   round: number,
 ): Promise<CommitteeView | undefined> {
-  const validators = await validatorsAt(parts, height);
-  if (validators === undefined) return undefined;
   const { chain } = parts.executor.at;
   const headOf = (of: bigint) => {
     const bytes = parts.store.header(of);
     return bytes && decodeHeader(bytes);
   };
-  const before = headOf(height - 1n);
+  // Before the wait, so that they are unpacked in slices.
+  const [before, own] = [headOf(height - 1n), headOf(height)];
+  const validators = await validatorsAt(parts, height);
+  if (validators === undefined) return undefined;
   if (before === undefined && height > 1n)
     throw new ProtocolError('HISTORY_PRUNED', 'this node no longer stores the previous block', {
       height: String(height),
     });
   const beacon = before?.beacon ?? firstBeacon(chain.chainId);
-  const version = (headOf(height)?.version ?? chain.version) as Version;
+  const version = (own?.version ?? chain.version) as Version;
   const { consensus } = chain;
   return committeeView({ height, round, validators, beacon, chain: { version, consensus } });
 }

@@ -20,6 +20,7 @@ import { ACCOUNT_ID_BYTES } from '../../../core/src/ids.js';
 import { isLineOf } from '../../../core/src/receipt.js';
 import { showLine } from '../../../rpc/src/methods/show.js';
 import type { TotalLineAt } from '../../../rpc/src/methods/view.js';
+import type { Pace } from '../../../rpc/src/server/budget.js';
 import type { TotalsKey } from '../../../state/src/totals/tables.js';
 import { asBuffer } from '../store/columns/column.js';
 import { measureSmall } from '../store/columns/small.js';
@@ -49,6 +50,9 @@ const prefixOf = ({ account, market }: TotalsKey): Uint8Array =>
 
 const createBlocksPrefix = (market: string, period: bigint): Uint8Array =>
   concatBytes(Uint8Array.of(INDEX.totalBlocks, market.length), utf8ToBytes(market), u64be(period));
+
+/** With the budget to which reads of the archive are charged. */
+type Asked = TotalsKey & { readonly pace?: Pace | undefined };
 
 type Place = Omit<TotalLineAt, 'isClosed'>;
 
@@ -129,7 +133,7 @@ export class TotalLines {
 
   /** `lines`: how many the state says that the home has. Throws HISTORY_PRUNED. */
   async newest(
-    { period, ...of }: TotalsKey & { readonly period: PeriodIndex },
+    { period, ...of }: Asked & { readonly period: PeriodIndex },
     lines = 0n,
   ): Promise<TotalLineAt | undefined> {
     const prefix = prefixOf(of);
@@ -149,7 +153,7 @@ export class TotalLines {
   }
 
   /** The newest line up to a period, in the streak that begins with `first`. */
-  async #findLast(of: TotalsKey, first: bigint, period: bigint): Promise<Place | undefined> {
+  async #findLast(of: Asked, first: bigint, period: bigint): Promise<Place | undefined> {
     const length = BigInt(STREAK_PERIODS);
     let [low, high] = [first, least(period, first - (first % length) + length - 1n)];
     let found: Place | undefined;
@@ -163,22 +167,23 @@ export class TotalLines {
   }
 
   /** The newest line of exactly one period, in the blocks that are noted for it. */
-  async #findIn({ account, market }: TotalsKey, period: bigint): Promise<Place | undefined> {
+  async #findIn({ account, market, pace }: Asked, period: bigint): Promise<Place | undefined> {
     const prefix = createBlocksPrefix(market, period);
     const { items } = await this.#store.scanIndex({ prefix, limit: MAX_BLOCKS, reverse: true });
     for (const { key } of items) {
-      const places = await this.#readPlaces(readU64be(key, prefix.length));
+      const places = await this.#readPlaces(readU64be(key, prefix.length), pace);
       const place = places.get(`${keyText(account)}${period}/${market}`);
       if (place !== undefined) return place;
     }
     return undefined;
   }
 
-  async #readPlaces(height: bigint): Promise<ReadonlyMap<string, Place>> {
+  async #readPlaces(height: bigint, pace?: Pace): Promise<ReadonlyMap<string, Place>> {
     const known = this.#searched.get(height);
     if (known !== undefined) return known;
     const places = new Map<string, Place>();
-    forEachTotal(await this.#readReceipts(height), ({ account, market, period }, receipt, line) => {
+    const receipts = await this.#readReceipts(height, pace);
+    forEachTotal(receipts, ({ account, market, period }, receipt, line) => {
       places.set(`${account}${period}/${market}`, { height, receipt, line });
     });
     for (const [oldest, { size }] of this.#searched) {
@@ -191,10 +196,10 @@ export class TotalLines {
     return places;
   }
 
-  async #readReceipts(height: bigint): Promise<readonly Receipt[]> {
+  async #readReceipts(height: bigint, pace?: Pace): Promise<readonly Receipt[]> {
     const read = (): Uint8Array | undefined => this.#store.receipts(height);
     const { archive } = this.#store;
-    const bytes = await (archive === undefined ? read() : archive.read(read));
+    const bytes = await (archive === undefined ? read() : archive.read(read, pace));
     if (bytes === undefined) throw createDroppedError(height);
     return present(decodeReceipts(bytes, true), 'stored receipts decode');
   }

@@ -76,6 +76,7 @@ function putBack({ rest, cuts }: Cut, ids: readonly Uint8Array[]): Uint8Array {
 }
 
 export class WholeBundle implements Bundle {
+  readonly isLarge = true;
   readonly #content: Content;
   readonly #ids: (readonly Uint8Array[] | undefined)[] = [];
 

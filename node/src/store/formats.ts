@@ -11,6 +11,7 @@ import {
   headerOf,
   PART_NAMES,
 } from './parts.js';
+import { unpackInSlices } from './reading.js';
 
 export const openBundle = (packed: Uint8Array): Bundle =>
   packed[0] === COLUMNS_MARK ? new ColumnBundle(packed) : new WholeBundle(packed);
@@ -18,24 +19,6 @@ export const openBundle = (packed: Uint8Array): Bundle =>
 /** Whether a bundle that begins with this header goes into columns. */
 export const isCompact = (header: Uint8Array | undefined): boolean =>
   ((header && decodeHeader(header)?.version) ?? 0) >= FIRST_COMPACT_VERSION;
-
-/** Unpacking hands the event loop back after a step that ends later than this, wall ms. */
-const SLICE_MS = 4;
-
-/** Unpacks what a part needs, in slices. Returns how long it has held the event loop, wall ms. */
-export async function unpackInSlices(bundle: Bundle, name: keyof BlockParts): Promise<number> {
-  let spentMs = 0;
-  while (bundle.findStep(name) !== undefined) {
-    await pause();
-    const startedMs = performance.now();
-    for (let step = bundle.findStep(name); step !== undefined; step = bundle.findStep(name)) {
-      step();
-      if (performance.now() - startedMs >= SLICE_MS) break;
-    }
-    spentMs += performance.now() - startedMs;
-  }
-  return spentMs;
-}
 
 const isSame = (a?: Uint8Array, b?: Uint8Array): boolean =>
   a && b ? Buffer.compare(a, b) === 0 : a === b;
@@ -59,8 +42,8 @@ export async function packBundle(
     blocks.some(({ receipts }) => receipts === undefined);
   const packed = await (needsColumns ? packColumns(blocks) : packWhole(blocks));
   const bundle = openBundle(packed);
-  await unpackInSlices(bundle, 'receipts');
   for (const [place, parts] of blocks.entries()) {
+    await unpackInSlices(bundle, { name: 'block', place });
     const back = readParts(bundle, place);
     const isWhole = PART_NAMES.every((name) => isSame(parts[name], back[name]));
     assert(isWhole, 'a bundle gives back what went in');

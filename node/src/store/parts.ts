@@ -27,14 +27,13 @@ export const PART_NAMES = [
 
 export interface Bundle {
   readonly length: number;
+  /** Whether more than headers and certificates is unpacked. */
+  readonly isLarge: boolean;
   txIds(place: number): readonly Uint8Array[];
   /** A copy, so that it does not hold the bundle in memory. The header is there for every block. */
   part(place: number, name: keyof BlockParts): Uint8Array | undefined;
-  /**
-   * The next small piece of unpacking that a part needs; undefined once reading that part of any
-   * block takes work only for that block.
-   */
-  findStep(name: keyof BlockParts): (() => void) | undefined;
+  /** The next small piece of unpacking; undefined once reading the part is work on one block. */
+  findStep(name: keyof BlockParts, place: number): (() => void) | undefined;
 }
 
 export const headerOf = (block: Uint8Array | undefined): Uint8Array | undefined =>

@@ -1,7 +1,6 @@
 // Block sync (consensus 8.1): a node that is behind asks peers for blocks with their certificates,
 // several after each other; every certificate is verified before its block is executed, so that a
 // lying peer costs time, never correctness.
-import { setImmediate as pause } from 'node:timers/promises';
 import { decodeBlock } from '../../../core/src/block.js';
 import { fromHex, toHex } from '../../../core/src/bytes.js';
 import { encode } from '../../../core/src/codec/codec.js';
@@ -192,20 +191,17 @@ export class Sync {
     const blocks: { block: Uint8Array; certificate: Uint8Array }[] = [];
     let size = 0;
     const count = Math.min(request?.count ?? 0, SYNC_MAX_BLOCKS);
-    for (let i = 0; i < count; i++) {
-      const height = (request?.from ?? 0n) + BigInt(i);
-      if (height > this.#tip() || height < 1n) break;
-      // An archived block takes work to restore, so consensus gets a turn before each.
-      if (height < store.archive.end) await pause();
-      const { block, certificate } = await store.archive.read(() => ({
-        block: store.block(height),
-        certificate: store.certificate(height),
-      }));
-      if (block === undefined || certificate === undefined) break;
+    const takeNext = (): boolean => {
+      const height = (request?.from ?? 0n) + BigInt(blocks.length);
+      if (blocks.length >= count || height > this.#tip() || height < 1n) return false;
+      const [block, certificate] = [store.block(height), store.certificate(height)];
+      if (block === undefined || certificate === undefined) return false;
       size += block.length + certificate.length;
-      if (blocks.length > 0 && size > SYNC_MAX_BYTES - 64 * 1024) break;
+      if (blocks.length > 0 && size > SYNC_MAX_BYTES - 64 * 1024) return false;
       blocks.push({ block, certificate });
-    }
+      return true;
+    };
+    await store.archive.scan(() => (takeNext() ? undefined : blocks));
     return encode(syncAnswer, { blocks });
   }
 }

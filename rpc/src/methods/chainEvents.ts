@@ -8,7 +8,7 @@ import { isLineOf, LINE_KINDS, type LineKind } from '../../../core/src/receipt.j
 import { bytes, cursor, integer, list, stated, text } from './forms.js';
 import { refused } from './hide.js';
 import { method } from './method.js';
-import { atTip, findEventTime } from './read.js';
+import { atTip, findEventTime, scanBlocks } from './read.js';
 import { entryType } from './show.js';
 import type { NodeView } from './view.js';
 
@@ -71,20 +71,20 @@ function readPage(view: NodeView, asked: Question) {
   const receipts: z.output<typeof receipt>[] = [];
   let linesRead = 0;
   let height = first === 0n ? 1n : first;
-  for (; height < end; height++) {
+  return scanBlocks(view, () => {
+    if (height >= end) return { receipts, next: `${height}:0`, at };
     const stored = view.receiptsOf(height) ?? refuseMissing(view, height);
-    let time: bigint | undefined;
+    const time = stored.length === 0 ? 0n : findEventTime(view, height);
     for (const [index, { lines: all }] of stored.entries()) {
       if (height === first && index < skipped) continue;
       if (linesRead >= EVENT_PAGE_LINES) return { receipts, next: `${height}:${index}`, at };
       linesRead += all.length;
       const lines = all.filter((line) => isWanted(line, asked));
-      if (lines.length === 0) continue;
-      time ??= findEventTime(view, height);
-      receipts.push({ height, time, lines });
+      if (lines.length > 0) receipts.push({ height, time, lines });
     }
-  }
-  return { receipts, next: `${height}:0`, at };
+    height++;
+    return undefined;
+  });
 }
 
 /** A node lacks only its oldest receipts, so a binary search finds the first that it has. */

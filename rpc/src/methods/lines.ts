@@ -2,11 +2,12 @@
 // number of blocks; its cursor goes on from there.
 import { z } from 'zod';
 import { present } from '../../../core/src/assert.js';
+import type { Receipt } from '../../../core/src/block.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { RPC_PAGE } from '../../../core/src/limits.js';
 import { type At, cursor, integer, text } from './forms.js';
 import type { NodeView } from './view.js';
-import { atTip, findEventTime, keptFor } from './read.js';
+import { atTip, findEventTime, keptFor, scanBlocks } from './read.js';
 
 /** Blocks that one call reads: empty ones take 20 ms, as do the receipts of the next line. */
 const MAX_BLOCKS = 2000n;
@@ -44,7 +45,7 @@ export const linesOf = {
 type LinesQuery = z.output<z.ZodObject<typeof linesOf>>;
 
 /** What a line is to the answer; undefined: nothing. */
-export type Pick<T> = (bytes: Uint8Array, at: LineAt) => T | undefined;
+export type Pick<T> = (bytes: Uint8Array, at: LineAt, receipt: Receipt) => T | undefined;
 
 export interface LinesPage<T> {
   readonly entries: readonly T[];
@@ -83,7 +84,7 @@ export function scanLines<T extends LineAt>(
   view: NodeView,
   query: LinesQuery,
   pick: Pick<T>,
-): LinesPage<T> {
+): LinesPage<T> | Promise<LinesPage<T>> {
   const at = atTip(view);
   const newest = newestBefore(view, query.to);
   const oldest = query.from === undefined ? 0n : newestBefore(view, query.from);
@@ -93,46 +94,59 @@ export function scanLines<T extends LineAt>(
   let height = start.height;
   let read = 0;
   const stop = height > oldest + MAX_BLOCKS ? height - MAX_BLOCKS : oldest;
-  for (; height > stop && read < MAX_RECEIPTS; height--) {
-    let receipts: BlockScan<T>['receipts'] | undefined;
+  return scanBlocks(view, (): LinesPage<T> | undefined => {
+    if (height <= stop || read >= MAX_RECEIPTS)
+      return height > oldest ? { entries, cursor: height.toString(), at } : { entries, at };
+    let receipts: readonly Receipt[] | undefined;
     try {
       receipts = view.receiptsOf(height);
     } catch (error) {
       // The page ends where a retention period does; only the next one is refused.
       const isDropped = error instanceof ProtocolError && error.code === 'HISTORY_PRUNED';
-      if (isDropped && height < start.height) break;
+      if (isDropped && height < start.height) return { entries, cursor: height.toString(), at };
       throw error;
     }
     if (receipts === undefined) return { entries, at };
-    // Most blocks of a quiet chain: nothing else is read of them.
-    if (receipts.length === 0) continue;
+    // Most blocks of a quiet chain have none: nothing else is read of them.
+    if (receipts.length > 0) {
+      const time = findEventTime(view, height);
+      const before = height === start.height ? start : { height, ...WHOLE };
+      // `pick` may read the block, and so abandon this step.
+      const taken: T[] = [];
+      const more = takeBlock(
+        { receipts, time, before, pick, room: RPC_PAGE - entries.length },
+        taken,
+      );
+      entries.push(...taken);
+      if (more) return { entries, cursor: entries.at(-1)?.place, at };
+    }
     read += receipts.length;
-    const time = findEventTime(view, height);
-    const before = height === start.height ? start : { height, ...WHOLE };
-    const more = takeBlock({ receipts, time, before, pick }, entries);
-    if (more) return { entries, cursor: entries.at(-1)?.place, at };
-  }
-  return height > oldest ? { entries, cursor: height.toString(), at } : { entries, at };
+    height--;
+    return undefined;
+  });
 }
 
 interface BlockScan<T> {
-  readonly receipts: NonNullable<ReturnType<NodeView['receiptsOf']>>;
+  readonly receipts: readonly Receipt[];
   readonly time: bigint;
   readonly before: Place;
   readonly pick: Pick<T>;
+  /** Entries that the page can still take. */
+  readonly room: number;
 }
 
 /** Adds what is picked of a block, last first; true where the page is full. */
-function takeBlock<T>({ receipts, time, before, pick }: BlockScan<T>, out: T[]): boolean {
+function takeBlock<T>({ receipts, time, before, pick, room }: BlockScan<T>, out: T[]): boolean {
   const { height } = before;
   for (let r = Math.min(before.receipt, receipts.length - 1); r >= 0; r--) {
-    const { lines } = present(receipts[r], 'in range');
+    const receipt = present(receipts[r], 'in range');
+    const { lines } = receipt;
     const last = r === before.receipt ? Math.min(before.line, lines.length) : lines.length;
     for (let i = last - 1; i >= 0; i--) {
       const at = { place: `${height}:${r}:${i}`, time, height };
-      const picked = pick(present(lines[i], 'in range'), at);
+      const picked = pick(present(lines[i], 'in range'), at, receipt);
       if (picked === undefined) continue;
-      if (out.length >= RPC_PAGE) return true;
+      if (out.length >= room) return true;
       out.push(picked);
     }
   }

@@ -12,6 +12,7 @@ import { account, accountText, cursor, integer, list, paged } from './forms.js';
 import { refused } from './hide.js';
 import { scanLines } from './lines.js';
 import { method } from './method.js';
+import { andThen } from './read.js';
 import { hasTrait } from '../../../core/src/mechanismTraits.js';
 import { isLineOf } from '../../../core/src/receipt.js';
 
@@ -62,7 +63,7 @@ export const neighbourMethods = {
       const blocks = { from: from > AROUND_MS ? from - AROUND_MS : 0n, to: to + AROUND_MS };
       const query = { ...blocks, ...(next !== undefined && { cursor: next }) };
       const paidPrices: PaidPrices = new Map();
-      const { entries: _, ...page } = scanLines(view, query, (bytes) => {
+      const scanned = scanLines(view, query, (bytes) => {
         // Lines come newest first, so a settlement comes before the payments that it sums up.
         if (view.chain.terms.length > 0 && PRICED.some((kind) => isLineOf(bytes, kind, of)))
           notePaidPrice(view.chain, paidPrices, readLine(bytes));
@@ -75,14 +76,16 @@ export const neighbourMethods = {
         sums.set(name, { id: known.id, sums: addSums(known.sums, deal.sums), shared });
         return undefined;
       });
-      // The account of a tie is no neighbour: `account_totals` has what went over it.
-      const all = [...sums.values()]
-        .filter(({ id }) => view.world().get(TIES, id) === undefined)
-        .sort((a, b) => compareBytes(a.id, b.id));
-      return {
-        neighbours: all.map(showNeighbour),
-        ...page,
-      };
+      return andThen(scanned, ({ entries: _, ...page }) => {
+        // The account of a tie is no neighbour: `account_totals` has what went over it.
+        const all = [...sums.values()]
+          .filter(({ id }) => view.world().get(TIES, id) === undefined)
+          .sort((a, b) => compareBytes(a.id, b.id));
+        return {
+          neighbours: all.map(showNeighbour),
+          ...page,
+        };
+      });
     },
     forHomes(answer, sight, { account: of }) {
       if (sight.home(printAccount(of))) return answer;

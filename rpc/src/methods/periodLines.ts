@@ -12,7 +12,6 @@ import { type LineAt, lineAt, scanLines } from './lines.js';
 import { method } from './method.js';
 import { knownMarket } from './read.js';
 import { showLine } from './show.js';
-import type { NodeView } from './view.js';
 
 const line = lineAt.extend({
   cause: hash('id of the transaction or boundary step'),
@@ -37,7 +36,9 @@ export const periodLineMethods = {
     run(view, { account: of, period, cursor: from, ...asked }) {
       const market = knownMarket(view, asked.market);
       const query = { ...timesOf(market, period as PeriodIndex), ...(from && { cursor: from }) };
-      return scanLines(view, query, (bytes, at) => pick(view, { bytes, at, of, market, period }));
+      return scanLines(view, query, (bytes, at, { id: cause }) =>
+        pick({ bytes, at, cause, of, market, period }),
+      );
     },
     forHomes(answer, sight, { account: of }) {
       if (sight.meter(printAccount(of))) return answer;
@@ -58,12 +59,13 @@ function timesOf(market: MarketConfig, period: PeriodIndex): { from: bigint; to:
 interface Picked {
   readonly bytes: Uint8Array;
   readonly at: LineAt;
+  readonly cause: Uint8Array;
   readonly of: AccountId;
   readonly market: MarketConfig;
   readonly period: bigint;
 }
 
-function pick(view: NodeView, { bytes, at, of, market, period }: Picked) {
+function pick({ bytes, at, cause, of, market, period }: Picked) {
   if (!KINDS.some((kind) => isLineOf(bytes, kind, of))) return undefined;
   const { kind, fields } = showLine(bytes);
   const isOwn = fields.market === market.id && fields.period === period;
@@ -71,7 +73,5 @@ function pick(view: NodeView, { bytes, at, of, market, period }: Picked) {
   const ends = [period * market.periodMs, (period + 1n) * market.periodMs];
   const isReading = kind === 'reading' && ends.includes(fields.endMs as bigint);
   if (!isOwn && !isReading) return undefined;
-  const [, receipt] = at.place.split(':');
-  const cause = view.receiptsOf(at.height)?.[Number(receipt)]?.id as Uint8Array;
   return { ...at, cause, kind, fields };
 }

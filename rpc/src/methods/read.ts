@@ -23,7 +23,8 @@ export function notHere(what: string): never {
 /** Something that is kept for each node; a process may have several. */
 export function keptFor<T>(make: (view: NodeView) => T): (view: NodeView) => T {
   const kept = new WeakMap<NodeView, T>();
-  return (view) => {
+  return (given) => {
+    const view = given.shared ?? given;
     const known = kept.get(view);
     if (known !== undefined) return known;
     const made = make(view);
@@ -51,10 +52,26 @@ const kept = (bytes: Uint8Array | undefined, height: bigint): Uint8Array => {
 
 /**
  * Runs a query that may read archived blocks. It runs again after the node has unpacked them in
- * slices, so it must change nothing before it has read. Only reads before its first wait count.
+ * slices, so it must change nothing before it has read. Without it, the whole method runs again.
  */
 export const readArchived = <T>(view: NodeView, query: () => T): T | Promise<Awaited<T>> =>
   view.readArchived === undefined ? query() : view.readArchived(query);
+
+/**
+ * Repeats a step that reads one block, until it returns a result. Consensus runs between steps, and
+ * a step may run again as in `readArchived`.
+ */
+export function scanBlocks<T>(view: NodeView, step: () => T | undefined): T | Promise<T> {
+  if (view.scanBlocks !== undefined) return view.scanBlocks(step);
+  for (;;) {
+    const result = step();
+    if (result !== undefined) return result;
+  }
+}
+
+/** Goes on at once with a value that needed no wait. */
+export const andThen = <T, U>(value: T | Promise<T>, next: (value: T) => U): U | Promise<U> =>
+  value instanceof Promise ? value.then(next) : next(value);
 
 export const blockBytesOf = (view: NodeView, height: bigint): Uint8Array =>
   kept(view.blockBytes(height), height);

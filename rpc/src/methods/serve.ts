@@ -11,7 +11,6 @@ import { asksAboutTrader, refuseOtherTrader } from './anonymous.js';
 import { eventsOf, isEventFor } from './events.js';
 import { meterOf } from './leaves/account.js';
 import type { AnyMethod } from './method.js';
-import { readArchived } from './read.js';
 import { type Meters, sightOf } from './sight.js';
 import { METHODS } from './table.js';
 import type { NodeView } from './view.js';
@@ -46,8 +45,8 @@ export function served(view: NodeView): Served {
       unready: () => findUnreadiness(view),
       metrics: () => view.metrics(),
       events: (height) => eventsOf(view, height),
-      unpackEvents: (height, last) =>
-        readArchived(view, () => void eventsOf(view, height)?.upTo(last)),
+      unpackEvents: (height, last, budget) =>
+        view.readArchived?.(() => void eventsOf(view, height)?.upTo(last), budget),
       eventsFor(session) {
         const sight = sightOf(session, meters);
         return sight && ((event) => isEventFor(event, sight));
@@ -78,9 +77,10 @@ const guard = (method: Method, meters: Meters): Method => ({
 function bound(method: AnyMethod, view: NodeView, meters: Meters): Method {
   const { scope, params, isVital, quick, print, forHomes } = method;
   // Vital methods read no old blocks, and some change the node.
-  const run: AnyMethod['run'] = isVital
-    ? method.run
-    : (...given) => readArchived(view, () => method.run(...given));
+  const run: AnyMethod['run'] = (_, asked, caller) =>
+    isVital || view.runCall === undefined
+      ? method.run(view, asked, caller)
+      : view.runCall((own) => method.run(own, asked, caller), caller.session.reads);
   const common = { scope, params, isVital, quick, print };
   if (forHomes === 'same') return { ...common, call: (caller, asked) => run(view, asked, caller) };
   return {

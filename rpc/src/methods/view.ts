@@ -17,6 +17,7 @@ import type { PastState } from '../../../state/src/sheets/prove.js';
 import type { Table } from '../../../state/src/table.js';
 import type { World } from '../../../state/src/world.js';
 import type { LiveBatch } from '../../../core/src/liveReadings.js';
+import type { Pace } from '../server/budget.js';
 import type { HomeInvitations } from './invitationForm.js';
 import type { NetworkView } from './networkForm.js';
 
@@ -120,6 +121,8 @@ export interface RegisterCopySource {
 }
 
 export interface NodeView {
+  /** In the view of one call: the view of the node, which outlives it. */
+  readonly shared?: NodeView;
   readonly genesis: Genesis;
   readonly chain: Chain;
   readonly name: string;
@@ -162,13 +165,20 @@ export interface NodeView {
   receiptsOf(height: bigint): readonly Receipt[] | undefined;
   heightOf(hash: Hash): bigint | undefined;
   /** From a header to the historyRoot over the first `count` of them. Throws HISTORY_PRUNED. */
-  historyPath(height: bigint, count: bigint): Promise<readonly Hash[]>;
+  historyPath(height: bigint, count: bigint, pace?: Pace): Promise<readonly Hash[]>;
   /** undefined: no period of the home up to that one is settled. */
-  totalLine(of: TotalsKey & { readonly period: PeriodIndex }): Promise<TotalLineAt | undefined>;
+  totalLine(
+    of: TotalsKey & { readonly period: PeriodIndex },
+    pace?: Pace,
+  ): Promise<TotalLineAt | undefined>;
   /** The blocks with `total` events of a period, oldest first; none before rules version 6. */
   totalHeights(market: string, period: bigint): Promise<readonly bigint[]>;
   /** Of a node with an archive: see `readArchived` in read.ts. */
-  readArchived?<T>(query: () => T): T | Promise<Awaited<T>>;
+  readArchived?<T>(query: () => T, pace?: Pace): T | Promise<Awaited<T>>;
+  /** See `scanBlocks` in read.ts. */
+  scanBlocks?<T>(step: () => T | undefined): T | Promise<T>;
+  /** Runs a method on a view whose reads of blocks go in slices, which are charged to `pace`. */
+  runCall?<T>(run: (view: NodeView) => T, pace: Pace | undefined): T | Promise<Awaited<T>>;
   submitTx(bytes: Uint8Array): Promise<SubmitResult>;
   txStatus(id: Hash): TxStatus;
   /** As they were at that height; undefined beyond the next one. Throws HISTORY_PRUNED. */

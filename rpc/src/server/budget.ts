@@ -2,9 +2,11 @@
 // (reliability D27, decision 0018). What a request costs is measured, not guessed. All clients
 // together have one share; those who use it at the same time get equal parts of it. A client beyond
 // its part waits for its turn, and is refused where its patience ends before that.
+import { ProtocolError } from '../../../core/src/errors.js';
 import {
   RPC_BURST_MS,
   RPC_PATIENCE_MS,
+  RPC_QUEUE_MS,
   RPC_REQUEST_US,
   RPC_SHARE_PERCENT,
 } from '../../../core/src/limits.js';
@@ -27,6 +29,16 @@ const SLICE_MS = 8;
 const LOOK_MS = 100;
 
 const nextTurn = (): Promise<void> => new Promise((resolve) => setImmediate(resolve));
+
+/** How the work that a call does after a wait is spread out and paid for. */
+export interface Pace {
+  /** Runs one piece of work at a time, each once the client has time left. Throws RPC_LIMIT. */
+  run<T>(work: () => Promise<T>): Promise<T>;
+  /** Charges for time of the event loop, wall ms. */
+  spend(ms: number): void;
+}
+
+const USED_UP = "this client has used up its share of the node's processing time";
 
 /** What all clients of a server share. */
 export class Share {
@@ -59,15 +71,23 @@ export class Share {
 }
 
 /** What one token has of it, over all its connections. */
-export class Budget {
+export class Budget implements Pace {
   readonly #share: Share;
+  readonly #isExempt: boolean;
   /** Of the loop's time, and not paid for yet. Who was quiet may take RPC_BURST_MS at once. */
   usedMs = 0;
   #waiting = 0;
   #last: Promise<unknown> = Promise.resolve();
+  #lastWork: Promise<unknown> = Promise.resolve();
+  readonly withoutRefusal: Pace = {
+    run: (work) => this.run(work, Number.POSITIVE_INFINITY),
+    spend: (ms) => this.spend(ms),
+  };
 
-  constructor(share: Share) {
+  /** An exempt budget is charged nothing, and so never waits. Its work still goes in slices. */
+  constructor(share: Share, isExempt = false) {
     this.#share = share;
+    this.#isExempt = isExempt;
   }
 
   now(): number {
@@ -75,6 +95,7 @@ export class Budget {
   }
 
   spend(ms: number): void {
+    if (this.#isExempt) return;
     this.#share.pay();
     this.usedMs += ms;
     this.#share.users.add(this);
@@ -117,6 +138,18 @@ export class Budget {
     }
   }
 
+  run<T>(work: () => Promise<T>, untilMs = this.now() + RPC_QUEUE_MS): Promise<T> {
+    const done = this.#lastWork.then(async () => {
+      // Else calls whose clients have long given up would pile up.
+      const isTurn = this.#isExempt || (this.now() < untilMs && (await this.turn(untilMs)));
+      if (!isTurn) throw new ProtocolError('RPC_LIMIT', USED_UP, this.#describeLimit());
+      return work();
+    });
+    // The work is charged for before the next is looked at.
+    this.#lastWork = done.then(nextTurn, nextTurn);
+    return done;
+  }
+
   /** An HTTP request has come: charges for it and waits for its turn; false where that is late. */
   arrive(): Promise<boolean> {
     this.spend(RPC_REQUEST_US / 1000);
@@ -125,11 +158,11 @@ export class Budget {
 
   /** What a client is told whose turn did not come. */
   refusal(): Fault {
-    const why = "this client has used up its share of the node's processing time";
-    return refusal('RPC_LIMIT', why, {
-      limit: this.#share.percent,
-      retryAfterMs: Math.max(1, this.waitMs()),
-    });
+    return refusal('RPC_LIMIT', USED_UP, this.#describeLimit());
+  }
+
+  #describeLimit(): { readonly limit: number; readonly retryAfterMs: number } {
+    return { limit: this.#share.percent, retryAfterMs: Math.max(1, this.waitMs()) };
   }
 }
 

@@ -1,5 +1,6 @@
 // What the server asks of a node beside its methods: whether it is fit, its metrics, its events.
 import type { Session } from './access.js';
+import type { Pace } from './budget.js';
 import type { ChainEvent, EventsOfBlock, Topic } from '../protocol/events.js';
 
 export interface NodePort {
@@ -10,7 +11,7 @@ export interface NodePort {
   /** Everything that a final block tells, in its one order; undefined where it is not kept. */
   events(height: bigint): EventsOfBlock | undefined;
   /** Makes the events up to a topic ready; a promise where their block has to be unpacked. */
-  unpackEvents?(height: bigint, last: Topic): undefined | Promise<undefined>;
+  unpackEvents?(height: bigint, last: Topic, pace: Pace): undefined | Promise<undefined>;
   /** Which events are for a caller, as things stand now; undefined: all of them. */
   eventsFor(session: Session): ((event: ChainEvent) => boolean) | undefined;
   finalHeight(): bigint;

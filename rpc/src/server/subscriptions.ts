@@ -146,9 +146,11 @@ interface Pump {
 
 /** Sends what one subscription has not seen; false where the connection is over. */
 async function advance(pump: Pump, subscription: Subscription): Promise<boolean> {
-  const { port, reader } = pump.needs;
+  const { port, reader, budget } = pump.needs;
+  // A subscription waits for its turn however long that takes.
+  const pace = budget.withoutRefusal;
   while (pump.active.has(subscription.id) && subscription.height <= port.finalHeight()) {
-    const unpacking = port.unpackEvents?.(subscription.height, subscription.lastTopic);
+    const unpacking = port.unpackEvents?.(subscription.height, subscription.lastTopic, pace);
     if (unpacking !== undefined) await pump.slices.without(unpacking);
     const block = port.events(subscription.height);
     if (block === undefined && subscription.height > 0n) {

@@ -18,7 +18,7 @@ import type { BlockParts, Bundle } from '../parts.js';
 import { Column } from './column.js';
 import { ACCOUNT_BYTES } from './form.js';
 import { AccountList, RowReader, RowWriter } from './rows.js';
-import { Seals } from './seals.js';
+import { isSealed, Seals } from './seals.js';
 
 /** The first byte. No Brotli stream, and so no bundle of the older format, begins with it. */
 export const COLUMNS_MARK = 0x11;
@@ -41,9 +41,9 @@ function writeRows(table: RowWriter, rows: readonly Uint8Array[], omit?: Uint8Ar
   for (const row of rows) table.write(row, omit);
 }
 
-function readRows(table: RowReader, holes?: Uint8Array[]): readonly Uint8Array[] {
+function readRows(table: RowReader): readonly Uint8Array[] {
   const rows: Uint8Array[] = [];
-  for (let left = table.counts.takeCount(); left > 0; left--) rows.push(table.read(holes));
+  for (let left = table.counts.takeCount(); left > 0; left--) rows.push(table.read());
   return rows;
 }
 
@@ -87,11 +87,17 @@ function writeReceipts(table: RowWriter, { block, receipts = [] }: Unpacked): vo
   });
 }
 
-const readReceipts = (table: RowReader) =>
-  Array.from({ length: table.counts.takeCount() }, () => {
+/** The lines of a receipt are the rows after its head. */
+function unpackReceipts(table: RowReader) {
+  const receipts: { head: number; lines: number; holes: Uint8Array[] }[] = [];
+  for (let left = table.counts.takeCount(); left > 0; left--) {
     const holes: Uint8Array[] = [];
-    return { head: table.read(holes), lines: readRows(table, holes), holes };
-  });
+    const [head, lines] = [table.unpack(holes), table.counts.takeCount()];
+    for (let line = 0; line < lines; line++) table.unpack(holes);
+    receipts.push({ head, lines, holes });
+  }
+  return receipts;
+}
 
 /** A receipt sorts its lines by account, so numbers in that order rise in small steps. */
 async function numberAccounts(blocks: readonly Unpacked[]): Promise<AccountList> {
@@ -151,15 +157,23 @@ class LazyTable<T> {
     this.#read = read;
   }
 
-  at(place: number): T {
+  get isOpen(): boolean {
+    return this.#table !== undefined;
+  }
+
+  get table(): RowReader {
     this.#table ??= this.#open();
-    while (this.#blocks.length <= place) this.#blocks.push(this.#read(this.#table));
+    return this.#table;
+  }
+
+  at(place: number): T {
+    while (this.#blocks.length <= place) this.#blocks.push(this.#read(this.table));
     return this.#blocks[place] as T;
   }
 
-  /** Reads the next block, unless all `count` are read. */
-  findStep(count: number): (() => void) | undefined {
-    return this.#blocks.length < count ? () => this.at(this.#blocks.length) : undefined;
+  /** Reads the next block, unless the one at `place` is read. */
+  findStep(place: number): (() => void) | undefined {
+    return this.#blocks.length <= place ? () => this.at(this.#blocks.length) : undefined;
   }
 }
 
@@ -167,7 +181,7 @@ export class ColumnBundle implements Bundle {
   readonly length: number;
   readonly #heads: LazyTable<ReturnType<typeof readHead>>;
   readonly #storedTxs: LazyTable<readonly Uint8Array[]>;
-  readonly #storedReceipts: LazyTable<ReturnType<typeof readReceipts>>;
+  readonly #storedReceipts: LazyTable<ReturnType<typeof unpackReceipts>>;
   readonly #txs: (readonly Uint8Array[] | undefined)[] = [];
   readonly #ids: (readonly Uint8Array[] | undefined)[] = [];
   #seals: Seals | undefined;
@@ -183,8 +197,12 @@ export class ColumnBundle implements Bundle {
     this.#storedTxs = new LazyTable(() => new RowReader(txs, accounts), readRows);
     this.#storedReceipts = new LazyTable(
       () => new RowReader(receipts, accounts, true),
-      readReceipts,
+      unpackReceipts,
     );
+  }
+
+  get isLarge(): boolean {
+    return this.#storedTxs.isOpen || this.#storedReceipts.isOpen;
   }
 
   txIds(place: number): readonly Uint8Array[] {
@@ -201,16 +219,30 @@ export class ColumnBundle implements Bundle {
     return body && encode(blockField, { header, txs: this.#restoreTxs(place), ...body });
   }
 
-  findStep(name: keyof BlockParts): (() => void) | undefined {
-    const head = this.#heads.findStep(this.length);
-    if (head !== undefined || (name !== 'block' && name !== 'receipts')) return head;
-    // Receipts need the transactions too, for their ids.
-    if (this.#noted < this.length) return () => this.#findSeals(this.#noted + 1);
-    return name === 'receipts' ? this.#storedReceipts.findStep(this.length) : undefined;
+  findStep(name: keyof BlockParts, place: number): (() => void) | undefined {
+    const head = this.#heads.findStep(place);
+    if (head !== undefined) return head;
+    if (name === 'block') return this.#findTxStep(place);
+    if (name !== 'receipts' || !this.#heads.at(place).hasReceipts) return undefined;
+    const receipts = this.#storedReceipts.findStep(place);
+    if (receipts !== undefined) return receipts;
+    // The holes are for the ids of transactions.
+    const hasHoles = this.#storedReceipts.at(place).some(({ holes }) => holes.length > 0);
+    return hasHoles ? this.#findTxStep(place) : undefined;
+  }
+
+  /** A sealed bid may be revealed in any later block. */
+  #findTxStep(place: number): (() => void) | undefined {
+    const txs = this.#storedTxs.findStep(place);
+    if (txs !== undefined || this.#noted === this.length) return txs;
+    const hasSeals = this.#storedTxs.at(place).some(isSealed);
+    return hasSeals ? () => this.#findSeals(this.#noted + 1) : undefined;
   }
 
   #restoreTxs(place: number): readonly Uint8Array[] {
-    this.#txs[place] ??= this.#storedTxs.at(place).map((tx) => this.#findSeals().toggle(tx));
+    this.#txs[place] ??= this.#storedTxs
+      .at(place)
+      .map((tx) => (isSealed(tx) ? this.#findSeals().toggle(tx) : tx));
     return this.#txs[place];
   }
 
@@ -224,12 +256,19 @@ export class ColumnBundle implements Bundle {
 
   #restoreReceipts(place: number): Uint8Array {
     const stored = this.#storedReceipts.at(place);
+    const { table } = this.#storedReceipts;
     const receipts = stored.map(({ head, lines, holes }, i) => {
       if (holes.length > 0) {
         const id = present(this.txIds(place).at(i - stored.length), 'a hole has its transaction');
         for (const hole of holes.splice(0)) hole.set(id);
       }
-      return { lines, ...decode(receiptHead, head, { maxBytes: head.length }) };
+      const bytes = table.getRow(head);
+      const { id, code } = decode(receiptHead, bytes, { maxBytes: bytes.length });
+      return {
+        id,
+        code,
+        lines: Array.from({ length: lines }, (_, n) => table.getRow(head + 1 + n)),
+      };
     });
     return encode(receiptsField, receipts);
   }

@@ -165,23 +165,44 @@ export class RowReader extends Table {
   readonly #accounts: Uint8Array;
   /** Rows are cut from shared pieces of memory. */
   #piece = Buffer.alloc(0);
-  #view = new DataView(this.#piece.buffer);
+  /** The getter `buffer` is slow. */
+  #memory = this.#piece.buffer;
+  #view = new DataView(this.#memory);
   #at = 0;
+  /** Of each row that was unpacked: its memory, and its start and length there. */
+  readonly #buffers: ArrayBufferLike[] = [];
+  readonly #spans: number[] = [];
 
   constructor(packed: Uint8Array, accounts: Uint8Array, hasLines = false) {
     super(new ColumnSet(packed), hasLines);
     this.#accounts = accounts;
   }
 
-  /** `holes` receives the parts of the row that the writer omitted. */
-  read(holes?: Uint8Array[]): Uint8Array {
+  read(): Uint8Array {
+    return this.getRow(this.unpack());
+  }
+
+  getRow(row: number): Uint8Array {
+    const buffer = this.#buffers[row] as ArrayBuffer;
+    return new Uint8Array(buffer, this.#spans[2 * row], this.#spans[2 * row + 1]);
+  }
+
+  /**
+   * Returns the number of the next row: most are only passed, and an object for each would take
+   * longer than unpacking them. `holes` receives the parts of the row that the writer omitted.
+   */
+  unpack(holes?: Uint8Array[]): number {
     const number = this.formNumbers.takeCount();
-    if (number === WHOLE) return this.texts.takeSized();
+    if (number === WHOLE) {
+      const { buffer, byteOffset, length } = this.texts.takeSized();
+      return this.#addRow(buffer, byteOffset, length);
+    }
     if (number > this.forms.length) this.addForm(this.texts.takeSized());
     const form = this.forms[number - 1] as Form;
     if (this.#at + form.maxBytes > this.#piece.length) {
       this.#piece = Buffer.alloc(PIECE_BYTES);
-      this.#view = new DataView(this.#piece.buffer);
+      this.#memory = this.#piece.buffer;
+      this.#view = new DataView(this.#memory);
       this.#at = 0;
     }
     const start = this.#at;
@@ -193,7 +214,12 @@ export class RowReader extends Table {
       else this.#putNumber(cell.type, this.predictor.read(cell, i));
     }
     this.#copy(form.suffix, 0, form.suffix.length);
-    return new Uint8Array(this.#piece.buffer, start, this.#at - start);
+    return this.#addRow(this.#memory, start, this.#at - start);
+  }
+
+  #addRow(buffer: ArrayBufferLike, start: number, length: number): number {
+    this.#spans.push(start, length);
+    return this.#buffers.push(buffer) - 1;
   }
 
   #putNumber(type: number, value: number): void {
@@ -208,7 +234,7 @@ export class RowReader extends Table {
   #readBytes(cell: Cell, holes: Uint8Array[] | undefined): void {
     const choice = cell.choices.take();
     if (choice === OMITTED) {
-      holes?.push(new Uint8Array(this.#piece.buffer, this.#at, cell.length));
+      holes?.push(new Uint8Array(this.#memory, this.#at, cell.length));
       this.#at += cell.length;
       return;
     }

@@ -15,6 +15,12 @@ const MARKET_AT = 1 + KIND_BYTES.sealBid.length + 22 + 18 + 10 + 1;
 const nameBid = ({ sender, body }: Bid): string =>
   `${keyText(sender)}${body.period}/${body.biddingRound}/${body.market}`;
 
+const isOfKind = (kind: Bid['kind'], bytes: Uint8Array): boolean =>
+  KIND_BYTES[kind].every((byte, i) => bytes[1 + i] === byte);
+
+/** Whether `toggle` may change a transaction. */
+export const isSealed = (bytes: Uint8Array): boolean => isOfKind('sealBid', bytes);
+
 export class Seals {
   readonly #chainId: Hash;
   readonly #reveals = new Map<string, TxOf<'revealBid'>>();
@@ -45,7 +51,7 @@ export class Seals {
   }
 
   #decode<K extends Bid['kind']>(kind: K, bytes: Uint8Array): TxOf<K> | undefined {
-    if (!KIND_BYTES[kind].every((byte, i) => bytes[1 + i] === byte)) return undefined;
+    if (!isOfKind(kind, bytes)) return undefined;
     return decodeTx(this.#chainId, bytes) as TxOf<K> | undefined;
   }
 }
