@@ -1,5 +1,6 @@
 // A block on the wire and on disk: header, the parent's commit certificate, the boundary
 // transactions that are due, then the ordinary ones. Receipts stand beside it.
+import { equalBytes } from './bytes.js';
 import { bin, encode, list, record, str, tryDecode, type ValueOf } from './codec/codec.js';
 import { hash } from './fields.js';
 import { type Hash, sha256 } from './hash.js';
@@ -50,6 +51,11 @@ export const txRootOf = (body: Pick<BlockBody, 'systemTxs' | 'txs'>): Hash =>
 
 /** commitHash: SHA-256 of the certificate bytes that the body carries. */
 export const commitHashOf = (parentCertificate: Uint8Array): Hash => sha256(parentCertificate);
+
+/** Whether the body is the one that the header names. The block's hash covers only the header. */
+export const fitsHeader = (block: Block): boolean =>
+  equalBytes(txRootOf(block), block.head.txRoot) &&
+  equalBytes(commitHashOf(block.parentCertificate), block.head.commitHash);
 
 const lines = list(bin({ maxLength: MAX_LINE_BYTES }), MAX_RECEIPT_LINES);
 

@@ -6,7 +6,8 @@ import { concatBytes, toHex, u32be, u64be, utf8ToBytes } from '../../core/src/by
 import { ProtocolError } from '../../core/src/errors.js';
 import { type Hash, sha256, ZERO_HASH } from '../../core/src/hash.js';
 import { type BlockLinks, checkStore } from '../../node/src/store/check.js';
-import type { BlockBatch, BlockStore } from '../../node/src/store/store.js';
+import type { BlockBatch } from '../../node/src/store/blockBatch.js';
+import type { BlockStore } from '../../node/src/store/store.js';
 import { assertProperty } from '../property.js';
 
 /** A store that can be opened again over the same data. */

@@ -167,6 +167,10 @@ export const NODE_CODES = {
     'The node no longer stores this height or period; `from` gives the oldest that it has.',
     'operator',
   ),
+  HISTORY_MISMATCH: code(
+    'The signed blocks do not lead to the snapshot that this node started from; run `busbar why`.',
+    'operator',
+  ),
   CHECK_FAILED: code(
     'The run finished, but a check of its result failed; the message names the check.',
     'operator',

@@ -21,7 +21,7 @@ export function replayLogs(
   chains: readonly string[],
 ): Promise<Replayed> {
   return withStore(dataDir, async (store) => {
-    const { executor, append } = await openOfflineEngine(store, genesis, dataDir);
+    const { executor, append } = await openOfflineEngine(store, genesis, { dataDir });
     const { at } = executor;
     for (const chain of chains)
       for await (const logged of readLog(chain, executor.at.parent.height)) {

@@ -27,6 +27,17 @@ export interface HeraldNeeds {
   readonly beacons: SignatureMemory<Uint8Array>;
 }
 
+/** A quorum has precommitted this block: honest validators among it have checked the value. */
+export function trustHeraldValue(
+  { executor, beacons }: Pick<HeraldNeeds, 'executor' | 'beacons'>,
+  { height, beaconProof }: Pick<Header, 'height' | 'beaconProof'>,
+): void {
+  const herald = executor.world().get(HERALD, '');
+  if (herald === undefined || herald.height + 1n !== height || beaconProof.length === 0) return;
+  const message = heraldBytes(executor.at.chain.chainId, herald.height, herald.beacon);
+  beacons.trust(herald.beaconKey, message, beaconProof);
+}
+
 interface Told extends BeaconWire {
   readonly sinceMs: number;
   readonly isOwn: boolean;
@@ -145,13 +156,8 @@ export class Heralds {
     return told !== undefined && proposedMs - told.sinceMs >= driftMs;
   }
 
-  /** A quorum has precommitted this block: honest validators among it have checked the value. */
-  believe({ height, beaconProof }: Pick<Header, 'height' | 'beaconProof'>): void {
-    const { executor, beacons } = this.#needs;
-    const herald = executor.world().get(HERALD, '');
-    if (herald === undefined || herald.height + 1n !== height || beaconProof.length === 0) return;
-    const message = heraldBytes(executor.at.chain.chainId, herald.height, herald.beacon);
-    beacons.trust(herald.beaconKey, message, beaconProof);
+  believe(head: Pick<Header, 'height' | 'beaconProof'>): void {
+    trustHeraldValue(this.#needs, head);
   }
 
   /** A peer that has just connected and told where it is may have missed it. */

@@ -53,7 +53,7 @@ function checkSameValidators({ height, set, setAfter }: HeightContext): void {
 export function rebuildStore(old: BlockStore, given: Rebuilding): Promise<RepeatedTx[]> {
   const { genesis, dataDir, target, onProgress } = given;
   return withStore(target, async (store) => {
-    const { executor, committer, append } = await openOfflineEngine(store, genesis, dataDir);
+    const { executor, committer, append } = await openOfflineEngine(store, genesis, { dataDir });
     const repeated: RepeatedTx[] = [];
     const first = genesis.annulled?.at(-1)?.firstHeight ?? 0n;
     committer.onFinal(({ block, txs, receipts }) => {

@@ -41,9 +41,9 @@ export class Ageing {
 
   start(): void {
     if (this.#isStopped) return;
-    const { timers, log } = this.#needs;
+    const { store, timers, log } = this.#needs;
     this.#cancel = timers.after(LOOK_MS, () => {
-      this.#work = this.#step().then(
+      this.#work = store.maintain(() => this.#step()).then(
         () => this.start(),
         (error: Error) => log.error({ error: error.message }, 'pruning and archiving stopped'),
       );

@@ -19,7 +19,7 @@ import { readTip, tipWrite } from './tip.js';
 const SHORT_BYTES = 5;
 const NOTHING = new Uint8Array(0);
 
-const shortKey = (id: Uint8Array): Uint8Array =>
+export const shortKey = (id: Uint8Array): Uint8Array =>
   keyIn(SPACE.shortLocation, id.subarray(0, SHORT_BYTES));
 
 export interface TxLocation {
@@ -88,11 +88,12 @@ export class Archive {
    * A short record is a bare height, and the block is its checksum: it has a transaction whose id
    * begins so (reliability D14). Throws STORE_DAMAGED.
    */
-  locationOf(id: Uint8Array): TxLocation | undefined {
+  locationOf(id: Uint8Array, hiddenBelow = 0n): TxLocation | undefined {
     const key = shortKey(id);
     const value = this.#end === 0n ? undefined : this.#kv.get(key);
     if (value === undefined) return undefined;
     const height = readU64be(value);
+    if (height < hiddenBelow) return undefined;
     const ids = listTxIds(this.part(height, 'block'));
     const index = ids.findIndex((one) => equalBytes(one, id));
     if (index >= 0) return { height, index };
@@ -125,6 +126,12 @@ export class Archive {
     // In its turn: a block may be on its way to the disk.
     const tip = () => tipWrite(present(readTip(this.#kv), 'a store with blocks has a tip'), true);
     await this.#write(() => [...writes, tip()], { sync: true });
+  }
+
+  /** Takes in the bundles below `end` (earlier.ts). Returns the record that makes this last. */
+  extendTo(end: bigint): KvWrite {
+    if (end > this.#end) this.#end = end;
+    return seal(keyIn(SPACE.archived), this.#end, NOTHING);
   }
 
   /** What to write when the block of a height is pruned; undefined where it is not here. */
@@ -166,7 +173,7 @@ export class Archive {
 }
 
 /** The record of a bundle without its transactions, and with the receipts that `choose` gives. */
-async function repack(
+export async function repack(
   { first, bundle }: Found,
   choose: (receipts: Uint8Array | undefined) => Uint8Array | undefined,
 ): Promise<KvWrite> {

@@ -15,6 +15,14 @@ const BUNDLE_BYTES = 1536 * 1024;
 /** Columns state each account and its balances once, so they gain from holding many periods. */
 const COLUMN_BYTES = 24 * 1024 * 1024;
 
+/** The limits of a bundle that begins with this header. */
+export const findBundleLimits = (
+  header: Uint8Array | undefined,
+): { readonly blocks: number; readonly bytes: number } =>
+  isCompact(header)
+    ? { blocks: COLUMN_BLOCKS, bytes: COLUMN_BYTES }
+    : { blocks: BUNDLE_BLOCKS, bytes: BUNDLE_BYTES };
+
 export interface ArchiveOptions {
   /** Blocks stay as they are so long, chain ms. */
   readonly keepMs?: bigint;
@@ -41,7 +49,8 @@ export async function archiveSome(
   const { height: tip = 0n, base = 0n } = store.tip() ?? {};
   const first = archive.end > base ? archive.end : base;
   const inColumns = isCompact(store.header(first));
-  const last = first + BigInt(Math.min(most, inColumns ? COLUMN_BLOCKS : BUNDLE_BLOCKS) - 1);
+  const limits = findBundleLimits(store.header(first));
+  const last = first + BigInt(Math.min(most, limits.blocks) - 1);
   const isOld = (height: bigint): boolean =>
     height <= tip &&
     // A block dated after the newest is annulled, and must not hold up the archive.
@@ -54,7 +63,7 @@ export async function archiveSome(
   for (let height = first; height <= last; height++) {
     const parts = partsAt(store, height);
     for (const name of PART_NAMES) bytes += parts[name]?.length ?? 0;
-    if (height > first && bytes > (inColumns ? COLUMN_BYTES : BUNDLE_BYTES)) break;
+    if (height > first && bytes > limits.bytes) break;
     blocks.push(parts);
     if (inColumns) await pause();
   }

@@ -40,6 +40,8 @@ export const SPACE = {
   billsFrom: 0x1c,
   /** Why accepted transactions were given up (refusals.ts). */
   refusal: 0x30,
+  /** How far the blocks below the base are stored (earlier.ts). */
+  earlier: 0x48,
 } as const;
 export type Space = (typeof SPACE)[keyof typeof SPACE];
 

@@ -31,6 +31,10 @@ export const createDroppedError = (height: bigint, from?: bigint): ProtocolError
     { height: `${height}`, ...(from !== undefined && { from: `${from}` }) },
   );
 
+/** Whether the receipts of a block outlast the retention period of `dropped`. */
+export const isRetained = (receipts: Uint8Array, dropped: Kept): boolean =>
+  dropped === 'events' && hasBills(receipts);
+
 export class Retention {
   readonly #archive: Archive;
   readonly #from: Record<Kept, bigint>;
@@ -58,7 +62,7 @@ export class Retention {
     // Before the write: a reader must not take for damage what has just gone.
     this.#from[kept] = end;
     const mark = seal(keyIn(MARKS[kept]), end, NOTHING);
-    await this.#archive.dropReceipts(first, kept === 'events' ? hasBills : () => false, mark);
+    await this.#archive.dropReceipts(first, (receipts) => isRetained(receipts, kept), mark);
     this.#rewritten[kept] = [this.#rewritten[kept]?.[0] ?? first, end];
   }
 

@@ -3,12 +3,13 @@
 // the bytes mean is the caller's business. The first write that fails is the last one: the process
 // stops and recovers from disk (D16).
 import { assert } from '../../../core/src/assert.js';
-import { concatBytes, keyText, u32be } from '../../../core/src/bytes.js';
+import { concatBytes, keyText } from '../../../core/src/bytes.js';
 import { ProtocolError } from '../../../core/src/errors.js';
-import type { Hash } from '../../../core/src/hash.js';
 import { writeFailed } from '../health/trouble.js';
 import { Archive, type TxLocation } from './archive.js';
+import { type BlockBatch, sealBlock, sealLocation } from './blockBatch.js';
 import { Changes } from './changes.js';
+import { EarlierBlocks } from './earlier.js';
 import { type Opened, readSealed, seal, unseal } from './envelope.js';
 import { heightKey, heightOfKey, keyIn, rangeOf, restOf, SPACE, type Space } from './keys.js';
 import type { Kv, KvRange, KvWrite, WriteInTurn } from './kv.js';
@@ -20,24 +21,6 @@ import { Settling } from './settling.js';
 import { SheetStore } from './sheets.js';
 import { readTip, type Tip, tipWrite } from './tip.js';
 import { TxIndex } from './txIndex.js';
-
-export interface BlockBatch {
-  readonly height: bigint;
-  readonly hash: Hash;
-  readonly stateRoot: Hash;
-  readonly blockBytes: Uint8Array;
-  /** The commit certificate this node saw first (consensus 3a.2). */
-  readonly certificateBytes: Uint8Array;
-  readonly receiptsBytes: Uint8Array;
-  /** Keys as the state names them (kind byte and key); absent value: deleted. */
-  readonly stateWrites: readonly KvWrite[];
-  /** From `sheets.prepare`. */
-  readonly sheetWrites?: readonly KvWrite[];
-  /** In the order of the block. */
-  readonly txIds: readonly Uint8Array[];
-  /** Free-form: account journals and the like. */
-  readonly indexWrites: readonly KvWrite[];
-}
 
 /** What stays of a block in `SPACE.header`, and what went with the rest. */
 export interface PrunedBlock {
@@ -85,6 +68,7 @@ export type OnFatal = (error: ProtocolError) => void;
 export class BlockStore {
   readonly archive: Archive;
   readonly changes: Changes;
+  readonly earlier: EarlierBlocks;
   readonly sheets: SheetStore;
   readonly retention: Retention;
   readonly refusals: Refusals;
@@ -100,6 +84,7 @@ export class BlockStore {
   #compacted: { readonly pruned: bigint; readonly archived: bigint };
   #broken = false;
   #writes: Promise<void> = Promise.resolve();
+  #upkeep: Promise<unknown> = Promise.resolve();
   /** Ids in the journal, so that a block deletes only what is there. */
   readonly #journaled = new Set<string>();
   /** undefined while nobody knows whether all blocks up to the tip are here. */
@@ -119,6 +104,23 @@ export class BlockStore {
     this.retention = new Retention(kv, this.archive);
     this.#txIndex = new TxIndex(kv, this.#tip?.height ?? 0n);
     this.#compacted = { pruned: this.#bodiesFrom, archived: this.archive.end };
+    this.earlier = new EarlierBlocks({
+      kv,
+      store: this,
+      txIndex: this.#txIndex,
+      write: (...batch) => this.#write(...batch),
+      lowerBase: (bodiesFrom) => {
+        this.#tip &&= { ...this.#tip, base: 1n };
+        this.#bodiesFrom = bodiesFrom;
+      },
+    });
+  }
+
+  /** Runs work that moves the limits of old blocks, after such work that began before. */
+  maintain<T>(work: () => Promise<T>): Promise<T> {
+    const done = this.#upkeep.then(work);
+    this.#upkeep = done.catch(() => undefined);
+    return done;
   }
 
   /** The last block committed; undefined in an empty store. */
@@ -145,9 +147,9 @@ export class BlockStore {
       : undefined;
     const settled = this.#tip && this.#settling?.before(this.#tip.height);
     const writes = [
-      ...this.#blockWrites(batch),
+      ...sealBlock(batch),
       ...(batch.sheetWrites ?? []),
-      ...(indexed?.writes ?? batch.txIds.map((id, i) => locationWrite(id, height, i))),
+      ...(indexed?.writes ?? batch.txIds.map((id, i) => sealLocation(id, height, i))),
       ...this.changes.notesOf(height, batch.stateWrites),
       ...this.archive.notesOf(height),
       tipWrite(tip, this.archive.end > 0n),
@@ -156,24 +158,10 @@ export class BlockStore {
     ];
     await this.#write(writes, { sync: true });
     this.#settling?.wrote(writes.reduce((sum, { value }) => sum + (value?.length ?? 0), 0));
-    this.#tip = tip;
+    // The base may have been lowered meanwhile.
+    this.#tip = { ...tip, base: this.#tip?.base ?? height };
     indexed?.finish();
     for (const id of dropped) this.#journaled.delete(keyText(id));
-  }
-
-  #blockWrites(batch: BlockBatch): readonly KvWrite[] {
-    const { height } = batch;
-    const at = (key: Uint8Array, value: Uint8Array | undefined): KvWrite =>
-      value === undefined ? { key } : seal(key, height, value);
-    const within = (space: Space) => (w: KvWrite) => at(keyIn(space, w.key), w.value);
-    return [
-      at(heightKey(SPACE.block, height), batch.blockBytes),
-      at(heightKey(SPACE.certificate, height), batch.certificateBytes),
-      at(heightKey(SPACE.receipts, height), batch.receiptsBytes),
-      at(keyIn(SPACE.heightOfHash, batch.hash), new Uint8Array(0)),
-      ...batch.stateWrites.map(within(SPACE.state)),
-      ...batch.indexWrites.map(within(SPACE.index)),
-    ];
   }
 
   /**
@@ -262,14 +250,14 @@ export class BlockStore {
     return height < this.#bodiesFrom ? undefined : this.#find('committeeCertificate', height);
   }
   heightOf(hash: Uint8Array): bigint | undefined {
-    return this.#get(SPACE.heightOfHash, hash)?.height;
+    return this.#unlessEarlier(this.#get(SPACE.heightOfHash, hash))?.height;
   }
   locationOf(txId: Uint8Array): TxLocation | undefined {
-    const opened = this.#get(SPACE.locationOfTx, txId);
+    const opened = this.#unlessEarlier(this.#get(SPACE.locationOfTx, txId));
     if (opened === undefined)
       return (
         this.#txIndex.find(txId, this.#bodiesFrom, (height) => listTxIds(this.block(height))) ??
-        this.archive.locationOf(txId)
+        this.archive.locationOf(txId, this.earlier.isEmpty ? 0n : this.#tip?.base)
       );
     const view = new DataView(opened.payload.buffer, opened.payload.byteOffset, 4);
     return { height: opened.height, index: view.getUint32(0) };
@@ -278,7 +266,7 @@ export class BlockStore {
     return this.#get(SPACE.state, key)?.payload;
   }
   index(key: Uint8Array): Uint8Array | undefined {
-    return this.#get(SPACE.index, key)?.payload;
+    return this.#unlessEarlier(this.#get(SPACE.index, key))?.payload;
   }
 
   /** All state leaves in key order, page by page; every checksum checked. */
@@ -356,8 +344,15 @@ export class BlockStore {
     const from = bound && !reverse ? concatBytes(bound, Uint8Array.of(0)) : whole.from;
     const to = bound && reverse ? bound : whole.to;
     const items: StoredItem[] = [];
-    for await (const page of this.#kv.pages({ from, to, reverse, limit: limit + 1 }))
-      items.push(...page.map(itemOf));
+    // Entries of earlier blocks are passed over, and must not count towards the limit.
+    const most = this.earlier.isEmpty ? { limit: limit + 1 } : {};
+    for await (const page of this.#kv.pages({ from, to, reverse, ...most })) {
+      for (const entry of page) {
+        const item = items.length <= limit && this.#unlessEarlier(itemOf(entry));
+        if (item) items.push(item);
+      }
+      if (items.length > limit) break;
+    }
     if (items.length <= limit) return { items };
     const kept = items.slice(0, limit);
     return { items: kept, cursor: (kept.at(-1) as StoredItem).key };
@@ -419,7 +414,13 @@ export class BlockStore {
   }
 
   #find(name: keyof BlockParts, height: bigint): Uint8Array | undefined {
+    if (height < (this.#tip?.base ?? 0n)) return undefined;
     return this.#get(SPACE[name], height)?.payload ?? this.archive.part(height, name);
+  }
+
+  /** Hides the records of blocks below the base, which are not verified yet (earlier.ts). */
+  #unlessEarlier<T extends { readonly height: bigint }>(found: T | undefined): T | undefined {
+    return found && found.height > 0n && found.height < (this.#tip?.base ?? 0n) ? undefined : found;
   }
 
   #get(space: Space, rest?: Uint8Array | bigint): Opened | undefined {
@@ -463,9 +464,6 @@ const missingPart = (name: keyof typeof PARTS, height: bigint): ProtocolError =>
   });
 
 const wholeMark = (height: bigint): KvWrite => seal(keyIn(SPACE.whole), height, new Uint8Array(0));
-
-const locationWrite = (id: Uint8Array, height: bigint, index: number): KvWrite =>
-  seal(keyIn(SPACE.locationOfTx, id), height, u32be(index));
 
 const journalDrop = (id: Uint8Array): KvWrite => ({ key: keyIn(SPACE.journal, id) });
 

@@ -1,6 +1,7 @@
 // Finds a transaction by its id in six bytes each, without a record for each (decision 0038). A
 // block writes one note with the first bytes of its ids. Once enough notes have gathered, the next
 // block replaces them by a run: pages that divide the entries by the first bits of the id.
+import { present } from '../../../core/src/assert.js';
 import { concatBytes, equalBytes, readU64be, u32be, u64be } from '../../../core/src/bytes.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { asBuffer } from './columns/column.js';
@@ -56,6 +57,9 @@ function createPages(notes: readonly Note[], first: bigint): readonly Buffer[] {
   return pages;
 }
 
+const sealRun = (notes: readonly Note[], first: bigint, end: bigint): readonly KvWrite[] =>
+  createPages(notes, first).map((page, i) => seal(pageKey(end, i), first, page));
+
 export class TxIndex {
   readonly #kv: Kv;
   readonly #limits: RunLimits;
@@ -93,11 +97,33 @@ export class TxIndex {
     });
     if (ids.length > 0) writes.push(seal(heightKey(SPACE.txNote, height), height, bytes));
     const finish = (): void => {
-      this.#heights = { since, open: isFull ? height : open };
+      this.#heights = { since: this.#heights?.since ?? since, open: isFull ? height : open };
       if (isFull) [this.#notes, this.#txs] = [[], 0];
       if (ids.length > 0) this.#add({ height, bytes });
     };
     return { writes, finish };
+  }
+
+  /**
+   * The first height in the index, and the pages of the open run without the blocks from `end` on.
+   * undefined if the index has no block before `end`.
+   */
+  close(end: bigint): { readonly since: bigint; readonly pages: readonly KvWrite[] } | undefined {
+    const { since, open } = this.#heights ?? { since: end, open: end };
+    if (since >= end) return undefined;
+    const notes = this.#notes.filter(({ height }) => height < end);
+    return { since, pages: sealRun(notes, open, end) };
+  }
+
+  /**
+   * Takes in the stored runs from `since` up to its own first one. Returns the record that makes
+   * this last, to be made when its turn has come: a block on its way may close a run.
+   */
+  extendTo(since: bigint): () => KvWrite {
+    const heights = present(this.#heights, 'the index goes on where the earlier runs end');
+    this.#heights = { ...heights, since };
+    const key = keyIn(SPACE.txRuns);
+    return () => seal(key, readSealed(this.#kv, key)?.height ?? heights.open, u64be(since));
   }
 
   /**
@@ -150,7 +176,7 @@ export class TxIndex {
 
   #closeRun(first: bigint, end: bigint): KvWrite[] {
     return [
-      ...createPages(this.#notes, first).map((page, i) => seal(pageKey(end, i), first, page)),
+      ...sealRun(this.#notes, first, end),
       ...this.#notes.map(({ height }) => ({ key: heightKey(SPACE.txNote, height) })),
     ];
   }

@@ -1,0 +1,320 @@
+// consensus 8.2i: a store that began with a snapshot checks its history while blocks arrive, is
+// killed at random writes, and is then equal to one that synced from block 1. BUSBAR_SEED repeats
+// a run, and BUSBAR_HISTORIES=N runs N random chains and N released ones.
+import assert from 'node:assert/strict';
+import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { after, test } from 'node:test';
+import { setImmediate as pause } from 'node:timers/promises';
+import type { PeriodIndex } from '../../core/src/amount.js';
+import { present } from '../../core/src/assert.js';
+import { blockField } from '../../core/src/block.js';
+import { fromHex } from '../../core/src/bytes.js';
+import { encode } from '../../core/src/codec/codec.js';
+import { decodeTx } from '../../core/src/tx.js';
+import { readGenesis } from '../../state/src/genesis/genesis.js';
+import { TOTALS } from '../../state/src/totals/tables.js';
+import { installFastCrypto } from '../../state/test/whole/fastCrypto.js';
+import { createRandom, type Random } from '../../state/test/whole/random.js';
+import { runSeed } from '../../state/test/whole/scenario.js';
+import { type StoredHistory, unpackHistories } from '../../test/released/histories.js';
+import { fileOf } from '../../test/released/stored.js';
+import { PastSets } from '../src/engine/pastSets.js';
+import type { HistoryCheck } from '../src/history/historyCheck.js';
+import { describeHistory } from '../src/history/progress.js';
+import { listNotes } from '../src/query/forgotten.js';
+import { HeaderHistory } from '../src/query/history.js';
+import { TotalLines } from '../src/query/totalLines.js';
+import { loadSnapshot } from '../src/snapshot/load.js';
+import { saveSnapshot } from '../src/snapshot/save.js';
+import { linksOf } from '../src/start.js';
+import { archiveSome } from '../src/store/archiving.js';
+import { checkStore } from '../src/store/check.js';
+import { rangeOf, SPACE } from '../src/store/keys.js';
+import { listTxIds } from '../src/store/parts.js';
+import { dropSome, pruneSome } from '../src/store/prune.js';
+import { isRetained } from '../src/store/retention.js';
+import type { BlockStore } from '../src/store/store.js';
+import {
+  type CertifiedChain,
+  certify,
+  Follower,
+  type Input,
+  type Peer,
+  readBlock,
+  serve,
+} from './certifiedChain.js';
+import { COMMIT_SEED as SEED } from '../../test/seed.js';
+
+installFastCrypto();
+const root = mkdtempSync(join(tmpdir(), 'busbar-history-'));
+after(() => rmSync(root, { recursive: true }));
+
+const RUNS = Number(process.env.BUSBAR_HISTORIES ?? 2);
+const RELEASED = ['fbb737e', 'a219cf1'].flatMap((release) =>
+  unpackHistories(readFileSync(fileOf(release, 'histories.json.br'))),
+);
+
+function readReleased(history: StoredHistory) {
+  const genesis = readGenesis(history.genesis);
+  const inputs = history.blocks.map(
+    (block): Input => ({
+      ...block,
+      timeMs: BigInt(block.timeMs),
+      candidates: block.candidates.flatMap(
+        (hex) => decodeTx(genesis.chainId, fromHex(hex) as Uint8Array) ?? [],
+      ),
+    }),
+  );
+  return { genesis, inputs };
+}
+
+/** One store that has synced up to `base`, and one that begins with its snapshot. */
+async function joinAt(chain: CertifiedChain, base: number) {
+  const dir = mkdtempSync(join(root, 'chain-'));
+  const whole = await new Follower(join(dir, 'whole'), chain).open();
+  const late = await new Follower(join(dir, 'late'), chain).open();
+  await whole.follow(base);
+  await saveSnapshot(whole.store, join(dir, 'snapshot'));
+  const believe = (): void => undefined;
+  await loadSnapshot(join(dir, 'snapshot'), late.store, { believe, genesis: chain.genesis });
+  await late.close();
+  return { whole, late: await late.open() };
+}
+
+async function waitFor(check: HistoryCheck, state: string): Promise<void> {
+  while (check.progress()?.state !== state) {
+    const progress = present(check.progress(), 'there is a history to check');
+    assert.ok(['checking', 'waiting'].includes(progress.state), describeHistory(progress));
+    await pause();
+  }
+}
+
+const tryReading = (reading: Promise<unknown>): Promise<unknown> =>
+  reading.catch(({ code }) => code);
+
+function assertHidden({ store }: Follower, chain: CertifiedChain, height: number): void {
+  const block = readBlock(present(chain.blocks[height - 1], 'a block of the chain'));
+  const [id = block.hash] = listTxIds(block.bytes);
+  const at = BigInt(height);
+  const found = [store.header(at), store.receipts(at), store.heightOf(block.hash)];
+  assert.deepEqual([...found, store.locationOf(id)], new Array(4).fill(undefined));
+}
+
+async function assertSameBlocks(late: BlockStore, whole: BlockStore, chain: CertifiedChain) {
+  assert.deepEqual(late.tip(), whole.tip());
+  await checkStore(late, { linksOf, depth: Number.POSITIVE_INFINITY });
+  const tip = present(whole.tip(), 'it has blocks').height;
+  const [events, bills] = [late.retention.findFirst('events'), late.retention.findFirst('bills')];
+  const read = async (store: BlockStore, height: bigint) => {
+    const block = readBlock(present(chain.blocks[Number(height) - 1], 'a block of the chain'));
+    const hasBody = store === late || height >= (late.firstBlock() ?? 0n);
+    const receipts = store.receipts(height);
+    const isKept =
+      store === late ||
+      height >= events ||
+      (height >= bills && receipts && isRetained(receipts, 'events'));
+    const parts = [store.header(height), store.certificate(height)];
+    parts.push(hasBody ? store.block(height) : undefined, isKept ? receipts : undefined);
+    return [
+      parts.map((bytes) => bytes && Buffer.from(bytes)),
+      store.heightOf(block.hash),
+      listTxIds(block.bytes).map((id) => (hasBody ? store.locationOf(id) : undefined)),
+      await new PastSets(store).of(height),
+      height < tip &&
+        (await new HeaderHistory(store).path(height, tip - 1n)).map((one) => Buffer.from(one)),
+    ];
+  };
+  for (let height = 1n; height <= tip; height++)
+    assert.deepEqual(await read(late, height), await read(whole, height), `block ${height}`);
+}
+
+async function assertSameIndexes(late: Follower, whole: Follower, random: Random): Promise<void> {
+  const readNotes = async ({ store }: Follower) =>
+    (await listNotes(store)).map(({ key, value }) => Buffer.concat([key, value]));
+  assert.deepEqual(await readNotes(late), await readNotes(whole));
+  // Without their receipts, lines cannot be searched.
+  if (late.store.retention.findFirst('bills') > 0n) return;
+  const { executor } = await whole.openEngine();
+  const readers = [late, whole].map(({ store }) => new TotalLines(store));
+  for (const { key, value } of executor.world().entries(TOTALS).slice(0, 20)) {
+    const { periodMs } = present(
+      executor.at.chain.markets.find(({ id }) => id === key.market),
+      'a market of the chain',
+    );
+    for (let i = 0; i < 10; i++) {
+      const { timeMs } = executor.at.parent;
+      const first = whole.store.header(1n) && readBlock({ block: whole.store.block(1n) } as never);
+      const from = (first?.head.time ?? 0n) / periodMs;
+      const period = (from + BigInt(random.between(0, Number(timeMs / periodMs - from)))) as PeriodIndex;
+      const [found, expected] = await Promise.all(
+        readers.map(async (lines) => [
+          await tryReading(lines.newest({ period, ...key }, value.number)),
+          await lines.listHeights(key.market, period),
+        ]),
+      );
+      assert.deepEqual(found, expected, `the total of period ${period}`);
+    }
+  }
+}
+
+/** 1: it archives. 2: it prunes too. 3 and 4: it drops events, and then bills. */
+async function age(store: BlockStore, chain: CertifiedChain, level: number): Promise<void> {
+  const options = { chainId: chain.genesis.chainId, keepMs: 0n, least: 3n, most: 7 };
+  const days = { events: level > 2 ? 0 : undefined, bills: level > 3 ? 0 : undefined };
+  await store.maintain(async () => {
+    if (level > 0) while ((await archiveSome(store, options)) > 0);
+    if (level > 1) while ((await pruneSome(store, options)) > 0);
+    while ((await dropSome(store, days)) > 0);
+  });
+}
+
+async function checkWithKills(chain: CertifiedChain, random: Random, from = 2): Promise<void> {
+  const last = chain.blocks.length;
+  const base = random.between(from, last - 20);
+  const { whole, late } = await joinAt(chain, base);
+  const level = random.pick([0, 0, 1, 1, 2, 3, 4]);
+  const historyLimits = {
+    bundleBlocks: random.between(5, 40),
+    checkpointBytes: random.pick([1, 100_000]),
+  };
+  for (let kills = random.between(2, 6); late.store.tip()?.base !== 1n; kills--) {
+    const check = await late.startCheck([serve(chain)], { historyLimits });
+    if (kills > 0) late.killAt = { writes: random.between(1, 14), isWritten: random.chance(0.5) };
+    while (!late.isKilled && check.progress()?.state === 'checking') {
+      if (late.store.tip()?.base !== 1n) assertHidden(late, chain, random.between(1, base - 1));
+      try {
+        if (random.chance(0.05)) await late.follow(Math.min(late.height + 2, last - 5));
+        if (random.chance(0.01)) await age(late.store, chain, level);
+      } catch (error) {
+        if (!late.isKilled) throw error;
+      }
+      await pause();
+    }
+    // The last write may still be under way.
+    await late.store.maintain(async () => undefined);
+    if (!late.isKilled) assert.equal(check.progress()?.state, 'done', late.logged.join('\n'));
+    // The process that has finished the check goes on.
+    late.killAt = undefined;
+    if (!late.isKilled) await late.follow(late.height + 2);
+    else await late.close().then(() => late.open());
+  }
+  await whole.follow(late.height);
+  await assertSameBlocks(late.store, whole.store, chain);
+  await late.close().then(() => late.open());
+  for (const one of [late, whole]) await one.follow(last);
+  await assertSameIndexes(late, whole, random);
+  await age(late.store, chain, Math.max(level, 2));
+  await assertSameBlocks(late.store, whole.store, chain);
+  for await (const page of late.kv.pages(rangeOf(SPACE.shortLocation)))
+    for (const [, value] of page)
+      assert.ok(Buffer.from(value).readBigUInt64BE() >= (late.store.firstBlock() ?? 0n));
+  await Promise.all([late.close(), whole.close()]);
+}
+
+for (let seed = SEED; seed < SEED + RUNS; seed++) {
+  test(`seed ${seed}: a random chain in the layout ${seed % 2 ? 'sheets' : 'tree'}`, async () => {
+    const { genesis, blocks } = runSeed(seed, { hasTwin: seed % 2 === 1 }).history;
+    await checkWithKills(certify(readGenesis(genesis), blocks), createRandom(seed));
+  });
+
+  test(`seed ${seed}: the transactions of a released history`, async () => {
+    const { genesis, inputs } = readReleased(RELEASED[seed % RELEASED.length] as StoredHistory);
+    await checkWithKills(certify(genesis, inputs), createRandom(seed));
+  });
+}
+
+const hasLayout = (history: StoredHistory): boolean => 'layout' in history.genesis;
+const SHORT = readReleased(present(RELEASED.find(hasLayout), 'one begins with sheets'));
+SHORT.inputs.length = 70;
+const CHAIN = certify(SHORT.genesis, SHORT.inputs);
+const SMALL = { historyLimits: { bundleBlocks: 8, checkpointBytes: 1 } };
+
+test('annulled blocks are executed as a repaired node executes them', async () => {
+  const { timeMs } = SHORT.inputs[12] as Input;
+  const genesis = { ...SHORT.genesis, annulled: [{ firstHeight: 5n, lastHeight: 12n, timeMs }] };
+  const chain = certify(genesis, SHORT.inputs, CHAIN.blocks.slice(0, 12));
+  await checkWithKills(chain, createRandom(SEED), 14);
+});
+
+test('a peer that alters a block or its certificate is skipped', async () => {
+  const { whole, late } = await joinAt(CHAIN, 40);
+  const alter =
+    (at: number, change: Peer): Peer =>
+    (height) =>
+      height < at ? serve(CHAIN)(height) : change(height);
+  const cutBody: Peer = (height) => {
+    const sent = present(serve(CHAIN)(height), 'a block');
+    return { ...sent, block: encode(blockField, { ...readBlock(sent), txs: [] }) };
+  };
+  const forge: Peer = (height) => {
+    const sent = present(serve(CHAIN)(height), 'a block');
+    return { ...sent, certificate: Uint8Array.of(...sent.certificate.subarray(0, -1), 1) };
+  };
+  const skip: Peer = (height) => serve(CHAIN)(height + 1);
+  const peers = [alter(5, cutBody), alter(25, forge), alter(30, skip), serve(CHAIN)];
+  await waitFor(await late.startCheck(peers, SMALL), 'done');
+  const refusals = late.logged.flatMap((line) => /invalid block.*"(\w+)"/.exec(line)?.[1] ?? []);
+  assert.deepEqual(refusals, ['BAD_BLOCK', 'BAD_CERTIFICATE', 'BAD_BLOCK']);
+  await assertSameBlocks(late.store, whole.store, CHAIN);
+  await Promise.all([late.close(), whole.close()]);
+  assert.equal(existsSync(join(late.dataDir, 'store', 'history')), false);
+});
+
+test('a signed history that does not lead to the snapshot is reported, and never served', async () => {
+  const { whole, late } = await joinAt(CHAIN, 40);
+  const others = SHORT.inputs.map((input, i) => (i < 10 ? input : { ...input, candidates: [] }));
+  const branch = certify(SHORT.genesis, others);
+  const failed = { state: 'failed', height: 39n, target: 40n, code: 'HISTORY_MISMATCH' };
+  const check = await late.startCheck([serve(branch)], SMALL);
+  await waitFor(check, 'failed');
+  assert.deepEqual(check.progress(), failed);
+  assertHidden(late, branch, 20);
+  await late.follow(45);
+  await late.close().then(() => late.open());
+  assert.match(late.logged.join(), /history failed.*Do not rely on this node/);
+
+  // The finding outlasts a restart, until the right blocks come. Nothing of the others stays.
+  const again = await late.startCheck([serve(CHAIN)], { historyLimits: { bundleBlocks: 11 } });
+  assert.deepEqual(again.progress(), failed);
+  while (again.progress()?.state !== 'done') await pause();
+  await whole.follow(45);
+  await assertSameBlocks(late.store, whole.store, CHAIN);
+  assert.equal(late.store.heightOf(readBlock(branch.blocks[19] as never).hash), undefined);
+  await Promise.all([late.close(), whole.close()]);
+});
+
+test('where no peer has old blocks the node says so once, and asks again rarely', async () => {
+  const { whole, late } = await joinAt(CHAIN, 40);
+  let has = 12;
+  const peer: Peer = (height) => (height <= has ? serve(CHAIN)(height) : undefined);
+  const check = await late.startCheck([peer]);
+  while (late.nowMs < 7 * 3_600_000) await pause();
+  const progress = { state: 'waiting', height: 12n, target: 40n, code: 'HISTORY_PRUNED' };
+  assert.deepEqual(check.progress(), progress);
+  assert.equal(late.requests, 3);
+  assert.equal(late.logged.filter((line) => line.includes('no peer has')).length, 1);
+  has = 40;
+  await waitFor(check, 'done');
+  assert.equal(late.requests, 4, 'it resumes from its checkpoint');
+  await assertSameBlocks(late.store, whole.store, CHAIN);
+  await Promise.all([late.close(), whole.close()]);
+});
+
+test('a pruning node stores no old transactions, and the index of a long chain has no gap', async () => {
+  const { timeMs } = SHORT.inputs.at(-1) as Input;
+  const idle = Array.from({ length: 1030 }, (_, i) => ({
+    timeMs: timeMs + BigInt(i + 1),
+    round: 0,
+    candidates: [],
+  }));
+  const chain = certify(SHORT.genesis, [...SHORT.inputs, ...idle], CHAIN.blocks);
+  const { whole, late } = await joinAt(chain, 1050);
+  const historyLimits = { bundleBlocks: 40 };
+  await waitFor(await late.startCheck([serve(chain)], { historyLimits, pruneAfterDays: 0 }), 'done');
+  await late.close().then(() => late.open());
+  assert.equal(late.store.firstBlock(), 41n, 'the newest 1,000 blocks stay whole');
+  await assertSameBlocks(late.store, whole.store, chain);
+  await Promise.all([late.close(), whole.close()]);
+});
