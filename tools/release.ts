@@ -22,6 +22,7 @@ function buildRelease(): void {
 
   console.log('Building the native modules and the bundle');
   runTool([process.execPath, 'dist/tools/native.js', '--all']);
+  runTool([process.execPath, 'dist/tools/codecs.js']);
   runTool([process.execPath, 'dist/tools/bundle.js']);
   console.log(`Packing ${NAMES.npm}`);
   runTool(['npm', 'pack', '--ignore-scripts', '--loglevel=error', '--pack-destination', out]);

@@ -17,7 +17,7 @@ export interface Sha256Backend {
   readonly one: Sha256;
   /** Writes the hash into `out`, 32 bytes from `at` on. */
   readonly into: (bytes: Uint8Array, out: Uint8Array, at: number) => void;
-  /** The hashes of each 64 bytes of the input, one after the other. */
+  /** The hashes of each 64 bytes of the input, one after the other, in new memory. */
   readonly pairs: Sha256;
   /** What `sha256Spans` does, in one call. */
   readonly spans?: (bytes: Uint8Array, ends: Uint32Array, out: Uint8Array) => void;

@@ -7,6 +7,7 @@ import { CHANGE_BODIES } from './changes.js';
 import { concatBytes } from './bytes.js';
 import { CONDUCT_BODIES } from './conduct.js';
 import { VERIFICATION_BODIES } from './verification.js';
+import { readUsualTx } from './codec/generated.js';
 import { readWire } from './codec/read.js';
 import { label } from './codec/text.js';
 import {
@@ -387,7 +388,7 @@ export const isReveal = (tx: Tx): tx is TxOf<'revealBid'> | TxOf<'revealFor'> =>
 export const findBiddingRound = (tx: TxOf<'revealBid'> | TxOf<'revealFor'>): number =>
   tx.kind === 'revealBid' ? tx.body.biddingRound : 1;
 
-const envelope = record('transaction', {
+export const envelope = record('transaction', {
   kind: oneOf(...TX_KINDS),
   sender: account,
   validFrom: chainMs,
@@ -443,13 +444,20 @@ export function buildTx<K extends TxKind>(
 /** The transaction, or undefined where the bytes are not a canonical one of a known kind. */
 export function decodeTx(chainId: Hash, bytes: Uint8Array): Tx | undefined {
   if (bytes.length > MAX_TX_BYTES) return undefined;
+  const fields = (readUsualTx(bytes) as TxFields | undefined) ?? readAnyTx(bytes);
+  if (fields === undefined) return undefined;
+  const signedBytes = signedBytesOf(chainId, bytes);
+  return txOver(fields, fields.body, { bytes, signedBytes, id: sha256(signedBytes) });
+}
+
+type TxFields = TxDraft & Pick<Tx, 'signature'>;
+
+function readAnyTx(bytes: Uint8Array): TxFields | undefined {
   // The signature alone is a view of the bytes: the state may keep any other field for years.
   const fields = envelope.fromWire(readWire(bytes, MAX_TX_ITEMS, bytes.length - SIGNATURE_BYTES));
   if (fields === MISFIT) return undefined;
   const body = (BODIES[fields.kind] as Field<unknown>).fromWire(fields.body);
-  if (body === MISFIT) return undefined;
-  const signedBytes = signedBytesOf(chainId, bytes);
-  return txOver(fields, body as Tx['body'], { bytes, signedBytes, id: sha256(signedBytes) });
+  return body === MISFIT ? undefined : { ...fields, body: body as Tx['body'] };
 }
 
 /**
@@ -457,7 +465,7 @@ export function decodeTx(chainId: Hash, bytes: Uint8Array): Tx | undefined {
  * its own (STYLE.md), and this one is read in a hundred places.
  */
 function txOver(
-  draft: Omit<TxDraft, 'body'> & Pick<Tx, 'signature'>,
+  draft: Omit<TxFields, 'body'>,
   body: Tx['body'],
   { bytes, signedBytes, id }: Pick<Tx, 'bytes' | 'signedBytes' | 'id'>,
 ): Tx {

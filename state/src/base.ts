@@ -6,10 +6,11 @@ import { keyBytes, keyText } from '../../core/src/bytes.js';
 import { decode } from '../../core/src/codec/codec.js';
 import { MAX_LEAF_BYTES } from '../../core/src/limits.js';
 import { treePath } from '../../core/src/treeProof.js';
+import { HashSet } from './hashSet.js';
 import { type KeyList, keysIn, packKeys } from './keyList.js';
 import type { SheetsUpdate } from './sheets/change.js';
 import type { Sheet } from './sheets/sheet.js';
-import { decodeValue, Sheets } from './sheets/sheets.js';
+import { Sheets } from './sheets/sheets.js';
 import { EMPTY_TREE, findLeaf, type TreeNode } from './tree/tree.js';
 import type { AnyTable, Entry } from './table.js';
 
@@ -59,7 +60,7 @@ interface TableData {
   /** The one that has waited longest for a write comes first. */
   readonly groups: Map<string, Group>;
   readonly quiet: Map<string, KeyList>;
-  readonly members: Set<string>;
+  readonly members: HashSet;
   /** The newest of `quiet`. */
   last: KeyList | undefined;
   /** What `sorted` gave last, until the table is written. */
@@ -98,13 +99,18 @@ export class BaseState {
         entries,
         groups,
         quiet,
-        members: new Set(),
+        members: new HashSet(),
         last: undefined,
         listed: undefined,
       };
       this.tables.set(table.kind, data);
     }
     return data;
+  }
+
+  hasLeaves({ kind }: Pick<AnyTable, 'kind'>): boolean {
+    const data = this.tables.get(kind);
+    return data !== undefined && data.entries.size + data.quiet.size > 0;
   }
 
   /** The leaf of a key; rows are read from `sheets`. */
@@ -157,9 +163,9 @@ export class BaseState {
   ): AnyEntry[] {
     const found: AnyEntry[] = [];
     for (const sheet of sheets)
-      for (const [text, row] of this.sheets.listRows(sheet)) {
+      for (const [text, number] of this.sheets.listRows(sheet)) {
         if (hidden?.has(text)) continue;
-        const value = decodeValue(table, row);
+        const value = sheet.decode(table, number);
         found.push(new AnyEntry(table.readKey(keyBytes(text), value), text, value));
       }
     return found;
@@ -198,7 +204,7 @@ export class BaseState {
     yield* groups.keys();
   }
 
-  isMember(table: AnyTable, member: string): boolean {
+  isMember(table: AnyTable, member: Uint8Array): boolean {
     return this.data(table).members.has(member);
   }
 
@@ -212,7 +218,7 @@ export class BaseState {
     const { text } = entry;
     if (table.members !== undefined) {
       assert(!data.entries.has(text), 'a leaf with members is written once');
-      for (const member of table.members(entry.value)) data.members.add(member);
+      data.members.addAll(table.members(entry.value));
     }
     if (table.group !== undefined) this.written(data, table.group(entry.key)).add(text);
     data.entries.set(text, entry);
@@ -231,7 +237,7 @@ export class BaseState {
     const entry = data.entries.get(text);
     if (entry === undefined) return;
     data.entries.delete(text);
-    for (const member of table.members?.(entry.value) ?? []) data.members.delete(member);
+    if (table.members !== undefined) data.members.deleteAll(table.members(entry.value));
     if (table.group === undefined) return;
     const name = table.group(entry.key);
     const texts = this.written(data, name);

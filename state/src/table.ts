@@ -22,11 +22,15 @@ export interface Table<K, V> {
   readonly keyText: (key: K) => string;
   /** The key of a stored leaf; with a second parameter where the bytes do not say all of it. */
   readonly readKey: (bytes: Uint8Array, value: V) => K;
+  /** Throws where `keyText` would, and makes no text. */
+  readonly checkKey: (key: K) => void;
+  /** The fields of a key in their order; none for a key that is an id; undefined for any other. */
+  readonly keyFields: readonly (readonly [string, Field<unknown>])[] | undefined;
   readonly value: Field<V>;
   /** Name of the group a key belongs to, for iteration. */
   readonly group?: ((key: K) => string) | undefined;
-  /** What a leaf stands for, where it is looked for by these and not by its key. */
-  readonly members?: ((value: V) => Iterable<string>) | undefined;
+  /** The hashes, one after the other, by which a leaf is looked for in place of its key. */
+  readonly members?: ((value: V) => Uint8Array) | undefined;
   /** What the reference page says. */
   readonly about: string;
 }
@@ -34,8 +38,8 @@ export type AnyTable = Table<unknown, unknown>;
 export type KeyOf<T> = T extends Table<infer K, infer _> ? K : never;
 
 type Key<K, V = unknown> = Pick<Table<K, V>, 'keyBytes' | 'readKey'> &
-  Partial<Pick<Table<K, V>, 'keyText'>>;
-interface Described<K, V> extends Omit<Table<K, V>, 'name' | 'keyBytes' | 'keyText' | 'readKey'> {
+  Partial<Pick<Table<K, V>, 'keyText' | 'checkKey' | 'keyFields'>>;
+interface Described<K, V> extends Omit<Table<K, V>, 'name' | keyof Key<K, V>> {
   /** That of its record unless given. */
   readonly name?: string;
   readonly key: Key<K, V>;
@@ -49,6 +53,8 @@ export const table = <K, V>({ key, ...of }: Described<K, V>): Table<K, V> => ({
   keyBytes: key.keyBytes,
   keyText: key.keyText ?? ((of) => keyText(key.keyBytes(of))),
   readKey: key.readKey,
+  checkKey: key.checkKey ?? key.keyText ?? key.keyBytes,
+  keyFields: key.keyFields,
   value: of.value,
   group: of.group,
   members: of.members,
@@ -132,6 +138,13 @@ export function keyOf<const F extends Parts>(fields: F): Key<RecordOf<F>> {
   const texts = parts.map(() => '');
   let whole: string | undefined;
   return {
+    keyFields: Object.entries(fields as Readonly<Record<string, Field<unknown>>>),
+    checkKey(key) {
+      for (const { name, writeText } of parts) {
+        const value = key[name];
+        if (!(value instanceof Uint8Array)) writeText(value);
+      }
+    },
     keyText(key) {
       for (let i = 0; i < parts.length; i++) {
         const { name, writeText } = parts[i] as (typeof parts)[number];
@@ -170,7 +183,10 @@ export function keyIs<K>(field: Field<K>): Key<K> {
   const { write, read } = formOf(field as Field<unknown>);
   const readKey = (bytes: Uint8Array): unknown => read(bytes, 0, bytes.length);
   const key = { keyBytes: write, readKey } as unknown as Key<K>;
-  return field.length === undefined ? key : { ...key, keyText: keyText as (key: K) => string };
+  if (field.length === undefined) return key;
+  const idText = keyText as (key: K) => string;
+  const checkKey = (id: K): unknown => id instanceof Uint8Array || idText(id);
+  return { ...key, keyText: idText, checkKey, keyFields: [] };
 }
 
 /**

@@ -35,6 +35,7 @@ import { countPacked } from './certificates/clean.js';
 import { moveOn } from './changes/set.js';
 import { noteTurn } from './centres/turns.js';
 import type { Chain } from './chain.js';
+import { installCodecs } from './codecs/install.js';
 import { setRootsOf, validatorsOf } from './draw.js';
 import { findBookkeeper } from './election/bookkeeper.js';
 import { holdElection } from './election/election.js';
@@ -61,6 +62,9 @@ import {
   Supervisor,
 } from './containment/supervisor.js';
 import { performTx } from './tx/perform.js';
+
+// Here, so that only programs that execute blocks load the generated codecs.
+installCodecs();
 
 /** What execution knows of the block before. */
 export interface Parent {

@@ -4,9 +4,11 @@
 import { keyBytes } from '../../core/src/bytes.js';
 import { encode } from '../../core/src/codec/codec.js';
 import { assert, present } from '../../core/src/assert.js';
+import { ROW_FORMS } from '../../core/src/sheets.js';
 import { AnyEntry, type BaseState, byKey } from './base.js';
 import type { SheetsUpdate } from './sheets/change.js';
-import { type Change, placeRows } from './sheets/place.js';
+import { type Draft, TableDrafts } from './sheets/drafts.js';
+import { type Change, type Numbered, placeRows } from './sheets/place.js';
 import type { Sheet } from './sheets/sheet.js';
 import { hasTail } from './sheets/sheets.js';
 import { LAYOUT, SHEETS } from './sheets/tables.js';
@@ -53,8 +55,10 @@ const NO_ROWS: SheetsUpdate = { changes: [], removed: [] };
 
 /** The writes of one attempt to a key: later ones replace the value in place. */
 interface Write extends Change {
-  readonly kind: number;
-  readonly text: string;
+  /** A write is either under its `number` in a draft, or under its key as `text`. */
+  draft: Draft<Write> | undefined;
+  readonly number: number;
+  text: string;
   /** What undoing the attempt restores. */
   readonly before: Write | undefined;
   readonly attempt: number;
@@ -66,12 +70,19 @@ const encodeWrite = ({ table, text }: Write, value: unknown): LeafWrite => ({
   value: value === undefined ? undefined : encode(table.value, value),
 });
 
+/** The value of the row that `rows.locate` has found, in the sheet of the draft. */
+function readDraft(rows: TableDrafts<Write>, draft: Draft<Write>): unknown {
+  const write = draft.writes.get(rows.number);
+  return write === undefined ? rows.readDecided(draft, rows.number) : write.value;
+}
+
 function addTo(groups: Map<string, Set<string>>, group: string | undefined, text: string): void {
   if (group !== undefined) groups.set(group, (groups.get(group) ?? new Set<string>()).add(text));
 }
 
 /** Reads through to the base; writes stay here until they are taken over. */
 export class World {
+  /** The writes that go by text, by kind. */
   private readonly changes = new Map<number, Map<string, Write>>();
   /**
    * Keys that were written, by table and group, from the first time that a group of the table is
@@ -83,14 +94,65 @@ export class World {
   private journal: Write[] | undefined;
   private attempts = 0;
   private rows: SheetsUpdate | undefined;
+  /** By kind; undefined where every key goes by text. */
+  private readonly tables: (TableDrafts<Write> | undefined)[] | undefined;
   monitor: Monitor | undefined;
 
-  constructor(base: BaseState) {
+  /** `isOfBlock`: the base does not change while the world is used, so rows can go by number. */
+  constructor(base: BaseState, { isOfBlock = false } = {}) {
     this.base = base;
+    this.tables = isOfBlock ? new Array(256).fill(undefined) : undefined;
+  }
+
+  private openTable(table: AnyTable): TableDrafts<Write> | undefined {
+    const { tables } = this;
+    if (tables === undefined) return undefined;
+    tables[table.kind] ??= new TableDrafts(this.base, table);
+    return tables[table.kind];
+  }
+
+  private openChanges(kind: number): Map<string, Write> {
+    let changes = this.changes.get(kind);
+    if (changes === undefined) {
+      changes = new Map();
+      this.changes.set(kind, changes);
+    }
+    return changes;
+  }
+
+  /** All writes to a table, by text. If some were in drafts, the table goes by text from now on. */
+  private listChanges(kind: number): Map<string, Write> | undefined {
+    const rows = this.tables?.[kind];
+    for (const { key, writes } of rows?.drafts.values() ?? []) {
+      if (writes.size === 0) continue;
+      const changes = this.openChanges(kind);
+      writes.forEach((write, number) => {
+        const text = this.base.sheets.formatKey(key, number);
+        for (let one: Write | undefined = write; one !== undefined; one = one.before) {
+          one.text = text;
+          one.draft = undefined;
+        }
+        changes.set(text, write);
+      });
+      writes.clear();
+      rows?.close();
+      this.grouped?.delete(kind);
+    }
+    return this.changes.get(kind);
   }
 
   get<K, V>(table: Table<K, V>, key: NoInfer<K>): V | undefined {
     this.monitor?.onRead(1);
+    const rows = this.openTable(table as AnyTable);
+    if (rows !== undefined) {
+      const draft = rows.locate(key);
+      if (draft !== undefined) return readDraft(rows, draft) as V;
+      if (rows.isEmpty && !this.changes.has(table.kind)) {
+        // A key out of range is a bug in every table, and parks its step in every release.
+        table.checkKey(key);
+        return undefined;
+      }
+    }
     const text = table.keyText(key);
     const change = this.changes.get(table.kind)?.get(text);
     return (change === undefined ? this.readBase(table as AnyTable, text) : change.value) as V;
@@ -116,19 +178,21 @@ export class World {
   countDroppable<K, V>(table: Table<K, V>, group: string): number {
     const [sheet] = this.base.sheets.listSheets(table as AnyTable, group);
     if (sheet === undefined || this.isDropped(sheet)) return 0;
-    const changes = this.changes.get(table.kind);
+    const changes = this.listChanges(table.kind);
     for (const text of this.writtenIn(table as AnyTable, group)) if (changes?.has(text)) return 0;
     return sheet.leaf.rows;
   }
 
   /** Deletes all rows of a group without reading them. The invariants do not see these rows. */
   dropSheet<K, V>(table: Table<K, V>, group: string): void {
+    this.listChanges(table.kind);
+    this.openTable(table as AnyTable)?.close();
     for (const { key } of this.base.sheets.listSheets(table as AnyTable, group))
       this.delete(SHEETS, keyBytes(key));
   }
 
   /** Whether a decided leaf of the table has the member: not those that this world writes. */
-  isMember<K, V>(table: Table<K, V>, member: string): boolean {
+  isMember<K, V>(table: Table<K, V>, member: Uint8Array): boolean {
     return this.base.isMember(table as AnyTable, member);
   }
 
@@ -142,22 +206,23 @@ export class World {
 
   private write(table: AnyTable, key: unknown, value: unknown): void {
     this.monitor?.onWrite(table);
-    const text = table.keyText(key);
-    let changes = this.changes.get(table.kind);
-    if (changes === undefined) {
-      changes = new Map();
-      this.changes.set(table.kind, changes);
-    }
+    const rows = this.openTable(table);
+    const draft = rows?.locate(key);
+    const number = rows?.number ?? 0;
+    const isRow = draft !== undefined;
+    const text = isRow ? '' : table.keyText(key);
+    const writes: Map<unknown, Write> = draft?.writes ?? this.openChanges(table.kind);
     const { journal, attempts: attempt } = this;
-    const before = changes.get(text);
+    const before = writes.get(isRow ? number : text);
     if (before !== undefined && (journal === undefined || before.attempt === attempt)) {
       before.key = key;
       before.value = value;
     } else {
-      const write = { table, key, value, isRow: false, kind: table.kind, text, before, attempt };
+      const write = { table, key, value, isRow, draft, number, text, before, attempt };
       journal?.push(write);
-      changes.set(text, write);
+      writes.set(isRow ? number : text, write);
     }
+    if (isRow) return;
     const groups = this.grouped?.get(table.kind);
     if (groups !== undefined) addTo(groups, table.group?.(key), text);
   }
@@ -188,9 +253,11 @@ export class World {
    * read the whole table.
    */
   entriesUpTo<K, V>(table: Table<K, V>, last: NoInfer<K>): readonly Entry<K, V>[] {
+    const rows = this.listRowsUpTo(table as AnyTable, last);
+    if (rows !== undefined) return rows as unknown as Entry<K, V>[];
     const group = present(table.group, 'a table with groups')(last);
     const lastText = table.keyText(last);
-    const changes = this.changes.get(table.kind);
+    const changes = this.listChanges(table.kind);
     const found = this.base.entries(table as AnyTable, group, changes);
     for (const text of this.base.sheets.listKeysUpTo(table.kind, lastText)) {
       const value = changes?.has(text) ? undefined : this.base.sheets.read(table as AnyTable, text);
@@ -202,11 +269,32 @@ export class World {
     return found.filter(({ text }) => text <= lastText).sort(byKey) as unknown as Entry<K, V>[];
   }
 
+  /** `entriesUpTo` by number; undefined where some of the table's keys go by text. */
+  private listRowsUpTo(table: AnyTable, last: unknown): AnyEntry[] | undefined {
+    const rows = this.openTable(table);
+    if (rows === undefined || rows.hasLeaves || this.changes.has(table.kind)) return undefined;
+    const newest = hasTail(table.kind) ? rows.locate(last) : undefined;
+    if (newest === undefined) return undefined;
+    rows.openAllSheets();
+    // With fewer sheets than this, both ways count one operation.
+    if (rows.drafts.size >= ENTRIES_PER_OPERATION) return undefined;
+    const found: AnyEntry[] = [];
+    for (const draft of rows.drafts.values()) {
+      const isUpTo = draft.first === newest.first && draft.key <= newest.key;
+      const value = isUpTo ? readDraft(rows, draft) : undefined;
+      if (value === undefined) continue;
+      const key = rows.moveKey(last, draft);
+      found.push(new AnyEntry(key, table.keyText(key), value));
+    }
+    this.monitor?.onRead(1);
+    return found.length > 1 ? found.sort(byKey) : found;
+  }
+
   private collect<K, V>(table: Table<K, V>, group: string | undefined): readonly Entry<K, V>[] {
     assert(group === undefined || table.group !== undefined, 'a table without groups');
     if (group !== undefined && hasTail(table.kind))
       return this.collect(table, undefined).filter(({ key }) => table.group?.(key) === group);
-    const changes = this.changes.get(table.kind);
+    const changes = this.listChanges(table.kind);
     const sheets = this.base.sheets.listSheets(table as AnyTable, group);
     const kept = sheets.filter((sheet) => !this.isDropped(sheet));
     if (changes === undefined && kept.length === sheets.length)
@@ -233,7 +321,7 @@ export class World {
    * still have an entry here. What this world has written itself is not old.
    */
   oldGroups<K, V>(table: Table<K, V>, limit: bigint): readonly bigint[] {
-    const changes = this.changes.get(table.kind);
+    const changes = this.listChanges(table.kind);
     const stands = (text: string): boolean => {
       const change = changes?.get(text);
       return change === undefined || change.value !== undefined;
@@ -279,16 +367,18 @@ export class World {
 
   private undo(journal: readonly Write[]): void {
     this.grouped = undefined;
-    for (const { text, kind, before } of journal) {
-      const changes = this.changes.get(kind);
-      if (before === undefined) changes?.delete(text);
-      else changes?.set(text, before);
+    for (const { table, draft, number, text, before } of journal) {
+      const writes: Map<unknown, Write> = draft?.writes ?? this.openChanges(table.kind);
+      const name = draft === undefined ? text : number;
+      if (before === undefined) writes.delete(name);
+      else writes.set(name, before);
     }
   }
 
   /** What the running attempt has changed so far. */
   collectAttempt(): ChangeSet {
     const all = present(this.journal, 'an attempt is running').map((write) => {
+      if (write.draft !== undefined) this.listChanges(write.table.kind);
       const { table, text, before, value: after } = write;
       return {
         write,
@@ -299,7 +389,7 @@ export class World {
     return {
       changed: <K, V>({ kind }: Table<K, V>): readonly ValueChange<V>[] =>
         all
-          .filter(({ write }) => write.kind === kind)
+          .filter(({ write }) => write.table.kind === kind)
           .map(({ before, after }) => ({ before, after }) as ValueChange<V>),
       leafWrites: () => all.map(({ write, after }) => encodeWrite(write, after)),
     };
@@ -308,8 +398,14 @@ export class World {
   /** What the writes do to sheets. The world must not be written afterwards. */
   placeRows(): SheetsUpdate {
     const { base, changes } = this;
-    this.rows ??= this.get(LAYOUT, '') && placeRows({ world: this, sheets: base.sheets, changes });
-    return this.rows ?? NO_ROWS;
+    if (this.rows !== undefined || this.get(LAYOUT, '') === undefined) return this.rows ?? NO_ROWS;
+    const drafted = new Map<string, Numbered>();
+    for (const kind of ROW_FORMS.keys())
+      this.tables?.[kind]?.drafts.forEach(({ key, writes }) => {
+        if (writes.size > 0) drafted.set(key, writes);
+      });
+    this.rows = placeRows({ world: this, sheets: base.sheets, changes, drafted });
+    return this.rows;
   }
 
   /** Changed leaves with their canonical values; those that end as they began are left out. */
@@ -333,6 +429,12 @@ export class World {
       const before = this.readBase(table as AnyTable, text) as V | undefined;
       out.push({ before, after: change.value as V | undefined });
     });
+    const rows = this.tables?.[table.kind];
+    rows?.drafts.forEach((draft) => {
+      draft.writes.forEach(({ value }, number) => {
+        out.push({ before: rows.readDecided(draft, number) as V, after: value as V });
+      });
+    });
     return out;
   }
 
@@ -346,5 +448,6 @@ export class World {
       });
     }
     this.changes.clear();
+    this.tables?.fill(undefined);
   }
 }

@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { ChainMs } from '../../core/src/amount.js';
-import { keyText, toHex, utf8ToBytes } from '../../core/src/bytes.js';
+import { toHex, utf8ToBytes } from '../../core/src/bytes.js';
 import { tryDecode } from '../../core/src/codec/codec.js';
 import { sha256 } from '../../core/src/hash.js';
 import { type SystemTx, systemTxField } from '../../core/src/systemTx.js';
@@ -339,13 +339,13 @@ test('expire removes ids with their window, in parts, and nothing that is needed
   );
   assert.equal(chain.world().entries(REPLAY).length, 1);
   for (const tx of [early, late])
-    assert.equal(chain.world().isMember(REPLAY, keyText(tx.id)), true, 'still remembered');
+    assert.equal(chain.world().isMember(REPLAY, tx.id), true, 'still remembered');
   // Silence for a day: one expire for them all, at the quarter hour that frees them.
   const [step, ...more] = named('expire', stepsOf(chain.block(DAY)));
   assert.equal(step?.period, 2n);
   assert.deepEqual(more, []);
   assert.equal(chain.world().entries(REPLAY).length, 0);
-  assert.equal(chain.world().isMember(REPLAY, keyText(late.id)), false);
+  assert.equal(chain.world().isMember(REPLAY, late.id), false);
 });
 
 test('settled periods and old registers go when corrections cannot reach them', () => {

@@ -22,7 +22,7 @@ function countUnloaded(homes: number, pages = 4 * Math.ceil(homes / PAGE_ROWS)):
   const sheet = { key: '\x12', unload: () => unloaded++ } as unknown as Sheet;
   for (let number = 0; number < pages; number++) {
     const page = new Page(number);
-    page.write(PAGE_ROWS - 1, new Uint8Array(80));
+    page.write(PAGE_ROWS - 1, new DataView(new ArrayBuffer(80)), 0, 80);
     sheets.residency.noteLoaded(sheet, page);
   }
   return unloaded;

@@ -25,6 +25,7 @@ export const EXCEPTIONS: readonly Exception[] = [
   exception('number', 'market/src/file/csv.ts', 'counts of a CSV, which the reader checks again'),
   exception('number', 'market/src/shares.ts', 'how many shares get one more, below their number'),
   exception('number', 'state/src/markets/sharing/prices.ts', 'places in a list, part of a step'),
+  exception('number', 'state/src/sheets/drafts.ts', 'the index of a row, below 2^20'),
   exception('number', 'state/src/certificates/share.ts', 'a share in ppm, at most 10^6'),
   exception('number', 'market/src/settle/sharing.ts', 'units below a sum of credits, exact'),
   exception('unbounded read', 'home/src/folder/notebook.ts', 'a file that Busbar wrote'),

@@ -49,6 +49,25 @@ export interface Field<T> {
 /** Not undefined, because an absent optional reads as undefined. */
 export const MISFIT: unique symbol = Symbol('misfit');
 
+/** How a field was made, where its members do not say it. shape.ts describes schemas by it. */
+export type Origin =
+  | { readonly type: 'record' | 'optional' | 'words' }
+  | { readonly type: 'bin' | 'str' | 'list'; readonly max: number }
+  | {
+      readonly type: 'extended';
+      readonly old: Field<unknown>;
+      readonly longer: Field<unknown>;
+      readonly added: string;
+    };
+
+/** Kept beside the fields, so that a copy with other methods does not inherit an origin. */
+export const ORIGINS = new WeakMap<object, Origin>();
+
+export function noteOrigin<T>(origin: Origin, made: Field<T>): Field<T> {
+  ORIGINS.set(made, origin);
+  return made;
+}
+
 export type ValueOf<F> = F extends Field<infer T> ? T : never;
 
 function field<T>(
@@ -103,13 +122,14 @@ export function bin<T extends Uint8Array = Uint8Array>(size: {
   maxLength?: number;
 }): Field<T> {
   const { length, maxLength = length ?? 0 } = size;
-  return field<T>(
+  const made = field<T>(
     length === undefined ? `bin of at most ${maxLength} bytes` : `bin of ${length} bytes`,
     (v) =>
       v instanceof Uint8Array &&
       (length === undefined ? v.length <= maxLength : v.length === length),
     { length },
   );
+  return noteOrigin({ type: 'bin', max: maxLength }, made);
 }
 
 export function isAscii(text: string): boolean {
@@ -119,36 +139,39 @@ export function isAscii(text: string): boolean {
 
 /** ASCII text of at most `maxLength` characters. */
 export function str(maxLength: number): Field<string> {
-  return field<string>(
+  const made = field<string>(
     `str of at most ${maxLength}`,
     (v) => typeof v === 'string' && v.length <= maxLength && isAscii(v),
   );
+  return noteOrigin({ type: 'str', max: maxLength }, made);
 }
 
 /** One of a closed list of words. */
 export function oneOf<const T extends string>(...words: readonly T[]): Field<T> {
   const known = new Map<unknown, T>(words.map((word) => [word, word]));
-  return {
+  const made: Field<T> = {
     ...field<T>(`one of ${words.join(', ')}`, (v) => known.has(v), { words }),
     // The program's own string compares and looks up faster than an equal one that was read.
     fromWire: (wire) => known.get(wire) ?? MISFIT,
   };
+  return noteOrigin({ type: 'words' }, made);
 }
 
 /** nil or the field; nil stands only for an absent optional. */
 export function optional<T>(inner: Field<T>): Field<T | undefined> {
-  return {
+  const made: Field<T | undefined> = {
     name: `optional ${inner.name}`,
     inner: inner as Field<unknown>,
     toWire: (value) => (value === undefined ? null : inner.toWire(value)),
     fromWire: (wire) => (wire === null ? undefined : inner.fromWire(wire)),
   };
+  return noteOrigin({ type: 'optional' }, made);
 }
 
 /** A list of at most `max` items of one type. */
 export function list<T>(inner: Field<T>, max: number): Field<readonly T[]> {
   const misuse = `list longer than ${max}`;
-  return {
+  const made: Field<readonly T[]> = {
     name: `list of ${inner.name}`,
     inner: inner as Field<unknown>,
     toWire(values) {
@@ -166,6 +189,7 @@ export function list<T>(inner: Field<T>, max: number): Field<readonly T[]> {
       return out;
     },
   };
+  return noteOrigin({ type: 'list', max }, made);
 }
 
 type Fields = Readonly<Record<string, Field<never>>>;
@@ -178,7 +202,7 @@ export function record<const F extends Readonly<Record<string, unknown>>>(
 ): Field<RecordOf<F>> {
   const names = Object.keys(fields);
   const inner = Object.values(fields as unknown as Fields) as Field<unknown>[];
-  return {
+  const made: Field<RecordOf<F>> = {
     name,
     parts: fields as unknown as Readonly<Record<string, Field<unknown>>>,
     toWire(value) {
@@ -200,6 +224,7 @@ export function record<const F extends Readonly<Record<string, unknown>>>(
       return out as RecordOf<F>;
     },
   };
+  return noteOrigin({ type: 'record' }, made);
 }
 
 /** Records that are called what they stand under. */

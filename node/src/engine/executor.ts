@@ -1,6 +1,7 @@
 // Keeps the decided state and the blocks that were tried on top of it. Builds and executes with the
 // pure rules of state/; decides nothing. The newest heights stay provable because the tree is
 // persistent.
+import { randomInt } from 'node:crypto';
 import type { ChainMs } from '../../../core/src/amount.js';
 import { assert } from '../../../core/src/assert.js';
 import type { Block } from '../../../core/src/block.js';
@@ -23,11 +24,14 @@ import {
   type TxChecks,
 } from '../../../state/src/transition.js';
 import { PLANNED } from '../../../state/src/changes/tables.js';
+import { installMixer } from '../../../state/src/hashSet.js';
 import { upgraded } from '../../../state/src/versions/versions.js';
 import { World } from '../../../state/src/world.js';
 import type { StateOfHeight } from '../../../rpc/src/methods/view.js';
 import { Fault } from '../../../state/src/containment/fault.js';
 import type { Due } from '../../../state/src/boundary/step.js';
+
+installMixer(randomInt(2 ** 32), randomInt(2 ** 32));
 
 export type Verdict =
   | { readonly valid: true }

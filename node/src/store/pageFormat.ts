@@ -5,7 +5,7 @@ import { deflateRawSync, inflateRawSync } from 'node:zlib';
 import { MAX_LEAF_BYTES } from '../../../core/src/limits.js';
 import { SALT_BYTES } from '../../../core/src/sheets.js';
 import { PAGE_ROWS } from '../../../state/src/sheets/page.js';
-import { readRow, type Rows } from '../../../state/src/sheets/rows.js';
+import { findStart, type Rows } from '../../../state/src/sheets/rows.js';
 
 const PLAIN = 0;
 const COLUMNS = 1;
@@ -21,10 +21,11 @@ export const measureRows = ({ numbers, bytes }: Rows): number =>
 export function writeRows({ numbers, ends, bytes }: Rows, out: Buffer, at: number): void {
   out[at] = PLAIN;
   out.writeUInt32BE(numbers.length, at + 1);
-  numbers.forEach((number, i) => {
-    out.writeUInt32BE(number, at + HEAD_BYTES + 8 * i);
-    out.writeUInt32BE(ends[i] as number, at + HEAD_BYTES + 8 * i + 4);
-  });
+  const view = new DataView(out.buffer, out.byteOffset + at + HEAD_BYTES, 8 * numbers.length);
+  for (let i = 0; i < numbers.length; i++) {
+    view.setUint32(8 * i, numbers[i] as number);
+    view.setUint32(8 * i + 4, ends[i] as number);
+  }
   out.set(bytes, at + HEAD_BYTES + 8 * numbers.length);
 }
 
@@ -35,17 +36,21 @@ export function encodeRows(rows: Rows): Uint8Array {
 }
 
 /** Each row stands behind its number and length, and is padded to the longest. */
-export function encodeColumns(rows: Rows): Uint8Array {
-  const count = rows.numbers.length;
-  const all = Array.from(rows.numbers, (_, i) => readRow(rows, i) ?? new Uint8Array(0));
-  const columns = new Uint8Array(count * (8 + Math.max(0, ...all.map(({ length }) => length))));
-  all.forEach((row, i) => {
+export function encodeColumns({ numbers, ends, bytes }: Rows): Uint8Array {
+  const count = numbers.length;
+  let longest = 0;
+  for (let i = 0; i < count; i++)
+    longest = Math.max(longest, (ends[i] as number) - findStart(ends, i));
+  const columns = new Uint8Array(count * (8 + longest));
+  for (let i = 0; i < count; i++) {
+    const from = findStart(ends, i);
+    const length = (ends[i] as number) - from;
     for (let k = 0; k < 4; k++) {
-      columns[k * count + i] = (rows.numbers[i] as number) >>> (8 * k);
-      columns[(4 + k) * count + i] = row.length >>> (8 * k);
+      columns[k * count + i] = (numbers[i] as number) >>> (8 * k);
+      columns[(4 + k) * count + i] = length >>> (8 * k);
     }
-    for (let k = 0; k < row.length; k++) columns[(8 + k) * count + i] = row[k] as number;
-  });
+    for (let k = 0; k < length; k++) columns[(8 + k) * count + i] = bytes[from + k] as number;
+  }
   const head = Buffer.of(COLUMNS, 0, 0, 0, 0);
   head.writeUInt32BE(count, 1);
   return Buffer.concat([head, deflateRawSync(columns, { level: 1 })]);

@@ -86,7 +86,7 @@ export class Supervisor implements Monitor {
   ) {
     this.base = at.base;
     this.chain = at.chain;
-    this.world = at.world ?? new World(at.base);
+    this.world = at.world ?? new World(at.base, { isOfBlock: true });
     this.options = options;
   }
 

@@ -1,17 +1,18 @@
 // What a block does to its sheets. A change is computed without writing to a sheet, so a block that
 // is not decided costs nothing to forget. Applying it gives what it has replaced, through
 // which recent heights stay provable.
+import { createView } from '../../../core/src/codec/buffer.js';
 import type { Hash } from '../../../core/src/hash.js';
 import { SHEET_LEVELS } from '../../../core/src/sheets.js';
 import { type Page, PAGE_LEVELS, PAGE_ROWS } from './page.js';
 import {
   copyHash,
+  createRows,
   findSorted,
+  findStart,
   HASH_WORDS,
   hashPairs,
   hashRows,
-  joinRows,
-  readRow,
   type Rows,
   viewBytes,
 } from './rows.js';
@@ -63,7 +64,10 @@ export function computeChanges(
   writes: readonly Pick<SheetChange, 'sheet' | 'rows'>[],
 ): readonly SheetChange[] {
   const changes = writes.map(({ sheet, rows }) => {
-    const levels: Nodes[] = [{ positions: Array.from(rows.numbers), hashes: hashRows(rows) }];
+    // `Array.from` would run an iterator.
+    const positions: number[] = [];
+    for (let i = 0; i < rows.numbers.length; i++) positions.push(rows.numbers[i] as number);
+    const levels: Nodes[] = [{ positions, hashes: hashRows(rows) }];
     return { sheet, rows, levels };
   });
   for (let level = 0; level < SHEET_LEVELS && changes.length > 0; level++) {
@@ -122,20 +126,34 @@ export function findReplacedNode(
   return index < 0 ? undefined : upper.subarray(from, from + HASH_WORDS);
 }
 
+/** Writes rows into their pages, which are given by number, and returns the old rows. */
+function replaceRows(pages: readonly Page[], { numbers, ends, bytes }: Rows): Rows {
+  let size = 0;
+  for (let i = 0; i < numbers.length; i++) {
+    const row = numbers[i] as number;
+    size += (pages[row >> PAGE_LEVELS] as Page).measure(row % PAGE_ROWS);
+  }
+  const before = createRows(numbers.length, size);
+  before.numbers.set(numbers);
+  const [source, saved] = [createView(bytes), createView(before.bytes)];
+  for (let i = 0; i < numbers.length; i++) {
+    const row = numbers[i] as number;
+    const page = pages[row >> PAGE_LEVELS] as Page;
+    before.ends[i] = page.copyRow(row % PAGE_ROWS, saved, findStart(before.ends, i));
+    page.write(row % PAGE_ROWS, source, findStart(ends, i), ends[i] as number);
+  }
+  return before;
+}
+
 /** Writes the change into its sheet. The change is used up. */
 export function applyChange({ sheet, rows, levels }: SheetChange): Replaced {
-  const pages = new Map<number, Page>();
+  const pages: Page[] = [];
   for (const number of (levels[PAGE_LEVELS] as Nodes).positions)
-    pages.set(number, sheet.openPage(number));
-  const findPage = (row: number): Page => pages.get(row >> PAGE_LEVELS) as Page;
-  const old: (Uint8Array | undefined)[] = [];
-  for (const row of rows.numbers) old.push(findPage(row).read(row % PAGE_ROWS));
-  const before = joinRows(rows.numbers, old);
-  rows.numbers.forEach((row, i) => {
-    findPage(row).write(row % PAGE_ROWS, readRow(rows, i));
-  });
+    pages[number] = sheet.openPage(number);
+  const before = replaceRows(pages, rows);
   levels.forEach(({ positions, hashes }, level) => {
-    sheet.swapNodes(level, positions, hashes);
+    if (level < PAGE_LEVELS) sheet.writePageNodes(level, positions, hashes);
+    else sheet.swapNodes(level, positions, hashes);
   });
   return { rows: before, upper: packLevels(levels.slice(PAGE_LEVELS)) };
 }

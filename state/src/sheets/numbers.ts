@@ -32,6 +32,23 @@ export class Numbers {
     return number === EMPTY ? undefined : number;
   }
 
+  /** `find` for an id as bytes. */
+  findById(id: Uint8Array): number | undefined {
+    if (id.length !== ACCOUNT_ID_BYTES) return undefined;
+    const ids = this.#ids;
+    const slots = this.#slots;
+    const hash = ((id[0] as number) << 16) | ((id[1] as number) << 8) | (id[2] as number);
+    for (let slot = hash; ; slot++) {
+      slot &= slots.length - 1;
+      const number = slots[slot] as number;
+      if (number === EMPTY) return undefined;
+      const from = number * ACCOUNT_ID_BYTES;
+      let same = 0;
+      while (same < ACCOUNT_ID_BYTES && ids[from + same] === id[same]) same++;
+      if (same === ACCOUNT_ID_BYTES) return number;
+    }
+  }
+
   /** The id, as text, of a number that was given. */
   readId(number: number): string {
     return keyText(this.#ids.subarray(number * ACCOUNT_ID_BYTES, (number + 1) * ACCOUNT_ID_BYTES));

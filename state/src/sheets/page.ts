@@ -1,7 +1,10 @@
 // A page: 128 consecutive rows of a sheet in one array of equal slots, with the Merkle tree above
 // them. It is the unit in which rows are stored, leave memory and come back.
+import { copySpan, createView } from '../../../core/src/codec/buffer.js';
 import { SALT_BYTES } from '../../../core/src/sheets.js';
-import { copyHash, HASH_WORDS, hashPairs, hashRows, joinRows, type Rows } from './rows.js';
+import type { AnyTable } from '../table.js';
+import { decodeSpan } from './rowCodec.js';
+import { copyHash, createRows, HASH_WORDS, hashPairs, hashRows, type Rows } from './rows.js';
 
 export const PAGE_LEVELS = 7;
 export const PAGE_ROWS = 2 ** PAGE_LEVELS;
@@ -15,6 +18,7 @@ export class Page {
   readonly hashes = new Int32Array(2 * PAGE_ROWS * HASH_WORDS);
   readonly #lengths = new Uint32Array(PAGE_ROWS);
   #cells = NO_BYTES;
+  #view = createView(NO_BYTES);
   #slots = 0;
   #slotBytes = 0;
 
@@ -26,11 +30,11 @@ export class Page {
     return this.#cells.length + this.hashes.byteLength;
   }
 
-  /** A view, without its first `skip` bytes, that is valid until the page is next written. */
-  read(slot: number, skip = 0): Uint8Array | undefined {
+  /** A view that is valid until the page is next written. */
+  read(slot: number): Uint8Array | undefined {
     const from = slot * this.#slotBytes;
     const length = this.#lengths[slot] as number;
-    return length === 0 ? undefined : this.#cells.subarray(from + skip, from + length);
+    return length === 0 ? undefined : this.#cells.subarray(from, from + length);
   }
 
   /** 0 for an absent row. */
@@ -38,21 +42,35 @@ export class Page {
     return this.#lengths[slot] as number;
   }
 
-  /** Whether the row is a salt and then this value. */
-  hasValue(slot: number, value: Uint8Array): boolean {
-    if (this.#lengths[slot] !== SALT_BYTES + value.length) return false;
-    const from = slot * this.#slotBytes + SALT_BYTES;
-    for (let i = 0; i < value.length; i++) if (this.#cells[from + i] !== value[i]) return false;
+  /** The value of a row; undefined for an absent one. */
+  decode(table: AnyTable, slot: number): unknown {
+    const from = slot * this.#slotBytes;
+    const length = this.#lengths[slot] as number;
+    if (length === 0) return undefined;
+    return decodeSpan(table, this.#cells, from + SALT_BYTES, from + length);
+  }
+
+  /** Whether the row equals a span of the bytes, apart from the salts. */
+  hasValue(slot: number, bytes: Uint8Array, from: number, to: number): boolean {
+    if (this.#lengths[slot] !== to - from) return false;
+    const shift = slot * this.#slotBytes - from;
+    for (let i = from + SALT_BYTES; i < to; i++)
+      if (this.#cells[i + shift] !== bytes[i]) return false;
     return true;
   }
 
-  /** Leaves the hashes as they are. */
-  write(slot: number, row: Uint8Array | undefined): void {
-    if (row !== undefined) {
-      if (slot >= this.#slots || row.length > this.#slotBytes) this.#grow(slot + 1, row.length);
-      this.#cells.set(row, slot * this.#slotBytes);
-    }
-    this.#lengths[slot] = row?.length ?? 0;
+  /** An empty span removes the row. Leaves the hashes as they are. */
+  write(slot: number, source: DataView, from: number, to: number): void {
+    if (to > from && (slot >= this.#slots || to - from > this.#slotBytes))
+      this.#grow(slot + 1, to - from);
+    copySpan(source, from, to, this.#view, slot * this.#slotBytes);
+    this.#lengths[slot] = to - from;
+  }
+
+  /** Copies a row to `at` in `target`, and returns the end of the copy. */
+  copyRow(slot: number, target: DataView, at: number): number {
+    const from = slot * this.#slotBytes;
+    return copySpan(this.#view, from, from + this.measure(slot), target, at);
   }
 
   #grow(slots: number, rowBytes: number): void {
@@ -61,6 +79,7 @@ export class Page {
     if (slots > this.#slots) this.#slots = slots <= 32 && this.number === 0 ? 32 : PAGE_ROWS;
     if (rowBytes > this.#slotBytes) this.#slotBytes = rowBytes + 8 + (rowBytes >> 4);
     this.#cells = new Uint8Array(this.#slots * this.#slotBytes);
+    this.#view = createView(this.#cells);
     old.forEach((row, slot) => {
       if (row !== undefined) this.#cells.set(row, slot * this.#slotBytes);
     });
@@ -68,15 +87,21 @@ export class Page {
 
   /** A copy of the rows that are present, with their numbers in the sheet. */
   listRows(): Rows {
-    const numbers: number[] = [];
-    const rows: Uint8Array[] = [];
+    let count = 0;
+    let size = 0;
     for (let slot = 0; slot < this.#slots; slot++) {
-      const row = this.read(slot);
-      if (row === undefined) continue;
-      numbers.push(this.number * PAGE_ROWS + slot);
-      rows.push(row);
+      size += this.measure(slot);
+      if (this.measure(slot) > 0) count++;
     }
-    return joinRows(numbers, rows);
+    const rows = createRows(count, size);
+    const view = createView(rows.bytes);
+    for (let slot = 0, i = 0, at = 0; slot < this.#slots; slot++) {
+      if (this.measure(slot) === 0) continue;
+      at = this.copyRow(slot, view, at);
+      rows.numbers[i] = this.number * PAGE_ROWS + slot;
+      rows.ends[i++] = at;
+    }
+    return rows;
   }
 
   /** Computes every hash from the rows. */

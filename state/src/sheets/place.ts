@@ -2,14 +2,15 @@
 // the sheets' new roots as leaves (light-clients 2.3).
 import { assert, present } from '../../../core/src/assert.js';
 import { keyBytes } from '../../../core/src/bytes.js';
-import { encodeShared } from '../../../core/src/codec/codec.js';
+import { copySpan, createView, type Scratch } from '../../../core/src/codec/buffer.js';
 import { type Hash, HASH_BYTES, sha256, sha256Pairs, ZERO_HASH } from '../../../core/src/hash.js';
 import { MAX_LEAF_BYTES } from '../../../core/src/limits.js';
 import { ROW_FORMS, type RowForm, SALT_BYTES } from '../../../core/src/sheets.js';
 import type { AnyTable, Table } from '../table.js';
 import { computeChanges, copyRoot, type SheetsUpdate } from './change.js';
 import { PAGE_LEVELS, PAGE_ROWS } from './page.js';
-import { joinRows, type Rows } from './rows.js';
+import { encodeInto } from './rowCodec.js';
+import { findStart, type Rows } from './rows.js';
 import { Sheet } from './sheet.js';
 import { cutId, cutRest, hasRest, type Sheets } from './sheets.js';
 import { NUMBERS, SHEET_SEED, SHEETS } from './tables.js';
@@ -20,7 +21,7 @@ export interface Change {
   key: unknown;
   /** undefined: deleted. */
   value: unknown;
-  /** Set when the block ends: the value belongs to a sheet, and not to the state tree. */
+  /** The value belongs to a sheet, and not to the state tree. Final when the block ends. */
   isRow: boolean;
 }
 
@@ -36,9 +37,11 @@ export interface Placing {
   readonly sheets: Sheets;
   /** By kind, and by key as text. */
   readonly changes: ReadonlyMap<number, ReadonlyMap<string, Change>>;
+  /** The writes that went by number, by the key of their sheet. */
+  readonly drafted: ReadonlyMap<string, Numbered>;
 }
 
-type Numbered = Map<number, Change>;
+export type Numbered = ReadonlyMap<number, Change>;
 
 function findNumber({ world, sheets }: Placing, form: RowForm, text: string): number | undefined {
   const known = sheets.findNumber(form, text);
@@ -49,61 +52,79 @@ function findNumber({ world, sheets }: Placing, form: RowForm, text: string): nu
 
 /** The writes that have a row, by the key of their sheet. */
 function groupBySheet(placing: Placing): Map<string, Numbered> {
-  const bySheet = new Map<string, Numbered>();
+  const bySheet = new Map<string, Map<number, Change>>();
   for (const [kind, form] of ROW_FORMS) {
     let rest = '';
-    let numbered: Numbered | undefined;
+    let numbered: Map<number, Change> | undefined;
     placing.changes.get(kind)?.forEach((change, text) => {
       const number = findNumber(placing, form, text);
       if (number === undefined) return;
       if (numbered === undefined || !hasRest(form, text, rest)) {
         rest = cutRest(form, text);
         const key = String.fromCharCode(kind) + rest;
-        numbered = bySheet.get(key) ?? new Map();
+        numbered = bySheet.get(key) ?? new Map(placing.drafted.get(key));
         bySheet.set(key, numbered);
       }
       change.isRow = true;
       numbered.set(number, change);
     });
   }
-  return bySheet;
+  return new Map([...placing.drafted, ...bySheet]);
 }
 
 /** The rows that really change, still without salt, and how many the sheet then has. */
-function encodeRows(sheet: Sheet | undefined, numbered: Numbered): { rows: Rows; count: number } {
-  const numbers: number[] = [];
-  const values: (Uint8Array | undefined)[] = [];
+function encodeRows(
+  sheet: Sheet | undefined,
+  numbered: Numbered,
+  scratch: Scratch,
+): { rows: Rows; count: number } {
+  const numbers = new Uint32Array([...numbered.keys()]).sort();
+  const ends = new Uint32Array(numbers.length);
   let count = sheet?.leaf.rows ?? 0;
-  for (const number of new Uint32Array([...numbered.keys()]).sort()) {
+  let kept = 0;
+  let at = 0;
+  for (let i = 0; i < numbers.length; i++) {
+    const number = numbers[i] as number;
     const { table, value } = numbered.get(number) as Change;
-    const bytes = value === undefined ? undefined : encodeShared(table.value.toWire(value));
-    assert((bytes?.length ?? 0) <= MAX_LEAF_BYTES, 'a row is small enough to be read again');
+    const end = value === undefined ? at : encodeInto(table, value, scratch, at + SALT_BYTES);
+    assert(end - at <= SALT_BYTES + MAX_LEAF_BYTES, 'a row is small enough to be read again');
     const page = sheet?.findPage(number >> PAGE_LEVELS);
-    const isThere = page !== undefined && page.measure(number % PAGE_ROWS) > 0;
-    if (bytes === undefined ? !isThere : page?.hasValue(number % PAGE_ROWS, bytes)) continue;
-    count += (bytes === undefined ? 0 : 1) - (isThere ? 1 : 0);
-    numbers.push(number);
-    values.push(bytes);
+    const slot = number % PAGE_ROWS;
+    const isThere = page !== undefined && page.measure(slot) > 0;
+    if (end === at ? !isThere : page?.hasValue(slot, scratch.bytes, at, end)) continue;
+    count += (end === at ? 0 : 1) - (isThere ? 1 : 0);
+    numbers[kept] = number;
+    ends[kept++] = end;
+    at = end;
   }
-  return { rows: joinRows(numbers, values, SALT_BYTES), count };
+  const cut = (all: Uint32Array): Uint32Array => (kept === all.length ? all : all.slice(0, kept));
+  const rows = { numbers: cut(numbers), ends: cut(ends), bytes: scratch.bytes.slice(0, at) };
+  return { rows, count };
 }
 
+const SALT_INPUT_BYTES = 2 * HASH_BYTES;
+
 /** Gives each row a new salt: SHA-256 of the secret, the sheet's serial and the row's number. */
-function addSalts({ numbers, ends, bytes }: Rows, secret: Hash, serial: number): void {
-  const inputs = new Uint8Array(numbers.length * 2 * HASH_BYTES);
-  const view = new DataView(inputs.buffer);
-  numbers.forEach((number, i) => {
-    const at = i * 2 * HASH_BYTES;
-    inputs.set(secret, at);
-    view.setUint32(at + HASH_BYTES, serial);
-    view.setUint32(at + HASH_BYTES + 4, number);
-  });
-  const salts = sha256Pairs(inputs);
-  ends.forEach((end, i) => {
-    const from = i === 0 ? 0 : (ends[i - 1] as number);
-    for (let k = 0; from < end && k < SALT_BYTES; k++)
-      bytes[from + k] = salts[i * HASH_BYTES + k] as number;
-  });
+function addSalts(
+  { numbers, ends, bytes }: Rows,
+  { secret, serial }: { readonly secret: Hash; readonly serial: number },
+  scratch: Scratch,
+): void {
+  const size = numbers.length * SALT_INPUT_BYTES;
+  scratch.reserve(size);
+  const inputs = scratch.bytes.subarray(0, size).fill(0, 0, SALT_INPUT_BYTES);
+  inputs.set(secret);
+  scratch.view.setUint32(HASH_BYTES, serial);
+  for (let filled = SALT_INPUT_BYTES; filled < size; filled *= 2)
+    inputs.copyWithin(filled, 0, filled);
+  for (let i = 0; i < numbers.length; i++)
+    scratch.view.setUint32(i * SALT_INPUT_BYTES + HASH_BYTES + 4, numbers[i] as number);
+  const [salts, target] = [createView(sha256Pairs(inputs)), createView(bytes)];
+  for (let i = 0; i < ends.length; i++) {
+    const from = findStart(ends, i);
+    if (from < (ends[i] as number))
+      copySpan(salts, i * HASH_BYTES, i * HASH_BYTES + SALT_BYTES, target, from);
+  }
 }
 
 export function placeRows(placing: Placing): SheetsUpdate {
@@ -116,7 +137,7 @@ export function placeRows(placing: Placing): SheetsUpdate {
   let { nextSerial } = seed;
   for (const [key, numbered] of [...groupBySheet(placing)].sort(([a], [b]) => (a < b ? -1 : 1))) {
     const known = dropped.includes(key) ? undefined : sheets.findSheet(key);
-    const { rows, count } = encodeRows(known, numbered);
+    const { rows, count } = encodeRows(known, numbered, sheets.scratch);
     if (rows.numbers.length === 0) continue;
     if (known !== undefined && count === 0) {
       removed.push(known);
@@ -125,7 +146,7 @@ export function placeRows(placing: Placing): SheetsUpdate {
     }
     const sheet =
       known ?? new Sheet(key, { serial: nextSerial++, rows: 0, root: ZERO_HASH }, sheets.residency);
-    addSalts(rows, seed.secret, sheet.leaf.serial);
+    addSalts(rows, { secret: seed.secret, serial: sheet.leaf.serial }, sheets.scratch);
     writes.push({ sheet, rows, count });
   }
   const changes = computeChanges(writes);

@@ -12,8 +12,12 @@ export interface Rows {
 
 export const HASH_WORDS = HASH_BYTES / 4;
 
+/** Where a row begins in `bytes`. */
+export const findStart = (ends: Uint32Array, index: number): number =>
+  index === 0 ? 0 : (ends[index - 1] as number);
+
 export function readRow({ ends, bytes }: Rows, index: number): Uint8Array | undefined {
-  const [from, to] = [index === 0 ? 0 : (ends[index - 1] as number), ends[index] as number];
+  const [from, to] = [findStart(ends, index), ends[index] as number];
   return from === to ? undefined : bytes.subarray(from, to);
 }
 
@@ -28,23 +32,14 @@ export function findSorted(numbers: ArrayLike<number>, number: number): number {
   return numbers[low] === number ? low : -1;
 }
 
-/** Joins rows, each behind `gap` bytes that the caller fills; undefined is an absent row. */
-export function joinRows(
-  numbers: ArrayLike<number>,
-  rows: readonly (Uint8Array | undefined)[],
-  gap = 0,
-): Rows {
-  const ends = new Uint32Array(rows.length);
-  let end = 0;
-  rows.forEach((row, i) => {
-    end += row === undefined ? 0 : gap + row.length;
-    ends[i] = end;
-  });
-  const bytes = new Uint8Array(end);
-  rows.forEach((row, i) => {
-    if (row !== undefined) bytes.set(row, (ends[i] as number) - row.length);
-  });
-  return { numbers: new Uint32Array(numbers), ends, bytes };
+/** Room for `count` rows of `size` bytes together, in one piece of memory. */
+export function createRows(count: number, size: number): Rows {
+  const memory = new ArrayBuffer(8 * count + size);
+  return {
+    numbers: new Uint32Array(memory, 0, count),
+    ends: new Uint32Array(memory, 4 * count, count),
+    bytes: new Uint8Array(memory, 8 * count),
+  };
 }
 
 export const viewBytes = (words: Int32Array): Uint8Array =>
@@ -71,8 +66,8 @@ export function hashRows(rows: Rows): Int32Array {
 
 /** The node above each two nodes; zeros above two empty ones. */
 export function hashPairs(pairs: Int32Array): Int32Array {
-  const words = new Int32Array(pairs.length / 2);
-  viewBytes(words).set(sha256Pairs(viewBytes(pairs)));
+  const hashes = sha256Pairs(viewBytes(pairs));
+  const words = new Int32Array(hashes.buffer, hashes.byteOffset, pairs.length / 2);
   for (let i = 0; i < words.length / HASH_WORDS; i++)
     if (isEmptyHash(pairs, 2 * i) && isEmptyHash(pairs, 2 * i + 1))
       words.fill(0, i * HASH_WORDS, (i + 1) * HASH_WORDS);

@@ -2,15 +2,17 @@
 // roots, are read from the node's store when they are needed, and checked against the sheet's root.
 import { present } from '../../../core/src/assert.js';
 import { equalBytes } from '../../../core/src/bytes.js';
+import { createView } from '../../../core/src/codec/buffer.js';
 import { HASH_BYTES } from '../../../core/src/hash.js';
 import { SHEET_LEVELS, type SheetLeaf } from '../../../core/src/sheets.js';
+import type { AnyTable } from '../table.js';
 import { Page, PAGE_LEVELS, PAGE_ROWS } from './page.js';
 import {
   copyHash,
+  findStart,
   HASH_WORDS,
   hashPairs,
   isEmptyHash,
-  readRow,
   type Rows,
   viewBytes,
 } from './rows.js';
@@ -96,8 +98,10 @@ export class Sheet {
 
   #fillPage(number: number, rows: Rows | undefined): Page {
     const page = new Page(number);
-    rows?.numbers.forEach((row, i) => {
-      page.write(row % PAGE_ROWS, readRow(rows, i));
+    if (rows === undefined) return page;
+    const source = createView(rows.bytes);
+    rows.numbers.forEach((row, i) => {
+      page.write(row % PAGE_ROWS, source, findStart(rows.ends, i), rows.ends[i] as number);
     });
     return page;
   }
@@ -130,8 +134,17 @@ export class Sheet {
   }
 
   /** A view that is valid until the next block is applied. */
-  read(number: number, skip = 0): Uint8Array | undefined {
-    return this.findPage(number >> PAGE_LEVELS)?.read(number % PAGE_ROWS, skip);
+  read(number: number): Uint8Array | undefined {
+    return this.findPage(number >> PAGE_LEVELS)?.read(number % PAGE_ROWS);
+  }
+
+  has(number: number): boolean {
+    return (this.findPage(number >> PAGE_LEVELS)?.measure(number % PAGE_ROWS) ?? 0) > 0;
+  }
+
+  /** The value of a row; undefined for an absent one. */
+  decode(table: AnyTable, number: number): unknown {
+    return this.findPage(number >> PAGE_LEVELS)?.decode(table, number % PAGE_ROWS);
   }
 
   /** Copies the node at a position of a level, counted from the rows, to index `to` of `out`. */
@@ -156,13 +169,23 @@ export class Sheet {
     return page;
   }
 
-  /** Exchanges nodes of a level with those in `hashes`. Their pages have been opened. */
-  swapNodes(level: number, positions: readonly number[], hashes: Int32Array): void {
+  /** Writes nodes of a level below the roots of the pages, which have been opened. */
+  writePageNodes(level: number, positions: readonly number[], hashes: Int32Array): void {
     const width = PAGE_ROWS >> level;
-    const upper = level < PAGE_LEVELS ? undefined : this.#widen(level, positions.at(-1) as number);
+    let page: Page | undefined;
+    for (let i = 0; i < positions.length; i++) {
+      const position = positions[i] as number;
+      const number = position >> (PAGE_LEVELS - level);
+      if (page?.number !== number) page = this.#pages.get(number) as Page;
+      copyHash(hashes, i, page.hashes, width + (position & (width - 1)));
+    }
+  }
+
+  /** Exchanges nodes of a level from the roots of the pages up with those in `hashes`. */
+  swapNodes(level: number, positions: readonly number[], hashes: Int32Array): void {
+    const nodes = this.#widen(level, positions.at(-1) as number);
     positions.forEach((position, i) => {
-      const nodes = upper ?? (this.#pages.get(position >> (PAGE_LEVELS - level)) as Page).hashes;
-      const at = (upper === undefined ? width + (position % width) : position) * HASH_WORDS;
+      const at = position * HASH_WORDS;
       for (let k = 0; k < HASH_WORDS; k++) {
         const old = nodes[at + k] as number;
         nodes[at + k] = hashes[i * HASH_WORDS + k] as number;
@@ -182,6 +205,7 @@ export class Sheet {
 
   /** Writes rows of the store's log over the stored pages. `finishReplay` checks the result. */
   replay(rows: Rows): void {
+    const source = createView(rows.bytes);
     rows.numbers.forEach((row, i) => {
       const number = row >> PAGE_LEVELS;
       let page = this.#pages.get(number);
@@ -190,7 +214,7 @@ export class Sheet {
         this.#pages.set(number, page);
         this.#keeper.noteWritten(this, page);
       }
-      page.write(row % PAGE_ROWS, readRow(rows, i));
+      page.write(row % PAGE_ROWS, source, findStart(rows.ends, i), rows.ends[i] as number);
     });
   }
 

@@ -3,14 +3,12 @@
 // of the state tree.
 import { assert, present } from '../../../core/src/assert.js';
 import { keyBytes } from '../../../core/src/bytes.js';
-import { MISFIT } from '../../../core/src/codec/codec.js';
-import { readWire } from '../../../core/src/codec/read.js';
+import { Scratch } from '../../../core/src/codec/buffer.js';
 import {
   locatePart,
   ROW_FORMS,
   type RowForm,
   type RowNumber,
-  SALT_BYTES,
   SHEET_ROWS,
   type SheetLeaf,
 } from '../../../core/src/sheets.js';
@@ -31,12 +29,6 @@ export const isPermanent = ({ key }: Sheet): boolean => PERMANENT_KINDS.has(key.
 /** Whether keys go on after the account, whose entries then lie in several sheets. */
 export const hasTail = (kind: number): boolean => (ROW_FORMS.get(kind)?.tail ?? 0) > 0;
 
-export function decodeValue(table: AnyTable, bytes: Uint8Array): unknown {
-  const value = table.value.fromWire(readWire(bytes, bytes.length));
-  assert(value !== MISFIT, 'a row holds a value of its table');
-  return value;
-}
-
 /** `findRowAddress` for keys as text: the account or index, and the rest. */
 export function cutId(form: RowForm, text: string): string {
   const at = locatePart(form, text.length);
@@ -48,7 +40,7 @@ export function cutRest(form: RowForm, text: string): string {
   return text.slice(0, at) + text.slice(at + form.bytes);
 }
 
-function joinKey(form: RowForm, rest: string, id: string): string {
+export function joinKey(form: RowForm, rest: string, id: string): string {
   const at = locatePart(form, rest.length + form.bytes);
   // `join` makes a flat string, which sorts and hashes faster than a sum of strings.
   return [rest.slice(0, at), id, rest.slice(at)].join('');
@@ -94,6 +86,8 @@ interface TableSheets {
 export class Sheets {
   readonly residency = new Residency(isPermanent);
   readonly bySerial = new Map<number, Sheet>();
+  /** Where the end of a block encodes and salts its rows. */
+  readonly scratch = new Scratch();
   version = new SheetsVersion(this.bySerial);
   /** By kind; none for a table that has never had a sheet. */
   readonly #tables: (TableSheets | undefined)[] = new Array(256).fill(undefined);
@@ -136,6 +130,15 @@ export class Sheets {
     this.residency.forget(sheet);
   }
 
+  getNumbers(owner: RowNumber['owner']): Numbers {
+    return this.#numbers[owner];
+  }
+
+  /** False if the table has never had a sheet. */
+  hasSheets(kind: number): boolean {
+    return this.#tables[kind] !== undefined;
+  }
+
   findSheet(key: string): Sheet | undefined {
     return this.#tables[key.charCodeAt(0)]?.byRest.get(key.slice(1));
   }
@@ -167,8 +170,7 @@ export class Sheets {
     const { last } = sheets;
     const number = last.sheet && this.findNumber(form, text);
     if (number === undefined) return undefined;
-    const bytes = last.sheet?.read(number, SALT_BYTES);
-    last.value = bytes && decodeValue(table, bytes);
+    last.value = last.sheet?.decode(table, number);
     last.text = text;
     return last.value;
   }
@@ -213,18 +215,21 @@ export class Sheets {
     return sheet === undefined ? [] : [sheet];
   }
 
-  /** The key, as text, and the bytes of the value of each row, by ascending number. */
-  *listRows(sheet: Sheet): Generator<readonly [string, Uint8Array]> {
-    const { form } = this.#tables[sheet.key.charCodeAt(0)] as TableSheets;
-    const rest = sheet.key.slice(1);
+  /** The key, as text, of a row of the sheet whose leaf has the key `sheetKey`. */
+  formatKey(sheetKey: string, number: number): string {
+    const form = ROW_FORMS.get(sheetKey.charCodeAt(0)) as RowForm;
+    const { owner } = form;
+    const id = owner === 'index' ? formatIndex(number) : this.#numbers[owner].readId(number);
+    return joinKey(form, sheetKey.slice(1), id);
+  }
+
+  /** The key, as text, and the number of each row, by ascending number. */
+  *listRows(sheet: Sheet): Generator<readonly [string, number]> {
     for (let number = 0, pages = sheet.pageCount; number < pages; number++) {
       const page = sheet.findPage(number);
       for (let slot = 0; page !== undefined && slot < PAGE_ROWS; slot++) {
-        const row = page.read(slot, SALT_BYTES);
-        if (row === undefined) continue;
-        const at = number * PAGE_ROWS + slot;
-        const id = form.owner === 'index' ? formatIndex(at) : this.#numbers[form.owner].readId(at);
-        yield [joinKey(form, rest, id), row];
+        const row = number * PAGE_ROWS + slot;
+        if (page.measure(slot) > 0) yield [this.formatKey(sheet.key, row), row];
       }
     }
   }

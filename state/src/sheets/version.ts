@@ -1,5 +1,6 @@
 // The sheets as they were after one block: the present ones, seen through the changes that undo
 // each later block. A version refers only to newer ones, so it is freed with its last reader.
+import { createView } from '../../../core/src/codec/buffer.js';
 import { present } from '../../../core/src/assert.js';
 import type { Hash } from '../../../core/src/hash.js';
 import { SHEET_LEVELS } from '../../../core/src/sheets.js';
@@ -62,8 +63,10 @@ export class PastSheet {
   /** The siblings of a row's path, from the row up. */
   listSiblings(number: number): readonly Hash[] {
     const page = new Page(number >> PAGE_LEVELS);
-    for (let slot = 0; slot < PAGE_ROWS; slot++)
-      page.write(slot, this.read(page.number * PAGE_ROWS + slot));
+    for (let slot = 0; slot < PAGE_ROWS; slot++) {
+      const row = this.read(page.number * PAGE_ROWS + slot);
+      if (row !== undefined) page.write(slot, createView(row), 0, row.length);
+    }
     page.rehash();
     return Array.from({ length: SHEET_LEVELS }, (_, level) => {
       const node = new Int32Array(HASH_WORDS);

@@ -1,6 +1,5 @@
 // Leaves of the chain itself: its validators, markets and headers, what boundary steps were taken,
 // and which transactions it has had.
-import { hashText } from '../../../core/src/bytes.js';
 import { bin, bool, list, record, u32, u64, type ValueOf } from '../../../core/src/codec/codec.js';
 import { label } from '../../../core/src/codec/text.js';
 import { account, chainMs, hash, market, period, publicKey } from '../../../core/src/fields.js';
@@ -80,10 +79,6 @@ export const REPLAY = table({
     ids: bin({ maxLength: HASH_BYTES * MAX_TXS_PER_BLOCK }),
   }),
   group: (k) => (k.lastMs / EXPIRE_EVERY_MS).toString(),
-  members: ({ ids }) => idTexts(ids),
+  members: ({ ids }) => ids,
   about: "key: height. The ids of a block's transactions, until all of them have expired.",
 });
-
-function* idTexts(ids: Uint8Array): Iterable<string> {
-  for (let at = 0; at < ids.length; at += HASH_BYTES) yield hashText(ids, at);
-}

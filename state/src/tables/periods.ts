@@ -145,27 +145,21 @@ const SETTLEMENT_FIELDS = {
   reward: i64,
 };
 const oneSidedSettlement = record('settlement', SETTLEMENT_FIELDS);
-const twoSidedSettlement = record('settlement', { ...SETTLEMENT_FIELDS, otherSideWh: energyWh });
+const positiveWh: Field<WattHour> = {
+  ...energyWh,
+  fromWire: (wire) => (wire === 0n ? MISFIT : energyWh.fromWire(wire)),
+};
 
 /**
  * Without netting a home can sell and buy in one period (market-metered 4). `side` and `tradedWh`
  * are then those of the larger part, and `otherSideWh` is the smaller one. Every other settlement
  * omits that field, and so keeps the bytes of earlier versions.
  */
-const unsharedSettlement: Field<
-  ValueOf<typeof oneSidedSettlement> & { readonly otherSideWh?: WattHour }
-> = {
-  ...twoSidedSettlement,
-  toWire: (line) =>
-    line.otherSideWh === undefined
-      ? oneSidedSettlement.toWire(line)
-      : twoSidedSettlement.toWire({ ...line, otherSideWh: line.otherSideWh }),
-  fromWire(wire) {
-    const line = twoSidedSettlement.fromWire(wire);
-    if (line === MISFIT) return oneSidedSettlement.fromWire(wire);
-    return line.otherSideWh > 0n ? line : MISFIT;
-  },
-};
+const unsharedSettlement = extendRecord(
+  oneSidedSettlement,
+  record('settlement', { ...SETTLEMENT_FIELDS, otherSideWh: positiveWh }),
+  'otherSideWh',
+);
 
 const settlementField = extendRecord(
   unsharedSettlement,

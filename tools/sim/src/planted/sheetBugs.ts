@@ -16,7 +16,8 @@ const BUGS: readonly SheetBug[] = [
         'return changes;',
         `for (const { sheet, rows } of changes)
           rows.numbers.forEach((row, i) => {
-            sheet.findPage(row >> 7)?.write(row % 128, readRow(rows, i));
+            const [from, to] = [findStart(rows.ends, i), rows.ends[i]];
+            sheet.findPage(row >> 7)?.write(row % 128, createView(rows.bytes), from, to);
           });
         return changes;`,
       ],
@@ -27,7 +28,10 @@ const BUGS: readonly SheetBug[] = [
     breaks: 'consensus 5b.3: a parked step is undone as a whole',
     file: 'state/src/world.js',
     edits: [
-      ['this.undo(journal);', 'this.undo(journal.filter(({ kind }) => kind < 16 || kind > 19));'],
+      [
+        'this.undo(journal);',
+        'this.undo(journal.filter(({ table: { kind } }) => kind < 16 || kind > 19));',
+      ],
     ],
   },
   {
