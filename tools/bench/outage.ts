@@ -6,6 +6,7 @@ import { spawnSync } from 'node:child_process';
 import { resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
+import { listNodeArguments } from './support/nodeHeap.js';
 import { parseChoice, parseCount } from './support/options.js';
 import type { OutageResult } from './support/outageRun.js';
 
@@ -23,10 +24,13 @@ const until = parseChoice('until', values.until, ['readings', 'settled']);
 
 const locate = (path: string): string => fileURLToPath(new URL(path, import.meta.url));
 
-function measure(checkout: string, chainId?: string): OutageResult {
+async function measure(checkout: string, chainId?: string): Promise<OutageResult> {
+  const flags = await listNodeArguments({ checkout, hasConsole: true, homes });
   const args = [locate('support/outageRun.js'), checkout, `${homes}`, `${days}`, until];
   if (chainId !== undefined) args.push(chainId);
-  const run = spawnSync(process.execPath, args, { stdio: ['ignore', 'pipe', 'inherit'] });
+  const run = spawnSync(process.execPath, [...flags, ...args], {
+    stdio: ['ignore', 'pipe', 'inherit'],
+  });
   if (run.status !== 0) {
     console.error(`The run in ${checkout} failed. Check that \`npm run build\` has run there.`);
     process.exit(1);
@@ -42,8 +46,8 @@ function measure(checkout: string, chainId?: string): OutageResult {
 }
 
 console.log(`${homes} homes after ${days} days off`);
-const other = values.against === undefined ? undefined : measure(resolve(values.against));
-const own = measure(resolve(locate('../../..')), other?.chainId);
+const other = values.against === undefined ? undefined : await measure(resolve(values.against));
+const own = await measure(resolve(locate('../../..')), other?.chainId);
 if (other !== undefined) {
   const ratio = (own.longestBlockMs / other.longestBlockMs).toFixed(3);
   console.log(`the longest block takes ${ratio} of the other checkout's`);

@@ -136,7 +136,7 @@ export const WAYS: Readonly<Record<Room, readonly Way[]>> = {
   ],
   operator: [
     ...CLIENT_IMPORTS,
-    { to: 'node', from: /^operator\/src\/doctor\//, only: /\/crypto\/native\.ts$/ },
+    { to: 'node', from: /^operator\/src\/doctor\//, only: /\/(crypto\/native|memory)\.ts$/ },
     { to: 'node', from: /^operator\/src\/snapshot\//, only: /^node\/src\/snapshot\// },
     {
       to: 'node',
@@ -178,7 +178,7 @@ export const WAYS: Readonly<Record<Room, readonly Way[]>> = {
     // node.
     { to: 'rpc' },
     { to: 'node', from: /^lab\/src\/sizing\/model\// },
-    { to: 'node', from: /^lab\/src\/network\//, only: /^node\/src\/process\/checkedGenesis\.ts$/ },
+    { to: 'node', from: /^lab\/src\/network\//, only: /\/process\/(checkedGenesis|heap)\.ts$/ },
   ],
   cli: [
     ...CLIENT_IMPORTS,
@@ -186,7 +186,7 @@ export const WAYS: Readonly<Record<Room, readonly Way[]>> = {
     { to: 'community' },
     { to: 'lab' },
     { to: 'sdk', from: /^cli\/src\/console\// },
-    { to: 'node', from: /^cli\/src\/commands\/start\.ts$/ },
+    { to: 'node', from: /^cli\/src\/commands\/(start|run)\.ts$/ },
     { to: 'node', only: /^node\/src\/(backup\/(save|restore)|signer\/assertUnused)\.ts$/ },
     {
       to: 'node',

@@ -1,10 +1,11 @@
 // `busbar run`: the entry point of every package.
+import { existsSync } from 'node:fs';
 import { isIPv4 } from 'node:net';
-import { resolve } from 'node:path';
+import { join, resolve } from 'node:path';
 import { type Command, Option } from 'commander';
 import { findRunDir } from '../../../community/src/setup/defaultDir.js';
-import { holdYoungGeneration } from '../../../community/src/setup/garbage.js';
 import { ProtocolError } from '../../../core/src/errors.js';
+import { holdYoungGeneration } from '../../../node/src/process/heap.js';
 import { wholeOption } from '../../../operator/src/arguments.js';
 import { type KeyOptions, passwordGiven } from '../../../operator/src/keys/keystore.js';
 import { printLine } from '../../../operator/src/print.js';
@@ -44,9 +45,14 @@ function addHost(text: string, earlier: readonly string[] = []): readonly string
 
 async function run(options: RunOptions): Promise<void> {
   holdYoungGeneration();
+  const dir = resolve(options.dir ?? findRunDir());
+  const { findFolders } = await import('../../../community/src/launcher/folders.js');
+  const config = join(findFolders(dir).community, 'node.toml');
+  if (existsSync(config))
+    (await import('../../../node/src/process/largeCommunity.js')).restartWithLargeHeap([config]);
   const { runLauncher } = await import('../../../community/src/launcher/launcher.js');
   const status = await runLauncher({
-    dir: resolve(options.dir ?? findRunDir()),
+    dir,
     host: options.host,
     port: options.port,
     allowedHosts: options.allowHost ?? [],

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { type Command, Option } from 'commander';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { findDefaultDir } from '../../../community/src/setup/defaultDir.js';
-import { holdYoungGeneration } from '../../../community/src/setup/garbage.js';
+import { holdYoungGeneration } from '../../../node/src/process/heap.js';
 import { type KeyOptions, passwordGiven } from '../../../operator/src/keys/keystore.js';
 import { withPassword } from '../options/signing.js';
 
@@ -56,6 +56,8 @@ export function register(program: Command): void {
       const config = findConfigFiles(options);
       holdYoungGeneration();
       // The other commands start in a fraction of the time without the node.
+      const { restartWithLargeHeap } = await import('../../../node/src/process/largeCommunity.js');
+      restartWithLargeHeap(config);
       const { runNodes } = await import('../../../community/src/setup/runNodes.js');
       // Nobody is asked: a node also starts where no person is.
       const status = await runNodes(config, { password: passwordGiven(options) });

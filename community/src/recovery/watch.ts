@@ -36,7 +36,8 @@ export function watchRegister(
     const stamp = `${computeStamp(file, options, setup.dir)} ${piecesMs}`;
     if (stamp === copiedStamp) return schedule(POLL_MS);
     let pauseMs = RETRY_MS;
-    new Worker(new URL('./copyWorker.js', import.meta.url), { workerData: setup })
+    const resourceLimits = { maxYoungGenerationSizeMb: 8 };
+    new Worker(new URL('./copyWorker.js', import.meta.url), { workerData: setup, resourceLimits })
       .on('message', (tookMs: number) => {
         [copiedStamp, lastError, pauseMs] = [stamp, undefined, tookMs * PAUSE_FACTOR];
       })

@@ -12,7 +12,6 @@ import { createConsoleStarter, type PageWatcher } from '../console/server/thread
 import { programVersion } from '../../../operator/src/installation.js';
 import { findKeptPassword } from '../../../operator/src/keys/keystore.js';
 import { watchRegister } from '../recovery/watch.js';
-import { limitGarbage } from './garbage.js';
 
 /** Most nodes never get a live reading, and so never load the register's code. */
 function loadLiveSink(config: string): (batch: LiveBatch) => Promise<bigint> {
@@ -48,7 +47,6 @@ export interface RunOptions extends Pick<ProcessOptions, 'logTo'> {
 /** Resolves with the exit status, after a signal or a fatal error. */
 export async function runNodes(configs: readonly string[], given: RunOptions): Promise<number> {
   const nodes = configs.map((file) => ({ file, options: loadOptions(file, given.overrides) }));
-  limitGarbage(nodes.some(({ options }) => options.console !== undefined));
   const version = programVersion();
   const followers = nodes.map(({ file, options }) => BackupFollower.prepare(file, options));
   const status = await runProcess(

@@ -3,6 +3,7 @@
 import { type ChildProcess, spawn } from 'node:child_process';
 import { closeSync, fstatSync, openSync, readSync, renameSync, statSync } from 'node:fs';
 import { assert } from '../../../core/src/assert.js';
+import { listHeapArguments } from '../../../node/src/process/heap.js';
 
 export interface Program {
   readonly name: string;
@@ -35,10 +36,10 @@ export const MAX_LOG_BYTES = 16 * 1024 * 1024;
 const LOG_TAIL_BYTES = 4000;
 /**
  * Threads of the engine itself (collection, compilation): one a process. With four each, six
- * processes on two cores took about a tenth more CPU for a transaction. A young generation of twice
- * the default size: what a transaction leaves behind is gone before it is copied (0 to 8 % less).
+ * processes on two cores took about a tenth more CPU for a transaction. A local network is
+ * also used for load tests, so its nodes get the heap limit of a large community.
  */
-const MANY_ON_ONE_MACHINE = ['--v8-pool-size=1', '--max-semi-space-size=32'];
+const MANY_ON_ONE_MACHINE = ['--v8-pool-size=1', ...listHeapArguments()];
 
 interface Running {
   readonly program: Program;

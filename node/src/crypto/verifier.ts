@@ -60,7 +60,8 @@ class Thread {
   readonly jobs = new Map<number, Job>();
   readonly worker: Worker;
   constructor(onDeath: (thread: Thread) => void) {
-    this.worker = new Worker(new URL('./verifyWorker.js', import.meta.url));
+    const resourceLimits = { maxYoungGenerationSizeMb: 8 };
+    this.worker = new Worker(new URL('./verifyWorker.js', import.meta.url), { resourceLimits });
     this.worker.on('message', ({ id, verdicts }: { id: number; verdicts: boolean[] }) => {
       const job = this.jobs.get(id);
       this.jobs.delete(id);

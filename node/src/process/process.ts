@@ -7,6 +7,7 @@ import { toHex } from '../../../core/src/bytes.js';
 import { publicKeyOf } from '../../../core/src/ed25519.js';
 import type { LiveSink } from '../../../rpc/src/methods/view.js';
 import type { Genesis } from '../../../state/src/genesis/genesis.js';
+import { LAYOUT } from '../../../state/src/sheets/tables.js';
 import { doubtsOf } from '../../../rpc/src/server/access.js';
 import { orElse } from '../query/answering.js';
 import { checkedBefore, noteChecked } from './checkedGenesis.js';
@@ -14,6 +15,8 @@ import { readGenesisFile } from './genesisFile.js';
 import { createChainClock, systemClock } from '../clock.js';
 import { keyFileOf, type NodeOptions } from '../config.js';
 import { makeDirectory } from '../directory.js';
+import { governHeap } from './heap.js';
+import { watchCommunitySize } from './largeCommunity.js';
 import { catchTheRest, exitStatusOf } from './lastResort.js';
 import { createLogger, type LogOptions } from '../health/log.js';
 import { createMetrics } from '../health/metrics.js';
@@ -84,7 +87,14 @@ export async function runProcess(runs: readonly ProcessOptions[]): Promise<numbe
   const opened: Opened[] = [];
   for (const run of runs) opened.push(await openFiles(run));
   const running: Running[] = [];
+  const sizeChecks = opened.map(({ run, genesis }, index) =>
+    watchCommunitySize(run.options.dataDir, () =>
+      Math.max(genesis.accounts.length, running[index]?.countHomes() ?? 0),
+    ),
+  );
+  const stopGoverning = governHeap(() => sizeChecks.some((isLarge) => isLarge()));
   const close = async (): Promise<void> => {
+    stopGoverning();
     await Promise.all(running.map((one) => one.close()));
   };
   const matesOf = joinMates(opened);
@@ -160,6 +170,8 @@ function joinMates(opened: readonly Opened[]): (one: Opened) => Mates | undefine
 }
 
 interface Running {
+  /** The layout `tree` keeps no count, and gives 0. */
+  countHomes(): number;
   /** Never fails, and never takes long. */
   close(): Promise<void>;
 }
@@ -215,6 +227,7 @@ async function start(
   const stopWatching = watchGauges(metrics, service.parts);
   run.onStarted?.(seed, log);
   return {
+    countHomes: () => service.parts.executor.world().get(LAYOUT, '')?.home ?? 0,
     close() {
       stopWatching();
       return stopWithin(service, STOP_LIMIT_MS);

@@ -3,6 +3,7 @@
 import { existsSync } from 'node:fs';
 import { isAbsolute, join, resolve } from 'node:path';
 import { equalBytes } from '../../../core/src/bytes.js';
+import { memoryBytes } from '../../../node/src/process/memory.js';
 import { FULL_CREDIT } from '../../../core/src/draw.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { loadOptions, type NodeOptions } from '../../../node/src/config.js';
@@ -29,7 +30,6 @@ import {
   clockFindings,
   clockLine,
   listNativeFindings,
-  memoryBytes,
   memoryFindings,
   programFindings,
 } from './machine.js';

@@ -1,5 +1,4 @@
 // The machine of a node: its Node.js, its memory, its clock.
-import { totalmem } from 'node:os';
 import { type NativeState, probeNativeModule } from '../../../node/src/crypto/native.js';
 import { neededNode } from '../installation.js';
 import { type Finding, fault, warning } from './finding.js';
@@ -53,15 +52,9 @@ const SHEETS_HOME_BYTES = 14_000;
 /** A machine of 1 GB has a little less. */
 const TOLERANCE = 0.9;
 
-/** What this process may use: a container has less than its machine. */
-export function memoryBytes(): number {
-  const most = process.constrainedMemory() ?? 0;
-  return most > 0 ? Math.min(most, totalmem()) : totalmem();
-}
-
 export function memoryFindings(
   homes: number,
-  bytes = memoryBytes(),
+  bytes: number,
   layout: string = 'tree',
 ): readonly Finding[] {
   const needed = NODE_BYTES + homes * (layout === 'sheets' ? SHEETS_HOME_BYTES : HOME_BYTES);

@@ -4,11 +4,11 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { limitGarbage } from '../../../community/src/setup/garbage.js';
 import type { PeriodIndex } from '../../../core/src/amount.js';
 import { asHash, sha256 } from '../../../core/src/hash.js';
 import { toHex, utf8ToBytes } from '../../../core/src/bytes.js';
 import type { Executed } from '../../../state/src/transition.js';
+import { applyNodeHeap } from './nodeHeap.js';
 
 export interface OutageResult {
   readonly longestBlockMs: number;
@@ -26,9 +26,10 @@ const [checkout = '', homes, days, until, chainId] = process.argv.slice(2);
 const load = <T>(path: string): Promise<T> =>
   import(pathToFileURL(join(checkout, 'dist', `${path}.js`)).href);
 
-const { Community, cpuMs, genesisOf, openUnsynced, PERIODS_OF_DAY } = await load<
-  typeof import('./community.js')
->('tools/bench/support/community');
+const { Community, cpuMs, genesisOf, openUnsynced, PERIODS_OF_DAY } = await applyNodeHeap(
+  { checkout, hasConsole: true, homes: Number(homes) },
+  () => load<typeof import('./community.js')>('tools/bench/support/community'),
+);
 const { Traders } = await load<typeof import('./traders.js')>('tools/bench/support/traders');
 const { TOTALS } =
   await load<typeof import('../../../state/src/totals/tables.js')>('state/src/totals/tables');
@@ -36,8 +37,6 @@ const { METERS } = await load<typeof import('../../../state/src/schema.js')>('st
 const { openCrypto } =
   await load<typeof import('../../../node/src/crypto/backend.js')>('node/src/crypto/backend');
 openCrypto(console.error);
-// The collector runs as in the node that `busbar setup` starts.
-limitGarbage(true);
 
 const dir = mkdtempSync(join(tmpdir(), 'busbar-outage-'));
 process.once('exit', () => rmSync(dir, { recursive: true, force: true }));
