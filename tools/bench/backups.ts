@@ -24,6 +24,7 @@ import { archiveSome } from '../../node/src/store/archiving.js';
 import { openStore } from '../../node/src/store/open.js';
 import type { BlockStore } from '../../node/src/store/store.js';
 import { Community, fatal, openUnsynced, PERIODS_OF_DAY } from './support/community.js';
+import { chooseSetupChain } from './support/setupChain.js';
 
 const { values } = parseArgs({
   options: {
@@ -78,10 +79,8 @@ const { dir, config, dataDir, repository } = await createFolder('community');
 const store = await openUnsynced(dataDir);
 const community = new Community(store, {
   homes: Number(values.homes),
-  mechanism: values.mechanism as Mechanism,
-  layout: 'sheets',
   idle: true,
-  consensus: { maxIdleMs: 120_000 },
+  ...chooseSetupChain(values.mechanism as Mechanism),
 });
 let [nowMs, archived, highestRatio] = [Date.now(), 0, 0];
 let files: { readonly madeMs: number; readonly bytes: number }[] = [];

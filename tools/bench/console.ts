@@ -1,6 +1,7 @@
 // The console of a sharing community: its views, a month's work and the memory of its node. The
 // node is the bundled program in a process of its own, whose CPU time and memory Linux reports.
 // Run: npm run bench -- console [--members 50,500] [--years 5] [--json] [--keep]
+// `--against DIR` only compares the idle memory with another built checkout's, at the first size.
 import assert from 'node:assert/strict';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { setTimeout } from 'node:timers/promises';
@@ -11,6 +12,7 @@ import type { Route } from '../../community/src/console/route.js';
 import { ROUTES } from '../../community/src/console/routeTable.js';
 import { openBrowser } from '../../test/browser.js';
 import { type ConsolePage, openConsolePage, type View } from './support/consoleViews.js';
+import { compareIdleMemory, readMiB } from './support/idleMemory.js';
 import { addYears } from './support/ledgerYears.js';
 import { formatMemberList, formatReport } from './support/consoleFiles.js';
 
@@ -22,6 +24,7 @@ const { values } = parseArgs({
   options: {
     members: { type: 'string', default: '50,500' },
     years: { type: 'string', default: '5' },
+    against: { type: 'string' },
     json: { type: 'boolean', default: false },
     // Leaves the community's folder, for a profiler.
     keep: { type: 'boolean', default: false },
@@ -50,11 +53,6 @@ interface Result {
 function readCpuMs({ pid }: TestConsole): number {
   const [user, system] = readFileSync(`/proc/${pid}/stat`, 'utf8').split(' ').slice(13, 15);
   return (Number(user) + Number(system)) * MS_PER_TICK;
-}
-
-function readMb({ pid }: TestConsole, field: 'VmRSS' | 'VmHWM'): number {
-  const status = readFileSync(`/proc/${pid}/status`, 'utf8');
-  return Math.round(Number(new RegExp(`${field}:\\s*(\\d+)`).exec(status)?.[1]) / 1024);
 }
 
 type Work = () => Promise<unknown>;
@@ -140,7 +138,7 @@ class Stopwatch {
     const wallMs = Math.round(performance.now() - startMs);
     if (writes) await waitUntilIdle(site);
     const cpuMs = readCpuMs(site) - startCpuMs;
-    const [residentMb, peakMb] = [readMb(site, 'VmRSS'), readMb(site, 'VmHWM')];
+    const [residentMb, peakMb] = [readMiB(site.pid, 'VmRSS'), readMiB(site.pid, 'VmHWM')];
     this.steps.push({ name, wallMs, cpuMs, residentMb, peakMb });
     console.error(`${name}: ${cpuMs} ms of CPU, up to ${peakMb} MiB`);
     return value;
@@ -239,7 +237,7 @@ async function measureViews(bench: Bench, page: ConsolePage): Promise<void> {
 
 async function measure(site: TestConsole, members: number): Promise<Result> {
   const bench = { site, members, watch: new Stopwatch(site) };
-  const idleMb = readMb(site, 'VmRSS');
+  const idleMb = readMiB(site.pid, 'VmRSS');
   const ledgerEntries = await measureMonth(bench);
   await measurePersonalPage(bench);
   const browser = await openBrowser();
@@ -258,6 +256,13 @@ async function measure(site: TestConsole, members: number): Promise<Result> {
 function computeRatio(results: readonly Result[], place: number): number {
   const [small = 0, large = 0] = [0, -1].map((at) => results.at(at)?.steps[place]?.cpuMs);
   return Number((large / Math.max(small, MS_PER_TICK)).toFixed(1));
+}
+
+if (values.against !== undefined) {
+  const rows = await compareIdleMemory(values.against, Number.parseInt(values.members, 10));
+  if (values.json) console.log(JSON.stringify(rows));
+  else console.table(rows);
+  process.exit();
 }
 
 const results: Result[] = [];

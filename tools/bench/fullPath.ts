@@ -22,6 +22,7 @@ import { Executor } from '../../node/src/engine/executor.js';
 import { createVerifier } from '../../node/src/crypto/verifier.js';
 import { Intake, type IntakeNeeds } from '../../node/src/mempool/intake.js';
 import { Mempool } from '../../node/src/mempool/mempool.js';
+import { governHeap, LARGE_COMMUNITY_HOMES } from '../../node/src/process/heap.js';
 import { openStore } from '../../node/src/store/open.js';
 import { NEWEST_VERSION } from '../../core/src/rules.js';
 import { readGenesis } from '../../state/src/genesis/genesis.js';
@@ -56,6 +57,7 @@ const spare = (i: number): string => {
 };
 const genesis = readGenesis({
   format: NEWEST_VERSION,
+  layout: 'sheets',
   name: 'bench',
   time: 0,
   centres: [{ name: 'c', publicKey: spare(1) }],
@@ -145,6 +147,7 @@ function measureLiveBytes(): number {
   return heapUsed + arrayBuffers;
 }
 
+governHeap(() => people >= LARGE_COMMUNITY_HOMES);
 const unitBefore = signatureUs();
 if (values.backlog) {
   const before = measureLiveBytes();

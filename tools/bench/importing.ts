@@ -1,8 +1,7 @@
 // CPU time of `busbar import` for a month, at the usual size and at ten times that.
 // `--against` runs another built checkout on the same files, in turn. The fastest run counts.
 //   npm run bench -- importing [--points 50] [--runs 3] [--against DIR]
-import { spawn, spawnSync } from 'node:child_process';
-import { once } from 'node:events';
+import { spawnSync } from 'node:child_process';
 import { cpSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -10,6 +9,7 @@ import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
 import { assert } from '../../core/src/assert.js';
 import { MAX_DATA_HOMES } from '../../core/src/limits.js';
+import { createCommunity, listPoints } from './support/setUp.js';
 
 const { values: options } = parseArgs({
   options: {
@@ -27,8 +27,6 @@ const TIMES = Array.from({ length: 2976 }, (_, index) =>
   new Date(Date.UTC(2026, 0, 1, 0, 15 * index)).toISOString().slice(0, 16),
 );
 
-const listPoints = (count: number): string[] =>
-  Array.from({ length: count }, (_, index) => `AT${String(index).padStart(31, '0')}`);
 const formatKwh = (row: number, column: number): string =>
   `0.${100 + ((row * 7919 + column * 104_729) % 900)}`;
 const writeLines = (path: string, lines: readonly string[]): void =>
@@ -68,35 +66,6 @@ function runCommand(
   );
   const micros = [...stderr.matchAll(/^cpu (\d+)$/gm)].map((found) => Number(found[1]));
   return { seconds: Math.max(...micros) / 1e6, status, stdout };
-}
-
-async function createCommunity(
-  build: string,
-  dir: string,
-  points: readonly string[],
-): Promise<void> {
-  const answers =
-    '--name Bench --country AT --market sharing --price 0.12 --port 0 --host 127.0.0.1';
-  const args = [
-    'setup',
-    '--dir',
-    dir,
-    ...answers.split(' '),
-    '--no-service',
-    '--no-open',
-    '--json',
-  ];
-  const setup = spawn(process.execPath, [join(build, 'bin/busbar.js'), ...args], {
-    stdio: ['ignore', 'pipe', 'ignore'],
-  });
-  const exit = once(setup, 'exit');
-  await Promise.race([once(setup.stdout, 'data'), exit]);
-  setup.kill('SIGINT');
-  await exit;
-  const list = join(ROOT, 'members.csv');
-  const rows = points.map((point, at) => `Member ${at},${point},consumption`);
-  writeLines(list, ['name,point,direction', ...rows]);
-  assert(runCommand(build, ['members', 'import', list, '--dir', dir]).status === 0, 'no members');
 }
 
 function measureImport(

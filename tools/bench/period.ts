@@ -5,7 +5,8 @@
 // `--against` runs the same community with another built checkout. Each build has its own process
 // and its node's heap settings, and both begin each period together; pin them to one core with
 // `taskset`, so that they meet the same changes of its speed. With `--rules`, the chains must be
-// equal. Settled periods expire after a day, which a warm-up of 104 periods includes.
+// equal. The market is that of `busbar setup`; with either option it has the default parameters,
+// which every build knows. Settled periods expire after a day, so `--warmup 104` includes that.
 import { fork } from 'node:child_process';
 import { once } from 'node:events';
 import { resolve } from 'node:path';
@@ -16,8 +17,10 @@ import { hasParam } from '../../core/src/markets.js';
 import { NEWEST_VERSION } from '../../core/src/rules.js';
 import { LAYOUTS } from '../../core/src/sheets.js';
 import { DAY_MS } from '../../core/src/time.js';
+import { listNodeArguments } from './support/nodeHeap.js';
 import { parseChoice, parseCount } from './support/options.js';
 import type { PeriodCost, PeriodRequest, PeriodSetup } from './support/periodRun.js';
+import { chooseSetupChain } from './support/setupChain.js';
 import { DRIVEN_MECHANISMS } from './support/traders.js';
 
 const { values } = parseArgs({
@@ -40,7 +43,9 @@ const homes = parseCount('homes', values.homes, [2, MAX_ACCOUNTS_AT_GENESIS]);
 const mechanism = parseChoice('market', values.market, DRIVEN_MECHANISMS);
 const warmup = parseCount('warmup', values.warmup, [2, 100_000]);
 const periods = parseCount('periods', values.periods, [1, 100_000]);
+const isAsSetup = values.against === undefined && values.rules === undefined;
 const community: PeriodSetup['community'] = {
+  ...(isAsSetup && chooseSetupChain(mechanism)),
   homes,
   mechanism,
   format: parseCount('rules', values.rules ?? `${NEWEST_VERSION}`, [6, NEWEST_VERSION]),
@@ -60,7 +65,8 @@ const sum = (numbers: readonly number[]): number => numbers.reduce((a, b) => a +
 
 async function startBuild(checkout: string) {
   const setup: PeriodSetup = { checkout, community, hasConsole: !values['no-console'] };
-  const child = fork(locate('support/periodRun.js'), [JSON.stringify(setup)]);
+  const execArgv = await listNodeArguments({ ...setup, homes });
+  const child = fork(locate('support/periodRun.js'), [JSON.stringify(setup)], { execArgv });
   child.once('exit', (status) => {
     if (status === 0) return;
     console.error(`The run in ${checkout} failed. Check that \`npm run build\` has run there.`);

@@ -1,6 +1,5 @@
 // What do the blocks of a year take on the disk, and how long does a new node take to begin?
-//   npm run bench -- snapshot [--homes 200] [--days 7] [--max-idle-ms 15000]
-//       [--dir DIR] [--phase NAME]
+//   npm run bench -- snapshot [--homes 200] [--days 7] [--market call] [--dir DIR] [--phase NAME]
 // Homes trade for so many days (community.ts). A snapshot is written, another store begins with it,
 // and a node starts on that. Then a copy of the chain is weighed without its state, which stops
 // growing after 30 days (month.ts): as it was written, in the archive, pruned, with only the
@@ -23,20 +22,23 @@ import { dropSome, pruneSome } from '../../node/src/store/prune.js';
 import { withStore } from '../../node/src/store/stopped.js';
 import type { BlockStore } from '../../node/src/store/store.js';
 import { Community, cpuMs, genesisOf, openUnsynced, PERIODS_OF_DAY } from './support/community.js';
+import { parseChoice } from './support/options.js';
 import { PHASE_OPTIONS, runPhases } from './support/phases.js';
+import { chooseSetupChain } from './support/setupChain.js';
+import { DRIVEN_MECHANISMS } from './support/traders.js';
 
 const { values } = parseArgs({
   options: {
     homes: { type: 'string', default: '200' },
     days: { type: 'string', default: '7' },
-    'max-idle-ms': { type: 'string', default: '15000' },
+    market: { type: 'string', default: 'call' },
     ...PHASE_OPTIONS,
   },
 });
 const [homes, days] = [Number(values.homes), Number(values.days)];
 const homePeriods = homes * days * PERIODS_OF_DAY;
-const consensus = { maxIdleMs: Number(values['max-idle-ms']) };
-const genesis = genesisOf(homes, { consensus });
+const choices = chooseSetupChain(parseChoice('market', values.market, DRIVEN_MECHANISMS));
+const genesis = genesisOf(homes, choices);
 const ALL = { chainId: genesis.chainId, keepMs: 0n, least: 1n };
 const READS = 10n;
 
@@ -88,7 +90,7 @@ await runPhases(values, {
   async chain(dir) {
     if (existsSync(join(dir, 'chain'))) return {};
     const store = await openUnsynced(join(dir, 'chain'));
-    const community = new Community(store, { homes, idle: true, consensus });
+    const community = new Community(store, { homes, idle: true, ...choices });
     for (let i = 0; i < days * PERIODS_OF_DAY; i++) await community.period();
     await store.close();
     return {};

@@ -5,10 +5,13 @@ import { execFile } from 'node:child_process';
 import { test } from 'node:test';
 import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
+import { NEWEST_VERSION } from '../../core/src/rules.js';
 
 const BENCHMARK = fileURLToPath(new URL('../bench/period.js', import.meta.url));
 /** Few blocks, whose own leaves and hashes would hide those of the homes. */
 const SMALL_RUN = '--homes 100 --warmup 3 --periods 1 --max-idle-ms 3600000 --counts --json';
+/** With this option the markets have their default parameters. */
+const RULES = ['--rules', `${NEWEST_VERSION}`];
 
 // In `call`, a home whose trades differ from its meter also gets a `sharedTotal` line.
 const CEILINGS = [
@@ -29,6 +32,7 @@ for (const { market, layout, ...ceilings } of CEILINGS)
       '--layout',
       layout,
       ...SMALL_RUN.split(' '),
+      ...RULES,
     );
     const figures = JSON.parse(stdout);
     for (const [name, ceiling] of Object.entries(ceilings)) {

@@ -79,7 +79,7 @@ export interface CreatedCommunity {
 export const SCRYPT_N = 2 ** 12;
 const PASSWORD_BYTES = 24;
 /** A transaction still gets its block at once. */
-const MAX_IDLE_MS = 120_000;
+export const MAX_IDLE_MS = 120_000;
 /** A prepaid market bills every period that its clock skips, so it tolerates less. */
 export const MAX_CLOCK_JUMP_DAYS = { sharing: 45, prepaid: 2 } as const;
 /** Marks a folder whose content is left from an interrupted setup. */

@@ -23,7 +23,6 @@ import { BlockStore } from '../../../node/src/store/store.js';
 import { cursorOf } from '../../../state/src/boundary/cursor.js';
 import { type Genesis, readGenesis } from '../../../state/src/genesis/genesis.js';
 import { genesisState } from '../../../state/src/genesis/start.js';
-import type { HeldState } from '../../../state/src/image.js';
 import type { Executed } from '../../../state/src/transition.js';
 import { PERIOD, person, testGenesis } from '../../../state/test/harness.js';
 import type { Activity } from './contracts.js';
@@ -75,6 +74,8 @@ export interface ChainChoices {
   readonly layout?: string | undefined;
   /** As in a genesis file. */
   readonly consensus?: object;
+  readonly market?: { readonly params: object };
+  /** They take precedence over those of `market`. */
   readonly params?: object;
 }
 
@@ -92,10 +93,10 @@ function addFeeder(json: object, homes: number): object {
 
 /** Homes are added after the file is read: to make and check real keys takes 3 ms a home. */
 export function genesisOf(homes: number, choices: ChainChoices = {}): Genesis {
-  const { mechanism = 'call', layout, consensus = {} } = choices;
+  const { mechanism = 'call', layout, market, consensus = {} } = choices;
   const room = hasParam(mechanism, 'maxOrders') && { maxOrders: homes };
-  const params = { feedIn: '0.08', retail: '0.30', ...room, ...choices.params };
-  const markets = [{ id: 'spot', mechanism, params }];
+  const params = { feedIn: '0.08', retail: '0.30', ...room, ...market?.params, ...choices.params };
+  const markets = [{ id: 'spot', mechanism, ...market, params }];
   const start = Number(FIRST_PERIOD * PERIOD);
   const time = start - (start % DEFAULT_PERIOD_MS[mechanism]);
   const clock = { wallStartMs: time, chainStartMs: time, rate: 1 };
@@ -125,8 +126,6 @@ export interface BlockObserver {
 
 export interface CommunityOptions extends ChainChoices {
   readonly homes: number;
-  /** In place of the state of the genesis file; the store has its leaves. */
-  readonly state?: HeldState;
   /** False leaves out the empty blocks that a quiet chain makes after `maxIdleMs`. */
   readonly idle: boolean;
   /** Readings come in one transaction for 256 meters. */
@@ -154,7 +153,7 @@ export class Community {
     const genesis = genesisOf(options.homes, options);
     const { writes: genesisWrites, ...at } = genesisState(genesis);
     this.#options = options;
-    this.executor = new Executor({ ...at, ...options.state }, { verify: () => true });
+    this.executor = new Executor(at, { verify: () => true });
     this.#committer = new Committer({
       ...{
         store,

@@ -7,18 +7,31 @@ import { join } from 'node:path';
 import { present } from '../../../core/src/assert.js';
 import { installSha256 } from '../../../core/src/hash.js';
 import { nativeSha256 } from '../../../node/src/crypto/sha256.js';
+import {
+  governHeap,
+  LARGE_COMMUNITY_HOMES,
+  listHeapArguments,
+} from '../../../node/src/process/heap.js';
 import { cpuMs, signatureUs } from './community.js';
 
 export const PHASE_OPTIONS = { dir: { type: 'string' }, phase: { type: 'string' } } as const;
 
+interface PhaseValues {
+  readonly dir?: string | undefined;
+  readonly phase?: string | undefined;
+  readonly homes: string;
+}
+
 /** What a phase gives is printed. */
 export async function runPhases(
-  { dir: kept, phase }: { readonly dir?: string | undefined; readonly phase?: string | undefined },
+  { dir: kept, phase, homes }: PhaseValues,
   phases: Readonly<Record<string, (dir: string) => Promise<object>>>,
 ): Promise<void> {
   const dir = kept ?? mkdtempSync(join(tmpdir(), 'busbar-bench-'));
+  const isLarge = Number(homes) >= LARGE_COMMUNITY_HOMES;
   if (phase !== undefined) {
     installSha256(nativeSha256());
+    governHeap(() => isLarge);
     const found = await present(phases[phase], 'a phase of that name')(dir);
     const [seconds, cpuSeconds] = [performance.now(), cpuMs()].map(
       (ms) => Math.round(ms / 100) / 10,
@@ -28,7 +41,14 @@ export async function runPhases(
     console.log(JSON.stringify({ ...cost, ...found }));
   } else
     for (const name of Object.keys(phases)) {
-      const args = [...process.argv.slice(1), '--phase', name, '--dir', dir];
+      const args = [
+        ...(isLarge ? listHeapArguments() : []),
+        ...process.argv.slice(1),
+        '--phase',
+        name,
+        '--dir',
+        dir,
+      ];
       if (spawnSync(process.execPath, args, { stdio: 'inherit' }).status !== 0)
         process.exitCode = 1;
     }

@@ -1,0 +1,12 @@
+// The chain that `busbar setup` creates, for the community of the benchmarks.
+import { MAX_IDLE_MS } from '../../../community/src/setup/create.js';
+import type { Mechanism } from '../../../core/src/markets.js';
+import { createSetupMarket } from '../../../operator/src/genesis/setupMarket.js';
+import type { ChainChoices } from './community.js';
+
+export const chooseSetupChain = (mechanism: Mechanism): ChainChoices => ({
+  mechanism,
+  layout: 'sheets',
+  consensus: { maxIdleMs: MAX_IDLE_MS },
+  market: createSetupMarket({ mechanism, feedIn: '0.08', retail: '0.30' }),
+});
