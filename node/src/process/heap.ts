@@ -3,6 +3,7 @@
 // collection, in all threads. A flag that the operator has given is left alone.
 import { PerformanceObserver } from 'node:perf_hooks';
 import { getHeapSpaceStatistics, getHeapStatistics, setFlagsFromString } from 'node:v8';
+import type { Worker } from 'node:worker_threads';
 import { nativeModule } from '../crypto/native.js';
 import { memoryBytes } from './memory.js';
 
@@ -69,6 +70,11 @@ function prepareWorkers(): void {
   setFlag('concurrent-recompilation', false);
 }
 
+const releaseMemory = (): void => nativeModule()?.releaseMemory?.();
+
+/** The C library would keep the memory of a thread that has ended, such as that of a backup. */
+const releaseMemoryAfter = (worker: Worker): unknown => worker.once('exit', releaseMemory);
+
 function measureSemiSpace(): { usedBytes: number; bytes: number } {
   const young = getHeapSpaceStatistics().find((space) => space.space_name === 'new_space');
   const usedBytes = young?.space_used_size ?? 0;
@@ -86,7 +92,7 @@ async function shrinkHeap(): Promise<void> {
   session.connect();
   await session.post('HeapProfiler.collectGarbage');
   session.disconnect();
-  nativeModule()?.releaseMemory?.();
+  releaseMemory();
 }
 
 /** Decides from each second's allocations whether the node of a small community is busy. */
@@ -112,6 +118,7 @@ class AllocationGauge {
  */
 export function governHeap(isLarge: () => boolean, checkMs = CHECK_MS): () => void {
   prepareWorkers();
+  process.on('worker', releaseMemoryAfter);
   let hasRoom = isLarge();
   setGrowth(hasRoom);
   const gauge = new AllocationGauge();
@@ -138,6 +145,7 @@ export function governHeap(isLarge: () => boolean, checkMs = CHECK_MS): () => vo
     shrinkHeap().catch(() => undefined);
   }, checkMs).unref();
   return () => {
+    process.off('worker', releaseMemoryAfter);
     observer.disconnect();
     clearInterval(timer);
   };

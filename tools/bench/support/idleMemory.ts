@@ -11,8 +11,8 @@ import { until } from '../../../test/support/until.js';
 import { createCommunity, listPoints } from './setUp.js';
 
 const OWN = resolve(fileURLToPath(new URL('../../../../', import.meta.url)));
-/** By then V8 has collected the garbage of the start, and the first backup is written. */
-const IDLE_MS = 45_000;
+/** By then V8 has collected the garbage of the start, and the backup's thread has ended. */
+const IDLE_MS = 100_000;
 const START_MS = 120_000;
 
 export function readMiB(pid: number | undefined, field: 'VmRSS' | 'VmHWM'): number {
