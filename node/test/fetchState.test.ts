@@ -17,6 +17,8 @@ import { writeKeyFile } from '../src/signer/keyfile.js';
 import { fetchFromPeers } from '../src/snapshot/fetch.js';
 import { SharedSnapshot } from '../src/snapshot/share.js';
 import { BlockStore } from '../src/store/store.js';
+import { until } from '../../test/support/until.js';
+import { Both } from './kept.js';
 import { MemoryKv } from './memoryStore.js';
 import { readMessage, snapshotAnswer, snapshotRequest } from '../src/net/wire.js';
 import { quietLog } from './cluster.js';
@@ -85,4 +87,25 @@ test('a node that cannot make its state says so, and does not try again at once'
     await shared.close();
     rmSync(dir, { recursive: true });
   }
+});
+
+test('a snapshot that has become old is made anew', async (t) => {
+  const [dir, both] = [mkdtempSync(join(tmpdir(), 'busbar-share-')), new Both()];
+  const shared = new SharedSnapshot(dir, quietLog);
+  t.after(() => shared.close().then(() => rmSync(dir, { recursive: true })));
+  shared.store = both.whole.store;
+  const [now, skipped] = [performance.now.bind(performance), { ms: 0 }];
+  t.mock.method(performance, 'now', () => now() + skipped.ms);
+  const { onRequest } = shared.beside({ onRequest: noOther });
+  const question = encode(snapshotRequest, { what: 'snapshot', from: 0n });
+  const ask = async () =>
+    readMessage(snapshotAnswer, await onRequest(person('v1').key, question))?.height;
+  await both.block(1000n);
+  await until('the first snapshot', async () => (await ask()) === 1n);
+  await both.block(2000n);
+  assert.equal(await ask(), 1n);
+  skipped.ms += 601_000;
+  await until('a newer snapshot', async () => (await ask()) === 2n);
+  skipped.ms += 601_000;
+  assert.equal(await ask(), 2n, 'no block has come since');
 });

@@ -14,7 +14,7 @@ import { beaconListRoot } from '../../../core/src/validators.js';
 import { BEFORE } from '../../../state/src/changes/setTables.js';
 import { NETWORK, type Network } from '../../../state/src/schema.js';
 import { LAYOUT } from '../../../state/src/sheets/tables.js';
-import { partRoot } from '../../../state/src/tree/parts.js';
+import { foldParts, type PartRoot, partRoot } from '../../../state/src/tree/parts.js';
 import type { Table } from '../../../state/src/table.js';
 import { syncDirectory } from '../directory.js';
 import type { PinnedSheets, SheetPiece } from '../store/pinnedSheets.js';
@@ -152,13 +152,19 @@ async function writeParts(sorted: SortedLeaves, out: FileHandle): Promise<Snapsh
   const heaps = 2 ** (HEAP_BITS - bits);
   const parts: SnapshotHead['parts'][number][] = [];
   for (let part = 0; part < 2 ** bits; part++) {
-    const leaves = await sorted.heaps(part * heaps, (part + 1) * heaps);
-    const updates = leaves.map(({ path, value }) => ({
-      path,
-      value: { bytes: value, hash: sha256(value) },
-    }));
+    const [leaves, roots]: [SnapshotLeaf[], PartRoot[]] = [[], []];
+    // A whole part has thousands of leaves to hash. Consensus runs while the next heap is read.
+    for (let heap = part * heaps; heap < (part + 1) * heaps; heap++) {
+      const own = await sorted.heaps(heap, heap + 1);
+      const updates = own.map(({ path, value }) => ({
+        path,
+        value: { bytes: value, hash: sha256(value) },
+      }));
+      roots.push(partRoot(updates, HEAP_BITS));
+      for (const leaf of own) leaves.push(leaf);
+    }
     const bytes = encodePart(leaves);
-    parts.push({ ...partRoot(updates, bits), bytes: bytes.length });
+    parts.push({ hash: foldParts(roots), isLeaf: leaves.length <= 1, bytes: bytes.length });
     await out.writeFile(bytes);
   }
   return parts;

@@ -12,8 +12,10 @@ import { saveSnapshot } from './save.js';
 
 const FILE = 'shared-snapshot';
 const UNUSED_MS = 3_600_000;
-/** A node that joins gets all blocks since: so old is still better than from the first one on. */
-const OLD_MS = 86_400_000;
+/** A node that joins executes all blocks since, so an older one is made anew. */
+const OLD_MS = 600_000;
+/** A download whose next piece was not asked for in this time is over. */
+const DOWNLOAD_PAUSE_MS = 120_000;
 /** When making one has failed, the next attempt waits so long. */
 const AGAIN_MS = 600_000;
 
@@ -22,6 +24,8 @@ interface Made {
   readonly size: number;
   readonly height: bigint;
   readonly atMs: number;
+  /** When a piece was last given that was not the last one. */
+  unfinishedMs: number;
 }
 
 const NONE = encode(snapshotAnswer, { height: 0n, size: 0n, piece: new Uint8Array(0) });
@@ -57,8 +61,7 @@ export class SharedSnapshot {
   #piece(from: bigint): Uint8Array {
     clearTimeout(this.#unused);
     this.#unused = setTimeout(() => this.#drop(), UNUSED_MS).unref();
-    // Who is in the middle of one gets the rest of it.
-    if (from === 0n && this.#made && performance.now() - this.#made.atMs > OLD_MS) this.#drop();
+    if (from === 0n && this.#made && this.#isOutdated(this.#made)) this.#drop();
     if (this.#made === undefined) {
       // Who joins asks every second, and a full disk does not get better by more writes.
       if (performance.now() - this.#failedMs < AGAIN_MS) return REFUSED;
@@ -70,7 +73,15 @@ export class SharedSnapshot {
     const { fd, size, height } = this.#made;
     const piece = new Uint8Array(SNAPSHOT_PIECE_BYTES);
     const count = from < BigInt(size) ? readSync(fd, piece, 0, piece.length, Number(from)) : 0;
+    if (Number(from) + count < size) this.#made.unfinishedMs = performance.now();
     return encode(snapshotAnswer, { height, size: BigInt(size), piece: piece.subarray(0, count) });
+  }
+
+  /** Who is in the middle of one gets the rest of it. */
+  #isOutdated({ height, atMs, unfinishedMs }: Made): boolean {
+    const nowMs = performance.now();
+    const isBehind = height !== this.store?.tip()?.height;
+    return isBehind && nowMs - atMs > OLD_MS && nowMs - unfinishedMs > DOWNLOAD_PAUSE_MS;
   }
 
   async #make(): Promise<void> {
@@ -78,7 +89,8 @@ export class SharedSnapshot {
     try {
       const { height } = await saveSnapshot(this.store, this.#file);
       const fd = openSync(this.#file, 'r');
-      this.#made = { fd, size: fstatSync(fd).size, height, atMs: performance.now() };
+      const atMs = performance.now();
+      this.#made = { fd, size: fstatSync(fd).size, height, atMs, unfinishedMs: atMs };
     } catch (cause) {
       this.#failedMs = performance.now();
       const { message } = cause as Error;
