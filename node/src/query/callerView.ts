@@ -17,6 +17,7 @@ function createCallerView(view: NodeView, { archive, resume, pace }: Call): Node
   const wait = <T>(query: (inTurn: Pace) => Promise<T> | T): Promise<T> =>
     pace.run(async () => {
       const inTurn: Pace = { run: UNPACED.run, spend: (ms) => pace.spend(ms) };
+      await beginSlice(pace);
       const result = await resume(() => query(inTurn));
       await beginSlice(pace);
       sliceEndMs = performance.now() + SLICE_MS;

@@ -3,18 +3,18 @@ import { WebSocket } from 'ws';
 import { toHex } from '../../../core/src/bytes.js';
 import { type AccountId, printAccount } from '../../../core/src/ids.js';
 import { contractIdOf } from '../../../core/src/listing.js';
-import type { FakeView } from '../../../node/test/fakeView.js';
 import { ACCOUNTS, TABLES, TRADES } from '../../../state/src/schema.js';
 import type { Table } from '../../../state/src/table.js';
 import { TIES } from '../../../state/src/ties/tables.js';
 import type { MethodName } from '../../src/client/typedClient.js';
+import type { NodeView } from '../../src/methods/view.js';
 import { TOPICS } from '../../src/protocol/events.js';
 import { asksOf } from './asks.js';
 
 type Calls = readonly object[];
 
 /** All that can be asked of each method. A new method needs a line here. */
-export function callsOf(view: FakeView, meterNumber: string): Readonly<Record<MethodName, Calls>> {
+export function callsOf(view: NodeView, meterNumber: string): Readonly<Record<MethodName, Calls>> {
   const world = view.world();
   const { chain } = view;
   const heights = Array.from({ length: Number(view.tip().height) }, (_, i) => String(i + 1));

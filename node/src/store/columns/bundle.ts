@@ -184,6 +184,7 @@ export class ColumnBundle implements Bundle {
   readonly #storedReceipts: LazyTable<ReturnType<typeof unpackReceipts>>;
   readonly #txs: (readonly Uint8Array[] | undefined)[] = [];
   readonly #ids: (readonly Uint8Array[] | undefined)[] = [];
+  #chainId: Hash | undefined;
   #seals: Seals | undefined;
   /** Blocks whose transactions `#seals` has noted. */
   #noted = 0;
@@ -206,7 +207,8 @@ export class ColumnBundle implements Bundle {
   }
 
   txIds(place: number): readonly Uint8Array[] {
-    const chainId = readChainId(this.#heads.at(place).header);
+    this.#chainId ??= readChainId(this.#heads.at(0).header);
+    const chainId = this.#chainId;
     this.#ids[place] ??= this.#restoreTxs(place).map((tx) => txIdOf(chainId, tx));
     return this.#ids[place];
   }
