@@ -9,6 +9,7 @@ import { ProtocolError } from '../../core/src/errors.js';
 import { EVENT_PAGE_LINES } from '../../core/src/limits.js';
 import { backOf, TOTAL_NAMES } from '../../core/src/totals.js';
 import { openClient } from '../../operator/src/connection/client.js';
+import { retryWhenBusy } from '../../operator/src/connection/retryWhenBusy.js';
 import { exportParquet } from '../../operator/src/export/exportParquet.js';
 import { lockFolder } from '../../operator/src/export/folder.js';
 import { TABLE_NAMES, TABLES } from '../../operator/src/export/tables.js';
@@ -147,10 +148,11 @@ test('pages end inside a block, and a busy node is asked again', async (t) => {
   let [calls, pages] = [0, 0];
   const busy = new ProtocolError('RPC_LIMIT', 'busy', { retryAfterMs: 1 });
   await exportParquet(
-    {
-      call: (method, params) =>
-        calls++ === 2 ? Promise.reject(busy) : client.call(method, params),
-    },
+    retryWhenBusy({
+      ...client,
+      callAny: (method, params) =>
+        calls++ === 2 ? Promise.reject(busy) : client.callAny(method, params),
+    }),
     { dir, zone: 'UTC', onProgress: () => pages++ },
   );
   assert.ok(pages >= 6);

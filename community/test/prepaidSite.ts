@@ -116,7 +116,10 @@ export class PrepaidSite {
   /** Runs a route of the console, without HTTP, session or audit log. */
   async call<Name extends RouteName>(name: Name, params: ParamsOf<Name>): Promise<ResultOf<Name>> {
     const route: Route = ROUTES[name];
-    const context = createOperatorContext(this.office, { operator: 'operator' });
+    const context = createOperatorContext(
+      { forOperator: this.office, ...this.office },
+      { operator: 'operator' },
+    );
     return (await route.run(context as never, route.params.parse(params))) as ResultOf<Name>;
   }
 

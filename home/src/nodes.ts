@@ -1,6 +1,7 @@
 // The nodes that a home may ask: one at a time, as long as it serves well. One that told what does
 // not hold is named and left alone for a day; one that is away, behind, or passes nothing on is
 // left for another without blame, and asked again soon. (light-clients 3.3)
+import { repeatWhileBusy } from '../../rpc/src/client/busy.js';
 import { isFalse } from '../../rpc/src/client/given.js';
 import { type ErrorCode, ProtocolError } from '../../core/src/errors.js';
 import { isUnknownMethod } from '../../rpc/src/client/http.js';
@@ -34,6 +35,8 @@ const LONGEST_REST_MS = 300_000;
 /** What one question may cost, in calls and wall ms: some nodes come to no end. */
 const MOST_CALLS = 100;
 const MOST_MS = 60_000;
+/** How long one call waits for a busy node. The home's pages wait 15 s for the home. */
+const MAX_BUSY_MS = 10_000;
 
 interface Member {
   readonly link: Link;
@@ -113,10 +116,13 @@ export class Nodes {
     { mayRefuse = false }: AskOptions = {},
   ): Promise<T> {
     let failure: ProtocolError | undefined;
-    for (const member of this.#order()) {
+    const members = this.#order();
+    for (const member of members) {
       const { restsUntil } = member;
+      // Another node answers sooner than a busy one.
+      const busyMs = member === members.at(-1) ? MAX_BUSY_MS : 0;
       try {
-        const answer = await question(this.#endingOf(member.link));
+        const answer = await question(this.#endingOf(member.link, busyMs));
         // It may have been left for another meanwhile.
         if (member.restsUntil === restsUntil) this.#served(member);
         return answer;
@@ -182,16 +188,18 @@ export class Nodes {
   }
 
   /** For one question: lists may be as long as a node likes, but its caller waits no longer. */
-  #endingOf(link: Link): Link {
+  #endingOf(link: Link, busyMs = 0): Link {
     const { now } = this.#options;
     const untilMs = now() + MOST_MS;
     let calls = 0;
     const callAny: Link['callAny'] = async (method, params) => {
       calls += 1;
       if (calls <= MOST_CALLS && now() < untilMs)
-        return link.callAny(method, params).catch((error: unknown) => {
-          throw asToldBy(link, method, error);
-        });
+        return repeatWhileBusy(() => link.callAny(method, params), { maxMs: busyMs }).catch(
+          (error: unknown) => {
+            throw asToldBy(link, method, error);
+          },
+        );
       throw new ProtocolError(
         'RPC_FAULT',
         `${link.name} needed too many requests or too much time to answer one query`,

@@ -12,6 +12,8 @@ export interface ConnectOptions {
   readonly fetch?: typeof fetch | undefined;
   /** How long one request may take; default: 60 seconds. */
   readonly timeoutMs?: number | undefined;
+  /** For `connectNode`: how long a call waits for a busy node before RPC_LIMIT; default: 0. */
+  readonly maxBusyMs?: number | undefined;
 }
 
 export interface CallOptions {
@@ -55,7 +57,7 @@ function createUnreachable(url: string, cause: string | undefined): ProtocolErro
 }
 
 /** A longer timer would fire at once. */
-const MAX_TIMER_MS = 2 ** 31 - 1;
+export const MAX_TIMER_MS = 2 ** 31 - 1;
 
 /** A proxy answers with these while the program behind it is down. */
 export const GATEWAY_STATUSES: readonly number[] = [502, 503, 504];

@@ -1,4 +1,5 @@
 // Waits, and repeats calls while a home or node is away.
+import { findRetryMs } from '../../rpc/src/client/busy.js';
 import { hasCode, type ProtocolError } from './errors.js';
 import type { WatchOptions } from './types.js';
 
@@ -20,7 +21,7 @@ export function sleep(ms: number, signal?: AbortSignal): Promise<void> {
 
 /** Whether the same call may succeed a little later. */
 export function isTransient(error: unknown): error is ProtocolError {
-  if (hasCode(error, 'RPC_LIMIT')) return error.data.retryAfterMs !== undefined;
+  if (hasCode(error, 'RPC_LIMIT')) return findRetryMs(error) !== undefined;
   return hasCode(error, 'RPC_UNREACHABLE', 'TIMEOUT', 'NOT_READY', 'OUTCOME_UNKNOWN');
 }
 
@@ -40,9 +41,10 @@ export async function retry<T>(attempt: () => Promise<T>, patience: Patience): P
     } catch (error) {
       if (!isTransient(error)) throw error;
       onRetry?.(error);
-      if (performance.now() + pauseMs > giveUpMs) throw error;
+      const waitMs = Math.max(pauseMs, Math.min(findRetryMs(error) ?? 0, MAX_RETRY_MS));
+      if (performance.now() + waitMs > giveUpMs) throw error;
+      await sleep(waitMs, signal);
     }
-    await sleep(pauseMs, signal);
   }
 }
 

@@ -25,7 +25,8 @@ export const isScriptable = (route: Route, params: object): boolean =>
 export async function callRepeatedly(office: Office, method: string, params: object) {
   const bugs: LogEntry[] = [];
   const log = (entry: LogEntry): void => void bugs.push(entry);
-  const calls = new Calls(office, new Jobs({ config: office.config, seed: new Uint8Array() }), log);
+  const jobs = new Jobs({ config: office.config, seed: new Uint8Array() });
+  const calls = new Calls({ forOperator: office, ...office }, jobs, log);
   const key = randomUUID();
   const context = { calls, log, key, requireGrant: () => GRANT, waitMs: undefined, onReplay() {} };
   const text = writePlainJson({ jsonrpc: '2.0', id: 1, method, params });

@@ -1,8 +1,7 @@
 // `busbar export`: writes a community's history as Parquet files.
 import { type Command, Option } from 'commander';
-import { addressOf, type NodeOptions } from '../../../operator/src/connection/client.js';
+import { addressOf, connectTo, type NodeOptions } from '../../../operator/src/connection/client.js';
 import { printDiagnostic, printJson, printLine } from '../../../operator/src/print.js';
-import { createClient } from '../../../rpc/src/client/typedClient.js';
 import { withNode } from '../options/node.js';
 
 interface ExportFlags extends NodeOptions {
@@ -33,7 +32,7 @@ export function register(program: Command): void {
 async function runExport(flags: ExportFlags): Promise<void> {
   const { exportParquet } = await import('../../../operator/src/export/exportParquet.js');
   let printedAt = performance.now();
-  const result = await exportParquet(createClient(addressOf(flags)), {
+  const result = await exportParquet(connectTo(addressOf(flags)), {
     dir: flags.parquet,
     zone: flags.zone,
     fromHeight: flags.fromHeight,

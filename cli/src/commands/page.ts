@@ -3,9 +3,9 @@
 import { existsSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import type { Command } from 'commander';
-import { createClient } from '../../../rpc/src/client/typedClient.js';
 import {
   addressOf,
+  connectTo,
   homeOf,
   type NodeAddress,
   type NodeOptions,
@@ -61,7 +61,7 @@ async function page(options: PageOptions): Promise<void> {
     );
   const { url, token }: NodeAddress = addressOf(options);
   // Before a browser does: whether anybody answers, and takes the token.
-  const { chainId } = await createClient({ url, token }).call('node_status', {});
+  const { chainId } = await connectTo({ url, token }).call('node_status', {});
   const link = linkTo({ url, token: sharedToken(options) ?? token, chain: chainId });
   if (json === true) printJson({ url: link });
   else printLine(link);

@@ -4,7 +4,6 @@ import { join } from 'node:path';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { loadOptions, type NodeOptions as NodeConfig } from '../../../node/src/config.js';
 import { openClient } from '../../../operator/src/connection/client.js';
-import { retryWhenBusy } from '../../../operator/src/connection/retryWhenBusy.js';
 import type { Office } from '../register/office.js';
 import { findRegisterDir } from './registerDir.js';
 import { type OpenOptions, useRegister } from './openRegister.js';
@@ -41,7 +40,7 @@ export function openOffice<Result>(
   const config = findCentreConfig(options);
   const parts = {
     config,
-    client: retryWhenBusy(openClient(options)),
+    client: openClient(options),
     openCentre: () => openCentre(options),
     publicUrl: formatPublicUrl(loadOptions(config)),
     onProgress: options.onProgress,

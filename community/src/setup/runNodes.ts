@@ -7,8 +7,13 @@ import {
   type Overrides,
 } from '../../../node/src/config.js';
 import { type ProcessOptions, runProcess } from '../../../node/src/process/process.js';
+import { drawOwnTokens } from '../../../node/src/query/ownTokens.js';
 import { BackupFollower } from '../backups/follower.js';
-import { createConsoleStarter, type PageWatcher } from '../console/server/thread.js';
+import {
+  type ConsoleStarter,
+  createConsoleStarter,
+  type PageWatcher,
+} from '../console/server/thread.js';
 import { programVersion } from '../../../operator/src/installation.js';
 import { findKeptPassword } from '../../../operator/src/keys/keystore.js';
 import { watchRegister } from '../recovery/watch.js';
@@ -27,10 +32,10 @@ function createCentreStarter(
   file: string,
   options: NodeOptions,
   page: PageWatcher | undefined,
-): ProcessOptions['onStarted'] {
+): ConsoleStarter {
   const startConsole = createConsoleStarter(file, page);
-  return (seed, log) => {
-    startConsole(seed, log);
+  return (secrets, log) => {
+    startConsole(secrets, log);
     watchRegister(file, options, (error) =>
       log.error({ error }, "the register's recovery copy could not be updated"),
     );
@@ -55,15 +60,24 @@ export async function runNodes(configs: readonly string[], given: RunOptions): P
       const startConsole = options.console
         ? createCentreStarter(file, options, given.page)
         : options.votes && createConsoleStarter(file, given.page);
+      const tokens = startConsole && drawOwnTokens();
       const onStarted: ProcessOptions['onStarted'] = (seed, log) => {
-        if (startConsole) startConsole(seed, log);
+        if (startConsole) startConsole({ seed, tokens }, log);
         else given.page?.onReady(undefined);
         followers[i]?.start(log);
         const { grid } = options.keys;
         if (grid) void import('./ownGrid.js').then((own) => own.startOwnGrid(file, grid, log));
       };
       const liveSink = loadLiveSink(file);
-      return { options, version, password, liveSink, onStarted, logTo: given.logTo };
+      return {
+        options,
+        version,
+        password,
+        liveSink,
+        ownTokens: tokens,
+        onStarted,
+        logTo: given.logTo,
+      };
     }),
   );
   await Promise.all(followers.map((follower) => follower?.stop()));

@@ -28,6 +28,7 @@ import type { Log, NodeClock } from '../ports.js';
 import { type Service, startService } from './service.js';
 import { readKeyFile } from '../signer/keyfile.js';
 import { readTextFile } from '../textFile.js';
+import { listOwnTokens, type OwnTokens } from '../query/ownTokens.js';
 import { readTokens } from '../query/tokens.js';
 
 /** A stop that takes longer is cut short, ms. */
@@ -55,6 +56,8 @@ export interface ProcessOptions {
   readonly password: string | undefined;
   /** Stores live readings in the register beside the node. */
   readonly liveSink?: LiveSink | undefined;
+  /** Of the console or voting page beside the node. */
+  readonly ownTokens?: OwnTokens | undefined;
   /** By default stdout. */
   readonly logTo?: LogOptions['destination'];
   /** Starts what runs beside the node with its key, once the node answers. */
@@ -189,7 +192,8 @@ async function start(
   const { name, dataDir, listen, peers = [] } = options;
   const metrics = createMetrics(name);
   const { host, port, exposed = false, hosts = [], others = [], origins = [] } = options.rpc;
-  const tokens = readTokens(options.rpc.tokens);
+  const own = run.ownTokens === undefined ? [] : listOwnTokens(run.ownTokens);
+  const tokens = [...readTokens(options.rpc.tokens), ...own];
   for (const doubt of doubtsOf(tokens)) log.warn({ option: 'rpc.tokens' }, doubt);
   const service = await startService({
     name,

@@ -13,6 +13,7 @@ import {
 import { loadOptions } from '../../../node/src/config.js';
 import { readTokens } from '../../../node/src/query/tokens.js';
 import { clientOfHome, isHome } from './ownHome.js';
+import { retryWhenBusy } from './retryWhenBusy.js';
 import { readText } from '../../../formats/src/files/read.js';
 import { networkPaths, readJson } from './networkPaths.js';
 
@@ -73,8 +74,13 @@ export function homeOf({ rpc, config, dir }: NodeOptions): string | undefined {
 /** A client of the node or home that the options name. Throws USAGE, NOT_FOUND, FILE_FORMAT. */
 export function openClient(options: NodeOptions): RpcClient {
   const home = homeOf(options);
-  return home === undefined ? createClient(addressOf(options)) : clientOfHome(home, options);
+  return home === undefined
+    ? connectTo(addressOf(options))
+    : retryWhenBusy(clientOfHome(home, options));
 }
+
+/** A client that waits while the node is busy. */
+export const connectTo = (address: NodeAddress): RpcClient => retryWhenBusy(createClient(address));
 
 /** The node that the options name. Throws USAGE, NOT_FOUND, FILE_FORMAT. */
 export function addressOf(options: NodeOptions): NodeAddress {

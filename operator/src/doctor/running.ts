@@ -1,13 +1,9 @@
 // A node that runs knows best how it is: what `busbar status` and `busbar why` say, and who the
 // validators are by now.
-import {
-  createClient,
-  type ResultOf,
-  type RpcClient,
-} from '../../../rpc/src/client/typedClient.js';
+import { type ResultOf, type RpcClient } from '../../../rpc/src/client/typedClient.js';
 import { MIN_TOLERANT_SET } from '../../../core/src/validators.js';
 import { formatEnglish } from '../../../messages/src/explainedError.js';
-import { addressIn } from '../connection/client.js';
+import { addressIn, connectTo } from '../connection/client.js';
 import type { Seat } from './community.js';
 import { type Finding, fault, warning } from './finding.js';
 import { judgeNetwork, type NetworkVerdict } from './network.js';
@@ -34,7 +30,7 @@ export async function askRunning(config: string): Promise<Running | undefined> {
     timer = setTimeout(() => resolve(undefined), PATIENCE_MS);
   });
   try {
-    const client = createClient(addressIn(config, undefined));
+    const client = connectTo(addressIn(config, undefined));
     const running = await Promise.race([ask(client), late]);
     // The survey waits for ports that do not answer, so it has no part in the time limit.
     const survey = running && (await client.call('node_network', {}).catch(() => undefined));

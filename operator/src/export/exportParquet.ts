@@ -23,7 +23,6 @@ import {
 import { Part } from './part.js';
 import { EVENT_KINDS, RowMaker } from './rows.js';
 import { NEWEST_FORMAT, type TableName } from './tables.js';
-import { retryWhenBusy } from '../connection/retryWhenBusy.js';
 
 type Caller = Pick<RpcClient, 'call'>;
 
@@ -52,12 +51,11 @@ const SHARING_ADVICE =
   "a sharing market keeps its members' values and bills off the chain: write them with busbar " +
   'sharing bills';
 
-export async function exportParquet(node: Caller, options: ExportOptions): Promise<ExportResult> {
+export async function exportParquet(client: Caller, options: ExportOptions): Promise<ExportResult> {
   const { dir, zone, fromHeight } = options;
   if (zone !== undefined) findZone(zone);
   if (fromHeight !== undefined && !/^[1-9]\d{0,17}$/.test(fromHeight))
     throw new ProtocolError('USAGE', '--from-height: expected a block height, 1 or more');
-  const client = retryWhenBusy(node);
   const parameters = await client.call('chain_parameters', {});
   if (!parameters.markets.some(takesMeters))
     throw new ProtocolError('WRONG_MECHANISM', `there is nothing to export; ${SHARING_ADVICE}`);

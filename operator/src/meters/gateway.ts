@@ -4,7 +4,7 @@ import { existsSync } from 'node:fs';
 import { createServer } from 'node:http';
 import { dirname, join, resolve } from 'node:path';
 import { z } from 'zod';
-import { createClient, type RpcClient } from '../../../rpc/src/client/typedClient.js';
+import { type RpcClient } from '../../../rpc/src/client/typedClient.js';
 import { toHex } from '../../../core/src/bytes.js';
 import { publicKeyOf } from '../../../core/src/ed25519.js';
 import { ProtocolError } from '../../../core/src/errors.js';
@@ -20,7 +20,7 @@ import { meterForm } from '../../../home/src/meters/settings.js';
 import { hold } from '../../../home/src/serve/door.js';
 import { nodeBackend } from '../../../node/src/crypto/backend.js';
 import { readKeyFile } from '../../../node/src/signer/keyfile.js';
-import { addressOf, type NodeOptions, type Parameters } from '../connection/client.js';
+import { addressOf, connectTo, type NodeOptions, type Parameters } from '../connection/client.js';
 import { readKeyInfo } from '../keys/keyInfo.js';
 import { type KeyOptions, passwordOf } from '../keys/keystore.js';
 import { readText } from '../../../formats/src/files/read.js';
@@ -173,7 +173,7 @@ async function forwardersOf(entries: readonly Entry[], place: Place, options: Ga
 /** Throws what is wrong with file, keys or folder, and STORE_LOCKED where it runs already. */
 export async function startGateway(file: string, options: GatewayOptions): Promise<Gateway> {
   const { meters } = readAs(fileForm, file);
-  const client = createClient(addressOf(options));
+  const client = connectTo(addressOf(options));
   const state = `${resolve(file)}.state`;
   makeFolder(state);
   const lock = createServer((_, response) => response.end());

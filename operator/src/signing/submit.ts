@@ -26,7 +26,6 @@ import {
 } from '../connection/client.js';
 import { type KeyOptions, openSigner } from '../keys/keystore.js';
 import { centreKeyIn, findNodeKey } from '../connection/ownNode.js';
-import { retryWhenBusy } from '../connection/retryWhenBusy.js';
 import { askPhase, type PhaseQuestion } from './phaseText.js';
 import { createRefusal, type Submitted } from './delivery.js';
 import { type Sender, sendOnce, type UnsignedTx } from './sendOnce.js';
@@ -88,10 +87,7 @@ export async function createActor(
 /** For what a centre signs: on its machine its key is found. */
 export const openCentre = (options: SubmitOptions): Promise<Actor> => {
   const key = options.key ?? centreKeyIn(options);
-  return openActor(
-    { ...options, ...(key !== undefined && { key }) },
-    retryWhenBusy(openClient(options)),
-  );
+  return openActor({ ...options, ...(key !== undefined && { key }) }, openClient(options));
 };
 
 /**

@@ -19,6 +19,8 @@ export interface TokenEntry {
   readonly scopes: readonly Scope[];
   /** The home it belongs to: participants (bb1...) of whom it sees everything (sight.ts). */
   readonly accounts?: readonly string[];
+  /** Never waits for a share of the node's time. No file can set it: see ownTokens.ts of node. */
+  readonly isExempt?: boolean;
 }
 
 export interface Session {
@@ -64,8 +66,8 @@ export function createAccess(tokens: readonly TokenEntry[], share = new Share())
     session: {
       scopes: new Set(entry.scopes),
       accounts: new Set(entry.accounts ?? []),
-      reads: new Budget(share),
-      vital: new Budget(share),
+      reads: new Budget(share, entry.isExempt),
+      vital: new Budget(share, entry.isExempt),
       sockets: new Set<Unread>(),
     },
   }));

@@ -5,14 +5,16 @@ import { PUBLIC_KEY_BYTES, parseAccount, printAccount } from '../../../core/src/
 import { RPC_ANSWER_MS } from '../../../core/src/limits.js';
 import { chainClock } from '../../../home/src/agent/clock.js';
 import { configOf } from '../../../operator/src/participant/marketConfig.js';
+import { repeatWhileBusy } from '../../../rpc/src/client/busy.js';
 import { accountOf, bytesOf } from '../../../rpc/src/client/transactions.js';
 import { createUnits } from '../amounts.js';
 import { ProtocolError } from '../errors.js';
 import { type MarketNow, MarketReader } from '../markets.js';
 import type { NodeClient, NodeOptions, NodeReader } from './types.js';
 import { parseTransfer, refuse } from '../requests.js';
-import { type ConnectOptions, createCall } from '../transport.js';
+import { type Call, type ConnectOptions, createCall, MAX_TIMER_MS } from '../transport.js';
 import type { Signer, Store } from '../types.js';
+import { sleep } from '../waiting.js';
 import { watchJournal } from './journal.js';
 import { Orders } from './orders.js';
 import { Sender } from './sender.js';
@@ -48,8 +50,19 @@ const addPrefix = (store: Store, prefix: string): Store => ({
   delete: (name) => store.delete(prefix + name),
 });
 
+function createNodeCall(options: ConnectOptions): Call {
+  const [call, { maxBusyMs: maxMs = 0 }] = [createCall(options), options];
+  if (!(maxMs >= 0 && maxMs <= MAX_TIMER_MS))
+    refuse('maxBusyMs', `a number from 0 to ${MAX_TIMER_MS}`);
+  return (method, params, given) =>
+    repeatWhileBusy(() => call(method, params, given), {
+      maxMs,
+      sleep: (ms) => sleep(ms, given?.signal),
+    });
+}
+
 export async function openNode(options: ConnectOptions | NodeOptions): Promise<NodeReader> {
-  const untyped = createCall(options);
+  const untyped = createNodeCall(options);
   const call = untyped as NodeReader['call'];
   const parameters = await call('chain_parameters', {});
   const { wallStartMs, chainStartMs, rate } = parameters.clock;

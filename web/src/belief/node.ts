@@ -1,6 +1,7 @@
 // A node as the worker asks it. Behind a home there are several: each answer, and each refusal,
 // names the one that gave it.
 import type { RpcClient } from '../../../rpc/src/client/typedClient.js';
+import { repeatWhileBusy } from '../../../rpc/src/client/busy.js';
 import { type Asked, isFalse } from '../../../rpc/src/client/given.js';
 import { type ErrorCode, type ErrorData, ProtocolError } from '../../../core/src/errors.js';
 import { NO_METHOD } from '../source/wire.js';
@@ -32,18 +33,24 @@ async function post({ url, token }: Place, question: object): Promise<Reply> {
 }
 
 export function nodeAt(place: Place): Asked {
+  const ask = async (method: string, params: object): Promise<unknown> => {
+    const { result, error } = await post(place, { method, params });
+    const { code, retryAfterMs } = error?.data ?? {};
+    const toldBy = error?.data?.toldBy ?? result?.toldBy;
+    node.name = typeof toldBy === 'string' ? toldBy : place.name;
+    if (error === undefined) return result;
+    const isUnknown = error.code === NO_METHOD || error.data?.isUnknownMethod === true;
+    const named = isUnknown ? 'NOT_SUPPORTED' : (code ?? 'RPC_FAULT');
+    throw new ProtocolError(
+      named as ErrorCode,
+      error.message,
+      retryAfterMs ? { retryAfterMs } : {},
+    );
+  };
   const node = {
     name: place.name,
-    async call(method: string, params: object) {
-      const { result, error } = await post(place, { method, params });
-      const { code } = error?.data ?? {};
-      const toldBy = error?.data?.toldBy ?? result?.toldBy;
-      node.name = typeof toldBy === 'string' ? toldBy : place.name;
-      if (error === undefined) return result;
-      const isUnknown = error.code === NO_METHOD || error.data?.isUnknownMethod === true;
-      const named = isUnknown ? 'NOT_SUPPORTED' : (code ?? 'RPC_FAULT');
-      throw new ProtocolError(named as ErrorCode, error.message);
-    },
+    call: (method: string, params: object) =>
+      repeatWhileBusy(() => ask(method, params), { maxMs: ANSWER_MS }),
   };
   return node as { name: string; call: RpcClient['call'] };
 }

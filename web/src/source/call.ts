@@ -1,6 +1,7 @@
 // Questions to whoever serves the page: JSON-RPC over POST, as any program asks. What comes back is
 // somebody's word; told.ts says what is proved of it.
 import { signal } from '@preact/signals';
+import { repeatWhileBusy } from '../../../rpc/src/client/busy.js';
 import type { ParamsOf, MethodName, ResultOf } from '../../../rpc/src/client/typedClient.js';
 import type { MyMethods } from '../../../home/src/my/my.js';
 import { ownHome } from './ownKey.js';
@@ -71,7 +72,7 @@ export async function ask<T>(method: string, params: object, url = HERE.href): P
 
 /** A method of the chain. Throws Refused. */
 export const call = <M extends MethodName>(name: M, params: ParamsOf<M>): Promise<ResultOf<M>> =>
-  ask(name, params, askedPlace.value.url);
+  repeatWhileBusy(() => ask(name, params, askedPlace.value.url), { maxMs: ANSWER_MS });
 
 /**
  * What the home itself says or does: whoever serves the page, or the one whose key is open on it.

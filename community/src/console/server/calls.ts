@@ -6,14 +6,13 @@ import { readTaggedJson, writeTaggedJson } from '../../../../rpc/src/protocol/ta
 import { beginCall, endCall, findCall, type KeyedCall } from '../../access/apiCalls.js';
 import { hashToken } from '../../access/links.js';
 import type { Register } from '../../register/database.js';
-import type { Office } from '../../register/office.js';
 import { logBug, type ServerOptions } from './app.js';
 import { Downloads } from './downloads.js';
 import type { Job, Jobs } from './jobs.js';
 import { JOB_RESULT_LIFE_MS } from './limits.js';
 import type { Outcome } from './messages.js';
 import { type Initiator, isChange, type Operation, Operations } from './operations.js';
-import { describeFailure, perform } from './perform.js';
+import { type ConsoleOffice, describeFailure, perform } from './perform.js';
 
 /** A file has become its link. */
 export type Reply = Extract<Outcome, { kind: 'json' | 'failure' }>;
@@ -105,7 +104,7 @@ export class Calls {
   /** By the hash of their key, until their reply has been collected. */
   readonly #pending = new Map<string, Pending>();
 
-  constructor(office: Office, jobs: Jobs, log: ServerOptions['log']) {
+  constructor(office: ConsoleOffice, jobs: Jobs, log: ServerOptions['log']) {
     this.downloads = new Downloads(office.register);
     this.#register = office.register;
     this.#jobs = jobs;

@@ -4,10 +4,15 @@ import { present } from '../../../../core/src/assert.js';
 import { openCrypto } from '../../../../node/src/crypto/backend.js';
 import { backUpIfDue } from '../../backups/backUp.js';
 import { sealDocuments } from '../../billing/seals.js';
-import type { Office } from '../../register/office.js';
 import { prepareViews } from '../prepareViews.js';
 import { type ConsoleSetup, type JobMessage, type JobRequest, UPKEEP } from './messages.js';
-import { createOperatorContext, findRoute, openConsoleOffice, perform } from './perform.js';
+import {
+  type ConsoleOffice,
+  createOperatorContext,
+  findRoute,
+  openConsoleOffice,
+  perform,
+} from './perform.js';
 import { runAndSeal } from './sealing.js';
 
 const PROGRESS_EVERY_MS = 100;
@@ -20,13 +25,13 @@ function serveJobs(port: MessagePort, setup: ConsoleSetup): void {
     reportedMs = performance.now();
     send({ progress: { step, done, total } });
   };
-  let office: Office | undefined;
+  let office: ConsoleOffice | undefined;
   const run = async (request: JobRequest): Promise<unknown> => {
     const { name, params } = request;
     // Opened here, a locked or damaged register is the job's coded failure and not a crash.
     office ??= { ...openConsoleOffice(setup), onProgress };
     if (name === UPKEEP) {
-      await sealDocuments(office);
+      await sealDocuments({ ...office, ...office.forOperator });
       return backUpIfDue(office);
     }
     const route = present(findRoute(name), 'the server has found this route');

@@ -1,5 +1,6 @@
 // What passes between the node's thread, the console's server and the thread for long work.
 import type { Explanation } from '../../../../messages/src/explanation.js';
+import type { OwnTokens } from '../../../../node/src/query/ownTokens.js';
 
 /** What a thread of the console starts with. */
 export interface ConsoleSetup {
@@ -7,6 +8,8 @@ export interface ConsoleSetup {
   readonly config: string;
   /** The secret of the centre's key. No route gets it. */
   readonly seed: Uint8Array;
+  /** Without them it uses a token from the node's file, like a command. */
+  readonly tokens?: OwnTokens | undefined;
 }
 
 /** A small nursery keeps an idle thread small. */

@@ -3,12 +3,11 @@
 import { ProtocolError } from '../../../../core/src/errors.js';
 import { readTaggedJson } from '../../../../rpc/src/protocol/taggedJson.js';
 import { addAuditEntry, setAuditOutcome } from '../../access/auditLog.js';
-import type { Office } from '../../register/office.js';
 import { checkAction } from '../roleGuard.js';
 import type { Route } from '../route.js';
 import type { Job, Jobs } from './jobs.js';
 import type { Outcome } from './messages.js';
-import { createOperatorContext, describeFailure, perform } from './perform.js';
+import { type ConsoleOffice, createOperatorContext, describeFailure, perform } from './perform.js';
 import { runAndSeal } from './sealing.js';
 
 export interface Operation {
@@ -52,10 +51,10 @@ function nameOutcome(route: Route, outcome: Outcome): string {
 }
 
 export class Operations {
-  readonly #office: Office;
+  readonly #office: ConsoleOffice;
   readonly #jobs: Jobs;
 
-  constructor(office: Office, jobs: Jobs) {
+  constructor(office: ConsoleOffice, jobs: Jobs) {
     this.#office = office;
     this.#jobs = jobs;
   }

@@ -7,45 +7,57 @@ import { explain } from '../../../../messages/src/explanation.js';
 import { ExplainedError, explainError } from '../../../../messages/src/explainedError.js';
 import { keyFileOf, loadOptions } from '../../../../node/src/config.js';
 import { writeTaggedJson } from '../../../../rpc/src/protocol/taggedJson.js';
-import { openClient } from '../../../../operator/src/connection/client.js';
-import { retryWhenBusy } from '../../../../operator/src/connection/retryWhenBusy.js';
 import { findRegisterDir } from '../../office/registerDir.js';
 import { formatPublicUrl } from '../../office/open.js';
 import { openRegister } from '../../office/openRegister.js';
+import type { RpcClient } from '../../../../rpc/src/client/typedClient.js';
 import { createActor } from '../../../../operator/src/signing/submit.js';
 import { Download, FileDownload, type OperatorContext, type Route } from '../route.js';
 import type { Office } from '../../register/office.js';
 import { ROUTES } from '../routeTable.js';
 import { checkConsoleTx } from '../signingPolicy.js';
 import type { ConsoleSetup, Failure, JobRequest, Outcome } from './messages.js';
+import { openNodeClient } from './nodeClient.js';
 import { findUpload } from './uploads.js';
 
 export const findRoute = (name: string): Route | undefined =>
   Object.hasOwn(ROUTES, name) ? (ROUTES as Readonly<Record<string, Route>>)[name] : undefined;
 
+type Connection = Pick<Office, 'client' | 'openCentre'>;
+
+/** Its own connection is the one for members and programs, which the node limits. */
+export interface ConsoleOffice extends Office {
+  readonly forOperator: Connection;
+}
+
 /** The caller closes its register. */
-export function openConsoleOffice({ config, seed }: ConsoleSetup, now?: () => number): Office {
-  const client = retryWhenBusy(openClient({ config }));
+export function openConsoleOffice(setup: ConsoleSetup, now?: () => number): ConsoleOffice {
+  const { config, seed } = setup;
   const options = loadOptions(config);
   const signer = { publicKey: publicKeyOf(seed), sign: (bytes: Uint8Array) => sign(seed, bytes) };
-  return {
-    config,
+  const connect = (client: RpcClient): Connection => ({
     client,
-    publicUrl: formatPublicUrl(options),
-    register: openRegister(findRegisterDir({ config }) as string, { create: true, now }),
     openCentre: async () => ({
       ...(await createActor(client, await client.call('chain_parameters', {}), signer)),
       keyFolder: dirname(keyFileOf(options)),
       checkTx: (tx) => checkConsoleTx(client, tx),
     }),
+  });
+  return {
+    config,
+    ...connect(openNodeClient(setup, 'guests')),
+    forOperator: connect(openNodeClient(setup, 'operator')),
+    publicUrl: formatPublicUrl(options),
+    register: openRegister(findRegisterDir({ config }) as string, { create: true, now }),
   };
 }
 
 export const createOperatorContext = (
-  office: Office,
+  { forOperator, ...office }: ConsoleOffice,
   { operator, isScript }: Pick<JobRequest, 'operator' | 'isScript'>,
 ): OperatorContext => ({
   ...office,
+  ...(isScript !== true && forOperator),
   operator,
   isScript,
   findUpload: (id) => findUpload(office.register, id),

@@ -16,7 +16,7 @@ import {
   signUp,
 } from '../../access/operators.js';
 import type { Route } from '../route.js';
-import type { MemberContext, Office } from '../../register/office.js';
+import type { MemberContext } from '../../register/office.js';
 import type { Job, Jobs } from './jobs.js';
 import {
   ATTEMPTS_IN_ALL,
@@ -27,7 +27,7 @@ import {
 import type { Outcome } from './messages.js';
 import { isChange, needsPassword, type Operation, Operations } from './operations.js';
 import { parseParams } from './params.js';
-import { findRoute, perform } from './perform.js';
+import { type ConsoleOffice, findRoute, perform } from './perform.js';
 import { Counter, type Session, Sessions } from './sessions.js';
 
 export interface Caller {
@@ -62,7 +62,7 @@ const hideDetails = (outcome: Outcome): Outcome =>
   outcome.kind === 'failure' ? { ...outcome, message: '', explanation: undefined } : outcome;
 
 export class Requests {
-  readonly #office: Office;
+  readonly #office: ConsoleOffice;
   readonly #jobs: Jobs;
   readonly #operations: Operations;
   readonly #sessions: Sessions;
@@ -71,7 +71,7 @@ export class Requests {
   readonly #confirmations: Counter;
   readonly #memberRequests: Counter;
 
-  constructor(office: Office, jobs: Jobs) {
+  constructor(office: ConsoleOffice, jobs: Jobs) {
     const { register } = office;
     this.#office = office;
     this.#jobs = jobs;

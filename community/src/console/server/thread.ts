@@ -39,15 +39,14 @@ function superviseConsole(setup: ConsoleSetup, log: (entry: LogEntry) => void): 
 
 type Log = Readonly<Record<LogEntry['level'], (fields: LogEntry['fields'], text: string) => void>>;
 
+export type ConsoleStarter = (secrets: Omit<ConsoleSetup, 'config'>, log: Log) => void;
+
 /** `file` is the centre's node.toml or its folder. The node calls the result once it answers. */
-export function createConsoleStarter(
-  file: string,
-  watcher?: PageWatcher,
-): (seed: Uint8Array, log: Log) => void {
+export function createConsoleStarter(file: string, watcher?: PageWatcher): ConsoleStarter {
   const config = resolve(existsSync(`${file}/`) ? join(file, 'node.toml') : file);
   let waiting = watcher;
-  return (seed, log) =>
-    superviseConsole({ config, seed }, ({ level, fields, message }) => {
+  return (secrets, log) =>
+    superviseConsole({ config, ...secrets }, ({ level, fields, message }) => {
       log[level](fields, message);
       if (level === 'error') return waiting?.onError(fields.error ?? message);
       if (fields.url === undefined) return;

@@ -8,7 +8,6 @@ import { ProtocolError } from '../../../../core/src/errors.js';
 import { ExplainedError } from '../../../../messages/src/explainedError.js';
 import { explain } from '../../../../messages/src/explanation.js';
 import { loadOptions } from '../../../../node/src/config.js';
-import { openClient } from '../../../../operator/src/connection/client.js';
 import { createActor } from '../../../../operator/src/signing/submit.js';
 import { redeemVotingLink } from '../../access/votingLink.js';
 import type { ResultOf } from '../routeTable.js';
@@ -23,6 +22,7 @@ import {
   type ServerOptions,
 } from './app.js';
 import type { ConsoleSetup } from './messages.js';
+import { openNodeClient } from './nodeClient.js';
 import { parseParams } from './params.js';
 import { perform } from './perform.js';
 import { Sessions } from './sessions.js';
@@ -39,8 +39,8 @@ function checkOrigin({ headers: { host = '', origin } }: FastifyRequest): void {
 
 type Handlers = ReadonlyMap<string, (params: unknown) => Promise<unknown>>;
 
-function createHandlers({ config, seed }: ConsoleSetup): Handlers {
-  const client = openClient({ config });
+function createHandlers(setup: ConsoleSetup): Handlers {
+  const [{ seed }, client] = [setup, openNodeClient(setup, 'operator')];
   const signer = { publicKey: publicKeyOf(seed), sign: (bytes: Uint8Array) => sign(seed, bytes) };
   const openVoter = async () =>
     createActor(client, await client.call('chain_parameters', {}), signer);
