@@ -141,7 +141,7 @@ test('a damaged bundle fails its query, and not the next one', async () => {
   assert.deepEqual(await read(10n), whole.store.block(10n));
 });
 
-test('a peer that syncs gets archived blocks, and consensus a turn before each bundle', async () => {
+test('a peer that syncs gets archived blocks, and consensus a turn for each bundle', async () => {
   const executor = { at: { parent: { height: TIP } } };
   const serve = (store: BlockStore) =>
     new Sync({ store, executor } as SyncNeeds).serve(encode(syncRequest, { from: 1n, count: 18 }));

@@ -159,6 +159,7 @@ export const WAYS: Readonly<Record<Room, readonly Way[]>> = {
       only: /^node\/src\/(machines\/invitations|net\/libp2p\/guest)\.ts$/,
     },
     { to: 'node', from: /^community\/src\/console\/server\//, only: /\/crypto\/native\.ts$/ },
+    { to: 'node', from: /^community\/src\/(console\/server|setup)\//, only: /\/ownTokens\.ts$/ },
     { to: 'rpc', from: /^community\/src\/launcher\//, only: /\/server\/(guard|page)\.ts$/ },
     { to: 'node', from: /^community\/src\/launcher\//, only: /\/process\/lastResort\.ts$/ },
     { to: 'node', from: /^community\/src\/(recovery|setup)\//, only: /^node\/src\/registerCopy\// },

@@ -1,5 +1,5 @@
-// The node as one RPC call sees it (decision 0018). Whatever the call reads of stored blocks, before
-// or after a wait, goes in slices and is charged to its client: a method need not think of it.
+// The node as one RPC call sees it (decision 0018). Whatever the call reads of stored blocks,
+// before or after a wait, goes in slices and is charged to its client.
 import type { NodeView } from '../../../rpc/src/methods/view.js';
 import type { Pace } from '../../../rpc/src/server/budget.js';
 import type { Archive } from '../store/archive.js';

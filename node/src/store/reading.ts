@@ -156,7 +156,7 @@ export class SlicedReader {
 
   /**
    * One query has its turn at a time: consensus then waits for one slice, and queries do not push
-   * out each other's bundles. A client waits for its budget before it queues, so it holds up nobody.
+   * out each other's bundles. A client waits for its budget before it queues here.
    */
   async #finish<T>(reading: Reading<T>, first: Progress<T>): Promise<T> {
     let progress = first;
