@@ -166,7 +166,8 @@ test('RPC methods and subscriptions wait for archived blocks', async () => {
   const caller = { session: { scopes: new Set(['read', 'operate']) } } as never;
   const answer = cold.methods.chain_events?.call(caller, { kinds: ['total'] });
   assert.ok((await countTurns(answer)) > 6);
-  assert.deepEqual(await answer, plain.methods.chain_events?.call(caller, { kinds: ['total'] }));
+  const expected = plain.methods.chain_events?.call(caller, { kinds: ['total'] });
+  assert.deepEqual(await answer, await expected);
   const unpacking = cold.port.unpackEvents?.(2n, 'account', new Budget(new Share()));
   assert.ok(unpacking instanceof Promise);
   await unpacking;
