@@ -117,6 +117,9 @@ class AllocationGauge {
  * keeps it small otherwise. Returns the function that stops it.
  */
 export function governHeap(isLarge: () => boolean, checkMs = CHECK_MS): () => void {
+  // V8 would create a block's objects in the old generation, where only a full collection frees
+  // them.
+  setFlag('allocation-site-pretenuring', false);
   prepareWorkers();
   process.on('worker', releaseMemoryAfter);
   let hasRoom = isLarge();
