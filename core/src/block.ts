@@ -16,6 +16,7 @@ import {
   MAX_TXS_PER_BLOCK,
 } from './limits.js';
 import { listRoot } from './merkle.js';
+import { systemTxField } from './systemTx.js';
 
 export const blockField = record('block', {
   header: bin({ maxLength: MAX_HEADER_BYTES }),
@@ -52,8 +53,16 @@ export const txRootOf = (body: Pick<BlockBody, 'systemTxs' | 'txs'>): Hash =>
 /** commitHash: SHA-256 of the certificate bytes that the body carries. */
 export const commitHashOf = (parentCertificate: Uint8Array): Hash => sha256(parentCertificate);
 
-/** Whether the body is the one that the header names. The block's hash covers only the header. */
+const isStep = (bytes: Uint8Array | undefined): boolean =>
+  bytes !== undefined && tryDecode(systemTxField, bytes, { maxBytes: MAX_TX_BYTES }) !== undefined;
+
+/**
+ * Whether the body is the one that the header names. The block's hash covers only the header, and
+ * `txRoot` does not say where the steps end.
+ */
 export const fitsHeader = (block: Block): boolean =>
+  (block.systemTxs.length === 0 || isStep(block.systemTxs.at(-1))) &&
+  !isStep(block.txs[0]) &&
   equalBytes(txRootOf(block), block.head.txRoot) &&
   equalBytes(commitHashOf(block.parentCertificate), block.head.commitHash);
 

@@ -7,7 +7,7 @@
 // that restarts would not know its lock and might vote for another block. The answer to an effect
 // is an input like any other: it goes to the end of the queue.
 import { assert, present, unreachable } from '../../../core/src/assert.js';
-import { type Block, decodeBlock } from '../../../core/src/block.js';
+import { type Block, decodeBlock, fitsHeader } from '../../../core/src/block.js';
 import { type ErrorCode, ProtocolError } from '../../../core/src/errors.js';
 import { equalBytes } from '../../../core/src/bytes.js';
 import { MAX_TXS_PER_BLOCK } from '../../../core/src/limits.js';
@@ -393,6 +393,7 @@ export class Loop {
     const block = decodeBlock(bytes);
     const next = executor.at.parent.height + 1n;
     if (block === undefined || block.head.height < next || block.head.height > next + 1n) return;
+    if (!fitsHeader(block)) return;
     blocks.put(block);
     const late = this.#undelivered;
     if (late !== undefined && equalBytes(late.blockHash, block.hash)) {
