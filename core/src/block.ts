@@ -2,6 +2,7 @@
 // transactions that are due, then the ordinary ones. Receipts stand beside it.
 import { equalBytes } from './bytes.js';
 import { bin, encode, list, record, str, tryDecode, type ValueOf } from './codec/codec.js';
+import { encodeLong } from './codec/write.js';
 import { hash } from './fields.js';
 import { type Hash, sha256 } from './hash.js';
 import { decodeHeader, type Header, headerHash } from './header.js';
@@ -77,6 +78,19 @@ const receiptField = record('receipt', {
 export type Receipt = ValueOf<typeof receiptField>;
 
 export const receiptsField = list(receiptField, MAX_TXS_PER_BLOCK + MAX_SYSTEM_TXS_PER_BLOCK);
+
+/** The bytes of `receiptsField`, for receipts whose limits execution has checked. */
+export function encodeReceipts(receipts: readonly Receipt[]): Uint8Array {
+  // No value has a head of more than five bytes.
+  let maxBytes = 5;
+  const wire = receipts.map(({ id, code, lines }) => {
+    maxBytes += 5 * (4 + lines.length) + id.length + code.length;
+    for (const line of lines) maxBytes += line.length;
+    return [id, code, lines];
+  });
+  return encodeLong(wire, maxBytes);
+}
+
 /** Receipts of the largest block: bounded by its work. */
 export const MAX_RECEIPTS_BYTES = 256 * 1024 * 1024;
 /** With `views` the lines are parts of the bytes, not copies. */

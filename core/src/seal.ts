@@ -1,6 +1,6 @@
 // The sealed bid of every market on chain (conventions "Sealed bid").
 import type { PeriodIndex, Price, WattHour } from './amount.js';
-import { encodeWire } from './codec/codec.js';
+import { encodeShared } from './codec/codec.js';
 import { type Hash, sha256 } from './hash.js';
 import type { AccountId } from './ids.js';
 import type { Mechanism } from './markets.js';
@@ -22,7 +22,7 @@ export interface SealedBid {
 
 export const sealedBidHash = (bid: SealedBid): Hash =>
   sha256(
-    encodeWire([
+    encodeShared([
       'sealed-bid',
       bid.chainId,
       bid.market,

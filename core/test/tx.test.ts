@@ -11,6 +11,7 @@ import {
   decodeBlock,
   decodeReceipts,
   encodeBlock,
+  encodeReceipts,
   receiptsField,
   txRootOf,
 } from '../src/block.js';
@@ -177,6 +178,22 @@ test('an altered block is refused, or its header no longer fits its parts', () =
     }),
     { numRuns: 1500 },
   );
+});
+
+test('`encodeReceipts` gives the bytes of the schema, and later values leave them alone', () => {
+  const line = fc.nat(400).map((length) => new Uint8Array(length).fill(length));
+  const lines = fc.array(line, { maxLength: 40, size: 'max' });
+  const receipt = fc.record({
+    id: fc.string().map(hashOf),
+    code: fc.constantFrom('', 'OK'),
+    lines,
+  });
+  const property = fc.property(fc.array(receipt, { maxLength: 20, size: 'max' }), (receipts) => {
+    const bytes = encodeReceipts(receipts);
+    encodeReceipts([...receipts].reverse());
+    assert.deepEqual(bytes, encode(receiptsField, receipts));
+  });
+  assertProperty(property);
 });
 
 test('receipts round trip, and the roots of nothing are SHA-256 of nothing', () => {

@@ -211,16 +211,16 @@ export class World {
     const number = rows?.number ?? 0;
     const isRow = draft !== undefined;
     const text = isRow ? '' : table.keyText(key);
-    const writes: Map<unknown, Write> = draft?.writes ?? this.openChanges(table.kind);
     const { journal, attempts: attempt } = this;
-    const before = writes.get(isRow ? number : text);
+    const before = isRow ? draft.writes.get(number) : this.changes.get(table.kind)?.get(text);
     if (before !== undefined && (journal === undefined || before.attempt === attempt)) {
       before.key = key;
       before.value = value;
     } else {
       const write = { table, key, value, isRow, draft, number, text, before, attempt };
       journal?.push(write);
-      writes.set(isRow ? number : text, write);
+      if (isRow) draft.writes.set(number, write);
+      else this.openChanges(table.kind).set(text, write);
     }
     if (isRow) return;
     const groups = this.grouped?.get(table.kind);
@@ -368,10 +368,9 @@ export class World {
   private undo(journal: readonly Write[]): void {
     this.grouped = undefined;
     for (const { table, draft, number, text, before } of journal) {
-      const writes: Map<unknown, Write> = draft?.writes ?? this.openChanges(table.kind);
-      const name = draft === undefined ? text : number;
-      if (before === undefined) writes.delete(name);
-      else writes.set(name, before);
+      if (draft !== undefined) draft.writes.set(number, before);
+      else if (before === undefined) this.changes.get(table.kind)?.delete(text);
+      else this.changes.get(table.kind)?.set(text, before);
     }
   }
 

@@ -47,6 +47,15 @@ export function encodeShared(wire: Wire): Uint8Array {
   return bytes;
 }
 
+/** `encodeShared` for a long value of at most `maxBytes`, which is then never moved or copied. */
+export function encodeLong(wire: Wire, maxBytes: number): Uint8Array {
+  if (maxBytes <= PIECE_BYTES) return encodeWire(wire);
+  piece = new Uint8Array(new ArrayBuffer(maxBytes));
+  view = new DataView(piece.buffer);
+  at = 0;
+  return encodeShared(wire);
+}
+
 /** What follows a long value takes a piece of the usual size, and does not keep this one. */
 function leaveLongPiece(): void {
   if (piece.length > PIECE_BYTES) at = piece.length;
@@ -54,7 +63,11 @@ function leaveLongPiece(): void {
 
 /** Makes sure that `bytes` more fit; what is begun moves to the new piece. */
 function room(bytes: number): void {
-  if (at + bytes <= piece.length) return;
+  if (at + bytes > piece.length) takePiece(bytes);
+}
+
+/** Apart from `room`, so that V8 finds that one short enough to inline everywhere. */
+function takePiece(bytes: number): void {
   const begun = piece.subarray(start, at);
   const size = Math.max(PIECE_BYTES, 2 * (begun.length + bytes));
   piece = new Uint8Array(new ArrayBuffer(size));
@@ -129,10 +142,10 @@ function signed(n: number): void {
 
 /** 64 bits always, unsigned only where signed cannot hold it. */
 function wide(n: bigint): void {
-  const isSigned = BigInt.asIntN(64, n) === n;
+  WIDE[0] = n;
+  const isSigned = WIDE[0] === n;
   assert(isSigned || BigInt.asUintN(64, n) === n, 'within 64 bits');
   room(9);
-  WIDE[0] = n;
   const to = at;
   piece[to] = isSigned ? 0xd3 : 0xcf;
   view.setInt32(to + 1, HALVES[1 - LOW] as number);

@@ -1,8 +1,7 @@
 // A final block goes to disk in one synced batch, then becomes the tip, then is told of (D13, D15).
-import { receiptsField } from '../../../core/src/block.js';
+import { encodeReceipts } from '../../../core/src/block.js';
 import type { Block } from '../../../core/src/block.js';
 import { concatBytes, keyText } from '../../../core/src/bytes.js';
-import { encode } from '../../../core/src/codec/codec.js';
 import { present } from '../../../core/src/assert.js';
 import { type Certificate, encodeCertificate } from '../../../core/src/vote.js';
 import type { LeafWrite } from '../../../state/src/world.js';
@@ -99,7 +98,7 @@ export class Committer {
       stateRoot: block.head.stateRoot,
       blockBytes: block.bytes,
       certificateBytes,
-      receiptsBytes: encode(receiptsField, executed.receipts),
+      receiptsBytes: encodeReceipts(executed.receipts),
       stateWrites: writes.map(({ kind, key, value }) => {
         const name = concatBytes(Uint8Array.of(kind), key);
         return value === undefined ? { key: name } : { key: name, value };

@@ -9,7 +9,12 @@ import { REGISTERS, type Registers } from '../schema.js';
 import type { ApplyContext, CheckContext } from '../tx/context.js';
 import { enqueueCorrection } from '../tx/correct.js';
 import { squareOldPart } from './gapCorrection.js';
-import { findLastOldPeriod, listHeldPeriods, listOldRuns } from './oldPeriods.js';
+import {
+  findLastOldPeriod,
+  listHeldPeriods,
+  listOldRuns,
+  reachesOldPeriods,
+} from './oldPeriods.js';
 import { settleAfterAll } from './passedOver.js';
 import {
   computeDeliveryRange,
@@ -138,14 +143,17 @@ export function fillGap(context: ApplyContext, gap: Gap): void {
     fillPeriods(context, gap, periods);
     return;
   }
-  const held = listHeldPeriods(context, entry);
   const recent = listMeterPeriods(context, entry, (one) => findLastOldPeriod(one, timeMs) + 1n);
-  fillPeriods(context, gap, held);
-  fillPeriods(context, gap, recent);
-  squareOldPart(context, entry, {
-    runs: listOldRuns(context, entry),
-    held,
-    findRegisters: (ms) => findRegisters(context, gap, ms),
-  });
+  // Every reading comes here, and nearly none has an old part.
+  if (chain.markets.some((one) => reachesOldPeriods(one, timeMs, range))) {
+    const held = listHeldPeriods(context, entry);
+    fillPeriods(context, gap, held);
+    fillPeriods(context, gap, recent);
+    squareOldPart(context, entry, {
+      runs: listOldRuns(context, entry),
+      held,
+      findRegisters: (ms) => findRegisters(context, gap, ms),
+    });
+  } else fillPeriods(context, gap, recent);
   keepPeriodStart(context, gap);
 }

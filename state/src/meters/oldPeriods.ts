@@ -24,6 +24,10 @@ import {
 export const findLastOldPeriod = (market: MarketConfig, timeMs: bigint): bigint =>
   goneBy(market, timeMs + market.params.readingDeadlineMs) ?? -1n;
 
+/** Whether a gap begins early enough to have old periods of the market. */
+export const reachesOldPeriods = (market: MarketConfig, timeMs: bigint, gap: TimeRange): boolean =>
+  findLastOldPeriod(market, timeMs) >= gap.startMs / market.periodMs;
+
 /** Older rules may have forgotten earlier periods without noting their estimates. */
 export function findFirstSquaredPeriod(chain: Chain, market: MarketConfig): PeriodIndex {
   const upgrade = chain.upgrades.find(
@@ -54,8 +58,8 @@ export function listHeldPeriods(context: ChainAt, gap: MeterGap): readonly Meter
   const { world, chain, timeMs } = context;
   const { meterId, meter, range } = gap;
   return chain.markets.flatMap((market) => {
+    if (!reachesOldPeriods(market, timeMs, range)) return [];
     const lastOld = findLastOldPeriod(market, timeMs);
-    if (lastOld < range.startMs / market.periodMs) return [];
     const records = [
       ...world.entries(CLOSED, market.id),
       ...world.entries(PERIODS, market.id),
@@ -78,9 +82,7 @@ export interface PeriodRun extends TimeRange {
 /** The old periods that end in a gap, held or not: one run for each enrolment, oldest first. */
 export function listOldRuns(context: ChainAt, { meterId, range }: MeterGap): readonly PeriodRun[] {
   const { chain, timeMs } = context;
-  const markets = chain.markets.filter(
-    (market) => findLastOldPeriod(market, timeMs) >= range.startMs / market.periodMs,
-  );
+  const markets = chain.markets.filter((market) => reachesOldPeriods(market, timeMs, range));
   if (markets.length === 0) return [];
   return listEnrolments(context, meterId).flatMap((span) => {
     const market = markets.find(({ id }) => id === span.market);

@@ -6,6 +6,7 @@ import { ROW_FORMS, type RowForm, SHEET_ROWS } from '../../../core/src/sheets.js
 import type { BaseState } from '../base.js';
 import type { AnyTable } from '../table.js';
 import type { Numbers } from './numbers.js';
+import { RowMap } from './rowMap.js';
 import type { Sheet } from './sheet.js';
 import { cutRest, joinKey } from './sheets.js';
 import { LAYOUT } from './tables.js';
@@ -34,7 +35,7 @@ function findKeyNames({ keyFields }: AnyTable, form: RowForm): KeyNames | undefi
 }
 
 /** A block's writes to one sheet. */
-export interface Draft<W> {
+export interface Draft<W extends object> {
   /** Key of the sheet's leaf, as text. */
   readonly key: string;
   /** The values of the fields that name the sheet. */
@@ -42,13 +43,13 @@ export interface Draft<W> {
   readonly second: unknown;
   /** undefined: the decided state has no such sheet. */
   readonly sheet: Sheet | undefined;
-  readonly writes: Map<number, W>;
+  readonly writes: RowMap<W>;
   /** The decided row that was read last: rules read a row several times. */
   lastNumber: number;
   lastValue: unknown;
 }
 
-export class TableDrafts<W> {
+export class TableDrafts<W extends object> {
   readonly table: AnyTable;
   /** By the key of the sheet's leaf. */
   readonly drafts = new Map<string, Draft<W>>();
@@ -95,7 +96,8 @@ export class TableDrafts<W> {
     if (number === undefined) return undefined;
     this.number = number;
     const draft = this.#findDraft(names, key as Key);
-    if (!this.hasLeaves || draft.sheet?.has(number)) return draft;
+    const isKnownRow = draft.lastNumber === number && draft.lastValue !== undefined;
+    if (!this.hasLeaves || isKnownRow || draft.sheet?.has(number)) return draft;
     return this.#base.find(this.table, this.table.keyText(key)) === undefined ? draft : undefined;
   }
 
@@ -124,7 +126,7 @@ export class TableDrafts<W> {
     let draft = this.drafts.get(key);
     if (draft === undefined) {
       const sheet = this.#base.sheets.findSheet(key);
-      const writes = new Map<number, W>();
+      const writes = new RowMap<W>();
       draft = { key, first, second, sheet, writes, lastNumber: -1, lastValue: undefined };
       this.drafts.set(key, draft);
     }

@@ -10,6 +10,7 @@ import type { AnyTable, Table } from '../table.js';
 import { computeChanges, copyRoot, type SheetsUpdate } from './change.js';
 import { PAGE_LEVELS, PAGE_ROWS } from './page.js';
 import { encodeInto } from './rowCodec.js';
+import { RowMap } from './rowMap.js';
 import { findStart, type Rows } from './rows.js';
 import { Sheet } from './sheet.js';
 import { cutId, cutRest, hasRest, type Sheets } from './sheets.js';
@@ -41,7 +42,7 @@ export interface Placing {
   readonly drafted: ReadonlyMap<string, Numbered>;
 }
 
-export type Numbered = ReadonlyMap<number, Change>;
+export type Numbered = Pick<RowMap<Change>, 'size' | 'forEach'>;
 
 function findNumber({ world, sheets }: Placing, form: RowForm, text: string): number | undefined {
   const known = sheets.findNumber(form, text);
@@ -50,19 +51,27 @@ function findNumber({ world, sheets }: Placing, form: RowForm, text: string): nu
   return given?.owner === form.owner ? given.number : undefined;
 }
 
+function copyNumbered(numbered: Numbered | undefined): RowMap<Change> {
+  const copy = new RowMap<Change>();
+  numbered?.forEach((change, number) => {
+    copy.set(number, change);
+  });
+  return copy;
+}
+
 /** The writes that have a row, by the key of their sheet. */
 function groupBySheet(placing: Placing): Map<string, Numbered> {
-  const bySheet = new Map<string, Map<number, Change>>();
+  const bySheet = new Map<string, RowMap<Change>>();
   for (const [kind, form] of ROW_FORMS) {
     let rest = '';
-    let numbered: Map<number, Change> | undefined;
+    let numbered: RowMap<Change> | undefined;
     placing.changes.get(kind)?.forEach((change, text) => {
       const number = findNumber(placing, form, text);
       if (number === undefined) return;
       if (numbered === undefined || !hasRest(form, text, rest)) {
         rest = cutRest(form, text);
         const key = String.fromCharCode(kind) + rest;
-        numbered = bySheet.get(key) ?? new Map(placing.drafted.get(key));
+        numbered = bySheet.get(key) ?? copyNumbered(placing.drafted.get(key));
         bySheet.set(key, numbered);
       }
       change.isRow = true;
@@ -78,25 +87,23 @@ function encodeRows(
   numbered: Numbered,
   scratch: Scratch,
 ): { rows: Rows; count: number } {
-  const numbers = new Uint32Array([...numbered.keys()]).sort();
+  const numbers = new Uint32Array(numbered.size);
   const ends = new Uint32Array(numbers.length);
   let count = sheet?.leaf.rows ?? 0;
   let kept = 0;
   let at = 0;
-  for (let i = 0; i < numbers.length; i++) {
-    const number = numbers[i] as number;
-    const { table, value } = numbered.get(number) as Change;
+  numbered.forEach(({ table, value }, number) => {
     const end = value === undefined ? at : encodeInto(table, value, scratch, at + SALT_BYTES);
     assert(end - at <= SALT_BYTES + MAX_LEAF_BYTES, 'a row is small enough to be read again');
     const page = sheet?.findPage(number >> PAGE_LEVELS);
     const slot = number % PAGE_ROWS;
     const isThere = page !== undefined && page.measure(slot) > 0;
-    if (end === at ? !isThere : page?.hasValue(slot, scratch.bytes, at, end)) continue;
+    if (end === at ? !isThere : page?.hasValue(slot, scratch.bytes, at, end)) return;
     count += (end === at ? 0 : 1) - (isThere ? 1 : 0);
     numbers[kept] = number;
     ends[kept++] = end;
     at = end;
-  }
+  });
   const cut = (all: Uint32Array): Uint32Array => (kept === all.length ? all : all.slice(0, kept));
   const rows = { numbers: cut(numbers), ends: cut(ends), bytes: scratch.bytes.slice(0, at) };
   return { rows, count };

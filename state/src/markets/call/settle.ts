@@ -66,8 +66,10 @@ function readHome(step: MarketStep, home: Home): MeteredHome {
   const { account } = home;
   const position = step.world.get(POSITIONS, orderKey(step, account));
   const energy = energyOf(step, home, position);
-  const traded = { side: position?.side, tradedWh: position?.tradedWh ?? NO_ENERGY };
-  return { account, position, energy, rest: computeRest(step, { ...traded, ...energy }) };
+  const { importWh, exportWh } = energy;
+  const tradedWh = position?.tradedWh ?? NO_ENERGY;
+  const rest = computeRest(step, { side: position?.side, tradedWh, importWh, exportWh });
+  return { account, position, energy, rest };
 }
 
 function judgeAll(step: MarketStep): number {
