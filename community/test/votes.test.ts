@@ -66,6 +66,32 @@ test('the console votes on prices, and sends an upgrade to the terminal', async 
   );
 });
 
+test('a proposal for maxOrders says what stands against it', async (t) => {
+  const propose = async (change: object, maxOrders: number) => {
+    const genesis = testGenesis([], { validators, layout: 'tree', ...change });
+    const node = await TestNode.start({ genesis, modules: [], keys: ['v2'] });
+    t.after(() => node.stop());
+    node.view.block(1000n);
+    const actor = await openActor({ dir: node.dir, key: node.file('v2.json') });
+    const { tx } = await createTerms(actor, 'spot', { param: [['maxOrders', `${maxOrders}`]] });
+    await submitTx(actor, tx, {});
+    const [vote] = await listOpenVotes({ client: actor.client, openCentre: async () => actor });
+    return vote?.differences;
+  };
+  assert.deepEqual(await propose({}, 50_000), [
+    { name: 'maxOrders', before: '10000', after: '50000' },
+  ]);
+  await assert.rejects(propose({ format: 6 }, 50_000), /requires rules version 7/);
+  const lines = [{ id: 'main', from: 'grid', to: 'street', capacity: '100' }];
+  const params = { feedIn: '0.08', retail: '0.30', maxOrders: 100 };
+  const checked = {
+    feeder: { nodes: ['grid', 'street'], lines },
+    markets: [{ id: 'spot', mechanism: 'neighbourhood', params, modules: { security: true } }],
+  };
+  await assert.rejects(propose(checked, 1415), /can take 1 to 1414 orders/);
+  assert.equal((await propose(checked, 1414))?.[0]?.after, '1414');
+});
+
 test('the details of open votes can be worded in the language of the page', async (t) => {
   const genesis = testGenesis([], { validators });
   const node = await TestNode.start({ genesis, modules: [], keys: ['centre', 'v2'] });

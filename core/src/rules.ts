@@ -146,6 +146,10 @@ const FEATURES = {
       'closesTotals',
       // A block that is full of gaps postpones the reading deadlines (consensus 5a.2f).
       'boundsGapWork',
+      // A large market clears, and determines its deliveries, in parts (consensus 5a.7).
+      'dividesSteps',
+      // A vote may change a market's `maxOrders` (consensus 8.5g).
+      'changesMaxOrders',
     ],
   },
 } as const satisfies Record<Version, Features<string>>;

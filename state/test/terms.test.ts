@@ -64,6 +64,41 @@ test('a new tariff holds from its period on, and not before', () => {
   assert.deepEqual(chainIn(chain.world(), fresh), chain.at.chain, 'a restart knows it too');
 });
 
+test('from version 7 a vote changes maxOrders, within the bounds of a genesis file', () => {
+  const withLimit = (market: MarketConfig, maxOrders: number): MarketConfig => ({
+    ...market,
+    params: { ...market.params, maxOrders },
+  });
+  const start = (market: object, format = 7) => {
+    const lines = [{ id: 'main', from: 'grid', to: 'street', capacity: '100' }];
+    const file = { format, markets: [market], feeder: { nodes: ['grid', 'street'], lines } };
+    const chain = new TestChain(testGenesis(['sun', 'shade'], file), QUICK);
+    const config = chain.at.chain.markets[0] as MarketConfig;
+    const propose = (maxOrders: number) => proposal(chain, 3n, withLimit(config, maxOrders));
+    const refuse = (maxOrders: number) => chain.build(1000n, [propose(maxOrders)]).refused[0]?.code;
+    return { chain, propose, refuse };
+  };
+  const open = { ...SPOT, mechanism: 'uniform', params: { ...SPOT.params, maxOrders: 1 } };
+  assert.equal(start(open, 6).refuse(2), 'NOT_SUPPORTED');
+  assert.equal(start(SPOT).refuse(2), 'PARAM_RANGE', 'a metered market takes no orders');
+  const checked = start({ ...open, mechanism: 'neighbourhood', modules: { security: true } });
+  assert.deepEqual([1414, 1415].map(checked.refuse), [undefined, 'PARAM_RANGE']);
+  const edges = Array.from({ length: 100 }, (_, i) => [`n${i}`, `n${i + 1}`]);
+  const long = start({ ...open, mechanism: 'neighbourhood', params: { ...open.params, edges } });
+  assert.deepEqual([4000, 10_000].map(long.refuse), [undefined, 'PARAM_RANGE']);
+
+  const { chain, propose, refuse } = start(open);
+  assert.deepEqual([0, 100_000, 100_001].map(refuse), ['PARAM_RANGE', undefined, 'PARAM_RANGE']);
+  chain.block(1000n, [propose(2)]);
+  const refusals = [2n, 3n].map((period) => {
+    const timeMs = (period - 1n) * PERIOD;
+    const body = { market: 'spot', period, side: 'buy', energyWh: 100n, price: 200n, type: '' };
+    const orders = ['sun', 'shade'].map((home) => chain.tx(person(home), 'order', body as never));
+    return chain.block(timeMs, orders).refused.map(({ code }) => code);
+  });
+  assert.deepEqual(refusals, [['BOOK_FULL'], []]);
+});
+
 test('of two proposals for one market the first to be approved counts', () => {
   const two = ['v1', 'v2'].map((name) => ({ name, publicKey: toHex(person(name).key) }));
   const chain = new TestChain({ ...fileOf(), validators: two }, QUICK);

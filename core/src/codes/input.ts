@@ -114,7 +114,11 @@ export const INPUT_CODES = {
       'unchanged.',
     'nobody',
   ),
-  BOOK_FULL: code('The market has reached its limit of open orders for this period.', 'sender'),
+  BOOK_FULL: code(
+    'The market has reached its limit of open orders for this period. The operator can propose ' +
+      'a higher one: busbar market propose MARKET --param maxOrders=N.',
+    'sender',
+  ),
   NOT_ENROLLED: code(
     "The account's meter is not enrolled in this market for this period.",
     'sender',

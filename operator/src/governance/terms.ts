@@ -1,6 +1,6 @@
 // Builds the proposals for new market parameters, a new market, or the end of one, from a delivery
 // period on (consensus 8.5).
-import { largest, type PeriodIndex } from '../../../core/src/amount.js';
+import { largest, NO_ENERGY, type PeriodIndex } from '../../../core/src/amount.js';
 import { checkMarket } from '../../../core/src/checkMarket.js';
 import { printMinimal } from '../../../core/src/decimal.js';
 import { ProtocolError } from '../../../core/src/errors.js';
@@ -12,13 +12,17 @@ import {
   PARAM_NAMES,
 } from '../../../core/src/markets.js';
 import { hasPool, hasTrait } from '../../../core/src/mechanismTraits.js';
-import { isVersion, NEWEST_VERSION } from '../../../core/src/rules.js';
+import { findFirstVersion, isVersion, NEWEST_VERSION, supports } from '../../../core/src/rules.js';
 import { CHAIN_DAY_MS } from '../../../core/src/time.js';
+import { type Grid, gridOf } from '../../../market/src/grid/tree.js';
 import type { ResultOf } from '../../../rpc/src/client/typedClient.js';
 import { differencesOf } from '../../../state/src/changes/differences.js';
 import { firstFreeMs } from '../../../state/src/changes/markets.js';
+import { computeMostOrders } from '../../../state/src/genesis/edges.js';
 import { FormatRules } from '../../../state/src/genesis/formatRules.js';
 import { readMarket } from '../../../state/src/genesis/markets.js';
+import { looksAtLines } from '../../../state/src/markets/reputation/network.js';
+import { pagesOf } from '../connection/allPages.js';
 import { configOf } from '../participant/marketConfig.js';
 import type { MarketView } from '../participant/marketNow.js';
 import { hasKind } from '../connection/rulesOfChain.js';
@@ -52,6 +56,7 @@ export async function createTerms(actor: Actor, id: string, options: TermsOption
   const period = await firstPeriod(actor, config, { after: before?.newestMs, from: options.from });
   const body = { market: id, period, config };
   // The rules say no with a code alone; here is the text that says which parameter it is.
+  if (before !== undefined) await checkMaxOrders(actor, configOf(before), config);
   checkMarket(config);
   const about = aboutOf(actor, { before, config, period });
   if (about.changes === '')
@@ -71,6 +76,31 @@ function checkParamsSupported({ parameters }: Actor, { param = [] }: TermsOption
           version: parameters.version,
         }),
       );
+}
+
+async function fetchGrid({ client }: Actor, market: MarketConfig): Promise<Grid | undefined> {
+  if (!looksAtLines(market)) return undefined;
+  const pages = await pagesOf((more) => client.call('market_grid', { market: market.id, ...more }));
+  const lines = pages.flatMap((page) => page.lines);
+  const grid = gridOf(lines.map(({ id, from, to }) => ({ id, from, to, capacityWh: NO_ENERGY })));
+  return typeof grid === 'string' ? undefined : grid;
+}
+
+async function checkMaxOrders(
+  actor: Actor,
+  before: MarketConfig,
+  after: MarketConfig,
+): Promise<void> {
+  const { maxOrders } = after.params;
+  if (maxOrders === before.params.maxOrders) return;
+  const { version } = actor.parameters;
+  if (!supports(Number(version), 'changesMaxOrders')) {
+    const values = { name: 'maxOrders', needed: findFirstVersion('changesMaxOrders'), version };
+    throw new ExplainedError('NOT_SUPPORTED', explain('errors.votes.paramNeedsUpgrade', values));
+  }
+  const most = computeMostOrders(after, await fetchGrid(actor, after));
+  if (maxOrders > most)
+    throw new ExplainedError('PARAM_RANGE', explain('errors.votes.maxOrdersRange', { most }));
 }
 
 /** Throws UNKNOWN_MARKET, USAGE, and in a dry run MARKET_NOT_EMPTY. */

@@ -29,10 +29,10 @@ import {
 import { type MarketTerms, termsOf } from '../../../core/src/marketTerms.js';
 import { equalBytes } from '../../../core/src/bytes.js';
 import { priceRulesHold } from '../../../market/src/settle/penalty.js';
-import type { Version } from '../../../core/src/rules.js';
+import { supports, type Version } from '../../../core/src/rules.js';
 import { firstOpenedAfter } from '../boundary/timing.js';
 import { isClosing, marketOf } from '../chain.js';
-import { isAuctionSound } from '../genesis/edges.js';
+import { computeMostOrders, isAuctionSound } from '../genesis/edges.js';
 import { ACCOUNTS, CLOSED, ENROLLED, MARKETS, type Meter, METERS, PERIODS } from '../schema.js';
 import { type CheckContext, enrolledFromMs } from '../tx/context.js';
 import { connectionFits } from '../tx/locks.js';
@@ -60,12 +60,20 @@ const CHANGING: readonly ParamName[] = [
 ];
 
 /** Whether new terms may name another value. */
-export const mayChange = (name: ParamName): boolean =>
-  name !== 'tick' && (CHANGING_KINDS.includes(MARKET_PARAMS[name].kind) || CHANGING.includes(name));
+export function mayChange(name: ParamName, version: number): boolean {
+  if (name === 'maxOrders') return supports(version, 'changesMaxOrders');
+  return (
+    name !== 'tick' &&
+    (CHANGING_KINDS.includes(MARKET_PARAMS[name].kind) || CHANGING.includes(name))
+  );
+}
 
 /** The market with what its new terms may not touch, as bytes. */
-function fixedPart(market: MarketConfig): Uint8Array {
-  const usual = PARAM_NAMES.filter(mayChange).map((name) => [name, MARKET_PARAMS[name].default]);
+function fixedPart(market: MarketConfig, version: Version): Uint8Array {
+  const usual = PARAM_NAMES.filter((name) => mayChange(name, version)).map((name) => [
+    name,
+    MARKET_PARAMS[name].default,
+  ]);
   const params = { ...market.params, ...Object.fromEntries(usual), feedIn: 0n, retail: 0n };
   return encode(marketField, { ...market, params });
 }
@@ -116,6 +124,10 @@ const isWritable = ({ mechanism, params, offsets }: MarketConfig, version: Versi
     return isOwn || value === usual || (Array.isArray(value) && value.length === 0);
   });
 
+const carriesOrders = ({ chain }: CheckContext, market: MarketConfig): boolean =>
+  hasParam(market.mechanism, 'maxOrders') &&
+  market.params.maxOrders <= computeMostOrders(market, chain.grids.get(market.id));
+
 export const terms: ChangeRule<'terms'> = {
   check(context, { market: id, period, config }) {
     const { chain, timeMs } = context;
@@ -132,7 +144,10 @@ export const terms: ChangeRule<'terms'> = {
       if (fromMs <= timeMs || isFar(fromMs, timeMs)) return 'WRONG_PERIOD';
       return refuseRoom(context, termsFrom(period, config));
     }
-    if (!equalBytes(fixedPart(before), fixedPart(config))) return 'NOT_SUPPORTED';
+    if (!equalBytes(fixedPart(before, chain.version), fixedPart(config, chain.version)))
+      return 'NOT_SUPPORTED';
+    if (config.params.maxOrders !== before.params.maxOrders && !carriesOrders(context, config))
+      return 'PARAM_RANGE';
     if (config.params.residualSharing && !hasParam(config.mechanism, 'residualSharing'))
       return 'PARAM_RANGE';
     // Bids that were made anonymously stay in the blocks.

@@ -1,7 +1,13 @@
 // The trading graph of a neighbourhood market in the genesis file (market-neighbourhood 1.3.1):
 // pairs of nodes that make one connected graph.
-import { MAX_AUCTION_WORK, MAX_CHECK_WORK, MAX_EDGES } from '../../../core/src/limits.js';
+import {
+  MAX_AUCTION_WORK,
+  MAX_CHECK_WORK,
+  MAX_EDGES,
+  MAX_ORDERS_PER_MARKET,
+} from '../../../core/src/limits.js';
 import type { MarketConfig, MarketParams, TradingEdge } from '../../../core/src/markets.js';
+import type { Grid } from '../../../market/src/grid/tree.js';
 import { auctionGraph } from '../../../market/src/neighbourhood/graph.js';
 import type { FeederLine } from '../markets/reputation/tables.js';
 import { gridsOf } from '../markets/reputation/network.js';
@@ -45,20 +51,32 @@ export function checkAuctionWork(f: Fields, { edges, maxOrders }: MarketParams):
 }
 
 /** Where every pair is asked of the lines between them, a deep feeder takes fewer orders. */
+function computeMostChecked({ mechanism, params }: MarketConfig, grid: Grid | undefined): number {
+  if (!hasTrait(mechanism, 'hasAuctioneers') || !params.security) return Number.POSITIVE_INFINITY;
+  const hops = Math.max(auctionGraph(params.edges)?.tree.height ?? 0, 2);
+  const path = 2 * Math.max(1, ...(grid?.depth ?? []));
+  let most = 0;
+  // So many orders make a quarter of their square in pairs.
+  while ((most + 1) * (most + 1) * hops * path <= 4 * MAX_CHECK_WORK) most += 1;
+  return most;
+}
+
 export function checkLinesWork(
   top: Fields,
   markets: readonly MarketConfig[],
   lines: readonly FeederLine[],
 ): void {
-  for (const { mechanism, params } of markets) {
-    if (!hasTrait(mechanism, 'hasAuctioneers') || !params.security) continue;
-    const [grid] = gridsOf(lines, markets).values();
-    const hops = Math.max(auctionGraph(params.edges)?.tree.height ?? 0, 2);
-    const path = 2 * Math.max(1, ...(grid?.depth ?? []));
-    const pairs = (params.maxOrders * params.maxOrders) / 4;
-    if (pairs * hops * path <= MAX_CHECK_WORK) continue;
-    let most = params.maxOrders;
-    while ((most * most * hops * path) / 4 > MAX_CHECK_WORK) most -= 1;
-    top.refuse('maxOrders', `must be at most ${most} when lines are checked on this feeder`);
+  const [grid] = gridsOf(lines, markets).values();
+  for (const market of markets) {
+    const most = computeMostChecked(market, grid);
+    if (market.params.maxOrders > most)
+      top.refuse('maxOrders', `must be at most ${most} when lines are checked on this feeder`);
   }
+}
+
+/** The largest `maxOrders` that a genesis file could give the market on this feeder. */
+export function computeMostOrders(market: MarketConfig, grid: Grid | undefined): number {
+  const { edges } = market.params;
+  const ofGraph = edges.length === 0 ? [] : [mostOrders(auctionGraph(edges)?.tree.height ?? 0)];
+  return Math.min(MAX_ORDERS_PER_MARKET, computeMostChecked(market, grid), ...ofGraph);
 }

@@ -57,7 +57,9 @@ function drawNewParameters(scene: Scene): readonly Body<'terms'>[] {
   const { random, memory, chain, timeMs } = scene;
   const before = memory.markets.get(scene.pickMarket());
   if (before === undefined) return [];
-  const names = PARAM_NAMES.filter((name) => mayChange(name) && usesParam(before.config, name));
+  const names = PARAM_NAMES.filter(
+    (name) => mayChange(name, chain.version) && usesParam(before.config, name),
+  );
   const drawn = varyMarket(memory.setup.style, before, random.some(names, 0.2));
   const { config } = drawn;
   memory.markets.set(config.id, drawn);

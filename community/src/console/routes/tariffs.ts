@@ -3,7 +3,8 @@ import { z } from 'zod';
 import { ProtocolError } from '../../../../core/src/errors.js';
 import { hasPool, hasTrait, takesMeters } from '../../../../core/src/mechanismTraits.js';
 import { SHARING_KEYS } from '../../../../core/src/sharing.js';
-import type { MarketConfig } from '../../../../core/src/markets.js';
+import { MAX_ORDERS_PER_MARKET } from '../../../../core/src/limits.js';
+import { hasParam, type MarketConfig } from '../../../../core/src/markets.js';
 import { SHARING_PRICE_DECIMALS } from '../../../../core/src/sharingTariff.js';
 import { toldBy } from '../../../../bills/src/statement/known.js';
 import { HOUR_MS } from '../../../../core/src/time.js';
@@ -108,9 +109,10 @@ const proposal = z.strictObject({
   prices: z
     .partialRecord(z.enum(['retail', 'feedIn', 'price']), short)
     .describe('In the currency per kWh, such as "0.30". Those left out keep their values.'),
+  maxOrders: z.int().optional().describe('A new limit of orders in a delivery period.'),
 });
 
-/** The chain's checks name the parameter that they refuse. The form has only its three prices. */
+/** The chain's checks name the parameter that they refuse. The form has its own words for them. */
 function explainPriceRefusal(error: unknown, decimals: number): unknown {
   if (!(error instanceof ProtocolError)) return error;
   const { code, data } = error;
@@ -118,6 +120,12 @@ function explainPriceRefusal(error: unknown, decimals: number): unknown {
     return new ExplainedError(
       code,
       explain('errors.votes.notPrice', { text: String(data.value), decimals }),
+      data,
+    );
+  if (String(data.name ?? data.field).endsWith('maxOrders'))
+    return new ExplainedError(
+      'PARAM_RANGE',
+      explain('errors.votes.maxOrdersRange', { most: MAX_ORDERS_PER_MARKET }),
       data,
     );
   if (code !== 'PARAM_RANGE') return error;
@@ -128,7 +136,8 @@ function explainPriceRefusal(error: unknown, decimals: number): unknown {
   return error;
 }
 
-async function createProposal(office: Office, { market, from, prices }: z.output<typeof proposal>) {
+async function createProposal(office: Office, given: z.output<typeof proposal>) {
+  const { market, from, prices, maxOrders } = given;
   const actor = await office.openCentre();
   if (!actor.parameters.markets.some(({ id }) => id === market))
     throw new ExplainedError('NOT_FOUND', explain('errors.votes.noMarket', { market }));
@@ -136,7 +145,10 @@ async function createProposal(office: Office, { market, from, prices }: z.output
   // A quarter of an hour divides every day, in any zone.
   const day = from === undefined ? undefined : createLocalDay(zone, parseDay(from), HOUR_MS / 4);
   const options = {
-    param: Object.entries(prices),
+    param: Object.entries({
+      ...prices,
+      ...(maxOrders !== undefined && { maxOrders: String(maxOrders) }),
+    }),
     from: day && new Date(day.startMs).toISOString(),
   };
   try {
@@ -166,7 +178,7 @@ async function listPrepaidMarkets({ client }: Office) {
   return markets.filter(takesMeters).map((market) => {
     const all = market.terms ?? [{ from: '0', closed: false, params: market.params }];
     const terms = all.map(({ from, closed, params: shown }) => {
-      const { retail, feedIn, price, fixedPrice, tariffs } = configOf({
+      const { retail, feedIn, price, fixedPrice, tariffs, maxOrders } = configOf({
         ...market,
         params: shown,
       }).params;
@@ -180,6 +192,7 @@ async function listPrepaidMarkets({ client }: Office) {
         bands: tariffs,
         sharesEnergy,
         price: hasOnePrice ? price : undefined,
+        maxOrders: hasParam(configOf(market).mechanism, 'maxOrders') ? maxOrders : undefined,
       };
     });
     const sharesByMeter = hasTrait(market.mechanism, 'sharesByMeter');

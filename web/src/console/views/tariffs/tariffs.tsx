@@ -1,6 +1,7 @@
 // The view "Prices": what holds now and later, proposing new prices, and open votes.
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
+import { MAX_ORDERS_PER_MARKET } from '../../../../../core/src/limits.js';
 import { consolePart } from '../../../../../messages/generated/console.js';
 import { Section } from '../../../kit/section.js';
 import { selectWords } from '../../../show/language.js';
@@ -74,11 +75,14 @@ function NewPrices({
   const { priceDecimals, currency } = unit.value;
   const write = (units?: bigint) => (units === undefined ? '' : writeAmount(units, priceDecimals));
   const names = PRICES.filter((name) => name !== 'price' || old.sharesEnergy);
+  const canRaiseOrders = (old.maxOrders ?? MAX_ORDERS_PER_MARKET) < MAX_ORDERS_PER_MARKET;
   const preview = async (values: Values): Promise<void> => {
     const changed = names.filter((name) => values[name] && values[name] !== write(old[name]));
     const prices = changed.map((name) => [name, readDecimal(values[name], priceDecimals)]);
     const from = values.from || undefined;
-    const given = { market: market.id, from, prices: Object.fromEntries(prices) };
+    const limit = Number(readDecimal(values.maxOrders, 0) ?? old.maxOrders);
+    const maxOrders = canRaiseOrders && limit !== old.maxOrders ? limit : undefined;
+    const given = { market: market.id, from, prices: Object.fromEntries(prices), maxOrders };
     setShown({ given, ...(await call('tariffs_previewProposal', given)) });
   };
   return (
@@ -93,6 +97,15 @@ function NewPrices({
               hint={name === 'price' ? words().middleHint : ''}
             />
           ))}
+          {canRaiseOrders && (
+            <Input
+              label={voteWords().maxOrders}
+              name="maxOrders"
+              type="decimal"
+              value={String(old.maxOrders)}
+              hint={words().maxOrdersHint}
+            />
+          )}
           <Input label={tariffWords().from} name="from" type="date" hint={words().fromHint} />
         </div>
         <Notice of={action} />

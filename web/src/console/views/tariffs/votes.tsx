@@ -28,12 +28,14 @@ function formatPrice(text: string): string {
 export function Differences({ differences }: Pick<Vote, 'differences'>): JSX.Element {
   const labels: Readonly<Record<string, string>> = voteWords().params;
   const rows = differences.map(({ name, before, after }) => {
+    if (name === 'maxOrders') return { key: name, label: voteWords().maxOrders, before, after };
     const label = labels[name];
     const format = (text: string): string =>
       label === undefined ? text || '–' : formatPrice(text);
     return { key: name, label: label ?? name, before: format(before), after: format(after) };
   });
-  return <BeforeAndAfter title={voteWords().perKwh} rows={rows} />;
+  const hasOnlyPrices = differences.every(({ name }) => name in labels);
+  return <BeforeAndAfter title={voteWords()[hasOnlyPrices ? 'perKwh' : 'setting']} rows={rows} />;
 }
 
 function describe({ kind, market, fromMs, differences }: Vote): string {
