@@ -103,7 +103,7 @@ class Simulation {
     const random = this.#random;
     const proposers = random.shuffle(this.#nodes).slice(0, random.pick([1, 1, 2, 3]));
     const proposals = proposers.map((node, round) => {
-      if (random.chance(0.1)) node.bug = injectBug(drawBug(random));
+      if (random.chance(0.1)) node.bug = injectBug(drawBug(random, false));
       // Other nodes run these steps to their end, and then have to undo them.
       else if (round > 0) node.bug = injectBug({ names: ['clear', 'settle'], part: 0, write: 1 });
       const { block, faults } = node.executor.build({

@@ -53,6 +53,8 @@ export interface Chain {
   readonly regulator: AccountId;
   /** The feeder by market, with capacities per period; none where the chain has no feeder. */
   readonly grids: ReadonlyMap<string, Grid>;
+  /** Items in one batch of a divided step (consensus 5a.7). No result depends on it. */
+  readonly batchSize: number;
 }
 
 /** A market by its id; with a delivery period: on the terms that hold for it. */

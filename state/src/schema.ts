@@ -27,6 +27,7 @@ import { MANDATE_TABLES } from './mandates/tables.js';
 import { SHEET_TABLES } from './sheets/tables.js';
 import { UPGRADES } from './versions/tables.js';
 import { PARKING_TABLES } from './parking/tables.js';
+import { BATCH_TABLES } from './boundary/tables.js';
 import { TIE_TABLES } from './ties/tables.js';
 
 export * from './tables/accounts.js';
@@ -94,4 +95,5 @@ export const TABLES = [
   ...TIE_TABLES,
   ...GAP_TABLES,
   ...SEAL_TABLES,
+  ...BATCH_TABLES,
 ] as const;

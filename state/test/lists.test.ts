@@ -26,11 +26,7 @@ test('a part looks at its own items, and knows whether another follows', () => {
   const all = Array.from({ length: 100_000 }, (_, i) => i);
   let looks = 0;
   const from = (first: number) =>
-    nextItems(
-      all,
-      (i) => ++looks > 0 && i < first,
-      (i) => ++looks > 0 && i % 2 === 0,
-    );
+    nextItems(all, (i) => ++looks > 0 && i < first, { counts: (i) => ++looks > 0 && i % 2 === 0 });
   assert.deepEqual(
     from(50_000),
     all.slice(0, PART_ACCOUNTS + 1).map((i) => 50_000 + 2 * i),

@@ -35,20 +35,28 @@ export interface Options {
   readonly format?: number;
   /** Homes that only report zeros, beside the three that trade. */
   readonly bystanders?: number;
+  /** Divides steps into batches of this size, and gives each part a block. */
+  readonly batchSize?: number;
+  /** Further parameters and modules of the market, as in a genesis file. */
+  readonly params?: object;
+  readonly modules?: object;
 }
 
-function createGenesis(mechanism: Mechanism, { format, bystanders = 0 }: Options): object {
+function createGenesis(mechanism: Mechanism, options: Options): object {
+  const { format, bystanders = 0, batchSize, modules } = options;
   const hasFeeder = mechanism === 'reputation';
   const params = {
     feedIn: '0.08',
     retail: '0.30',
     correctionDays: 1,
     ...(hasFeeder && { disputeMs: 3_600_000 }),
+    ...options.params,
   };
   const names = [...HOMES, ...Array.from({ length: bystanders }, (_, i) => `home ${i}`)];
   const genesis = testGenesis(names, {
     ...(format && { format }),
-    markets: [{ id: KEY.market, mechanism, params, modules: { certificates: false } }],
+    markets: [{ id: KEY.market, mechanism, params, modules: { certificates: false, ...modules } }],
+    ...(batchSize && { consensus: { maxBoundarySteps: 1 } }),
     ...(hasFeeder && {
       feeder: {
         nodes: ['grid', 'street'],
@@ -74,6 +82,9 @@ export class TradedPeriod {
 
   constructor(mechanism: Mechanism, options: Options = {}) {
     this.chain = new TestChain(createGenesis(mechanism, options), QUICK);
+    const { at } = this.chain;
+    const { batchSize = at.chain.batchSize } = options;
+    this.chain.at = { ...at, chain: { ...at.chain, batchSize } };
     this.#audit = new Audit(this.chain);
   }
 

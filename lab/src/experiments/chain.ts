@@ -52,7 +52,7 @@ export class LoneChain {
   }
 
   get hasPending(): boolean {
-    return this.#pending.size > 0;
+    return this.#pending.size > 0 || this.#at.hasLeftOver === true;
   }
 
   get chain(): StateAt['chain'] {

@@ -5,17 +5,16 @@ import { equalBytes } from '../../../core/src/bytes.js';
 import { asHash } from '../../../core/src/hash.js';
 import { type AccountId, printAccount } from '../../../core/src/ids.js';
 import { LISTINGS, rightGroup, RIGHTS } from '../../../state/src/markets/bilateral/tables.js';
+import { listClearedTrades } from '../../../state/src/markets/clearing.js';
 import {
   ACCOUNTS,
   CLOSED,
   CREDITS,
-  periodGroup,
   type PeriodKey,
   PERIODS,
   POSITIONS,
   SETTLEMENTS,
   type TradeKey,
-  TRADES,
 } from '../../../state/src/schema.js';
 import type { World } from '../../../state/src/world.js';
 import { count, flag, hash, integer, list, marketId, paged, stated } from './forms.js';
@@ -138,7 +137,7 @@ function contractsView(view: NodeView, account: AccountId, past: Past) {
     equalBytes(of.seller, account) || equalBytes(of.buyer, account);
   const keys = [PERIODS, CLOSED].flatMap((table) => withPosition(world, table, account));
   const tradesIn = (key: PeriodKey) =>
-    world.entries(TRADES, periodGroup(key)).flatMap(({ key: at, value }) => {
+    listClearedTrades(world, key).flatMap(({ key: at, value }) => {
       const found = isOwn(value) ? tradeOf(leaves, at) : undefined;
       return found === undefined ? [] : [{ trade: { ...found, rights: rightsOf(world, at) } }];
     });

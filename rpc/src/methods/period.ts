@@ -14,6 +14,7 @@ import {
   stepsOf,
 } from '../../../state/src/boundary/phase.js';
 import { periodTimes, tradingPeriod } from '../../../state/src/boundary/timing.js';
+import { listClearedTrades } from '../../../state/src/markets/clearing.js';
 import { tokensOf } from '../../../state/src/markets/neighbourhood/conduct.js';
 import { termsOf } from '../../../state/src/markets/neighbourhood/contracts.js';
 import { limitRounds } from '../../../state/src/markets/reputation/rounds.js';
@@ -24,7 +25,7 @@ import {
   PERIODS,
   POSITIONS,
   REFERENCES,
-  TRADES,
+  type TRADES,
 } from '../../../state/src/schema.js';
 import type { Entry, Table } from '../../../state/src/table.js';
 import {
@@ -279,7 +280,7 @@ function clearingView(
   { world, market, key }: PeriodAt,
   { account: of, cursor: from }: Question,
 ): z.output<typeof clearing> {
-  const all = world.entries(TRADES, periodGroup(key));
+  const all = listClearedTrades(world, key);
   const { price, energyWh, byParty } = summariseTrades(all, market);
   const { page, ...more } = pageFrom(of ? (byParty.get(keyText(of)) ?? []) : all, from);
   const cleared = world.entries(POSITIONS, periodGroup(key));

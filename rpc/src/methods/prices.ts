@@ -2,8 +2,10 @@
 import { z } from 'zod';
 import { divHalfAway, least, type PeriodIndex } from '../../../core/src/amount.js';
 import type { MarketConfig } from '../../../core/src/markets.js';
+import { isPartlyJudged } from '../../../state/src/boundary/batches.js';
+import { listClearedTrades } from '../../../state/src/markets/clearing.js';
 import { contractsOf } from '../../../state/src/markets/reputation/contracts.js';
-import { CLOSED, periodGroup, type PeriodKey, TRADES } from '../../../state/src/schema.js';
+import { CLOSED, type PeriodKey } from '../../../state/src/schema.js';
 import type { World } from '../../../state/src/world.js';
 import { count, cursor, integer, list, marketId, paged } from './forms.js';
 import { communityOf } from './metered.js';
@@ -44,13 +46,15 @@ const GONE: ReadonlySet<string> = new Set(['PROPOSED', 'CANCELLED', 'REFUNDED'])
 
 function pricedOf(world: World, market: MarketConfig, key: PeriodKey): Priced {
   if (hasTrait(market.mechanism, 'sharesByMeter')) {
-    const { sharedWh } = communityOf(world, market, key.period);
+    const sharedWh = isPartlyJudged(world, key)
+      ? 0n
+      : communityOf(world, market, key.period).sharedWh;
     const price = sharedWh > 0n ? market.params.price : undefined;
     return { price, energyWh: sharedWh, trades: 1 };
   }
   if (!hasTrait(market.mechanism, 'signsContracts'))
     return meanPrice(
-      world.entries(TRADES, periodGroup(key)).map(({ value }) => value),
+      listClearedTrades(world, key).map(({ value }) => value),
       market,
     );
   const stand = contractsOf(world, key).filter(({ contract }) => !GONE.has(contract.state));

@@ -197,6 +197,9 @@ const OF_TRADES: ReadonlySet<number> = new Set([27, 52, 114]);
 /** By ids that name nobody: that there is none tells nothing of a home. */
 const NAMELESS: ReadonlySet<number> = new Set([42]);
 
+/** Batches of a divided step: each tells of hundreds of homes beside the one that asks. */
+const OPERATOR_LEAVES: ReadonlySet<number> = new Set([240, 241, 242]);
+
 const closenessOf = (leaf: number): Closeness =>
   PUBLIC_LEAVES.has(leaf) ? 'public' : HOME_LEAVES.has(leaf) ? 'home' : 'meter';
 
@@ -274,6 +277,7 @@ export class Sight {
 
   /** A leaf of the state; its own ones name it in key or value. */
   leaf({ kind, key, value }: Leaf): boolean {
+    if (OPERATOR_LEAVES.has(kind)) return false;
     const isWithheld = TRADING_LEAVES.has(kind) && !this.trader(undefined);
     if (isWithheld && value === null && NAMELESS_TRADING.has(kind)) return true;
     const closeness = isWithheld ? 'home' : closenessOf(kind);

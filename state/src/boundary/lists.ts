@@ -12,6 +12,12 @@ export function oncePerList<L extends object, T>(make: (list: L) => T): (list: L
   };
 }
 
+interface Selection<T> {
+  readonly counts?: (item: T) => boolean;
+  /** Items of a part. */
+  readonly size?: number | undefined;
+}
+
 /**
  * The items of the next part, and one more where another part follows. Those that are done stand
  * first in `sorted`.
@@ -19,7 +25,7 @@ export function oncePerList<L extends object, T>(make: (list: L) => T): (list: L
 export function nextItems<T>(
   sorted: readonly T[],
   isDone: (item: T) => boolean,
-  counts: (item: T) => boolean = () => true,
+  { counts = () => true, size = PART_ACCOUNTS }: Selection<T> = {},
 ): readonly T[] {
   let [low, high] = [0, sorted.length];
   while (low < high) {
@@ -28,7 +34,7 @@ export function nextItems<T>(
     else high = middle;
   }
   const items: T[] = [];
-  for (let i = low; i < sorted.length && items.length <= PART_ACCOUNTS; i++)
+  for (let i = low; i < sorted.length && items.length <= size; i++)
     if (counts(sorted[i] as T)) items.push(sorted[i] as T);
   return items;
 }

@@ -12,6 +12,7 @@ import { type Chain, marketOf } from '../chain.js';
 import { Ledger } from '../ledger/ledger.js';
 import { CURSOR } from '../schema.js';
 import { findLayout } from '../sheets/layout.js';
+import { storeNextResults } from '../settlement/batches.js';
 import { correctPeriod } from '../settlement/correct.js';
 import type { World } from '../world.js';
 import { hasPassed, nextDue } from './cursor.js';
@@ -227,7 +228,7 @@ function perform(context: StepContext, beacon: Hash): StepResult {
   if (due.step === 'reviewed' && due.biddingRound === AFTER_DELIVERY) return countVerified(step);
   if (due.step !== 'settle')
     return present(steps[due.step], 'a due step is one of its mechanism')(step);
-  const result = settle(step);
+  const result = storeNextResults(step) ?? settle(step);
   if (!result.unfinished) beginVerifying(step);
   return result;
 }

@@ -12,6 +12,7 @@ import { treePath } from '../../../core/src/treeProof.js';
 import type { Role } from '../../../core/src/tx.js';
 import { sortById } from '../../../core/src/validators.js';
 import { BaseState } from '../base.js';
+import { BATCH_SIZE } from '../boundary/tables.js';
 import type { Chain } from '../chain.js';
 import {
   type Account,
@@ -51,6 +52,7 @@ export function chainOf(genesis: Genesis): Chain {
     currency: genesis.currency,
     priceDecimals: genesis.priceDecimals,
     grids: gridsOf(genesis.feeder, markets),
+    batchSize: BATCH_SIZE,
     system: {
       grid: accountIdOf(chainId, genesis.grid),
       reward: named('pool:reward'),

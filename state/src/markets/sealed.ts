@@ -81,15 +81,14 @@ export interface Deal {
   readonly buyPrice: Price;
   readonly sellPrice: Price;
   readonly biddingRound: number;
-  readonly green?: boolean;
 }
 
 /** Trades in the order of matching, with a line for both sides. */
 export function storeDeals(step: MarketStep, deals: readonly Deal[]): void {
   const key = periodKey(step);
   deals.forEach((deal, i) => {
-    const { seller, buyer, energyWh, buyPrice, sellPrice, biddingRound, green = false } = deal;
-    const trade = { seller, buyer, energyWh, price: buyPrice, biddingRound, green };
+    const { seller, buyer, energyWh, buyPrice, sellPrice, biddingRound } = deal;
+    const trade = { seller, buyer, energyWh, price: buyPrice, biddingRound, green: false };
     step.world.set(TRADES, { market: key.market, period: key.period, index: BigInt(i) }, trade);
     saleLines({ ledger: step.ledger, key }, trade, sellPrice);
   });
@@ -114,12 +113,22 @@ export function keepLocks(
   }
   for (const bid of bids) {
     const { wh, amount } = present(sums.get(keyText(bid.key.account)), 'a sum per bid');
-    const fees = wh * wheelingOf(step.market);
-    const lock = bid.side === 'sell' ? of.sellerLock(wh) : ((amount + fees) as Money);
-    releaseLock(step.ledger, bid.key.account, subMoney(bid.lock, lock));
-    const outcome = wh === 0n ? 'UNMATCHED' : wh === bid.energyWh ? 'TRADED' : 'PARTLY';
-    keepBid(step, bid, { outcome, lock, tradedWh: wh as WattHour, amount: amount as Money });
+    keepLock(step, bid, { wh, amount, sellerLock: of.sellerLock(wh) });
   }
+}
+
+/** The same for one bid, by the energy and money of its deals. */
+export function keepLock(
+  step: MarketStep,
+  bid: Bid,
+  deals: { readonly wh: bigint; readonly amount: bigint; readonly sellerLock: Money },
+): void {
+  const { wh, amount, sellerLock } = deals;
+  const fees = wh * wheelingOf(step.market);
+  const lock = bid.side === 'sell' ? sellerLock : ((amount + fees) as Money);
+  releaseLock(step.ledger, bid.key.account, subMoney(bid.lock, lock));
+  const outcome = wh === 0n ? 'UNMATCHED' : wh === bid.energyWh ? 'TRADED' : 'PARTLY';
+  keepBid(step, bid, { outcome, lock, tradedWh: wh as WattHour, amount: amount as Money });
 }
 
 /** The period is void: what was locked for bids goes back. */

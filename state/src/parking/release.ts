@@ -3,7 +3,9 @@
 // because one of those has just failed. A market with a new table of locks needs a function here.
 import { addMoney, type Money, NO_ENERGY, NO_MONEY } from '../../../core/src/amount.js';
 import type { AccountId } from '../../../core/src/ids.js';
+import { isPartlyJudged } from '../boundary/batches.js';
 import { type MarketStep, periodKey } from '../boundary/step.js';
+import { CLEARING_BATCHES, READING_BATCHES, RESULT_BATCHES } from '../boundary/tables.js';
 import { available, locked } from '../ledger/ledger.js';
 import {
   LISTED,
@@ -24,11 +26,12 @@ import {
   periodGroup,
   POSITIONS,
   REFERENCES,
+  SETTLEMENTS,
   type TradeKey,
   TRADES,
 } from '../schema.js';
 import type { Table } from '../table.js';
-import { note } from '../totals/totals.js';
+import { type Changes, note } from '../totals/totals.js';
 import type { Paid } from './paid.js';
 import { VERIFIER_DUTIES } from '../verification/dutyTables.js';
 import { endDisputes } from '../verification/disputes.js';
@@ -94,8 +97,15 @@ function uncount(
   { seller, buyer }: { readonly seller: AccountId; readonly buyer: AccountId },
   energyWh: bigint,
 ): void {
-  note(step.ledger, { ...periodKey(step), account: seller }, { soldWh: -energyWh });
-  note(step.ledger, { ...periodKey(step), account: buyer }, { boughtWh: -energyWh });
+  const { world, ledger, due } = step;
+  const takeBack = (account: AccountId, changes: Changes): void => {
+    const key = { account, ...periodKey(step) };
+    // A divided settlement counts a home's energy when it stores the home's record.
+    if (world.get(SETTLEMENTS, key) !== undefined || !isPartlyJudged(world, due))
+      note(ledger, key, changes);
+  };
+  takeBack(seller, { soldWh: -energyWh });
+  takeBack(buyer, { boughtWh: -energyWh });
 }
 
 function* endTrades(step: MarketStep, { isTradePaid, isPairPaid }: Paid): Iterable<Action> {
@@ -165,6 +175,9 @@ function* dropGroup<K, V>(
 
 function* dropRecords(step: MarketStep): Iterable<Action> {
   const { world, market, due } = step;
+  yield* dropGroup(step, CLEARING_BATCHES, periodGroup(due));
+  yield* dropGroup(step, READING_BATCHES, periodGroup(due));
+  yield* dropGroup(step, RESULT_BATCHES, periodGroup(due));
   yield* dropGroup(step, REFERENCES, periodGroup(due));
   yield* dropGroup(step, BIDDINGS, periodGroup(due));
   yield* dropGroup(step, VERIFIER_DUTIES, periodGroup(due));

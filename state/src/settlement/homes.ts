@@ -21,7 +21,6 @@ import {
   type Meter,
   METERS,
   type OrderKey,
-  type Position,
   POSITIONS,
   type Settlement,
   SETTLEMENTS,
@@ -62,11 +61,15 @@ export const homesOf = (step: MarketStep): readonly Home[] =>
   byParticipant(step.world.entries(METERS)).filter(settledBy(step)).map(homeOf);
 
 /** Those of the part after an account, and one more where another part follows. */
-export const nextHomes = (step: MarketStep, after: AccountId | undefined): readonly Home[] =>
+export const nextHomes = (
+  step: MarketStep,
+  after: AccountId | undefined,
+  size?: number,
+): readonly Home[] =>
   nextItems(
     byParticipant(step.world.entries(METERS)),
     ({ value }) => after !== undefined && compareBytes(value.participant, after) <= 0,
-    settledBy(step),
+    { counts: settledBy(step), size },
   ).map(homeOf);
 
 export const orderKey = ({ due }: MarketStep, account: AccountId): OrderKey => ({
@@ -82,7 +85,7 @@ export interface Energy {
 }
 
 /** Metered energy, or the substitute (meters-and-grid "Missing"). */
-export function energyOf(step: MarketStep, home: Home, position: Position | undefined): Energy {
+export function energyOf(step: MarketStep, home: Home): Energy {
   const at = { market: step.market, period: step.due.period };
   const ends = findRegisterRange(step, home.meterId, at);
   const metered = meteredOf(step, home.meterId, ends);
@@ -91,6 +94,7 @@ export function energyOf(step: MarketStep, home: Home, position: Position | unde
     const { importWh, exportWh, spread } = metered;
     return { importWh, exportWh, quality: spread ? 'corrected' : 'metered' };
   }
+  const position = step.world.get(POSITIONS, orderKey(step, home.account));
   const bought = position?.side === 'buy' ? position.tradedWh : NO_ENERGY;
   const most = largest(estimateImport(step.world, home.meterId, step.market), bought);
   // Periods of a market before this one may have been longer.

@@ -1,6 +1,6 @@
 // What a period comes to in markets with payment "delivered" (settlement 5.1-5.6; barrier 0 of
-// their settlement): readings are fixed, market/settle judges the whole period at once, and what is
-// due to everybody is written down with the credit after it. No money changes hands.
+// their settlement): market/settle judges the whole period at once, which gives what is due to
+// everybody and the credit after it. No money changes hands.
 import {
   largest,
   type Money,
@@ -22,22 +22,20 @@ import {
 import type { PeriodRules } from '../../../market/src/settle/rules.js';
 import {
   ACCOUNTS,
-  DELIVERIES,
   type Delivery,
   type Position,
   POSITIONS,
   type Settlement,
-  SETTLEMENTS,
   type TradeKey,
 } from '../schema.js';
 import { resolutionOf } from '../meters/registers.js';
 import { creditOf, creditRulesOf, endSuspension, keepCredit, toleranceOf } from './credits.js';
 import { advanceWindow, hasCreditWindows } from './creditWindows.js';
 import { addShared, type ResidualHome, type Shared, shareResidual } from './residual.js';
-import { type Energy, energyOf, homesOf, orderKey } from './homes.js';
+import { type Energy, orderKey } from './homes.js';
 import { declaredOf, dueReward } from './rewards.js';
-import { note } from '../totals/totals.js';
 import type { MarketStep } from '../boundary/step.js';
+import type { MeteredAccount, Results } from '../boundary/tables.js';
 import { billGrid, type GridEnergy } from '../ties/gridBill.js';
 import type { Pair } from '../../../market/src/metered/share.js';
 import type { Conduct } from '../../../market/src/settle/credit.js';
@@ -72,13 +70,15 @@ interface Party {
   readonly replacing: Judged['terms'][];
 }
 
-/** Writes deliveries, settlements and credits; gives the work: homes and contracts. */
-export function judgePeriod(step: MarketStep, { contracts, rules }: Judging): number {
+/** Writes credits, and returns the deliveries, pairs and settlements. */
+export function judgePeriod(
+  step: MarketStep,
+  metered: readonly MeteredAccount[],
+  { contracts, rules }: Judging,
+): Results {
   const { world } = step;
-  const parties = homesOf(step).map((home): Party => {
-    const { account } = home;
+  const parties = metered.map(({ account, energy }): Party => {
     const position = world.get(POSITIONS, orderKey(step, account));
-    const energy = energyOf(step, home, position);
     const used = { importWh: 0n, exportWh: 0n };
     const promised = { soldWh: 0n, boughtWh: 0n };
     return { account, position, energy, used, promised, replacing: [] };
@@ -102,21 +102,23 @@ export function judgePeriod(step: MarketStep, { contracts, rules }: Judging): nu
     contracts: placed,
     rules: { ...rules, resolutionsWh: parties.map(({ account }) => resolutionOf(world, account)) },
   });
-  const delivered = contracts.map(({ at }, i): Pair => {
-    const delivery = deliveryOf(present(settled.contracts[i], 'a contract each'));
-    world.set(DELIVERIES, at, delivery);
+  const deliveries = contracts.map(({ at }, i) => ({
+    index: at.index,
+    delivery: deliveryOf(present(settled.contracts[i], 'a contract each')),
+  }));
+  const delivered = deliveries.map(({ delivery }, i): Pair => {
     const { seller, buyer } = present(placed[i], 'a contract each');
     present(parties[seller], 'a home').used.exportWh += delivery.deliveredWh;
     present(parties[buyer], 'a home').used.importWh += delivery.deliveredWh;
     return { seller, buyer, energyWh: delivery.deliveredWh };
   });
   const findLine = (i: number): SettledLine => present(settled.accounts[i], 'a line per home');
-  const homes = parties.map((party, i) => describeResidual(party, findLine(i)));
-  const { shared, pairs } = shareResidual(step, homes, delivered);
-  parties.forEach((party, i) => {
-    keepHome(step, party, { line: findLine(i), shared: shared[i] });
-  });
-  return parties.length + contracts.length + pairs;
+  const rests = parties.map((party, i) => describeResidual(party, findLine(i)));
+  const { shared, pairs } = shareResidual(step, rests, delivered);
+  const homes = parties.map((party, i) =>
+    keepHome(step, party, { line: findLine(i), shared: shared[i] }),
+  );
+  return { deliveries, pairs, homes };
 }
 
 const computeRest = ({ energy, used }: Party): GridEnergy => ({
@@ -195,10 +197,8 @@ function keepHome(
   step: MarketStep,
   party: Party,
   { line, shared }: { readonly line: SettledLine; readonly shared: Shared | undefined },
-): void {
-  const { world } = step;
+): Results['homes'][number] {
   const { account, position, energy, used, replacing } = party;
-  const key = orderKey(step, account);
   const { gridCharge, gridCredit } = billGrid(step, account, { shared, ...computeRest(party) });
   const rewardDue = dueReward(step, account, { declared: declaredOf(position, replacing), energy });
   const record: Settlement = {
@@ -220,7 +220,11 @@ function keepHome(
     rewardDue,
     reward: 0n,
   };
-  world.set(SETTLEMENTS, key, addShared(record, shared));
-  note(step.ledger, key, { soldWh: used.exportWh, boughtWh: used.importWh });
   if (line.step !== undefined) keepCredit(step, account, line.step);
+  return {
+    account,
+    line: addShared(record, shared),
+    soldWh: used.exportWh,
+    boughtWh: used.importWh,
+  };
 }

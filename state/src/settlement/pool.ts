@@ -8,6 +8,7 @@ import type { AccountId } from '../../../core/src/ids.js';
 import type { MeteredHome, Pair, SharePrices } from '../../../market/src/metered/share.js';
 import { nextItems } from '../boundary/lists.js';
 import type { MarketStep } from '../boundary/step.js';
+import type { Results } from '../boundary/tables.js';
 import { limitsAt } from '../markets/metered/limits.js';
 import { SHARES, type Share } from '../markets/metered/tables.js';
 import { periodGroup } from '../schema.js';
@@ -52,16 +53,15 @@ interface Numbering {
   readonly firstIndex: bigint;
 }
 
-export function writePairs(
-  { world, due }: MarketStep,
+export function numberPairs(
   pairs: readonly Pair[],
   { homes, firstIndex }: Numbering,
-): void {
+): Results['pairs'] {
   const findAccount = (home: number): AccountId => present(homes[home], 'a home').account;
-  pairs.forEach(({ seller, buyer, energyWh }, i) => {
-    const key = { market: due.market, period: due.period, index: firstIndex + BigInt(i) };
-    world.set(SHARES, key, { seller: findAccount(seller), buyer: findAccount(buyer), energyWh });
-  });
+  return pairs.map(({ seller, buyer, energyWh }, i) => ({
+    index: firstIndex + BigInt(i),
+    pair: { seller: findAccount(seller), buyer: findAccount(buyer), energyWh },
+  }));
 }
 
 /** The pairs from an index on: all, or more than one part of the step takes. */

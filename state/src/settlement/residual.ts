@@ -15,6 +15,7 @@ import {
   share,
 } from '../../../market/src/metered/share.js';
 import type { MarketStep } from '../boundary/step.js';
+import type { Results } from '../boundary/tables.js';
 import * as network from '../markets/reputation/network.js';
 import { CONTRACTS } from '../markets/reputation/tables.js';
 import {
@@ -30,7 +31,7 @@ import { TIE_POSITIONS } from '../ties/tables.js';
 import { freeOf } from '../tx/standing.js';
 import { isBarred } from './credits.js';
 import { type Energy, orderKey } from './homes.js';
-import { describeMember, listUnpaidPairs, type Unpaid, writePairs } from './pool.js';
+import { describeMember, listUnpaidPairs, numberPairs, type Unpaid } from './pool.js';
 
 export type Shared = NonNullable<Settlement['shared']>;
 
@@ -47,14 +48,14 @@ export interface ResidualHome {
 export interface Residual {
   /** By household; undefined: it shared nothing. */
   readonly shared: readonly (Shared | undefined)[];
-  readonly pairs: number;
+  readonly pairs: Results['pairs'];
 }
 
-const NO_RESIDUAL: Residual = { shared: [], pairs: 0 };
+const NO_RESIDUAL: Residual = { shared: [], pairs: [] };
 
 /**
- * Shares the households' residual energy and stores the pairs. `delivered` is what their contracts
- * have put on the feeder.
+ * Shares the households' residual energy. `delivered` is what their contracts have put on the
+ * feeder.
  */
 export function shareResidual(
   step: MarketStep,
@@ -67,8 +68,8 @@ export function shareResidual(
   const members = homes.map((home) => describeHome(step, home, grid));
   const proposed = share(members, rules).pairs;
   const pairs = grid ? fitToFeeder(step, grid, { homes, delivered, proposed }) : proposed;
-  writePairs(step, pairs, { homes, firstIndex: findFirstIndex(step) });
-  return { shared: sumPairs(pairs, rules), pairs: pairs.length };
+  const numbered = numberPairs(pairs, { homes, firstIndex: findFirstIndex(step) });
+  return { shared: sumPairs(pairs, rules), pairs: numbered };
 }
 
 function findShareRules({ world, market, due }: MarketStep): ShareRules {

@@ -1,5 +1,5 @@
 // settle: one delivery period, in the order of settlement 5, a barrier after each phase:
-//   0 readings fixed; the whole period judged: what is due to everybody, credits
+//   0 readings fixed; the whole period judged: what is due to everybody, credits (batches.ts)
 //   1 contracts in the order of matching: energy money, wheeling and penalties out of the locks;
 //     then the pairs of residual sharing
 //   2 homes in ascending id: feed-in and shares of penalties, then the grid's bill and the fine;
@@ -14,10 +14,12 @@ import type { AccountId } from '../../../core/src/ids.js';
 import { supports } from '../../../core/src/rules.js';
 import { finishPart, settlingOf } from '../boundary/progress.js';
 import { type MarketStep, PART_ACCOUNTS, periodKey, type StepResult } from '../boundary/step.js';
+import type { MeteredAccount, Results } from '../boundary/tables.js';
 import { hasCleanStep, produce } from '../certificates/clean.js';
 import { payArrears, payOrOwe } from '../ledger/arrears.js';
 import { CLOSED, PERIODS, type Settlement, SETTLEMENTS, type Settling } from '../schema.js';
 import { findPeriodVersion } from '../versions/versions.js';
+import { fixReadings, storeResults } from './batches.js';
 import { charge, type Home, lineOf, nextHomes, orderKey, releasePosition } from './homes.js';
 import { moveClean } from './moveClean.js';
 import { chargeFine, countDue, payReward, poolAtBarrier } from './rewards.js';
@@ -42,8 +44,8 @@ interface Closing {
 }
 
 export interface Contracts extends Closing {
-  /** Writes what is due to every home into its settlement; gives the work. */
-  judge(step: MarketStep): number;
+  /** Moves credits, and returns what is due to every home and contract. */
+  judge(step: MarketStep, homes: readonly MeteredAccount[]): Results;
   /** Those from an index on, in the order of matching: all, or more than a part takes. */
   unpaid(step: MarketStep, from: bigint): readonly Unpaid[];
   readonly billed?: Bills['billed'];
@@ -53,7 +55,11 @@ export interface Contracts extends Closing {
 export function settleContracts(step: MarketStep, contracts: Contracts): StepResult {
   const progress = settlingOf(step);
   if (progress.barrier === BARRIER.judge) {
-    const work = contracts.judge(step);
+    const fixed = fixReadings(step);
+    if (fixed === undefined) return { work: step.chain.batchSize, unfinished: true };
+    const results = contracts.judge({ ...step, timeMs: fixed.timeMs }, fixed.homes);
+    storeResults(step, results);
+    const work = results.homes.length + results.deliveries.length + results.pairs.length;
     return finishPart(step, work, { ...progress, barrier: BARRIER.trades });
   }
   if (progress.barrier !== BARRIER.trades)

@@ -44,7 +44,7 @@ function unpaid(step: MarketStep, from: bigint): readonly Unpaid[] {
   return nextItems(
     step.world.entries(TRADES, periodGroup(step.due)),
     ({ key }) => key.index < from,
-    ({ value }) => value.energyWh > 0n,
+    { counts: ({ value }) => value.energyWh > 0n },
   ).map(({ key, value }) => ({ next: key.index + 1n, pay: () => payTrade(step, key, value) }));
 }
 
@@ -68,7 +68,7 @@ function payTrade(step: MarketStep, key: TradeKey, { seller, buyer }: Trade): vo
 export const tradesAt = (priceOf: PriceOf, closed?: Contracts['closed']): SettleRules => ({
   settle: (step) =>
     settleContracts(step, {
-      judge: () => judgePeriod(step, judgingOf(step, priceOf)),
+      judge: (at, homes) => judgePeriod(at, homes, judgingOf(at, priceOf)),
       unpaid,
       closed,
     }),

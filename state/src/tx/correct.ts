@@ -45,6 +45,7 @@ import {
   isEnrolled,
   type TxRule,
 } from './context.js';
+import { isPartlyJudged } from '../boundary/batches.js';
 import { isParked } from '../parking/hold.js';
 import { isInDispute } from '../verification/disputes.js';
 
@@ -59,8 +60,10 @@ export function enqueueCorrection(
   const at = { market: key.market, period: key.period };
   // A parked settlement may have fixed the home's energy already.
   if (world.get(CLOSED, at) === undefined && !isParked(world, at)) return;
-  if (world.get(SETTLEMENTS, { ...at, account: participant }) === undefined) return;
-  world.set(CORRECTIONS, key, { reason });
+  const isFixed =
+    world.get(SETTLEMENTS, { ...at, account: participant }) !== undefined ||
+    isPartlyJudged(world, at);
+  if (isFixed) world.set(CORRECTIONS, key, { reason });
 }
 
 /** The two periods of a market that meet at the moment of a correction, if any do. */

@@ -9,12 +9,16 @@ import {
   type ParamName,
   TRADING_MECHANISMS,
 } from '../../../core/src/markets.js';
+import type { MarketTerms } from '../../../core/src/marketTerms.js';
 import { NEWEST_VERSION, VERSIONS } from '../../../core/src/rules.js';
 import { systemTxField } from '../../../core/src/systemTx.js';
 import { TX_KINDS } from '../../../core/src/tx.js';
 import { STEPS, stepOf } from '../../src/boundary/step.js';
+import { BATCH_TABLES, type BatchKey } from '../../src/boundary/tables.js';
 import { marketOf } from '../../src/chain.js';
 import { ELECTION } from '../../src/election/tables.js';
+import { isParked } from '../../src/parking/hold.js';
+import type { Table } from '../../src/table.js';
 import { takesTies } from '../../src/ties/ends.js';
 import type { Check, Observed } from './observed.js';
 
@@ -40,6 +44,8 @@ const REQUIRED: readonly string[] = [
   ...['shared in call', 'shared in uniform', 'shared, corrected', 'failed credit window'],
   'excess over the meter',
   'restart',
+  ...BATCH_TABLES.flatMap(({ name }) => [`${name} between blocks`, `${name} while parked`]),
+  'vote on maxOrders',
   'mandate ended by a new key',
   'corrected bill',
   ...['intervals squared', 'gap correction of estimates', 'gap correction without estimates'],
@@ -72,6 +78,12 @@ export class Coverage implements Check {
       const { tag, step, part } = decode(systemTxField, bytes, { maxBytes: 1024 });
       if (part === 0) this.count(`${tag === 'system' ? 'step' : tag} ${stepOf(step)?.step}`);
     }
+    for (const table of BATCH_TABLES)
+      for (const { key } of world.entries(table as Table<BatchKey, unknown>).slice(0, 1))
+        this.count(`${table.name} ${isParked(world, key) ? 'while parked' : 'between blocks'}`);
+    const hasNewLimit = ({ market: { id, params } }: MarketTerms): boolean =>
+      marketOf(chain, id)?.params.maxOrders !== params.maxOrders;
+    if (chain.terms.some(hasNewLimit)) this.counts.set('vote on maxOrders', 1);
     const upgrade = chain.upgrades.at(-1);
     if (upgrade?.height === built.block.head.height) this.count(`upgrade from ${upgrade.from}`);
     for (const { lines } of receipts) {

@@ -7,9 +7,11 @@ import type { Tx } from '../../../core/src/tx.js';
 /** Makes steps or transaction kinds with these names throw at one of their writes. */
 export interface Bug {
   readonly names: readonly string[];
-  /** First part that fails, in a settlement or correction. */
+  /** First part that fails, in a step of several parts. */
   readonly part: number;
   readonly write: number;
+  /** Clearings have several parts too. */
+  readonly isDivided?: boolean;
 }
 
 export interface BlockInput {
@@ -34,6 +36,8 @@ export interface History {
   readonly blocks: readonly BlockInput[];
   /** A chain on the layout `tree` gets the same blocks, and has to agree (twin.ts). */
   readonly hasTwin?: boolean | undefined;
+  /** In place of the protocol's, so that a few homes divide their steps (consensus 5a.7). */
+  readonly batchSize?: number | undefined;
 }
 
 /** A violated check. Shrinking keeps a smaller history only if the same check fails. */

@@ -11,8 +11,13 @@ import type { Generator, Generators } from './scene.js';
 
 export class InjectedBug extends Error {}
 
-export function drawBug(random: Random): Bug {
+export function drawBug(random: Random, isDivided: boolean): Bug {
   const steps = [...Object.keys(STEPS), 'settle', 'settle', 'clear', 'correct'];
+  if (isDivided && random.chance(0.7)) {
+    const isClearing = random.chance(0.4);
+    const part = random.between(1, isClearing ? 3 : 8);
+    return { names: isClearing ? ['clear', 'adjust'] : ['settle'], part, write: 0, isDivided };
+  }
   const names = random.chance(0.9)
     ? [random.pick(steps), random.pick(steps)]
     : random.some(TX_KINDS, 0.3);
@@ -21,11 +26,11 @@ export function drawBug(random: Random): Bug {
 }
 
 export const injectBug =
-  ({ names, part, write }: Bug): OnWrite =>
+  ({ names, part, write, isDivided }: Bug): OnWrite =>
   (unit, { index }) => {
     if (index !== write || unit.kind === 'block') return;
     const { step, part: current } = unit.kind === 'step' ? unit.due : { step: unit.tx.kind, part };
-    const hasParts = step === 'settle' || step === 'correct';
+    const hasParts = isDivided || step === 'settle' || step === 'correct';
     if (names.includes(step) && (current >= part || !hasParts)) throw new InjectedBug('injected');
   };
 

@@ -3,6 +3,7 @@ import { type ChainMs, largest } from '../../../core/src/amount.js';
 import { decodeBlock } from '../../../core/src/block.js';
 import { equalBytes, keyText } from '../../../core/src/bytes.js';
 import { supports } from '../../../core/src/rules.js';
+import { BATCH_SIZE } from '../../src/boundary/tables.js';
 import type { Genesis } from '../../src/genesis/genesis.js';
 import { chainOf, genesisState } from '../../src/genesis/start.js';
 import { restoreState, type StoredLeaf } from '../../src/restore.js';
@@ -39,7 +40,7 @@ import { TieTotalsCheck } from './checkTieTotals.js';
 import { Coverage } from './coverage.js';
 import { DutyCheck } from './drawDuties.js';
 import { ACCEPT_SIGNATURES } from './fastCrypto.js';
-import { Abandoned, type BlockInput, ensure, Violation } from './history.js';
+import { Abandoned, type BlockInput, ensure, type History, Violation } from './history.js';
 import { type Check, type Observed, observe } from './observed.js';
 import { InjectedBug, injectBug } from './parking.js';
 import { checkContainment } from './checkContainment.js';
@@ -63,11 +64,11 @@ export class Run {
   readonly #twin: Twin | undefined;
   readonly #pages = new PageStore();
 
-  constructor(genesis: object, hasTwin = false) {
+  constructor({ genesis, hasTwin, batchSize = BATCH_SIZE }: Omit<History, 'blocks'>) {
     this.#genesis = readOnce(genesis);
     this.#twin = hasTwin ? new Twin(this.#genesis, this.coverage) : undefined;
     const start = genesisState(this.#genesis);
-    this.at = start;
+    this.at = { ...start, chain: { ...start.chain, batchSize } };
     this.#store(start.writes);
     const world = new World(start.base);
     this.#billing = new BillingCheck(world, start.parent.timeMs);
@@ -122,7 +123,7 @@ export class Run {
     );
     ensure(equalBytes(rootOf(restored.tree), rootOf(tree)), 'restart', () => 'the root differs');
     this.coverage.count('restart');
-    return { ...restored, chain, parent };
+    return { ...restored, chain: { ...chain, batchSize: this.at.chain.batchSize }, parent };
   }
 
   #upgrade(at: StateAt, { upgradeTo }: BlockInput): StateAt {

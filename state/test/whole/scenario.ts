@@ -7,6 +7,7 @@ import {
   VERSIONS,
   type Version,
 } from '../../../core/src/rules.js';
+import { BATCH_SIZE } from '../../src/boundary/tables.js';
 import { PLANNED } from '../../src/changes/tables.js';
 import { World } from '../../src/world.js';
 import { person } from '../harness.js';
@@ -40,6 +41,8 @@ export interface ScenarioOptions {
 
 /** Odd, because odd seeds begin with sheets and even ones vote to switch. */
 const TWIN_EVERY = 9;
+/** Two of so many seeds have tiny batches. It shares no factor with the other rules of seeds. */
+const DIVIDED_EVERY = 7;
 
 export interface Failure {
   /** The name of the check, or the message of the exception. */
@@ -103,6 +106,7 @@ function drawBlocks(
   let proposer = 'c1';
   let lastCleared = 0;
   const bugRate = injectsBugs ? random.pick([...(hasTwin ? [0] : [0, 0, 0]), 0.01, 0.04]) : 0;
+  const isDivided = run.at.chain.batchSize < BATCH_SIZE;
   let bug: Bug | undefined;
   for (let count = 0; count < length; ) {
     const parentMs = run.at.parent.timeMs;
@@ -118,7 +122,7 @@ function drawBlocks(
     if (random.chance(proposer === 'c1' ? 0.02 : 0.15))
       proposer = random.pick(['c1', 'c1', 'c2', 'v0']);
     if (random.chance(bug === undefined ? bugRate : 0.06))
-      bug = bug === undefined ? drawBug(random) : undefined;
+      bug = bug === undefined ? drawBug(random, isDivided) : undefined;
 
     run.execute({
       timeMs,
@@ -129,7 +133,7 @@ function drawBlocks(
           ? []
           : drawCandidates(scene, mix, count > length - finishing),
       upgradeTo: findUpgrade(run, memory),
-      restarts: random.chance(0.004),
+      restarts: random.chance(isDivided && isBehind ? 0.03 : 0.004),
       isRechecked: random.chance(0.04),
       bug,
     });
@@ -143,7 +147,7 @@ const describeKind = (error: unknown): string =>
     .replace(/[0-9a-f]{8,}|\d+/g, '#');
 
 function runChecked(start: Omit<History, 'blocks'>, play: (run: Run) => void): Outcome {
-  const run = new Run(start.genesis, start.hasTwin);
+  const run = new Run(start);
   let failure: Failure | undefined;
   try {
     straddlePages(() => {
@@ -180,8 +184,15 @@ export function runSeed(seed: number, options: ScenarioOptions = {}): Outcome {
     expiresEarly: hasTwin ? [1, 2].includes(seed % 4) : seed % 5 === 3,
   });
   const layout = beginsWithSheets && supports(version, 'hasSheets') && { layout: 'sheets' };
-  return runChecked({ genesis: { ...setup.genesis, ...layout }, hasTwin }, (run) =>
-    drawBlocks(run, setup, { ...options, highestVersion, isLarge, injectsBugs, hasTwin }),
+  const batchSize =
+    seed % DIVIDED_EVERY < 2 && !isLarge ? 1 + (Math.floor(seed / DIVIDED_EVERY) % 3) : undefined;
+  // Few steps a block put restarts and upgrades between the parts of a step.
+  const { consensus } = setup.genesis as { readonly consensus: object };
+  const isShort = batchSize !== undefined && seed % (2 * DIVIDED_EVERY) === DIVIDED_EVERY + 1;
+  const short = isShort && { consensus: { ...consensus, maxBoundarySteps: 4 } };
+  return runChecked(
+    { genesis: { ...setup.genesis, ...layout, ...short }, hasTwin, batchSize },
+    (run) => drawBlocks(run, setup, { ...options, highestVersion, isLarge, injectsBugs, hasTwin }),
   );
 }
 

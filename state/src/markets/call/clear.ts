@@ -3,68 +3,80 @@
 import { addMoney } from '../../../../core/src/amount.js';
 import { present } from '../../../../core/src/assert.js';
 import { clearCall } from '../../../../market/src/call/clear.js';
-import { done, type MarketStep, periodKey, type StepResult } from '../../boundary/step.js';
+import { type MarketStep, periodKey, type StepResult } from '../../boundary/step.js';
+import type { Bidder } from '../../boundary/tables.js';
 import { periodTimes } from '../../boundary/timing.js';
-import { findGreenRole, isInGreenClass, selectPeriod } from '../../sources/lookUp.js';
-import { payArrears } from '../../ledger/arrears.js';
-import { type Order, ORDERS, periodGroup, PERIODS } from '../../schema.js';
-import { collateralOf, releaseLock, returnBond } from '../../tx/locks.js';
 import {
-  type Bid,
-  type Deal,
-  forfeit,
-  isRevealMissed,
-  keepBid,
-  keepLocks,
-  storeDeals,
-} from '../sealed.js';
+  type Order,
+  type OrderKey,
+  ORDERS,
+  periodGroup,
+  PERIODS,
+  type Trade,
+} from '../../schema.js';
+import { orderKey } from '../../settlement/homes.js';
+import { findGreenRole, isInGreenClass, selectPeriod } from '../../sources/lookUp.js';
+import type { Entry } from '../../table.js';
+import { collateralOf, releaseLock, returnBond } from '../../tx/locks.js';
+import { type Clearing, type Matching, runClearing } from '../clearing.js';
+import { forfeit, isRevealMissed, keepBid, keepLock } from '../sealed.js';
 
-type OpenedBid = Bid & Pick<Order, 'price' | 'place'>;
+const CALL: Clearing = {
+  match,
+  booksTradesFirst: false,
+  bookBidder,
+  finish: () => ({ status: 'cleared' }),
+};
 
-export function clear(step: MarketStep): StepResult {
-  const { world, ledger, market, due } = step;
-  const key = periodKey(step);
-  const period = present(world.get(PERIODS, key), 'clear is due where a record is');
-  const orders = world.entries(ORDERS, periodGroup(key));
+export const clear = (step: MarketStep): StepResult => runClearing(step, CALL);
+
+function match(step: MarketStep): Matching {
+  const { world, market, due } = step;
+  const period = present(world.get(PERIODS, periodKey(step)), 'clear is due where a record is');
+  const orders = world.entries(ORDERS, periodGroup(due));
   const isLate = step.timeMs >= periodTimes(market, due.period).deliveryStart;
   const isVoid = period.void || isLate || isRevealMissed(step, period);
-  const opened: OpenedBid[] = [];
-  for (const { key: at, value } of orders) {
-    world.delete(ORDERS, at);
-    const { id, side, energyWh, lock, price, place } = value;
-    const bid = { key: at, id, side, energyWh, lock, price, place };
-    if (value.revealed && !isVoid) opened.push(bid);
-    else if (!isVoid) forfeit(step, at.account, value.bond);
-    else if (value.revealed) releaseLock(ledger, at.account, addMoney(value.bond, value.lock));
-    else returnBond(ledger, at.account, addMoney(value.bond, value.lock));
-    if (isVoid) keepBid(step, bid, { outcome: 'VOID' });
-    else if (!value.revealed) keepBid(step, bid, { outcome: 'NOT_REVEALED' });
-  }
-  const deals = dealsOf(step, opened);
-  keepLocks(step, opened, { deals, sellerLock: (wh) => collateralOf(market, wh) });
-  storeDeals(step, deals);
-  world.set(PERIODS, key, { ...period, status: 'cleared', void: isVoid, trades: deals.length });
-  payArrears(ledger);
-  return done(orders.length);
+  const opened = isVoid ? [] : orders.filter(({ value }) => value.revealed);
+  const accounts = orders.map(({ key }) => key.account);
+  return { accounts, orders: orders.length, trades: runAuction(step, opened), isVoid };
 }
 
 /** The auction over the opened orders, in the order of time. */
-function dealsOf(step: MarketStep, opened: OpenedBid[]): readonly Deal[] {
-  opened.sort((a, b) => (a.place < b.place ? -1 : 1));
+function runAuction(step: MarketStep, opened: readonly Entry<OrderKey, Order>[]): readonly Trade[] {
   const at = selectPeriod(step);
-  const book = opened.map(({ key, side, energyWh, price }) => {
-    const green = isInGreenClass(at, key.account, side);
-    return { side, energyWh, price, green, greenRole: findGreenRole(at, key.account, side) };
+  const book = opened.map(({ key: { account }, value: { side, energyWh, price, place } }) => {
+    const green = isInGreenClass(at, account, side);
+    const greenRole = findGreenRole(at, account, side);
+    return { account, place, side, energyWh, price, green, greenRole };
   });
-  const accountOf = (order: number) => present(opened[order], 'an order of the book').key.account;
+  book.sort((a, b) => (a.place < b.place ? -1 : 1));
+  const accountOf = (order: number) => present(book[order], 'an order of the book').account;
   const { trades } = clearCall(book, { tick: step.market.params.tick });
   return trades.map(({ sell, buy, energyWh, price, biddingRound, queue }) => ({
     seller: accountOf(sell),
     buyer: accountOf(buy),
     energyWh,
-    buyPrice: price,
-    sellPrice: price,
+    price,
     biddingRound,
     green: queue === 'green',
   }));
+}
+
+function bookBidder(step: MarketStep, bidder: Bidder, isVoid: boolean): void {
+  const { world, ledger, market } = step;
+  const { account, tradedWh, amount } = bidder;
+  const key = orderKey(step, account);
+  const order = present(world.get(ORDERS, key), 'a bidder has its order');
+  world.delete(ORDERS, key);
+  const { id, side, energyWh, lock, bond, revealed } = order;
+  const bid = { key, id, side, energyWh, lock };
+  if (isVoid) {
+    (revealed ? releaseLock : returnBond)(ledger, account, addMoney(bond, lock));
+    keepBid(step, bid, { outcome: 'VOID' });
+  } else if (revealed)
+    keepLock(step, bid, { wh: tradedWh, amount, sellerLock: collateralOf(market, tradedWh) });
+  else {
+    forfeit(step, account, bond);
+    keepBid(step, bid, { outcome: 'NOT_REVEALED' });
+  }
 }

@@ -16,6 +16,7 @@ import {
   TRADES,
 } from '../../schema.js';
 import type { MarketStep } from '../../boundary/step.js';
+import type { Results } from '../../boundary/tables.js';
 import type { World } from '../../world.js';
 
 const NOTHING: Delivery = {
@@ -69,18 +70,26 @@ export function allocateTrades(
   }));
 }
 
+const describeDelivery = (allocation: Allocation): Delivery => ({
+  ...NOTHING,
+  deliveredWh: allocation.deliveredWh as WattHour,
+  shortSellerWh: allocation.shortSellerWh as WattHour,
+  shortBuyerWh: allocation.shortBuyerWh as WattHour,
+});
+
+export const listDeliveries = ({ world, market, due }: MarketStep): Results['deliveries'] =>
+  allocateTrades(world, due, market.params.allocation).map((allocated) => ({
+    index: allocated.key.index,
+    delivery: describeDelivery(allocated),
+  }));
+
 /** Delivers the trades of a period by the settlement lines as they are; gives what changed. */
 export function deliverByContract({ world, market, due }: MarketStep): readonly TradeAgain[] {
   const trades = allocateTrades(world, due, market.params.allocation);
   return trades.flatMap((allocated): readonly TradeAgain[] => {
-    const { key, trade, deliveredWh, shortSellerWh, shortBuyerWh } = allocated;
+    const { key, trade, deliveredWh } = allocated;
     const before = world.get(DELIVERIES, key)?.deliveredWh ?? NO_ENERGY;
-    world.set(DELIVERIES, key, {
-      ...NOTHING,
-      deliveredWh: deliveredWh as WattHour,
-      shortSellerWh: shortSellerWh as WattHour,
-      shortBuyerWh: shortBuyerWh as WattHour,
-    });
+    world.set(DELIVERIES, key, describeDelivery(allocated));
     const differenceWh = deliveredWh - before;
     return differenceWh === 0n ? [] : [{ trade, differenceWh }];
   });

@@ -8,6 +8,7 @@ import { present } from '../../../../core/src/assert.js';
 import type { AccountId } from '../../../../core/src/ids.js';
 import { balanceCash } from '../../../../market/src/call/balance.js';
 import { type MarketStep, periodKey, type StepResult } from '../../boundary/step.js';
+import type { MeteredAccount, Results } from '../../boundary/tables.js';
 import { deliverClean, hasCleanStep, produce } from '../../certificates/clean.js';
 import { payOrOwe } from '../../ledger/arrears.js';
 import {
@@ -19,12 +20,13 @@ import {
   SETTLEMENTS,
 } from '../../schema.js';
 import { keep, rewardAgain } from '../../settlement/again.js';
-import { charge, energyOf, type Home, homesOf, orderKey } from '../../settlement/homes.js';
+import { NO_RESULTS, storeResults } from '../../settlement/batches.js';
+import { charge, energyOf, type Home, orderKey } from '../../settlement/homes.js';
 import { chargeFine, dueReward } from '../../settlement/rewards.js';
 import { addShared, type ResidualHome, shareResidual } from '../../settlement/residual.js';
 import { settleContracts, settleHomes } from '../../settlement/settle.js';
 import { judgeConduct, judgeConductAgain, type TradedBy, tradedBy } from './conduct.js';
-import { deliverByContract } from './deliveries.js';
+import { deliverByContract, listDeliveries } from './deliveries.js';
 import { billGrid, type GridBill, type GridEnergy, subtractTraded } from '../../ties/gridBill.js';
 import { splitTraded } from '../../../../core/src/traded.js';
 
@@ -40,7 +42,7 @@ export function settle(step: MarketStep): StepResult {
 }
 
 function billed(step: MarketStep): number {
-  deliverByContract(step);
+  storeResults(step, { ...NO_RESULTS, deliveries: listDeliveries(step) });
   return step.world.get(PERIODS, periodKey(step))?.trades ?? 0;
 }
 
@@ -62,28 +64,26 @@ interface MeteredHome extends ResidualHome {
   readonly position: Position | undefined;
 }
 
-function readHome(step: MarketStep, home: Home): MeteredHome {
-  const { account } = home;
+function readHome(step: MarketStep, { account, energy }: MeteredAccount): MeteredHome {
   const position = step.world.get(POSITIONS, orderKey(step, account));
-  const energy = energyOf(step, home, position);
   const { importWh, exportWh } = energy;
   const tradedWh = position?.tradedWh ?? NO_ENERGY;
   const rest = computeRest(step, { side: position?.side, tradedWh, importWh, exportWh });
   return { account, position, energy, rest };
 }
 
-function judgeAll(step: MarketStep): number {
+function judgeAll(step: MarketStep, fixed: readonly MeteredAccount[]): Results {
   const traded = tradedBy(step);
-  const homes = homesOf(step).map((home) => readHome(step, home));
-  const { shared, pairs } = shareResidual(step, homes);
-  homes.forEach((home, i) => {
+  const metered = fixed.map((home) => readHome(step, home));
+  const { shared, pairs } = shareResidual(step, metered);
+  const homes = metered.map((home, i) => {
     const { account, position, energy, rest } = home;
     const bill = billGrid(step, account, { shared: shared[i], ...rest });
     const rewardDue = dueReward(step, account, { declared: position, energy });
     const line = judgeHome(step, home, { bill, traded, rewardDue });
-    step.world.set(SETTLEMENTS, orderKey(step, account), addShared(line, shared[i]));
+    return { account, line: addShared(line, shared[i]), soldWh: 0n, boughtWh: 0n };
   });
-  return homes.length + pairs;
+  return { deliveries: [], pairs, homes };
 }
 
 /** Moves the home's credit, and returns its settlement record. */
@@ -122,7 +122,7 @@ function judgeHome(
 function balanceHome(step: MarketStep, home: Home, traded: TradedBy): Money {
   const { world, ledger, chain } = step;
   const { account, meterId } = home;
-  const metered = readHome(step, home);
+  const metered = readHome(step, { account, energy: energyOf(step, home) });
   const { position, energy } = metered;
   const bill = billGrid(step, account, metered.rest);
   const { grid } = chain.system;

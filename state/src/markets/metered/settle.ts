@@ -23,12 +23,17 @@ import {
   type ShareRules,
 } from '../../../../market/src/metered/share.js';
 import { keep } from '../../settlement/again.js';
-import { type Energy, energyOf, homesOf, orderKey } from '../../settlement/homes.js';
-import { describeMember, listUnpaidPairs, type Unpaid, writePairs } from '../../settlement/pool.js';
+import type { Energy } from '../../settlement/homes.js';
+import {
+  describeMember,
+  listUnpaidPairs,
+  numberPairs,
+  type Unpaid,
+} from '../../settlement/pool.js';
 import { settleContracts } from '../../settlement/settle.js';
 import { type MarketStep, periodKey, type StepResult } from '../../boundary/step.js';
-import { ACCOUNTS, type Settlement, SETTLEMENTS } from '../../schema.js';
-import { note } from '../../totals/totals.js';
+import type { MeteredAccount, Results } from '../../boundary/tables.js';
+import { ACCOUNTS, type Settlement } from '../../schema.js';
 import { isSuspended } from '../../tx/context.js';
 import { changePeriod } from '../../tx/orders.js';
 import { freeOf } from '../../tx/standing.js';
@@ -42,33 +47,23 @@ const pricesOf = ({ market }: MarketStep): ShareRules => ({
   isNetted: market.params.netting,
 });
 
-interface MeteredAccount {
-  readonly account: AccountId;
-  readonly energy: Energy;
-}
-
 export const computeShares = (step: MarketStep, homes: readonly MeteredAccount[]): Shared =>
   share(
     homes.map((home) => sharerOf(step, home)),
     pricesOf(step),
   );
 
-/** Readings are fixed, and who shares what with whom is written down. */
-function shareAll(step: MarketStep): number {
-  const { world } = step;
-  const homes = homesOf(step).map((home) => {
-    return { account: home.account, energy: energyOf(step, home, undefined) };
-  });
-  const shared = computeShares(step, homes);
-  homes.forEach(({ account, energy }, i) => {
+/** Who shares what with whom. */
+function shareAll(step: MarketStep, metered: readonly MeteredAccount[]): Results {
+  const shared = computeShares(step, metered);
+  const homes = metered.map(({ account, energy }, i) => {
     const traded = present(shared.traded[i], 'a part per home');
-    const at = orderKey(step, account);
-    world.set(SETTLEMENTS, at, lineOf(step, account, { energy, traded }));
-    note(step.ledger, at, traded);
+    const { soldWh, boughtWh } = traded;
+    return { account, line: lineOf(step, account, { energy, traded }), soldWh, boughtWh };
   });
-  writePairs(step, shared.pairs, { homes, firstIndex: 0n });
-  changePeriod(world, periodKey(step), () => ({ trades: shared.pairs.length }));
-  return homes.length + shared.pairs.length;
+  changePeriod(step.world, periodKey(step), () => ({ trades: shared.pairs.length }));
+  const pairs = numberPairs(shared.pairs, { homes, firstIndex: 0n });
+  return { deliveries: [], pairs, homes };
 }
 
 /** Whose meter was silent shares nothing, nor who is suspended (market-metered 10). */

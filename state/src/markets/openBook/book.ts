@@ -26,6 +26,7 @@ import {
   POSITIONS,
   TRADES,
 } from '../../schema.js';
+import type { Entry } from '../../table.js';
 import { findPeriodVersion } from '../../versions/versions.js';
 import type { World } from '../../world.js';
 import { growPosition, saleLines } from '../deals.js';
@@ -43,13 +44,17 @@ export interface BookOrder {
   readonly order: OpenOrder;
 }
 
-/** Every open order of the period, earliest first. */
-export function bookOf(world: World, key: PeriodKey): readonly BookOrder[] {
-  return world
-    .entries(BOOK, periodGroup(key))
+type BookEntry = Pick<Entry<OrderKey, { readonly orders: readonly OpenOrder[] }>, 'key' | 'value'>;
+
+/** The orders of some accounts, earliest first. */
+export const listBook = (entries: readonly BookEntry[]): readonly BookOrder[] =>
+  entries
     .flatMap((e) => e.value.orders.map((order) => ({ account: e.key.account, order })))
     .sort((a, b) => (a.order.place < b.order.place ? -1 : 1));
-}
+
+/** Every open order of the period, earliest first. */
+export const bookOf = (world: World, key: PeriodKey): readonly BookOrder[] =>
+  listBook(world.entries(BOOK, periodGroup(key)));
 
 export const orderKeyOf = ({ key }: BookAt, account: AccountId): OrderKey => ({
   market: key.market,

@@ -26,8 +26,9 @@ import {
   putOrder,
   tradedOff,
 } from './book.js';
+import { type Clearing, runClearing } from '../clearing.js';
 import type { ChainMechanism } from '../mechanism.js';
-import { stepBook } from './clear.js';
+import { CLEARED, listOwnOrders, matchBook, openBook } from './clear.js';
 import { cancel, terms } from './openOrders.js';
 
 /** Resting orders of the other side that the arriving one meets, best first, then earliest. */
@@ -160,11 +161,16 @@ function dropOtherSide(at: BookAt, { account, order }: BookOrder): void {
 }
 
 /** The gate: what rests goes to the grid; trades stand, also where the gate is late (5a.6c). */
-const clear = (step: MarketStep): StepResult =>
-  stepBook(step, (at, orders) => {
-    for (const one of orders) closeOrder(at, one, 'UNMATCHED');
-    return { status: 'cleared', live: 0 };
-  });
+const GATE: Clearing = {
+  match: (step) => matchBook(step, () => []),
+  booksTradesFirst: true,
+  bookBidder(step, bidder) {
+    for (const one of listOwnOrders(step, bidder)) closeOrder(openBook(step), one, 'UNMATCHED');
+  },
+  finish: () => CLEARED,
+};
+
+const clear = (step: MarketStep): StepResult => runClearing(step, GATE);
 
 export const continuous: ChainMechanism = {
   ...byTrades,

@@ -1,15 +1,25 @@
 // The two-round auction on the chain (market-two-round 1-9): round 1 at `clear`, references, quotes
 // of the agents by `adjust` transactions, round 2 at the step `adjust`. Reserves never come here.
 import type { Price } from '../../../../core/src/amount.js';
-import { present } from '../../../../core/src/assert.js';
+import type { OpenTrade } from '../../../../market/src/openBook.js';
 import { quotesPerPrice } from '../../../../market/src/twoRound/adjust.js';
 import { clearRound1, clearRound2 } from '../../../../market/src/twoRound/clear.js';
-import type { MarketStep, StepResult } from '../../boundary/step.js';
+import { type MarketStep, periodKey, type StepResult } from '../../boundary/step.js';
 import { periodGroup, REFERENCES } from '../../schema.js';
 import { byTrades } from '../../settlement/trades.js';
+import { type Clearing, runClearing } from '../clearing.js';
 import type { ChainMechanism } from '../mechanism.js';
-import { applyLockPrice, type BookOrder, bookTrades, putOrder, tradedOff } from './book.js';
-import { clearBook, closeRest, dealsOf, isLate, listOpenOrders, stepBook } from './clear.js';
+import { applyLockPrice, type BookOrder, closeOrder, putOrder } from './book.js';
+import {
+  CLEARED,
+  closeRest,
+  findOnlyOrder,
+  isLate,
+  listOpenOrders,
+  matchBook,
+  openBook,
+  takeTraded,
+} from './clear.js';
 import { cancel, terms } from './openOrders.js';
 
 const optionsOf = ({ market }: MarketStep) => ({
@@ -17,41 +27,44 @@ const optionsOf = ({ market }: MarketStep) => ({
   mode: market.params.mode as 'repeat' | 'single',
 });
 
-const clear = (step: MarketStep): StepResult =>
-  clearBook(step, (at, orders) => {
-    const { trades, remainingWh, references } = clearRound1(
-      listOpenOrders(step, orders),
-      optionsOf(step),
-    );
-    bookTrades(at, dealsOf(orders, trades));
-    orders.forEach((one, i) => {
-      const left = present(remainingWh[i], 'a remainder per order');
-      const order = tradedOff(at.market, one.order, one.order.energyWh - left);
-      putOrder(at, one, left === 0n ? undefined : order);
-    });
-    for (const { type = '', askMax, bidMin } of references)
-      step.world.set(REFERENCES, { ...at.key, type }, { askMax, bidMin });
-    return { status: 'adjust' };
-  });
+function runRound1(step: MarketStep, orders: readonly BookOrder[]): readonly OpenTrade[] {
+  const { trades, references } = clearRound1(listOpenOrders(step, orders), optionsOf(step));
+  for (const { type = '', askMax, bidMin } of references)
+    step.world.set(REFERENCES, { type, ...periodKey(step) }, { askMax, bidMin });
+  return trades;
+}
+
+const ROUND_1: Clearing = {
+  match: (step) => matchBook(step, (orders) => runRound1(step, orders), isLate(step)),
+  booksTradesFirst: true,
+  bookBidder(step, bidder, isVoid) {
+    const [at, one] = [openBook(step), findOnlyOrder(step, bidder)];
+    if (isVoid) closeOrder(at, one, 'VOID');
+    const rest = isVoid ? undefined : takeTraded(at, one, bidder);
+    if (rest !== undefined) putOrder(at, one, rest.order);
+  },
+  finish: (_, isVoid) => (isVoid ? CLEARED : { status: 'adjust' }),
+};
 
 const referencesOf = ({ world, due }: MarketStep) => world.entries(REFERENCES, periodGroup(due));
 
-const adjust = (step: MarketStep): StepResult =>
-  stepBook(step, (at, orders) => {
-    // Round 2 too late is void by itself: the trades of round 1 stand (consensus 5a.6d).
-    const { trades, remainingWh } = isLate(step)
-      ? { trades: [], remainingWh: orders.map(({ order }) => order.energyWh) }
-      : round2(step, orders);
+const ROUND_2: Clearing = {
+  // Round 2 too late is void by itself: the trades of round 1 stand (consensus 5a.6d).
+  match: (step) => matchBook(step, (orders) => (isLate(step) ? [] : round2(step, orders).trades)),
+  booksTradesFirst: true,
+  bookBidder(step, bidder) {
+    const { account, order } = findOnlyOrder(step, bidder);
     const priced = { chain: step.chain, market: step.market, period: step.due.period };
-    const locked = orders.map(({ account, order }) => ({
-      account,
-      order: applyLockPrice(priced, order),
-    }));
-    bookTrades(at, dealsOf(locked, trades));
-    closeRest(at, locked, remainingWh);
+    closeRest(openBook(step), { account, order: applyLockPrice(priced, order) }, bidder);
+  },
+  finish(step) {
     for (const { key } of referencesOf(step)) step.world.delete(REFERENCES, key);
-    return { status: 'cleared', live: 0 };
-  });
+    return CLEARED;
+  },
+};
+
+const clear = (step: MarketStep): StepResult => runClearing(step, ROUND_1);
+const adjust = (step: MarketStep): StepResult => runClearing(step, ROUND_2);
 
 const round2 = (step: MarketStep, orders: readonly BookOrder[]) =>
   clearRound2(

@@ -11,7 +11,7 @@ import { releaseLock } from '../../tx/locks.js';
 import { charge } from '../../settlement/homes.js';
 import { judgePeriod } from '../../settlement/judge.js';
 import type { Unpaid } from '../../settlement/pool.js';
-import { settleContracts } from '../../settlement/settle.js';
+import { type Contracts, settleContracts } from '../../settlement/settle.js';
 import { type MarketStep, periodKey, type StepResult } from '../../boundary/step.js';
 import { periodTimes } from '../../boundary/timing.js';
 import { DELIVERIES, type Delivery } from '../../schema.js';
@@ -31,7 +31,7 @@ export function settle(step: MarketStep): StepResult {
   return result;
 }
 
-const judge = (step: MarketStep): number => judgePeriod(step, judgingOf(step));
+const judge: Contracts['judge'] = (step, homes) => judgePeriod(step, homes, judgingOf(step));
 
 /** What remains ACTIVE is not done yet. */
 const unpaid = (step: MarketStep): readonly Unpaid[] =>
