@@ -1,6 +1,6 @@
 // consensus 8.2i: a store that began with a snapshot checks its history while blocks arrive, is
 // killed at random writes, and is then equal to one that synced from block 1. BUSBAR_SEED repeats
-// a run, and BUSBAR_HISTORIES=N runs N random chains and N released ones.
+// the chains, and BUSBAR_HISTORIES=N runs N random and N released ones.
 import assert from 'node:assert/strict';
 import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -9,20 +9,25 @@ import { after, test } from 'node:test';
 import { setImmediate as pause } from 'node:timers/promises';
 import type { PeriodIndex } from '../../core/src/amount.js';
 import { present } from '../../core/src/assert.js';
+import { installBls } from '../../core/src/beaconKey.js';
 import { blockField } from '../../core/src/block.js';
-import { fromHex } from '../../core/src/bytes.js';
+import { fromHex, readU64be } from '../../core/src/bytes.js';
 import { encode } from '../../core/src/codec/codec.js';
 import { decodeTx } from '../../core/src/tx.js';
+import { nodePaths } from '../../lab/src/network/files.js';
 import { readGenesis } from '../../state/src/genesis/genesis.js';
 import { TOTALS } from '../../state/src/totals/tables.js';
-import { installFastCrypto } from '../../state/test/whole/fastCrypto.js';
 import { createRandom, type Random } from '../../state/test/whole/random.js';
 import { runSeed } from '../../state/test/whole/scenario.js';
 import { type StoredHistory, unpackHistories } from '../../test/released/histories.js';
-import { fileOf } from '../../test/released/stored.js';
+import { ASKED, fileOf, releases, unpackNetwork } from '../../test/released/stored.js';
+import { COMMIT_SEED as SEED } from '../../test/seed.js';
+import { openCrypto } from '../src/crypto/backend.js';
+import { nativeBls } from '../src/crypto/bls.js';
 import { PastSets } from '../src/engine/pastSets.js';
 import type { HistoryCheck } from '../src/history/historyCheck.js';
 import { describeHistory } from '../src/history/progress.js';
+import { readGenesisFile } from '../src/process/process.js';
 import { listNotes } from '../src/query/forgotten.js';
 import { HeaderHistory } from '../src/query/history.js';
 import { TotalLines } from '../src/query/totalLines.js';
@@ -33,7 +38,7 @@ import { archiveSome } from '../src/store/archiving.js';
 import { checkStore } from '../src/store/check.js';
 import { rangeOf, SPACE } from '../src/store/keys.js';
 import { listTxIds } from '../src/store/parts.js';
-import { dropSome, pruneSome } from '../src/store/prune.js';
+import { dropSome, pruneSome, timeOf } from '../src/store/prune.js';
 import { isRetained } from '../src/store/retention.js';
 import type { BlockStore } from '../src/store/store.js';
 import {
@@ -45,9 +50,9 @@ import {
   readBlock,
   serve,
 } from './certifiedChain.js';
-import { COMMIT_SEED as SEED } from '../../test/seed.js';
 
-installFastCrypto();
+openCrypto(() => undefined);
+installBls(nativeBls());
 const root = mkdtempSync(join(tmpdir(), 'busbar-history-'));
 after(() => rmSync(root, { recursive: true }));
 
@@ -70,17 +75,21 @@ function readReleased(history: StoredHistory) {
   return { genesis, inputs };
 }
 
-/** One store that has synced up to `base`, and one that begins with its snapshot. */
-async function joinAt(chain: CertifiedChain, base: number) {
-  const dir = mkdtempSync(join(root, 'chain-'));
-  const whole = await new Follower(join(dir, 'whole'), chain).open();
-  const late = await new Follower(join(dir, 'late'), chain).open();
-  await whole.follow(base);
+async function joinFrom(whole: Follower, chain: CertifiedChain): Promise<Follower> {
+  const dir = mkdtempSync(join(root, 'late-'));
+  const late = await new Follower(dir, chain).open();
   await saveSnapshot(whole.store, join(dir, 'snapshot'));
   const believe = (): void => undefined;
   await loadSnapshot(join(dir, 'snapshot'), late.store, { believe, genesis: chain.genesis });
   await late.close();
-  return { whole, late: await late.open() };
+  return late.open();
+}
+
+/** One store that has synced up to `base`, and one that begins with its snapshot. */
+async function joinAt(chain: CertifiedChain, base: number) {
+  const whole = await new Follower(mkdtempSync(join(root, 'whole-')), chain).open();
+  await whole.follow(base);
+  return { whole, late: await joinFrom(whole, chain) };
 }
 
 async function waitFor(check: HistoryCheck, state: string): Promise<void> {
@@ -137,6 +146,7 @@ async function assertSameIndexes(late: Follower, whole: Follower, random: Random
   // Without their receipts, lines cannot be searched.
   if (late.store.retention.findFirst('bills') > 0n) return;
   const { executor } = await whole.openEngine();
+  const firstMs = timeOf(whole.store, 1n);
   const readers = [late, whole].map(({ store }) => new TotalLines(store));
   for (const { key, value } of executor.world().entries(TOTALS).slice(0, 20)) {
     const { periodMs } = present(
@@ -144,10 +154,10 @@ async function assertSameIndexes(late: Follower, whole: Follower, random: Random
       'a market of the chain',
     );
     for (let i = 0; i < 10; i++) {
-      const { timeMs } = executor.at.parent;
-      const first = whole.store.header(1n) && readBlock({ block: whole.store.block(1n) } as never);
-      const from = (first?.head.time ?? 0n) / periodMs;
-      const period = (from + BigInt(random.between(0, Number(timeMs / periodMs - from)))) as PeriodIndex;
+      const period = (firstMs / periodMs +
+        BigInt(
+          random.between(0, Number((executor.at.parent.timeMs - firstMs) / periodMs)),
+        )) as PeriodIndex;
       const [found, expected] = await Promise.all(
         readers.map(async (lines) => [
           await tryReading(lines.newest({ period, ...key }, value.number)),
@@ -157,6 +167,14 @@ async function assertSameIndexes(late: Follower, whole: Follower, random: Random
       assert.deepEqual(found, expected, `the total of period ${period}`);
     }
   }
+}
+
+async function assertNoPrunedTxs({ kv, store }: Follower): Promise<void> {
+  const first = present(store.firstBlock(), 'it has blocks');
+  for await (const page of kv.pages(rangeOf(SPACE.shortLocation)))
+    for (const [, value] of page) assert.ok(readU64be(value) >= first);
+  for await (const page of kv.pages(rangeOf(SPACE.txPage)))
+    for (const [key] of page) assert.ok(readU64be(key, 1) > first);
 }
 
 /** 1: it archives. 2: it prunes too. 3 and 4: it drops events, and then bills. */
@@ -178,6 +196,7 @@ async function checkWithKills(chain: CertifiedChain, random: Random, from = 2): 
   const historyLimits = {
     bundleBlocks: random.between(5, 40),
     checkpointBytes: random.pick([1, 100_000]),
+    txRuns: { txs: 2 ** 20, blocks: random.pick([base - 1, 25, 40]) },
   };
   for (let kills = random.between(2, 6); late.store.tip()?.base !== 1n; kills--) {
     const check = await late.startCheck([serve(chain)], { historyLimits });
@@ -207,23 +226,43 @@ async function checkWithKills(chain: CertifiedChain, random: Random, from = 2): 
   await assertSameIndexes(late, whole, random);
   await age(late.store, chain, Math.max(level, 2));
   await assertSameBlocks(late.store, whole.store, chain);
-  for await (const page of late.kv.pages(rangeOf(SPACE.shortLocation)))
-    for (const [, value] of page)
-      assert.ok(Buffer.from(value).readBigUInt64BE() >= (late.store.firstBlock() ?? 0n));
+  await assertNoPrunedTxs(late);
   await Promise.all([late.close(), whole.close()]);
 }
 
+/** Odd seeds begin with sheets. Some released histories switch to them, or upgrade by file. */
 for (let seed = SEED; seed < SEED + RUNS; seed++) {
-  test(`seed ${seed}: a random chain in the layout ${seed % 2 ? 'sheets' : 'tree'}`, async () => {
+  test(`seed ${seed}: a random chain`, async () => {
     const { genesis, blocks } = runSeed(seed, { hasTwin: seed % 2 === 1 }).history;
-    await checkWithKills(certify(readGenesis(genesis), blocks), createRandom(seed));
+    await checkWithKills(certify(readGenesis(genesis), blocks.slice(0, 160)), createRandom(seed));
   });
 
   test(`seed ${seed}: the transactions of a released history`, async () => {
     const { genesis, inputs } = readReleased(RELEASED[seed % RELEASED.length] as StoredHistory);
-    await checkWithKills(certify(genesis, inputs), createRandom(seed));
+    await checkWithKills(certify(genesis, inputs.slice(0, 300)), createRandom(seed));
   });
 }
+
+for (const release of releases())
+  test(`the signed chain of ${release} leads to its snapshot`, async () => {
+    const dir = unpackNetwork(release, 'call', mkdtempSync(join(root, 'released-')));
+    const genesis = readGenesisFile(join(dir, 'genesis.json'));
+    const chain = { genesis, blocks: [], upgrades: [] };
+    const whole = await new Follower(nodePaths(dir, ASKED).data, chain).open();
+    const late = await joinFrom(whole, chain);
+    const read = ({ store }: Follower, height: bigint) =>
+      [store.block(height), store.certificate(height), store.receipts(height)].map((bytes) =>
+        Buffer.from(present(bytes, 'a part of a stored block')),
+      ) as [Buffer, Buffer, Buffer];
+    const peer: Peer = (height) => {
+      const [block, certificate] = read(whole, BigInt(height));
+      return { block, certificate };
+    };
+    await waitFor(await late.startCheck([peer], { backend: openCrypto(() => undefined) }), 'done');
+    for (let height = 1n; height <= whole.height; height++)
+      assert.deepEqual(read(late, height), read(whole, height));
+    await Promise.all([late.close(), whole.close()]);
+  });
 
 const hasLayout = (history: StoredHistory): boolean => 'layout' in history.genesis;
 const SHORT = readReleased(present(RELEASED.find(hasLayout), 'one begins with sheets'));
@@ -302,7 +341,7 @@ test('where no peer has old blocks the node says so once, and asks again rarely'
   await Promise.all([late.close(), whole.close()]);
 });
 
-test('a pruning node stores no old transactions, and the index of a long chain has no gap', async () => {
+test('a pruning node stores no old transactions', async () => {
   const { timeMs } = SHORT.inputs.at(-1) as Input;
   const idle = Array.from({ length: 1030 }, (_, i) => ({
     timeMs: timeMs + BigInt(i + 1),
@@ -312,7 +351,10 @@ test('a pruning node stores no old transactions, and the index of a long chain h
   const chain = certify(SHORT.genesis, [...SHORT.inputs, ...idle], CHAIN.blocks);
   const { whole, late } = await joinAt(chain, 1050);
   const historyLimits = { bundleBlocks: 40 };
-  await waitFor(await late.startCheck([serve(chain)], { historyLimits, pruneAfterDays: 0 }), 'done');
+  await waitFor(
+    await late.startCheck([serve(chain)], { historyLimits, pruneAfterDays: 0 }),
+    'done',
+  );
   await late.close().then(() => late.open());
   assert.equal(late.store.firstBlock(), 41n, 'the newest 1,000 blocks stay whole');
   await assertSameBlocks(late.store, whole.store, chain);

@@ -17,12 +17,12 @@ import { type OfflineEngine, openOfflineEngine } from '../engine/offline.js';
 import { correctNotes } from '../query/forgotten.js';
 import { findBundleLimits } from '../store/archiving.js';
 import type { EarlierBlock } from '../store/earlier.js';
-import type { Kv } from '../store/kv.js';
 import { openLevel } from '../store/level.js';
 import { headerOf } from '../store/parts.js';
 import { DAY_MS } from '../store/prune.js';
 import type { BlockStore } from '../store/store.js';
 import { STORE_DIR } from '../store/storeDir.js';
+import type { RunLimits } from '../store/txIndex.js';
 import { ScratchStore } from './scratchStore.js';
 import type { SentBlock } from './sources.js';
 
@@ -33,6 +33,8 @@ export interface ReplayLimits {
   readonly checkpointBytes: number;
   /** Or with which the unsaved changes of the state do. */
   readonly unsavedBytes: number;
+  /** Default: those of every store. */
+  readonly txRuns?: RunLimits;
 }
 
 const MIB = 2 ** 20;
@@ -91,9 +93,9 @@ export class Replay {
   static async open(needs: ReplayNeeds, signal: AbortSignal): Promise<Replay> {
     const { store, genesis, dataDir, backend, executor } = needs;
     const resume = async (): Promise<Replay> => {
-      const disk: Kv = await openLevel(locateScratch(dataDir));
+      const disk = await openLevel(locateScratch(dataDir));
       try {
-        const scratch = new ScratchStore(disk);
+        const scratch = new ScratchStore(disk, needs.historyLimits?.txRuns);
         const next = (scratch.tip()?.height ?? 0n) + 1n;
         if (next > store.earlier.mark.end)
           throw new ProtocolError('STORE_DAMAGED', 'the checkpoint is ahead of the stored blocks');
@@ -159,7 +161,8 @@ export class Replay {
     const blocks = this.#bundle;
     const last = blocks.at(-1);
     [this.#bundle, this.#bundleBytes] = [[], 0];
-    if (last !== undefined) await this.#needs.store.earlier.add(blocks, this.#isDueForPruning(last));
+    if (last !== undefined)
+      await this.#needs.store.earlier.add(blocks, this.#isDueForPruning(last));
   }
 
   #isDueForPruning({ height, blockBytes }: EarlierBlock): boolean {

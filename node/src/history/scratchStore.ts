@@ -12,7 +12,7 @@ import type { Kv, KvWrite } from '../store/kv.js';
 import { headerOf } from '../store/parts.js';
 import { BlockStore } from '../store/store.js';
 import { tipWrite } from '../store/tip.js';
-import { TxIndex } from '../store/txIndex.js';
+import { type RunLimits, TxIndex } from '../store/txIndex.js';
 
 /** About what an entry of a map takes beside its key and value. */
 const ENTRY_BYTES = 160;
@@ -78,7 +78,7 @@ export class ScratchStore extends BlockStore {
   #newest: EarlierBlock | undefined;
 
   /** Throws STORE_DAMAGED. */
-  constructor(disk: Kv) {
+  constructor(disk: Kv, txRuns?: RunLimits) {
     const records = new Unsaved((key) => disk.get(key) !== undefined);
     const kv = overlay(disk, records);
     // Damage is thrown to the reader too, and must not stop the node.
@@ -86,7 +86,7 @@ export class ScratchStore extends BlockStore {
     this.#disk = disk;
     this.#records = records;
     this.#leaves = new Unsaved((key) => disk.get(keyIn(SPACE.state, key)) !== undefined);
-    this.txIndex = new TxIndex(kv, this.tip()?.height ?? 0n);
+    this.txIndex = new TxIndex(kv, this.tip()?.height ?? 0n, txRuns);
   }
 
   get newest(): EarlierBlock {

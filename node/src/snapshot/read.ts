@@ -3,11 +3,10 @@
 import { closeSync, fstatSync, openSync, readSync } from 'node:fs';
 import {
   type Block,
-  commitHashOf,
   decodeBlock,
   decodeReceipts,
+  fitsHeader,
   type Receipt,
-  txRootOf,
 } from '../../../core/src/block.js';
 import { equalBytes } from '../../../core/src/bytes.js';
 import { type ErrorCode, ProtocolError } from '../../../core/src/errors.js';
@@ -119,11 +118,8 @@ export class SnapshotReader {
       );
     const { certificate, set, beaconListRoot, parts } = head;
     believe({ block, certificate, set, beaconListRoot });
-    const { txRoot, commitHash, receiptRoot, stateRoot } = block.head;
-    const isBody =
-      equalBytes(txRootOf(block), txRoot) &&
-      equalBytes(commitHashOf(block.parentCertificate), commitHash);
-    if (!isBody) throw this.#altered('the block');
+    const { receiptRoot, stateRoot } = block.head;
+    if (!fitsHeader(block)) throw this.#altered('the block');
     const receipts = decodeReceipts(head.receipts);
     if (receipts === undefined || !equalBytes(receiptRootOf(receipts), receiptRoot))
       throw this.#altered('the list of receipts');
