@@ -21,6 +21,7 @@ import {
 } from '../../core/src/vote.js';
 import type { Genesis } from '../../state/src/genesis/genesis.js';
 import { genesisState } from '../../state/src/genesis/start.js';
+import type { World } from '../../state/src/world.js';
 import type { BlockInput } from '../../state/test/whole/history.js';
 import { injectBug } from '../../state/test/whole/parking.js';
 import { Executor } from '../src/engine/executor.js';
@@ -54,7 +55,7 @@ export function certify(
   genesis: Genesis,
   inputs: readonly Input[],
   before: readonly SentBlock[] = [],
-): CertifiedChain {
+): CertifiedChain & { readonly world: World } {
   let bug: ReturnType<typeof injectBug> | undefined;
   const executor = new Executor(genesisState(genesis), {
     verify: (key, tx) => verify(key, tx.signedBytes, tx.signature),
@@ -88,7 +89,7 @@ export function certify(
     executor.advance(block.hash, certificate);
     blocks.push({ certificate, block: block.bytes });
   }
-  return { genesis, blocks, upgrades };
+  return { genesis, blocks, upgrades, world: executor.world() };
 }
 
 /** What a peer has at a height. */

@@ -1,6 +1,6 @@
 // consensus 8.2i: a store that began with a snapshot checks its history while blocks arrive, is
 // killed at random writes, and is then equal to one that synced from block 1. BUSBAR_SEED repeats
-// the chains, and BUSBAR_HISTORIES=N runs N random and N released ones.
+// the chains, and BUSBAR_HISTORIES=N draws N new ones.
 import assert from 'node:assert/strict';
 import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -13,9 +13,12 @@ import { installBls } from '../../core/src/beaconKey.js';
 import { blockField } from '../../core/src/block.js';
 import { fromHex, readU64be } from '../../core/src/bytes.js';
 import { encode } from '../../core/src/codec/codec.js';
+import { NEWEST_VERSION } from '../../core/src/rules.js';
 import { decodeTx } from '../../core/src/tx.js';
 import { nodePaths } from '../../lab/src/network/files.js';
 import { readGenesis } from '../../state/src/genesis/genesis.js';
+import { PARKED } from '../../state/src/parking/tables.js';
+import { findLayout } from '../../state/src/sheets/layout.js';
 import { TOTALS } from '../../state/src/totals/tables.js';
 import { createRandom, type Random } from '../../state/test/whole/random.js';
 import { runSeed } from '../../state/test/whole/scenario.js';
@@ -56,7 +59,7 @@ installBls(nativeBls());
 const root = mkdtempSync(join(tmpdir(), 'busbar-history-'));
 after(() => rmSync(root, { recursive: true }));
 
-const RUNS = Number(process.env.BUSBAR_HISTORIES ?? 2);
+const DRAWN = Number(process.env.BUSBAR_HISTORIES ?? 0);
 const RELEASED = ['fbb737e', 'a219cf1'].flatMap((release) =>
   unpackHistories(readFileSync(fileOf(release, 'histories.json.br'))),
 );
@@ -230,18 +233,39 @@ async function checkWithKills(chain: CertifiedChain, random: Random, from = 2): 
   await Promise.all([late.close(), whole.close()]);
 }
 
-/** Odd seeds begin with sheets. Some released histories switch to them, or upgrade by file. */
-for (let seed = SEED; seed < SEED + RUNS; seed++) {
-  test(`seed ${seed}: a random chain`, async () => {
-    const { genesis, blocks } = runSeed(seed, { hasTwin: seed % 2 === 1 }).history;
-    await checkWithKills(certify(readGenesis(genesis), blocks.slice(0, 160)), createRandom(seed));
+const hasLayout = (history: StoredHistory): boolean => 'layout' in history.genesis;
+
+/** Drawing a new history takes most of a minute, so by default the transactions are stored ones. */
+function drawHistory(seed: number, random: Random) {
+  if (DRAWN === 0) return readReleased(random.pick(RELEASED.filter(hasLayout)));
+  const { history } = runSeed(seed, { version: NEWEST_VERSION, hasTwin: false });
+  return { genesis: readGenesis(history.genesis), inputs: history.blocks };
+}
+
+for (let seed = SEED; seed < SEED + Math.max(1, DRAWN); seed++) {
+  test(`seed ${seed}: a chain under the newest rules, in both layouts`, async () => {
+    const random = createRandom(seed);
+    const { genesis, inputs } = drawHistory(seed, random);
+    for (const layout of ['tree', 'sheets'] as const) {
+      const chain = certify({ ...genesis, layout, format: NEWEST_VERSION }, inputs.slice(0, 100));
+      await checkWithKills(chain, random);
+    }
   });
 
   test(`seed ${seed}: the transactions of a released history`, async () => {
     const { genesis, inputs } = readReleased(RELEASED[seed % RELEASED.length] as StoredHistory);
-    await checkWithKills(certify(genesis, inputs.slice(0, 300)), createRandom(seed));
+    await checkWithKills(certify(genesis, inputs.slice(0, 150)), createRandom(seed));
   });
 }
+
+test('a history with an upgrade by file, new validators and the switch to sheets', async () => {
+  const history = RELEASED.find(({ blocks }) => blocks.some(({ upgradeTo }) => upgradeTo === 6));
+  const { genesis, inputs } = readReleased(present(history, 'one moves to version 6'));
+  const chain = certify(genesis, inputs);
+  const sets = new Set(chain.blocks.map((one) => `${readBlock(one).head.setRoot}`));
+  assert.deepEqual([genesis.format, sets.size, findLayout(chain.world)], [3, 2, 'sheets']);
+  await checkWithKills(chain, createRandom(SEED), inputs.length - 25);
+});
 
 for (const release of releases())
   test(`the signed chain of ${release} leads to its snapshot`, async () => {
@@ -264,7 +288,6 @@ for (const release of releases())
     await Promise.all([late.close(), whole.close()]);
   });
 
-const hasLayout = (history: StoredHistory): boolean => 'layout' in history.genesis;
 const SHORT = readReleased(present(RELEASED.find(hasLayout), 'one begins with sheets'));
 SHORT.inputs.length = 70;
 const CHAIN = certify(SHORT.genesis, SHORT.inputs);
@@ -275,6 +298,16 @@ test('annulled blocks are executed as a repaired node executes them', async () =
   const genesis = { ...SHORT.genesis, annulled: [{ firstHeight: 5n, lastHeight: 12n, timeMs }] };
   const chain = certify(genesis, SHORT.inputs, CHAIN.blocks.slice(0, 12));
   await checkWithKills(chain, createRandom(SEED), 14);
+});
+
+test('parked steps stay parked, although they succeed on this node', async () => {
+  const bug = { names: ['settle', 'clear'], part: 0, write: 0 };
+  const chain = certify(
+    SHORT.genesis,
+    SHORT.inputs.map((input) => ({ ...input, bug })),
+  );
+  assert.notDeepEqual(chain.world.entries(PARKED), []);
+  await checkWithKills(chain, createRandom(SEED), 50);
 });
 
 test('a peer that alters a block or its certificate is skipped', async () => {

@@ -23,7 +23,7 @@ import { DAY_MS } from '../store/prune.js';
 import type { BlockStore } from '../store/store.js';
 import { STORE_DIR } from '../store/storeDir.js';
 import type { RunLimits } from '../store/txIndex.js';
-import { ScratchStore } from './scratchStore.js';
+import { CHECKPOINT_SLICE, ScratchStore } from './scratchStore.js';
 import type { SentBlock } from './sources.js';
 
 export interface ReplayLimits {
@@ -93,7 +93,7 @@ export class Replay {
   static async open(needs: ReplayNeeds, signal: AbortSignal): Promise<Replay> {
     const { store, genesis, dataDir, backend, executor } = needs;
     const resume = async (): Promise<Replay> => {
-      const disk = await openLevel(locateScratch(dataDir));
+      const disk = await openLevel(locateScratch(dataDir), CHECKPOINT_SLICE);
       try {
         const scratch = new ScratchStore(disk, needs.historyLimits?.txRuns);
         const next = (scratch.tip()?.height ?? 0n) + 1n;

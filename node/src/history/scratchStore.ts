@@ -1,6 +1,7 @@
 // The store of the second state, in which a node executes its history. A block changes only memory:
 // the state reaches the disk at checkpoints, which have the form of a store that began with a
 // snapshot. What the node keeps of each block is handed on (store/earlier.ts).
+import { setImmediate as pause } from 'node:timers/promises';
 import { present } from '../../../core/src/assert.js';
 import { keyBytes, keyText } from '../../../core/src/bytes.js';
 import { listNotes } from '../query/forgotten.js';
@@ -16,6 +17,9 @@ import { type RunLimits, TxIndex } from '../store/txIndex.js';
 
 /** About what an entry of a map takes beside its key and value. */
 const ENTRY_BYTES = 160;
+
+/** A checkpoint hands the event loop back after so many records: some 5 ms. */
+export const CHECKPOINT_SLICE = 1000;
 
 /** The newest value of each changed key, until a checkpoint takes them. */
 class Unsaved {
@@ -43,8 +47,11 @@ class Unsaved {
     }
   }
 
-  list(): readonly KvWrite[] {
-    return Array.from(this.values, ([text, value]) => ({ key: keyBytes(text), value }));
+  *listSlices(): Generator<readonly KvWrite[]> {
+    const slice: KvWrite[] = [];
+    for (const [text, value] of this.values)
+      if (slice.push({ key: keyBytes(text), value }) === CHECKPOINT_SLICE) yield slice.splice(0);
+    yield slice;
   }
 
   clear(): void {
@@ -131,10 +138,14 @@ export class ScratchStore extends BlockStore {
   async saveCheckpoint(): Promise<void> {
     const { height, hash, stateRoot } = this.newest;
     const writes = [
-      ...this.#records.list(),
-      ...sealBlock({ stateWrites: this.#leaves.list(), ...this.newest, indexWrites: [] }),
+      ...sealBlock({ ...this.newest, stateWrites: [], indexWrites: [] }),
       tipWrite({ height, hash, stateRoot, base: height }, false),
     ];
+    for (const records of this.#records.listSlices()) writes.push(...records);
+    for (const leaves of this.#leaves.listSlices()) {
+      writes.push(...sealWithin(SPACE.state, height, leaves));
+      await pause();
+    }
     await this.#disk.write(writes, true);
     this.#records.clear();
     this.#leaves.clear();

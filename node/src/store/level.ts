@@ -4,6 +4,7 @@
 // names of its newest files are synced here.
 import { existsSync, readdirSync, readFileSync, rmSync, statSync } from 'node:fs';
 import { dirname, join } from 'node:path';
+import { setImmediate as pause } from 'node:timers/promises';
 import { Level } from 'level';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { syncDirectory } from '../directory.js';
@@ -102,8 +103,11 @@ function namesOf(path: string): { sync(): void } {
   };
 }
 
-/** Opens or creates the database. Throws STORE_LOCKED, STORE_WRITE or STORE_DAMAGED. */
-export async function openLevel(path: string): Promise<Kv> {
+/**
+ * Opens or creates the database. A write hands the event loop back after each `slice` records, and
+ * is still atomic. Throws STORE_LOCKED, STORE_WRITE or STORE_DAMAGED.
+ */
+export async function openLevel(path: string, slice = Number.POSITIVE_INFINITY): Promise<Kv> {
   const db = await openDb(path).catch((error: ProtocolError) => {
     if (error.code === 'STORE_LOCKED' || !dropFirstManifest(path)) throw error;
     return openDb(path);
@@ -123,7 +127,7 @@ export async function openLevel(path: string): Promise<Kv> {
     },
     async write(writes, sync) {
       try {
-        await writeBatch(db, writes, sync);
+        await writeBatch(db, writes, { sync, slice });
         if (sync) names.sync();
       } catch (cause) {
         throw writeFailed(path, cause);
@@ -143,11 +147,17 @@ export async function openLevel(path: string): Promise<Kv> {
 }
 
 /** Chained: 5 us per write where an array of operations costs 18. */
-async function writeBatch(db: Db, writes: readonly KvWrite[], sync: boolean): Promise<void> {
+async function writeBatch(
+  db: Db,
+  writes: readonly KvWrite[],
+  { sync, slice }: { readonly sync: boolean; readonly slice: number },
+): Promise<void> {
   const batch = db.batch();
-  for (const { key, value } of writes)
+  for (const { key, value } of writes) {
     if (value === undefined) batch.del(key);
     else batch.put(key, value);
+    if (batch.length % slice === 0) await pause();
+  }
   await batch.write({ sync });
 }
 
