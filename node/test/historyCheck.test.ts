@@ -6,7 +6,7 @@ import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { after, test } from 'node:test';
-import { setImmediate as pause } from 'node:timers/promises';
+import { setTimeout as pause } from 'node:timers/promises';
 import type { PeriodIndex } from '../../core/src/amount.js';
 import { present } from '../../core/src/assert.js';
 import { installBls } from '../../core/src/beaconKey.js';
@@ -99,7 +99,7 @@ async function waitFor(check: HistoryCheck, state: string): Promise<void> {
   while (check.progress()?.state !== state) {
     const progress = present(check.progress(), 'there is a history to check');
     assert.ok(['checking', 'waiting'].includes(progress.state), describeHistory(progress));
-    await pause();
+    await pause(1);
   }
 }
 
@@ -207,12 +207,12 @@ async function checkWithKills(chain: CertifiedChain, random: Random, from = 2): 
     while (!late.isKilled && check.progress()?.state === 'checking') {
       if (late.store.tip()?.base !== 1n) assertHidden(late, chain, random.between(1, base - 1));
       try {
-        if (random.chance(0.05)) await late.follow(Math.min(late.height + 2, last - 5));
-        if (random.chance(0.01)) await age(late.store, chain, level);
+        if (random.chance(0.1)) await late.follow(Math.min(late.height + 2, last - 5));
+        if (random.chance(0.05)) await age(late.store, chain, level);
       } catch (error) {
         if (!late.isKilled) throw error;
       }
-      await pause();
+      await pause(1);
     }
     // The last write may still be under way.
     await late.store.maintain(async () => undefined);
@@ -310,6 +310,32 @@ test('parked steps stay parked, although they succeed on this node', async () =>
   await checkWithKills(chain, createRandom(SEED), 50);
 });
 
+test('earlier blocks lose what the node has pruned and dropped of its own meanwhile', async () => {
+  const chain = certify({ ...SHORT.genesis, format: 5, layout: 'tree' }, SHORT.inputs);
+  for (const [one, level] of [
+    [CHAIN, 3],
+    [chain, 2],
+    [chain, 4],
+  ] as const) {
+    const { whole, late } = await joinAt(one, 40);
+    let has = 30;
+    const peer: Peer = (height) => (height <= has ? serve(one)(height) : undefined);
+    const historyLimits = { bundleBlocks: 8, txRuns: { txs: 2 ** 20, blocks: 12 } };
+    const check = await late.startCheck([peer], { historyLimits });
+    await waitFor(check, 'waiting');
+    for (const node of [late, whole]) await node.follow(70);
+    await age(late.store, one, level);
+    has = 40;
+    await waitFor(check, 'done');
+    await late.close().then(() => late.open());
+    assert.ok((late.store.firstBlock() ?? 0n) > 40n);
+    assert.equal(late.store.retention.mayLack(40n), level > 2);
+    await assertSameBlocks(late.store, whole.store, one);
+    await assertNoPrunedTxs(late);
+    await Promise.all([late.close(), whole.close()]);
+  }
+});
+
 test('a peer that alters a block or its certificate is skipped', async () => {
   const { whole, late } = await joinAt(CHAIN, 40);
   const alter =
@@ -350,7 +376,7 @@ test('a signed history that does not lead to the snapshot is reported, and never
   // The finding outlasts a restart, until the right blocks come. Nothing of the others stays.
   const again = await late.startCheck([serve(CHAIN)], { historyLimits: { bundleBlocks: 11 } });
   assert.deepEqual(again.progress(), failed);
-  while (again.progress()?.state !== 'done') await pause();
+  while (again.progress()?.state !== 'done') await pause(1);
   await whole.follow(45);
   await assertSameBlocks(late.store, whole.store, CHAIN);
   assert.equal(late.store.heightOf(readBlock(branch.blocks[19] as never).hash), undefined);
@@ -362,7 +388,7 @@ test('where no peer has old blocks the node says so once, and asks again rarely'
   let has = 12;
   const peer: Peer = (height) => (height <= has ? serve(CHAIN)(height) : undefined);
   const check = await late.startCheck([peer]);
-  while (late.nowMs < 7 * 3_600_000) await pause();
+  while (late.nowMs < 7 * 3_600_000) await pause(1);
   const progress = { state: 'waiting', height: 12n, target: 40n, code: 'HISTORY_PRUNED' };
   assert.deepEqual(check.progress(), progress);
   assert.equal(late.requests, 3);
