@@ -33,6 +33,7 @@ import { OwnTxs } from './conduct/ownTx.js';
 import { Witness } from './conduct/witness.js';
 import { nativeSha256 } from './crypto/sha256.js';
 import { degradedOf } from './health/degraded.js';
+import { answerWhenDurable, holdFrames } from './engine/durableOutput.js';
 import { Ending } from './process/ending.js';
 import { Executor } from './engine/executor.js';
 import { setAt } from './engine/height.js';
@@ -235,7 +236,7 @@ export async function startNode(options: StartOptions): Promise<NodeParts> {
   let voters: Voters | undefined;
   /** Peers connect while the network opens; what they say first, their status, they say once. */
   const early: (() => void)[] = [];
-  const links: OpenLinks = await options.openLinks(admitted, {
+  const opened = await options.openLinks(admitted, {
     onFrame: (peer, frame, bytes) => {
       if (peerParts !== undefined) return peerParts.inbound.take(peer, frame, bytes);
       const own = bytes.slice();
@@ -245,7 +246,7 @@ export async function startNode(options: StartOptions): Promise<NodeParts> {
     onTxs: (bytes) => takeGossip(peerParts?.intake, bytes),
     onRequest: (peer, bytes) => {
       voters?.take(peer, bytes);
-      return peerParts?.sync.serve(bytes) ?? new Uint8Array(0);
+      return answerWhenDurable(base.store, () => peerParts?.sync.serve(bytes) ?? new Uint8Array(0));
     },
     onConnected: (peer) => {
       if (peerParts === undefined) return;
@@ -256,6 +257,7 @@ export async function startNode(options: StartOptions): Promise<NodeParts> {
       voters?.noteConnected(peer);
     },
   });
+  const links: OpenLinks = holdFrames(opened, base.store);
   const pulse = new Pulse({ ...base, ...options, links, peerClocks, clockGuard });
   const heralds = new Heralds({ ...base, ...options, links, pulse });
   const otherChains = new OtherChains({
@@ -325,6 +327,8 @@ function conductOf(parts: RunningParts, { outbound }: PeerParts): () => void {
   const needs = { ...parts, clock, beaconKey, ownTxs, isInOrder };
   const approvals = new Approvals(needs, options.approve ?? []);
   return () => {
+    // These duties sign, and follow from the state alone: the batch's last block does them.
+    if (parts.store.hasDeferred()) return;
     accuse(needs);
     comeBack(needs);
     approvals.look();

@@ -109,7 +109,7 @@ test('consensus 8.1: no block under a certificate of too few, or of another bloc
     cluster.isolate('v4');
     const { loop, executor } = await cluster.start('v4');
     const take = (certificate: Certificate): Promise<ErrorCode | undefined> =>
-      new Promise((done) => loop.push({ kind: 'synced', block, certificate, done }));
+      new Promise((done) => loop.push({ kind: 'synced', blocks: [{ block, certificate }], done }));
     const two = (signersOf(first, 4) ?? []).slice(0, 2);
     const votes = two.map((index, i) => ({ index, signature: present(first.signatures[i], 'it') }));
     const ofTwo = packCertificate({ ...first, step: PRECOMMIT }, 4, votes);

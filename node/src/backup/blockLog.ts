@@ -2,6 +2,7 @@
 // backup (reliability D30). It has one request to the backup disk under way at most, so a disk that
 // hangs takes one thread of the pool and nothing else.
 import { basename } from 'node:path';
+import { largest } from '../../../core/src/amount.js';
 import { equalBytes } from '../../../core/src/bytes.js';
 import type { Hash } from '../../../core/src/hash.js';
 import type { Log } from '../ports.js';
@@ -143,11 +144,11 @@ export class BlockLog {
   }
 
   #findTip(): bigint {
-    return this.#needs.store.tip()?.height ?? 0n;
+    return this.#needs.store.findDurableHeight();
   }
 
   #findNewest(): bigint {
-    return this.#decided?.height ?? this.#findTip();
+    return largest(this.#decided?.height ?? 0n, this.#findTip());
   }
 
   /** Appends some blocks. Returns true if the log has to be opened again. */

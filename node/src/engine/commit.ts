@@ -79,11 +79,20 @@ export class Committer {
     void store.giveUpTxs(mempool.takeGivenUp()).catch(() => undefined);
   }
 
-  async commit(block: Block, certificate: Certificate): Promise<void> {
-    const { executor, store, mempool, clock, counters, genesisWrites } = this.#needs;
+  /** Resolves when the blocks that were committed with `mayDefer` are durable. */
+  flush(): Promise<void> {
+    return this.#needs.store.flush();
+  }
+
+  /** `mayDefer`: more blocks follow at once, and the caller signs nothing before `flush`. */
+  async commit(block: Block, certificate: Certificate, mayDefer = false): Promise<void> {
+    const { executor, store, mempool, clock, counters, genesisWrites, gate } = this.#needs;
+    const isDeferred = mayDefer && gate?.isClosed(block.head.height) !== true;
     const executed = present(executor.outcomeOf(block.hash), 'a final block was executed');
     const certificateBytes = encodeCertificate(certificate);
-    if (this.#needs.gate !== undefined) await this.#needs.gate.release(block, certificateBytes);
+    // The backup reads deferred blocks from the store, and may be only one block ahead of the disk.
+    if (!isDeferred && store.hasDeferred()) await store.flush();
+    if (!isDeferred && gate !== undefined) await gate.release(block, certificateBytes);
     const started = clock.monotonicMs();
     const writes =
       block.head.height === 1n
@@ -92,6 +101,7 @@ export class Committer {
     const { height, time: timeMs } = block.head;
     const rows = store.sheets.prepare(executor.at.base.sheets, executed.sheets, { height, timeMs });
     await store.commitBlock({
+      isDeferred,
       sheetWrites: rows.writes,
       height: block.head.height,
       hash: block.hash,
@@ -111,7 +121,7 @@ export class Committer {
         ...this.totalLines.notesOf(block.head, executed.receipts),
       ],
     });
-    counters.diskWrite(clock.monotonicMs() - started);
+    if (!isDeferred) counters.diskWrite(clock.monotonicMs() - started);
     rows.finish();
     executor.advance(block.hash, certificateBytes);
     this.tipCertificate = certificateBytes;

@@ -6,6 +6,7 @@
 // to be written and then for the precommit that it protects; if the vote could leave first, a node
 // that restarts would not know its lock and might vote for another block. The answer to an effect
 // is an input like any other: it goes to the end of the queue.
+import { setImmediate as pause } from 'node:timers/promises';
 import { assert, present, unreachable } from '../../../core/src/assert.js';
 import { type Block, decodeBlock, fitsHeader } from '../../../core/src/block.js';
 import { type ErrorCode, ProtocolError } from '../../../core/src/errors.js';
@@ -14,7 +15,6 @@ import { MAX_TXS_PER_BLOCK } from '../../../core/src/limits.js';
 import { weighTxs } from '../../../core/src/txWeight.js';
 import type { Hash } from '../../../core/src/hash.js';
 import type { PublicKey } from '../../../core/src/ids.js';
-import type { Certificate, VerifySignature } from '../../../core/src/vote.js';
 import type {
   Alarm,
   Decide,
@@ -39,7 +39,8 @@ import { type Outbound, summaryOf } from './outbound.js';
 import { Pace } from './pace.js';
 import type { Counters, Log, NodeClock, Stop, Timers } from '../ports.js';
 import { OtherRules } from '../upgrades/otherRules.js';
-import { commitRefusal, validateBlock } from './validate.js';
+import { type CertifiedBlock, checkCertified, type SyncedBlocks } from './synced.js';
+import { validateBlock } from './validate.js';
 import type { SignatureMemory } from './signatures.js';
 import { createOwnFault, type FaultLog } from '../faults/faultLog.js';
 
@@ -71,20 +72,12 @@ export interface LoopNeeds {
   readonly onOtherRules: (block: Block) => void;
 }
 
-/** A block that sync brought, with the certificate that makes it final. */
-export interface SyncedBlock {
-  readonly kind: 'synced';
-  readonly block: Block;
-  readonly certificate: Certificate;
-  readonly done: (refusal: ErrorCode | undefined) => void;
-}
-
 /** Transactions that a build may try in vain: they must not keep the others out. */
 const MAX_FAILING = 1000;
 
 export class Loop {
   readonly #needs: LoopNeeds;
-  readonly #queue: (Input | SyncedBlock | { readonly kind: 'released' })[] = [];
+  readonly #queue: (Input | SyncedBlocks | { readonly kind: 'released' })[] = [];
   readonly #timers = new Map<string, () => void>();
   #running = false;
   #stopped = false;
@@ -130,7 +123,7 @@ export class Loop {
     return this.#alarm?.height === this.#context.height ? this.#alarm : undefined;
   }
 
-  push(input: Input | SyncedBlock): void {
+  push(input: Input | SyncedBlocks): void {
     if (this.#stopped) return;
     this.#queue.push(input);
     this.#kick();
@@ -397,7 +390,8 @@ export class Loop {
     blocks.put(block);
     const late = this.#undelivered;
     if (late !== undefined && equalBytes(late.blockHash, block.hash)) {
-      this.push({ kind: 'synced', block, certificate: late.certificate, done: () => undefined });
+      const { certificate } = late;
+      this.push({ kind: 'synced', blocks: [{ block, certificate }], done: () => undefined });
       return;
     }
     if (!blocks.isWanted(block.hash)) return;
@@ -433,13 +427,16 @@ export class Loop {
     const { blocks, executor } = this.#needs;
     const block = blocks.get(effect.blockHash) ?? executor.outcomeOf(effect.blockHash)?.block;
     if (block !== undefined && this.#needs.clockGuard.defers(block.head)) return;
-    if (block !== undefined) return this.#makeFinal(block, effect.certificate);
+    if (block !== undefined) {
+      await this.#makeFinal({ block, certificate: effect.certificate });
+      return this.#moveOn();
+    }
     this.#needs.log.warn({ height: `${effect.height}` }, 'downloading the final block again');
     this.#undelivered = effect;
     this.#fetch.seek(effect.blockHash);
   }
 
-  async #makeFinal(block: Block, certificate: Certificate): Promise<void> {
+  async #makeFinal({ block, certificate }: CertifiedBlock, mayDefer = false): Promise<void> {
     const { executor, committer, blocks, clock, signatures } = this.#needs;
     if (executor.outcomeOf(block.hash) === undefined)
       assert(this.#validateFinal(block).valid, 'a final block is valid here');
@@ -449,7 +446,7 @@ export class Loop {
       this.#needs.counters.took('finality', this.#decidedAtMs - this.#proposedAtMs);
     this.#proposedAtMs = undefined;
     this.#needs.faults.clearHeight();
-    await committer.commit(block, certificate);
+    await committer.commit(block, certificate, mayDefer);
     this.#undelivered = undefined;
     this.#pace.decided(block.head.height, certificate.round);
     blocks.forgetUpTo(block.head.height);
@@ -457,8 +454,11 @@ export class Loop {
     this.#otherRules.clear();
     this.#held.takeAll();
     this.#cancelTimers();
+  }
+
+  #moveOn(): void {
     if (this.#stopped) return;
-    committer.expire();
+    this.#needs.committer.expire();
     // Before all that waits: after a sync the machine still stands at the height that is over, and
     // could decide it again.
     this.#queue.unshift(this.#nextHeight());
@@ -466,33 +466,35 @@ export class Loop {
     this.#needs.inclusion.newHeight(this.#votes());
   }
 
-  /** Sync: the certificate is checked first, then the block is executed as any other. */
-  async #takeSynced({ block, certificate, done }: SyncedBlock): Promise<void> {
-    const { executor, signatures } = this.#needs;
-    const { chain, parent } = executor.at;
-    if (block.head.height <= parent.height) return done(undefined);
-    const refusal = this.#syncRefusal(block, certificate, {
-      chainId: chain.chainId,
-      verify: signatures.verify,
-    });
-    if (refusal !== undefined) return done(refusal);
-    if (this.#needs.clockGuard.defers(block.head)) return done('FROM_FUTURE');
-    this.#needs.heralds.believe(block.head);
-    const verdict = this.#validateFinal(block);
-    if (!verdict.valid && verdict.code === 'UNKNOWN_VERSION') this.#needs.onOtherRules(block);
-    if (!verdict.valid) return done(verdict.code);
-    await this.#makeFinal(block, certificate);
-    done(undefined);
+  async #takeSynced({ blocks, done }: SyncedBlocks): Promise<void> {
+    const { executor, committer } = this.#needs;
+    const before = executor.at.parent.height;
+    let refusal: ErrorCode | undefined;
+    for (const synced of blocks) {
+      if (synced.block.head.height <= executor.at.parent.height) continue;
+      refusal = this.#checkSynced(synced);
+      if (refusal !== undefined) break;
+      const hasMore = synced !== blocks.at(-1);
+      await this.#makeFinal(synced, hasMore);
+      if (!hasMore || this.#stopped) break;
+      this.#context = nextHeight(executor.at);
+      await pause();
+    }
+    if (blocks.length > 1) await committer.flush();
+    if (executor.at.parent.height > before) this.#moveOn();
+    done(refusal);
   }
 
-  #syncRefusal(
-    block: Block,
-    certificate: Certificate,
-    by: { readonly chainId: Hash; readonly verify: VerifySignature },
-  ): ErrorCode | undefined {
-    const { height } = this.#context;
-    if (block.head.height !== height) return 'BAD_BLOCK';
-    const claim = { ...by, set: this.#context.set, height, blockHash: block.hash };
-    return commitRefusal(certificate, claim);
+  /** The certificate is checked first, then the block is executed as any other. */
+  #checkSynced(synced: CertifiedBlock): ErrorCode | undefined {
+    const { clockGuard, heralds } = this.#needs;
+    const { block } = synced;
+    const refusal = checkCertified(synced, this.#context, this.#needs);
+    if (refusal !== undefined) return refusal;
+    if (clockGuard.defers(block.head)) return 'FROM_FUTURE';
+    heralds.believe(block.head);
+    const verdict = this.#validateFinal(block);
+    if (!verdict.valid && verdict.code === 'UNKNOWN_VERSION') this.#needs.onOtherRules(block);
+    return verdict.valid ? undefined : verdict.code;
   }
 }

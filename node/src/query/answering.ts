@@ -17,6 +17,7 @@ import { openFor } from '../process/opening.js';
 import type { NodeParts } from '../parts.js';
 import { logHandovers } from '../health/centreRole.js';
 import { rolesIn } from '../roles.js';
+import { holdAnswers } from '../engine/durableOutput.js';
 import type { ServiceOptions } from '../process/serviceOptions.js';
 
 /** Of genesis and of the options, which stand before it. */
@@ -100,7 +101,7 @@ function answersOf(
   for (const { code, detail } of view.why().causes)
     if (code === 'CONFIG') log.warn({ code }, detail);
   logHandovers(parts, role);
-  return served(view);
+  return holdAnswers(served(view), parts.store);
 }
 
 /** undefined: no homes are served, and what that takes is not loaded. */

@@ -21,6 +21,8 @@ export interface BlockBatch {
   readonly txIds: readonly Uint8Array[];
   /** Free-form: account journals and the like. */
   readonly indexWrites: readonly KvWrite[];
+  /** The block is durable only after `flush` or the next other write (deferred.ts). */
+  readonly isDeferred?: boolean;
 }
 
 export const sealWithin = (space: Space, height: bigint, writes: readonly KvWrite[]): KvWrite[] =>

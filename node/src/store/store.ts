@@ -9,6 +9,7 @@ import { writeFailed } from '../health/trouble.js';
 import { Archive, type TxLocation } from './archive.js';
 import { type BlockBatch, sealBlock, sealLocation } from './blockBatch.js';
 import { Changes } from './changes.js';
+import { countBytes, DeferringKv } from './deferred.js';
 import { EarlierBlocks } from './earlier.js';
 import { type Opened, readSealed, seal, unseal } from './envelope.js';
 import { heightKey, heightOfKey, keyIn, rangeOf, restOf, SPACE, type Space } from './keys.js';
@@ -74,7 +75,7 @@ export class BlockStore {
   readonly refusals: Refusals;
   /** Told the key of each leaf that a block is about to write. */
   readonly beforeLeafWrite = new Set<(key: Uint8Array) => void>();
-  readonly #kv: Kv;
+  readonly #kv: DeferringKv;
   readonly #onFatal: OnFatal;
   readonly #txIndex: TxIndex;
   #tip: Tip | undefined;
@@ -91,7 +92,8 @@ export class BlockStore {
   #settling: Settling | undefined;
 
   /** Throws STORE_DAMAGED where the tip is not readable. */
-  constructor(kv: Kv, onFatal: OnFatal) {
+  constructor(database: Kv, onFatal: OnFatal) {
+    const kv = new DeferringKv(database, (bytes) => this.#settling?.wrote(bytes));
     this.#kv = kv;
     this.#onFatal = onFatal;
     this.#tip = readTip(kv);
@@ -133,7 +135,7 @@ export class BlockStore {
    * disk then is unknown until the next start.
    */
   async commitBlock(batch: BlockBatch): Promise<void> {
-    const { height, hash, stateRoot } = batch;
+    const { height, hash, stateRoot, isDeferred = false } = batch;
     assert(
       this.#tip === undefined || height === this.#tip.height + 1n,
       'blocks are stored in order',
@@ -145,7 +147,7 @@ export class BlockStore {
     const indexed = isCompact(headerOf(batch.blockBytes))
       ? this.#txIndex.prepare(height, batch.txIds)
       : undefined;
-    const settled = this.#tip && this.#settling?.before(this.#tip.height);
+    const settled = isDeferred ? undefined : this.#tip && this.#settling?.before(this.#tip.height);
     const writes = [
       ...sealBlock(batch),
       ...(batch.sheetWrites ?? []),
@@ -156,8 +158,9 @@ export class BlockStore {
       ...(settled === undefined ? [] : [wholeMark(settled)]),
       ...dropped.map(journalDrop),
     ];
-    await this.#write(writes, { sync: true });
-    this.#settling?.wrote(writes.reduce((sum, { value }) => sum + (value?.length ?? 0), 0));
+    if (isDeferred) await this.#inTurn(() => this.#kv.defer(height, writes));
+    else await this.#write(writes, { sync: true });
+    if (!isDeferred) this.#settling?.wrote(countBytes(writes));
     // The base may have been lowered meanwhile.
     this.#tip = { ...tip, base: this.#tip?.base ?? height };
     indexed?.finish();
@@ -399,6 +402,19 @@ export class BlockStore {
     return this.#kv.size();
   }
 
+  hasDeferred(): boolean {
+    return this.#kv.durableHeight !== undefined;
+  }
+
+  findDurableHeight(): bigint {
+    return this.#kv.durableHeight ?? this.#tip?.height ?? 0n;
+  }
+
+  /** Resolves when the deferred blocks are durable. Rejects with STORE_WRITE. */
+  async flush(): Promise<void> {
+    if (this.hasDeferred()) await this.#write([], { sync: false });
+  }
+
   /** After the writes under way. */
   async close(): Promise<void> {
     await this.#writes;
@@ -428,12 +444,16 @@ export class BlockStore {
     return readSealed(this.#kv, key);
   }
 
-  /** One after another, in the order of the calls. */
   #write(...[writes, { sync }]: Parameters<WriteInTurn>): Promise<void> {
+    return this.#inTurn(() => this.#kv.write(typeof writes === 'function' ? writes() : writes, sync));
+  }
+
+  /** One after another, in the order of the calls. */
+  #inTurn(write: () => Promise<void>): Promise<void> {
     const done = this.#writes.then(async () => {
       if (this.#broken) throw new ProtocolError('STORE_WRITE', 'an earlier write failed');
       try {
-        await this.#kv.write(typeof writes === 'function' ? writes() : writes, sync);
+        await write();
       } catch (cause) {
         this.#broken = true;
         const error = cause instanceof ProtocolError ? cause : writeFailed('store', cause);

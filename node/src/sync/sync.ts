@@ -9,7 +9,7 @@ import { SYNC_MAX_BLOCKS, SYNC_MAX_BYTES } from '../../../core/src/limits.js';
 import { decodeCertificate } from '../../../core/src/vote.js';
 import type { ErrorCode } from '../../../core/src/errors.js';
 import type { Executor } from '../engine/executor.js';
-import type { SyncedBlock } from '../engine/loop.js';
+import type { CertifiedBlock, SyncedBlocks } from '../engine/synced.js';
 import type { OtherChains } from '../health/otherChains.js';
 import type { PeerNames } from '../health/peerNames.js';
 import type { Counters, Links, Log, Timers } from '../ports.js';
@@ -25,7 +25,9 @@ export interface SyncNeeds {
   readonly counters: Pick<Counters, 'synced'>;
   readonly otherChains: Pick<OtherChains, 'chainOf'>;
   readonly nameOf: PeerNames;
-  readonly push: (synced: SyncedBlock) => void;
+  readonly push: (synced: SyncedBlocks) => void;
+  /** A node without blocks awaits this before it asks for the first one. */
+  readonly beforeFirstBlock?: (() => Promise<void>) | undefined;
 }
 
 /** A peer that gave a bad block is not asked again for a while, ms. */
@@ -35,6 +37,25 @@ const RETRY_MS = 200;
 const MAX_MISSES = 20;
 /** Questions without an answer after which a peer's word counts no more, until it tells again. */
 const MAX_SILENCES = 3;
+/** A node that is far behind gathers answers up to these limits, and writes them together. */
+const BATCH_BLOCKS = 512;
+const BATCH_BYTES = 8 * 2 ** 20;
+
+interface Item {
+  readonly block: Uint8Array;
+  readonly certificate: Uint8Array;
+}
+
+/** Ends before the first item that does not decode. */
+function decodeItems(items: readonly Item[]): readonly CertifiedBlock[] {
+  const blocks: CertifiedBlock[] = [];
+  for (const item of items) {
+    const [block, certificate] = [decodeBlock(item.block), decodeCertificate(item.certificate)];
+    if (block === undefined || certificate === undefined) break;
+    blocks.push({ block, certificate });
+  }
+  return blocks;
+}
 
 export class Sync {
   readonly #needs: SyncNeeds;
@@ -80,6 +101,8 @@ export class Sync {
   }
 
   async #run(first: string | undefined): Promise<void> {
+    const { beforeFirstBlock } = this.#needs;
+    if (beforeFirstBlock && this.#tip() === 0n && this.#isBehind()) await beforeFirstBlock();
     let preferred = first;
     this.#nobodyHas = 0;
     for (let misses = 0; this.#isBehind() && misses < MAX_MISSES; ) {
@@ -133,41 +156,56 @@ export class Sync {
     return named ?? peers[this.#next++ % Math.max(1, peers.length)];
   }
 
+  /** Whether more blocks are missing after a height than one answer holds. */
+  #isFarBehind(height: bigint): boolean {
+    return [...this.#told.values()].some((told) => told > height + BigInt(SYNC_MAX_BLOCKS));
+  }
+
+  async #fetch(peer: PublicKey, from: bigint): Promise<readonly Item[] | undefined> {
+    const request = encode(syncRequest, { from, count: SYNC_MAX_BLOCKS });
+    const answer = await this.#needs.links.request(peer, request).catch(() => undefined);
+    return answer && readMessage(syncAnswer, answer)?.blocks;
+  }
+
+  /** Adds further answers to the first, as long as the node stays far behind. */
+  async #gather(peer: PublicKey, from: bigint, first: readonly Item[]): Promise<readonly Item[]> {
+    const items = [...first];
+    for (let more = first; more.length > 0; items.push(...more)) {
+      const bytes = items.reduce((sum, { block }) => sum + block.length, 0);
+      const next = from + BigInt(items.length);
+      if (items.length >= BATCH_BLOCKS || bytes >= BATCH_BYTES || !this.#isFarBehind(next)) break;
+      more = (await this.#fetch(peer, next)) ?? [];
+    }
+    return items;
+  }
+
   /** Number of blocks taken over. */
   async #ask(peer: PublicKey): Promise<number> {
-    const { links, log, nameOf } = this.#needs;
+    const { log, nameOf, counters } = this.#needs;
     const from = this.#tip() + 1n;
-    const request = encode(syncRequest, { from, count: SYNC_MAX_BLOCKS });
-    const answer = await links.request(peer, request).catch(() => undefined);
-    const read = answer && readMessage(syncAnswer, answer);
-    if (read === undefined) {
+    const items = await this.#fetch(peer, from);
+    if (items === undefined) {
       this.#isSilent(toHex(peer));
       return 0;
     }
     this.#silences.delete(toHex(peer));
-    if (read.blocks.length > 0) this.#nobodyHas = 0;
+    if (items.length > 0) this.#nobodyHas = 0;
     else if (this.#tip() < from) this.#hasNone(toHex(peer), from);
-    let taken = 0;
-    for (const item of read.blocks) {
-      const refusal = await this.#take(item);
-      // No fault of the peer: an upgrade has no approvals here yet (consensus 8.6), or the block
-      // is deferred (consensus 5.4a).
-      if (refusal === 'UNKNOWN_VERSION' || refusal === 'FROM_FUTURE') {
-        this.#told.clear();
-        break;
-      }
-      if (refusal !== undefined) {
-        log.warn(
-          { peer: nameOf(toHex(peer)), code: refusal },
-          'sync: a peer sent an invalid block',
-        );
-        this.#shun(peer);
-        break;
-      }
-      taken += 1;
-      this.#needs.counters.synced();
+    const batches = this.#isFarBehind(from)
+      ? [await this.#gather(peer, from, items)]
+      : items.map((item) => [item]);
+    let refusal: ErrorCode | undefined;
+    for (const batch of batches) refusal ??= await this.#take(batch);
+    // No fault of the peer: an upgrade has no approvals here yet (consensus 8.6), or the block
+    // is deferred (consensus 5.4a).
+    if (refusal === 'UNKNOWN_VERSION' || refusal === 'FROM_FUTURE') this.#told.clear();
+    else if (refusal !== undefined) {
+      log.warn({ peer: nameOf(toHex(peer)), code: refusal }, 'sync: a peer sent an invalid block');
+      this.#shun(peer);
     }
-    return this.#tip() >= from ? taken : 0;
+    const taken = Math.min(batches.flat().length, Number(this.#tip() + 1n - from));
+    for (let i = 0; i < taken; i++) counters.synced();
+    return taken;
   }
 
   #shun(peer: PublicKey): void {
@@ -177,11 +215,12 @@ export class Sync {
     this.#needs.timers.after(SHUN_MS, () => this.#shunned.delete(name));
   }
 
-  #take(item: { block: Uint8Array; certificate: Uint8Array }): Promise<ErrorCode | undefined> {
-    const block = decodeBlock(item.block);
-    const certificate = decodeCertificate(item.certificate);
-    if (block === undefined || certificate === undefined) return Promise.resolve('BAD_BLOCK');
-    return new Promise((done) => this.#needs.push({ kind: 'synced', block, certificate, done }));
+  async #take(items: readonly Item[]): Promise<ErrorCode | undefined> {
+    const blocks = decodeItems(items);
+    const refusal = await new Promise<ErrorCode | undefined>((done) =>
+      blocks.length > 0 ? this.#needs.push({ kind: 'synced', blocks, done }) : done(undefined),
+    );
+    return refusal ?? (blocks.length < items.length ? 'BAD_BLOCK' : undefined);
   }
 
   /** Answer to a peer that is behind. */
