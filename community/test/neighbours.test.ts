@@ -10,12 +10,15 @@ import { findDirection, formatRows } from '../../cli/test/sharingCommunity.js';
 import { toHex } from '../../core/src/bytes.js';
 import { publicKeyOf } from '../../core/src/ed25519.js';
 import type { Hash } from '../../core/src/hash.js';
+import { parseAccount } from '../../core/src/ids.js';
 import { MACHINE_INVITATION } from '../../core/src/joining.js';
 import { MachineInvitations } from '../../node/src/machines/invitations.js';
+import { MIN_SNAPSHOT_HEIGHT } from '../../node/src/snapshot/snapshotStart.js';
+import { submitTx } from '../../operator/src/signing/submit.js';
 import { findBill, verifyBill } from '../../bills/src/sharing/verify.js';
 import { until } from '../../test/support/until.js';
 import { backUpIfDue, listBackups } from '../src/backups/backUp.js';
-import { openClient } from '../../operator/src/connection/client.js';
+import { addressOf, openClient } from '../../operator/src/connection/client.js';
 import { ownGenesisOf } from '../../operator/src/connection/ownGenesis.js';
 import { PROGRAM } from '../../operator/src/installation.js';
 import { loadOptions } from '../../node/src/config.js';
@@ -37,6 +40,8 @@ const PATIENCE_MS = 180_000;
 
 let site: TestConsole;
 const nodes: ChildProcess[] = [];
+/** The account of a machine that was removed. */
+let removed = '';
 const findPath = (name: string): string => join(site.dir, '..', name);
 const listMachines = async () => (await site.call('neighbours_list', {})).machines;
 
@@ -68,9 +73,28 @@ async function startNeighbour(name: string, index: number): Promise<void> {
   const args = [PROGRAM, 'setup', '--join', await invite(name), ...place];
   nodes.push(spawn(process.execPath, args, { stdio: ['ignore', 'ignore', 'inherit'] }));
   await waitUntil(`${name} is online`, async () =>
-    (await listMachines()).some((one) => one.name === name && one.isOnline),
+    (await listMachines()).some((one) => one.name === name && one.height > 0n),
   );
 }
+
+/** Makes the chain long enough for a snapshot: a removed machine comes and goes. */
+const addBlocks = () =>
+  site.useOffice(async ({ client, openCentre }) => {
+    const centre = await openCentre();
+    const body = { market: '', account: parseAccount(removed) };
+    const changes = [
+      { kind: 'readmit', body },
+      { kind: 'suspend', body: { reason: 'test', ...body } },
+    ] as const;
+    for (let blocks = 0n; blocks < MIN_SNAPSHOT_HEIGHT; blocks += 2n)
+      for (const change of changes) {
+        const { id } = await submitTx(centre, change, {});
+        await until(
+          'a block',
+          async () => (await client.call('tx_get', { id })).status === 'final',
+        );
+      }
+  });
 
 const closeDay = (day: string, dir = site.dir) =>
   openOffice({ dir }, async ({ register, openCentre }) => {
@@ -131,7 +155,8 @@ test('joining 5.2: an invitation admits one machine to its own chain, until it e
     [guest?.name, guest?.role, guest?.isOnline, others],
     ['Guest', 'full', false, []],
   );
-  await site.call('neighbours_remove', { account: guest?.account ?? '' });
+  removed = guest?.account ?? '';
+  await site.call('neighbours_remove', { account: removed });
   assert.equal((await listMachines()).length, 1);
 });
 
@@ -146,6 +171,7 @@ test('consensus 8.5i: growing to four validators that dial out keeps every bill'
   );
   await closeDay('2025-03-03');
   const earlier = await readBills(1);
+  await addBlocks();
   assert.match(await promote('--yes'), /need 3 full nodes, not 0/);
   for (const [index, name] of NAMES.entries()) await startNeighbour(name, index);
   assert.match(await promote(), /Machine B \(machine-\d\).*nothing was changed/s);
@@ -191,6 +217,42 @@ test('consensus 8.5i: growing to four validators that dial out keeps every bill'
   assert.equal(bills.length, 6);
   for (const text of bills)
     assert.deepEqual(verifyBill(findBill(text) ?? assert.fail(), genesis).faults, []);
+});
+
+test('consensus 8.2j: a neighbour that began at a snapshot gives the old answers', async () => {
+  const config = join(findPath('node0'), 'node.toml');
+  const [neighbour, centre] = [openClient({ config }), openClient({ dir: site.dir })];
+  await waitUntil(
+    'it has its history',
+    async () => (await neighbour.call('node_status', {})).snapshotSync === undefined,
+  );
+  const { url, token } = addressOf({ config });
+  const metrics = await fetch(`${url}/metrics`, { headers: { authorization: `Bearer ${token}` } });
+  const synced = /^busbar_sync_blocks_total\S* (\d+)/m.exec(await metrics.text())?.[1];
+  assert.ok(Number(synced) < MIN_SNAPSHOT_HEIGHT / 2n, `it has synced ${synced} blocks`);
+  assert.deepEqual((await neighbour.call('node_status', {})).degraded, []);
+  for (let block = 1; block < 15; block++) {
+    const height = String(block);
+    for (const method of ['chain_block', 'chain_validators'] as const) {
+      const [own, expected] = [
+        await neighbour.call(method, { height }),
+        await centre.call(method, { height }),
+      ];
+      // Sync brings no committee certificates.
+      const varying = { at: 0, committeeCertificate: null };
+      assert.deepEqual({ ...own, ...varying }, { ...expected, ...varying });
+    }
+  }
+  // The first run was closed before the snapshot, and the neighbour proves its bills.
+  const { bills } = await site.useOffice(async ({ register }) =>
+    writeBills(await openBooks(register, neighbour), { out: findPath('by-neighbour'), run: 1 }),
+  );
+  const genesis = ownGenesisOf({ dir: site.dir }).statement;
+  assert.equal(bills.length, 2);
+  for (const { file } of bills) {
+    const bill = findBill(readFileSync(file, 'utf8')) ?? assert.fail();
+    assert.deepEqual(verifyBill(bill, genesis).faults, []);
+  }
 });
 
 test('the explorer finds the promotion, and shows who signed a block by name', async () => {

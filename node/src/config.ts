@@ -234,6 +234,14 @@ export const optionsSchema = z.strictObject({
       'node also waits while a block is dated in the future. `busbar setup` writes 45, or 2 for ' +
       'a prepaid market. Default: the node trusts its clock.',
   ),
+  snapshotSync: z
+    .boolean()
+    .optional()
+    .describe(
+      "Start a node without blocks from a peer's verified snapshot, and fetch and check the " +
+        'older blocks in the background, also after a manual import. Joining a community turns ' +
+        'it on. Default: sync from the first block, and fetch no older blocks after an import.',
+    ),
   pruneAfterDays: days.describe(
     'Delete the transactions of blocks older than this many days. Headers, certificates and ' +
       'receipts are kept, so bills and proofs remain available. Default: never delete.',

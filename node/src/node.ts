@@ -67,6 +67,7 @@ import { Sync } from './sync/sync.js';
 import { withWayOut } from './health/trouble.js';
 import { Upgrades } from './upgrades/upgrades.js';
 import { FRAMES, readGossip } from './net/wire.js';
+import { createSnapshotParts, type SnapshotParts } from './snapshot/snapshotParts.js';
 import { FaultLog } from './faults/faultLog.js';
 import { startParkingLog } from './faults/logParking.js';
 import { adviseUpgrade } from './upgrades/advice.js';
@@ -130,7 +131,7 @@ interface PeerParts {
   readonly review: ReviewDuty;
 }
 
-interface LinkedParts {
+interface LinkedParts extends SnapshotParts {
   readonly options: StartOptions;
   readonly base: Foundation;
   readonly links: OpenLinks;
@@ -156,7 +157,7 @@ function makePeerParts(linked: LinkedParts): PeerParts {
     set: () => loop.context.set,
   });
   const push = (input: Parameters<Loop['push']>[0]): void => loop.push(input);
-  const sync = new Sync({ ...shared, push });
+  const sync = new Sync({ ...shared, push, snapshotStart: linked.snapshotStart });
   const reasons = new Reasons({ ...shared, push });
   const loop: Loop = new Loop({
     ...shared,
@@ -278,7 +279,11 @@ export async function startNode(options: StartOptions): Promise<NodeParts> {
     ...{ ...base, ...options, links, chainId: options.genesis.chainId },
     ...{ ownKey: base.signer.publicKey, nameOf: peerNames(options.genesis) },
   });
-  const linked = { options, base, links, pulse, keyUse, otherChains, witness, heralds, clockGuard };
+  const common = { options, base, links, pulse, keyUse, otherChains, witness, heralds, clockGuard };
+  const linked = {
+    ...common,
+    ...createSnapshotParts(common, () => peerParts?.sync.running ?? true),
+  };
   peerParts = makePeerParts(linked);
   const { intake, loop, sync, outbound } = peerParts;
   const storeWatch = new StoreWatch({ ...base, ...options, linksOf });
@@ -298,6 +303,7 @@ export async function startNode(options: StartOptions): Promise<NodeParts> {
   pulse.start();
   storeWatch.start();
   firstBlocks.start();
+  linked.historyCheck?.start();
   standing.start();
   base.upgrades.start(options.timers, () => {
     loop.rulesChanged();
@@ -388,6 +394,7 @@ function endingOf(
       await links.close();
     },
     release: async () => {
+      await Promise.all([parts.snapshotStart?.stop(), parts.historyCheck?.stop()]);
       await Promise.all([ageing.stop(), images.stop(), base.blockLog?.stop()]);
       await options.verifier.close();
       base.signer.close();

@@ -32,6 +32,8 @@ import type { BlockStore } from './store/store.js';
 import { StoreWatch } from './store/watch.js';
 import { Sync } from './sync/sync.js';
 import { Upgrades } from './upgrades/upgrades.js';
+import type { HistoryCheck } from './history/historyCheck.js';
+import type { SnapshotStart } from './snapshot/snapshotStart.js';
 import type { FaultLog } from './faults/faultLog.js';
 
 /** What the network calls; see net/. */
@@ -67,6 +69,8 @@ export interface StartOptions {
   /** undefined: blocks keep their transactions for good. */
   readonly pruneAfterDays?: number | undefined;
   readonly retentionDays?: RetentionDays | undefined;
+  /** Tries a peer's snapshot first, and checks the history afterwards (consensus 8.2j). */
+  readonly snapshotSync?: boolean | undefined;
   /** Another process answers with this node's key; asked before anything is signed. */
   readonly isKeyElsewhere?: () => Promise<boolean>;
   /** No peer can dial this node (consensus 3a.5). */
@@ -117,6 +121,9 @@ export interface RunningParts extends Foundation {
   readonly voters: Voters;
   readonly firstBlocks: FirstBlocks;
   readonly witness: Witness;
+  /** Both exist only with `snapshotSync`. */
+  readonly snapshotStart: SnapshotStart | undefined;
+  readonly historyCheck: HistoryCheck | undefined;
 }
 
 export interface NodeParts extends RunningParts {

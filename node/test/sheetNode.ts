@@ -91,10 +91,11 @@ export class SheetNode {
     assert.deepEqual(this.executor.execute(block), { valid: true });
   }
 
-  async commit(block: Block): Promise<void> {
+  async commit(block: Block, mayDefer = false): Promise<void> {
     this.execute(block);
     const subject = { height: block.head.height, round: 0, blockHash: block.hash, step: PRECOMMIT };
-    await this.#committer.commit(block, { ...subject, bitmap: new Uint8Array(1), signatures: [] });
+    const certificate = { bitmap: new Uint8Array(1), signatures: [], ...subject };
+    await this.#committer.commit(block, certificate, mayDefer);
   }
 
   /** The value of a key after a block, with its proof verified; false if the block is too old. */

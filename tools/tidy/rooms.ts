@@ -85,6 +85,7 @@ export const WAYS: Readonly<Record<Room, readonly Way[]>> = {
     { to: 'core' },
     { to: 'market', types: true },
     { to: 'state' },
+    { to: 'light', from: /^node\/src\/snapshot\// },
     { to: 'consensus' },
     { to: 'rpc' },
   ],

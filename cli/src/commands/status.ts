@@ -37,6 +37,10 @@ async function status(options: StatusOptions): Promise<void> {
   printLine(`layout     ${s.layout ?? 'tree'}`);
   printLine(`time       ${new Date(Number(s.time)).toISOString()}`);
   printLine(`peers      ${s.peers}${s.syncing ? '  catching up' : ''}`);
+  if (s.snapshotSync !== undefined) {
+    const { step, done, total, code } = s.snapshotSync;
+    printLine(`snapshot   ${step}: ${done} of ${total}${code === undefined ? '' : WHY}`);
+  }
   if (s.clockOffsetMs !== null) printLine(`clock      ${s.clockOffsetMs} ms ahead of its peers`);
   if (s.centresAway !== undefined) printLine(`away       ${s.centresAway.join(', ')}${WHY}`);
   if (votes !== '0')

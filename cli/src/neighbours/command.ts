@@ -21,6 +21,7 @@ import {
 const NOTES = [
   'It checks every block itself. Once the community has four machines, the operator can make this',
   'one a validator. The billing then depends on it: leave it running.',
+  'It fetches older blocks in the background. To see how far it is, run: busbar status',
   'To vote on proposals, run: busbar console',
 ];
 

@@ -17,6 +17,7 @@ import { printDiagnostic, printJson, printLine } from '../../../operator/src/pri
 import { type Actor, bytesOf, type SubmitOptions } from '../../../operator/src/signing/submit.js';
 import { findNamed, listNamedMachines } from './names.js';
 import { checkRunning, type SwapOptions } from './replace.js';
+import { waitForHistory } from './history.js';
 
 const DUTIES = 'It will admit households, book top-ups and payouts, and do the billing.';
 
@@ -40,6 +41,7 @@ export async function takeOver(options: TakeOverOptions): Promise<void> {
   const config = findCentreConfig(options);
   const actor = await openNode(options);
   requireKind(actor, 'handOver');
+  await waitForHistory(actor.client);
   if ((await findTakeover(actor)) === undefined)
     await confirmProposal(`This machine will take over the centre's role. ${DUTIES}`, options);
   const takeover = await requestCentreRole(actor, config, options);

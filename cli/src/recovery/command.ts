@@ -41,6 +41,7 @@ import {
   takeCopy,
 } from '../../../community/src/setup/takeCopy.js';
 import { printRestoreEvent } from '../setup/restoreMessages.js';
+import { waitForHistory } from '../neighbours/history.js';
 
 type Passed = 'dir' | 'url' | 'backups' | 'host' | 'port' | 'service' | 'open' | 'json';
 
@@ -129,6 +130,7 @@ async function winCentreRole(recovery: Recovery, options: RecoverOptions): Promi
 async function recover(recovery: Recovery, options: RecoverOptions): Promise<boolean> {
   const { dir, client } = recovery;
   const config = join(dir, 'node.toml');
+  await waitForHistory(client);
   let fetched = await fetchCopy(recovery);
   const wasCentre = (await client.call('node_status', {})).roles.includes('centre');
   if (!wasCentre) {

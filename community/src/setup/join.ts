@@ -129,6 +129,7 @@ export async function joinCommunity(
     genesis: 'genesis.json',
     listen: NO_LISTEN,
     verifyWorkers: 0,
+    snapshotSync: true,
     maxClockJumpDays: MAX_CLOCK_JUMP_DAYS[isSharing ? 'sharing' : 'prepaid'],
     keys: { file: 'keys/node.json' },
     rpc: { host: '127.0.0.1', port: rpcPort, tokens: 'tokens.json' },

@@ -22,7 +22,8 @@ export function holdFrames(links: OpenLinks, store: Store): OpenLinks {
   };
   return {
     ...links,
-    send: (...args) => (store.hasDeferred() ? hold(() => links.send(...args)) : links.send(...args)),
+    send: (...args) =>
+      store.hasDeferred() ? hold(() => links.send(...args)) : links.send(...args),
     broadcast(...args) {
       if (!store.hasDeferred()) return links.broadcast(...args);
       hold(() => links.broadcast(...args));

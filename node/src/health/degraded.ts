@@ -37,5 +37,7 @@ export function degradedOf(parts: RunningParts): readonly ErrorCode[] {
   if (parts.upgrades.fault !== undefined) codes.push('UNKNOWN_VERSION');
   if (parts.faults.blocking !== undefined) codes.push('OWN_FAULT');
   if (parts.blockLog?.trouble !== undefined) codes.push('BACKUP_FAILING');
+  const history = parts.historyCheck?.progress();
+  if (history?.state === 'failed' && history.code === 'HISTORY_MISMATCH') codes.push(history.code);
   return codes;
 }

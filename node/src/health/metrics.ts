@@ -160,7 +160,7 @@ export interface Metrics {
   /** Under both of its names. */
   took(name: TimeName, ms: number): void;
   /** Called before each scrape, for gauges that are read and not kept. */
-  beforeScrape(update: () => void): void;
+  beforeScrape(update: () => void): () => void;
   /** The text of /metrics. */
   expose(): Promise<string>;
 }
@@ -182,7 +182,10 @@ export function createMetrics(node: string): Metrics {
       (get(name) as Histogram).observe(ms / 1000);
       (get(name.replace(/seconds$/, 'ms') as MetricName) as Histogram).observe(ms);
     },
-    beforeScrape: (update) => void updates.push(update),
+    beforeScrape(update) {
+      updates.push(update);
+      return () => void updates.splice(updates.indexOf(update), 1);
+    },
     expose() {
       for (const update of updates) update();
       return registry.metrics();

@@ -84,7 +84,7 @@ export function watchGauges(metrics: Metrics, parts: NodeParts): () => void {
   // Prometheus sees the first increase of a counter only if it has seen the 0 before.
   for (const site of FAULT_SITES) metrics.count('busbar_faults_total', 0, { site });
   parts.faults.onReport((site) => metrics.count('busbar_faults_total', 1, { site }));
-  metrics.beforeScrape(() => {
+  const stopUpdating = metrics.beforeScrape(() => {
     setHealth(metrics, parts, codes);
     setParking(metrics, parts);
     const { chain, parent } = parts.executor.at;
@@ -102,7 +102,11 @@ export function watchGauges(metrics: Metrics, parts: NodeParts): () => void {
     metrics.set('busbar_store_bytes', parts.store.rawSize());
     metrics.set('busbar_rss_bytes', process.memoryUsage.rss());
   });
-  return watchLoopLag((lagMs) => metrics.took('busbar_loop_lag_seconds', lagMs));
+  const stopWatching = watchLoopLag((lagMs) => metrics.took('busbar_loop_lag_seconds', lagMs));
+  return () => {
+    stopUpdating();
+    stopWatching();
+  };
 }
 
 function setParking(metrics: Metrics, { executor }: NodeParts): void {

@@ -23,6 +23,7 @@ import type { ClockFault } from './peerClocks.js';
 import { explainHandover } from './centreRole.js';
 import { otherRole } from '../roles.js';
 import { explainAbsentees } from './absentees.js';
+import { explainSnapshotSync } from './snapshotSync.js';
 import { adviseUpgrade } from '../upgrades/advice.js';
 import type { WhyView } from '../../../rpc/src/methods/view.js';
 
@@ -33,6 +34,7 @@ const MEANS: { readonly [code in ErrorCode]?: string } = {
     'the sign-state (the record of what this node has signed) is lost, damaged or older than ' +
     'the chain: this node follows the chain without voting, and votes again a few blocks above ' +
     'the height that the other validators have reported',
+  HISTORY_MISMATCH: "the older blocks do not lead to this node's snapshot: see history, below",
   SIGN_STATE_ASSERTED: "an operator asserted that no other process uses this node's key",
 };
 
@@ -95,7 +97,7 @@ function upgradeAhead({ upgrades, executor }: NodeParts): readonly Cause[] {
 }
 
 /** consensus 8.2e: blocks that no node has any more, here or anywhere. */
-function oldBlocks({ sync, firstBlocks, executor }: NodeParts): readonly Cause[] {
+function oldBlocks({ sync, firstBlocks, executor, store }: NodeParts): readonly Cause[] {
   const next = executor.at.parent.height + 1n;
   if (sync.lacking === next)
     return [
@@ -106,7 +108,8 @@ function oldBlocks({ sync, firstBlocks, executor }: NodeParts): readonly Cause[]
           'with busbar snapshot export on another node and busbar snapshot import on this one',
       },
     ];
-  if (firstBlocks.lackedBy === undefined) return [];
+  // The history may have arrived since the peers were asked.
+  if (firstBlocks.lackedBy === undefined || store.firstBlock() === 1n) return [];
   const detail =
     `neither this node nor its ${firstBlocks.lackedBy} peers have the first blocks, so new ` +
     'nodes must start from a snapshot. The transactions of those blocks are gone; bills and ' +
@@ -300,6 +303,7 @@ export function whyView(parts: NodeParts, options: WhyOptions): WhyView {
   causes.push(...absences(parts, isVoting), ...centresAway(parts));
   causes.push(
     ...upgradeAhead(parts),
+    ...explainSnapshotSync(parts),
     ...oldBlocks(parts),
     ...unvotedText(parts),
     ...expiryText(parts),

@@ -6,6 +6,7 @@ import type { PublicKey } from '../../../core/src/ids.js';
 import type { NetworkView, Reach } from '../../../rpc/src/methods/networkForm.js';
 import { networkOf } from '../../../state/src/draw.js';
 import { ACCOUNTS, KEYS } from '../../../state/src/schema.js';
+import { findSnapshotSync } from '../health/snapshotSync.js';
 import { probe } from '../net/libp2p/probe.js';
 import { MAX_ANNOUNCED, MAX_LINKS } from '../net/limits.js';
 import type { PeerAddress, PeerInfo, PeerKey, Transport } from '../net/transport.js';
@@ -20,7 +21,7 @@ const PROBERS = 3;
 const PROBES_FRESH_MS = 3000;
 
 export interface SurveyNeeds {
-  readonly parts: Pick<RunningParts, 'executor' | 'links' | 'standing' | 'voters'>;
+  readonly parts: RunningParts;
   readonly transport: Pick<Transport, 'self' | 'peers' | 'findPeersOf'>;
   readonly directory: MachineDirectory;
   /** From the genesis file and the options. */
@@ -61,7 +62,9 @@ export class NetworkSurvey {
       isRelayed: link.isRelayed === true,
       isDialled: isDialled(link),
     }));
-    return { links: links.slice(0, MAX_LINKS), probes };
+    const progress = findSnapshotSync(this.#needs.parts);
+    const snapshotSync = progress && { ...progress, code: progress.code };
+    return { links: links.slice(0, MAX_LINKS), probes, snapshotSync };
   }
 
   #probePeers(): Promise<Probes> {
@@ -95,7 +98,8 @@ export class NetworkSurvey {
         isRelayed: false,
         isDialled: false,
       }));
-      return [toHex(peer), (bytes && readMessage(surveyAnswer, bytes)) ?? { links, probes: [] }];
+      const report = bytes && readMessage(surveyAnswer, bytes);
+      return [toHex(peer), report ?? { links, probes: [], snapshotSync: undefined }];
     };
     const own = this.#report(true).then((report) => [transport.self, report] as const);
     return new Map(await Promise.all([own, ...parts.standing.peers().map(ask)]));
@@ -113,6 +117,7 @@ export class NetworkSurvey {
       const label = account && world.get(ACCOUNTS, account)?.organisation;
       const known = key === transport.self ? directory.describeSelf() : directory.find(key);
       const links = listLinks(reports, key);
+      const snapshotSync = reports.get(key)?.snapshotSync;
       const isValidator = validators.some(isThis);
       const isOnline = reports.has(key) || links.length > 0;
       return {
@@ -123,6 +128,7 @@ export class NetworkSurvey {
         isOnline,
         isOutdated: known?.isRelay === false,
         hold: (isValidator && isOnline && parts.voters.findHold(key)) || null,
+        ...(snapshotSync && { snapshotSync }),
         peerPort: judgePort(reports, { key, address: known?.address, isHomes: false }),
         homesPort: judgePort(reports, { key, address: known?.homes, isHomes: true }),
         links,

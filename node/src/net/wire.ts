@@ -146,6 +146,14 @@ export const surveyAnswer = record('survey answer', {
     record('probe', { publicKey, isHomes: bool, address: str(300), isReached: bool }),
     2 * MAX_ANNOUNCED,
   ),
+  snapshotSync: optional(
+    record('snapshot sync', {
+      step: oneOf('download', 'verify', 'history'),
+      done: u64,
+      total: u64,
+      code: optional(str(32)),
+    }),
+  ),
 });
 export type SurveyAnswer = ValueOf<typeof surveyAnswer>;
 

@@ -8,6 +8,7 @@ import { publicKeyOf } from '../../../core/src/ed25519.js';
 import type { LiveSink } from '../../../rpc/src/methods/view.js';
 import type { Genesis } from '../../../state/src/genesis/genesis.js';
 import { LAYOUT } from '../../../state/src/sheets/tables.js';
+import type { World } from '../../../state/src/world.js';
 import { doubtsOf } from '../../../rpc/src/server/access.js';
 import { orElse } from '../query/answering.js';
 import { checkedBefore, noteChecked } from './checkedGenesis.js';
@@ -25,7 +26,9 @@ import { MemoryNetwork } from '../net/memory.js';
 import { countersOf, portLog, watchGauges } from '../health/observe.js';
 import { openFor } from './opening.js';
 import type { Log, NodeClock } from '../ports.js';
-import { type Service, startService } from './service.js';
+import { startRestartable } from './restart.js';
+import type { Service } from './service.js';
+import type { ServiceOptions } from './serviceOptions.js';
 import { readKeyFile } from '../signer/keyfile.js';
 import { readTextFile } from '../textFile.js';
 import { listOwnTokens, type OwnTokens } from '../query/ownTokens.js';
@@ -195,7 +198,7 @@ async function start(
   const own = run.ownTokens === undefined ? [] : listOwnTokens(run.ownTokens);
   const tokens = [...readTokens(options.rpc.tokens), ...own];
   for (const doubt of doubtsOf(tokens)) log.warn({ option: 'rpc.tokens' }, doubt);
-  const service = await startService({
+  const given: ServiceOptions = {
     name,
     role: options.role,
     version,
@@ -218,6 +221,7 @@ async function start(
     approve: options.approve,
     pruneAfterDays: options.pruneAfterDays,
     retentionDays: options.retentionDays,
+    snapshotSync: options.snapshotSync,
     clock: clockOf(genesis),
     maxClockJumpDays: options.maxClockJumpDays,
     log,
@@ -227,19 +231,20 @@ async function start(
       log.error({ code: error.code, error: error.message }, 'the node is stopping after an error');
       ending.with(exitStatusOf(error));
     },
+  };
+  let world: () => World;
+  const service = await startRestartable(given, ({ parts }) => {
+    world = () => parts.executor.world();
+    return watchGauges(metrics, parts);
   });
-  const stopWatching = watchGauges(metrics, service.parts);
   run.onStarted?.(seed, log);
   return {
-    countHomes: () => service.parts.executor.world().get(LAYOUT, '')?.home ?? 0,
-    close() {
-      stopWatching();
-      return stopWithin(service, STOP_LIMIT_MS);
-    },
+    countHomes: () => world().get(LAYOUT, '')?.home ?? 0,
+    close: () => stopWithin(service, STOP_LIMIT_MS),
   };
 }
 
-async function stopWithin(service: Service, limitMs: number): Promise<void> {
+async function stopWithin(service: Pick<Service, 'close'>, limitMs: number): Promise<void> {
   const limit = new Promise<void>((resolve) => setTimeout(resolve, limitMs).unref());
   await Promise.race([service.close().catch(() => undefined), limit]);
 }

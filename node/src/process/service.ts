@@ -94,6 +94,7 @@ export async function startService(options: ServiceOptions): Promise<Service> {
     approve: options.approve ?? [],
     pruneAfterDays: options.pruneAfterDays,
     retentionDays: options.retentionDays,
+    snapshotSync: options.snapshotSync,
     timers: realTimers,
     log,
     counters,

@@ -59,6 +59,7 @@ export interface ServiceOptions {
   /** Blocks keep their transactions so long; undefined: for good. */
   readonly pruneAfterDays?: number | undefined;
   readonly retentionDays?: RetentionDays | undefined;
+  readonly snapshotSync?: boolean | undefined;
   readonly clock: NodeClock;
   readonly maxClockJumpDays?: number | undefined;
   readonly log: Log;

@@ -17,6 +17,7 @@ import { openFor } from '../process/opening.js';
 import type { NodeParts } from '../parts.js';
 import { logHandovers } from '../health/centreRole.js';
 import { rolesIn } from '../roles.js';
+import { addHistoryAdvice } from '../health/snapshotSync.js';
 import { holdAnswers } from '../engine/durableOutput.js';
 import type { ServiceOptions } from '../process/serviceOptions.js';
 
@@ -101,7 +102,7 @@ function answersOf(
   for (const { code, detail } of view.why().causes)
     if (code === 'CONFIG') log.warn({ code }, detail);
   logHandovers(parts, role);
-  return holdAnswers(served(view), parts.store);
+  return holdAnswers(addHistoryAdvice(served(view), parts), parts.store);
 }
 
 /** undefined: no homes are served, and what that takes is not loaded. */

@@ -30,6 +30,7 @@ import type { NodeParts } from '../parts.js';
 import { rolesIn } from '../roles.js';
 import { createDroppedError } from '../store/retention.js';
 import { Snapshots } from '../snapshot/snapshots.js';
+import { findSnapshotSync } from '../health/snapshotSync.js';
 import { whyView } from '../health/whyView.js';
 
 export interface ViewOptions {
@@ -70,6 +71,7 @@ export function viewOf(parts: NodeParts, options: ViewOptions): NodeView {
     chainNowMs: () => clock.chainNowMs(),
     compareClock: (chainMs, uptimeMs) => parts.clockGuard.compare('a home', chainMs, uptimeMs),
     syncing: () => sync.running,
+    snapshotSync: () => findSnapshotSync(parts),
     degraded: () => degradedOf(parts),
     peers: () => parts.links.connected().map((key) => peerView(parts, options, key)),
     why: () => whyView(parts, { degraded: degradedOf(parts), ...options }),

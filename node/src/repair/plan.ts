@@ -18,7 +18,8 @@ export function checkHasAllBlocks(store: BlockStore): void {
   throw new ProtocolError(
     'HISTORY_PRUNED',
     'a repair executes all blocks again, but this node is pruned or began with a snapshot: ' +
-      'repair a node that has them all, or wait for the date of the newest block',
+      'repair a node that has them all, let this one finish its history first (snapshotSync), ' +
+      'or wait for the date of the newest block',
   );
 }
 

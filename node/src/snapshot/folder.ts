@@ -34,29 +34,54 @@ function checkEmpty(store: BlockStore): void {
 export const checkWithoutBlocks = (dataDir: string): Promise<void> =>
   withStore(dataDir, async (store) => checkEmpty(store));
 
+export const dropStaged = (dataDir: string): void =>
+  rmSync(join(dataDir, MAKING), { recursive: true, force: true });
+
+/** Verifies a snapshot into a second store. The caller holds the lock of the node's own. */
+export async function stageSnapshot(
+  dataDir: string,
+  file: string,
+  options: LoadOptions,
+): Promise<Loaded> {
+  dropStaged(dataDir);
+  // A write that fails rejects too.
+  const store = await openStore(join(dataDir, MAKING), () => undefined);
+  try {
+    return await loadSnapshot(file, store, options).finally(() => store.close());
+  } catch (error) {
+    dropStaged(dataDir);
+    throw error;
+  }
+}
+
+/**
+ * Replaces the node's empty store, which is closed. A kill leaves that store, none, or the new one.
+ * Returns whether the sign-state was too old to keep.
+ */
+export function installStaged(
+  dataDir: string,
+  height: bigint,
+  { keepsBlankSignState = false } = {},
+): boolean {
+  const making = join(dataDir, MAKING);
+  // First: a node that begins between the two steps must not take an old copy for the newest.
+  const doubtful = dropOlderState(dataDir, height, keepsBlankSignState);
+  renameSync(join(dataDir, STORE_DIR), join(making, 'empty'));
+  renameSync(join(making, STORE_DIR), join(dataDir, STORE_DIR));
+  syncDirectory(dataDir);
+  dropStaged(dataDir);
+  return doubtful;
+}
+
 /** Begins an empty node. `doubtful`: what it has signed is not known, and it waits to vote. */
 export async function importInto(
   dataDir: string,
   file: string,
   options: LoadOptions,
 ): Promise<Loaded & { readonly doubtful: boolean }> {
-  const making = join(dataDir, MAKING);
   const loaded = await withStore(dataDir, async (own) => {
     checkEmpty(own);
-    rmSync(making, { recursive: true, force: true });
-    const store = await openStore(making, fatal);
-    try {
-      return await loadSnapshot(file, store, options).finally(() => store.close());
-    } catch (error) {
-      rmSync(making, { recursive: true });
-      throw error;
-    }
+    return stageSnapshot(dataDir, file, options);
   });
-  // First: a node that begins between the two steps must not take an old copy for the newest.
-  const doubtful = dropOlderState(dataDir, loaded.height);
-  rmSync(join(dataDir, STORE_DIR), { recursive: true });
-  renameSync(join(making, STORE_DIR), join(dataDir, STORE_DIR));
-  syncDirectory(dataDir);
-  rmSync(making, { recursive: true });
-  return { ...loaded, doubtful };
+  return { ...loaded, doubtful: installStaged(dataDir, loaded.height) };
 }

@@ -5,8 +5,8 @@ import { ProtocolError } from '../../../core/src/errors.js';
 import { asHash, type Hash, HASH_BYTES } from '../../../core/src/hash.js';
 import { believeHeader, type Disbelief, type TrustedHeader } from '../../../light/src/believe.js';
 import { lasting } from '../../../light/src/follow.js';
-import type { SignedBlock } from '../../../node/src/snapshot/read.js';
-import type { OwnGenesis } from '../connection/ownGenesis.js';
+import type { Chain } from '../../../state/src/chain.js';
+import type { SignedBlock } from './read.js';
 
 export interface Trusted {
   readonly height: bigint;
@@ -41,17 +41,32 @@ const WORDS: Partial<Record<Disbelief, string>> = {
   TOO_LITTLE_OVERLAP: OTHERS,
 };
 
+interface Belief {
+  readonly chain: Pick<Chain, 'chainId' | 'consensus'>;
+  readonly from: TrustedHeader;
+  /** Chain ms. */
+  readonly now: bigint;
+}
+
+export function findDisbelief(
+  { block, certificate, set, beaconListRoot }: SignedBlock,
+  { chain: { chainId, consensus }, from, now }: Belief,
+): Disbelief | undefined {
+  const given = { header: block.header, certificate, set, beaconListRoot };
+  const options = { chainId, trustingPeriodMs: BigInt(consensus.trustingPeriodMs) };
+  const { code } = believeHeader(given, from, now, lasting(from, [given], options));
+  return code === 'ok' ? undefined : code;
+}
+
 /** Throws the reason not to believe a header. */
 export const believer =
-  ({ chain, genesis, now }: Pick<OwnGenesis, 'chain' | 'genesis' | 'now'>, trusted?: Trusted) =>
-  ({ block, certificate, set, beaconListRoot }: SignedBlock): void => {
+  (known: Omit<Belief, 'from'> & { readonly genesis: TrustedHeader }, trusted?: Trusted) =>
+  (signed: SignedBlock): void => {
+    const { block, set } = signed;
     if (trusted !== undefined) checkTrusted(block, trusted);
-    const from = trusted === undefined ? genesis : before(block, set);
-    const given = { header: block.header, certificate, set, beaconListRoot };
-    const { chainId, consensus } = chain;
-    const options = { chainId, trustingPeriodMs: BigInt(consensus.trustingPeriodMs) };
-    const { code } = believeHeader(given, from, now, lasting(from, [given], options));
-    if (code !== 'ok')
+    const from = trusted === undefined ? known.genesis : before(block, set);
+    const code = findDisbelief(signed, { chain: known.chain, from, now: known.now });
+    if (code !== undefined)
       throw new ProtocolError(code, `block ${block.head.height}: ${WORDS[code] ?? FORGED}`);
   };
 

@@ -2,6 +2,7 @@
 import { decodeBlock } from '../../../core/src/block.js';
 import { txIdOf } from '../../../core/src/tx.js';
 import { headerBytesIn } from '../../../rpc/src/methods/read.js';
+import { ProtocolError } from '../../../core/src/errors.js';
 
 /** Releases up to 0.6.0 stop before this rules version, so its blocks need not suit them. */
 export const FIRST_COMPACT_VERSION = 6;
@@ -43,3 +44,16 @@ export function listTxIds(block: Uint8Array | undefined): readonly Uint8Array[] 
   const decoded = block && decodeBlock(block);
   return decoded?.txs.map((tx) => txIdOf(decoded.head.chainId, tx)) ?? [];
 }
+
+const PARTS = {
+  block: 'the block',
+  header: 'its header',
+  certificate: 'its certificate',
+  receipts: 'its receipts',
+} as const;
+export type NamedPart = keyof typeof PARTS;
+
+export const missingPart = (name: NamedPart, height: bigint): ProtocolError =>
+  new ProtocolError('STORE_DAMAGED', `block ${height}: ${PARTS[name]} is missing`, {
+    height: String(height),
+  });

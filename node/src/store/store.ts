@@ -15,7 +15,14 @@ import { type Opened, readSealed, seal, unseal } from './envelope.js';
 import { heightKey, heightOfKey, keyIn, rangeOf, restOf, SPACE, type Space } from './keys.js';
 import type { Kv, KvRange, KvWrite, WriteInTurn } from './kv.js';
 import { isCompact } from './formats.js';
-import { type BlockParts, headerOf, listTxIds, PART_NAMES } from './parts.js';
+import {
+  type BlockParts,
+  headerOf,
+  listTxIds,
+  missingPart,
+  type NamedPart,
+  PART_NAMES,
+} from './parts.js';
 import { type Refusal, Refusals } from './refusals.js';
 import { Retention } from './retention.js';
 import { Settling } from './settling.js';
@@ -158,8 +165,8 @@ export class BlockStore {
       ...(settled === undefined ? [] : [wholeMark(settled)]),
       ...dropped.map(journalDrop),
     ];
-    if (isDeferred) await this.#inTurn(() => this.#kv.defer(height, writes));
-    else await this.#write(writes, { sync: true });
+    const kv = this.#kv;
+    await this.#inTurn(() => (isDeferred ? kv.defer(height, writes) : kv.write(writes, true)));
     if (!isDeferred) this.#settling?.wrote(countBytes(writes));
     // The base may have been lowered meanwhile.
     this.#tip = { ...tip, base: this.#tip?.base ?? height };
@@ -422,7 +429,7 @@ export class BlockStore {
   }
 
   /** Of a block that has to be here it is damage, not an answer, where a part is missing. */
-  #part(name: keyof typeof PARTS, height: bigint): Uint8Array | undefined {
+  #part(name: NamedPart, height: bigint): Uint8Array | undefined {
     const found = this.#find(name, height);
     const isStored = this.#tip && height >= this.#tip.base && height <= this.#tip.height;
     if (found === undefined && isStored === true) throw missingPart(name, height);
@@ -445,7 +452,9 @@ export class BlockStore {
   }
 
   #write(...[writes, { sync }]: Parameters<WriteInTurn>): Promise<void> {
-    return this.#inTurn(() => this.#kv.write(typeof writes === 'function' ? writes() : writes, sync));
+    return this.#inTurn(() =>
+      this.#kv.write(typeof writes === 'function' ? writes() : writes, sync),
+    );
   }
 
   /** One after another, in the order of the calls. */
@@ -470,18 +479,6 @@ async function* after<T>(first: IteratorResult<T>, rest: AsyncGenerator<T>): Asy
   if (first.done !== true) yield first.value;
   yield* rest;
 }
-
-const PARTS = {
-  block: 'the block',
-  header: 'its header',
-  certificate: 'its certificate',
-  receipts: 'its receipts',
-} as const;
-
-const missingPart = (name: keyof typeof PARTS, height: bigint): ProtocolError =>
-  new ProtocolError('STORE_DAMAGED', `block ${height}: ${PARTS[name]} is missing`, {
-    height: String(height),
-  });
 
 const wholeMark = (height: bigint): KvWrite => seal(keyIn(SPACE.whole), height, new Uint8Array(0));
 

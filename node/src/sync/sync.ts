@@ -1,7 +1,7 @@
 // Block sync (consensus 8.1): a node that is behind asks peers for blocks with their certificates,
 // several after each other; every certificate is verified before its block is executed, so that a
 // lying peer costs time, never correctness.
-import { decodeBlock } from '../../../core/src/block.js';
+import { decodeBlock, fitsHeader } from '../../../core/src/block.js';
 import { fromHex, toHex } from '../../../core/src/bytes.js';
 import { encode } from '../../../core/src/codec/codec.js';
 import type { PublicKey } from '../../../core/src/ids.js';
@@ -27,7 +27,7 @@ export interface SyncNeeds {
   readonly nameOf: PeerNames;
   readonly push: (synced: SyncedBlocks) => void;
   /** A node without blocks awaits this before it asks for the first one. */
-  readonly beforeFirstBlock?: (() => Promise<void>) | undefined;
+  readonly snapshotStart?: { run(): Promise<void> } | undefined;
 }
 
 /** A peer that gave a bad block is not asked again for a while, ms. */
@@ -46,12 +46,12 @@ interface Item {
   readonly certificate: Uint8Array;
 }
 
-/** Ends before the first item that does not decode. */
+/** Ends before the first bad item. A certificate covers only the header, so the body is checked. */
 function decodeItems(items: readonly Item[]): readonly CertifiedBlock[] {
   const blocks: CertifiedBlock[] = [];
   for (const item of items) {
     const [block, certificate] = [decodeBlock(item.block), decodeCertificate(item.certificate)];
-    if (block === undefined || certificate === undefined) break;
+    if (block === undefined || certificate === undefined || !fitsHeader(block)) break;
     blocks.push({ block, certificate });
   }
   return blocks;
@@ -101,8 +101,8 @@ export class Sync {
   }
 
   async #run(first: string | undefined): Promise<void> {
-    const { beforeFirstBlock } = this.#needs;
-    if (beforeFirstBlock && this.#tip() === 0n && this.#isBehind()) await beforeFirstBlock();
+    const { snapshotStart } = this.#needs;
+    if (snapshotStart && this.#tip() === 0n && this.#isBehind()) await snapshotStart.run();
     let preferred = first;
     this.#nobodyHas = 0;
     for (let misses = 0; this.#isBehind() && misses < MAX_MISSES; ) {
@@ -170,7 +170,12 @@ export class Sync {
   /** Adds further answers to the first, as long as the node stays far behind. */
   async #gather(peer: PublicKey, from: bigint, first: readonly Item[]): Promise<readonly Item[]> {
     const items = [...first];
-    for (let more = first; more.length > 0; items.push(...more)) {
+    const endsInPlace = (more: readonly Item[]): boolean => {
+      const last = more.at(-1);
+      const height = last && decodeBlock(last.block)?.head.height;
+      return height === from + BigInt(items.length - 1);
+    };
+    for (let more = first; endsInPlace(more); items.push(...more)) {
       const bytes = items.reduce((sum, { block }) => sum + block.length, 0);
       const next = from + BigInt(items.length);
       if (items.length >= BATCH_BLOCKS || bytes >= BATCH_BYTES || !this.#isFarBehind(next)) break;

@@ -101,7 +101,7 @@ export async function importSnapshot(
   trust?: string,
 ): Promise<Imported> {
   const [{ readTrusted, believer }, { importInto }] = await Promise.all([
-    import('./snapshotTrust.js'),
+    import('../../../node/src/snapshot/trust.js'),
     import('../../../node/src/snapshot/folder.js'),
   ]);
   const trusted = trust === undefined ? undefined : readTrusted(trust);

@@ -5,7 +5,7 @@ import { centresOf } from '../../../state/src/centres/turns.js';
 import { findLayout } from '../../../state/src/sheets/layout.js';
 import { bytes, count, flag, hash, integer, list, signed, stated, text } from './forms.js';
 import { method } from './method.js';
-import { networkResult } from './networkForm.js';
+import { networkResult, snapshotSync } from './networkForm.js';
 import { atTip, keptFor } from './read.js';
 import type { NodeView } from './view.js';
 
@@ -71,6 +71,7 @@ export const nodeMethods = {
       stateRoot: hash('state root after the newest final block'),
       time: integer('time of the newest final block, chain ms'),
       syncing: flag('whether the node is catching up'),
+      snapshotSync: snapshotSync.optional(),
       peers: integer('number of connected nodes'),
       clockOffsetMs: signed(
         "offset of this node's clock from its peers', real ms; null: unknown",
@@ -85,6 +86,7 @@ export const nodeMethods = {
     isVital: true,
     run(view) {
       const { height, hash: finalHash, stateRoot, timeMs } = view.tip();
+      const progress = view.snapshotSync?.();
       return {
         chainId: view.chain.chainId,
         name: view.name,
@@ -97,6 +99,7 @@ export const nodeMethods = {
         stateRoot,
         time: timeMs,
         syncing: view.syncing(),
+        ...(progress && { snapshotSync: progress }),
         peers: BigInt(view.peers().length),
         clockOffsetMs: view.clockOffsetMs() ?? null,
         votes: view.unvoted(),

@@ -19,7 +19,7 @@ import type { World } from '../../../state/src/world.js';
 import type { LiveBatch } from '../../../core/src/liveReadings.js';
 import type { Pace } from '../server/budget.js';
 import type { HomeInvitations } from './invitationForm.js';
-import type { NetworkView } from './networkForm.js';
+import type { NetworkView, SnapshotSyncView } from './networkForm.js';
 
 export interface Tip {
   readonly height: bigint;
@@ -144,6 +144,7 @@ export interface NodeView {
   /** A home's chain clock, which may confirm this node's date (consensus 5.4a). */
   compareClock?(chainMs: bigint, uptimeMs?: bigint): void;
   syncing(): boolean;
+  snapshotSync?(): SnapshotSyncView | undefined;
   degraded(): readonly ErrorCode[];
   peers(): readonly PeerView[];
   /** Surveys the other machines; a node without sockets cannot. */

@@ -1,10 +1,12 @@
 // Runs a node folder of a signed chain (signedChain.ts) as a real process of any built checkout.
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { readFileSync } from 'node:fs';
+import { appendFileSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
+import { stringify } from 'smol-toml';
 import { present } from '../../../core/src/assert.js';
+import { ProtocolError } from '../../../core/src/errors.js';
 
 export interface ChainNodeOptions {
   readonly checkout: string;
@@ -39,7 +41,9 @@ export function startChainNode(dir: string, options: ChainNodeOptions): ChainNod
       if (line.msg === 'node is up') resolve({ rpc: line.rpc, p2p: line.p2p });
       onLog?.(line);
     });
-    void exited.then(([status]) => reject(new RangeError(`${dir}: the node ended with ${status}`)));
+    void exited.then(([status]) =>
+      reject(new ProtocolError('NOT_READY', `${dir}: the node ended with ${status}`)),
+    );
   });
   const [{ token }] = JSON.parse(readFileSync(join(dir, 'tokens.json'), 'utf8'));
   return {
@@ -52,7 +56,8 @@ export function startChainNode(dir: string, options: ChainNodeOptions): ChainNod
         body: JSON.stringify({ jsonrpc: '2.0', id: 1, method, params }),
       });
       const { result, error } = (await response.json()) as { result: T; error?: object };
-      if (error !== undefined) throw new RangeError(`${method}: ${JSON.stringify(error)}`);
+      if (error !== undefined)
+        throw new ProtocolError('NOT_READY', `${method}: ${JSON.stringify(error)}`);
       return result;
     },
     async stop(): Promise<void> {
@@ -61,3 +66,7 @@ export function startChainNode(dir: string, options: ChainNodeOptions): ChainNod
     },
   };
 }
+
+/** Lets the node of a folder dial the centre; `publicKey` is in hex. */
+export const nameCentre = (dir: string, publicKey: string, address: string): void =>
+  appendFileSync(join(dir, 'node.toml'), stringify({ peers: [{ publicKey, address }] }));

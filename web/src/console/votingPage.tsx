@@ -9,6 +9,7 @@ import { reloadQueries, useAction, useQuery } from './kit/hooks.js';
 import { Notice } from './kit/notice.js';
 import { signInWords, signUpCode } from './signIn.js';
 import { WayIn } from './wayIn.js';
+import { progressWords, SnapshotProgress, type SnapshotSync } from './views/neighbours/progress.js';
 import { Votes } from './views/tariffs/votes.js';
 
 const words = selectWords(consolePart, 'votingPage');
@@ -29,10 +30,18 @@ function Ballots(): JSX.Element {
     document.title = data.community;
   }, [data]);
   if (data === undefined) return <Notice of={query} />;
+  // Only this page's server adds it.
+  const { snapshotSync } = data as { readonly snapshotSync?: SnapshotSync };
   return (
     <>
       <h1>{data.community}</h1>
       <p class="quiet">{words().about}</p>
+      {snapshotSync && (
+        <p class="note">
+          {snapshotSync.code === undefined ? progressWords().leaveRunning : progressWords().askWhy}
+          <SnapshotProgress {...snapshotSync} />
+        </p>
+      )}
       <Votes whenEmpty={<p class="note">{words().none}</p>} />
     </>
   );

@@ -37,6 +37,9 @@ function checkOrigin({ headers: { host = '', origin } }: FastifyRequest): void {
   throw new ProtocolError('NOT_ALLOWED', 'open this page with the link from busbar console');
 }
 
+type Session = Pick<ResultOf<'session'>, 'community' | 'currency' | 'priceDecimals'> & {
+  readonly snapshotSync: object | undefined;
+};
 type Handlers = ReadonlyMap<string, (params: unknown) => Promise<unknown>>;
 
 function createHandlers(setup: ConsoleSetup): Handlers {
@@ -47,10 +50,11 @@ function createHandlers(setup: ConsoleSetup): Handlers {
   return new Map<string, (params: unknown) => Promise<unknown>>([
     [
       'session',
-      async (): Promise<Pick<ResultOf<'session'>, 'community' | 'currency' | 'priceDecimals'>> => {
+      async (): Promise<Session> => {
         const { name, money } = await client.call('chain_parameters', {});
         const { currency, priceDecimals } = money;
-        return { community: name, currency, priceDecimals: Number(priceDecimals) };
+        const { snapshotSync } = await client.call('node_status', {});
+        return { community: name, currency, priceDecimals: Number(priceDecimals), snapshotSync };
       },
     ],
     [

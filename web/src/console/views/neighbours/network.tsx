@@ -6,6 +6,7 @@ import { Badge, Table } from '../../kit/controls.js';
 import { Explained } from '../../kit/explained.js';
 import { useQuery } from '../../kit/hooks.js';
 import { Notice } from '../../kit/notice.js';
+import { progressWords, SnapshotProgress } from './progress.js';
 import { words } from './words.js';
 
 type Machines = ResultOf<'neighbours_network'>['machines'];
@@ -85,6 +86,7 @@ export function Network(): JSX.Element {
         {(data?.machines.indexOf(machine) ?? 0) + 1} · {machine.name}
       </b>
       <small class="quiet below">{describeReach(machine)}</small>
+      {machine.snapshotSync && <SnapshotProgress {...machine.snapshotSync} />}
     </span>
   );
   return (
@@ -110,6 +112,9 @@ export function Network(): JSX.Element {
               ]}
             />
           </div>
+          {data.machines.some((one) => one.snapshotSync) && (
+            <p class="note">{progressWords().notYetCopy}</p>
+          )}
           {data.advice.map((advice) => (
             <p key={JSON.stringify(advice)} class="note machine-name">
               <Explained text={advice} />

@@ -1,0 +1,28 @@
+// The two parts that the option `snapshotSync` adds to a node.
+import { networkOf } from '../../../state/src/draw.js';
+import { peerNames } from '../health/peerNames.js';
+import { HistoryCheck } from '../history/historyCheck.js';
+import type { Foundation, RunningParts } from '../parts.js';
+import { SnapshotStart } from './snapshotStart.js';
+
+export type SnapshotParts = Pick<RunningParts, 'snapshotStart' | 'historyCheck'>;
+
+/** The check of the history gives way to a height only so long: the chain may have halted. */
+const DECIDING_MS = 2000;
+
+export function createSnapshotParts(
+  linked: Pick<RunningParts, 'options' | 'links' | 'pulse'> & { readonly base: Foundation },
+  isSyncing: () => boolean,
+): SnapshotParts {
+  const { options, base, links, pulse } = linked;
+  if (options.snapshotSync !== true) return { snapshotStart: undefined, historyCheck: undefined };
+  let opened = { height: 0n, atMs: 0 };
+  const isBusy = (): boolean => {
+    const [{ height, step }, nowMs] = [base.machine.snapshot(), options.clock.monotonicMs()];
+    if (step !== 'idle' && opened.height !== height) opened = { height, atMs: nowMs };
+    return isSyncing() || (step !== 'idle' && nowMs - opened.atMs < DECIDING_MS);
+  };
+  const nameOf = peerNames(options.genesis, () => networkOf(base.executor.world()));
+  const needs = { links, pulse, nameOf, isBusy, ...base, ...options };
+  return { snapshotStart: new SnapshotStart(needs), historyCheck: new HistoryCheck(needs) };
+}
