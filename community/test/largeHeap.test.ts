@@ -1,9 +1,10 @@
-// The commands that start a large community replace their process by one with a larger heap limit.
+// The heap limits of a community's process, with the real commands.
 import assert from 'node:assert/strict';
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { readFileSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { dirname, join } from 'node:path';
 import { test } from 'node:test';
 import { loadOptions } from '../../node/src/config.js';
 import { nativeModule } from '../../node/src/crypto/native.js';
@@ -37,4 +38,21 @@ test('start and run give only a large community the larger heap', { skip }, asyn
     node.kill();
     assert.deepEqual(await once(node, 'exit'), [0, null]);
   }
+});
+
+const EXHAUST_JOB_THREAD = `setImmediate(() => {
+  if (process.argv[1]?.endsWith('jobWorker.js'))
+    for (const kept = []; ; ) kept.push(new Array(1000).fill(0));
+});`;
+
+test('a job that runs out of memory fails, and the node continues', async (t) => {
+  const hook = join(mkdtempSync(join(tmpdir(), 'busbar-heap-')), 'hook.cjs');
+  t.after(() => rmSync(dirname(hook), { recursive: true }));
+  writeFileSync(hook, EXHAUST_JOB_THREAD);
+  process.env.NODE_OPTIONS = `--max-old-space-size=200 --require ${hook}`;
+  const site = await startTestConsole().finally(() => delete process.env.NODE_OPTIONS);
+  t.after(() => site.stop());
+  await assert.rejects(site.call('backups_create', {}), { code: 'OWN_FAULT' });
+  await until('the cause in the log', () => site.log.includes('ERR_WORKER_OUT_OF_MEMORY'));
+  await site.call('session', {});
 });

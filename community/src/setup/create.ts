@@ -24,6 +24,7 @@ import { type GenesisJson, writeGenesisJson } from '../../../operator/src/genesi
 import {
   createSetupMarket,
   findSetupPriceDecimals,
+  MAX_IDLE_MS,
 } from '../../../operator/src/genesis/setupMarket.js';
 import { formatAddress } from '../neighbours/invitations.js';
 import { requestFirstCode } from '../recovery/code.js';
@@ -78,8 +79,6 @@ export interface CreatedCommunity {
 /** The password is 192 random bits, so a costly scrypt would add nothing but 256 MB of memory. */
 export const SCRYPT_N = 2 ** 12;
 const PASSWORD_BYTES = 24;
-/** A transaction still gets its block at once. */
-export const MAX_IDLE_MS = 120_000;
 /** A prepaid market bills every period that its clock skips, so it tolerates less. */
 export const MAX_CLOCK_JUMP_DAYS = { sharing: 45, prepaid: 2 } as const;
 /** Marks a folder whose content is left from an interrupted setup. */

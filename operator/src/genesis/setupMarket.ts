@@ -24,6 +24,8 @@ export interface SetupMarket {
   readonly minutes?: number | undefined;
 }
 
+/** A transaction still gets its block at once. */
+export const MAX_IDLE_MS = 120_000;
 /** In shorter periods than this, the default deadline for readings may not fit. */
 const SHORT_PERIOD_MINUTES = 10;
 /** Four decimals leave room for a later price such as 8.03 cents. */

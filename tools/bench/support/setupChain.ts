@@ -1,7 +1,6 @@
 // The chain that `busbar setup` creates, for the community of the benchmarks.
-import { MAX_IDLE_MS } from '../../../community/src/setup/create.js';
 import type { Mechanism } from '../../../core/src/markets.js';
-import { createSetupMarket } from '../../../operator/src/genesis/setupMarket.js';
+import { createSetupMarket, MAX_IDLE_MS } from '../../../operator/src/genesis/setupMarket.js';
 import type { ChainChoices } from './community.js';
 
 export const chooseSetupChain = (mechanism: Mechanism): ChainChoices => ({

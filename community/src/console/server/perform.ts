@@ -79,7 +79,7 @@ export function describeFailure(error: unknown): Failure {
   const { name = 'Error', stack = '' } = error instanceof Error ? error : {};
   // The first line of a stack can quote personal data.
   const frames = stack.split('\n').filter((line) => /^\s+at /.test(line));
-  return { ...bug, stack: [name, ...frames].join('\n') };
+  return { ...bug, stack: [code === undefined ? name : `${name} ${code}`, ...frames].join('\n') };
 }
 
 /** Never throws. */
