@@ -117,10 +117,12 @@ export class Nodes {
   ): Promise<T> {
     let failure: ProtocolError | undefined;
     const members = this.#order();
+    const now = this.#options.now();
+    const lastAwake = members.filter(({ restsUntil }) => restsUntil <= now).at(-1);
     for (const member of members) {
       const { restsUntil } = member;
-      // Another node answers sooner than a busy one.
-      const busyMs = member === members.at(-1) ? MAX_BUSY_MS : 0;
+      // Another node answers sooner than a busy one, unless it has just failed.
+      const busyMs = member === (lastAwake ?? members.at(-1)) ? MAX_BUSY_MS : 0;
       try {
         const answer = await question(this.#endingOf(member.link, busyMs));
         // It may have been left for another meanwhile.

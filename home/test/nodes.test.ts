@@ -93,3 +93,18 @@ test('a node of an earlier release lacks a method, and serves as before', async 
     [undefined, undefined],
   );
 });
+
+test('a home waits for a busy node when its other node has just failed', async () => {
+  let refusals = 0;
+  const nodes = nodesOf({
+    dead: refusing('RPC_UNREACHABLE'),
+    busy: () => {
+      if (refusals-- > 0) throw new ProtocolError('RPC_LIMIT', 'busy', { retryAfterMs: 1 });
+      return 'answer';
+    },
+  });
+  const ask = () => nodes.ask((link) => link.callAny('chain_supply', {}));
+  assert.equal(await ask(), 'answer');
+  refusals = 2;
+  assert.equal(await ask(), 'answer');
+});

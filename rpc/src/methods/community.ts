@@ -122,13 +122,18 @@ function surveyHomes(view: NodeView): Survey {
   return kept.survey;
 }
 
-/** Requests for one key wait for each other, and the key that was unused longest makes room. */
+/**
+ * Requests for one key wait for each other, and the key that was unused longest makes room. The
+ * work is charged to the first of them; if that client reaches its limit, the next takes it over.
+ */
 function share<Value>(
-  { known, limit }: { readonly known: Map<bigint, Promise<Value>>; readonly limit: number },
+  cache: { readonly known: Map<bigint, Promise<Value>>; readonly limit: number },
   key: bigint,
   compute: () => Promise<Value>,
 ): Promise<Value> {
-  const value = known.get(key) ?? compute();
+  const { known, limit } = cache;
+  const begun = known.get(key);
+  const value = begun ?? compute();
   known.delete(key);
   for (const oldest of known.keys()) {
     if (known.size < limit) break;
@@ -136,7 +141,10 @@ function share<Value>(
   }
   known.set(key, value);
   value.catch(() => known.get(key) === value && known.delete(key));
-  return value;
+  if (begun === undefined) return value;
+  return begun.catch((error: { readonly code?: string }) =>
+    error.code === 'RPC_LIMIT' ? share(cache, key, compute) : Promise.reject(error),
+  );
 }
 
 function findSums(view: NodeView, ms: bigint): Promise<Sums | null> {

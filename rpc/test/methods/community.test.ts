@@ -4,6 +4,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import fc from 'fast-check';
 import { sumOf } from '../../../core/src/amount.js';
+import { ProtocolError } from '../../../core/src/errors.js';
 import { amountsBy, gridOnlyOf, netOf } from '../../../core/src/totals.js';
 import { FakeView } from '../../../node/test/fakeView.js';
 import { TOTALS } from '../../../state/src/totals/tables.js';
@@ -201,4 +202,27 @@ test('the last roof at dusk is held back until three feed in again', async () =>
       [3930n, 4545n, 3930n],
     ],
   );
+});
+
+test('a client that reaches its limit does not fail another that waits for the same sums', async () => {
+  const { view, settle, ask } = createCommunity({ ann: 100n, bob: 200n, cid: 300n });
+  for (const end of [1n, 2n, 3n, 4n]) settle(end);
+  const refuse = () => Promise.reject(new ProtocolError('RPC_LIMIT', 'busy'));
+  const own: Record<PropertyKey, unknown> = {
+    shared: view,
+    totalLine: refuse,
+    totalHeights: refuse,
+  };
+  const limited = new Proxy(view, {
+    get(target, name) {
+      const value = own[name] ?? Reflect.get(target, name);
+      return typeof value === 'function' ? value.bind(target) : value;
+    },
+  });
+  const at = [2n * PERIOD];
+  const [first, second] = await Promise.allSettled([
+    asksOf(limited).community_totals({ at }),
+    ask.community_totals({ at }),
+  ]);
+  assert.deepEqual([first.status, second.status], ['rejected', 'fulfilled']);
 });
