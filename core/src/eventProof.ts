@@ -56,13 +56,18 @@ export interface EventParts {
   readonly historyPath: readonly Hash[];
 }
 
-/** The canonical proof, or undefined where there is no such line. */
-export function buildEventProof(parts: EventParts): Uint8Array | undefined {
-  const { receipts, receiptIndex, lineIndex, header, historyCount, historyPath } = parts;
+/** The part of a proof that leads from a line to the header of its own block. */
+export type BlockEventProof = Omit<ValueOf<typeof eventProofField>, 'historyCount' | 'historyPath'>;
+
+/** Undefined where there is no such line. */
+export function proveInBlock(
+  parts: Omit<EventParts, 'historyCount' | 'historyPath'>,
+): BlockEventProof | undefined {
+  const { receipts, receiptIndex, lineIndex, header } = parts;
   const receipt = receipts[receiptIndex];
   const line = receipt?.lines[lineIndex];
   if (receipt === undefined || line === undefined) return undefined;
-  return encode(eventProofField, {
+  return {
     line,
     lineIndex,
     lineCount: receipt.lines.length,
@@ -73,7 +78,16 @@ export function buildEventProof(parts: EventParts): Uint8Array | undefined {
     receiptCount: receipts.length,
     receiptPath: inclusionPath(receipts.map(receiptLeaf), receiptIndex),
     header,
-    historyCount,
-    historyPath,
-  });
+  };
+}
+
+export const encodeEventProof = (
+  inBlock: BlockEventProof,
+  { historyCount, historyPath }: Pick<EventParts, 'historyCount' | 'historyPath'>,
+): Uint8Array => encode(eventProofField, { historyCount, historyPath, ...inBlock });
+
+/** The canonical proof, or undefined where there is no such line. */
+export function buildEventProof(parts: EventParts): Uint8Array | undefined {
+  const inBlock = proveInBlock(parts);
+  return inBlock && encodeEventProof(inBlock, parts);
 }

@@ -121,6 +121,9 @@ export const LINE_KINDS = {
 } as const;
 export type LineKind = keyof typeof LINE_KINDS;
 
+/** The kinds of lines that a statement proves. */
+export const BILL_KINDS = ['total', 'tieTotal', 'sharedTotal', 'gapCorrection'] as const;
+
 export interface Line {
   readonly kind: number;
   readonly account: AccountId;

@@ -9,6 +9,7 @@ import type { VerifySignature } from '../../core/src/vote.js';
 import { createMachine } from '../../consensus/src/machine.js';
 import { networkOf } from '../../state/src/draw.js';
 import { alwaysAdmitted, membersOf } from './net/admitted.js';
+import { BillIndexer } from './billIndex/indexer.js';
 import { openBlockLog } from './backup/blockLog.js';
 import { ReleaseGate } from './engine/releaseGate.js';
 import { Heralds } from './beacon/heralds.js';
@@ -352,6 +353,9 @@ function endingOf(
   const { options, links, pulse, keyUse, storeWatch, standing, firstBlocks } = parts;
   const ageing = new Ageing({ ...base, ...options, chainId: options.genesis.chainId });
   ageing.start();
+  const findChain = () => base.executor.at.chain;
+  const indexer = new BillIndexer({ findChain, bills: base.committer.bills, ...base, ...options });
+  indexer.start();
   base.blockLog?.start(() => storeWatch.damage !== undefined);
   const onDamage = (error: Error): void => storeWatch.found(error, 'the stored state is damaged');
   const images = new ImageKeeper({ ...base, ...options, onDamage });
@@ -395,7 +399,7 @@ function endingOf(
     },
     release: async () => {
       await Promise.all([parts.snapshotStart?.stop(), parts.historyCheck?.stop()]);
-      await Promise.all([ageing.stop(), images.stop(), base.blockLog?.stop()]);
+      await Promise.all([ageing.stop(), indexer.stop(), images.stop(), base.blockLog?.stop()]);
       await options.verifier.close();
       base.signer.close();
       await base.store.close();

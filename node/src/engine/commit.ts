@@ -5,6 +5,7 @@ import { concatBytes, keyText } from '../../../core/src/bytes.js';
 import { present } from '../../../core/src/assert.js';
 import { type Certificate, encodeCertificate } from '../../../core/src/vote.js';
 import type { LeafWrite } from '../../../state/src/world.js';
+import { BillIndex } from '../billIndex/billIndex.js';
 import type { Executor } from './executor.js';
 import { Forgotten } from '../query/forgotten.js';
 import { HeaderHistory } from '../query/history.js';
@@ -34,6 +35,7 @@ export class Committer {
   readonly #listeners = new Set<(final: FinalBlock) => void>();
   readonly pastSets: PastSets;
   readonly forgotten: Forgotten;
+  readonly bills: BillIndex;
   readonly history: HeaderHistory;
   readonly totalLines: TotalLines;
   #confirmedHeight = 0n;
@@ -44,8 +46,9 @@ export class Committer {
     this.#needs = needs;
     this.pastSets = new PastSets(needs.store);
     this.forgotten = new Forgotten(needs.store);
-    this.history = new HeaderHistory(needs.store);
-    this.totalLines = new TotalLines(needs.store);
+    this.bills = new BillIndex(needs.store);
+    this.history = new HeaderHistory(needs.store, this.bills);
+    this.totalLines = new TotalLines(needs.store, this.bills);
     const { height } = needs.executor.at.parent;
     this.#confirmedHeight = height;
     this.tipCertificate = needs.store.certificate(height) ?? new Uint8Array(0);

@@ -55,12 +55,18 @@ const AT_ONCE = 64n;
 
 type Store = Pick<BlockStore, 'header' | 'index' | 'noteIndex' | 'tip' | 'archive'>;
 
+interface KnownHashes {
+  findBlockHash(height: bigint): Hash | undefined;
+}
+
 export class HeaderHistory {
   readonly #store: Store;
+  readonly #bills: KnownHashes | undefined;
   #whole: Promise<void> | undefined;
 
-  constructor(store: Store) {
+  constructor(store: Store, bills?: KnownHashes) {
     this.#store = store;
+    this.#bills = bills;
   }
 
   /** For the batch of the block after a state. */
@@ -83,7 +89,8 @@ export class HeaderHistory {
   }
 
   #root(size: number, end: number): Hash {
-    if (size === 1) return leafHash(this.#hashOf(BigInt(end)));
+    if (size === 1)
+      return leafHash(this.#bills?.findBlockHash(BigInt(end)) ?? this.#hashOf(BigInt(end)));
     const roots = this.#store.index(keyOf(BigInt(end)));
     const at = (Math.log2(size) - 1) * HASH_BYTES;
     if (roots !== undefined) return roots.slice(at, at + HASH_BYTES) as Hash;

@@ -81,7 +81,9 @@ export function viewOf(parts: NodeParts, options: ViewOptions): NodeView {
     stateOf: (height) => executor.stateOf(height),
     forgotten: committer.forgotten,
     blockBytes: (height) => store.block(height),
-    headerBytes: (height) => store.header(height),
+    headerBytes: (height) =>
+      (height < store.archive.end ? committer.bills.findHeader(height) : undefined) ??
+      store.header(height),
     certificateBytes: (height) => store.certificate(height),
     committeeCertificateBytes: (height) => store.committeeCertificate(height),
     receiptsOf: (height) => receiptsOf(parts, height),
@@ -93,6 +95,7 @@ export function viewOf(parts: NodeParts, options: ViewOptions): NodeView {
     historyPath: (height, count, pace) => committer.history.path(height, count, pace),
     totalLine: (of, pace) =>
       committer.totalLines.newest({ pace, ...of }, executor.world().get(TOTALS, of)?.number ?? 0n),
+    bills: committer.bills,
     totalHeights: (market, period) => committer.totalLines.listHeights(market, period),
     validators: (height) => validatorsAt(parts, height),
     committee: (height, round) => committeeAt(parts, height, round),

@@ -77,7 +77,7 @@ function readStart(bytes: Uint8Array): { account: string; market: string; period
   };
 }
 
-function forEachTotal(
+export function forEachTotal(
   receipts: readonly Receipt[],
   visit: (start: ReturnType<typeof readStart>, receipt: number, line: number) => void,
 ): void {
@@ -88,16 +88,27 @@ function forEachTotal(
   });
 }
 
+/** The bill index: null if the block has no such line, undefined if the index cannot tell. */
+interface KnownPlaces {
+  findTotal(
+    of: TotalsKey,
+    period: bigint,
+    height: bigint,
+  ): Omit<Place, 'height'> | null | undefined;
+}
+
 export class TotalLines {
   readonly #store: Store;
+  readonly #bills: KnownPlaces | undefined;
   /** By account and market: the period of the newest line that this process has noted. */
   readonly #newest = new Map<string, number>();
-  /** The places in the blocks that were searched last, by account, period and market. */
+  /** The places in the unindexed blocks that were searched last, by account, period and market. */
   readonly #searched = new Map<bigint, ReadonlyMap<string, Place>>();
   #searchedPlaces = 0;
 
-  constructor(store: Store) {
+  constructor(store: Store, bills?: KnownPlaces) {
     this.#store = store;
+    this.#bills = bills;
   }
 
   /** For the batch of a block. */
@@ -171,7 +182,11 @@ export class TotalLines {
     const prefix = createBlocksPrefix(market, period);
     const { items } = await this.#store.scanIndex({ prefix, limit: MAX_BLOCKS, reverse: true });
     for (const { key } of items) {
-      const places = await this.#readPlaces(readU64be(key, prefix.length), pace);
+      const height = readU64be(key, prefix.length);
+      const indexed = this.#bills?.findTotal({ account, market }, period, height);
+      if (indexed) return { height, ...indexed };
+      if (indexed === null) continue;
+      const places = await this.#readPlaces(height, pace);
       const place = places.get(`${keyText(account)}${period}/${market}`);
       if (place !== undefined) return place;
     }

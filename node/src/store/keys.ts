@@ -42,6 +42,14 @@ export const SPACE = {
   refusal: 0x30,
   /** How far the blocks below the base are stored (earlier.ts). */
   earlier: 0x48,
+  /** The bill index (billRecords.ts). */
+  billSegment: 0x40,
+  billPlaces: 0x41,
+  billTrades: 0x42,
+  billExcerpt: 0x43,
+  billAccountNumber: 0x44,
+  billAccount: 0x45,
+  billTrimmed: 0x46,
 } as const;
 export type Space = (typeof SPACE)[keyof typeof SPACE];
 

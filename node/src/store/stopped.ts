@@ -66,6 +66,7 @@ export const pruneStopped = (
       onBlocks?.(blocks);
     }
     while ((await dropSome(store, retentionDays)) > 0) onBlocks?.(blocks);
+    await store.bills.trim().catch(() => store.bills.clear());
     await store.compact(true);
     return { blocks, firstBlock: store.firstBlock() ?? 0n, bytesBefore, bytes: store.rawSize() };
   });

@@ -8,6 +8,7 @@ import { ProtocolError } from '../../../core/src/errors.js';
 import { writeFailed } from '../health/trouble.js';
 import { Archive, type TxLocation } from './archive.js';
 import { type BlockBatch, sealBlock, sealLocation } from './blockBatch.js';
+import { BillRecords } from './billRecords.js';
 import { Changes } from './changes.js';
 import { countBytes, DeferringKv } from './deferred.js';
 import { EarlierBlocks } from './earlier.js';
@@ -75,6 +76,7 @@ export type OnFatal = (error: ProtocolError) => void;
 
 export class BlockStore {
   readonly archive: Archive;
+  readonly bills: BillRecords;
   readonly changes: Changes;
   readonly earlier: EarlierBlocks;
   readonly sheets: SheetStore;
@@ -111,6 +113,7 @@ export class BlockStore {
     this.refusals = new Refusals(kv, (...batch) => this.#write(...batch));
     this.sheets = new SheetStore(kv, onFatal);
     this.retention = new Retention(kv, this.archive);
+    this.bills = new BillRecords(kv, (...batch) => this.#write(...batch), this.retention);
     this.#txIndex = new TxIndex(kv, this.#tip?.height ?? 0n);
     this.#compacted = { pruned: this.#bodiesFrom, archived: this.archive.end };
     this.earlier = new EarlierBlocks({

@@ -3,7 +3,7 @@ import { z } from 'zod';
 import { present } from '../../../core/src/assert.js';
 import { toHex } from '../../../core/src/bytes.js';
 import { ProtocolError } from '../../../core/src/errors.js';
-import { buildEventProof, decodeEventProof } from '../../../core/src/eventProof.js';
+import { decodeEventProof, encodeEventProof, proveInBlock } from '../../../core/src/eventProof.js';
 import { asHash } from '../../../core/src/hash.js';
 import { printAccount } from '../../../core/src/ids.js';
 import { isLineOf, LINE_KINDS, type LineKind } from '../../../core/src/receipt.js';
@@ -58,16 +58,19 @@ export const eventProofMethods = {
       if (under > at.height) return notHere('the header for the proof');
       if (height >= under) return notHere(`a header newer than that of block ${height}`);
       if (findAnnulment(view.chain, height)) return notHere('a proof for an annulled block');
-      const proof = buildEventProof({
-        ...{ receiptIndex, lineIndex },
-        receipts: receiptsAt(view, height),
-        header: headerOf(view, height).bytes,
-        historyCount: under - 1n,
-        historyPath: await view.historyPath(height, under - 1n),
-      });
+      const inBlock =
+        view.bills?.proveLine(height, receiptIndex, lineIndex) ??
+        proveInBlock({
+          receiptIndex,
+          lineIndex,
+          receipts: receiptsAt(view, height),
+          header: headerOf(view, height).bytes,
+        });
+      const historyCount = under - 1n;
+      const historyPath = await view.historyPath(height, historyCount);
       return {
         place: `${height}:${receiptIndex}:${lineIndex}`,
-        proof: proof ?? notHere('the event'),
+        proof: encodeEventProof(inBlock ?? notHere('the event'), { historyCount, historyPath }),
         headerBytes: headerOf(view, under).bytes,
         certificateBytes: view.certificateBytes(under) ?? notHere('the certificate'),
         at,

@@ -1,6 +1,8 @@
 // Lines of the receipts of final blocks, newest first, a page at a time. One call reads a bounded
 // number of blocks; its cursor goes on from there.
 import { z } from 'zod';
+import { largest } from '../../../core/src/amount.js';
+import { findAnnulment } from '../../../core/src/annulment.js';
 import { present } from '../../../core/src/assert.js';
 import type { Receipt } from '../../../core/src/block.js';
 import { ProtocolError } from '../../../core/src/errors.js';
@@ -42,7 +44,10 @@ export const linesOf = {
   to: integer('before this block time, chain ms').optional(),
   cursor: cursor.optional(),
 };
-type LinesQuery = z.output<z.ZodObject<typeof linesOf>>;
+type LinesQuery = z.output<z.ZodObject<typeof linesOf>> & {
+  /** The scan ends above this height. */
+  readonly above?: bigint;
+};
 
 /** What a line is to the answer; undefined: nothing. */
 export type Pick<T> = (bytes: Uint8Array, at: LineAt, receipt: Receipt) => T | undefined;
@@ -61,9 +66,10 @@ function isBefore(view: NodeView, height: bigint, to: bigint): boolean {
   const times = keptTimes(view);
   const known = times.get(height);
   if (known !== undefined) return known < to;
+  const indexed = findAnnulment(view.chain, height) ? undefined : view.bills?.findBlockTime(height);
   // What a node no longer keeps is old.
-  if (view.headerBytes(height) === undefined) return true;
-  const time = findEventTime(view, height);
+  if (indexed === undefined && view.headerBytes(height) === undefined) return true;
+  const time = indexed ?? findEventTime(view, height);
   if (times.size === KEPT_TIMES) times.clear();
   times.set(height, time);
   return time < to;
@@ -87,7 +93,8 @@ export function scanLines<T extends LineAt>(
 ): LinesPage<T> | Promise<LinesPage<T>> {
   const at = atTip(view);
   const newest = newestBefore(view, query.to);
-  const oldest = query.from === undefined ? 0n : newestBefore(view, query.from);
+  const earlier = query.from === undefined ? 0n : newestBefore(view, query.from);
+  const oldest = largest(earlier, query.above ?? 0n);
   const given = query.cursor === undefined ? undefined : placeOf(query.cursor);
   const start = given && given.height <= newest ? given : { height: newest, ...WHOLE };
   const entries: T[] = [];

@@ -7,7 +7,7 @@ import { present } from '../../../core/src/assert.js';
 import { type AccountId, printAccount } from '../../../core/src/ids.js';
 import { MAX_TOTALS } from '../../../core/src/limits.js';
 import type { MarketConfig } from '../../../core/src/markets.js';
-import { isLineOf } from '../../../core/src/receipt.js';
+import { BILL_KINDS, isLineOf } from '../../../core/src/receipt.js';
 import { mapSharedFields, SHARED_TOTAL_FIELDS } from '../../../core/src/shared.js';
 import { mapTieFields, TIE_TOTAL_FIELDS } from '../../../core/src/tieTotals.js';
 import { backOf, TOTAL_FIELDS, TOTAL_NAMES, type Totals } from '../../../core/src/totals.js';
@@ -26,7 +26,7 @@ import { meterOf } from './leaves/account.js';
 import { method } from './method.js';
 import { atTip, headerOf, knownMarket, notHere, readArchived } from './read.js';
 import { showLine } from './show.js';
-import type { NodeView } from './view.js';
+import type { NodeView, PlacedLine } from './view.js';
 
 type Shape = { readonly [F in keyof Totals]: ReturnType<typeof integer> };
 const sums = Object.fromEntries([
@@ -143,10 +143,11 @@ async function lineOf(view: NodeView, { market, account: of }: Home, ms: bigint)
   const { height, receipt, line } = found;
   const closed = found.isClosed || isPast;
   const { lines, time } = await readArchived(view, () => ({
-    lines: receiptsAt(view, height)[receipt]?.lines ?? [],
+    lines: readBillLines(view, of, height).filter((one) => one.receipt === receipt),
     time: headerOf(view, height).head.time,
   }));
-  const { fields } = showLine(present(lines[line], 'the index names a line that is there'));
+  const own = lines.find((one) => one.line === line);
+  const { fields } = showLine(present(own, 'the index names a line that is there').bytes);
   const shown = fields as unknown as Omit<z.output<typeof totalLine>, keyof LineAt | 'closed'>;
   const total = { account: of, market: market.id, number: shown.number };
   const printPlace = (index: number): string => `${height}:${receipt}:${index}`;
@@ -166,14 +167,21 @@ async function lineOf(view: NodeView, { market, account: of }: Home, ms: bigint)
 
 async function locateCorrection(view: NodeView, of: AccountId, correction: BookedCorrection) {
   const { height, market, number } = correction;
-  const receipts = await readArchived(view, () => receiptsAt(view, height));
-  const isWanted = (bytes: Uint8Array): boolean => {
-    const fields = isLineOf(bytes, 'gapCorrection', of) ? showLine(bytes).fields : undefined;
-    return fields?.market === market && fields.number === number;
-  };
-  const receipt = receipts.findIndex(({ lines }) => lines.some(isWanted));
-  const line = present(receipts[receipt], 'the block has the event').lines.findIndex(isWanted);
-  return { place: `${height}:${receipt}:${line}`, ...correction };
+  const lines = await readArchived(view, () => readBillLines(view, of, height));
+  const [found] = listParts(lines, { account: of, market, number }, 'gapCorrection');
+  const { receipt, index } = present(found, 'the block has the event');
+  return { place: `${height}:${receipt}:${index}`, ...correction };
+}
+
+function readBillLines(view: NodeView, of: AccountId, height: bigint): readonly PlacedLine[] {
+  const indexed = view.bills?.readBillLines(of, height);
+  if (indexed !== undefined) return indexed;
+  const found: PlacedLine[] = [];
+  for (const [receipt, { lines }] of receiptsAt(view, height).entries())
+    for (const [line, bytes] of lines.entries())
+      if (BILL_KINDS.some((kind) => isLineOf(bytes, kind, of)))
+        found.push({ receipt, line, bytes });
+  return found;
 }
 
 export const ANY_ACCOUNT = new Uint8Array(0);
@@ -184,16 +192,10 @@ interface Total {
   readonly number: bigint;
 }
 
-/** The events that give a part of a `total` event. They sort after all `total` events. */
-function listParts(lines: readonly Uint8Array[], total: Total, kind: 'tieTotal' | 'sharedTotal') {
-  const found = [];
-  for (let index = lines.length - 1; index >= 0; index--) {
-    const bytes = lines[index] as Uint8Array;
-    if (isLineOf(bytes, 'total', ANY_ACCOUNT)) break;
-    if (!isLineOf(bytes, kind, total.account)) continue;
-    const { fields } = showLine(bytes);
-    if (fields.market === total.market && fields.number === total.number)
-      found.unshift({ index, fields });
-  }
-  return found;
+/** The events of a kind that give a part of a `total` event. */
+function listParts(lines: readonly PlacedLine[], total: Total, kind: (typeof BILL_KINDS)[number]) {
+  return lines
+    .filter(({ bytes }) => isLineOf(bytes, kind, total.account))
+    .map(({ receipt, line, bytes }) => ({ receipt, index: line, fields: showLine(bytes).fields }))
+    .filter(({ fields }) => fields.market === total.market && fields.number === total.number);
 }

@@ -4,8 +4,9 @@
 import type { PeriodIndex } from '../../../core/src/amount.js';
 import type { Block, Receipt } from '../../../core/src/block.js';
 import type { ErrorCode } from '../../../core/src/errors.js';
+import type { BlockEventProof } from '../../../core/src/eventProof.js';
 import type { Hash } from '../../../core/src/hash.js';
-import type { PublicKey } from '../../../core/src/ids.js';
+import type { AccountId, PublicKey } from '../../../core/src/ids.js';
 import type { Tx } from '../../../core/src/tx.js';
 import type { Upgrade } from '../../../core/src/upgrade.js';
 import type { Certificate } from '../../../core/src/vote.js';
@@ -20,6 +21,7 @@ import type { LiveBatch } from '../../../core/src/liveReadings.js';
 import type { Pace } from '../server/budget.js';
 import type { HomeInvitations } from './invitationForm.js';
 import type { NetworkView, SnapshotSyncView } from './networkForm.js';
+import type { TradeFact } from './tradeFacts.js';
 
 export interface Tip {
   readonly height: bigint;
@@ -103,6 +105,32 @@ export interface TotalLineAt {
   readonly isClosed: boolean;
 }
 
+/** An event with its position in a block. */
+export interface PlacedLine {
+  readonly receipt: number;
+  readonly line: number;
+  readonly bytes: Uint8Array;
+}
+
+export interface TradeSegment {
+  readonly first: bigint;
+  /** Newest first. */
+  readonly trades: readonly { readonly height: bigint; readonly fact: TradeFact }[];
+}
+
+/** Reads what bills need without the archive. Undefined always means: read the block instead. */
+export interface BillIndexView {
+  /** The newest height that `readTrades` may cover; 0 if there is none. */
+  findLastHeight(): bigint;
+  /** The time in the block's header. */
+  findBlockTime(height: bigint): bigint | undefined;
+  /** A household's trades from the first block of a segment up to `height`. */
+  readTrades(account: AccountId, height: bigint): TradeSegment | undefined;
+  /** A household's events of BILL_KINDS, in the order of the block. */
+  readBillLines(account: AccountId, height: bigint): readonly PlacedLine[] | undefined;
+  proveLine(height: bigint, receipt: number, line: number): BlockEventProof | undefined;
+}
+
 /** What `busbar snapshot import` takes. */
 export interface SnapshotFile {
   readonly file: string;
@@ -174,6 +202,7 @@ export interface NodeView {
   ): Promise<TotalLineAt | undefined>;
   /** The blocks with `total` events of a period, oldest first; none before rules version 6. */
   totalHeights(market: string, period: bigint): Promise<readonly bigint[]>;
+  readonly bills?: BillIndexView | undefined;
   /** Of a node with an archive: see `readArchived` in read.ts. */
   readArchived?<T>(query: () => T, pace?: Pace): T | Promise<Awaited<T>>;
   /** See `scanBlocks` in read.ts. */

@@ -1,0 +1,257 @@
+// An excerpt of a block: its header, and the lines that statements prove with the hashes that lead
+// from them to the header. The lines lie in pages, so a household reads one page and not the block.
+import { deflateRawSync, inflateRawSync } from 'node:zlib';
+import { present } from '../../../core/src/assert.js';
+import type { Receipt } from '../../../core/src/block.js';
+import { compareBytes, concatBytes, u32be, u64be } from '../../../core/src/bytes.js';
+import {
+  bin,
+  decode,
+  encode,
+  type Field,
+  list,
+  record,
+  str,
+  u32,
+} from '../../../core/src/codec/codec.js';
+import type { BlockEventProof } from '../../../core/src/eventProof.js';
+import { hash } from '../../../core/src/fields.js';
+import type { Hash } from '../../../core/src/hash.js';
+import { ACCOUNT_ID_BYTES, type AccountId } from '../../../core/src/ids.js';
+import { innerHash, listRoot, pathBy } from '../../../core/src/merkle.js';
+import { BILL_KINDS, isLineOf, receiptLeafOf } from '../../../core/src/receipt.js';
+import type { PlacedLine } from '../../../rpc/src/methods/view.js';
+import type { BillRecords } from '../store/billRecords.js';
+import { Column } from '../store/columns/column.js';
+import { seal } from '../store/envelope.js';
+import { keyIn, SPACE } from '../store/keys.js';
+import type { KvWrite } from '../store/kv.js';
+
+const PAGE_LINES = 64;
+/** A page names its first and last account by this many bytes. */
+const PREFIX_BYTES = 4;
+const MOST = 2 ** 30;
+const ANYBODY = new Uint8Array(0);
+
+const bytes = bin({ maxLength: MOST });
+const pageHeadField = record('page of an excerpt', {
+  from: u32,
+  to: u32,
+  firstAccount: bytes,
+  lastAccount: bytes,
+});
+const blockField = record('excerpt', {
+  header: bytes,
+  /** The first step of a path to the `historyRoot` of a later header. */
+  nextHash: hash,
+  receiptCount: u32,
+  receipts: list(
+    record('receipt of an excerpt', { index: u32, pages: list(pageHeadField, MOST) }),
+    MOST,
+  ),
+});
+const receiptField = record('path of a receipt', {
+  id: hash,
+  code: str(32),
+  lineCount: u32,
+  path: list(hash, MOST),
+});
+const pageField = record('lines of an excerpt', { outerRoots: list(hash, MOST), packed: bytes });
+
+/** The key of a block, of a receipt in it, or of a page by its receipt and first line. */
+const createKey = (height: bigint, ...indexes: readonly number[]): Uint8Array =>
+  keyIn(SPACE.billExcerpt, concatBytes(u64be(height), ...indexes.map(u32be)));
+
+interface Range {
+  readonly from: number;
+  readonly to: number;
+}
+
+type FindRoot = (from: number, to: number) => Hash;
+
+/** Where the tree of RFC 6962 divides a range. */
+const findMiddle = (from: number, to: number): number =>
+  from + 2 ** (31 - Math.clz32(to - from - 1));
+
+/** Computes the roots of subtrees, each only once. `findKnown` must know those of single items. */
+function createRootFinder(findKnown: (from: number, to: number) => Hash | undefined): FindRoot {
+  const roots = new Map<string, Hash>();
+  const findRoot: FindRoot = (from, to) => {
+    const middle = findMiddle(from, to);
+    const root =
+      roots.get(`${from}-${to}`) ??
+      findKnown(from, to) ??
+      innerHash(findRoot(from, middle), findRoot(middle, to));
+    roots.set(`${from}-${to}`, root);
+    return root;
+  };
+  return findRoot;
+}
+
+const createTree = (items: readonly Uint8Array[]): FindRoot =>
+  createRootFinder((from, to) =>
+    to - from <= PAGE_LINES ? listRoot(items.slice(from, to)) : undefined,
+  );
+
+/** The largest subtrees outside a page. With their roots, its lines give all their own paths. */
+function listOuterRanges(page: Range, { from, to }: Range): readonly Range[] {
+  if (to <= page.from || from >= page.to) return [{ from, to }];
+  if (from >= page.from && to <= page.to) return [];
+  const middle = findMiddle(from, to);
+  return [
+    ...listOuterRanges(page, { from, to: middle }),
+    ...listOuterRanges(page, { from: middle, to }),
+  ];
+}
+
+/** Takes the first byte of each line, then the second, and so on: equal fields then adjoin. */
+function packLines(lines: readonly Uint8Array[]): Uint8Array {
+  const out = new Column();
+  for (const line of lines) out.putCount(line.length);
+  const width = Math.max(...lines.map(({ length }) => length));
+  const table = new Uint8Array(width * lines.length);
+  for (const [row, line] of lines.entries())
+    for (let at = 0; at < line.length; at++) table[at * lines.length + row] = line[at] as number;
+  out.putBytes(table);
+  return deflateRawSync(out.written, { level: 1 });
+}
+
+function unpackLines(packed: Uint8Array, count: number): readonly Uint8Array[] {
+  const stored = new Column(inflateRawSync(packed));
+  const lengths = Array.from({ length: count }, () => stored.takeCount());
+  const table = stored.takeBytes(Math.max(...lengths) * count);
+  return lengths.map((length, row) => {
+    const line = new Uint8Array(length);
+    for (let at = 0; at < length; at++) line[at] = table[at * count + row] as number;
+    return line;
+  });
+}
+
+function readAccount(line: Uint8Array | undefined): Uint8Array {
+  const bytes = present(line, 'a page has lines');
+  const at = bytes[0] === 0xdc ? 6 : 4;
+  return bytes.subarray(at, at + ACCOUNT_ID_BYTES);
+}
+
+/** Each page has lines of one kind, which a receipt sorts by account. */
+function listPages(lines: readonly Uint8Array[]) {
+  const pages: { kind: string; from: number; to: number }[] = [];
+  for (const [index, line] of lines.entries()) {
+    const kind = BILL_KINDS.find((one) => isLineOf(line, one, ANYBODY));
+    const last = pages.at(-1);
+    if (kind === undefined) continue;
+    if (last?.kind === kind && last.to === index && index - last.from < PAGE_LINES) last.to += 1;
+    else pages.push({ kind, from: index, to: index + 1 });
+  }
+  return pages.map(({ from, to }) => ({
+    from,
+    to,
+    firstAccount: readAccount(lines[from]).subarray(0, PREFIX_BYTES),
+    lastAccount: readAccount(lines[to - 1]).subarray(0, PREFIX_BYTES),
+  }));
+}
+
+export interface StoredBlock {
+  readonly height: bigint;
+  readonly header: Uint8Array;
+  readonly nextHash: Hash;
+  readonly receipts: readonly Receipt[];
+}
+
+/** The record of the block comes last, because readers begin with it. */
+export function* createExcerpt(block: StoredBlock): Generator<KvWrite> {
+  const { height, header, nextHash } = block;
+  const all = block.receipts.map(({ id, code, lines }) => {
+    const findRoot = createTree(lines);
+    const lineCount = lines.length;
+    const leaf = receiptLeafOf({ id, code, lineCount, linesRoot: findRoot(0, lineCount) });
+    return { id, code, lines, lineCount, findRoot, leaf, pages: listPages(lines) };
+  });
+  const findReceiptsRoot = createTree(all.map(({ leaf }) => leaf));
+  const receipts = [];
+  for (const [index, { id, code, lines, lineCount, findRoot, pages }] of all.entries()) {
+    if (pages.length === 0) continue;
+    for (const page of pages) {
+      const outer = listOuterRanges(page, { from: 0, to: lineCount });
+      const outerRoots = outer.map(({ from, to }) => findRoot(from, to));
+      const packed = packLines(lines.slice(page.from, page.to));
+      const key = createKey(height, index, page.from);
+      yield seal(key, height, encode(pageField, { outerRoots, packed }));
+    }
+    const path = pathBy({ index, count: all.length }, findReceiptsRoot);
+    const receipt = encode(receiptField, { id, code, lineCount, path });
+    yield seal(createKey(height, index), height, receipt);
+    receipts.push({ index, pages });
+  }
+  const head = encode(blockField, { header, nextHash, receiptCount: all.length, receipts });
+  yield seal(createKey(height), height, head);
+}
+
+/** Undefined means that there is no such excerpt or line. All methods throw STORE_DAMAGED. */
+export class Excerpts {
+  readonly #records: Pick<BillRecords, 'read'>;
+
+  constructor(records: Pick<BillRecords, 'read'>) {
+    this.#records = records;
+  }
+
+  readBlock(height: bigint) {
+    return this.#read(blockField, createKey(height));
+  }
+
+  readBillLines(account: AccountId, height: bigint): readonly PlacedLine[] | undefined {
+    const block = this.readBlock(height);
+    if (block === undefined) return undefined;
+    const prefix = account.subarray(0, PREFIX_BYTES);
+    const found: PlacedLine[] = [];
+    for (const { index: receipt, pages } of block.receipts)
+      for (const head of pages) {
+        if (compareBytes(prefix, head.firstAccount) < 0) continue;
+        if (compareBytes(prefix, head.lastAccount) > 0) continue;
+        const page = this.#readPage(createKey(height, receipt, head.from), head);
+        if (page === undefined) return undefined;
+        for (const [row, bytes] of page.lines.entries())
+          if (compareBytes(readAccount(bytes), account) === 0)
+            found.push({ receipt, line: head.from + row, bytes });
+      }
+    return found;
+  }
+
+  proveLine(height: bigint, receiptIndex: number, lineIndex: number): BlockEventProof | undefined {
+    const block = this.readBlock(height);
+    const pages = block?.receipts.find(({ index }) => index === receiptIndex)?.pages;
+    const head = pages?.find(({ from, to }) => from <= lineIndex && lineIndex < to);
+    if (block === undefined || head === undefined) return undefined;
+    const receipt = this.#read(receiptField, createKey(height, receiptIndex));
+    const page = this.#readPage(createKey(height, receiptIndex, head.from), head);
+    if (receipt === undefined || page === undefined) return undefined;
+    const outer = listOuterRanges(head, { from: 0, to: receipt.lineCount });
+    const findRoot = createRootFinder((from, to) =>
+      from >= head.from && to <= head.to
+        ? listRoot(page.lines.slice(from - head.from, to - head.from))
+        : page.outerRoots[outer.findIndex((range) => range.from === from && range.to === to)],
+    );
+    return {
+      line: present(page.lines[lineIndex - head.from], 'the page has the line'),
+      lineIndex,
+      lineCount: receipt.lineCount,
+      linePath: pathBy({ index: lineIndex, count: receipt.lineCount }, findRoot),
+      txId: receipt.id,
+      code: receipt.code,
+      receiptIndex,
+      receiptCount: block.receiptCount,
+      receiptPath: receipt.path,
+      header: block.header,
+    };
+  }
+
+  #readPage(key: Uint8Array, { from, to }: Range) {
+    const page = this.#read(pageField, key);
+    return page && { outerRoots: page.outerRoots, lines: unpackLines(page.packed, to - from) };
+  }
+
+  #read<T>(field: Field<T>, key: Uint8Array): T | undefined {
+    const payload = this.#records.read(key)?.payload;
+    return payload && decode(field, payload, { maxBytes: MOST, maxItems: MOST });
+  }
+}
