@@ -23,7 +23,7 @@ const TURN_MS = 100;
 const SLICE_MS = 4;
 const PROGRESS_MS = 30_000;
 /** A shorter backlog is not worth a line in the log. */
-const LOGGED_BLOCKS = 10_000n;
+const LOGGED_BLOCKS = 2000n;
 
 export interface IndexerNeeds {
   readonly store: BlockStore;
@@ -32,6 +32,7 @@ export interface IndexerNeeds {
   readonly findChain: () => Chain;
   readonly timers: Timers;
   readonly log: Pick<Log, 'info' | 'warn'>;
+  readonly maxSegmentBlocks?: number;
 }
 
 /** Hours begin together in all time zones but a few, which this machine's own zone stands for. */
@@ -141,7 +142,7 @@ export class BillIndexer {
   async #indexBlock(): Promise<void> {
     const block = await this.#readBlock(this.#current.next);
     const { time } = present(decodeHeader(block.header), 'a stored header decodes');
-    if (this.#current.isFull(time)) await this.#closeSegment();
+    if (this.#current.isFull(time, this.#needs.maxSegmentBlocks)) await this.#closeSegment();
     if (this.#current.add(block, this.#needs.findChain())) await this.#writeExcerpt(block);
   }
 

@@ -95,10 +95,10 @@ export class OpenSegment {
   }
 
   /** Whether the segment has to be closed before a block of this time. */
-  isFull(timeMs: bigint): boolean {
+  isFull(timeMs: bigint, maxBlocks = MAX_BLOCKS): boolean {
     if (this.next === this.first) return false;
     const isNewDay = timeMs / BigInt(DAY_MS) !== this.#timeMs / BigInt(DAY_MS);
-    return isNewDay || this.#entries >= MAX_ENTRIES || this.next - this.first >= MAX_BLOCKS;
+    return isNewDay || this.#entries >= MAX_ENTRIES || this.next - this.first >= maxBlocks;
   }
 
   /** Returns whether the block settles the last period of an hour, and so needs an excerpt. */

@@ -12,6 +12,8 @@ export interface ChainNodeOptions {
   readonly checkout: string;
   /** Added to the process's clock, so that a chain that was made earlier ends at its present. */
   readonly clockShiftMs?: number;
+  /** The URL of a module that runs in the process before the node. */
+  readonly preload?: string;
   readonly onLog?: (line: Readonly<Record<string, unknown>>) => void;
 }
 
@@ -28,6 +30,7 @@ export function startChainNode(dir: string, options: ChainNodeOptions): ChainNod
   const shiftClock = `const now = Date.now; Date.now = () => now() + ${clockShiftMs};`;
   const args = [
     ...['--import', `data:text/javascript,${encodeURIComponent(shiftClock)}`],
+    ...(options.preload === undefined ? [] : ['--import', options.preload]),
     ...[join(checkout, 'bin', 'busbar.js'), 'start', '--config', join(dir, 'node.toml')],
     ...['--password-file', join(dir, 'password')],
   ];
