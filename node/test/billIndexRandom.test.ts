@@ -41,13 +41,28 @@ import { openLevel } from '../src/store/level.js';
 import { dropSome, pruneSome } from '../src/store/prune.js';
 import { BlockStore } from '../src/store/store.js';
 
-const FIXED_SEEDS = (process.env.BUSBAR_BILL_SEEDS ?? '1,2,3').split(',').map(Number);
+const FIXED_SEEDS = [6, 9];
 const BILL_SPACES = Object.values(SPACE).filter((space) => space >= 0x40 && space <= 0x47);
 /** Bundles of columns are slow to pack, so a history ends here. */
 const MAX_BLOCKS = 400;
 
+const READS = ['findTotal', 'readBillLines', 'proveLine', 'readTrades', 'findBlockTime'] as const;
+
 /** What the comparisons have reached. */
 const reached = new Set<string>();
+
+/** Notes which reads the index has answered. */
+function observe(bills: BillIndex): BillIndex {
+  for (const name of READS) {
+    const read = bills[name].bind(bills) as (...given: unknown[]) => never;
+    bills[name] = (...given: unknown[]) => {
+      const answer = read(...given);
+      if (answer) reached.add(name);
+      return answer;
+    };
+  }
+  return bills;
+}
 
 /** A store with its index, which a test can stop at any write and start again. */
 class Site {
@@ -75,7 +90,7 @@ class Site {
     };
     this.#writesLeft = Number.POSITIVE_INFINITY;
     this.store = new BlockStore({ ...this.#kv, write, compact: async () => {} }, () => undefined);
-    this.#bills = new BillIndex(this.store);
+    this.#bills = observe(new BillIndex(this.store));
     this.#totals = new TotalLines(this.store);
     this.#indexer = new BillIndexer({
       store: this.store,
@@ -291,9 +306,10 @@ async function playInFolder(seed: number): Promise<void> {
   }
 }
 
-for (const seed of [...FIXED_SEEDS, COMMIT_SEED])
-  test(`consensus 8.2j: the index changes no answer in the history of seed ${seed}`, async (t) => {
-    await playInFolder(seed);
-    t.diagnostic([...reached].sort().join(', '));
-    reached.clear();
-  });
+test('consensus 8.2j: the index changes no answer in random histories', async () => {
+  for (const seed of FIXED_SEEDS) await playInFolder(seed);
+  const wanted = [...READS, 'crash', 'damage', 'neighbours', 'total', 'HISTORY_PRUNED'];
+  assert.deepEqual(wanted.filter((name) => !reached.has(name)), []);
+});
+
+test(`consensus 8.2j: nor in the history of seed ${COMMIT_SEED}`, () => playInFolder(COMMIT_SEED));

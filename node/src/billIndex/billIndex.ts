@@ -12,15 +12,10 @@ import type { BillRecords } from '../store/billRecords.js';
 import { heightKey, heightOfKey, SPACE } from '../store/keys.js';
 import type { Kept } from '../store/retention.js';
 import type { BlockStore } from '../store/store.js';
+import { findAccountNumber, readAccount } from './accounts.js';
 import { type LinePlace, PlaceList, TradeList } from './entries.js';
 import { Excerpts } from './excerpt.js';
-import {
-  createAccountKey,
-  createHomeKey,
-  decodeSegment,
-  findAccountNumber,
-  readBlockTime,
-} from './segment.js';
+import { createHomeKey, decodeSegment, readBlockTime } from './segment.js';
 
 export interface Covered {
   readonly first: bigint;
@@ -112,9 +107,9 @@ export class BillIndex implements BillIndexView {
   readTrades(account: AccountId, height: bigint): TradeSegment | undefined {
     const accounts = new Map<number, AccountId>();
     const findAccount = (number: number): AccountId => {
-      const id = accounts.get(number) ?? this.#records.read(createAccountKey(number))?.payload;
-      accounts.set(number, present(id, 'the index has its accounts') as AccountId);
-      return id as AccountId;
+      const id = accounts.get(number) ?? readAccount(this.#records, number);
+      accounts.set(number, id);
+      return id;
     };
     return this.#guard(() => {
       const found = this.#readHome(account, height, 'events');

@@ -7,7 +7,7 @@ import type { TradeSegment } from '../../../rpc/src/methods/view.js';
 import { Column } from '../store/columns/column.js';
 
 /** Flags in an entry's first byte, above the three bits of its kind. */
-const [NEW_HEIGHT, NEW_MARKET, NEXT_PERIOD, OTHER_PERIOD, SAME_VALUE] = [8, 16, 32, 64, 128];
+const [NEW_HEIGHT, NEW_MARKET, NEXT_PERIOD, OTHER_PERIOD, SHORT_FORM] = [8, 16, 32, 64, 128];
 const KIND_BITS = 7;
 
 /** The height counts from the segment's first block; the market is its position in the segment. */
@@ -82,13 +82,14 @@ export interface LinePlace {
   readonly line: number;
 }
 
+/** In the short form an event has the same place in its block as the last one. */
 export class PlaceList extends EntryList {
   #receipt = 0;
   #line = 0;
 
   add(position: Position, { receipt, line }: LinePlace): void {
     const isSame = receipt === this.#receipt && line === this.#line;
-    this.putHead(isSame ? SAME_VALUE : 0, position);
+    this.putHead(isSame ? SHORT_FORM : 0, position);
     if (isSame) return;
     this.column.putCount(receipt);
     this.column.putCount(line);
@@ -101,7 +102,7 @@ export class PlaceList extends EntryList {
     const list = new PlaceList(stored);
     let found: LinePlace | undefined;
     while (!list.isAtEnd(stored) && list.offset <= wanted.offset) {
-      if (!(list.takeHead() & SAME_VALUE)) {
+      if (!(list.takeHead() & SHORT_FORM)) {
         list.#receipt = list.column.takeCount();
         list.#line = list.column.takeCount();
       }
@@ -124,14 +125,17 @@ interface TradeContext {
 const isPrice = (kind: TradeFact['kind']): boolean => kind === 'price' || kind === 'nettedPrice';
 const isContract = (kind: TradeFact['kind']): boolean => kind === 'sold' || kind === 'bought';
 
+/** In the short form a price repeats the last one, and a payment is a multiple of it. */
 export class TradeList extends EntryList {
-  #price = 0n;
+  #price = 1n;
 
   /** `neighbour` is the number of that account. */
   add(position: Position, { kind, amount, worth }: TradeFact, neighbour: number): void {
-    const isSame = isPrice(kind) && amount === this.#price;
-    this.putHead(TRADE_KINDS.indexOf(kind) | (isSame ? SAME_VALUE : 0), position);
-    if (!isSame) putSigned(this.column, amount);
+    const price = this.#price;
+    const isShort = isPrice(kind) ? amount === price : price > 0n && amount % price === 0n;
+    this.putHead(TRADE_KINDS.indexOf(kind) | (isShort ? SHORT_FORM : 0), position);
+    if (!isShort) putSigned(this.column, amount);
+    else if (!isPrice(kind)) putSigned(this.column, amount / price);
     if (isContract(kind)) putSigned(this.column, worth);
     if (isPrice(kind)) this.#price = amount;
     else this.column.putCount(neighbour);
@@ -147,7 +151,8 @@ export class TradeList extends EntryList {
       if (height > context.last) break;
       const kind = present(TRADE_KINDS[head & KIND_BITS], 'three bits name a kind');
       const market = present(context.markets[list.market], 'the segment has the market');
-      const amount = head & SAME_VALUE ? list.#price : takeSigned(list.column);
+      const unit = head & SHORT_FORM ? list.#price : 1n;
+      const amount = head & SHORT_FORM && isPrice(kind) ? unit : unit * takeSigned(list.column);
       const worth = isContract(kind) ? takeSigned(list.column) : 0n;
       const neighbour = isPrice(kind) ? undefined : context.findAccount(list.column.takeCount());
       if (isPrice(kind)) list.#price = amount;

@@ -26,6 +26,7 @@ import { Column } from '../store/columns/column.js';
 import { seal } from '../store/envelope.js';
 import { keyIn, SPACE } from '../store/keys.js';
 import type { KvWrite } from '../store/kv.js';
+import { readAccount } from './accounts.js';
 
 const PAGE_LINES = 64;
 /** A page names its first and last account by this many bytes. */
@@ -61,6 +62,8 @@ const pageField = record('lines of an excerpt', { outerRoots: list(hash, MOST), 
 /** The key of a block, of a receipt in it, or of a page by its receipt and first line. */
 const createKey = (height: bigint, ...indexes: readonly number[]): Uint8Array =>
   keyIn(SPACE.billExcerpt, concatBytes(u64be(height), ...indexes.map(u32be)));
+
+type Records = Pick<BillRecords, 'read'>;
 
 interface Range {
   readonly from: number;
@@ -104,33 +107,50 @@ function listOuterRanges(page: Range, { from, to }: Range): readonly Range[] {
   ];
 }
 
-/** Takes the first byte of each line, then the second, and so on: equal fields then adjoin. */
-function packLines(lines: readonly Uint8Array[]): Uint8Array {
-  const out = new Column();
-  for (const line of lines) out.putCount(line.length);
-  const width = Math.max(...lines.map(({ length }) => length));
-  const table = new Uint8Array(width * lines.length);
-  for (const [row, line] of lines.entries())
-    for (let at = 0; at < line.length; at++) table[at * lines.length + row] = line[at] as number;
-  out.putBytes(table);
-  return deflateRawSync(out.written, { level: 1 });
+/** A line begins with the head of its list, its kind, and the head of its account. */
+const findAccountStart = (line: Uint8Array): number => (line[0] === 0xdc ? 6 : 4);
+
+function viewAccount(line: Uint8Array | undefined): Uint8Array {
+  const bytes = present(line, 'a page has lines');
+  const at = findAccountStart(bytes);
+  return bytes.subarray(at, at + ACCOUNT_ID_BYTES);
 }
 
-function unpackLines(packed: Uint8Array, count: number): readonly Uint8Array[] {
+type FindNumber = (account: Uint8Array) => number | undefined;
+
+/**
+ * Takes the first byte of each line, then the second, and so on, so that equal fields adjoin. An
+ * account that has a number is left blank.
+ */
+function packLines(lines: readonly Uint8Array[], findNumber: FindNumber): Uint8Array {
+  const out = new Column();
+  const table = new Uint8Array(Math.max(...lines.map(({ length }) => length)) * lines.length);
+  for (const [row, line] of lines.entries()) {
+    const number = findNumber(viewAccount(line));
+    out.putCount(line.length);
+    out.putCount(number === undefined ? 0 : number + 1);
+    const blankFrom = number === undefined ? line.length : findAccountStart(line);
+    for (let at = 0; at < line.length; at++)
+      if (at < blankFrom || at >= blankFrom + ACCOUNT_ID_BYTES)
+        table[at * lines.length + row] = line[at] as number;
+  }
+  out.putBytes(table);
+  return deflateRawSync(out.written, { level: 4 });
+}
+
+function unpackLines(packed: Uint8Array, count: number, records: Records): readonly Uint8Array[] {
   const stored = new Column(inflateRawSync(packed));
-  const lengths = Array.from({ length: count }, () => stored.takeCount());
-  const table = stored.takeBytes(Math.max(...lengths) * count);
-  return lengths.map((length, row) => {
+  const rows = Array.from({ length: count }, () => ({
+    length: stored.takeCount(),
+    number: stored.takeCount() - 1,
+  }));
+  const table = stored.takeBytes(Math.max(...rows.map(({ length }) => length)) * count);
+  return rows.map(({ length, number }, row) => {
     const line = new Uint8Array(length);
     for (let at = 0; at < length; at++) line[at] = table[at * count + row] as number;
+    if (number >= 0) viewAccount(line).set(readAccount(records, number));
     return line;
   });
-}
-
-function readAccount(line: Uint8Array | undefined): Uint8Array {
-  const bytes = present(line, 'a page has lines');
-  const at = bytes[0] === 0xdc ? 6 : 4;
-  return bytes.subarray(at, at + ACCOUNT_ID_BYTES);
 }
 
 /** Each page has lines of one kind, which a receipt sorts by account. */
@@ -146,8 +166,8 @@ function listPages(lines: readonly Uint8Array[]) {
   return pages.map(({ from, to }) => ({
     from,
     to,
-    firstAccount: readAccount(lines[from]).subarray(0, PREFIX_BYTES),
-    lastAccount: readAccount(lines[to - 1]).subarray(0, PREFIX_BYTES),
+    firstAccount: viewAccount(lines[from]).subarray(0, PREFIX_BYTES),
+    lastAccount: viewAccount(lines[to - 1]).subarray(0, PREFIX_BYTES),
   }));
 }
 
@@ -159,7 +179,7 @@ export interface StoredBlock {
 }
 
 /** The record of the block comes last, because readers begin with it. */
-export function* createExcerpt(block: StoredBlock): Generator<KvWrite> {
+export function* createExcerpt(block: StoredBlock, findNumber: FindNumber): Generator<KvWrite> {
   const { height, header, nextHash } = block;
   const all = block.receipts.map(({ id, code, lines }) => {
     const findRoot = createTree(lines);
@@ -174,7 +194,7 @@ export function* createExcerpt(block: StoredBlock): Generator<KvWrite> {
     for (const page of pages) {
       const outer = listOuterRanges(page, { from: 0, to: lineCount });
       const outerRoots = outer.map(({ from, to }) => findRoot(from, to));
-      const packed = packLines(lines.slice(page.from, page.to));
+      const packed = packLines(lines.slice(page.from, page.to), findNumber);
       const key = createKey(height, index, page.from);
       yield seal(key, height, encode(pageField, { outerRoots, packed }));
     }
@@ -189,9 +209,9 @@ export function* createExcerpt(block: StoredBlock): Generator<KvWrite> {
 
 /** Undefined means that there is no such excerpt or line. All methods throw STORE_DAMAGED. */
 export class Excerpts {
-  readonly #records: Pick<BillRecords, 'read'>;
+  readonly #records: Records;
 
-  constructor(records: Pick<BillRecords, 'read'>) {
+  constructor(records: Records) {
     this.#records = records;
   }
 
@@ -211,7 +231,7 @@ export class Excerpts {
         const page = this.#readPage(createKey(height, receipt, head.from), head);
         if (page === undefined) return undefined;
         for (const [row, bytes] of page.lines.entries())
-          if (compareBytes(readAccount(bytes), account) === 0)
+          if (compareBytes(viewAccount(bytes), account) === 0)
             found.push({ receipt, line: head.from + row, bytes });
       }
     return found;
@@ -247,7 +267,9 @@ export class Excerpts {
 
   #readPage(key: Uint8Array, { from, to }: Range) {
     const page = this.#read(pageField, key);
-    return page && { outerRoots: page.outerRoots, lines: unpackLines(page.packed, to - from) };
+    if (page === undefined) return undefined;
+    const lines = unpackLines(page.packed, to - from, this.#records);
+    return { outerRoots: page.outerRoots, lines };
   }
 
   #read<T>(field: Field<T>, key: Uint8Array): T | undefined {

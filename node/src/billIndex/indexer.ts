@@ -11,9 +11,10 @@ import type { Genesis } from '../../../state/src/genesis/genesis.js';
 import type { Log, Timers } from '../ports.js';
 import { SPACE } from '../store/keys.js';
 import type { BlockStore } from '../store/store.js';
+import { createAccountKey } from './accounts.js';
 import type { BillIndex } from './billIndex.js';
 import { createExcerpt, type StoredBlock } from './excerpt.js';
-import { createAccountKey, OpenSegment } from './segment.js';
+import { OpenSegment } from './segment.js';
 
 /** How often it looks for new blocks. All durations are wall ms. */
 const LOOK_MS = 2000;
@@ -163,7 +164,8 @@ export class BillIndexer {
     const records = this.#needs.store.bills;
     if (block.height < records.findFirst('bills')) return;
     await pause();
-    await records.write(createExcerpt(block), { sync: false });
+    const excerpt = createExcerpt(block, (account) => this.#current.findStoredNumber(account));
+    await records.write(excerpt, { sync: false });
   }
 
   async #readBlock(height: bigint): Promise<StoredBlock> {

@@ -1,7 +1,7 @@
 // A segment of the bill index covers consecutive blocks, usually those of one day. It has a record
 // of its own, which is written last, and up to two records for each household (entries.ts).
 import { present } from '../../../core/src/assert.js';
-import { concatBytes, keyText, u32be, u64be } from '../../../core/src/bytes.js';
+import { concatBytes, keyBytes, keyText, u32be, u64be } from '../../../core/src/bytes.js';
 import { bin, decode, encode, list, record } from '../../../core/src/codec/codec.js';
 import { hash, market } from '../../../core/src/fields.js';
 import type { Hash } from '../../../core/src/hash.js';
@@ -15,6 +15,7 @@ import { Column } from '../store/columns/column.js';
 import { seal } from '../store/envelope.js';
 import { heightKey, keyIn, SPACE, type Space } from '../store/keys.js';
 import type { KvWrite } from '../store/kv.js';
+import { createAccountRecords, findAccountNumber } from './accounts.js';
 import { PlaceList, type Position, putSigned, TradeList, takeSigned } from './entries.js';
 import type { StoredBlock } from './excerpt.js';
 
@@ -22,7 +23,6 @@ import type { StoredBlock } from './excerpt.js';
 const MAX_ENTRIES = 1_000_000;
 const MAX_BLOCKS = 8192;
 const MOST = 2 ** 30;
-const NOTHING = new Uint8Array(0);
 
 const segmentField = record('segment', {
   /** A light client that starts from genesis asks for the first header of the chain. */
@@ -45,15 +45,6 @@ export function readBlockTime(steps: Uint8Array, offset: number): bigint {
 
 export const createHomeKey = (space: Space, first: bigint, number: number): Uint8Array =>
   keyIn(space, concatBytes(u64be(first), u32be(number)));
-
-/** The index names an account by a small number, and keeps both directions of that mapping. */
-export const createAccountKey = (number: number): Uint8Array =>
-  keyIn(SPACE.billAccount, u32be(number));
-
-export function findAccountNumber(records: BillRecords, account: Uint8Array): number | undefined {
-  const found = records.read(keyIn(SPACE.billAccountNumber, account));
-  return found && Number(found.height);
-}
 
 interface Home {
   readonly number: number;
@@ -115,6 +106,12 @@ export class OpenSegment {
     return this.#excerpted.has(offset);
   }
 
+  /** The number of an account in this segment, once it is stored. */
+  findStoredNumber(account: Uint8Array): number | undefined {
+    const number = this.#homes.get(keyText(account))?.number;
+    return number !== undefined && number < this.#needs.accountCount ? number : undefined;
+  }
+
   #addTrades({ receipts }: StoredBlock, offset: number, chain: Chain): void {
     for (const { lines } of receipts)
       for (const bytes of lines) {
@@ -163,11 +160,8 @@ export class OpenSegment {
   *listRecords(): Generator<KvWrite> {
     const { records, accountCount } = this.#needs;
     const last = this.next - 1n;
-    for (const [i, text] of this.#newAccounts.entries()) {
-      const [account, number] = [Buffer.from(text, 'latin1'), accountCount + i];
-      yield seal(createAccountKey(number), last, account);
-      yield seal(keyIn(SPACE.billAccountNumber, account), BigInt(number), NOTHING);
-    }
+    for (const [i, account] of this.#newAccounts.entries())
+      yield* createAccountRecords(keyBytes(account), accountCount + i);
     const hasPlaces = this.first >= records.readMark('bills');
     const hasTrades = this.first >= records.readMark('events');
     for (const { number, places, trades } of this.#homes.values()) {
@@ -197,7 +191,7 @@ export class OpenSegment {
   #findHome(account: string): Home {
     const known = this.#homes.get(account);
     if (known !== undefined) return known;
-    let number = findAccountNumber(this.#needs.records, Buffer.from(account, 'latin1'));
+    let number = findAccountNumber(this.#needs.records, keyBytes(account));
     if (number === undefined) {
       number = this.accountCount++;
       this.#newAccounts.push(account);

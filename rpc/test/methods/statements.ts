@@ -9,13 +9,14 @@ import { buildStatement, type Caller } from '../../../bills/src/statement/build.
 import { type Checked, checkStatement } from '../../../bills/src/statement/check.js';
 import { knownGenesis } from '../../../bills/src/statement/known.js';
 import { METHODS } from '../../src/methods/table.js';
+import type { NodeView } from '../../src/methods/view.js';
 import { asksOf } from './asks.js';
 
 export const DAY = '1970-01-01';
 export const TYPED = '<script>alert(1)</script>';
 
 /** As a client has it: JSON both ways. */
-export function clientOf(view: FakeView): Caller {
+export function clientOf(view: NodeView): Caller {
   const asks = asksOf(view) as Readonly<Record<string, (params: object) => unknown>>;
   const call = async (name: string, params: unknown): Promise<unknown> =>
     toJson(await asks[name]?.(METHODS[name]?.params.parse(params) as object));

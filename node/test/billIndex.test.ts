@@ -1,0 +1,170 @@
+// A statement of archived days opens no bundle. A real node builds the index of a signed chain,
+// and the tests then ask copies of its store.
+import assert from 'node:assert/strict';
+import { cpSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { after, before, type TestContext, test } from 'node:test';
+import { fileURLToPath } from 'node:url';
+import { buildStatement } from '../../bills/src/statement/build.js';
+import { checkStatement } from '../../bills/src/statement/check.js';
+import { knownGenesis } from '../../bills/src/statement/known.js';
+import { localText } from '../../bills/src/statement/span.js';
+import { present } from '../../core/src/assert.js';
+import { fromHex, readU64be } from '../../core/src/bytes.js';
+import { type AccountId, printAccount } from '../../core/src/ids.js';
+import { CHAIN_DAY_MS, DAY_MS } from '../../core/src/time.js';
+import { clientOf } from '../../rpc/test/methods/statements.js';
+import { type Genesis, readGenesis } from '../../state/src/genesis/genesis.js';
+import { startChainNode } from '../../tools/bench/support/chainNode.js';
+import { openUnsynced } from '../../tools/bench/support/community.js';
+import { openSignedChain, type SignedChain } from '../../tools/bench/support/signedChain.js';
+import { BillIndexer } from '../src/billIndex/indexer.js';
+import { type CommitNeeds, Committer } from '../src/engine/commit.js';
+import { Executor } from '../src/engine/executor.js';
+import type { NodeParts } from '../src/parts.js';
+import { type ViewOptions, viewOf } from '../src/query/nodeView.js';
+import { openStoredState } from '../src/start.js';
+import { archiveSome } from '../src/store/archiving.js';
+import { SPACE, type Space } from '../src/store/keys.js';
+import { pruneStopped } from '../src/store/stopped.js';
+import type { BlockStore } from '../src/store/store.js';
+
+// The index follows the hours of the machine's zone.
+process.env.TZ = 'UTC';
+const root = mkdtempSync(join(tmpdir(), 'busbar-bills-'));
+const centre = join(root, 'centre');
+let chain: SignedChain;
+let genesis: Genesis;
+
+before(async () => {
+  chain = await openSignedChain(root, { homes: 6, days: 3 });
+  genesis = readGenesis(JSON.parse(readFileSync(join(root, 'genesis.json'), 'utf8')));
+  const store = await openUnsynced(join(centre, 'data'));
+  store.archive.wantedSince(1n);
+  while ((await archiveSome(store, { keepMs: CHAIN_DAY_MS })) > 0);
+  await store.close();
+  await new Promise<void>((resolve, reject) => {
+    const node = startChainNode(centre, {
+      checkout: fileURLToPath(new URL('../../..', import.meta.url)),
+      clockShiftMs: chain.endMs - Date.now(),
+      onLog({ msg }) {
+        if (msg === 'the bill index is complete') void node.addresses.then(node.stop).then(resolve);
+      },
+    });
+    node.addresses.catch(reject);
+  });
+});
+after(() => rmSync(root, { recursive: true }));
+
+function copyData(): string {
+  const dataDir = mkdtempSync(join(root, 'data-'));
+  cpSync(join(centre, 'data'), dataDir, { recursive: true });
+  return dataDir;
+}
+
+/** The readers of a node, whose index is loaded by the first call of `index`. */
+async function openReader(t: TestContext, dataDir = copyData()) {
+  const store = await openUnsynced(dataDir);
+  t.after(() => store.close());
+  const stored = await openStoredState(genesis, store, { log: console });
+  const executor = new Executor(stored.at, { verify: () => true });
+  executor.rememberTip(present(stored.tip, 'a tip'));
+  const committer = new Committer({ store, executor } as CommitNeeds);
+  const parts = { store, executor, committer, upgrades: {}, options: { genesis, dataDir } };
+  const client = clientOf(viewOf(parts as NodeParts, {} as ViewOptions));
+  const indexer = new BillIndexer({
+    store,
+    genesis,
+    bills: committer.bills,
+    findChain: () => executor.at.chain,
+    timers: { after: () => assert.fail('the test takes each step') },
+    log: { info: () => undefined, warn: (_, message) => assert.fail(message) },
+  });
+  const reads = t.mock.method(store.archive, 'part');
+  const account = printAccount(fromHex(chain.accounts[1] ?? '') as AccountId);
+  return {
+    store,
+    async index(): Promise<void> {
+      while (await indexer.indexSome());
+    },
+    /** Counts the reads of the archive since it was last called. */
+    countReads(): number {
+      const count = reads.mock.calls.filter((call) => call.arguments[0] < store.archive.end).length;
+      reads.mock.resetCalls();
+      return count;
+    },
+    build(zone: string, [first, last] = [0, 1]) {
+      const findDay = (day = 0): string => localText(zone, chain.startMs + day * DAY_MS).slice(0, 10);
+      const span = { from: findDay(first), to: findDay(last), zone };
+      return buildStatement(client, { account, span, withNeighbours: true });
+    },
+  };
+}
+
+async function listHeights(store: BlockStore, space: Space): Promise<bigint[]> {
+  const heights = [];
+  for await (const { key } of store.bills.list(space)) heights.push(readU64be(key, 1));
+  return heights;
+}
+
+test('consensus 8.2j: an old statement reads nothing of the archive, and is the same', async (t) => {
+  const [slow, fast] = [await openReader(t), await openReader(t)];
+  await fast.index();
+  assert.equal(fast.countReads(), 0, 'the index resumes where the node has left it');
+  const spans = [
+    ['Europe/Berlin', [0, 1]],
+    ['America/Los_Angeles', [1, 1]],
+  ] as const;
+  for (const [zone, [first, last]] of spans) {
+    const statement = await fast.build(zone, [first, last]);
+    assert.equal(fast.countReads(), 0);
+    assert.deepEqual(statement, await slow.build(zone, [first, last]));
+    assert.ok(slow.countReads() > 100);
+    assert.ok(statement.neighbours.length > 0);
+    const known = knownGenesis(genesis, BigInt(chain.endMs + DAY_MS));
+    assert.deepEqual(checkStatement(statement, known).faults, []);
+  }
+  // Its days begin in the middle of an hour, so only their ends come from the archive.
+  assert.deepEqual(await fast.build('Asia/Kolkata'), await slow.build('Asia/Kolkata'));
+  assert.ok(fast.countReads() < slow.countReads() / 10);
+});
+
+test('the index begins again when the first block of the store changes', async (t) => {
+  const reader = await openReader(t);
+  const tip = present(reader.store.tip(), 'a tip');
+  const late = t.mock.method(reader.store, 'tip', () => ({ ...tip, base: 1500n }));
+  await reader.index();
+  assert.equal((await listHeights(reader.store, SPACE.billSegment))[0], 1500n);
+  late.mock.restore();
+  await reader.index();
+  reader.countReads();
+  await reader.build('UTC');
+  assert.equal(reader.countReads(), 0);
+});
+
+test('consensus 8.2e: what a retention period deletes leaves the index too', async (t) => {
+  const dataDir = copyData();
+  const prune = (retentionDays: object) =>
+    pruneStopped(dataDir, { chainId: genesis.chainId, days: 1, retentionDays });
+  const findLowest = async (store: BlockStore, space: Space): Promise<bigint> =>
+    (await listHeights(store, space))[0] ?? BigInt(chain.height);
+
+  await prune({ events: 1 });
+  const first = await openReader(t, dataDir);
+  const eventsFrom = first.store.retention.findFirst('events');
+  assert.ok(eventsFrom > 1n && (await findLowest(first.store, SPACE.billTrades)) >= eventsFrom);
+  await first.index();
+  const statement = await first.build('UTC');
+  assert.deepEqual(statement.neighbours, []);
+  assert.ok(statement.proof.marks.length > 0);
+  await first.store.close();
+
+  await prune({ bills: 1 });
+  const second = await openReader(t, dataDir);
+  const billsFrom = second.store.retention.findFirst('bills');
+  for (const space of [SPACE.billPlaces, SPACE.billExcerpt])
+    assert.ok(billsFrom > 1n && (await findLowest(second.store, space)) >= billsFrom);
+  await second.index();
+  await assert.rejects(second.build('UTC', [1, 1]), { code: 'HISTORY_PRUNED' });
+});
