@@ -1,11 +1,15 @@
 // A statement of archived days opens no bundle. A real node builds the index of a signed chain,
 // and the tests then ask copies of its store.
 import assert from 'node:assert/strict';
+import { execFile, spawn } from 'node:child_process';
+import { once } from 'node:events';
 import { cpSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { createInterface } from 'node:readline';
 import { after, before, type TestContext, test } from 'node:test';
 import { fileURLToPath } from 'node:url';
+import { promisify } from 'node:util';
 import { buildStatement } from '../../bills/src/statement/build.js';
 import { checkStatement } from '../../bills/src/statement/check.js';
 import { knownGenesis } from '../../bills/src/statement/known.js';
@@ -16,9 +20,6 @@ import { type AccountId, printAccount } from '../../core/src/ids.js';
 import { CHAIN_DAY_MS, DAY_MS } from '../../core/src/time.js';
 import { clientOf } from '../../rpc/test/methods/statements.js';
 import { type Genesis, readGenesis } from '../../state/src/genesis/genesis.js';
-import { startChainNode } from '../../tools/bench/support/chainNode.js';
-import { openUnsynced } from '../../tools/bench/support/community.js';
-import { openSignedChain, type SignedChain } from '../../tools/bench/support/signedChain.js';
 import { BillIndexer } from '../src/billIndex/indexer.js';
 import { type CommitNeeds, Committer } from '../src/engine/commit.js';
 import { Executor } from '../src/engine/executor.js';
@@ -27,6 +28,7 @@ import { type ViewOptions, viewOf } from '../src/query/nodeView.js';
 import { openStoredState } from '../src/start.js';
 import { archiveSome } from '../src/store/archiving.js';
 import { SPACE, type Space } from '../src/store/keys.js';
+import { openStore } from '../src/store/open.js';
 import { pruneStopped } from '../src/store/stopped.js';
 import type { BlockStore } from '../src/store/store.js';
 
@@ -34,26 +36,40 @@ import type { BlockStore } from '../src/store/store.js';
 process.env.TZ = 'UTC';
 const root = mkdtempSync(join(tmpdir(), 'busbar-bills-'));
 const centre = join(root, 'centre');
-let chain: SignedChain;
+let chain: { height: number; startMs: number; endMs: number; accounts: string[] };
 let genesis: Genesis;
 
+const locate = (path: string): string => fileURLToPath(new URL(path, import.meta.url));
+const readJson = (name: string) => JSON.parse(readFileSync(join(root, name), 'utf8'));
+
+async function runUntilIndexed(): Promise<void> {
+  const files = [
+    '--config',
+    join(centre, 'node.toml'),
+    '--password-file',
+    join(centre, 'password'),
+  ];
+  const args = [locate('../../../bin/busbar.js'), 'start', ...files];
+  const node = spawn(process.execPath, args, { stdio: ['ignore', 'pipe', 'inherit'] });
+  const awaited = new Set(['node is up', 'the bill index is complete']);
+  createInterface({ input: node.stdout }).on('line', (line) => {
+    for (const message of awaited) if (line.includes(message)) awaited.delete(message);
+    if (awaited.size === 0 && !node.killed) node.kill('SIGTERM');
+  });
+  await once(node, 'close');
+  assert.deepEqual([...awaited], []);
+}
+
 before(async () => {
-  chain = await openSignedChain(root, { homes: 6, days: 3 });
-  genesis = readGenesis(JSON.parse(readFileSync(join(root, 'genesis.json'), 'utf8')));
-  const store = await openUnsynced(join(centre, 'data'));
+  const size = ['--dir', root, '--homes', '6', '--days', '3'];
+  await promisify(execFile)(process.execPath, [locate('../../tools/bench/chain.js'), ...size]);
+  chain = readJson('chain.json');
+  genesis = readGenesis(readJson('genesis.json'));
+  const store = await openStore(join(centre, 'data'), assert.fail);
   store.archive.wantedSince(1n);
   while ((await archiveSome(store, { keepMs: CHAIN_DAY_MS })) > 0);
   await store.close();
-  await new Promise<void>((resolve, reject) => {
-    const node = startChainNode(centre, {
-      checkout: fileURLToPath(new URL('../../..', import.meta.url)),
-      clockShiftMs: chain.endMs - Date.now(),
-      onLog({ msg }) {
-        if (msg === 'the bill index is complete') void node.addresses.then(node.stop).then(resolve);
-      },
-    });
-    node.addresses.catch(reject);
-  });
+  await runUntilIndexed();
 });
 after(() => rmSync(root, { recursive: true }));
 
@@ -65,7 +81,7 @@ function copyData(): string {
 
 /** The readers of a node, whose index is loaded by the first call of `index`. */
 async function openReader(t: TestContext, dataDir = copyData()) {
-  const store = await openUnsynced(dataDir);
+  const store = await openStore(dataDir, assert.fail);
   t.after(() => store.close());
   const stored = await openStoredState(genesis, store, { log: console });
   const executor = new Executor(stored.at, { verify: () => true });
@@ -95,7 +111,8 @@ async function openReader(t: TestContext, dataDir = copyData()) {
       return count;
     },
     build(zone: string, [first, last] = [0, 1]) {
-      const findDay = (day = 0): string => localText(zone, chain.startMs + day * DAY_MS).slice(0, 10);
+      const findDay = (day = 0): string =>
+        localText(zone, chain.startMs + day * DAY_MS).slice(0, 10);
       const span = { from: findDay(first), to: findDay(last), zone };
       return buildStatement(client, { account, span, withNeighbours: true });
     },
@@ -108,7 +125,7 @@ async function listHeights(store: BlockStore, space: Space): Promise<bigint[]> {
   return heights;
 }
 
-test('consensus 8.2j: an old statement reads nothing of the archive, and is the same', async (t) => {
+test('consensus 8.2k: an old statement reads nothing of the archive, and is the same', async (t) => {
   const [slow, fast] = [await openReader(t), await openReader(t)];
   await fast.index();
   assert.equal(fast.countReads(), 0, 'the index resumes where the node has left it');

@@ -306,10 +306,13 @@ async function playInFolder(seed: number): Promise<void> {
   }
 }
 
-test('consensus 8.2j: the index changes no answer in random histories', async () => {
+test('consensus 8.2k: the index changes no answer in random histories', async () => {
   for (const seed of FIXED_SEEDS) await playInFolder(seed);
   const wanted = [...READS, 'crash', 'damage', 'neighbours', 'total', 'HISTORY_PRUNED'];
-  assert.deepEqual(wanted.filter((name) => !reached.has(name)), []);
+  assert.deepEqual(
+    wanted.filter((name) => !reached.has(name)),
+    [],
+  );
 });
 
-test(`consensus 8.2j: nor in the history of seed ${COMMIT_SEED}`, () => playInFolder(COMMIT_SEED));
+test(`consensus 8.2k: nor in the history of seed ${COMMIT_SEED}`, () => playInFolder(COMMIT_SEED));

@@ -1,5 +1,5 @@
 // The bill index answers what statements ask about old blocks without unpacking the archive
-// (consensus 8.2j). It is derived data: where it has no answer or is damaged, its methods return
+// (consensus 8.2k). It is derived data: where it has no answer or is damaged, its methods return
 // undefined and the caller reads the block. indexer.ts builds it.
 import { present } from '../../../core/src/assert.js';
 import type { BlockEventProof } from '../../../core/src/eventProof.js';
