@@ -125,7 +125,7 @@ async function listHeights(store: BlockStore, space: Space): Promise<bigint[]> {
   return heights;
 }
 
-test('consensus 8.2k: an old statement reads nothing of the archive, and is the same', async (t) => {
+test('consensus 8.2k: an old statement is the same without reading the archive', async (t) => {
   const [slow, fast] = [await openReader(t), await openReader(t)];
   await fast.index();
   assert.equal(fast.countReads(), 0, 'the index resumes where the node has left it');

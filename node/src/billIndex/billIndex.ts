@@ -37,7 +37,7 @@ export class BillIndex implements BillIndexView {
     this.#excerpts = new Excerpts(store.bills);
   }
 
-  /** Returns false unless the stored segments cover the store's blocks from the first without a gap. */
+  /** Returns whether the stored segments cover this store's blocks from the first, without a gap. */
   async load(): Promise<boolean> {
     const segments: Covered[] = [];
     let lastHash: Hash | undefined;
@@ -93,7 +93,7 @@ export class BillIndex implements BillIndexView {
     });
   }
 
-  /** The last `total` event of a period in a block; null if the block has none for the household. */
+  /** The last `total` event of a period in a block; null if the household has none there. */
   findTotal(of: TotalsKey, period: bigint, height: bigint): LinePlace | null | undefined {
     return this.#guard(() => {
       const found = this.#readHome(of.account, height, 'bills');

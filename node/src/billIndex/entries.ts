@@ -2,7 +2,7 @@
 // Both are lists in the order of the chain, in which an entry states what differs from the last.
 import { present } from '../../../core/src/assert.js';
 import type { AccountId } from '../../../core/src/ids.js';
-import { TRADE_KINDS, type TradeFact } from '../../../rpc/src/methods/tradeFacts.js';
+import { TRADE_KINDS, type TradeFact } from '../../../rpc/src/methods/tradeKinds.js';
 import type { TradeSegment } from '../../../rpc/src/methods/view.js';
 import { Column } from '../store/columns/column.js';
 

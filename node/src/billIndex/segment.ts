@@ -147,7 +147,7 @@ export class OpenSegment {
     });
   }
 
-  /** The further blocks that need an excerpt: a household paused or left in the middle of an hour. */
+  /** Further blocks that need an excerpt, as when a household paused or left within an hour. */
   listMissingExcerpts(): readonly bigint[] {
     for (const { places } of this.#homes.values()) if (places) this.#wanted.add(places.offset);
     return [...this.#wanted]

@@ -21,7 +21,7 @@ import type { LiveBatch } from '../../../core/src/liveReadings.js';
 import type { Pace } from '../server/budget.js';
 import type { HomeInvitations } from './invitationForm.js';
 import type { NetworkView, SnapshotSyncView } from './networkForm.js';
-import type { TradeFact } from './tradeFacts.js';
+import type { TradeFact } from './tradeKinds.js';
 
 export interface Tip {
   readonly height: bigint;
