@@ -80,7 +80,7 @@ function copyData(): string {
 }
 
 /** The readers of a node, whose index is loaded by the first call of `index`. */
-async function openReader(t: TestContext, dataDir = copyData()) {
+async function openReader(t: TestContext, dataDir = copyData(), minFreeBytes = 0) {
   const store = await openStore(dataDir, assert.fail);
   t.after(() => store.close());
   const stored = await openStoredState(genesis, store, { log: console });
@@ -89,18 +89,22 @@ async function openReader(t: TestContext, dataDir = copyData()) {
   const committer = new Committer({ store, executor } as CommitNeeds);
   const parts = { store, executor, committer, upgrades: {}, options: { genesis, dataDir } };
   const client = clientOf(viewOf(parts as NodeParts, {} as ViewOptions));
+  const warnings: string[] = [];
   const indexer = new BillIndexer({
+    dataDir,
+    minFreeBytes,
     store,
     genesis,
     bills: committer.bills,
     findChain: () => executor.at.chain,
     timers: { after: () => assert.fail('the test takes each step') },
-    log: { info: () => undefined, warn: (_, message) => assert.fail(message) },
+    log: { info: () => undefined, warn: (_, message) => warnings.push(message) },
   });
   const reads = t.mock.method(store.archive, 'part');
   const account = printAccount(fromHex(chain.accounts[1] ?? '') as AccountId);
   return {
     store,
+    warnings,
     async index(): Promise<void> {
       while (await indexer.indexSome());
     },
@@ -129,6 +133,7 @@ test('consensus 8.2k: an old statement is the same without reading the archive',
   const [slow, fast] = [await openReader(t), await openReader(t)];
   await fast.index();
   assert.equal(fast.countReads(), 0, 'the index resumes where the node has left it');
+  assert.deepEqual(fast.warnings, []);
   const spans = [
     ['Europe/Berlin', [0, 1]],
     ['America/Los_Angeles', [1, 1]],
@@ -158,6 +163,15 @@ test('the index begins again when the first block of the store changes', async (
   reader.countReads();
   await reader.build('UTC');
   assert.equal(reader.countReads(), 0);
+});
+
+test('a nearly full disk keeps the index from being built', async (t) => {
+  const reader = await openReader(t, copyData(), Number.POSITIVE_INFINITY);
+  await reader.store.bills.clear();
+  await reader.index();
+  await reader.index();
+  assert.deepEqual(await listHeights(reader.store, SPACE.billExcerpt), []);
+  assert.deepEqual(reader.warnings, ['the bill index waits for disk space']);
 });
 
 test('consensus 8.2e: what a retention period deletes leaves the index too', async (t) => {

@@ -99,6 +99,7 @@ class Site {
       findChain: () => this.at.chain,
       timers: { after: () => assert.fail('the test takes each step') },
       log: { info: () => undefined, warn: () => reached.add('rebuilt') },
+      dataDir: tmpdir(),
       maxSegmentBlocks: this.#random.pick([3, 17, 50]),
     });
   }

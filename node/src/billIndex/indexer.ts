@@ -1,5 +1,6 @@
 // Builds the bill index in the background, from the store's first block on, and then follows the
 // chain. It works in short slices, and after a restart resumes behind the last stored segment.
+import { statfsSync } from 'node:fs';
 import { setImmediate as pause } from 'node:timers/promises';
 import { assert, present } from '../../../core/src/assert.js';
 import { decodeReceipts } from '../../../core/src/block.js';
@@ -25,6 +26,8 @@ const SLICE_MS = 4;
 const PROGRESS_MS = 30_000;
 /** A shorter backlog is not worth a line in the log. */
 const LOGGED_BLOCKS = 2000n;
+/** A longer one waits for this much space, so that it never takes what new blocks need. */
+const MIN_FREE_BYTES = 512 * 1024 * 1024;
 
 export interface IndexerNeeds {
   readonly store: BlockStore;
@@ -33,7 +36,9 @@ export interface IndexerNeeds {
   readonly findChain: () => Chain;
   readonly timers: Timers;
   readonly log: Pick<Log, 'info' | 'warn'>;
+  readonly dataDir: string;
   readonly maxSegmentBlocks?: number;
+  readonly minFreeBytes?: number;
 }
 
 /** Hours begin together in all time zones but a few, which this machine's own zone stands for. */
@@ -51,6 +56,7 @@ export class BillIndexer {
   #loggedAtMs: number | undefined;
   #cancel: (() => void) | undefined;
   #work: Promise<void> | undefined;
+  #lacksSpace = false;
   #isStopped = false;
 
   constructor(needs: IndexerNeeds) {
@@ -83,12 +89,23 @@ export class BillIndexer {
     await this.#open(tip.base);
     try {
       await store.bills.trim();
+      if (!this.#checkSpace(tip.height)) return false;
       await this.#indexBelow(tip.height, turnMs);
     } catch (error) {
       if (store.bills.damage === undefined) throw error;
     }
     this.#logProgress(tip.height);
     return this.#current.next < tip.height || store.bills.damage !== undefined;
+  }
+
+  #checkSpace(tip: bigint): boolean {
+    if (tip - this.#current.next < LOGGED_BLOCKS) return true;
+    const { dataDir, log, minFreeBytes = MIN_FREE_BYTES } = this.#needs;
+    const { bavail, bsize } = statfsSync(dataDir);
+    const lacksSpace = bavail * bsize < minFreeBytes;
+    if (lacksSpace && !this.#lacksSpace) log.warn({}, 'the bill index waits for disk space');
+    this.#lacksSpace = lacksSpace;
+    return !lacksSpace;
   }
 
   /** An excerpt has the hash of the next block, so the newest block has to wait. */
