@@ -353,8 +353,13 @@ function endingOf(
   const { options, links, pulse, keyUse, storeWatch, standing, firstBlocks } = parts;
   const ageing = new Ageing({ ...base, ...options, chainId: options.genesis.chainId });
   ageing.start();
-  const findChain = () => base.executor.at.chain;
-  const indexer = new BillIndexer({ findChain, bills: base.committer.bills, ...base, ...options });
+  const indexer = new BillIndexer({
+    bills: base.committer.bills,
+    findChain: () => base.executor.at.chain,
+    isBusy: () => peerParts.sync.running,
+    ...base,
+    ...options,
+  });
   indexer.start();
   base.blockLog?.start(() => storeWatch.damage !== undefined);
   const onDamage = (error: Error): void => storeWatch.found(error, 'the stored state is damaged');

@@ -37,6 +37,8 @@ export interface IndexerNeeds {
   readonly timers: Timers;
   readonly log: Pick<Log, 'info' | 'warn'>;
   readonly dataDir: string;
+  /** While the node catches up, each write of the index would end a batch of blocks early. */
+  readonly isBusy?: () => boolean;
   readonly maxSegmentBlocks?: number;
   readonly minFreeBytes?: number;
 }
@@ -89,7 +91,7 @@ export class BillIndexer {
     await this.#open(tip.base);
     try {
       await store.bills.trim();
-      if (!this.#checkSpace(tip.height)) return false;
+      if (this.#needs.isBusy?.() || !this.#checkSpace(tip.height)) return false;
       await this.#indexBelow(tip.height, turnMs);
     } catch (error) {
       if (store.bills.damage === undefined) throw error;
