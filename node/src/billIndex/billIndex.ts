@@ -37,7 +37,7 @@ export class BillIndex implements BillIndexView {
     this.#excerpts = new Excerpts(store.bills);
   }
 
-  /** Returns whether the stored segments cover this store's blocks from the first, without a gap. */
+  /** Returns whether the stored segments cover this store from its first block, without a gap. */
   async load(): Promise<boolean> {
     const segments: Covered[] = [];
     let lastHash: Hash | undefined;

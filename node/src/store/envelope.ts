@@ -67,3 +67,12 @@ export function readSealed(kv: Kv, key: Uint8Array): Opened | undefined {
   const value = kv.get(key);
   return value && unseal(key, value);
 }
+
+/** Undefined if the record is damaged. */
+export function tryOpen(key: Uint8Array, value: Uint8Array): Opened | undefined {
+  try {
+    return unseal(key, value);
+  } catch {
+    return undefined;
+  }
+}

@@ -12,7 +12,7 @@ import { BillRecords } from './billRecords.js';
 import { Changes } from './changes.js';
 import { countBytes, DeferringKv } from './deferred.js';
 import { EarlierBlocks } from './earlier.js';
-import { type Opened, readSealed, seal, unseal } from './envelope.js';
+import { type Opened, readSealed, seal, tryOpen, unseal } from './envelope.js';
 import { heightKey, heightOfKey, keyIn, rangeOf, restOf, SPACE, type Space } from './keys.js';
 import type { Kv, KvRange, KvWrite, WriteInTurn } from './kv.js';
 import { isCompact } from './formats.js';
@@ -490,12 +490,4 @@ const journalDrop = (id: Uint8Array): KvWrite => ({ key: keyIn(SPACE.journal, id
 function itemOf([key, value]: readonly [Uint8Array, Uint8Array]): StoredItem {
   const { payload, height } = unseal(key, value);
   return { key: restOf(key), value: payload, height };
-}
-
-function tryOpen(key: Uint8Array, value: Uint8Array): Opened | undefined {
-  try {
-    return unseal(key, value);
-  } catch {
-    return undefined;
-  }
 }
