@@ -372,7 +372,7 @@ test('a peer that alters a block or its certificate is skipped', async () => {
   assert.equal(existsSync(join(late.dataDir, 'store', 'history')), false);
 });
 
-test('a signed history that does not lead to the snapshot is reported, and never served', async () => {
+test('a signed history that misses the snapshot is reported, and not served', async () => {
   const { whole, late } = await joinAt(CHAIN, 40);
   const others = SHORT.inputs.map((input, i) => (i < 10 ? input : { ...input, candidates: [] }));
   const branch = certify(SHORT.genesis, others);

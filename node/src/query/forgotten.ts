@@ -2,7 +2,14 @@
 // and old versions of grid data; who asks for one of those must not be told that nothing has
 // happened. So what goes leaves a note of its period beside the state.
 import { largest } from '../../../core/src/amount.js';
-import { concatBytes, keyBytes, keyText, readU64be, u64be, utf8ToBytes } from '../../../core/src/bytes.js';
+import {
+  concatBytes,
+  keyBytes,
+  keyText,
+  readU64be,
+  u64be,
+  utf8ToBytes,
+} from '../../../core/src/bytes.js';
 import { goneBy } from '../../../state/src/boundary/timing.js';
 import type { Chain } from '../../../state/src/chain.js';
 import { GRID_DATA } from '../../../state/src/markets/reputation/tables.js';
@@ -66,8 +73,7 @@ export async function correctNotes(
     exact.set(name, exact.get(name));
     // The made-up note has kept the node from noting these, if it has forgotten them since.
     for (const one of key[1] === CLOSED.kind ? history.world.entries(CLOSED, name.slice(2)) : [])
-      if (one.key.period <= noted)
-        exact.set(name, largest(one.key.period, exact.get(name) ?? 0n));
+      if (one.key.period <= noted) exact.set(name, largest(one.key.period, exact.get(name) ?? 0n));
   }
   return () =>
     [...exact].flatMap(([name, period]) => {

@@ -147,6 +147,8 @@ export class TotalLines {
     { period, ...of }: Asked & { readonly period: PeriodIndex },
     lines = 0n,
   ): Promise<TotalLineAt | undefined> {
+    // Before the scans: the check of the history may lower the base while they pass over its lines.
+    const base = this.#store.tip()?.base ?? 0n;
     const prefix = prefixOf(of);
     // What is later comes first: a line that is stored meanwhile must not close an older one.
     const after = concatBytes(prefix, u64be(period));
@@ -159,7 +161,7 @@ export class TotalLines {
       const place = await this.#findLast(of, readU64be(found.key, prefix.length), period);
       return { ...(place ?? placeIn(found.value)), isClosed };
     }
-    if ((this.#store.tip()?.base ?? 0n) > 1n) await this.#checkFirst(later?.value, lines);
+    if (base > 1n) await this.#checkFirst(later?.value, lines);
     return undefined;
   }
 

@@ -30,6 +30,8 @@ type Mark = ValueOf<typeof markField>;
 
 const NO_BLOCKS: Mark = { end: 1n, bodiesFrom: 1n, failedAt: 0n };
 const MARK_KEY = keyIn(SPACE.earlier);
+/** After so many rewritten bundles, the space of the old ones goes back to the disk. */
+const COMPACT_BUNDLES = 16;
 
 export interface EarlierBlock extends Omit<BlockBatch, 'stateWrites' | 'sheetWrites'> {
   /** The pages of the transaction index's run that ends before this block. */
@@ -197,11 +199,17 @@ export class EarlierBlocks {
   /** Pruning and retention never look back, so these blocks lose now what newer ones have lost. */
   async #ageLikeStore(signal: AbortSignal): Promise<void> {
     if (!this.#hasPruned()) return;
-    const { retention } = this.#needs.store;
+    const { kv, store } = this.#needs;
+    const { retention } = store;
     const dropped = (['bills', 'events'] as const).find((kept) => retention.findFirst(kept) > 0n);
-    for (let first = dropped ? 1n : this.#mark.bodiesFrom; first < this.#mark.end; ) {
-      signal.throwIfAborted();
-      first = await this.#pruneBundle(first, dropped);
+    let first = dropped ? 1n : this.#mark.bodiesFrom;
+    while (first < this.#mark.end) {
+      const from = heightKey(SPACE.bundle, first);
+      for (let count = 0; count < COMPACT_BUNDLES && first < this.#mark.end; count++) {
+        signal.throwIfAborted();
+        first = await this.#pruneBundle(first, dropped);
+      }
+      await kv.compact({ from, to: heightKey(SPACE.bundle, first) });
     }
   }
 
