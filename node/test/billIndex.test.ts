@@ -42,6 +42,18 @@ let genesis: Genesis;
 const locate = (path: string): string => fileURLToPath(new URL(path, import.meta.url));
 const readJson = (name: string) => JSON.parse(readFileSync(join(root, name), 'utf8'));
 
+/** The node builds no index on a nearly full disk. */
+const EMPTY_DISK = `
+  import fs from 'node:fs';
+  import { syncBuiltinESMExports } from 'node:module';
+  const { statfsSync } = fs;
+  fs.statfsSync = (...given) => {
+    const found = statfsSync(...given);
+    const blocks = given[1]?.bigint ? 2n ** 32n : 2 ** 32;
+    return { ...found, blocks, bavail: blocks };
+  };
+  syncBuiltinESMExports();`;
+
 async function runUntilIndexed(): Promise<void> {
   const files = [
     '--config',
@@ -49,12 +61,14 @@ async function runUntilIndexed(): Promise<void> {
     '--password-file',
     join(centre, 'password'),
   ];
-  const args = [locate('../../../bin/busbar.js'), 'start', ...files];
+  const preload = `--import=data:text/javascript,${encodeURIComponent(EMPTY_DISK)}`;
+  const args = [preload, locate('../../../bin/busbar.js'), 'start', ...files];
   const node = spawn(process.execPath, args, { stdio: ['ignore', 'pipe', 'inherit'] });
   const awaited = new Set(['node is up', 'the bill index is complete']);
   createInterface({ input: node.stdout }).on('line', (line) => {
     for (const message of awaited) if (line.includes(message)) awaited.delete(message);
-    if (awaited.size === 0 && !node.killed) node.kill('SIGTERM');
+    const hasFailed = /indexing bills stopped|bill index waits/.test(line);
+    if ((awaited.size === 0 || hasFailed) && !node.killed) node.kill('SIGTERM');
   });
   await once(node, 'close');
   assert.deepEqual([...awaited], []);
@@ -108,6 +122,7 @@ async function openReader(t: TestContext, dataDir = copyData(), minFreeBytes = 0
     async index(): Promise<void> {
       while (await indexer.indexSome());
     },
+    indexOne: () => indexer.indexSome(0),
     /** Counts the reads of the archive since it was last called. */
     countReads(): number {
       const count = reads.mock.calls.filter((call) => call.arguments[0] < store.archive.end).length;
@@ -152,17 +167,18 @@ test('consensus 8.2k: an old statement is the same without reading the archive',
   assert.ok(fast.countReads() < slow.countReads() / 10);
 });
 
-test('the index begins again when the first block of the store changes', async (t) => {
-  const reader = await openReader(t);
-  const tip = present(reader.store.tip(), 'a tip');
-  const late = t.mock.method(reader.store, 'tip', () => ({ ...tip, base: 1500n }));
-  await reader.index();
-  assert.equal((await listHeights(reader.store, SPACE.billSegment))[0], 1500n);
-  late.mock.restore();
-  await reader.index();
-  reader.countReads();
-  await reader.build('UTC');
-  assert.equal(reader.countReads(), 0);
+test('a lost record is damage, and not a household without entries', async (t) => {
+  const wanted = await (await openReader(t)).build('UTC');
+  for (const name of ['billPlaces', 'billTrades', 'billAccountNumber', 'billAccount'] as const) {
+    const reader = await openReader(t);
+    const lost = [];
+    for await (const { key } of reader.store.bills.list(SPACE[name])) lost.push({ key });
+    await reader.store.bills.write(lost, { sync: false });
+    await reader.indexOne();
+    assert.deepEqual(await reader.build('UTC'), wanted, name);
+    await reader.indexOne();
+    assert.deepEqual(reader.warnings, ['the bill index is damaged; building it again'], name);
+  }
 });
 
 test('a nearly full disk keeps the index from being built', async (t) => {

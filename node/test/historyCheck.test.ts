@@ -26,6 +26,8 @@ import { runSeed } from '../../state/test/whole/scenario.js';
 import { type StoredHistory, unpackHistories } from '../../test/released/histories.js';
 import { ASKED, fileOf, releases, unpackNetwork } from '../../test/released/stored.js';
 import { COMMIT_SEED as SEED } from '../../test/seed.js';
+import { BillIndex } from '../src/billIndex/billIndex.js';
+import { BillIndexer } from '../src/billIndex/indexer.js';
 import { openCrypto } from '../src/crypto/backend.js';
 import { nativeBls } from '../src/crypto/bls.js';
 import { PastSets } from '../src/engine/pastSets.js';
@@ -346,6 +348,38 @@ test('earlier blocks lose what the node has pruned and dropped of its own meanwh
     await assertNoPrunedTxs(late);
     await Promise.all([late.close(), whole.close()]);
   }
+});
+
+test('the bill index gains the earlier blocks, and equals that of a node with all', async () => {
+  const { whole, late } = await joinAt(CHAIN, 40);
+  for (const node of [late, whole]) await node.follow(70);
+  const { chain } = (await whole.openEngine()).executor.at;
+  const openIndex = ({ store, dataDir }: Follower) => {
+    const indexer = new BillIndexer({
+      store,
+      dataDir,
+      bills: new BillIndex(store),
+      genesis: CHAIN.genesis,
+      findChain: () => chain,
+      timers: { after: () => assert.fail('the test takes each step') },
+      log: { info: () => undefined, warn: (_, message) => assert.fail(message) },
+      maxSegmentBlocks: 9,
+    });
+    return async (): Promise<Buffer[]> => {
+      while (await indexer.indexSome());
+      const records = [];
+      for (const [name, space] of Object.entries(SPACE))
+        if (name.startsWith('bill'))
+          for await (const { key, payload } of store.bills.list(space))
+            records.push(Buffer.concat([key, payload]));
+      return records;
+    };
+  };
+  const indexLate = openIndex(late);
+  assert.equal(readU64be(present((await indexLate())[0], 'a segment'), 1), 40n);
+  await waitFor(await late.startCheck([serve(CHAIN)], SMALL), 'done');
+  assert.deepEqual(await indexLate(), await openIndex(whole)());
+  await Promise.all([late.close(), whole.close()]);
 });
 
 test('a peer that alters a block or its certificate is skipped', async () => {

@@ -1,5 +1,5 @@
 // The bill index names an account by a small number, and stores both directions of that mapping.
-import { present } from '../../../core/src/assert.js';
+import { assert, present } from '../../../core/src/assert.js';
 import { u32be } from '../../../core/src/bytes.js';
 import type { AccountId } from '../../../core/src/ids.js';
 import type { BillRecords } from '../store/billRecords.js';
@@ -9,8 +9,7 @@ import type { KvWrite } from '../store/kv.js';
 
 type Records = Pick<BillRecords, 'read'>;
 
-export const createAccountKey = (number: number): Uint8Array =>
-  keyIn(SPACE.billAccount, u32be(number));
+const createAccountKey = (number: number): Uint8Array => keyIn(SPACE.billAccount, u32be(number));
 
 /** The number takes the place of the height in both envelopes. */
 export const createAccountRecords = (account: Uint8Array, number: number): readonly KvWrite[] => [
@@ -26,3 +25,11 @@ export function findAccountNumber(records: Records, account: Uint8Array): number
 export const readAccount = (records: Records, number: number): AccountId =>
   present(records.read(createAccountKey(number)), 'the index has its accounts')
     .payload as AccountId;
+
+/** Throws if a record is missing, because its account would seem to have no entries. */
+export async function countAccounts(records: Pick<BillRecords, 'read' | 'list'>): Promise<number> {
+  let count = 0;
+  for await (const { payload } of records.list(SPACE.billAccount))
+    assert(findAccountNumber(records, payload) === count++, 'the index has its accounts');
+  return count;
+}

@@ -1,7 +1,7 @@
 // The bill index answers what statements ask about old blocks without unpacking the archive
 // (consensus 8.2k). It is derived data: where it has no answer or is damaged, its methods return
 // undefined and the caller reads the block. indexer.ts builds it.
-import { present } from '../../../core/src/assert.js';
+import { assert, present } from '../../../core/src/assert.js';
 import type { BlockEventProof } from '../../../core/src/eventProof.js';
 import type { Hash } from '../../../core/src/hash.js';
 import { decodeHeader } from '../../../core/src/header.js';
@@ -15,7 +15,7 @@ import type { BlockStore } from '../store/store.js';
 import { findAccountNumber, readAccount } from './accounts.js';
 import { type LinePlace, PlaceList, TradeList } from './entries.js';
 import { Excerpts } from './excerpt.js';
-import { createHomeKey, decodeSegment, readBlockTime } from './segment.js';
+import { createHomeKey, decodeSegment, HOME_RECORDS, readBlockTime } from './segment.js';
 
 export interface Covered {
   readonly first: bigint;
@@ -38,14 +38,16 @@ export class BillIndex implements BillIndexView {
   }
 
   /** Returns whether the stored segments cover this store from its first block, without a gap. */
-  async load(): Promise<boolean> {
+  async load(accountCount: number): Promise<boolean> {
     const segments: Covered[] = [];
     let lastHash: Hash | undefined;
     let next = this.#store.tip()?.base;
     for await (const { key, height: last, payload } of this.#records.list(SPACE.billSegment)) {
       if (heightOfKey(key) !== next) return false;
       segments.push({ first: next, last });
-      lastHash = decodeSegment(payload).lastHash;
+      const segment = decodeSegment(payload);
+      assert(segment.recordFlags.length <= accountCount, 'the index has its accounts');
+      lastHash = segment.lastHash;
       next = last + 1n;
     }
     if (lastHash === undefined || this.#store.heightOf(lastHash) !== segments.at(-1)?.last)
@@ -134,16 +136,16 @@ export class BillIndex implements BillIndexView {
     return height < this.#records.findFirst('bills') ? undefined : this.#excerpts;
   }
 
-  /** A household without a record has no entries in the segment. */
   #readHome(account: AccountId, height: bigint, kept: Kept) {
     const segment = this.#readSegment(height);
     if (segment === undefined || segment.first < this.#records.findFirst(kept)) return undefined;
-    const { first, markets } = segment;
-    const space = kept === 'bills' ? SPACE.billPlaces : SPACE.billTrades;
+    const { first, markets, recordFlags } = segment;
+    const { space, flag } = HOME_RECORDS[kept];
     const number = findAccountNumber(this.#records, account);
-    const record =
-      number === undefined ? undefined : this.#records.read(createHomeKey(space, first, number));
-    return { first, markets, stored: record?.payload ?? new Uint8Array(0) };
+    if (number === undefined || !((recordFlags[number] ?? 0) & flag))
+      return { first, markets, stored: new Uint8Array(0) };
+    const record = this.#records.read(createHomeKey(space, first, number));
+    return { first, markets, stored: present(record, "a household's record is stored").payload };
   }
 
   #readSegment(height: bigint) {

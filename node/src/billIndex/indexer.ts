@@ -2,17 +2,15 @@
 // chain. It works in short slices, and after a restart resumes behind the last stored segment.
 import { statfsSync } from 'node:fs';
 import { setImmediate as pause } from 'node:timers/promises';
-import { assert, present } from '../../../core/src/assert.js';
+import { present } from '../../../core/src/assert.js';
 import { decodeReceipts } from '../../../core/src/block.js';
-import { equalBytes } from '../../../core/src/bytes.js';
 import { decodeHeader, headerHash } from '../../../core/src/header.js';
 import { MINUTE_MS } from '../../../core/src/time.js';
 import type { Chain } from '../../../state/src/chain.js';
 import type { Genesis } from '../../../state/src/genesis/genesis.js';
 import type { Log, Timers } from '../ports.js';
-import { SPACE } from '../store/keys.js';
 import type { BlockStore } from '../store/store.js';
-import { createAccountKey } from './accounts.js';
+import { countAccounts } from './accounts.js';
 import type { BillIndex } from './billIndex.js';
 import { createExcerpt, type StoredBlock } from './excerpt.js';
 import { OpenSegment } from './segment.js';
@@ -92,6 +90,7 @@ export class BillIndexer {
     try {
       await store.bills.trim();
       if (this.#needs.isBusy?.() || !this.#checkSpace(tip.height)) return false;
+      this.#logProgress(tip.height);
       await this.#indexBelow(tip.height, turnMs);
     } catch (error) {
       if (store.bills.damage === undefined) throw error;
@@ -145,10 +144,8 @@ export class BillIndexer {
 
   async #resume(): Promise<boolean> {
     const { bills, store } = this.#needs;
-    let accountCount = 0;
-    for await (const { key } of store.bills.list(SPACE.billAccount))
-      assert(equalBytes(key, createAccountKey(accountCount++)), 'the index has its accounts');
-    if (!(await bills.load())) return false;
+    const accountCount = await countAccounts(store.bills);
+    if (!(await bills.load(accountCount))) return false;
     this.#begin(bills.findLastHeight() + 1n, accountCount);
     return true;
   }

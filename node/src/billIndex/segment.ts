@@ -31,7 +31,14 @@ const segmentField = record('segment', {
   markets: list(market, MOST),
   /** For each block, the milliseconds since the one before. */
   steps: bin({ maxLength: MOST }),
+  /** For each account number, which records it has: a lost one must not pass for an empty one. */
+  recordFlags: bin({ maxLength: MOST }),
 });
+
+export const HOME_RECORDS = {
+  bills: { space: SPACE.billPlaces, flag: 1 },
+  events: { space: SPACE.billTrades, flag: 2 },
+} as const;
 
 export const decodeSegment = (payload: Uint8Array) =>
   decode(segmentField, payload, { maxBytes: MOST });
@@ -162,24 +169,19 @@ export class OpenSegment {
     const last = this.next - 1n;
     for (const [i, account] of this.#newAccounts.entries())
       yield* createAccountRecords(keyBytes(account), accountCount + i);
-    const hasPlaces = this.first >= records.readMark('bills');
-    const hasTrades = this.first >= records.readMark('events');
-    for (const { number, places, trades } of this.#homes.values()) {
-      if (places && hasPlaces)
-        yield seal(
-          createHomeKey(SPACE.billPlaces, this.first, number),
-          last,
-          places.column.written,
-        );
-      if (trades && hasTrades)
-        yield seal(
-          createHomeKey(SPACE.billTrades, this.first, number),
-          last,
-          trades.column.written,
-        );
+    const recordFlags = new Uint8Array(this.accountCount);
+    for (const kept of ['bills', 'events'] as const) {
+      if (this.first < records.readMark(kept)) continue;
+      const { space, flag } = HOME_RECORDS[kept];
+      for (const { number, places, trades } of this.#homes.values()) {
+        const entries = kept === 'bills' ? places : trades;
+        if (entries === undefined) continue;
+        recordFlags[number] = (recordFlags[number] ?? 0) | flag;
+        yield seal(createHomeKey(space, this.first, number), last, entries.column.written);
+      }
     }
     const ends = present(this.#ends, 'a segment has a block');
-    const own = { markets: this.#markets, steps: this.#steps.written, ...ends };
+    const own = { markets: this.#markets, steps: this.#steps.written, recordFlags, ...ends };
     yield seal(heightKey(SPACE.billSegment, this.first), last, encode(segmentField, own));
   }
 
