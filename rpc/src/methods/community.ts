@@ -151,12 +151,16 @@ function findSums(view: NodeView, ms: bigint): Promise<Sums | null> {
   const { keys, settledMs, tickMs, canHideTraders } = surveyHomes(view);
   const kept = keptOf(view);
   const limit = Math.max(2, Math.floor(MAX_KEPT_FIGURES / Math.max(1, keys.length)));
-  const read: Timeline['read'] = (tick, later) =>
-    share({ known: kept.totals, limit }, tick * tickMs, () => {
-      const some = later ? keys.filter(({ account }) => later.has(keyText(account))) : keys;
-      return readHomeTotals(view, tick * tickMs, some);
-    });
   const tick = (least(ms, settledMs) + tickMs - 1n) / tickMs;
+  const read: Timeline['read'] = (at, later) =>
+    share({ known: kept.totals, limit }, at * tickMs, () => {
+      const some = later ? keys.filter(({ account }) => later.has(keyText(account))) : keys;
+      return readHomeTotals(view, at * tickMs, some);
+    }).catch((error: unknown) => {
+      // Sums that lack old blocks are not kept: the check of the history may bring them.
+      kept.sums.delete(tick * tickMs);
+      throw error;
+    });
   return share({ known: kept.sums, limit: MAX_KEPT_SUMS }, tick * tickMs, () =>
     releaseSums({ tickMs, canHideTraders, read }, tick),
   );

@@ -62,18 +62,22 @@ export interface LinesPage<T> {
 const keptTimes = keptFor(() => new Map<bigint, bigint>());
 const KEPT_TIMES = 8192;
 
-function isBefore(view: NodeView, height: bigint, to: bigint): boolean {
+/** undefined: the node started from a snapshot after that block. */
+function findBlockTime(view: NodeView, height: bigint): bigint | undefined {
   const times = keptTimes(view);
   const known = times.get(height);
-  if (known !== undefined) return known < to;
+  if (known !== undefined) return known;
   const indexed = findAnnulment(view.chain, height) ? undefined : view.bills?.findBlockTime(height);
-  // What a node no longer keeps is old.
-  if (indexed === undefined && view.headerBytes(height) === undefined) return true;
+  if (indexed === undefined && view.headerBytes(height) === undefined) return undefined;
   const time = indexed ?? findEventTime(view, height);
   if (times.size === KEPT_TIMES) times.clear();
   times.set(height, time);
-  return time < to;
+  return time;
 }
+
+/** A block that the node lacks counts as old. */
+const isBefore = (view: NodeView, height: bigint, to: bigint): boolean =>
+  (findBlockTime(view, height) ?? -1n) < to;
 
 /** The newest block of a time before `to`, 0 for none: block times rise, so some headers tell. */
 export function newestBefore(view: NodeView, to: bigint | undefined): bigint {
@@ -86,6 +90,23 @@ export function newestBefore(view: NodeView, to: bigint | undefined): bigint {
   return found;
 }
 
+/** The newest block that is known to be before `from`; 0 for none. */
+export function findKnownBefore(view: NodeView, from: bigint | undefined): bigint {
+  const height = from === undefined ? 0n : newestBefore(view, from);
+  return height > 0n && findBlockTime(view, height) !== undefined ? height : 0n;
+}
+
+/** Throws HISTORY_PRUNED. */
+function readReceipts(view: NodeView, height: bigint): readonly Receipt[] {
+  const receipts = view.receiptsOf(height);
+  if (receipts !== undefined) return receipts;
+  throw new ProtocolError(
+    'HISTORY_PRUNED',
+    'this node started from a snapshot and lacks older blocks: query a node that has all blocks',
+    { height: `${height}` },
+  );
+}
+
 export function scanLines<T extends LineAt>(
   view: NodeView,
   query: LinesQuery,
@@ -93,8 +114,7 @@ export function scanLines<T extends LineAt>(
 ): LinesPage<T> | Promise<LinesPage<T>> {
   const at = atTip(view);
   const newest = newestBefore(view, query.to);
-  const earlier = query.from === undefined ? 0n : newestBefore(view, query.from);
-  const oldest = largest(earlier, query.above ?? 0n);
+  const oldest = largest(findKnownBefore(view, query.from), query.above ?? 0n);
   const given = query.cursor === undefined ? undefined : placeOf(query.cursor);
   const start = given && given.height <= newest ? given : { height: newest, ...WHOLE };
   const entries: T[] = [];
@@ -104,16 +124,15 @@ export function scanLines<T extends LineAt>(
   return scanBlocks(view, (): LinesPage<T> | undefined => {
     if (height <= stop || read >= MAX_RECEIPTS)
       return height > oldest ? { entries, cursor: height.toString(), at } : { entries, at };
-    let receipts: readonly Receipt[] | undefined;
+    let receipts: readonly Receipt[];
     try {
-      receipts = view.receiptsOf(height);
+      receipts = readReceipts(view, height);
     } catch (error) {
-      // The page ends where a retention period does; only the next one is refused.
+      // The page ends where the node's receipts do; only the next one is refused.
       const isDropped = error instanceof ProtocolError && error.code === 'HISTORY_PRUNED';
       if (isDropped && height < start.height) return { entries, cursor: height.toString(), at };
       throw error;
     }
-    if (receipts === undefined) return { entries, at };
     // Most blocks of a quiet chain have none: nothing else is read of them.
     if (receipts.length > 0) {
       const time = findEventTime(view, height);

@@ -6,7 +6,7 @@ import { type AccountId, printAccount } from '../../../core/src/ids.js';
 import { TIES } from '../../../state/src/ties/tables.js';
 import { account, accountText, cursor, integer, list, paged } from './forms.js';
 import { refused } from './hide.js';
-import { newestBefore, scanLines } from './lines.js';
+import { findKnownBefore, newestBefore, scanLines } from './lines.js';
 import { method } from './method.js';
 import { andThen, atTip, numberIn } from './read.js';
 import { type NeighbourSums, readTradeFact, TradeSums } from './tradeFacts.js';
@@ -104,7 +104,7 @@ function addPage(view: NodeView, sums: TradeSums, query: Query): Cursor | Promis
   const { bills } = view;
   // The index cannot resume in the middle of a block.
   if (bills === undefined || query.cursor?.includes(':')) return addReceipts(0n);
-  const [oldest, newest] = [newestBefore(view, query.from), newestBefore(view, query.to)];
+  const [oldest, newest] = [findKnownBefore(view, query.from), newestBefore(view, query.to)];
   const start = query.cursor === undefined ? newest : least(newest, numberIn(query.cursor));
   const top = least(start, bills.findLastHeight());
   const addSegments = (): Cursor => {
