@@ -2959,6 +2959,12 @@ export interface ConsoleMethods {
         readonly isOnline: boolean;
         readonly isOutdated: boolean;
         readonly hold: null | string;
+        readonly snapshotSync?: {
+          readonly step: "download" | "history" | "verify";
+          readonly done: string;
+          readonly total: string;
+          readonly code?: string | undefined;
+        } | undefined;
         readonly peerPort: null | {
           readonly address: string;
           readonly reach: "reachable" | "unreachable" | "untested";
@@ -3946,6 +3952,7 @@ export interface ConsoleMethods {
           readonly sharesEnergy: boolean;
           /** In 10^-d of the currency per kWh, where d is `priceDecimals` of `session`. */
           readonly price?: string | undefined;
+          readonly maxOrders?: number | undefined;
         }>;
       }>;
       readonly hasTariff: boolean;
@@ -4369,6 +4376,8 @@ export interface ConsoleMethods {
       /** In the currency per kWh, such as "0.30". Those left out keep their values. */
       readonly prices: { readonly [Key in "retail" | "feedIn" | "price"]?: string };
       readonly from?: string | undefined;
+      /** A new limit of orders in a delivery period. */
+      readonly maxOrders?: number | undefined;
     };
     readonly result: {
       readonly fromMs: number;
@@ -4389,6 +4398,8 @@ export interface ConsoleMethods {
       /** In the currency per kWh, such as "0.30". Those left out keep their values. */
       readonly prices: { readonly [Key in "retail" | "feedIn" | "price"]?: string };
       readonly from?: string | undefined;
+      /** A new limit of orders in a delivery period. */
+      readonly maxOrders?: number | undefined;
     };
     readonly result: {
       readonly isOpen: boolean;
