@@ -11,11 +11,21 @@ import { periodTimes } from '../src/boundary/timing.js';
 import type { OnWrite } from '../src/containment/supervisor.js';
 import { listClearedTrades } from '../src/markets/clearing.js';
 import { PARKED } from '../src/parking/tables.js';
-import { BALANCES, CLOSED, PERIODS, POSITIONS, TRADES } from '../src/schema.js';
+import { scheduleOf } from '../src/schedules.js';
+import {
+  BALANCES,
+  CLOSED,
+  DELIVERIES,
+  PERIODS,
+  POSITIONS,
+  SETTLEMENTS,
+  TRADES,
+} from '../src/schema.js';
 import type { AnyTable } from '../src/table.js';
 import { NOTED, TOTALS } from '../src/totals/tables.js';
 import { assertRestores } from './audit.js';
-import { HOUR } from './harness.js';
+import { Pairs } from './bilateral.js';
+import { HOUR, person } from './harness.js';
 import { KEY, type Options, TradedPeriod } from './tradedPeriod.js';
 
 const SHARES_REST = { params: { residualSharing: true } };
@@ -139,6 +149,102 @@ for (const mechanism of ['call', 'uniform', 'two-round'] as const) {
     );
   });
 }
+
+test('consensus 5a.7d: unwinding bills a substitute value that is still in a batch', () => {
+  const create = (batchSize: number) =>
+    new TradedPeriod('uniform', { batchSize, isCidSilent: true });
+  const unwind = (batchSize: number, at: Due) => {
+    const run = playParked(create(batchSize), at, 'unwind');
+    const account = run.chain.id(person('cid'));
+    return { line: run.chain.world().get(SETTLEMENTS, { ...KEY, account }), end: describeEnd(run) };
+  };
+  // Cid has the second lowest id, so part 1 fixes its energy.
+  const [first, ...later] = playDivided(create(1)).filter(({ step }) => step === 'settle');
+  assert.ok(first?.part === 1 && later.length === 6);
+  assert.equal(unwind(1, first).line?.importWh, 0n);
+  const expected = unwind(BATCH_SIZE, first);
+  assert.equal(expected.line?.gridCharge, 400n * 300n);
+  for (const due of later) assert.deepEqual(unwind(1, due), expected, `part ${due.part}`);
+});
+
+test('consensus 5a.7d: unwinding stores the deliveries of paid trades', () => {
+  const create = () => new TradedPeriod('call', { batchSize: 1, modules: { certificates: true } });
+  const parts = playDivided(create()).filter(({ step }) => step === 'settle');
+  assert.equal(parts.length, 2);
+  const undisturbed = new TradedPeriod('call', {
+    modules: { certificates: true },
+    isCidSilent: true,
+  });
+  const expected = undisturbed
+    .play()
+    .chain.world()
+    .entries(DELIVERIES)
+    .map(({ value }) => value);
+  assert.equal(expected.length, 2);
+  for (const due of parts) {
+    const run = create();
+    run.chain.onWrite = failAt(due);
+    run.play();
+    assert.equal(run.chain.world().get(PARKED, KEY)?.part, due.part);
+    // These blocks are not audited: the audit expects labels, and an unwound period moves none.
+    const range = { firstPeriod: KEY.period, lastPeriod: KEY.period };
+    run.chain.block(run.nowMs + 1n, [run.sign('v1', 'unwind', range)]);
+    for (let count = 0; run.chain.world().get(PARKED, KEY); count++) {
+      assert.ok(count < 20, 'the period is unwound');
+      run.chain.block(run.nowMs + 1n);
+    }
+    const deliveries = run.chain
+      .world()
+      .entries(DELIVERIES)
+      .map(({ value }) => value);
+    assert.deepEqual(deliveries, expected, `part ${due.part}`);
+    assert.deepEqual(listBatches(run), []);
+  }
+});
+
+test('consensus 5a.7b: a parked clearing hides its own trades, and no negotiated contract', () => {
+  const pairs = new Pairs({
+    homes: ['ann', 'bob'],
+    meters: KEY.market,
+    params: { beside: [KEY.market] },
+    more: [{ id: KEY.market, mechanism: 'uniform', params: { feedIn: '0.5', retail: '0.75' } }],
+  });
+  const { chain } = pairs;
+  chain.at = { ...chain.at, chain: { ...chain.at.chain, batchSize: 1 } };
+  const terms = { seller: 'ann', buyer: 'bob', price: 640, period: KEY.period };
+  pairs.agree(1000n, { ...terms, kwh: 1 });
+  const listing = pairs.list({ ...terms, kwh: 3 });
+  pairs.take(4000n, [listing]);
+  pairs.take(
+    5000n,
+    ['v0', 'v1', 'v2', 'v3'].map((name) => pairs.ballot(name, listing)),
+  );
+  const market = chain.at.chain.markets.find(({ id }) => id === KEY.market);
+  assert.ok(market);
+  const { windows, steps } = scheduleOf(market, KEY.period);
+  const clear = steps.find(({ step }) => step === 'clear');
+  assert.ok(windows[0] && clear);
+  const order = (home: string, side: string) =>
+    chain.tx(person(home), 'order', {
+      ...KEY,
+      side,
+      energyWh: 2000n,
+      price: 600n,
+      type: '',
+    } as never);
+  pairs.take(windows[0].startMs);
+  pairs.take(windows[0].startMs + 1n, [order('ann', 'sell'), order('bob', 'buy')]);
+  chain.onWrite = failAt({ step: 'clear', part: 2 });
+  pairs.take(clear.timeMs);
+  assert.equal(chain.world().get(PARKED, KEY)?.part, 2);
+  pairs.take(clear.timeMs + 1n, [pairs.confirm('ann', listing), pairs.confirm('bob', listing)]);
+  const world = chain.world();
+  assert.equal(world.entries(TRADES).length, 3);
+  assert.deepEqual(
+    listClearedTrades(world, KEY).map(({ value }) => value.energyWh),
+    [1000n, 3000n],
+  );
+});
 
 test('consensus 5a.7: version 6 divides nothing, and version 7 also the periods of before', () => {
   const options = { format: 6, batchSize: 1, modules: { certificates: true } };

@@ -37,6 +37,8 @@ export interface Options {
   readonly bystanders?: number;
   /** Divides steps into batches of this size, and gives each part a block. */
   readonly batchSize?: number;
+  /** Cid's reading for the end of the period never comes. */
+  readonly isCidSilent?: boolean;
   /** Further parameters and modules of the market, as in a genesis file. */
   readonly params?: object;
   readonly modules?: object;
@@ -78,6 +80,7 @@ export class TradedPeriod {
   /** Called after each block, unless that call itself made the block. */
   afterBlock: ((built: Built) => void) | undefined;
   readonly #audit: Audit;
+  readonly #isCidSilent: boolean;
   #isInCallback = false;
 
   constructor(mechanism: Mechanism, options: Options = {}) {
@@ -86,6 +89,7 @@ export class TradedPeriod {
     const { batchSize = at.chain.batchSize } = options;
     this.chain.at = { ...at, chain: { ...at.chain, batchSize } };
     this.#audit = new Audit(this.chain);
+    this.#isCidSilent = options.isCidSilent ?? false;
   }
 
   get market() {
@@ -226,7 +230,7 @@ export class TradedPeriod {
       [times.settle, none],
       [
         isCidLate ? times.settle + 60_000n : times.deliveryEnd,
-        () => this.#read(['cid'], times.deliveryEnd),
+        () => this.#read(this.#isCidSilent ? [] : ['cid'], times.deliveryEnd),
       ],
       ...[1n, 2n, 5n, 6n].map((hours) => [times.settle + hours * HOUR, none] as const),
     ];

@@ -67,7 +67,7 @@ export function drawOf(
   return { beacon, records, committeeRatioPpm, validatorMinCredit };
 }
 
-/** Wall ms that a proposal may take longer, because clearing cannot be split (consensus 3.6b). */
+/** Extra wall ms for a proposal: one block matches all orders of a period (consensus 3.6b). */
 function computeAllowanceMs({ base, chain }: StateAt): number {
   const world = new World(base);
   if (findLayout(world) === 'tree') return 0;

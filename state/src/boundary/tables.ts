@@ -22,6 +22,8 @@ export const CLEARING_BATCHES = table({
   value: record('batch of a clearing', {
     /** Index of the clearing's first trade, in whichever batch that is. */
     firstTrade: u64,
+    /** Number of trades in the whole clearing. */
+    tradeCount: u64,
     bidders: list(bidderField, BATCH_SIZE),
     trades: list(record('numbered trade', { index: u64, trade: TRADES.value }), BATCH_SIZE),
   }),

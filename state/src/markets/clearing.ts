@@ -94,14 +94,17 @@ function createBatches(
   tradesFirst: boolean,
 ): readonly ClearingBatch[] {
   const firstTrade = BigInt(readPeriod(step).trades);
+  const tradeCount = BigInt(matching.trades.length);
   const numbered = matching.trades.map((trade, i) => ({ index: firstTrade + BigInt(i), trade }));
   const ofTrades = splitItems(step, numbered).map((trades) => ({
     firstTrade,
+    tradeCount,
     bidders: [],
     trades,
   }));
   const ofBidders = splitItems(step, sumTrades(matching)).map((bidders) => ({
     firstTrade,
+    tradeCount,
     bidders,
     trades: [],
   }));
@@ -133,5 +136,9 @@ function bookBatches(
 export function listClearedTrades(world: World, key: PeriodKey): readonly Entry<TradeKey, Trade>[] {
   const trades = world.entries(TRADES, periodGroup(key));
   const [batch] = world.entries(CLEARING_BATCHES, periodGroup(key));
-  return batch ? trades.filter(({ key: { index } }) => index < batch.value.firstTrade) : trades;
+  if (batch === undefined) return trades;
+  const { firstTrade, tradeCount } = batch.value;
+  return trades.filter(
+    ({ key: { index } }) => index < firstTrade || index >= firstTrade + tradeCount,
+  );
 }

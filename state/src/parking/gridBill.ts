@@ -15,6 +15,7 @@ import { applyNetting, hasNetting } from '../../../core/src/gridOnly.js';
 import type { AccountId } from '../../../core/src/ids.js';
 import { type MarketConfig, wheelingOf } from '../../../core/src/markets.js';
 import { type MarketStep, periodKey } from '../boundary/step.js';
+import { READING_BATCHES, RESULT_BATCHES } from '../boundary/tables.js';
 import { payOrOwe } from '../ledger/arrears.js';
 import { CONTRACTS as NEGOTIATED } from '../markets/bilateral/tables.js';
 import { SHARES } from '../markets/metered/tables.js';
@@ -121,8 +122,18 @@ function findPaidShares(old: Settlement | undefined, sums: Sums): Shared | undef
   return { ...old.shared, soldWh, boughtWh };
 }
 
+/** The energy that a divided settlement has fixed and not yet stored in a record, by account. */
+export function readPendingEnergy({ world, due }: MarketStep): ReadonlyMap<string, Energy> {
+  const pending = new Map<string, Energy>();
+  for (const { value } of world.entries(READING_BATCHES, periodGroup(due)))
+    for (const { account, energy } of value.homes) pending.set(keyText(account), energy);
+  for (const { value } of world.entries(RESULT_BATCHES, periodGroup(due)))
+    for (const { account, line } of value.homes) pending.set(keyText(account), line);
+  return pending;
+}
+
 /** Without both registers the old figures stand, or nothing is billed until a reading comes. */
-function readEnergy(step: MarketStep, { meterId }: Home, old: Settlement | undefined): Energy {
+function readEnergy(step: MarketStep, { meterId }: Home, old: Energy | undefined): Energy {
   const range = findRegisterRange(step, meterId, { market: step.market, period: step.due.period });
   const metered = meteredOf(step, meterId, range);
   const known = old && { importWh: old.importWh, exportWh: old.exportWh, quality: old.quality };
@@ -195,11 +206,18 @@ function bookDifference(
 
 const BILLED_FIELDS = ['importWh', 'exportWh', 'gridCharge', 'gridCredit', 'energyMoney'] as const;
 
+interface Billing {
+  readonly paid: Paid;
+  readonly contracts: PaidContracts;
+  /** From `readPendingEnergy`; a period that is already unwound has none. */
+  readonly pending?: ReadonlyMap<string, Energy>;
+}
+
 /** Bills a home, or the difference to what it was billed before, and reports its settlement. */
 export function billAtGridPrices(
   step: MarketStep,
   home: Home,
-  { paid, contracts }: { readonly paid: Paid; readonly contracts: PaidContracts },
+  { paid, contracts, pending }: Billing,
 ): void {
   const { world, ledger, market } = step;
   const { account } = home;
@@ -208,7 +226,7 @@ export function billAtGridPrices(
   const billed = paid.isBilled(account) ? old : undefined;
   const reported = paid.isReported(account) ? old : undefined;
   const sums = contracts.get(keyText(account)) ?? NO_CONTRACTS;
-  const energy = readEnergy(step, home, old);
+  const energy = readEnergy(step, home, old ?? pending?.get(keyText(account)));
   const shared = findPaidShares(old, sums);
   const unshared: Settlement = {
     ...(reported ?? draftLine(step, home, { sums, billed })),

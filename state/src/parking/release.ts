@@ -5,7 +5,7 @@ import { addMoney, type Money, NO_ENERGY, NO_MONEY } from '../../../core/src/amo
 import type { AccountId } from '../../../core/src/ids.js';
 import { isPartlyJudged } from '../boundary/batches.js';
 import { type MarketStep, periodKey } from '../boundary/step.js';
-import { CLEARING_BATCHES, READING_BATCHES, RESULT_BATCHES } from '../boundary/tables.js';
+import { CLEARING_BATCHES, RESULT_BATCHES } from '../boundary/tables.js';
 import { available, locked } from '../ledger/ledger.js';
 import {
   LISTED,
@@ -43,6 +43,7 @@ export function* listReleases(step: MarketStep, paid: Paid): Iterable<Action> {
   yield* endOrders(step);
   yield* endListings(step);
   yield* endTrades(step, paid);
+  yield* storePendingDeliveries(step);
   yield* endSignedContracts(step);
   yield* unlockPositions(step);
   yield* dropRecords(step);
@@ -132,6 +133,17 @@ function* endTrades(step: MarketStep, { isTradePaid, isPairPaid }: Paid): Iterab
       };
 }
 
+/** The remaining trades were paid; in a `call`, their deliveries may still be in batches. */
+function* storePendingDeliveries(step: MarketStep): Iterable<Action> {
+  const { world } = step;
+  for (const { value } of world.entries(RESULT_BATCHES, periodGroup(step.due)))
+    for (const { index, delivery } of value.deliveries) {
+      const key: TradeKey = { ...periodKey(step), index };
+      if (world.get(TRADES, key) !== undefined && world.get(DELIVERIES, key) === undefined)
+        yield () => world.set(DELIVERIES, key, delivery);
+    }
+}
+
 /** Contracts of `reputation` are paid with their receipt; penalties that were paid before stand. */
 function* endSignedContracts(step: MarketStep): Iterable<Action> {
   const { world } = step;
@@ -176,8 +188,6 @@ function* dropGroup<K, V>(
 function* dropRecords(step: MarketStep): Iterable<Action> {
   const { world, market, due } = step;
   yield* dropGroup(step, CLEARING_BATCHES, periodGroup(due));
-  yield* dropGroup(step, READING_BATCHES, periodGroup(due));
-  yield* dropGroup(step, RESULT_BATCHES, periodGroup(due));
   yield* dropGroup(step, REFERENCES, periodGroup(due));
   yield* dropGroup(step, BIDDINGS, periodGroup(due));
   yield* dropGroup(step, VERIFIER_DUTIES, periodGroup(due));

@@ -10,6 +10,7 @@ import {
   type StepContext,
   type StepResult,
 } from '../boundary/step.js';
+import { READING_BATCHES, RESULT_BATCHES } from '../boundary/tables.js';
 import { marketOf } from '../chain.js';
 import { heightIn } from '../changes/height.js';
 import { payArrears } from '../ledger/arrears.js';
@@ -29,7 +30,7 @@ import { nextHomes } from '../settlement/homes.js';
 import { openPeriod } from '../tx/orders.js';
 import { BALLOT_DEADLINES } from '../verification/dutyTables.js';
 import { VERIFYING } from '../verification/tables.js';
-import { billAtGridPrices, sumPaidContracts } from './gridBill.js';
+import { billAtGridPrices, readPendingEnergy, sumPaidContracts } from './gridBill.js';
 import { findPaid, PAID_IN_FULL } from './paid.js';
 import { listReleases } from './release.js';
 import { PARKED, type Parked, UNWOUND } from './tables.js';
@@ -60,9 +61,15 @@ export function unwindPeriod(context: StepContext, parked: Parked): StepResult {
   const homes = open === undefined ? [] : nextHomes(step, after);
   const part = homes.slice(0, PART_ACCOUNTS);
   const contracts = sumPaidContracts(step);
-  for (const home of part) billAtGridPrices(step, home, { paid, contracts });
+  const pending = readPendingEnergy(step);
+  for (const home of part) billAtGridPrices(step, home, { paid, contracts, pending });
   work += part.length;
   if (homes.length > part.length) return continueAfter(work, part.at(-1)?.account);
+  // The bills of every part have read these batches.
+  for (const batch of world.entries(READING_BATCHES, periodGroup(key)))
+    world.delete(READING_BATCHES, batch.key);
+  for (const batch of world.entries(RESULT_BATCHES, periodGroup(key)))
+    world.delete(RESULT_BATCHES, batch.key);
   const { grid, reserve, reward } = chain.system;
   for (const account of [grid, reserve, reward]) ledger.noteGain(account);
   payArrears(ledger);
