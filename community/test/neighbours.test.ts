@@ -302,8 +302,13 @@ test('a centre that is restored beside three validators goes on billing', async 
   void setTimeout(2000).then(() => nodes.map((node) => node.kill('SIGCONT')));
   // The centre votes again after a few more blocks.
   let day = 4;
-  const closeNextDay = () => closeDay(`2025-03-${String(day++).padStart(2, '0')}`, dir);
   const client = openClient({ dir });
+  const closeNextDay = () =>
+    closeDay(`2025-03-${String(day++).padStart(2, '0')}`, dir).catch(async (cause) => {
+      const why = JSON.stringify(await client.call('node_why', {}).catch(String));
+      const logs = [centre, third].map(({ output }) => (output.out + output.err).slice(-2000));
+      throw new Error([why, ...logs].join('\n'), { cause });
+    });
   do await closeNextDay();
   while ((await client.call('node_status', {})).degraded.includes('SIGN_STATE'));
   await third.stop('SIGKILL');

@@ -11,7 +11,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { present } from '../../core/src/assert.js';
 import { encode } from '../../core/src/codec/codec.js';
 import { createPrng } from '../../lab/src/discreteEvents/prng.js';
-import { readLog } from '../../node/src/backup/logFile.js';
+import { locateSegment, readLog } from '../../node/src/backup/logFile.js';
 import { locateChain } from '../../node/src/backup/repository.js';
 import { writeState } from '../../node/src/backup/state.js';
 import { fastestBackend } from '../../node/src/crypto/backend.js';
@@ -19,6 +19,7 @@ import { createVerifier } from '../../node/src/crypto/verifier.js';
 import { explainSnapshotSync } from '../../node/src/health/snapshotSync.js';
 import {
   FRAMES,
+  pulseMessage,
   readMessage,
   snapshotAnswer,
   snapshotRequest,
@@ -26,8 +27,9 @@ import {
   syncRequest,
 } from '../../node/src/net/wire.js';
 import { startNode } from '../../node/src/node.js';
-import type { NodeParts, StartOptions } from '../../node/src/parts.js';
+import type { NodeParts, PeerEvents, StartOptions } from '../../node/src/parts.js';
 import { readGenesisFile } from '../../node/src/process/genesisFile.js';
+import { openSigner } from '../../node/src/signer/signer.js';
 import { exportFrom } from '../../node/src/snapshot/folder.js';
 import { MIN_SNAPSHOT_HEIGHT } from '../../node/src/snapshot/snapshotStart.js';
 import { withStore } from '../../node/src/store/stopped.js';
@@ -65,6 +67,7 @@ interface Peer {
   readonly reports?: bigint;
   readonly answerSnapshot?: () => Uint8Array;
   readonly onFrame?: () => void;
+  readonly onOpen?: (events: PeerEvents) => void;
 }
 
 /** Starts a node in this process, whose only peer reports its height at once. */
@@ -87,16 +90,19 @@ async function startBeside(peer: Peer, options: Partial<StartOptions>): Promise<
     log: quietLog,
     counters: uncounted,
     stop: assert.fail,
-    openLinks: async () => ({
-      request,
-      connected: () => [CENTRE],
-      send: () => (peer.onFrame?.() ?? 1) > 0,
-      broadcast: () => peer.onFrame?.() ?? 1,
-      publish: async () => 1,
-      isArriving: () => false,
-      findPeersOf: () => undefined,
-      close: async () => undefined,
-    }),
+    openLinks: async (_, events) => {
+      peer.onOpen?.(events);
+      return {
+        request,
+        connected: () => [CENTRE],
+        send: () => (peer.onFrame?.() ?? 1) > 0,
+        broadcast: () => peer.onFrame?.() ?? 1,
+        publish: async () => 1,
+        isArriving: () => false,
+        findPeersOf: () => undefined,
+        close: async () => undefined,
+      };
+    },
     ...options,
   });
   const { reports = tip } = peer;
@@ -112,6 +118,8 @@ test('far behind, blocks are written together; frames and the backup wait for th
   const dataDir = mkdtempSync(join(root, 'node-'));
   const claim = { repository: join(root, 'usb'), generation: 'ab'.repeat(8), isInside: false };
   mkdirSync(locateChain(claim), { recursive: true });
+  // Without a segment, the log begins after whichever block is durable when it is opened.
+  writeFileSync(locateSegment(locateChain(claim), 1n), '');
   writeState(dataDir, 'claim', { ...claim, isTaken: false });
   const shown: bigint[] = [];
   let onFrame = (): void => undefined;
@@ -137,6 +145,32 @@ test('far behind, blocks are written together; frames and the backup wait for th
     return found.length === 200 && found;
   });
   assert.ok(logged.every((block, i) => Buffer.compare(block, blocks[i]?.block ?? snapshot) === 0));
+});
+
+test('a node that has missed the status of an idle peer catches up by its pulses', async (t) => {
+  const opened: PeerEvents[] = [];
+  const peer = { serves: 2, reports: 0n, onOpen: (events: PeerEvents) => void opened.push(events) };
+  const node = await startBeside(peer, {});
+  t.after(() => node.close());
+  await until('the first height', () => node.machine.snapshot().height === 1n);
+  const pulse = encode(pulseMessage, { tipHeight: 2n, clockMs: BigInt(chain.endMs) });
+  for (let i = 0; i < 2; i++) opened[0]?.onFrame(CENTRE, FRAMES.pulse, pulse);
+  await reach(node, 2);
+});
+
+test('a node that has lost its store, but not its sign-state, takes no snapshot', async (t) => {
+  const dataDir = mkdtempSync(join(root, 'node-'));
+  const keyPair = fastestBackend().keyPair(person('neighbour').seed);
+  const signer = openSigner(dataDir, keyPair, genesis.chainId);
+  signer.found(0n);
+  const nil = new Uint8Array(0);
+  signer.signVote({ height: 9n, round: 0, step: 'prevote', blockHash: nil }, nil);
+  signer.close();
+  const peer = { serves: 3, answerSnapshot: () => offer(snapshot) };
+  const node = await startBeside(peer, { snapshotSync: true, dataDir });
+  t.after(() => node.close());
+  assert.equal(node.snapshotStart?.progress, undefined);
+  await reach(node, 3);
 });
 
 const altered = snapshot.map((byte, i) => (i === 40 ? byte ^ 1 : byte));

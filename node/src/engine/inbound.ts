@@ -51,6 +51,9 @@ import {
   voteMessage,
 } from '../net/wire.js';
 
+/** While an idle peer stays ahead, every so many of its pulses start a sync. */
+const PULSES_PER_SYNC = 6;
+
 export interface InboundNeeds {
   readonly chainId: Hash;
   readonly machine: ConsensusMachine;
@@ -80,6 +83,8 @@ export interface InboundNeeds {
 
 export class Inbound {
   readonly #needs: InboundNeeds;
+  /** Each peer's newest tip, and how many more pulses have repeated it. */
+  readonly #pulses = new Map<string, { readonly tipHeight: bigint; readonly repeats: number }>();
 
   constructor(needs: InboundNeeds) {
     this.#needs = needs;
@@ -103,7 +108,7 @@ export class Inbound {
       case FRAMES.status:
         return this.#read(statusMessage, bytes, (m) => this.#status(peer, m));
       case FRAMES.pulse:
-        return this.#read(pulseMessage, bytes, (m) => this.#needs.onPulse(peer, m));
+        return this.#read(pulseMessage, bytes, (m) => this.#pulse(peer, m));
       case FRAMES.beacon:
         return this.#read(beaconMessage, bytes, (m) => this.#needs.heralds.take(peer, m));
       case FRAMES.block:
@@ -257,6 +262,19 @@ export class Inbound {
       this.#needs.relay.answerStatus(peer, m);
       push({ kind: 'status', peer: ref, tipHeight, height, round, step, lockRound });
     });
+  }
+
+  /** An idle peer sends no status, so a node that has missed one would wait for the next block. */
+  #pulse(peer: PublicKey, pulse: PulseWire): void {
+    const { onPulse, context, push } = this.#needs;
+    onPulse(peer, pulse);
+    const [ref, { tipHeight }] = [peerRef(peer), pulse];
+    const last = this.#pulses.get(ref);
+    const repeats = last?.tipHeight === tipHeight ? last.repeats + 1 : 0;
+    this.#pulses.set(ref, { tipHeight, repeats });
+    if (repeats % PULSES_PER_SYNC !== 1 || tipHeight < context().height) return;
+    const height = tipHeight + 1n;
+    push({ kind: 'status', peer: ref, tipHeight, height, round: 0, step: 'idle', lockRound: 0 });
   }
 
   #giveBlock(peer: PublicKey, hash: Hash): void {

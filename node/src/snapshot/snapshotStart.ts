@@ -11,6 +11,8 @@ import type { SnapshotSyncView } from '../../../rpc/src/methods/networkForm.js';
 import type { Genesis } from '../../../state/src/genesis/genesis.js';
 import type { PeerNames } from '../health/peerNames.js';
 import type { Links, Log, NodeClock } from '../ports.js';
+import type { Signer } from '../signer/signer.js';
+import { LAST_ROUND } from '../signer/signState.js';
 import type { Pulse } from '../sync/pulse.js';
 import { downloadSnapshot, isInterrupted, locateDownload } from './download.js';
 import { dropStaged, stageSnapshot } from './folder.js';
@@ -24,6 +26,7 @@ export interface SnapshotStartNeeds {
   readonly links: Pick<Links, 'connected' | 'request'>;
   /** Peers of another chain count as having no blocks. */
   readonly pulse: Pick<Pulse, 'tipOf'>;
+  readonly signer: Pick<Signer, 'recent'>;
   readonly clock: NodeClock;
   readonly log: Pick<Log, 'info' | 'warn'>;
   readonly nameOf: PeerNames;
@@ -63,7 +66,10 @@ export class SnapshotStart {
 
   /** Resolves if the node has to sync from the first block; never once a snapshot is staged. */
   async run(): Promise<void> {
-    const { clock, log } = this.#needs;
+    const { clock, log, signer } = this.#needs;
+    // A snapshot would cost a validator its sign-state (signer/olderState.ts). It would then vote
+    // only after more blocks, which never come if the chain is waiting for its vote.
+    if (signer.recent.some(({ round }) => round !== LAST_ROUND)) return;
     if (clock.monotonicMs() < this.#notBeforeMs || this.#listPeers().length === 0) return;
     const loaded = await this.#tryPeers();
     if (loaded !== undefined) this.#onStaged(loaded);
