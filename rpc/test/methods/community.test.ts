@@ -204,7 +204,7 @@ test('the last roof at dusk is held back until three feed in again', async () =>
   );
 });
 
-test('a client that reaches its limit does not fail another that waits for the same sums', async () => {
+test('a client at its limit does not fail another that waits for the same sums', async () => {
   const { view, settle, ask } = createCommunity({ ann: 100n, bob: 200n, cid: 300n });
   for (const end of [1n, 2n, 3n, 4n]) settle(end);
   const refuse = () => Promise.reject(new ProtocolError('RPC_LIMIT', 'busy'));
