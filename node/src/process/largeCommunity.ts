@@ -36,7 +36,7 @@ function isLargeCommunity(config: string): boolean {
 
 /** Only the standard streams outlast the replacement, and a pipe can be read only once. */
 function needsThisProcess(configs: readonly string[]): boolean {
-  const words = [...process.argv, process.env.BUSBAR_PASSWORD_FILE ?? ''];
+  const words = [...process.execArgv, ...process.argv, process.env.BUSBAR_PASSWORD_FILE ?? ''];
   return (
     process.send !== undefined ||
     words.some((word) => /(^|=)\/(dev|proc\/self)\/fd\//.test(word)) ||
@@ -54,7 +54,10 @@ export function restartWithLargeHeap(configs: readonly string[]): void {
   const args = [...flags, ...process.execArgv, ...process.argv.slice(1)];
   // Node.js has this call from version 22.15 on.
   const { execve } = process as { execve?: (file: string, args: string[], env: object) => never };
-  if (execve === undefined) nativeModule()?.replaceProcess?.(process.execPath, args);
-  else if (process.platform !== 'win32')
-    execve(process.execPath, [process.execPath, ...args], process.env);
+  try {
+    if (execve === undefined) nativeModule()?.replaceProcess?.(process.execPath, args);
+    else execve(process.execPath, [process.execPath, ...args], process.env);
+  } catch {
+    // Windows and Node.js's permission model refuse it. The node then runs with a smaller heap.
+  }
 }

@@ -282,8 +282,8 @@ const IN_SYNC: readonly CodeBug[] = [
     name: 'certificate-believed',
     room: 'sync',
     breaks: 'consensus 8.1: the certificate of a block is checked before it is taken',
-    file: 'node/src/engine/loop.js',
-    edits: [['return commitRefusal(certificate, claim);', 'return undefined;']],
+    file: 'node/src/engine/synced.js',
+    edits: [['return commitRefusal(certificate,', 'return void commitRefusal(certificate,']],
     checks: ['node/test/sync'],
   },
   {
