@@ -7,6 +7,7 @@ import type { ErrorCode } from '../../core/src/errors.js';
 import type { AccountId } from '../../core/src/ids.js';
 import type { Layout } from '../../core/src/sheets.js';
 import type { Side, Tx } from '../../core/src/tx.js';
+import { cursorOf } from '../src/boundary/cursor.js';
 import {
   CERTIFICATES,
   CLEAN_PAIRS,
@@ -17,7 +18,6 @@ import {
   type QueueName,
   type Range,
 } from '../src/certificates/tables.js';
-import { SETTLING } from '../src/schema.js';
 import type { Built } from '../src/transition.js';
 import { Audit } from './audit.js';
 import { PERIOD, person, QUICK, TestChain, testGenesis } from './harness.js';
@@ -163,6 +163,7 @@ export class CleanRun {
     assert.ok(this.nowMs < opens + 60_000n, 'the period still takes orders');
     this.block(opens + 60_000n, txs);
     this.block(opens + 600_000n);
+    while (cursorOf(this.chain.world()).unfinished) this.now();
     this.#begin(period);
   }
 
@@ -199,7 +200,7 @@ export class CleanRun {
   /** Blocks that a settlement took beside the first. */
   more = 0;
   #finish(): void {
-    for (; this.chain.world().entries(SETTLING).length > 0; this.more++) this.now();
+    for (; cursorOf(this.chain.world()).unfinished; this.more++) this.now();
   }
 
   /** The newest registers of a home were wrong by so much; settled again in the next block. */
