@@ -80,6 +80,8 @@ export class TieCheck implements Check {
         const { market, tie, contract } = line.fields;
         const end = computeTieAccount({ chainId: chain.chainId, market: `${market}` }, `${tie}`);
         this.#followEvent({ block, receipt, line, end, id: keyText(contract as Uint8Array) });
+        // A commit outdates a bill earlier in its block, and after expiry it writes no new one.
+        if (receipt.tx?.kind === 'tieCommit') bills.delete(nameParty(line));
       }
       for (const line of receipt.lines) {
         if (line.kind === 'total')
