@@ -41,6 +41,7 @@ const choices = chooseSetupChain(parseChoice('market', values.market, DRIVEN_MEC
 const genesis = genesisOf(homes, choices);
 const ALL = { chainId: genesis.chainId, keepMs: 0n, least: 1n };
 const READS = 10n;
+const STATE_SPACES = ['state', 'sheetPage', 'sheetIndex', 'rowLog', 'sheetRemoved'] as const;
 
 /** After `some` has nothing left to do. `readMs`: the receipts of a block that nobody has read. */
 const weigh = (dir: string, some: (store: BlockStore) => Promise<number>) =>
@@ -125,10 +126,11 @@ await runPhases(values, {
     rmSync(join(dir, 'weighed'), { recursive: true, force: true });
     cpSync(join(dir, 'chain'), join(dir, 'weighed'), { recursive: true });
     const kv = await openLevel(join(dir, 'weighed', STORE_DIR));
-    for await (const page of kv.pages({ ...rangeOf(SPACE.state), keysOnly: true })) {
-      const drops = page.map(([key]) => ({ key }));
-      await kv.write(drops, false);
-    }
+    for (const name of STATE_SPACES)
+      for await (const page of kv.pages({ ...rangeOf(SPACE[name]), keysOnly: true })) {
+        const drops = page.map(([key]) => ({ key }));
+        await kv.write(drops, false);
+      }
     await kv.close();
     return weigh(dir, async () => 0);
   },
