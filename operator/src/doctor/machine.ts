@@ -18,7 +18,7 @@ export function programFindings(version = process.versions.node): readonly Findi
   return [fault('program', what, 'install a newer Node.js: docs/install.md')];
 }
 
-/** From docs/performance.md. */
+/** From the benchmarks `commitments` and `signatures`. */
 const NATIVE_COST =
   'closing a month takes over ten times as long, and checking signatures up to five times';
 
