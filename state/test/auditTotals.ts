@@ -127,7 +127,8 @@ export class TotalsAudit {
     const market = present(marketOf(chain, String(fields.market), period), 'a market');
     const key = { market: market.id, period, account };
     const line = read(SETTLEMENTS, key);
-    if (line?.version !== 1) return;
+    // A total stays at the end of its range (settlement 3.4).
+    if (line?.version !== 1 || Object.values(fields).includes(MAX_AMOUNT)) return;
     const came = between(fields as unknown as Totals, before as unknown as Totals | undefined);
     const billed = present(
       billedIn({ read, chain }, market, { period, account }),
