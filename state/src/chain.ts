@@ -53,7 +53,7 @@ export interface Chain {
   readonly regulator: AccountId;
   /** The feeder by market, with capacities per period; none where the chain has no feeder. */
   readonly grids: ReadonlyMap<string, Grid>;
-  /** Items in one batch of a divided step (consensus 5a.7). No result depends on it. */
+  /** Items in one batch of a divided step (consensus 5a.7). */
   readonly batchSize: number;
 }
 

@@ -29,7 +29,7 @@ Examples:
   $ busbar market propose spot --param retail=0.32 --from 2027-01-01 --dir ./net
   $ busbar market propose spot --param tariffs=06:00/0.34/0.08,22:00/0.24/0.08 \\
       --param utcOffset=+01:00 --param summerTime=eu --dir ./net
-  $ busbar market propose spot --param maxOrders=50000 --dir ./net
+  $ busbar market propose spot --param maxOrders=100000 --dir ./net
   $ busbar market propose street --mechanism uniform --feed-in 0.08 --retail 0.30 --dir ./net`;
 
 const CLOSE_HELP = `

@@ -16,7 +16,7 @@ const SLICE_MS = 10;
 const LONGEST_REST_MS = 1000;
 /** Between two looks for a peer, or for free space, ms. */
 const LOOK_MS = 1000;
-/** After so many vain looks it saves a checkpoint and frees its memory. */
+/** After this many unsuccessful polls, the check saves a checkpoint and frees its memory. */
 const PATIENT_LOOKS = 120;
 /** It leaves so much of the disk to new blocks. */
 const RESERVE_BYTES = 256 * 2 ** 20;

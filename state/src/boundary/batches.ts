@@ -1,6 +1,6 @@
 // Divides a step whose result depends on the whole market (consensus 5a.7). One part decides and
 // leaves the result in the state as batches; each later part takes one batch and books it. Nothing
-// is decided twice, so a restart or a parked period between two parts cannot change the result.
+// is decided twice, so neither a restart nor a retry between two parts changes the result.
 import { supports } from '../../../core/src/rules.js';
 import type { Table } from '../table.js';
 import { periodGroup, type PeriodKey } from '../tables/periods.js';
