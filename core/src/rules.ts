@@ -5,10 +5,10 @@
 
 import type { Letters } from './codec/text.js';
 
-export const VERSIONS = [1, 2, 3, 4, 5, 6, 7] as const;
+export const VERSIONS = [1, 2, 3, 4, 5, 6, 7, 8] as const;
 export type Version = (typeof VERSIONS)[number];
 /** What `busbar genesis` and local networks write. */
-export const NEWEST_VERSION: Version = 7;
+export const NEWEST_VERSION: Version = 8;
 
 /**
  * The mechanisms, transaction kinds and rule changes that each version brought. A mechanism or kind
@@ -152,6 +152,7 @@ const FEATURES = {
       'changesMaxOrders',
     ],
   },
+  8: { rules: [] },
 } as const satisfies Record<Version, Features<string>>;
 
 interface Features<Name> {
@@ -210,6 +211,7 @@ export const RULES: { readonly [V in Version]: Rules } = {
   5: RULES_2,
   6: RULES_2,
   7: RULES_2,
+  8: RULES_2,
 };
 
 export const isVersion = (value: number): value is Version =>

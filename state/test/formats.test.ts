@@ -99,6 +99,17 @@ const RELEASED: { readonly [format: number]: { readonly [M in Mechanism]?: strin
     metered: '740b51748e77 ec4cb8a320e9',
     sharing: 'b194e4a5f8ea 63929f4bdb51',
   },
+  7: {
+    call: '1255548e9807 b587b850dbcd',
+    'two-round': '7fd87b13c95f 7a912397b032',
+    uniform: '8425f636da3a f9e18672e316',
+    continuous: 'afa89bdd301b 2ddd8337bf8c',
+    neighbourhood: '41634c585bc8 b7e18fdd9423',
+    reputation: 'abaa66f916a7 f65c595b94de',
+    bilateral: '8f1920ed5137 58b3f1e789d5',
+    metered: '040e34d764c9 a3f305306163',
+    sharing: '6e089506c354 3c6d62b1a856',
+  },
 };
 
 test('a released format makes the chains that it always made', () => {
