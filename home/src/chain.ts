@@ -8,7 +8,7 @@ import { readJsonIfThere } from './folder/durable.js';
 export type { HomeChain };
 
 /** Throws FILE_FORMAT, GENESIS. */
-export function readChain(path: string, chainId: string): HomeChain {
+export function readChain(path: string, chainId: string, readSteppedMs?: () => number): HomeChain {
   const json = readJsonIfThere(path);
   if (json === undefined)
     throw new ProtocolError('NOT_FOUND', `${path} is missing: copy the genesis file there`, {
@@ -24,5 +24,5 @@ export function readChain(path: string, chainId: string): HomeChain {
         path,
       },
     );
-  return homeChainOf(genesis);
+  return homeChainOf(genesis, readSteppedMs);
 }

@@ -1,10 +1,11 @@
 // The time zone of a household. The log and JSON use UTC; `busbar home status` and `plan` convert
 // their times to this zone and name it.
+import { isRealTime } from './agent/clock.js';
 import type { HomeChain } from './agent/homeChain.js';
 
-/** Returns this computer's time zone, or UTC on a chain that runs faster than real time. */
+/** Returns this computer's time zone, or UTC on a chain that does not run in real time. */
 export function getTimeZone({ clock }: Pick<HomeChain, 'clock'>): string {
-  return clock.rate === 1 ? Intl.DateTimeFormat().resolvedOptions().timeZone : 'UTC';
+  return isRealTime(clock) ? Intl.DateTimeFormat().resolvedOptions().timeZone : 'UTC';
 }
 
 const UTC_TIMESTAMP = /\d{4}-\d\d-\d\dT\d\d:\d\d:\d\dZ/g;

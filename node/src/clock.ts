@@ -1,18 +1,9 @@
-// Time as a port: monotonic and wall time of this machine, and chain time made of wall time
-// (consensus 5.1). The only file that reads a clock for the protocol.
+// Chain time, made of wall time (consensus 5.1).
 import type { ChainMs } from '../../core/src/amount.js';
-
-export interface Clock {
-  /** Never goes back; only differences mean something. */
-  monotonicMs(): number;
-  /** UTC, ms since 1970; may be set back. */
-  wallMs(): number;
-}
-
-export const systemClock: Clock = {
-  monotonicMs: () => performance.now(),
-  wallMs: () => Date.now(),
-};
+import { ProtocolError } from '../../core/src/errors.js';
+import { type Clock, systemClock } from '../../rpc/src/client/clock.js';
+import type { Genesis } from '../../state/src/genesis/genesis.js';
+import type { NodeClock } from './ports.js';
 
 /** `clock` of genesis. */
 export interface ChainClockParams {
@@ -29,7 +20,10 @@ export interface ChainClock {
   wallMsUntil(time: bigint): number;
 }
 
-export function createChainClock(params: ChainClockParams, clock: Clock): ChainClock {
+export function createChainClock(
+  params: ChainClockParams,
+  clock: Pick<Clock, 'wallMs'>,
+): ChainClock {
   const { wallStartMs, chainStartMs, rate } = params;
   const at = (wall: bigint): bigint => chainStartMs + rate * (wall - wallStartMs);
   const now = (): ChainMs => {
@@ -43,4 +37,16 @@ export function createChainClock(params: ChainClockParams, clock: Clock): ChainC
       return left <= 0n ? 0 : Number((left + rate - 1n) / rate);
     },
   };
+}
+
+/** `stepped` replaces this machine's clock. Throws CONFIG unless the chain is a demo. */
+export function createNodeClock(genesis: Genesis, stepped?: Clock): NodeClock {
+  if (stepped !== undefined && !genesis.demo)
+    throw new ProtocolError(
+      'CONFIG',
+      'only a demo chain can run on a stepped clock: create one with busbar dev --step',
+    );
+  const clock = stepped ?? systemClock;
+  const chain = createChainClock({ ...genesis, rate: BigInt(genesis.rate) }, clock);
+  return { monotonicMs: clock.monotonicMs, chainNowMs: chain.now, stepped };
 }

@@ -159,9 +159,11 @@ function makePeerParts(linked: LinkedParts): PeerParts {
   });
   const push = (input: Parameters<Loop['push']>[0]): void => loop.push(input);
   const sync = new Sync({ ...shared, push, snapshotStart: linked.snapshotStart });
-  const reasons = new Reasons({ ...shared, push });
+  const consensusTimers = options.clock.stepped ?? timers;
+  const reasons = new Reasons({ ...shared, timers: consensusTimers, push });
   const loop: Loop = new Loop({
     ...shared,
+    timers: consensusTimers,
     outbound,
     inclusion: new Inclusion(shared),
     requestSync: (height, peer) => sync.request(height, peer),
@@ -172,7 +174,7 @@ function makePeerParts(linked: LinkedParts): PeerParts {
   const intake = new Intake({
     ...shared,
     driftMs: BigInt(genesis.consensus.driftMs * rate),
-    onAdded: () => reasons.transactionsWait(),
+    onAdded: () => reasons.noteAdded(),
     isAlone: () => membersOf(base.executor.world()).every((key) => equalBytes(key, own)),
   });
   const votingStart = new VotingStart({

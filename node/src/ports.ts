@@ -1,6 +1,7 @@
 // The least that the loop needs of the world: time, timers, links to peers, a place to stop.
 import type { ProtocolError } from '../../core/src/errors.js';
 import type { PublicKey } from '../../core/src/ids.js';
+import type { Clock } from '../../rpc/src/client/clock.js';
 import type { NetCounter } from './net/transport.js';
 
 export interface NodeClock {
@@ -8,11 +9,11 @@ export interface NodeClock {
   monotonicMs(): number;
   /** Chain time now (consensus 5.1). */
   chainNowMs(): bigint;
+  /** The timers of consensus, if the clock is stepped. Upkeep still runs in real time. */
+  readonly stepped?: Timers | undefined;
 }
 
-export interface Timers {
-  after(ms: number, action: () => void): () => void;
-}
+export type Timers = Pick<Clock, 'after'>;
 
 /** Direct streams to admitted peers and gossip of transactions; see net/transport.ts. */
 export interface Links {

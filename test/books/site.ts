@@ -24,7 +24,7 @@ import { ANY_PORTS, findFreePorts } from '../../community/src/setup/ports.js';
 import type { ChainMs, WattHour } from '../../core/src/amount.js';
 import type { PublicKey } from '../../core/src/ids.js';
 import { DAY_MS, HOUR_MS } from '../../core/src/time.js';
-import { createChainClock, systemClock } from '../../node/src/clock.js';
+import { createNodeClock } from '../../node/src/clock.js';
 import { keyFileOf, loadOptions } from '../../node/src/config.js';
 import { openGenesis } from '../../node/src/process/process.js';
 import { startService } from '../../node/src/process/service.js';
@@ -33,17 +33,18 @@ import { readKeyFile } from '../../node/src/signer/keyfile.js';
 import { quietLog, uncounted } from '../../node/test/cluster.js';
 import { findKeptPassword } from '../../operator/src/keys/keystore.js';
 import { type Actor, submitTx } from '../../operator/src/signing/submit.js';
-import { passNodeTimers, readRealMs } from '../support/followClock.js';
+import { systemClock } from '../../rpc/src/client/clock.js';
+import { readRealMs } from '../support/followClock.js';
 import { callRepeatedly, isScriptable } from './script.js';
 
-const clock = { aheadMs: 0, skippedMs: 0 };
-Date.now = () => readRealMs() + clock.aheadMs;
-passNodeTimers(() => clock);
+let aheadMs = 0;
+Date.now = () => readRealMs() + aheadMs;
 process.env.BUSBAR_TRUST_CLOCK = '1';
 
 export function setClock(ms: number): void {
-  clock.skippedMs += Math.max(0, ms - Date.now());
-  clock.aheadMs = ms - readRealMs();
+  aheadMs = ms - readRealMs();
+  // The node's timers notice a jump when its clock is read.
+  systemClock.wallMs();
 }
 
 export const findToday = (): number => Math.floor(Date.now() / DAY_MS);
@@ -60,7 +61,6 @@ async function startNode(config: string) {
   const genesis = openGenesis(genesisFile, options.dataDir);
   const password = findKeptPassword(keyFileOf(options));
   const seed = readKeyFile(keyFileOf(options), { allowPlain: false, password }).secret;
-  const chain = createChainClock({ ...genesis, rate: BigInt(genesis.rate) }, systemClock);
   const { host, port, tokens } = options.rpc;
   const service = await startService({
     ...options,
@@ -73,10 +73,7 @@ async function startNode(config: string) {
     verifyWorkers: 0,
     rpc: { host, port, exposed: false, hosts: [host], others: [], tokens: readTokens(tokens) },
     genesisText: () => readFileSync(genesisFile, 'utf8'),
-    clock: {
-      monotonicMs: () => systemClock.monotonicMs() + clock.skippedMs,
-      chainNowMs: () => chain.now(),
-    },
+    clock: createNodeClock(genesis),
     log: quietLog,
     counters: uncounted,
     onFatal(error) {

@@ -18,7 +18,6 @@ const SET_UP_MS = 300_000;
 export class Time {
   readonly machines = new Set<Machine>();
   aheadMs: number;
-  skippedMs = 0;
 
   constructor(startMs: number) {
     this.aheadMs = startMs - Date.now();
@@ -35,7 +34,6 @@ export class Time {
   pass(ms: number): void {
     if (ms <= 0) return;
     this.aheadMs += ms;
-    this.skippedMs += ms;
     for (const machine of this.machines) machine.setClock(machine.clockErrorMs);
   }
 }
@@ -92,9 +90,9 @@ export class Machine {
   }
 
   setClock(errorMs: number): void {
-    const { aheadMs, skippedMs } = this.#time;
+    const { aheadMs } = this.#time;
     this.clockErrorMs = errorMs;
-    writeClock(join(this.#root, `${this.name}.clock`), { aheadMs: aheadMs + errorMs, skippedMs });
+    writeClock(join(this.#root, `${this.name}.clock`), { aheadMs: aheadMs + errorMs });
   }
 
   record(text: string): void {

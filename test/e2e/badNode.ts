@@ -3,7 +3,7 @@
 //   BAD_NODE=twoBlocks node dist/test/e2e/badNode.js start --config node.toml
 import { parseArgs } from 'node:util';
 import { present } from '../../core/src/assert.js';
-import { createChainClock, systemClock } from '../../node/src/clock.js';
+import { createNodeClock } from '../../node/src/clock.js';
 import { keyFileOf, loadOptions } from '../../node/src/config.js';
 import { createLogger } from '../../node/src/health/log.js';
 import { portLog } from '../../node/src/health/observe.js';
@@ -21,7 +21,6 @@ const { values } = parseArgs({ allowPositionals: true, options: { config: { type
 const options = loadOptions(present(values.config, 'its options file'));
 const { name, dataDir, listen, gossip, review } = options;
 const genesis = openGenesis(present(options.genesis, 'a genesis file'), dataDir);
-const chain = createChainClock({ ...genesis, rate: BigInt(genesis.rate) }, systemClock);
 const seed = readKeyFile(keyFileOf(options), { allowPlain: true }).secret;
 const { links } = (
   await startService({
@@ -31,7 +30,7 @@ const { links } = (
       tokens: readTokens(options.rpc.tokens),
     },
     verifyWorkers: 0,
-    clock: { monotonicMs: () => performance.now(), chainNowMs: () => chain.now() },
+    clock: createNodeClock(genesis),
     log: portLog(createLogger({ name, level: 'info' })),
     counters: uncounted,
     metrics: undefined,

@@ -2,7 +2,7 @@
 // JSON-RPC alone; its processes can be killed. It decides nothing about what should be true.
 // (interfaces.md "A network to script against")
 import { type ChildProcess, spawn } from 'node:child_process';
-import { closeSync, mkdtempSync, openSync, readFileSync, rmSync } from 'node:fs';
+import { closeSync, existsSync, mkdtempSync, openSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { TestContext } from 'node:test';
@@ -16,7 +16,8 @@ import { networkPaths, readJson } from '../../operator/src/connection/networkPat
 import { GENEROUS_MS, ignoreUnreachable, until } from '../support/until.js';
 
 export interface DevOptions {
-  readonly rate: number;
+  /** `step`: the test moves the clock with `control`. */
+  readonly rate: number | 'step';
   readonly homes: number;
   /** Another `busbar` than that of this build. */
   readonly program?: string;
@@ -82,7 +83,7 @@ export class DevNetwork implements Watched {
   /** Starts, or goes on from the directory; resolves once every process answers. */
   async up(): Promise<void> {
     const { rate, homes, program = PROGRAM, more = [] } = this.#options;
-    const size = ['--rate', `${rate}`, '--homes', `${homes}`];
+    const size = [...(rate === 'step' ? ['--step'] : ['--rate', `${rate}`]), '--homes', `${homes}`];
     const layout = more.includes('--layout') ? [] : ['--layout', 'sheets'];
     const args = [program, 'dev', '--dir', this.dir, ...layout, ...size, ...more];
     const log = openSync(this.logFile, 'a');
@@ -96,8 +97,16 @@ export class DevNetwork implements Watched {
     await until('the network answers', () => {
       if (child.exitCode !== null)
         throw new ProtocolError('CHECK_FAILED', `busbar dev ended with ${child.exitCode}`);
-      return this.nodes().length > 0 ? true : undefined;
+      const isServing = rate !== 'step' || existsSync(networkPaths(this.dir).control);
+      return isServing && this.nodes().length > 0 ? true : undefined;
     });
+  }
+
+  /** Calls a method of the stepped clock. */
+  control(method: `dev_${string}`, params: object): Promise<Record<string, string>> {
+    const { rpc, token } = readJson(networkPaths(this.dir).control) as EndpointFile;
+    const { call } = clientOf({ name: 'control', url: rpc, token }, 10 * CALL_MS);
+    return call(method as never, params as never);
   }
 
   /** Where the processes answer now, with their pids; empty until all answer. */

@@ -1,4 +1,4 @@
-// Every market on a real network of four processes, with households that trade it, until its first
+// Every market on a real network of four nodes, with households that trade it, until its first
 // periods are settled: equal roots, energy and money conserved, balances moved by the bills to the
 // unit (the checks of `busbar demo`, which ends with 1 where one fails).
 import assert from 'node:assert/strict';
@@ -8,7 +8,6 @@ import { test } from 'node:test';
 import { promisify } from 'node:util';
 import { PROGRAM } from '../../operator/src/installation.js';
 import { createTempFolder } from '../support/tempFolder.js';
-import { runJumping } from './jumping.js';
 
 interface Summary {
   readonly verification: { readonly homesDrawn: readonly number[]; readonly wrong: number };
@@ -38,8 +37,6 @@ interface Part {
   /** First delivery period of the day: there is sun, and somebody has too little of it. */
   readonly from: number;
   readonly periods: number;
-  /** The shipped program on the real clock, at the rate that it chooses. The others jump. */
-  readonly isRealTime?: boolean;
   readonly feeder?: string;
   /** In place of `--forecast-error 0`. */
   readonly flags?: readonly string[];
@@ -47,7 +44,7 @@ interface Part {
 
 const USUAL: Part = { from: 45, periods: 3 };
 const PARTS: Readonly<Record<string, Part>> = {
-  continuous: { ...USUAL, isRealTime: true },
+  continuous: USUAL,
   // Households are drawn only in periods whose readings arrive early; one such period is enough.
   uniform: { ...USUAL, periods: 6 },
   // The shipped forecast, in a run that ends while homes could still trade.
@@ -66,10 +63,9 @@ async function demo(market: string, part: Part): Promise<Summary> {
   args.push('--from', String(part.from), '--periods', String(part.periods));
   args.push(...(part.flags ?? ['--forecast-error', '0']));
   if (part.feeder !== undefined) args.push('--feeder', part.feeder);
-  const out = part.isRealTime
-    ? (await promisify(execFile)(process.execPath, [PROGRAM, ...args])).stdout
-    : await runJumping(args, { networks: [dir] });
-  return JSON.parse(out) as Summary;
+  if (market !== 'call') args.push('--one-process');
+  const { stdout } = await promisify(execFile)(process.execPath, [PROGRAM, ...args]);
+  return JSON.parse(stdout) as Summary;
 }
 
 /** A sunny noon behind a line that is too thin (market-reputation 1.9). */
@@ -94,7 +90,7 @@ function assertAuctioned({ auctioneers = [] }: Summary): void {
 }
 
 for (const [market, part] of Object.entries(PARTS))
-  test(`${market}: ${part.periods} periods of a community on four processes`, async () => {
+  test(`${market}: ${part.periods} periods of a community on four nodes`, async () => {
     const summary = await demo(market, part);
     const { checks, energy, periods, verification } = summary;
     const failed = checks.filter(({ ok }) => !ok);

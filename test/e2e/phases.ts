@@ -21,7 +21,7 @@ export class Phases {
   /** After each jump, every node of `listClients` must have a final block of the new time. */
   constructor(clock: SharedClock, genesis: Genesis, listClients: () => readonly RpcClient[]) {
     this.#clock = clock;
-    this.#chainClock = chainClock(genesis, () => Date.now());
+    this.#chainClock = chainClock(genesis);
     this.#chain = genesisState(genesis).chain;
     this.#listClients = listClients;
   }

@@ -1,10 +1,11 @@
 // `busbar demo --regions 2` around noon: two chains of node processes, and the relay between them.
 import assert from 'node:assert/strict';
+import { execFile } from 'node:child_process';
 import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
 import { test } from 'node:test';
+import { promisify } from 'node:util';
+import { PROGRAM } from '../../operator/src/installation.js';
 import { createTempFolder } from '../support/tempFolder.js';
-import { runJumping } from './jumping.js';
 
 /** From 11:00 to 13:00. */
 const NOON = ['--from', '21', '--periods', '8'];
@@ -15,8 +16,8 @@ test('a village and a town fill their tie at noon, and both pay less than alone'
   const dir = createTempFolder('regions-demo');
   const small = ['--homes', '5', '--validators', '2'];
   const args = ['demo', '--regions', '2', '--dir', dir, ...NOON, ...small, ...FORESIGHT, '--json'];
-  const networks = ['village', 'town'].map((name) => join(dir, name));
-  const { ties, regions, checks, report } = JSON.parse(await runJumping(args, { networks }));
+  const { stdout } = await promisify(execFile)(process.execPath, [PROGRAM, ...args]);
+  const { ties, regions, checks, report } = JSON.parse(stdout);
   const [[tie], [village, town]] = [ties, regions];
   assert.notEqual(village.chainId, town.chainId);
   assert.equal(tie.capacityReached, true);

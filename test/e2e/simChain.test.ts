@@ -7,7 +7,6 @@ import { test } from 'node:test';
 import { promisify } from 'node:util';
 import { PROGRAM } from '../../operator/src/installation.js';
 import { createTempFolder } from '../support/tempFolder.js';
-import { runJumping } from './jumping.js';
 
 const STREET = [
   'sim',
@@ -30,9 +29,9 @@ function readResult(printed: string) {
 test('sellers on four processes give up as much as the game says', async () => {
   const out = createTempFolder('sim-chain');
   const args = [...STREET, '--out', out, '--json'];
-  const game = readResult((await promisify(execFile)(process.execPath, [PROGRAM, ...args])).stdout);
-  const networks = [join(out, 'chain')];
-  const chain = readResult(await runJumping([...args, '--chain'], { networks }));
+  const run = async (...more: string[]) =>
+    readResult((await promisify(execFile)(process.execPath, [PROGRAM, ...args, ...more])).stdout);
+  const [game, chain] = [await run(), await run('--chain')];
   assert.match(chain.notes, /on a network of 4 processes/);
   assert.doesNotMatch(chain.notes, /Check failed|too late/);
   assert.ok(game.moreExportKwh > 0.2);

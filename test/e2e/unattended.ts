@@ -73,7 +73,6 @@ export class UnattendedMarket {
         rate,
         chainStartMs,
         wallStartMs: Date.now() - Math.floor(LEAD_MS / rate),
-        timeoutFactor: 5,
       },
     );
     writeNodeFiles(dir, plan, 'info');

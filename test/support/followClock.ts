@@ -11,11 +11,8 @@ export interface ClockSetting {
   readonly aheadMs: number;
   /** The clock stands still once it shows this time. */
   readonly heldAtMs?: number | undefined;
-  /** The sum of all jumps so far. Merely setting a clock leaves it as it is. */
-  readonly skippedMs?: number;
 }
 
-const LOOK_MS = 20;
 export const readRealMs = Date.now.bind(Date);
 
 export const readClock = (file: string): ClockSetting => JSON.parse(readFileSync(file, 'utf8'));
@@ -39,49 +36,6 @@ function watchSetting(file: string): () => ClockSetting {
 export const computeNowMs = ({ aheadMs, heldAtMs }: ClockSetting, realMs: number): number =>
   Math.min(realMs + aheadMs, heldAtMs ?? Number.POSITIVE_INFINITY);
 
-/** Whether the caller of `callee` is the node's port for timers (`realTimers.after`). */
-function isNodeTimer(callee: (...args: never[]) => unknown): boolean {
-  const [trace, limit] = [{ stack: '' }, Error.stackTraceLimit];
-  Error.stackTraceLimit = 1;
-  Error.captureStackTrace(trace, callee);
-  Error.stackTraceLimit = limit;
-  return trace.stack.includes('at Object.after ');
-}
-
-/**
- * Fires those timers of a node that a jump has passed, so that it makes its next block at once.
- * Timers of sockets and libraries stay real: a jump must not end a request that is under way.
- */
-export function passNodeTimers(readSetting: () => ClockSetting): void {
-  const { setTimeout: setReal, clearTimeout: clearReal } = globalThis;
-  const readElapsedMs = (): number => performance.now() + (readSetting().skippedMs ?? 0);
-  const pending = new Map<unknown, { readonly dueMs: number; readonly fire: () => void }>();
-  function setTimer(action: () => void, ms = 0, ...args: []): NodeJS.Timeout {
-    if (!isNodeTimer(setTimer)) return setReal(action, ms, ...args);
-    const fire = (): void => {
-      clearTimeout(timer);
-      action();
-    };
-    const timer = setReal(fire, ms);
-    pending.set(timer, { dueMs: readElapsedMs() + ms, fire });
-    return timer;
-  }
-  globalThis.setTimeout = Object.defineProperties(
-    setTimer,
-    Object.getOwnPropertyDescriptors(setReal),
-  ) as typeof setTimeout;
-  globalThis.clearTimeout = (timer) => {
-    pending.delete(timer);
-    clearReal(timer);
-  };
-  setInterval(() => {
-    if (pending.size === 0) return;
-    const elapsedMs = readElapsedMs();
-    for (const [timer, { dueMs, fire }] of [...pending])
-      if (dueMs + LOOK_MS <= elapsedMs && pending.has(timer)) fire();
-  }, LOOK_MS).unref();
-}
-
 /** Each clock file stands for another computer, which was switched on at another time. */
 function shiftUptime(file: string): void {
   const readReal = os.uptime;
@@ -94,5 +48,4 @@ if (process.env.TEST_CLOCK !== undefined) {
   shiftUptime(process.env.TEST_CLOCK);
   const readSetting = watchSetting(process.env.TEST_CLOCK);
   Date.now = (): number => computeNowMs(readSetting(), readRealMs());
-  passNodeTimers(readSetting);
 }

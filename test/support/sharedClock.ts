@@ -1,5 +1,5 @@
-// A wall clock that a test moves, shared by the test's process and every Node.js process below it.
-// A chain at rate 1 on this clock stays in a phase for minutes, and leaves it when the test jumps.
+// A false wall clock for the test's process and every Node.js process below it. It serves tests of
+// wrong clocks, and of chains from `busbar setup`, which cannot be stepped.
 import { renameSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { type ClockSetting, computeNowMs, readClock, readRealMs } from './followClock.js';
@@ -38,21 +38,17 @@ export class SharedClock {
 
   /** Moves the clock forwards, never back. A clock that was held stays held. */
   jumpTo(wallMs: number): void {
-    const { heldAtMs, skippedMs = 0 } = readClock(this.#file);
-    const jumpMs = wallMs - Date.now();
-    if (jumpMs <= 0) return;
+    const { heldAtMs } = readClock(this.#file);
+    if (wallMs <= Date.now()) return;
     writeClock(this.#file, {
       aheadMs: wallMs - readRealMs(),
       heldAtMs: heldAtMs === undefined ? undefined : Math.max(heldAtMs, wallMs),
-      skippedMs: skippedMs + jumpMs,
     });
   }
 
   /** Sets the clock, also back, to so much ahead of the real one. */
   setAhead(aheadMs: number): void {
-    const { skippedMs = 0, ...before } = readClock(this.#file);
-    const jumpMs = Math.max(0, aheadMs - before.aheadMs);
-    writeClock(this.#file, { aheadMs, skippedMs: skippedMs + jumpMs });
+    writeClock(this.#file, { aheadMs });
   }
 
   /** Lets the clock run from where it is until it shows `wallMs`, and holds it there. */

@@ -116,7 +116,7 @@ export const WAYS: Readonly<Record<Room, readonly Way[]>> = {
     { to: 'bills' },
     { to: 'community', from: /^web\/src\/(console|member|start)\//, types: true },
     { to: 'community', from: /^web\/src\/belief\/pdf\.ts$/, only: /\/invoicePdf\/redraw\.ts$/ },
-    { to: 'home', only: /^home\/src\/(agent|my|money)\// },
+    { to: 'home', only: /^home\/src\/((agent|my|money)\/|timeZone\.ts$)/ },
     // A key in the browser trades as a home does, and is kept in the same file.
     {
       to: 'home',
@@ -179,7 +179,9 @@ export const WAYS: Readonly<Record<Room, readonly Way[]>> = {
     // The demo serves the web UI, experiments call the methods in process, and sizing models a
     // node.
     { to: 'rpc' },
-    { to: 'node', from: /^lab\/src\/sizing\/model\// },
+    { to: 'node', from: /^lab\/src\/(sizing\/model|testing)\// },
+    { to: 'node', only: /^node\/src\/stepping\// },
+    { to: 'sdk', from: /^lab\/src\/testing\//, only: /^sdk\/src\/sdk\.ts$/ },
     { to: 'node', from: /^lab\/src\/network\//, only: /\/process\/(checkedGenesis|heap)\.ts$/ },
   ],
   cli: [

@@ -8,7 +8,6 @@ import { profilesOfDay, profilesSince } from '../../../lab/src/data/day.js';
 import { readData } from '../../../formats/src/intervals/folder.js';
 import type { DataOptions } from '../../../formats/src/portal/options.js';
 import { understoodLines, understoodOf } from '../../../formats/src/portal/understood.js';
-import { measureCpuShare } from '../../../lab/src/demo/cpuShare.js';
 import { equip } from '../../../lab/src/demo/equip.js';
 import { withReversed } from '../../../lab/src/demo/feederMeter.js';
 import { FEEDER_HELP, layoutOf } from '../../../lab/src/demo/feederOption.js';
@@ -63,10 +62,12 @@ example with the columns ts,household,load_kwh,pv_kwh, where ts is the start of 
 Homes forecast from their own meter readings, as real homes do, with the days before --day as
 history. With --forecast-error they know their future instead, and save more than real homes would.
 
+The clock waits for nodes and homes, so a busy machine takes longer but gives the same result. On a
+terminal, the homes and their web UI then go on at a pace to watch until you press Ctrl-C.
+
 A delivery period lasts 15 minutes; with --market neighbourhood it lasts 5 minutes (288 a day), and
-with reputation an hour (24 a day). --from and --periods select part of the day, which then takes
-only a minute or two. On a terminal, the homes and their web UI keep running afterwards until you
-press Ctrl-C. --market sharing instead bills a month from a grid operator's files.
+with reputation an hour (24 a day). --from and --periods select part of the day.
+--market sharing instead bills a month from a grid operator's files.
 With --regions 2, --homes (default: 10) and --validators count per region.
 
 Examples:
@@ -106,6 +107,7 @@ interface Options extends DataOptions {
   readonly generators: number;
   readonly retail: string;
   readonly feedIn: string;
+  readonly oneProcess?: boolean;
   readonly restart: boolean;
   readonly open: boolean;
   readonly json?: boolean;
@@ -132,7 +134,7 @@ export function register(program: Command): void {
     )
     .option(
       '--rate <n>',
-      'speed of chain time (default by market: 360, 120 or 30 times real time; less if busy)',
+      'run at this multiple of real time, so that real homes can join (default: no fixed pace)',
       wholeOption('--rate', { min: 1, max: 100_000 }),
     )
     .option('--market <mechanism>', 'market mechanism (default: call)')
@@ -178,6 +180,7 @@ export function register(program: Command): void {
     .option('--generators <n>', 'number of homes with a generator', countOf('--generators'), 0)
     .option('--retail <price>', 'price per kWh that the grid charges', '0.30')
     .option('--feed-in <price>', 'price per kWh that the grid pays', '0.08')
+    .option('--one-process', 'run all nodes in one process, for a small machine')
     .option('--no-restart', 'do not restart processes that stop')
     .option('--no-open', 'do not open the web UI in a browser');
   addDataOptions(command)
@@ -237,8 +240,6 @@ async function demo(given: Options, command: Command): Promise<void> {
   const dir = await dirOf(options, say);
   // The chart library is large: load it before the clock runs, and not for `busbar help`.
   const { reportOf: renderReport } = await import('../../../lab/src/demo/report.js');
-  // Measure before the browser starts: its start is no lasting load.
-  const cpuShare = options.rate === undefined ? await measureCpuShare() : 1;
   const desk = await openDesk(profiles.homes);
   progress.say(`Web UI of a home: ${desk.url}`);
   await showPage(desk.url, { open: options.open && options.json !== true });
@@ -250,7 +251,6 @@ async function demo(given: Options, command: Command): Promise<void> {
       progress,
       stop: stop.signal,
       desk,
-      cpuShare,
       renderReport,
     });
   } finally {
@@ -281,7 +281,8 @@ async function run(setting: Setting): Promise<void> {
   progress.say(`${homes.length} homes, ${source}, ${span}; files in ${dir}`);
   const prepared = await bringUp(setting);
   // Not before: a machine that is too slow begins again, with another chain.
-  progress.say(`to let your own home join, run: busbar invite NAME --dir ${dir}`);
+  if (prepared.running.stepper === undefined)
+    progress.say(`to let your own home join, run: busbar invite NAME --dir ${dir}`);
   try {
     if (!stop.aborted) await day(prepared, setting);
   } finally {
@@ -296,12 +297,12 @@ interface Setting {
   readonly progress: Progress;
   readonly stop: AbortSignal;
   readonly desk: Desk;
-  readonly cpuShare: number;
   readonly renderReport: (summary: Summary) => string;
 }
 
 const wantedOf = (options: Options, profiles: Profiles): LocalOptions => ({
   kind: 'demo',
+  isOneProcess: options.oneProcess,
   paysVerifiers: true,
   ...{ market: options.market, rate: options.rate, validators: options.validators },
   // Lines are built for what homes do, not for what a reversed meter says.
@@ -311,9 +312,9 @@ const wantedOf = (options: Options, profiles: Profiles): LocalOptions => ({
   homes: profiles.homes.length,
 });
 
-/** A network that is found goes on as it is; a new one is fitted to the machine. */
+/** A network that is found goes on with the clock that it has. */
 async function bringUp(setting: Setting): Promise<Prepared> {
-  const { dir, options, profiles, progress, stop, cpuShare } = setting;
+  const { dir, options, profiles, progress, stop } = setting;
   const { market, rate, validators, restart } = options;
   const wanted = wantedOf(options, profiles);
   const say = (text: string): void => progress.say(text);
@@ -334,10 +335,13 @@ async function bringUp(setting: Setting): Promise<Prepared> {
     // One of the two centres is there even where nobody else is.
     processes: Math.max(2, validators ?? DEFAULT_VALIDATORS),
     phaseMs: shortestPhaseMs(mechanismOf(market)),
-    rate: rateOf(wanted),
-    mayLower: rate === undefined,
-    cpuShare,
-    make: (clock) => makeNetwork(dir, wanted, { ...genesisFor(options, profiles), ...clock }),
+    rate,
+    make: (clock) =>
+      makeNetwork(
+        dir,
+        { ...wanted, isStepped: rate === undefined },
+        { ...genesisFor(options, profiles), ...clock },
+      ),
     run,
     say,
     stop,
@@ -347,13 +351,14 @@ async function bringUp(setting: Setting): Promise<Prepared> {
 /** The day itself, its summary and its report. Throws CHECK_FAILED. */
 async function day({ running, finalityMs }: Prepared, setting: Setting): Promise<void> {
   const { dir, options, profiles, progress, stop, desk } = setting;
-  const { network, endpoints } = running;
+  const { network, endpoints, stepper } = running;
   const { seed, forecastError, unreliable, json } = options;
   const goesOn = json !== true && isAtTerminal();
   let failed: Summary['checks'][number] | undefined;
   await runDemo({
     network,
     endpoints,
+    stepper,
     profiles,
     seed,
     ...{ forecastError, unreliable },

@@ -1,15 +1,16 @@
 // `busbar dev`: a network on this machine until a signal; with --live its homes trade.
 import { resolve } from 'node:path';
-import type { Command } from 'commander';
+import { type Command, Option } from 'commander';
 import { accountIdOf, printAccount } from '../../../core/src/ids.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { hasTrait } from '../../../core/src/mechanismTraits.js';
 import type { Version } from '../../../core/src/rules.js';
 import type { Layout } from '../../../core/src/sheets.js';
 import type { Community } from '../../../lab/src/demo/community.js';
-import { openDesk } from '../../../lab/src/demo/desk.js';
+import { type Desk, openDesk } from '../../../lab/src/demo/desk.js';
 import { FEEDER_HELP, layoutOf } from '../../../lab/src/demo/feederOption.js';
-import { liveDays, liveProfiles, liveStartMs, runLive } from '../../../lab/src/demo/live.js';
+import { GENERATED_START_MS } from '../../../lab/src/demo/generate.js';
+import { liveDays, liveProfiles, liveStartMs, openLive } from '../../../lab/src/demo/live.js';
 import { showPage } from '../../../operator/src/connection/showPage.js';
 import { MARKET_ID, periodMsOf } from '../../../lab/src/network/genesis.js';
 import {
@@ -20,10 +21,11 @@ import {
   rateOf,
 } from '../../../lab/src/network/local.js';
 import { clientOf, type NodeEndpoint } from '../../../lab/src/network/client.js';
-import { homeKeyPath, writeHomeKeys } from '../../../lab/src/network/files.js';
+import { type EndpointFile, homeKeyPath, writeHomeKeys } from '../../../lab/src/network/files.js';
 import { type Network, type RunningNetwork, runNetwork } from '../../../lab/src/network/network.js';
 import { slownessOf } from '../../../lab/src/network/pace.js';
 import { isValidator } from '../../../lab/src/network/plan.js';
+import { runSteppedDev } from '../../../lab/src/stepping/steppedDev.js';
 import { untilSignal } from '../../../operator/src/signals.js';
 import { printDiagnostic, printJson, printLine, printTable } from '../../../operator/src/print.js';
 import { createLayoutOption, createRulesOption } from '../options/rulesOption.js';
@@ -39,11 +41,15 @@ and so on.
 With --live the homes trade automatically, and the centre tops up what they spend. Only home-1 does
 not trade, so that you can use it. DIR/homes.log records what the other homes did and why.
 
+With --step the clock stands still until a program calls dev_advance at the address in
+DIR/control.json, which also takes dev_snapshot and dev_revert. Real homes cannot join it.
+
 With more than 7 validators, all nodes share one process and one log, DIR/centre/node.log. With 25
 validators, five are drawn to verify each block first: "busbar committee --dir DIR" shows them.
 
 Example:
   $ busbar dev --dir dev-data --rate 60
+  $ busbar dev --dir test-data --step --validators 1 --centres-validate
   $ busbar dev --dir town --live --market two-round
   $ busbar dev --dir hill --live --market reputation --feeder thin
   $ busbar dev --dir lot --validators 25
@@ -53,6 +59,7 @@ Example:
 interface Options {
   readonly dir: string;
   readonly rate?: number;
+  readonly step?: boolean;
   readonly validators?: number;
   readonly centresValidate?: boolean;
   readonly homes?: number;
@@ -83,6 +90,7 @@ export function register(program: Command): void {
       'speed of chain time, as a multiple of real time',
       wholeOption('--rate', { min: 1, max: 100_000 }),
     )
+    .addOption(new Option('--step', 'move the clock only when a program says so').conflicts('rate'))
     .option(
       '--validators <n>',
       'number of validators, in addition to centre and standby (default: 4)',
@@ -115,6 +123,8 @@ export function register(program: Command): void {
 async function dev(options: Options): Promise<void> {
   const dir = resolve(options.dir);
   const signal = untilSignal();
+  const stop = new AbortController();
+  void signal.then(() => stop.abort());
   const network = await networkOf(dir, options);
   writeHomeKeys(dir, network.homes);
   const running = await runNetwork(network, {
@@ -123,52 +133,58 @@ async function dev(options: Options): Promise<void> {
     note: printDiagnostic,
     readyMs: network.plan.isCrowd ? CROWD_READY_MS : READY_MS,
   });
+  let desk: Desk | undefined;
   try {
     const files = await Promise.race([running.ready, signal]);
-    if (typeof files !== 'string') {
-      if (options.json === true) printJson(files);
-      else printUp(running.network, files);
-      if (network.plan.isCrowd) void tellSlowness(running, signal);
-      if (options.live === true) await live(running, options, signal);
-      await signal;
+    if (typeof files === 'string') return;
+    if (running.stepper === undefined) announce(running.network, files, options);
+    if (options.live === true) desk = await showDesk(network, options);
+    const openHomes = desk && bindHomes(running, desk);
+    if (running.stepper !== undefined) {
+      const onListening = (): void => announce(running.network, files, options);
+      return await runSteppedDev(running, { openHomes, onListening, stop: stop.signal });
     }
+    if (network.plan.isCrowd) void tellSlowness(running, stop.signal);
+    const homes = openHomes?.();
+    await homes?.run(stop.signal).finally(() => homes.stop());
+    await signal;
   } finally {
+    await desk?.close();
     await running.stop();
   }
+}
+
+function announce(network: Network, files: readonly EndpointFile[], { json }: Options): void {
+  if (json === true) printJson(files);
+  else printUp(network, files);
 }
 
 /** Later, and once. */
 async function tellSlowness(
   { network: { plan }, endpoints }: RunningNetwork,
-  signal: Promise<unknown>,
+  stop: AbortSignal,
 ): Promise<void> {
-  const stop = new AbortController();
-  void signal.then(() => stop.abort());
   const client = clientOf(endpoints[0] as NodeEndpoint, CALL_MS);
   const validators = plan.nodes.filter(isValidator).length;
-  const words = await slownessOf({ validators, client, stop: stop.signal });
+  const words = await slownessOf({ validators, client, stop });
   if (words !== undefined) printDiagnostic(words);
 }
 
-/** Until the signal. */
-async function live(
-  { network, endpoints }: RunningNetwork,
-  { open, json }: Options,
-  signal: Promise<unknown>,
-): Promise<void> {
-  const stop = new AbortController();
-  void signal.then(() => stop.abort());
+async function showDesk(network: Network, { open, json }: Options): Promise<Desk> {
   // Nobody bids for the first home: there is more to see at others.
   const [own, ...others] = liveProfiles(network).homes;
   const desk = await openDesk([...others, ...(own ? [own] : [])]);
   printDiagnostic(`Web UI of a home: ${desk.url}`);
   await showPage(desk.url, { open: open && json !== true });
-  const onHomes = ({ keepers }: Community): void => desk.begin(network, keepers);
-  try {
-    await runLive({ network, endpoints, say: printDiagnostic, stop: stop.signal, onHomes });
-  } finally {
-    await desk.close();
-  }
+  return desk;
+}
+
+function bindHomes({ network, endpoints, stepper }: RunningNetwork, desk: Desk): () => Community {
+  return () => {
+    const community = openLive({ network, endpoints, clock: stepper?.clock, say: printDiagnostic });
+    desk.begin(network, community.keepers);
+    return community;
+  };
 }
 
 async function networkOf(dir: string, options: Options): Promise<Network> {
@@ -181,7 +197,7 @@ async function networkOf(dir: string, options: Options): Promise<Network> {
     rules,
     stateLayout: options.layout,
   };
-  const wanted: LocalOptions = { kind: 'dev', rate: given, ...network };
+  const wanted: LocalOptions = { kind: 'dev', rate: given, isStepped: options.step, ...network };
   const found = findNetwork(dir, wanted);
   const count = found?.plan.homes ?? homes ?? DEFAULT_HOMES;
   const names = Array.from({ length: count }, (_, i) => `home-${i + 1}`);
@@ -201,6 +217,7 @@ async function networkOf(dir: string, options: Options): Promise<Network> {
   const periodMs = periodMsOf(market);
   // A day that goes by in minutes begins in the morning, so that its sun is still to come.
   const isMorning = options.live === true || rate !== 1;
+  const startMs = isMorning ? liveStartMs(now) : Math.floor(now / periodMs) * periodMs;
   return makeNetwork(
     dir,
     { ...wanted, layout },
@@ -212,7 +229,7 @@ async function networkOf(dir: string, options: Options): Promise<Network> {
       currency: 'EUR',
       rate,
       wallStartMs: now + LEAD_MS,
-      chainStartMs: isMorning ? liveStartMs(now) : Math.floor(now / periodMs) * periodMs,
+      chainStartMs: options.step === true ? GENERATED_START_MS : startMs,
     },
   );
 }
@@ -221,16 +238,13 @@ function printUp(
   { dir, plan, homes, genesis }: Network,
   files: readonly { name: string; role: string; pid: number; rpc: string }[],
 ): void {
-  printTable(
-    `Market ${MARKET_ID} (${plan.market}), ${plan.homes} homes, rate ${plan.rate}`,
-    files,
-    [
-      { title: 'node', of: (f) => f.name },
-      { title: 'role', of: (f) => f.role },
-      { title: 'pid', of: (f) => String(f.pid), right: true },
-      { title: 'JSON-RPC', of: (f) => f.rpc },
-    ],
-  );
+  const pace = plan.isStepped ? 'stepped clock' : `rate ${plan.rate}`;
+  printTable(`Market ${MARKET_ID} (${plan.market}), ${plan.homes} homes, ${pace}`, files, [
+    { title: 'node', of: (f) => f.name },
+    { title: 'role', of: (f) => f.role },
+    { title: 'pid', of: (f) => String(f.pid), right: true },
+    { title: 'JSON-RPC', of: (f) => f.rpc },
+  ]);
   const [home] = homes;
   if (home !== undefined) {
     const account = printAccount(accountIdOf(genesis.chainId, home.owner.publicKey));
@@ -238,7 +252,11 @@ function printUp(
     printLine(`  --key ${homeKeyPath(dir, home)} --dir ${dir}`);
   }
   printLine(`To open the web UI, run: busbar page --dir ${dir}`);
-  printLine(`To let your own home join, run: busbar invite NAME --dir ${dir}`);
+  printLine(
+    plan.isStepped
+      ? `To move the clock, call dev_advance at the address in ${networkPaths(dir).control}`
+      : `To let your own home join, run: busbar invite NAME --dir ${dir}`,
+  );
   printLine(
     `Access tokens are in ${networkPaths(dir).endpoints}. Ctrl-C stops the network; the same ` +
       'command resumes it.',

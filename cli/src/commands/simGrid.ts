@@ -89,7 +89,7 @@ function gridOptions(): readonly Option[] {
       .default(INTERNAL_PRICE),
     ...createDeviceOptions(some),
     new Option('--chain', 'trade on a real network of node processes; one day takes many minutes'),
-    whole('--rate', 'with --chain: speed of chain time (default: by market)', [1, 100_000]),
+    whole('--rate', 'with --chain: a fixed speed of chain time', [1, 100_000]),
     new Option(
       '--branches <names...>',
       'write the active and reactive power of these branches in each step, such as Line.L1, or all',

@@ -177,6 +177,17 @@ export class Agent {
     return nowMs >= this.#dueMs;
   }
 
+  /**
+   * The chain ms of the next turn on a stepped clock. Work that has no deadline, such as steering
+   * devices, gets `TURNS_PER_PERIOD` turns.
+   */
+  findDueMs(nowMs: number): number {
+    const strideMs = Number(this.#own.periodMs) / TURNS_PER_PERIOD;
+    const dueMs = this.isDue(nowMs) ? (Math.floor(nowMs / strideMs) + 1) * strideMs : this.#dueMs;
+    // The nodes make the block of a boundary one ms after it.
+    return dueMs + 1;
+  }
+
   /** What time alone makes due. */
   turn(nowMs: number): void {
     if (!this.#hasBegun) this.#beginAgain(nowMs);
@@ -371,3 +382,4 @@ export class Agent {
 
 /** Work is forgotten that long after delivery began. */
 const KEPT_PERIODS = 8;
+const TURNS_PER_PERIOD = 15;

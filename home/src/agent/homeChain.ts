@@ -19,12 +19,12 @@ export interface HomeChain {
   readonly first: TrustedHeader;
 }
 
-export function homeChainOf(genesis: Genesis): HomeChain {
+export function homeChainOf(genesis: Genesis, readSteppedMs?: () => number): HomeChain {
   const { name, currency, chainId, chainStartMs, time, validators } = genesis;
   return {
     name,
     chain: chainOf(genesis),
-    clock: chainClock(genesis),
+    clock: chainClock(genesis, readSteppedMs),
     startMs: Number(chainStartMs),
     currency,
     first: trustedGenesis({

@@ -103,6 +103,10 @@ export interface OutboxOptions {
   readonly now: () => number;
   /** An accepted transaction that is not final is handed in again after so long, ms. */
   readonly patienceMs?: number;
+  /** Transactions in one call of `submit`; default: 10. */
+  readonly batchSize?: number;
+  /** Measures waits and latencies, in ms; default: `now`. */
+  readonly stopwatch?: () => number;
   /** A refusal that ended a transaction. */
   readonly onRefused?: (parcel: Parcel, code: string) => void;
 }
@@ -120,10 +124,12 @@ export class Outbox {
   readonly #entries = new Map<string, Entry>();
   readonly #options: OutboxOptions;
   readonly #now: () => number;
+  readonly #stopwatch: () => number;
 
   constructor(options: OutboxOptions) {
     this.#options = options;
     this.#now = options.now;
+    this.#stopwatch = options.stopwatch ?? options.now;
   }
 
   get size(): number {
@@ -147,16 +153,30 @@ export class Outbox {
   async flush(chainNow: number): Promise<void> {
     const now = this.#now();
     this.#giveUp(chainNow);
-    const due = [...this.#entries.values()].filter(
-      (entry) =>
-        !RESTING.has(entry.state) &&
-        entry.fromMs <= chainNow &&
-        entry.nextMs <= now &&
-        (this.#entries.get(entry.after ?? '')?.state ?? 'there') === 'there',
+    const due = this.#listSendable().filter(
+      (entry) => entry.fromMs <= chainNow && entry.nextMs <= now,
     );
+    const { batchSize: size = BATCH } = this.#options;
     const batches: Promise<void>[] = [];
-    for (let i = 0; i < due.length; i += BATCH) batches.push(this.#send(due.slice(i, i + BATCH)));
+    for (let i = 0; i < due.length; i += size) batches.push(this.#send(due.slice(i, i + size)));
     await Promise.all(batches);
+  }
+
+  /** The chain ms at which `flush` next has something to send; infinite if nothing waits. */
+  findDueMs(chainNow: number, rate: number): number {
+    const now = this.#now();
+    return this.#listSendable().reduce(
+      (dueMs, { fromMs, nextMs }) =>
+        Math.min(dueMs, Math.max(fromMs, chainNow + (nextMs - now) * rate)),
+      Number.POSITIVE_INFINITY,
+    );
+  }
+
+  #listSendable(): readonly Entry[] {
+    return [...this.#entries.values()].filter(
+      ({ state, after = '' }) =>
+        !RESTING.has(state) && (this.#entries.get(after)?.state ?? 'there') === 'there',
+    );
   }
 
   /** A final block holds the transaction. */
@@ -167,11 +187,11 @@ export class Outbox {
     this.counts.final++;
     this.#note(entry);
     const since = entry.acceptedAt ?? entry.sentAt;
-    this.counts.latenciesMs.push(this.#now() - since);
+    this.counts.latenciesMs.push(this.#stopwatch() - since);
   }
 
   #note({ firstAt }: Entry): void {
-    if (firstAt !== undefined) this.waitsMs.push(this.#now() - firstAt);
+    if (firstAt !== undefined) this.waitsMs.push(this.#stopwatch() - firstAt);
   }
 
   #giveUp(chainNow: number): void {
@@ -186,7 +206,7 @@ export class Outbox {
   }
 
   async #send(entries: readonly Entry[]): Promise<void> {
-    const sentAt = this.#now();
+    const sentAt = this.#stopwatch();
     for (const entry of entries) {
       entry.state = 'asked';
       entry.firstAt ??= sentAt;

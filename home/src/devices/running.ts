@@ -29,6 +29,7 @@ import {
   whyShort,
 } from './shown.js';
 import { openWays, type Way } from './ways.js';
+import { isRealTime } from '../agent/clock.js';
 
 export interface DevicesOptions {
   readonly dir: string;
@@ -64,7 +65,7 @@ const HOLDS_MS = 5 * MINUTE_MS;
 
 /** Days of a chain that runs faster than life are those of UTC. */
 function minuteAtIn({ clock }: HomeChain): MinuteAt {
-  if (clock.rate !== 1) return utcMinuteAt;
+  if (!isRealTime(clock)) return utcMinuteAt;
   return (ms) => {
     const local = new Date(clock.wallAt(ms));
     return local.getHours() * 60 + local.getMinutes();

@@ -113,6 +113,12 @@ export class Counter {
     return this.#fall;
   }
 
+  /** The end of a period counts only once a later value has confirmed it. */
+  get awaitsConfirmation(): boolean {
+    const periodMs = this.#options.periodMs();
+    return periodMs !== undefined && this.#findClosing(periodMs) !== undefined;
+  }
+
   /** The most recent one. */
   get stall(): Stall | undefined {
     return this.#stall;

@@ -70,7 +70,7 @@ function timeOf({ time }: Posted, { now, chainAt }: MeterContext): number {
   if (time === undefined) return now();
   const wallMs = typeof time === 'number' ? time : Date.parse(time);
   if (!Number.isFinite(wallMs)) throw refuse('time: expected ms since 1970, or RFC 3339');
-  if (wallMs > Date.now() + AHEAD_MS)
+  if (chainAt(wallMs - AHEAD_MS) > now())
     throw refuse("time: the value is in the future: check the sender's clock");
   return Math.min(chainAt(wallMs), now());
 }

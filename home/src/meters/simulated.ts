@@ -145,5 +145,5 @@ export function openSimulated(settings: SimulatedSettings, context: MeterContext
   };
   const timer = setInterval(show, context.everyMs);
   show();
-  return { about: 'simulated', close: () => clearInterval(timer) };
+  return { about: 'simulated', readAgain: show, close: () => clearInterval(timer) };
 }

@@ -83,6 +83,7 @@ export class Keeper implements MyKeeper {
       ...{ keeper, name, account: wallet.account, chain },
       now: whole(clock.now()),
       rate: clock.rate,
+      ...(clock.isStepped === true && { isStepped: true }),
       market: id && mechanism ? { id, mechanism, periodMs: String(periodMs), ...pool } : null,
       terms: shownTerms(terms.read()),
       flow: this.#flow(),

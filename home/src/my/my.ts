@@ -70,6 +70,7 @@ const home = z.object({
   account: accountText('account of the home'),
   now: integer('chain time, ms'),
   rate: z.number().describe('speed of chain time as a multiple of real time'),
+  isStepped: z.boolean().describe('present if the clock moves only when it is stepped').optional(),
   chain: z.object({
     id: hash('chain id'),
     name: text('name of the community'),

@@ -7,6 +7,7 @@ import type { MarketConfig } from '../../../core/src/markets.js';
 import { DAY_MS } from '../../../core/src/time.js';
 import { formatEnglish } from '../../../messages/src/explainedError.js';
 import type { Explanation } from '../../../messages/src/explanation.js';
+import { readWallMs } from '../agent/clock.js';
 import type { Keep } from '../agent/keep.js';
 import type { MeterPast } from '../agent/past.js';
 import type { HomeChain } from '../chain.js';
@@ -68,11 +69,13 @@ export class Gauge {
   #trouble = UNHEARD;
   #keptPeriodMs: number | undefined;
   #discardLoggedAt = Number.NEGATIVE_INFINITY;
-  readonly #openedAt = Date.now();
+  readonly #openedAt: number;
+  readonly #wallMs = (): number => readWallMs(this.#options.home.clock);
 
   constructor(options: GaugeOptions) {
     const { past, home, keep, events, behind = {}, onCounted } = options;
     this.#options = options;
+    this.#openedAt = this.#wallMs();
     this.#settings = options.settings;
     const kept = new Map(keep.entries()).get(PERIOD);
     this.#keptPeriodMs = kept === undefined ? undefined : Number(kept);
@@ -103,7 +106,7 @@ export class Gauge {
         this.#keepPeriod();
         onCounted?.('kept', end);
       },
-      now: Date.now,
+      now: this.#wallMs,
       chainNow: () => home.clock.now(),
       onRetract: (afterMs) => past.forgetAfter(afterMs),
     });
@@ -142,7 +145,7 @@ export class Gauge {
     const context = {
       dir,
       now: () => clock.now(),
-      chainAt: (wallMs: number) => clock.now() - (Date.now() - wallMs) * clock.rate,
+      chainAt: (wallMs: number) => clock.now() - (this.#wallMs() - wallMs) * clock.rate,
       began: this.#began(known),
       everyMs: Math.max(LEAST_MS, Math.min(MOST_MS, periodMs / LOOKS_PER_PERIOD)),
     };
@@ -205,6 +208,11 @@ export class Gauge {
     return this.#followsChain(shown) ? explainNotCarried(chain, shown) : explainFall(shown, chain);
   }
 
+  /** Asks the meter for a value now, if it can be asked. */
+  read(): void {
+    this.#meter?.readAgain?.();
+  }
+
   get post(): Meter['post'] {
     return this.#meter?.post;
   }
@@ -234,8 +242,8 @@ export class Gauge {
     const { events } = this.#options;
     const text = describeFinding(finding, this.#printTime);
     if (finding.kind === 'stall') events.tell('warning', 'meter', `${text}. ${STALL_REMEDY}`);
-    else if (Date.now() - this.#discardLoggedAt >= DISCARD_LOG_MS) {
-      this.#discardLoggedAt = Date.now();
+    else if (this.#wallMs() - this.#discardLoggedAt >= DISCARD_LOG_MS) {
+      this.#discardLoggedAt = this.#wallMs();
       events.tell('warning', 'meter', text);
     }
   }
@@ -267,7 +275,7 @@ export class Gauge {
     this.#countDue();
     const { heardAt } = this.counter;
     const since = heardAt ?? this.#openedAt;
-    const isSilent = Date.now() - since > SILENT_MS + (this.#meter?.pauseMs ?? 0);
+    const isSilent = this.#wallMs() - since > SILENT_MS + (this.#meter?.pauseMs ?? 0);
     const fallen = this.#findFallen(isBelowChain);
     // After a start nobody knows yet: what stood before stands on.
     if (heardAt === undefined && !isSilent && fallen === undefined) return;

@@ -1,6 +1,7 @@
 // What is read from a home's folder, and opened, before its parts start.
 import { publicKeyOf } from '../../../core/src/ed25519.js';
 import { type CryptoBackend, nodeBackend } from '../../../node/src/crypto/backend.js';
+import type { Clock } from '../../../rpc/src/client/clock.js';
 import { type Secret, type Wallet, walletOf } from '../agent/wallet.js';
 import { type HomeChain, readChain } from '../chain.js';
 import type { RunningDevices } from '../devices/running.js';
@@ -32,11 +33,15 @@ export interface LoadedFolder {
   readonly sources: Sources | undefined;
 }
 
-export async function loadFolder(dir: string, password: string | undefined): Promise<LoadedFolder> {
+export async function loadFolder(
+  dir: string,
+  password: string | undefined,
+  clock: Clock,
+): Promise<LoadedFolder> {
   const settings = readSettings(dir);
   const isMovedOut = readMoveOut(dir)?.state === 'finished';
   const paths = homePaths(dir);
-  const home = readChain(paths.genesis, settings.chainId);
+  const home = readChain(paths.genesis, settings.chainId, clock.attach && clock.wallMs);
   const keys = readKeys(dir, password);
   const backend = nodeBackend();
   const accounts = readAccounts(dir);

@@ -68,6 +68,10 @@ export class Outbound {
     return [...this.#sent.values()].some(({ takenBy }) => takenBy !== undefined);
   }
 
+  findDueMs(chainNow: number, rate: number): number {
+    return this.#outbox.findDueMs(chainNow, rate);
+  }
+
   add(parcel: Parcel): void {
     const { id, bytes, untilMs } = parcel;
     if (this.#sent.has(bytes)) return;

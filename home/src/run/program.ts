@@ -4,6 +4,7 @@ import { takesMeters } from '../../../core/src/mechanismTraits.js';
 import { MONEY_MORE } from '../../../core/src/decimal.js';
 import { present } from '../../../core/src/assert.js';
 import type { MarketConfig } from '../../../core/src/markets.js';
+import { type Cancel, type Clock, systemClock } from '../../../rpc/src/client/clock.js';
 import type { AgentEvent } from '../agent/events.js';
 import { type RunningAlerts, startAlerts } from '../alerts/alerts.js';
 import { findInvoicedMarket } from '../money/invoiced.js';
@@ -51,6 +52,8 @@ export interface ProgramOptions {
   /** An MQTT broker that the web UI offers as a default, such as Home Assistant's. */
   readonly broker?: OfferedBroker | undefined;
   readonly sharedPort?: SharedPort | undefined;
+  /** Default: this machine's. */
+  readonly clock?: Clock | undefined;
 }
 
 export interface Program {
@@ -60,10 +63,12 @@ export interface Program {
   /** Rejects where the program cannot go on. */
   readonly failed: Promise<never>;
   readonly applySettings: ApplySettings;
+  /** Runs `work` while the folder is at rest. The port stays open, and requests wait. */
+  readonly pause: (work: () => Promise<void>) => Promise<void>;
   close(): Promise<void>;
 }
 
-type Loaded = ProgramOptions & LoadedFolder;
+type Loaded = ProgramOptions & LoadedFolder & { readonly clock: Clock };
 
 /** What the parts get from the program, which outlives them. */
 interface Host {
@@ -73,20 +78,22 @@ interface Host {
   readonly isRestart: boolean;
 }
 
-const monotonic = (): number => performance.now();
+/** On a stepped clock: rounds of work in one turn, and chain ms until a meter is read again. */
+const STEPPED_ROUNDS = 3;
+const CONFIRM_MS = 15_000;
 
 /** Throws what is wrong with the folder, and STORE_LOCKED where the home runs already. */
 export async function startHome(options: ProgramOptions): Promise<Program> {
-  const { dir } = options;
+  const { dir, clock = systemClock } = options;
   const settings = readSettings(dir);
   const paths = homePaths(dir);
   makeFolder(paths.state);
   const reception = new Reception();
   const supervisor: Supervisor<Parts> = new Supervisor(dir, async (isRestart) => {
-    const loaded = { ...options, ...(await loadFolder(dir, options.password)) };
+    const loaded = { ...options, clock, ...(await loadFolder(dir, options.password, clock)) };
     return new Parts(loaded, { reception, door, applySettings, isRestart });
   });
-  const { applySettings, failed } = supervisor;
+  const { applySettings, pause, failed } = supervisor;
   const answer = supervisor.hold(reception.answer);
   // First of all: whoever has the door is the one program of this home.
   const door: OpenDoor = await openDoor({ dir, paths, port: settings.port, answer });
@@ -100,6 +107,7 @@ export async function startHome(options: ProgramOptions): Promise<Program> {
     url: door.url,
     failed,
     applySettings,
+    pause,
     get status() {
       return getParts().status;
     },
@@ -128,7 +136,7 @@ class Parts {
   readonly #programs: Programs;
   readonly #signal: RunningSignal;
   readonly #underWay = new Set<Promise<void>>();
-  #timer: NodeJS.Timeout | undefined;
+  #cancelTurn: Cancel | undefined;
   #opening: Promise<void> | undefined;
   readonly #fail: (error: unknown) => void;
   /** Rejects where the program cannot go on. */
@@ -144,6 +152,7 @@ class Parts {
     this.failed.catch(() => undefined);
     this.#fail = fail;
     const { events, paths, echo, links, home, keep, wallet, dir, settings } = loaded;
+    const { monotonicMs: monotonic, attach } = loaded.clock;
     const { note } = new Diary(paths.log, echo);
     // Closing the links fails the requests that are under way, which is no reason for a warning.
     events.listen((event) => {
@@ -220,7 +229,8 @@ class Parts {
     this.#alerts = this.#startAlerts(past);
     for (const file of loaded.own.files)
       events.tell('news', 'program', `the home is using your custom file ${file}`);
-    this.#turn();
+    if (attach === undefined) this.#turn();
+    else this.#cancelTurn = attach({ takeTurn: (hasNewBlocks) => this.#step(hasNewBlocks) });
   }
 
   get account(): string {
@@ -270,7 +280,7 @@ class Parts {
   }
 
   async stop(): Promise<void> {
-    clearTimeout(this.#timer);
+    this.#cancelTurn?.();
     this.#closing.abort();
     this.#programs.close();
     this.#watch.close();
@@ -308,8 +318,8 @@ class Parts {
   }
 
   #belief(): Belief {
-    const { paths, home, events, backend, dir } = this.#loaded;
-    const around = { paths, home, events, nodes: this.#nodes, now: monotonic };
+    const { paths, home, events, backend, dir, clock } = this.#loaded;
+    const around = { paths, home, events, nodes: this.#nodes, now: clock.monotonicMs };
     const checkpoint = () => readSettings(dir).checkpoint;
     return openBelief({ ...around, verify: backend.verify, checkpoint });
   }
@@ -343,9 +353,29 @@ class Parts {
 
   /** Turns go on while the chain is looked at: that may take as long as a node is silent. */
   readonly #turn = (): void => {
+    this.#work();
+    this.#cancelTurn = this.#loaded.clock.after(this.#trading.turnMs, this.#turn);
+  };
+
+  /** What one round learns from the chain, the next one acts on. Returns the next deadline. */
+  async #step(hasNewBlocks: boolean): Promise<number> {
+    const { clock } = this.#loaded.home;
+    if (hasNewBlocks) this.#trading.hurry();
+    for (let round = 0; round < STEPPED_ROUNDS && !this.#closing.signal.aborted; round++) {
+      this.#gauge.read();
+      this.#work();
+      await Promise.all([this.#opening, ...this.#underWay]);
+    }
+    const confirmMs = this.#gauge.counter.awaitsConfirmation
+      ? CONFIRM_MS
+      : Number.POSITIVE_INFINITY;
+    return clock.wallAt(Math.min(this.#trading.findDueMs(), clock.now() + confirmMs));
+  }
+
+  #work(): void {
     this.#track(this.#trading.turn());
     this.#loaded.devices?.turn();
-    this.#loaded.sources?.refresh(Date.now()).catch(this.#fail);
+    this.#loaded.sources?.refresh(this.#loaded.clock.wallMs()).catch(this.#fail);
     if (this.#trading.known !== undefined) this.#watch.turn();
     if (this.#trading.known !== undefined) this.#nodeList.turn().catch(this.#fail);
     if (this.#loaded.isMovedOut) this.#loaded.events.condition('meterSilent', false);
@@ -353,8 +383,7 @@ class Parts {
     this.#track(this.#history.turn());
     this.#track(this.#programs.turn());
     if (this.#liveMarket !== undefined) this.#live.turn().catch(this.#fail);
-    this.#timer = setTimeout(this.#turn, this.#trading.turnMs);
-  };
+  }
 }
 
 const createLiveSender = (

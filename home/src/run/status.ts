@@ -10,6 +10,7 @@ import { type HomeEvents, timeText } from '../events.js';
 import type { Counter } from '../meters/counter.js';
 import type { NodeStanding } from '../nodes.js';
 import type { Known, Trading } from './trading.js';
+import { isRealTime } from '../agent/clock.js';
 
 export interface StatusOptions {
   readonly name: string;
@@ -79,8 +80,9 @@ export interface HomeStatus {
 /** Midnight where the home is; where the chain's clock runs faster, that of its own days. */
 export function todayMs({ clock }: Pick<HomeChain, 'clock'>): number {
   const now = clock.now();
-  if (clock.rate !== 1) return Math.floor(now / DAY_MS) * DAY_MS;
-  return now - (Date.now() - new Date().setHours(0, 0, 0, 0));
+  if (!isRealTime(clock)) return Math.floor(now / DAY_MS) * DAY_MS;
+  const wallMs = clock.wallAt(now);
+  return now - (wallMs - new Date(wallMs).setHours(0, 0, 0, 0));
 }
 
 function stateOf({ isAsked, blamed, trouble }: NodeStanding): string {

@@ -61,6 +61,17 @@ export class Supervisor<Parts extends Supervised> {
     return applied;
   };
 
+  /** Runs `work` while nothing writes to the folder, then goes on from what the folder holds. */
+  readonly pause = (work: () => Promise<void>): Promise<void> => {
+    const done = this.#queue.then(async () => {
+      await this.#stop();
+      await work();
+      await this.open();
+    });
+    this.#queue = done.catch(this.#fail);
+    return done;
+  };
+
   async close(): Promise<void> {
     this.#isClosed = true;
     await this.#queue;

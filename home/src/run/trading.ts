@@ -13,6 +13,7 @@ import { type Chain, marketOf } from '../../../state/src/chain.js';
 import { differencesOf, heldBefore } from '../../../state/src/changes/differences.js';
 import { Agent } from '../agent/agent.js';
 import type { OwnAccount } from '../agent/chain.js';
+import { readSendingMs } from '../agent/clock.js';
 import { answerDuty, computeNextDrawMs } from '../agent/duty.js';
 import { mustAvoidOthers } from '../agent/green.js';
 import { habitOf } from '../agent/habits.js';
@@ -148,6 +149,17 @@ export class Trading {
     return Math.min(1000, Math.max(50, periodMs / 100));
   }
 
+  /** The chain ms at which a turn next has something to do, unless a block comes first. */
+  findDueMs(): number {
+    const { home, outbound, now } = this.#options;
+    const [nowMs, { rate }] = [home.clock.now(), home.clock];
+    return Math.min(
+      nowMs + (this.#lookAt - now()) * rate,
+      outbound.findDueMs(nowMs, rate),
+      this.#agent?.findDueMs(nowMs) ?? Number.POSITIVE_INFINITY,
+    );
+  }
+
   /** Sees a transaction of the owner through. */
   send(parcel: Parcel): void {
     this.#options.outbound.add(parcel);
@@ -170,7 +182,7 @@ export class Trading {
     const nowMs = home.clock.now();
     this.#bestOf(() => this.#agent?.turn(nowMs));
     this.#read(nowMs);
-    const sent = outbound.flush(nowMs);
+    const sent = outbound.flush(readSendingMs(home.clock));
     // What was just taken by a node is soon in a block.
     if (outbound.isAwaited && !this.#wasAwaited)
       this.#lookAt = Math.min(this.#lookAt, now() + this.#pausesMs.soon);

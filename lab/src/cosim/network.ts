@@ -2,7 +2,6 @@
 import { resolve } from 'node:path';
 import { present } from '../../../core/src/assert.js';
 import { OFFSETS } from '../../../core/src/markets.js';
-import { measureCpuShare } from '../demo/cpuShare.js';
 import type { Homes } from '../demo/homes.js';
 import { shortestPhaseMs } from '../demo/measure.js';
 import { genesisFor, prepareNetwork, READY_MS } from '../demo/prepare.js';
@@ -12,14 +11,14 @@ import { runDemo } from '../demo/run.js';
 import type { Summary } from '../demo/summary.js';
 import type { MarketSetting } from '../experiments/founding.js';
 import { removeFormer } from '../network/former.js';
-import { mechanismOf, periodMsOf } from '../network/genesis.js';
-import { checkNetwork, DEFAULT_VALIDATORS, makeNetwork, rateOf } from '../network/local.js';
+import { mechanismOf } from '../network/genesis.js';
+import { checkNetwork, DEFAULT_VALIDATORS, makeNetwork } from '../network/local.js';
 import { runNetwork } from '../network/network.js';
 
 export interface NetworkOptions {
   readonly market: MarketSetting;
   readonly seed: number;
-  /** Absent: the usual one of the market, or what the machine holds. */
+  /** Undefined: the clock is stepped. */
   readonly rate: number | undefined;
   /** An earlier network in it is removed. */
   readonly dir: string;
@@ -33,7 +32,7 @@ const phaseMsOf = ({ mechanism, params = {} }: MarketSetting): number =>
 
 /** Throws what making and starting a network do. */
 export async function tradeOnNetwork(profiles: Profiles, options: NetworkOptions) {
-  const { market: setting, seed } = options;
+  const { market: setting, seed, rate } = options;
   const [dir, progress] = [resolve(options.dir), new Progress(process.stderr)];
   const say = (text: string): void => progress.say(text);
   const wanted = {
@@ -44,32 +43,28 @@ export async function tradeOnNetwork(profiles: Profiles, options: NetworkOptions
       rate: undefined,
     } as const),
     ...{ centresValidate: true, homes: profiles.homes.length },
+    isStepped: rate === undefined,
   };
   const phaseMs = phaseMsOf(setting);
-  const usual = (rateOf(wanted) * phaseMs) / shortestPhaseMs(mechanismOf(setting.mechanism));
-  const rate = options.rate ?? Math.floor(usual);
   const fresh = {
     ...genesisFor({ ...setting, market: setting.mechanism }, profiles),
     params: setting.params,
   };
-  await checkNetwork(wanted, { ...fresh, rate, wallStartMs: Date.now() });
+  await checkNetwork(wanted, { ...fresh, rate: rate ?? 1, wallStartMs: Date.now() });
   await removeFormer(dir, 'demo', say);
   return untilStopped(async (stop) => {
     const { running, finalityMs } = await prepareNetwork({
       ...{ processes: DEFAULT_VALIDATORS, phaseMs, rate, say, stop },
-      mayLower: options.rate === undefined,
-      cpuShare: options.rate === undefined ? await measureCpuShare() : 1,
       make: (clock) => makeNetwork(dir, wanted, { ...fresh, ...clock }),
       run: (network) =>
         runNetwork(network, { restart: true, logLevel: 'info', note: say, readyMs: READY_MS }),
     });
-    const { network, endpoints } = running;
-    const wallMs = ((profiles.periods + 2) * periodMsOf(setting.mechanism)) / network.genesis.rate;
-    say(`A network is running in ${dir} for about ${Math.ceil(wallMs / 60_000)} min`);
+    const { network, endpoints, stepper } = running;
+    say(`A network is running in ${dir}`);
     const came: { homes?: Homes; summary?: Summary } = {};
     try {
       await runDemo({
-        ...{ network, endpoints, profiles, seed, finalityMs, progress, stop },
+        ...{ network, endpoints, stepper, profiles, seed, finalityMs, progress, stop },
         ...{ forecastError: 0, goesOn: false },
         onHomes: ({ homes }) => Object.assign(came, { homes }),
         onSummary: (summary) => Object.assign(came, { summary }),
@@ -88,7 +83,7 @@ function notesOf({ rate, periods, checks, lost }: Summary): readonly string[] {
   return [
     `Each home ran its own home program, on a network of ${DEFAULT_VALIDATORS} processes with ` +
       `chain time ${rate} times as fast as real time.`,
-    ...(missed + lost > 0 ? [`${late}: try a lower --rate.`] : []),
+    ...(missed + lost > 0 ? [`${late}: leave --rate out, or lower it.`] : []),
     ...checks
       .filter(({ ok }) => !ok)
       .map(({ name, detail }) => `Check failed: ${name} (${detail}).`),

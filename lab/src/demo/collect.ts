@@ -71,6 +71,8 @@ export interface CollectOptions {
   readonly seen: ReadonlyMap<bigint, PeriodNews>;
   /** Wall ms to wait for what is to come. */
   readonly limitMs: number;
+  /** Lets some chain time pass, if that does not happen by itself. */
+  readonly advance?: (() => Promise<void>) | undefined;
 }
 
 const STEP_MS = 200;
@@ -149,7 +151,7 @@ async function settledOf(options: CollectOptions): Promise<Collected['settled']>
 
 /** Asks again, and other nodes, until there is an answer. Throws NOT_READY at the limit. */
 async function untilDone<T>(
-  { pool, limitMs }: CollectOptions,
+  { pool, limitMs, advance }: CollectOptions,
   ask: (client: RpcClient) => Promise<T | undefined>,
 ): Promise<T> {
   const limit = performance.now() + limitMs;
@@ -157,6 +159,7 @@ async function untilDone<T>(
     try {
       const answer = await ask(pool.reader());
       if (answer !== undefined) return answer;
+      await advance?.();
     } catch (error) {
       if (!(error instanceof ProtocolError)) throw error;
       pool.nextReader();
@@ -165,7 +168,7 @@ async function untilDone<T>(
       throw new ProtocolError(
         'NOT_READY',
         'the chain did not settle the run in time: the demo stopped waiting for the settlement ' +
-          'of its delivery periods; try again with a lower --rate',
+          'of its delivery periods; see node.log in the folder of each node',
       );
     await sleep(STEP_MS);
   }

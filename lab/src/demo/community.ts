@@ -5,6 +5,7 @@ import { appendFileSync, renameSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import type { PeriodIndex } from '../../../core/src/amount.js';
 import { present } from '../../../core/src/assert.js';
+import { RPC_MAX_BATCH } from '../../../core/src/limits.js';
 import type { MarketConfig } from '../../../core/src/markets.js';
 import { type ChainClock, chainClock } from '../../../home/src/agent/clock.js';
 import type { AgentEvent } from '../../../home/src/agent/events.js';
@@ -17,6 +18,7 @@ import type { Terms } from '../../../home/src/agent/terms.js';
 import { type Wallet, walletOf } from '../../../home/src/agent/wallet.js';
 import { openCrypto } from '../../../node/src/crypto/backend.js';
 import { GridProgram, type GridProgramOptions } from '../../../operator/src/grid/program.js';
+import { type Clock, systemClock } from '../../../rpc/src/client/clock.js';
 import { windowOf } from '../../../state/src/boundary/timing.js';
 import type { NodeEndpoint } from '../network/client.js';
 import { gridSecret } from '../network/files.js';
@@ -41,6 +43,8 @@ import { hasTrait } from '../../../core/src/mechanismTraits.js';
 export interface CommunityOptions {
   readonly network: Network;
   readonly endpoints: readonly NodeEndpoint[];
+  /** A stepped clock gives the homes their turns; otherwise the caller does, with `run`. */
+  readonly clock?: Clock | undefined;
   readonly profiles: Profiles;
   readonly seed: number;
   /** Foresight: homes know their profiles to within this error. undefined: they forecast. */
@@ -70,8 +74,12 @@ const LOOK_BACK_MS = 500;
 /** For each home. */
 const KEPT_WAITS = 100;
 const MAX_LOG_BYTES = 10 << 20;
+/** On a stepped clock: chain ms until the next turn if no node has answered. */
+const RETRY_MS = 100;
+/** On a stepped clock: turns in a period in which the DSO checks its feeder. */
+const FEEDER_TURNS = 15;
 
-export const monotonic = (): number => performance.now();
+const { monotonicMs: monotonic } = systemClock;
 
 /** A contract for a period after the run would move money that no bill of the run shows. */
 const forecastUntilEnd =
@@ -80,6 +88,14 @@ const forecastUntilEnd =
     const endMs = profiles.startMs + profiles.periods * asked.periodMs;
     return asked.startMs < endMs || profiles.repeats === true ? ownForecast(asked) : undefined;
   };
+
+const createOutbox = (pool: NodePool, now: () => number, isStepped: boolean): Outbox =>
+  new Outbox({
+    submit: (bytes) => pool.submit(bytes),
+    now,
+    stopwatch: monotonic,
+    ...(isStepped && { batchSize: RPC_MAX_BATCH }),
+  });
 
 export class Community {
   readonly clock: ChainClock;
@@ -95,6 +111,7 @@ export class Community {
   readonly grid: GridProgram | undefined;
   /** Where the network was given one. */
   readonly feeder: FeederWatch | undefined;
+  afterTurn: (() => Promise<void>) | undefined;
   readonly #log: string;
   readonly #notes: Notes;
   readonly #pace: Pace | undefined;
@@ -103,7 +120,8 @@ export class Community {
   readonly #ties: TieWatch | undefined;
   /** Whether standings are requested in every period. */
   readonly #isWatched: boolean;
-  readonly #newBlocks: NewBlocks;
+  readonly #newBlocks: NewBlocks | undefined;
+  readonly #detach: (() => void) | undefined;
   readonly #onNews: (news: PeriodNews) => void;
   /** When periods that do not hurry are looked at again, monotonic ms. */
   #backAt = 0;
@@ -111,21 +129,25 @@ export class Community {
   #stoodIn: bigint | undefined;
   /** When the chain was asked last, monotonic ms. */
   #askedAt = 0;
+  /** The periods whose newest state the homes have seen, on a stepped clock. */
+  readonly #seen = new Set<bigint>();
 
   constructor(options: CommunityOptions) {
     const { network, endpoints, profiles, say, onBlock } = options;
     const { genesis, dir } = network;
     this.market = present(genesis.markets[0], 'a local network has a market');
-    this.clock = chainClock(genesis);
-    this.pool = new NodePool(endpoints, { now: monotonic });
-    this.outbox = new Outbox({ submit: (bytes) => this.pool.submit(bytes), now: monotonic });
+    const { wallMs, monotonicMs: now, attach } = options.clock ?? systemClock;
+    const isStepped = attach !== undefined;
+    this.clock = chainClock(genesis, attach && wallMs);
+    this.pool = new NodePool(endpoints, { now, isStepped });
+    this.outbox = createOutbox(this.pool, now, isStepped);
     const walletOptions = { chainId: genesis.chainId, backend: openCrypto(say) };
     this.wallets = network.homes.map((home) => walletOf(home, walletOptions));
     const signs = hasTrait(this.market.mechanism, 'signsContracts');
     const owner = signs || network.plan.plantsW !== undefined ? gridSecret(dir) : undefined;
     this.#log = join(dir, 'homes.log');
     this.#notes = new Notes(join(dir, 'homes.notes'));
-    const { pace, tell } = sittingOut(options, this.market, this.outbox);
+    const { pace, tell } = isStepped ? {} : sittingOut(options, this.market, this.outbox);
     this.#pace = pace;
     const isLate = pace && (() => pace.isLate);
     // Homes that know their profiles miss nothing, and keep the credit that they have.
@@ -166,6 +188,7 @@ export class Community {
       clock: this.clock,
       market: MARKET_ID,
       signer: this.grid?.account,
+      isStepped,
       onBlock: (block) => {
         onBlock?.(block);
         for (const id of block.txIds) this.outbox.onFinal(id);
@@ -173,21 +196,68 @@ export class Community {
     });
     this.#verifiers = new Verifiers(this, genesis);
     this.#onNews = options.onNews;
-    this.#newBlocks = new NewBlocks(endpoints);
+    this.#newBlocks = isStepped ? undefined : new NewBlocks(endpoints);
+    this.#detach = attach?.({ takeTurn: (hasNewBlocks) => this.#takeTurn(hasNewBlocks) });
     for (const parcel of introductions(this.wallets, genesis, this.clock.now()))
       this.outbox.add(parcel);
   }
 
+  /** Takes turns in real time, until the chain time `untilMs`. */
+  async run(stop: AbortSignal, untilMs = Number.POSITIVE_INFINITY): Promise<void> {
+    while (this.clock.now() < untilMs && !stop.aborted) {
+      await this.#turn();
+      await this.afterTurn?.();
+    }
+  }
+
   /** What is due is sent; where there is a block, the chain is looked at. */
-  async turn(): Promise<void> {
+  async #turn(): Promise<void> {
     const began = monotonic();
+    const newBlocks = present(this.#newBlocks, 'the clock is not stepped');
     this.homes.turn(this.clock.now());
     void this.outbox.flush(this.clock.now());
-    if (this.#newBlocks.hasCome() || began - this.#askedAt > SILENCE_MS) {
+    if (newBlocks.hasCome() || began - this.#askedAt > SILENCE_MS) {
       this.#askedAt = began;
       await this.#ask();
     }
-    await this.#newBlocks.wait(TURN_MS - (monotonic() - began));
+    await newBlocks.wait(TURN_MS - (monotonic() - began));
+  }
+
+  /** Sends all that is due in one request, so that it shares a block. Returns the next deadline. */
+  async #takeTurn(hasNewBlocks: boolean): Promise<number> {
+    const { homes, outbox, clock, feeder } = this;
+    const nowMs = clock.now();
+    if (hasNewBlocks) this.#seen.clear();
+    homes.turn(nowMs);
+    const isInformed = await this.#catchUp(nowMs);
+    await feeder?.look(nowMs);
+    homes.turn(nowMs);
+    await outbox.flush(nowMs);
+    await this.afterTurn?.();
+    const strideMs = Number(this.market.periodMs) / (feeder === undefined ? 1 : FEEDER_TURNS);
+    const dueMs = Math.min(
+      isInformed ? (Math.floor(nowMs / strideMs) + 1) * strideMs + 1 : nowMs + RETRY_MS,
+      outbox.findDueMs(nowMs, clock.rate),
+      ...homes.all.map(({ agent }) => agent.findDueMs(nowMs)),
+    );
+    return clock.wallAt(dueMs);
+  }
+
+  /** Shows the homes each period whose newest state they lack. Returns whether a node answered. */
+  async #catchUp(nowMs: number): Promise<boolean> {
+    const { homes, watch } = this;
+    const watched = homes.watched(nowMs);
+    const wanted = watched.length > 0 ? watched : [homes.quietPeriod(nowMs)];
+    const unseen = wanted.filter((period) => !this.#seen.has(period));
+    if (unseen.length === 0) return true;
+    for (const period of unseen) {
+      if (!(await this.#lookAt(period))) return false;
+      this.#seen.add(period);
+    }
+    await this.#verifiers.answer(watch.timeMs);
+    await this.#askStandings();
+    await this.#ties?.look(this.pool.reader(), homes, { nowMs, timeMs: watch.timeMs });
+    return true;
   }
 
   /** Leaves behind what only an old day needs: for a community that never ends. */
@@ -209,7 +279,8 @@ export class Community {
   }
 
   stop(): void {
-    this.#newBlocks.stop();
+    this.#newBlocks?.stop();
+    this.#detach?.();
   }
 
   #feederWatch(options: CommunityOptions, dso: GridProgramOptions): FeederWatch | undefined {
@@ -229,6 +300,7 @@ export class Community {
     const [newest = homes.quietPeriod(clock.now()), ...others] = homes.watched(clock.now());
     await this.#lookAt(newest);
     await this.#verifiers.answer(this.watch.timeMs);
+    void this.outbox.flush(clock.now());
     await this.#askStandings();
     if (monotonic() < this.#backAt) return;
     this.#backAt = monotonic() + LOOK_BACK_MS;
@@ -246,14 +318,16 @@ export class Community {
     if (await this.#standings.ask(this.pool.reader())) this.#stoodIn = coming;
   }
 
-  async #lookAt(period: bigint): Promise<void> {
+  /** Returns whether a node answered. */
+  async #lookAt(period: bigint): Promise<boolean> {
     const news = await this.watch.poll(period, (fetched) => {
       const now = this.clock.now();
       this.homes.see(fetched, now);
       this.grid?.see(fetched);
-      void this.outbox.flush(this.clock.now());
+      if (this.#newBlocks !== undefined) void this.outbox.flush(this.clock.now());
     });
     if (news !== undefined) this.#onNews(news);
+    return news !== undefined;
   }
 }
 

@@ -15,6 +15,7 @@ import { askNode, ON_A_SOCKET } from '../../../home/src/serve/household.js';
 import { SCOPES } from '../../../rpc/src/server/access.js';
 import { Verbatim } from '../../../rpc/src/protocol/encode.js';
 import type { CallContext, Method, Methods } from '../../../rpc/src/server/method.js';
+import { WITHOUT_CHAIN } from '../../../rpc/src/server/ports.js';
 import { createRpcServer } from '../../../rpc/src/server/server.js';
 import { clientOf, type NodeEndpoint } from '../network/client.js';
 import { newToken } from '../network/keys.js';
@@ -58,14 +59,7 @@ export async function openDesk(homes: readonly DeskHome[]): Promise<Desk> {
     }),
     // Accounts are made with the network: until then a home has only its name.
     tokens: known.map(({ token, name }) => ({ token, scopes: SCOPES, accounts: [name] })),
-    port: {
-      unready: () => (running === undefined ? 'starting' : undefined),
-      metrics: async () => '',
-      events: () => undefined,
-      eventsFor: () => undefined,
-      finalHeight: () => 0n,
-      onFinal: () => () => undefined,
-    },
+    port: { ...WITHOUT_CHAIN, unready: () => (running === undefined ? 'starting' : undefined) },
     onBug: (error) => printDiagnostic(`a request from the web UI failed: ${String(error)}`),
   });
   const url = await server.listen();

@@ -9,6 +9,7 @@ import type { PeriodNews } from '../../../home/src/agent/news.js';
 import { DEFAULT_TERMS } from '../../../home/src/agent/terms.js';
 import { type Wallet, walletOf } from '../../../home/src/agent/wallet.js';
 import { openCrypto } from '../../../node/src/crypto/backend.js';
+import type { Clock } from '../../../rpc/src/client/clock.js';
 import type { NodeEndpoint } from '../network/client.js';
 import { centreSecret } from '../network/files.js';
 import type { Network } from '../network/network.js';
@@ -22,10 +23,9 @@ import { soldIn } from './sold.js';
 export interface LiveOptions {
   readonly network: Network;
   readonly endpoints: readonly NodeEndpoint[];
+  /** Absent: this machine's. */
+  readonly clock?: Clock | undefined;
   readonly say: (text: string) => void;
-  readonly stop: AbortSignal;
-  /** The homes are there. */
-  readonly onHomes?: (community: Community) => void;
 }
 
 const SEED = 1;
@@ -39,9 +39,9 @@ const FORECAST_ERROR = 0.05;
 export const liveStartMs = (nowMs: number): number =>
   Math.floor(nowMs / DAY_MS) * DAY_MS + (GENERATED_START_MS % DAY_MS);
 
-/** Resolves when it is told to stop. */
-export async function runLive(options: LiveOptions): Promise<void> {
-  const { network, endpoints, say, onHomes } = options;
+/** A stepped clock gives the homes their turns; otherwise the caller does. */
+export function openLive(options: LiveOptions): Community {
+  const { network, endpoints, clock, say } = options;
   const { genesis } = network;
   const record = new RunRecord();
   const [own] = network.homes;
@@ -50,6 +50,7 @@ export async function runLive(options: LiveOptions): Promise<void> {
   let hasTraded = false;
   const community = new Community({
     ...{ network, endpoints, say, seed: SEED, forecastError: FORECAST_ERROR },
+    clock,
     profiles: liveProfiles(network),
     termsOf: (home) => ({ ...DEFAULT_TERMS, paused: home === own?.name }),
     finalityMs: undefined,
@@ -59,26 +60,25 @@ export async function runLive(options: LiveOptions): Promise<void> {
       say(`Neighbours have begun to trade, ${sumOf(record)} from ${dayTime(startOf(news))} UTC`);
     },
   });
-  onHomes?.(community);
-  await dayAfterDay(community, options, (day) => {
+  topUpDaily(community, options, (day) => {
     say(`${dayTime(day * DAY_MS).slice(0, 10)}: ${sumOf(record)} between neighbours`);
     record.periods.clear();
   });
-  community.stop();
+  return community;
 }
 
-/** The homes trade until they are told to stop; after each day they get back what they spent. */
-export async function dayAfterDay(
+/** After each day the homes get back what they spent. */
+export function topUpDaily(
   community: Community,
-  { network, say, stop }: Pick<LiveOptions, 'network' | 'say' | 'stop'>,
+  { network, say }: Pick<LiveOptions, 'network' | 'say'>,
   onDay?: (day: number) => void,
-): Promise<void> {
+): void {
   const owner = centreSecret(network.dir);
   const options = { chainId: network.genesis.chainId, backend: openCrypto(say) };
   const centre = walletOf({ name: 'centre', owner, meter: owner }, options);
-  for (let day = dayOf(community); !stop.aborted; ) {
-    await community.turn();
-    if (dayOf(community) === day) continue;
+  let day = dayOf(community);
+  community.afterTurn = async (): Promise<void> => {
+    if (dayOf(community) === day) return;
     onDay?.(day);
     day = dayOf(community);
     community.tidyUp();
@@ -86,7 +86,7 @@ export async function dayAfterDay(
     await topUp(community, { network, centre, say }).catch((error: unknown) => {
       if (!(error instanceof ProtocolError)) throw error;
     });
-  }
+  };
 }
 
 const dayOf = ({ clock }: Community): number => Math.floor(clock.now() / DAY_MS);

@@ -51,8 +51,9 @@ async function ask(endpoint: NodeEndpoint): Promise<Seen | undefined> {
 export async function untilConnected(
   endpoints: readonly NodeEndpoint[],
   untilMs: number,
+  stop?: AbortSignal,
 ): Promise<boolean> {
-  while (Date.now() < untilMs) {
+  while (Date.now() < untilMs && stop?.aborted !== true) {
     const all = await Promise.all(endpoints.map(ask));
     if (all.every((seen) => seen !== undefined && seen.peers >= endpoints.length - 1)) return true;
     await sleep(CONNECT_POLL_MS);

@@ -1,6 +1,5 @@
-// Brings the networks of a demo up so that their clock starts when everything is connected, at a
-// rate that the machine can hold. Both are in genesis, so what turns out too early or too fast is
-// made again before the clock starts; in the run nothing changes.
+// Starts the networks of a demo, and waits until their nodes are connected. With `--rate`, the
+// moment at which the clock starts is in genesis, so a network that is late is made again.
 import { present } from '../../../core/src/assert.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { hasParam } from '../../../core/src/markets.js';
@@ -12,12 +11,11 @@ import {
   periodMsOf,
 } from '../network/genesis.js';
 import { type Network, type RunningNetwork, removeNetwork } from '../network/network.js';
-import { computeSlowdown } from './cpuShare.js';
+import type { Stepper } from '../stepping/stepper.js';
 import { fastestRate, measureFinality, measureLoad, untilConnected } from './measure.js';
 import type { Profiles } from './profiles.js';
 
 interface DemoClock {
-  readonly timeoutFactor: number;
   readonly rate: number;
   readonly wallStartMs: number;
 }
@@ -27,13 +25,11 @@ export interface PrepareOptions {
   readonly processes: number;
   /** Chain ms of the shortest phase of the market. */
   readonly phaseMs: number;
-  readonly rate: number;
-  /** Whether the rate may be lowered. */
-  readonly mayLower: boolean;
-  /** The result of `measureCpuShare`. */
-  readonly cpuShare: number;
+  /** Undefined: the clock is stepped. */
+  readonly rate: number | undefined;
   readonly make: (clock: DemoClock) => Promise<Network>;
-  readonly run: (network: Network) => Promise<RunningNetwork>;
+  /** `stepper`: that of the first network, which the others share. */
+  readonly run: (network: Network, stepper: Stepper | undefined) => Promise<RunningNetwork>;
   readonly say: (text: string) => void;
   readonly stop: AbortSignal;
 }
@@ -54,7 +50,6 @@ const TIMED_BLOCKS = 3;
 /** Measuring ends so long before the clock starts. */
 const MARGIN_MS = 300;
 const ATTEMPTS = 3;
-const BUSY_MARGIN = 1.5;
 
 export interface Prepared {
   readonly running: RunningNetwork;
@@ -72,40 +67,36 @@ export async function prepareNetwork(options: PrepareOptions): Promise<Prepared>
 export async function prepareNetworks(
   options: SeveralOptions,
 ): Promise<Omit<Prepared, 'running'> & { readonly all: readonly RunningNetwork[] }> {
-  const { say, stop } = options;
-  const slowdown = options.mayLower ? computeSlowdown(options.cpuShare) : 1;
-  let rate = Math.max(1, Math.floor(options.rate / slowdown));
-  if (rate < options.rate)
-    say(
-      `This machine is busy: other programs leave ${Math.round(100 * options.cpuShare)} % of the ` +
-        `processor time that the nodes ask for. The clock runs at rate ${rate} instead of ` +
-        `${options.rate}, so that bids arrive in time; --rate overrides this.`,
-    );
+  const { rate, say, stop } = options;
+  const all: RunningNetwork[] = [];
+  const start = async (clock: DemoClock): Promise<Verdict> => {
+    try {
+      for (const make of options.makers)
+        all.push(await options.run(await make(clock), all[0]?.stepper));
+      return await judge(all, options, clock);
+    } catch (error) {
+      await stopNetworks(all);
+      throw error;
+    }
+  };
+  if (rate === undefined) {
+    await start({ rate: 1, wallStartMs: 0 });
+    return { all, finalityMs: undefined };
+  }
   let startMs = START_FACTOR * (await measureLoad(options.processes));
-  if (options.setUp !== undefined) startMs += SET_UP_MS * slowdown;
+  if (options.setUp !== undefined) startMs += SET_UP_MS;
   for (let attempt = 1; attempt <= ATTEMPTS; attempt++) {
     const began = Date.now();
     const leadMs = Math.max(LEAST_LEAD_MS, startMs + TIMED_BLOCKS * DEMO_CONSENSUS.maxIdleMs);
-    const wallStartMs = Math.ceil(began + leadMs);
-    const all: RunningNetwork[] = [];
-    const start = async (): Promise<Verdict> => {
-      for (const make of options.makers)
-        all.push(await options.run(await make({ rate, wallStartMs, timeoutFactor: slowdown })));
-      return judge(all, { ...options, rate, wallStartMs });
-    };
     const isLast = attempt === ATTEMPTS;
-    const verdict = await start().catch(async (error) => {
-      await stopNetworks(all);
-      throw error;
-    });
+    const verdict = await start({ rate, wallStartMs: Math.ceil(began + leadMs) });
     const { finalityMs } = verdict;
     if (verdict.ok || stop.aborted) return { all, finalityMs };
-    say(isLast ? verdict.why : `${verdict.why} Starting again, at rate ${verdict.rate}.`);
+    say(isLast ? verdict.why : `${verdict.why} Starting again.`);
     if (isLast && verdict.usable) return { all, finalityMs };
     await stopNetworks(all);
-    for (const { network } of all) removeNetwork(network);
-    rate = verdict.rate;
-    startMs = Math.max(startMs, verdict.startMs ?? 0);
+    for (const { network } of all.splice(0)) removeNetwork(network);
+    startMs = Math.max(startMs, verdict.startMs);
   }
   throw new ProtocolError(
     'NOT_READY',
@@ -126,55 +117,52 @@ type Verdict =
       readonly why: string;
       /** Connected: better than nothing. */
       readonly usable: boolean;
-      readonly rate: number;
       /** Wall ms that coming up took or would take. */
-      readonly startMs?: number;
+      readonly startMs: number;
     };
 
 async function judge(
   all: readonly RunningNetwork[],
-  options: SeveralOptions & { readonly wallStartMs: number },
+  options: SeveralOptions,
+  { rate, wallStartMs }: DemoClock,
 ): Promise<Verdict> {
-  const { rate, wallStartMs, stop } = options;
+  const { stop } = options;
+  const isStepped = options.rate === undefined;
   const began = Date.now();
-  const untilMs = wallStartMs - MARGIN_MS;
+  const untilMs = isStepped ? began + READY_MS : wallStartMs - MARGIN_MS;
   const stopped = new Promise<'stopped'>((resolve) => {
     stop.addEventListener('abort', () => resolve('stopped'), { once: true });
   });
   const ready = Promise.all(all.map((running) => running.ready));
   if ((await Promise.race([ready, stopped])) === 'stopped') return { ok: true };
-  const linked = await Promise.all(all.map(({ endpoints }) => untilConnected(endpoints, untilMs)));
-  if (linked.includes(false)) {
+  const linked = await Promise.all(
+    all.map(({ endpoints }) => untilConnected(endpoints, untilMs, stop)),
+  );
+  // A stepped clock waits for a link that is still missing.
+  if (linked.includes(false) && !isStepped) {
     const startMs = 2 * (Date.now() - began);
     const why = "The nodes were not ready when the chain's clock started.";
-    return { ok: false, usable: false, rate, startMs, why };
+    return { ok: false, usable: false, startMs, why };
   }
   await options.setUp?.(all);
   const first = all[0]?.endpoints[0];
-  if (first === undefined) return { ok: true };
+  if (first === undefined || isStepped) return { ok: true };
   const finalityMs = await measureFinality(first, untilMs);
   if (finalityMs === undefined) {
     const startMs = Math.max(wallStartMs, Date.now()) - began;
     const why = "Too few blocks were made before the chain's clock started to measure their speed.";
-    return { ok: false, usable: true, rate, startMs, why };
+    return { ok: false, usable: true, startMs, why };
   }
-  const fastest = fastestRate(finalityMs, options.phaseMs);
-  if (fastest >= rate) return { ok: true, finalityMs };
-  const words = `a block takes ${finalityMs.toFixed(0)} ms`;
-  if (!options.mayLower) {
+  if (fastestRate(finalityMs, options.phaseMs) < rate)
     options.say(
-      `This machine is too slow for rate ${rate}: ${words}; expect periods without trade.`,
+      `This machine is too slow for rate ${rate}: a block takes ${finalityMs.toFixed(0)} ms. ` +
+        'Expect periods without trade, or leave --rate out.',
     );
-    return { ok: true, finalityMs };
-  }
-  // On a busy machine the next measurement may be worse: leave a margin for it.
-  const margin = computeSlowdown(options.cpuShare) > 1 ? BUSY_MARGIN : 1;
-  const lower = fastestRate(finalityMs * margin, options.phaseMs);
-  const why = `This machine is too slow for rate ${rate}: ${words}; it can sustain rate ${lower}.`;
-  return { ok: false, usable: true, rate: lower, finalityMs, why };
+  return { ok: true, finalityMs };
 }
 
-export const READY_MS = 60_000;
+/** Wall ms. Only a fault reaches this limit, even on a busy machine. */
+export const READY_MS = 180_000;
 /** What a meter can count; so that what homes have over is never too little to be offered. */
 const MIN_ORDER_KWH = '0.001';
 

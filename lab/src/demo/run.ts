@@ -7,6 +7,8 @@ import { quantile } from '../../../home/src/agent/quantile.js';
 import { hasNetting } from '../../../core/src/gridOnly.js';
 import { mostWh } from '../../../state/src/boundary/timing.js';
 import { MARKET_ID } from '../network/genesis.js';
+import { defaultRateOf } from '../network/plan.js';
+import type { Stepper } from '../stepping/stepper.js';
 import { auctioneersOf } from './auctioneers.js';
 import { collect } from './collect.js';
 import { Community, type CommunityOptions } from './community.js';
@@ -14,7 +16,7 @@ import { deviceLinesOf } from './deviceLines.js';
 import { dutiesOf } from './duty.js';
 import { withReversed } from './feederMeter.js';
 import { feederSummary } from './feederSummary.js';
-import { dayAfterDay } from './live.js';
+import { topUpDaily } from './live.js';
 import { type Deal, dealsOf, placesOf } from './places.js';
 import { balanceOf } from './profiles.js';
 import type { Progress } from './progress.js';
@@ -25,7 +27,9 @@ import { type OfPlaces, type Summary, summarise } from './summary.js';
 import { collectVerification } from './verifiers.js';
 
 export interface DemoOptions
-  extends Omit<CommunityOptions, 'termsOf' | 'say' | 'onBlock' | 'onNews'> {
+  extends Omit<CommunityOptions, 'clock' | 'termsOf' | 'say' | 'onBlock' | 'onNews'> {
+  /** Computes the day as fast as it can; undefined: the chain has a rate. */
+  readonly stepper: Stepper | undefined;
   readonly progress: Pick<Progress, 'show' | 'say' | 'end'>;
   /** Aborted: the run ends where it stands, without a summary. */
   readonly stop: AbortSignal;
@@ -38,6 +42,10 @@ export interface DemoOptions
 
 /** Wall ms that the last settlement may be late. */
 const COLLECT_MS = 30_000;
+/** The same on a stepped clock, where only a fault reaches the limit. */
+const STEPPED_COLLECT_MS = 300_000;
+/** Chain ms. */
+const COLLECT_STEP_MS = 300_000;
 const RECENT = 60;
 
 interface Run {
@@ -47,12 +55,14 @@ interface Run {
 }
 
 export async function runDemo(options: DemoOptions): Promise<void> {
-  const { network, progress, stop } = options;
+  const { network, stepper, progress, stop } = options;
+  const beganMs = Date.now();
   const record = new RunRecord();
   const profiles = { ...options.profiles };
   let [isShown, isOver] = [true, false];
   const community: Community = new Community({
     ...options,
+    clock: stepper?.clock,
     profiles,
     say: (text) => progress.say(text),
     onBlock(block) {
@@ -70,15 +80,18 @@ export async function runDemo(options: DemoOptions): Promise<void> {
   const endMs = profiles.startMs + profiles.periods * Number(market.periodMs);
   const lastMs = endMs + Number(grid === undefined ? readingDeadlineMs : receiptMs);
   try {
-    await untilChain(clock, Number(network.genesis.chainStartMs), stop);
-    while (clock.now() < lastMs && !stop.aborted) await community.turn();
+    if (stepper === undefined) {
+      await untilChain(clock, Number(network.genesis.chainStartMs), stop);
+      await community.run(stop, lastMs);
+    } else await stepper.advanceTo(lastMs + 1, { stop });
     isShown = false;
     progress.end();
-    if (!stop.aborted) options.onSummary(await finish({ options, community, record }));
+    if (!stop.aborted) options.onSummary(await finish({ options, community, record }, beganMs));
     isOver = true;
     if (options.goesOn && !stop.aborted) {
       profiles.repeats = true;
-      await dayAfterDay(community, { network, say: (text) => progress.say(text), stop });
+      topUpDaily(community, { network, say: (text) => progress.say(text) });
+      await (stepper?.run(stop, defaultRateOf(market.mechanism)) ?? community.run(stop));
     }
   } finally {
     // Otherwise its subscription reconnects for ever, and a failed demo never exits.
@@ -157,16 +170,16 @@ async function placesIn(
   };
 }
 
-async function finish(run: Run): Promise<Summary> {
+async function finish(run: Run, beganMs: number): Promise<Summary> {
   const { options, record } = run;
   const { pool, homes, watch, outbox, clock, market, grid, wallets } = run.community;
-  const { network, endpoints, profiles } = options;
+  const { network, endpoints, profiles, stepper, stop } = options;
   const { genesis } = network;
   const accounts = wallets.map(({ account }) => account);
   const { periods } = homes;
-  const wallSeconds = (Date.now() - clock.wallAt(Number(genesis.chainStartMs))) / 1000;
+  const chainMs = clock.now() - Number(genesis.chainStartMs);
+  const wallMs = stepper === undefined ? chainMs / genesis.rate : Date.now() - beganMs;
   const seen = record.periods;
-  const limitMs = COLLECT_MS;
   const collected = await collect({
     pool,
     endpoints,
@@ -176,7 +189,8 @@ async function finish(run: Run): Promise<Summary> {
     periods,
     accounts,
     seen,
-    limitMs,
+    limitMs: stepper === undefined ? COLLECT_MS : STEPPED_COLLECT_MS,
+    advance: stepper && (() => stepper.advanceTo(stepper.nowMs + COLLECT_STEP_MS, { stop })),
   });
   // The blocks of the last settlement are counted too.
   await watch.poll(homes.comingPeriod(clock.now()));
@@ -207,9 +221,9 @@ async function finish(run: Run): Promise<Summary> {
     bonds: genesis.accounts.map(
       ({ pMaxImportW }) => mostWh(pMaxImportW, market.periodMs) * (retail - feedIn),
     ),
-    rate: genesis.rate,
+    rate: Math.round(chainMs / wallMs),
     priceDecimals: genesis.priceDecimals,
-    wallSeconds,
+    wallSeconds: wallMs / 1000,
     forecastError: options.forecastError,
     suspended: await run.community.countSuspended(),
     isGuessed: isGuessed(options) || devices.length > 0,

@@ -52,7 +52,6 @@ export class Verifiers {
       for (const parcel of answerDuty(accountDuty.parse(answer.result), options))
         outbox.add(parcel);
     }
-    void outbox.flush(clock.now());
   }
 }
 

@@ -38,6 +38,8 @@ interface WatchOptions {
   /** Where contracts are signed: the grid company, which sees them all. */
   readonly signer?: string | undefined;
   readonly onBlock: (block: BlockNews) => void;
+  /** A stepped clock waits for every node, so none falls behind. */
+  readonly isStepped?: boolean;
 }
 
 /** A node whose final state is older than this by the clock is behind, wall ms. */
@@ -128,7 +130,7 @@ export class Watch {
       onFetched?.(news);
       const followed = await this.#follow(client, news.height).then(() => news, leaveNode);
       const isBehind = (clock.now() - Number(news.timeMs)) / clock.rate > BEHIND_MS;
-      if (followed !== undefined && isBehind) pool.nextReader();
+      if (followed !== undefined && isBehind && !this.#options.isStepped) pool.nextReader();
       return followed;
     } finally {
       this.#busy = false;

@@ -47,6 +47,9 @@ const CROWD_CONSENSUS = {
   voteTimeoutMs: 5000,
 } as const;
 
+/** On a stepped clock, wall time is chain time. Empty blocks would only slow its steps down. */
+export const STEPPED_IDLE_MS = 900_000;
+
 /** Who covers its use with green energy checks up to half as often again (consensus 4.3a). */
 const GREEN_WEIGHTS = { greenWeightPpm: 500_000, greenFromKwh: 1 } as const;
 
@@ -109,8 +112,7 @@ export interface GenesisOptions {
   readonly defaultsVersion?: Version | undefined;
   readonly mechanism: string;
   readonly rate: number;
-  /** Multiplies the consensus timeouts on a busy machine; 1 if absent. */
-  readonly timeoutFactor?: number;
+  readonly isStepped?: boolean | undefined;
   /** UTC ms at which chain time is `chainStartMs`. */
   readonly wallStartMs: number;
   /** Start of a period, chain ms. */
@@ -153,7 +155,8 @@ export function makeGenesis(options: GenesisOptions): object {
     clock: { wallStartMs, chainStartMs, rate },
     money: { currency: options.currency, priceDecimals: priceDecimalsFor(prices) },
     consensus: {
-      ...consensusOf(validators.length, options.timeoutFactor),
+      ...(isCrowd(validators.length) ? CROWD_CONSENSUS : DEMO_CONSENSUS),
+      ...(options.isStepped && { maxIdleMs: STEPPED_IDLE_MS }),
       ...(hasTrait(options.mechanism, 'ranksByReputation') && hasGreenWeights && GREEN_WEIGHTS),
     },
     centres: centres.map((c) => ({ name: c.name, publicKey: toHex(c.publicKey) })),
@@ -174,19 +177,6 @@ export function makeGenesis(options: GenesisOptions): object {
   };
 }
 
-/**
- * A timeout that a busy machine misses costs a whole round. The propose timeout also limits how
- * long after its window a waiting reveal is still included (consensus 5.2a).
- */
-function consensusOf(validators: number, timeoutFactor = 1): object {
-  if (isCrowd(validators)) return CROWD_CONSENSUS;
-  return {
-    ...DEMO_CONSENSUS,
-    proposeTimeoutMs: DEMO_CONSENSUS.proposeTimeoutMs * timeoutFactor,
-    voteTimeoutMs: DEMO_CONSENSUS.voteTimeoutMs * timeoutFactor,
-  };
-}
-
 /** A centre that validates stands in both lists. */
 function peersOf(nodes: readonly GenesisPeer[]): readonly object[] {
   const byKey = new Map(nodes.map(({ publicKey, address }) => [toHex(publicKey), address]));
@@ -196,7 +186,7 @@ function peersOf(nodes: readonly GenesisPeer[]): readonly object[] {
 const STREETS = ['east', 'west'] as const;
 
 /** A line to each street, of which each carries whatever all homes together can. */
-const feederOf = (homes: readonly GenesisHome[]): object => ({
+export const feederOf = (homes: readonly GenesisHome[]): object => ({
   nodes: ['grid', ...STREETS],
   lines: STREETS.map((street) => ({
     id: `to-${street}`,
@@ -206,9 +196,9 @@ const feederOf = (homes: readonly GenesisHome[]): object => ({
   })),
 });
 
-const accountOf = (
+export const accountOf = (
   home: GenesisHome,
-  { mechanism, layout }: GenesisOptions,
+  { mechanism, layout }: Pick<GenesisOptions, 'mechanism' | 'layout'>,
   index: number,
 ): object => ({
   publicKey: toHex(home.publicKey),

@@ -22,6 +22,10 @@ export interface LocalOptions {
   readonly kind: NetworkKind;
   readonly market: string | undefined;
   readonly rate: number | undefined;
+  /** Absent: as the directory has it, and for a new network false. */
+  readonly isStepped?: boolean | undefined;
+  /** All nodes share a process, however few they are. */
+  readonly isOneProcess?: boolean | undefined;
   readonly validators: number | undefined;
   readonly homes: number | undefined;
   /** Centre and standby are validators, too: two machines less. */
@@ -57,8 +61,7 @@ export interface NewGenesis {
   readonly offsets?: GenesisOptions['offsets'];
   readonly wallStartMs: number;
   readonly chainStartMs: number;
-  readonly timeoutFactor?: number;
-  /** In place of the default of the market. */
+  /** In place of the default of the market. A stepped clock ignores it and `wallStartMs`. */
   readonly rate: number;
 }
 
@@ -71,6 +74,14 @@ export function findNetwork(dir: string, wanted: LocalOptions): Network | undefi
   const { format: rules, layout = 'tree' } = found.genesis;
   const has = { ...plan, validators, rules, layout };
   const asked = { ...wanted, layout: wanted.stateLayout };
+  const isStepped = wanted.rate === undefined ? wanted.isStepped : false;
+  if (isStepped !== undefined && isStepped !== (plan.isStepped ?? false))
+    throw new ProtocolError(
+      'CONFIG',
+      `${dir} was created with ${plan.isStepped ? 'a stepped clock' : `rate ${plan.rate}`}: keep ` +
+        'that setting, or choose another directory with --dir',
+      { name: 'rate' },
+    );
   for (const name of ['kind', 'market', 'rate', 'validators', 'homes', 'rules', 'layout'] as const)
     if (asked[name] !== undefined && asked[name] !== has[name])
       throw new ProtocolError(
@@ -101,7 +112,7 @@ const isOn = ({ genesis, plan }: Network, { lines, places, plantsW = {} }: Layou
     [lines, places, plantsW],
   );
 
-/** Unless it is given, a crowd has time for its blocks; a demo measures what it can hold. */
+/** Unless it is given, a crowd has time for its blocks. */
 export const rateOf = ({ kind, market, rate, validators = 0 }: LocalOptions): number => {
   const usual = defaultRateOf(market);
   return rate ?? (kind === 'dev' && isCrowd(validators) ? Math.min(CROWD_RATE, usual) : usual);
@@ -121,12 +132,15 @@ export async function checkNetwork(wanted: LocalOptions, fresh: NewGenesis): Pro
 
 async function newNetwork(wanted: LocalOptions, fresh: NewGenesis): Promise<NewNetwork> {
   const { kind, market = 'call', validators = DEFAULT_VALIDATORS } = wanted;
-  const { centresValidate = false } = wanted;
+  const { centresValidate = false, isStepped, isOneProcess } = wanted;
+  const clock = isStepped ? { rate: 1, wallStartMs: fresh.chainStartMs } : { rate: fresh.rate };
   const homes = newHomes(fresh.names);
   const plan = await newPlan({
     kind,
     market,
-    rate: fresh.rate,
+    rate: clock.rate,
+    isStepped,
+    isOneProcess,
     ...{ validators, centresValidate },
     homes: homes.length,
     newToken,
@@ -145,6 +159,8 @@ async function newNetwork(wanted: LocalOptions, fresh: NewGenesis): Promise<NewN
       }));
       return makeGenesis({
         ...fresh,
+        ...clock,
+        isStepped,
         name: fresh.name ?? kind,
         mechanism: market,
         format: wanted.rules,
@@ -166,7 +182,7 @@ async function newNetwork(wanted: LocalOptions, fresh: NewGenesis): Promise<NewN
   };
 }
 
-const genesisHome = (home: HomeKeys, green: boolean): Omit<GenesisHome, 'connectionKw'> => ({
+export const genesisHome = (home: HomeKeys, green: boolean): Omit<GenesisHome, 'connectionKw'> => ({
   publicKey: home.owner.publicKey,
   green,
   meterNumber: home.meterNumber,

@@ -22,7 +22,9 @@ import { endFormerRun, removeRun, writeRun } from './former.js';
 import type { Secret } from '../../../home/src/agent/wallet.js';
 import { type HomeKeys, loadHomes, newSecret, newToken, storeHomes } from './keys.js';
 import { type NetworkPlan, type PlannedNode, processesOf, rpcUrl, withFreePorts } from './plan.js';
+import { openStepper } from './steppedTime.js';
 import { type Program, Supervisor } from './supervisor.js';
+import type { Stepper } from '../stepping/stepper.js';
 import { networkPaths, readJson } from '../../../operator/src/connection/networkPaths.js';
 
 export interface Network {
@@ -92,9 +94,9 @@ export function openNetwork(dir: string): Network | undefined {
 
 /** Removes the files that createNetwork and a run made; what else lies in the directory stays. */
 export function removeNetwork({ dir, plan }: Network): void {
-  const { plan: planFile, genesis, homes, endpoints } = networkPaths(dir);
+  const { plan: planFile, genesis, homes, endpoints, clock } = networkPaths(dir);
   for (const { name } of plan.nodes) removeTree(nodePaths(dir, name).dir);
-  for (const path of [planFile, genesis, homes, endpoints]) removeFile(path);
+  for (const path of [planFile, genesis, homes, endpoints, clock]) removeFile(path);
 }
 
 export interface RunOptions {
@@ -106,13 +108,19 @@ export interface RunOptions {
   readonly readyMs: number;
   /** The centre serves the console there. */
   readonly consolePort?: number;
+  /** That of another network, whose stepped clock this one shares. */
+  readonly stepper?: Stepper | undefined;
 }
 
 export interface RunningNetwork {
   readonly network: Network;
   readonly endpoints: readonly NodeEndpoint[];
+  /** Moves the clock, if that is stepped. */
+  readonly stepper: Stepper | undefined;
   /** Resolves with the endpoints file once every process has answered. Throws NOT_READY. */
   readonly ready: Promise<readonly EndpointFile[]>;
+  /** Ends every process, runs `work`, and starts them again on the same ports. */
+  restart(work: () => void): Promise<void>;
   /** Ends every process; resolves when none runs. */
   stop(): Promise<void>;
 }
@@ -133,7 +141,9 @@ export async function runNetwork(opened: Network, options: RunOptions): Promise<
   writeNodeFiles(dir, plan, options.logLevel, options.consolePort);
   const state = { isReady: false, stopped: false };
   const processes = processesOf(plan);
+  const stepper = plan.isStepped ? openStepper(network, options.stepper) : undefined;
   const supervisor: Supervisor = new Supervisor({
+    stepper,
     programs: processes.map((nodes) => programOf(dir, nodes)),
     restart: options.restart,
     onStart: () => writePids(running, state.isReady),
@@ -160,14 +170,23 @@ export async function runNetwork(opened: Network, options: RunOptions): Promise<
   return {
     network,
     endpoints: plan.nodes.map(endpointOf),
+    stepper,
     ready,
+    async restart(work) {
+      await supervisor.stop();
+      try {
+        work();
+      } finally {
+        if (!state.stopped) supervisor.start();
+      }
+    },
     async stop() {
       state.stopped = true;
       state.isReady = false;
       const stopped = supervisor.stop();
       // Who starts the network again meanwhile waits for this one.
       if (existsSync(dir)) writeRun(dir, true);
-      await stopped;
+      await Promise.all([stepper?.stop(), stopped]);
       removeFile(networkPaths(dir).endpoints);
       removeRun(dir);
     },

@@ -29,11 +29,13 @@ export interface NetworkPlan {
   readonly format: 1;
   readonly kind: NetworkKind;
   readonly rate: number;
+  /** The clock is stepped, and `rate` is 1. */
+  readonly isStepped?: boolean;
   readonly market: string;
   readonly homes: number;
   /** Every node takes it, so that a page can ask another one; made at the next start if missing. */
   readonly pageToken?: string;
-  /** There are so many validators that all nodes share a process. */
+  /** All nodes share a process, as they do when there are many validators. */
   readonly isCrowd?: boolean;
   /** There where it was made with --feeder. By node: solar plants that do not trade, W. */
   readonly plantsW?: Readonly<Record<string, number>>;
@@ -68,6 +70,8 @@ export const defaultRateOf = (market: string | undefined): number =>
 export interface Wanted {
   readonly kind: NetworkKind;
   readonly rate: number;
+  readonly isStepped?: boolean | undefined;
+  readonly isOneProcess?: boolean | undefined;
   readonly market: string;
   readonly validators: number;
   /** The centres are the first of them, and take no machines of their own. */
@@ -105,8 +109,9 @@ export async function newPlan(wanted: Wanted): Promise<NetworkPlan> {
     homePort: ports[3 * i + 2] as number,
     token: wanted.newToken(),
   }));
-  const crowd = isCrowd(wanted.validators) && { isCrowd: true };
-  return { format: 1, kind, rate, market, homes, ...crowd, nodes };
+  const crowd = (isCrowd(wanted.validators) || wanted.isOneProcess) && { isCrowd: true };
+  const stepped = wanted.isStepped && { isStepped: true };
+  return { format: 1, kind, rate, ...stepped, market, homes, ...crowd, nodes };
 }
 
 /** The same network, with new ports in place of those that another program holds now. */

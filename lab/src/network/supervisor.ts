@@ -4,6 +4,9 @@ import { type ChildProcess, spawn } from 'node:child_process';
 import { closeSync, fstatSync, openSync, readSync, renameSync, statSync } from 'node:fs';
 import { assert } from '../../../core/src/assert.js';
 import { listHeapArguments } from '../../../node/src/process/heap.js';
+import { STEPPED_CLOCK_VARIABLE } from '../../../node/src/stepping/parentChannel.js';
+import { stepChild } from '../stepping/childProcess.js';
+import type { Stepper } from '../stepping/stepper.js';
 
 export interface Program {
   readonly name: string;
@@ -22,6 +25,8 @@ export interface SupervisorOptions {
   readonly onExit: (name: string, how: string) => void;
   /** SIGKILL so many wall ms after SIGTERM; default KILL_MS. */
   readonly killMs?: number;
+  /** Steps the clock of the processes; absent: they have this machine's clock. */
+  readonly stepper?: Stepper | undefined;
 }
 
 /** Wall ms until an ended process is started again. */
@@ -68,6 +73,7 @@ export class Supervisor {
   }
 
   start(): void {
+    this.#stopping = false;
     for (const one of this.#running) this.#spawn(one);
   }
 
@@ -96,9 +102,13 @@ export class Supervisor {
     putAside(program.logFile);
     const log = openSync(program.logFile, 'a', 0o600);
     const args = [...MANY_ON_ONE_MACHINE, ...program.args];
+    const { stepper } = this.#options;
+    const stepped = { [STEPPED_CLOCK_VARIABLE]: stepper?.nowMs.toString() };
     // As deploy/start.sh has it.
-    const env = { MALLOC_ARENA_MAX: '2', ...process.env };
-    const child = spawn(process.execPath, args, { env, stdio: ['ignore', log, log] });
+    const env = { MALLOC_ARENA_MAX: '2', ...process.env, ...stepped };
+    const channel = stepper === undefined ? 'ignore' : 'ipc';
+    const child = spawn(process.execPath, args, { env, stdio: ['ignore', log, log, channel] });
+    if (stepper !== undefined) stepChild(stepper, child);
     closeSync(log);
     one.child = child;
     one.startedMs = performance.now();

@@ -75,12 +75,13 @@ function computeAllowanceMs({ base, chain }: StateAt): number {
   return Math.floor(Math.max(0, ...meters) / METERS_PER_TIMEOUT_MS);
 }
 
-export function timingOf(at: StateAt, rate: number): Timing {
+/** A stepped clock may stand still, so on it a block does not wait for `minBlockMs`. */
+export function timingOf(at: StateAt, rate: number, isStepped = false): Timing {
   const c = at.chain.consensus;
   const allowanceMs = computeAllowanceMs(at);
   return {
     // No transaction gets in until the leftover steps are done (consensus 3.7a).
-    minBlockMs: at.hasLeftOver === true ? 0 : c.minBlockMs,
+    minBlockMs: at.hasLeftOver === true || isStepped ? 0 : c.minBlockMs,
     maxIdleMs: c.maxIdleMs,
     proposeTimeoutMs: c.proposeTimeoutMs + allowanceMs,
     voteTimeoutMs: c.voteTimeoutMs,

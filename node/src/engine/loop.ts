@@ -35,6 +35,7 @@ import type { Executor } from './executor.js';
 import { BlockFetch } from './fetch.js';
 import { type HeightContext, nextHeight, placeOf, timingOf } from './height.js';
 import { type Mempool, takeFirst } from '../mempool/mempool.js';
+import { NamedTimers } from './namedTimers.js';
 import { type Outbound, summaryOf } from './outbound.js';
 import { Pace } from './pace.js';
 import type { Counters, Log, NodeClock, Stop, Timers } from '../ports.js';
@@ -78,7 +79,7 @@ const MAX_FAILING = 1000;
 export class Loop {
   readonly #needs: LoopNeeds;
   readonly #queue: (Input | SyncedBlocks | { readonly kind: 'released' })[] = [];
-  readonly #timers = new Map<string, () => void>();
+  readonly #timers: NamedTimers;
   #running = false;
   #stopped = false;
   /** The run under way; it never rejects. */
@@ -95,6 +96,8 @@ export class Loop {
   readonly #pace = new Pace();
   readonly #fetch: BlockFetch;
   readonly #held: HeldEffects;
+  #hasBegun = false;
+  inputCount = 0;
 
   constructor(needs: LoopNeeds) {
     this.#needs = needs;
@@ -105,6 +108,7 @@ export class Loop {
       this.#kick();
     });
     const { timers, blocks, outbound } = needs;
+    this.#timers = new NamedTimers(timers);
     this.#fetch = new BlockFetch({
       timers,
       has: (hash) => blocks.get(hash) !== undefined,
@@ -123,8 +127,13 @@ export class Loop {
     return this.#alarm?.height === this.#context.height ? this.#alarm : undefined;
   }
 
+  get isIdle(): boolean {
+    return this.#hasBegun && !this.#running;
+  }
+
   push(input: Input | SyncedBlocks): void {
     if (this.#stopped) return;
+    this.inputCount++;
     this.#queue.push(input);
     this.#kick();
   }
@@ -138,8 +147,7 @@ export class Loop {
   }
 
   #cancelTimers(): void {
-    for (const cancel of this.#timers.values()) cancel();
-    this.#timers.clear();
+    this.#timers.cancelAll();
     this.#fetch.forget();
   }
 
@@ -177,6 +185,7 @@ export class Loop {
 
   /** Begins the height after the tip, once what waits is handled. For a start. */
   startHeight(): void {
+    this.#hasBegun = true;
     this.push(this.#nextHeight());
   }
 
@@ -199,7 +208,7 @@ export class Loop {
       proposers,
       draw,
       inclusionRounds,
-      timing: timingOf(executor.at, rate),
+      timing: timingOf(executor.at, rate, clock.stepped !== undefined),
       parent: { hash, timeMs },
       sinceDecisionMs: clock.monotonicMs() - this.#decidedAtMs,
     };
@@ -408,18 +417,8 @@ export class Loop {
   #schedule(effect: Schedule): undefined {
     const { timer, height, round, afterMs } = effect;
     const fire = (): void => this.push({ kind: 'timeout', timer, height, round });
-    this.#later(`${timer}/${height}/${round}`, afterMs, fire);
+    this.#timers.set(`${timer}/${height}/${round}`, afterMs, fire);
     return undefined;
-  }
-
-  /** One timer of a name; none outlives its height, or this loop. */
-  #later(name: string, afterMs: number, action: () => void): void {
-    this.#timers.get(name)?.();
-    const fire = (): void => {
-      this.#timers.delete(name);
-      action();
-    };
-    this.#timers.set(name, this.#needs.timers.after(afterMs, fire));
   }
 
   /** The block was executed here; if its bytes were crowded out since, they are asked for again. */

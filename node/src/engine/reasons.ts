@@ -6,7 +6,7 @@ import { cursorOf, nextDue } from '../../../state/src/boundary/cursor.js';
 import { nextBoundaryMs } from '../../../state/src/boundary/stamp.js';
 import type { Executor } from './executor.js';
 import { findAnnulment } from '../../../core/src/annulment.js';
-import type { Mempool } from '../mempool/mempool.js';
+import { MAX_FAILURES, type Mempool } from '../mempool/mempool.js';
 import type { NodeClock, Timers } from '../ports.js';
 import type { FaultLog } from '../faults/faultLog.js';
 
@@ -20,17 +20,13 @@ export interface ReasonNeeds {
   readonly push: (input: Input) => void;
 }
 
-/**
- * Longest sleep before the boundaries are looked at again, wall ms (clocks are set, machines
- * sleep).
- */
-const LONGEST_SLEEP_MS = 60_000;
-
 export class Reasons {
   readonly #needs: ReasonNeeds;
   #cancel: (() => void) | undefined;
   #toldOfTxs = false;
   #stopped = false;
+  /** The size of the mempool when it last changed, and the height of the tip then. */
+  #lastChange = { size: 0, height: 0n };
 
   constructor(needs: ReasonNeeds) {
     this.#needs = needs;
@@ -40,7 +36,7 @@ export class Reasons {
   look(): void {
     if (this.#stopped) return;
     this.#toldOfTxs = false;
-    this.transactionsWait();
+    if (!this.#isPassedOver()) this.#reportTransactions();
     const { executor, clock, push, faults } = this.#needs;
     const { chain, parent } = executor.at;
     const span = { parentMs: parent.timeMs, upTo: clock.chainNowMs() as ChainMs };
@@ -54,8 +50,30 @@ export class Reasons {
     this.#sleep();
   }
 
+  /** The mempool has new transactions. */
+  noteAdded(): void {
+    this.#noteChange();
+    this.#reportTransactions();
+  }
+
+  #noteChange(): void {
+    const { mempool, executor } = this.#needs;
+    this.#lastChange = { size: mempool.size, height: executor.at.parent.height };
+  }
+
+  /**
+   * A transaction that the proposer has given up waits here until it expires. On a stepped clock
+   * that time may never come, so it must not cause one empty block after another.
+   */
+  #isPassedOver(): boolean {
+    const { mempool, executor, clock } = this.#needs;
+    if (mempool.size !== this.#lastChange.size) this.#noteChange();
+    const blocks = executor.at.parent.height - this.#lastChange.height;
+    return clock.stepped !== undefined && blocks >= MAX_FAILURES;
+  }
+
   /** Once a height: more of them change nothing. */
-  transactionsWait(): void {
+  #reportTransactions(): void {
     const { mempool, push } = this.#needs;
     if (this.#toldOfTxs || mempool.size === 0) return;
     this.#toldOfTxs = true;
@@ -67,8 +85,8 @@ export class Reasons {
     this.#cancel?.();
     const now = clock.chainNowMs();
     const next = nextBoundaryMs(executor.at.chain, now);
-    const ms = next === undefined ? LONGEST_SLEEP_MS : Number(next - now) / rate + 1;
-    this.#cancel = timers.after(Math.min(ms, LONGEST_SLEEP_MS), () => this.look());
+    if (next === undefined) return;
+    this.#cancel = timers.after(Number(next - now) / rate + 1, () => this.look());
   }
 
   stop(): void {

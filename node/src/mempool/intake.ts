@@ -95,6 +95,11 @@ export class Intake {
     this.#keyProofs = new KeyProofs(() => needs.executor.at.parent.height);
   }
 
+  /** Transactions are being checked, journaled or sent to peers. */
+  get isBusy(): boolean {
+    return this.#busy || this.#passing.size > 0;
+  }
+
   submit(bytes: Uint8Array): Promise<SubmitResult> {
     return new Promise((answer) => this.#offer({ bytes, answer }));
   }

@@ -36,7 +36,7 @@ interface Pending extends Verified {
 }
 
 /** A transaction that fails this often in blocks is given up (another may have to come first). */
-const MAX_FAILURES = 8;
+export const MAX_FAILURES = 8;
 /** Refusals remembered for tx_get. */
 const MAX_REFUSED = 10_000;
 

@@ -8,12 +8,11 @@ import { publicKeyOf } from '../../../core/src/ed25519.js';
 import type { LiveSink } from '../../../rpc/src/methods/view.js';
 import type { Genesis } from '../../../state/src/genesis/genesis.js';
 import { LAYOUT } from '../../../state/src/sheets/tables.js';
-import type { World } from '../../../state/src/world.js';
 import { doubtsOf } from '../../../rpc/src/server/access.js';
 import { orElse } from '../query/answering.js';
 import { checkedBefore, noteChecked } from './checkedGenesis.js';
 import { readGenesisFile } from './genesisFile.js';
-import { createChainClock, systemClock } from '../clock.js';
+import { createNodeClock } from '../clock.js';
 import { keyFileOf, type NodeOptions } from '../config.js';
 import { makeDirectory } from '../directory.js';
 import { governHeap } from './heap.js';
@@ -25,11 +24,15 @@ import type { Mates } from '../net/mates.js';
 import { MemoryNetwork } from '../net/memory.js';
 import { countersOf, portLog, watchGauges } from '../health/observe.js';
 import { openFor } from './opening.js';
-import type { Log, NodeClock } from '../ports.js';
+import type { RunningParts } from '../parts.js';
+import type { Log } from '../ports.js';
 import { startRestartable } from './restart.js';
 import type { Service } from './service.js';
 import type { ServiceOptions } from './serviceOptions.js';
 import { readKeyFile } from '../signer/keyfile.js';
+import { readSteppedMs, serveParent } from '../stepping/parentChannel.js';
+import { SteppedClock } from '../stepping/steppedClock.js';
+import { createSteppedNodes } from '../stepping/steppedNodes.js';
 import { readTextFile } from '../textFile.js';
 import { listOwnTokens, type OwnTokens } from '../query/ownTokens.js';
 import { readTokens } from '../query/tokens.js';
@@ -67,11 +70,6 @@ export interface ProcessOptions {
   readonly onStarted?: ((seed: Uint8Array, log: Log) => void) | undefined;
 }
 
-const clockOf = (genesis: Genesis): NodeClock => {
-  const chain = createChainClock({ ...genesis, rate: BigInt(genesis.rate) }, systemClock);
-  return { monotonicMs: () => systemClock.monotonicMs(), chainNowMs: () => chain.now() };
-};
-
 /** Key of the node: in the clear only where the chain is a demo or the options say so. */
 function readSeed({ options, password }: ProcessOptions, genesis: Genesis): Uint8Array {
   const allowPlain = options.keys.allowPlain && genesis.demo;
@@ -104,12 +102,17 @@ export async function runProcess(runs: readonly ProcessOptions[]): Promise<numbe
     await Promise.all(running.map((one) => one.close()));
   };
   const matesOf = joinMates(opened);
+  const steppedMs = readSteppedMs();
+  const steppedClock = steppedMs === undefined ? undefined : new SteppedClock(steppedMs);
   for (const one of opened) {
     if (ending.status !== undefined) break;
-    running.push(await orElse(start(one, { mates: matesOf(one), ending }), close));
+    running.push(await orElse(start(one, { mates: matesOf(one), ending, steppedClock }), close));
     // Before that a signal ends the process at once: a start can take long.
     if (running.length === 1) ending.onSignal(opened);
   }
+  const listNodes = (): readonly RunningParts[] => running.map((one) => one.getParts());
+  if (steppedClock !== undefined)
+    serveParent(createSteppedNodes(steppedClock, listNodes), () => ending.with(0));
   const status = await ending.reached;
   await close();
   return status;
@@ -178,6 +181,7 @@ function joinMates(opened: readonly Opened[]): (one: Opened) => Mates | undefine
 interface Running {
   /** The layout `tree` keeps no count, and gives 0. */
   countHomes(): number;
+  getParts(): RunningParts;
   /** Never fails, and never takes long. */
   close(): Promise<void>;
 }
@@ -185,11 +189,12 @@ interface Running {
 interface InProcess {
   readonly mates: Mates | undefined;
   readonly ending: ProcessEnd;
+  readonly steppedClock: SteppedClock | undefined;
 }
 
 async function start(
   { run, genesisFile, genesis, seed, log }: Opened,
-  { mates, ending }: InProcess,
+  { mates, ending, steppedClock }: InProcess,
 ): Promise<Running> {
   const { options, version } = run;
   const { name, dataDir, listen, peers = [] } = options;
@@ -222,7 +227,7 @@ async function start(
     pruneAfterDays: options.pruneAfterDays,
     retentionDays: options.retentionDays,
     snapshotSync: options.snapshotSync,
-    clock: clockOf(genesis),
+    clock: createNodeClock(genesis, steppedClock),
     maxClockJumpDays: options.maxClockJumpDays,
     log,
     counters: countersOf(metrics),
@@ -232,14 +237,15 @@ async function start(
       ending.with(exitStatusOf(error));
     },
   };
-  let world: () => World;
+  let current: RunningParts;
   const service = await startRestartable(given, ({ parts }) => {
-    world = () => parts.executor.world();
+    current = parts;
     return watchGauges(metrics, parts);
   });
   run.onStarted?.(seed, log);
   return {
-    countHomes: () => world().get(LAYOUT, '')?.home ?? 0,
+    countHomes: () => current.executor.world().get(LAYOUT, '')?.home ?? 0,
+    getParts: () => current,
     close: () => stopWithin(service, STOP_LIMIT_MS),
   };
 }

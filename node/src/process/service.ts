@@ -4,6 +4,7 @@ import { toHex } from '../../../core/src/bytes.js';
 import { publicKeyOf } from '../../../core/src/ed25519.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { NO_LISTEN } from '../../../core/src/peerAddress.js';
+import { systemClock } from '../../../rpc/src/client/clock.js';
 import { networkOf } from '../../../state/src/draw.js';
 import { watchAdmissions } from '../net/admitted.js';
 import { openBeaconKey } from '../beacon/ownKey.js';
@@ -23,7 +24,6 @@ import { startNode } from '../node.js';
 import { openFor } from './opening.js';
 import type { NodeParts } from '../parts.js';
 import { peerNames } from '../health/peerNames.js';
-import type { Timers } from '../ports.js';
 import { RegisterCopyService } from '../registerCopy/service.js';
 import { QUIET_HEIGHTS, seekNews } from '../sync/seekNews.js';
 import type { ServiceOptions } from './serviceOptions.js';
@@ -34,13 +34,6 @@ export interface Service extends Answering {
   readonly parts: NodeParts;
   readonly address: string;
 }
-
-export const realTimers: Timers = {
-  after(ms, action) {
-    const handle = setTimeout(action, ms);
-    return () => clearTimeout(handle);
-  },
-};
 
 export async function startService(options: ServiceOptions): Promise<Service> {
   const { genesis, log, seed, listen, gossip, counters } = options;
@@ -95,7 +88,7 @@ export async function startService(options: ServiceOptions): Promise<Service> {
     pruneAfterDays: options.pruneAfterDays,
     retentionDays: options.retentionDays,
     snapshotSync: options.snapshotSync,
-    timers: realTimers,
+    timers: systemClock,
     log,
     counters,
     stop: once(options.onFatal),
@@ -116,7 +109,7 @@ export async function startService(options: ServiceOptions): Promise<Service> {
   if (links !== undefined) mesh.attach(parts, links.transport);
   const stopWatching = watchAdmissions(parts, links?.transport, options.peers);
   const stopSeeking = seekNews({
-    timers: realTimers,
+    timers: systemClock,
     onFinal: (listener) => parts.committer.onFinal(listener),
     quietMs: QUIET_HEIGHTS * genesis.consensus.maxIdleMs,
     seek: (isSeeking) => links?.transport.seekNews(isSeeking),

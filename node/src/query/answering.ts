@@ -147,12 +147,13 @@ async function serveHomes(
 }
 
 async function openRpc(
-  { rpc, log, counters }: ServiceOptions,
+  { rpc, log, counters, clock }: ServiceOptions,
   answers: Served,
 ): Promise<{ readonly rpc: RpcServer; readonly rpcUrl: string }> {
   const server = await createRpcServer({
     ...answers,
-    tokens: rpc.tokens,
+    // No deadline passes while a stepped clock waits, so its clients need no rate limit.
+    tokens: clock.stepped ? rpc.tokens.map((one) => ({ ...one, isExempt: true })) : rpc.tokens,
     address: rpc.host,
     tcpPort: rpc.port,
     exposed: rpc.exposed,

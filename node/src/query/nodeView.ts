@@ -69,6 +69,7 @@ export function viewOf(parts: NodeParts, options: ViewOptions): NodeView {
     tip: () => tipOf(parts),
     confirmedHeight: () => committer.confirmedHeight,
     chainNowMs: () => clock.chainNowMs(),
+    isStepped: clock.stepped !== undefined,
     compareClock: (chainMs, uptimeMs) => parts.clockGuard.compare('a home', chainMs, uptimeMs),
     syncing: () => sync.running,
     snapshotSync: () => findSnapshotSync(parts),

@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { type Annulment, findAnnulment } from '../../../core/src/annulment.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { type Genesis, readGenesis } from '../../../state/src/genesis/genesis.js';
-import { createChainClock, systemClock } from '../clock.js';
+import { createNodeClock } from '../clock.js';
 import type { NodeOptions } from '../config.js';
 import { makeDirectory, replaceFile, syncDirectory } from '../directory.js';
 import { giveTo, ownerOf } from '../process/owner.js';
@@ -43,7 +43,7 @@ const locateOld = ({ dataDir }: NodeOptions, { lastHeight }: Annulment): string 
   join(dataDir, `before-repair-${lastHeight}`);
 
 function planNew(store: BlockStore, genesis: Genesis, dataDir: string): Annulment | undefined {
-  const nowMs = createChainClock({ ...genesis, rate: BigInt(genesis.rate) }, systemClock).now();
+  const nowMs = createNodeClock(genesis).chainNowMs();
   return planAnnulment(store, { genesis, dataDir, nowMs });
 }
 

@@ -8,6 +8,9 @@ export const networkPaths = (dir: string) => ({
   genesis: join(dir, 'genesis.json'),
   homes: join(dir, 'homes.json'),
   endpoints: join(dir, 'endpoints.json'),
+  /** The time of a stepped clock, and the address at which `busbar dev --step` moves it. */
+  clock: join(dir, 'clock.json'),
+  control: join(dir, 'control.json'),
   keys: join(dir, 'keys'),
   /** Of the grid company; its signer runs beside the centre. */
   gridKey: join(dir, 'centre', 'grid.json'),

@@ -1,6 +1,6 @@
 // Opens a chain with a key, checks a transaction before it is signed, and prints what became of it.
 import { dirname } from 'node:path';
-import type { ChainMs } from '../../../core/src/amount.js';
+import { type ChainMs, largest } from '../../../core/src/amount.js';
 import { fromHex, toHex } from '../../../core/src/bytes.js';
 import { type Field, MISFIT } from '../../../core/src/codec/codec.js';
 import { textWire } from '../../../core/src/codec/text.js';
@@ -99,7 +99,8 @@ export async function chainNow({ client, parameters }: Actor): Promise<bigint> {
 }
 
 export function computeChainNow({ clock }: Parameters, final: bigint): bigint {
-  const { wallStartMs, chainStartMs, rate } = clock;
+  const { wallStartMs, chainStartMs, rate, steppedMs } = clock;
+  if (steppedMs !== undefined) return largest(BigInt(steppedMs), final);
   const byClock = BigInt(chainStartMs) + (BigInt(Date.now()) - BigInt(wallStartMs)) * BigInt(rate);
   // A test chain whose clock stands elsewhere goes by its blocks.
   return byClock > final && byClock - final < FAR_MS ? byClock : final;

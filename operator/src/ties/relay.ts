@@ -3,6 +3,7 @@
 import { magnitude } from '../../../core/src/amount.js';
 import { CODES, ProtocolError } from '../../../core/src/errors.js';
 import type { KeyPair } from '../../../node/src/crypto/backend.js';
+import { type Clock, type ClockWorker, systemClock } from '../../../rpc/src/client/clock.js';
 import { followEvents } from '../../../rpc/src/client/follow.js';
 import type { RpcClient } from '../../../rpc/src/client/typedClient.js';
 import { Faults } from '../participant/service.js';
@@ -36,6 +37,8 @@ export interface RelayOptions {
   readonly tie: string;
   readonly ends: readonly [RelayEnd, RelayEnd];
   readonly report: (event: RelayEvent, text: string) => void;
+  /** Default: this machine's. */
+  readonly clock?: Clock | undefined;
 }
 
 export interface Relay {
@@ -66,16 +69,18 @@ async function checkAccount({ client, account, parameters }: Actor): Promise<voi
 }
 
 /** Returns a function that gives the end's actor with recent parameters. */
-function connectEnd({ client, signer, market }: RelayEnd) {
+function connectEnd({ client, signer, market }: RelayEnd, clock: Clock) {
   let actor: (Actor & { readonly market: string }) | undefined;
   let refreshAt = 0;
   return async () => {
-    if (actor === undefined || performance.now() >= refreshAt) {
+    if (actor === undefined || clock.monotonicMs() >= refreshAt) {
       const parameters = await client.call('chain_parameters', {});
       const found = await createActor(client, parameters, signer);
       await checkAccount(found);
       actor = { ...found, market };
-      refreshAt = performance.now() + REFRESH_MS;
+      // The parameters of a stepped chain hold its time, so they are valid only while that stands.
+      const isStepped = parameters.clock.steppedMs !== undefined;
+      refreshAt = clock.monotonicMs() + (isStepped ? 1 : REFRESH_MS);
     }
     return actor;
   };
@@ -106,6 +111,7 @@ class Lane {
   #hasNews = false;
   #isStopped = false;
   #resume: (() => void) | undefined;
+  #onRest: (() => void) | undefined;
 
   constructor(options: RelayOptions, name: string, connections: readonly [Connection, Connection]) {
     this.#options = options;
@@ -119,7 +125,16 @@ class Lane {
     this.#resume?.();
   }
 
+  /** Resolves when the lane waits for news. */
+  awaitRest(): Promise<void> {
+    if (this.#isStopped || (this.#resume !== undefined && !this.#hasNews)) return Promise.resolve();
+    return new Promise((resolve) => {
+      this.#onRest = resolve;
+    });
+  }
+
   stop(): void {
+    this.#onRest?.();
     this.#isStopped = true;
     this.wake();
   }
@@ -141,11 +156,15 @@ class Lane {
 
   async #awaitNews(): Promise<void> {
     if (!this.#hasNews && !this.#isStopped) {
-      const timer = setTimeout(() => this.wake(), IDLE_MS);
+      // A stepped clock wakes the lane itself.
+      const { attach, after } = this.#options.clock ?? systemClock;
+      const cancel = attach === undefined ? after(IDLE_MS, () => this.wake()) : undefined;
       await new Promise<void>((resolve) => {
         this.#resume = resolve;
+        this.#onRest?.();
       });
-      clearTimeout(timer);
+      this.#resume = undefined;
+      cancel?.();
     }
     this.#hasNews = false;
   }
@@ -208,16 +227,10 @@ class Lane {
   }
 }
 
-/** Starts at once, also while a node is down, and reports each fault when it begins and ends. */
-export function startRelay(options: RelayOptions): Relay {
-  const [first, second] = options.ends;
-  const [a, b] = [connectEnd(first), connectEnd(second)];
-  const lanes = [
-    new Lane(options, first.client.endpoint.url, [a, b]),
-    new Lane(options, second.client.endpoint.url, [b, a]),
-  ];
-  const endpoints = new Map(options.ends.map(({ client }) => [client.endpoint.url, client]));
-  const unfollow = [...endpoints.values()].map(({ endpoint }) =>
+/** Returns the functions that end the subscriptions. */
+function wakeOnBlocks({ ends }: RelayOptions, lanes: readonly Lane[]): readonly (() => void)[] {
+  const endpoints = new Map(ends.map(({ client }) => [client.endpoint.url, client]));
+  return [...endpoints.values()].map(({ endpoint }) =>
     followEvents({
       connect: () => openSocket(endpoint),
       topics: ['headers'],
@@ -226,6 +239,32 @@ export function startRelay(options: RelayOptions): Relay {
       },
     }),
   );
+}
+
+/** Each lane is a worker of its own. It has no deadlines: all its work follows from blocks. */
+const createWorker = (lane: Lane): ClockWorker => ({
+  async takeTurn(hasNewBlocks) {
+    if (hasNewBlocks) lane.wake();
+    await lane.awaitRest();
+    return Number.POSITIVE_INFINITY;
+  },
+});
+
+/** Starts at once, also while a node is down, and reports each fault when it begins and ends. */
+export function startRelay(options: RelayOptions): Relay {
+  const {
+    ends: [first, second],
+    clock = systemClock,
+  } = options;
+  const [a, b] = [connectEnd(first, clock), connectEnd(second, clock)];
+  const lanes = [
+    new Lane(options, first.client.endpoint.url, [a, b]),
+    new Lane(options, second.client.endpoint.url, [b, a]),
+  ];
+  const { attach } = clock;
+  const unfollow = attach
+    ? lanes.map((lane) => attach(createWorker(lane)))
+    : wakeOnBlocks(options, lanes);
   const halt = (): void => {
     for (const stop of unfollow) stop();
     for (const lane of lanes) lane.stop();

@@ -92,6 +92,9 @@ export const chainMethods = {
         wallStartMs: integer('real time at which the chain starts'),
         chainStartMs: integer('chain time at which the chain starts'),
         rate: count('seconds of chain time per real second'),
+        steppedMs: integer(
+          'chain time now; present only if the clock is stepped, and so does not follow real time',
+        ).optional(),
       }),
       consensus: named<number | boolean>('named as in parameters.md'),
       markets: list(marketConfig),
@@ -109,13 +112,14 @@ export const chainMethods = {
       const { genesis, chain } = view;
       const layoutSwitch = measureSwitch(view.world());
       const { currency, priceDecimals, wallStartMs, chainStartMs, rate } = genesis;
+      const stepped = view.isStepped === true && { steppedMs: view.chainNowMs() };
       return {
         version: chain.version,
         chainId: chain.chainId,
         name: genesis.name,
         demo: genesis.demo,
         money: { currency, priceDecimals, gridCreditLimit: chain.gridCreditLimit },
-        clock: { wallStartMs, chainStartMs, rate },
+        clock: { wallStartMs, chainStartMs, rate, ...stepped },
         consensus: chain.consensus,
         markets: marketsNow(view),
         paramsRoot: chain.paramsRoot,

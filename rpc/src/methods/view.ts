@@ -169,6 +169,8 @@ export interface NodeView {
   confirmedHeight(): bigint;
   /** This node's chain clock, ms. */
   chainNowMs(): bigint;
+  /** The clock of this development chain does not follow real time. */
+  readonly isStepped?: boolean;
   /** A home's chain clock, which may confirm this node's date (consensus 5.4a). */
   compareClock?(chainMs: bigint, uptimeMs?: bigint): void;
   syncing(): boolean;

@@ -18,3 +18,13 @@ export interface NodePort {
   /** Calls back after each block that becomes final; gives the way to stop. */
   onFinal(listener: () => void): () => void;
 }
+
+/** For a server that has methods, but no chain of its own. */
+export const WITHOUT_CHAIN: NodePort = {
+  unready: () => undefined,
+  metrics: async () => '',
+  events: () => undefined,
+  eventsFor: () => undefined,
+  finalHeight: () => 0n,
+  onFinal: () => () => undefined,
+};

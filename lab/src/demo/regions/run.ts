@@ -17,7 +17,6 @@ import {
   makeNetwork,
 } from '../../network/local.js';
 import { type RunningNetwork, runNetwork } from '../../network/network.js';
-import { measureCpuShare } from '../cpuShare.js';
 import { genesisFor, prepareNetworks, READY_MS, stopNetworks } from '../prepare.js';
 import type { Progress, ProgressState } from '../progress.js';
 import { reportOf } from '../report.js';
@@ -42,6 +41,7 @@ export interface RegionsOptions extends ScenarioOptions {
   readonly rate?: number | undefined;
   /** Of each region. */
   readonly validators?: number | undefined;
+  readonly oneProcess?: boolean | undefined;
   readonly restart: boolean;
   readonly json?: boolean | undefined;
 }
@@ -49,7 +49,7 @@ export interface RegionsOptions extends ScenarioOptions {
 /** The options of `busbar demo` that apply to two regions. */
 export const REGIONS_OPTIONS: readonly string[] = [
   ...['regions', 'market', 'dir', 'homes', 'validators', 'from', 'periods', 'rate', 'seed'],
-  ...['forecastError', 'ownForecasts', 'restart', 'open', 'json'],
+  ...['forecastError', 'ownForecasts', 'oneProcess', 'restart', 'open', 'json'],
 ];
 
 interface Surroundings {
@@ -80,7 +80,7 @@ const toPair = <T>([village, town]: readonly T[]): Pair<T> => [
 export async function runRegions(options: RegionsOptions, around: Surroundings): Promise<void> {
   const { progress, stop } = around;
   const scenario = createScenario(options);
-  const clock = { rate: options.rate ?? scenario.rate, wallStartMs: Date.now() };
+  const clock = { rate: options.rate ?? 1, wallStartMs: Date.now() };
   for (const region of scenario.regions) {
     const { wanted, genesis } = planNetwork({ options, scenario }, region);
     await checkNetwork(wanted, { ...genesis, ...clock });
@@ -122,6 +122,8 @@ function planNetwork({ options, scenario }: Pick<Setting, 'options' | 'scenario'
     kind: 'demo',
     market,
     rate,
+    isStepped: rate === undefined,
+    isOneProcess: options.oneProcess,
     validators,
     homes: profiles.homes.length,
     paysVerifiers: true,
@@ -142,16 +144,14 @@ async function startNetworks(setting: Setting): Promise<Started> {
   const { all, finalityMs } = await prepareNetworks({
     processes: 2 * Math.max(2, validators),
     phaseMs: scenario.phaseMs,
-    rate: rate ?? scenario.rate,
-    mayLower: rate === undefined,
-    cpuShare: rate === undefined ? await measureCpuShare() : 1,
+    rate,
     makers: scenario.regions.map((region) => (clock) => {
       const { wanted, genesis } = planNetwork(setting, region);
       return makeNetwork(join(dir, region.name), wanted, { ...genesis, ...clock });
     }),
-    run(network) {
+    run(network, stepper) {
       const note = (text: string): void => say(`${network.genesis.name}: ${text}`);
-      return runNetwork(network, { restart, logLevel: 'info', note, readyMs: READY_MS });
+      return runNetwork(network, { restart, logLevel: 'info', note, readyMs: READY_MS, stepper });
     },
     setUp: (running) => openTie(toPair(running), setting.tie),
     say,
@@ -187,12 +187,13 @@ async function runRegion(
 ): Promise<RegionRun | undefined> {
   const { options, scenario, progress, stop } = setting;
   const [region, running] = [scenario.regions[side], networks[side]];
-  const { network, endpoints } = running;
+  const { network, endpoints, stepper } = running;
   const { profiles } = region;
   let summary: Summary | undefined;
   await runDemo({
     network,
     endpoints,
+    stepper,
     profiles,
     finalityMs,
     stop,

@@ -43,7 +43,6 @@ export interface TieTerms {
 }
 
 interface Pace {
-  readonly rate: number;
   readonly offsets?: Readonly<Record<string, number>>;
   /** Chain ms of the shortest step that needs an answer, be it of the market or of the tie. */
   readonly phaseMs: number;
@@ -65,16 +64,16 @@ const LIMIT_PER_HOME = 10;
 
 /**
  * Offer, lock and acceptance each need a final block between local clearing and delivery, so the
- * markets clear earlier and the clock is slower than in the demo of one region.
+ * markets clear earlier than in the demo of one region.
  */
 const PACES: { readonly [M in Mechanism]?: Pace } = {
-  call: { rate: 240, offsets: { close: 180_000, clear: 420_000 }, phaseMs: 160_000 },
-  uniform: { rate: 240, offsets: { clear: 300_000 }, phaseMs: 200_000 },
-  continuous: { rate: 240, offsets: { gate: -540_000 }, phaseMs: 180_000 },
-  'two-round': { rate: 120, offsets: { round1: 300_000, round2: 480_000 }, phaseMs: 140_000 },
-  neighbourhood: { rate: 30, phaseMs: 30_000 },
-  bilateral: { rate: 120, phaseMs: 300_000 },
-  reputation: { rate: 120, phaseMs: 120_000 },
+  call: { offsets: { close: 180_000, clear: 420_000 }, phaseMs: 160_000 },
+  uniform: { offsets: { clear: 300_000 }, phaseMs: 200_000 },
+  continuous: { offsets: { gate: -540_000 }, phaseMs: 180_000 },
+  'two-round': { offsets: { round1: 300_000, round2: 480_000 }, phaseMs: 140_000 },
+  neighbourhood: { phaseMs: 30_000 },
+  bilateral: { phaseMs: 300_000 },
+  reputation: { phaseMs: 120_000 },
 };
 
 /** Throws USAGE, WRONG_MECHANISM. */

@@ -26,7 +26,7 @@ export interface TieOptions {
   readonly stop: AbortSignal;
 }
 
-const CALL_MS = 10_000;
+const CALL_MS = 120_000;
 const POLL_MS = 100;
 
 /** Returns a client of the last node, because the homes read from the first. */
@@ -135,6 +135,7 @@ export function runRelay(networks: Pair<RunningNetwork>, options: TieOptions, lo
   const signer = openCrypto(options.say).keyPair(options.relay.seed);
   return startRelay({
     tie: options.terms.name,
+    clock: networks[0].stepper?.clock,
     ends: mapPair(networks, (one) => ({ client: connectTo(one), signer, market: MARKET_ID })),
     report: (_, text) => appendFileSync(log, `${text}\n`),
   });

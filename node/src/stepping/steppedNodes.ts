@@ -1,0 +1,71 @@
+// The nodes of one process on a stepped clock, as the stepper drives them (docs/decisions/0067).
+import { setImmediate as nextTurn, setTimeout as sleep } from 'node:timers/promises';
+import { toHex } from '../../../core/src/bytes.js';
+import type { RunningParts } from '../parts.js';
+import type { SteppedClock } from './steppedClock.js';
+
+/** The state of a node that has done all it can at the present time. */
+export interface NodeReport {
+  readonly chain: string;
+  readonly height: number;
+  /** A height is under way, and the node waits for its peers or for a timeout. */
+  readonly isWaiting: boolean;
+  /** The number of inputs that consensus has handled, to tell a slow height from a stuck one. */
+  readonly inputs: number;
+}
+
+export interface ProcessReport {
+  readonly nodes: readonly NodeReport[];
+  /** Wall ms of the earliest timer. */
+  readonly dueMs: number;
+}
+
+export interface SteppedNodes {
+  /** Sets the time, but fires no timer: a peer with the old time would refuse a new block. */
+  moveTo(wallMs: number): Promise<void>;
+  /** Fires the timers that are due, and waits until the nodes are idle or need their peers. */
+  settle(needsBlock: boolean): Promise<ProcessReport>;
+}
+
+/** Real ms between two checks of a busy node. */
+const POLL_MS = 1;
+/** A node that has waited for its peers during so many checks reports that. */
+const WAITING_POLLS = 20;
+
+const isBusy = ({ loop, intake, sync }: RunningParts): boolean =>
+  !loop.isIdle || intake.isBusy || sync.running;
+
+const describe = ({ options, executor, machine, loop }: RunningParts): NodeReport => ({
+  chain: toHex(options.genesis.chainId),
+  height: Number(executor.at.parent.height),
+  isWaiting: machine.snapshot().step !== 'idle',
+  inputs: loop.inputCount,
+});
+
+function requestBlock({ options, executor, loop }: RunningParts): void {
+  const { height, timeMs } = executor.at.parent;
+  if (height === 0n || timeMs < options.clock.chainNowMs())
+    loop.push({ kind: 'reason', why: 'boundary', ids: [] });
+}
+
+export function createSteppedNodes(
+  clock: SteppedClock,
+  listNodes: () => readonly RunningParts[],
+): SteppedNodes {
+  return {
+    moveTo: async (wallMs) => clock.moveTo(wallMs),
+    async settle(needsBlock) {
+      // Messages that have arrived in a socket are read before the node counts as idle.
+      await nextTurn();
+      for (let polls = 0; ; await sleep(POLL_MS)) {
+        clock.fireDue();
+        const all = listNodes();
+        if (needsBlock && !all.some(isBusy)) all.forEach(requestBlock);
+        if (all.some(isBusy) || clock.dueMs <= clock.wallMs()) continue;
+        const nodes = all.map(describe);
+        if (!nodes.some(({ isWaiting }) => isWaiting) || ++polls >= WAITING_POLLS)
+          return { nodes, dueMs: clock.dueMs };
+      }
+    },
+  };
+}
