@@ -258,13 +258,14 @@ async function addForecasts(
 export async function connectHome(options: ConnectOptions): Promise<HomeClient> {
   const untyped = createCall(options);
   const call = untyped as HomeCall;
-  const { account, chain, rate } = await call('my_home', {});
+  const { account, chain, rate, isStepped } = await call('my_home', {});
   const units = createUnits(chain.priceDecimals);
   const connection = { call, units, timeoutMs: options.timeoutMs ?? RPC_ANSWER_MS };
   const reader = new MarketReader({
     call: untyped,
     units,
     rate,
+    isStepped,
     fetchMarket: (id, given) => fetchMarket(call, id, given),
   });
   return {

@@ -27,6 +27,8 @@ export interface MarketSource {
   readonly units: Units;
   /** Chain time per real time. */
   readonly rate: number;
+  /** The clock may jump at any moment. */
+  readonly isStepped: boolean | undefined;
   readonly fetchMarket: (id: string | undefined, options: CallOptions) => Promise<MarketNow>;
 }
 
@@ -116,7 +118,8 @@ export class MarketReader {
   }
 
   #pause({ periodMs }: MarketNow, signal: AbortSignal | undefined): Promise<void> {
-    const ms = periodMs / this.#source.rate / POLLS_PER_PERIOD;
+    const { rate, isStepped } = this.#source;
+    const ms = isStepped ? 0 : periodMs / rate / POLLS_PER_PERIOD;
     return sleep(Math.min(Math.max(ms, MIN_POLL_MS), MAX_POLL_MS), signal);
   }
 

@@ -2,24 +2,16 @@
 // terms, buys, sees it settled, follows the trade, and checks proofs and bill. Found as a screen
 // reader finds things: by their roles and names.
 import assert from 'node:assert/strict';
-import { existsSync, readFileSync, writeFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { after, before, test } from 'node:test';
 import type { Browser, BrowserContextOptions, Locator, Page } from 'playwright-core';
-import { swapText } from '../../node/src/directory.js';
-import { networkPaths } from '../../operator/src/connection/networkPaths.js';
 import { noBrowser, openBrowser } from '../browser.js';
-import { readRealMs } from '../support/followClock.js';
-import { SharedClock } from '../support/sharedClock.js';
-import { createTempFolder } from '../support/tempFolder.js';
 import { GENEROUS_MS, until } from '../support/until.js';
-import { genesisOf } from './audit.js';
 import { buyAndCancel, pauseAndGoOn } from './byKeyboard.js';
-import { finalTime } from './desk.js';
 import { DevNetwork } from './devNetwork.js';
 import { everyView, findBarriers } from './everyView.js';
 import { run } from './household.js';
-import { JUMPING_PROGRAM, type JumpPlan } from './jumping.js';
 import { renameAll, staysInPlace } from './namesOfOthers.js';
 
 const PERIOD_MS = 900_000;
@@ -30,34 +22,15 @@ const SUNRISE_MS = 12 * PERIOD_MS + CALM_MS;
 /** An order is for the period after the next, which then has a period for its readings. */
 const STORY_PERIODS = 4;
 
-// The browser keeps the real time and refuses headers from its future, so the jumps end at present.
-const clock = new SharedClock(SUNRISE_MS + STORY_PERIODS * PERIOD_MS);
-const limitFile = join(createTempFolder('desk'), 'limit');
 const more = ['--live', '--no-open', '--validators', '1'];
-const env = { JUMP_PLAN: '' };
-const net = new DevNetwork({ rate: 1, homes: 8, more, program: JUMPING_PROGRAM, env });
-env.JUMP_PLAN = JSON.stringify({ networks: [net.dir], limitFile } satisfies JumpPlan);
+const net = new DevNetwork({ rate: 'step', homes: 8, more });
 let browser: Browser;
 let link = '';
 
-/** Lets the homes trade until the stories' orders are settled, then jumps to the real time. */
-async function reachPresent(): Promise<void> {
-  const limitMs = genesisOf(net.dir).chainStartMs + BigInt(SUNRISE_MS + STORY_PERIODS * PERIOD_MS);
-  swapText(limitFile, `${limitMs}`);
-  const hasCome = async () => (await finalTime(net.client('centre'))) >= limitMs || undefined;
-  await until(`chain time ${limitMs}`, hasCome, STORY_PERIODS * GENEROUS_MS);
-  clock.jumpTo(readRealMs());
-}
-
-async function skipDawn(): Promise<void> {
-  await until('a genesis file', () => existsSync(networkPaths(net.dir).plan) || undefined);
-  clock.jumpTo(Number(genesisOf(net.dir).wallStartMs) + SUNRISE_MS);
-}
-
 before(async () => {
   if (noBrowser) return;
-  swapText(limitFile, '0');
-  [browser] = await Promise.all([openBrowser(), net.up(), skipDawn()]);
+  [browser] = await Promise.all([openBrowser(), net.up()]);
+  await net.control('dev_advance', { ms: `${SUNRISE_MS}` });
   link = await until(
     'the link of the page',
     () => /Web UI of a home: (\S+)/.exec(readFileSync(net.logFile, 'utf8'))?.[1],
@@ -249,7 +222,7 @@ test('a stranger buys, and checks what came of it', { skip: noBrowser }, async (
     beginStory(ENGLISH),
     beginStory(CHINESE, 'home-3'),
   ]);
-  await reachPresent();
+  await net.control('dev_advance', { ms: `${STORY_PERIODS * PERIOD_MS}` });
   await t.test('in English', english);
   await t.test('in Chinese', chinese);
 });

@@ -4,6 +4,8 @@ import { localText, monthOf, type Span } from '../../../bills/src/statement/span
 import { type Language, LANGUAGES } from '../../../bills/src/statement/words.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import type { Parameters } from './client.js';
+import { isRealTime, parseClock } from '../../../home/src/agent/clock.js';
+import { getTimeZone } from '../../../home/src/timeZone.js';
 
 export interface SpanOptions {
   readonly month?: string;
@@ -33,11 +35,9 @@ export function spanOf(options: SpanOptions, { clock }: Parameters): Span {
   if (kinds.length > 1)
     throw new ProtocolError('USAGE', 'give one of --month, --day, or --from with --to');
   // A chain that runs faster than life has days of its own.
-  const rate = Number(clock.rate);
-  const chainMs = Number(clock.chainStartMs) + rate * (Date.now() - Number(clock.wallStartMs));
-  const own = rate === 1 ? Intl.DateTimeFormat().resolvedOptions().timeZone : 'UTC';
-  const zone = options.zone ?? own;
-  const today = localText(zone, rate === 1 ? Date.now() : chainMs).slice(0, 10);
+  const time = parseClock(clock);
+  const zone = options.zone ?? getTimeZone({ clock: time });
+  const today = localText(zone, isRealTime(time) ? Date.now() : time.now()).slice(0, 10);
   if (day !== undefined) return { from: day, to: day, zone };
   if (to !== undefined && from === undefined)
     throw new ProtocolError('USAGE', '--to also needs the first day: give --from');

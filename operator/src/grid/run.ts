@@ -5,7 +5,7 @@ import { ProtocolError } from '../../../core/src/errors.js';
 import { sha256 } from '../../../core/src/hash.js';
 import { printAccount } from '../../../core/src/ids.js';
 import { buildTx } from '../../../core/src/tx.js';
-import { chainClock } from '../../../home/src/agent/clock.js';
+import { parseClock } from '../../../home/src/agent/clock.js';
 import { Outbox, type Submitted } from '../../../home/src/agent/outbox.js';
 import type { Wallet } from '../../../home/src/agent/wallet.js';
 import { looksAtLines } from '../../../state/src/markets/reputation/network.js';
@@ -95,10 +95,9 @@ class GridService {
     const isRefreshed = actor !== this.#actor;
     this.#actor = actor;
     if (isRefreshed) this.#serve();
-    const { wallStartMs, chainStartMs, rate } = actor.parameters.clock;
-    const origin = { wallStartMs: BigInt(wallStartMs), chainStartMs: BigInt(chainStartMs) };
-    const { now } = chainClock({ ...origin, rate: Number(rate) });
-    if (now() < Number(chainStartMs)) return;
+    const { now, refresh } = parseClock(actor.parameters.clock);
+    await refresh?.(actor.client);
+    if (now() < Number(actor.parameters.clock.chainStartMs)) return;
     await this.#faults.attempt('flows file', () => this.#flows?.refresh());
     // Signatures come first: they have the shortest deadline.
     for (const duty of ['watch', 'publish', 'curtail'] as const) {

@@ -142,12 +142,14 @@ export class Forwarder {
   }
 
   get #turnMs(): number {
-    const periodMs = Number(this.#binding?.market.periodMs ?? 900_000) / this.#options.clock.rate;
+    const { rate, isStepped } = this.#options.clock;
+    const periodMs = isStepped ? 0 : Number(this.#binding?.market.periodMs ?? 900_000) / rate;
     return Math.max(TURN.leastMs, Math.min(TURN.mostMs, periodMs / TURN.parts));
   }
 
   async #turn(): Promise<void> {
-    const { clock } = this.#options;
+    const { clock, client } = this.#options;
+    await clock.refresh?.(client);
     const doneMs = Math.max(
       Number(this.#binding?.known.endMs ?? 0),
       this.#refusedMs,

@@ -11,7 +11,7 @@ import { ProtocolError } from '../../../core/src/errors.js';
 import { asHash } from '../../../core/src/hash.js';
 import { accountIdOf, printAccount } from '../../../core/src/ids.js';
 import { parseJson } from '../../../core/src/jsonText.js';
-import { chainClock } from '../../../home/src/agent/clock.js';
+import { parseClock } from '../../../home/src/agent/clock.js';
 import { type Secret, walletOf } from '../../../home/src/agent/wallet.js';
 import type { Weight } from '../../../home/src/events.js';
 import { makeFolder, writeDurably, writeJsonDurably } from '../../../home/src/folder/durable.js';
@@ -49,7 +49,12 @@ const whole = z.string().regex(/^[0-9]{1,19}$/);
 const chainForm = z.object({
   chainId: z.string().regex(/^[0-9a-f]{64}$/),
   demo: z.boolean(),
-  clock: z.object({ wallStartMs: whole, chainStartMs: whole, rate: whole }),
+  clock: z.object({
+    wallStartMs: whole,
+    chainStartMs: whole,
+    rate: whole,
+    steppedMs: whole.optional(),
+  }),
 });
 type KeptChain = z.output<typeof chainForm>;
 
@@ -145,12 +150,8 @@ async function forwardersOf(entries: readonly Entry[], place: Place, options: Ga
   const chain = await chainIn(state, client);
   const paths = entries.map(({ key }) => resolve(dir, key));
   const keys = await keysOf(paths, chain.demo, options);
-  const { wallStartMs, chainStartMs, rate } = chain.clock;
-  const clock = chainClock({
-    wallStartMs: BigInt(wallStartMs),
-    chainStartMs: BigInt(chainStartMs),
-    rate: Number(rate),
-  });
+  const clock = parseClock(chain.clock);
+  await clock.refresh?.(client);
   const signing = { chainId: asHash(bytesOf(chain.chainId)), backend: nodeBackend() };
   const parameters = parametersOf(client, chain.chainId, state);
   return entries.map(({ key, name = key, meter: settings }, i) => {

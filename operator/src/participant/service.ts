@@ -9,6 +9,7 @@ import { untilSignal } from '../signals.js';
 import { type KeyOptions, openSigner } from '../keys/keystore.js';
 import { type Actor, createActor } from '../signing/submit.js';
 import { type NodeOptions, openClient } from '../connection/client.js';
+import { parseClock } from '../../../home/src/agent/clock.js';
 
 export interface ServiceOptions extends NodeOptions, KeyOptions {
   readonly signal: AbortSignal;
@@ -114,7 +115,8 @@ export async function runService(options: ServiceOptions, service: Service): Pro
   const first = await connect(options, service, faults);
   if (first === undefined) return;
   const turn = service.start(first, faults);
-  const turnMs = Math.max(MIN_TURN_MS, service.turnMs / Number(first.parameters.clock.rate));
+  const { rate, isStepped } = parseClock(first.parameters.clock);
+  const turnMs = Math.max(MIN_TURN_MS, isStepped ? 0 : service.turnMs / rate);
   let actor = first;
   let refreshAt = 0;
   while (!options.signal.aborted) {

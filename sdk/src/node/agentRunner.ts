@@ -5,6 +5,7 @@ import { type ListingTerms, listingBytes } from '../../../core/src/listing.js';
 import type { MarketConfig } from '../../../core/src/markets.js';
 import { Agent, type PeriodView } from '../../../home/src/agent/agent.js';
 import { extractSourcing, type OwnAccount } from '../../../home/src/agent/chain.js';
+import { readSendingMs } from '../../../home/src/agent/clock.js';
 import { CARRIERS } from '../../../home/src/agent/fate.js';
 import { type Keep, MemoryKeep } from '../../../home/src/agent/keep.js';
 import type { Place } from '../../../home/src/agent/meeting.js';
@@ -207,7 +208,7 @@ export class AgentRunner {
       this.#unsent.set(bytes, parcel);
       this.#unsigned.shift();
     }
-    await this.#outbox.flush(session.clock.now());
+    await this.#outbox.flush(readSendingMs(session.clock));
     for (const [bytes, parcel] of this.#unsent) {
       if (parcel.untilMs > session.clock.now()) continue;
       this.#unsent.delete(bytes);

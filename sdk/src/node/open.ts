@@ -3,7 +3,7 @@ import { toHex } from '../../../core/src/bytes.js';
 import { asHash } from '../../../core/src/hash.js';
 import { PUBLIC_KEY_BYTES, parseAccount, printAccount } from '../../../core/src/ids.js';
 import { RPC_ANSWER_MS } from '../../../core/src/limits.js';
-import { chainClock } from '../../../home/src/agent/clock.js';
+import { parseClock } from '../../../home/src/agent/clock.js';
 import { configOf } from '../../../operator/src/participant/marketConfig.js';
 import { repeatWhileBusy } from '../../../rpc/src/client/busy.js';
 import { accountOf, bytesOf } from '../../../rpc/src/client/transactions.js';
@@ -18,7 +18,7 @@ import { sleep } from '../waiting.js';
 import { watchJournal } from './journal.js';
 import { Orders } from './orders.js';
 import { Sender } from './sender.js';
-import { findNextPeriod, type Session } from './session.js';
+import { findNextPeriod, refreshClock, type Session } from './session.js';
 
 type Chain = Omit<Session, 'signer' | 'account' | 'store'>;
 
@@ -65,13 +65,11 @@ export async function openNode(options: ConnectOptions | NodeOptions): Promise<N
   const untyped = createNodeCall(options);
   const call = untyped as NodeReader['call'];
   const parameters = await call('chain_parameters', {});
-  const { wallStartMs, chainStartMs, rate } = parameters.clock;
-  const origin = { wallStartMs: BigInt(wallStartMs), chainStartMs: BigInt(chainStartMs) };
   const chain: Chain = {
     call,
     parameters,
     chainId: asHash(bytesOf(parameters.chainId)),
-    clock: chainClock({ ...origin, rate: Number(rate) }),
+    clock: parseClock(parameters.clock),
     units: createUnits(Number(parameters.money.priceDecimals)),
     timeoutMs: options.timeoutMs ?? RPC_ANSWER_MS,
   };
@@ -82,7 +80,11 @@ export async function openNode(options: ConnectOptions | NodeOptions): Promise<N
     call: untyped,
     units: chain.units,
     rate: chain.clock.rate,
-    fetchMarket: async (market) => describeMarket(chain, market ?? own ?? undefined),
+    isStepped: chain.clock.isStepped,
+    async fetchMarket(market) {
+      await refreshClock(chain);
+      return describeMarket(chain, market ?? own ?? undefined);
+    },
   });
   const reading: NodeReader = {
     currency: parameters.money.currency,

@@ -17,7 +17,7 @@ import type { Order, OrderRequest, PlacedOrder, WriteOptions } from '../types.js
 import { isTransient, sleep } from '../waiting.js';
 import { AgentRunner } from './agentRunner.js';
 import type { Unsigned } from './sender.js';
-import { findNextPeriod, Queue, type Session } from './session.js';
+import { findNextPeriod, Queue, refreshClock, type Session } from './session.js';
 
 /** Integers are decimal strings in base units. */
 interface StoredOrder {
@@ -109,6 +109,7 @@ export class Orders {
   /** Reads the account and the markets again. Changed terms need a new agent. */
   async #refresh(options: CallOptions = {}): Promise<AgentRunner> {
     const session = this.#session;
+    await refreshClock(session);
     const account = printAccount(session.account);
     const profile = await session.call('account_get', { account }, options);
     const { markets } = await session.call('chain_parameters', {}, options);
@@ -290,7 +291,8 @@ export class Orders {
   /** Returns whether another turn is needed. */
   async #turn(): Promise<boolean> {
     try {
-      const isFresh = performance.now() - this.#refreshedMs < ACCOUNT_MS;
+      const { isStepped } = this.#session.clock;
+      const isFresh = !isStepped && performance.now() - this.#refreshedMs < ACCOUNT_MS;
       const runner = (isFresh ? this.#current?.runner : undefined) ?? (await this.#refresh());
       await runner.turn();
       this.#settle(runner);
@@ -313,7 +315,7 @@ export class Orders {
   async #run(): Promise<void> {
     const { parameters, clock } = this.#session;
     const periodMs = Math.min(...parameters.markets.map((market) => Number(market.periodMs)));
-    const partMs = periodMs / clock.rate / TURNS_PER_PERIOD;
+    const partMs = clock.isStepped ? 0 : periodMs / clock.rate / TURNS_PER_PERIOD;
     const pauseMs = Math.min(Math.max(partMs, MIN_TURN_MS), MAX_TURN_MS);
     const { signal } = this.#closing;
     // The decision to stop is made in the queue, so that no new order is left without turns.

@@ -8,6 +8,7 @@ import { decodeTx } from '../../../core/src/tx.js';
 import { present } from '../../../core/src/assert.js';
 import type { ChainClock } from '../../../home/src/agent/clock.js';
 import { changesUntilMs, habitOf } from '../../../home/src/agent/habits.js';
+import type { Caller } from '../../../home/src/agent/news.js';
 import { LEAD_MS } from '../../../home/src/agent/wish.js';
 import { bytesOf } from '../../../rpc/src/client/transactions.js';
 import type { ResultOf } from '../../../rpc/src/client/typedClient.js';
@@ -27,6 +28,14 @@ export interface Session {
   readonly account: AccountId;
   /** Its names are already those of this chain and account. */
   readonly store: Store;
+}
+
+/** Only a stepped clock needs this. */
+export async function refreshClock({
+  clock,
+  call,
+}: Pick<Session, 'clock' | 'call'>): Promise<void> {
+  await clock.refresh?.({ call } as Caller);
 }
 
 export const computeLeadMs = (clock: ChainClock): number => LEAD_MS * clock.rate;

@@ -3,6 +3,7 @@
 import type { Asked } from '../../../rpc/src/client/given.js';
 import { toHex } from '../../../core/src/bytes.js';
 import { ProtocolError } from '../../../core/src/errors.js';
+import { parseClock } from '../../../home/src/agent/clock.js';
 import { type HomeChain, homeChainOf } from '../../../home/src/agent/homeChain.js';
 import { type Genesis, readGenesis } from '../../../state/src/genesis/genesis.js';
 
@@ -19,8 +20,14 @@ async function genesisText(node: Asked): Promise<string> {
   return text;
 }
 
-export const homeChainFrom = async (node: Asked, chain: string): Promise<HomeChain> =>
-  homeChainOf(await genesisFrom(node, chain));
+export async function homeChainFrom(node: Asked, chain: string): Promise<HomeChain> {
+  const genesis = await genesisFrom(node, chain);
+  const home = homeChainOf(genesis);
+  // Only on a demo chain may a node say what time it is.
+  if (!genesis.demo) return home;
+  const clock = parseClock((await node.call('chain_parameters', {})).clock);
+  return clock.isStepped ? { ...home, clock } : home;
+}
 
 /** `chain`: hex; empty: whatever chain the node has. Throws WRONG_CHAIN. */
 export async function genesisFrom(node: Asked, chain: string): Promise<Genesis> {

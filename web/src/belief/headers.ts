@@ -86,10 +86,12 @@ export class Headers {
   /** Goes on to the newest header that the node has. */
   async look(node: Asked): Promise<void> {
     const { tip } = await askWay(node, this.newest);
+    await this.#homeChain.clock.refresh?.(node);
     if (tip > this.newest.height) await this.at(node, tip);
   }
 
   async #follow(node: Asked, height: bigint): Promise<Believed> {
+    await this.#homeChain.clock.refresh?.(node);
     const policy: TrustPolicy = {
       ...this.#believe,
       now: () => this.#now(),

@@ -29,6 +29,7 @@ const CLOCK_MS = 10_000;
 export async function statementTask(task: StatementTask, of: StatementNeeds): Promise<Verdict> {
   const genesis = await genesisFrom(of.node, toHex(of.home.chain.chainId));
   const { clock } = of.home;
+  await clock.refresh?.(of.node);
   const now = BigInt(Math.floor(clock.now() + CLOCK_MS * clock.rate));
   const known = knownGenesis(genesis, now);
   if (task.is === 'statement') {

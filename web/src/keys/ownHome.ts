@@ -21,6 +21,7 @@ import type { BrowserKeep } from './kept.js';
 import { KeptNews } from './keptNews.js';
 import { newestOf } from './newest.js';
 import { OwnTerms } from './ownTerms.js';
+import { getTimeZone } from '../../../home/src/timeZone.js';
 
 const monotonic = (): number => performance.now();
 
@@ -116,7 +117,7 @@ function keeperOf(options: OwnHomeOptions, { trading, news, terms }: Living): Ke
     past: new MeterPast(new MemoryKeep()),
     chain: {
       ...{ id: toHex(chainId), name: home.name, currency, priceDecimals },
-      timeZone: clock.rate === 1 ? Intl.DateTimeFormat().resolvedOptions().timeZone : 'UTC',
+      timeZone: getTimeZone(home),
     },
     maxTxWindowMs: consensus.maxTxWindowMs,
     agent: () => trading.agent,

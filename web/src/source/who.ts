@@ -6,6 +6,8 @@ import { unit } from '../show/numbers.js';
 import { isMetered } from '../show/withoutTrading.js';
 import { call, my, Refused } from './call.js';
 import { changeSession, session } from './session.js';
+import { parseClock } from '../../../home/src/agent/clock.js';
+import { getTimeZone } from '../../../home/src/timeZone.js';
 
 export interface Who {
   /** undefined: nobody trades for the reader here, as on the page of a node. */
@@ -41,12 +43,11 @@ async function homeIfThere(): Promise<MyHomeAnswer | undefined> {
 /** Days of a chain that runs faster than life are nobody's: they are those of UTC. */
 async function unitOfChain(): Promise<typeof unit.value & { readonly name: string }> {
   const { name, money, clock } = await call('chain_parameters', {});
-  const own = Intl.DateTimeFormat().resolvedOptions().timeZone;
   return {
     name,
     currency: money.currency,
     priceDecimals: Number(money.priceDecimals),
-    timeZone: clock.rate === '1' ? own : 'UTC',
+    timeZone: getTimeZone({ clock: parseClock(clock) }),
   };
 }
 

@@ -1,6 +1,7 @@
 // The chain's time as it goes on between two answers of the home, and answers that stay until the
 // next one is there.
 import { useEffect, useRef, useState } from 'preact/hooks';
+import { type ChainClock, parseClock } from '../../../../home/src/agent/clock.js';
 import { useMy, useTold } from '../../source/live.js';
 import { who } from '../../source/who.js';
 
@@ -26,15 +27,22 @@ function useHomeNow(): number | undefined {
   const told = useRef({ now: '', atMs: 0 });
   if (home === undefined) return undefined;
   if (home.now !== told.current.now) told.current = { now: home.now, atMs: performance.now() };
-  return Number(home.now) + (performance.now() - told.current.atMs) * home.rate;
+  return (
+    Number(home.now) + (performance.now() - told.current.atMs) * (home.isStepped ? 0 : home.rate)
+  );
 }
 
-/** The page of a node: by the clock of this device. */
+/** On the page of a node. A stepped clock is asked for again and again. */
+export function useNodeClock(): ChainClock | undefined {
+  const isStepped = useRef(false);
+  const clock = useTold('chain_parameters', {}, isStepped.current ? TICK_MS : 0).value?.value.clock;
+  isStepped.current ||= clock?.steppedMs !== undefined;
+  return clock && parseClock(clock);
+}
+
 function useNodeNow(): number | undefined {
   useTick();
-  const clock = useTold('chain_parameters', {}, 0).value?.value.clock;
-  if (clock === undefined) return undefined;
-  return Number(clock.chainStartMs) + (Date.now() - Number(clock.wallStartMs)) * Number(clock.rate);
+  return useNodeClock()?.now();
 }
 
 /** The last value that was known: a question for another period takes a moment. */

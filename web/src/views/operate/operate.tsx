@@ -14,13 +14,14 @@ import { Joining, useInvitations } from './joining.js';
 import { Meters } from './meters.js';
 import { ParkedSteps } from './parked.js';
 import { operateWords } from './words.js';
+import { useNodeClock } from '../market/time.js';
 
 const SLOWLY_MS = 10_000;
 
 export function OperateView() {
   const status = useTold('node_status', {});
   const why = useTold('node_why', {});
-  const clock = useTold('chain_parameters', {}, 0).value?.value.clock;
+  const clock = useNodeClock();
   const { all: invitations, again } = useInvitations();
   const onlySharing = isOnlySharing();
   const waiting = invitations.filter(({ state }) => state === 'waiting');
@@ -28,9 +29,7 @@ export function OperateView() {
   const causes = causesIn(why.value?.value);
   const isBlocked = why.value?.value.blocked === true;
   if (node === undefined || clock === undefined) return <Trouble of={status.trouble} />;
-  const chainMs =
-    Number(clock.chainStartMs) + (Date.now() - Number(clock.wallStartMs)) * Number(clock.rate);
-  const ageS = Math.max(0, (chainMs - Number(node.time)) / Number(clock.rate) / 1000);
+  const ageS = Math.max(0, (clock.now() - Number(node.time)) / clock.rate / 1000);
   const { well, blocked, needs, lastBlock, why: ofWhy } = operateWords();
   const count = causes.length + waiting.length;
   return (
