@@ -27,10 +27,20 @@ const withoutZodLocales: Plugin = {
     })),
 };
 
+/** A test and `busbar/testing` must share the SDK, which recognises errors by their class. */
+const withPublicSdk: Plugin = {
+  name: 'with-public-sdk',
+  setup: (bundler) =>
+    bundler.onResolve({ filter: /\/sdk\/src\/sdk\.js$/ }, ({ importer }) =>
+      importer.endsWith('/testing/testing.js') ? { path: '../api/sdk.js', external: true } : null,
+    ),
+};
+
 rmSync(`${DIST}bundle`, { recursive: true, force: true });
 const { metafile } = await build({
   entryPoints: [
     `${DIST}cli/src/main.js`,
+    `${DIST}lab/src/testing/testing.js`,
     `${DIST}node/src/crypto/verifyWorker.js`,
     `${DIST}community/src/backups/backupWorker.js`,
     `${DIST}community/src/invoicePdf/pdfReadWorker.js`,
@@ -46,7 +56,7 @@ const { metafile } = await build({
   platform: 'node',
   target: 'node20.19',
   external: NATIVE_LIBRARIES,
-  plugins: [withoutZodLocales],
+  plugins: [withoutZodLocales, withPublicSdk],
   banner: { js: REQUIRE },
   sourcemap: true,
   metafile: true,

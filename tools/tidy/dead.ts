@@ -5,7 +5,7 @@ import { roomOf } from './path.js';
 import type { Source } from './source.js';
 
 const ENTRY =
-  /\/main\.tsx?$|\.d\.ts$|^sdk\/src\/sdk\.ts$|^rpc\/src\/client\/(client|transactions|proofs)\.ts$/;
+  /\/main\.tsx?$|\.d\.ts$|\/(sdk|testing)\.ts$|\/client\/(client|transactions|proofs)\.ts$/;
 /** Generated modules, which git ignores, import this file. */
 const OF_GENERATED = 'messages/src/part.ts';
 const TEST = /(^|\/)test\//;

@@ -9,7 +9,6 @@ import { publicKeyOf } from '../../../core/src/ed25519.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import type { Mechanism } from '../../../core/src/markets.js';
 import { hasTrait } from '../../../core/src/mechanismTraits.js';
-import { NEWEST_VERSION } from '../../../core/src/rules.js';
 import { ALWAYS, SHARING_PRICE_DECIMALS } from '../../../core/src/sharingTariff.js';
 import { ExplainedError } from '../../../messages/src/explainedError.js';
 import { explain } from '../../../messages/src/explanation.js';
@@ -21,11 +20,7 @@ import { readGenesis } from '../../../state/src/genesis/genesis.js';
 import type { Office } from '../register/office.js';
 import { makeFolder, writeText } from '../../../formats/src/files/write.js';
 import { type GenesisJson, writeGenesisJson } from '../../../operator/src/genesis/genesisFile.js';
-import {
-  createSetupMarket,
-  findSetupPriceDecimals,
-  MAX_IDLE_MS,
-} from '../../../operator/src/genesis/setupMarket.js';
+import { createSetupGenesis } from '../../../operator/src/genesis/setupMarket.js';
 import { formatAddress } from '../neighbours/invitations.js';
 import { requestFirstCode } from '../recovery/code.js';
 import { readCommunity, writeCommunity } from '../register/community.js';
@@ -146,23 +141,8 @@ function createGenesis(given: NewCommunity, keys: { centre: string; grid: string
   const minutes =
     given.intervalMinutes ?? (isSharing ? answers.findIntervalMinutes(country) : undefined);
   const market = { mechanism, feedIn, retail, price, minutes };
-  return {
-    format: NEWEST_VERSION,
-    layout: 'sheets',
-    name: answers.parseName(given.name),
-    time: 0,
-    money: {
-      currency: readCurrency(given),
-      priceDecimals: findSetupPriceDecimals(market),
-    },
-    consensus: { maxIdleMs: MAX_IDLE_MS, ...given.consensus },
-    centres: [{ name: 'centre', publicKey: keys.centre }],
-    validators: [{ name: 'centre', organisation: 'centre', publicKey: keys.centre }],
-    grid: { publicKey: keys.grid },
-    peers: [],
-    accounts: [],
-    markets: [createSetupMarket(market)],
-  };
+  const [name, currency] = [answers.parseName(given.name), readCurrency(given)];
+  return createSetupGenesis({ name, currency, market, consensus: given.consensus, ...keys });
 }
 
 function createOptions({ ports, backups, ...given }: NewCommunity) {

@@ -11,6 +11,7 @@ import {
 import { hasTrait } from '../../../core/src/mechanismTraits.js';
 import { NEWEST_VERSION } from '../../../core/src/rules.js';
 import { DAY_MS } from '../../../core/src/time.js';
+import type { GenesisJson } from './genesisFile.js';
 import { createMarketJson, listNewMarketParams } from './genesisMarket.js';
 import { priceDecimalsFor } from './prices.js';
 
@@ -105,3 +106,33 @@ export function createSetupMarket(wanted: SetupMarket): { readonly params: objec
 
 export const findSetupPriceDecimals = ({ price, feedIn, retail }: SetupMarket): number =>
   Math.max(MIN_PRICE_DECIMALS, priceDecimalsFor({ price, feedIn, retail }));
+
+export interface SetupChain {
+  readonly name: string;
+  readonly currency: string;
+  readonly market: SetupMarket;
+  /** Public keys in hex. The centre is the only validator. */
+  readonly centre: string;
+  readonly grid: string;
+  /** Replaces consensus parameters. */
+  readonly consensus?: Readonly<Record<string, number>> | undefined;
+}
+
+/** Creates the genesis file of a new community, which has no members yet. Throws USAGE. */
+export function createSetupGenesis(chain: SetupChain): GenesisJson {
+  const { name, currency, market, centre, grid, consensus } = chain;
+  return {
+    format: NEWEST_VERSION,
+    layout: 'sheets',
+    name,
+    time: 0,
+    money: { currency, priceDecimals: findSetupPriceDecimals(market) },
+    consensus: { maxIdleMs: MAX_IDLE_MS, ...consensus },
+    centres: [{ name: 'centre', publicKey: centre }],
+    validators: [{ name: 'centre', organisation: 'centre', publicKey: centre }],
+    grid: { publicKey: grid },
+    peers: [],
+    accounts: [],
+    markets: [createSetupMarket(market)],
+  };
+}

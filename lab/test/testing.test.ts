@@ -1,0 +1,142 @@
+// `busbar/testing`, as a developer uses it. test/e2e/install.test.ts runs it from the package.
+import assert from 'node:assert/strict';
+import { spawn } from 'node:child_process';
+import { readFileSync } from 'node:fs';
+import { type TestContext, test } from 'node:test';
+import { connectNode, hasCode } from '../../sdk/src/sdk.js';
+import { until } from '../../test/support/until.js';
+import { startChain, type TestChainOptions } from '../src/testing/testing.js';
+
+const PERIOD_MS = 900_000;
+const SELL = { side: 'sell', kwh: '1', price: '0.10' } as const;
+const BUY = { side: 'buy', kwh: '1', price: '0.20' } as const;
+
+async function start(t: TestContext, options: Partial<TestChainOptions<never>> = {}) {
+  const chain = await startChain({ ...options, homes: ['seller', 'buyer'] });
+  t.after(() => chain.close());
+  return { chain, ...chain.homes };
+}
+
+const rejectsWith = (work: Promise<unknown>, code: 'USAGE' | 'NOT_FOUND', message: RegExp) =>
+  assert.rejects(work, (error) => hasCode(error, code) && message.test(error.message));
+
+test('a trade is delivered, metered and paid', async (t) => {
+  const { chain, seller, buyer } = await start(t);
+  await buyer.setBalance('10');
+  await seller.placeOrder(SELL);
+  const order = await buyer.placeOrder(BUY);
+  await chain.advanceTo('delivery');
+  assert.deepEqual(chain.now, order.start);
+  await seller.setMeter({ exportKwh: '1' });
+  await buyer.setMeter({ importKwh: '1' });
+  await chain.advanceTo('readings');
+  await chain.advanceTo('settled');
+  const { periods } = await buyer.call('my_periods', {
+    from: `${order.start.getTime()}`,
+    to: `${order.start.getTime() + PERIOD_MS}`,
+  });
+  assert.deepEqual(
+    periods.map(({ importWh }) => importWh),
+    ['1000'],
+  );
+  // The homes have gone on to bid for later periods, which locks some money.
+  const balances = [await buyer.getBalance(), await seller.getBalance()];
+  const totals = balances.map(({ available, locked }) => (+available + +locked).toFixed(7));
+  assert.deepEqual(totals, ['9.8500000', '100.1500000']);
+});
+
+test('a revert brings back time, money, orders and meters, as often as it is asked', async (t) => {
+  const { chain, seller, buyer } = await start(t);
+  await seller.placeOrder(SELL);
+  const [id, then] = [await chain.snapshot(), chain.now];
+  const before = await buyer.getBalance();
+  for (const [price, filledPrice] of [
+    ['0.20', '0.15'],
+    ['0.30', '0.2'],
+    ['0.09', null],
+  ] as const) {
+    const order = await buyer.placeOrder({ ...BUY, price });
+    await buyer.setMeter({ importKwh: '2' });
+    await chain.advanceTo('settled');
+    assert.equal((await order.result()).filledPrice, filledPrice);
+    await chain.revert(id);
+    assert.deepEqual([chain.now, await buyer.getBalance()], [then, before]);
+    await assert.rejects(buyer.getOrder(order.id), { code: 'NOT_FOUND' });
+  }
+  await chain.advanceBy(4 * PERIOD_MS);
+  assert.deepEqual(await buyer.getBalance(), before);
+});
+
+for (const market of ['uniform', 'continuous', 'two-round', 'neighbourhood', 'reputation'] as const)
+  test(`orders meet in the market ${market}`, async (t) => {
+    const { chain, seller, buyer } = await start(t, { market });
+    await seller.placeOrder({ ...SELL, kwh: '0.5' });
+    const order = await buyer.placeOrder({ ...BUY, kwh: '0.5', price: '0.30' });
+    await chain.advanceTo('delivery', order.start);
+    const { state, filledKwh } = await order.result();
+    assert.deepEqual([state, filledKwh], ['filled', '0.5']);
+  });
+
+test('a metered market bills what the meters count', async (t) => {
+  const { chain, seller, buyer } = await start(t, { market: 'metered' });
+  await seller.setMeter({ exportKwh: '1' });
+  await buyer.setMeter({ importKwh: '1' });
+  await chain.advanceTo('settled');
+  const [price] = await buyer.getPrices({ count: 1 });
+  assert.deepEqual([price?.kwh, price?.price], ['1', '0.19']);
+});
+
+test('a program that signs for itself follows the clock', async (t) => {
+  const { chain, seller, buyer } = await start(t, { market: 'continuous' });
+  const node = await connectNode({ url: chain.url, token: chain.token, signer: buyer.signer });
+  t.after(() => node.close());
+  await chain.advanceBy(PERIOD_MS);
+  const offer = await seller.placeOrder(SELL);
+  const order = await node.placeOrder(BUY);
+  assert.deepEqual(order.start, offer.start);
+  await until('the trade', async () => (await node.getOrder(order.id)).filledKwh === '1');
+  await chain.advanceTo('delivery', order.start);
+  assert.equal((await order.result()).state, 'filled');
+});
+
+test("the README's bot trades unchanged", async (t) => {
+  const { chain, seller, buyer } = await start(t);
+  await seller.setMeter({ exportKwh: '1' });
+  await buyer.setMeter({ importKwh: '0.5' });
+  await chain.advanceBy(4 * PERIOD_MS);
+  const source = readFileSync('examples/programs/bot.ts', 'utf8').replace(
+    'busbar/sdk',
+    new URL('../../sdk/src/sdk.js', import.meta.url).href,
+  );
+  const events = buyer.watchEvents({ signal: t.signal });
+  const env = { ...process.env, BUSBAR_URL: buyer.url, BUSBAR_TOKEN: buyer.token };
+  const bot = spawn(process.execPath, ['--input-type=module', '-e', source], { env });
+  t.after(() => bot.kill());
+  let output = '';
+  bot.stdout.on('data', (part) => {
+    output += part;
+  });
+  for await (const event of events) {
+    if (event.type !== 'order') continue;
+    await chain.advanceTo('cleared', event.order.start);
+    break;
+  }
+  await until('a line of the bot', () => output !== '');
+  assert.match(output, /filled 0\.5 of 0\.5 kWh at 0\.\d+/);
+});
+
+test('mistakes are refused, and the chain goes on', async (t) => {
+  await rejectsWith(startChain({ homes: ['a', 'a'] }), 'USAGE', /different names/);
+  const { chain, buyer } = await start(t);
+  const then = chain.now;
+  await rejectsWith(chain.advanceTo(new Date(0)), 'USAGE', /revert to a snapshot/);
+  await rejectsWith(chain.advanceBy(1e15), 'USAGE', /at most 400 days/);
+  await rejectsWith(chain.advanceTo('flex'), 'USAGE', /a call market has the phases/);
+  await rejectsWith(chain.revert('7'), 'NOT_FOUND', /no snapshot/);
+  await rejectsWith(buyer.setMeter({ importKwh: '900' }), 'USAGE', /one period/);
+  await rejectsWith(buyer.setBalance('-1'), 'USAGE', /./);
+  await chain.advanceBy(1);
+  assert.equal(chain.now.getTime(), then.getTime() + 1);
+  await chain.close();
+  await rejectsWith(chain.advanceBy(1), 'USAGE', /closed/);
+});
