@@ -8,9 +8,7 @@ import { build, type Plugin } from 'esbuild';
 import { copyPdfAssets } from './bundleFonts.js';
 import { bundlePage } from './bundlePages.js';
 import { bundleDesk } from './bundleWeb.js';
-import { licencesOf } from './licences.js';
 import { NATIVE_LIBRARIES } from './release/targets.js';
-import { createSbom } from './sbom.js';
 
 const DIST = fileURLToPath(new URL('../', import.meta.url));
 const OUT = `${DIST}bundle/cli`;
@@ -37,7 +35,7 @@ const withPublicSdk: Plugin = {
 };
 
 rmSync(`${DIST}bundle`, { recursive: true, force: true });
-const { metafile } = await build({
+const program = build({
   entryPoints: [
     `${DIST}cli/src/main.js`,
     `${DIST}lab/src/testing/testing.js`,
@@ -63,7 +61,7 @@ const { metafile } = await build({
   logLevel: 'warning',
 });
 /** Loaded only for a file that is not Unicode (formats/src/files/codePage.ts). */
-const codePages = await build({
+const codePages = build({
   entryPoints: { chardet: 'chardet', 'iconv-lite': 'iconv-lite' },
   outdir: OUT,
   outExtension: { '.js': '.cjs' },
@@ -75,7 +73,7 @@ const codePages = await build({
   logLevel: 'warning',
 });
 /** What `exports` of package.json names: for browsers too, so that nothing of Node gets in. */
-const modules = await build({
+const modules = build({
   entryPoints: [
     `${DIST}sdk/src/sdk.js`,
     ...['client', 'transactions', 'proofs'].map((name) => `${DIST}rpc/src/client/${name}.js`),
@@ -90,16 +88,13 @@ const modules = await build({
   metafile: true,
   logLevel: 'warning',
 });
-const page = await bundleDesk(`${DIST}web/src/main.js`, `${DIST}bundle/web`);
-const pages = [
-  page,
-  await bundlePage('console'),
-  await bundlePage('member'),
-  await bundlePage('start'),
-];
-const inputs = [metafile, codePages.metafile, modules.metafile, ...pages].flatMap((made) =>
-  Object.keys(made.inputs),
-);
-const files = [...inputs, ...copyPdfAssets(OUT)];
-writeFileSync(`${DIST}bundle/LICENCES.txt`, licencesOf(files));
-writeFileSync(`${DIST}bundle/sbom.cdx.json`, createSbom(files));
+const metafiles = await Promise.all([
+  ...[program, codePages, modules].map(async (result) => (await result).metafile),
+  bundleDesk(`${DIST}web/src/main.js`, `${DIST}bundle/web`),
+  bundlePage('console'),
+  bundlePage('member'),
+  bundlePage('start'),
+]);
+// tools/notices.ts finds the licences of these files.
+const files = [...metafiles.flatMap(({ inputs }) => Object.keys(inputs)), ...copyPdfAssets(OUT)];
+writeFileSync(`${DIST}bundleInputs.json`, JSON.stringify(files));

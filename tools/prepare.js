@@ -25,12 +25,19 @@ function prepareGlobalInstall() {
   }
   const quiet = ['--ignore-scripts', '--no-audit', '--no-fund'];
   runNpm(['ci', '--global=false', '--location=project', '--include=dev', ...quiet]);
-  runNpm(['run', '-s', 'build']);
+  runNpm(['run', '-s', 'build', '--', 'package']);
   // The link displaced the dependencies that the outer npm had unpacked; a copy brings them back.
   if (isLinked) runNpm(['install', '--global', '--install-links', ...quiet, '.']);
 }
 
 // npm sets this variable only for the install in the clone.
 const isInClone = process.env._PACOTE_NO_PREPARE_ !== undefined;
+// An install in a checkout needs only the program. Whatever makes a package needs all of it.
+const isInCheckout =
+  !isInClone &&
+  ['ci', 'install'].includes(process.env.npm_command) &&
+  process.env.npm_config_global !== 'true' &&
+  process.env.npm_config_location !== 'global' &&
+  process.env.npm_config_local_prefix === process.cwd();
 if (isInClone && !existsSync('node_modules/typescript')) prepareGlobalInstall();
-else runNpm(['run', '-s', 'build']);
+else runNpm(['run', '-s', 'build', '--', isInCheckout ? 'program' : 'package']);

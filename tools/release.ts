@@ -20,10 +20,7 @@ function buildRelease(): void {
   rmSync(work, { recursive: true, force: true });
   mkdirSync(out, { recursive: true });
 
-  console.log('Building the native modules and the bundle');
-  runTool([process.execPath, 'dist/tools/native.js', '--all']);
-  runTool([process.execPath, 'dist/tools/codecs.js']);
-  runTool([process.execPath, 'dist/tools/bundle.js']);
+  runTool([process.execPath, 'tools/build.js', 'release']);
   console.log(`Packing ${NAMES.npm}`);
   runTool(['npm', 'pack', '--ignore-scripts', '--loglevel=error', '--pack-destination', out]);
   const npmPackage = join(out, NAMES.npm);

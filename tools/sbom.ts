@@ -1,12 +1,12 @@
 // Creates the package's bill of materials in CycloneDX. `npm sbom` describes the whole lock file.
 // This module keeps what the package bundles or installs, and adds the native module's crates.
 import { execFileSync } from 'node:child_process';
-import { existsSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { assert } from '../core/src/assert.js';
 import { listPackageFolders } from './licences.js';
 
-/** A crate of the native module, as tools/native.ts records it. */
+/** A crate of the native module, as tools/notices.ts describes it. */
 export interface CrateRecord {
   readonly name: string;
   readonly version: string;
@@ -51,7 +51,6 @@ interface Locked {
 }
 
 const ROOT = new URL('../../', import.meta.url);
-export const CRATES_FILE = new URL('dist/native/crates.json', ROOT);
 
 /** Its value is `bundled`, `installed` or `native`. A library can be both of the first two. */
 const DELIVERY = 'busbar:delivery';
@@ -117,11 +116,8 @@ const describeCrate = (crate: CrateRecord): Component => ({
 });
 
 /** `files` are those that the bundler took in. Equal inputs give equal text. */
-export function createSbom(files: readonly string[]): string {
+export function createSbom(files: readonly string[], crates: readonly CrateRecord[]): string {
   const whole = runNpmSbom();
-  const crates: readonly CrateRecord[] = existsSync(CRATES_FILE)
-    ? JSON.parse(readFileSync(CRATES_FILE, 'utf8'))
-    : [];
   // npm names the project after its folder.
   const component = { ...whole.metadata.component, name: 'busbar' };
   const components = [...selectShipped(whole.components, files), ...crates.map(describeCrate)];

@@ -29,7 +29,7 @@ export function listNativeFindings(state: NativeState = probeNativeModule()): re
   ];
   if (state.kind === 'off')
     return warn('BUSBAR_NATIVE=off disables the native module', 'remove that variable');
-  const build = 'install Rust and build Busbar on this machine: docs/install.md';
+  const build = 'install Rust and run npm run build in the repository: docs/install.md';
   if (state.kind === 'failed')
     return warn(
       `the native module failed to load (${state.reason})`,
