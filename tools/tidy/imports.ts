@@ -17,6 +17,7 @@ export interface Import {
 const RPC_SERVER = 'rpc/src/server/';
 const IMPORT = /^(import|export)\b([^;]*?\bfrom\s*)?\s*$/s;
 const CALLED = /(\bimport\(|\bnew URL\(|\bimport)\s*$/;
+const LAST_WORDS_LENGTH = 12;
 
 /** Static and dynamic imports, and workers started by URL. */
 export function importsOf(source: Source): readonly Import[] {
@@ -24,10 +25,14 @@ export function importsOf(source: Source): readonly Import[] {
   return source.strings.flatMap(({ line, text }): Import[] => {
     const name = text.slice(1, -1);
     const at = source.text.indexOf(text, starts[line - 1] ?? 0);
-    const before = source.code.slice(0, at);
+    const before = source.code.slice(0, at).trimEnd();
+    // Most strings are no imports, and searching all the code before each would take seconds.
+    const lastWords = before.slice(-LAST_WORDS_LENGTH);
+    const isCalled = CALLED.test(lastWords);
+    if (!isCalled && !lastWords.endsWith('from')) return [];
     const statement = before.slice(Math.max(before.lastIndexOf(';') + 1, 0)).trimStart();
     const isStatic = IMPORT.test(statement) && /\bfrom\s*$|^import\s*$/.test(statement);
-    if (!isStatic && !CALLED.test(before)) return [];
+    if (!isStatic && !isCalled) return [];
     const types = /^(import|export) type\b/.test(statement);
     return [{ line, name, path: pathOf(source.path, name), types }];
   });
