@@ -1,5 +1,5 @@
 // Checks a property of fast-check under both seeds (seed.ts). The options apply to the fixed seed.
-// The commit's seed only adds cases, so a lower bound on what they reach cannot fail by chance.
+// The second seed only adds cases, so a lower bound on what they reach cannot fail by chance.
 import fc from 'fast-check';
 import { listRuns } from './seed.js';
 
@@ -14,9 +14,9 @@ export function assertProperty<Ts>(
   property: fc.IRawProperty<Ts>,
   options: fc.Parameters<Ts> = {},
 ): Promise<void> | void {
-  const [fixed, fresh] = listRuns(options.numRuns ?? DEFAULT_RUNS, options.seed);
+  const [fixed, second] = listRuns(options.numRuns ?? DEFAULT_RUNS, options.seed);
   const first = fc.assert(property, { ...options, numRuns: fixed.count, seed: fixed.seed });
   const runSecond = (): Promise<void> | void =>
-    fc.assert(property, { ...options, numRuns: fresh.count, seed: fresh.seed, examples: [] });
+    fc.assert(property, { ...options, numRuns: second.count, seed: second.seed, examples: [] });
   return first instanceof Promise ? first.then(runSecond) : runSecond();
 }

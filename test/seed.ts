@@ -1,10 +1,9 @@
-// The two seeds of randomised tests. The fixed seed gives the same cases for ever, so a test may
-// demand that they are varied enough. The runner takes the second seed from the commit's hash, so
-// its cases are new for each commit and can be repeated; a file that runs alone draws its own.
-// Under that seed a test asserts only what holds for every case.
+// The two seeds of randomised tests. The first never changes, so a test may demand that its cases
+// are varied enough. The second is fixed too unless BUSBAR_SEED replaces it, as `npm run explore`
+// does. Under the second seed, a test therefore asserts only what holds for every case.
 export const SEED = 1;
-export const COMMIT_SEED = Number(process.env.BUSBAR_SEED ?? Date.now() % 1_000_000);
-export const SEEDS = [SEED, COMMIT_SEED] as const;
+export const SECOND_SEED = Number(process.env.BUSBAR_SEED ?? 2_892_905);
+export const SEEDS = [SEED, SECOND_SEED] as const;
 
 export interface SeededRun {
   readonly seed: number;
@@ -13,11 +12,11 @@ export interface SeededRun {
   readonly isFixed: boolean;
 }
 
-/** Returns `count` cases of the fixed seed, and a quarter as many of the commit's seed. */
+/** Returns `count` cases of the fixed seed, and a quarter as many of the second seed. */
 export const listRuns = (
   count: number,
   fixedSeed: number = SEED,
 ): readonly [SeededRun, SeededRun] => [
   { seed: fixedSeed, count, isFixed: true },
-  { seed: COMMIT_SEED, count: Math.ceil(count / 4), isFixed: false },
+  { seed: SECOND_SEED, count: Math.ceil(count / 4), isFixed: false },
 ];

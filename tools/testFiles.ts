@@ -1,10 +1,11 @@
 // Runs test files in one pool: end-to-end files in processes of their own, and beside them the unit
-// files, most of which share a process (testWorker.ts).
+// files, most of which share a process (testWorker.ts), and the programs that count as one test.
 import { fileURLToPath } from 'node:url';
 import { needsOwnProcess } from './testIsolation.js';
 import { createFailure, FileLog, type Outcome, OutputTail, sumOutcomes } from './testOutcome.js';
 import { type Exit, startProcess } from './testProcess.js';
 import type { TestMessage } from './testReporter.js';
+import type { Times } from './testTimes.js';
 
 export interface TestRun {
   /** How many files run at the same time. */
@@ -12,13 +13,27 @@ export interface TestRun {
   /** A file that prints nothing for so long is ended, with all that it has started. */
   readonly silenceMs: number;
   readonly print: (line: string) => void;
+  /** Receives each file as it ends. */
+  readonly onFile?: (file: string, times: Times, outcome: Outcome) => void;
+}
+
+/** A program that checks one thing. It counts as one test, which passes with exit status 0. */
+export interface Tool {
+  /** The arguments of Node.js. */
+  readonly args: readonly string[];
+  /** The value of BUSBAR_SEED. */
+  readonly seed?: number;
 }
 
 /** Compiled files, in the order in which they start. */
 export interface TestFiles {
   readonly unit: readonly string[];
   readonly e2e: readonly string[];
+  readonly tools?: readonly Tool[];
 }
+
+/** The silence is over twice as long as the longest test takes on two slow cores. */
+export const SILENCE_MS = 10 * 60_000;
 
 const REPORTER = `--test-reporter=${new URL('testReporter.js', import.meta.url).href}`;
 const WORKER = fileURLToPath(new URL('testWorker.js', import.meta.url));
@@ -31,13 +46,15 @@ const CLEAN_EXIT: Exit = { status: 0, isSilent: false };
 export const formatSecondsSince = (startMs: number): string =>
   `${((performance.now() - startMs) / 1000).toFixed(1)} s`;
 
-/** Runs a program that checks one thing. It counts as one test, which passes with exit status 0. */
-export async function runTool(args: readonly string[], run: TestRun): Promise<Outcome> {
+export const formatCommand = ({ args, seed }: Tool): string =>
+  `${seed === undefined ? '' : `BUSBAR_SEED=${seed} `}node ${args.join(' ')}`;
+
+export async function runTool(tool: Tool, run: TestRun): Promise<Outcome> {
   const output = new OutputTail(run.print);
-  const { status } = await startProcess(args, { silenceMs: run.silenceMs, onLine: output.add })
-    .exit;
+  const options = { silenceMs: run.silenceMs, onLine: output.add, seed: tool.seed };
+  const { status } = await startProcess(tool.args, options).exit;
   if (status === 0) return { passed: 1, failed: 0, skips: [], failures: [] };
-  return createFailure(output.describe(`== failed (${status}): node ${args.join(' ')}`));
+  return createFailure(output.describe(`== failed (${status}): ${formatCommand(tool)}`));
 }
 
 function record(log: FileLog, message: TestMessage): void {
@@ -56,16 +73,27 @@ class Pool {
     this.#total = total;
   }
 
+  async runTools(queue: Tool[]): Promise<void> {
+    for (let tool = queue.shift(); tool !== undefined; tool = queue.shift()) {
+      const startMs = performance.now();
+      const outcome = await runTool(tool, this.#run);
+      this.#count(outcome, `${formatCommand(tool)}: ${formatSecondsSince(startMs)}`);
+    }
+  }
+
   /** Takes files from the queue until it is empty, and starts a process for each. */
-  async runAlone(queue: string[], isRetry = false): Promise<void> {
+  async runAlone(queue: string[]): Promise<void> {
     for (let file = queue.shift(); file !== undefined; file = queue.shift()) {
       const log = new FileLog(file, this.#run.print);
       const { exit } = startProcess([REPORTER, file], {
         silenceMs: this.#run.silenceMs,
         onLine: log.output.add,
-        onMessage: (message) => record(log, message),
+        onMessage: (message) => {
+          if (message.type === 'end') log.cpuSeconds = message.cpuSeconds;
+          record(log, message);
+        },
       });
-      await this.#finish(log, await exit, isRetry);
+      this.#report(log, await exit);
     }
   }
 
@@ -80,7 +108,10 @@ class Pool {
     const { print, silenceMs } = this.#run;
     const earlier: string[] = [];
     let log = new FileLog(first, print);
-    const takeNext = (changed: readonly string[]): void => {
+    let earlierCpuSeconds = 0;
+    const takeNext = (changed: readonly string[], cpuSeconds: number): void => {
+      log.cpuSeconds = cpuSeconds - earlierCpuSeconds;
+      earlierCpuSeconds = cpuSeconds;
       if (changed.length > 0) print(`== ${log.file} changed ${changed.join(', ')}: new process`);
       const next =
         log.isComplete && !log.hasFailed && changed.length === 0 ? queue.shift() : undefined;
@@ -95,7 +126,7 @@ class Pool {
       silenceMs,
       onLine: (line) => log.output.add(line),
       onMessage: (message) => {
-        if (message.type === 'idle') return takeNext(message.changed);
+        if (message.type === 'idle') return takeNext(message.changed, message.cpuSeconds);
         if (message.type === 'note' || message.type === 'end') return record(log, message);
         log.isComplete ||= message.name === log.file;
         log.add({ ...message, nesting: Math.max(0, message.nesting - 1) });
@@ -105,35 +136,34 @@ class Pool {
     const exit = await worker.exit;
     if (log.hasFailed && earlier.length > 0)
       print(`== before ${log.file}, its process ran: ${earlier.join(' ')}`);
-    await this.#finish(log, exit);
-  }
-
-  /** Only silence earns a second try: a test that has failed is never run again. */
-  async #finish(log: FileLog, exit: Exit, isRetry = false): Promise<void> {
-    const { print, silenceMs } = this.#run;
-    const runsAgain = exit.isSilent && !log.hasFailed && !isRetry;
-    const silent = `== ${log.file} printed nothing for ${silenceMs / 1000} s and was ended`;
-    if (exit.isSilent) print(runsAgain ? `${silent}; it runs once more` : silent);
-    if (runsAgain) await this.runAlone([log.file], true);
-    else this.#report(log, exit);
+    this.#report(log, exit);
   }
 
   #report(log: FileLog, exit: Exit): void {
     const outcome = log.conclude(exit);
+    const { file, cpuSeconds, startMs } = log;
+    const wallSeconds = (performance.now() - startMs) / 1000;
+    this.#run.onFile?.(file, { cpuSeconds, wallSeconds }, outcome);
+    this.#count(outcome, `${file}: ${wallSeconds.toFixed(1)} s, CPU ${cpuSeconds.toFixed(1)} s`);
+  }
+
+  #count(outcome: Outcome, text: string): void {
     this.outcomes.push(outcome);
-    const result = `${formatSecondsSince(log.startMs)}${outcome.failed > 0 ? ', FAILED' : ''}`;
-    this.#run.print(`== [${this.outcomes.length}/${this.#total}] ${log.file}: ${result}`);
+    const verdict = outcome.failed > 0 ? ', FAILED' : '';
+    this.#run.print(`== [${this.outcomes.length}/${this.#total}] ${text}${verdict}`);
   }
 }
 
 /** Runs all files. No test at all is a failure too. */
 export async function runTestFiles(files: TestFiles, run: TestRun): Promise<Outcome> {
-  const pool = new Pool(run, files.unit.length + files.e2e.length);
+  const tools = [...(files.tools ?? [])];
+  const pool = new Pool(run, files.unit.length + files.e2e.length + tools.length);
   const e2e = [...files.e2e];
   const alone = files.unit.filter(needsOwnProcess);
   const shared = files.unit.filter((file) => !alone.includes(file));
   const runLane = async (_: unknown, lane: number): Promise<void> => {
     if (lane < MAX_E2E_AT_ONCE) await pool.runAlone(e2e);
+    await pool.runTools(tools);
     await pool.runAlone(alone);
     await pool.runShared(shared);
   };

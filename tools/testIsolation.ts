@@ -1,7 +1,6 @@
 // Decides which test files may share a process. The rules on a file's text apply before it runs;
 // the comparison of the process before and after each file catches what they miss.
-import { existsSync, readFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { listTestModules, readModule } from './testImports.js';
 
 /** The tests of `core` check the JavaScript cryptography, which a shared process replaces. */
 const PURE_CRYPTOGRAPHY = /(^|\/)core\/test\//;
@@ -13,32 +12,12 @@ const CHANGES_PROCESS =
 /** In a module that tests import: the hook would serve only the first file that loads it. */
 const TOP_LEVEL_HOOK = /^(test\.)?(before|after)(Each)?\(/m;
 
-const RELATIVE_IMPORT = /(?<=^(?:import|export) (?:[^;]*? from )?')\.[^']+/gm;
-const TEST_CODE = /(^|\/)test\//;
-
-const texts = new Map<string, string>();
-
-function readText(file: string): string {
-  const text = texts.get(file) ?? (existsSync(file) ? readFileSync(file, 'utf8') : '');
-  texts.set(file, text);
-  return text;
-}
-
-/** Returns the modules in test folders that a compiled file imports, directly or through others. */
-function listSupportModules(file: string): readonly string[] {
-  const found = new Set([file]);
-  for (const importer of found)
-    for (const specifier of readText(importer).match(RELATIVE_IMPORT) ?? []) {
-      const path = join(dirname(importer), specifier);
-      if (TEST_CODE.test(path)) found.add(path);
-    }
-  return [...found].slice(1);
-}
-
 export const needsOwnProcess = (file: string): boolean =>
   PURE_CRYPTOGRAPHY.test(file) ||
-  CHANGES_PROCESS.test(readText(file)) ||
-  listSupportModules(file).some((path) => TOP_LEVEL_HOOK.test(readText(path)));
+  CHANGES_PROCESS.test(readModule(file)) ||
+  listTestModules(file)
+    .slice(1)
+    .some((path) => TOP_LEVEL_HOOK.test(readModule(path)));
 
 export type ProcessState = ReadonlyMap<string, unknown>;
 

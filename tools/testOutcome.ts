@@ -81,6 +81,7 @@ export class FileLog {
   readonly #results: TestResult[] = [];
   /** Whether all tests have been reported; `process.exit` can cut a file short. */
   isComplete = false;
+  cpuSeconds = 0;
 
   constructor(file: string, print: (line: string) => void) {
     this.file = file;
@@ -119,7 +120,7 @@ export class FileLog {
     };
     const fail = (reason: string): Outcome =>
       createFailure(this.output.describe(`${heading} (${reason})`));
-    if (isSilent) return this.hasFailed ? reported : fail('it stopped printing');
+    if (isSilent) return sumOutcomes([reported, fail('it stopped printing, and was ended')]);
     if (this.hasFailed) return reported;
     if (status !== 0) return sumOutcomes([reported, fail(`it ended with ${status}`)]);
     if (this.#results.length === 0) return fail('it ran no test');

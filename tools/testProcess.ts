@@ -1,6 +1,5 @@
 // A process that the test runner starts, and ends if it falls silent. `node --test` would wait for
-// it for ever, and not say for which file: Node.js can lock itself up when a process ends while V8
-// still compiles (nodejs/node issue 54918), and so can a test.
+// it for ever, and not say for which file.
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { createInterface } from 'node:readline';
@@ -18,6 +17,8 @@ export interface ProcessOptions {
   readonly silenceMs: number;
   /** Receives every line of stdout and stderr. */
   readonly onLine: (line: string) => void;
+  /** The second seed of randomised tests (test/seed.ts). */
+  readonly seed?: number | undefined;
   readonly onMessage?: (message: TestMessage) => void;
 }
 
@@ -30,6 +31,12 @@ export interface TestProcess {
 /** How long to wait for the rest of stderr, which a process left behind may keep open. */
 const STDERR_MS = 1000;
 
+/**
+ * Node.js can deadlock when its event loop runs empty while V8 optimises code on another thread
+ * (nodejs/node issue 54918). With this flag V8 does that work on the main thread.
+ */
+const WITHOUT_DEADLOCK = '--no-concurrent-recompilation';
+
 /** The process groups under way. */
 const groups = new Set<number>();
 
@@ -41,16 +48,27 @@ function endGroup(pid: number): void {
   }
 }
 
-/** Ctrl-C reaches only the process group of the terminal. */
-export function endAllProcesses(): void {
-  for (const pid of groups) endGroup(pid);
+/** Call this once, before the first process is started. */
+export function prepareForProcesses(): void {
+  // Node.js 20 parses these certificates at every start, which takes four times as long as the
+  // start itself. Only the installation of the package can need them (test/e2e/installed.ts).
+  if (process.env.NODE_EXTRA_CA_CERTS !== undefined)
+    process.env.BUSBAR_REGISTRY_CA_CERTS = process.env.NODE_EXTRA_CA_CERTS;
+  delete process.env.NODE_EXTRA_CA_CERTS;
+  // Ctrl-C reaches only the process group of the terminal.
+  for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const)
+    process.once(signal, () => {
+      for (const pid of groups) endGroup(pid);
+      process.kill(process.pid, signal);
+    });
 }
 
 /** Starts Node.js with `args`. */
 export function startProcess(args: readonly string[], options: ProcessOptions): TestProcess {
   // Where a test calls this, its files must not report to that test's runner.
   const { NODE_TEST_CONTEXT: _, ...env } = process.env;
-  const child = spawn(process.execPath, args, {
+  if (options.seed !== undefined) env.BUSBAR_SEED = String(options.seed);
+  const child = spawn(process.execPath, [WITHOUT_DEADLOCK, ...args], {
     env,
     detached: true,
     stdio: ['ignore', 'pipe', 'pipe', 'pipe'],

@@ -1,8 +1,9 @@
 // Finds the test files and divides them between the short suite (`npm test`) and the long suite
-// (`npm run test:long`). A file is in the short suite unless tools/slowTests.txt lists it as long.
-import { readdirSync, readFileSync } from 'node:fs';
+// (`npm run test:long`). A file is in the long suite if it was measured as slow, unless it is
+// one of the main paths.
+import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
-import { ProtocolError } from '../core/src/errors.js';
+import { readTimes, SLOW_TESTS, type TimesByPath } from './testTimes.js';
 
 export type Suite = 'short' | 'long';
 
@@ -10,19 +11,24 @@ export interface TestFile {
   /** The source file, relative to the root of the repository. */
   readonly path: string;
   readonly suite: Suite;
-  /** Approximate duration, which only decides the order of starting; 0 if it is not listed. */
+  /** The measured wall time, which decides the order of starting; 0 for a fast file. */
   readonly seconds: number;
 }
 
-export const SLOW_TESTS = 'tools/slowTests.txt';
+/** These files are in the short suite however slow they are. */
+export const MAIN_PATHS: readonly string[] = [
+  // From an order to a bill.
+  'test/e2e/network.test.ts',
+  // From a file of meter data to an invoice.
+  'test/e2e/sharingDemo.test.ts',
+];
 
-const ENTRY = /^(short|long) +(\d+) +(\S+)$/;
 const GENERATED = /^(\..*|node_modules|dist|target)$/;
 
-const createListError = (text: string): ProtocolError =>
-  new ProtocolError('FILE_FORMAT', `${SLOW_TESTS}: ${text}`);
+export const toCompiled = (path: string): string =>
+  `dist/${path.replace(/^dist\//, '').replace(/\.tsx?$/, '.js')}`;
 
-/** Searches the sources, because `dist` keeps the output of files that were moved or deleted. */
+/** Searches the sources, because `tsc -b` keeps the output of files that were moved or deleted. */
 export function findTestFiles(root: string, folder = ''): readonly string[] {
   return readdirSync(join(root, folder), { withFileTypes: true })
     .flatMap((entry) => {
@@ -33,23 +39,17 @@ export function findTestFiles(root: string, folder = ''): readonly string[] {
     .sort();
 }
 
-/** Returns every file once, slowest first. Throws if an entry of `list` is not usable. */
-export function assignSuites(paths: readonly string[], list: string): readonly TestFile[] {
-  const listed = new Map<string, TestFile>();
-  for (const line of list.split('\n').map((text) => text.trim())) {
-    if (line === '' || line.startsWith('#')) continue;
-    const [, suite, seconds, path] = ENTRY.exec(line) ?? [];
-    if (path === undefined)
-      throw createListError(`write "short|long SECONDS PATH" instead of "${line}".`);
-    if (!paths.includes(path))
-      throw createListError(`${path} is not a test file. Correct or remove the entry.`);
-    if (listed.has(path)) throw createListError(`${path} is listed twice. Keep one entry.`);
-    listed.set(path, { path, suite: suite as Suite, seconds: Number(seconds) });
-  }
-  return paths
-    .map((path): TestFile => listed.get(path) ?? { path, suite: 'short', seconds: 0 })
+/** Returns every file once, slowest first. */
+export const assignSuites = (paths: readonly string[], slow: TimesByPath): readonly TestFile[] =>
+  paths
+    .map(
+      (path): TestFile => ({
+        path,
+        suite: slow.has(path) && !MAIN_PATHS.includes(path) ? 'long' : 'short',
+        seconds: slow.get(path)?.wallSeconds ?? 0,
+      }),
+    )
     .sort((a, b) => b.seconds - a.seconds);
-}
 
 export const readSuites = (root: string): readonly TestFile[] =>
-  assignSuites(findTestFiles(root), readFileSync(join(root, SLOW_TESTS), 'utf8'));
+  assignSuites(findTestFiles(root), readTimes(join(root, SLOW_TESTS)));

@@ -13,6 +13,7 @@ import { listPoints } from '../../community/src/register/points.js';
 import { writeSchedule } from '../../community/src/register/schedule.js';
 import { listMemberProfiles } from '../../formats/src/members/profile.js';
 import { locateProfiles } from '../../formats/src/table/profiles.js';
+import { assertProperty } from '../../test/property.js';
 import { createRegisterFolder } from './registerFolder.js';
 
 type Shown = Record<string, unknown> & { readonly points: Record<string, string | null>[] };
@@ -267,6 +268,6 @@ test('every filled cell is in the register, or is reported with its count and li
       }
     });
   });
-  fc.assert(property, { numRuns: 600 });
+  assertProperty(property, { numRuns: 600 });
   assert.equal(reasons.size, 6, `the lists showed only ${[...reasons]}`);
 });

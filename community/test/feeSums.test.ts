@@ -10,7 +10,7 @@ import { formatDay, parseDay } from '../../bills/src/sharing/calendar.js';
 import { divHalfAway, sumOf } from '../../core/src/amount.js';
 import { drawOf } from '../../market/test/books.js';
 import { unpackArchive } from '../../test/released/stored.js';
-import { COMMIT_SEED } from '../../test/seed.js';
+import { SECOND_SEED } from '../../test/seed.js';
 import { createTempFolder } from '../../test/support/tempFolder.js';
 import { addFreeLine } from '../src/fees/freeLines.js';
 import { draftFees } from '../src/fees/issue.js';
@@ -146,7 +146,7 @@ function playYears(register: Register, seed: number): void {
 
 test('however often a community bills and corrects, members pay what the final facts say', (t) => {
   const register = createRegister(t);
-  const seeds = Array.from({ length: 15 }, (_, i) => [1 + i, COMMIT_SEED + i]).flat();
+  const seeds = Array.from({ length: 15 }, (_, i) => [1 + i, SECOND_SEED + i]).flat();
   for (const seed of seeds) register.rehearse(() => playYears(register, seed));
 });
 

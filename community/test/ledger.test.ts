@@ -1,6 +1,5 @@
 // The ledger: one account for each member, opening balances, the journal, retention and its check.
 import assert from 'node:assert/strict';
-import { randomInt } from 'node:crypto';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { type TestContext, test } from 'node:test';
@@ -10,6 +9,7 @@ import { formatEnglish } from '../../messages/src/explainedError.js';
 import type { BillingDocument } from '../../bills/src/document/model.js';
 import { formatDay, parseDay } from '../../bills/src/sharing/calendar.js';
 import { createReference } from '../../formats/src/bank/reference.js';
+import { SECOND_SEED } from '../../test/seed.js';
 import { listBookings } from '../src/bank/bookings.js';
 import { createJournal } from '../src/bank/journal.js';
 import { bookByHand, undoByHand } from '../src/bank/manual.js';
@@ -155,9 +155,8 @@ for (const [side, sign] of [
   });
 
 test('random bookings leave no credit beside a debt, and no cancelled invoice owed', (t) => {
-  const seed = Number(process.env.SEED ?? randomInt(1, 2 ** 31 - 1));
-  t.diagnostic(`SEED=${seed}`);
-  let state = seed;
+  t.diagnostic(`BUSBAR_SEED=${SECOND_SEED}`);
+  let state = SECOND_SEED;
   const draw = (count: number): number => {
     state = (state * 48_271) % (2 ** 31 - 1);
     return state % count;

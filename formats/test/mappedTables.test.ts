@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import fc from 'fast-check';
 import { findZone } from '../../bills/src/calendar.js';
-import { listRuns } from '../../test/seed.js';
+import { assertProperty } from '../../test/property.js';
 import { inspectTable } from '../src/intervals/inspect.js';
 import { readIntervalBytes } from '../src/intervals/read.js';
 import type { MappedColumn, Mapping } from '../src/portal/mapping.js';
@@ -158,27 +158,26 @@ function createTable(shape: Shape) {
   };
 }
 
-for (const { seed, count } of listRuns(120))
-  test(`a table is read back by its mapping and by its saved profile (seed ${seed})`, () => {
-    fc.assert(
-      fc.property(shapes, (shape) => {
-        const { bytes, mapping, expected } = createTable(shape);
-        const inspected = inspectTable('a.csv', bytes, { mapping, timezone: ZONE });
-        assert.equal(inspected.error, undefined);
-        const saved = { profiles: [createProfile('ours', inspected.mapping)] };
-        for (const options of shape.hasHeader ? [{ mapping }, saved] : [{ mapping }]) {
-          const { series, reading } = readIntervalBytes('a.csv', bytes, {
-            ...options,
-            timezone: ZONE,
-          });
-          const found = series.map(({ point, direction, values }): [string, string[]] => [
-            `${point} ${direction}`,
-            values.map((one) => `${one.startMs} ${one.durationMs / MINUTE} ${one.microKwh}`),
-          ]);
-          assert.deepEqual(new Map(found), expected);
-          assert.deepEqual(reading?.doubts, []);
-        }
-      }),
-      { seed, numRuns: count },
-    );
-  });
+test('a table is read back by its mapping and by its saved profile', () => {
+  assertProperty(
+    fc.property(shapes, (shape) => {
+      const { bytes, mapping, expected } = createTable(shape);
+      const inspected = inspectTable('a.csv', bytes, { mapping, timezone: ZONE });
+      assert.equal(inspected.error, undefined);
+      const saved = { profiles: [createProfile('ours', inspected.mapping)] };
+      for (const options of shape.hasHeader ? [{ mapping }, saved] : [{ mapping }]) {
+        const { series, reading } = readIntervalBytes('a.csv', bytes, {
+          ...options,
+          timezone: ZONE,
+        });
+        const found = series.map(({ point, direction, values }): [string, string[]] => [
+          `${point} ${direction}`,
+          values.map((one) => `${one.startMs} ${one.durationMs / MINUTE} ${one.microKwh}`),
+        ]);
+        assert.deepEqual(new Map(found), expected);
+        assert.deepEqual(reading?.doubts, []);
+      }
+    }),
+    { numRuns: 120 },
+  );
+});

@@ -7,7 +7,7 @@ import { DEFAULT_PERIOD_MS, type Mechanism } from '../../core/src/markets.js';
 import { DAY_MS } from '../../core/src/time.js';
 import { POSITIONS } from '../../state/src/schema.js';
 import { person, testGenesis } from '../../state/test/harness.js';
-import { COMMIT_SEED, SEED } from '../../test/seed.js';
+import { SECOND_SEED, SEED } from '../../test/seed.js';
 import { chance } from '../src/agent/draw.js';
 import type { MyOrder } from '../src/programs/methods.js';
 import { createMarket, createRequest, ProgramHome, type Reply } from './programHome.js';
@@ -118,6 +118,6 @@ for (const mechanism of MARKETS)
     assert.ok(total > LIMIT, 'a new day has a new limit');
   });
 
-test(`no sequence of calls exceeds the limit (seed ${COMMIT_SEED})`, async (t) => {
-  await run(t, MARKETS[COMMIT_SEED % MARKETS.length] ?? 'call', COMMIT_SEED);
+test(`no sequence of calls exceeds the limit (seed ${SECOND_SEED})`, async (t) => {
+  await run(t, MARKETS[SECOND_SEED % MARKETS.length] ?? 'call', SECOND_SEED);
 });

@@ -27,7 +27,7 @@ import type { BlockInput } from '../../state/test/whole/history.js';
 import { injectBug } from '../../state/test/whole/parking.js';
 import { createRandom, type Random } from '../../state/test/whole/random.js';
 import { runSeed } from '../../state/test/whole/scenario.js';
-import { COMMIT_SEED } from '../../test/seed.js';
+import { SECOND_SEED } from '../../test/seed.js';
 import { BillIndex } from '../src/billIndex/billIndex.js';
 import { BillIndexer } from '../src/billIndex/indexer.js';
 import type { NodeParts } from '../src/parts.js';
@@ -316,4 +316,4 @@ test('consensus 8.2k: the index changes no answer in random histories', async ()
   );
 });
 
-test(`consensus 8.2k: nor in the history of seed ${COMMIT_SEED}`, () => playInFolder(COMMIT_SEED));
+test(`consensus 8.2k: nor in the history of seed ${SECOND_SEED}`, () => playInFolder(SECOND_SEED));

@@ -8,7 +8,7 @@ import { createPrng } from '../../lab/src/discreteEvents/prng.js';
 import { PERIOD, QUICK, readOnce, TestChain, testGenesis } from '../../state/test/harness.js';
 import { readingOf } from '../../state/test/trade.js';
 import { installFastCrypto } from '../../state/test/whole/fastCrypto.js';
-import { COMMIT_SEED } from '../../test/seed.js';
+import { SECOND_SEED } from '../../test/seed.js';
 import { answerWhenDurable } from '../src/engine/durableOutput.js';
 import type { KvWrite } from '../src/store/kv.js';
 import { readTip } from '../src/store/tip.js';
@@ -68,8 +68,8 @@ test('one batch leaves the same records as one write a block, with fewer bytes',
 });
 
 test('a crash at any write loses only whole blocks that nobody was shown', async (t) => {
-  t.diagnostic(`seed ${COMMIT_SEED}`);
-  const random = createPrng(COMMIT_SEED);
+  t.diagnostic(`seed ${SECOND_SEED}`);
+  const random = createPrng(SECOND_SEED);
   for (let run = 0; run < 3; run++) {
     const kv = new Disk();
     const node = await SheetNode.start({ genesis, kv });

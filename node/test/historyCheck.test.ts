@@ -25,7 +25,7 @@ import { createRandom, type Random } from '../../state/test/whole/random.js';
 import { runSeed } from '../../state/test/whole/scenario.js';
 import { type StoredHistory, unpackHistories } from '../../test/released/histories.js';
 import { ASKED, fileOf, releases, unpackNetwork } from '../../test/released/stored.js';
-import { COMMIT_SEED as SEED } from '../../test/seed.js';
+import { SECOND_SEED as SEED } from '../../test/seed.js';
 import { BillIndex } from '../src/billIndex/billIndex.js';
 import { BillIndexer } from '../src/billIndex/indexer.js';
 import { openCrypto } from '../src/crypto/backend.js';

@@ -6,6 +6,8 @@ import { sign } from '../../core/src/ed25519.js';
 import type { Hash } from '../../core/src/hash.js';
 import { decodeHeader, encodeHeader, headerHash } from '../../core/src/header.js';
 import { NIL, proposalBytes, voteBytes, type VoteStep } from '../../core/src/vote.js';
+import { createPrng } from '../../lab/src/discreteEvents/prng.js';
+import { SECOND_SEED } from '../../test/seed.js';
 import type { OpenLinks } from '../src/parts.js';
 import { FRAMES, proposalMessage, voteMessage } from '../src/net/wire.js';
 
@@ -40,15 +42,18 @@ export const twoBlocks =
   });
 
 /** One vote of three gets lost on its way to a peer. */
-export const losesVotes = (links: OpenLinks): OpenLinks => ({
-  ...links,
-  broadcast(frame, bytes) {
-    if (frame !== FRAMES.vote) return links.broadcast(frame, bytes);
-    const reached = links.connected().filter(() => Math.random() < 2 / 3);
-    for (const peer of reached) links.send(peer, frame, bytes);
-    return reached.length;
-  },
-});
+export function losesVotes(links: OpenLinks): OpenLinks {
+  const prng = createPrng(SECOND_SEED);
+  return {
+    ...links,
+    broadcast(frame, bytes) {
+      if (frame !== FRAMES.vote) return links.broadcast(frame, bytes);
+      const reached = links.connected().filter(() => prng.chance(2 / 3));
+      for (const peer of reached) links.send(peer, frame, bytes);
+      return reached.length;
+    },
+  };
+}
 
 /** Votes, and then for nothing. */
 export const twoVotes =

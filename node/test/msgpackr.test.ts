@@ -19,7 +19,7 @@ import { valuesOf } from '../../core/test/samples.js';
 import * as genesis from '../../state/src/genesis/genesis.js';
 import { TABLES } from '../../state/src/schema.js';
 import { assertProperty } from '../../test/property.js';
-import { COMMIT_SEED } from '../../test/seed.js';
+import { SECOND_SEED } from '../../test/seed.js';
 import * as network from '../src/net/wire.js';
 import * as snapshot from '../src/snapshot/form.js';
 
@@ -67,7 +67,7 @@ function assertWeReadTheirs(schema: Field<unknown>, value: unknown): void {
 
 for (const [group, schemas] of Object.entries(GROUPS))
   test(`${group}: msgpackr reads what we write, and we read what it writes`, (t) => {
-    t.diagnostic(`${schemas.length} schemas, BUSBAR_SEED=${COMMIT_SEED}`);
+    t.diagnostic(`${schemas.length} schemas, BUSBAR_SEED=${SECOND_SEED}`);
     assert.ok(schemas.length >= 10);
     for (const schema of schemas)
       assertProperty(

@@ -21,6 +21,7 @@ import { drawSetup } from '../../state/test/whole/genesis.js';
 import { drawBug, InjectedBug, injectBug } from '../../state/test/whole/parking.js';
 import { createRandom, type Random } from '../../state/test/whole/random.js';
 import { type Memory, Scene } from '../../state/test/whole/scene.js';
+import { SECOND_SEED } from '../../test/seed.js';
 import { Executor } from '../src/engine/executor.js';
 import { loadSnapshot } from '../src/snapshot/load.js';
 import { saveSnapshot } from '../src/snapshot/save.js';
@@ -187,4 +188,6 @@ test('nodes that try, park, evict and restart differently agree on every block',
     await new Simulation(seed, seen).run();
   }
   assert.deepEqual(EVENTS.filter(isMissing), []);
+  t.diagnostic(`seed ${SECOND_SEED}`);
+  await new Simulation(SECOND_SEED, seen).run();
 });

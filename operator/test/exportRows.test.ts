@@ -9,6 +9,7 @@ import type { BlockInput } from '../../state/test/whole/history.js';
 import { addTo, type Observed } from '../../state/test/whole/observed.js';
 import { Run } from '../../state/test/whole/run.js';
 import { runSeed } from '../../state/test/whole/scenario.js';
+import { SECOND_SEED } from '../../test/seed.js';
 import { type Carried, RowMaker } from '../src/export/rows.js';
 import { type Cell, type TableName, TABLES } from '../src/export/tables.js';
 
@@ -86,4 +87,5 @@ function checkSeed(seed: number): void {
 
 test('the rows of a period add up to its newest settlement and its trades', () => {
   for (let seed = 1; seed <= SEEDS; seed++) checkSeed(seed);
+  checkSeed(SECOND_SEED);
 });

@@ -11,11 +11,12 @@ import fc from 'fast-check';
 import { verifyStrict } from '../../core/src/ed25519.js';
 import { SCRYPT_N_DEMO, writeKeyFile } from '../../node/src/signer/keyfile.js';
 import { person } from '../../state/test/harness.js';
+import { assertProperty } from '../../test/property.js';
 import { createUnits } from '../src/amounts.js';
 import { compareAmounts, connectHome, formatUnits, openKeyFile, parseUnits } from '../src/sdk.js';
 
 test('an amount survives the way to base units and back, at any scale', () => {
-  fc.assert(
+  assertProperty(
     fc.property(fc.bigInt(0n, 2n ** 63n - 1n), fc.integer({ min: 0, max: 9 }), (units, scale) => {
       const { money } = createUnits(scale);
       assert.equal(money.parse(money.format(units), 'amount'), units);

@@ -10,6 +10,7 @@ import { type Hash, sha256 } from '../../core/src/hash.js';
 import type { MarketConfig } from '../../core/src/markets.js';
 import { NEWEST_VERSION } from '../../core/src/rules.js';
 import type { Tx } from '../../core/src/tx.js';
+import { SEED, SEEDS } from '../../test/seed.js';
 import type { Chain } from '../src/chain.js';
 import { CHANGES } from '../src/changes/tables.js';
 import { readGenesis } from '../src/genesis/genesis.js';
@@ -260,11 +261,13 @@ class Days {
   }
 }
 
-test('a restart between any two blocks changes nothing', () => {
-  const days = new Days(Number(process.env.SEED ?? 1), 4);
-  days.run(5);
-  days.chain.upgrade(NEWEST_VERSION);
-  days.run(60);
-  const needed = ['join', 'newKey', 'leave', 'terms', 'evidence', 'approve', 'order'];
-  for (const kind of needed) assert.ok(days.counts.has(kind), `no ${kind} was tried`);
-});
+for (const seed of SEEDS)
+  test(`a restart between any two blocks changes nothing (seed ${seed})`, () => {
+    const days = new Days(seed, 4);
+    days.run(5);
+    days.chain.upgrade(NEWEST_VERSION);
+    days.run(60);
+    if (seed !== SEED) return;
+    const needed = ['join', 'newKey', 'leave', 'terms', 'evidence', 'approve', 'order'];
+    for (const kind of needed) assert.ok(days.counts.has(kind), `no ${kind} was tried`);
+  });

@@ -4,7 +4,7 @@ import { spawnSync } from 'node:child_process';
 import { test } from 'node:test';
 import { fileURLToPath } from 'node:url';
 import { applyFault, FAULTS } from '../books/faults.js';
-import { COMMIT_SEED } from '../seed.js';
+import { SECOND_SEED } from '../seed.js';
 
 const MAIN = fileURLToPath(new URL('../books/main.js', import.meta.url));
 
@@ -24,8 +24,8 @@ test('each fault that the random years can put back has its place', () => {
 test('a year of each kind of community runs every operation of the console', () =>
   play('--tour', '--seeds', '2'));
 
-test(`three years from seed ${COMMIT_SEED} agree with the model`, () =>
-  play('--from', `${COMMIT_SEED}`, '--seeds', '3'));
+test(`three years from seed ${SECOND_SEED} agree with the model`, () =>
+  play('--from', `${SECOND_SEED}`, '--seeds', '3'));
 
 test('the numbers of an abandoned run are used again after it had set off a credit', () =>
   play('--from', '342', '--seeds', '1'));

@@ -4,6 +4,8 @@
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { createPrng } from '../../lab/src/discreteEvents/prng.js';
+import { SECOND_SEED } from '../seed.js';
 import { Chronicle } from './chronicle.js';
 import { agreedAt, chainIdOf } from './desk.js';
 import { DevNetwork, reporting } from './devNetwork.js';
@@ -50,8 +52,9 @@ test(
 test(
   'a validator is killed three times at moments of any kind and comes back each time',
   checked(async (t) => {
+    const prng = createPrng(SECOND_SEED);
     for (let i = 0; i < 3; i++) {
-      await sleep(Math.random() * 1500);
+      await sleep(prng.below(1500));
       const report = await killOne(net, 'validator-2');
       t.diagnostic(`kill ${i + 1}: back ${seconds(report.backMs)} after its start`);
       await net.reach(report.atHeight + report.meanwhile + 1n);

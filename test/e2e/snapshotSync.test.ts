@@ -37,7 +37,7 @@ import { quietLog, timers, uncounted } from '../../node/test/cluster.js';
 import { person } from '../../state/test/harness.js';
 import { PROGRAM } from '../../operator/src/installation.js';
 import { createClient } from '../../rpc/src/client/typedClient.js';
-import { COMMIT_SEED } from '../seed.js';
+import { SECOND_SEED } from '../seed.js';
 import { until } from '../support/until.js';
 
 const root = mkdtempSync(join(tmpdir(), 'busbar-snapshot-sync-'));
@@ -248,8 +248,8 @@ async function startProcess(t: TestContext, name: string) {
 }
 
 test('a new node that is killed again and again ends with every block', async (t) => {
-  t.diagnostic(`seed ${COMMIT_SEED}`);
-  const random = createPrng(COMMIT_SEED);
+  t.diagnostic(`seed ${SECOND_SEED}`);
+  const random = createPrng(SECOND_SEED);
   const centre = await startProcess(t, 'centre');
   const config = join(root, 'neighbour', 'node.toml');
   const peers = `[[peers]]\npublicKey = "${chain.centre}"\naddress = "${centre.p2p}"\n`;

@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { createPrng, type Prng } from '../../lab/src/discreteEvents/prng.js';
+import { SECOND_SEED } from '../seed.js';
 import { type Genesis, NaiveChain, type Operation, type Reading, type Trade } from './model.js';
 import type { Rules } from './period.js';
 
@@ -148,7 +149,7 @@ function anyTrades(prng: Prng, { orders }: NaiveChain, step: number): Trade[] {
 
 test('any operations: money as issued, nobody below zero, locks of open things only', () => {
   const codes = new Map<string, number>();
-  for (let seed = 1; seed <= 60; seed++) {
+  for (const seed of [...Array.from({ length: 60 }, (_, i) => i + 1), SECOND_SEED]) {
     const prng = createPrng(seed);
     const balance = BigInt(prng.below(6_000_000));
     const low = { C: 62, D: 0, i: 2, n: 0 };

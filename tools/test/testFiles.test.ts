@@ -7,6 +7,7 @@ import { after, test } from 'node:test';
 import { runTestFiles, runTool } from '../testFiles.js';
 import { needsOwnProcess } from '../testIsolation.js';
 import { summariseFailures } from '../testOutcome.js';
+import type { Times } from '../testTimes.js';
 
 const dir = mkdtempSync(join(tmpdir(), 'busbar-runner-'));
 after(() => rmSync(dir, { recursive: true }));
@@ -30,15 +31,17 @@ async function run(texts: Readonly<Record<string, string>>, options: Options = {
   const { stage = 'unit', atOnce = 1, silenceMs = 60_000 } = options;
   const files = Object.entries(texts).map(([name, text]) => writeTestFile(name, text));
   const lines: string[] = [];
+  const times: Times[] = [];
   const print = (line: string): number => lines.push(line);
   const { passed, failed, skips, failures } = await runTestFiles(
     { unit: [], e2e: [], [stage]: files },
-    { atOnce, silenceMs, print },
+    { atOnce, silenceMs, print, onFile: (_, measured) => times.push(measured) },
   );
   const select = (start: string): string[] => lines.filter((line) => line.startsWith(start));
   return {
     count: { passed, failed, skipped: skips.length },
     skips,
+    times,
     failures,
     failedFiles: [...new Set(failures.map((report) => /\w+(?=\.mjs)/.exec(report)?.[0]))].sort(),
     told: select('==').join('\n'),
@@ -57,8 +60,8 @@ for (const stage of ['unit', 'e2e'] as const) {
     const { count, failedFiles, told } = await run(texts, { stage });
     assert.deepEqual(count, { passed: 4, failed: 3, skipped: 1 });
     assert.deepEqual(failedFiles, ['bad', 'empty', 'status']);
-    assert.match(told, /^== \[\d\/4\] \S+good\.mjs: [\d.]+ s$/m);
-    assert.match(told, /^== \[\d\/4\] \S+bad\.mjs: [\d.]+ s, FAILED$/m);
+    assert.match(told, /^== \[\d\/4\] \S+good\.mjs: [\d.]+ s, CPU [\d.]+ s$/m);
+    assert.match(told, /^== \[\d\/4\] \S+bad\.mjs: [\d.]+ s, CPU [\d.]+ s, FAILED$/m);
     assert.deepEqual((await run({})).count, { passed: 0, failed: 1, skipped: 0 });
   });
 
@@ -132,22 +135,37 @@ test('a file gets its own process if it asks, or imports a module with a hook', 
   assert.deepEqual(texts.map(isAlone), [false, true, true]);
 });
 
-test('a file that locks up is named and tried once more, unless it had failed', async () => {
+test('a file that locks up fails, even if a second try would pass', async () => {
   const mark = JSON.stringify(join(dir, 'mark'));
-  const { count, told } = await run(
+  const { failedFiles, failures } = await run(
     {
       once: `test('a', () => {});
         if (!existsSync(${mark})) { writeFileSync(${mark}, ''); process.on('exit', lockUp); }`,
-      always: `test('a', () => {}); process.on('exit', lockUp);`,
-      failed: `test('a', () => { throw 1; }); process.on('exit', lockUp);`,
       leaks: `test('a', () => { setInterval(() => {}, 1000); });`,
     },
-    { atOnce: 4, silenceMs: 10_000 },
+    { atOnce: 2, silenceMs: 3000 },
   );
-  assert.deepEqual(count, { passed: 1, failed: 3, skipped: 0 });
-  const again = told.match(/\w+(?=\.mjs printed nothing .* once more)/g);
-  assert.deepEqual(again?.sort(), ['always', 'leaks', 'once']);
+  assert.deepEqual(failedFiles, ['leaks', 'once']);
+  for (const report of failures) assert.match(report, /it stopped printing/);
 });
+
+for (const stage of ['unit', 'e2e'] as const)
+  test(`${stage}: the CPU time of a file includes its children, and no other file`, {
+    skip: process.platform !== 'linux' && 'only Linux reports the CPU time of children',
+  }, async () => {
+    const burn = 'while (process.cpuUsage().user + process.cpuUsage().system < 2e6);';
+    const { times } = await run(
+      {
+        parent: `import { execFileSync } from 'node:child_process';
+          test('a', () => void execFileSync(process.execPath, ['-e', '${burn}']));`,
+        waits: `test('a', () => new Promise((done) => setTimeout(done, 300)));`,
+      },
+      { stage },
+    );
+    const [parent, waits] = times;
+    assert.ok(parent && parent.cpuSeconds >= 1.9, JSON.stringify(times));
+    assert.ok(waits && waits.cpuSeconds < 1.9 && waits.wallSeconds >= 0.29, JSON.stringify(times));
+  });
 
 test('a failure is reported with its test, assertion and stack, in bounded length', async () => {
   const { failures } = await run({
@@ -170,10 +188,13 @@ test('a crash and a failed tool are reported with their last lines', async () =>
   const shared = await run({ crash: `import './absent.mjs';` });
   assert.match(shared.failures.join(), /^== failed: .*crash\.mjs\n.*absent\.mjs/s);
   const options = { atOnce: 1, silenceMs: 60_000, print: (): void => undefined };
-  const tool = await runTool(['-e', 'console.error(6 * 7); process.exitCode = 3'], options);
+  const tool = await runTool(
+    { args: ['-e', 'console.error(process.env.BUSBAR_SEED); process.exitCode = 3'], seed: 42 },
+    options,
+  );
   assert.equal(tool.failed, 1);
   assert.match(tool.failures.join(), /^== failed \(3\).*\n42$/);
-  assert.deepEqual(await runTool(['-e', ''], options), {
+  assert.deepEqual(await runTool({ args: ['-e', ''] }, options), {
     passed: 1,
     failed: 0,
     skips: [],

@@ -5,7 +5,9 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { test } from 'node:test';
-import { assignSuites, findTestFiles, readSuites } from '../testSuites.js';
+import { createTempFolder } from '../../test/support/tempFolder.js';
+import { assignSuites, findTestFiles, MAIN_PATHS, readSuites } from '../testSuites.js';
+import { readTimes, recordTimes, SLOW_TESTS, updateSlowTests } from '../testTimes.js';
 
 const listCommands = (...flags: string[]): readonly string[] =>
   execFileSync(process.execPath, ['dist/tools/test.js', '--list', ...flags], { encoding: 'utf8' })
@@ -17,7 +19,7 @@ test('the short and the long suite together run every test file and tool once', 
   assert.equal(new Set(both).size, both.length);
   assert.deepEqual(both, [...listCommands('--all')].sort());
   assert.deepEqual(
-    both.flatMap((line) => / --test dist\/(.*)\.js$/.exec(line)?.[1] ?? []).sort(),
+    both.flatMap((line) => /: node --test dist\/(.*)\.js$/.exec(line)?.[1] ?? []).sort(),
     findTestFiles('.')
       .map((path) => path.replace(/\.tsx?$/, ''))
       .sort(),
@@ -43,16 +45,42 @@ test('test files are found at any depth, but not among generated files', (t) => 
   assert.deepEqual(findTestFiles(root), wanted);
 });
 
-test('a file is short unless it is listed as long, and the slowest comes first', () => {
-  assert.deepEqual(assignSuites(['a', 'b', 'c'], '# comment\n\nshort  9 b\nlong 60 c\n'), [
+test('a slow file is long unless it is a main path, and the slowest comes first', () => {
+  const [main = ''] = MAIN_PATHS;
+  const slow = new Map([
+    [main, { cpuSeconds: 20, wallSeconds: 9 }],
+    ['c', { cpuSeconds: 2, wallSeconds: 60 }],
+    ['deleted', { cpuSeconds: 2, wallSeconds: 70 }],
+  ]);
+  assert.deepEqual(assignSuites(['a', main, 'c'], slow), [
     { path: 'c', suite: 'long', seconds: 60 },
-    { path: 'b', suite: 'short', seconds: 9 },
+    { path: main, suite: 'short', seconds: 9 },
     { path: 'a', suite: 'short', seconds: 0 },
   ]);
 });
 
-test('an entry that is malformed, repeated or matches no file is an error', () => {
-  assert.throws(() => assignSuites(['a'], 'long a'), /instead of "long a"/);
-  assert.throws(() => assignSuites(['a'], 'long 1 a\nshort 1 a'), /a is listed twice/);
-  assert.throws(() => assignSuites(['a'], 'long 1 moved'), /moved is not a test file/);
+test('every main path is a test file', () => {
+  const paths = findTestFiles('.');
+  for (const path of MAIN_PATHS) assert.ok(paths.includes(path), path);
+});
+
+test('the list of slow files follows the newest times, and keeps what was not measured', () => {
+  const root = createTempFolder('times');
+  const list = join(root, SLOW_TESTS);
+  mkdirSync(dirname(list));
+  writeFileSync(list, '# comment\n9 9 faster\n9 9 unmeasured\n9 9 deleted\n');
+  recordTimes(root, 'faster', { cpuSeconds: 50, wallSeconds: 50 });
+  recordTimes(root, 'faster', { cpuSeconds: 0.1, wallSeconds: 0.1 });
+  recordTimes(root, 'computes', { cpuSeconds: 30.04, wallSeconds: 0.1 });
+  recordTimes(root, 'waits', { cpuSeconds: 0.1, wallSeconds: 30 });
+  const paths = ['computes', 'faster', 'new', 'unmeasured', 'waits'];
+  assert.match(updateSlowTests(root, paths), /lists 3 of 5 .* 3 were measured/);
+  assert.deepEqual(Object.fromEntries(readTimes(list)), {
+    computes: { cpuSeconds: 30, wallSeconds: 0.1 },
+    unmeasured: { cpuSeconds: 9, wallSeconds: 9 },
+    waits: { cpuSeconds: 0.1, wallSeconds: 30 },
+  });
+  assert.match(updateSlowTests(root, paths), /lists 3 of 5 .* 0 were measured/);
+  writeFileSync(list, 'long 1 a\n');
+  assert.throws(() => readTimes(list), /"long 1 a" is not "CPU WALL PATH"/);
 });

@@ -117,9 +117,15 @@ test('banned in pure rooms, allowed in the shell', () => {
     const found = findings(PURE, text);
     assert.ok(found.includes(`1 ${rule}`), `${text}: ${found.join()}`);
     assert.deepEqual(findings(SHELL, text), [], text);
-    assert.deepEqual(findings('state/test/x.test.ts', text), [], text);
+    const inTests = rule === 'chance' ? ['1 unseeded'] : [];
+    assert.deepEqual(findings('state/test/x.test.ts', text), inTests, text);
   }
   assert.deepEqual(findings(PURE, 'const n = Math.floor(x / 2); // 0.5 of the Date'), []);
+});
+
+test('a test draws no cases without a seed', () => {
+  for (const text of ['fc.assert(property);', 'const seed = randomInt(9);'])
+    assert.deepEqual(findings('node/test/x.test.ts', text), ['1 unseeded'], text);
 });
 
 test('file names', () => {

@@ -24,6 +24,12 @@ const UNBOUNDED_READ = ban(
   'readBoundedFile or readTextFile of node/src/textFile.ts: a pipe or device reports no size',
 );
 
+const UNSEEDED = ban(
+  'unseeded',
+  /\b(Math\.random|randomInt|fc\.assert|fc\.check)\(/g,
+  'assertProperty of test/property.ts, or createPrng with a seed of test/seed.ts',
+);
+
 const EVERYWHERE: readonly Ban[] = [
   ban(
     'any',
@@ -77,6 +83,7 @@ export const words = (source: Source): readonly Finding[] => [
   ...matches(source, EVERYWHERE),
   // A test may play a library that throws what it likes.
   ...(TEST.test(source.path) ? [] : matches(source, [BARE_ERROR])),
+  ...(TEST.test(source.path) ? matches(source, [UNSEEDED]) : []),
   ...(SHIPPED.test(source.path) ? matches(source, [UNBOUNDED_READ]) : []),
   ...(isPure(source.path) ? matches(source, PURE) : []),
 ];

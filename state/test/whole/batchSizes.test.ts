@@ -7,7 +7,7 @@ import { toHex } from '../../../core/src/bytes.js';
 import { decode } from '../../../core/src/codec/codec.js';
 import { MAX_LEAF_BYTES, MAX_SYSTEM_TXS_PER_BLOCK } from '../../../core/src/limits.js';
 import { NEWEST_VERSION } from '../../../core/src/rules.js';
-import { COMMIT_SEED } from '../../../test/seed.js';
+import { SECOND_SEED } from '../../../test/seed.js';
 import { BATCH_SIZE } from '../../src/boundary/tables.js';
 import { genesisState } from '../../src/genesis/start.js';
 import { CURSOR, HISTORY, TABLES } from '../../src/schema.js';
@@ -89,6 +89,6 @@ test('consensus 5a.7: random histories have the same results with any size of a 
   assert.ok(seeds.reduce((parts, seed) => parts + compareSizes(seed), 0) > 100);
 });
 
-test(`consensus 5a.7: so has the history of seed ${COMMIT_SEED}`, () => {
-  compareSizes(COMMIT_SEED);
+test(`consensus 5a.7: so has the history of seed ${SECOND_SEED}`, () => {
+  compareSizes(SECOND_SEED);
 });

@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { NEWEST_VERSION } from '../../../core/src/rules.js';
-import { COMMIT_SEED } from '../../../test/seed.js';
+import { SECOND_SEED } from '../../../test/seed.js';
 import { Coverage } from './coverage.js';
 import { ensure } from './history.js';
 import { describeFailure } from './report.js';
@@ -42,8 +42,8 @@ test('random histories pass every check, and exercise every kind, step and param
   assert.deepEqual(coverage.listMissing(), [], 'Extend the generators in state/test/whole.');
 });
 
-test(`the random history of seed ${COMMIT_SEED} passes every check`, () => {
-  assertPasses(COMMIT_SEED);
+test(`the random history of seed ${SECOND_SEED} passes every check`, () => {
+  assertPasses(SECOND_SEED);
 });
 
 test('a history with more than 512 homes passes every check in both layouts', () => {

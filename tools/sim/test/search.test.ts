@@ -3,6 +3,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { createPrng } from '../../../lab/src/discreteEvents/prng.js';
+import { SECOND_SEED } from '../../../test/seed.js';
 import { replay } from '../src/search/replay.js';
 import { BUGS, type Scenario } from '../src/search/rules.js';
 import { search } from '../src/search/search.js';
@@ -34,6 +35,6 @@ test('consensus 3.2 to 3.6: two rounds keep every promise, in the machine as in 
   assert.deepEqual([found.left, found.states > 40_000], [0, true]);
   for (let state = found.states - 1; state > 0; state -= 499)
     assert.equal(replay(scenario, found.traceTo(state)), undefined, `state ${state}`);
-  for (let seed = 1; seed <= 20; seed++)
+  for (const seed of [...Array.from({ length: 20 }, (_, i) => i + 1), SECOND_SEED])
     assert.equal(walk({ ...scenario, restarts: 1 }, createPrng(seed), 300), undefined);
 });
