@@ -3,10 +3,11 @@
 import type { CompareReport } from '../../market/src/file/compare.js';
 import { type Compared, comparedLines, COMPARISON, comparisonRows } from './printMarket.js';
 import {
-  BLUE,
-  GREEN,
-  GREY,
-  ORANGE,
+  BATTERY,
+  GRID,
+  lighten,
+  NEIGHBOURS,
+  ROOF,
   renderFigure,
   type FigureSeries,
 } from '../../lab/src/results/figure.js';
@@ -25,31 +26,37 @@ export function compareReport(report: CompareReport, file: string): string {
     values: compared.map((one) => (of(one) === null ? undefined : Number(of(one)))),
   });
   const figure = (title: string, unit: string, shown: readonly FigureSeries[]): string =>
-    renderFigure({ title, unit, label: (i) => compared[i]?.name ?? '', series: shown });
+    renderFigure({
+      title,
+      unit,
+      label: (i) => compared[i]?.name ?? '',
+      hasNames: true,
+      series: shown,
+    });
   const bars = (name: string, colour: string) => ({ name, colour, kind: 'bars' }) as const;
   const points = (name: string, colour: string) => ({ name, colour, kind: 'points' }) as const;
   return renderPage('Markets compared', [
     renderTable(['orders'], [[file]]),
     renderTable(COMPARISON, comparisonRows(report)),
     figure('Traded between neighbours', 'kWh', [
-      series(bars('volume', GREEN), ({ volume }) => volume),
+      series(bars('volume', NEIGHBOURS), ({ volume }) => volume),
     ]),
     figure('Prices of the trades', 'currency per kWh', [
-      series(bars('average', GREY), ({ prices }) => prices.average),
-      series(points('least', BLUE), ({ prices }) => prices.least),
-      series(points('most', ORANGE), ({ prices }) => prices.most),
+      series(bars('average', GRID), ({ prices }) => prices.average),
+      series(points('least', BATTERY), ({ prices }) => prices.least),
+      series(points('most', ROOF), ({ prices }) => prices.most),
     ]),
     figure('Welfare: the value of the trades to buyers and sellers together', 'currency', [
-      series(bars('welfare', GREEN), ({ welfare }) => welfare),
+      series(bars('welfare', NEIGHBOURS), ({ welfare }) => welfare),
     ]),
     figure(
       'What buyers pay and sellers receive, including energy traded with the grid',
       'currency',
       [
-        series(bars('buyers with the grid alone', GREY), (one) => one.gridOnlyBuyersPay),
-        series(bars('buyers pay', BLUE), (one) => one.buyersPay),
-        series(bars('sellers with the grid alone', GREY), (one) => one.gridOnlySellersGet),
-        series(bars('sellers get', ORANGE), (one) => one.sellersGet),
+        series(bars('buyers with the grid alone', GRID), (one) => one.gridOnlyBuyersPay),
+        series(bars('buyers pay', BATTERY), (one) => one.buyersPay),
+        series(bars('sellers with the grid alone', lighten(GRID)), (one) => one.gridOnlySellersGet),
+        series(bars('sellers get', ROOF), (one) => one.sellersGet),
       ],
     ),
   ]);

@@ -41,7 +41,12 @@ async function sunnyNoon() {
   const market = present(view.genesis.markets[0], 'a market');
   const grid = present(view.chain.grids.get(market.id), 'a feeder');
   const said: string[] = [];
-  const words = new LineWords({ market, priceDecimals: 3, tell: (text) => said.push(text) });
+  const words = new LineWords({
+    market,
+    priceDecimals: 3,
+    currency: 'EUR',
+    tell: (text) => said.push(text),
+  });
   const sent: string[] = [];
   const history = new LineHistory(market.id, (lines) => words.onLines(lines));
   const program = new GridProgram({
@@ -73,18 +78,18 @@ test('market-reputation 1.9: flag, fee, void, less in the next round, curtailmen
     [
       // 400 Wh x 0.080 / 2400 Wh, rounded up.
       'round 1, thin is congested: 2.400 kWh requested, capacity 2.000; ' +
-        'congestion fee 0.014 per kWh',
+        'congestion fee 0.014 EUR/kWh',
       'round 1, the capacity check accepts 1 pair (1.400 kWh) and cancels 1 (1.000 kWh, ' +
         'LINE_LIMIT): their bids go into round 2',
       'round 2, thin is congested: 2.400 kWh requested, capacity 2.000; ' +
-        'congestion fee 0.032 per kWh',
+        'congestion fee 0.032 EUR/kWh',
       'round 3, thin is congested: 2.400 kWh requested, capacity 2.000; ' +
-        'congestion fee 0.064 per kWh',
+        'congestion fee 0.064 EUR/kWh',
       'round 3, the capacity check accepts no pair and cancels 1 (0.125 kWh, LINE_LIMIT): their ' +
         'bids go to the grid',
       'the grid operator curtails 0.400 kWh on thin: solar plants that do not trade put 0.500 ' +
         'kWh on the line, but the market expected 0.000',
-      '2 signed contracts cut by 0.400 kWh; 0.10 is refunded to the buyers',
+      '2 signed contracts cut by 0.400 kWh; 0.10 EUR is refunded to the buyers',
     ],
   );
 });

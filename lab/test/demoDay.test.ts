@@ -19,10 +19,11 @@ import { Homes } from '../src/demo/homes.js';
 import { Keepers } from '../src/demo/keepers.js';
 import { generateProfiles } from '../src/demo/generate.js';
 import { NodePool } from '../src/demo/pool.js';
-import { summaryDocument } from '../src/demo/printSummary.js';
+import { BidRecord } from '../src/demo/lostBids.js';
+import { summaryDocument } from '../src/demo/summaryDocument.js';
 import type { Profiles } from '../src/demo/profiles.js';
 import { RunRecord } from '../src/demo/record.js';
-import { reportOf } from '../src/demo/report.js';
+import { renderReport } from '../src/demo/report.js';
 import { type Summary, summarise } from '../src/demo/summary.js';
 import type { AgentEvent } from '../../home/src/agent/events.js';
 import { MemoryKeep } from '../../home/src/agent/keep.js';
@@ -32,6 +33,7 @@ import { type BlockNews, Watch } from '../src/demo/watch.js';
 import type { NodeEndpoint } from '../src/network/client.js';
 import { connectionWh } from '../src/network/genesis.js';
 import { newHomes } from '../src/network/keys.js';
+import { assertReadable, print } from './demoOutput.js';
 
 const PERIOD = 900_000;
 const STEP = 60_000;
@@ -68,6 +70,8 @@ interface Setting {
   readonly outage?: { readonly from: number; readonly to: number };
   /** ... in which the homes take the network for too slow. */
   readonly late?: { readonly from: number; readonly to: number };
+  /** ... in which the homes' process gets no CPU. */
+  readonly stall?: { readonly from: number; readonly to: number };
   /** Index of a period of which the chain has no bill. */
   readonly unsettled?: number;
   /** So many homes promise more than they keep; the first one stands behind the validator. */
@@ -132,7 +136,8 @@ function participants(
   const clock = { rate: 1, now, wallAt: (ms: number) => ms };
   const open = (endpoint: NodeEndpoint) => createClient(endpoint, chain.inject);
   const pool = new NodePool(ENDPOINTS, { now, open });
-  const outbox = new Outbox({ submit: (bytes) => pool.submit(bytes), now });
+  const bids = new BidRecord();
+  const outbox = new Outbox({ submit: (bytes) => pool.submit(bytes), now, ...bids.outboxHooks });
   const record = new RunRecord();
   const { genesis } = chain.view;
   const told: AgentEvent[] = [];
@@ -143,8 +148,11 @@ function participants(
     wallets: chain.wallets,
     keepOf: () => new MemoryKeep(),
     taste: { seed: 1, error, unreliable },
-    send: (parcel) => outbox.add(parcel),
-    tell: (event) => told.push(event),
+    send: (parcel, home) => outbox.add(bids.track(parcel, home)),
+    tell(event, home) {
+      told.push(event);
+      bids.onEvent(event, home);
+    },
     isLate() {
       const at = state.now - chain.startMs;
       return late !== undefined && at >= late.from && at <= late.to;
@@ -152,10 +160,11 @@ function participants(
   });
   const onBlock = (block: BlockNews): void => {
     record.onBlock(block);
+    bids.onFinal(block.txIds);
     for (const id of block.txIds) outbox.onFinal(id);
   };
   const watch = new Watch({ pool, clock, market: 'spot', onBlock });
-  return { state, clock, pool, outbox, record, homes, watch, told };
+  return { state, clock, pool, outbox, record, homes, watch, told, bids };
 }
 
 type Day = Pick<ReturnType<typeof participants>, 'clock' | 'pool' | 'outbox' | 'homes'> & {
@@ -179,10 +188,10 @@ async function lookAround(t: TestContext, day: Day): Promise<void> {
 }
 
 async function runDay(t: TestContext, setting: Setting): Promise<Summary> {
-  const { error, outage } = setting;
+  const { error, outage, stall } = setting;
   const profiles = noon(6);
   const chain = await chainOf(t, profiles, setting);
-  const { state, clock, pool, outbox, record, homes, watch } = participants(
+  const { state, clock, pool, outbox, record, homes, watch, bids } = participants(
     chain,
     profiles,
     setting,
@@ -192,6 +201,7 @@ async function runDay(t: TestContext, setting: Setting): Promise<Summary> {
     const at = state.now - chain.startMs;
     const isOut = outage !== undefined && at >= outage.from && at <= outage.to;
     if (!isOut) chain.view.block(BigInt(state.now));
+    if (stall !== undefined && at >= stall.from && at <= stall.to) continue;
     homes.turn(state.now);
     const coming = homes.comingPeriod(state.now);
     for (const period of new Set([
@@ -228,6 +238,9 @@ async function runDay(t: TestContext, setting: Setting): Promise<Summary> {
     collected: { ...collected, settled },
     record,
     counts: outbox.counts,
+    bids,
+    unreliable: setting.unreliable,
+    currency: 'EUR',
     retail: 300n,
     payment: setting.mechanism === undefined ? 'contract' : 'delivered',
     mechanism: setting.mechanism ?? 'call',
@@ -245,6 +258,16 @@ async function runDay(t: TestContext, setting: Setting): Promise<Summary> {
 }
 
 const failed = ({ checks }: Summary): readonly unknown[] => checks.filter(({ ok }) => !ok);
+
+/** Asserts that only the check of lost bids failed, and returns its detail. */
+function findLoss({ checks }: Summary): string {
+  const found = checks.filter(({ ok }) => !ok);
+  assert.deepEqual(
+    found.map(({ name }) => name),
+    ['no bid or bond was lost'],
+  );
+  return found[0]?.detail ?? '';
+}
 
 /** The market of perfect forecasts trades all that dynamic coefficients share, at other prices. */
 function assertShared({ homes, periods, sharedWh }: Summary): void {
@@ -305,7 +328,7 @@ test('perfect forecasts: every period reaches the bound, money and energy add up
     assert.ok(best === undefined ? all === 0n : best.tradedWh * BigInt(PERIODS) >= all, name);
   }
   assert.deepEqual(failed(summary), []);
-  assert.equal(summary.checks.length, 8);
+  assert.equal(summary.checks.length, 9);
   assert.ok(summary.periods.every(({ boundWh }) => boundWh > 0n));
   assert.deepEqual([summary.lost, summary.refused], [0, {}]);
   for (const home of summary.homes)
@@ -319,7 +342,7 @@ test('perfect forecasts: every period reaches the bound, money and energy add up
 
 test('metered: nobody bids, all is shared, at the cost of dynamic coefficients', async (t) => {
   const summary = await runDay(t, { error: 0, mechanism: 'metered' });
-  assert.deepEqual([failed(summary), summary.checks.length], [[], 8]);
+  assert.deepEqual([failed(summary), summary.checks.length], [[], 9]);
   const sum = (of: (home: Summary['homes'][number]) => bigint): bigint =>
     summary.homes.reduce((total, home) => total + of(home), 0n);
   assert.equal(
@@ -344,7 +367,7 @@ test('a home that defaults three times costs its validator the duty', async (t) 
   assert.equal(lostMs, summary.periods[2]?.startMs);
   // As long as it had the duty.
   assert.ok(drawn > 0 && drawn < blocks, `${drawn} of ${blocks}`);
-  assert.match(reportOf(summary), /lost at \d\d:\d\d/);
+  assert.match(renderReport(summary), /lost at \d\d:\d\d/);
 });
 
 test('a home that joined from outside trades too: everything adds up without it', async (t) => {
@@ -385,8 +408,8 @@ test('an outage across a reveal: the period is void and named, nothing else is l
     voids.map(({ period }) => period),
     [summary.periods[1]?.period],
   );
-  assert.deepEqual(failed(summary), []);
-  assert.ok(reportOf(summary).includes(`Void periods: ${voids[0]?.period}`));
+  assert.match(findLoss(summary), /^6 bids lost in the period of 09:15 UTC: 6 in void periods/);
+  assertReadable(t, summary);
 });
 
 test('while the network is late a period is sat out: no bond lost, the rest trades', async (t) => {
@@ -407,8 +430,17 @@ test('while the network is late a period is sat out: no bond lost, the rest trad
     Array.from({ length: PERIODS }, () => false).with(2, true),
   );
   assert.ok(summary.homes.every(({ forfeited }) => forfeited === 0n));
-  assert.deepEqual(failed(summary), []);
+  assert.match(findLoss(summary), /^6 bids lost in the period of 09:30 UTC: 6 held back/);
   assert.deepEqual([summary.lost, summary.refused], [0, {}]);
+});
+
+test('homes without CPU while bidding is open lose their bids, and a check fails', async (t) => {
+  const stall = { from: 2 * PERIOD, to: 2 * PERIOD + 420_000 };
+  const summary = await runDay(t, { error: 0.05, stall });
+  assert.match(findLoss(summary), /09:30 UTC: 6 not made before bidding closed.*--rate/);
+  assert.match(assertReadable(t, summary), /FAILED +Expected: no bid or bond was lost/);
+  assert.match(renderReport(summary), /role="alert"><b>A check failed/);
+  assert.equal(summaryDocument(summary, '').lostBids.length, 6);
 });
 
 test('a period that was not settled: a check fails, and no bill is claimed', async (t) => {
@@ -416,13 +448,16 @@ test('a period that was not settled: a check fails, and no bill is claimed', asy
   const names = summary.checks.filter(({ ok }) => !ok).map(({ name }) => name);
   assert.ok(names.includes('every period was settled'), names.join());
   assert.equal((summaryDocument(summary, '') as { bills: { saving: unknown } }).bills.saving, null);
-  const html = reportOf(summary);
-  assert.ok(html.includes('is not known') && !html.includes('in the market'));
+  const html = renderReport(summary);
+  assert.ok(html.includes('is not known') && !/better off|worse off/i.test(html));
+  assertReadable(t, summary);
 });
 
 test('the report needs nothing from outside, the document is plain JSON', async (t) => {
   const summary = await runDay(t, { error: 0.05 });
-  const html = reportOf({ ...summary, source: '<script>alert(1)</script>' });
+  const markup = '<script>alert(1)</script>';
+  const homes = summary.homes.map((home) => ({ ...home, name: markup }));
+  const html = renderReport({ ...summary, homes, source: markup });
   assert.equal(html.match(/<svg /g)?.length, 5);
   assert.ok(!/https?:|src=|href=|<script|@import|url\(/.test(html), 'self-contained');
   assert.ok(!html.includes('NaN'));
@@ -432,7 +467,21 @@ test('the report needs nothing from outside, the document is plain JSON', async 
   assert.equal(document.periods.length, PERIODS);
   assert.ok(Number(document.bills.dynamic) < Number(document.bills.static));
   assert.ok(Number(document.bills.static) < Number(document.bills.gridOnly));
-  assert.ok(html.includes('static coefficients') && html.includes('dynamic coefficients'));
+  assert.ok(html.includes('static coefficients') && html.includes('Dynamic coefficients'));
+});
+
+test('the result fits one screen, tables need an option, and a loss reads as one', async (t) => {
+  const summary = await runDay(t, { error: 0.05 });
+  const printed = assertReadable(t, summary);
+  assert.match(printed, /^\n\d+\.\d\d EUR better off than with the grid alone/);
+  assert.doesNotMatch(printed, /import kWh/);
+  assert.match(print(t, summary, true), /import kWh.* bill EUR/);
+  assert.doesNotMatch(renderReport(summary).replace(/<details>.*?<\/details>/gs, ''), /<table/);
+  const loss = { ...summary, gain: { ...summary.gain, saved: -13_840_000n, percent: -100.2 } };
+  for (const text of [print(t, loss), renderReport(loss)]) {
+    assert.match(text, /[>\n]13\.84 EUR(<\/strong>)? worse off than with the grid alone/);
+    assert.doesNotMatch(text, /better off than|100\.2 %/);
+  }
 });
 
 test('where readings are refused a check fails, and no saving is claimed', async (t) => {

@@ -76,6 +76,7 @@ test('a battery lowers the bill of a sunny day, with its wear, and ends it as it
     devices: lines,
     periods,
     priceDecimals: 3,
+    currency: 'EUR',
   } as unknown as Summary).join();
   assert.match(html, /Battery of &#60;b&#62;Oak: when it charged/);
   assert.match(html, /stores surplus energy from the roof.*supplies the home/s);

@@ -24,6 +24,7 @@ function summarise(books: Books) {
   const runs = mapPair(regions, (region, side) => {
     const summary = {
       priceDecimals: 3,
+      currency: 'EUR',
       periods: [{ period: 1n, startMs: region.profiles.startMs }],
       homes: [{ bill: 0n, gridOnly: 0n }],
       savedByTies: side === 0 ? exportWh : townSaving,
@@ -50,15 +51,18 @@ test('books that agree pass, and only the whole capacity is full', () => {
 });
 
 test('each check names its failing case (ties 8.2)', () => {
-  assert.match(listFailures({ townSaving: 0n }), /^both regions pay less.*town 0.00 instead/);
-  assert.match(listFailures({ townBalance: 1n }), /^the tie's balances.*village -0.5, town 0.0+1$/);
+  assert.match(listFailures({ townSaving: 0n }), /^both regions pay less.*town 0.00 EUR instead/);
+  assert.match(
+    listFailures({ townBalance: 1n }),
+    /^the tie's balances.*village -0.5 EUR, town 0.0+1 EUR$/,
+  );
   assert.match(listFailures({ importWh: 2499n }), /12:00 UTC: village exported 2.500 .* 2.499/);
   assert.match(listFailures({ exportWh: 2501n }), /^export equals import.*at most 2.500 kWh$/);
   assert.equal(listFailures({ isSettled: false }), 'town: settled: period 1');
 });
 
 test('an unused tie fails at noon, but not at night', () => {
-  assert.match(listFailures({ exportWh: 0n }), /try a lower --rate$/);
+  assert.match(listFailures({ exportWh: 0n }), /leave out --rate, or lower it$/);
   assert.equal(listMissed(summarise({ exportWh: 0n })).length, 1);
   assert.equal(listFailures({ exportWh: 0n, from: MIDNIGHT }), '');
 });

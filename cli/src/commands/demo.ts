@@ -20,7 +20,7 @@ import {
   prepareNetwork,
   READY_MS,
 } from '../../../lab/src/demo/prepare.js';
-import { printSummary, summaryDocument } from '../../../lab/src/demo/printSummary.js';
+import { printSummary } from '../../../lab/src/demo/printResult.js';
 import {
   cutProfiles,
   PROFILE_MS,
@@ -30,8 +30,10 @@ import {
 } from '../../../lab/src/demo/profiles.js';
 import { Progress } from '../../../lab/src/demo/progress.js';
 import { type Desk, openDesk } from '../../../lab/src/demo/desk.js';
+import { renderReport } from '../../../lab/src/demo/report.js';
 import { runDemo } from '../../../lab/src/demo/run.js';
 import type { Summary } from '../../../lab/src/demo/summary.js';
+import { summaryDocument } from '../../../lab/src/demo/summaryDocument.js';
 import { isAtTerminal, showPage } from '../../../operator/src/connection/showPage.js';
 import { type Note, removeFormer } from '../../../lab/src/network/former.js';
 import { leadMsOf, mechanismOf, periodMsOf } from '../../../lab/src/network/genesis.js';
@@ -110,6 +112,7 @@ interface Options extends DataOptions {
   readonly oneProcess?: boolean;
   readonly restart: boolean;
   readonly open: boolean;
+  readonly tables?: boolean;
   readonly json?: boolean;
 }
 
@@ -117,8 +120,7 @@ interface Options extends DataOptions {
 const MAX_PERIODS = 300;
 const DEFAULT_DIR = 'demo-data';
 /** Nobody could end it. */
-const ENDED =
-  'The web UI is closing. If you start the demo on a terminal, it stays open until Ctrl-C.';
+const ENDED = 'The web UI is closing. On a terminal, it stays open until Ctrl-C.';
 
 export function register(program: Command): void {
   const command = program
@@ -184,6 +186,7 @@ export function register(program: Command): void {
     .option('--no-restart', 'do not restart processes that stop')
     .option('--no-open', 'do not open the web UI in a browser');
   addDataOptions(command)
+    .option('--tables', 'also print the tables of bills, energy, validators and checks')
     .option('--json', 'print the summary as one JSON document')
     .addHelpText('after', EXAMPLES)
     .action(demo);
@@ -238,8 +241,6 @@ async function demo(given: Options, command: Command): Promise<void> {
   const clock = { rate: rateOf(wantedOf(options, profiles)), wallStartMs: Date.now() };
   await checkNetwork(wantedOf(options, profiles), { ...genesisFor(options, profiles), ...clock });
   const dir = await dirOf(options, say);
-  // The chart library is large: load it before the clock runs, and not for `busbar help`.
-  const { reportOf: renderReport } = await import('../../../lab/src/demo/report.js');
   const desk = await openDesk(profiles.homes);
   progress.say(`Web UI of a home: ${desk.url}`);
   await showPage(desk.url, { open: options.open && options.json !== true });
@@ -251,7 +252,6 @@ async function demo(given: Options, command: Command): Promise<void> {
       progress,
       stop: stop.signal,
       desk,
-      renderReport,
     });
   } finally {
     await desk.close();
@@ -297,7 +297,6 @@ interface Setting {
   readonly progress: Progress;
   readonly stop: AbortSignal;
   readonly desk: Desk;
-  readonly renderReport: (summary: Summary) => string;
 }
 
 const wantedOf = (options: Options, profiles: Profiles): LocalOptions => ({
@@ -370,9 +369,9 @@ async function day({ running, finalityMs }: Prepared, setting: Setting): Promise
     onHomes: ({ keepers }) => desk.begin(network, keepers),
     onSummary(summary) {
       const report = join(dir, 'report.html');
-      writeFileSync(report, setting.renderReport(summary));
+      writeFileSync(report, renderReport(summary));
       if (json === true) printJson(summaryDocument(summary, report));
-      else printSummary(summary, report);
+      else printSummary(summary, { report, tables: options.tables });
       if (goesOn) printLinks(summary, desk);
       else if (json !== true) printLine(ENDED);
       failed = summary.checks.find(({ ok }) => !ok);

@@ -12,6 +12,7 @@ import { atLines, readOrders } from '../../../formats/src/table/orders.js';
 import { decodeText } from '../../../formats/src/files/text.js';
 import { formatEnglish } from '../../../messages/src/explainedError.js';
 import { printDiagnostic, printJson } from '../../../operator/src/print.js';
+import { compareReport } from '../compareReport.js';
 import { printClearing, printComparison, printSettlement } from '../printMarket.js';
 import { readBytes } from '../../../formats/src/files/read.js';
 import { writeText } from '../../../formats/src/files/write.js';
@@ -92,18 +93,14 @@ interface CompareOptions {
   readonly json?: boolean;
 }
 
-async function compare(file: string, { params, html, json }: CompareOptions): Promise<void> {
+function compare(file: string, { params, html, json }: CompareOptions): void {
   const isCsv = isTable(file);
   if (!isCsv && params !== undefined)
     throw new ProtocolError('USAGE', '--params can only be used with a CSV file of orders');
   const report = isCsv
     ? withDocument(file, { mechanism: 'call', params }, compareDocument)
     : compareDocument(readJson(file));
-  if (html !== undefined) {
-    // The chart library is large, so it is loaded only for a report.
-    const { compareReport } = await import('../compareReport.js');
-    writeText(html, compareReport(report, file));
-  }
+  if (html !== undefined) writeText(html, compareReport(report, file));
   if (json === true) printJson(report);
   else printComparison(report);
 }

@@ -109,6 +109,8 @@ export interface OutboxOptions {
   readonly stopwatch?: () => number;
   /** A refusal that ended a transaction. */
   readonly onRefused?: (parcel: Parcel, code: string) => void;
+  /** The window of a transaction passed before a final block was seen to hold it. */
+  readonly onExpired?: (parcel: Parcel) => void;
 }
 
 export class Outbox {
@@ -200,6 +202,7 @@ export class Outbox {
       this.#entries.delete(entry.id);
       if (entry.state === 'there') continue;
       this.#note(entry);
+      this.#options.onExpired?.(entry);
       this.counts.lost++;
       this.counts.lostKinds[entry.kind] = (this.counts.lostKinds[entry.kind] ?? 0) + 1;
     }

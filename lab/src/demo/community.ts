@@ -30,6 +30,7 @@ import { NewBlocks } from './newBlocks.js';
 import { Homes } from './homes.js';
 import { introductions } from './introduce.js';
 import { Keepers } from './keepers.js';
+import { BidRecord } from './lostBids.js';
 import { Notes } from './notes.js';
 import { NodePool } from './pool.js';
 import type { Profiles } from './profiles.js';
@@ -89,11 +90,16 @@ const forecastUntilEnd =
     return asked.startMs < endMs || profiles.repeats === true ? ownForecast(asked) : undefined;
   };
 
-const createOutbox = (pool: NodePool, now: () => number, isStepped: boolean): Outbox =>
+const createOutbox = (
+  { pool, bids }: Pick<Community, 'pool' | 'bids'>,
+  now: () => number,
+  isStepped: boolean,
+): Outbox =>
   new Outbox({
     submit: (bytes) => pool.submit(bytes),
     now,
     stopwatch: monotonic,
+    ...bids.outboxHooks,
     ...(isStepped && { batchSize: RPC_MAX_BATCH }),
   });
 
@@ -102,6 +108,7 @@ export class Community {
   readonly market: MarketConfig;
   readonly pool: NodePool;
   readonly outbox: Outbox;
+  readonly bids = new BidRecord();
   readonly homes: Homes;
   readonly watch: Watch;
   readonly wallets: readonly Wallet[];
@@ -140,7 +147,7 @@ export class Community {
     const isStepped = attach !== undefined;
     this.clock = chainClock(genesis, attach && wallMs);
     this.pool = new NodePool(endpoints, { now, isStepped });
-    this.outbox = createOutbox(this.pool, now, isStepped);
+    this.outbox = createOutbox(this, now, isStepped);
     const walletOptions = { chainId: genesis.chainId, backend: openCrypto(say) };
     this.wallets = network.homes.map((home) => walletOf(home, walletOptions));
     const signs = hasTrait(this.market.mechanism, 'signsContracts');
@@ -169,8 +176,9 @@ export class Community {
       standingOf: (account) => this.#standings.of(account),
       keepOf: (home) => this.#notes.of(home),
       taste: { seed: options.seed, error: forecastError ?? 0, unreliable },
-      send: (parcel) => this.outbox.add(parcel),
+      send: (parcel, home) => this.outbox.add(this.bids.track(parcel, home)),
       tell: (event, home) => {
+        this.bids.onEvent(event, home);
         this.keepers.note(event, home);
         appendFileSync(this.#log, `${home}  ${sentenceOf(event, genesis)}\n`);
         tell?.(event);
@@ -191,7 +199,7 @@ export class Community {
       isStepped,
       onBlock: (block) => {
         onBlock?.(block);
-        for (const id of block.txIds) this.outbox.onFinal(id);
+        this.#markFinal(block.txIds);
       },
     });
     this.#verifiers = new Verifiers(this, genesis);
@@ -263,6 +271,7 @@ export class Community {
   /** Leaves behind what only an old day needs: for a community that never ends. */
   tidyUp(): void {
     this.#notes.compact();
+    this.bids.clear();
     const { waitsMs, counts } = this.outbox;
     const kept = KEPT_WAITS * this.wallets.length;
     counts.latenciesMs.splice(0, counts.latenciesMs.length - kept);
@@ -281,6 +290,11 @@ export class Community {
   stop(): void {
     this.#newBlocks?.stop();
     this.#detach?.();
+  }
+
+  #markFinal(txIds: readonly string[]): void {
+    this.bids.onFinal(txIds);
+    for (const id of txIds) this.outbox.onFinal(id);
   }
 
   #feederWatch(options: CommunityOptions, dso: GridProgramOptions): FeederWatch | undefined {

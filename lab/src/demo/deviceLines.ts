@@ -1,6 +1,7 @@
 // What the devices came to in a run, for its summary. Pure.
 import { largest, sumOf } from '../../../core/src/amount.js';
 import type { DeviceName, LoadName } from '../../../home/src/agent/devices/names.js';
+import type { Writing } from '../../../home/src/agent/sentences.js';
 import type { Column } from '../../../operator/src/print.js';
 import type { DevicePeriod } from './devices.js';
 import type { Home } from './homes.js';
@@ -57,9 +58,9 @@ export function deviceLinesOf(
 /** Leaves out the columns of devices that no home has. */
 export function deviceColumns(
   lines: readonly DeviceLine[],
-  priceDecimals: number,
+  writing: Writing,
 ): readonly Column<DeviceLine>[] {
-  const { currency } = moneyWords(priceDecimals);
+  const { currency } = moneyWords(writing.priceDecimals);
   const energy = (title: string, of: (line: DeviceLine) => bigint | undefined) => ({
     ...{ title, right: true },
     of(line: DeviceLine) {
@@ -70,16 +71,20 @@ export function deviceColumns(
   const columns: readonly Column<DeviceLine>[] = [
     { title: 'home', of: ({ home }) => home },
     energy('battery charged kWh', ({ battery }) => battery?.takenWh),
-    energy('gave', ({ battery }) => battery?.givenWh),
-    energy('stored at start', ({ battery }) => battery?.firstWh),
-    energy('stored at end', ({ battery }) => battery?.lastWh),
-    { title: 'wear', right: true, of: ({ battery }) => (battery ? currency(battery.wear) : '') },
+    energy('gave kWh', ({ battery }) => battery?.givenWh),
+    energy('stored at start kWh', ({ battery }) => battery?.firstWh),
+    energy('stored at end kWh', ({ battery }) => battery?.lastWh),
+    {
+      title: `wear ${writing.currency}`,
+      right: true,
+      of: ({ battery }) => (battery ? currency(battery.wear) : ''),
+    },
     energy('car charged kWh', ({ carWh }) => carWh),
     energy('heat pump kWh', ({ heatPumpWh }) => heatPumpWh),
     energy('appliance kWh', ({ applianceWh }) => applianceWh),
     energy('generated kWh', ({ generator }) => generator?.givenWh),
     {
-      title: 'fuel',
+      title: `fuel ${writing.currency}`,
       right: true,
       of: ({ generator }) => (generator ? currency(generator.fuel) : ''),
     },

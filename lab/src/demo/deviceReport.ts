@@ -7,20 +7,29 @@ import {
   GENERATOR_WORDS,
   LOAD_WORDS,
 } from '../../../home/src/agent/devices/words.js';
-import { type DeviceLine, deviceColumns, titleDevices } from './deviceLines.js';
+import { type DeviceLine, titleDevices } from './deviceLines.js';
 import { type DevicePeriod, sumLoadsWh } from './devices.js';
 import type { Summary } from './summary.js';
 import { timeOfDay } from '../../../operator/src/chainTime.js';
-import { BLUE, GREEN, GREY, ORANGE, type FigureSeries, renderFigure } from '../results/figure.js';
-import { renderTable } from '../results/html.js';
+import {
+  BATTERY,
+  type FigureSeries,
+  GRID,
+  INK,
+  lighten,
+  NEIGHBOURS,
+  ROOF,
+  renderFigure,
+} from '../results/figure.js';
+import { renderColumns, renderDetails, renderSection } from './reportParts.js';
+import { tabulateDevices } from './tables.js';
 
-const [PURPLE, RED, BROWN] = ['#8456b5', '#c8452f', '#8a6a4a'];
 const BATTERY_COLOURS: Partial<Record<BatteryReason, string>> = {
-  ...{ surplus: ORANGE, cheap: BLUE, reserve: BROWN },
-  ...{ house: GREEN, dear: RED, promise: PURPLE },
+  ...{ surplus: ROOF, cheap: GRID, reserve: lighten(BATTERY) },
+  ...{ house: BATTERY, dear: lighten(NEIGHBOURS), promise: NEIGHBOURS },
 };
 const CAR_COLOURS: Partial<Record<CarReason, string>> = {
-  ...{ surplus: ORANGE, cheap: BLUE, bought: PURPLE, due: GREEN },
+  ...{ surplus: ROOF, cheap: GRID, bought: NEIGHBOURS, due: BATTERY },
 };
 /** What it moved although its plan was to rest, or it had none. */
 const UNPLANNED = 'balances generation or demand that the plan did not expect';
@@ -29,24 +38,21 @@ const MOST_SHOWN = 4;
 
 const kilo = (wh: bigint): number => Number(wh) / 1000;
 
-export function deviceParts({ devices, periods, priceDecimals }: Summary): readonly string[] {
+export function deviceParts(summary: Summary): readonly string[] {
+  const { devices, periods } = summary;
   if (devices.length === 0) return [];
   const label = (i: number): string => timeOfDay(periods[i]?.startMs ?? 0);
-  const columns = deviceColumns(devices, priceDecimals);
   const shown = (has: (line: DeviceLine) => unknown) =>
     devices.filter((line) => has(line) !== undefined).slice(0, MOST_SHOWN);
-  return [
-    `<h2>${titleDevices(devices)}</h2>`,
+  const plots = [
     ...shown(({ battery }) => battery).flatMap((line) => batteryPlots(line, label)),
     ...LOAD_NAMES.flatMap((name) =>
       shown((line) => line[`${name}Wh`]).map((line) => plotLoad(line, name, label)),
     ),
     ...shown(({ generator }) => generator).map((line) => plotGenerator(line, label)),
-    renderTable(
-      columns.map(({ title }) => title),
-      devices.map((line) => columns.map(({ of }) => of(line))),
-    ),
   ];
+  const table = renderDetails(tabulateDevices(summary));
+  return [renderSection(titleDevices(devices), [renderColumns(plots), table])];
 }
 
 interface Reasons<R extends string> {
@@ -59,7 +65,11 @@ function barsOf<R extends string>(line: DeviceLine, reasons: Reasons<R>): readon
   const bars = line.periods.map((period) => {
     const [wh, why] = reasons.of(period);
     const colour = why && reasons.colours[why];
-    return { wh, colour: colour ?? GREY, name: why && colour ? reasons.words[why] : UNPLANNED };
+    return {
+      wh,
+      colour: colour ?? lighten(GRID),
+      name: why && colour ? reasons.words[why] : UNPLANNED,
+    };
   });
   const kinds = new Map(bars.filter(({ wh }) => wh !== 0n).map((bar) => [bar.name, bar.colour]));
   return [...kinds].map(([name, colour]) => ({
@@ -70,7 +80,7 @@ function barsOf<R extends string>(line: DeviceLine, reasons: Reasons<R>): readon
 
 /** What house and roof alone had over. */
 const overOf = ({ periods }: DeviceLine): FigureSeries => ({
-  ...{ name: 'surplus of the home (below 0: demand)', colour: '#333', kind: 'line' },
+  ...{ name: 'surplus of the home (below 0: demand)', colour: INK, kind: 'line' },
   values: periods.map((one) =>
     kilo(one.exportWh - one.importWh + one.batteryWh + one.generatorWh + sumLoadsWh(one)),
   ),
@@ -89,7 +99,7 @@ function batteryPlots(line: DeviceLine, label: (i: number) => string): readonly 
     }),
     renderFigure({
       ...{ title: `Energy stored in the battery of ${line.home}`, unit: 'kWh', label },
-      series: [{ name: 'at the end of the period', colour: BLUE, kind: 'line', values }],
+      series: [{ name: 'at the end of the period', colour: BATTERY, kind: 'line', values }],
     }),
   ];
 }
@@ -115,7 +125,7 @@ function plotLoad(line: DeviceLine, name: LoadName, label: (i: number) => string
 
 function plotGenerator(line: DeviceLine, label: (i: number) => string): string {
   const bars = barsOf(line, {
-    colours: { house: GREEN, promise: PURPLE, dear: RED },
+    colours: { house: BATTERY, promise: NEIGHBOURS, dear: lighten(NEIGHBOURS) },
     words: GENERATOR_WORDS,
     of: ({ generatorWh, generatorWhy }) => [generatorWh, generatorWhy],
   });

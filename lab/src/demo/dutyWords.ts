@@ -4,7 +4,7 @@ import { timeOfDay } from '../../../operator/src/chainTime.js';
 
 function dutyWords({ isOnDuty, lostMs }: Duty): string {
   if (lostMs === undefined) return 'throughout';
-  const lost = `lost at ${timeOfDay(lostMs)}`;
+  const lost = `lost at ${timeOfDay(lostMs)} UTC`;
   return isOnDuty ? `${lost}, since regained` : lost;
 }
 

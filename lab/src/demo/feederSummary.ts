@@ -9,6 +9,7 @@ import type { Finding } from '../../../community/src/meterChecks/feeder.js';
 import type { PeriodLines } from './lineHistory.js';
 import type { FeederWatch } from './feederWatch.js';
 import type { Deal, Places } from './places.js';
+import { describePeriods } from './show.js';
 
 export interface FeederPeriod extends PeriodLines {
   readonly startMs: number;
@@ -69,7 +70,7 @@ export async function feederSummary(run: FeederRun): Promise<FeederSummary> {
     // In a neighbourhood all rounds are one step: nothing is cancelled between them.
     const checked = isReputation ? made : made.map((deal) => ({ ...deal, biddingRound: 1 }));
     const fault = faultIn(grid, baseWh, checked);
-    if (fault !== undefined) faults.push(`period ${period}, ${fault}`);
+    if (fault !== undefined) faults.push(`in ${describePeriods([startMs])}, ${fault}`);
   }
   const but =
     unknown === 0

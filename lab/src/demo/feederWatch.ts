@@ -50,8 +50,8 @@ export class FeederWatch {
     this.#options = options;
     this.plantsW = options.plantsW;
     this.grid = present(gridsOf(genesis.feeder, [market]).get(market.id), 'there is a feeder');
-    const { priceDecimals } = genesis;
-    const words = new LineWords({ market, priceDecimals, tell: this.#tell });
+    const { priceDecimals, currency } = genesis;
+    const words = new LineWords({ market, priceDecimals, currency, tell: this.#tell });
     this.history = new LineHistory(market.id, (lines) => words.onLines(lines));
     const indexOf = (period: bigint): number | undefined => homes.indexOf(period);
     this.#plants = simulatePlants({ ...options, periodMs: Number(market.periodMs), indexOf });

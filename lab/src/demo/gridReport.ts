@@ -1,30 +1,24 @@
 // The parts of a report that tell of places: the feeder with the flows on its lines, and the graph
 // of auctioneers.
 import { printMinimal } from '../../../core/src/decimal.js';
-import type { Column } from '../../../operator/src/print.js';
-import type { Auctioneer } from './auctioneers.js';
+import type { Writing } from '../../../home/src/agent/sentences.js';
 import { type FeederSummary, type LineRow, lineRows, type Load, loadOf } from './feederSummary.js';
-import {
-  AUCTIONEER_COLUMNS,
-  feederFacts,
-  fullestLines,
-  fullness,
-  lineColumns,
-} from './gridWords.js';
-import { counted } from './lineWords.js';
-import { kWh, moneyWords } from './show.js';
+import { feederFacts, fullestLines, fullness, LINES_TITLE, lineColumns } from './gridWords.js';
+import { renderColumns, renderDetails, renderFacts, renderSection } from './reportParts.js';
+import { counted, createMoneyFormat, kWh, moneyWords } from './show.js';
+import type { Summary } from './summary.js';
+import { createTable, type Table, tabulateAuctioneers } from './tables.js';
 import { type Branch, treePicture } from './treePicture.js';
 import { timeOfDay } from '../../../operator/src/chainTime.js';
 import {
-  BLUE,
-  GREEN,
-  GREY,
-  ORANGE,
-  RED,
+  ALARM,
   type FigureSeries,
+  GRID,
+  INK,
+  lighten,
+  NEIGHBOURS,
   renderFigure,
 } from '../results/figure.js';
-import { renderTable, escapeHtml } from '../results/html.js';
 
 /** A larger tree is no picture any more. */
 const MOST_DRAWN = 120;
@@ -33,35 +27,27 @@ const MOST_NAMES = 3;
 /** Part of its capacity from which a line is told of. */
 const NEARLY_FULL = 0.8;
 
-const tableOf = <T>(rows: readonly T[], columns: readonly Column<T>[]): string =>
-  renderTable(
-    columns.map(({ title }) => title),
-    rows.map((row) => columns.map(({ of }) => of(row))),
-  );
-
 const homesAt = (names: readonly string[] = []): readonly string[] =>
   names.length === 0
     ? []
     : [names.length > MOST_NAMES ? counted(names.length, 'home') : names.join(', ')];
 
-export function feederParts(feeder: FeederSummary | undefined, decimals: number): string[] {
+export function feederParts(summary: Summary): string[] {
+  const { feeder } = summary;
   if (feeder === undefined) return [];
   const fullest = fullestLines(feeder);
   const plotted = fullest.filter((line, i) => i === 0 || fullness(line) >= NEARLY_FULL);
-  const facts = feederFacts(feeder, decimals).map(
-    ([name, text]) => `<li><b>${name}:</b> ${escapeHtml(text)}</li>`,
-  );
-  return [
-    '<h2>Feeder</h2>',
-    `<ul>${facts.join('')}</ul>`,
-    ...(feeder.lines.length > MOST_DRAWN ? [] : [feederPicture(feeder, decimals)]),
-    ...plotted.slice(0, MOST_PLOTS).map((line) => flowPlot(feeder, line)),
-    tableOf(fullest, lineColumns(feeder, decimals)),
-    ...(feeder.isReputation ? ['<h2>Bidding rounds</h2>', roundsTable(feeder, decimals)] : []),
+  const parts = [
+    renderFacts(feederFacts(feeder, summary)),
+    ...(feeder.lines.length > MOST_DRAWN ? [] : [feederPicture(feeder, summary)]),
+    renderColumns(plotted.slice(0, MOST_PLOTS).map((line) => flowPlot(feeder, line))),
+    renderDetails(createTable(LINES_TITLE, fullest, lineColumns(feeder, summary))),
+    ...(feeder.isReputation ? [renderDetails(roundsTable(feeder, summary))] : []),
   ];
+  return [renderSection('Feeder', parts)];
 }
 
-function feederPicture(feeder: FeederSummary, decimals: number): string {
+function feederPicture(feeder: FeederSummary, writing: Writing): string {
   const { homes, plantsW, findings, lines } = feeder;
   const suspects = findings.findLast(({ fits }) => fits === false)?.suspects ?? [];
   const notesAt = (node: string): readonly string[] => [
@@ -75,13 +61,13 @@ function feederPicture(feeder: FeederSummary, decimals: number): string {
   ];
   const branches = lineRows(feeder).map((line): Branch => {
     const isFull = line.flagged > 0 || fullness(line) >= NEARLY_FULL;
-    const fee = line.fee > 0n ? `, fee ${moneyWords(decimals).price(line.fee)}` : '';
+    const fee = line.fee > 0n ? [`fee ${createMoneyFormat(writing).price(line.fee)}`] : [];
     const labels = [
       line.id,
       `${kWh(line.acceptedWh)} of ${kWh(line.capacityWh)}`,
-      ...(line.flagged > 0 ? [`${kWh(line.wantedWh)} requested${fee}`] : []),
+      ...(line.flagged > 0 ? [`${kWh(line.wantedWh)} requested`, ...fee] : []),
     ];
-    const pen = { colour: isFull ? RED : GREEN, width: 2 + 6 * Math.min(1, fullness(line)) };
+    const pen = { colour: isFull ? ALARM : NEIGHBOURS, width: 2 + 6 * Math.min(1, fullness(line)) };
     return { node: line.to, parent: line.from, notes: notesAt(line.to), labels, ...pen };
   });
   const root = lines.find(({ from }) => !lines.some(({ to }) => to === from))?.from ?? '';
@@ -105,12 +91,12 @@ function flowPlot({ periods, isReputation }: FeederSummary, line: LineRow): stri
     unit: 'kWh per period',
     label: (i) => timeOfDay(periods[i]?.startMs ?? 0),
     series: [
-      ...(isReputation ? [bars('requested, in congested periods', ORANGE, 'wantedWh')] : []),
-      bars('accepted by the check', BLUE, 'acceptedWh'),
-      bars(`${last} the plants' actual output`, GREEN, 'finalWh'),
+      ...(isReputation ? [bars('requested, in congested periods', lighten(GRID), 'wantedWh')] : []),
+      bars('accepted by the check', lighten(NEIGHBOURS), 'acceptedWh'),
+      bars(`${last} the plants' actual output`, NEIGHBOURS, 'finalWh'),
       {
         name: 'capacity',
-        colour: RED,
+        colour: INK,
         kind: 'dashed',
         values: periods.map(() => Number(line.capacityWh) / 1000),
       },
@@ -118,8 +104,8 @@ function flowPlot({ periods, isReputation }: FeederSummary, line: LineRow): stri
   });
 }
 
-function roundsTable({ periods }: FeederSummary, decimals: number): string {
-  const { price, currency } = moneyWords(decimals);
+function roundsTable({ periods }: FeederSummary, writing: Writing): Table {
+  const { price, currency } = moneyWords(writing.priceDecimals);
   const rows = periods.flatMap(({ startMs, rounds, lines, cuts }) =>
     rounds.map((round, i) => {
       const flagged = lines.flatMap(({ id, flags }) =>
@@ -136,15 +122,20 @@ function roundsTable({ periods }: FeederSummary, decimals: number): string {
       ];
     }),
   );
-  const head = ['delivery', 'round', 'congested (fee per kWh)', 'contracts', 'kWh', 'void', 'kWh'];
-  return renderTable([...head, 'curtailed later, kWh', 'refund'], rows);
+  const head = [
+    ...['delivery (UTC)', 'round', `congested (fee in ${writing.currency}/kWh)`],
+    ...['contracts', 'kWh', 'void', 'kWh', 'curtailed later, kWh', `refund ${writing.currency}`],
+  ];
+  const columns = head.map((title, i) => ({ title, of: (row: readonly string[]) => row[i] ?? '' }));
+  return { title: 'Bidding rounds', rows, columns };
 }
 
-export function auctioneerParts(all: readonly Auctioneer[] = []): string[] {
+export function auctioneerParts(summary: Summary): string[] {
+  const { auctioneers: all = [] } = summary;
   if (all.length === 0) return [];
   const branches = all.map(
     ({ node, parent, homes, matchedWh, handedOnWh, bids, agreed, differed }): Branch => ({
-      ...{ node, parent, colour: bids > 0 ? BLUE : GREY },
+      ...{ node, parent, colour: bids > 0 ? NEIGHBOURS : GRID },
       notes: [
         ...homesAt(homes),
         ...(bids > 0 ? [`matched ${kWh(matchedWh)}`] : []),
@@ -164,5 +155,5 @@ export function auctioneerParts(all: readonly Auctioneer[] = []): string[] {
       'the chain compares them with its own.',
   );
   const drawn = all.length > MOST_DRAWN ? [] : [picture];
-  return ['<h2>Auctioneers</h2>', ...drawn, tableOf(all, AUCTIONEER_COLUMNS)];
+  return [renderSection('Auctioneers', [...drawn, renderDetails(tabulateAuctioneers(summary))])];
 }

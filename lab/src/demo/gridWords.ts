@@ -1,5 +1,6 @@
 // The feeder and the auctioneers of a run as tables for people, and as parts of its JSON document.
 import { findingText } from '../../../community/src/meterChecks/feeder.js';
+import type { Writing } from '../../../home/src/agent/sentences.js';
 import type { Column } from '../../../operator/src/print.js';
 import type { Auctioneer } from './auctioneers.js';
 import {
@@ -9,8 +10,7 @@ import {
   type LineRow,
   lineRows,
 } from './feederSummary.js';
-import { counted } from './lineWords.js';
-import { kWh, kWhMinimal, moneyWords } from './show.js';
+import { counted, createMoneyFormat, kWh, kWhMinimal, moneyWords } from './show.js';
 import { timeOfDay } from '../../../operator/src/chainTime.js';
 
 const figure = <T>(title: string, of: (row: T) => string): Column<T> => ({
@@ -30,8 +30,8 @@ export const fullestLines = (feeder: FeederSummary): readonly LineRow[] =>
 
 export const LINES_TITLE = 'Lines, the fullest first (highest kWh in any period of the run)';
 
-export function lineColumns({ isReputation }: FeederSummary, decimals: number): Column<LineRow>[] {
-  const { price } = moneyWords(decimals);
+export function lineColumns({ isReputation }: FeederSummary, writing: Writing): Column<LineRow>[] {
+  const { price } = moneyWords(writing.priceDecimals);
   return [
     { title: 'line', of: (line) => line.id },
     { title: 'from', of: (line) => line.from },
@@ -43,24 +43,29 @@ export function lineColumns({ isReputation }: FeederSummary, decimals: number): 
       ? [
           figure<LineRow>('periods congested', ({ flagged }) => (flagged > 0 ? `${flagged}` : '')),
           figure<LineRow>('wanted', ({ flagged, wantedWh }) => (flagged > 0 ? kWh(wantedWh) : '')),
-          figure<LineRow>('fee per kWh', ({ fee }) => (fee > 0n ? price(fee) : '')),
+          figure<LineRow>(`fee ${writing.currency}/kWh`, ({ fee }) => (fee > 0n ? price(fee) : '')),
         ]
       : []),
   ];
 }
 
-/** What was done about full lines, and what the meter of the feeder found. */
-export function feederFacts(feeder: FeederSummary, decimals: number): [string, string][] {
-  const { limited, limitedWh, fees, ...cuts } = congestionOf(feeder.periods);
-  const { currency } = moneyWords(decimals);
-  const { findings, isReputation } = feeder;
+/** Says whether the homes' meters agree with that of the feeder. */
+export function describeMeters({ findings, periods }: FeederSummary): string {
   const wrong = findings.filter(({ fits }) => fits === false);
   const last = wrong.at(-1);
   const fitting = findings.filter(({ fits }) => fits === true).length;
-  const meters = last
+  return last
     ? `in ${wrong.length} of ${counted(findings.length, 'period')}, last until ` +
-      `${timeOfDay(Number(last.endMs))}, ${findingText(last)}`
-    : `agree with the feeder's meter in ${fitting} of ${counted(feeder.periods.length, 'period')}`;
+        `${timeOfDay(Number(last.endMs))} UTC, ${findingText(last)}`
+    : `agree with the feeder's meter in ${fitting} of ${counted(periods.length, 'period')}`;
+}
+
+/** What was done about full lines, and what the meter of the feeder found. */
+export function feederFacts(feeder: FeederSummary, writing: Writing): [string, string][] {
+  const { limited, limitedWh, fees, ...cuts } = congestionOf(feeder.periods);
+  const { amount } = createMoneyFormat(writing);
+  const { isReputation } = feeder;
+  const meters = describeMeters(feeder);
   const lost = `${kWh(limitedWh)} kWh, LINE_LIMIT`;
   if (!isReputation)
     return [
@@ -69,11 +74,11 @@ export function feederFacts(feeder: FeederSummary, decimals: number): [string, s
     ];
   return [
     ['void', `${counted(limited, 'pair')} in all bidding rounds together (${lost})`],
-    ['congestion fees', `${currency(fees)} on the contracts that remain valid`],
+    ['congestion fees', `${amount(fees)} on the contracts that remain valid`],
     [
       'curtailed',
       `${kWh(cuts.curtailedWh)} kWh of ${counted(cuts.cutContracts, 'signed contract')}; ` +
-        `${currency(cuts.refund)} was refunded to the buyers`,
+        `${amount(cuts.refund)} was refunded to the buyers`,
     ],
     ['meters', meters],
   ];

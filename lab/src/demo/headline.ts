@@ -1,69 +1,169 @@
-// The five lines with which the demo's reports open, on the terminal and in HTML.
-import { sumOf } from '../../../core/src/amount.js';
-import { sumSplits } from './energySplit.js';
+// The result of a demo in words: one sentence with one figure, and a few facts. The terminal and
+// the report both open with them.
+import { magnitude, sumOf } from '../../../core/src/amount.js';
+import type { Writing } from '../../../home/src/agent/sentences.js';
+import { timeOfDay } from '../../../operator/src/chainTime.js';
+import { congestionOf } from './feederSummary.js';
 import { describeForesight } from './foresight.js';
-import { kWh, moneyWords } from './show.js';
-import { areBillsKnown, type Summary } from './summary.js';
+import { describeMeters } from './gridWords.js';
+import { counted, createMoneyFormat, formatEnergy, moneyWords } from './show.js';
+import { areBillsKnown, type Check, type Summary } from './summary.js';
+import { totalsOf } from './summaryDocument.js';
 
-const BILLS_UNKNOWN = 'the saving is not known: a check below failed, so the bills are incomplete';
+export type Fact = readonly [name: string, text: string];
+
+/** `figure` and `text` together are one sentence. */
+export interface Lead {
+  readonly figure: string;
+  readonly text: string;
+  readonly isLoss: boolean;
+}
+
+export const UNKNOWN_SAVING: Lead = {
+  figure: 'The saving',
+  text: 'is not known: a check failed, so the bills are incomplete',
+  isLoss: false,
+};
+
+/** Words a loss as one, without a minus sign. `than` follows "better off". */
+export function describeSaving(saved: bigint, writing: Writing, than: string): Lead {
+  const isLoss = saved < 0n && Number(moneyWords(writing.priceDecimals).currency(-saved)) > 0;
+  return {
+    figure: createMoneyFormat(writing).amount(magnitude(saved)),
+    text: `${isLoss ? 'worse' : 'better'} off ${than}`,
+    isLoss,
+  };
+}
+
+export function describeLead(summary: Summary): Lead {
+  if (!areBillsKnown(summary)) return UNKNOWN_SAVING;
+  const than = `than with the grid alone, for ${counted(summary.homes.length, 'home')} together`;
+  return describeSaving(summary.gain.saved, summary, than);
+}
+
+export const describeFailure = ({ name, detail }: Check): string =>
+  `Expected: ${name}. Found: ${detail}.`;
 
 export function describeForecast({ foresightError, historyDays }: Summary): string {
   if (foresightError !== undefined) return describeForesight(foresightError);
   const history =
     historyDays === 0
-      ? 'They have no earlier day to learn from; with --data, try a later --day.'
-      : `They have ${historyDays} earlier day${historyDays === 1 ? '' : 's'} to learn from.`;
-  return `The homes forecast from their own meter readings, as real homes do. ${history}`;
+      ? 'with no earlier day to learn from; with --data, try a later --day'
+      : `with ${counted(historyDays, 'earlier day')} to learn from`;
+  return `from each home's own readings, ${history}`;
 }
 
-function describeSaving(summary: Summary): string {
-  const { homes } = summary;
-  const { currency } = moneyWords(summary.priceDecimals);
-  const sum = (field: 'bill' | 'gridOnly' | 'reward' | 'forfeited'): bigint =>
-    sumOf(homes.map((home) => home[field]));
-  const [bill, gridOnly] = [sum('bill'), sum('gridOnly')];
+function describeBills(summary: Summary): string {
+  const { bill, gridOnly, reward, forfeited } = totalsOf(summary);
+  const { amount } = createMoneyFormat(summary);
   const parts = [
-    `${currency(gridOnly - bill)}: the bills come to ${currency(bill)} instead of ` +
-      `${currency(gridOnly)} with the grid alone`,
-    sum('reward') !== 0n && `${currency(sum('reward'))} of the saving is rewards`,
-    sum('forfeited') !== 0n &&
-      `bonds of ${currency(sum('forfeited'))} were forfeited because this machine was too busy ` +
-        'to reveal bids in time',
+    `${amount(bill)} instead of ${amount(gridOnly)}`,
+    reward !== 0n && `after ${amount(reward)} of rewards`,
+    forfeited !== 0n && `including ${amount(forfeited)} of forfeited bonds`,
   ];
-  return parts.filter((part) => part !== false).join('; ');
+  const sign = bill < 0n || gridOnly < 0n ? '; below zero, the homes are paid' : '';
+  return `${parts.filter((part) => part !== false).join(', ')}${sign}`;
 }
 
-function describeGain({ gain, priceDecimals }: Summary): string {
-  if (gain.percent === undefined)
-    return 'none was possible: no home exported while another imported';
-  const possible = moneyWords(priceDecimals).currency(gain.possible);
-  const share = gain.percent.toFixed(1);
-  return `${share} % of the possible ${possible}, which the metered market would save`;
+function describeGain(summary: Summary): string {
+  const { percent, possible } = summary.gain;
+  if (percent === undefined) return 'none was possible: no home exported while another imported';
+  const share = percent > 0 ? `${percent.toFixed(1)} %` : 'none';
+  const most = createMoneyFormat(summary).amount(possible);
+  return `${share} of the possible ${most}, which the metered market saves`;
 }
 
-function describeEnergy({ periods }: Summary): string {
-  const { byContract, shared, grid } = sumSplits(periods.map(({ split }) => split));
-  const possibleWh = sumOf(periods.map(({ boundWh }) => boundWh));
-  const isResold = byContract.boughtWh + shared.boughtWh > possibleWh;
+function describeEnergy(summary: Summary): string {
+  const { split, boundWh } = totalsOf(summary);
+  const { byContract, shared, grid } = split;
+  const isResold = byContract.boughtWh + shared.boughtWh > boundWh;
   return (
-    `bought ${kWh(byContract.boughtWh)} kWh by contract, ${kWh(shared.boughtWh)} shared and ` +
-    `${kWh(grid.boughtWh)} from the grid; neighbours could supply ${kWh(possibleWh)}` +
+    `${formatEnergy(byContract.boughtWh)} bought by contract, ${formatEnergy(shared.boughtWh)} ` +
+    `shared and ${formatEnergy(grid.boughtWh)} from the grid; neighbours could supply ` +
+    formatEnergy(boundWh) +
     (isResold ? ', and some energy changed hands twice after a wrong forecast' : '')
   );
 }
 
-export function listHeadline(summary: Summary): readonly (readonly [name: string, text: string])[] {
-  const { homes, gain, suspended } = summary;
-  const isKnown = areBillsKnown(summary);
-  const worseOff = isKnown ? gain.worseOff : '?';
+function listFeederFacts(summary: Summary): readonly Fact[] {
+  const { feeder } = summary;
+  if (feeder === undefined) return [];
+  const { limitedWh, curtailedWh, fees } = congestionOf(feeder.periods);
+  const charged = createMoneyFormat(summary).amount(fees);
+  const limited = `full lines blocked ${formatEnergy(limitedWh)}`;
+  const cut = `; ${formatEnergy(curtailedWh)} curtailed; fees of ${charged}`;
   return [
-    ['Saved', isKnown ? describeSaving(summary) : BILLS_UNKNOWN],
-    ['Gain', isKnown ? describeGain(summary) : 'not known'],
-    [
-      'Homes',
-      `${worseOff} of ${homes.length} worse off than with the grid alone, ${suspended} suspended`,
-    ],
+    ['Feeder', `${limited}${feeder.isReputation ? cut : ''}`],
+    ['Meters', describeMeters(feeder)],
+  ];
+}
+
+function listAuctionFacts({ auctioneers = [] }: Summary): readonly Fact[] {
+  if (auctioneers.length === 0) return [];
+  const count = (field: 'agreed' | 'differed'): number =>
+    auctioneers.reduce((sum, one) => sum + one[field], 0);
+  const results = `${count('agreed')} results agreed with the chain, ${count('differed')} differed`;
+  return [['Auctions', `${counted(auctioneers.length, 'auctioneer')}; ${results}`]];
+}
+
+function listDeviceFacts({ devices }: Summary): readonly Fact[] {
+  const describe = (what: string, energies: readonly (bigint | undefined)[]): readonly string[] => {
+    const known = energies.flatMap((wh) => wh ?? []);
+    return known.length === 0 ? [] : [`${what} ${formatEnergy(sumOf(known))}`];
+  };
+  const parts = [
+    ...describe(
+      'batteries gave',
+      devices.map(({ battery }) => battery?.givenWh),
+    ),
+    ...describe(
+      'cars took',
+      devices.map(({ carWh }) => carWh),
+    ),
+    ...describe(
+      'heat pumps took',
+      devices.map(({ heatPumpWh }) => heatPumpWh),
+    ),
+    ...describe(
+      'appliances took',
+      devices.map(({ applianceWh }) => applianceWh),
+    ),
+    ...describe(
+      'generators gave',
+      devices.map(({ generator }) => generator?.givenWh),
+    ),
+  ];
+  return parts.length === 0 ? [] : [['Devices', parts.join(', ')]];
+}
+
+export function describeChain({ roots, blocks, txs, wallSeconds, duties }: Summary): string {
+  const lost = duties.flatMap(({ lostMs }) => lostMs ?? []);
+  const describeLoss = (): string =>
+    `; ${counted(lost.length, 'validator')} became ineligible ` +
+    `from ${timeOfDay(Math.min(...lost))} UTC`;
+  return (
+    `${counted(roots.length, 'node')}, ${counted(blocks, 'block')} and ` +
+    `${counted(txs, 'transaction')} in ${wallSeconds.toFixed(0)} s` +
+    (lost.length === 0 ? '' : describeLoss())
+  );
+}
+
+export function listHeadline(summary: Summary): readonly Fact[] {
+  const { homes, gain, suspended } = summary;
+  const refused = summary.lostBids.filter(({ cause }) => cause === 'refused').length;
+  const refusals = refused === 0 ? '' : `; ${counted(refused, 'bid')} refused`;
+  const money: readonly Fact[] = [
+    ['Bills', describeBills(summary)],
+    ['Gain', describeGain(summary)],
+    ['Homes', `${gain.worseOff} of ${homes.length} worse off, ${suspended} suspended${refusals}`],
+  ];
+  return [
+    ...(areBillsKnown(summary) ? money : []),
     ['Energy', describeEnergy(summary)],
+    ...listDeviceFacts(summary),
+    ...listFeederFacts(summary),
+    ...listAuctionFacts(summary),
     ['Forecast', describeForecast(summary)],
+    ['Chain', describeChain(summary)],
   ];
 }

@@ -52,7 +52,7 @@ export interface HomesOptions {
   readonly termsOf?: ((home: string) => Terms) | undefined;
   /** What the chain shows of an account now; absent: all stand as they began. */
   readonly standingOf?: ((account: string) => Standing | undefined) | undefined;
-  readonly send: (parcel: Parcel) => void;
+  readonly send: (parcel: Parcel, home: string) => void;
   readonly isLate?: (() => boolean) | undefined;
   /** Absent: the homes offer nothing to other regions. */
   readonly ties?: HomeOptions['ties'];
@@ -258,7 +258,7 @@ export class Homes {
       forecast: index < (taste.unreliable ?? 0) ? boasting(forecast) : forecast,
       strategy: this.#options.strategyOf?.(profile.name) ?? ownStrategy,
       account: () => ({ ...account, ...this.#options.standingOf?.(wallet.account) }),
-      send: this.#options.send,
+      send: (parcel) => this.#options.send(parcel, profile.name),
       devices: devices?.steward,
       ties: this.#options.ties,
       flexibleWh: flexible && ((startMs) => flexible[indexAt(startMs)] ?? 0n),

@@ -3,19 +3,17 @@ import { magnitude } from '../../../core/src/amount.js';
 import type { MarketConfig } from '../../../core/src/markets.js';
 import type { PeriodEvent } from '../../../operator/src/grid/events.js';
 import type { PeriodLines } from './lineHistory.js';
-import { kWh, moneyWords } from './show.js';
+import { counted, createMoneyFormat, kWh } from './show.js';
 import { timeOfDay } from '../../../operator/src/chainTime.js';
 import { hasTrait } from '../../../core/src/mechanismTraits.js';
 
 export interface LineWordsOptions {
   readonly market: MarketConfig;
   readonly priceDecimals: number;
+  readonly currency: string;
   /** Of a period, from its start in chain ms. */
   readonly tell: (text: string, startMs: number) => void;
 }
-
-export const counted = (count: number | string, what: string): string =>
-  `${count} ${what}${Number(count) === 1 ? '' : 's'}`;
 
 /** Flagged lines of a bidding round that are named. */
 const MOST_LINES = 3;
@@ -60,7 +58,7 @@ export class LineWords {
 
   /** Each with a name that it keeps. */
   *#sentences(of: PeriodLines): Iterable<readonly [string, string]> {
-    const { market, priceDecimals } = this.#options;
+    const { market } = this.#options;
     const last = hasTrait(market.mechanism, 'hasBiddingRounds') ? market.params.biddingRounds : 1;
     for (let n = 1; n <= last; n++) {
       const flags = this.#flagsIn(of, String(n));
@@ -85,7 +83,7 @@ export class LineWords {
       ];
     }
     const { contracts, curtailedWh, refund } = of.cuts;
-    const back = moneyWords(priceDecimals).currency(BigInt(refund));
+    const back = createMoneyFormat(this.#options).amount(BigInt(refund));
     if (contracts !== '0')
       yield [
         `cut ${curtailedWh}`,
@@ -95,7 +93,7 @@ export class LineWords {
   }
 
   #flagsIn({ lines }: PeriodLines, round: string): string {
-    const { price } = moneyWords(this.#options.priceDecimals);
+    const { price } = createMoneyFormat(this.#options);
     const all = lines.flatMap(({ id, capacityWh, flags }) =>
       flags
         .filter(({ biddingRound }) => biddingRound === round)
@@ -103,7 +101,7 @@ export class LineWords {
           ({ forecastWh, fee }) =>
             `${id} is congested: ${kWh(magnitude(BigInt(forecastWh)))} kWh requested, capacity ` +
             `${kWh(BigInt(capacityWh))}` +
-            (fee === '0' ? '' : `; congestion fee ${price(BigInt(fee))} per kWh`),
+            (fee === '0' ? '' : `; congestion fee ${price(BigInt(fee))}`),
         ),
     );
     const more = all.length > MOST_LINES ? [`${all.length - MOST_LINES} more`] : [];

@@ -1,7 +1,8 @@
 // Where the page of the demo tells more of what the summary sums up.
 import { MARKET_ID } from '../network/genesis.js';
-import { printLine, printTable } from '../../../operator/src/print.js';
+import { printLine } from '../../../operator/src/print.js';
 import type { Desk } from './desk.js';
+import { printNamed } from './printResult.js';
 import type { Summary } from './summary.js';
 
 /** The day goes on, and soon no line is full any more: the link shows where most was lost. */
@@ -17,16 +18,9 @@ export function printLinks(
   { home, linkTo }: Desk,
 ): void {
   const period = homes.find(({ name }) => name === home)?.bestPeriod;
-  const trade = { what: 'a trade, step by step', view: `trade/${MARKET_ID}/${period}` };
-  const links = [
-    { what: `bill of ${home}`, view: 'bill' },
-    ...(period === undefined ? [] : [trade]),
-    { what: 'all homes together', view: 'community' },
-    ...(feeder === undefined ? [] : [{ what: 'the map of the feeder', view: mapOf(feeder) }]),
-  ];
-  printTable('More in your browser', links, [
-    { title: 'what', of: ({ what }) => what },
-    { title: 'address', of: ({ view }) => linkTo(view) },
-  ]);
+  printNamed('Bill', linkTo('bill'));
+  if (period !== undefined) printNamed('A trade', linkTo(`trade/${MARKET_ID}/${period}`));
+  printNamed('All homes', linkTo('community'));
+  if (feeder !== undefined) printNamed('Feeder', linkTo(mapOf(feeder)));
   printLine('The homes keep trading and the web UI stays available until you press Ctrl-C.');
 }

@@ -3,7 +3,7 @@
 import type { Writable } from 'node:stream';
 import type { PeriodNews } from '../../../home/src/agent/news.js';
 import { soldIn } from './sold.js';
-import { kWh, moneyWords, whole } from './show.js';
+import { createMoneyFormat, kWh, whole } from './show.js';
 import { timeOfDay } from '../../../operator/src/chainTime.js';
 
 export interface ProgressState {
@@ -15,6 +15,7 @@ export interface ProgressState {
   readonly height: bigint;
   readonly finalityMs: number;
   readonly priceDecimals: number;
+  readonly currency: string;
 }
 
 export interface ProgressTarget extends Pick<Writable, 'write'> {
@@ -28,7 +29,7 @@ const WIDTH = 20;
 function textOf(state: ProgressState): string {
   const { news, boundWh, height, finalityMs } = state;
   const { energyWh, price } = soldIn(news);
-  const at = price === undefined ? '' : ` at ${moneyWords(state.priceDecimals).price(price)}`;
+  const at = price === undefined ? '' : ` at ${createMoneyFormat(state).price(price)}`;
   const result = news.isVoid ? 'VOID' : `${kWh(energyWh)} of ${kWh(boundWh)} kWh${at}`;
   const bids = news.shared === undefined ? `${news.sealed} bids  ` : '';
   return (

@@ -4,6 +4,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import type { ChainClock } from '../../../home/src/agent/clock.js';
 import type { PeriodNews } from '../../../home/src/agent/news.js';
 import { quantile } from '../../../home/src/agent/quantile.js';
+import type { Writing } from '../../../home/src/agent/sentences.js';
 import { hasNetting } from '../../../core/src/gridOnly.js';
 import { mostWh } from '../../../state/src/boundary/timing.js';
 import { MARKET_ID } from '../network/genesis.js';
@@ -21,7 +22,7 @@ import { type Deal, dealsOf, placesOf } from './places.js';
 import { balanceOf } from './profiles.js';
 import type { Progress } from './progress.js';
 import { RunRecord } from './record.js';
-import { dayTime, kWh, moneyWords } from './show.js';
+import { createMoneyFormat, dayTime, kWh } from './show.js';
 import { soldIn } from './sold.js';
 import { type OfPlaces, type Summary, summarise } from './summary.js';
 import { collectVerification } from './verifiers.js';
@@ -106,8 +107,9 @@ function showCleared(run: Run, news: PeriodNews): void {
   const index = homes.indexOf(news.period);
   if (index === undefined) return;
   const startMs = Number(news.period) * Number(market.periodMs);
-  const { priceDecimals } = options.network.genesis;
-  if (record.periods.size === 1) progress.say(firstAuction(news, { startMs, priceDecimals }));
+  const { priceDecimals, currency } = options.network.genesis;
+  if (record.periods.size === 1)
+    progress.say(firstAuction(news, startMs, { priceDecimals, currency }));
   progress.show({
     done: index + 1,
     of: profiles.periods,
@@ -116,17 +118,15 @@ function showCleared(run: Run, news: PeriodNews): void {
     boundWh: balanceOf(profiles, index).boundWh,
     height: watch.height,
     priceDecimals,
+    currency,
     finalityMs: quantile(outbox.counts.latenciesMs.slice(-RECENT), 0.5),
   });
 }
 
-function firstAuction(
-  news: PeriodNews,
-  { startMs, priceDecimals }: { readonly startMs: number; readonly priceDecimals: number },
-): string {
+function firstAuction(news: PeriodNews, startMs: number, writing: Writing): string {
   const { sealed, trades = [], shared } = news;
   const { energyWh, price } = soldIn(news);
-  const at = price === undefined ? '' : ` at ${moneyWords(priceDecimals).price(price)} per kWh`;
+  const at = price === undefined ? '' : ` at ${createMoneyFormat(writing).price(price)}`;
   const from = dayTime(startMs);
   if (shared !== undefined)
     return `First period settled, from ${from}: neighbours shared ${kWh(energyWh)} kWh${at}`;
@@ -212,6 +212,9 @@ async function finish(run: Run, beganMs: number): Promise<Summary> {
     collected,
     record,
     counts: outbox.counts,
+    bids: run.community.bids,
+    unreliable: options.unreliable,
+    currency: genesis.currency,
     retail,
     feedIn,
     payment: market.params.payment,

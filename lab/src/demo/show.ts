@@ -1,6 +1,8 @@
 // Numbers of a run as people read them.
 import { divHalfAway } from '../../../core/src/amount.js';
 import { printFixed, printMinimal } from '../../../core/src/decimal.js';
+import type { Writing } from '../../../home/src/agent/sentences.js';
+import { timeOfDay } from '../../../operator/src/chainTime.js';
 
 /** Wh as kWh. */
 export const kWh = (wh: bigint): string => printFixed(wh, 3);
@@ -15,6 +17,36 @@ export function moneyWords(priceDecimals: number) {
     moneyMinimal: (money: bigint): string => printMinimal(money, decimals),
     price: (value: bigint): string => printFixed(value, priceDecimals),
   };
+}
+
+/** Formats money and prices with their currency, for sentences. */
+export function createMoneyFormat({ priceDecimals, currency }: Writing) {
+  const words = moneyWords(priceDecimals);
+  return {
+    amount: (money: bigint): string => `${words.currency(money)} ${currency}`,
+    exact: (money: bigint): string => `${words.moneyMinimal(money)} ${currency}`,
+    price: (value: bigint): string => `${words.price(value)} ${currency}/kWh`,
+  };
+}
+
+/** Formats energy for an overview: with one decimal, or three if it is below 1 kWh. */
+export const formatEnergy = (wh: bigint): string =>
+  `${wh > 0n && wh < 1000n ? kWh(wh) : printFixed(divHalfAway(wh, 100n), 1)} kWh`;
+
+/** Converts base units to a number for a chart. */
+export const toUnits = (value: bigint, decimals: number): number => Number(value) / 10 ** decimals;
+
+export const counted = (count: number | string, what: string): string =>
+  `${count} ${what}${Number(count) === 1 ? '' : 's'}`;
+
+const MAX_LISTED_PERIODS = 3;
+
+/** Names one or more periods by the times at which they start, which are given in order. */
+export function describePeriods(startsMs: readonly number[]): string {
+  const times = startsMs.map((ms) => timeOfDay(ms));
+  if (times.length > MAX_LISTED_PERIODS)
+    return `${times.length} periods between ${times[0]} and ${times.at(-1)} UTC`;
+  return `the period${times.length === 1 ? '' : 's'} of ${times.join(', ')} UTC`;
 }
 
 /** Chain ms as date and time of day. */

@@ -15,8 +15,10 @@ import type { Verification } from './verifiers.js';
 import { type EnergySplit, splitEnergy, sumSplits } from './energySplit.js';
 import type { FeederSummary } from './feederSummary.js';
 import { computePossibleGain, type Gain, summariseGain } from './gain.js';
+import { type BidRecord, checkNothingLost, findLostBids, type LostBid } from './lostBids.js';
 import { balanceOf, type Profiles, selfSufficiency } from './profiles.js';
 import type { RunRecord } from './record.js';
+import { createMoneyFormat, describePeriods } from './show.js';
 import { energyOf, soldIn, turnoverOf } from './sold.js';
 import { type ByCoefficients, shareDay } from './sharing.js';
 import { hasTrait } from '../../../core/src/mechanismTraits.js';
@@ -81,12 +83,21 @@ export interface OfPlaces {
   readonly auctioneers?: readonly Auctioneer[] | undefined;
 }
 
-export interface Summary extends OfPlaces {
-  readonly source: string;
-  readonly rate: number;
+/** What a summary takes from its input unchanged. */
+interface Setting extends OfPlaces {
+  readonly mechanism: string;
+  readonly periodMs: number;
+  readonly retail: bigint;
+  readonly feedIn: bigint;
+  readonly currency: string;
   /** Of the chain's prices. */
   readonly priceDecimals: number;
+  readonly rate: number;
   readonly wallSeconds: number;
+}
+
+export interface Summary extends Setting {
+  readonly source: string;
   /** The largest error of homes that know their future; undefined: they forecast. */
   readonly foresightError: number | undefined;
   /** Whole days of meter readings that the homes had before the run. */
@@ -117,17 +128,17 @@ export interface Summary extends OfPlaces {
   readonly refused: Readonly<Record<string, number>>;
   readonly lost: number;
   readonly lostKinds: Readonly<Record<string, number>>;
+  readonly lostBids: readonly LostBid[];
   readonly roots: Collected['roots'];
   readonly supply: Collected['supply'];
   readonly checks: readonly Check[];
 }
 
-export interface SummaryInput extends OfPlaces {
+export interface SummaryInput extends Setting {
   readonly profiles: Profiles;
   /** What homes really took and gave, where a meter says something else. */
   readonly lived?: Profiles;
   readonly periods: readonly bigint[];
-  readonly periodMs: number;
   /** In the order of the homes of the profiles. */
   readonly accounts: readonly string[];
   readonly collected: Collected;
@@ -136,21 +147,17 @@ export interface SummaryInput extends OfPlaces {
   readonly devices?: readonly DeviceLine[];
   readonly record: RunRecord;
   readonly counts: OutboxCounts;
-  readonly retail: bigint;
-  readonly feedIn: bigint;
+  readonly bids: BidRecord;
+  /** The number of homes, from the first on, that were asked to default. */
+  readonly unreliable?: number | undefined;
   /** How the energy of a trade is paid (settlement 4.1). */
   readonly payment: string;
-  readonly mechanism: string;
   /** The market nets import against export (market-metered 4). */
   readonly isNetted?: boolean;
   /** What each home had at the start, base units of money. */
   readonly startBalances: readonly bigint[];
   /** Bond of a bid of either side, of each home. */
   readonly bonds: readonly bigint[];
-  readonly rate: number;
-  /** Of the chain's prices. */
-  readonly priceDecimals: number;
-  readonly wallSeconds: number;
   /** undefined: the homes forecast from their meter readings. */
   readonly forecastError: number | undefined;
   readonly suspended: number;
@@ -183,8 +190,14 @@ export function summarise(input: SummaryInput): Summary {
     ...profiles.homes.map(({ before }) => before?.importWh.length ?? 0),
   );
   const possible = computePossibleGain(profiles, () => input);
+  const lostBids = listLostBids(input, periods);
   return {
     source: profiles.source,
+    mechanism: input.mechanism,
+    periodMs: input.periodMs,
+    retail: input.retail,
+    feedIn: input.feedIn,
+    currency: input.currency,
     rate: input.rate,
     priceDecimals: input.priceDecimals,
     wallSeconds: input.wallSeconds,
@@ -216,9 +229,10 @@ export function summarise(input: SummaryInput): Summary {
     refused: counts.refused,
     lost: counts.lost,
     lostKinds: counts.lostKinds,
+    lostBids,
     roots: collected.roots,
     supply: collected.supply,
-    checks: checksOf(input, { periods, homes }),
+    checks: checksOf(input, { periods, homes, lostBids }),
   };
 }
 
@@ -277,6 +291,16 @@ function periodLine(input: SummaryInput, period: bigint, index: number): PeriodL
     isWithoutBids: isWithoutBids(input, period),
     isSettled: (input.collected.settled.get(period)?.length ?? 0) > 0,
   };
+}
+
+function listLostBids(input: SummaryInput, periods: readonly PeriodLine[]): readonly LostBid[] {
+  const names = input.profiles.homes.map(({ name }) => name);
+  const outcomes = periods.map(({ period, startMs, isVoid, bids }) => {
+    const unopened = newsOf(input, period)?.unopened ?? [];
+    const unrevealed = unopened.flatMap((account) => names[input.accounts.indexOf(account)] ?? []);
+    return { startMs, isVoid, bids, unrevealed };
+  });
+  return findLostBids(input.bids, outcomes, { homes: names, mechanism: input.mechanism });
 }
 
 /** What two agree on is no bid. */
@@ -351,13 +375,10 @@ function bestOf(settled: Collected['settled'], account: string): bigint | undefi
   return best === undefined || best.wh === 0n ? undefined : best.period;
 }
 
-interface Lines {
-  readonly periods: readonly PeriodLine[];
-  readonly homes: readonly HomeLine[];
-}
+type Lines = Pick<Summary, 'periods' | 'homes' | 'lostBids'>;
 
 const named = (periods: readonly PeriodLine[]): string =>
-  periods.map(({ period }) => String(period)).join(', ');
+  describePeriods(periods.map(({ startMs }) => startMs));
 
 function checksOf(input: SummaryInput, lines: Lines): readonly Check[] {
   // Some rules of the neighbourhood leave the marginal pair out, and reputation bounds partners.
@@ -376,6 +397,7 @@ function checksOf(input: SummaryInput, lines: Lines): readonly Check[] {
     readingsTaken(input),
     allSettled(lines),
     ...(input.feeder === undefined ? [] : [input.feeder.check]),
+    checkNothingLost(lines, input),
   ];
 }
 
@@ -412,7 +434,8 @@ function reachesBound({ periods }: Lines): Check {
 }
 
 /** Sold = bought in each settled period, and what was settled is what the meters counted. */
-function energyConserved({ collected, profiles, periods, accounts }: SummaryInput): Check {
+function energyConserved(input: SummaryInput): Check {
+  const { collected, profiles, periods, accounts, periodMs } = input;
   const wrong = periods.filter((period, i) => {
     const lines = collected.settled.get(period) ?? [];
     const metered = lines.filter(({ quality }) => quality === 'metered');
@@ -430,7 +453,7 @@ function energyConserved({ collected, profiles, periods, accounts }: SummaryInpu
   const ok = wrong.length === 0;
   const detail = ok
     ? `sold = bought, settled = metered; ${substitutes} substitutes, ${unsettled.length} unsettled`
-    : `not in ${wrong.map(String).join(', ')}`;
+    : `not in ${describePeriods(wrong.map((period) => Number(period) * periodMs))}`;
   return { name: 'energy is conserved', ok, detail };
 }
 
@@ -453,10 +476,12 @@ function allSettled({ periods }: Lines): Check {
   return { name: ALL_SETTLED, ok, detail };
 }
 
-function moneyConserved({ collected }: SummaryInput): Check {
-  const { issued, redeemed, accounts } = collected.supply;
+function moneyConserved(input: SummaryInput): Check {
+  const { issued, redeemed, accounts } = input.collected.supply;
+  const { exact } = createMoneyFormat(input);
   const ok = accounts === issued - redeemed;
-  const detail = `issued ${issued} - redeemed ${redeemed} = accounts ${accounts}`;
+  const sum = `issued ${exact(issued)} - redeemed ${exact(redeemed)}`;
+  const detail = `${sum} = accounts ${exact(accounts)}`;
   return { name: 'money is conserved', ok, detail };
 }
 

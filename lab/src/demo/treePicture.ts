@@ -1,6 +1,6 @@
 // A tree as inline SVG, from its root on the left to its leaves on the right, with words at nodes
 // and on the branches. Coordinates are for the screen only.
-import { GREY } from '../results/figure.js';
+import { GRID } from '../results/figure.js';
 import { escapeHtml } from '../results/html.js';
 
 export interface Branch {
@@ -48,22 +48,22 @@ const words = (texts: readonly string[], { x, y }: Point, style: string): string
     .map((text, i) => `<text x="${x}" y="${y + i * LINE}" ${style}>${escapeHtml(text)}</text>`)
     .join('');
 
-function way({ labels = [], colour = GREY, width = 2 }: Branch, from: Point, to: Point): string {
+function way({ labels = [], colour = GRID, width = 2 }: Branch, from: Point, to: Point): string {
   const middle = from.x + BEND - 25;
   const bend = `C${middle},${from.y} ${middle},${to.y} ${from.x + BEND + 10},${to.y}`;
-  const pen = `fill="none" stroke="${colour}" stroke-width="${width}"`;
+  const pen = `fill="none" style="stroke:${colour}" stroke-width="${width}"`;
   const above = { x: to.x - 14, y: to.y - 10 - (labels.length - 1) * LINE };
   const path = `<path d="M${from.x},${from.y} h${BEND - 55} ${bend} H${to.x}" ${pen}/>`;
-  return path + words(labels, above, 'class="tick end"');
+  return path + words(labels, above, 'class="end"');
 }
 
 function dot({ node, notes }: Branch, { x, y }: Point, isLeaf: boolean): string {
   const at = isLeaf ? { x: x + 14, y: y + 5 } : { x: x + 25, y: y + 24 };
   const anchor = isLeaf ? '' : ' end';
   return (
-    `<circle cx="${x}" cy="${y}" r="6" fill="#333"/>` +
+    `<circle cx="${x}" cy="${y}" r="6"/>` +
     words([node], at, `class="name${anchor}"`) +
-    words(notes, { ...at, y: at.y + LINE }, `class="tick${anchor}"`)
+    words(notes, { ...at, y: at.y + LINE }, `class="${anchor.trim()}"`)
   );
 }
 
@@ -79,11 +79,11 @@ export function treePicture(title: string, branches: readonly Branch[], legend: 
   const all = [...points.values()];
   const width = Math.max(PAGE - 60, ...all.map(({ x }) => x + RIGHT));
   const height = Math.max(...all.map(({ y }) => y)) + rowPx / 2 + LINE;
-  const size = width > PAGE ? ` style="width:${width}px"` : '';
+  const size = width > PAGE ? ` style="width:${width}px;max-width:none"` : '';
   const view = `viewBox="0 0 ${width} ${height}"${size} role="img"`;
   return (
     `<figure><figcaption>${escapeHtml(title)}</figcaption><div class="wide">` +
-    `<svg ${view} aria-label="${escapeHtml(title)}">${body.join('')}</svg></div>` +
-    `<p class="legend">${escapeHtml(legend)}</p></figure>`
+    `<svg class="tree" ${view} aria-label="${escapeHtml(title)}">${body.join('')}</svg></div>` +
+    `<p class="small quiet">${escapeHtml(legend)}</p></figure>`
   );
 }

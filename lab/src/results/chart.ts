@@ -33,14 +33,14 @@ export function svgOf(chart: Omit<Chart, 'name'>): string {
     textStyle: { fontFamily: 'sans-serif', color: INK },
     title: { text: chart.title, left: 'center', top: 8, textStyle: { fontSize: 15 } },
     legend: {
-      show: chart.hasLegend ?? chart.series.length > 1,
+      show: chart.series.length > 1,
       bottom: 6,
       formatter: withRoom,
     },
-    grid: { left: 70, right: 30, top: chart.title === '' ? 16 : 44, bottom: measureBottom(chart) },
+    grid: { left: 70, right: 30, top: 44, bottom: measureBottom(chart) },
     xAxis: { ...across(chart), nameGap: 28 },
     yAxis: { ...axisOf(chart.y), scale: !hasZero },
-    series: chart.series.map((series) => seriesOf(series, chart)),
+    series: chart.series.map(seriesOf),
   });
   const svg = drawing.renderToSVGString();
   drawing.dispose();
@@ -75,9 +75,7 @@ const axisOf = ({ title, scale, min, max, isWhole }: Axis) => ({
 });
 
 function across({ x, series }: Pick<Chart, 'x' | 'series'>): object {
-  const places = x.labels?.slice() ?? [
-    ...new Set(series.flatMap(({ points }) => points.map(([place]) => place))),
-  ];
+  const places = [...new Set(series.flatMap(({ points }) => points.map(([place]) => place)))];
   if (places.some((place) => typeof place === 'string')) {
     const axisLabel = places.length > MAX_UPRIGHT ? { rotate: 45 } : { interval: 0 };
     return { ...axisOf(x), type: 'category', data: places, axisLabel };
@@ -98,18 +96,14 @@ const two = (n: number): string => String(Math.floor(n)).padStart(2, '0');
 const clockText = (hours: number): string => `${two(hours % 24)}:${two((hours * 60) % 60)}`;
 const dayText = (hours: number): string => `day ${Math.floor(hours / 24) + 1}`;
 
-function seriesOf(
-  { name, kind, points, colour }: Series,
-  { isStacked }: Pick<Chart, 'isStacked'>,
-): object {
+function seriesOf({ name, kind, points }: Series): object {
   const all = {
     name,
     data: points,
     silent: true,
     emphasis: { disabled: true },
-    ...(colour !== undefined && { color: colour }),
   };
-  if (kind === 'bars') return { ...all, type: 'bar', ...(isStacked === true && { stack: 'all' }) };
+  if (kind === 'bars') return { ...all, type: 'bar' };
   if (kind === 'points') return { ...all, type: 'scatter', symbolSize: 8 };
   const lineStyle = { width: 1.75, type: kind === 'dashed' ? 'dashed' : 'solid' };
   return { ...all, type: 'line', lineStyle, symbol: kind === 'marked' ? 'circle' : 'none' };

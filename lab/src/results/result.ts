@@ -34,16 +34,12 @@ export interface Axis {
   readonly min?: number;
   readonly max?: number;
   readonly includesZero?: boolean;
-  /** The labels of a category axis; they may repeat. The x of a point is then an index. */
-  readonly labels?: readonly string[];
 }
 
 export interface Series {
   readonly name: string;
   /** marked: a line with a mark at each value. */
   readonly kind: 'line' | 'dashed' | 'marked' | 'points' | 'bars';
-  /** A CSS colour; the default is the next one of the palette. */
-  readonly colour?: string;
   /** Where x is a text, the values stand side by side under their names. null leaves a gap. */
   readonly points: readonly (readonly [x: number | string, y: number | null])[];
 }
@@ -55,10 +51,6 @@ export interface Chart {
   readonly x: Axis;
   readonly y: Axis;
   readonly series: readonly Series[];
-  /** Bars at the same x are drawn on top of each other instead of side by side. */
-  readonly isStacked?: boolean;
-  /** The default is a legend for two or more series. */
-  readonly hasLegend?: boolean;
 }
 
 export interface Result {

@@ -1,12 +1,27 @@
-// The summary of two regions as one JSON document, and as tables for people.
+// The summary of two regions as one JSON document, and in words and tables.
 import { largest, sumOf } from '../../../../core/src/amount.js';
 import { timeOfDay } from '../../../../operator/src/chainTime.js';
-import { type Column, printLine, printTable } from '../../../../operator/src/print.js';
+import type { Column } from '../../../../operator/src/print.js';
 import { CHANNEL_TITLES } from '../energySplit.js';
-import { describeForecast } from '../headline.js';
-import { createForecastFields, printChecks, summaryDocument, totalsOf } from '../printSummary.js';
-import { kWh, kWhMinimal, moneyWords } from '../show.js';
+import {
+  describeForecast,
+  describeSaving,
+  type Fact,
+  type Lead,
+  UNKNOWN_SAVING,
+} from '../headline.js';
+import { type PrintOptions, printResult } from '../printResult.js';
+import {
+  createMoneyFormat,
+  describePeriods,
+  formatEnergy,
+  kWh,
+  kWhMinimal,
+  moneyWords,
+} from '../show.js';
 import { areBillsKnown } from '../summary.js';
+import { createForecastFields, summaryDocument, totalsOf } from '../summaryDocument.js';
+import { createTable, type Table, tabulateChecks } from '../tables.js';
 import { listMissed, type RegionLine, type RegionsSummary, type TiePeriod } from './summary.js';
 
 /** Where the reports are. */
@@ -58,7 +73,7 @@ function describeTie(summary: RegionsSummary): object {
 /** Each of `regions` has the document of the demo of one region. */
 export function createDocument(summary: RegionsSummary, reports: Reports): object {
   const { regions, checks } = summary;
-  const { source, rate, wallSeconds, priceDecimals } = regions[0].summary;
+  const { source, rate, wallSeconds, priceDecimals, currency } = regions[0].summary;
   const describeRegion = (region: RegionLine): object => {
     const { name, chainId, retail, feedIn } = region;
     const own = summaryDocument(region.summary, reports.findReport(name));
@@ -67,6 +82,7 @@ export function createDocument(summary: RegionsSummary, reports: Reports): objec
   };
   return {
     source,
+    currency,
     rate,
     ...createForecastFields(regions[0].summary),
     wallSeconds: wallSeconds.toFixed(1),
@@ -79,23 +95,24 @@ export function createDocument(summary: RegionsSummary, reports: Reports): objec
   };
 }
 
-export function listRegionColumns({ regions }: RegionsSummary): readonly Column<RegionLine>[] {
+export function tabulateRegions({ regions }: RegionsSummary): Table {
   const { currency } = moneyWords(regions[0].summary.priceDecimals);
+  const unit = regions[0].summary.currency;
   const showKnown = ({ summary }: RegionLine, money: bigint): string =>
     areBillsKnown(summary) ? currency(money) : '?';
   const figures: readonly Column<RegionLine>[] = [
     { title: 'homes', of: ({ summary }) => String(summary.homes.length) },
     { title: 'with PV', of: ({ summary }) => String(summary.homes.filter((h) => h.hasPv).length) },
-    { title: 'retail', of: ({ retail }) => retail },
-    { title: 'feed-in', of: ({ feedIn }) => feedIn },
+    { title: `retail ${unit}/kWh`, of: ({ retail }) => retail },
+    { title: `feed-in ${unit}/kWh`, of: ({ feedIn }) => feedIn },
     ...(['byContract', 'shared'] as const).map((channel) => ({
       title: `${CHANNEL_TITLES[channel]} kWh`,
       of: ({ summary }: RegionLine) => kWh(totalsOf(summary).split[channel].boughtWh),
     })),
-    { title: 'grid only', of: ({ gridOnly }) => currency(gridOnly) },
-    { title: 'alone', of: (region) => showKnown(region, region.alone) },
-    { title: 'with the tie', of: (region) => showKnown(region, region.bill) },
-    { title: 'saved', of: (region) => showKnown(region, region.alone - region.bill) },
+    { title: `grid only ${unit}`, of: ({ gridOnly }) => currency(gridOnly) },
+    { title: `alone ${unit}`, of: (region) => showKnown(region, region.alone) },
+    { title: `with the tie ${unit}`, of: (region) => showKnown(region, region.bill) },
+    { title: `saved ${unit}`, of: (region) => showKnown(region, region.alone - region.bill) },
     {
       title: 'gain %',
       of: ({ summary }) =>
@@ -103,42 +120,58 @@ export function listRegionColumns({ regions }: RegionsSummary): readonly Column<
     },
     { title: 'suspended', of: ({ summary }) => String(summary.suspended) },
   ];
-  return [
+  return createTable('Bills of the regions; below zero, the homes are paid', regions, [
     { title: 'region', of: ({ name }) => name },
     ...figures.map((column) => ({ ...column, right: true })),
-  ];
+  ]);
 }
 
-export function listFacts(summary: RegionsSummary): readonly string[] {
-  const { regions, tie, periods } = summary;
+export function describeRegionsLead({ regions }: RegionsSummary): Lead {
+  if (!regions.every(({ summary }) => areBillsKnown(summary))) return UNKNOWN_SAVING;
+  const saved = sumOf(regions.map(({ alone, bill }) => alone - bill));
+  const than = 'with the tie than without it, for both regions together';
+  return describeSaving(saved, regions[0].summary, than);
+}
+
+export const capitalise = (name: string): string => name.charAt(0).toUpperCase() + name.slice(1);
+
+function describeRegionBills({ name, summary, bill, alone, gridOnly }: RegionLine): Fact {
+  const { amount } = createMoneyFormat(summary);
+  const bills =
+    `bills of ${amount(bill)}${bill < 0n ? ' (an income)' : ''}, against ${amount(alone)} ` +
+    `without the tie and ${amount(gridOnly)} with the grid alone`;
+  return [capitalise(name), areBillsKnown(summary) ? bills : 'its bills are not known'];
+}
+
+export function listFacts(summary: RegionsSummary): readonly Fact[] {
+  const { regions, periods } = summary;
   const [village, town] = regions;
-  const { currency } = moneyWords(village.summary.priceDecimals);
+  const { amount, price } = createMoneyFormat(village.summary);
   const [debtor, creditor] = village.end.balance > 0n ? [village, town] : [town, village];
-  const full = periods.filter(({ isFull }) => isFull).map(({ startMs }) => timeOfDay(startMs));
-  const missed = listMissed(summary).map(({ startMs }) => timeOfDay(startMs));
+  const full = periods.filter(({ isFull }) => isFull).map(({ startMs }) => startMs);
+  const missed = listMissed(summary).map(({ startMs }) => startMs);
   const fees = sumOf(regions.map(({ importWh, end }) => importWh * end.fee));
   const cause =
-    village.summary.foresightError === undefined
-      ? 'the homes did not expect it, or this machine was too busy'
-      : 'on a busy machine, try a lower --rate';
+    village.summary.foresightError === undefined ? '; the homes may not have expected it' : '';
+  const unused: Fact = [
+    'Unused',
+    `no contract in ${describePeriods(missed)}, although there was energy to trade${cause}`,
+  ];
   return [
-    describeForecast(village.summary),
-    `The ${village.name} sold ${kWh(village.exportWh)} kWh to the ${town.name}, and bought ` +
-      `${kWh(village.importWh)} kWh from it.`,
-    full.length === 0
-      ? 'The tie was never full.'
-      : `The tie was full in ${full.length} of ${periods.length} periods, first at ${full[0]} ` +
-        `and last at ${full.at(-1)} UTC.`,
-    ...(missed.length === 0
-      ? []
-      : [
-          `No contract was made for ${missed.join(', ')} UTC, although there was energy to ` +
-            `trade; ${cause}.`,
-        ]),
-    `The ${debtor.name} owes the ${creditor.name} ${currency(debtor.end.balance)}. Buyers paid ` +
-      `their own DSO ${currency(fees)} in fees, ${tie.fee} per kWh.`,
-    '"Alone" is the bill for the same meter readings and local trades, with the grid in place of ' +
-      'the tie.',
+    ...regions.map(describeRegionBills),
+    [
+      'Tie',
+      `the ${village.name} sold ${formatEnergy(village.exportWh)} to the ${town.name} and bought ` +
+        `${formatEnergy(village.importWh)}; the tie was ` +
+        (full.length === 0 ? 'never full' : `full in ${describePeriods(full)}`),
+    ],
+    ...(missed.length === 0 ? [] : [unused]),
+    [
+      'Balance',
+      `the ${debtor.name} owes the ${creditor.name} ${amount(debtor.end.balance)}; buyers paid ` +
+        `their own DSO ${amount(fees)} in fees, at ${price(town.end.fee)}`,
+    ],
+    ['Forecast', describeForecast(village.summary)],
   ];
 }
 
@@ -146,7 +179,7 @@ const MAX_ROWS = 24;
 const BAR_COLUMNS = 40;
 
 /** Draws a bar for each period, or for each hour of a whole day. */
-function printFlow({ periods, capacityWh, tie }: RegionsSummary): void {
+function tabulateFlow({ periods, capacityWh, tie }: RegionsSummary): Table {
   const size = Math.ceil(periods.length / MAX_ROWS);
   const rows = Array.from({ length: Math.ceil(periods.length / size) }, (_, row) =>
     periods.slice(row * size, (row + 1) * size),
@@ -156,7 +189,7 @@ function printFlow({ periods, capacityWh, tie }: RegionsSummary): void {
   const drawBar = (row: readonly TiePeriod[]): string =>
     `${'#'.repeat(Math.floor(computeLoad(row) * BAR_COLUMNS)).padEnd(BAR_COLUMNS, '.')}|`;
   const capacityKw = tie.capacityW / 1000;
-  printTable(`Flow over the tie ${tie.name}`, rows, [
+  return createTable(`Flow over the tie ${tie.name}`, rows, [
     { title: 'UTC', of: ([first]) => timeOfDay(first?.startMs ?? 0) },
     { title: 'kW', of: (row) => (computeLoad(row) * capacityKw).toFixed(1), right: true },
     { title: `capacity ${capacityKw} kW|`, of: drawBar, right: true },
@@ -164,12 +197,9 @@ function printFlow({ periods, capacityWh, tie }: RegionsSummary): void {
   ]);
 }
 
-export function printRegions(summary: RegionsSummary, { report }: Reports): void {
-  printLine();
-  printFlow(summary);
-  const title = 'Bills of the regions; below zero, the homes are paid';
-  printTable(title, summary.regions, listRegionColumns(summary));
-  for (const fact of listFacts(summary)) printLine(fact);
-  printLine();
-  printChecks(summary, report);
+export function printRegions(summary: RegionsSummary, options: PrintOptions): void {
+  const { checks } = summary;
+  const tables = [tabulateFlow(summary), tabulateRegions(summary), tabulateChecks(checks)];
+  const lead = describeRegionsLead(summary);
+  printResult({ lead, facts: listFacts(summary), checks, tables }, options);
 }

@@ -19,7 +19,7 @@ import {
 import { type RunningNetwork, runNetwork } from '../../network/network.js';
 import { genesisFor, prepareNetworks, READY_MS, stopNetworks } from '../prepare.js';
 import type { Progress, ProgressState } from '../progress.js';
-import { reportOf } from '../report.js';
+import { renderReport } from '../report.js';
 import { runDemo } from '../run.js';
 import { kWh } from '../show.js';
 import type { Summary } from '../summary.js';
@@ -43,13 +43,14 @@ export interface RegionsOptions extends ScenarioOptions {
   readonly validators?: number | undefined;
   readonly oneProcess?: boolean | undefined;
   readonly restart: boolean;
+  readonly tables?: boolean | undefined;
   readonly json?: boolean | undefined;
 }
 
 /** The options of `busbar demo` that apply to two regions. */
 export const REGIONS_OPTIONS: readonly string[] = [
   ...['regions', 'market', 'dir', 'homes', 'validators', 'from', 'periods', 'rate', 'seed'],
-  ...['forecastError', 'ownForecasts', 'oneProcess', 'restart', 'open', 'json'],
+  ...['forecastError', 'ownForecasts', 'oneProcess', 'restart', 'open', 'tables', 'json'],
 ];
 
 interface Surroundings {
@@ -237,10 +238,10 @@ function showSummary({ options, dir }: Setting, summary: RegionsSummary): void {
   const findReport = (region: string): string => join(dir, region, 'report.html');
   const reports = { report: join(dir, 'report.html'), findReport };
   for (const region of summary.regions)
-    writeFileSync(findReport(region.name), reportOf(region.summary));
+    writeFileSync(findReport(region.name), renderReport(region.summary));
   writeFileSync(reports.report, renderRegions(summary));
   if (options.json === true) printJson(createDocument(summary, reports));
-  else printRegions(summary, reports);
+  else printRegions(summary, { report: reports.report, tables: options.tables });
   const failed = summary.checks.find(({ ok }) => !ok);
   if (failed !== undefined)
     throw new ReportedFailure('CHECK_FAILED', `${failed.name}: ${failed.detail}`);

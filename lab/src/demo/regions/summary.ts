@@ -2,7 +2,7 @@
 // checks that span both chains (ties 8.2). Pure.
 import { largest, least, sumOf } from '../../../../core/src/amount.js';
 import { sureNetWh, type Taste } from '../foresight.js';
-import { dayTime, kWh, moneyWords } from '../show.js';
+import { createMoneyFormat, dayTime, kWh } from '../show.js';
 import type { Check, Summary } from '../summary.js';
 import type { EndBooks } from './flows.js';
 import { mapPair, type Pair, type Region, type TieTerms } from './scenario.js';
@@ -94,12 +94,12 @@ function checkSavings(regions: Pair<RegionLine>, isIdle: boolean): Check {
       ok: regions.every(({ bill, alone }) => bill <= alone),
       detail: 'in these hours, neither region had energy left that the other lacked',
     };
-  const { currency } = moneyWords(regions[0].summary.priceDecimals);
+  const { amount } = createMoneyFormat(regions[0].summary);
   const bills = regions.map(
-    ({ name, bill, alone }) => `${name} ${currency(bill)} instead of ${currency(alone)}`,
+    ({ name, bill, alone }) => `${name} ${amount(bill)} instead of ${amount(alone)}`,
   );
   const isUnused = regions.every(({ exportWh }) => exportWh === 0n);
-  const advice = isUnused ? '; no contract was made in time: try a lower --rate' : '';
+  const advice = isUnused ? '; no contract was made in time: leave out --rate, or lower it' : '';
   return {
     name: 'both regions pay less than alone',
     ok: regions.every(({ bill, alone }) => bill < alone),
@@ -108,11 +108,11 @@ function checkSavings(regions: Pair<RegionLine>, isIdle: boolean): Check {
 }
 
 function checkBalances(regions: Pair<RegionLine>): Check {
-  const { moneyMinimal } = moneyWords(regions[0].summary.priceDecimals);
+  const { exact } = createMoneyFormat(regions[0].summary);
   return {
     name: "the tie's balances add up to zero",
     ok: sumOf(regions.map(({ end }) => end.balance)) === 0n,
-    detail: regions.map(({ name, end }) => `${name} ${moneyMinimal(end.balance)}`).join(', '),
+    detail: regions.map(({ name, end }) => `${name} ${exact(end.balance)}`).join(', '),
   };
 }
 

@@ -1,25 +1,14 @@
-// The summary of a run as one JSON document, and as tables for people.
-import { printLine, printTable } from '../../../operator/src/print.js';
-import { deviceColumns, deviceDocument, titleDevices } from './deviceLines.js';
-import { dutyColumns, dutyDocument } from './dutyWords.js';
-import {
-  AUCTIONEER_COLUMNS,
-  AUCTIONEERS_TITLE,
-  auctioneerDocument,
-  feederDocument,
-  feederFacts,
-  fullestLines,
-  LINES_TITLE,
-  lineColumns,
-} from './gridWords.js';
+// The summary of a run as one JSON document.
+import { deviceDocument } from './deviceLines.js';
+import { dutyDocument } from './dutyWords.js';
+import { auctioneerDocument, feederDocument } from './gridWords.js';
 import { type EnergySplit, sumSplits } from './energySplit.js';
-import { createSplitDocument, ENERGY_COLUMNS, ENERGY_TITLE } from './energyTable.js';
+import { createSplitDocument } from './energyTable.js';
 import { describeForesight } from './foresight.js';
-import { listHeadline } from './headline.js';
-import { dayTime, kWh, kWhMinimal, moneyWords, percent, whole } from './show.js';
+import type { LostBid } from './lostBids.js';
+import { kWhMinimal, moneyWords, percent } from './show.js';
 import type { ByCoefficients } from './sharing.js';
 import { areBillsKnown, type HomeLine, type PeriodLine, type Summary } from './summary.js';
-import { listVerificationFacts } from './verifiers.js';
 
 export interface Totals {
   readonly boundWh: bigint;
@@ -84,6 +73,7 @@ export function summaryDocument(summary: Summary, report: string) {
     isKnown ? moneyMinimal(gridOnly - bill) : null;
   return {
     source: summary.source,
+    currency: summary.currency,
     rate: summary.rate,
     ...createForecastFields(summary),
     wallSeconds: rounded(summary.wallSeconds, 1),
@@ -124,6 +114,7 @@ export function summaryDocument(summary: Summary, report: string) {
     },
     voidPeriods: totals.voids.map(({ period }) => String(period)),
     periodsWithoutBids: totals.withoutBids.map(({ period }) => String(period)),
+    lostBids: summary.lostBids.map(createLossDocument),
     stateRoots: summary.roots.map((root) => ({ ...root, height: String(root.height) })),
     supply: Object.fromEntries(Object.entries(summary.supply).map(([k, v]) => [k, String(v)])),
     checks: summary.checks,
@@ -144,6 +135,13 @@ const partsDocument = ({ devices, feeder, auctioneers = [], priceDecimals }: Sum
   ...(devices.length > 0 && { devices: devices.map((one) => deviceDocument(one, priceDecimals)) }),
   ...(feeder && { feeder: feederDocument(feeder, priceDecimals) }),
   ...(auctioneers.length > 0 && { auctioneers: auctioneers.map(auctioneerDocument) }),
+});
+
+const createLossDocument = ({ startMs, home, cause, code }: LostBid): object => ({
+  start: new Date(startMs).toISOString(),
+  home,
+  cause,
+  code: code ?? null,
 });
 
 const createPeriodDocument = ({ price }: Words, p: PeriodLine): object => ({
@@ -177,102 +175,3 @@ const homeDocument = (words: Words, h: HomeLine): object => ({
   forfeited: words.moneyMinimal(h.forfeited),
   selfSufficiency: String(h.selfSufficiency),
 });
-
-export function printSummary(summary: Summary, report: string): void {
-  printLine();
-  for (const [name, text] of listHeadline(summary)) printLine(`${name.padEnd(10)}${text}`);
-  printHomes(summary);
-  printTable(ENERGY_TITLE, summary.homes, ENERGY_COLUMNS);
-  const { devices } = summary;
-  printTable(titleDevices(devices), devices, deviceColumns(devices, summary.priceDecimals));
-  printFacts(summary);
-  printFeeder(summary);
-  printTable(AUCTIONEERS_TITLE, summary.auctioneers ?? [], AUCTIONEER_COLUMNS);
-  printTable(
-    'Validators, each using the credit of one home',
-    summary.duties,
-    dutyColumns(summary.duties),
-  );
-  printChecks(summary, report);
-}
-
-export function printChecks({ checks }: Pick<Summary, 'checks'>, report: string): void {
-  printTable('Checks', checks, [
-    { title: '', of: (check) => (check.ok ? 'ok' : 'FAILED') },
-    { title: 'what', of: (check) => check.name },
-    { title: 'found', of: (check) => check.detail },
-  ]);
-  printLine(`Report with plots: ${report}`);
-}
-
-function printFeeder({ feeder, priceDecimals }: Summary): void {
-  if (feeder === undefined) return;
-  printTable(LINES_TITLE, fullestLines(feeder), lineColumns(feeder, priceDecimals));
-  printTable('On the feeder', feederFacts(feeder, priceDecimals), [
-    { title: '', of: ([name]) => name },
-    { title: '', of: ([, text]) => text },
-  ]);
-}
-
-function printHomes(summary: Summary): void {
-  const { homes, source } = summary;
-  const isKnown = areBillsKnown(summary);
-  const { currency } = moneyWords(summary.priceDecimals);
-  printLine();
-  printTable(`Homes (${source})`, homes, [
-    { title: 'home', of: (h) => h.name },
-    { title: 'PV', of: (h) => (h.hasPv ? 'yes' : '') },
-    { title: 'import kWh', of: (h) => kWh(h.importWh), right: true },
-    { title: 'export kWh', of: (h) => kWh(h.exportWh), right: true },
-    { title: 'grid only', of: (h) => currency(h.gridOnly), right: true },
-    { title: 'static', of: (h) => currency(h.shared.static), right: true },
-    { title: 'dynamic', of: (h) => currency(h.shared.dynamic), right: true },
-    { title: 'bill', of: (h) => (isKnown ? currency(h.bill) : '?'), right: true },
-    { title: 'saved', of: (h) => (isKnown ? currency(h.gridOnly - h.bill) : '?'), right: true },
-    { title: 'reward', of: (h) => currency(h.reward), right: true },
-    { title: 'self-suff. %', of: (h) => h.selfSufficiency.toFixed(1), right: true },
-  ]);
-}
-
-function printFacts(summary: Summary): void {
-  const totals = totalsOf(summary);
-  const { shared, ...without } = totals;
-  const { finalityMs, periods, sharedWh } = summary;
-  const { currency } = moneyWords(summary.priceDecimals);
-  const refused = Object.entries(summary.refused).map(([code, n]) => `${code} ${n}`);
-  const late = Object.entries(summary.lostKinds).map(([kind, n]) => `${kind} ${n}`);
-  const facts: readonly (readonly [string, string])[] = [
-    ['self-sufficiency', `${summary.alone} % each alone, ${summary.community} % as a community`],
-    [
-      'without a market',
-      `static coefficients ${currency(shared.static)} (${kWh(sharedWh.static)} kWh shared), ` +
-        `dynamic ${currency(shared.dynamic)} (${kWh(sharedWh.dynamic)} kWh)`,
-    ],
-    ...listVerificationFacts(summary.verification),
-    [
-      'blocks',
-      `${summary.blocks} in ${summary.wallSeconds.toFixed(0)} s, height ${summary.height}`,
-    ],
-    ['final after', `p50 ${whole(finalityMs.p50)} ms, p99 ${whole(finalityMs.p99)} ms (wall)`],
-    ['transactions', `${summary.txs}, ${summary.txPerSecond.toFixed(1)} per second`],
-    [
-      'not accepted',
-      `too late: ${late.join(', ') || 'none'}; refused: ${refused.join(', ') || 'none'}`,
-    ],
-    ['void periods', periodWords(without.voids, periods.length)],
-    ['without bids', periodWords(without.withoutBids, periods.length)],
-  ];
-  printTable(
-    'The day',
-    facts.map(([name, value]) => ({ name, value })),
-    [
-      { title: '', of: (f) => f.name },
-      { title: '', of: (f) => f.value },
-    ],
-  );
-}
-
-function periodWords(found: readonly PeriodLine[], of: number): string {
-  const names = found.map(({ period, startMs }) => `${period} (${dayTime(startMs)})`);
-  return found.length === 0 ? `none of ${of}` : `${found.length} of ${of}: ${names.join(', ')}`;
-}
