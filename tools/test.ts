@@ -83,7 +83,7 @@ const createRecorder =
   (files: readonly TestFile[]): NonNullable<TestRun['onFile']> =>
   (file, times, { failed, skips }) => {
     const source = files.find(({ path }) => toCompiled(path) === file);
-    if (source !== undefined && failed === 0 && (skips.length === 0 || isSlow(times)))
+    if (source !== undefined && (failed + skips.length === 0 || isSlow(times)))
       recordTimes('.', source.path, times);
   };
 

@@ -20,10 +20,11 @@ export const MAIN_PATHS: readonly string[] = [
   // From an order to a bill.
   'test/e2e/network.test.ts',
   // From a file of meter data to an invoice.
-  'test/e2e/sharingDemo.test.ts',
+  'community/test/invoices.test.ts',
 ];
 
-const GENERATED = /^(\..*|node_modules|dist|target)$/;
+/** The tests in `examples` are for users to copy, and run against the installed package. */
+const SKIPPED_FOLDER = /^(\..*|node_modules|dist|target|examples)$/;
 
 export const toCompiled = (path: string): string =>
   `dist/${path.replace(/^dist\//, '').replace(/\.tsx?$/, '.js')}`;
@@ -34,7 +35,7 @@ export function findTestFiles(root: string, folder = ''): readonly string[] {
     .flatMap((entry) => {
       const path = `${folder}${entry.name}`;
       if (!entry.isDirectory()) return /\.test\.tsx?$/.test(path) ? [path] : [];
-      return GENERATED.test(entry.name) ? [] : findTestFiles(root, `${path}/`);
+      return SKIPPED_FOLDER.test(entry.name) ? [] : findTestFiles(root, `${path}/`);
     })
     .sort();
 }

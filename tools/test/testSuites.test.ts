@@ -33,11 +33,11 @@ test('every folder with tests has some in the short suite', () => {
   assert.deepEqual(listFolders(files.filter(({ suite }) => suite === 'short')), listFolders(files));
 });
 
-test('test files are found at any depth, but not among generated files', (t) => {
+test('test files are found at any depth, but not among generated files and examples', (t) => {
   const root = mkdtempSync(join(tmpdir(), 'busbar-suites-'));
   t.after(() => rmSync(root, { recursive: true }));
   const wanted = ['a/b/test/c/deep.test.ts', 'a/test/view.test.tsx'];
-  const others = ['a/test/helper.ts', 'dist/a.test.ts', '.cache/a.test.ts'];
+  const others = ['a/test/helper.ts', 'dist/a.test.ts', '.cache/a.test.ts', 'examples/a.test.ts'];
   for (const path of [...wanted, ...others, 'node_modules/a/a.test.ts']) {
     mkdirSync(dirname(join(root, path)), { recursive: true });
     writeFileSync(join(root, path), '');
