@@ -69,7 +69,7 @@ export function renderReport(summary: Summary): string {
 
 function listKeyFigures(summary: Summary): readonly KeyFigure[] {
   const { gain, homes } = summary;
-  const { bill, gridOnly, split } = totalsOf(summary);
+  const { bill, gridOnly, reward, split } = totalsOf(summary);
   const { amount } = createMoneyFormat(summary);
   const energy = {
     name: 'From neighbours',
@@ -78,6 +78,7 @@ function listKeyFigures(summary: Summary): readonly KeyFigure[] {
   };
   if (!areBillsKnown(summary)) return [energy];
   const { percent = 0 } = gain;
+  const rewards = reward > 0n ? `, plus ${amount(reward)} of rewards` : '';
   return [
     {
       name: bill < 0n ? 'Bills (below zero: income)' : 'Bills',
@@ -87,7 +88,7 @@ function listKeyFigures(summary: Summary): readonly KeyFigure[] {
     {
       name: 'Possible gain reached',
       value: percent > 0 ? `${percent.toFixed(1)} %` : 'None',
-      note: `${amount(gain.possible)} was possible`,
+      note: `of ${amount(gain.possible)}${rewards}`,
     },
     energy,
     {
