@@ -37,7 +37,7 @@ import {
   programFindings,
 } from '../../operator/src/doctor/machine.js';
 import { type Drawn, oddsOfBad } from '../../operator/src/doctor/odds.js';
-import { freePorts } from '../../lab/src/network/ports.js';
+import { reservePorts } from '../../operator/src/connection/tcpPorts.js';
 import { runCommand } from './run.js';
 
 const dir = mkdtempSync(join(tmpdir(), 'busbar-doctor-'));
@@ -46,7 +46,7 @@ after(() => rmSync(dir, { recursive: true }));
 const NAMES = ['v1', 'v2', 'v3', 'v4'];
 /** Small limits: measuring them is quick. */
 const consensus = { maxBlockBytes: 100_000, proposeTimeoutMs: 100, voteTimeoutMs: 100 };
-const [p2p = 0, rpc = 0] = await freePorts(2);
+const [p2p = 0, rpc = 0] = await reservePorts(2);
 const addressOf = (name: string): string => `/ip4/127.0.0.1/tcp/${name === 'v1' ? p2p : 9}`;
 const chain = (change: object = {}): object =>
   testGenesis([], {

@@ -15,7 +15,7 @@ import { periodMsOf } from '../../lab/src/network/genesis.js';
 import { findNetwork, type LocalOptions, makeNetwork } from '../../lab/src/network/local.js';
 import { type Network, openNetwork, removeNetwork } from '../../lab/src/network/network.js';
 import { defaultRateOf, processesOf, withFreePorts } from '../../lab/src/network/plan.js';
-import { freePorts } from '../../lab/src/network/ports.js';
+import { reservePorts } from '../../operator/src/connection/tcpPorts.js';
 import { networkPaths } from '../../operator/src/connection/networkPaths.js';
 
 const directory = (t: TestContext): string => {
@@ -167,7 +167,7 @@ test('a network whose making was cut short is made anew, one that ran is not', a
 });
 
 test('ports: different ones, kept while they are free, replaced when they are not', async (t) => {
-  const ports = await freePorts(20);
+  const ports = await reservePorts(20);
   assert.equal(new Set(ports).size, 20);
   const { plan } = await makeNetwork(directory(t), wanted, fresh);
   assert.deepEqual(await withFreePorts(plan), plan);

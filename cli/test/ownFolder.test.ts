@@ -12,7 +12,7 @@ import { writeKeyFile } from '../../node/src/signer/keyfile.js';
 import { person, testGenesis } from '../../state/test/harness.js';
 import { addressOf } from '../../operator/src/connection/client.js';
 import { centreKeyIn } from '../../operator/src/connection/ownNode.js';
-import { freePorts } from '../../lab/src/network/ports.js';
+import { reservePorts } from '../../operator/src/connection/tcpPorts.js';
 import { until } from '../../test/support/until.js';
 
 const dir = mkdtempSync(join(tmpdir(), 'busbar-own-'));
@@ -37,7 +37,7 @@ const status = (): Promise<string | undefined> =>
   });
 
 test('it starts from anywhere, and its operator asks it by its options', async () => {
-  const [p2p, rpc] = await freePorts(2);
+  const [p2p, rpc] = await reservePorts(2);
   const { seed: secret, key: publicKey } = person('centre');
   const protection = { password: 'a long one', n: 2 ** 12 };
   writeKeyFile(join(dir, 'key.json'), { kind: 'ed25519', secret, publicKey }, protection);

@@ -5,7 +5,7 @@ import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { test } from 'node:test';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { freePorts } from '../../lab/src/network/ports.js';
+import { reservePort } from '../../operator/src/connection/tcpPorts.js';
 import { served } from '../../rpc/src/methods/serve.js';
 import { FakeView } from '../../node/test/fakeView.js';
 import { createRpcServer } from '../../rpc/src/server/server.js';
@@ -91,7 +91,7 @@ test('a node that is started again is gone on with, and its absence told once', 
       tcpPort,
     });
   // A port that the system hands out could go to a connection while the server is away.
-  const [port = 0] = await freePorts(1);
+  const port = await reservePort();
   const first = await serve(port);
   const url = await first.listen();
   const args = ['watch', '--cursor', '0:0', '--count', '2', '--rpc', url, '--token', 'T'];

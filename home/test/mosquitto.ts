@@ -1,13 +1,11 @@
 // A real mosquitto on a free loopback port.
 import { spawn, spawnSync } from 'node:child_process';
-import { once } from 'node:events';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { type AddressInfo, createServer } from 'node:net';
 import { tmpdir, userInfo } from 'node:os';
 import { join } from 'node:path';
 import type { TestContext } from 'node:test';
+import { reservePort } from '../../operator/src/connection/tcpPorts.js';
 import { publish, stayConnected } from '../src/alerts/mqttClient.js';
-import { closed } from './alertServers.js';
 
 const PROGRAM = ['mosquitto', '/usr/sbin/mosquitto'].find(
   (name) => spawnSync(name, ['-h']).error === undefined,
@@ -20,20 +18,12 @@ export function createFolder(t: TestContext): string {
   return dir;
 }
 
-async function findFreePort(): Promise<number> {
-  const server = createServer().listen(0, '127.0.0.1');
-  await once(server, 'listening');
-  const { port } = server.address() as AddressInfo;
-  await closed(server);
-  return port;
-}
-
 /** Returns HOST:PORT. `files` maps settings that name a file, such as acl_file, to its content. */
 export async function startMosquitto(
   t: TestContext,
   files: Readonly<Record<string, string>> = {},
 ): Promise<string> {
-  const [dir, port] = [createFolder(t), await findFreePort()];
+  const [dir, port] = [createFolder(t), await reservePort()];
   const lines = [`user ${userInfo().username}`, `listener ${port} 127.0.0.1`];
   for (const [setting, content] of Object.entries(files)) {
     writeFileSync(join(dir, setting), content, { mode: 0o600 });
@@ -51,8 +41,6 @@ export async function startMosquitto(
     });
   });
   if (isRunning) return `127.0.0.1:${port}`;
-  // Another test may have taken the port meanwhile.
-  if (/already in use/.test(log)) return startMosquitto(t, files);
   throw new TypeError(`mosquitto did not start: ${log}`);
 }
 

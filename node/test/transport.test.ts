@@ -18,6 +18,7 @@ import {
   transportCompliance,
 } from '../../test/compliance/transport.js';
 import { until } from '../../test/support/until.js';
+import { reservePort } from '../../operator/src/connection/tcpPorts.js';
 import { createLibp2pTransport } from '../src/net/libp2p/adapter.js';
 import { Gate } from '../src/net/libp2p/gate.js';
 import { txTopic } from '../src/net/libp2p/gossip.js';
@@ -183,19 +184,19 @@ test('libp2p: both dial each other at once, one link is left and works', async (
 });
 
 test('libp2p: a peer that restarts at the same address is found again', async () => {
-  const ears = await mesh(overLibp2p, 2);
-  const [a, b] = ears as [Ear, Ear];
-  const port = multiaddr(a.transport.address()).toString();
+  const fixed = `/ip4/127.0.0.1/tcp/${await reservePort()}`;
+  const maker: TransportMaker = {
+    make: (i, handlers) =>
+      createLibp2pTransport({ seed: seedOf(i), listen: i === 0 ? fixed : listen, handlers }),
+  };
+  const [a, b] = (await mesh(maker, 2)) as [Ear, Ear];
   await a.transport.stop();
   await until('seen', () => b.transport.peers().length === 0);
-  const maker: TransportMaker = {
-    make: (i, handlers) => createLibp2pTransport({ seed: seedOf(i), listen: port, handlers }),
-  };
   // b dials a; the new a knows nobody.
   const again = await makeEar(maker, 0);
   again.transport.setAdmitted([keyOf(1)]);
   await again.transport.start();
-  await until('back', () => b.transport.peers().length === 1, 10_000);
+  await until('back', () => b.transport.peers().length === 1);
   again.transport.send(keyOf(1), 3, utf8ToBytes('back'));
   await until('heard', () => b.direct.some((r) => r.type === 3));
   await stopAll([again, b]);

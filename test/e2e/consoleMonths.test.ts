@@ -11,8 +11,8 @@ import { after, before, test } from 'node:test';
 import { unzipSync } from 'fflate';
 import type { Browser, Page } from 'playwright-core';
 import { SMTPServer } from 'smtp-server';
-import { ANY_PORTS, findFreePorts } from '../../community/src/setup/ports.js';
 import * as files from '../../community/test/monthFiles.js';
+import { reservePort } from '../../operator/src/connection/tcpPorts.js';
 import { noBrowser, openBrowser } from '../browser.js';
 import { ConsolePage } from './consolePage.js';
 import { findBarriers } from './everyView.js';
@@ -40,7 +40,7 @@ let april: Record<'debit' | 'payout', files.Transfer[]>;
 
 /** Returns the one-time link that `busbar setup` prints. */
 async function runSetUp(): Promise<string> {
-  const { console: proxyPort } = await findFreePorts(ANY_PORTS);
+  const proxyPort = await reservePort();
   const url = `https://localhost:${proxyPort}/busbar/`;
   const answers = ['--name', 'Linden & <Co>', '--country', 'AT', '--market', 'sharing'];
   const local = ['--port', '0', '--host', '127.0.0.1', '--no-service', '--json'];

@@ -10,7 +10,7 @@ import { present } from '../../core/src/assert.js';
 import { toHex } from '../../core/src/bytes.js';
 import { PROGRAM } from '../../operator/src/installation.js';
 import { nodePaths } from '../../lab/src/network/files.js';
-import { freePorts } from '../../lab/src/network/ports.js';
+import { reservePort, reservePorts } from '../../operator/src/connection/tcpPorts.js';
 import { readKeyFile } from '../../node/src/signer/keyfile.js';
 import { SETTLED_HEIGHTS } from '../../node/src/signer/keyWatch.js';
 import { firstBlock, pay } from '../released/pay.js';
@@ -24,7 +24,7 @@ const FIRST = 'validator-1';
 async function copyFolder(dir: string, name: string): Promise<void> {
   const [from, to] = [nodePaths(dir, FIRST), nodePaths(dir, name)];
   cpSync(from.dir, to.dir, { recursive: true });
-  const [listen, rpc] = await freePorts(2);
+  const [listen, rpc] = await reservePorts(2);
   const text = readFileSync(to.config, 'utf8')
     .replaceAll(from.dir, to.dir)
     .replace(/^(listen = .*\/)\d+"$/m, `$1${listen}"`)
@@ -34,7 +34,7 @@ async function copyFolder(dir: string, name: string): Promise<void> {
 
 /** Its options say that the key listens where nobody does: as after a change of address. */
 async function moveAddress(dir: string, name: string): Promise<void> {
-  const [nobody] = await freePorts(1);
+  const nobody = await reservePort();
   const { config, key } = nodePaths(dir, name);
   const { publicKey } = readKeyFile(key, { allowPlain: true });
   const address = `/ip4/127.0.0.1/tcp/${nobody}`;

@@ -12,7 +12,7 @@ import type { Secret } from '../../home/src/agent/wallet.js';
 import { newSecret } from '../../lab/src/network/keys.js';
 import { PROGRAM } from '../../operator/src/installation.js';
 import { listenAddress, type NetworkPlan } from '../../lab/src/network/plan.js';
-import { freePorts } from '../../lab/src/network/ports.js';
+import { reservePorts } from '../../operator/src/connection/tcpPorts.js';
 import type { BodyOf, TxOf } from '../../core/src/tx.js';
 import type { Signer, Window } from './hand.js';
 import { writeKeyFile } from '../../node/src/signer/keyfile.js';
@@ -72,7 +72,7 @@ export class Outsider {
   }
 
   async start(networkDir: string): Promise<void> {
-    const [p2p = 0, rpc = 0] = await freePorts(2);
+    const [p2p = 0, rpc = 0] = await reservePorts(2);
     this.#rpcPort = rpc;
     const config = join(this.dir, 'node.toml');
     writeFileSync(config, this.#options(networkDir, p2p), { mode: 0o600 });

@@ -18,7 +18,7 @@ import { promisify } from 'node:util';
 import { present } from '../../core/src/assert.js';
 import { ProtocolError } from '../../core/src/errors.js';
 import { clientOf, type RpcClient } from '../../lab/src/network/client.js';
-import { freePorts } from '../../lab/src/network/ports.js';
+import { reservePorts } from '../../operator/src/connection/tcpPorts.js';
 import * as genesis from '../../cli/src/commands/genesis.js';
 import * as init from '../../cli/src/commands/init.js';
 import * as keys from '../../cli/src/commands/keys.js';
@@ -141,7 +141,7 @@ export class OwnNodes {
   newcomer = (name: string): Promise<void> => this.#make(name, 'full', '--genesis', this.genesis);
 
   async #make(name: string, role: string, ...more: readonly string[]): Promise<void> {
-    const [p2p = 0, rpc = 0] = await freePorts(2);
+    const [p2p = 0, rpc = 0] = await reservePorts(2);
     const { token } = await this.#files(
       ...['init', this.file(name), '--name', name, '--role', role, '--plain', '--homes', 'none'],
       ...['--listen', `/ip4/127.0.0.1/tcp/${p2p}`, '--rpc-port', `${rpc}`, ...more],

@@ -8,7 +8,7 @@ import { clientOf, type RpcClient } from '../../lab/src/network/client.js';
 import { nodePaths } from '../../lab/src/network/files.js';
 import type { Secret } from '../../home/src/agent/wallet.js';
 import { newSecret, secretOf } from '../../lab/src/network/keys.js';
-import { freePorts } from '../../lab/src/network/ports.js';
+import { reservePorts } from '../../operator/src/connection/tcpPorts.js';
 import { loadOptions } from '../../node/src/config.js';
 import type { PeerAddress } from '../../node/src/net/transport.js';
 import type { NodeClock } from '../../node/src/ports.js';
@@ -80,7 +80,7 @@ export class StoredNetwork {
   /** Each has a port of its own, whether it runs or not: nobody calls the ports of that day. */
   async #peers(): Promise<readonly PeerAddress[]> {
     const names = [...this.names, NEWCOMER];
-    this.#ports ??= freePorts(names.length);
+    this.#ports ??= reservePorts(names.length);
     const ports = await this.#ports;
     return names.map((name, i) => ({
       key: toHex(this.key(name).publicKey),

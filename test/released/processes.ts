@@ -9,7 +9,7 @@ import { clientOf, type RpcClient } from '../../lab/src/network/client.js';
 import { nodePaths, removeTree } from '../../lab/src/network/files.js';
 import { type HomeKeys, loadHomes } from '../../lab/src/network/keys.js';
 import type { NetworkPlan } from '../../lab/src/network/plan.js';
-import { freePorts } from '../../lab/src/network/ports.js';
+import { reservePorts } from '../../operator/src/connection/tcpPorts.js';
 import { CALL_MS } from '../e2e/devNetwork.js';
 import { networkPaths, readJson } from '../../operator/src/connection/networkPaths.js';
 import { until } from '../support/until.js';
@@ -42,7 +42,7 @@ export class Processes {
       ...[p2pPort, rpcPort],
       ...(homePort === undefined ? [] : [homePort]),
     ]);
-    const fresh = await freePorts(old.length);
+    const fresh = await reservePorts(old.length);
     const replaced = (text: string): string =>
       text.replaceAll(/\b\d{4,5}\b/g, (port) => `${fresh[old.indexOf(Number(port))] ?? port}`);
     for (const { name } of nodes) {

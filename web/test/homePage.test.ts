@@ -19,6 +19,7 @@ import { linkTo } from '../../operator/src/connection/showPage.js';
 import { person } from '../../state/test/harness.js';
 import { noBrowser, openBrowser } from '../../test/browser.js';
 import { findBarriers } from '../../test/e2e/everyView.js';
+import { reservePort } from '../../operator/src/connection/tcpPorts.js';
 import { openProxy, type PathProxy } from './proxy.js';
 
 const PATIENCE_MS = 120_000;
@@ -103,10 +104,7 @@ test('a meter that never reported is tested and set up', { skip: noBrowser }, as
 test('an unreachable meter and a wrong setting are explained in German', {
   skip: noBrowser,
 }, async (t) => {
-  const released = createServer();
-  await once(released.listen(0, '127.0.0.1'), 'listening');
-  const port = `tcp://127.0.0.1:${(released.address() as AddressInfo).port}`;
-  await once(released.close(), 'close');
+  const port = `tcp://127.0.0.1:${await reservePort()}`;
   const page = await tab.context().browser()?.newPage({ locale: 'de' });
   assert.ok(page);
   t.after(() => page.close());

@@ -2,7 +2,7 @@
 // the same network goes on when its directory is used again. Keys and genesis: their own files.
 import type { Mechanism } from '../../../core/src/markets.js';
 import { isCrowd, mechanismOf } from './genesis.js';
-import { freePorts, isPortFree } from './ports.js';
+import { isPortFree, reservePorts } from '../../../operator/src/connection/tcpPorts.js';
 
 export type NodeRole = 'centre' | 'standby' | 'validator';
 
@@ -101,7 +101,7 @@ function namesOf({ validators, centresValidate }: Wanted): readonly Named[] {
 export async function newPlan(wanted: Wanted): Promise<NetworkPlan> {
   const { kind, rate, market, homes } = wanted;
   const names = namesOf(wanted);
-  const ports = await freePorts(names.length * 3);
+  const ports = await reservePorts(names.length * 3);
   const nodes = names.map((named, i) => ({
     ...named,
     p2pPort: ports[3 * i] as number,
@@ -120,7 +120,7 @@ export async function withFreePorts(plan: NetworkPlan): Promise<NetworkPlan> {
   for (const { p2pPort, rpcPort, homePort = 0 } of plan.nodes)
     for (const port of [p2pPort, rpcPort, homePort]) if (!(await isPortFree(port))) held.add(port);
   const missing = plan.nodes.filter(({ homePort }) => homePort === undefined);
-  const spare = await freePorts(held.size + missing.length);
+  const spare = await reservePorts(held.size + missing.length);
   const swap = (port = 0): number =>
     port === 0 || held.has(port) ? (spare.pop() as number) : port;
   const nodes = plan.nodes.map((node) => ({

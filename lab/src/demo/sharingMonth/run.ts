@@ -22,7 +22,7 @@ import { writeCommunity } from '../../../../community/src/register/community.js'
 import { listMembers } from '../../../../community/src/register/members.js';
 import { DEFAULT_HOMES, findNetwork, makeNetwork } from '../../network/local.js';
 import { type Network, runNetwork } from '../../network/network.js';
-import { freePorts } from '../../network/ports.js';
+import { reservePort } from '../../../../operator/src/connection/tcpPorts.js';
 import { COMMUNITY, MONTH, writeMonthFiles, ZONE } from './files.js';
 
 export interface SharingDemo {
@@ -175,7 +175,7 @@ export async function runSharingDemo(demo: SharingDemo): Promise<void> {
   const network = await openOrMakeNetwork(demo);
   const members = network.plan.homes;
   say(`${members} members, ${MONTH}, ${network.plan.nodes.length} nodes; commands run in ${dir}`);
-  const [consolePort = 0] = await freePorts(1);
+  const consolePort = await reservePort();
   const running = await runNetwork(network, {
     restart,
     logLevel: 'info',
