@@ -2,8 +2,6 @@
 // come back although no node answers at first.
 import assert from 'node:assert/strict';
 import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { createServer } from 'node:http';
-import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { PassThrough } from 'node:stream';
@@ -13,25 +11,19 @@ import { toHex } from '../../core/src/bytes.js';
 import { INVITATION, RECOVERY } from '../../core/src/joining.js';
 import { writeKeys } from '../../home/src/folder/keys.js';
 import { homePaths } from '../../home/src/folder/paths.js';
-import { writeSettings } from '../../home/src/folder/settings.js';
+import { readSettings, writeSettings } from '../../home/src/folder/settings.js';
 import { openDoor } from '../../home/src/serve/door.js';
 import { FakeView } from '../../node/test/fakeView.js';
 import { person, testGenesis } from '../../state/test/harness.js';
+import { reservePort } from '../../operator/src/connection/tcpPorts.js';
+import { Community } from '../../home/test/community.js';
+import { printAccount } from '../../core/src/ids.js';
 import * as home from '../src/commands/home.js';
 import { runCommand } from './run.js';
 
 const root = mkdtempSync(join(tmpdir(), 'busbar-home-folder-'));
 after(() => rmSync(root, { recursive: true }));
 const run = (...args: string[]) => runCommand([home], ['home', ...args]);
-
-/** Nobody listens there. */
-async function closedPort(): Promise<number> {
-  const server = createServer();
-  await new Promise<void>((done) => void server.listen(0, '127.0.0.1', () => done()));
-  const { port } = server.address() as AddressInfo;
-  await new Promise((done) => server.close(done));
-  return port;
-}
 
 test('terms with more decimals than prices of the chain are refused at once', async () => {
   const node = { name: 'v1', publicKey: 'ab'.repeat(32), address: '/ip4/127.0.0.1/tcp/9200' };
@@ -63,7 +55,7 @@ test('without a node the status and a payout say so in one line', async (t) => {
   const dir = join(root, 'alone');
   const paths = homePaths(dir);
   mkdirSync(paths.state, { recursive: true });
-  const address = `/ip4/127.0.0.1/tcp/${await closedPort()}`;
+  const address = `/ip4/127.0.0.1/tcp/${await reservePort()}`;
   const nodes = ['v1', 'v2'].map((name) => ({ name, publicKey: toHex(person(name).key), address }));
   writeSettings(dir, { format: 1, name: 'Oak', chainId: 'cd'.repeat(32), nodes });
   writeFileSync(paths.genesis, JSON.stringify(testGenesis(['ann'])));
@@ -99,7 +91,7 @@ test('BUSBAR_PASSWORD_FILE opens the keys of a home, unless it keeps its own', a
   const file = join(root, 'password.txt');
   process.env.BUSBAR_PASSWORD_FILE = file;
   t.after(() => delete process.env.BUSBAR_PASSWORD_FILE);
-  const address = `/ip4/127.0.0.1/tcp/${await closedPort()}`;
+  const address = `/ip4/127.0.0.1/tcp/${await reservePort()}`;
   const nodes = [{ name: 'v1', publicKey: toHex(person('v1').key), address }];
   const dir = join(root, 'locked');
   const keys = { owner: person('ann').seed, meter: person('ann meter').seed };
@@ -116,7 +108,7 @@ test('BUSBAR_PASSWORD_FILE opens the keys of a home, unless it keeps its own', a
 });
 
 test('a home that was not brought back for want of a node is brought back later', async () => {
-  const port = await closedPort();
+  const port = await reservePort();
   const { chainId } = new FakeView(testGenesis(['ann'])).chain;
   const recover = (name: string) => {
     const file = join(root, `${name}.txt`);
@@ -133,6 +125,29 @@ test('a home that was not brought back for want of a node is brought back later'
   assert.equal((await recover('ann')).code, 'RPC_UNREACHABLE');
   assert.equal((await recover('ann')).code, 'RPC_UNREACHABLE');
   assert.equal((await recover('bob')).code, 'CONFIG');
+});
+
+test('recover --json names the account, the folder and what became of the settings', async (t) => {
+  const community = await Community.open({ homes: ['ann'], rate: 1, nodes: { v1: undefined } });
+  t.after(() => community.close());
+  const { view, homePort } = community;
+  view.homes = homePort;
+  const [{ address } = assert.fail()] = readSettings(
+    community.folder('ann', { uses: 0, makes: 0 }),
+  ).nodes;
+  const [file, dir] = [join(root, 'recovery.txt'), join(root, 'recovered')];
+  const text = RECOVERY.print({
+    chainId: view.chain.chainId,
+    checkpoint: { height: 0n, hash: view.tip().hash },
+    nodes: [{ publicKey: person('v1').key, address }],
+    owner: person('ann').seed,
+    meter: person('ann meter').seed,
+  });
+  writeFileSync(file, text);
+  const { out, message } = await run('recover', file, '--dir', dir, '--json');
+  assert.equal(message, '');
+  const account = printAccount(view.test.id(person('ann')));
+  assert.deepEqual(JSON.parse(out), { account, dir, settings: 'absent' });
 });
 
 test('the number of a meter gets its zeros, and the household sees them', async () => {

@@ -6,11 +6,11 @@ import { readText } from '../../../formats/src/files/read.js';
 import { hasKeys } from '../../../home/src/folder/keys.js';
 import type { Recovered } from '../../../home/src/recovery/recover.js';
 import { findHomePassword, type KeyOptions } from '../../../operator/src/keys/keystore.js';
-import { printLine } from '../../../operator/src/print.js';
+import { type JsonOption, printJson, printLine } from '../../../operator/src/print.js';
 import { withPassword } from '../options/signing.js';
 import { findChosenPassword, formatStartAdvice } from './homeJoin.js';
 
-interface RecoverOptions extends KeyOptions {
+interface RecoverOptions extends KeyOptions, JsonOption {
   readonly dir: string;
 }
 
@@ -27,6 +27,7 @@ export function registerRecover(home: Command): void {
     .description("restore a home's keys and settings from its recovery file")
     .argument('<file>', 'recovery file')
     .option('--dir <dir>', 'directory of the home', 'home')
+    .option('--json', 'one JSON document on stdout')
     .addHelpText('after', '\nExample:\n  $ busbar home recover home-recovery-1a2b3c.txt')
     .action(recover);
 }
@@ -39,6 +40,7 @@ async function recover(file: string, options: RecoverOptions): Promise<void> {
     : await findChosenPassword(options);
   const { recoverHome } = await import('../../../home/src/recovery/recover.js');
   const { account, settings } = await recoverHome({ dir, text, file, password });
+  if (options.json === true) return printJson({ account, dir, settings });
   printLine(`The keys of account ${account} were restored.`);
   printLine(SETTINGS_LINES[settings]);
   printLine('Run this home on one computer only: two programs with the same key lose their bonds.');
