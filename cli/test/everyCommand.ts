@@ -12,6 +12,7 @@ import { writeSettings } from '../../home/src/folder/settings.js';
 import { referenceOf } from '../../bills/src/payment/reference.js';
 import { person } from '../../state/test/harness.js';
 import { repGenesis } from '../../state/test/reputationTrade.js';
+import { reservePort } from '../../operator/src/connection/tcpPorts.js';
 import type { CommandModule } from './run.js';
 import { TestNode } from './testNode.js';
 
@@ -25,6 +26,9 @@ const loaded = await Promise.all(
 const modules = loaded.filter((one): one is CommandModule => one.register !== undefined);
 /** They end the process. */
 const ENDS: ReadonlySet<string> = new Set(['run', 'setup', 'start']);
+
+/** A port of this test's own, on which nothing listens. */
+const CLOSED = await reservePort();
 
 export const ID = '00'.repeat(32);
 export const KEY = toHex(person('new').key);
@@ -45,7 +49,7 @@ const HOME = node.file('household');
 const home = homePaths(HOME);
 for (const dir of [HOME, home.keys, home.state]) mkdirSync(dir);
 copyFileSync(node.file('ann.json'), home.ownerKey);
-const homeNode = { name: 'v1', publicKey: KEY, address: '/ip4/127.0.0.1/tcp/1' };
+const homeNode = { name: 'v1', publicKey: KEY, address: `/ip4/127.0.0.1/tcp/${CLOSED}` };
 const chainId = toHex(node.view.chain.chainId);
 writeSettings(HOME, { format: 1, name: 'Oak', chainId, nodes: [homeNode] });
 writeFileSync(home.genesis, JSON.stringify(repGenesis(['ann', 'bob'], { layout: 'tree' })));
@@ -79,7 +83,7 @@ const SOUND: Readonly<Record<string, string>> = {
     terms: '100 EUR by transfer',
     ...{ until: '3600000', fee: '0.02', limit: '100' },
     parquet: node.file('parquet'),
-    url: 'http://127.0.0.1:1',
+    url: `http://127.0.0.1:${CLOSED}`,
     ...{ member: 'M1', changes: 'group=a', paths: genesis },
   },
 };
@@ -106,8 +110,8 @@ const OWN: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   id: { 'genesis add-market': 'beside', 'genesis add-line': 'to-east' },
   // Nothing is sent there.
   server: {
-    'home alerts mail': 'smtp://127.0.0.1:1',
-    'home alerts mqtt': 'mqtt://127.0.0.1:1',
+    'home alerts mail': `smtp://127.0.0.1:${CLOSED}`,
+    'home alerts mqtt': `mqtt://127.0.0.1:${CLOSED}`,
   },
   from: { 'home alerts mail': 'ann@a.example' },
   to: { 'home alerts mail': 'ann@a.example' },
@@ -124,7 +128,7 @@ function sound(name: string, command: string): string {
 }
 
 const webAddress = node.file('address.txt');
-writeFileSync(webAddress, 'http://127.0.0.1:1/\n');
+writeFileSync(webAddress, `http://127.0.0.1:${CLOSED}/\n`);
 /** What else a command wants before it looks at an option. */
 const BESIDE: Readonly<Record<string, readonly string[]>> = {
   admit: ['--public-key', KEY],

@@ -4,6 +4,7 @@ import assert from 'node:assert/strict';
 import { rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
+import type { Command } from 'commander';
 import type { Money, PeriodIndex, Price, WattHour } from '../../core/src/amount.js';
 import { present } from '../../core/src/assert.js';
 import { fromHex } from '../../core/src/bytes.js';
@@ -72,6 +73,8 @@ const LONG: ReadonlySet<string> = new Set([
   'aggregator run',
   'tie relay',
 ]);
+/** They print a log instead of a result, so they have no --json. Here they refuse to start. */
+const LOGS: ReadonlySet<string> = new Set(['meter gateway', 'meter simulate']);
 /** They want what this chain does not have; one that is taken after all has to leave this list. */
 const REFUSED: ReadonlySet<string> = new Set([
   ...[
@@ -131,11 +134,27 @@ async function outputOnce(leaf: Leaf, more: readonly string[]) {
   for (const made of ['none.json', 'new'])
     rmSync(node.file(made), { recursive: true, force: true });
   const words = leaf.path.join(' ');
-  const line = [...lineOf(leaf, '', ''), ...(MORE[words] ?? []), ...more];
+  const given = more.filter((word) => word !== '--json' || !LOGS.has(words));
+  const line = [...lineOf(leaf, '', ''), ...(MORE[words] ?? []), ...given];
+  node.tokensSeen.length = 0;
   const { code, message, out } = await node.run(
     line.map((word) => (word === genesis ? (FILES[words] ?? word) : word)),
   );
-  return { line, code, message, out };
+  return { line, code, message, out, tokens: [...node.tokensSeen] };
+}
+
+type Output = Awaited<ReturnType<typeof outputOnce>>;
+
+/** Both forms fail alike, or the JSON is one document with every account that the text names. */
+function assertSameContent(text: Output, { line, code, message, out }: Output): void {
+  assert.equal(code, text.code, `${message} / ${text.message}`);
+  assert.notEqual(code, 'usage', message);
+  if (code !== undefined) return;
+  assert.equal(out.trimEnd().split('\n').length, 1, 'one document');
+  assert.doesNotThrow(() => JSON.parse(out));
+  const named = line.filter((word) => word.startsWith('bb1'));
+  for (const account of new Set([...(text.out.match(ACCOUNT) ?? []), ...named]))
+    assert.ok(out.includes(account), `${account} is not in ${out}`);
 }
 
 const goesOn = ({ path }: Leaf): boolean => LONG.has(path[0] ?? '') || LONG.has(path.join(' '));
@@ -143,14 +162,11 @@ for (const leaf of leaves.filter((one) => !goesOn(one))) {
   const words = leaf.path.join(' ');
   test(`busbar ${words}: --json says what the text says, about the same`, async () => {
     const text = await outputOf(leaf);
-    const { line, code, message, out } = await outputOf(leaf, '--json');
-    assert.equal(code !== undefined, REFUSED.has(words), message);
-    if (code !== undefined) return;
-    assert.equal(out.trimEnd().split('\n').length, 1, 'one document');
-    const document = JSON.parse(out) as Record<string, unknown>;
-    const named = line.filter((word) => word.startsWith('bb1'));
-    for (const account of new Set([...(text.out.match(ACCOUNT) ?? []), ...named]))
-      assert.ok(out.includes(account), `${account} is not in ${out}`);
+    const json = await outputOf(leaf, '--json');
+    assert.equal(json.code !== undefined, REFUSED.has(words), json.message);
+    assertSameContent(text, json);
+    if (json.code !== undefined) return;
+    const document = JSON.parse(json.out) as Record<string, unknown>;
     if (document.status !== 'accepted') return;
     // After the first line each one is a field with its value.
     const lines = text.out.trimEnd().split('\n').slice(1);
@@ -172,9 +188,27 @@ test('admit: the account is the one admitted, or that of the meter', async () =>
   }
 });
 
-for (const leaf of leaves.filter((one) => !goesOn(one)))
+const takesToken = (command: Command | null): boolean =>
+  command !== null &&
+  (command.options.some(({ long }) => long === '--token') || takesToken(command.parent));
+
+for (const leaf of leaves.filter((one) => !goesOn(one) && takesToken(one.command)))
   test(`busbar ${leaf.path.join(' ')}: by the token of another home`, async () => {
-    if (!leaf.command.options.some(({ long }) => long === '--token')) return;
     // What it may not see is missing in answers: no command falls over that.
-    for (const more of [[], ['--json']]) await outputOf(leaf, '--token', HOME_TOKEN, ...more);
+    const text = await outputOf(leaf, '--token', HOME_TOKEN);
+    const json = await outputOf(leaf, '--token', HOME_TOKEN, '--json');
+    assertSameContent(text, json);
+    const others = [...text.tokens, ...json.tokens].filter((token) => token !== HOME_TOKEN);
+    assert.deepEqual(others, [], 'the given token replaces the one in the folder');
+  });
+
+for (const leaf of leaves.filter((one) => !goesOn(one) && !takesToken(one.command)))
+  test(`busbar ${leaf.path.join(' ')}: takes no token, and needs none`, async (t) => {
+    const typed = await outputOf(leaf, '--token', HOME_TOKEN);
+    assert.deepEqual([typed.code, typed.message], ['usage', "error: unknown option '--token'"]);
+    process.env.BUSBAR_TOKEN = HOME_TOKEN;
+    t.after(() => delete process.env.BUSBAR_TOKEN);
+    const { code, message, tokens } = await outputOf(leaf, '--json');
+    assert.equal(code !== undefined, REFUSED.has(leaf.path.join(' ')), message);
+    assert.deepEqual(tokens, [], 'a command that calls the node must have --token');
   });

@@ -25,6 +25,8 @@ export interface TestNodeOptions {
 export class TestNode {
   readonly dir = mkdtempSync(join(tmpdir(), 'busbar-cli-'));
   readonly view: FakeView;
+  /** The token of each HTTP request so far. */
+  readonly tokensSeen: string[] = [];
   readonly #modules: readonly CommandModule[];
   #server: RpcServer | undefined;
 
@@ -59,6 +61,9 @@ export class TestNode {
       { token: HOME_TOKEN, scopes: ['read', 'trade'] as const, accounts: [this.idOf('nobody')] },
     ];
     this.#server = await createRpcServer({ ...served(this.view), tokens });
+    this.#server.app.server.prependListener('request', ({ headers }) =>
+      this.tokensSeen.push(headers.authorization?.replace(/^Bearer /, '') ?? ''),
+    );
     const { dir } = this;
     const rpc = await this.#server.listen();
     const endpoint = { name: 'v1', role: 'validator', pid: 1, rpc, token: 'T', dataDir: dir };
