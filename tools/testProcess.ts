@@ -2,6 +2,9 @@
 // it for ever, and not say for which file.
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import type { Duplex, Readable } from 'node:stream';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -55,10 +58,17 @@ export function prepareForProcesses(): void {
   if (process.env.NODE_EXTRA_CA_CERTS !== undefined)
     process.env.BUSBAR_REGISTRY_CA_CERTS = process.env.NODE_EXTRA_CA_CERTS;
   delete process.env.NODE_EXTRA_CA_CERTS;
+  // The fixtures of this run (test/support/fixture.ts).
+  const fixtures = mkdtempSync(join(tmpdir(), 'busbar-fixtures-'));
+  process.env.TEST_FIXTURES = fixtures;
+  const removeFixtures = (): void =>
+    rmSync(fixtures, { recursive: true, force: true, maxRetries: 3 });
+  process.once('exit', removeFixtures);
   // Ctrl-C reaches only the process group of the terminal.
   for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const)
     process.once(signal, () => {
       for (const pid of groups) endGroup(pid);
+      removeFixtures();
       process.kill(process.pid, signal);
     });
 }

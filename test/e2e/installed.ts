@@ -6,6 +6,7 @@ import { copyFileSync, mkdtempSync, mkdirSync, readFileSync, rmSync, writeFileSy
 import { tmpdir } from 'node:os';
 import { basename, join, resolve } from 'node:path';
 import { promisify } from 'node:util';
+import { copyFixture } from '../support/fixture.js';
 
 const run = promisify(execFile);
 
@@ -19,6 +20,7 @@ interface Lock {
   readonly packages: Readonly<Record<string, Locked>>;
 }
 
+const FOLDER = 'a folder';
 const QUIET = ['--ignore-scripts', '--no-audit', '--no-fund', '--loglevel=error'];
 
 /** What an install of the packed file alone would write down, with the versions of this project. */
@@ -37,21 +39,26 @@ function lockFor(file: string): object {
   };
 }
 
+async function installInto(root: string): Promise<void> {
+  const dir = join(root, FOLDER);
+  mkdirSync(dir);
+  const pack = ['pack', '--json', '--pack-destination', dir, ...QUIET];
+  const [{ filename }] = JSON.parse((await run('npm', pack)).stdout) as [{ filename: string }];
+  writeFileSync(join(dir, 'package-lock.json'), JSON.stringify(lockFor(filename)));
+  const dependencies = { busbar: `file:${filename}` };
+  writeFileSync(join(dir, 'package.json'), JSON.stringify({ dependencies }));
+  const env = { NODE_EXTRA_CA_CERTS: process.env.BUSBAR_REGISTRY_CA_CERTS, ...process.env };
+  await run('npm', ['ci', '--prefer-offline', ...QUIET], { cwd: dir, env });
+}
+
 export class Installed {
   readonly #root = mkdtempSync(join(tmpdir(), 'busbar-install-'));
-  readonly dir = join(this.#root, 'a folder');
+  readonly dir = join(this.#root, FOLDER);
   readonly package = join(this.dir, 'node_modules', 'busbar');
   readonly program = join(this.package, 'bin', 'busbar.js');
 
-  async install(): Promise<void> {
-    mkdirSync(this.dir);
-    const pack = ['pack', '--json', '--pack-destination', this.dir, ...QUIET];
-    const [packed] = JSON.parse((await run('npm', pack)).stdout) as [{ filename: string }];
-    const lock = lockFor(packed.filename);
-    this.write('package-lock.json', lock);
-    this.write('package.json', { dependencies: { busbar: `file:${packed.filename}` } });
-    const env = { NODE_EXTRA_CA_CERTS: process.env.BUSBAR_REGISTRY_CA_CERTS, ...process.env };
-    await run('npm', ['ci', '--prefer-offline', ...QUIET], { cwd: this.dir, env });
+  install(): Promise<void> {
+    return copyFixture('installed', this.#root, installInto);
   }
 
   write(name: string, json: object): void {
