@@ -2,6 +2,7 @@
 import { existsSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
 import { type Browser, chromium } from 'playwright-core';
+import { GENEROUS_MS } from './support/until.js';
 
 const NAMES = ['chromium', 'chromium-browser', 'google-chrome'];
 
@@ -25,5 +26,11 @@ const QUIET = [
   '--no-first-run',
 ];
 
-export const openBrowser = (args: readonly string[] = []): Promise<Browser> =>
-  chromium.launch({ executablePath: browserPath as string, args: [...QUIET, ...args] });
+/** Pages wait as long as `until` does: Playwright's 30 s are too short for a busy machine. */
+export async function openBrowser(args: readonly string[] = []): Promise<Browser> {
+  const browser = await chromium.launch({
+    executablePath: browserPath as string,
+    args: [...QUIET, ...args],
+  });
+  return browser.on('context', (context) => context.setDefaultTimeout(GENEROUS_MS));
+}

@@ -17,8 +17,7 @@ import { clientOf, type RpcClient } from '../../lab/src/network/client.js';
 import { nodePaths, writeNodeFiles } from '../../lab/src/network/files.js';
 import { makeNetwork } from '../../lab/src/network/local.js';
 import { type NetworkPlan, rpcUrl } from '../../lab/src/network/plan.js';
-
-const LIMIT_MS = 30_000;
+import { GENEROUS_MS } from '../../test/support/until.js';
 
 const dir = mkdtempSync(join(tmpdir(), 'busbar-start-'));
 const taken = createServer();
@@ -49,7 +48,7 @@ after(() => {
 function startTogether(...names: readonly string[]) {
   const configs = names.flatMap((name) => ['--config', nodePaths(dir, name).config]);
   const child = spawn(process.execPath, [PROGRAM, 'start', ...configs], {
-    ...{ stdio: 'ignore', timeout: 4 * LIMIT_MS },
+    ...{ stdio: 'ignore', timeout: 4 * GENEROUS_MS },
   });
   return { child, ended: once(child, 'exit') };
 }
@@ -63,7 +62,7 @@ function start(change: object): Promise<{ status: unknown; said: string }> {
     execFile(
       process.execPath,
       [PROGRAM, 'start', '--config', config],
-      { timeout: LIMIT_MS },
+      { timeout: GENEROUS_MS },
       (error, _out, said) => resolve({ status: error?.code ?? error?.signal, said }),
     );
   });
@@ -92,7 +91,7 @@ test('nodes that share a process make blocks with those of another, and end toge
   const processes = [['centre', 'validator-1'] as const, ['standby', 'validator-2'] as const];
   const running = processes.map((names) => startTogether(...names));
   const clients = plan.nodes.map((node) =>
-    clientOf({ name: node.name, url: rpcUrl(node), token: node.token }, LIMIT_MS),
+    clientOf({ name: node.name, url: rpcUrl(node), token: node.token }, GENEROUS_MS),
   );
   const heightOf = async (client: RpcClient): Promise<number> => {
     const status = await client.call('node_status', {}).catch(() => undefined);

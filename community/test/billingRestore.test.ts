@@ -166,7 +166,6 @@ test('the console adopts a run that only the chain has', { skip: noBrowser }, as
   const browser = await openBrowser();
   t.after(() => browser.close());
   const page = await browser.newPage({ locale: 'en' });
-  page.setDefaultTimeout(90_000);
   await site.request('confirm', { password: OPERATOR.password });
   await page.addInitScript(site.signInScript);
   await page.goto(`${site.url}console/#/billing`);

@@ -70,7 +70,6 @@ test('the page says what a close waits for after an outage', { skip: noBrowser }
   const browser = await openBrowser();
   t.after(() => browser.close());
   const page = await browser.newPage({ locale: 'en' });
-  page.setDefaultTimeout(90_000);
   // As after an outage, the month is over by the clock while the chain has not settled it.
   await page.route('**/api/billing_runs', async (route) => {
     const response = await route.fetch();

@@ -4,7 +4,6 @@ import assert from 'node:assert/strict';
 import { readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { after, before, test } from 'node:test';
-import { setTimeout } from 'node:timers/promises';
 import { parse, stringify } from 'smol-toml';
 import {
   type DayRows,
@@ -39,6 +38,7 @@ import { saveSupplier } from '../src/sharing/invoices.js';
 import { publishTariff } from '../src/sharing/publishPrices.js';
 import { readTariffFile } from '../../formats/src/prices/tariffFile.js';
 import { copyFolder } from '../../test/support/copyFolder.js';
+import { until } from '../../test/support/until.js';
 import { startTestConsole, type TestConsole } from './console.js';
 
 /** The points of members 1 to 4. The last one joins later, and never reports. */
@@ -242,9 +242,7 @@ test("evcc's prices follow the billed days, the weather and the day-ahead prices
   await setSupplier(createFlatPrice(20_000n).map((band) => ({ ...band, ...indexed })));
   assert.equal(await listCents(plain.url), '503');
   assert.match(plain.logged.join(), /got no prices/);
-  const end = Date.now() + 60_000;
-  while ((await listCents(informed.url)) !== '10,40,40' && Date.now() < end) await setTimeout(300);
-  assert.equal(await listCents(informed.url), '10,40,40');
+  await until('indexed prices', async () => (await listCents(informed.url)) === '10,40,40');
   await setSupplier();
 });
 

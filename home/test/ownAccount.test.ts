@@ -1,16 +1,16 @@
 // What happens on the account of a home in a quarter of an hour in which the home itself has
-// nothing to do: it hears of that at once.
+// nothing to do: it hears of that at once. Its next scheduled request is five minutes away, which
+// is longer than `until` waits.
 import assert from 'node:assert/strict';
 import { type TestContext, test } from 'node:test';
-import { setTimeout as pause } from 'node:timers/promises';
 import { equalBytes } from '../../core/src/bytes.js';
 import type { Tx } from '../../core/src/tx.js';
 import { person, PERIOD, testGenesis } from '../../state/test/harness.js';
 import { issueTo, sealOf, transferOf } from '../../state/test/trade.js';
 import { until } from '../../test/support/until.js';
+import { Trading } from '../src/run/trading.js';
 import { Community } from './community.js';
 
-const SOON_MS = 10_000;
 const SHADE = { uses: 0.4, makes: 0 };
 
 /** A home whose account has so much, at the pace of life; `log`: what it says. */
@@ -20,27 +20,40 @@ async function homeWith(t: TestContext, balance: string) {
   const nodes = { v1: undefined };
   const community = await Community.open({ homes: ['ann'], rate: 1, nodes, change });
   t.after(() => community.close());
+  const subscribe = t.mock.method(community.view, 'onFinal');
   const log: string[] = [];
   const ann = await community.start(community.folder('ann', SHADE), log);
   await until('it knows its account', () => ann.status.money ?? undefined);
-  // Whatever a new home looks for at first is over.
-  await pause(3000);
+  await until('it follows its account', () => subscribe.mock.callCount() > 0);
   return { community, ann, log };
 }
 
-test('money that is paid in is there within seconds, and the warning goes', async (t) => {
+/** Returns once the home has begun three turns without having learnt anything in between. */
+async function waitUntilIdle(t: TestContext): Promise<void> {
+  const { turn } = Trading.prototype;
+  const heights: unknown[] = [];
+  t.mock.method(Trading.prototype, 'turn', function (this: Trading) {
+    heights.push(this.known?.height);
+    return turn.call(this);
+  });
+  await until('an idle home', () => heights.length >= 3 && new Set(heights.slice(-3)).size === 1);
+}
+
+test('money that is paid in is noticed at once, and the warning goes', async (t) => {
   const { community, ann } = await homeWith(t, '0');
   const isEmpty = (text: string): boolean => text.startsWith('the account is empty');
-  await until('it misses money', () => ann.status.attention.find(isEmpty), SOON_MS);
+  await until('it misses money', () => ann.status.attention.find(isEmpty));
+  await waitUntilIdle(t);
   const { test: chain } = community.view;
   community.view.block(community.nowMs, [issueTo(chain, chain.id(person('ann')), 200_000_000n)]);
-  await until('the money', () => ann.status.money?.available !== '0.00' || undefined, SOON_MS);
+  await until('the money', () => ann.status.money?.available !== '0.00' || undefined);
   const isOver = () => !ann.status.attention.some(isEmpty) || undefined;
-  await until('the end of the warning', isOver, SOON_MS);
+  await until('the end of the warning', isOver);
 });
 
 test('a home says that others trade with its key, and not that its owner pays', async (t) => {
   const { community, log } = await homeWith(t, '100');
+  const hurry = t.mock.method(Trading.prototype, 'hurry');
   const { view } = community;
   const isWarning = (line: string): boolean => line.startsWith('another program is trading');
   const payment = { from: person('ann'), to: view.test.id(person('centre')), amount: 5n };
@@ -51,8 +64,8 @@ test('a home says that others trade with its key, and not that its owner pays', 
     assert.equal(receipts.find(({ id }) => equalBytes(id, tx.id))?.code, 'OK');
   };
   putIn(transferOf(view.test, payment));
-  await pause(1500);
+  await until('the home has heard of the payment', () => hurry.mock.callCount() > 0);
   assert.equal(log.find(isWarning), undefined);
   putIn(sealOf(view.test, bid));
-  await until('a warning', () => log.find(isWarning), SOON_MS);
+  await until('a warning', () => log.find(isWarning));
 });

@@ -7,6 +7,7 @@ import { served } from '../../rpc/src/methods/serve.js';
 import { FakeView } from '../../node/test/fakeView.js';
 import { createRpcServer } from '../../rpc/src/server/server.js';
 import { testGenesis } from '../../state/test/harness.js';
+import { until } from '../../test/support/until.js';
 import { NewBlocks } from '../src/demo/newBlocks.js';
 
 async function serverOf(view: FakeView) {
@@ -17,12 +18,12 @@ async function serverOf(view: FakeView) {
 
 /** Makes blocks until one is told of: following begins some time after the call. */
 async function untilOneCame(newBlocks: NewBlocks, view: FakeView): Promise<void> {
-  for (let tries = 0; tries < 500; tries++) {
-    if (newBlocks.hasCome()) return;
+  await until('a notification of a block', async () => {
+    if (newBlocks.hasCome()) return true;
     view.block(view.tip().timeMs + 10n);
     await newBlocks.wait(20);
-  }
-  assert.fail('no block was told of');
+    return false;
+  });
 }
 
 test('a block is told of when there is one, and by the next node when one ends', async (t) => {

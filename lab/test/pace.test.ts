@@ -15,7 +15,10 @@ function chainOf({ most, slow }: { most: number; slow: number }): RpcClient {
   return { call } as unknown as RpcClient;
 }
 
-test('a machine is too slow where blocks are late, or few', async () => {
+test('a machine is too slow where blocks are late, or few', async (t) => {
+  // Each reading of the clock takes a millisecond, however busy the machine is.
+  let nowMs = 0;
+  t.mock.method(performance, 'now', () => nowMs++);
   const tell = (chain: { most: number; slow: number }) =>
     slownessOf({
       ...{ validators: 25, client: chainOf(chain), stop: new AbortController().signal },

@@ -32,7 +32,7 @@ test('a node approves what its operator said, and nothing else', async () => {
         .world('v2')
         .entries(CHANGES)
         .find(({ key }) => keyText(key.id) === id)?.value;
-    assert.ok(await cluster.until(() => changeOf(wanted)?.status === 'accepted', 20_000));
+    assert.ok(await cluster.until(() => changeOf(wanted)?.status === 'accepted'));
     assert.equal(changeOf(byOther)?.votes.length, 0);
     assert.equal(changeOf(otherKind)?.votes.length, 1);
     const v2 = cluster.nodes.get('v2');

@@ -45,13 +45,13 @@ for (const lost of ['', SIGN_STATE_FILE])
         /assert-unused --config FILE --height (\d+)$/.exec(
           view.why().causes.find(({ code }) => code === 'SIGN_STATE')?.detail ?? '',
         )?.[1];
-      assert.ok(await cluster.until(() => named() !== undefined, 20_000));
+      assert.ok(await cluster.until(() => named() !== undefined));
       const tip = cluster.height('v2');
       assert.equal(named(), String(tip));
       await cluster.stop('v1');
       await assertKeyUnused(dir, tip);
       const again = viewFor(await cluster.start('v1'));
-      assert.ok(await cluster.reach(tip + 3n, 20_000));
+      assert.ok(await cluster.reach(tip + 3n));
       assert.deepEqual(again.degraded(), ['SIGN_STATE_ASSERTED']);
     } finally {
       await cluster.close();

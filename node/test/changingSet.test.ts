@@ -54,7 +54,7 @@ class Town {
     assert.equal(answer.status, 'accepted', `${kind}: ${JSON.stringify(answer.status)}`);
     const isThere = ({ store, executor }: NodeParts): boolean =>
       (store.locationOf(tx.id)?.height ?? 1n << 60n) <= executor.at.parent.height;
-    assert.ok(await cluster.until(isThere, 20_000), `${kind} gets into a block`);
+    assert.ok(await cluster.until(isThere), `${kind} gets into a block`);
     return tx.id;
   }
 
@@ -173,12 +173,12 @@ test('a peer that tells a height that nobody has keeps no validator from its vot
   await town.join('v5');
   const votes = () =>
     cluster.nodes.get('v5')?.signer.recent.some(({ round }) => round !== LAST_ROUND) === true;
-  assert.ok(await cluster.until(votes, 20_000), 'who comes votes');
+  assert.ok(await cluster.until(votes), 'who comes votes');
   // Who has lost its folder does so, too.
   await cluster.stop('v5');
   rmSync(join(cluster.dir, 'v5'), { recursive: true });
   await cluster.start('v5');
-  assert.ok(await cluster.until(votes, 20_000), 'who has lost its folder votes');
+  assert.ok(await cluster.until(votes), 'who has lost its folder votes');
   assert.deepEqual(cluster.refusals, []);
 });
 

@@ -14,6 +14,7 @@ import { type Person, person, testGenesis } from '../../state/test/harness.js';
 import { readGenesis, type Genesis } from '../../state/src/genesis/genesis.js';
 import type { World } from '../../state/src/world.js';
 import type { OnWrite } from '../../state/src/containment/supervisor.js';
+import { GENEROUS_MS } from '../../test/support/until.js';
 import type { ApprovalRule } from '../src/conduct/approvals.js';
 import { nodeBackend, sodiumBackend } from '../src/crypto/backend.js';
 import { createVerifier } from '../src/crypto/verifier.js';
@@ -190,8 +191,8 @@ export class Cluster {
    * Waits for a fact about every running node; false when it takes too long. The limit counts
    * looks, not time, so a stall of the process that all nodes share does not use it up.
    */
-  async until(holds: (node: NodeParts) => boolean, limitMs = 60_000): Promise<boolean> {
-    for (let waitedMs = 0; waitedMs < limitMs; waitedMs += POLL_MS) {
+  async until(holds: (node: NodeParts) => boolean): Promise<boolean> {
+    for (let waitedMs = 0; waitedMs < GENEROUS_MS; waitedMs += POLL_MS) {
       if ([...this.nodes.values()].every(holds)) return true;
       await new Promise((resolve) => setTimeout(resolve, POLL_MS));
     }
@@ -267,8 +268,8 @@ export class Cluster {
   }
 
   /** Waits until every running node has the height; false when it takes too long. */
-  async reach(height: bigint, limitMs = 60_000): Promise<boolean> {
-    return this.until((node) => node.executor.at.parent.height >= height, limitMs);
+  async reach(height: bigint): Promise<boolean> {
+    return this.until((node) => node.executor.at.parent.height >= height);
   }
 
   async close(): Promise<void> {

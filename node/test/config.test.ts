@@ -5,6 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { after, test } from 'node:test';
 import { ProtocolError } from '../../core/src/errors.js';
+import { until } from '../../test/support/until.js';
 import { createChainClock } from '../src/clock.js';
 import { checkOptions, loadOptions } from '../src/config.js';
 import { createLogger } from '../src/health/log.js';
@@ -96,10 +97,9 @@ test('metrics: every row is exposed, with help and unit in its name', async () =
 test('loop lag: a busy loop is seen', async () => {
   const lags: number[] = [];
   const stop = watchLoopLag((lag) => lags.push(lag), 10);
-  const until = performance.now() + 60;
-  while (performance.now() < until);
-  for (let i = 0; i < 100 && lags.length === 0; i++)
-    await new Promise((resolve) => setTimeout(resolve, 5));
+  const endMs = performance.now() + 60;
+  while (performance.now() < endMs);
+  await until('a measured lag', () => lags.length > 0);
   stop();
   assert.ok((lags[0] ?? 0) >= 40);
 });

@@ -31,7 +31,7 @@ test('what peers say before the node is complete is heard', async () => {
       };
     });
     // Two others know of no block: the sign-state of this one can begin.
-    assert.ok(await cluster.until(() => signer.last !== undefined, 5000));
+    assert.ok(await cluster.until(() => signer.last !== undefined));
   } finally {
     await cluster.close();
   }

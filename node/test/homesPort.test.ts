@@ -24,6 +24,7 @@ import { quietLog, uncounted } from './cluster.js';
 import { FakeView } from './fakeView.js';
 import { HOME_PROTOCOL, TextStream } from '../../rpc/src/server/textStream.js';
 import { person, testGenesis } from '../../state/test/harness.js';
+import { until } from '../../test/support/until.js';
 
 const listen = '/ip4/127.0.0.1/tcp/0';
 const view = new FakeView(testGenesis(['ann', 'bob']));
@@ -111,8 +112,7 @@ test('nothing is kept of strangers that have gone', async () => {
   await connection.newStream(HOME_PROTOCOL);
   assert.equal(await host.remembered(), 1);
   connection.abort(new Error('gone'));
-  for (let i = 0; i < 100 && (await host.remembered()) > 0; i++) await sleep(20);
-  assert.equal(await host.remembered(), 0);
+  await until('the stranger is forgotten', async () => (await host.remembered()) === 0);
 });
 
 test('joining 1.5: who has a place keeps it when all are taken', async () => {

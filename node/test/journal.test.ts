@@ -4,6 +4,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { Money } from '../../core/src/amount.js';
 import { person } from '../../state/test/harness.js';
+import { until } from '../../test/support/until.js';
 import type { NodeParts } from '../src/parts.js';
 import { viewOf } from '../src/query/nodeView.js';
 import type { KvWrite, WriteInTurn } from '../src/store/kv.js';
@@ -19,14 +20,8 @@ const transfer = (cluster: Cluster, amount: bigint) =>
     memo: new Uint8Array(0),
   });
 
-/** Whether the journal is empty soon. */
-async function empties({ store }: NodeParts): Promise<boolean> {
-  for (let i = 0; i < 200; i++) {
-    if ((await store.readJournal()).length === 0) return true;
-    await new Promise((resolve) => setTimeout(resolve, 50));
-  }
-  return false;
-}
+const empties = ({ store }: NodeParts): Promise<true> =>
+  until('an empty journal', async () => (await store.readJournal()).length === 0);
 
 test('what is given up leaves the journal and keeps its code, also across a restart', async () => {
   const cluster = new Cluster({ validators: 1 });

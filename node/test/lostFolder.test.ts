@@ -23,7 +23,7 @@ for (const name of ['v1', 'centre'])
       const tip = cluster.height('v2');
       cluster.heal();
       const signed = () => signer.recent.filter(({ round }) => round !== LAST_ROUND);
-      assert.ok(await cluster.until(() => signed().length > 0, 30_000));
+      assert.ok(await cluster.until(() => signed().length > 0));
       assert.ok(signed().every(({ height }) => height >= tip + 3n));
     } finally {
       await cluster.close();

@@ -12,7 +12,7 @@ test('the tips of connected peers follow the chain', async () => {
     assert.ok(parts);
     const view = viewOf(parts, { name: 'v1', roles: [], version: '0', addressOf: () => '' });
     const told = (): number => view.peers().filter(({ height }) => height >= 2n).length;
-    assert.ok(await cluster.until(() => told() === 2, 20_000));
+    assert.ok(await cluster.until(() => told() === 2));
   } finally {
     await cluster.close();
   }

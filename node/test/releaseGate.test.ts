@@ -13,7 +13,9 @@ import {
 } from 'node:fs';
 import { join } from 'node:path';
 import { after, test } from 'node:test';
+import { setImmediate as nextTurn } from 'node:timers/promises';
 import { until } from '../../test/support/until.js';
+import type { DecidedBlock } from '../src/backup/blockLog.js';
 import { readLog } from '../src/backup/logFile.js';
 import { locateChain } from '../src/backup/repository.js';
 import { writeState } from '../src/backup/state.js';
@@ -121,7 +123,7 @@ test("another machine's repository is not written to", async () => {
   await expectCompleteLog();
 });
 
-test('a disk that does not answer delays one block only', async () => {
+test('a disk that does not answer delays one block only', async (t) => {
   const [pipe, link] = [`${disk}.pipe`, `${disk}.link`];
   const own = readFileSync(owner, 'utf8');
   execFileSync('mkfifo', [pipe]);
@@ -129,8 +131,17 @@ test('a disk that does not answer delays one block only', async () => {
   renameSync(link, owner);
   try {
     await until('the report', () => explain() !== '');
-    // If each block waited five seconds for the disk, these would take longer than the limit.
-    assert.ok(await cluster.reach(cluster.height('v1') + 10n, 45_000), 'later blocks do not wait');
+    const blockLog = findNode().blockLog ?? assert.fail();
+    const hold = blockLog.hold.bind(blockLog);
+    const outcomes: string[] = [];
+    t.mock.method(blockLog, 'hold', async (block: DecidedBlock) => {
+      const held = hold(block);
+      outcomes.push(await Promise.race([held.then(() => 'released'), nextTurn('waits')]));
+      return held;
+    });
+    await until('three more blocks', () => outcomes.length >= 3);
+    assert.deepEqual(new Set(outcomes), new Set(['released']));
+    await advance();
   } finally {
     writeFileSync(link, own);
     renameSync(link, owner);

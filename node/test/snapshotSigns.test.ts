@@ -42,7 +42,7 @@ for (const copied of [false, true])
       const tip = cluster.height('v2');
       const { signer, executor, store } = await cluster.start('v1');
       const signed = () => signer.recent.filter(({ round }) => round !== LAST_ROUND);
-      assert.ok(await cluster.until(() => signed().length > 0, 30_000));
+      assert.ok(await cluster.until(() => signed().length > 0));
       assert.ok(signed().every(({ height: at }) => at >= tip + 3n));
       const at = cluster.height('v1');
       assert.ok(await cluster.reach(at));

@@ -87,7 +87,7 @@ test('a node with a damaged block goes on, and says so', async () => {
     const view = viewOf(parts, { name: 'v1', roles: [], version: '0', addressOf: () => '' });
     assert.deepEqual(view.degraded(), []);
     parts.store.block = () => undefined;
-    assert.ok(await cluster.until(() => view.degraded().length > 0, 10_000));
+    assert.ok(await cluster.until(() => view.degraded().length > 0));
     assert.deepEqual(view.degraded(), ['STORE_DAMAGED']);
     const cause = view.why().causes.find(({ code }) => code === 'STORE_DAMAGED');
     assert.match(cause?.detail ?? '', /^block \d+: .* delete the folder .*\/v1\/store and nothing/);

@@ -61,7 +61,7 @@ test('a damaged store says what to delete and what to keep, and that mends it', 
     rmSync(present(named, 'a folder'), { recursive: true });
     const { signer } = await cluster.start('v1');
     const before = signer.last?.height ?? 0n;
-    assert.ok(await cluster.until(() => (signer.last?.height ?? 0n) > before + 1n, 30_000));
+    assert.ok(await cluster.until(() => (signer.last?.height ?? 0n) > before + 1n));
   } finally {
     await cluster.close();
   }

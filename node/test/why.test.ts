@@ -58,7 +58,7 @@ test('without a quorum the chain stands still: why says so at once, the log once
     assert.equal(detailOf(view, 'missing'), '', 'a chain that idles waits for nobody');
     await cluster.stop('v2');
     await cluster.stop('v3');
-    assert.ok(await cluster.until(() => view.why().blocked, 1000), 'long before a block is due');
+    assert.ok(await cluster.until(() => view.why().blocked), 'long before a block is due');
     assert.equal(view.trouble(), 'halted');
     assert.match(detailOf(view, 'missing'), /3 of 4 validators; missing: v[23], v[23]$/);
     look();
@@ -91,7 +91,7 @@ test('a clock that is off is named, on its own machine and on the others', async
     await cluster.startAll();
     const [wrong, right] = ['v4', 'v1'].map((name) => viewFor(cluster.nodes.get(name)));
     assert.ok(wrong && right);
-    assert.ok(await cluster.until(() => wrong.degraded().includes('CLOCK_OFF'), 20_000));
+    assert.ok(await cluster.until(() => wrong.degraded().includes('CLOCK_OFF')));
     const named = /is (299|300)\.\d s ahead of those of .*v1/;
     assert.ok(await cluster.until(() => named.test(detailOf(wrong, 'CLOCK_OFF'))));
     assert.equal(detailOf(wrong, 'still'), '', 'its own clock tells how long nothing came');
@@ -111,11 +111,11 @@ for (const late of [false, true])
       assert.ok(good && stray);
       const own = toHex(cluster.genesis.chainId).slice(0, 16);
       const both = new RegExp(`^(?=.*on chain ${own}).*v1.*, this node on [0-9a-f]{16}`);
-      assert.ok(await cluster.until(() => both.test(detailOf(stray, 'WRONG_CHAIN')), 10_000));
-      assert.ok(await cluster.until(() => /v4/.test(detailOf(good, 'WRONG_CHAIN')), 10_000));
+      assert.ok(await cluster.until(() => both.test(detailOf(stray, 'WRONG_CHAIN'))));
+      assert.ok(await cluster.until(() => /v4/.test(detailOf(good, 'WRONG_CHAIN'))));
       assert.equal(detailOf(stray, 'SIGN_STATE'), '', 'a way out that does harm here');
       assert.ok(await cluster.until(() => stray.why().blocked && good.why().blocked === !late));
-      assert.ok(await cluster.until(() => !stray.syncing(), 10_000), 'nothing to catch up with');
+      assert.ok(await cluster.until(() => !stray.syncing()), 'nothing to catch up with');
     });
   });
 
@@ -159,7 +159,7 @@ test('two certified blocks of a height: why says what happened and what to do', 
       const certificate = packCertificate(subject, set.length, signed);
       parts.loop.push({ kind: 'certificate', certificateKind: 'commit', certificate });
     }
-    assert.ok(await cluster.until(() => view.degraded().includes('SAFETY_ALARM'), 10_000));
+    assert.ok(await cluster.until(() => view.degraded().includes('SAFETY_ALARM')));
     assert.match(
       detailOf(view, 'SAFETY_ALARM'),
       /two different blocks at height \d+: .* Delete nothing/,

@@ -12,6 +12,7 @@ import { startTestConsole, type TestConsole } from '../../community/test/console
 import * as files from '../../community/test/monthFiles.js';
 import { assertPublishedResult } from '../../community/test/publishedSchemas.js';
 import { PROGRAM } from '../../operator/src/installation.js';
+import { until } from '../../test/support/until.js';
 import { type ConsoleClient, connectConsole, hasCode, type Progress } from '../src/sdk.js';
 
 let site: TestConsole;
@@ -40,6 +41,13 @@ after(async () => {
   await site?.stop();
 });
 
+/** The console then reports the progress of even the shortest job. */
+const fetchWithoutWaiting: typeof fetch = (url, init) => {
+  const headers = new Headers(init?.headers);
+  headers.set('prefer', 'wait=0');
+  return fetch(url, { ...init, headers });
+};
+
 const countLines = async (): Promise<number> => (await client.call('fees_lines')).lines.length;
 
 test("connecting checks the token, and takes the address of the console's page", async () => {
@@ -56,7 +64,7 @@ test('files go in and out, also when answers are lost', async () => {
   answersToLose = 1;
   const upload = await client.upload('members & more.csv', files.formatMemberList());
   const states: Progress['state'][] = [];
-  const eager = await connectConsole({ url: site.url, token, timeoutMs: 1999 });
+  const eager = await connectConsole({ url: site.url, token, fetch: fetchWithoutWaiting });
   const imported = await eager.call(
     'members_importList',
     { upload, mayChangePayment: true },
@@ -88,13 +96,19 @@ test('a charge whose answer is lost is made once, and its amount is exact', asyn
   });
 });
 
-test('without any answer, the error has the key that finishes the call', async () => {
+test('without any answer, the error has the key that finishes the call', async (t) => {
   const charge = { member: 2, text: 'Cable', amount: '1' };
-  const impatient = await connectConsole({ url: locateProxy(), token, timeoutMs: 1500 });
+  const send = t.mock.fn(fetch);
+  const options = { url: locateProxy(), token, fetch: send, timeoutMs: 1500 };
+  const impatient = await until('a connection', () =>
+    connectConsole(options).catch(() => undefined),
+  );
   answersToLose = Number.POSITIVE_INFINITY;
   const error = await impatient.call('fees_addLine', charge).catch((thrown: unknown) => thrown);
   answersToLose = 0;
   assert.ok(hasCode(error, 'OUTCOME_UNKNOWN'));
+  const headers = new Headers(send.mock.calls.at(-1)?.arguments[1]?.headers);
+  assert.equal(headers.get('prefer'), 'wait=0', 'the console must answer before the timeout');
   await client.call('fees_addLine', charge, { key: String(error.data.key) });
   assert.equal(await countLines(), 2);
 });

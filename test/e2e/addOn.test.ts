@@ -8,7 +8,7 @@ import { changeSettings, readSettings } from '../../home/src/folder/settings.js'
 import { mqttServer } from '../../home/test/alertServers.js';
 import { noBrowser, openBrowser } from '../browser.js';
 import { createTempFolder } from '../support/tempFolder.js';
-import { GENEROUS_MS, until } from '../support/until.js';
+import { until } from '../support/until.js';
 import { noOtherMachine, TestLauncher } from './launcher.js';
 import { HOME_ASSISTANT_HOST, MockHomeAssistant } from './mockHomeAssistant.js';
 
@@ -28,7 +28,6 @@ async function startAddOn(): Promise<void> {
 
 async function openPanel(user: string): Promise<FrameLocator> {
   const page = await browser.newPage({ locale: 'en' });
-  page.setDefaultTimeout(GENEROUS_MS);
   page.on('pageerror', (error) => faults.push(String(error)));
   await page.goto(assistant.formatPanelUrl(user));
   return page.frameLocator('iframe');

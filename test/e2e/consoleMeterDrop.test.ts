@@ -208,7 +208,6 @@ step('the questions can be turned off', async () => {
 step('an unreadable meter file is explained in German', async () => {
   view.page = await browser.newPage({ locale: 'de' });
   const { page } = view;
-  page.setDefaultTimeout(90_000);
   await page.addInitScript(site.signInScript);
   await page.goto(`${site.url}console/#/data`);
   await drop({

@@ -34,7 +34,6 @@ after(async () => {
 
 async function openPrices(locale: string) {
   const page = await browser.newPage({ locale });
-  page.setDefaultTimeout(60_000);
   await page.addInitScript(site.signInScript);
   await page.goto(`${site.url}console/#/tariffs`);
   return page;

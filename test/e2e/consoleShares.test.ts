@@ -37,7 +37,6 @@ test("the console bills the DSO's shares, or asks", { skip: noBrowser }, async (
   const browser = await openBrowser();
   t.after(() => browser.close());
   const page = await browser.newPage({ locale: 'en' });
-  page.setDefaultTimeout(90_000);
   const dialog = page.getByRole('dialog', { name: 'Confirm with your password' });
   await page.addLocatorHandler(dialog, async () => {
     await dialog.getByLabel('Password').fill(OPERATOR.password);

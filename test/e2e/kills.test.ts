@@ -29,15 +29,27 @@ after(() => net.close());
 
 const seconds = (ms: number): string => `${(ms / 1000).toFixed(1)} s`;
 
+/** Freezes the next process of a node as it starts, until the others have made two more blocks. */
+async function delayReturn(name: string, others: readonly string[]): Promise<void> {
+  await net.restarted(name, net.node(name).pid);
+  const { pid } = net.node(name);
+  process.kill(pid, 'SIGSTOP');
+  try {
+    await net.reach((await net.tip(others)) + 2n, others);
+  } finally {
+    process.kill(pid, 'SIGCONT');
+  }
+}
+
 test(
   'the centre is killed while homes trade: the standby proposes, the centre comes back',
   checked(async (t) => {
     const { consensus } = await net.client('standby').call('chain_parameters', {});
     assert.equal(consensus.fallbackProposers, true);
-    const report = await killOne(net, 'centre');
+    const others = net.names.filter((name) => name !== 'centre');
+    const [, report] = await Promise.all([delayReturn('centre', others), killOne(net, 'centre')]);
     t.diagnostic(`next block ${seconds(report.nextBlockMs)}, back ${seconds(report.backMs)}`);
     assert.ok(report.meanwhile > 0n, 'the chain went on without the centre');
-    const others = net.names.filter((name) => name !== 'centre');
     await net.reach(report.atHeight + report.meanwhile, others);
     const blocks = [];
     for (let h = report.atHeight + 1n; h <= report.atHeight + report.meanwhile; h++)

@@ -17,7 +17,7 @@ import { SIGN_IN_TRIES_PER_MINUTE } from '../../community/src/launcher/limits.js
 import { PROGRAM } from '../../operator/src/installation.js';
 import { noBrowser, openBrowser } from '../browser.js';
 import { createTempFolder } from '../support/tempFolder.js';
-import { GENEROUS_MS, until } from '../support/until.js';
+import { until } from '../support/until.js';
 import { noOtherMachine, OTHER_MACHINE, type Request, TestLauncher } from './launcher.js';
 
 const root = createTempFolder('launcher');
@@ -37,7 +37,6 @@ const step = (name: string, work: () => Promise<void>, skip: string | false = fa
 async function openPage() {
   browser ??= await openBrowser();
   const page = await browser.newPage({ locale: 'en', ignoreHTTPSErrors: true });
-  page.setDefaultTimeout(GENEROUS_MS);
   return page;
 }
 

@@ -20,7 +20,6 @@ import {
   toGreek,
 } from './pseudoLanguage.js';
 
-const WAIT_MS = 45_000;
 const ROUNDS = 4;
 const POLL_MS = 80;
 const NAME = toGreek('Community');
@@ -72,7 +71,6 @@ function followRequests(page: Page): () => Promise<void> {
 /** Reports all English that the visit has met, each text with the place where it first appeared. */
 async function visit(url: string, work: (visit: Visit) => Promise<void>): Promise<void> {
   const page = await browser.newPage({ locale: PSEUDO });
-  page.setDefaultTimeout(WAIT_MS);
   const found = new Map<string, string>();
   page.on('pageerror', (error) => found.set(String(error), 'an exception'));
   const settle = followRequests(page);

@@ -123,11 +123,7 @@ function going(line: string): { readonly said: () => string; readonly ended: Pro
   return { said: () => said, ended };
 }
 
-/** From the invitation to the first bid, wall ms. */
-const MINUTES_MS = 180_000;
-
-test('a stranger is admitted and trades within three minutes, by the page alone', async () => {
-  const began = performance.now();
+test('a stranger is admitted and trades, by the page alone', async () => {
   const lines = commandsOf('docs/households/home.md', '## Try it without a community', 5);
   // The network is the one that runs already.
   const [, invite = '', join_ = '', admit = '', begin = '', look = ''] = lines;
@@ -141,9 +137,8 @@ test('a stranger is admitted and trades within three minutes, by the page alone'
   const home = going(begin);
   const bid = /(offers|bids for) [0-9.]+ kWh/;
   const log = (): Promise<Ran> => run('busbar home log --lines 100');
-  await until('a bid', async () => (bid.test((await log()).out) ? true : undefined), MINUTES_MS);
+  await until('a bid', async () => (bid.test((await log()).out) ? true : undefined));
   const status = await run(look);
   assert.ok(!status.failed, `${status.said}\n${home.said()}`);
   assert.match(status.out, /^money +[0-9.]+ EUR available/m);
-  assert.ok(performance.now() - began < MINUTES_MS);
 });

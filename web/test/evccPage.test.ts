@@ -11,7 +11,7 @@ import { MockEvcc } from '../../home/test/evccServer.js';
 import { linkTo } from '../../operator/src/connection/showPage.js';
 import { noBrowser, openBrowser } from '../../test/browser.js';
 import { findBarriers } from '../../test/e2e/everyView.js';
-import { GENEROUS_MS, until } from '../../test/support/until.js';
+import { until } from '../../test/support/until.js';
 
 test('evcc is connected, given prices and disconnected', { skip: noBrowser }, async (t) => {
   const community = await Community.open({ homes: ['ann'], rate: 1, nodes: { v1: undefined } });
@@ -22,7 +22,6 @@ test('evcc is connected, given prices and disconnected', { skip: noBrowser }, as
   Object.assign(community.view, { genesisText: () => readFileSync(paths.genesis, 'utf8') });
   const { url = '' } = await community.start(dir);
   const tab = await browser.newPage({ locale: 'en', viewport: { width: 390, height: 800 } });
-  tab.setDefaultTimeout(GENEROUS_MS);
   const press = (name: string) => tab.getByRole('button', { name, exact: true }).click();
   await tab.goto(linkTo({ url, token: readFileSync(paths.token, 'utf8').trim() }));
   await tab.getByRole('link', { name: 'Settings' }).first().click();

@@ -25,13 +25,14 @@ test('a second visit takes one hop, from what the browser has kept', async () =>
   assert.equal(trustedIn({ ...kept, hash: 'ab' }), undefined);
 });
 
-test('without new blocks for three times maxIdleMs the page says so', async () => {
+test('without new blocks for three times maxIdleMs the page says so', async (t) => {
+  t.mock.timers.enable({ apis: ['Date'], now: Date.now() });
   const { view, node } = chainSince(60_000);
   view.block(1000n);
   const headers = new Headers(homeChainOf(view.genesis), undefined);
   await headers.look(node);
   assert.ok(headers.isStale);
-  assert.ok(Math.abs(Date.now() - headers.newestMs - 59_000) < 10_000);
+  assert.equal(Date.now() - headers.newestMs, 59_000);
   view.block(59_900n);
   await headers.look(node);
   assert.ok(!headers.isStale);

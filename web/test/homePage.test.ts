@@ -22,7 +22,6 @@ import { findBarriers } from '../../test/e2e/everyView.js';
 import { reservePort } from '../../operator/src/connection/tcpPorts.js';
 import { openProxy, type PathProxy } from './proxy.js';
 
-const PATIENCE_MS = 120_000;
 const SECRET = 'token of the meter';
 const TRADING = /\b(trad(e|es|ed|ing)|bids?|orders?|sells?|sold|buys?|bought|market)\b/i;
 
@@ -67,7 +66,6 @@ before(async () => {
     () => browser.close(),
   );
   tab = await browser.newPage({ locale: 'en' });
-  tab.setDefaultTimeout(PATIENCE_MS);
   await tab.goto(linkTo({ url: proxy.url, token }));
 });
 after(async () => {
@@ -108,7 +106,6 @@ test('an unreachable meter and a wrong setting are explained in German', {
   const page = await tab.context().browser()?.newPage({ locale: 'de' });
   assert.ok(page);
   t.after(() => page.close());
-  page.setDefaultTimeout(PATIENCE_MS);
   await page.goto(linkTo({ url: proxy.url, token }));
   await page.getByRole('navigation').first().waitFor();
   await page.goto(tab.url());

@@ -14,7 +14,7 @@ import { served } from '../../rpc/src/methods/serve.js';
 import { createRpcServer } from '../../rpc/src/server/server.js';
 import { noBrowser, openBrowser } from '../../test/browser.js';
 import { findBarriers } from '../../test/e2e/everyView.js';
-import { GENEROUS_MS, until } from '../../test/support/until.js';
+import { until } from '../../test/support/until.js';
 
 /** Returns the response's text, or "blocked" if the browser withholds it. */
 const postFrom = (page: Page, to: { url: string; token: string }, request: object) =>
@@ -44,7 +44,6 @@ test('a token is created, used from a page and revoked', { skip: noBrowser }, as
   Object.assign(community.view, { genesisText: () => genesis });
   const { url = '' } = await community.start(dir);
   const tab = await browser.newPage({ locale: 'en' });
-  tab.setDefaultTimeout(GENEROUS_MS);
   const press = (name: string) => tab.getByRole('button', { name, exact: true }).click();
   await tab.goto(linkTo({ url, token: readFileSync(homePaths(dir).token, 'utf8').trim() }));
   await tab.getByRole('navigation').first().waitFor();

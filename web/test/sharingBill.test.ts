@@ -35,7 +35,6 @@ test('the browser verifies a sharing bill by itself', { skip: noBrowser }, async
   const [url, browser] = await Promise.all([rpc.listen(), openBrowser()]);
   t.after(() => browser.close().then(rpc.close));
   const tab = await browser.newPage({ locale: 'en' });
-  tab.setDefaultTimeout(120_000);
   const problems: string[] = [];
   tab.on('pageerror', (error) => problems.push(String(error)));
   tab.on('request', (request) => {
@@ -68,7 +67,6 @@ test('the browser verifies a sharing bill by itself', { skip: noBrowser }, async
   await choose(html.slice(0, -2000), 'cut off or damaged');
 
   const german = await browser.newPage({ locale: 'de' });
-  german.setDefaultTimeout(120_000);
   await german.goto(`${url}/#token=member`);
   await german.getByRole('link', { name: 'Eine Rechnung prüfen' }).click();
   const buffer = Buffer.from(JSON.stringify({ ...bill, values }));
@@ -92,7 +90,6 @@ test('the browser draws a dropped PDF again, with the verdicts of the command', 
   const browser = await openBrowser();
   t.after(() => browser.close().then(() => base.stop()));
   const tab = await browser.newPage({ locale: 'en' });
-  tab.setDefaultTimeout(120_000);
   const problems: string[] = [];
   tab.on('pageerror', (error) => problems.push(String(error)));
   tab.on('request', (request) => {
@@ -130,7 +127,6 @@ test("a home's page asks for no money", { skip: noBrowser }, async (t) => {
   const link = linkTo({ url, token: readFileSync(homePaths(dir).token, 'utf8').trim() });
   for (const view of ['today', 'topup']) {
     const tab = await browser.newPage({ locale: 'en' });
-    tab.setDefaultTimeout(120_000);
     await tab.goto(`${link}&view=${view}`);
     await tab.getByText('each member receives a bill afterwards').waitFor();
     assert.doesNotMatch(await tab.locator('main').innerText(), /top (it )?up|trad(e|ing)/i);
