@@ -7,7 +7,7 @@ const PURE_CRYPTOGRAPHY = /(^|\/)core\/test\//;
 
 /** In a test file: it replaces a clock or a backend, measures the heap, or gives its own reason. */
 const CHANGES_PROCESS =
-  /\binstall(SteadyClock|Sha256|Bls|Commitments)\(|from 'node:v8'|^\/\/ Needs its own process: /m;
+  /\binstall(Sha256|Bls|Commitments)\(|from 'node:v8'|^\/\/ Needs its own process: /m;
 
 /** In a module that tests import: the hook would serve only the first file that loads it. */
 const TOP_LEVEL_HOOK = /^(test\.)?(before|after)(Each)?\(/m;

@@ -2,13 +2,11 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { Community } from '../../home/test/community.js';
-import { installSteadyClock } from '../../home/test/steadyClock.js';
 import { MeterPast } from '../../home/src/agent/past.js';
 import { makeFolder } from '../../home/src/folder/durable.js';
 import { Notebook } from '../../home/src/folder/notebook.js';
 import { homePaths } from '../../home/src/folder/paths.js';
 import { Bill } from '../../home/src/run/bill.js';
-import { until } from '../../test/support/until.js';
 import * as account from '../src/commands/account.js';
 import * as home from '../src/commands/home.js';
 import * as order from '../src/commands/order.js';
@@ -16,20 +14,18 @@ import * as points from '../src/commands/points.js';
 import * as rpc from '../src/commands/rpc.js';
 import { runCommand } from './run.js';
 
-installSteadyClock();
-
 const run = (...args: string[]) => runCommand([account, home, order, points, rpc], args);
 
 test('a household asks its home: no key, no token, and whose word it is', async (t) => {
   const nodes = { v1: undefined };
-  const community = await Community.open({ homes: ['ann'], rate: 200, nodes });
+  const community = await Community.open({ homes: ['ann'], rate: 'step', nodes });
   t.after(() => community.close());
   const dir = community.folder('ann', { uses: 0.1, makes: 0.6 });
   const absent = await run('account', 'show', '--dir', dir);
   assert.equal(absent.code, 'NOT_READY');
   assert.match(absent.message, /busbar home start/);
   const ann = await community.start(dir);
-  await until('something is known', () => ann.status.money ?? undefined);
+  await community.advanceUntil('something is known', () => ann.status.money ?? undefined);
   const shown = await run('account', 'show', '--dir', dir);
   assert.equal(shown.code, undefined, shown.message);
   assert.ok(shown.out.startsWith(ann.account));
@@ -49,7 +45,11 @@ test('a household asks its home: no key, no token, and whose word it is', async 
 });
 
 test('home bill: what neighbours and grid had of a day, up to what is settled', async (t) => {
-  const community = await Community.open({ homes: ['ann'], rate: 200, nodes: { v1: undefined } });
+  const community = await Community.open({
+    homes: ['ann'],
+    rate: 'step',
+    nodes: { v1: undefined },
+  });
   t.after(() => community.close());
   const dir = community.folder('ann', { uses: 0, makes: 0 });
   const day = 86_400_000 * 20_000;

@@ -11,22 +11,21 @@ import { homePaths } from '../../home/src/folder/paths.js';
 import { askRunning } from '../../home/src/serve/door.js';
 import { closed, webServer } from '../../home/test/alertServers.js';
 import { Community } from '../../home/test/community.js';
-import { installSteadyClock } from '../../home/test/steadyClock.js';
-import { until } from '../../test/support/until.js';
+import type { Look } from '../../test/support/until.js';
 import * as home from '../src/commands/home.js';
 import { runCommand } from './run.js';
 
-installSteadyClock();
-
-/** Wall ms: the machine may have others to serve. */
-const PATIENCE_MS = 180_000;
 const SECRET = 'open-sesame';
 const BATTERY = { capacityKwh: 100, mostKw: 5, wearPerKwh: '0.04' };
 /** It cannot be charged within a day, whenever the test runs. */
 const CAR = { pluggedFrom: '18:00', readyBy: '07:00', needsKwh: 90, mostKw: 3 };
 
 async function folder(t: TestContext) {
-  const community = await Community.open({ homes: ['ann'], rate: 600, nodes: { v1: undefined } });
+  const community = await Community.open({
+    homes: ['ann'],
+    rate: 'step',
+    nodes: { v1: undefined },
+  });
   t.after(() => community.close());
   // 2 kW are over, day and night.
   const dir = community.folder('ann', { uses: 0.1, makes: 0.6 });
@@ -69,25 +68,29 @@ test('targets go out, reports come back, and the owner is told what goes wrong',
   set({ battery: BATTERY, car: CAR, mqtt, webhookFile: 'hook' });
   const log: string[] = [];
   const program = await community.start(dir, log);
+  // A battery that reports, and whose counters never move.
+  const stuck = { percent: '55.5', chargedKwh: 812.4, dischargedKwh: 730 };
+  let isReporting = true;
+  const advanceUntil = <T>(what: string, look: Look<T>): Promise<T> =>
+    community.advanceUntil(what, () => {
+      if (isReporting) say('cellar/battery/report', stuck);
+      return look();
+    });
   const logged = (words: RegExp) =>
-    until(String(words), () => log.find((line) => words.test(line)), PATIENCE_MS);
+    advanceUntil(String(words), () => log.find((line) => words.test(line)));
   const post = (device: string, body: object) =>
     askRunning(homePaths(dir), `/devices/${device}`, body) as Promise<{
       target?: SentTarget | null;
       error?: { code: string; message: string };
     }>;
-  // A battery that reports, and whose counters never move.
-  const stuck = { percent: '55.5', chargedKwh: 812.4, dischargedKwh: 730 };
-  const reporting = setInterval(() => say('cellar/battery/report', stuck), 100);
-  t.after(() => clearInterval(reporting));
 
   const isSun = ({ reason, powerW, meterLeastW, meterMostW }: SentTarget) =>
     reason === 'surplus' && Math.abs(powerW - 2000) < 100 && meterLeastW === 0 && meterMostW === 0;
-  const target = await until('a target', () => targets.find(isSun), PATIENCE_MS);
+  const target = await advanceUntil('a target', () => targets.find(isSun));
   assert.match(target.until, /^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\dZ$/);
-  await until('a post', () => web.got.find(({ body }) => isSun(JSON.parse(body))), PATIENCE_MS);
+  await advanceUntil('a post', () => web.got.find(({ body }) => isSun(JSON.parse(body))));
   const printed = (command: string, words: RegExp) =>
-    until(command, async () => words.exec((await run(command)).out)?.[0], PATIENCE_MS);
+    advanceUntil(command, async () => words.exec((await run(command)).out)?.[0]);
   await printed('plan', /\d\d:\d\d +56 % +[\d.]+ +stores surplus energy from the roof/);
   await printed('plan', /\nTimes are in the time zone UTC\.\n$/);
   await printed('status', /battery +56 % full; .*\ncar +no report received yet/);
@@ -100,22 +103,22 @@ test('targets go out, reports come back, and the owner is told what goes wrong',
   assert.match(error.message, /^percent: expected a number from 0 to 100; a report of the battery/);
   const plugged = { plugged: true, chargedKwh: 0 };
   const charging = async () => (await post('car', plugged)).target ?? undefined;
-  assert.equal((await until('a target of the car', charging, PATIENCE_MS)).device, 'car');
+  assert.equal((await advanceUntil('a target of the car', charging)).device, 'car');
   const planned = async () => {
     await charging();
     const plan = JSON.parse((await run('plan', '--json')).out) as ShownPlan;
     return plan.periods[1]?.car?.energy === '0.75' ? plan : undefined;
   };
-  const { attention } = await until('a plan of the car', planned, PATIENCE_MS);
+  const { attention } = await advanceUntil('a plan of the car', planned);
   assert.match(attention.join(), /the car will be [\d.]+ kWh short at \S+T07:00:00Z/);
 
-  clearInterval(reporting);
+  isReporting = false;
   await logged(/the battery has sent no report since .*, so it gets no power targets/);
   await printed(
     'status',
     /no report since [\d-]{10} [\d:]{8}, .*\nTimes are in the time zone UTC/s,
   );
-  await until('silence', () => program.status.devices?.[0]?.isSilent || undefined);
+  await advanceUntil('silence', () => program.status.devices?.[0]?.isSilent || undefined);
   assert.equal((await post('battery', {})).error?.code, 'FILE_FORMAT');
   assert.match(program.status.attention.join(), /battery has sent no report/);
   assert.ok(!`${log}${JSON.stringify(program.status)}`.includes(SECRET));
@@ -145,7 +148,7 @@ test('a heat pump, an appliance and a generator get targets and a plan', async (
     const isWhole = !targets.includes(null) && Number(targets[2]?.powerW) < 0;
     return isWhole ? /Heat pump\n.*Appliance\n.*Generator\n/s.exec(out)?.[0] : undefined;
   };
-  await until('targets and a plan of all three', planned, PATIENCE_MS);
+  await community.advanceUntil('targets and a plan of all three', planned);
   assert.match((await run('status')).out, /\nappliance +\S.*\nheat pump +\S.*\ngenerator +\S/);
 });
 

@@ -14,13 +14,10 @@ import { RunningSignal } from '../../home/src/run/signal.js';
 import { askRunning } from '../../home/src/serve/door.js';
 import { Community } from '../../home/test/community.js';
 import { MockEvcc } from '../../home/test/evccServer.js';
-import { installSteadyClock } from '../../home/test/steadyClock.js';
 import { person } from '../../state/test/harness.js';
 import { until } from '../../test/support/until.js';
 import * as home from '../src/commands/home.js';
 import { runCommand } from './run.js';
-
-installSteadyClock();
 
 const PATIENCE_MS = 180_000;
 const waitFor = (what: string, holds: () => unknown) =>

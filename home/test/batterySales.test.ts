@@ -7,7 +7,6 @@ import { sumOf } from '../../core/src/amount.js';
 import type { MarketConfig } from '../../core/src/markets.js';
 import { DAY_MS, HOUR_MS } from '../../core/src/time.js';
 import { largestRemainder } from '../../market/src/shares.js';
-import { until } from '../../test/support/until.js';
 import type { Battery } from '../src/agent/devices/battery.js';
 import { NeighbourDemand } from '../src/agent/devices/demand.js';
 import { meterWhOf, planDevices } from '../src/agent/devices/plan.js';
@@ -18,9 +17,6 @@ import type { SentTarget } from '../src/devices/running.js';
 import { homePaths } from '../src/folder/paths.js';
 import { askRunning } from '../src/serve/door.js';
 import { Community } from './community.js';
-import { installSteadyClock } from './steadyClock.js';
-
-installSteadyClock();
 
 const PERIOD_MS = 900_000;
 const MARKET = {
@@ -140,7 +136,7 @@ test("the owner's terms and the battery's connection can rule out sales", () => 
 /** Ann's meter exports 800 W while her battery gives 1,200 W. Bob draws 4 kW. */
 async function startHomes(t: TestContext, change: object, sellToNeighbours?: boolean) {
   const nodes = { v1: undefined };
-  const community = await Community.open({ homes: ['ann', 'bob'], rate: 900, nodes, change });
+  const community = await Community.open({ homes: ['ann', 'bob'], rate: 'step', nodes, change });
   t.after(() => community.close());
   const dir = community.folder('ann', { uses: 0, makes: 0.2 });
   const paths = homePaths(dir);
@@ -156,28 +152,26 @@ async function startHomes(t: TestContext, change: object, sellToNeighbours?: boo
     const answer = await askRunning(paths, '/devices/battery', body);
     return (answer as { target: SentTarget | null }).target ?? undefined;
   };
-  return { program, report };
+  return { community, program, report };
 }
-
-const PATIENCE_MS = 120_000;
 
 test('the home program raises the export while its bills show that all is sold', async (t) => {
   const params = { feedIn: '0.08', retail: '0.30', price: '0.25', readingDeadlineMs: PERIOD_MS };
   const change = { format: 6, markets: [{ id: 'spot', mechanism: 'metered', params }] };
-  const { program, report } = await startHomes(t, change, true);
+  const { community, program, report } = await startHomes(t, change, true);
   const findRaised = async (): Promise<SentTarget | undefined> => {
     const target = await report();
     return (target?.meterMostW ?? 0) < -800 ? target : undefined;
   };
-  const target = await until('a raised export', findRaised, PATIENCE_MS);
+  const target = await community.advanceUntil('a raised export', findRaised);
   assert.equal(target.reason, 'neighbours');
   assert.equal(target.meterLeastW, target.meterMostW);
   assert.doesNotMatch(program.status.attention.join(), /cannot sell/);
 });
 
 test('the home program says when its market shares nothing without a contract', async (t) => {
-  const { program, report } = await startHomes(t, {}, true);
-  const target = await until('a target', report, PATIENCE_MS);
+  const { community, program, report } = await startHomes(t, {}, true);
+  const target = await community.advanceUntil('a target', report);
   assert.notEqual(target.reason, 'neighbours');
   assert.match(program.status.attention.join(), /cannot sell to neighbours.*"residualSharing"/);
 });

@@ -1,5 +1,6 @@
-// A community for tests of the program: a chain in this process whose clock runs, nodes that serve
-// homes over real sockets, honest or not, and folders of homes as `busbar home join` leaves them.
+// A community for tests of the program: a chain in this process whose clock runs or is stepped,
+// nodes that serve homes over real sockets, honest or not, and folders of homes as
+// `busbar home join` leaves them.
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -11,6 +12,10 @@ import { quietLog, uncounted } from '../../node/test/cluster.js';
 import { FakeView } from '../../node/test/fakeView.js';
 import type { Methods } from '../../rpc/src/server/method.js';
 import { PERIOD, person, testGenesis } from '../../state/test/harness.js';
+import { present } from '../../core/src/assert.js';
+import { describeSteppedChain, stepView } from '../../node/test/steppedView.js';
+import type { Stepper } from '../../lab/src/stepping/stepper.js';
+import { type Look, until } from '../../test/support/until.js';
 import { writeKeys } from '../src/folder/keys.js';
 import { homePaths } from '../src/folder/paths.js';
 import { writeSettings } from '../src/folder/settings.js';
@@ -22,7 +27,8 @@ export type Lie = (honest: Methods, genesis: object) => Methods;
 
 export interface CommunityOptions {
   readonly homes: readonly string[];
-  readonly rate: number;
+  /** `step`: the clock stands still, and the homes rest, except in `advanceUntil`. */
+  readonly rate: number | 'step';
   /** Of the market, chain ms. */
   readonly offsets?: object;
   /** Of the genesis file. */
@@ -34,6 +40,8 @@ export interface CommunityOptions {
 const LISTEN = '/ip4/127.0.0.1/tcp/0';
 /** Wall ms between two looks at whether there is something for a block. */
 const BLOCK_MS = 40;
+/** Chain ms between two checks of `advanceUntil`; no phase is shorter. */
+const STEP_MS = 60_000;
 const OFFSETS = { close: 300_000, clear: 600_000, pay: 780_000 };
 /** A chain begins in the middle of a day. */
 const START_MS = 86_400_000n * 20_000n + 43_200_000n;
@@ -43,22 +51,29 @@ export class Community {
   readonly dir = mkdtempSync(join(tmpdir(), 'busbar-home-'));
   /** Of the first node. As `view.homes` it answers what joining and recovering ask. */
   homePort: HomePort | undefined;
+  /** How many connections have subscribed to events. */
+  subscribers = 0;
   readonly #genesis: object;
   readonly #nodes: HomeNode[] = [];
   readonly #ends: (() => Promise<void>)[] = [];
   readonly #rate: number;
   readonly #wallStartMs = Date.now();
-  readonly #timer: NodeJS.Timeout;
+  readonly #timer: NodeJS.Timeout | undefined;
+  readonly #stepper: Stepper | undefined;
 
   private constructor({ homes, rate, change = {}, offsets = OFFSETS }: CommunityOptions) {
+    this.#rate = rate === 'step' ? 1 : rate;
     const clock = { wallStartMs: this.#wallStartMs, chainStartMs: Number(START_MS), rate };
-    this.#rate = rate;
-    const times = { time: Number(START_MS), clock, consensus: { maxIdleMs: 1000 } };
+    const times =
+      rate === 'step'
+        ? describeSteppedChain(Number(START_MS))
+        : { time: Number(START_MS), clock, consensus: { maxIdleMs: 1000 } };
     const params = { feedIn: '0.08', retail: '0.30', readingDeadlineMs: Number(PERIOD) };
     const markets = [{ id: 'spot', mechanism: 'call', params, offsets }];
     this.#genesis = testGenesis(homes, { ...times, markets, ...change });
     this.view = new FakeView(this.#genesis);
-    this.#timer = setInterval(() => this.view.block(this.nowMs), BLOCK_MS);
+    if (rate === 'step') this.#stepper = stepView(this.view);
+    else this.#timer = setInterval(() => this.view.block(this.nowMs), BLOCK_MS);
   }
 
   static async open(options: CommunityOptions): Promise<Community> {
@@ -69,7 +84,8 @@ export class Community {
 
   /** Chain ms; always later than the last block, even if the clock has not moved since. */
   get nowMs(): bigint {
-    const byClock = START_MS + BigInt((Date.now() - this.#wallStartMs) * this.#rate);
+    const elapsedMs = (Date.now() - this.#wallStartMs) * this.#rate;
+    const byClock = BigInt(this.#stepper?.nowMs ?? Number(START_MS) + elapsedMs);
     const { timeMs } = this.view.tip();
     return (byClock > timeMs ? byClock : timeMs) + 1n;
   }
@@ -79,8 +95,28 @@ export class Community {
     return Number(PERIOD) / this.#rate;
   }
 
+  /** Lets the homes and the chain do all that is due within so many chain ms. */
+  advanceBy(ms: number): Promise<void> {
+    const stepper = present(this.#stepper, 'the community is stepped');
+    return stepper.advanceTo(stepper.nowMs + ms, { endsWithBlock: true });
+  }
+
+  /** As `until`, with a step of the clock after each check that fails. */
+  advanceUntil<T>(what: string | (() => string), look: Look<T>, stepMs = STEP_MS): Promise<T> {
+    return until(what, async () => {
+      const found = await look();
+      if (found === undefined || found === false) await this.advanceBy(stepMs);
+      return found;
+    });
+  }
+
   async #serve(name: string, lie: Lie = (honest) => honest): Promise<void> {
-    const { methods, port } = served(this.view);
+    const { methods, port: plain } = served(this.view);
+    const onFinal: typeof plain.onFinal = (listener) => {
+      this.subscribers++;
+      return plain.onFinal(listener);
+    };
+    const port = { ...plain, onFinal };
     const facts = { name, dataDir: this.dir, publicKey: person(name).key, others: () => [] };
     const place = {
       address: undefined,
@@ -126,13 +162,19 @@ export class Community {
     lines: string[] = [],
     more: Partial<ProgramOptions> = {},
   ): Promise<Program> {
-    const program = await startHome({ dir, echo: ({ text }) => lines.push(text), ...more });
+    const program = await startHome({
+      dir,
+      clock: this.#stepper?.clock,
+      echo: ({ text }) => lines.push(text),
+      ...more,
+    });
     this.#ends.unshift(() => program.close());
     return program;
   }
 
   async close(): Promise<void> {
     clearInterval(this.#timer);
+    await this.#stepper?.stop();
     for (const end of this.#ends) await end();
     rmSync(this.dir, { recursive: true, force: true });
   }

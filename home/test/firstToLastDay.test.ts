@@ -7,7 +7,6 @@ import type { MarketConfig } from '../../core/src/markets.js';
 import { DAY_MS, MINUTE_MS } from '../../core/src/time.js';
 import { ORDERS } from '../../state/src/schema.js';
 import { PERIOD, person } from '../../state/test/harness.js';
-import { until } from '../../test/support/until.js';
 import { homePaths } from '../src/folder/paths.js';
 import { changeTerms, readTerms } from '../src/folder/terms.js';
 import type { Program } from '../src/run/program.js';
@@ -16,10 +15,6 @@ import { type Beginning, listFirstSteps } from '../src/setup/firstDay.js';
 import type { FirstStep, MoveOut } from '../src/setup/householdMethods.js';
 import { Community } from './community.js';
 import { connectOwner, type OwnerCall } from './ownerCalls.js';
-import { installSteadyClock } from './steadyClock.js';
-
-const steadyClock = installSteadyClock();
-const PATIENCE_MS = 120_000;
 
 const log: string[] = [];
 let community: Community;
@@ -30,7 +25,7 @@ let foretold: readonly FirstStep[] = [];
 let orderedPeriod = 0n;
 
 before(async () => {
-  community = await Community.open({ homes: ['ann'], rate: 200, nodes: { v1: undefined } });
+  community = await Community.open({ homes: ['ann'], rate: 'step', nodes: { v1: undefined } });
   dir = community.folder('ann', { uses: 0.1, makes: 0.6 });
   ann = await community.start(dir, log);
   my = connectOwner(ann, dir);
@@ -47,25 +42,21 @@ const findOrder = (isRevealed: boolean) =>
     .find(({ value }) => value.revealed === isRevealed);
 
 test('the first order comes in the period that the first day foretold', async () => {
-  foretold = await until(
-    'the first reading',
-    async () => {
-      const { steps } = await my('my_first_day', {});
-      return steps.find(({ step }) => step === 'reading')?.isDone ? steps : undefined;
-    },
-    PATIENCE_MS,
-  );
-  orderedPeriod = (await until('a sealed bid', () => findOrder(false), PATIENCE_MS)).key.period;
+  foretold = await community.advanceUntil('the first reading', async () => {
+    const { steps } = await my('my_first_day', {});
+    return steps.find(({ step }) => step === 'reading')?.isDone ? steps : undefined;
+  });
+  orderedPeriod = (await community.advanceUntil('a sealed bid', () => findOrder(false))).key.period;
   assert.equal(BigInt(findTime(foretold, 'order')) / PERIOD + 1n, orderedPeriod);
 });
 
 test('a bid that was sealed before a change of settings is revealed after it', async () => {
-  const applied = steadyClock.freezeDuring(() => ann.applySettings({ name: 'Home 2' }));
+  const applied = ann.applySettings({ name: 'Home 2' });
   const status = await askRunning(homePaths(dir), '/status', {});
   await applied;
   assert.equal((status as { name: string }).name, 'Home 2');
   await my('my_move_out_set', { state: 'started' });
-  const revealed = await until('its opening', () => findOrder(true), PATIENCE_MS);
+  const revealed = await community.advanceUntil('its opening', () => findOrder(true));
   assert.equal(revealed.key.period, orderedPeriod);
   assert.deepEqual(
     log.filter((line) => /forfeit|cannot verify/.test(line)),
@@ -74,14 +65,10 @@ test('a bid that was sealed before a change of settings is revealed after it', a
 });
 
 const waitFor = (what: string, holds: (state: MoveOut) => boolean): Promise<MoveOut> =>
-  until(
-    what,
-    async () => {
-      const state = await my('my_move_out', {}).catch(() => undefined);
-      return state !== undefined && holds(state) ? state : undefined;
-    },
-    PATIENCE_MS,
-  );
+  community.advanceUntil(what, async () => {
+    const state = await my('my_move_out', {}).catch(() => undefined);
+    return state !== undefined && holds(state) ? state : undefined;
+  });
 
 test('moving out waits for the open order, and can be called off', async () => {
   const { openUntil, isPaused } = await waitFor('the order', () => true);

@@ -5,9 +5,14 @@ import { PROGRAM } from '../../operator/src/installation.js';
 import { equalBytes } from '../../core/src/bytes.js';
 import { printAccount } from '../../core/src/ids.js';
 import { type OrderKey, ORDERS, POSITIONS } from '../../state/src/schema.js';
-import { person } from '../../state/test/harness.js';
+import { PERIOD, person } from '../../state/test/harness.js';
+import type { SharedClock } from '../../test/support/sharedClock.js';
 import { until } from '../../test/support/until.js';
+import { chainClock } from '../src/agent/clock.js';
 import { chance } from '../src/agent/draw.js';
+import { homePaths } from '../src/folder/paths.js';
+import type { HomeStatus } from '../src/run/status.js';
+import { askRunning } from '../src/serve/door.js';
 import { Community } from './community.js';
 
 export interface KillsOptions {
@@ -16,6 +21,8 @@ export interface KillsOptions {
   readonly seed: number;
   /** Parts of a delivery period that each life lasts; absent: until a bid of the home is sealed. */
   readonly lives?: readonly [least: number, most: number];
+  /** With it, no deadline passes while a home starts. Without `lives` only. */
+  readonly clock?: SharedClock;
   readonly say?: (text: string) => void;
 }
 
@@ -56,7 +63,7 @@ const ended = (child: ChildProcess, signal: NodeJS.Signals): Promise<void> =>
   });
 
 export async function killHomes(options: KillsOptions): Promise<Cost> {
-  const { rate, kills, seed, lives, say = () => undefined } = options;
+  const { rate, kills, seed, lives, clock, say = () => undefined } = options;
   const nodes = { v1: undefined, v2: undefined };
   const offsets = lives === undefined ? { offsets: LONG_REVEAL } : {};
   const community = await Community.open({ homes: NAMES, rate, nodes, ...offsets });
@@ -65,14 +72,17 @@ export async function killHomes(options: KillsOptions): Promise<Cost> {
   try {
     for (let i = 0; i < kills; i++) {
       const name = NAMES[i % NAMES.length] as Name;
-      if (lives === undefined) await untilSealed(community, name);
-      else {
+      if (lives === undefined) {
+        await untilSealed(community, name);
+        clock?.holdAt(Date.now());
+      } else {
         const [least, most] = lives;
         await sleep((least + (most - least) * chance(seed, 'life', i)) * community.periodMs);
       }
       await ended(running.get(name) as ChildProcess, 'SIGKILL');
       running.set(name, start(dirs.get(name) ?? ''));
       say(`kill ${i + 1} of ${kills}: ${name}`);
+      if (clock !== undefined) await passAuction(community, clock, dirs.get(name) ?? '');
     }
     // What is under way ends.
     const isCleared = (): true | undefined => costOf(community).bids >= NAMES.length || undefined;
@@ -83,6 +93,24 @@ export async function killHomes(options: KillsOptions): Promise<Cost> {
     await Promise.all([...running.values()].map((child) => ended(child, 'SIGTERM')));
     await community.close();
   }
+}
+
+/** Jumps to each step of the auction once the homes are ready for it, and lets the clock go on. */
+async function passAuction(community: Community, clock: SharedClock, dir: string): Promise<void> {
+  const { view } = community;
+  const jumpTo = (offsetMs: number): void => {
+    const chainMs = (community.nowMs / PERIOD) * PERIOD + BigInt(offsetMs + 1000);
+    clock.jumpTo(Math.ceil(chainClock(view.genesis).wallAt(Number(chainMs))));
+  };
+  await until('the restarted home knows its account', async () => {
+    const status = await askRunning(homePaths(dir), '/status', {}).catch(() => undefined);
+    return (status as HomeStatus | undefined)?.money ?? undefined;
+  });
+  jumpTo(LONG_REVEAL.close);
+  const isRevealed = ({ value }: { value: { revealed: boolean } }): boolean => value.revealed;
+  await until('all bids are revealed', () => view.world().entries(ORDERS).every(isRevealed));
+  jumpTo(LONG_REVEAL.clear);
+  clock.release();
 }
 
 /** Now there is a bond to lose. */

@@ -20,11 +20,10 @@ async function homeWith(t: TestContext, balance: string) {
   const nodes = { v1: undefined };
   const community = await Community.open({ homes: ['ann'], rate: 1, nodes, change });
   t.after(() => community.close());
-  const subscribe = t.mock.method(community.view, 'onFinal');
   const log: string[] = [];
   const ann = await community.start(community.folder('ann', SHADE), log);
   await until('it knows its account', () => ann.status.money ?? undefined);
-  await until('it follows its account', () => subscribe.mock.callCount() > 0);
+  await until('it follows its account', () => community.subscribers > 0);
   return { community, ann, log };
 }
 

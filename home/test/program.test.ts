@@ -1,5 +1,5 @@
 // The program of a home as its owner has it: real folders, sockets and proofs, and a chain whose
-// clock runs fast.
+// clock is stepped.
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { suite, type TestContext, test } from 'node:test';
@@ -14,26 +14,20 @@ import type { Method, Methods } from '../../rpc/src/server/method.js';
 import { SETTLEMENTS, TRADES } from '../../state/src/schema.js';
 import { VERIFIER_DUTIES, VERIFIERS } from '../../state/src/verification/dutyTables.js';
 import { PERIOD, person } from '../../state/test/harness.js';
-import { until } from '../../test/support/until.js';
 import { homePaths } from '../src/folder/paths.js';
 import { readSettings, writeSettings } from '../src/folder/settings.js';
 import { trustCheckpoint } from '../src/folder/trust.js';
 import { MY_METHODS, type MyMethods } from '../src/my/my.js';
 import { askRunning } from '../src/serve/door.js';
 import { Community, type CommunityOptions, type Lie } from './community.js';
-import { installSteadyClock } from './steadyClock.js';
 import { describeMarkets, TiedMarkets } from './tiedMarkets.js';
 
-const steadyClock = installSteadyClock();
-
-/** Wall ms: the machine may have others to serve. */
-const PATIENCE_MS = 180_000;
 const SUN = { uses: 0.1, makes: 0.6 };
 const SHADE = { uses: 0.4, makes: 0 };
 
 async function opened(t: TestContext, change: Partial<CommunityOptions>): Promise<Community> {
   const nodes = { v1: undefined, v2: undefined };
-  const community = await Community.open({ homes: ['ann', 'bob'], rate: 200, nodes, ...change });
+  const community = await Community.open({ homes: ['ann', 'bob'], rate: 'step', nodes, ...change });
   t.after(() => community.close());
   return community;
 }
@@ -54,12 +48,17 @@ async function sealedBids(t: TestContext): Promise<void> {
   const dir = community.folder('ann', SUN);
   const ann = await community.start(dir, log);
   const bob = await community.start(community.folder('bob', SHADE));
-  const trade = await until('a trade', () => view.world().entries(TRADES)[0]?.value, PATIENCE_MS);
+  const trade = await community.advanceUntil(
+    'a trade',
+    () => view.world().entries(TRADES)[0]?.value,
+  );
   assert.equal(printAccount(trade.seller), ann.account);
   assert.equal(printAccount(trade.buyer), bob.account);
   assert.ok(trade.energyWh > 300n && trade.energyWh <= 401n, `${trade.energyWh}`);
-  await until('a word about it', () => log.find((line) => /sold 0\.\d+ kWh at/.test(line)));
-  const { earned } = await until('a bill', () => {
+  await community.advanceUntil('a word about it', () =>
+    log.find((line) => /sold 0\.\d+ kWh at/.test(line)),
+  );
+  const { earned } = await community.advanceUntil('a bill', () => {
     const { today } = ann.status;
     return today.sold === '0' ? undefined : today;
   });
@@ -75,11 +74,12 @@ async function sealedBids(t: TestContext): Promise<void> {
   assert.equal(book.result.proved, false);
   assert.match(String(book.result.toldBy), /^v[12]$/);
   const id = view.test.id(person('bob'));
-  await toldByHome((method, params) => ask(url, dir, method, params), { id });
+  await toldByHome(community, (method, params) => ask(url, dir, method, params), { id });
 }
 
 /** What its owner gets of the running home: each answer is of its form, and says the same. */
 async function toldByHome(
+  community: Community,
   ask: (method: string, params: object) => Promise<{ result: object }>,
   other: { readonly id: AccountId },
 ) {
@@ -103,9 +103,7 @@ async function toldByHome(
     const isCounted = past.at(-1)?.state === 'running' && past.at(-2)?.state !== 'missing';
     return isCounted ? my('my_periods', span) : undefined;
   };
-  const { periods } = await until('the last period is counted', () =>
-    steadyClock.freezeDuring(askWhenCounted),
-  );
+  const { periods } = await community.advanceUntil('the last period is counted', askWhenCounted);
   const settled = periods.filter(({ state }) => state === 'settled');
   const sold = settled.find(({ soldWh }) => soldWh !== '0');
   assert.ok(sold?.money && BigInt(sold.money) > BigInt(sold.gridOnly ?? 0), JSON.stringify(sold));
@@ -131,7 +129,7 @@ async function toldByHome(
   const to = printAccount(other.id);
   const payment = { market: '', to, amount: '1000', memo: '' };
   const { id } = await my('my_send', { kind: 'transfer', body: payment });
-  await until('the payment', async () => {
+  await community.advanceUntil('the payment', async () => {
     const { result } = await ask('tx_get', { id });
     return (result as { status: string }).status === 'final' || undefined;
   });
@@ -149,14 +147,15 @@ async function metered(t: TestContext): Promise<void> {
   const log: string[] = [];
   const ann = await community.start(community.folder('ann', SUN), log);
   await community.start(community.folder('bob', SHADE));
-  const earned = await until(
-    'a bill with something earned',
-    () => (Number(ann.status.today.earned) > 0 ? ann.status.today : undefined),
-    PATIENCE_MS,
+  const earned = await community.advanceUntil('a bill with something earned', () =>
+    Number(ann.status.today.earned) > 0 ? ann.status.today : undefined,
   );
   assert.ok(Number(earned.sold) >= 0.399, earned.sold);
   const said = /sold 0\.(4|399) kWh to neighbours at 0\.190 CNY per kWh, 0\.\d+ CNY better than/;
-  await until(`${said} after:\n${log.join('\n')}`, () => log.find((line) => said.test(line)));
+  await community.advanceUntil(
+    () => `${said} after:\n${log.join('\n')}`,
+    () => log.find((line) => said.test(line)),
+  );
 }
 
 /** Changes one method of a node. */
@@ -209,9 +208,9 @@ async function liars(t: TestContext): Promise<void> {
       .entries(SETTLEMENTS)
       .map(({ value }) => value)
       .find(({ quality, exportWh }) => quality === 'metered' && exportWh > 0n)?.quality;
-  await until('a reading in spite of the one that keeps it', settled, PATIENCE_MS);
+  await community.advanceUntil('a reading in spite of the one that keeps it', settled);
   const shown = (money: bigint): string => printFixed((money + 5_000n) / 10_000n, 2);
-  await until('the true balance', () => {
+  await community.advanceUntil('the true balance', () => {
     const { available } = view.test.balance(person('ann'));
     return ann.status.money?.available === shown(available) || undefined;
   });
@@ -235,10 +234,8 @@ async function atRisk(t: TestContext): Promise<void> {
   const community = await opened(t, { nodes: { absent } });
   clock.now = () => community.nowMs;
   const ann = await community.start(community.folder('ann', SUN));
-  await until(
-    'a word before the bond is lost',
-    () => ann.status.attention.find((text) => /must be revealed before \S+T[0-9:]{8}Z/.test(text)),
-    PATIENCE_MS,
+  await community.advanceUntil('a word before the bond is lost', () =>
+    ann.status.attention.find((text) => /must be revealed before \S+T[0-9:]{8}Z/.test(text)),
   );
 }
 
@@ -251,7 +248,7 @@ async function withoutNodes(t: TestContext): Promise<void> {
   writeSettings(dir, { ...readSettings(dir), meter: { kind: 'post' } });
   const ann = await community.start(dir);
   const post = (importKwh: number) => askRunning(homePaths(dir), '/meter', { importKwh });
-  await until(
+  await community.advanceUntil(
     'the meter is open',
     async () => 'importWh' in (((await post(5)) as object | undefined) ?? {}) || undefined,
   );
@@ -259,23 +256,17 @@ async function withoutNodes(t: TestContext): Promise<void> {
 }
 
 /** A second chain that the same validators have signed, and that is ahead. */
-function forked(t: TestContext): Lie {
-  return (_, genesis) => {
-    const other = new FakeView(genesis);
-    let timeMs: bigint = other.tip().timeMs;
-    const grow = (): unknown => other.block((timeMs += 4000n));
-    for (let i = 0; i < 50; i++) grow();
-    const timer = setInterval(grow, 20);
-    t.after(() => clearInterval(timer));
-    return served(other).methods;
-  };
-}
+const forked: Lie = (_, genesis) => {
+  const other = new FakeView(genesis);
+  for (let i = 0; i < 50; i++) other.block(other.tip().timeMs + 7n);
+  return served(other).methods;
+};
 
 async function twoHeaders(t: TestContext): Promise<void> {
-  const community = await opened(t, { nodes: { v1: undefined, v2: forked(t) } });
+  const community = await opened(t, { nodes: { v1: undefined, v2: forked } });
   const dir = community.folder('ann', SUN);
   const ann = await community.start(dir);
-  const [text = ''] = await until('it stops', () => {
+  const [text = ''] = await community.advanceUntil('it stops', () => {
     const { attention } = ann.status;
     return attention.length > 0 ? attention : undefined;
   });
@@ -300,7 +291,10 @@ async function verifies(t: TestContext): Promise<void> {
   const dir = community.folder('cy', { uses: 0, makes: 0 });
   const { url, account } = await community.start(dir);
   const listVerifiers = () => community.view.world().entries(VERIFIERS);
-  await until('a right ballot', () => listVerifiers()[0]?.value.right || undefined, PATIENCE_MS);
+  await community.advanceUntil(
+    'a right ballot',
+    () => listVerifiers()[0]?.value.right || undefined,
+  );
   assert.deepEqual(
     listVerifiers().map(({ key }) => printAccount(key)),
     [account],
@@ -324,7 +318,7 @@ async function mandated(t: TestContext): Promise<void> {
   const log: string[] = [];
   await community.start(community.folder('ann', SUN), log);
   const findDecision = () => log.find((line) => /an aggregator bids|the home offers/.test(line));
-  assert.match(await until('a decision', findDecision, PATIENCE_MS), /an aggregator bids/);
+  assert.match(await community.advanceUntil('a decision', findDecision), /an aggregator bids/);
 }
 
 async function acrossTie(t: TestContext): Promise<void> {
@@ -340,7 +334,7 @@ async function acrossTie(t: TestContext): Promise<void> {
     const hasSold = sold.some((line) => /sold 0\.\d+ kWh to another region at 0\.185/.test(line));
     return (hasSold && bought.some((line) => /another region at 0\.195/.test(line))) || undefined;
   };
-  await until('a word about a trade across the tie', haveTraded, PATIENCE_MS);
+  await community.advanceUntil('a word about a trade across the tie', haveTraded);
 }
 
 suite('the program of a home', { concurrency: true }, () => {

@@ -16,7 +16,7 @@ const SOURCE = readFileSync('examples/programs/bot.ts', 'utf8').replace(
   new URL('../src/sdk.js', import.meta.url).href,
 );
 
-async function startBot(t: TestContext, rate: number, change: object) {
+async function startBot(t: TestContext, rate: 1 | 'step', change: object) {
   const community = await Community.open({
     homes: ['ann'],
     nodes: { v1: undefined },
@@ -26,6 +26,7 @@ async function startBot(t: TestContext, rate: number, change: object) {
   t.after(() => community.close());
   const dir = community.folder('ann', { uses: 0.2, makes: 0 });
   const { url } = await community.start(dir);
+  if (rate === 'step') await community.advanceBy(0);
   const owner = await connectHome({ url, token: readFileSync(homePaths(dir).token, 'utf8') });
   const { token } = await owner.call('my_program_add', { name: 'bot', dailyLimit: '1' });
   const env = { ...process.env, BUSBAR_URL: url, BUSBAR_TOKEN: token };
@@ -39,13 +40,16 @@ async function startBot(t: TestContext, rate: number, change: object) {
   const read = (): string => output;
   const waitFor = (pattern: RegExp) =>
     until(read, () => pattern.test(output) || (child.stderr.closed && assert.fail(output)));
-  return { child, waitFor };
+  return { community, child, read, waitFor };
 }
 
 describe('the example bot', { concurrency: true }, () => {
   test('prints a refusal and goes on', async (t) => {
-    const { waitFor } = await startBot(t, 200, {});
-    await waitFor(/(daily limit of.*){2}/s);
+    const { community, child, read } = await startBot(t, 'step', {});
+    await community.advanceUntil(read, () => {
+      assert.equal(child.exitCode, null, read());
+      return /(daily limit of.*){2}/s.test(read());
+    });
   });
 
   test('ends in a metered market, and names the alternative', async (t) => {

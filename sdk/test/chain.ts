@@ -1,9 +1,12 @@
-// A chain in this process behind the real RPC server. Its time advances by a fixed step for each
-// tick of the event loop's timer, so a busy machine slows the chain down as much as its clients.
+// A stepped chain in this process behind the real RPC server. Its clock moves once its clients have
+// had a turn, so a busy machine slows the chain down as much as them.
+import { setImmediate as nextTurn, setTimeout as sleep } from 'node:timers/promises';
 import { accountIdOf, type PublicKey, parseAccount, printAccount } from '../../core/src/ids.js';
 import { KEY_NOTICE_MS } from '../../core/src/limits.js';
 import type { Tx } from '../../core/src/tx.js';
+import type { Stepper } from '../../lab/src/stepping/stepper.js';
 import { FakeView } from '../../node/test/fakeView.js';
+import { describeSteppedChain, stepView } from '../../node/test/steppedView.js';
 import { signerOf } from '../../rpc/src/client/transactions.js';
 import { served } from '../../rpc/src/methods/serve.js';
 import { createRpcServer, type RpcServer } from '../../rpc/src/server/server.js';
@@ -13,34 +16,15 @@ import { CONTRACTS } from '../../state/src/markets/reputation/tables.js';
 import { person, testGenesis } from '../../state/test/harness.js';
 import { connectNode, type NodeClient, type NodeOptions, type Signer } from '../src/sdk.js';
 
-const TICK_MS = 25;
-const STEP_MS = 100;
-/** Time waits for so many ticks while requests are open. */
-const MAX_SKIPPED = 8;
-const RATE = 100;
+const STEP_MS = 20_000;
+/** Real ms: the pause of the SDK between two turns on a stepped chain. */
+const TURN_MS = 50;
+/** Between two requests of its turn, a client waits for fewer turns of the event loop. */
+const IDLE_TURNS = 3;
+/** Clients whose turns overlap are never idle together. This allows each several turns. */
+const MAX_REQUESTS = 100;
 const START_MS = Date.UTC(2026, 5, 1, 12);
 const NAMES = ['ann', 'bob'];
-
-const chains = new Set<TestChain>();
-let wallMs = Date.now();
-let openRequests = 0;
-
-/** Replaces `Date.now`, and makes a block on every chain at each tick. Returns how to stop. */
-export function startTime(): () => void {
-  const { now } = Date;
-  Date.now = () => wallMs;
-  let skipped = 0;
-  const timer = setInterval(() => {
-    if (openRequests > 0 && ++skipped < MAX_SKIPPED) return;
-    skipped = 0;
-    wallMs += STEP_MS;
-    for (const chain of chains) chain.tick();
-  }, TICK_MS);
-  return () => {
-    clearInterval(timer);
-    Date.now = now;
-  };
-}
 
 /** Like a hardware module, it answers later. */
 export function createSlowSigner(name: string): Signer {
@@ -51,20 +35,23 @@ export function createSlowSigner(name: string): Signer {
 
 export class TestChain {
   readonly view: FakeView;
-  #skippedMs = 0n;
-  readonly #wallStartMs: number;
+  readonly #stepper: Stepper;
+  readonly #running: Promise<void>;
+  #isClosed = false;
+  #openRequests = 0;
+  #requests = 0;
   readonly #server: Promise<RpcServer>;
   readonly #clients: NodeClient[] = [];
 
   constructor(market: object = { mechanism: 'call' }) {
     const { params = {}, periodMs = 900_000 }: { params?: object; periodMs?: number } = market;
-    // The next period's bidding opens soon.
-    this.#wallStartMs = wallMs - (periodMs - 300_000) / RATE;
-    const clock = { wallStartMs: this.#wallStartMs, chainStartMs: START_MS, rate: RATE };
     const markets = [
       { id: 'spot', ...market, params: { feedIn: '0.08', retail: '0.30', ...params } },
     ];
-    this.view = new FakeView(testGenesis(NAMES, { time: START_MS, clock, markets }));
+    this.view = new FakeView(testGenesis(NAMES, { ...describeSteppedChain(START_MS), markets }));
+    this.#stepper = stepView(this.view, () => this.#listDuties());
+    // The next period's bidding opens soon.
+    this.#skipTo(START_MS + periodMs - 300_000);
     const tokens = NAMES.map((name) => ({
       token: name,
       scopes: ['read', 'trade'] as const,
@@ -74,8 +61,23 @@ export class TestChain {
       throw bug;
     };
     this.#server = createRpcServer({ ...served(this.view), tokens, onBug, timing: stillTiming() });
-    this.tick();
-    chains.add(this);
+    this.#running = this.#run();
+  }
+
+  async #run(): Promise<void> {
+    while (!this.#isClosed) {
+      await sleep(TURN_MS);
+      this.#requests = 0;
+      for (let idle = 0; idle < IDLE_TURNS && this.#requests < MAX_REQUESTS; await nextTurn())
+        idle = this.#openRequests === 0 ? idle + 1 : 0;
+      await this.#stepper.advanceTo(this.#stepper.nowMs + STEP_MS, { endsWithBlock: true });
+    }
+  }
+
+  /** Sets the clock and makes one block, without stopping at the boundaries in between. */
+  #skipTo(timeMs: number): void {
+    this.#stepper.rewindTo(timeMs);
+    this.view.block(BigInt(timeMs));
   }
 
   findAccount(name: string): string {
@@ -88,14 +90,8 @@ export class TestChain {
     const body = { market: '', account: parseAccount(this.findAccount(name)), publicKey };
     for (const skipMs of [KEY_NOTICE_MS, 2n]) {
       view.block(view.tip().timeMs + 1n, [view.test.tx(person('centre'), 'replaceKey', body)]);
-      view.block(view.tip().timeMs + skipMs);
-      this.#skippedMs += skipMs;
+      this.#skipTo(Number(view.tip().timeMs + skipMs));
     }
-  }
-
-  tick(): void {
-    const timeMs = BigInt(START_MS + (wallMs - this.#wallStartMs) * RATE) + this.#skippedMs;
-    this.view.block(timeMs, this.#listDuties());
   }
 
   /** The DSO signs matched contracts, and the one validator approves listings. */
@@ -120,14 +116,15 @@ export class TestChain {
 
   readonly fetch: typeof fetch = async (_, init) => {
     const { app } = await this.#server;
-    openRequests++;
+    this.#openRequests++;
+    this.#requests++;
     const { statusCode, body } = await app.inject({
       method: 'POST',
       url: '/',
       headers: { ...(init?.headers as object), host: '127.0.0.1:1' },
       payload: String(init?.body),
     });
-    openRequests--;
+    this.#openRequests--;
     return new Response(body, { status: statusCode });
   };
 
@@ -141,7 +138,8 @@ export class TestChain {
 
   async close(): Promise<void> {
     await Promise.all(this.#clients.map((client) => client.close()));
-    chains.delete(this);
+    this.#isClosed = true;
+    await this.#running;
     await (await this.#server).close();
   }
 }

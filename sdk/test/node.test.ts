@@ -1,17 +1,10 @@
 // A program that signs for itself, against the real RPC server and state machine.
-// Needs its own process: it replaces `Date.now`.
 import assert from 'node:assert/strict';
-import { after, before, describe, type TestContext, test } from 'node:test';
+import { describe, type TestContext, test } from 'node:test';
 import { person } from '../../state/test/harness.js';
 import { until } from '../../test/support/until.js';
 import { connectNode, hasCode, type Order, type ProtocolError, type Store } from '../src/sdk.js';
-import { createSlowSigner, startTime, TestChain } from './chain.js';
-
-let stopTime: () => void;
-before(() => {
-  stopTime = startTime();
-});
-after(() => stopTime());
+import { createSlowSigner, TestChain } from './chain.js';
 
 function openChain(t: TestContext, market?: object): TestChain {
   const chain = new TestChain(market);

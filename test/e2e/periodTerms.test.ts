@@ -12,9 +12,6 @@ import { Community } from '../../home/test/community.js';
 import { SETTLEMENTS } from '../../state/src/schema.js';
 import { PERIOD, person } from '../../state/test/harness.js';
 import { noBrowser, openBrowser } from '../browser.js';
-import { until } from '../support/until.js';
-
-const PATIENCE_MS = 180_000;
 
 /** Approves a retail price of 0.50 and a price of 0.29 from a week ahead on. */
 function approveLaterTerms({ view, nowMs }: Community): void {
@@ -32,7 +29,7 @@ test('the log and the page show the terms of each period', { skip: noBrowser }, 
   const params = { feedIn: '0.08', retail: '0.30', readingDeadlineMs: 600_000, tariffs };
   const change = { markets: [{ id: 'spot', mechanism: 'metered', params }] };
   const nodes = { v1: undefined };
-  const community = await Community.open({ homes: ['ann', 'bob'], rate: 200, nodes, change });
+  const community = await Community.open({ homes: ['ann', 'bob'], rate: 'step', nodes, change });
   t.after(() => community.close());
   approveLaterTerms(community);
   const log: string[] = [];
@@ -40,12 +37,11 @@ test('the log and the page show the terms of each period', { skip: noBrowser }, 
   const bob = await community.start(dir, log);
   await community.start(community.folder('ann', { uses: 0.1, makes: 0.4 }));
   const findPurchase = () => log.find((line) => /bought 0\.\d+ kWh from neighbours/.test(line));
-  assert.match(await until('a purchase', findPurchase, PATIENCE_MS), / at 0\.240 /);
+  assert.match(await community.advanceUntil('a purchase', findPurchase), / at 0\.240 /);
 
   const browser = await openBrowser();
   t.after(() => browser.close());
   const page = await browser.newPage({ locale: 'en-GB' });
-  page.setDefaultTimeout(PATIENCE_MS);
   const token = readFileSync(homePaths(dir).token, 'utf8').trim();
   const chain = toHex(community.view.chain.chainId);
   await page.goto(linkTo({ url: present(bob.url, 'a home has a page'), token, chain }));

@@ -11,7 +11,7 @@ const MAX_PAUSE_MS = { sync: 10, async: 50 };
 /** A longer turn is a stall of the machine, which must not use up the limit. */
 const MAX_TURN_MS = 10_000;
 
-type Look<T> = () => Promise<T | false | undefined> | T | false | undefined;
+export type Look<T> = () => Promise<T | false | undefined> | T | false | undefined;
 
 /** Returns undefined instead of failing while a node does not answer. */
 export async function ignoreUnreachable<T>(look: () => Promise<T> | T): Promise<T | undefined> {

@@ -22,7 +22,6 @@ import { until } from '../../test/support/until.js';
 
 const PASSPHRASE = 'seven geese over the mill';
 const ann = person('ann');
-/** Room for loading the page anew before a sealed order has to be opened. */
 const OFFSETS = { close: 240_000, clear: 840_000, pay: 860_000 };
 
 let browser: Browser;
@@ -37,6 +36,7 @@ after(async () => {
 });
 
 interface Household {
+  readonly community: Community;
   readonly view: FakeView;
   readonly context: BrowserContext;
   /** To the page of a node. */
@@ -50,10 +50,11 @@ async function household(mechanism: string, offsets?: object): Promise<Household
   const params = { feedIn: '0.08', retail: '0.30' };
   const markets = [{ id: 'spot', mechanism, params, ...(offsets && { offsets }) }];
   const community = await Community.open({
-    ...{ homes: ['ann'], rate: 60, nodes: {} },
+    ...{ homes: ['ann'], rate: 'step', nodes: {} },
     change: { markets },
   });
   ends.push(() => community.close());
+  await community.advanceBy(1000);
   const { view, dir } = community;
   const genesis = readFileSync(homePaths(community.folder('ann', { uses: 1, makes: 0 })).genesis);
   const rpc = await createRpcServer({
@@ -72,7 +73,7 @@ async function household(mechanism: string, offsets?: object): Promise<Household
   context.on('request', (request) =>
     sent.push(`${request.url()} ${JSON.stringify(request.headers())} ${request.postData() ?? ''}`),
   );
-  return { view, context, link, keyFile, sent };
+  return { community, view, context, link, keyFile, sent };
 }
 
 const accountIn = (view: FakeView): string => printAccount(view.test.id(ann));
@@ -82,14 +83,20 @@ async function unlock(tab: Tab, passphrase = PASSPHRASE): Promise<void> {
   await tab.getByRole('button', { name: 'Open', exact: true }).click();
 }
 
-const untilOrder = (view: FakeView, state: string): Promise<true> =>
-  until(`the order is ${state}`, () => {
-    const { orders } = asksOf(view).account_orders({ account: view.test.id(ann) });
-    return orders[0]?.state === state ? true : undefined;
-  });
+/** Makes blocks for what the page sends, while the clock stands still. */
+const untilOrder = (community: Community, state: string): Promise<true> =>
+  community.advanceUntil(
+    `the order is ${state}`,
+    () => {
+      const { view } = community;
+      const { orders } = asksOf(view).account_orders({ account: view.test.id(ann) });
+      return orders[0]?.state === state || undefined;
+    },
+    0,
+  );
 
 test('an order outlives the page, and the key never leaves it', { skip: noBrowser }, async () => {
-  const { view, context, link, keyFile, sent } = await household('call', OFFSETS);
+  const { community, context, link, keyFile, sent } = await household('call', OFFSETS);
   const tab = await context.newPage();
   await tab.goto(link);
   await tab.getByRole('link', { name: 'Use my key here' }).click();
@@ -102,12 +109,13 @@ test('an order outlives the page, and the key never leaves it', { skip: noBrowse
   await tab.getByLabel('How much, kWh').fill('0.5');
   await tab.getByRole('button', { name: 'Buy', exact: true }).click();
   await tab.getByText('Keep this page open (on a phone, in the foreground) until').waitFor();
-  await untilOrder(view, 'sealed');
+  await untilOrder(community, 'sealed');
   await tab.reload();
   await tab.getByText('is sealed. Open your key before').waitFor();
   await tab.getByRole('link', { name: 'Open my key' }).first().click();
   await unlock(tab);
-  await untilOrder(view, 'revealed');
+  await community.advanceBy(OFFSETS.close);
+  await untilOrder(community, 'revealed');
   const other = await context.newPage();
   await other.goto(`${link}&view=keys`);
   await unlock(other);
@@ -125,15 +133,17 @@ test('an order outlives the page, and the key never leaves it', { skip: noBrowse
 });
 
 test('where nobody bids, the chain keeps the terms', { skip: noBrowser }, async () => {
-  const { view, context, link, keyFile } = await household('metered');
+  const { community, view, context, link, keyFile } = await household('metered');
   const tab = await context.newPage();
   await tab.goto(`${link}&view=keys`);
   await tab.getByLabel('Open a key file').setInputFiles(keyFile);
   await unlock(tab);
   await tab.getByRole('link', { name: 'Today' }).click();
   await tab.getByRole('switch', { name: 'Share with neighbours' }).click();
-  const terms = await until('the limits', () =>
-    view.world().entries(LIMITS)[0]?.value.terms.at(-1),
+  const terms = await community.advanceUntil(
+    'the limits',
+    () => view.world().entries(LIMITS)[0]?.value.terms.at(-1),
+    0,
   );
   assert.deepEqual([terms.sellFrom, terms.buyUpTo], [undefined, undefined]);
 });
