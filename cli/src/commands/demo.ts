@@ -47,6 +47,7 @@ import {
   rateOf,
 } from '../../../lab/src/network/local.js';
 import { type Network, type RunningNetwork, runNetwork } from '../../../lab/src/network/network.js';
+import { openCrypto } from '../../../node/src/crypto/backend.js';
 import { untilSignal } from '../../../operator/src/signals.js';
 import { printJson, printLine, ReportedFailure } from '../../../operator/src/print.js';
 import { addDataOptions } from '../options/data.js';
@@ -230,6 +231,8 @@ async function demo(given: Options, command: Command): Promise<void> {
     stop.abort();
   });
   const say = (text: string): void => progress.say(text);
+  // Generating the households takes many hashes. The homes report a missing native module.
+  openCrypto(() => undefined);
   if (options.regions > 1) {
     const { REGIONS_OPTIONS, runRegions } = await import('../../../lab/src/demo/regions/run.js');
     refuseOthers(command, REGIONS_OPTIONS, '--regions 2');
@@ -237,7 +240,7 @@ async function demo(given: Options, command: Command): Promise<void> {
   }
   if (hasTrait(options.market, 'publishesBooks')) return demoSharing(command, say, stop.signal);
   const profiles = profilesOf(options, say);
-  // What genesis refuses is told before the machine is measured and the last demo removed.
+  // What genesis refuses is told before the last demo is removed.
   const clock = { rate: rateOf(wantedOf(options, profiles)), wallStartMs: Date.now() };
   await checkNetwork(wantedOf(options, profiles), { ...genesisFor(options, profiles), ...clock });
   const dir = await dirOf(options, say);
