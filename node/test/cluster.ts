@@ -11,6 +11,8 @@ import type { ErrorCode, ProtocolError } from '../../core/src/errors.js';
 import { type AccountId, accountIdOf, type PublicKey } from '../../core/src/ids.js';
 import { type BodyOf, buildTx, type TxKind, type TxOf } from '../../core/src/tx.js';
 import { type Person, person, testGenesis } from '../../state/test/harness.js';
+import type { Clock } from '../../rpc/src/client/clock.js';
+import { createNodeClock } from '../src/clock.js';
 import { readGenesis, type Genesis } from '../../state/src/genesis/genesis.js';
 import type { World } from '../../state/src/world.js';
 import type { OnWrite } from '../../state/src/containment/supervisor.js';
@@ -71,6 +73,8 @@ export interface ClusterOptions {
   /** Full nodes: admitted, not started by `startAll`. */
   readonly followers?: readonly string[];
   readonly rate?: number;
+  /** Replaces this machine's clock. The chain begins at its present time. */
+  readonly stepped?: Clock;
   /** Of the genesis file; default: the newest. */
   readonly format?: number;
   /** Wall ms; default 1000. */
@@ -119,7 +123,7 @@ export class Cluster {
     const rate = options.rate ?? 60;
     this.genesis = readGenesis(
       testGenesis(options.homes ?? ['ann', 'bob'], {
-        clock: { wallStartMs: Date.now(), chainStartMs: 0, rate },
+        clock: { wallStartMs: options.stepped?.wallMs() ?? Date.now(), chainStartMs: 0, rate },
         ...(options.format !== undefined && { format: options.format }),
         consensus: {
           minBlockMs: 50,
@@ -147,6 +151,7 @@ export class Cluster {
   }
 
   clock(name = ''): NodeClock {
+    if (this.#options.stepped) return createNodeClock(this.genesis, this.#options.stepped);
     const { wallStartMs, chainStartMs, rate } = this.genesis;
     const aheadMs = BigInt(this.#options.ahead?.[name] ?? 0);
     const wallMs = (): bigint => BigInt(Date.now()) + this.#skippedMs + aheadMs;

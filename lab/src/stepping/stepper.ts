@@ -4,12 +4,16 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { SteppedClock } from '../../../node/src/stepping/steppedClock.js';
-import type { NodeReport, SteppedNodes } from '../../../node/src/stepping/steppedNodes.js';
+import type {
+  NodeReport,
+  ProcessReport,
+  SteppedNodes,
+} from '../../../node/src/stepping/steppedNodes.js';
 import type { Clock, ClockWorker } from '../../../rpc/src/client/clock.js';
 
 /** A process that has ended answers with undefined. */
 export interface SteppedProcess extends Pick<SteppedNodes, 'moveTo'> {
-  settle(needsBlock: boolean): Promise<Awaited<ReturnType<SteppedNodes['settle']>> | undefined>;
+  settle(needsBlock: boolean, waiting?: readonly NodeReport[]): Promise<ProcessReport | undefined>;
 }
 
 interface AdvanceOptions {
@@ -22,6 +26,8 @@ interface Survey {
   readonly dueMs: number;
   /** Every chain's nodes are at one height, and none has begun the next. */
   readonly isAtRest: boolean;
+  /** The nodes that have begun a height. */
+  readonly waiting: readonly NodeReport[];
   /** Changes with each block. */
   readonly heights: string;
   /** Changes with each message of consensus. */
@@ -177,7 +183,8 @@ export class Stepper {
     let survey = await this.#survey(needsBlock);
     for (let [idleMs, waitedMs] = [0, 0]; !survey.isAtRest && !this.#isStopped; ) {
       const before = survey;
-      survey = await this.#survey(false);
+      // One node cannot open a height for the others, and no idle block would release it.
+      survey = await this.#survey(false, idleMs > 0 ? before.waiting : []);
       if (survey.heights !== before.heights) waitedMs = 0;
       if (survey.isAtRest || survey.activity !== before.activity) {
         idleMs = 0;
@@ -197,15 +204,19 @@ export class Stepper {
     return survey;
   }
 
-  async #survey(needsBlock: boolean): Promise<Survey> {
-    const answers = await Promise.all([...this.#processes].map((one) => one.settle(needsBlock)));
+  async #survey(needsBlock: boolean, awaiting: readonly NodeReport[] = []): Promise<Survey> {
+    const answers = await Promise.all(
+      [...this.#processes].map((one) => one.settle(needsBlock, awaiting)),
+    );
     const reports = answers.filter((report) => report !== undefined);
     const nodes = reports.flatMap((report) => report.nodes);
     const heights = listHeights(nodes);
     const isAgreed = heights.length === new Set(nodes.map(({ chain }) => chain)).size;
+    const waiting = nodes.filter(({ isWaiting }) => isWaiting);
     return {
+      waiting,
       dueMs: Math.min(...reports.map((report) => report.dueMs)),
-      isAtRest: nodes.length > 0 && isAgreed && !nodes.some(({ isWaiting }) => isWaiting),
+      isAtRest: nodes.length > 0 && isAgreed && waiting.length === 0,
       heights: heights.join(),
       activity: nodes.map(({ inputs }) => inputs).join(),
     };

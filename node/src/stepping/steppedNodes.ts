@@ -23,8 +23,11 @@ export interface ProcessReport {
 export interface SteppedNodes {
   /** Sets the time, but fires no timer: a peer with the old time would refuse a new block. */
   moveTo(wallMs: number): Promise<void>;
-  /** Fires the timers that are due, and waits until the nodes are idle or need their peers. */
-  settle(needsBlock: boolean): Promise<ProcessReport>;
+  /**
+   * Fires the timers that are due, and waits until the nodes are idle or need their peers.
+   * `waiting`: nodes that have begun a height, which their idle peers here then begin too.
+   */
+  settle(needsBlock: boolean, waiting?: readonly NodeReport[]): Promise<ProcessReport>;
 }
 
 /** Real ms between two checks of a busy node. */
@@ -42,11 +45,18 @@ const describe = ({ options, executor, machine, loop }: RunningParts): NodeRepor
   inputs: loop.inputCount,
 });
 
-function requestBlock({ options, executor, loop }: RunningParts): void {
+function isBehindClock({ options, executor }: RunningParts): boolean {
   const { height, timeMs } = executor.at.parent;
-  if (height === 0n || timeMs < options.clock.chainNowMs())
-    loop.push({ kind: 'reason', why: 'boundary', ids: [] });
+  return height === 0n || timeMs < options.clock.chainNowMs();
 }
+
+function isAwaited(node: RunningParts, waiting: readonly NodeReport[]): boolean {
+  const { chain, height, isWaiting } = describe(node);
+  return !isWaiting && waiting.some((peer) => peer.chain === chain && peer.height === height);
+}
+
+const openHeight = ({ loop }: RunningParts): void =>
+  loop.push({ kind: 'reason', why: 'boundary', ids: [] });
 
 export function createSteppedNodes(
   clock: SteppedClock,
@@ -54,13 +64,15 @@ export function createSteppedNodes(
 ): SteppedNodes {
   return {
     moveTo: async (wallMs) => clock.moveTo(wallMs),
-    async settle(needsBlock) {
+    async settle(needsBlock, waiting = []) {
       // Messages that have arrived in a socket are read before the node counts as idle.
       await nextTurn();
+      for (const node of listNodes())
+        if (!isBusy(node) && isAwaited(node, waiting)) openHeight(node);
       for (let polls = 0; ; await sleep(POLL_MS)) {
         clock.fireDue();
         const all = listNodes();
-        if (needsBlock && !all.some(isBusy)) all.forEach(requestBlock);
+        if (needsBlock && !all.some(isBusy)) all.filter(isBehindClock).forEach(openHeight);
         if (all.some(isBusy) || clock.dueMs <= clock.wallMs()) continue;
         const nodes = all.map(describe);
         if (!nodes.some(({ isWaiting }) => isWaiting) || ++polls >= WAITING_POLLS)
