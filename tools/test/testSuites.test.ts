@@ -26,10 +26,10 @@ test('the short and the long suite together run every test file and tool once', 
   );
 });
 
-test('every folder with tests has some in the short suite', () => {
+test('every package with tests has some in the short suite', () => {
   const files = readSuites('.');
   const listFolders = (chosen: typeof files): ReadonlySet<string> =>
-    new Set(chosen.map(({ path }) => path.replace(/\/test\/.*|\/[^/]*$/, '')));
+    new Set(chosen.map(({ path }) => path.replace(/\/.*/, '')));
   assert.deepEqual(listFolders(files.filter(({ suite }) => suite === 'short')), listFolders(files));
 });
 
