@@ -7,7 +7,7 @@ export interface Stage extends Partial<TestFiles> {
   readonly name: string;
 }
 
-export const CHECKS: readonly Stage[] = [
+const CHECKS: readonly Stage[] = [
   { name: 'tidy', tools: [{ args: ['dist/tools/tidy.js'] }] },
   { name: 'lint', tools: [{ args: ['dist/tools/lint.js'] }] },
   { name: 'docs', tools: [{ args: ['dist/tools/docs.js', '--check'] }] },

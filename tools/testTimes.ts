@@ -21,7 +21,7 @@ export interface Times {
 export type TimesByPath = ReadonlyMap<string, Times>;
 
 export const SLOW_TESTS = 'tools/slowTests.txt';
-export const TIMES_LOG = '.cache/testTimes.txt';
+const TIMES_LOG = '.cache/testTimes.txt';
 
 /** The limit of wall time is for files that mostly wait. It is high, because load inflates it. */
 const SLOW: Times = { cpuSeconds: 1.5, wallSeconds: 5 };

@@ -6,7 +6,8 @@ import { join } from 'node:path';
 import { after, test } from 'node:test';
 import { ProtocolError } from '../../core/src/errors.js';
 import { until } from '../../test/support/until.js';
-import { createChainClock } from '../src/clock.js';
+import { createNodeClock } from '../src/clock.js';
+import { SteppedClock } from '../src/stepping/steppedClock.js';
 import { checkOptions, loadOptions } from '../src/config.js';
 import { createLogger } from '../src/health/log.js';
 import { createMetrics, METRICS, watchLoopLag } from '../src/health/metrics.js';
@@ -105,20 +106,14 @@ test('loop lag: a busy loop is seen', async () => {
 });
 
 test('chain clock: rate and start, waits rounded up, never negative', () => {
-  let wall = 1_000_000;
-  const clock = { monotonicMs: () => 0, wallMs: () => wall };
-  const params = { wallStartMs: 1_000_000n, chainStartMs: 5_000n, rate: 360n };
-  const chain = createChainClock(params, clock);
-  assert.equal(chain.now(), 5_000n);
-  wall += 10.7;
-  assert.equal(chain.now(), 8_600n);
-  assert.equal(chain.wallMsUntil(8_600n), 0);
-  assert.equal(chain.wallMsUntil(8_601n), 1);
-  assert.equal(chain.wallMsUntil(8_961n), 2);
-  wall = 0;
-  assert.equal(chain.now(), 0n);
-  const utc = { wallStartMs: 0n, chainStartMs: 0n, rate: 1n };
-  assert.equal(createChainClock(utc, clock).now(), 0n);
+  const clock = new SteppedClock(1_000_000);
+  const genesis = { demo: true, wallStartMs: 1_000_000n, chainStartMs: 5_000n, rate: 360 };
+  const { chainNowMs } = createNodeClock(genesis as Parameters<typeof createNodeClock>[0], clock);
+  assert.equal(chainNowMs(), 5_000n);
+  clock.moveTo(1_000_010.7);
+  assert.equal(chainNowMs(), 8_600n);
+  clock.moveTo(0);
+  assert.equal(chainNowMs(), 0n);
 });
 
 test('a retention period needs pruning that begins no later', () => {

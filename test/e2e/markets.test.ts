@@ -109,3 +109,19 @@ for (const [market, part] of Object.entries(PARTS))
     if (market === 'reputation') assertCongested(summary);
     if (market === 'neighbourhood') assertAuctioned(summary);
   });
+
+// A busy machine may lose bids at a fixed rate, so this asserts only what holds at any speed.
+test('a demo with --rate runs on the real clock', async () => {
+  const args = ['demo', '--dir', createTempFolder('markets'), '--json', '--rate', '900'];
+  args.push('--from', '45', '--periods', '1', '--homes', '4', '--validators', '1');
+  const run = promisify(execFile)(process.execPath, [PROGRAM, ...args]);
+  const { stdout, stderr } = await run.catch((failure) => failure);
+  assert.match(stderr, /busbar invite NAME/);
+  const { rate, checks } = JSON.parse(stdout) as Summary & { rate: number };
+  assert.equal(rate, 900);
+  const held = checks.filter(({ name }) => /state root|money is conserved/.test(name));
+  assert.deepEqual(
+    held.map(({ ok }) => ok),
+    [true, true],
+  );
+});

@@ -7,6 +7,7 @@ import { createNodeClock } from '../../node/src/clock.js';
 import { SteppedClock } from '../../node/src/stepping/steppedClock.js';
 import { genesisOf } from './audit.js';
 import { DevNetwork, reporting } from './devNetwork.js';
+import { inviteHomes } from '../../community/src/members/invitations.js';
 
 const PERIOD_MS = 900_000;
 const more = ['--centres-validate', '--live', '--no-open'];
@@ -114,4 +115,9 @@ test(
 test('a chain that is no demo refuses a stepped clock', () => {
   const genesis = { ...genesisOf(net.dir), demo: false };
   assert.throws(() => createNodeClock(genesis, new SteppedClock(0)), { code: 'CONFIG' });
+});
+
+test('no real home is invited', async () => {
+  const invitee = { name: 'Anna' } as Parameters<typeof inviteHomes>[1][number];
+  await assert.rejects(inviteHomes(net.client('centre'), [invitee], { days: 1 }), /--rate/);
 });

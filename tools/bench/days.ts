@@ -1,5 +1,5 @@
 // One community over a whole day on each market, on four real processes: what was traded, whether
-// every check of the demo held, and how long finality took. About two hours for all of them.
+// every check of the demo held, and how long finality took.
 //   npm run bench -- days [--markets call,uniform,...] [--data DIR] [--season NAME] [--day
 // N]
 //                           [--from N --periods N]

@@ -78,7 +78,7 @@ export function createNativeStep(): Step {
       const built: string[] = [];
       for (const [machine, target] of targets)
         if (await buildModule(machine, target)) built.push(locateBinary(machine));
-      // What an earlier build left may be of other sources.
+      // Binaries from an earlier build may be outdated.
       for (const path of listBinaries()) if (!built.includes(path)) rmSync(path);
       return built.length === targets.length;
     },

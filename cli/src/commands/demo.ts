@@ -44,7 +44,6 @@ import {
   findNetwork,
   type LocalOptions,
   makeNetwork,
-  rateOf,
 } from '../../../lab/src/network/local.js';
 import { type Network, type RunningNetwork, runNetwork } from '../../../lab/src/network/network.js';
 import { openCrypto } from '../../../node/src/crypto/backend.js';
@@ -241,7 +240,7 @@ async function demo(given: Options, command: Command): Promise<void> {
   if (hasTrait(options.market, 'publishesBooks')) return demoSharing(command, say, stop.signal);
   const profiles = profilesOf(options, say);
   // What genesis refuses is told before the last demo is removed.
-  const clock = { rate: rateOf(wantedOf(options, profiles)), wallStartMs: Date.now() };
+  const clock = { rate: options.rate ?? 1, wallStartMs: Date.now() };
   await checkNetwork(wantedOf(options, profiles), { ...genesisFor(options, profiles), ...clock });
   const dir = await dirOf(options, say);
   const desk = await openDesk(profiles.homes);
@@ -283,7 +282,7 @@ async function run(setting: Setting): Promise<void> {
   const span = `from ${timeOfDay(startMs)} to ${timeOfDay(endMs)} (all times UTC)`;
   progress.say(`${homes.length} homes, ${source}, ${span}; files in ${dir}`);
   const prepared = await bringUp(setting);
-  // Not before: a machine that is too slow begins again, with another chain.
+  // Not before: a network that starts too late is made again, as another chain.
   if (prepared.running.stepper === undefined)
     progress.say(`to let your own home join, run: busbar invite NAME --dir ${dir}`);
   try {

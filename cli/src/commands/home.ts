@@ -23,6 +23,7 @@ import { registerMoney } from './homeMoney.js';
 import { registerPhone } from './homePhone.js';
 import { registerPlan } from './homePlan.js';
 import { registerSignal } from './homeSignal.js';
+import { chainClock } from '../../../home/src/agent/clock.js';
 
 interface TermsOptions extends HomeOptions {
   readonly sellFrom?: string;
@@ -128,8 +129,9 @@ function terms(options: TermsOptions): void {
 function remarksFor({ dir }: HomeOptions, found: WrittenTerms): readonly string[] {
   const json = readJsonIfThere(homePaths(dir).genesis);
   if (json === undefined) return [];
-  const { priceDecimals, markets, chainStartMs, wallStartMs, rate } = readGenesis(json);
-  const nowMs = chainStartMs + (BigInt(Date.now()) - wallStartMs) * BigInt(rate);
+  const genesis = readGenesis(json);
+  const { priceDecimals, markets } = genesis;
+  const nowMs = BigInt(chainClock(genesis).now());
   const ahead = listPricesAhead(markets, loadMarketTerms(dir), nowMs);
   const price = (value: bigint): string => printMinimal(value, priceDecimals);
   return remarkSentences(checkTerms(found, priceDecimals), ahead, price);

@@ -88,11 +88,6 @@ async function invite(name: string | undefined, options: InviteOptions): Promise
     return options.json === true ? printJson(done) : printLine(`withdrawn  ${done.number}`);
   }
   const parameters = await client.call('chain_parameters', {});
-  if (parameters.clock.steppedMs !== undefined)
-    throw new ProtocolError(
-      'NOT_SUPPORTED',
-      'a real home cannot join a chain whose clock is stepped: start the demo or dev with --rate',
-    );
   const members = membersOf(name, options).map((member) => checkInvitee(member, parameters));
   const before = await invitedBefore(client, members, options);
   const wanted = members.filter(({ name }) => !before.has(normaliseName(name)));

@@ -10,7 +10,7 @@ import { type HomeEvents, timeText } from '../events.js';
 import type { Counter } from '../meters/counter.js';
 import type { NodeStanding } from '../nodes.js';
 import type { Known, Trading } from './trading.js';
-import { isRealTime } from '../agent/clock.js';
+import { isRealTime, readWallMs } from '../agent/clock.js';
 
 export interface StatusOptions {
   readonly name: string;
@@ -81,7 +81,7 @@ export interface HomeStatus {
 export function todayMs({ clock }: Pick<HomeChain, 'clock'>): number {
   const now = clock.now();
   if (!isRealTime(clock)) return Math.floor(now / DAY_MS) * DAY_MS;
-  const wallMs = clock.wallAt(now);
+  const wallMs = readWallMs(clock);
   return now - (wallMs - new Date(wallMs).setHours(0, 0, 0, 0));
 }
 

@@ -90,10 +90,10 @@ export async function prepareNetworks(
     const leadMs = Math.max(LEAST_LEAD_MS, startMs + TIMED_BLOCKS * DEMO_CONSENSUS.maxIdleMs);
     const isLast = attempt === ATTEMPTS;
     const verdict = await start({ rate, wallStartMs: Math.ceil(began + leadMs) });
-    const { finalityMs } = verdict;
-    if (verdict.ok || stop.aborted) return { all, finalityMs };
+    if (verdict.ok) return { all, finalityMs: verdict.finalityMs };
+    if (stop.aborted) return { all, finalityMs: undefined };
     say(isLast ? verdict.why : `${verdict.why} Starting again.`);
-    if (isLast && verdict.usable) return { all, finalityMs };
+    if (isLast && verdict.usable) return { all, finalityMs: undefined };
     await stopNetworks(all);
     for (const { network } of all.splice(0)) removeNetwork(network);
     startMs = Math.max(startMs, verdict.startMs);
@@ -113,7 +113,6 @@ type Verdict =
   | { readonly ok: true; readonly finalityMs?: number }
   | {
       readonly ok: false;
-      readonly finalityMs?: number;
       readonly why: string;
       /** Connected: better than nothing. */
       readonly usable: boolean;

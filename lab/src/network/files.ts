@@ -1,6 +1,6 @@
 // The directory of a local network:
 //   network.json  plan            genesis.json          homes.json  keys of homes and meters
-//   clock.json  the time of a stepped clock
+//   clock.json  the time of a stepped clock   control.json  where `dev --step` moves it
 //   endpoints.json  where each process answers, while they run
 //   keys/  HOME.json  HOME-meter.json   the same keys as files, for commands (--key); `dev` only
 //   NAME/  node.toml  node.json (key)  tokens.json  node.log[.1]  data/     of each node

@@ -70,6 +70,7 @@ export async function endFormerRun(dir: string, note: Note): Promise<readonly st
       { dir },
     );
   removeFile(networkPaths(dir).endpoints);
+  removeFile(networkPaths(dir).control);
   const left = namesIn(dir).flatMap((name) => {
     const { config } = nodePaths(dir, name);
     return nodesWith(config).map((pid) => ({ name, pid, config }));

@@ -82,6 +82,11 @@ export function findNetwork(dir: string, wanted: LocalOptions): Network | undefi
         'that setting, or choose another directory with --dir',
       { name: 'rate' },
     );
+  if (wanted.isOneProcess === true && plan.isCrowd !== true)
+    throw new ProtocolError(
+      'CONFIG',
+      `${dir} was created without --one-process: leave it out, or choose another directory`,
+    );
   for (const name of ['kind', 'market', 'rate', 'validators', 'homes', 'rules', 'layout'] as const)
     if (asked[name] !== undefined && asked[name] !== has[name])
       throw new ProtocolError(
@@ -113,9 +118,9 @@ const isOn = ({ genesis, plan }: Network, { lines, places, plantsW = {} }: Layou
   );
 
 /** Unless it is given, a crowd has time for its blocks. */
-export const rateOf = ({ kind, market, rate, validators = 0 }: LocalOptions): number => {
+export const rateOf = ({ market, rate, validators = 0 }: LocalOptions): number => {
   const usual = defaultRateOf(market);
-  return rate ?? (kind === 'dev' && isCrowd(validators) ? Math.min(CROWD_RATE, usual) : usual);
+  return rate ?? (isCrowd(validators) ? Math.min(CROWD_RATE, usual) : usual);
 };
 
 /** Makes a network in a directory. Throws USAGE for a market that is none, GENESIS. */

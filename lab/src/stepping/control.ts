@@ -24,7 +24,7 @@ export interface Saved<Memory> {
 }
 
 /** A time further ahead is taken for a mistake, such as microseconds. */
-export const MAX_ADVANCE_DAYS = 400;
+const MAX_ADVANCE_DAYS = 400;
 
 export class ChainControl<Memory> {
   readonly #chain: SteppedChain<Memory>;
@@ -66,7 +66,7 @@ export class ChainControl<Memory> {
     return this.enqueue(async () => {
       const needs = { client: this.#chain.client, advanceTo: this.#advanceTo };
       // Phases are read from the newest block, which may be older than the clock.
-      await this.#advanceTo(this.nowMs);
+      await this.#chain.stepper.makeBlock();
       let startMs = givenStartMs ?? this.#startMs;
       if (startMs !== undefined) this.#checkReach(startMs);
       const hasMoved = startMs !== undefined && (await advanceToPhase(needs, phase, startMs));
@@ -82,7 +82,7 @@ export class ChainControl<Memory> {
   takeSnapshot(): Promise<string> {
     return this.enqueue(async () => {
       // Work that is under way, such as an order on its way to a block, belongs to the snapshot.
-      await this.#advanceTo(this.nowMs);
+      await this.#chain.stepper.makeBlock();
       const saved = { memory: this.#chain.memory, timeMs: this.nowMs, startMs: this.#startMs };
       let id = '';
       await this.#chain.pause(() => {
@@ -105,7 +105,7 @@ export class ChainControl<Memory> {
   }
 
   #checkReach(timeMs: number): void {
-    if (timeMs <= this.nowMs + MAX_ADVANCE_DAYS * DAY_MS) return;
+    if (!(timeMs > this.nowMs + MAX_ADVANCE_DAYS * DAY_MS)) return;
     throw new ProtocolError('USAGE', `advance by at most ${MAX_ADVANCE_DAYS} days at a time`, {
       limit: MAX_ADVANCE_DAYS,
     });

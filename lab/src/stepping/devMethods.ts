@@ -13,7 +13,7 @@ type Control = ChainControl<unknown>;
 
 const advanceParams = z.strictObject({
   time: integer('chain ms').optional(),
-  ms: integer('by so much').optional(),
+  ms: integer('duration in ms').optional(),
   phase: z.string().max(32).optional(),
   start: integer('with phase: the start of the delivery period, chain ms').optional(),
 });

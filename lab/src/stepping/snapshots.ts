@@ -1,6 +1,7 @@
 // Copies of the folders and files that hold the state of a development chain. Whoever writes them
 // must be stopped meanwhile.
-import { cpSync, existsSync, lstatSync, readdirSync, rmSync } from 'node:fs';
+import { cpSync, existsSync, lstatSync, mkdtempSync, readdirSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { ProtocolError } from '../../../core/src/errors.js';
 
@@ -19,15 +20,19 @@ function copyFiles(from: string, to: string): void {
 
 /** `Memory` is the state that is in no file. */
 export class Snapshots<Memory> {
-  readonly #folder: string;
+  readonly #folder = mkdtempSync(join(tmpdir(), 'busbar-snapshots-'));
   readonly #paths: readonly string[];
   readonly #memories = new Map<string, Memory>();
 
-  /** Keeps copies of `paths` in `folder`, and removes those of an earlier run. */
-  constructor(folder: string, paths: readonly string[]) {
-    this.#folder = folder;
+  /** Removes all copies. */
+  readonly close = (): void => {
+    rmSync(this.#folder, { recursive: true, force: true });
+    process.off('exit', this.close);
+  };
+
+  constructor(paths: readonly string[]) {
     this.#paths = paths;
-    this.clear();
+    process.once('exit', this.close);
   }
 
   save(memory: Memory): string {
@@ -48,11 +53,6 @@ export class Snapshots<Memory> {
       removeFiles(path);
       copyFiles(this.#locate(id, i), path);
     }
-  }
-
-  clear(): void {
-    rmSync(this.#folder, { recursive: true, force: true });
-    this.#memories.clear();
   }
 
   #locate(id: string, index: number): string {

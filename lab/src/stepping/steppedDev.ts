@@ -11,7 +11,6 @@ import type { RunningNetwork } from '../network/network.js';
 import { ChainControl, type Saved, type SteppedChain } from './control.js';
 import { createDevServer } from './devMethods.js';
 import { Snapshots } from './snapshots.js';
-import type { Stepper } from './stepper.js';
 
 export interface SteppedDevOptions {
   /** Attaches simulated homes to the clock. */
@@ -19,9 +18,6 @@ export interface SteppedDevOptions {
   readonly onListening: () => void;
   readonly stop: AbortSignal;
 }
-
-const makeBlock = (stepper: Stepper): Promise<void> =>
-  stepper.advanceTo(stepper.nowMs, { endsWithBlock: true });
 
 /** Resolves when it is told to stop. */
 export async function runSteppedDev(
@@ -31,9 +27,10 @@ export async function runSteppedDev(
   const { network, endpoints } = running;
   const { dir, plan } = network;
   const stepper = present(running.stepper, 'the network is stepped');
+  stop.addEventListener('abort', () => void stepper.stop());
   const connect = (): Promise<boolean> => untilConnected(endpoints, Date.now() + READY_MS, stop);
   await connect();
-  await makeBlock(stepper);
+  await stepper.makeBlock();
   let homes = openHomes?.();
   const pool = new NodePool(endpoints, { now: stepper.clock.monotonicMs, isStepped: true });
   const chain: SteppedChain<undefined> = {
@@ -47,12 +44,12 @@ export async function runSteppedDev(
         await connect();
         homes = openHomes?.();
       });
-      await makeBlock(stepper);
+      await stepper.makeBlock();
     },
   };
   const stores = plan.nodes.map(({ name }) => nodePaths(dir, name).data);
   const paths = [...stores, join(dir, 'homes.notes')];
-  const snapshots = new Snapshots<Saved<undefined>>(join(dir, 'snapshots'), paths);
+  const snapshots = new Snapshots<Saved<undefined>>(paths);
   const token = plan.pageToken ?? newToken();
   const server = await createDevServer(new ChainControl(chain, snapshots), token);
   try {
@@ -64,6 +61,6 @@ export async function runSteppedDev(
     removeFile(networkPaths(dir).control);
     await Promise.all([stepper.stop(), server.close()]);
     homes?.stop();
-    snapshots.clear();
+    snapshots.close();
   }
 }

@@ -35,9 +35,9 @@ interface Survey {
 }
 
 /** Real ms between two surveys of nodes that wait for each other. */
-const WAIT_MS = 20;
+const WAIT_MS = 40;
 /** A chain whose nodes have waited so long without a block has halted. */
-const MAX_WAIT_MS = 120_000;
+const MAX_WAIT_MS = 60_000;
 /** Real ms between two checks of a chain whose clock stands still. */
 const STANDING_MS = 200;
 
@@ -94,6 +94,11 @@ export class Stepper {
     });
   }
 
+  /** Returns when all work that is due now is done, and the newest block has the present time. */
+  makeBlock(): Promise<void> {
+    return this.advanceTo(0, { endsWithBlock: true });
+  }
+
   async #advance(wallMs: number, stop: AbortSignal | undefined): Promise<void> {
     this.#stop = stop;
     while (!this.#isStopped) {
@@ -131,7 +136,7 @@ export class Stepper {
       const step = (): Promise<void> => this.#advance(this.nowMs + speed * STANDING_MS, stop);
       await this.hold(step).catch((error: unknown) => {
         // A halted chain goes on when its nodes are back.
-        if (!(error instanceof ProtocolError)) throw error;
+        if (!(error instanceof ProtocolError && error.code === 'NOT_READY')) throw error;
       });
       await pause;
     }
@@ -150,7 +155,22 @@ export class Stepper {
 
   async #moveTo(wallMs: number): Promise<void> {
     this.#setTime(wallMs);
-    await Promise.all([...this.#processes].map((process) => process.moveTo(wallMs)));
+    await this.#askAll((process) => process.moveTo(wallMs));
+  }
+
+  /** A process that never answers is waited for until the stepper is told to stop. */
+  #askAll<T>(ask: (process: SteppedProcess) => Promise<T>): Promise<readonly T[]> {
+    if (this.#isStopped) return Promise.resolve([]);
+    const signals = [this.#stopping.signal, this.#stop];
+    return new Promise((resolve, reject) => {
+      const giveUp = (): void => resolve([]);
+      for (const signal of signals) signal?.addEventListener('abort', giveUp);
+      Promise.all([...this.#processes].map(ask))
+        .then(resolve, reject)
+        .finally(() => {
+          for (const signal of signals) signal?.removeEventListener('abort', giveUp);
+        });
+    });
   }
 
   /** Returns the next deadline. */
@@ -191,7 +211,7 @@ export class Stepper {
         continue;
       }
       await sleep(WAIT_MS);
-      [idleMs, waitedMs] = [idleMs + 2 * WAIT_MS, waitedMs + 2 * WAIT_MS];
+      [idleMs, waitedMs] = [idleMs + WAIT_MS, waitedMs + WAIT_MS];
       if (waitedMs > MAX_WAIT_MS)
         throw new ProtocolError(
           'NOT_READY',
@@ -205,9 +225,7 @@ export class Stepper {
   }
 
   async #survey(needsBlock: boolean, awaiting: readonly NodeReport[] = []): Promise<Survey> {
-    const answers = await Promise.all(
-      [...this.#processes].map((one) => one.settle(needsBlock, awaiting)),
-    );
+    const answers = await this.#askAll((one) => one.settle(needsBlock, awaiting));
     const reports = answers.filter((report) => report !== undefined);
     const nodes = reports.flatMap((report) => report.nodes);
     const heights = listHeights(nodes);

@@ -22,6 +22,7 @@ export class TestCommunity implements SteppedChain<Meters> {
   /** Aborts when the community is closed, or with the fault after which it cannot go on. */
   readonly ending = new AbortController();
   readonly #dir = mkdtempSync(join(tmpdir(), 'busbar-test-'));
+  #snapshots: Snapshots<Saved<Meters>> | undefined;
   readonly #log: (line: string) => void;
   readonly #removeFiles = (): void => rmSync(this.#dir, { recursive: true, force: true });
   readonly #fail = (error: unknown): void => {
@@ -50,7 +51,7 @@ export class TestCommunity implements SteppedChain<Meters> {
     const { chain, node, stepper, homes } = this;
     const { clock } = stepper;
     await node.start();
-    await this.settle();
+    await this.stepper.makeBlock();
     for (const [i, keys] of chain.homes.entries()) {
       const dir = join(this.#dir, `home-${i + 1}`);
       const setting = { dir, chain, clock, nodeAddress: node.homesAddress, log: this.#log };
@@ -62,18 +63,14 @@ export class TestCommunity implements SteppedChain<Meters> {
     await this.#catchUp();
     stepper.run(this.ending.signal).catch(this.#fail);
     const paths = [node.dataDir, ...homes.map(({ dir }) => dir)];
-    return new ChainControl(this, new Snapshots<Saved<Meters>>(join(this.#dir, 'saved'), paths));
-  }
-
-  /** Resolves when the node and the homes have done all that is due now. */
-  settle(): Promise<void> {
-    return this.stepper.advanceTo(this.stepper.nowMs, { endsWithBlock: true });
+    this.#snapshots = new Snapshots(paths);
+    return new ChainControl(this, this.#snapshots);
   }
 
   /** A home takes its meter's value only in the turn after it has first seen the chain. */
   async #catchUp(): Promise<void> {
-    await this.settle();
-    await this.settle();
+    await this.stepper.makeBlock();
+    await this.stepper.makeBlock();
   }
 
   async pause(work: () => void, meters: Meters): Promise<void> {
@@ -97,6 +94,7 @@ export class TestCommunity implements SteppedChain<Meters> {
     await this.stepper.stop();
     await Promise.all(this.homes.splice(0).map(({ program }) => program.close()));
     await this.node.stop();
+    this.#snapshots?.close();
     this.#removeFiles();
     process.off('exit', this.#removeFiles);
   }

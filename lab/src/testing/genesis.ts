@@ -27,7 +27,7 @@ export interface TestGenesis {
 }
 
 /** Each home is a whole program with its own sockets. `busbar dev --live` simulates more. */
-export const MAX_TEST_HOMES = 50;
+const MAX_TEST_HOMES = 50;
 
 function checkNames(names: readonly string[]): void {
   const isValid =

@@ -63,10 +63,10 @@ async function connect(community: TestCommunity, home: RunningHome, run: Run): P
       run(async () => {
         const wanted = parseUnits(available, priceDecimals + MONEY_MORE);
         if (wanted < 0n) throw new ProtocolError('USAGE', 'a balance cannot be negative');
-        await community.settle();
+        await stepper.makeBlock();
         const operators = { chain, client: community.client, clock: stepper.clock };
         await stepper.hold(() => setAvailable(operators, client.account, wanted));
-        await community.settle();
+        await stepper.makeBlock();
       }),
   };
 }

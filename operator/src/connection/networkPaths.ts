@@ -31,3 +31,7 @@ export function readJson(path: string): unknown {
     throw new ProtocolError('FILE_FORMAT', `${path}: invalid JSON`, { path });
   }
 }
+
+/** The wall ms at which the stepped clock of a network stands; undefined if it has none. */
+export const readKeptClockMs = (dir: string): number | undefined =>
+  (readJson(networkPaths(dir).clock) as { readonly timeMs: number } | undefined)?.timeMs;

@@ -1,7 +1,7 @@
 // What commands believe without any node: the genesis file on this machine, beside a node or a
 // network. A node could show a genesis file of its own making, so none is ever asked for it.
 import { existsSync } from 'node:fs';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import type { KnownChain } from '../../../rpc/src/client/evidence.js';
 import type { KnownGenesis } from '../../../bills/src/statement/check.js';
 import { knownGenesis } from '../../../bills/src/statement/known.js';
@@ -12,6 +12,8 @@ import { readGenesis } from '../../../state/src/genesis/genesis.js';
 import { chainOf } from '../../../state/src/genesis/start.js';
 import type { NodeOptions } from './client.js';
 import { readGenesisJson } from '../genesis/genesisFile.js';
+import { chainClock } from '../../../home/src/agent/clock.js';
+import { readKeptClockMs } from './networkPaths.js';
 
 export interface GenesisPlace extends Pick<NodeOptions, 'config' | 'dir'> {
   readonly genesis?: string;
@@ -49,9 +51,10 @@ function fileOf(options: GenesisPlace): string {
 export function ownGenesisOf(options: GenesisPlace): OwnGenesis {
   const file = fileOf(options);
   const genesis = readGenesis(readGenesisJson(file));
-  const { chainId, time, currency, wallStartMs, chainStartMs, rate } = genesis;
+  const { chainId, time, currency, demo } = genesis;
   const validators = genesis.validators.map(({ publicKey }) => publicKey);
-  const now = chainStartMs + (BigInt(Date.now()) - wallStartMs) * BigInt(rate);
+  const steppedMs = demo ? readKeptClockMs(dirname(file)) : undefined;
+  const now = BigInt(steppedMs ?? chainClock(genesis).now());
   return {
     ...{ file, currency, now },
     chain: chainOf(genesis),

@@ -1,6 +1,5 @@
-// The port through which nodes, homes, gateways and relays get time and timers, and its
-// implementation on this machine's clock. A development chain can have a stepped clock instead
-// (docs/decisions/0067). Network timeouts and upkeep always use `systemClock`.
+// The port for time and timers, and its implementation on this machine's clock. On a development
+// chain, nodes, homes and relays can have a stepped clock instead (docs/decisions/0067).
 
 export type Cancel = () => void;
 
@@ -25,6 +24,8 @@ export interface Clock {
 
 /** Smaller differences between the wall clock and monotonic time are jitter. */
 const MIN_JUMP_MS = 1000;
+/** Shorter timers are timeouts and safety intervals, which must last their full time. */
+const MIN_DEADLINE_MS = 10_000;
 /** `setTimeout` fires at once if it is given more. */
 const MAX_TIMEOUT_MS = 2 ** 31 - 1;
 
@@ -41,7 +42,7 @@ let offsetMs = Date.now() - performance.now();
 
 /**
  * Monotonic time stands still while a machine sleeps, and ignores a clock that is set forwards.
- * Deadlines of the chain do not, so each jump of the wall clock shortens the pending timers.
+ * Deadlines of the chain do not, so each jump of the wall clock shortens the long timers.
  */
 function readWallMs(): number {
   const [wallMs, nowMs] = [Date.now(), performance.now()];
@@ -65,7 +66,7 @@ function startTimer(wantedMs: number, action: () => void): Cancel {
     action();
   };
   const timer: Timer = { dueMs: performance.now() + ms, handle: setTimeout(fire, ms), fire };
-  timers.add(timer);
+  if (ms >= MIN_DEADLINE_MS) timers.add(timer);
   return () => {
     timers.delete(timer);
     clearTimeout(timer.handle);

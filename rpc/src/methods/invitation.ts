@@ -32,6 +32,11 @@ export const invitationMethods = {
       nodes: list(homeNode).describe('nodes that serve homes; the first stores the invitations'),
     }),
     run(view, { invitations, expiresMs }) {
+      if (view.isStepped === true)
+        throw new ProtocolError(
+          'NOT_SUPPORTED',
+          'a real home cannot join a chain whose clock is stepped: start demo or dev with --rate',
+        );
       const port = homePortOf(view);
       const nodes = port.nodes();
       return { numbers: port.invite(invitations, expiresMs), nodes };

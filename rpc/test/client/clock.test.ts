@@ -1,5 +1,8 @@
 import assert from 'node:assert/strict';
+import { readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { test } from 'node:test';
+import { shipped } from '../../../operator/src/installation.js';
 import { systemClock } from '../../src/client/clock.js';
 
 const HOUR_MS = 3_600_000;
@@ -26,4 +29,23 @@ test('a clock that is set back does not delay a timer', async (t) => {
   t.mock.method(Date, 'now', () => now() - HOUR_MS);
   systemClock.wallMs();
   assert.equal(await fired, true);
+});
+
+test('a jump does not shorten a timeout', async (t) => {
+  const { now } = Date;
+  t.after(systemClock.after(9000, () => assert.fail('the timeout has fired')));
+  t.mock.method(Date, 'now', () => now() + HOUR_MS);
+  await new Promise((resolve) => systemClock.after(1, () => resolve(undefined)));
+});
+
+test('the shipped program knows nothing of the false clock of tests', () => {
+  const bundle = shipped('dist/bundle');
+  const files = readdirSync(bundle, { recursive: true, encoding: 'utf8' })
+    .filter((name) => name.endsWith('.js'))
+    .map((name) => join(bundle, name));
+  assert.ok(files.length > 0);
+  const knowing = [shipped('bin/busbar.js'), ...files].filter((file) =>
+    readFileSync(file, 'utf8').includes('TEST_CLOCK'),
+  );
+  assert.deepEqual(knowing, []);
 });
