@@ -62,8 +62,11 @@ test(
   'a killed proposer is noticed, and catches up after its restart',
   told(async () => {
     const from = await net.tip();
+    const { time } = await net.control('dev_advance', { ms: '0' });
     const pid = net.kill('centre');
-    await net.control('dev_advance', { ms: `${2 * PERIOD_MS}` });
+    const later = await net.control('dev_advance', { ms: '10' });
+    assert.equal(Number(later.time), Number(time) + 10);
+    await net.control('dev_advance', { ms: `${PERIOD_MS}` });
     await net.restarted('centre', pid);
     await net.control('dev_advance', { ms: `${PERIOD_MS}` });
     assert.ok((await net.tip()) > from);
@@ -77,14 +80,13 @@ test(
 test(
   'after a revert, the same steps give the same trades',
   told(async () => {
-    await net.control('dev_advance', { ms: `${10 * PERIOD_MS}` });
+    const { time } = await net.control('dev_advance', { ms: `${4 * PERIOD_MS}` });
     const { id } = await net.control('dev_snapshot', {});
-    const { time, stateRoot } = await readStatus();
     const trade = async () => {
-      await net.control('dev_advance', { ms: `${4 * PERIOD_MS}` });
+      await net.control('dev_advance', { ms: `${3 * PERIOD_MS}` });
       const prices = await net
         .client('centre')
-        .call('market_prices', { market: 'spot', periods: '4' });
+        .call('market_prices', { market: 'spot', periods: '3' });
       return [prices.from, prices.energies, prices.prices];
     };
     const first = await trade();
@@ -92,11 +94,9 @@ test(
       (first[1] as string[]).some((wh) => wh !== '0'),
       `${first}`,
     );
-    await net.control('dev_revert', { id });
-    for (const name of net.names) {
-      const status = await readStatus(name);
-      assert.deepEqual([status.time, status.stateRoot], [time, stateRoot]);
-    }
+    assert.deepEqual(await net.control('dev_revert', { id }), { time });
+    // Each block at a standing clock is 1 ms later than its parent.
+    for (const name of net.names) assert.ok(+(await readStatus(name)).time - Number(time) < 100);
     assert.deepEqual(await trade(), first);
   }),
 );

@@ -54,7 +54,8 @@ export function parseClock({ wallStartMs, chainStartMs, rate, steppedMs }: Clock
 }
 
 /** UTC ms now, by the source of a chain's clock. */
-export const readWallMs = (clock: ChainClock): number => clock.wallAt(clock.now());
+export const readWallMs = (clock: ChainClock): number =>
+  clock.isStepped ? clock.wallAt(clock.now()) : Date.now();
 
 /** A chain that does not run in real time has its own days, which are those of UTC. */
 export const isRealTime = ({ rate, isStepped }: Pick<ChainClock, 'rate' | 'isStepped'>): boolean =>

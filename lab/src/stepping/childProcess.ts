@@ -15,7 +15,7 @@ export function stepChild(stepper: Stepper, child: ChildProcess): void {
     });
   const remove = stepper.addProcess({
     moveTo: async (wallMs) => void (await ask({ moveTo: wallMs })),
-    settle: (needsBlock, waiting) => ask({ needsBlock, waiting }),
+    settle: (needsBlock, stall) => ask({ needsBlock, stall }),
   });
   child.on('message', (report: ProcessReport) => answer(report));
   for (const event of ['exit', 'error'])

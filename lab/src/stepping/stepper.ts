@@ -7,13 +7,14 @@ import { SteppedClock } from '../../../node/src/stepping/steppedClock.js';
 import type {
   NodeReport,
   ProcessReport,
+  Stall,
   SteppedNodes,
 } from '../../../node/src/stepping/steppedNodes.js';
 import type { Clock, ClockWorker } from '../../../rpc/src/client/clock.js';
 
 /** A process that has ended answers with undefined. */
 export interface SteppedProcess extends Pick<SteppedNodes, 'moveTo'> {
-  settle(needsBlock: boolean, waiting?: readonly NodeReport[]): Promise<ProcessReport | undefined>;
+  settle(needsBlock: boolean, stall?: Stall): Promise<ProcessReport | undefined>;
 }
 
 interface AdvanceOptions {
@@ -196,36 +197,31 @@ export class Stepper {
   }
 
   /**
-   * Nodes that are idle but wait for each other have lost a peer. Only then does a consensus
-   * timeout pass, and no faster than in real time, in which the peer may come back.
+   * Nodes that are idle but wait for each other may have lost a peer. Only such time counts towards
+   * the timeouts of consensus. It is real time, in which the peer may come back, and no chain time.
    */
   async #awaitRest(needsBlock: boolean): Promise<Survey> {
     let survey = await this.#survey(needsBlock);
-    for (let [idleMs, waitedMs] = [0, 0]; !survey.isAtRest && !this.#isStopped; ) {
+    for (let [isStalled, waitedMs] = [false, 0]; !survey.isAtRest && !this.#isStopped; ) {
       const before = survey;
-      // One node cannot open a height for the others, and no idle block would release it.
-      survey = await this.#survey(false, idleMs > 0 ? before.waiting : []);
-      if (survey.heights !== before.heights) waitedMs = 0;
-      if (survey.isAtRest || survey.activity !== before.activity) {
-        idleMs = 0;
-        continue;
-      }
-      await sleep(WAIT_MS);
-      [idleMs, waitedMs] = [idleMs + WAIT_MS, waitedMs + WAIT_MS];
+      if (isStalled) await sleep(WAIT_MS);
+      survey = await this.#survey(
+        false,
+        isStalled ? { waiting: before.waiting, ms: WAIT_MS } : undefined,
+      );
+      isStalled = survey.activity === before.activity;
+      waitedMs = survey.heights === before.heights ? waitedMs + (isStalled ? WAIT_MS : 0) : 0;
       if (waitedMs > MAX_WAIT_MS)
         throw new ProtocolError(
           'NOT_READY',
           'the chain has halted, so its clock cannot advance: run busbar why for the cause',
         );
-      if (this.nowMs + idleMs < survey.dueMs) continue;
-      idleMs = 0;
-      await this.#moveTo(Math.max(this.nowMs, survey.dueMs));
     }
     return survey;
   }
 
-  async #survey(needsBlock: boolean, awaiting: readonly NodeReport[] = []): Promise<Survey> {
-    const answers = await this.#askAll((one) => one.settle(needsBlock, awaiting));
+  async #survey(needsBlock: boolean, stall?: Stall): Promise<Survey> {
+    const answers = await this.#askAll((one) => one.settle(needsBlock, stall));
     const reports = answers.filter((report) => report !== undefined);
     const nodes = reports.flatMap((report) => report.nodes);
     const heights = listHeights(nodes);

@@ -1,12 +1,12 @@
 // Lets the parent process step the clock of this process, over the IPC channel of Node.js.
-import type { NodeReport, SteppedNodes } from './steppedNodes.js';
+import type { Stall, SteppedNodes } from './steppedNodes.js';
 
 /** The parent sets this variable to the wall ms at which its clock stands. */
 export const STEPPED_CLOCK_VARIABLE = 'BUSBAR_STEPPED_MS';
 
 export type StepRequest =
   | { readonly moveTo: number }
-  | { readonly needsBlock: boolean; readonly waiting: readonly NodeReport[] | undefined };
+  | { readonly needsBlock: boolean; readonly stall: Stall | undefined };
 
 /** Undefined unless a parent process steps the clock. */
 export function readSteppedMs(): number | undefined {
@@ -19,7 +19,7 @@ export function serveParent(nodes: SteppedNodes, onDisconnect: () => void): void
   process.on('message', async (request: StepRequest) => {
     const answer = await ('moveTo' in request
       ? nodes.moveTo(request.moveTo)
-      : nodes.settle(request.needsBlock, request.waiting));
+      : nodes.settle(request.needsBlock, request.stall));
     // A parent that has ended cannot be answered, and `disconnect` follows.
     process.send?.(answer ?? {}, () => undefined);
   });

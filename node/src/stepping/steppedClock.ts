@@ -2,7 +2,7 @@
 import type { Cancel, Clock } from '../../../rpc/src/client/clock.js';
 
 interface Timer {
-  readonly dueMs: number;
+  dueMs: number;
   readonly action: () => void;
 }
 
@@ -31,6 +31,11 @@ export class SteppedClock implements Clock {
 
   moveTo(wallMs: number): void {
     this.#nowMs = wallMs;
+  }
+
+  /** Brings every timer forward, while the time stays the same. */
+  shortenTimers(ms: number): void {
+    for (const timer of this.#timers) timer.dueMs -= ms;
   }
 
   /** Fires the timers that are due, the earliest first. */

@@ -20,14 +20,19 @@ export interface ProcessReport {
   readonly dueMs: number;
 }
 
+/** No node has work, but some wait for a peer. */
+export interface Stall {
+  /** The nodes that have begun a height. Their idle peers then begin it too. */
+  readonly waiting: readonly NodeReport[];
+  /** Real ms since the last request, which count towards the timeouts of consensus. */
+  readonly ms: number;
+}
+
 export interface SteppedNodes {
   /** Sets the time, but fires no timer: a peer with the old time would refuse a new block. */
   moveTo(wallMs: number): Promise<void>;
-  /**
-   * Fires the timers that are due, and waits until the nodes are idle or need their peers.
-   * `waiting`: nodes that have begun a height, which their idle peers here then begin too.
-   */
-  settle(needsBlock: boolean, waiting?: readonly NodeReport[]): Promise<ProcessReport>;
+  /** Fires the timers that are due, and waits until the nodes are idle or need their peers. */
+  settle(needsBlock: boolean, stall?: Stall): Promise<ProcessReport>;
 }
 
 /** Real ms between two checks of a busy node. */
@@ -64,9 +69,10 @@ export function createSteppedNodes(
 ): SteppedNodes {
   return {
     moveTo: async (wallMs) => clock.moveTo(wallMs),
-    async settle(needsBlock, waiting = []) {
+    async settle(needsBlock, { waiting, ms } = { waiting: [], ms: 0 }) {
       // Messages that have arrived in a socket are read before the node counts as idle.
       await nextTurn();
+      if (!listNodes().some(isBusy)) clock.shortenTimers(ms);
       for (const node of listNodes())
         if (!isBusy(node) && isAwaited(node, waiting)) openHeight(node);
       for (let polls = 0; ; await sleep(POLL_MS)) {
