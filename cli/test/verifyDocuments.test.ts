@@ -7,6 +7,7 @@ import { PNG } from 'pngjs';
 import type { Printable } from '../../bills/src/document/model.js';
 import type { Bill, Revision } from '../../bills/src/sharing/bill.js';
 import { renderBill } from '../../bills/src/sharing/page.js';
+import { NEWEST_TEMPLATE } from '../../bills/src/templates/versions.js';
 import { bookByHand } from '../../community/src/bank/manual.js';
 import { auditCommunity } from '../../community/src/billing/audit.js';
 import { reissueDocuments } from '../../community/src/billing/reissue.js';
@@ -195,7 +196,10 @@ const FORGERIES: readonly Forgery[] = [
     NOT_VALID,
     [
       async () => Buffer.concat([truePdf, Buffer.from('99 0 obj\n(more)\nendobj\n')]),
-      () => rewritePdf(truePdf, (one) => (one.head === '(2)' ? { ...one, head: '(1)' } : one)),
+      () =>
+        rewritePdf(truePdf, (one) =>
+          one.head === `(${NEWEST_TEMPLATE})` ? { ...one, head: '(1)' } : one,
+        ),
     ].map((create) => [create, /^wrong +this PDF is not as Busbar wrote it/m]),
   ],
   ['Has no seal', PARTLY, [[() => renderPdf(unsealed), /^not proved the document has no seal/m]]],

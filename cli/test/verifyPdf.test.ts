@@ -16,7 +16,6 @@ import { MAX_STATEMENT_BYTES } from '../../operator/src/files/statementFile.js';
 import { E_INVOICE_FILE, PROOF_FILE } from '../../community/src/invoicePdf/attachments.js';
 import { readClaims } from '../../community/src/invoicePdf/claims.js';
 import { compareWithBill, compareWithText } from '../../community/src/invoicePdf/compare.js';
-import { createEInvoice } from '../../community/src/invoicePdf/eInvoice.js';
 import { renderPdf } from '../../community/src/invoicePdf/render.js';
 import { listDocuments as listIssued } from '../../community/src/invoices/documents.js';
 import { splitBill } from '../../bills/src/document/fromBill.js';
@@ -27,7 +26,12 @@ import { releaseRuns } from '../../community/src/invoices/runTable.js';
 import { writeRunFiles } from '../../community/src/billing/write.js';
 import { writeCommunity } from '../../community/src/register/community.js';
 import { openRegister } from '../../community/src/office/openRegister.js';
-import { COMMUNITY, createDocument, MEMBER } from '../../community/test/printables.js';
+import {
+  createEInvoice,
+  COMMUNITY,
+  createDocument,
+  MEMBER,
+} from '../../community/test/printables.js';
 import type { Bill } from '../../bills/src/sharing/bill.js';
 import {
   createCorrection,

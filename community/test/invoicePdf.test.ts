@@ -6,13 +6,13 @@ import { PNG } from 'pngjs';
 import { extractText, getDocumentProxy } from 'unpdf';
 import { readClaims } from '../src/invoicePdf/claims.js';
 import { listDefects } from '../src/invoicePdf/defects.js';
-import { createEInvoice } from '../src/invoicePdf/eInvoice.js';
 import { checkLogo, MAX_LOGO_BYTES } from '../src/invoicePdf/logo.js';
-import { createEpcPayload, createSwissBill } from '../src/invoicePdf/paymentCode.js';
-import { priceLine } from '../src/invoicePdf/presentation.js';
+import { createEpcPayload, createSwissBill } from '../src/invoicePdf/v2/paymentCode.js';
+import { priceLine } from '../src/invoicePdf/v2/presentation.js';
 import { renderPdf } from '../src/invoicePdf/render.js';
 import type { BillingDocument } from '../../bills/src/document/model.js';
 import {
+  createEInvoice,
   CASES,
   COMMUNITY,
   createDocument,

@@ -22,7 +22,7 @@ import { openRegister } from '../src/office/openRegister.js';
 import { collectBooks } from '../src/prepaid/collect.js';
 import { readMemberships } from '../src/prepaid/membership.js';
 import { draftDocuments } from '../src/prepaid/documents.js';
-import { priceLine } from '../src/invoicePdf/presentation.js';
+import { priceLine } from '../src/invoicePdf/v2/presentation.js';
 import { readCommunity } from '../src/register/community.js';
 import { listUnrecordedRuns, recordEarlierRuns } from '../src/prepaid/energySums.js';
 import { createReport } from '../src/reports/report.js';

@@ -13,8 +13,7 @@ import { createDebitFile, createPayoutFile, planFile } from '../src/bank/sepa.js
 import { summariseBank } from '../src/bank/summary.js';
 import { chargeReturnCost, listReturnCosts } from '../src/billing/returnCosts.js';
 import { listFreeLines, withdrawFreeLine } from '../src/fees/freeLines.js';
-import { createEInvoice } from '../src/invoicePdf/eInvoice.js';
-import { createEpcPayload } from '../src/invoicePdf/paymentCode.js';
+import { createEpcPayload } from '../src/invoicePdf/v2/paymentCode.js';
 import { renderPdf } from '../src/invoicePdf/render.js';
 import { listDocuments, saveDocuments } from '../src/invoices/documents.js';
 import { completeDrafts, saveRunDocuments } from '../src/invoices/issue.js';
@@ -31,7 +30,7 @@ import { eraseMember, listObstacles } from '../src/office/erase.js';
 import { listMembers, type Member } from '../src/register/members.js';
 import { addPayer, BankAccount, listTexts } from './bankAccount.js';
 import { MockBank } from './mockBank.js';
-import { COMMUNITY, createDocument, createLine } from './printables.js';
+import { createEInvoice, COMMUNITY, createDocument, createLine } from './printables.js';
 
 const moveTo = (bank: BankAccount, day: string): void => {
   bank.nowMs = Date.parse(`${day}T10:00:00Z`);

@@ -2,6 +2,12 @@
 import { PNG } from 'pngjs';
 import { divHalfAway, PPM, sumOf } from '../../core/src/amount.js';
 import type { BillingDocument, DocumentLine, Printable } from '../../bills/src/document/model.js';
+import { pdfMessages } from '../../messages/generated/all/pdf.js';
+import * as v2 from '../src/invoicePdf/v2/eInvoice.js';
+
+/** The e-invoice that a PDF of the newest template embeds. */
+export const createEInvoice = (document: BillingDocument): string =>
+  v2.createEInvoice(document, pdfMessages[document.language]);
 
 export const COMMUNITY: BillingDocument['community'] = {
   name: 'Energy Community 1',

@@ -19,6 +19,7 @@ import {
 import { bytesOf } from '../statement/form.js';
 import { embeddedIn } from '../statement/markup.js';
 import { comparePage } from '../statement/pageFaults.js';
+import { listIndexCorrections } from '../templates/v2/notices.js';
 import { readPageTemplate } from '../templates/versions.js';
 import {
   BILL_FORM,
@@ -40,7 +41,7 @@ import {
   verifyLeaves,
 } from './leaves.js';
 import { findMissingPrice } from './missingPrice.js';
-import { listIndexCorrections, listNotices, type Notice } from './notices.js';
+import { listNotices, type Notice } from './notices.js';
 import { BILL_TEMPLATES } from './page.js';
 import { addVatDays } from './revision.js';
 import { checkRevisions, type RevisionFindings } from './revised.js';

@@ -3,24 +3,12 @@
 import { toHex } from '../../../core/src/bytes.js';
 import { statementMessages } from '../../../messages/generated/all/statement.js';
 import type { Language } from '../../../messages/generated/languages.js';
-import { type Language as FirstLanguage, renderHeader, renderPage } from '../templates/v1/page.js';
 import * as v1 from '../templates/v1/statement.js';
-import { WORDS as FIRST_WORDS } from '../templates/v1/statementWords.js';
-import { STYLE } from '../templates/v1/style.js';
-import { NEWEST_TEMPLATE, renderTemplateTag, type TemplateVersion } from '../templates/versions.js';
+import { limitLanguage, renderFrame } from '../templates/v2/page.js';
+import * as v2 from '../templates/v2/statement.js';
+import { NEWEST_TEMPLATE, type TemplateVersion } from '../templates/versions.js';
 import type { Checked } from './check.js';
-import { renderCorrections } from './correctionText.js';
-import { spanWritten } from './dates.js';
-import type { FigureTexts } from './figures.js';
 import type { Seal, Statement } from './form.js';
-import { embedded } from './markup.js';
-import { splitSum } from './parts.js';
-import {
-  renderSignedBreakdown,
-  renderSplitBreakdown,
-  renderSplitChart,
-  renderSplitRows,
-} from './partTables.js';
 import { PART_WORDS, WORDS } from './words.js';
 
 export type { Seal };
@@ -32,71 +20,21 @@ export const sealOf = ({ header, hash, signers }: Omit<Checked, 'faults'>): Seal
   signers,
 });
 
-/**
- * The sections of template 1 declare its three languages, but serve any: they take their words from
- * the caller, and numbers and dates from the catalogues.
- */
-export const passToSections = (language: Language): FirstLanguage => language as FirstLanguage;
-
-/** No release wrote template 1 in a later language, so such a page is compared with the English. */
-export const limitToFirstTemplate = (language: Language): FirstLanguage =>
-  Object.hasOwn(FIRST_WORDS, language) ? (language as FirstLanguage) : 'en';
-
 /** A page to print in the newest template. `parts` are markup. */
 export const pageOf = (
   { language, title }: { readonly language: Language; readonly title: string },
   parts: readonly string[],
-): string =>
-  renderPage(
-    {
-      language: passToSections(language),
-      title,
-      style: STYLE,
-      meta: renderTemplateTag(NEWEST_TEMPLATE),
-    },
-    parts,
-  );
-
-/** Whether corrections of earlier days have taken back more than was billed. */
-const hasRefund = (of: FigureTexts): boolean =>
-  [of.boughtMoney, of.gridCharge, of.gridCredit, of.fees, of.penalties].some((amount) =>
-    amount.startsWith('-'),
-  );
+): string => renderFrame({ version: NEWEST_TEMPLATE, language }, title, parts);
 
 /** Give a seal only if `checkStatement` found no fault: the page then says that it is proved. */
 export function statementPage(statement: Statement, language: Language, seal?: Seal): string {
-  const parts = splitSum(statement);
-  const all = WORDS[language];
-  // Only a sole validator makes a block final with one signature.
-  const signed = seal?.signers === 1 ? all.signedAlone : all.signed;
-  const words = { ...all, signed, ...(parts && PART_WORDS[language].energies) };
-  const view: v1.View = {
-    statement,
-    language: passToSections(language),
-    words,
-    tieWords: statementMessages[language].ties,
-  };
-  // Without prices, template 1 takes the grid's energy from the meter, and never below zero.
-  const byRow = statement.rows.some(hasRefund)
-    ? { ...view, statement: { ...statement, markets: [] } }
-    : view;
-  const renderBreakdown = hasRefund(statement.sum) ? renderSignedBreakdown : v1.renderBreakdown;
-  const time = spanWritten(language, statement.span.from, statement.span.to);
-  return pageOf({ language, title: `${words.title}, ${time}` }, [
-    renderHeader(statement.community.name, words.title),
-    v1.renderHousehold(view),
-    v1.renderAmount(view, time),
-    parts ? renderSplitChart(view) : v1.renderChart(byRow),
-    parts ? renderSplitBreakdown(view, parts) : renderBreakdown(view),
-    v1.renderNeighbours(view) + v1.renderTies(view) + renderCorrections(statement, language),
-    parts ? renderSplitRows(view) : v1.renderRows(byRow),
-    v1.renderSeal(view, seal),
-    embedded(statement),
-  ]);
+  const { ties, corrections } = statementMessages[language];
+  const words = { page: WORDS[language], parts: PART_WORDS[language], ties, corrections };
+  return v2.composeStatement(statement, { version: NEWEST_TEMPLATE, language, words }, seal);
 }
 
 export const STATEMENT_TEMPLATES: Readonly<Record<TemplateVersion, typeof statementPage>> = {
-  1: (statement, language, seal) =>
-    v1.renderStatement(statement, limitToFirstTemplate(language), seal),
-  2: statementPage,
+  1: (statement, language, seal) => v1.renderStatement(statement, limitLanguage(language), seal),
+  2: v2.renderStatement,
+  3: statementPage,
 };

@@ -12,8 +12,9 @@ import { listSettledFigures } from '../../../bills/src/document/compare.js';
 import { type BillPart, splitBill } from '../../../bills/src/document/fromBill.js';
 import type { BillingDocument } from '../../../bills/src/document/model.js';
 import { CLAIM_NAMES, type ClaimName, type Claims, readClaims, readTotals } from './claims.js';
-import { createEInvoice } from './eInvoice.js';
-import { computeSign, formatMoney } from './presentation.js';
+import { createEInvoice } from './v2/eInvoice.js';
+import { computeSign, formatMoney } from './v2/presentation.js';
+import { PDF_WORDS } from './v2/words.js';
 
 export interface Findings {
   readonly faults: readonly string[];
@@ -65,7 +66,7 @@ function createProvedDocument(invoice: InvoiceData, part: BillPart): BillingDocu
 const NOT_IN_A_BILL: readonly ClaimName[] = ['period', 'items', 'account'];
 
 function compareWithPart(claims: Claims, invoice: InvoiceData, part: BillPart): string[] {
-  const proved = readClaims(createEInvoice(createProvedDocument(invoice, part)));
+  const proved = readClaims(createEInvoice(createProvedDocument(invoice, part), PDF_WORDS.en));
   return CLAIM_NAMES.filter((name) => !NOT_IN_A_BILL.includes(name))
     .filter((name) => JSON.stringify(claims[name]) !== JSON.stringify(proved[name]))
     .map((name) => describeDifference(name, claims, proved[name]));

@@ -16,12 +16,16 @@ import { equalBytes } from '../../../core/src/bytes.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { type Explanation, explain } from '../../../messages/src/explanation.js';
 import { E_INVOICE_FILE, INPUTS_FILE, PROOF_FILE, TEMPLATE_ENTRY } from './attachments.js';
-import { type Embedded, writePdf } from './file.js';
 import { readInputs } from './inputs.js';
+import { writePdf } from './newest.js';
 import { findAttachment, findInformation, type PdfObjects, readObjects } from './objects.js';
+import * as v2 from './v2/file.js';
 
 /** A PDF of template 1 embeds no inputs. A released writer never changes (CONTRIBUTING.md). */
-const WRITERS: Readonly<Record<Exclude<TemplateVersion, 1>, typeof writePdf>> = { 2: writePdf };
+export const PDF_WRITERS: Readonly<Record<Exclude<TemplateVersion, 1>, typeof writePdf>> = {
+  2: v2.writePdf,
+  3: writePdf,
+};
 
 const NOTHING = new Uint8Array(0);
 
@@ -36,7 +40,7 @@ const isSameFile = (given: PdfObjects, drawn: PdfObjects): boolean =>
 interface Given {
   readonly file: PdfObjects;
   readonly inputs: DocumentInputs;
-  readonly texts: Pick<Embedded, 'inputs' | 'proof'>;
+  readonly texts: Pick<v2.Embedded, 'inputs' | 'proof'>;
 }
 
 async function compareFile({ file, inputs, texts }: Given, write: typeof writePdf) {
@@ -77,6 +81,6 @@ export async function verifyPdf(
   const given = { file, inputs, texts: { inputs: text, proof } };
   // The chart of a faulty proof could be of any size.
   const page: Explanation[] =
-    checked.faults.length > 0 ? [] : await compareFile(given, WRITERS[template]);
+    checked.faults.length > 0 ? [] : await compareFile(given, PDF_WRITERS[template]);
   return { ...checked, faults: [...checked.faults, ...page], document: inputs.document };
 }

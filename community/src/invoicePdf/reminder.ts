@@ -5,12 +5,12 @@ import PDFDocument from 'pdfkit';
 import { dayWritten } from '../../../bills/src/statement/dates.js';
 import type { PaymentRequest } from '../../../bills/src/document/model.js';
 import { pdfMessages } from '../../../messages/generated/all/pdf.js';
-import { drawAddress, drawLetterhead, WINDOW } from './letter.js';
+import { drawAddress, drawLetterhead, WINDOW } from './v2/letter.js';
 import { prepareLogo } from './logo.js';
-import { drawPayment } from './payment.js';
-import { createSwissBill, drawSwissBill, SWISS_BILL_TOP } from './paymentCode.js';
-import { formatMoney } from './presentation.js';
-import { BODY, COLOURS, PAGE, Sheet, SMALL, STRONG, type TextStyle } from './sheet.js';
+import { drawPayment } from './v2/payment.js';
+import { createSwissBill, drawSwissBill, SWISS_BILL_TOP } from './v2/paymentCode.js';
+import { formatMoney } from './v2/presentation.js';
+import { BODY, COLOURS, PAGE, Sheet, SMALL, STRONG, type TextStyle } from './v2/sheet.js';
 
 export interface ReminderLetter extends PaymentRequest {
   readonly date: string;
@@ -92,8 +92,10 @@ export function createReminderPdf(
     autoFirstPage: false,
     info: { Title: title, Creator: 'Busbar', CreationDate: new Date(`${date}T12:00:00Z`) },
   });
-  const sheet = new Sheet(pdf);
-  for (const letter of letters) drawReminder(sheet, letter, logo && prepareLogo(logo));
+  for (const letter of letters) {
+    const sheet = new Sheet(pdf, pdfMessages[letter.language]);
+    drawReminder(sheet, letter, logo && prepareLogo(logo));
+  }
   pdf.end();
   return buffer(pdf);
 }

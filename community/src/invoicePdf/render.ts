@@ -10,7 +10,7 @@ const deflate = (bytes: Uint8Array): Uint8Array =>
 export async function renderPdf(given: Printable): Promise<Uint8Array> {
   // The libraries and fonts are loaded only by a process that prints.
   const [{ writePdf }, { formatInputs }, { prepareLogo }] = await Promise.all([
-    import('./file.js'),
+    import('./newest.js'),
     import('./inputs.js'),
     import('./logo.js'),
   ]);

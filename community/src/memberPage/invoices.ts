@@ -92,7 +92,7 @@ export async function createPaymentCode(
 ): Promise<string | undefined> {
   const { document, openCents } = findOwnDocument(context, number);
   const { name, iban } = readCommunity(context.register);
-  const { createEpcPayload } = await import('../invoicePdf/paymentCode.js');
+  const { createEpcPayload } = await import('../invoicePdf/v2/paymentCode.js');
   const community = { ...document.community, name, iban };
   const payment = { ...document.payment, offsetCents: document.dueCents - openCents };
   return createEpcPayload({ ...document, community, payment });

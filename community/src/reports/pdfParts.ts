@@ -8,7 +8,7 @@ import { written } from '../../../bills/src/statement/numbers.js';
 import { pdfMessages } from '../../../messages/generated/all/pdf.js';
 import { reportsMessages } from '../../../messages/generated/all/reports.js';
 import type { Language } from '../../../messages/generated/languages.js';
-import { drawPlot } from '../invoicePdf/chart.js';
+import { drawPlot } from '../invoicePdf/v2/chart.js';
 import {
   BODY,
   COLOURS,
@@ -18,7 +18,7 @@ import {
   SMALL,
   STRONG,
   type TextStyle,
-} from '../invoicePdf/sheet.js';
+} from '../invoicePdf/v2/sheet.js';
 import type { Community } from '../register/community.js';
 import type { DatedEnergy } from './energy.js';
 import type { Energy } from './energyStore.js';
@@ -65,7 +65,7 @@ export function createPdf(
     bufferPages: true,
     info: { Title: title, Creator: 'Busbar', CreationDate: new Date(`${date}T12:00:00Z`) },
   });
-  const sheet = new Sheet(pdf);
+  const sheet = new Sheet(pdf, pdfMessages[language]);
   sheet.addPage();
   draw(sheet);
   const { count } = pdf.bufferedPageRange();

@@ -3,10 +3,10 @@ import { printMinimal } from '../../../core/src/decimal.js';
 import { dayWritten, spanWritten } from '../../../bills/src/statement/dates.js';
 import { MARKS } from '../../../bills/src/statement/numbers.js';
 import { reportsMessages } from '../../../messages/generated/all/reports.js';
-import { drawLetterhead } from '../invoicePdf/letter.js';
+import { drawLetterhead } from '../invoicePdf/v2/letter.js';
 import { prepareLogo } from '../invoicePdf/logo.js';
-import { formatCents, formatMoney } from '../invoicePdf/presentation.js';
-import { PAGE, type Sheet } from '../invoicePdf/sheet.js';
+import { formatCents, formatMoney } from '../invoicePdf/v2/presentation.js';
+import { PAGE, type Sheet } from '../invoicePdf/v2/sheet.js';
 import { NOBODY } from './energyStore.js';
 import {
   createPdf,

@@ -4,10 +4,10 @@ import { dayWritten, spanWritten } from '../../../bills/src/statement/dates.js';
 import { pdfMessages } from '../../../messages/generated/all/pdf.js';
 import { reportsMessages } from '../../../messages/generated/all/reports.js';
 import { tablesMessages } from '../../../messages/generated/all/tables.js';
-import { drawAddress, drawLetterhead, WINDOW } from '../invoicePdf/letter.js';
+import { drawAddress, drawLetterhead, WINDOW } from '../invoicePdf/v2/letter.js';
 import { prepareLogo } from '../invoicePdf/logo.js';
-import { formatCents, formatMoney } from '../invoicePdf/presentation.js';
-import { PAGE, type Sheet } from '../invoicePdf/sheet.js';
+import { formatCents, formatMoney } from '../invoicePdf/v2/presentation.js';
+import { PAGE, type Sheet } from '../invoicePdf/v2/sheet.js';
 import { creditItem } from '../ledger/accounts.js';
 import {
   createPdf,

@@ -1,15 +1,15 @@
 // What the page and the e-invoice must say alike: the kind of document, its sign, unit prices and
 // the reasons for charging no VAT.
-import { divHalfAway } from '../../../core/src/amount.js';
-import { printFixed } from '../../../core/src/decimal.js';
-import { dayWritten } from '../../../bills/src/statement/dates.js';
-import { written } from '../../../bills/src/statement/numbers.js';
+import { divHalfAway } from '../../../../core/src/amount.js';
+import { printFixed } from '../../../../core/src/decimal.js';
+import { dayWritten } from '../../../../bills/src/statement/dates.js';
+import { written } from '../../../../bills/src/statement/numbers.js';
 import type {
   BillingDocument,
   DocumentLine,
   VatCategory,
-} from '../../../bills/src/document/model.js';
-import { pdfMessages } from '../../../messages/generated/all/pdf.js';
+} from '../../../../bills/src/document/model.js';
+import type { PdfWords } from './words.js';
 
 type Totals = Pick<BillingDocument, 'side' | 'grossCents'>;
 
@@ -26,8 +26,7 @@ export function computeTypeCode(document: Totals): '380' | '381' | '389' | '261'
   return doesMemberPay ? '261' : '389';
 }
 
-export function findTitle(document: BillingDocument): string {
-  const { titles } = pdfMessages[document.language];
+export function findTitle(document: BillingDocument, { titles }: PdfWords): string {
   if (document.cancels !== undefined)
     return document.side === 'credits' ? titles.selfBillingCancellation : titles.cancellation;
   const isCorrection = document.corrects.length > 0;
@@ -38,9 +37,8 @@ export function findTitle(document: BillingDocument): string {
 }
 
 /** What a cancellation or a reissued document says of the documents before it. */
-export function listCancellationNotes(document: BillingDocument): string[] {
+export function listCancellationNotes(document: BillingDocument, words: PdfWords): string[] {
   const { cancels, replaces = [], reason, language } = document;
-  const words = pdfMessages[language];
   const name = ({ number, date }: { readonly number: string; readonly date: string }) => ({
     number,
     date: dayWritten(language, date),
@@ -53,8 +51,11 @@ export function listCancellationNotes(document: BillingDocument): string[] {
 }
 
 /** Empty for the standard rate. */
-export function findExemption(document: BillingDocument, category: VatCategory): string {
-  const { exemptions } = pdfMessages[document.language];
+export function findExemption(
+  document: BillingDocument,
+  category: VatCategory,
+  { exemptions }: PdfWords,
+): string {
   if (category === 'S') return '';
   if (category === 'AE') return exemptions.reverseCharge;
   const sellerStatus = document.side === 'credits' ? document.member.vat : undefined;

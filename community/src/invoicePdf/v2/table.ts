@@ -1,14 +1,14 @@
 // The lines of a document, its VAT breakdown and its totals.
-import { printFixed, printMinimal } from '../../../core/src/decimal.js';
-import { MARKS, written } from '../../../bills/src/statement/numbers.js';
+import { printFixed, printMinimal } from '../../../../core/src/decimal.js';
+import { MARKS, written } from '../../../../bills/src/statement/numbers.js';
 import {
   type BillingDocument,
   computePayableCents,
   type DocumentLine,
-} from '../../../bills/src/document/model.js';
-import { pdfMessages } from '../../../messages/generated/all/pdf.js';
+} from '../../../../bills/src/document/model.js';
 import { computeSign, findExemption, formatCents, formatMoney, priceLine } from './presentation.js';
 import { BODY, COLOURS, computeLeading, PAGE, type Sheet, SMALL, STRONG } from './sheet.js';
+import type { PdfWords } from './words.js';
 
 const TEXT_WIDTH = 72;
 /** Quantity, unit price, VAT rate and net amount. */
@@ -25,9 +25,8 @@ const HEAD_HEIGHT = 5.5;
 const formatRate = ({ language }: BillingDocument, ppm: bigint): string =>
   `${printMinimal(ppm, 4).replace('.', MARKS[language].decimal)}\u00a0%`;
 
-function listCells(document: BillingDocument, line: DocumentLine): string[] {
+function listCells(document: BillingDocument, line: DocumentLine, words: PdfWords): string[] {
   const { language } = document;
-  const words = pdfMessages[language];
   const { microUnits, unit, price, netCents } = priceLine(line, computeSign(document));
   // Unlike the e-invoice, the page can show a negative price.
   const hasNegativePrice = microUnits < 0n && line.microUnits >= 0n;
@@ -47,8 +46,8 @@ function listCells(document: BillingDocument, line: DocumentLine): string[] {
   ];
 }
 
-function drawHead(sheet: Sheet, { language, currency }: BillingDocument): void {
-  const { item, quantity, price, vat, net } = pdfMessages[language];
+function drawHead(sheet: Sheet, { currency }: BillingDocument): void {
+  const { item, quantity, price, vat, net } = sheet.words;
   const titles = [quantity, price, vat, `${net} ${currency}`];
   const y = sheet.y + 3.5;
   sheet.write(item, { x: PAGE.left, y }, SMALL);
@@ -69,7 +68,7 @@ export function drawLines(sheet: Sheet, document: BillingDocument): void {
     if (sheet.reserve(height)) drawHead(sheet, document);
     const top = sheet.y + ROW_PADDING;
     sheet.writeLines(text, { x: PAGE.left, y: top }, BODY);
-    for (const [i, cell] of listCells(document, line).entries()) {
+    for (const [i, cell] of listCells(document, line, sheet.words).entries()) {
       const { right, width } = COLUMNS[i] as (typeof COLUMNS)[number];
       const style = sheet.shrink(cell, width, { ...BODY, align: 'right', isTabular: true });
       sheet.write(cell, { x: right, y: top + 0.75 * computeLeading(BODY) }, style);
@@ -82,8 +81,7 @@ export function drawLines(sheet: Sheet, document: BillingDocument): void {
 
 type TotalRow = readonly [label: string, cents: bigint, isSum?: boolean];
 
-function listTotals(document: BillingDocument): TotalRow[] {
-  const words = pdfMessages[document.language];
+function listTotals(document: BillingDocument, words: PdfWords): TotalRow[] {
   const { netCents, grossCents, prepaidCents, payment } = document;
   const vat = document.vat.map((part): TotalRow => {
     const net = formatCents(document, part.netCents * computeSign(document));
@@ -102,10 +100,10 @@ function listTotals(document: BillingDocument): TotalRow[] {
 
 /** The reasons for charging no VAT stand beside the totals. */
 export function drawTotals(sheet: Sheet, document: BillingDocument): void {
-  const rows = listTotals(document);
+  const rows = listTotals(document, sheet.words);
   const reasons = new Set([
-    document.side === 'credits' ? pdfMessages[document.language].selfBilled : '',
-    ...document.vat.map(({ category }) => findExemption(document, category)),
+    document.side === 'credits' ? sheet.words.selfBilled : '',
+    ...document.vat.map(({ category }) => findExemption(document, category, sheet.words)),
   ]);
   const notes = sheet.wrap([...reasons].join('\n'), TOTALS_LEFT - PAGE.left - 8, SMALL);
   sheet.reserve(Math.max(rows.length * 5 + 7, notes.length * computeLeading(SMALL) + 2));

@@ -2,12 +2,12 @@
 // Implementation Guidelines 2.3). Only an issued document that is paid by transfer has one.
 import encodeQr from 'qr';
 import { SwissQRBill } from 'swissqrbill/pdf';
-import { printFixed } from '../../../core/src/decimal.js';
-import { computePayableCents, type PaymentRequest } from '../../../bills/src/document/model.js';
-import { createSwissAddress, formatName } from './address.js';
-import { SLIP_FONTS } from './assets.js';
-import { findSwissDefect, isSwiss } from './defects.js';
-import { loadFont } from './fonts.js';
+import { printFixed } from '../../../../core/src/decimal.js';
+import { computePayableCents, type PaymentRequest } from '../../../../bills/src/document/model.js';
+import { createSwissAddress, formatName } from '../address.js';
+import { SLIP_FONTS } from '../assets.js';
+import { findSwissDefect, isSwiss } from '../defects.js';
+import { loadFont } from '../fonts.js';
 import { type Box, POINTS_PER_MM, type Sheet } from './sheet.js';
 
 /** The limit of both standards. */

@@ -1,11 +1,11 @@
-// The chart and two tables of a statement with shared energy, in the newest template: the breakdown
-// of the amount, and the rows. Both show "by contract", "shared" and "grid".
-import { NO_EXCESS } from '../../../core/src/excess.js';
-import { NOTHING_SHARED } from '../../../core/src/shared.js';
-import { renderChart, type View } from '../templates/v1/statement.js';
-import { rowWritten } from './dates.js';
-import { escaped, figure, filled } from './markup.js';
-import { priceOf, rounded, written } from './numbers.js';
+// The chart and two tables of a statement with shared energy, in template 2: the breakdown of the
+// amount, and the rows. Both show "by contract", "shared" and "grid".
+import { NO_EXCESS } from '../../../../core/src/excess.js';
+import { NOTHING_SHARED } from '../../../../core/src/shared.js';
+import { renderChart, type View as FirstView } from '../v1/statement.js';
+import { rowWritten } from '../../statement/dates.js';
+import { escaped, figure, filled } from '../../statement/markup.js';
+import { priceOf, rounded, written } from '../../statement/numbers.js';
 import {
   computeResoldKwh,
   findSharedRow,
@@ -19,9 +19,13 @@ import {
   type Stage,
   splitFigures,
   splitRow,
-} from './parts.js';
-import { settledRows } from './table.js';
-import { PART_WORDS } from './words.js';
+} from '../../statement/parts.js';
+import { settledRows } from '../../statement/table.js';
+import type { StatementWords } from './statementWords.js';
+
+export interface View extends FirstView {
+  readonly partWords: StatementWords['parts'];
+}
 
 const MONEY_DECIMALS = 2;
 const PRICE_DECIMALS = 3;
@@ -55,8 +59,11 @@ function renderPartRows(view: View, parts: Parts, labels: PartLabels): readonly 
   );
 }
 
-function renderExplanation({ statement, language }: View, { bought, sold }: Parts): string {
-  const { explanation, resold } = PART_WORDS[language];
+function renderExplanation(
+  { statement, language, partWords }: View,
+  { bought, sold }: Parts,
+): string {
+  const { explanation, resold } = partWords;
   const kwh = rounded(computeResoldKwh(statement), 1);
   const energy = `${figure('resold', written(kwh, 1, language))} kWh`;
   const more = isZero(kwh) ? '' : ` ${filled(resold, { energy })}`;
@@ -86,7 +93,7 @@ export function renderSignedBreakdown(view: View): string {
 export function renderSplitBreakdown(
   view: View,
   parts: Parts,
-  labels: PartLabels = PART_WORDS[view.language],
+  labels: PartLabels = view.partWords,
 ): string {
   const { statement, words } = view;
   const { sum, community } = statement;
@@ -135,7 +142,7 @@ export function renderSplitRows(view: View): string {
   const sides = SIDES.map(
     (side) => `<th colspan="3" style="text-align:center">${escaped(words[side])} (kWh)</th>`,
   );
-  const stages = STAGES.map((stage) => PART_WORDS[language].stages[stage]);
+  const stages = STAGES.map((stage) => view.partWords.stages[stage]);
   const amount = `${words.amount} (${statement.community.currency})`;
   return (
     `<section><h2>${escaped(heading)}</h2><table class="rows times"><thead>` +

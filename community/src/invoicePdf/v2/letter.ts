@@ -1,15 +1,14 @@
 // The pages of a document, from the letterhead to the page numbers.
-import { magnitude } from '../../../core/src/amount.js';
-import { dayWritten, spanWritten } from '../../../bills/src/statement/dates.js';
+import { magnitude } from '../../../../core/src/amount.js';
+import { dayWritten, spanWritten } from '../../../../bills/src/statement/dates.js';
 import {
   type BillingDocument,
   computePayableCents,
   type Party,
   type PaymentRequest,
   type Printable,
-} from '../../../bills/src/document/model.js';
-import { pdfMessages } from '../../../messages/generated/all/pdf.js';
-import { splitAddress } from './address.js';
+} from '../../../../bills/src/document/model.js';
+import { splitAddress } from '../address.js';
 import { drawCharts } from './chart.js';
 import { drawPayment } from './payment.js';
 import { createSwissBill, drawSwissBill, SWISS_BILL_TOP } from './paymentCode.js';
@@ -85,7 +84,7 @@ export function drawAddress(
 /** Returns their lower edge. */
 function drawFacts(sheet: Sheet, document: BillingDocument): number {
   const { language, member } = document;
-  const words = pdfMessages[language];
+  const { words } = sheet;
   const facts = [
     [words.number, document.number],
     [words.date, dayWritten(language, document.date)],
@@ -107,10 +106,11 @@ function drawFacts(sheet: Sheet, document: BillingDocument): number {
 function drawTitle(sheet: Sheet, document: BillingDocument): void {
   const { language } = document;
   const dueCents = computePayableCents(document);
-  const words = pdfMessages[language];
+  const { words } = sheet;
   const y = sheet.y + 11;
   const isPreview = document.number === '';
-  const title = isPreview ? `${words.preview}: ${findTitle(document)}` : findTitle(document);
+  const kind = findTitle(document, words);
+  const title = isPreview ? `${words.preview}: ${kind}` : kind;
   const large = { size: 22, isBold: true };
   sheet.write(title, { x: PAGE.left, y }, sheet.shrink(title, 100, large));
   const payable = dueCents > 0n ? words.youPay : words.youReceive;
@@ -122,7 +122,7 @@ function drawTitle(sheet: Sheet, document: BillingDocument): void {
   sheet.write(amount, { x: PAGE.right, y }, sheet.shrink(amount, 60, style));
   sheet.y = y + 2.5;
   if (isPreview) sheet.writeParagraph(words.previewNote, { ...STRONG, colour: COLOURS.alarm });
-  for (const note of listCancellationNotes(document)) sheet.writeParagraph(note, BODY);
+  for (const note of listCancellationNotes(document, words)) sheet.writeParagraph(note, BODY);
   for (const { number, date } of document.cancels === undefined ? document.corrects : []) {
     const sentence = words.corrects({ number, date: dayWritten(language, date) });
     sheet.writeParagraph(sentence, BODY);
@@ -135,14 +135,14 @@ function drawArrears(sheet: Sheet, document: BillingDocument): void {
   if (arrearsCents <= 0n) return;
   const [amount, date] = [formatMoney(document, arrearsCents), dayWritten(language, document.date)];
   sheet.y += 3;
-  const sentence = pdfMessages[language].arrears({ amount, date });
+  const sentence = sheet.words.arrears({ amount, date });
   sheet.writeParagraph(sentence, { ...BODY, colour: COLOURS.alarm });
 }
 
 function drawSaving(sheet: Sheet, document: BillingDocument): void {
   const { savingCents = 0n } = document;
   if (savingCents === 0n) return;
-  const { saved, lost } = pdfMessages[document.language];
+  const { saved, lost } = sheet.words;
   const amount = formatMoney(document, magnitude(savingCents));
   sheet.y += 2;
   if (savingCents < 0n) sheet.writeParagraph(lost({ amount }), BODY);
@@ -150,8 +150,8 @@ function drawSaving(sheet: Sheet, document: BillingDocument): void {
 }
 
 function drawPageFoot(sheet: Sheet, printable: Printable, pageLabel: string): void {
-  const { community, language, number } = printable.document;
-  const words = pdfMessages[language];
+  const { community, number } = printable.document;
+  const { words } = sheet;
   const y = PAGE.bottom + 4;
   sheet.drawRule({ x: PAGE.left, y });
   const issuer = [
@@ -190,7 +190,7 @@ export function drawLetter(sheet: Sheet, printable: Printable): void {
   if (swissBill !== undefined) {
     if (sheet.y > SWISS_BILL_TOP - 5) {
       sheet.addPage();
-      sheet.writeParagraph(`${findTitle(document)} ${document.number}`, HEADING);
+      sheet.writeParagraph(`${findTitle(document, sheet.words)} ${document.number}`, HEADING);
       sheet.writeParagraph(`${document.community.name} · ${document.member.name}`, SMALL);
     }
     drawSwissBill(sheet, swissBill);
@@ -200,6 +200,6 @@ export function drawLetter(sheet: Sheet, printable: Printable): void {
   for (let page = 1; page <= (swissBill === undefined ? count : count - 1); page++) {
     sheet.pdf.switchToPage(page - 1);
     const numbers = { page: String(page), pages: String(count) };
-    drawPageFoot(sheet, printable, pdfMessages[document.language].page(numbers));
+    drawPageFoot(sheet, printable, sheet.words.page(numbers));
   }
 }

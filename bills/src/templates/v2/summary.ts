@@ -1,18 +1,17 @@
 // A member who both buys and sells gets two documents from one bill. Its page is then no invoice
 // of its own: it names both, so that a number has one total everywhere.
-import { printFixed } from '../../../core/src/decimal.js';
-import { sharingBillMessages } from '../../../messages/generated/all/sharingBill.js';
-import type { Language } from '../../../messages/generated/languages.js';
-import type { BillPart } from '../document/fromBill.js';
-import { escaped, figure } from '../statement/markup.js';
-import { written } from '../statement/numbers.js';
+import { printFixed } from '../../../../core/src/decimal.js';
+import type { BillPart } from '../../document/fromBill.js';
+import { escaped, figure } from '../../statement/markup.js';
+import { written } from '../../statement/numbers.js';
+import type { BillWords } from './billWords.js';
+import type { Edition } from './page.js';
 
 export function renderDocumentList(
   parts: readonly BillPart[],
   currency: string,
-  language: Language,
+  { language, words: { summary: words } }: Edition<BillWords>,
 ): string {
-  const { summary: words } = sharingBillMessages[language];
   const rows = parts.map(({ number, side, grossCents }) => {
     const total = figure(`${side} total`, written(printFixed(grossCents, 2), 2, language));
     const name = escaped(`${words[side]} ${number}`);

@@ -1,11 +1,11 @@
 // The panel that says how a document is paid. For a direct debit it is the pre-notification.
-import { magnitude } from '../../../core/src/amount.js';
-import { dayWritten } from '../../../bills/src/statement/dates.js';
-import { computePayableCents, type PaymentRequest } from '../../../bills/src/document/model.js';
-import { pdfMessages } from '../../../messages/generated/all/pdf.js';
+import { magnitude } from '../../../../core/src/amount.js';
+import { dayWritten } from '../../../../bills/src/statement/dates.js';
+import { computePayableCents, type PaymentRequest } from '../../../../bills/src/document/model.js';
 import { createEpcPayload, drawQrCode } from './paymentCode.js';
 import { formatInGroups, formatMoney } from './presentation.js';
 import { BODY, COLOURS, computeLeading, HEADING, PAGE, type Sheet, SMALL } from './sheet.js';
+import type { PdfWords } from './words.js';
 
 const PADDING = 4;
 const CODE_SIZE = 29;
@@ -14,9 +14,11 @@ const LABEL_WIDTH = 29;
 /** A letter passes through many hands, and members know their own account by its ends. */
 const maskIban = (iban: string): string => iban && `${iban.slice(0, 4)} … ${iban.slice(-4)}`;
 
-function listDetails(document: PaymentRequest): (readonly [label: string, value: string])[] {
+function listDetails(
+  document: PaymentRequest,
+  words: PdfWords,
+): (readonly [label: string, value: string])[] {
   const { payment, community, member, language } = document;
-  const words = pdfMessages[language];
   const reference = [words.reference, formatInGroups(payment.reference)] as const;
   const account = [words.yourAccount, maskIban(member.iban)] as const;
   if (payment.means === 'payout') return [account, reference];
@@ -31,7 +33,7 @@ function listDetails(document: PaymentRequest): (readonly [label: string, value:
 export function drawPayment(sheet: Sheet, document: PaymentRequest): void {
   const { means, offsetCents } = document.payment;
   if (means === 'none' || document.number === '') return;
-  const words = pdfMessages[document.language];
+  const { words } = sheet;
   const code = createEpcPayload(document);
   const x = PAGE.left + PADDING + 1;
   const width = PAGE.right - x - PADDING - (code === undefined ? 0 : CODE_SIZE + PADDING);
@@ -44,7 +46,7 @@ export function drawPayment(sheet: Sheet, document: PaymentRequest): void {
     width,
     BODY,
   );
-  const details = listDetails(document)
+  const details = listDetails(document, words)
     .map(([label, value]) => ({ label, lines: sheet.wrap(value, width - LABEL_WIDTH, BODY) }))
     .filter(({ lines }) => lines.length > 0);
   const lineCount = sentence.length + details.flatMap(({ lines }) => lines).length;

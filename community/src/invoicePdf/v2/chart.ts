@@ -1,10 +1,10 @@
 // The member's days as stacked bars: the shared energy below, the grid's above it.
-import { printFixed, printMinimal } from '../../../core/src/decimal.js';
-import { MARKS, written } from '../../../bills/src/statement/numbers.js';
-import type { ChartDay, Printable } from '../../../bills/src/document/model.js';
-import type { Language } from '../../../messages/generated/languages.js';
-import { pdfMessages } from '../../../messages/generated/all/pdf.js';
+import { printFixed, printMinimal } from '../../../../core/src/decimal.js';
+import { MARKS, written } from '../../../../bills/src/statement/numbers.js';
+import type { ChartDay, Printable } from '../../../../bills/src/document/model.js';
+import type { Language } from '../../../../messages/generated/languages.js';
 import { type Box, COLOURS, HEADING, PAGE, type Sheet, SMALL, type TextStyle } from './sheet.js';
+import type { PdfWords } from './words.js';
 
 interface Bar {
   readonly day: string;
@@ -39,10 +39,10 @@ function chooseStepWh(highestWh: number): number {
     for (const step of [power, 2 * power, 5 * power]) if (4 * step >= highestWh) return step;
 }
 
-function formatTick(day: string, isOneMonth: boolean, language: Language): string {
+function formatTick(day: string, isOneMonth: boolean, words: PdfWords): string {
   const [, month = 1, date = 1] = day.split('-').map(Number);
   if (isOneMonth) return String(date);
-  return pdfMessages[language].tick({ day: date, month });
+  return words.tick({ day: date, month });
 }
 
 export function drawPlot(
@@ -75,13 +75,13 @@ export function drawPlot(
     drawPart(sharedWh, wh, COLOURS.grid);
     if (i % labelEvery !== 0) continue;
     const at = { x: middle, y: findY(0) + 3.5 };
-    sheet.write(tick ?? formatTick(day, isOneMonth, language), at, { ...AXIS, align: 'centre' });
+    sheet.write(tick ?? formatTick(day, isOneMonth, sheet.words), at, { ...AXIS, align: 'centre' });
   }
 }
 
 function drawChart(sheet: Sheet, chart: Chart, box: Box): void {
   const { bars, direction, language } = chart;
-  const words = pdfMessages[language];
+  const { words } = sheet;
   const { title, shared, rest } = words.chart[direction];
   const wh = bars.reduce((sum, bar) => sum + bar.wh, 0);
   const sharedWh = bars.reduce((sum, bar) => sum + bar.sharedWh, 0);

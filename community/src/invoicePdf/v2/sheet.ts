@@ -1,6 +1,7 @@
 // A4 pages that are filled from top to bottom: text in several fonts, wrapping and page breaks.
 // Positions are in mm from the top left corner, and the position of text is its baseline.
-import { splitRuns, type TextRun } from './fonts.js';
+import { splitRuns, type TextRun } from '../fonts.js';
+import type { PdfWords } from './words.js';
 
 export const POINTS_PER_MM = 72 / 25.4;
 /** The left margin is that of a letter for a window envelope (DIN 5008). */
@@ -49,11 +50,14 @@ const UNBREAKABLE = /（?(?:\p{Script=Han}|[^ （\p{Script=Han}，。：；、�
 
 export class Sheet {
   readonly pdf: PDFKit.PDFDocument;
+  /** In the document's language. */
+  readonly words: PdfWords;
   /** The lower edge of what the current page holds. */
   y: number = PAGE.top;
 
-  constructor(pdf: PDFKit.PDFDocument) {
+  constructor(pdf: PDFKit.PDFDocument, words: PdfWords) {
     this.pdf = pdf;
+    this.words = words;
   }
 
   addPage(): void {

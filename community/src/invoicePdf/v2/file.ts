@@ -1,22 +1,23 @@
 // The PDF/A-3 file around a letter: its metadata, the e-invoice, the proof and the inputs.
 // Browsers run it too, so it uses nothing of Node.js.
 import PDFDocument from 'pdfkit';
-import { NEWEST_TEMPLATE } from '../../../bills/src/templates/versions.js';
-import { listProvedDays } from '../../../bills/src/document/chart.js';
-import { concatBytes, utf8ToBytes } from '../../../core/src/bytes.js';
-import type { Printable } from '../../../bills/src/document/model.js';
-import { pdfMessages } from '../../../messages/generated/all/pdf.js';
+import type { TemplateVersion } from '../../../../bills/src/templates/versions.js';
+import { listProvedDays } from '../../../../bills/src/document/chart.js';
+import { concatBytes, utf8ToBytes } from '../../../../core/src/bytes.js';
+import type { Printable } from '../../../../bills/src/document/model.js';
 import {
   E_INVOICE_FILE,
   FACTUR_X_XMP,
   INPUTS_FILE,
   PROOF_FILE,
   TEMPLATE_ENTRY,
-} from './attachments.js';
+} from '../attachments.js';
 import { cleanXmlText, createEInvoice } from './eInvoice.js';
 import { drawLetter } from './letter.js';
 import { findTitle } from './presentation.js';
 import { Sheet } from './sheet.js';
+import { PDF_WORDS, type PdfWords } from './words.js';
+import { limitLanguage } from '../../../../bills/src/templates/v2/page.js';
 
 interface Attachment {
   readonly name: string;
@@ -62,11 +63,11 @@ export interface Embedded {
   readonly deflate: (bytes: Uint8Array) => Uint8Array;
 }
 
-function attachFiles(pdf: PDFKit.PDFDocument, { document }: Printable, embedded: Attaching): void {
+function attachFiles({ pdf, words }: Sheet, { document }: Printable, embedded: Attaching): void {
   const { inputs, proof } = embedded;
   const attach = (text: string, about: Attachment): void =>
     attachFile(pdf, text, { ...about, ...embedded });
-  attach(createEInvoice(document), {
+  attach(createEInvoice(document, words), {
     name: E_INVOICE_FILE,
     type: 'text/xml',
     relationship: 'Alternative',
@@ -93,8 +94,18 @@ function collectBytes(pdf: PDFKit.PDFDocument): Promise<Uint8Array> {
   });
 }
 
+/** A later template may draw with this code, under its own number and with its own text. */
+export interface PdfTemplate {
+  readonly version: TemplateVersion;
+  readonly words: PdfWords;
+}
+
 /** `given.logo` is a picture from `prepareLogo`. */
-export function writePdf(given: Printable, embedded: Embedded): Promise<Uint8Array> {
+export function drawFile(
+  given: Printable,
+  embedded: Embedded,
+  { version, words }: PdfTemplate,
+): Promise<Uint8Array> {
   const printable =
     embedded.inputs === undefined ? given : { ...given, days: listProvedDays(given) };
   const { document } = printable;
@@ -111,17 +122,24 @@ export function writePdf(given: Printable, embedded: Embedded): Promise<Uint8Arr
     autoFirstPage: false,
     bufferPages: true,
     info: {
-      Title: `${findTitle(document)} ${number || `(${pdfMessages[language].preview})`}`,
+      Title: `${findTitle(document, words)} ${number || `(${words.preview})`}`,
       Author: cleanXmlText(document.community.name),
       Creator: 'Busbar',
       CreationDate: date,
-      [TEMPLATE_ENTRY as string]: String(NEWEST_TEMPLATE),
+      [TEMPLATE_ENTRY as string]: String(version),
     },
   });
-  drawLetter(new Sheet(pdf), printable);
+  const sheet = new Sheet(pdf, words);
+  drawLetter(sheet, printable);
   // Accounting software must not book a preview.
-  if (number !== '') attachFiles(pdf, printable, { ...embedded, date });
+  if (number !== '') attachFiles(sheet, printable, { ...embedded, date });
   const bytes = collectBytes(pdf);
   pdf.end();
   return bytes;
 }
+
+export const writePdf = (given: Printable, embedded: Embedded): Promise<Uint8Array> =>
+  drawFile(given, embedded, {
+    version: 2,
+    words: PDF_WORDS[limitLanguage(given.document.language)],
+  });
