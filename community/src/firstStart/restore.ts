@@ -112,9 +112,7 @@ export async function restoreAndStart(
       await takeNewerCopy(dir, keys, { report });
       signal.throwIfAborted();
     }
-    // A test on a slow machine waits longer. The wait ends once every home has reported.
-    const homesMs = Number(process.env.BUSBAR_HOMES_WAIT_MS) || undefined;
-    if (!(await finishRestore(dir, withoutNeighbours, { acceptsLoss, homesMs, report, signal })))
+    if (!(await finishRestore(dir, withoutNeighbours, { acceptsLoss, report, signal })))
       job.note(explain('errors.firstStart.otherValidators'));
   }
   await startCommunity(job, async ({ client }) => {

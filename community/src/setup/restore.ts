@@ -52,8 +52,11 @@ import type { Reporter } from './restoreEvents.js';
 
 /** Neighbours' nodes dial again at least once in this time. */
 const NEIGHBOURS_MS = 180_000;
-/** A home program that has lost its node tries again every five seconds. */
-const HOMES_MS = 20_000;
+/**
+ * A home program that has lost its node tries again every five seconds. The wait ends once every
+ * home has reported. Tests set a longer one for a slow machine, or a short one where no home runs.
+ */
+const HOMES_MS = Number(process.env.BUSBAR_HOMES_WAIT_MS) || 20_000;
 const PROOF_MS = 3000;
 const STEADY_MS = 3000;
 const FINALITY_MS = 10_000;
