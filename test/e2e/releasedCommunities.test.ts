@@ -1,20 +1,31 @@
-// A community that a release set up goes on with today's build: its folder opens, its backup is
-// restored, members, invoices and payments are as they were, and the next days are billed.
+// A community that a release set up goes on with today's build: its folder opens, its backups are
+// restored, members, invoices, payments and the ledger are as they were, its saved profile reads
+// the same values, and the next days are billed.
 import assert from 'node:assert/strict';
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import {
+  cpSync,
+  existsSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  writeFileSync,
+} from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
 import { test } from 'node:test';
 import { PROGRAM } from '../../operator/src/installation.js';
 import { editNodeFile } from '../../community/src/setup/nodeFile.js';
 import { ANY_PORTS, findFreePorts } from '../../community/src/setup/ports.js';
 import { computeCents, formatReport } from '../../community/test/monthFiles.js';
-import { Community, HOUR_MS, type Recorded } from '../released/community.js';
+import { Community, CORRECTED, HOUR_MS, type Recorded } from '../released/community.js';
 import { missing } from '../released/questions.js';
 import { listArchives, releases, unpackArchive } from '../released/stored.js';
 import { until } from '../support/until.js';
 
-const UNSENT_MAIL = /\.(mail: waiting became uncertain|mailReason: +became restored)$/;
+type Correction = NonNullable<Recorded['correction']>;
+
+const UNSENT_MAIL = /\.(mail: (waiting|needless) became uncertain|mailReason: +became restored)$/;
 
 /** The ports of the recording may be in use. */
 async function moveToFreePorts({ dir }: Community): Promise<void> {
@@ -43,9 +54,9 @@ async function billPrepaid(community: Community): Promise<bigint> {
   const startMs = Date.parse('2026-05-01T01:00:00Z');
   await community.submitReadings(startMs + HOUR_MS, 8);
   await community.submitReadings(startMs + 21 * HOUR_MS, 8);
-  // A day is closed once a period of the next day is settled, which takes two more readings.
-  for (const hours of [23, 24]) await community.submitReadings(startMs + hours * HOUR_MS, 8);
-  await community.advanceTo(startMs + 25 * HOUR_MS);
+  // A day is closed once a period of the next day is settled, which takes more readings.
+  for (const hours of [23, 24, 25]) await community.submitReadings(startMs + hours * HOUR_MS, 8);
+  await community.site.signIn();
   // The node settles the periods that the clock skipped over several blocks.
   const day = { to: '2026-05-01' };
   await until('the day is settled', async () => {
@@ -63,9 +74,13 @@ async function goOn(community: Community, kind: string): Promise<void> {
   const member = (await site.call('members_list', {})).length;
   const { number } = (await site.call('billing_documents', { run: 2, member }))[0] ?? assert.fail();
   writeFileSync(join(parent, 'new.pdf'), await site.download('billing_pdf', { number }));
-  const verified = await community.run('verify', 'new.pdf', '--dir', community.dir, '--json');
-  const { valid, document } = JSON.parse(verified);
-  assert.ok(valid);
+  const verified = await community
+    .run('verify', 'new.pdf', '--dir', community.dir, '--json')
+    .catch((error) => error.stdout || assert.fail(error));
+  const { valid, verdict, unproved, document } = JSON.parse(verified);
+  // From rules version 7, the mention of the unpaid invoice counts as not proved.
+  const isPartly = verdict === 'partly-verified' && unproved.length === 1;
+  assert.ok(valid || (isPartly && /^the arrears/.test(unproved[0])), verified.slice(0, 500));
   const settled = BigInt(document.grossCents) - BigInt(document.dueCents);
   assert.equal(kind === 'sharing' ? BigInt(document.dueCents) : settled, expected);
 
@@ -74,34 +89,74 @@ async function goOn(community: Community, kind: string): Promise<void> {
   assert.equal((await site.call('bank_summary', {})).receivable.count, 1);
 }
 
+/** The whole file, and the continuous backups: a copy, because a restore takes the folder over. */
+function listBackups({ parent, dir }: Community): readonly string[] {
+  const [file, folder] = [join(parent, 'community.backup'), join(parent, 'backups')];
+  cpSync(join(dir, 'backups'), folder, { recursive: true });
+  const isContinuous = readdirSync(folder, { recursive: true }).some((name) =>
+    `${name}`.endsWith('.point'),
+  );
+  return [...(existsSync(file) ? [file] : []), ...(isContinuous ? [folder] : [])];
+}
+
+async function assertRestores(backup: string, { stoppedMs, answers }: Recorded): Promise<void> {
+  const restored = new Community(mkdtempSync(`${backup}-restored-`), PROGRAM, stoppedMs);
+  try {
+    await restored.start('--restore', backup, '--old-machine-off');
+    // A restore holds bank files, and marks unsent mail as uncertain (operators/invoices.md).
+    const changes = missing(answers, await restored.describe(), false);
+    assert.deepEqual(
+      changes.filter((change) => !UNSENT_MAIL.test(change)),
+      ['.bank.isHeld: false became true'],
+    );
+  } finally {
+    await restored.stop();
+  }
+}
+
+async function assertProfileReads(
+  { site, parent }: Community,
+  recorded: Correction,
+): Promise<void> {
+  // A known file would keep the mapping of its import, so this one has one more line end.
+  const table = `${readFileSync(join(parent, CORRECTED.file), 'utf8')}\n`;
+  const [read] = await site.call('data_import', { uploads: [await site.upload('new.csv', table)] });
+  assert.deepEqual(missing(recorded, read, false), []);
+  assert.deepEqual([read?.questions, read?.values.unchanged], [[], 96]);
+}
+
+/** The reissue has settled April, so May's run bills that member nothing else. */
+async function assertReissueStands({ site }: Community): Promise<void> {
+  const { member } = CORRECTED;
+  const documents = await site.call('billing_documents', { member });
+  assert.equal(documents.length, 4, 'an invoice, its cancellation and reissue, and that of May');
+  const account = await site.call('ledger_account', { member });
+  const invoices = account.filter(({ kind }) => kind === 'invoice');
+  assert.equal(invoices.at(-1)?.cents, BigInt(computeCents(member, 31)));
+  assert.equal(account.at(-1)?.balanceCents, 0n);
+}
+
 for (const release of releases())
   for (const kind of listArchives(release, 'communities'))
     test(`the ${kind} community of ${release} is restored, opens and bills on`, async (t) => {
       const parent = mkdtempSync(join(tmpdir(), 'busbar-community-'));
       unpackArchive(release, `communities/${kind}`, parent);
       const recorded: Recorded = JSON.parse(readFileSync(join(parent, 'recorded.json'), 'utf8'));
-      const restored = new Community(
-        mkdtempSync(join(parent, 'new-')),
-        PROGRAM,
-        recorded.stoppedMs,
-      );
       const opened = new Community(parent, PROGRAM, recorded.stoppedMs);
       t.after(async () => {
-        await Promise.all([restored.stop(), opened.stop()]);
+        await opened.stop();
         rmSync(parent, { recursive: true, force: true });
       });
 
-      await restored.start('--restore', join(parent, 'community.backup'), '--old-machine-off');
-      // A restore holds bank files, and marks unsent mail as uncertain (operators/invoices.md).
-      const changes = missing(recorded.answers, await restored.describe(), false);
-      assert.deepEqual(
-        changes.filter((change) => !UNSENT_MAIL.test(change)),
-        ['.bank.isHeld: false became true'],
-      );
-      await restored.stop();
+      const backups = listBackups(opened);
+      assert.ok(backups.length > 0);
+      for (const backup of backups)
+        await t.test(`restore from ${basename(backup)}`, () => assertRestores(backup, recorded));
 
       await moveToFreePorts(opened);
       assert.equal((await opened.start()).origin, 'existing');
       assert.deepEqual(missing(recorded.answers, await opened.describe(), false), []);
+      if (recorded.correction) await assertProfileReads(opened, recorded.correction);
       await goOn(opened, kind);
+      if (recorded.correction) await assertReissueStands(opened);
     });

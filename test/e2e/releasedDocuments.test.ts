@@ -1,28 +1,33 @@
 // The statements, bills and PDFs that releases saved verify with today's build, and the templates
 // that they were written in have not changed (CONTRIBUTING.md).
 import assert from 'node:assert/strict';
-import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { after, test } from 'node:test';
 import * as verifyCommand from '../../cli/src/commands/verify.js';
 import { runCommand } from '../../cli/test/run.js';
 import { readInvoicePdf } from '../../community/src/invoicePdf/read.js';
+import { PDF_WRITERS } from '../../community/src/invoicePdf/redraw.js';
 import { renderPdf } from '../../community/src/invoicePdf/render.js';
 import { openBooks } from '../../bills/src/sharing/books.js';
 import { BILL_TEMPLATES, renderBill } from '../../bills/src/sharing/page.js';
 import { BILL_WORDS } from '../../bills/src/sharing/words.js';
 import { embeddedIn } from '../../bills/src/statement/markup.js';
 import { STATEMENT_TEMPLATES, statementPage } from '../../bills/src/statement/page.js';
-import { WORDS } from '../../bills/src/statement/words.js';
+import { PART_WORDS, WORDS } from '../../bills/src/statement/words.js';
 import {
   NEWEST_TEMPLATE,
   renderTemplateTag,
   TEMPLATE_VERSIONS,
 } from '../../bills/src/templates/versions.js';
 import { pdfMessages as PDF_WORDS } from '../../messages/generated/all/pdf.js';
+import { openCrypto } from '../../node/src/crypto/backend.js';
 import { listArchives, releases, unpackArchive } from '../released/stored.js';
 import * as templates from '../released/templates.js';
+
+// Native commitments verify a bill several times faster; node/test compares both implementations.
+openCrypto(() => undefined);
 
 const root = mkdtempSync(join(tmpdir(), 'busbar-documents-'));
 after(() => rmSync(root, { recursive: true, force: true }));
@@ -43,7 +48,7 @@ function verifyContent(dir: string, name: string, content: string | Uint8Array) 
 
 /** Changes every word of the newest template, as a later release might. */
 function rewordNewest(): () => void {
-  const all = [WORDS, BILL_WORDS, PDF_WORDS].flatMap((words) => Object.values(words));
+  const all = [WORDS, PART_WORDS, BILL_WORDS, PDF_WORDS].flatMap((words) => Object.values(words));
   const before = all.map((words) => ({ ...words }));
   for (const words of all)
     for (const [name, text] of Object.entries(words))
@@ -58,12 +63,17 @@ for (const release of releases())
     test(`the ${archive} documents of ${release} verify, whatever today's words are`, async (t) => {
       t.after(rewordNewest());
       const dir = unpack(release, archive);
-      const names = readdirSync(dir).filter((name) => name !== 'genesis.json');
+      const names = readdirSync(dir).filter((name) => !/^(genesis|partly)\.json$/.test(name));
+      const verdicts = join(dir, 'partly.json');
+      const partly: string[] = existsSync(verdicts)
+        ? JSON.parse(readFileSync(verdicts, 'utf8'))
+        : [];
       for (const language of ['en', 'de', 'zh'])
         assert.ok(names.some((name) => name.endsWith(`-${language}.html`)));
       for (const name of names) {
         const { code, out, message } = await verify(dir, name);
-        assert.equal(code, undefined, `${name}: ${message}\n${out}`);
+        const expected = partly.includes(name) ? 'PARTLY_VERIFIED' : undefined;
+        assert.equal(code, expected, `${name}: ${message}\n${out}`);
       }
     });
 
@@ -113,21 +123,24 @@ const FROZEN: Readonly<Record<string, templates.FrozenTemplate>> = JSON.parse(
 const ADVICE = 'a released template never changes: change the newest one (CONTRIBUTING.md)';
 
 for (const version of TEMPLATE_VERSIONS.filter((one) => one !== NEWEST_TEMPLATE))
-  test(`template ${version} has the files and writes the pages of its release`, () => {
+  test(`template ${version} has the files and writes the pages of its release`, async (t) => {
+    t.after(rewordNewest());
     const { release, files, pages } = FROZEN[version] ?? assert.fail('run recordTemplates.js');
     assert.deepEqual(templates.digestSources(version), files, ADVICE);
     const imports = templates
       .readSources(version)
       .flatMap(([, text]) => templates.listImports(text));
-    const ofNewest = /\/(statement|sharing)\/(page|\w*[wW]ords|notices)\.js$/;
+    const ofNewest =
+      /\/((statement|sharing)\/(page|words|notices|correctionText)|newest|all\/\w+)\.js$/;
     assert.deepEqual(
       imports.filter((path) => ofNewest.test(path)),
       [],
     );
-    const written = templates.digestPages(release, mkdtempSync(join(root, 'varied-')), {
+    const variations = await templates.listVariations(release, mkdtempSync(join(root, 'varied-')), {
       statementPage: STATEMENT_TEMPLATES[version],
       renderBill: (bill, language) => BILL_TEMPLATES[version](openBooks(bill), language),
+      writePdf: version === 1 ? undefined : PDF_WRITERS[version],
     });
     for (const [name, digest] of Object.entries(pages))
-      assert.equal(written[name], digest, `${name}: ${ADVICE}`);
+      assert.equal(await variations[name]?.(), digest, `${name}: ${ADVICE}`);
   });

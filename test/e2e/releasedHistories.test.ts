@@ -3,11 +3,15 @@
 import assert from 'node:assert/strict';
 import { existsSync, readFileSync } from 'node:fs';
 import { test } from 'node:test';
-import { installFastCrypto } from '../../state/test/whole/fastCrypto.js';
+import { installBls } from '../../core/src/beaconKey.js';
+import { supports, VERSIONS } from '../../core/src/rules.js';
+import { openCrypto } from '../../node/src/crypto/backend.js';
+import { nativeBls } from '../../node/src/crypto/bls.js';
 import { findDifference, unpackHistories } from '../released/histories.js';
 import { fileOf, releases } from '../released/stored.js';
 
-installFastCrypto();
+openCrypto(() => undefined);
+installBls(nativeBls());
 const stored = releases().flatMap((release) => {
   const file = fileOf(release, 'histories.json.br');
   const histories = existsSync(file) ? unpackHistories(readFileSync(file)) : [];
@@ -19,7 +23,10 @@ test('the stored histories begin under every released version, and in both layou
     const { format, layout = 'tree' } = history.genesis as { format: number; layout?: string };
     return `${format} ${layout}`;
   });
-  const expected = ['1 tree', '2 tree', '3 tree', '4 tree', '5 tree', '6 sheets', '6 tree'];
+  const expected = VERSIONS.slice(0, -1).flatMap((version) => [
+    ...(supports(version, 'hasSheets') ? [`${version} sheets`] : []),
+    `${version} tree`,
+  ]);
   assert.deepEqual([...new Set(starts)].sort(), expected);
 });
 

@@ -16,6 +16,12 @@ import { listPackedReleases, releases, unpackNetwork, unpackProgram } from '../r
 const OLD = ['centre', 'validator-1', 'validator-2'] as const;
 const NEW = ['standby', 'validator-3', 'validator-4'] as const;
 
+const readVersion = (program: string): string =>
+  (readJson(join(program, '../../package.json')) as { readonly version: string }).version;
+
+const askVersion = async (net: Processes, name: string): Promise<string> =>
+  (await net.client(name).call('node_status', {})).version;
+
 /** Every height has one hash, and the rules version of the release's genesis file. */
 async function agrees(net: Processes): Promise<void> {
   const { format } = readJson(networkPaths(net.dir).genesis) as { readonly format: number };
@@ -69,12 +75,15 @@ test('a network of the last release is updated node by node while it runs', asyn
     last,
     OLD.map(() => program),
     async (net) => {
+      // Release 0.8.0 calls itself 0.7.0, so this is the packed version, not that of version.txt.
+      assert.equal(await askVersion(net, 'centre'), readVersion(program));
       await pay(net, 'validator-1', NEW);
       for (const name of ['validator-1', 'validator-2', 'centre']) {
         await net.stop(name);
         // Whoever is left makes blocks; of the old ones as long as there are some.
         await pay(net, name === 'validator-1' ? 'validator-2' : 'validator-3', NEW);
         await net.start(name, PROGRAM);
+        assert.equal(await askVersion(net, name), readVersion(PROGRAM));
         await pay(net, name, net.names);
       }
     },

@@ -9,6 +9,13 @@ import { promisify } from 'node:util';
 import type { SetUpReport } from '../../cli/src/setup/report.js';
 import { OPERATOR, TestConsole } from '../../community/test/console.js';
 import { formatStatement, listTransfers } from '../../community/test/monthFiles.js';
+import type { ChainMs, WattHour } from '../../core/src/amount.js';
+import { secretOf } from '../../lab/src/network/keys.js';
+import { readKeyFile } from '../../node/src/signer/keyfile.js';
+import { openClient } from '../../operator/src/connection/client.js';
+import { firstLineOf } from '../../operator/src/keys/keystore.js';
+import { chainIdOf, settle } from '../e2e/desk.js';
+import { Signer, windowFrom } from '../e2e/hand.js';
 import { FOLLOW_CLOCK, writeClock } from '../support/sharedClock.js';
 import { until } from '../support/until.js';
 
@@ -18,6 +25,8 @@ export type CommunityKind = (typeof COMMUNITY_KINDS)[number];
 /** The homes of the prepaid community, each with a folder of this name beside the community's. */
 export const HOMES = ['home-1', 'home-2', 'home-3'] as const;
 export const HOUR_MS = 3_600_000;
+/** The member of `sharing` whose invoice was reissued, and the file with its corrected values. */
+export const CORRECTED = { member: 6, file: 'portal.csv' } as const;
 
 /** The content of `recorded.json`, beside the community's folder. */
 export interface Recorded {
@@ -25,7 +34,15 @@ export interface Recorded {
   readonly stoppedMs: number;
   /** What `describe` returned then. */
   readonly answers: unknown;
+  /** From 0.8.0, in `sharing`: how the saved profile read the file that led to the reissue. */
+  readonly correction?: { readonly profile: string; readonly totals: unknown };
 }
+
+/** The environment in which a process follows the clock that `writeClock` keeps in `file`. */
+export const createClockEnv = (file: string): NodeJS.ProcessEnv => ({
+  NODE_OPTIONS: FOLLOW_CLOCK,
+  TEST_CLOCK: file,
+});
 
 export class Community {
   /** Holds `community/`, and what belongs to its operator and members. */
@@ -33,6 +50,7 @@ export class Community {
   readonly #program: string;
   #node: ChildProcess | undefined;
   #site: TestConsole | undefined;
+  #meters: readonly Signer[] | undefined;
   #aheadMs = 0;
 
   constructor(parent: string, program: string, nowMs: number) {
@@ -54,8 +72,10 @@ export class Community {
   }
 
   get #options() {
-    const clock = { NODE_OPTIONS: FOLLOW_CLOCK, TEST_CLOCK: join(this.parent, 'clock') };
-    return { cwd: this.parent, env: { PATH: process.env.PATH, HOME: this.parent, ...clock } };
+    const clock = createClockEnv(join(this.parent, 'clock'));
+    // No home program runs, so a restore need not wait for one.
+    const env = { PATH: process.env.PATH, HOME: this.parent, BUSBAR_HOMES_WAIT_MS: '1', ...clock };
+    return { cwd: this.parent, env };
   }
 
   setClock(nowMs: number): void {
@@ -107,16 +127,33 @@ export class Community {
     });
   }
 
-  /** In each hour the first home exports 3 kWh, and the others import 1 and 4 kWh. */
+  /**
+   * Moves the clock to `endMs`, which can end the operator's session. In each hour the first home
+   * exports 3 kWh, and the others import 1 and 4 kWh.
+   */
   async submitReadings(endMs: number, hours: number): Promise<void> {
-    await this.advanceTo(endMs + 1000);
-    const submit = (home: string, i: number) => {
+    const client = openClient({ dir: this.dir });
+    const chainId = await chainIdOf(client);
+    this.#meters ??= HOMES.map((home) => {
+      const keys = join(this.parent, home, 'keys');
+      const options = { password: firstLineOf(join(keys, 'password')), allowPlain: false };
+      return new Signer(secretOf(readKeyFile(join(keys, 'meter.json'), options).secret), chainId);
+    });
+    this.setClock(endMs + 1000);
+    const submit = async (signer: Signer, i: number) => {
+      const { meter } = await client.call('account_get', { account: signer.account });
       const [imported, exported] = i === 0 ? [0, 3 * hours] : [i * i * hours, 0];
-      const registers = ['--import', `${imported}`, '--export', `${exported}`];
-      const key = ['--key', `${home}/keys/meter.json`, '--password-file', `${home}/keys/password`];
-      return this.run('meter', 'read', ...registers, ...key, '--dir', this.dir, '--wait');
+      const body = {
+        market: '',
+        endMs: BigInt(endMs) as ChainMs,
+        importWh: BigInt(1000 * imported) as WattHour,
+        exportWh: BigInt(1000 * exported) as WattHour,
+        sequence: BigInt(meter?.sequence ?? 0) + 1n,
+      };
+      const tx = signer.tx('reading', body, windowFrom(body.endMs));
+      assert.equal(await settle(client, tx), 'final');
     };
-    await Promise.all(HOMES.map(submit));
+    await Promise.all(this.#meters.map(submit));
   }
 
   /** Creates the debit file of all open invoices, and returns its transfers. */
@@ -133,7 +170,7 @@ export class Community {
     await this.site.call('bank_import', { upload: await this.site.upload('bank.xml', dated) });
   }
 
-  /** The members, invoices and payments, as JSON. */
+  /** The members, invoices, payments and ledger, as JSON. Text that may be reworded is left out. */
   async describe(): Promise<unknown> {
     const { site } = this;
     const ids = (await site.call('members_list', {})).flatMap(({ id }) => id ?? []);
@@ -147,6 +184,12 @@ export class Community {
       documents: await site.call('billing_documents', {}),
       bank: await site.call('bank_summary', {}),
       bankFiles: await site.call('bank_files', {}),
+      balances: (await site.call('ledger_balances', {})).map(({ name: _, ...rest }) => rest),
+      accounts: await Promise.all(
+        ids.map(async (member) =>
+          (await site.call('ledger_account', { member })).map(({ text: _, ...rest }) => rest),
+        ),
+      ),
     };
     const text = JSON.stringify(answers, (_, value) =>
       typeof value === 'bigint' ? String(value) : value,

@@ -10,11 +10,13 @@ export interface Broken {
 }
 
 export const BROKEN: readonly Broken[] = [
-  ...['dev', 'genesis new'].map((command) => ({
-    release: 'a219cf1',
-    name: `busbar ${command} --rules`,
-    reason: 'in every release, a new chain uses the newest rules version',
-  })),
+  ...['a219cf1', '2c2469a2'].flatMap((release) =>
+    ['dev', 'genesis new'].map((command) => ({
+      release,
+      name: `busbar ${command} --rules`,
+      reason: 'in every release, a new chain uses the newest rules version',
+    })),
+  ),
   ...['acc54ab', '0d3e8c1', '3a3c839', '0b7e97b', 'fbb737e', 'a219cf1'].map((release) => ({
     release,
     name: 'busbar demo --forecast-error: default',

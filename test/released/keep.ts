@@ -136,7 +136,8 @@ async function packStatements(release: string, dir: string): Promise<void> {
 }
 
 async function packReference(release: string): Promise<void> {
-  for (const page of PAGES)
+  // `types.ts` reads the names of the home's methods from home.md.
+  for (const page of [...PAGES, 'home.md'])
     cpSync(join(ROOT, 'docs/reference', page), fileOf(release, 'reference', page));
 }
 

@@ -1,18 +1,28 @@
 // node dist/test/released/keepCommunities.js COMMIT CHECKOUT [sharing|prepaid]
 // Lets the built checkout of a release set up a community of each kind, bill a month, import
-// payments, and write documents and a backup. Keeps all of it in the folder of the release.
+// payments, reissue an invoice, and write documents and backups. Keeps all of it in the folder of
+// the release.
 import * as fs from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { present } from '../../core/src/assert.js';
 import * as files from '../../community/test/monthFiles.js';
 import { until } from '../support/until.js';
-import { COMMUNITY_KINDS, Community, type CommunityKind, HOMES, HOUR_MS } from './community.js';
+import {
+  COMMUNITY_KINDS,
+  Community,
+  type CommunityKind,
+  CORRECTED,
+  HOMES,
+  HOUR_MS,
+  type Recorded,
+} from './community.js';
 import { fileOf, keepArchive } from './stored.js';
 
 const LANGUAGES = ['en', 'de', 'zh'] as const;
 /** The end of April 2026 in Vienna. */
 const MONTH_END_MS = Date.parse('2026-04-30T22:00:00Z');
+const PARTLY_VERIFIED_STATUS = 3;
 const SETUP = ['--name', 'Linden & <Co>', '--country', 'AT', '--port', '0', '--host', '127.0.0.1'];
 
 async function setUpSharing(community: Community): Promise<void> {
@@ -63,6 +73,7 @@ async function setUpPrepaid(community: Community): Promise<void> {
   // once the first hour of May is settled.
   for (let hours = 0; hours <= 7; hours++)
     await community.submitReadings(MONTH_END_MS + (hours - 4) * HOUR_MS, hours);
+  await community.site.signIn();
 }
 
 /** The first three members have one language each. */
@@ -92,6 +103,60 @@ async function saveDocuments(community: Community, kind: CommunityKind): Promise
   }
 }
 
+/** One day in Wh, with each interval named by its end. Only a profile can know either. */
+function formatPortalTable(): string {
+  const rows = Array.from({ length: 96 }, (_, i) => {
+    const time = new Date(Date.parse('2026-04-15') + (i + 1) * 900_000).toISOString();
+    const stamp = `${time.slice(0, 10)} ${time.slice(11, 16)}`;
+    return `${stamp};${files.namePoint(CORRECTED.member)};${200 + 10 * (i % 7)}`;
+  });
+  return `${['Stamp;Site;Channel A', ...rows].join('\n')}\n`;
+}
+
+/** Corrects a paid invoice: imports other values, saves their profile, and reissues. */
+async function reissue({ site, parent }: Community): Promise<NonNullable<Recorded['correction']>> {
+  const { member, file } = CORRECTED;
+  const table = formatPortalTable();
+  fs.writeFileSync(join(parent, file), table);
+  const columns = [
+    { title: 'Stamp', holds: 'time' },
+    { title: 'Site', holds: 'point' },
+    { title: 'Channel A', holds: 'consumption', unit: 'Wh' },
+  ] as const;
+  const reading = {
+    mapping: { columns: [...columns], stamps: 'end' as const },
+    saveProfile: 'portal',
+  };
+  const uploads = [await site.upload(file, table)];
+  const [imported] = await site.call('data_import', { uploads, reading });
+  const { savedProfile, totals, notes, questions } = present(imported, 'an import');
+  const profile = present(
+    savedProfile,
+    `the table is imported: ${JSON.stringify([notes, questions])}`,
+  );
+  const { number } = present((await site.call('billing_documents', { member }))[0], 'an invoice');
+  await site.call('billing_reissue', { number, reason: 'Corrected meter values' });
+  for (const { number } of await site.call('billing_documents', { member })) {
+    const pdf = await site.download('billing_pdf', { number });
+    fs.writeFileSync(join(parent, 'documents', `reissue-${number}.pdf`), pdf);
+  }
+  return { profile, totals };
+}
+
+/** Fees and reissues follow from no proof, so the release itself verifies them only in part. */
+async function saveVerdicts(community: Community): Promise<void> {
+  const folder = join(community.parent, 'documents');
+  const partly: string[] = [];
+  for (const name of fs.readdirSync(folder).filter((one) => one.endsWith('.pdf')))
+    await community
+      .run('verify', join(folder, name), '--genesis', join(folder, 'genesis.json'))
+      .catch((error) => {
+        if (error.code !== PARTLY_VERIFIED_STATUS) throw error;
+        partly.push(name);
+      });
+  fs.writeFileSync(join(folder, 'partly.json'), JSON.stringify(partly));
+}
+
 async function record(community: Community, kind: CommunityKind): Promise<void> {
   await (kind === 'sharing' ? setUpSharing : setUpPrepaid)(community);
   const { site, parent } = community;
@@ -100,14 +165,17 @@ async function record(community: Community, kind: CommunityKind): Promise<void> 
   // The last invoice stays open.
   await community.importPayments((await community.collect()).slice(0, -1));
   await saveDocuments(community, kind);
-  const { name } = await site.call('backups_create', {});
-  const { folder } = await site.call('backups_list', {});
-  fs.copyFileSync(join(folder, name), join(parent, 'community.backup'));
+  const correction = kind === 'sharing' && (await reissue(community));
+  // No restore point holds this change, so a restore must take it from the continuous backup.
+  await site.call('members_save', { id: 1, details: { mail: 'moved@example.org' } });
+  if (kind === 'sharing') await community.run('backup', 'community.backup', '--dir', community.dir);
   const answers = await community.describe();
   await community.stop();
-  for (const backup of fs.readdirSync(folder).filter((one) => one.endsWith('.backup')))
-    fs.rmSync(join(folder, backup));
-  const recorded = JSON.stringify({ stoppedMs: community.nowMs, answers });
+  const recorded = JSON.stringify({
+    stoppedMs: community.nowMs,
+    answers,
+    ...(correction && { correction }),
+  });
   fs.writeFileSync(join(parent, 'recorded.json'), recorded);
 }
 
@@ -118,8 +186,10 @@ for (const kind of COMMUNITY_KINDS.filter((one) => one === (only ?? one))) {
   const community = new Community(parent, resolve(checkout, 'bin/busbar.js'), startMs);
   try {
     await record(community, kind);
-    const names = ['community', 'community.backup', 'recorded.json'];
-    if (kind === 'prepaid') names.push(...HOMES.map((home) => `${home}/keys`));
+    await saveVerdicts(community);
+    const names = ['community', 'recorded.json'];
+    if (kind === 'sharing') names.push('community.backup', CORRECTED.file);
+    else names.push(...HOMES.map((home) => `${home}/keys`));
     for (const folder of ['communities', 'documents'])
       fs.mkdirSync(fileOf(release, folder), { recursive: true });
     keepArchive(release, `communities/${kind}`, { dir: parent, names });

@@ -79,7 +79,9 @@ for (let count = 1; count <= Number(values.seeds); count++) {
   const height = findDifference(history);
   if (height !== undefined) console.log(`seed ${history.seed}: block ${height} differs`);
   if (height !== undefined) failed += 1;
-  if (values.out !== undefined) kept.push(history);
+  // Earlier releases have kept histories that stay under their own versions.
+  const isNew = selectOptions(history.seed).highestVersion === release.NEWEST_VERSION;
+  if (values.out !== undefined && isNew) kept.push(history);
   blocks += history.hashes.length;
   if (count % 10 === 0 || count === Number(values.seeds))
     console.log(`${count} histories, ${blocks} blocks, ${failed} differ`);

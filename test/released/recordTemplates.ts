@@ -5,17 +5,20 @@ import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'no
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { digestPages, digestSources, TEMPLATES_FILE } from './templates.js';
+import { digestSources, listVariations, TEMPLATES_FILE } from './templates.js';
 
 const [release = '', checkout = '', version = ''] = process.argv.slice(2);
-const load = (name: string) => import(pathToFileURL(resolve(checkout, 'dist/rpc/src', name)).href);
-const { statementPage } = await load('statement/page.js');
-const { renderBill } = await load('sharing/page.js');
+const load = (name: string) => import(pathToFileURL(resolve(checkout, 'dist', name)).href);
+const { statementPage } = await load('bills/src/statement/page.js');
+const { renderBill } = await load('bills/src/sharing/page.js');
+const { renderPdf: writePdf } = await load('community/src/invoicePdf/render.js');
 
 const dir = mkdtempSync(join(tmpdir(), 'busbar-keep-'));
 try {
   const all = existsSync(TEMPLATES_FILE) ? JSON.parse(readFileSync(TEMPLATES_FILE, 'utf8')) : {};
-  const pages = digestPages(release, dir, { statementPage, renderBill });
+  const variations = await listVariations(release, dir, { statementPage, renderBill, writePdf });
+  const pages: Record<string, string> = {};
+  for (const [name, digest] of Object.entries(variations)) pages[name] = await digest();
   all[version] = { release, files: digestSources(Number(version)), pages };
   writeFileSync(TEMPLATES_FILE, `${JSON.stringify(all, null, 2)}\n`);
 } finally {

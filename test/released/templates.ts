@@ -2,11 +2,18 @@
 // releasedDocuments.test.ts compares them. Saved documents cover only a few cases of a template, so
 // its results are also fixed for variations of them.
 import { createHash } from 'node:crypto';
-import { readdirSync, readFileSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { deflateSync } from 'node:zlib';
+import type { BillingDocument, Printable } from '../../bills/src/document/model.js';
 import type { Bill } from '../../bills/src/sharing/bill.js';
 import type { Seal, Statement } from '../../bills/src/statement/form.js';
 import { embeddedIn } from '../../bills/src/statement/markup.js';
+import { INPUTS_FILE } from '../../community/src/invoicePdf/attachments.js';
+import { readInputs } from '../../community/src/invoicePdf/inputs.js';
+import { findAttachment, readObjects } from '../../community/src/invoicePdf/objects.js';
+import type { Embedded } from '../../community/src/invoicePdf/v2/file.js';
+import { present } from '../../core/src/assert.js';
 import { unpackArchive } from './stored.js';
 
 export const TEMPLATES_FILE = 'test/released/templates.json';
@@ -26,6 +33,8 @@ type Language = (typeof LANGUAGES)[number];
 export interface Renderers {
   readonly statementPage: (statement: Statement, language: Language, seal?: Seal) => string;
   readonly renderBill: (bill: Bill, language: Language) => string;
+  /** Absent for template 1, whose PDFs are not drawn again. */
+  readonly writePdf: ((given: Printable, embedded: Embedded) => Promise<Uint8Array>) | undefined;
 }
 
 const computeDigest = (text: string): string =>
@@ -33,10 +42,16 @@ const computeDigest = (text: string): string =>
 
 const IMPORT = /^import [^;]*? from '([^']+)';\n/gm;
 
-export function readSources(version: number): [name: string, text: string][] {
-  const folder = `bills/src/templates/v${version}`;
-  return readdirSync(folder).map((name) => [name, readFileSync(join(folder, name), 'utf8')]);
-}
+const FOLDERS = { '': 'bills/src/templates', 'pdf/': 'community/src/invoicePdf' };
+
+export const readSources = (version: number): [name: string, text: string][] =>
+  Object.entries(FOLDERS).flatMap(([prefix, parent]) => {
+    const folder = `${parent}/v${version}`;
+    return (existsSync(folder) ? readdirSync(folder) : []).map((name): [string, string] => [
+      `${prefix}${name}`,
+      readFileSync(join(folder, name), 'utf8'),
+    ]);
+  });
 
 export const listImports = (text: string): string[] =>
   [...text.matchAll(IMPORT)].map(([, path = '']) => path);
@@ -57,8 +72,21 @@ function varyStatement(saved: Statement): Record<string, Statement> {
   const neighbours = MONTHS.map((_, i) => ({ ...traded, account: saved.account, name: `${i}` }));
   const large = { rewards: '1.005', fees: '2.50', penalties: '0.125', total: '-1234567.895' };
   const days = Array.from({ length: 31 }, (_, i) => `2026-03-${String(i + 1).padStart(2, '0')}`);
+  const excess = { fees: '0.015', excessBoughtKwh: '0.500', excessSoldKwh: '0.500' };
+  const part = { ...traded, ...excess };
+  const shared = { sum: part, rows: saved.rows.map(({ of }) => ({ ...part, of })) };
+  const gap = { from: '2026-03-01T09:00', to: '2026-04-02T10:00', estimatedKwh: '30.000' };
+  const corrections = ['-1.255', '0.405'].map((total) => ({
+    ...gap,
+    importKwh: '34.500',
+    exportKwh: '1.000',
+    total,
+  }));
+  const refund = { ...sum, gridCharge: '-0.755' };
   return {
     saved,
+    shared: { ...saved, shared },
+    corrections: { ...saved, corrections, sum: refund, rows: [{ ...refund, of: span.from }] },
     months: { ...saved, span: { ...span, from: '2026-01-01' }, rows: withRows(MONTHS) },
     days: { ...saved, span: { ...span, to: '2027-01-01' }, rows: withRows(days) },
     hours: { ...saved, span: { ...span, to: span.from }, rows: withRows(['2026-03-01T09:00']) },
@@ -83,26 +111,88 @@ function varyBill(saved: Bill): Record<string, Bill> {
   };
 }
 
-/** `dir` is an empty folder to unpack the release's documents in. */
-export function digestPages(
+function varyDocument(saved: BillingDocument): Record<string, BillingDocument> {
+  const { community, member, payment, lines, vat } = saved;
+  const earlier = { number: '2026-00001', date: '2026-04-02' };
+  const owed = { ...saved, prepaidCents: 0n, dueCents: saved.grossCents };
+  const transfer = { ...owed, payment: { ...payment, means: 'transfer' } } as const;
+  const swiss = { country: 'CH', address: 'Road 1\n8001 Town', iban: 'CH9300762011623852957' };
+  return {
+    debit: { ...owed, payment: { ...payment, means: 'debit' }, savingCents: 125n },
+    transfer: { ...transfer, arrearsCents: 1250n, savingCents: -125n, corrects: [earlier] },
+    swiss: { ...transfer, currency: 'CHF', community: { ...community, ...swiss } },
+    payout: {
+      ...owed,
+      side: 'credits',
+      member: { ...member, vat: 'reverse-charge' },
+      vat: vat.map((part) => ({ ...part, category: 'AE' })),
+      payment: { ...payment, means: 'payout', offsetCents: 5n },
+    },
+    cancellation: { ...saved, cancels: earlier, reason: MARKUP },
+    long: { ...saved, replaces: [earlier], lines: MONTHS.flatMap(() => [...lines, ...lines]) },
+  };
+}
+
+/** Streams are compared unpacked, so that the version of zlib does not matter. */
+async function listPdfVariations(dir: string, write: NonNullable<Renderers['writePdf']>) {
+  const readPdf = async (bytes: Uint8Array) => present(await readObjects(bytes), 'a PDF');
+  const [name = ''] = readdirSync(dir)
+    .filter((one) => one.endsWith('-en.pdf'))
+    .sort();
+  const file = await readPdf(readFileSync(join(dir, name)));
+  const saved = readInputs(present(findAttachment(file, INPUTS_FILE), 'the inputs'), undefined);
+  const days = ['2026-03-31', '2026-04-01'].map((day, i) => ({
+    day,
+    importWh: 8000 + 1500 * i,
+    sharedImportWh: 2500,
+    exportWh: 3000 * i,
+    sharedExportWh: 1000 * i,
+  }));
+  const embedded = { inputs: undefined, proof: undefined, deflate: deflateSync };
+  return Object.entries(varyDocument(saved.document)).map(([variation, document]) => [
+    `pdf: ${variation}`,
+    async () => {
+      const hash = createHash('sha256');
+      for (const language of LANGUAGES) {
+        const given = { document: { ...document, language }, footer: MARKUP, days };
+        const { objects } = await readPdf(await write(given, embedded));
+        for (const { head, stream = '' } of objects) hash.update(head).update(stream);
+      }
+      return hash.digest('hex').slice(0, 16);
+    },
+  ]);
+}
+
+/**
+ * Returns a function for each variation that computes its digest. An older template may be unable
+ * to write a later variation. `dir` is an empty folder to unpack the release's documents in.
+ */
+export async function listVariations(
   release: string,
   dir: string,
-  { statementPage, renderBill }: Renderers,
-): FrozenTemplate['pages'] {
+  { statementPage, renderBill, writePdf }: Renderers,
+): Promise<Readonly<Record<string, () => string | Promise<string>>>> {
   const readSaved = (archive: string, page: string) => {
     unpackArchive(release, `documents/${archive}`, dir);
     return JSON.parse(embeddedIn(readFileSync(join(dir, page), 'utf8')) ?? '');
   };
-  const digest = (render: (language: Language) => string): string =>
+  const digest = (render: (language: Language) => string) => (): string =>
     computeDigest(LANGUAGES.map(render).join());
   const seal = { height: 1234n, timeMs: 1_800_000_000_000n, hash: 'ab'.repeat(32), signers: 3 };
-  const statements = Object.entries(varyStatement(readSaved('prepaid', 'statement-en.html')));
+  const saved = readSaved('prepaid', 'statement-en.html');
+  const statements = Object.entries(varyStatement(saved));
+  const pdfs = writePdf === undefined ? [] : await listPdfVariations(dir, writePdf);
   const bills = Object.entries(varyBill(readSaved('sharing', 'bill-en.html')));
   return Object.fromEntries([
     ...statements.map(([name, statement]) => [
       `statement: ${name}`,
       digest((one) => statementPage(statement, one) + statementPage(statement, one, seal)),
     ]),
+    [
+      'statement: sole validator',
+      digest((one) => statementPage(saved, one, { ...seal, signers: 1 })),
+    ],
     ...bills.map(([name, bill]) => [`bill: ${name}`, digest((one) => renderBill(bill, one))]),
+    ...pdfs,
   ]);
 }
