@@ -1,4 +1,4 @@
-// `busbar/testing`, as a developer uses it. test/e2e/install.test.ts runs it from the package.
+// `busbar/testing`, as a developer uses it. See also orderToBill.test.ts.
 import assert from 'node:assert/strict';
 import { spawn } from 'node:child_process';
 import { readFileSync } from 'node:fs';
@@ -19,31 +19,6 @@ async function start(t: TestContext, options: Partial<TestChainOptions<never>> =
 
 const rejectsWith = (work: Promise<unknown>, code: 'USAGE' | 'NOT_FOUND', message: RegExp) =>
   assert.rejects(work, (error) => hasCode(error, code) && message.test(error.message));
-
-test('a trade is delivered, metered and paid', async (t) => {
-  const { chain, seller, buyer } = await start(t);
-  await buyer.setBalance('10');
-  await seller.placeOrder(SELL);
-  const order = await buyer.placeOrder(BUY);
-  await chain.advanceTo('delivery');
-  assert.deepEqual(chain.now, order.start);
-  await seller.setMeter({ exportKwh: '1' });
-  await buyer.setMeter({ importKwh: '1' });
-  await chain.advanceTo('readings');
-  await chain.advanceTo('settled');
-  const { periods } = await buyer.call('my_periods', {
-    from: `${order.start.getTime()}`,
-    to: `${order.start.getTime() + PERIOD_MS}`,
-  });
-  assert.deepEqual(
-    periods.map(({ importWh }) => importWh),
-    ['1000'],
-  );
-  // The homes have gone on to bid for later periods, which locks some money.
-  const balances = [await buyer.getBalance(), await seller.getBalance()];
-  const totals = balances.map(({ available, locked }) => (+available + +locked).toFixed(7));
-  assert.deepEqual(totals, ['9.8500000', '100.1500000']);
-});
 
 test('a revert brings back time, money, orders and meters, as often as it is asked', async (t) => {
   const { chain, seller, buyer } = await start(t);

@@ -51,11 +51,11 @@ export class ChainControl<Memory> {
 
   /** Throws USAGE, NOT_READY. */
   advanceTo(timeMs: number): Promise<void> {
-    return this.enqueue(() => this.#advanceTo(timeMs));
+    return this.#enqueueAdvance(() => this.#advanceTo(timeMs));
   }
 
   advanceBy(ms: number): Promise<void> {
-    return this.enqueue(() => this.#advanceTo(this.nowMs + ms));
+    return this.#enqueueAdvance(() => this.#advanceTo(this.nowMs + ms));
   }
 
   /**
@@ -63,7 +63,7 @@ export class ChainControl<Memory> {
    * has passed `phase`, and then the next one.
    */
   advanceToPhase(phase: string, givenStartMs?: number): Promise<number> {
-    return this.enqueue(async () => {
+    return this.#enqueueAdvance(async () => {
       const needs = { client: this.#chain.client, advanceTo: this.#advanceTo };
       // Phases are read from the newest block, which may be older than the clock.
       await this.#chain.stepper.makeBlock();
@@ -101,6 +101,14 @@ export class ChainControl<Memory> {
         this.#chain.stepper.rewindTo(timeMs);
       }, memory);
       this.#startMs = startMs;
+    });
+  }
+
+  #enqueueAdvance<T>(advance: () => Promise<T>): Promise<T> {
+    return this.enqueue(async () => {
+      const result = await advance();
+      await this.#chain.stepper.appendBlock();
+      return result;
     });
   }
 

@@ -27,8 +27,7 @@ interface Survey {
   readonly dueMs: number;
   /** Every chain's nodes are at one height, and none has begun the next. */
   readonly isAtRest: boolean;
-  /** The nodes that have begun a height. */
-  readonly waiting: readonly NodeReport[];
+  readonly nodes: readonly NodeReport[];
   /** Changes with each block. */
   readonly heights: string;
   /** Changes with each message of consensus. */
@@ -98,6 +97,15 @@ export class Stepper {
   /** Returns when all work that is due now is done, and the newest block has the present time. */
   makeBlock(): Promise<void> {
     return this.advanceTo(0, { endsWithBlock: true });
+  }
+
+  /** Adds an empty block. A bill is proved under a later header than that of its settlement. */
+  appendBlock(): Promise<void> {
+    return this.hold(async () => {
+      const { nodes } = await this.#awaitRest(false);
+      await this.#survey(false, { waiting: nodes, ms: 0 });
+      await this.#settle();
+    });
   }
 
   async #advance(wallMs: number, stop: AbortSignal | undefined): Promise<void> {
@@ -205,10 +213,8 @@ export class Stepper {
     for (let [isStalled, waitedMs] = [false, 0]; !survey.isAtRest && !this.#isStopped; ) {
       const before = survey;
       if (isStalled) await sleep(WAIT_MS);
-      survey = await this.#survey(
-        false,
-        isStalled ? { waiting: before.waiting, ms: WAIT_MS } : undefined,
-      );
+      const waiting = before.nodes.filter(({ isWaiting }) => isWaiting);
+      survey = await this.#survey(false, isStalled ? { waiting, ms: WAIT_MS } : undefined);
       isStalled = survey.activity === before.activity;
       waitedMs = survey.heights === before.heights ? waitedMs + (isStalled ? WAIT_MS : 0) : 0;
       if (waitedMs > MAX_WAIT_MS)
@@ -226,11 +232,10 @@ export class Stepper {
     const nodes = reports.flatMap((report) => report.nodes);
     const heights = listHeights(nodes);
     const isAgreed = heights.length === new Set(nodes.map(({ chain }) => chain)).size;
-    const waiting = nodes.filter(({ isWaiting }) => isWaiting);
     return {
-      waiting,
+      nodes,
       dueMs: Math.min(...reports.map((report) => report.dueMs)),
-      isAtRest: nodes.length > 0 && isAgreed && waiting.length === 0,
+      isAtRest: nodes.length > 0 && isAgreed && !nodes.some(({ isWaiting }) => isWaiting),
       heights: heights.join(),
       activity: nodes.map(({ inputs }) => inputs).join(),
     };
