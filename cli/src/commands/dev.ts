@@ -74,8 +74,7 @@ interface Options {
 }
 
 /** Wall ms until all processes must answer. */
-const READY_MS = 60_000;
-const CROWD_READY_MS = 180_000;
+const READY_MS = 180_000;
 /** An answer of a busy node, wall ms. */
 const CALL_MS = 5000;
 /** Chain time starts so long after the files are made, wall ms. */
@@ -131,7 +130,7 @@ async function dev(options: Options): Promise<void> {
     restart: options.restart,
     logLevel: 'info',
     note: printDiagnostic,
-    readyMs: network.plan.isCrowd ? CROWD_READY_MS : READY_MS,
+    readyMs: READY_MS,
   });
   let desk: Desk | undefined;
   try {

@@ -58,7 +58,7 @@ export const SHARING_OPTIONS: readonly string[] = [
 
 /** Each takes a process of its own, and `audit` has recomputed all invoices. */
 const VERIFIED_PDFS = 3;
-const READY_MS = 60_000;
+const READY_MS = 180_000;
 const MAX_OUTPUT_BYTES = 16 << 20;
 
 const OPERATOR_STEPS: readonly (readonly [explanation: string, command: string])[] = [
