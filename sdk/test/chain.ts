@@ -16,13 +16,13 @@ import { CONTRACTS } from '../../state/src/markets/reputation/tables.js';
 import { person, testGenesis } from '../../state/test/harness.js';
 import { connectNode, type NodeClient, type NodeOptions, type Signer } from '../src/sdk.js';
 
-const STEP_MS = 20_000;
+const STEP_MS = 30_000;
 /** Real ms: the pause of the SDK between two turns on a stepped chain. */
 const TURN_MS = 50;
 /** Between two requests of its turn, a client waits for fewer turns of the event loop. */
 const IDLE_TURNS = 3;
-/** Clients whose turns overlap are never idle together. This allows each several turns. */
-const MAX_REQUESTS = 100;
+/** Clients whose turns overlap are never idle together. This allows each about two turns. */
+const MAX_REQUESTS = 40;
 const START_MS = Date.UTC(2026, 5, 1, 12);
 const NAMES = ['ann', 'bob'];
 
