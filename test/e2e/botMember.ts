@@ -2,7 +2,9 @@
 // example programs from the installed package.
 import assert from 'node:assert/strict';
 import { type ChildProcess, spawn } from 'node:child_process';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { homePaths } from '../../home/src/folder/paths.js';
 import { nodePaths } from '../../lab/src/network/files.js';
 import { until } from '../support/until.js';
 import type { DevNetwork } from './devNetwork.js';
@@ -38,18 +40,29 @@ export class BotMember {
     await joining.waitFor(/[0-9]{3} [0-9]{3}/);
     await operate('admit', '--request', '1', '--key', nodePaths(net.dir, 'centre').key);
     await until(joining.read, () => joining.child.exitCode === 0);
+    // A new home would otherwise wait for its meter's first periods before it has a forecast.
+    const forecast = 'export default () => ({ low: -500, likely: -500, high: -500 });';
+    writeFileSync(homePaths(this.launcher.dir).forecast, forecast);
     await this.launcher.start();
   }
 
-  /** Makes the call of the member's page, from a browser that has signed in. */
-  async createToken(name: string, dailyLimit: string | null): Promise<string> {
+  /** Makes a call of the member's page, from a browser that has signed in. */
+  async call(method: string, params: object) {
     const { launcher } = this;
     await launcher.waitForStatus('running');
     if (launcher.token === '') await launcher.signIn();
-    const body = { jsonrpc: '2.0', id: 1, method: 'my_program_add', params: { name, dailyLimit } };
+    const body = { jsonrpc: '2.0', id: 1, method, params };
     const { json, text } = await launcher.request('', { body, token: launcher.token });
     assert.ok(json.result, text);
-    return json.result.token;
+    return json.result;
+  }
+
+  async createToken(name: string, dailyLimit: string | null): Promise<string> {
+    return (await this.call('my_program_add', { name, dailyLimit })).token;
+  }
+
+  readLog(): string {
+    return readFileSync(homePaths(this.launcher.dir).log, 'utf8');
   }
 
   start(args: readonly string[], env: NodeJS.ProcessEnv = {}) {

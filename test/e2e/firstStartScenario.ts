@@ -1,6 +1,6 @@
 // From three empty installations to a trade, in the browser alone: an operator founds a prepaid
-// community, two households join it, and one's solar power reaches the other. It runs on the real
-// clock, with the shortest interval that the page offers, and takes about three minutes.
+// community, two households join it, and one's solar power reaches the other. It uses the
+// shortest interval that the page offers, and takes about three minutes on the real clock.
 import assert from 'node:assert/strict';
 import { once } from 'node:events';
 import { createServer } from 'node:http';
@@ -24,6 +24,8 @@ export interface Scenario {
   readonly meterHost?: string;
   /** An existing folder on the centre's machine. */
   readonly backupDir?: string;
+  /** Called once the households can trade, to skip the wait for the first shared interval. */
+  readonly skipTime?: () => Promise<void>;
   /** Called at each screen of the first start. */
   readonly inspect?: (page: Page, name: string) => Promise<void>;
 }
@@ -215,6 +217,7 @@ export async function playFirstStart(scenario: Scenario): Promise<void> {
     }
     await Promise.all(members.map(({ person, meter }) => setUpMeter(person, meter)));
     for (const { household } of members) await topUp(operator, household);
+    await scenario.skipTime?.();
     await Promise.all(members.map(({ person, household }) => seeTrade(person, household)));
     assert.deepEqual(
       people.flatMap(({ faults }) => faults),

@@ -10,18 +10,25 @@ import { nodePaths } from '../../lab/src/network/files.js';
 import { fastestBackend } from '../../node/src/crypto/backend.js';
 import type { Sbom } from '../../tools/sbom.js';
 import { listLinks } from '../../tools/test/manual/markdown.js';
+import { SharedClock } from '../support/sharedClock.js';
+import { until } from '../support/until.js';
+import { genesisOf } from './audit.js';
 import { BotMember } from './botMember.js';
+import { periodOf } from './desk.js';
 import { DevNetwork, reporting } from './devNetwork.js';
 import { Installed } from './installed.js';
 import { runMonthExamples } from './monthExamples.js';
+import { Phases } from './phases.js';
+import { openPeriod } from './trade.js';
 
 const PROGRAMS = join('examples', 'programs');
-const EXAMPLES = ['bot.ts', 'feed.ts', 'transfer.ts', 'watch.ts'].map((name) =>
+const EXAMPLES = ['bot.ts', 'feed.ts', 'trade.test.ts', 'transfer.ts', 'watch.ts'].map((name) =>
   join(PROGRAMS, name),
 );
+const clock = new SharedClock();
 const installed = new Installed();
 const net = new DevNetwork({
-  rate: 60,
+  rate: 1,
   homes: 2,
   program: installed.program,
   more: ['--layout', 'tree'],
@@ -190,6 +197,11 @@ test(
   }),
 );
 
+test('a test outside, in strict TypeScript, trades on a chain of its own', async () => {
+  const printed = await installed.run(process.execPath, '--test-reporter=tap', 'trade.test.js');
+  assert.match(printed, /^# pass 1\n# fail 0$/m);
+});
+
 /** A neighbour who signs with a command's key file, at a node. */
 const SELLER = `
   import { readFileSync } from 'node:fs';
@@ -205,16 +217,33 @@ test(
     for (const name of ['bot.ts', 'feed.ts'])
       assert.doesNotMatch(readFileSync(join(PROGRAMS, name), 'utf8'), /^[^/]*( as |[\w)\]]!)/m);
     await member.join(net);
+    const client = net.client('centre');
+    const phases = new Phases(clock, genesisOf(net.dir), () => [client]);
+    const period = await openPeriod(client, phases);
     const { rpc = '', token = '' } = net.nodes()[0] ?? {};
     const key = join(net.dir, 'keys', 'home-1.json');
-    member.start(['--input-type=module', '-e', SELLER, rpc, token, key]);
+    const seller = member.start(['--input-type=module', '-e', SELLER, rpc, token, key]);
     const { url, dir } = member.launcher;
     const trading = { BUSBAR_URL: url, BUSBAR_TOKEN: await member.createToken('bot', '10000000') };
     const reading = { BUSBAR_URL: url, BUSBAR_TOKEN: await member.createToken('feed', null) };
     const trust = { NODE_EXTRA_CA_CERTS: join(dir, 'access', 'certificate.pem') };
+    const { account } = await member.call('my_home', {});
+    const query = { market: 'spot', period: `${period}`, account };
+    const findSeal = async () => (await client.call('market_period', query)).order?.hash;
+    const automatic = await until(() => member.readLog(), findSeal);
     const bot = member.start(['bot.js'], { ...trading, ...trust });
     const feed = member.start(['feed.js'], { ...reading, ...trust });
     await member.start(['feed.js'], reading).waitFor(/not trusted.*NODE_EXTRA_CA_CERTS/);
+    const describe = (): string => [bot.read(), seller.read(), member.readLog()].join('\n');
+    await until(describe, async () => ![undefined, automatic].includes(await findSeal()));
+    await phases.advanceUntil(
+      describe,
+      async () => (await periodOf(client, period)).clearing !== null,
+      async () => {
+        const { phase, counts } = await periodOf(client, period);
+        return Number(phase === 'reveal' ? counts.revealed : counts.sealed) === 2;
+      },
+    );
     const [, start, kwh, price = ''] = await bot.waitFor(
       /^(\S+) filled (\S+) of \2 kWh at (\S+)$/m,
     );

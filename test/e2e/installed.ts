@@ -67,7 +67,9 @@ export class Installed {
 
   /** What a command prints there. */
   async run(command: string, ...args: readonly string[]): Promise<string> {
-    return (await run(command, args, { cwd: this.dir })).stdout;
+    // A test that runs there must not report to this test's runner.
+    const env = { ...process.env, NODE_TEST_CONTEXT: undefined };
+    return (await run(command, args, { cwd: this.dir, env })).stdout;
   }
 
   busbar(...args: readonly string[]): Promise<string> {

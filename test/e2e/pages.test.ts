@@ -17,6 +17,7 @@ import { periodOf } from './desk.js';
 import { Phases } from './phases.js';
 import { openPeriod } from './trade.js';
 import { networkPaths, readJson } from '../../operator/src/connection/networkPaths.js';
+import { PERIOD } from '../../state/test/harness.js';
 
 const clock = new SharedClock();
 const dir = mkdtempSync(join(tmpdir(), 'busbar-pages-'));
@@ -137,6 +138,17 @@ test('a stranger is admitted and trades, by the page alone', async () => {
   const home = going(begin);
   const bid = /(offers|bids for) [0-9.]+ kWh/;
   const log = (): Promise<Ran> => run('busbar home log --lines 100');
+  const client = openClient({ dir: join(dir, 'my-net') });
+  const phases = new Phases(clock, genesisOf(join(dir, 'my-net')), () => [client]);
+  const account = /bb1\w+/.exec(admitted.out)?.[0] ?? assert.fail(admitted.out);
+  const readMeter = async () => (await client.call('account_get', { account })).meter;
+  await until('the home knows its money', async () => /^money +\d/m.test((await run(look)).out));
+  // The page promises a bid after two periods.
+  for (let periods = 0; periods < 2; periods++) {
+    const { sequence } = (await readMeter()) ?? assert.fail();
+    await phases.advanceTo((phases.nowMs / PERIOD + 1n) * PERIOD);
+    await until('a reading', async () => (await readMeter())?.sequence !== sequence);
+  }
   await until('a bid', async () => (bid.test((await log()).out) ? true : undefined));
   const status = await run(look);
   assert.ok(!status.failed, `${status.said}\n${home.said()}`);

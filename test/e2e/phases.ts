@@ -12,6 +12,8 @@ import { GENEROUS_MS, until } from '../support/until.js';
 /** A node that has just caught up may get its next block only after the idle time of `setup`. */
 const BLOCK_MS = GENEROUS_MS + 120_000;
 
+type Check = () => Promise<boolean>;
+
 export class Phases {
   readonly #clock: SharedClock;
   readonly #chainClock: ChainClock;
@@ -50,8 +52,15 @@ export class Phases {
     while (this.nowMs < timeMs);
   }
 
-  /** Takes one step after another until `holds` is true. */
-  async advanceUntil(what: string, holds: () => Promise<boolean>): Promise<void> {
-    await until(what, async () => (await holds()) || this.step().then(() => false));
+  /**
+   * Takes one step after another until `holds` is true. The clock does not wait for other programs,
+   * so `isReady` says whether they have done their part in the present phase.
+   */
+  async advanceUntil(what: string | (() => string), holds: Check, isReady?: Check): Promise<void> {
+    await until(what, async () => {
+      if (await holds()) return true;
+      if (isReady === undefined || (await isReady())) await this.step();
+      return false;
+    });
   }
 }

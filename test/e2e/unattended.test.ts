@@ -2,18 +2,33 @@
 // (market-reputation 1.16). `npm run bench -- reputationDay` runs a whole day.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { setTimeout as sleep } from 'node:timers/promises';
-import { until } from '../support/until.js';
+import { HOUR_MS } from '../../core/src/time.js';
+import { SharedClock } from '../support/sharedClock.js';
+import { genesisOf } from './audit.js';
+import { Phases } from './phases.js';
 import { UnattendedMarket } from './unattended.js';
 
-/** Twenty periods: a slow machine may miss some, and the first is usually enough. */
-const LIMIT_MS = 600_000;
-const POLL_MS = 500;
+const clock = new SharedClock();
 
 /** A new home would otherwise wait for its meter's first period. */
 const forecast = (wh: number): Record<string, string> => ({
   'forecast.mjs': `export default () => ({ low: ${wh}, likely: ${wh}, high: ${wh} });`,
 });
+
+/** Whether both homes and the DSO have done their part in the period's present phase. */
+async function isPhaseDone(market: UnattendedMarket, period: number): Promise<boolean> {
+  const views = await Promise.all(
+    market.homeAccounts.map((one) => market.fetchPeriod(period, one)),
+  );
+  return views.every(({ phase, phases, time, reputation }, home) => {
+    const round = phases.find(({ name, end }) => name === phase && +time < +end)?.biddingRound;
+    const seal = reputation?.seals.find(({ biddingRound }) => biddingRound === round);
+    // The seller's quote of round 1 carries over.
+    if (phase === 'declare') return seal !== undefined || (home === 0 && round !== '1');
+    if (phase === 'reveal') return seal?.revealed !== false;
+    return reputation?.contracts.every(({ state }) => state !== 'PROPOSED');
+  });
+}
 
 test('quotes that miss in round 1 trade in round 2, with nobody typing', async (t) => {
   const market = new UnattendedMarket();
@@ -25,14 +40,18 @@ test('quotes that miss in round 1 trade in round 2, with nobody typing', async (
     { roofKw: 8, files: dear },
     { roofKw: 0, files: forecast(-500) },
   ];
-  await market.start({ homes, rate: 120, hour: 9 });
-  const findContract = async () => {
-    await sleep(POLL_MS);
-    const { reputation } = await market.fetchPeriod();
-    const [first] = reputation?.contracts ?? [];
-    return first?.biddingRound === '2' && first.state === 'ACTIVE' ? first : undefined;
-  };
-  const { signed, energyWh } = await until('a contract of round 2', findContract, LIMIT_MS);
+  await market.start({ homes, rate: 1, hour: 9 });
+  const phases = new Phases(clock, genesisOf(market.dir), () => [market.client]);
+  await phases.advanceTo(BigInt((market.firstPeriod + 1) * HOUR_MS));
+  const period = market.firstPeriod + 2;
+  const findContract = async () => (await market.fetchPeriod(period)).reputation?.contracts[0];
+  await phases.advanceUntil(
+    () => `an active contract\n${market.readLog(1)}${market.readLog(2)}`,
+    async () => (await findContract())?.state === 'ACTIVE',
+    () => isPhaseDone(market, period),
+  );
+  const { biddingRound, signed, energyWh } = (await findContract()) ?? assert.fail();
+  assert.equal(biddingRound, '2');
   assert.deepEqual([signed, energyWh], [{ buyer: true, seller: true, grid: true }, '500']);
   assert.match(market.readLog(2), /in round 2, the home bids for 0\.5 kWh at 0\.212 EUR/);
 });

@@ -45,6 +45,7 @@ export class UnattendedMarket {
   readonly #programs = new Map<string, Running>();
   #client: RpcClient | undefined;
   #grid = '';
+  readonly homeAccounts: string[] = [];
   /** The delivery period in which the chain starts. */
   firstPeriod = 0;
 
@@ -86,6 +87,7 @@ export class UnattendedMarket {
     const paths = networkPaths(dir);
     loadHomes(readJson(paths.homes)).forEach(({ name, owner, meter }, i) => {
       const folder = join(dir, name);
+      this.homeAccounts.push(printAccount(accountIdOf(genesis.chainId, owner.publicKey)));
       const { roofKw, files = {} } = present(homes[i], 'a home for each key');
       writeKeys(folder, { owner: owner.seed, meter: meter.seed }, undefined);
       copyFileSync(paths.genesis, homePaths(folder).genesis);
@@ -103,14 +105,18 @@ export class UnattendedMarket {
     this.#run('grid', 'grid', 'run', '--key', paths.gridKey, '--dir', this.#centreDir);
   }
 
+  get client(): RpcClient {
+    return present(this.#client, 'a started market');
+  }
+
   /** With all its contracts; by default the period that takes bids. Throws if a program ended. */
-  fetchPeriod(period?: number): Promise<ResultOf<'market_period'>> {
+  fetchPeriod(period?: number, account: string = this.#grid): Promise<ResultOf<'market_period'>> {
     for (const [name, { child, said }] of this.#programs)
       if (child.exitCode !== null)
         throw new ProtocolError('CHECK_FAILED', `${name} ended with ${child.exitCode}: ${said()}`);
-    return present(this.#client, 'a started market').call('market_period', {
+    return this.client.call('market_period', {
       market: MARKET_ID,
-      account: this.#grid,
+      account,
       ...(period !== undefined && { period: String(period) }),
     });
   }
