@@ -22,6 +22,11 @@ export const BROKEN: readonly Broken[] = [
     name: 'busbar demo --forecast-error: default',
     reason: 'homes that knew their future showed a saving that no real home would get',
   })),
+  ...['fbb737e', 'a219cf1', '2c2469a2'].map((release) => ({
+    release,
+    name: 'busbar sim grid --rate: default',
+    reason: 'at a fixed rate, a busy machine lost bids and changed the result',
+  })),
 ];
 
 const halfTicks = 'it refused contracts at the mean of two quotes, which may be half a tick';
