@@ -1,4 +1,4 @@
-// `busbar/testing`, as a developer uses it. See also orderToBill.test.ts.
+// `busbar/testing`, as a developer uses it. See also test/e2e/orderToBill.test.ts.
 import assert from 'node:assert/strict';
 import { spawn } from 'node:child_process';
 import { readFileSync } from 'node:fs';
@@ -100,9 +100,25 @@ test("the README's bot trades unchanged", async (t) => {
   assert.match(output, /filled 0\.5 of 0\.5 kWh at 0\.\d+/);
 });
 
+test('a home shows new money at once, while the clock stands still', async (t) => {
+  const { seller, buyer } = await start(t);
+  for (const available of ['0', '7']) {
+    await buyer.setBalance(available);
+    assert.equal((await buyer.getBalance()).available, available);
+  }
+  await buyer.transfer({ to: seller.account, amount: '2' });
+  assert.equal((await seller.getBalance()).available, '102');
+});
+
 test('mistakes are refused, and the chain goes on', async (t) => {
   await rejectsWith(startChain({ homes: ['a', 'a'] }), 'USAGE', /different names/);
+  await rejectsWith(startChain(undefined as never), 'USAGE', /different names/);
+  for (const market of ['cal', 'bilateral', 'sharing'] as never[])
+    await rejectsWith(startChain({ homes: [], market }), 'USAGE', /^market: expected one of/);
   const { chain, buyer } = await start(t);
+  await rejectsWith(buyer.setMeter({ importKWh: '1' } as never), 'USAGE', /importKwh/);
+  await rejectsWith(buyer.setBalance('1000000000000000'), 'USAGE', /balance/);
+  await rejectsWith(chain.advanceTo('cleared', 'noon' as never), 'USAGE', /^start/);
   const then = chain.now;
   await rejectsWith(chain.advanceTo(new Date(0)), 'USAGE', /revert to a snapshot/);
   await rejectsWith(chain.advanceBy(1e15), 'USAGE', /at most 400 days/);

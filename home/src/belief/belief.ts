@@ -101,10 +101,12 @@ export class Belief {
    * nobody can know what is true now, TRUST_EXPIRED, RPC_UNREACHABLE.
    */
   async newest(maxAgeMs = 0): Promise<Believed> {
-    const { now, events } = this.#options;
+    const { now, events, clock } = this.#options;
     const conflict = events.standing.get('twoHeaders');
     if (conflict !== undefined) throw new ProtocolError('CONFLICT', conflict);
-    if (this.#believed !== undefined && now() - this.#askedAt <= maxAgeMs) return this.#believed;
+    // Blocks also come while a stepped clock stands still, so there a header's age says nothing.
+    const isRecent = !clock.isStepped && now() - this.#askedAt <= maxAgeMs;
+    if (this.#believed !== undefined && isRecent) return this.#believed;
     this.#asking ??= this.#ask().finally(() => {
       this.#asking = undefined;
     });

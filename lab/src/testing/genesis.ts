@@ -1,4 +1,5 @@
 // The chain of a test: that of `busbar setup`, marked as a demo, with the homes already admitted.
+import { MARKETS } from '../../../community/src/setup/answers.js';
 import { toHex } from '../../../core/src/bytes.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { hasTrait } from '../../../core/src/mechanismTraits.js';
@@ -10,7 +11,6 @@ import {
   accountOf,
   CONNECTION_KW,
   feederOf,
-  mechanismOf,
   periodMsOf,
   STEPPED_IDLE_MS,
 } from '../network/genesis.js';
@@ -28,6 +28,8 @@ export interface TestGenesis {
 
 /** Each home is a whole program with its own sockets. `busbar dev --live` simulates more. */
 const MAX_TEST_HOMES = 50;
+
+const TEST_MARKETS = MARKETS.filter((one) => !hasTrait(one, 'publishesBooks'));
 
 function checkNames(names: readonly string[]): void {
   const isValid =
@@ -47,9 +49,9 @@ function checkNames(names: readonly string[]): void {
 export function createTestGenesis(options: TestChainOptions<string>): TestGenesis {
   const { retail = '0.30', feedIn = '0.08', start = new Date(GENERATED_START_MS) } = options;
   checkNames(options.homes);
-  const mechanism = mechanismOf(options.market);
-  if (hasTrait(mechanism, 'publishesBooks'))
-    throw new ProtocolError('USAGE', 'market: homes do not trade in sharing; choose another');
+  const { market: mechanism = 'call' } = options;
+  if (!TEST_MARKETS.includes(mechanism))
+    throw new ProtocolError('USAGE', `market: expected one of ${TEST_MARKETS.join(', ')}`);
   if (!(start instanceof Date && start.getTime() > 0))
     throw new ProtocolError('USAGE', 'start: expected a Date after 1970');
   const startMs = start.getTime() - (start.getTime() % periodMsOf(mechanism));

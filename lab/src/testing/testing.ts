@@ -1,5 +1,6 @@
 // `busbar/testing`: a validator and homes in a test's own process, on a clock that moves when it is
 // told to (docs/developers/test-a-program.md). Every name here is public and must keep working.
+import { MAX_AMOUNT } from '../../../core/src/amount.js';
 import { MONEY_MORE } from '../../../core/src/decimal.js';
 import { ProtocolError as OwnError } from '../../../core/src/errors.js';
 import { nodeBackend } from '../../../node/src/crypto/backend.js';
@@ -31,7 +32,14 @@ function convertError(error: unknown): never {
     : error;
 }
 
+const DIRECTIONS: readonly string[] = ['importKwh', 'exportKwh'];
+
 function parseFlow(flow: MeterFlow, name: keyof MeterFlow, periodMs: number): bigint {
+  if (typeof flow !== 'object' || Object.keys(flow).some((key) => !DIRECTIONS.includes(key)))
+    throw new ProtocolError(
+      'USAGE',
+      'setMeter: expected { importKwh, exportKwh }, or a part of it',
+    );
   const wh = parseUnits(flow[name] ?? '0', KWH_DECIMALS);
   if (wh >= 0n && wh <= connectionWh(periodMs)) return wh;
   throw new ProtocolError(
@@ -62,7 +70,8 @@ async function connect(community: TestCommunity, home: RunningHome, run: Run): P
     setBalance: (available) =>
       run(async () => {
         const wanted = parseUnits(available, priceDecimals + MONEY_MORE);
-        if (wanted < 0n) throw new ProtocolError('USAGE', 'a balance cannot be negative');
+        if (wanted < 0n || wanted > MAX_AMOUNT)
+          throw new ProtocolError('USAGE', 'the balance is negative, or too large for the chain');
         await stepper.makeBlock();
         const operators = { chain, client: community.client, clock: stepper.clock };
         await stepper.hold(() => setAvailable(operators, client.account, wanted));
@@ -100,7 +109,7 @@ async function openChain<Name extends string>(community: TestCommunity): Promise
     advanceTo: (target, start) =>
       guard(async () => {
         if (target instanceof Date) await control.advanceTo(target.getTime());
-        else await control.advanceToPhase(target, start?.getTime());
+        else await control.advanceToPhase(target, start === undefined ? start : Number(start));
       }),
     advanceBy: (ms) => guard(() => control.advanceBy(ms)),
     snapshot: () => guard(() => control.takeSnapshot()),
@@ -119,7 +128,10 @@ export async function startChain<const Name extends string>(
 ): Promise<TestChain<Name>> {
   let community: TestCommunity | undefined;
   try {
-    community = new TestCommunity(createTestGenesis(options), options.onLog ?? (() => undefined));
+    community = new TestCommunity(
+      createTestGenesis({ ...options }),
+      options.onLog ?? (() => undefined),
+    );
     return await openChain(community);
   } catch (error) {
     await community?.close();

@@ -26,7 +26,6 @@ export type TestPhase =
   | 'flex'
   | 'choose'
   | 'sign'
-  | 'confirm'
   | 'matched';
 
 export interface TestChainOptions<Name extends string> {
