@@ -18,7 +18,7 @@ export interface TestFile {
 /** These files are in the short suite however slow they are. */
 export const MAIN_PATHS: readonly string[] = [
   // From an order to a bill.
-  'lab/test/orderToBill.test.ts',
+  'test/e2e/orderToBill.test.ts',
   // From a file of meter data to an invoice.
   'community/test/invoices.test.ts',
 ];

@@ -196,8 +196,8 @@ export class Cluster {
    * Waits for a fact about every running node; false when it takes too long. The limit counts
    * looks, not time, so a stall of the process that all nodes share does not use it up.
    */
-  async until(holds: (node: NodeParts) => boolean): Promise<boolean> {
-    for (let waitedMs = 0; waitedMs < GENEROUS_MS; waitedMs += POLL_MS) {
+  async until(holds: (node: NodeParts) => boolean, limitMs = GENEROUS_MS): Promise<boolean> {
+    for (let waitedMs = 0; waitedMs < limitMs; waitedMs += POLL_MS) {
       if ([...this.nodes.values()].every(holds)) return true;
       await new Promise((resolve) => setTimeout(resolve, POLL_MS));
     }

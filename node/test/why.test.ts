@@ -58,7 +58,7 @@ test('without a quorum the chain stands still: why says so at once, the log once
     assert.equal(detailOf(view, 'missing'), '', 'a chain that idles waits for nobody');
     await cluster.stop('v2');
     await cluster.stop('v3');
-    assert.ok(await cluster.until(() => view.why().blocked), 'long before a block is due');
+    assert.ok(await cluster.until(() => view.why().blocked, 1000), 'long before a block is due');
     assert.equal(view.trouble(), 'halted');
     assert.match(detailOf(view, 'missing'), /3 of 4 validators; missing: v[23], v[23]$/);
     look();

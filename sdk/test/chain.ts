@@ -76,7 +76,7 @@ export class TestChain {
 
   /** Sets the clock and makes one block, without stopping at the boundaries in between. */
   #skipTo(timeMs: number): void {
-    this.#stepper.rewindTo(timeMs);
+    this.#stepper.setTime(timeMs);
     this.view.block(BigInt(timeMs));
   }
 

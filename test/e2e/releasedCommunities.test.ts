@@ -68,7 +68,7 @@ async function billPrepaid(community: Community): Promise<bigint> {
   return BigInt(Math.round(4 * 2.4 * 19) + Math.round(4 * 1.6 * 30));
 }
 
-async function goOn(community: Community, kind: string): Promise<void> {
+async function goOn(community: Community, kind: string, isSealed: boolean): Promise<void> {
   const expected = await (kind === 'sharing' ? billSharing : billPrepaid)(community);
   const { site, parent } = community;
   const member = (await site.call('members_list', {})).length;
@@ -79,7 +79,7 @@ async function goOn(community: Community, kind: string): Promise<void> {
     .catch((error) => error.stdout || assert.fail(error));
   const { valid, verdict, unproved, document } = JSON.parse(verified);
   // From rules version 7, the mention of the unpaid invoice counts as not proved.
-  const isPartly = verdict === 'partly-verified' && unproved.length === 1;
+  const isPartly = isSealed && verdict === 'partly-verified' && unproved.length === 1;
   assert.ok(valid || (isPartly && /^the arrears/.test(unproved[0])), verified.slice(0, 500));
   const settled = BigInt(document.grossCents) - BigInt(document.dueCents);
   assert.equal(kind === 'sharing' ? BigInt(document.dueCents) : settled, expected);
@@ -157,6 +157,7 @@ for (const release of releases())
       assert.equal((await opened.start()).origin, 'existing');
       assert.deepEqual(missing(recorded.answers, await opened.describe(), false), []);
       if (recorded.correction) await assertProfileReads(opened, recorded.correction);
-      await goOn(opened, kind);
+      const { format } = JSON.parse(readFileSync(join(opened.dir, 'genesis.json'), 'utf8'));
+      await goOn(opened, kind, format >= 7);
       if (recorded.correction) await assertReissueStands(opened);
     });

@@ -4,14 +4,14 @@ import { importsOf } from './imports.js';
 import { roomOf } from './path.js';
 import type { Source } from './source.js';
 
-const ENTRY =
-  /\/main\.tsx?$|\.d\.ts$|\/(sdk|testing)\.ts$|\/client\/(client|transactions|proofs)\.ts$/;
+const ENTRY = /\/main\.tsx?$|\.d\.ts$|^rpc\/src\/client\/(client|transactions|proofs)\.ts$/;
+const EXPORTED = ['sdk/src/sdk.ts', 'lab/src/testing/testing.ts'];
 /** Generated modules, which git ignores, import this file. */
 const OF_GENERATED = 'messages/src/part.ts';
 const TEST = /(^|\/)test\//;
 
 export function dead(sources: readonly Source[]): readonly Finding[] {
-  const imported = new Set([OF_GENERATED]);
+  const imported = new Set([OF_GENERATED, ...EXPORTED]);
   for (const source of sources)
     if (!TEST.test(source.path))
       for (const { path } of importsOf(source)) if (path !== undefined) imported.add(path);

@@ -11,6 +11,7 @@ import { type Desk, openDesk } from '../../../lab/src/demo/desk.js';
 import { FEEDER_HELP, layoutOf } from '../../../lab/src/demo/feederOption.js';
 import { GENERATED_START_MS } from '../../../lab/src/demo/generate.js';
 import { liveDays, liveProfiles, liveStartMs, openLive } from '../../../lab/src/demo/live.js';
+import { READY_MS } from '../../../lab/src/demo/prepare.js';
 import { showPage } from '../../../operator/src/connection/showPage.js';
 import { MARKET_ID, periodMsOf } from '../../../lab/src/network/genesis.js';
 import {
@@ -73,8 +74,6 @@ interface Options {
   readonly json?: boolean;
 }
 
-/** Wall ms until all processes must answer. */
-const READY_MS = 180_000;
 /** An answer of a busy node, wall ms. */
 const CALL_MS = 5000;
 /** Chain time starts so long after the files are made, wall ms. */

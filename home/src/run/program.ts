@@ -78,8 +78,9 @@ interface Host {
   readonly isRestart: boolean;
 }
 
-/** On a stepped clock: rounds of work in one turn, and chain ms until a meter is read again. */
+/** The rounds of work in one turn on a stepped clock. */
 const STEPPED_ROUNDS = 3;
+/** Chain ms after which a stepped home reads its meter again, to confirm the end of a period. */
 const CONFIRM_MS = 15_000;
 
 /** Throws what is wrong with the folder, and STORE_LOCKED where the home runs already. */

@@ -45,7 +45,7 @@ export interface DemoOptions
 const COLLECT_MS = 30_000;
 /** The same on a stepped clock, where only a fault reaches the limit. */
 const STEPPED_COLLECT_MS = 300_000;
-/** Chain ms. */
+/** Chain ms by which a stepped clock advances while a settlement is missing. */
 const COLLECT_STEP_MS = 300_000;
 const RECENT = 60;
 

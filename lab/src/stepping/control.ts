@@ -98,7 +98,7 @@ export class ChainControl<Memory> {
       const { memory, timeMs, startMs } = this.#snapshots.getMemory(id);
       await this.#chain.pause(() => {
         this.#snapshots.restore(id);
-        this.#chain.stepper.rewindTo(timeMs);
+        this.#chain.stepper.setTime(timeMs);
       }, memory);
       this.#startMs = startMs;
     });
@@ -113,10 +113,10 @@ export class ChainControl<Memory> {
   }
 
   #checkReach(timeMs: number): void {
-    if (!(timeMs > this.nowMs + MAX_ADVANCE_DAYS * DAY_MS)) return;
-    throw new ProtocolError('USAGE', `advance by at most ${MAX_ADVANCE_DAYS} days at a time`, {
-      limit: MAX_ADVANCE_DAYS,
-    });
+    if (timeMs > this.nowMs + MAX_ADVANCE_DAYS * DAY_MS)
+      throw new ProtocolError('USAGE', `advance by at most ${MAX_ADVANCE_DAYS} days at a time`, {
+        limit: MAX_ADVANCE_DAYS,
+      });
   }
 
   readonly #advanceTo = (timeMs: number): Promise<void> => {

@@ -121,9 +121,10 @@ export class Stepper {
     return this.#stopping.signal.aborted || this.#stop?.aborted === true;
   }
 
-  /** For a revert, while no node or worker runs. */
-  rewindTo(wallMs: number): void {
-    this.#setTime(wallMs);
+  /** Tells no node of the new time. A revert calls this while no node or worker runs. */
+  setTime(wallMs: number): void {
+    this.#clock.moveTo(wallMs);
+    for (const listener of this.#listeners) listener(wallMs);
   }
 
   /** Runs `work` while the clock stands still and no worker takes a turn. */
@@ -157,13 +158,8 @@ export class Stepper {
     await this.#queue;
   }
 
-  #setTime(wallMs: number): void {
-    this.#clock.moveTo(wallMs);
-    for (const listener of this.#listeners) listener(wallMs);
-  }
-
   async #moveTo(wallMs: number): Promise<void> {
-    this.#setTime(wallMs);
+    this.setTime(wallMs);
     await this.#askAll((process) => process.moveTo(wallMs));
   }
 

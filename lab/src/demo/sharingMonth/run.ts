@@ -24,6 +24,7 @@ import { DEFAULT_HOMES, findNetwork, makeNetwork } from '../../network/local.js'
 import { type Network, runNetwork } from '../../network/network.js';
 import { reservePort } from '../../../../operator/src/connection/tcpPorts.js';
 import { COMMUNITY, MONTH, writeMonthFiles, ZONE } from './files.js';
+import { READY_MS } from '../prepare.js';
 
 export interface SharingDemo {
   readonly dir: string;
@@ -58,7 +59,6 @@ export const SHARING_OPTIONS: readonly string[] = [
 
 /** Each takes a process of its own, and `audit` has recomputed all invoices. */
 const VERIFIED_PDFS = 3;
-const READY_MS = 180_000;
 const MAX_OUTPUT_BYTES = 16 << 20;
 
 const OPERATOR_STEPS: readonly (readonly [explanation: string, command: string])[] = [

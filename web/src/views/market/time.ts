@@ -32,7 +32,7 @@ function useHomeNow(): number | undefined {
   );
 }
 
-/** On the page of a node. A stepped clock is asked for again and again. */
+/** The clock for the page of a node. It polls the node only if the clock is stepped. */
 export function useNodeClock(): ChainClock | undefined {
   const isStepped = useRef(false);
   const clock = useTold('chain_parameters', {}, isStepped.current ? TICK_MS : 0).value?.value.clock;

@@ -6,7 +6,7 @@ import { checkStatement } from '../../bills/src/statement/check.js';
 import { knownGenesis } from '../../bills/src/statement/known.js';
 import { createClient } from '../../rpc/src/client/typedClient.js';
 import { readGenesis } from '../../state/src/genesis/genesis.js';
-import { startChain } from '../src/testing/testing.js';
+import { startChain } from '../../lab/src/testing/testing.js';
 
 test('a trade is delivered, metered, paid and billed', async (t) => {
   const chain = await startChain({ homes: ['seller', 'buyer'] });
