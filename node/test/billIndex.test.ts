@@ -101,7 +101,8 @@ async function openReader(t: TestContext, dataDir = copyData(), minFreeBytes = 0
   const executor = new Executor(stored.at, { verify: () => true });
   executor.rememberTip(present(stored.tip, 'a tip'));
   const committer = new Committer({ store, executor } as CommitNeeds);
-  const parts = { store, executor, committer, upgrades: {}, options: { genesis, dataDir } };
+  const options = { genesis, dataDir, clock: {} };
+  const parts = { store, executor, committer, upgrades: {}, options };
   const client = clientOf(viewOf(parts as NodeParts, {} as ViewOptions));
   const warnings: string[] = [];
   const indexer = new BillIndexer({

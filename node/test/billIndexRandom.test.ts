@@ -171,7 +171,7 @@ class Site {
         world: () => new World(this.at.base),
         stateOf: () => undefined,
       },
-      options: { genesis: this.#genesis, dataDir: tmpdir() },
+      options: { genesis: this.#genesis, dataDir: tmpdir(), clock: {} },
     };
     return asksOf(viewOf(parts as unknown as NodeParts, {} as ViewOptions));
   }

@@ -151,8 +151,9 @@ for (const mechanism of ['call', 'uniform', 'two-round'] as const) {
 }
 
 test('consensus 5a.7d: unwinding bills a substitute value that is still in a batch', () => {
+  // Account ids follow from the chain id, so only a released rules version keeps their order.
   const create = (batchSize: number) =>
-    new TradedPeriod('uniform', { batchSize, isCidSilent: true });
+    new TradedPeriod('uniform', { format: 7, batchSize, isCidSilent: true });
   const unwind = (batchSize: number, at: Due) => {
     const run = playParked(create(batchSize), at, 'unwind');
     const account = run.chain.id(person('cid'));

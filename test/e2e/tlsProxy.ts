@@ -9,11 +9,15 @@ import { until } from '../support/until.js';
 
 export const hasCaddy = spawnSync('caddy', ['version']).status === 0;
 
+/** HTTP/3 is off, because it needs the UDP port that `reservePort` holds. */
 const LOCAL_OPTIONS = `{
   admin off
   local_certs
   skip_install_trust
   auto_https disable_redirects
+  servers {
+    protocols h1 h2
+  }
 }
 `;
 

@@ -37,7 +37,7 @@ function findWrongCommands({ path, text }: Page): readonly string[] {
 function findCompiledPaths({ path, text }: Page): readonly string[] {
   const mayRunTests = ['CONTRIBUTING.md', 'docs/developers/testing.md'].includes(path);
   return [...text.matchAll(/\bnode\s+(?:--[^\n`]*?\s)?(?:\.\/)?dist\/[^\s`]*/g)]
-    .filter(([command]) => !(mayRunTests && command.startsWith('node --test ')))
+    .filter(([command]) => !(mayRunTests && /^node --test[ -]/.test(command)))
     .map(([command]) => `${path}: ${command}`);
 }
 
