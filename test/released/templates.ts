@@ -5,6 +5,7 @@ import { createHash } from 'node:crypto';
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { deflateSync } from 'node:zlib';
+import iconv from 'iconv-lite';
 import type { BillingDocument, Printable } from '../../bills/src/document/model.js';
 import type { Bill } from '../../bills/src/sharing/bill.js';
 import type { Seal, Statement } from '../../bills/src/statement/form.js';
@@ -133,6 +134,10 @@ function varyDocument(saved: BillingDocument): Record<string, BillingDocument> {
   };
 }
 
+/** For the label "latin1", Node.js 20 decodes Latin-1, and later versions Windows-1252. */
+const toLatin1 = (text: string): string =>
+  text.replace(/[\u0100-\uffff]/g, (char) => iconv.encode(char, 'cp1252').toString('latin1'));
+
 /** Streams are compared unpacked, so that the version of zlib does not matter. */
 async function listPdfVariations(dir: string, write: NonNullable<Renderers['writePdf']>) {
   const readPdf = async (bytes: Uint8Array) => present(await readObjects(bytes), 'a PDF');
@@ -156,7 +161,7 @@ async function listPdfVariations(dir: string, write: NonNullable<Renderers['writ
       for (const language of LANGUAGES) {
         const given = { document: { ...document, language }, footer: MARKUP, days };
         const { objects } = await readPdf(await write(given, embedded));
-        for (const { head, stream = '' } of objects) hash.update(head).update(stream);
+        for (const { head, stream = '' } of objects) hash.update(toLatin1(head)).update(stream);
       }
       return hash.digest('hex').slice(0, 16);
     },
