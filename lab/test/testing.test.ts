@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { spawn } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { type TestContext, test } from 'node:test';
-import { connectNode, hasCode } from '../../sdk/src/sdk.js';
+import { connectNode, formatUnits, hasCode } from '../../sdk/src/sdk.js';
 import { until } from '../../test/support/until.js';
 import { startChain, type TestChainOptions } from '../src/testing/testing.js';
 
@@ -59,6 +59,9 @@ test('a metered market bills what the meters count', async (t) => {
   await chain.advanceTo('settled');
   const [price] = await buyer.getPrices({ count: 1 });
   assert.deepEqual([price?.kwh, price?.price], ['1', '0.19']);
+  const [from, to] = [String(price?.start.getTime()), String(chain.now.getTime())];
+  const bill = await buyer.call('account_bill', { account: buyer.account, from, to });
+  assert.equal(formatUnits(BigInt(bill.boughtMoney), 7), '0.19');
 });
 
 test('a program that signs for itself follows the clock', async (t) => {
@@ -119,6 +122,11 @@ test('mistakes are refused, and the chain goes on', async (t) => {
   await rejectsWith(buyer.setMeter({ importKWh: '1' } as never), 'USAGE', /importKwh/);
   await rejectsWith(buyer.setBalance('1000000000000000'), 'USAGE', /balance/);
   await rejectsWith(chain.advanceTo('cleared', 'noon' as never), 'USAGE', /^start/);
+  await rejectsWith(startChain({ homes: [], retail: 0.3 as never }), 'USAGE', /^retail/);
+  await assert.rejects(buyer.setMeter({ importKwh: 1 as never }), /importKwh: /);
+  for (const time of ['2026-06-21T07:00:00Z', 1000] as never[])
+    await rejectsWith(chain.advanceTo(time), 'USAGE', /expected a Date/);
+  await rejectsWith(chain.advanceBy('1000' as never), 'USAGE', /a number of ms/);
   const then = chain.now;
   await rejectsWith(chain.advanceTo(new Date(0)), 'USAGE', /revert to a snapshot/);
   await rejectsWith(chain.advanceBy(1e15), 'USAGE', /at most 400 days/);

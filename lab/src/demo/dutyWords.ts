@@ -19,7 +19,7 @@ export const dutyColumns = (duties: readonly Duty[]) => [
   { title: 'validator', of: (duty: Duty) => duty.validator },
   { title: 'home', of: (duty: Duty) => duty.home },
   figure('in committee', ({ drawn, blocks }) => `${drawn} of ${blocks} blocks`),
-  figure('defaults', ({ defaults }) => defaults),
+  figure("home's short deliveries", ({ defaults }) => defaults),
   figure('credit', ({ credit }) => credit),
   ...(duties.some(({ right, wrong }) => right + wrong > 0)
     ? [

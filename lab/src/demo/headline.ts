@@ -70,7 +70,7 @@ function describeGain(summary: Summary): string {
   if (percent === undefined) return 'none was possible: no home exported while another imported';
   const share = percent > 0 ? `${percent.toFixed(1)} %` : 'none';
   const most = createMoneyFormat(summary).amount(possible);
-  return `${share} of the possible ${most}, which the metered market saves`;
+  return `${share} of the ${most} that neighbours could save at most, rewards not counted`;
 }
 
 function describeEnergy(summary: Summary): string {

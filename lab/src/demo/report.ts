@@ -69,11 +69,12 @@ export function renderReport(summary: Summary): string {
 
 function listKeyFigures(summary: Summary): readonly KeyFigure[] {
   const { gain, homes } = summary;
-  const { bill, gridOnly, reward, split } = totalsOf(summary);
+  const { bill, gridOnly, reward, split, boundWh } = totalsOf(summary);
   const { amount } = createMoneyFormat(summary);
+  const boughtWh = split.byContract.boughtWh + split.shared.boughtWh;
   const energy = {
-    name: 'From neighbours',
-    value: formatEnergy(split.byContract.boughtWh + split.shared.boughtWh),
+    name: boughtWh > boundWh ? 'From neighbours, resales included' : 'From neighbours',
+    value: formatEnergy(boughtWh),
     note: `${formatEnergy(split.grid.boughtWh)} from the grid`,
   };
   if (!areBillsKnown(summary)) return [energy];

@@ -55,7 +55,11 @@ export class ChainControl<Memory> {
   }
 
   advanceBy(ms: number): Promise<void> {
-    return this.#enqueueAdvance(() => this.#advanceTo(this.nowMs + ms));
+    return this.#enqueueAdvance(() => {
+      if (typeof ms !== 'number')
+        throw new ProtocolError('USAGE', 'advanceBy: expected a number of ms, such as 60_000');
+      return this.#advanceTo(this.nowMs + ms);
+    });
   }
 
   /**

@@ -2,7 +2,6 @@
 import { z } from 'zod';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { printDiagnostic } from '../../../operator/src/print.js';
-import { integer } from '../../../rpc/src/methods/forms.js';
 import { SCOPES } from '../../../rpc/src/server/access.js';
 import type { Method, Methods } from '../../../rpc/src/server/method.js';
 import { WITHOUT_CHAIN } from '../../../rpc/src/server/ports.js';
@@ -11,11 +10,13 @@ import type { ChainControl } from './control.js';
 
 type Control = ChainControl<unknown>;
 
+const milliseconds = z.string().regex(/^\d{1,16}$/, 'expected whole ms as a decimal string');
+
 const advanceParams = z.strictObject({
-  time: integer('chain ms').optional(),
-  ms: integer('duration in ms').optional(),
+  time: milliseconds.optional(),
+  ms: milliseconds.optional(),
   phase: z.string().max(32).optional(),
-  start: integer('with phase: the start of the delivery period, chain ms').optional(),
+  start: milliseconds.optional(),
 });
 
 async function advance(control: Control, params: z.output<typeof advanceParams>): Promise<object> {

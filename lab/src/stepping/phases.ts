@@ -30,7 +30,7 @@ function hasReached(view: PeriodView, phase: string): boolean {
   const names = new Set([...view.phases.map(({ name }) => name), 'cleared', 'settled']);
   throw new ProtocolError(
     'USAGE',
-    `phase: a ${view.mechanism} market has the phases ${[...names].join(', ')}`,
+    `phase: a ${view.mechanism} market has the phases ${[...names].sort().join(', ')}`,
   );
 }
 

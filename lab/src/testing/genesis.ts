@@ -52,6 +52,9 @@ export function createTestGenesis(options: TestChainOptions<string>): TestGenesi
   const { market: mechanism = 'call' } = options;
   if (!TEST_MARKETS.includes(mechanism))
     throw new ProtocolError('USAGE', `market: expected one of ${TEST_MARKETS.join(', ')}`);
+  for (const [name, price] of Object.entries({ retail, feedIn }))
+    if (typeof price !== 'string')
+      throw new ProtocolError('USAGE', `${name}: expected a price in quotes, such as '0.30'`);
   if (!(start instanceof Date && start.getTime() > 0))
     throw new ProtocolError('USAGE', 'start: expected a Date after 1970');
   const startMs = start.getTime() - (start.getTime() % periodMsOf(mechanism));

@@ -1,7 +1,7 @@
 // `busbar/testing`: a validator and homes in a test's own process, on a clock that moves when it is
 // told to (docs/developers/test-a-program.md). Every name here is public and must keep working.
 import { MAX_AMOUNT } from '../../../core/src/amount.js';
-import { MONEY_MORE } from '../../../core/src/decimal.js';
+import { MONEY_MORE, parseDecimal } from '../../../core/src/decimal.js';
 import { ProtocolError as OwnError } from '../../../core/src/errors.js';
 import { nodeBackend } from '../../../node/src/crypto/backend.js';
 import { connectHome, ProtocolError, parseUnits } from '../../../sdk/src/sdk.js';
@@ -40,7 +40,7 @@ function parseFlow(flow: MeterFlow, name: keyof MeterFlow, periodMs: number): bi
       'USAGE',
       'setMeter: expected { importKwh, exportKwh }, or a part of it',
     );
-  const wh = parseUnits(flow[name] ?? '0', KWH_DECIMALS);
+  const wh = parseDecimal(flow[name] ?? '0', { field: name, decimals: KWH_DECIMALS, signed: true });
   if (wh >= 0n && wh <= connectionWh(periodMs)) return wh;
   throw new ProtocolError(
     'USAGE',
@@ -108,8 +108,10 @@ async function openChain<Name extends string>(community: TestCommunity): Promise
     },
     advanceTo: (target, start) =>
       guard(async () => {
-        if (target instanceof Date) await control.advanceTo(target.getTime());
-        else await control.advanceToPhase(target, start === undefined ? start : Number(start));
+        if (target instanceof Date) return control.advanceTo(target.getTime());
+        if (!/^[a-z]/i.test(String(target)))
+          throw new ProtocolError('USAGE', 'advanceTo: expected a Date, or the name of a phase');
+        await control.advanceToPhase(target, start === undefined ? start : Number(start));
       }),
     advanceBy: (ms) => guard(() => control.advanceBy(ms)),
     snapshot: () => guard(() => control.takeSnapshot()),
