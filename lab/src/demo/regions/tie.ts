@@ -34,12 +34,18 @@ export const connectTo = ({ endpoints }: RunningNetwork): RpcClient =>
   clientOf(present(endpoints.at(-1), 'a network has nodes'), CALL_MS);
 
 /** Repeats an attempt until it returns true. Throws NOT_READY with the last refusal. */
-async function retry(attempt: () => Promise<boolean>, stop: AbortSignal): Promise<void> {
+async function retry(
+  attempt: () => Promise<boolean>,
+  { stepper }: RunningNetwork,
+  stop: AbortSignal,
+): Promise<void> {
   const limit = performance.now() + READY_MS;
   let reason = 'the validators did not approve it in time';
   while (!stop.aborted) {
     try {
       if (await attempt()) return;
+      // On a stepped clock, only the stepper fires the timers that repeat a lost message.
+      await stepper?.advanceTo(stepper.nowMs, { stop });
     } catch (error) {
       if (!(error instanceof ProtocolError)) throw error;
       reason = error.message;
@@ -64,7 +70,7 @@ async function sendAsCentre(
   const signing = { chainId: genesis.chainId, backend: openCrypto(say) };
   const centre = walletOf({ name: 'centre', owner, meter: owner }, signing);
   let id: string | undefined;
-  await retry(async () => {
+  const send = async (): Promise<boolean> => {
     const status = id && (await client.call('tx_get', { id })).status;
     if (status === 'final') return true;
     if (status === 'pending' || status === 'confirmed') return false;
@@ -75,7 +81,8 @@ async function sendAsCentre(
     const { code } = await client.call('tx_submit', { bytes: signed.bytes });
     if (code === undefined) return false;
     throw new ProtocolError('NOT_READY', `${genesis.name} refused a transaction with ${code}`);
-  }, stop);
+  };
+  await retry(send, running, stop);
 }
 
 async function fetchRegion(running: RunningNetwork): Promise<Region> {
@@ -115,7 +122,7 @@ async function openEnd(own: RunningNetwork, peer: RunningNetwork, options: TieOp
   await sendAsCentre(own, admit, options);
   await sendAsCentre(own, propose, options);
   // The nodes of a demo approve every proposal.
-  await retry(async () => (await connectTo(own).call('tie_list', {})).ties.length > 0, stop);
+  await retry(async () => (await connectTo(own).call('tie_list', {})).ties.length > 0, own, stop);
 }
 
 export async function openTie([a, b]: Pair<RunningNetwork>, options: TieOptions): Promise<void> {
