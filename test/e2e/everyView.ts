@@ -42,17 +42,13 @@ interface Finding {
 
 const AXE = readFileSync(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8');
 
-/** The dark theme changes only colours, so it needs only the rules about them. */
-const RULES = { light: {}, dark: { runOnly: ['color-contrast', 'link-in-text-block'] } };
-
 /** What readers with weak eyes or a screen reader would stumble over, by day and by night. */
 export async function findBarriers(page: Page, where: string): Promise<void> {
   if (await page.evaluate('window.axe === undefined')) await page.evaluate(`${AXE};0`);
   for (const colorScheme of ['light', 'dark'] as const) {
     await page.emulateMedia({ colorScheme });
-    const options = JSON.stringify({ resultTypes: ['violations'], ...RULES[colorScheme] });
     const found = await page.evaluate<readonly Finding[]>(
-      `axe.run(document, ${options}).then(({ violations }) => violations)`,
+      'axe.run(document, { resultTypes: ["violations"] }).then(({ violations }) => violations)',
     );
     const texts = found.flatMap(({ id, help, nodes }) =>
       nodes.map(({ html }) => `${id}: ${help}: ${html.slice(0, 200)}`),

@@ -44,7 +44,7 @@ async function retry(
   while (!stop.aborted) {
     try {
       if (await attempt()) return;
-      // On a stepped clock, only the stepper fires the timers that repeat a lost message.
+      // On a stepped clock, the nodes' timeouts fire only while the stepper drives them.
       await stepper?.advanceTo(stepper.nowMs, { stop });
     } catch (error) {
       if (!(error instanceof ProtocolError)) throw error;
