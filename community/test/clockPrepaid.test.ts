@@ -116,13 +116,18 @@ test('consensus 5.4b: a repair keeps payments, and the home follows', async () =
   );
   assert.equal(await readBalance(), balance + (125n * EURO) / 10n);
 
-  // The home reads its meter after one jump, and the period is settled after a later one.
-  await until('a new period to be billed', async () => {
-    setClocks(Date.now() + PERIOD_MS / 3);
-    await waitForBlock(site.dir);
-    return (await readBilledMs()) > repairedMs;
-  });
+  // A home sends nothing while the newest block is older than its clock allows, as it is right
+  // after a jump. The clock therefore rests until each reading has arrived.
   await home.waitForLog(/Resolved: the home cannot verify/);
+  while ((await readBilledMs()) <= repairedMs) {
+    const endMs = (Math.floor(Date.now() / PERIOD_MS) + 1) * PERIOD_MS;
+    assert.ok(endMs < repairedMs + DAY_MS / 8, 'a new period is billed within three hours');
+    setClocks(endMs + 5000);
+    await until(
+      () => `the reading of ${endMs}\n${home.log.slice(-3000)}`,
+      async () => (await client().call('meter_list', {})).meters[0]?.endMs === `${endMs}`,
+    );
+  }
   const from = new Date(repairedMs - 3 * DAY_MS).toISOString().slice(0, 10);
   const span = { from, to: formatToday(), zone: 'UTC' };
   const statement = await buildStatement(client(), { account, span, withNeighbours: false });
