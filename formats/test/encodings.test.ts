@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import iconv from 'iconv-lite';
 import { explain } from '../../messages/src/explanation.js';
-import { decodeText } from '../src/files/text.js';
+import { decodeText, recodeAsReleased } from '../src/files/text.js';
 import { listTables } from '../src/table/open.js';
 
 const NAMES: Readonly<Record<string, string>> = {
@@ -58,4 +58,9 @@ test('UTF-16 needs no note, and UTF-8 with a broken character is refused', () =>
       assert.deepEqual(decodeText(iconv.encode(text, page, { addBOM }), 'a.csv'), { text });
   const broken = Buffer.concat([Buffer.from(text), Buffer.of(0xfc)]);
   assert.throws(() => decodeText(broken, 'a.csv'), /a.csv:3: invalid UTF-8/);
+});
+
+test('the audit tries both texts that release 0.7.0 read, depending on the version of Node.js', () => {
+  const texts = recodeAsReleased(iconv.encode('Šimon', 'windows-1252'));
+  assert.deepEqual(texts.map(String), ['Šimon', '\u008aimon']);
 });

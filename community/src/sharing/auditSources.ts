@@ -56,8 +56,9 @@ export function findSourceFault(register: Register, source: Source): string | un
     const bytes = readCopy(register, source);
     const fault = compareSource(register, source, bytes);
     if (fault === undefined || parseReading(source).asReleased !== true) return fault;
-    const released = recodeAsReleased(bytes);
-    return released === undefined ? fault : compareSource(register, source, released);
+    const isSound = (text: Uint8Array): boolean =>
+      compareSource(register, source, text) === undefined;
+    return recodeAsReleased(bytes).some(isSound) ? undefined : fault;
   } catch (error) {
     if (error instanceof ProtocolError) return error.message;
     throw error;

@@ -67,13 +67,17 @@ function utf16Of(bytes: Uint8Array): 'utf-16le' | 'utf-16be' | undefined {
 }
 
 /**
- * For a file in a code page: the text that release 0.7.0 took it for, as UTF-8.
+ * For a file in a code page: the texts that release 0.7.0 may have taken it for, as UTF-8.
  * That release garbled some names, and the sources that it stored must still pass the audit.
  */
-export function recodeAsReleased(bytes: Uint8Array): Uint8Array | undefined {
+export function recodeAsReleased(bytes: Uint8Array): Uint8Array[] {
   const isText = !NOT_TEXT.some(([, mark]) => starts(bytes, mark));
-  if (!isText || utf16Of(bytes) !== undefined || isUtf8(bytes)) return undefined;
-  const latin1 = Buffer.from(bytes).toString('latin1');
+  if (!isText || utf16Of(bytes) !== undefined || isUtf8(bytes)) return [];
+  const buffer = Buffer.from(bytes);
+  const latin1 = buffer.toString('latin1');
   const hasPairsOnly = !/[\x80-\xff]/.test(latin1.replace(/[\x80-\xff]{2}/g, ''));
-  return Buffer.from(new TextDecoder(hasPairsOnly ? 'gb18030' : 'windows-1252').decode(bytes));
+  if (hasPairsOnly) return [Buffer.from(new TextDecoder('gb18030').decode(bytes))];
+  // Some versions of Node.js decode Windows-1252 as Latin-1, and the import may have run on one.
+  const texts = new Set([decodeCodePage(buffer, 'windows-1252'), latin1]);
+  return [...texts].map((text) => Buffer.from(text));
 }
