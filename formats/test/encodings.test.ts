@@ -60,7 +60,7 @@ test('UTF-16 needs no note, and UTF-8 with a broken character is refused', () =>
   assert.throws(() => decodeText(broken, 'a.csv'), /a.csv:3: invalid UTF-8/);
 });
 
-test('the audit tries both texts that release 0.7.0 read, depending on the version of Node.js', () => {
+test('the audit tries the texts that release 0.7.0 read on each version of Node.js', () => {
   const texts = recodeAsReleased(iconv.encode('Šimon', 'windows-1252'));
   assert.deepEqual(texts.map(String), ['Šimon', '\u008aimon']);
 });

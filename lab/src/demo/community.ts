@@ -164,7 +164,7 @@ export class Community {
     this.#isWatched = forecast !== undefined || unreliable > 0;
     const accounts = this.wallets.map(({ account }) => account);
     this.#standings = new Standings(accounts);
-    if (options.hasTies === true) this.#ties = new TieWatch(this.market.id, walletOptions.backend);
+    if (options.hasTies === true) this.#ties = new TieWatch(this.market.id, walletOptions);
     this.keepers = new Keepers({
       ...{ genesis, market: this.market, clock: this.clock, profiles },
       homes: () => this.homes.all,

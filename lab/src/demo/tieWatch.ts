@@ -1,12 +1,14 @@
 // What the homes of a demo know of their market's ties: which are open, and what came of each
 // home's offer. One node is asked for all of them.
-import { randomBytes } from 'node:crypto';
+import { toHex } from '../../../core/src/bytes.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import type { OpenTie } from '../../../home/src/agent/chain.js';
 import type { HomeTies } from '../../../home/src/agent/home.js';
 import { listOpenTies } from '../../../home/src/agent/ties.js';
+import type { Secret, WalletOptions } from '../../../home/src/agent/wallet.js';
 import type { CryptoBackend, KeyPair } from '../../../node/src/crypto/backend.js';
 import type { RpcClient } from '../network/client.js';
+import { deriveSecrets } from '../network/keys.js';
 import type { Homes } from './homes.js';
 
 interface Times {
@@ -18,13 +20,15 @@ interface Times {
 export class TieWatch implements HomeTies {
   readonly #market: string;
   readonly #backend: Pick<CryptoBackend, 'keyPair'>;
+  readonly #drawSecret: () => Secret;
   #open: readonly OpenTie[] = [];
   /** The coming period when the ties were last listed. */
   #listedFor: bigint | undefined;
 
-  constructor(market: string, backend: Pick<CryptoBackend, 'keyPair'>) {
+  constructor(market: string, { chainId, backend }: WalletOptions) {
     this.#market = market;
     this.#backend = backend;
+    this.#drawSecret = deriveSecrets(toHex(chainId));
   }
 
   listOpen(): readonly OpenTie[] {
@@ -32,7 +36,7 @@ export class TieWatch implements HomeTies {
   }
 
   createKeys(): KeyPair {
-    return this.#backend.keyPair(randomBytes(32));
+    return this.#backend.keyPair(this.#drawSecret().seed);
   }
 
   /** A node that does not answer is asked again at the next look. */

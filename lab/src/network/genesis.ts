@@ -94,6 +94,7 @@ export interface GenesisHome {
 export interface GenesisPeer {
   readonly name: string;
   readonly publicKey: PublicKey;
+  /** Empty: the genesis file names no address. */
   readonly address: string;
 }
 
@@ -168,7 +169,7 @@ export function makeGenesis(options: GenesisOptions): object {
       ...(v.creditOf && { creditOf: toHex(v.creditOf) }),
     })),
     grid: { publicKey: toHex(grid) },
-    peers: peersOf([...centres, ...validators]),
+    peers: peersOf([...centres, ...validators].filter(({ address }) => address !== '')),
     ...(hasTrait(options.mechanism, 'needsFeeder') && { feeder: feederOf(homes) }),
     ...(options.layout?.lines && { feeder: feederJson(options.layout.lines) }),
     accounts: homes.map((home, i) => accountOf(home, options, i)),

@@ -1,9 +1,10 @@
 // Keys of a local network. The nodes' keys are files of the node; those of homes and meters stay
 // with whoever runs the network (a node never holds users' keys), in DIR/homes.json.
 import { randomBytes } from 'node:crypto';
-import { fromHex, toHex } from '../../../core/src/bytes.js';
+import { fromHex, toHex, utf8ToBytes } from '../../../core/src/bytes.js';
 import { publicKeyOf } from '../../../core/src/ed25519.js';
 import { ProtocolError } from '../../../core/src/errors.js';
+import { sha256 } from '../../../core/src/hash.js';
 import type { Secret, WalletKeys } from '../../../home/src/agent/wallet.js';
 
 export interface HomeKeys extends WalletKeys {
@@ -13,17 +14,23 @@ export interface HomeKeys extends WalletKeys {
 
 export const newSecret = (): Secret => secretOf(new Uint8Array(randomBytes(32)));
 
+/** Returns a source of keys that anybody can derive from `label`, for simulations only. */
+export function deriveSecrets(label: string): () => Secret {
+  let count = 0;
+  return () => secretOf(sha256(utf8ToBytes(`busbar-demo/keys/${label}/${count++}`)));
+}
+
 /** For JSON-RPC. */
 export const newToken = (): string => randomBytes(16).toString('hex');
 
 export const secretOf = (seed: Uint8Array): Secret => ({ seed, publicKey: publicKeyOf(seed) });
 
-export const newHomes = (names: readonly string[]): readonly HomeKeys[] =>
+export const newHomes = (names: readonly string[], drawSecret = newSecret): readonly HomeKeys[] =>
   names.map((name, i) => ({
     name,
-    owner: newSecret(),
+    owner: drawSecret(),
     meterNumber: String(i + 1).padStart(12, '0'),
-    meter: newSecret(),
+    meter: drawSecret(),
   }));
 
 interface StoredHome {

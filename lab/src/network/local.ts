@@ -13,7 +13,7 @@ import {
   isCrowd,
   makeGenesis,
 } from './genesis.js';
-import { type HomeKeys, newHomes, newToken } from './keys.js';
+import { deriveSecrets, type HomeKeys, newHomes, newToken } from './keys.js';
 import { type Layout, usualLayout } from './layout.js';
 import { createNetwork, type Network, type NewNetwork, openNetwork, withKeys } from './network.js';
 import { defaultRateOf, isValidator, listenAddress, type NetworkKind, newPlan } from './plan.js';
@@ -139,7 +139,11 @@ async function newNetwork(wanted: LocalOptions, fresh: NewGenesis): Promise<NewN
   const { kind, market = 'call', validators = DEFAULT_VALIDATORS } = wanted;
   const { centresValidate = false, isStepped, isOneProcess } = wanted;
   const clock = isStepped ? { rate: 1, wallStartMs: fresh.chainStartMs } : { rate: fresh.rate };
-  const homes = newHomes(fresh.names);
+  // Markets break ties by ids, which depend on the chain's id. That id covers all keys and ports in
+  // the genesis file, so a demo repeats its result only with fixed keys and without ports there.
+  const isRepeatable = kind === 'demo' && isStepped === true;
+  const drawSecret = isRepeatable ? deriveSecrets(fresh.name ?? kind) : undefined;
+  const homes = newHomes(fresh.names, drawSecret);
   const plan = await newPlan({
     kind,
     market,
@@ -154,12 +158,13 @@ async function newNetwork(wanted: LocalOptions, fresh: NewGenesis): Promise<NewN
   return {
     plan: { ...plan, ...(layout?.lines && { plantsW: layout.plantsW ?? {} }) },
     homes,
+    drawSecret,
     genesisOf(nodes, grid) {
       const peers = nodes.map(({ node, secret }) => ({
         name: node.name,
         node,
         publicKey: secret.publicKey,
-        address: listenAddress(node),
+        address: isRepeatable ? '' : listenAddress(node),
         ...(isValidator(node) && { beacon: beaconJsonOf(secret.seed) }),
       }));
       return makeGenesis({

@@ -43,14 +43,16 @@ export interface NodeKey {
 export interface NewNetwork {
   readonly plan: NetworkPlan;
   readonly homes: readonly HomeKeys[];
+  /** Of the nodes and the DSO; absent: random keys. */
+  readonly drawSecret?: (() => Secret) | undefined;
   /** The genesis file for these keys. */
   readonly genesisOf: (nodes: readonly NodeKey[], grid: Secret) => object;
 }
 
 /** Fresh keys for a network, and its genesis. Throws GENESIS. */
-export function withKeys({ plan, genesisOf }: NewNetwork) {
-  const nodes = plan.nodes.map((node) => ({ node, secret: newSecret() }));
-  const grid = newSecret();
+export function withKeys({ plan, genesisOf, drawSecret = newSecret }: NewNetwork) {
+  const nodes = plan.nodes.map((node) => ({ node, secret: drawSecret() }));
+  const grid = drawSecret();
   const json = genesisOf(nodes, grid);
   return { nodes, grid, json, genesis: readGenesis(json) };
 }
