@@ -116,9 +116,12 @@ test('consensus 5.4b: a repair keeps payments, and the home follows', async () =
   );
   assert.equal(await readBalance(), balance + (125n * EURO) / 10n);
 
-  // A home sends nothing while the newest block is older than its clock allows, as it is right
-  // after a jump. The clock therefore rests until each reading has arrived.
+  // The end of a period is read from a value before it and one after it, so the clock rests until
+  // the home has a first value, and then until each reading has arrived.
   await home.waitForLog(/Resolved: the home cannot verify/);
+  await until('a value of the meter', async () =>
+    /"heardAt"/.test(await runBusbar(home.dir, 'home', 'status', '--json')),
+  );
   while ((await readBilledMs()) <= repairedMs) {
     const endMs = (Math.floor(Date.now() / PERIOD_MS) + 1) * PERIOD_MS;
     assert.ok(endMs < repairedMs + DAY_MS / 8, 'a new period is billed within three hours');
