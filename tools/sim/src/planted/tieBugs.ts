@@ -23,7 +23,13 @@ const IN_CLIENT = plantIn('ties/client', [
   ['history-unproved', '3.2', 'return isProved ?', 'return true ?'],
   ['fork-of-one-height', '3.3', 'equalBytes(a.hash, b.hash)', 'true'],
   ['fork-in-history', '3.3', 'equalBytes(update.ancestor, low.hash)', 'true'],
-  ['frozen-takes-proofs', '3.3', 'old.frozenAt !== undefined'],
+  // A later check would still refuse the proof, so the bug has to hide the freeze from both.
+  [
+    'frozen-takes-proofs',
+    '3.3',
+    'old = present(world.get(TIE_CLIENTS, end.id),',
+    'old = present({ ...world.get(TIE_CLIENTS, end.id), frozenAt: undefined },',
+  ],
   ['frozen-takes-headers', '3.3', "return 'TIE_FROZEN';\n    const next", ';\n    const next'],
   ['unknown-rules-unnoticed', '3.4', '{ ...client, peerVersion: header.version }', 'client'],
   ['pause-forgotten', '3.4', 'Math.max(client.peerVersion, header.version)', 'header.version'],
