@@ -56,9 +56,13 @@ export function findSourceFault(register: Register, source: Source): string | un
     const bytes = readCopy(register, source);
     const fault = compareSource(register, source, bytes);
     if (fault === undefined || parseReading(source).asReleased !== true) return fault;
-    const isSound = (text: Uint8Array): boolean =>
-      compareSource(register, source, text) === undefined;
-    return recodeAsReleased(bytes).some(isSound) ? undefined : fault;
+    const faults: string[] = [];
+    for (const text of recodeAsReleased(bytes)) {
+      const found = compareSource(register, source, text);
+      if (found === undefined) return undefined;
+      faults.push(found);
+    }
+    return faults[0] ?? fault;
   } catch (error) {
     if (error instanceof ProtocolError) return error.message;
     throw error;
