@@ -49,7 +49,7 @@ export interface NewNetwork {
   readonly genesisOf: (nodes: readonly NodeKey[], grid: Secret) => object;
 }
 
-/** Fresh keys for a network, and its genesis. Throws GENESIS. */
+/** Draws the keys of a network and builds its genesis. Throws GENESIS. */
 export function withKeys({ plan, genesisOf, drawSecret = newSecret }: NewNetwork) {
   const nodes = plan.nodes.map((node) => ({ node, secret: drawSecret() }));
   const grid = drawSecret();
