@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { toldBy } from '../../../bills/src/statement/known.js';
 import { sumOf } from '../../../core/src/amount.js';
 import { printMinimal } from '../../../core/src/decimal.js';
+import { DAY_MS } from '../../../core/src/time.js';
 import { formatPayoutReference } from '../../../formats/src/bank/payoutReference.js';
 import { type Explanation, explain } from '../../../messages/src/explanation.js';
 import { replaceFile } from '../../../node/src/directory.js';
@@ -101,7 +102,7 @@ async function explainRuns(office: Reader, facts: Facts, isSharing: boolean) {
     notes.length === 0 &&
     isUnknown &&
     next !== undefined &&
-    Date.parse(next.to) < facts.restoredMs
+    Date.parse(next.to) + DAY_MS <= facts.restoredMs
   )
     notes.push(explain('errors.restore.runPossible', { from: next.from }));
   return notes;
