@@ -187,7 +187,7 @@ export class Scene {
   }
 
   /** Sellers tend to ask less than buyers bid. Without bounds, prices also exceed retail. */
-  drawPrice({ params, periodMs }: MarketConfig, side?: Side): bigint {
+  drawPrice({ mechanism, params, periodMs }: MarketConfig, side?: Side): bigint {
     const { random } = this;
     const { feedIn, retail, tick, bounds } = params;
     const [low, high] = bounds ? [feedIn, retail] : [0n, retail * random.pick([1n, 3n, 10n])];
@@ -196,7 +196,11 @@ export class Scene {
     // In every other period, all quote close to one price, as homes do that watch the market.
     const period = this.timeMs / periodMs;
     const going = low + ((bounds ? retail - low : retail * 3n) * (1n + (period % 5n))) / 6n;
-    const near = going + random.amount(0n, retail / 8n) - retail / 16n;
+    const spread = random.amount(0n, retail / 8n);
+    // Asks just above bids meet only in round 2, at more than retail and than the buyer has bid.
+    const isApart = mechanism === 'two-round' && !bounds;
+    const apart = 2n * retail + (side === 'sell' ? spread : -spread);
+    const near = isApart ? apart : going + spread - retail / 16n;
     const drawn = period % 2n === 0n ? usual : largest(low, bounds ? least(near, high) : near);
     const limit = side === 'buy' ? high : low;
     const price = random.chance(0.25) ? random.pick([feedIn, retail, limit, limit]) : drawn;
