@@ -101,7 +101,7 @@ export const WAYS: Readonly<Record<Room, readonly Way[]>> = {
     {
       to: 'node',
       from: /^home\/src\/link\//,
-      only: /^node\/src\/net\/libp2p\/(keys|polyfill)\.ts$/,
+      only: /^node\/src\/net\/libp2p\/(keys|muxer|polyfill)\.ts$/,
     },
   ],
   // Browsers run it: of the home what trades, of the rest what is pure.

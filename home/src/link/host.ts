@@ -4,7 +4,7 @@ import '../../../node/src/net/libp2p/polyfill.js';
 import { noise } from '@chainsafe/libp2p-noise';
 import { generateKeyPairFromSeed } from '@libp2p/crypto/keys';
 import { tcp } from '@libp2p/tcp';
-import { yamux } from '@libp2p/yamux';
+import { createMuxers } from '../../../node/src/net/libp2p/muxer.js';
 import { multiaddr } from '@multiformats/multiaddr';
 import { createLibp2p } from 'libp2p';
 import { ProtocolError } from '../../../core/src/errors.js';
@@ -45,7 +45,7 @@ export async function createHost(seed: Uint8Array): Promise<Host> {
     addresses: { listen: [] },
     transports: [tcp()],
     connectionEncrypters: [noise()],
-    streamMuxers: [yamux({ maxInboundStreams: 0, maxOutboundStreams: HOME_MAX_STREAMS })],
+    streamMuxers: [createMuxers({ maxInboundStreams: 0, maxOutboundStreams: HOME_MAX_STREAMS })],
     // libp2p refuses private addresses by default in some builds.
     connectionGater: { denyDialMultiaddr: () => false },
     connectionManager,

@@ -4,7 +4,7 @@ import './polyfill.js';
 import { generateKeyPairFromSeed } from '@libp2p/crypto/keys';
 import { noise } from '@chainsafe/libp2p-noise';
 import { tcp } from '@libp2p/tcp';
-import { yamux } from '@libp2p/yamux';
+import { createMuxers } from './muxer.js';
 import { createLibp2p } from 'libp2p';
 import { present } from '../../../../core/src/assert.js';
 import {
@@ -56,7 +56,7 @@ const FORGET_MS = 10_000;
 const KIB = 1024;
 
 /** Windows are as small as yamux has them: a home sends little. */
-const makeMuxers = yamux({
+const makeMuxers = createMuxers({
   maxInboundStreams: HOME_MAX_STREAMS,
   maxOutboundStreams: 1,
   maxEarlyStreams: 1,

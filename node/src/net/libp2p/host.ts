@@ -4,7 +4,7 @@ import './polyfill.js';
 import type { circuitRelayServer, circuitRelayTransport } from '@libp2p/circuit-relay-v2';
 import { generateKeyPairFromSeed } from '@libp2p/crypto/keys';
 import { tcp } from '@libp2p/tcp';
-import { yamux } from '@libp2p/yamux';
+import { createMuxers } from './muxer.js';
 import { createLibp2p } from 'libp2p';
 import { MAX_PEERS } from '../../../../core/src/limits.js';
 import { NO_LISTEN } from '../../../../core/src/peerAddress.js';
@@ -53,7 +53,7 @@ const connectionManager = {
 };
 
 const muxer = () =>
-  yamux({
+  createMuxers({
     maxInboundStreams: 32,
     maxOutboundStreams: 32,
     streamOptions: {
