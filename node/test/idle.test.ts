@@ -20,3 +20,18 @@ test('boundary steps run although no transaction and no idle time opens a height
     await cluster.close();
   }
 });
+
+test('a clock that jumps while a block is stored causes another block at once', async (t) => {
+  const cluster = new Cluster({ validators: 1, homes: [], rate: 1, maxIdleMs: 3_600_000 });
+  t.after(() => cluster.close());
+  const nodes = [await cluster.start('centre'), await cluster.start('v1')];
+  let hasJumped = false;
+  const { committer } = nodes[1] as NodeParts;
+  const commit = committer.commit.bind(committer);
+  committer.commit = (...args) => {
+    if (!hasJumped) cluster.skip(2n * 3_600_000n);
+    hasJumped = true;
+    return commit(...args);
+  };
+  assert.ok(await cluster.until((node) => node.executor.at.parent.timeMs >= 2n * 3_600_000n));
+});

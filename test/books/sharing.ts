@@ -17,7 +17,7 @@ import {
   STEP_WH,
   type Tariff,
 } from './model.js';
-import { findToday, goToDay } from './site.js';
+import { findToday } from './site.js';
 
 const HOURS = [12, 13];
 /** With fractions of at most 15 %, these never add up to more than the whole. */
@@ -82,7 +82,7 @@ export class SharingBooks extends Books<SharingModel> {
   }
 
   protected async live(day: number): Promise<void> {
-    goToDay(day);
+    await this.site.goToDay(day);
   }
 
   async prepareClose(lastDay: number): Promise<void> {

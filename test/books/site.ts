@@ -32,9 +32,10 @@ import { readTokens } from '../../node/src/query/tokens.js';
 import { readKeyFile } from '../../node/src/signer/keyfile.js';
 import { quietLog, uncounted } from '../../node/test/cluster.js';
 import { findKeptPassword } from '../../operator/src/keys/keystore.js';
-import { type Actor, submitTx } from '../../operator/src/signing/submit.js';
+import { type Actor, finalTime, submitTx } from '../../operator/src/signing/submit.js';
 import { systemClock } from '../../rpc/src/client/clock.js';
 import { readRealMs } from '../support/followClock.js';
+import { until } from '../support/until.js';
 import { callRepeatedly, isScriptable } from './script.js';
 
 let aheadMs = 0;
@@ -48,9 +49,6 @@ export function setClock(ms: number): void {
 }
 
 export const findToday = (): number => Math.floor(Date.now() / DAY_MS);
-/** Moves the clock to the morning of a later day. */
-export const goToDay = (day: number): void =>
-  setClock(Math.max(Date.now(), day * DAY_MS + 9 * HOUR_MS));
 
 /** How often each route has succeeded in this process. */
 export const successes = new Map<string, number>();
@@ -168,6 +166,14 @@ export class Site {
       assertPublishedResult(name, JSON.parse(writePlainJson(result)));
     successes.set(name, (successes.get(name) ?? 0) + 1);
     return result as ResultOf<Name>;
+  }
+
+  /** Moves the clock to the morning of a later day, and waits for a block of about that time. */
+  async goToDay(day: number): Promise<void> {
+    setClock(Math.max(Date.now(), day * DAY_MS + 9 * HOUR_MS));
+    const { client } = await this.office.openCentre();
+    const isRecent = async () => Date.now() - Number(await finalTime(client)) < HOUR_MS / 2;
+    await until('a block after the jump of the clock', isRecent);
   }
 
   /** The centre as a command uses it, without the console's signing policy. */

@@ -47,7 +47,18 @@ export class Reasons {
     // After a bug in the search a block is tried all the same, and its failure is reported.
     else if (faults.contain('duty', true, () => nextDue(world, chain, span) !== undefined))
       push({ kind: 'reason', why: 'boundary', ids: [] });
+    else if (this.#isTipStale(span.upTo - span.parentMs))
+      push({ kind: 'reason', why: 'boundary', ids: [] });
     this.#sleep();
+  }
+
+  /**
+   * Clients date a transaction by the newest block. If the clock has jumped past that window while
+   * the block was stored, every transaction would expire until the next idle block.
+   */
+  #isTipStale(ageMs: bigint): boolean {
+    const { maxIdleMs, maxTxWindowMs } = this.#needs.executor.at.chain.consensus;
+    return Number(ageMs) > Math.max(maxTxWindowMs, maxIdleMs * this.#needs.rate);
   }
 
   /** The mempool has new transactions. */
