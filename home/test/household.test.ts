@@ -68,3 +68,13 @@ test('money, orders, readings, bill and contracts of a home are proved', async (
     assert.deepEqual(own, told, method);
   }
 });
+
+test('a call that blocks the home for long does not lock out its owner', async () => {
+  const block = () => ({
+    waited: Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 800),
+  });
+  const options = { account: new Uint8Array(20), evcc: {}, keeper: {}, phones: {}, programs: {} };
+  const home = household({ ...options, setup: { my_payee: block } } as never, assert.ifError);
+  const request = JSON.stringify({ jsonrpc: '2.0', id: 1, method: 'my_payee', params: {} });
+  for (let call = 0; call < 2; call++) assert.match((await home(request)) ?? '', /timed-out/);
+});

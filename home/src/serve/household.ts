@@ -156,7 +156,10 @@ export function household(
     vital: new Budget(share),
     sockets: new Set(),
   };
-  const owner: Session = { ...phone, scopes: new Set(['read', 'trade', 'operate']) };
+  // A slow disk is charged as processing time, and must not lock the owner out of their own home.
+  const exempt = new Budget(share, true);
+  const scopes = new Set(['read', 'trade', 'operate'] as const);
+  const owner: Session = { ...phone, scopes, reads: exempt, vital: exempt };
   const methods = householdMethods(options);
   const dispatch = createDispatch({ methods, onBug });
   // Each program has its own budget, so that a busy one does not slow the member's page.
