@@ -53,3 +53,9 @@ export function accountIn(text: string): AccountId | undefined {
     return undefined;
   }
 }
+
+/** A private key that signs bytes as they are; the caller puts the domain tag into them. */
+export interface KeyPair {
+  readonly publicKey: PublicKey;
+  sign(message: Uint8Array): Uint8Array;
+}

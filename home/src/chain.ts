@@ -5,8 +5,6 @@ import { readGenesis } from '../../state/src/genesis/genesis.js';
 import { type HomeChain, homeChainOf } from './agent/homeChain.js';
 import { readJsonIfThere } from './folder/durable.js';
 
-export type { HomeChain };
-
 /** Throws FILE_FORMAT, GENESIS. */
 export function readChain(path: string, chainId: string, readSteppedMs?: () => number): HomeChain {
   const json = readJsonIfThere(path);

@@ -5,8 +5,26 @@ import { repeatWhileBusy } from '../../rpc/src/client/busy.js';
 import { isFalse } from '../../rpc/src/client/given.js';
 import { type ErrorCode, ProtocolError } from '../../core/src/errors.js';
 import { isUnknownMethod } from '../../rpc/src/client/http.js';
+import type { FollowOptions } from '../../rpc/src/client/follow.js';
+import type { RpcClient } from '../../rpc/src/client/typedClient.js';
 import type { HomeEvents } from './events.js';
-import type { Link } from './link/link.js';
+
+/** A node that serves homes, as home.json and invitations name it. */
+export interface HomeNode {
+  readonly name: string;
+  /** Hex; the handshake proves it. */
+  readonly publicKey: string;
+  /** For example /dns4/node.example/tcp/9200. */
+  readonly address: string;
+}
+
+export interface Link extends Pick<RpcClient, 'call' | 'callAny'> {
+  /** Of the node. */
+  readonly name: string;
+  readonly node: HomeNode;
+  /** Events of the chain as this node tells them, over as many connections as it takes. */
+  follow(options: Omit<FollowOptions, 'connect'>): () => void;
+}
 
 /** What the home itself has to say, or cannot write down: no other node helps. */
 const OWN: ReadonlySet<ErrorCode> = new Set<ErrorCode>([

@@ -16,8 +16,9 @@ import { quietLog, uncounted } from '../../node/test/cluster.js';
 import { FakeView } from '../../node/test/fakeView.js';
 import { PERIOD, person, testGenesis } from '../../state/test/harness.js';
 import { joinChain } from '../src/join/join.js';
-import { createHost, type HomeNode } from '../src/link/host.js';
-import { type Link, openLinks } from '../src/link/link.js';
+import { createHost } from '../src/link/host.js';
+import type { HomeNode, Link } from '../src/nodes.js';
+import { openLinks } from '../src/link/link.js';
 
 const LISTEN = '/ip4/127.0.0.1/tcp/0';
 const view = new FakeView(testGenesis(['ann', 'bob']));

@@ -5,8 +5,7 @@ import { type ErrorCode, ProtocolError } from '../../core/src/errors.js';
 import type { Parcel } from '../src/agent/outbox.js';
 import { errorOf, isUnknownMethod } from '../../rpc/src/client/http.js';
 import { beginAt } from '../src/belief/checkpoint.js';
-import type { Link } from '../src/link/link.js';
-import { Nodes } from '../src/nodes.js';
+import { type Link, Nodes } from '../src/nodes.js';
 import { Outbound } from '../src/run/outbound.js';
 
 type Answer = (method: string) => unknown;

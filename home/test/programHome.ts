@@ -9,7 +9,7 @@ import { createSetupMarket, type SetupMarket } from '../../operator/src/genesis/
 import { homeChainOf } from '../src/agent/homeChain.js';
 import { MemoryKeep } from '../src/agent/keep.js';
 import { Keeper, type KeeperOptions } from '../src/my/keeper.js';
-import type { MyMethods } from '../src/my/my.js';
+import type { MyMethods } from '../src/methodTypes.js';
 import { Programs, type ProgramsOptions } from '../src/programs/programs.js';
 import { createProgramAccess } from '../src/programs/serve.js';
 import { ProgramTokens } from '../src/programs/tokens.js';

@@ -14,8 +14,7 @@ import { homeChainOf } from '../src/agent/homeChain.js';
 import { openBelief } from '../src/belief/open.js';
 import { HomeEvents } from '../src/events.js';
 import { homePaths } from '../src/folder/paths.js';
-import type { Link } from '../src/link/link.js';
-import { Nodes } from '../src/nodes.js';
+import { type Link, Nodes } from '../src/nodes.js';
 
 const GENESIS = testGenesis(['ann'], { consensus: { maxIdleMs: 120_000 } });
 const WHOLE = [1, 2, 3, 4, 5];

@@ -11,7 +11,7 @@ import { present } from '../../core/src/assert.js';
 import { toHex } from '../../core/src/bytes.js';
 import { person, testGenesis } from '../../state/test/harness.js';
 import type { DemoHomes } from '../../home/src/my/homes.js';
-import type { MyMethods } from '../../home/src/my/my.js';
+import type { MyMethods } from '../../home/src/methodTypes.js';
 import { collect } from '../src/demo/collect.js';
 import { dutiesOf } from '../src/demo/duty.js';
 import { openDesk } from '../src/demo/desk.js';

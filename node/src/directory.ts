@@ -11,7 +11,6 @@ import {
   writeFileSync,
 } from 'node:fs';
 import { dirname, resolve } from 'node:path';
-import { writeFailed } from './health/trouble.js';
 
 /** Returns when the names in it are on the disk. */
 export function syncDirectory(path: string): void {
@@ -65,13 +64,4 @@ export function swapText(path: string, text: string): void {
   }
   renameSync(next, path);
   syncDirectory(dirname(path));
-}
-
-/** The same for a file of a node. Throws STORE_WRITE. */
-export function replaceFile(path: string, text: string): void {
-  try {
-    swapText(path, text);
-  } catch (cause) {
-    throw writeFailed(path, cause);
-  }
 }

@@ -1,7 +1,7 @@
 // What a node is handed, and the parts that it is made of; node.ts makes and joins them.
 import { createMachine } from '../../consensus/src/machine.js';
 import type { BeaconKey } from '../../core/src/beaconKey.js';
-import type { PublicKey } from '../../core/src/ids.js';
+import type { KeyPair, PublicKey } from '../../core/src/ids.js';
 import type { Genesis } from '../../state/src/genesis/genesis.js';
 import type { OnWrite } from '../../state/src/containment/supervisor.js';
 import type { BlockLog } from './backup/blockLog.js';
@@ -10,7 +10,7 @@ import { BlockCache } from './engine/blocks.js';
 import { Committer } from './engine/commit.js';
 import type { ApprovalRule } from './conduct/approvals.js';
 import { Witness } from './conduct/witness.js';
-import type { CryptoBackend, KeyPair } from './crypto/backend.js';
+import type { CryptoBackend } from './crypto/backend.js';
 import type { Verifier } from './crypto/verifier.js';
 import { Executor } from './engine/executor.js';
 import { FirstBlocks } from './sync/firstBlocks.js';

@@ -4,7 +4,7 @@ import type { ChainMs, PeriodIndex, Price, WattHour } from '../../core/src/amoun
 import { sign } from '../../core/src/ed25519.js';
 import type { Hash } from '../../core/src/hash.js';
 import { encodeQuote, type TieSide } from '../../core/src/ties.js';
-import type { KeyPair } from '../../node/src/crypto/backend.js';
+import type { KeyPair } from '../../core/src/ids.js';
 import { givenBytes } from '../../rpc/src/client/given.js';
 import type { RpcClient } from '../../rpc/src/client/typedClient.js';
 import { person } from '../../state/test/harness.js';

@@ -2,7 +2,7 @@
 import { RPC_ANSWER_MS } from '../../core/src/limits.js';
 import { MY_MAX_WAIT_MS } from '../../core/src/programLimits.js';
 import { BUSY } from '../../rpc/src/client/history.js';
-import type { MyMethods } from '../../home/src/my/my.js';
+import type { MyMethods } from '../../home/src/methodTypes.js';
 import type { MyEvent, MyOrder } from '../../home/src/programs/methods.js';
 import type { MethodName, ParamsOf, ResultOf } from '../../rpc/src/client/typedClient.js';
 import { toJson } from '../../rpc/src/protocol/encode.js';

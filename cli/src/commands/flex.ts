@@ -6,11 +6,11 @@ import { ProtocolError } from '../../../core/src/errors.js';
 import { energyIn, moneyIn, periodIn } from '../../../operator/src/arguments.js';
 import type { Scale } from '../../../operator/src/connection/client.js';
 import {
-  type MarketView,
   fetchMarketFor,
   marketThatIs,
   periodNow,
 } from '../../../operator/src/participant/marketNow.js';
+import type { MarketView } from '../../../operator/src/participant/marketConfig.js';
 import {
   openActor,
   submitAndPrint,

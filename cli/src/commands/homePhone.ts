@@ -4,7 +4,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import type { Command } from 'commander';
 import encodeQr from 'qr';
 import { ProtocolError } from '../../../core/src/errors.js';
-import type { MyMethods } from '../../../home/src/my/my.js';
+import type { MyMethods } from '../../../home/src/methodTypes.js';
 import { askOwnHome } from '../../../operator/src/connection/ownHome.js';
 import { printJson, printLine, printPicture } from '../../../operator/src/print.js';
 

@@ -6,7 +6,8 @@ import { ProtocolError } from '../../../core/src/errors.js';
 import { agentQuotes, quoteDecimals, quotesPerPrice } from '../../../market/src/twoRound/adjust.js';
 import type { ResultOf } from '../../../rpc/src/client/typedClient.js';
 import { priceIn } from '../../../operator/src/arguments.js';
-import { type MarketView, marketThatIs } from '../../../operator/src/participant/marketNow.js';
+import { marketThatIs } from '../../../operator/src/participant/marketNow.js';
+import type { MarketView } from '../../../operator/src/participant/marketConfig.js';
 import type { PeriodView } from '../../../operator/src/signing/phaseText.js';
 import { periodOf } from './sealedOrder.js';
 import {

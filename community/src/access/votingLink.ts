@@ -4,7 +4,7 @@ import { existsSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { z } from 'zod';
 import { DAY_MS } from '../../../core/src/time.js';
-import { replaceFile } from '../../../node/src/directory.js';
+import { replaceFile } from '../../../node/src/health/trouble.js';
 import { readTextFile } from '../../../node/src/textFile.js';
 import { createToken, hashToken } from './links.js';
 

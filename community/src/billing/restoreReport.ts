@@ -8,7 +8,7 @@ import { printMinimal } from '../../../core/src/decimal.js';
 import { DAY_MS } from '../../../core/src/time.js';
 import { formatPayoutReference } from '../../../formats/src/bank/payoutReference.js';
 import { type Explanation, explain } from '../../../messages/src/explanation.js';
-import { replaceFile } from '../../../node/src/directory.js';
+import { replaceFile } from '../../../node/src/health/trouble.js';
 import { readTextFile } from '../../../node/src/textFile.js';
 import { accountsOf, pagesOf } from '../../../operator/src/connection/allPages.js';
 import { bytesOf } from '../../../operator/src/signing/submit.js';

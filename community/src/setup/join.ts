@@ -9,15 +9,19 @@ import { encode, tryDecode } from '../../../core/src/codec/codec.js';
 import { publicKeyOf } from '../../../core/src/ed25519.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import type { PublicKey } from '../../../core/src/ids.js';
-import { MACHINE_INVITATION, type MachineInvitation } from '../../../core/src/joining.js';
-import { machineAnswer, machineRequest } from '../../../core/src/joining.js';
+import {
+  MACHINE_INVITATION,
+  machineAnswer,
+  type MachineInvitation,
+  machineRequest,
+} from '../../../core/src/joining.js';
 import { MAX_DIRECT_MESSAGE_BYTES } from '../../../core/src/limits.js';
 import { hasTrait } from '../../../core/src/mechanismTraits.js';
 import { isPeerAddress, NO_LISTEN } from '../../../core/src/peerAddress.js';
 import { ExplainedError } from '../../../messages/src/explainedError.js';
 import { explain } from '../../../messages/src/explanation.js';
 import { loadOptions } from '../../../node/src/config.js';
-import { replaceFile } from '../../../node/src/directory.js';
+import { replaceFile } from '../../../node/src/health/trouble.js';
 import { askAsGuest } from '../../../node/src/net/libp2p/guest.js';
 import { readKeyFile, writeKeyFile } from '../../../node/src/signer/keyfile.js';
 import { type Genesis, readGenesis } from '../../../state/src/genesis/genesis.js';

@@ -10,7 +10,7 @@ import { equalBytes, toHex } from '../../../core/src/bytes.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { restoreBackup } from '../../../node/src/backup/restore.js';
 import { keyFileOf, loadOptions, type NodeOptions } from '../../../node/src/config.js';
-import { replaceFile } from '../../../node/src/directory.js';
+import { replaceFile } from '../../../node/src/health/trouble.js';
 import { readGenesisFile } from '../../../node/src/process/process.js';
 import { assertKeyUnused } from '../../../node/src/signer/assertUnused.js';
 import { openStoredState } from '../../../node/src/start.js';

@@ -1,7 +1,7 @@
 // What the agent of a home is handed: it has no disk, clock or network of its own. `busbar home`
 // runs one on a real household, `busbar demo` many in one process.
 import type { MarketConfig } from '../../../core/src/markets.js';
-import type { KeyPair } from '../../../node/src/crypto/backend.js';
+import type { KeyPair } from '../../../core/src/ids.js';
 import type { Bid } from './bid.js';
 import type { ChainFacts, OpenTie, OwnAccount } from './chain.js';
 import type { SettledEnergy } from './devices/demand.js';

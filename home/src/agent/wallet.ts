@@ -7,13 +7,13 @@ import { type Hash, sha256 } from '../../../core/src/hash.js';
 import {
   type AccountId,
   accountIdOf,
-  type PublicKey,
+  type KeyPair,
   printAccount,
+  type PublicKey,
 } from '../../../core/src/ids.js';
 import { type ListingTerms, listingBytes } from '../../../core/src/listing.js';
 import { encodeLiveReadings } from '../../../core/src/liveReadings.js';
 import { type BodyOf, buildTx, type TxKind } from '../../../core/src/tx.js';
-import type { CryptoBackend, KeyPair } from '../../../node/src/crypto/backend.js';
 import type { Registers } from './past.js';
 
 export interface Signed {
@@ -93,7 +93,7 @@ function signed<K extends TxKind>(signer: Signer, tx: Draft<K>, window: Window):
 
 export interface WalletOptions {
   readonly chainId: Hash;
-  readonly backend: Pick<CryptoBackend, 'keyPair'>;
+  readonly backend: { keyPair(seed: Uint8Array): KeyPair };
 }
 
 /** A reading has a number above that of the one before it: seconds, whatever a period lasts. */

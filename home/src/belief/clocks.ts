@@ -4,7 +4,7 @@ import { uptime } from 'node:os';
 import { CLOCK_BEHIND_MS } from '../../../core/src/limits.js';
 import type { ChainClock } from '../agent/clock.js';
 import { timeText } from '../events.js';
-import type { Link } from '../link/link.js';
+import type { Link } from '../nodes.js';
 
 /** `ifAgreed`: what is wrong if both clocks show the same time. */
 export async function explainClocks(

@@ -4,7 +4,7 @@ import { ProtocolError } from '../../../core/src/errors.js';
 import type { TrustedHeader } from '../../../light/src/believe.js';
 import { hasLaterTip } from '../../../rpc/src/client/given.js';
 import type { HomeEvents } from '../events.js';
-import type { Link } from '../link/link.js';
+import type { Link } from '../nodes.js';
 import { toHex } from '../../../core/src/bytes.js';
 import type { Believed } from './believed.js';
 

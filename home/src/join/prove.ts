@@ -12,8 +12,7 @@ import { HomeEvents } from '../events.js';
 import { makeFolder } from '../folder/durable.js';
 import { homePaths } from '../folder/paths.js';
 import type { Checkpoint } from '../folder/settings.js';
-import type { Link } from '../link/link.js';
-import { Nodes } from '../nodes.js';
+import { type Link, Nodes } from '../nodes.js';
 
 export interface Claim {
   readonly dir: string;

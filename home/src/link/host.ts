@@ -11,15 +11,7 @@ import { ProtocolError } from '../../../core/src/errors.js';
 import { HOME_MAX_ANSWER_BYTES, HOME_MAX_STREAMS } from '../../../core/src/limits.js';
 import { peerIdOf } from '../../../node/src/net/libp2p/keys.js';
 import { HOME_PROTOCOL, TextStream } from '../../../rpc/src/server/textStream.js';
-
-/** A node that serves homes, as home.json and invitations name it. */
-export interface HomeNode {
-  readonly name: string;
-  /** Hex; the handshake proves it. */
-  readonly publicKey: string;
-  /** For example /dns4/node.example/tcp/9200. */
-  readonly address: string;
-}
+import type { HomeNode } from '../nodes.js';
 
 export interface Host {
   /** A new stream of texts; one connection with a node carries them all. */

@@ -7,18 +7,9 @@ import { HOME_ANSWER_MS } from '../../../core/src/limits.js';
 import { errorOf } from '../../../rpc/src/client/http.js';
 import { followEvents, type FollowOptions } from '../../../rpc/src/client/follow.js';
 import type { TextStream } from '../../../rpc/src/server/textStream.js';
-import { createHost, type HomeNode, type Host, unreachable } from './host.js';
+import type { HomeNode, Link } from '../nodes.js';
+import { createHost, type Host, unreachable } from './host.js';
 import { objectIn, StreamSocket } from './socket.js';
-
-export type { HomeNode };
-
-export interface Link extends Pick<RpcClient, 'call' | 'callAny'> {
-  /** Of the node. */
-  readonly name: string;
-  readonly node: HomeNode;
-  /** Events of the chain as this node tells them, over as many connections as it takes. */
-  follow(options: Omit<FollowOptions, 'connect'>): () => void;
-}
 
 export interface Links {
   /** One for each node, in their order. */

@@ -5,7 +5,7 @@ import { z } from 'zod';
 import { CODES, type ErrorCode, ProtocolError } from '../../../core/src/errors.js';
 import { readGenesis } from '../../../state/src/genesis/genesis.js';
 import type { Wallet } from '../agent/wallet.js';
-import type { HomeChain } from '../chain.js';
+import type { HomeChain } from '../agent/homeChain.js';
 import type { HomeEvents } from '../events.js';
 import { readJsonIfThere, writeJsonDurably } from '../folder/durable.js';
 import { homePaths } from '../folder/paths.js';

@@ -24,10 +24,6 @@ import { BATTERY_WORDS, CAR_WORDS, GENERATOR_WORDS } from '../agent/devices/word
 import { REMARKS } from '../agent/remarks.js';
 import { QUIET_REASONS } from '../agent/sentences.js';
 import { CONDITION_NAMES } from '../alerts/conditions.js';
-import type { PhoneMethods } from '../phones/methods.js';
-import type { ProgramMethods } from '../programs/methods.js';
-import type { EvccMethods } from '../devices/evcc/methods.js';
-import type { SetupMethods } from '../setup/methods.js';
 import { method, news, requestKey } from './forms.js';
 
 export type { MyNews } from './forms.js';
@@ -344,22 +340,19 @@ export const MY_METHODS = {
 
 type Table = typeof MY_METHODS;
 
-/** Questions and answers by method, as JSON. Only `busbar home` has phones and a set-up. */
-export type MyMethods = PhoneMethods &
-  ProgramMethods &
-  EvccMethods &
-  SetupMethods & {
-    readonly [M in keyof Table]: {
-      readonly params: z.input<Table[M]['params']>;
-      readonly result: z.input<Table[M]['result']>;
-    };
+/** The parameters and result of each method that every home has, as JSON. */
+export type KeeperMethods = {
+  readonly [M in keyof Table]: {
+    readonly params: z.input<Table[M]['params']>;
+    readonly result: z.input<Table[M]['result']>;
   };
+};
 
 /** Whoever trades for a household: questions as code has them, answers as JSON. */
 export type MyKeeper = {
   readonly [M in keyof Table]: (
     asked: z.output<Table[M]['params']>,
-  ) => MyMethods[M]['result'] | Promise<MyMethods[M]['result']>;
+  ) => KeeperMethods[M]['result'] | Promise<KeeperMethods[M]['result']>;
 };
 
 export type MyHomeAnswer = z.input<typeof home>;
@@ -370,6 +363,6 @@ export type MyDay = z.input<typeof day>;
 export type MyDevices = z.input<typeof devices>;
 export type MyExpected = z.input<typeof expected>;
 export type MyPlan = z.input<typeof plan>;
-export type MyWish = MyMethods['my_wish']['params'];
+export type MyWish = KeeperMethods['my_wish']['params'];
 /** A transaction that the owner wants signed and sent. */
-export type MyDraft = MyMethods['my_send']['params'];
+export type MyDraft = KeeperMethods['my_send']['params'];

@@ -10,7 +10,7 @@ import type { Explanation } from '../../../messages/src/explanation.js';
 import { readWallMs } from '../agent/clock.js';
 import type { Keep } from '../agent/keep.js';
 import type { MeterPast } from '../agent/past.js';
-import type { HomeChain } from '../chain.js';
+import type { HomeChain } from '../agent/homeChain.js';
 import { type HomeEvents, timeText } from '../events.js';
 import { describeFinding, explainFall, STALL_REMEDY } from '../meters/advice.js';
 import { type ChainMeter, explainNotCarried } from '../meters/carried.js';

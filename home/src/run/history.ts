@@ -3,7 +3,7 @@ import { ProtocolError } from '../../../core/src/errors.js';
 import { HOUR_MS } from '../../../core/src/time.js';
 import type { Keep } from '../agent/keep.js';
 import type { Past } from '../agent/past.js';
-import type { HomeChain } from '../chain.js';
+import type { HomeChain } from '../agent/homeChain.js';
 import { DayBook } from '../my/dayBook.js';
 import { periodsOf } from '../my/periods.js';
 import { getTimeZone } from '../timeZone.js';

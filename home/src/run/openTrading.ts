@@ -11,7 +11,7 @@ import { describeRefusal, sentenceOf } from '../agent/sentences.js';
 import { parseTerms } from '../agent/terms.js';
 import type { Wallet } from '../agent/wallet.js';
 import type { ProvenState } from '../belief/state.js';
-import type { HomeChain } from '../chain.js';
+import type { HomeChain } from '../agent/homeChain.js';
 import type { RunningDevices } from '../devices/running.js';
 import type { HomeEvents } from '../events.js';
 import { saveMarketTerms } from '../folder/marketTerms.js';

@@ -13,8 +13,7 @@ import {
   type Parcel,
   type Submitted,
 } from '../agent/outbox.js';
-import type { Link } from '../link/link.js';
-import type { Nodes } from '../nodes.js';
+import type { Link, Nodes } from '../nodes.js';
 
 export interface OutboundOptions
   extends Required<Pick<OutboxOptions, 'now' | 'patienceMs' | 'onRefused'>> {

@@ -5,7 +5,7 @@ import type { Steward } from '../agent/devices/steward.js';
 import type { Past } from '../agent/past.js';
 import { parseTerms as termsIn, type Terms } from '../agent/terms.js';
 import type { Wallet } from '../agent/wallet.js';
-import type { HomeChain } from '../chain.js';
+import type { HomeChain } from '../agent/homeChain.js';
 import type { HomeEvents } from '../events.js';
 import type { NewsFile } from '../folder/newsFile.js';
 import { changeTerms, readTerms, type WrittenTerms } from '../folder/terms.js';

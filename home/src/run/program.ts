@@ -13,7 +13,7 @@ import { MeterPast } from '../agent/past.js';
 import type { Belief } from '../belief/belief.js';
 import { openBelief } from '../belief/open.js';
 import { ProvenState } from '../belief/state.js';
-import type { HomeChain } from '../chain.js';
+import type { HomeChain } from '../agent/homeChain.js';
 import { Diary, type DiaryLine } from '../folder/diary.js';
 import { makeFolder } from '../folder/durable.js';
 import { NewsFile } from '../folder/newsFile.js';

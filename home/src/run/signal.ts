@@ -10,7 +10,7 @@ import { hasTrait } from '../../../core/src/mechanismTraits.js';
 import { createFlatPrice, SHARING_PRICE_DECIMALS } from '../../../core/src/sharingTariff.js';
 import { MINUTE_MS } from '../../../core/src/time.js';
 import type { Outside } from '../agent/series.js';
-import type { HomeChain } from '../chain.js';
+import type { HomeChain } from '../agent/homeChain.js';
 import type { HomeEvents } from '../events.js';
 import { homePaths } from '../folder/paths.js';
 import { readSettings } from '../folder/settings.js';

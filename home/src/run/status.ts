@@ -3,7 +3,7 @@ import { MONEY_MORE, printFixed, printMinimal } from '../../../core/src/decimal.
 import { divHalfAway } from '../../../core/src/amount.js';
 import { computeCorrectionMoney, type GapCorrection } from '../../../core/src/gapCorrection.js';
 import { DAY_MS } from '../../../core/src/time.js';
-import type { HomeChain } from '../chain.js';
+import type { HomeChain } from '../agent/homeChain.js';
 import type { RunningDevices } from '../devices/running.js';
 import type { DeviceStatus } from '../devices/shown.js';
 import { type HomeEvents, timeText } from '../events.js';

@@ -23,7 +23,7 @@ import type { Parcel } from '../agent/outbox.js';
 import type { Past } from '../agent/past.js';
 import type { ProvenState } from '../belief/state.js';
 import type { ProvenPeriod } from '../belief/period.js';
-import type { HomeChain } from '../chain.js';
+import type { HomeChain } from '../agent/homeChain.js';
 import { type HomeEvents, timeText } from '../events.js';
 import { NodeMeeting } from '../meeting.js';
 import type { Nodes } from '../nodes.js';

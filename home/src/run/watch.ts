@@ -3,8 +3,7 @@
 // believed in nothing: the home looks for itself then.
 import type { TxKind } from '../../../core/src/tx.js';
 import type { HomeEvents } from '../events.js';
-import type { Link } from '../link/link.js';
-import type { Nodes } from '../nodes.js';
+import type { Link, Nodes } from '../nodes.js';
 
 export interface AccountWatchOptions {
   /** bb1... */

@@ -5,7 +5,7 @@ import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { z } from 'zod';
 import type { CallContext, Methods } from '../../../rpc/src/server/method.js';
-import { replaceFile } from '../directory.js';
+import { replaceFile } from '../health/trouble.js';
 import { readTextFile } from '../textFile.js';
 
 /** Ample for a header, and for a certificate of the largest validator set. */

@@ -4,7 +4,7 @@
 import { join } from 'node:path';
 import { CLOCK_BEHIND_MS } from '../../../core/src/limits.js';
 import { DAY_MS } from '../../../core/src/time.js';
-import { replaceFile } from '../directory.js';
+import { replaceFile } from '../health/trouble.js';
 import { giveTo, ownerOf } from '../process/owner.js';
 import { readTextFile } from '../textFile.js';
 

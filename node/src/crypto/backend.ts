@@ -11,18 +11,12 @@ import {
 import { assert } from '../../../core/src/assert.js';
 import * as pure from '../../../core/src/ed25519.js';
 import { installSha256 } from '../../../core/src/hash.js';
-import type { PublicKey } from '../../../core/src/ids.js';
+import type { KeyPair, PublicKey } from '../../../core/src/ids.js';
 import { installCommitments } from '../../../core/src/sharingCommitments.js';
 import { loadNativeCommitments } from './commitments.js';
 import { loadBinary, nativeModule } from './native.js';
 import { nativeSha256 } from './sha256.js';
 import { packItems, type VerifyItem } from './verifyJob.js';
-
-/** A private key that signs bytes as they are; the caller puts the domain tag into them. */
-export interface KeyPair {
-  readonly publicKey: PublicKey;
-  sign(message: Uint8Array): Uint8Array;
-}
 
 export interface CryptoBackend {
   readonly name: 'module' | 'sodium' | 'node:crypto' | 'noble';

@@ -2,6 +2,7 @@
 // lost, and what to do. A disk that refuses has damaged nothing.
 import { join } from 'node:path';
 import { ProtocolError } from '../../../core/src/errors.js';
+import { swapText } from '../directory.js';
 
 /** What the system says, as LevelDB and Node quote it, and the way out. */
 const REFUSALS: readonly (readonly [says: RegExp, why: string])[] = [
@@ -30,6 +31,15 @@ export const writeFailed = (path: string, cause: unknown): ProtocolError =>
     `${path}: ${String(cause)}. Check the disk, then start the node again`,
     { path },
   );
+
+/** Replaces a file of a node as `swapText` does. Throws STORE_WRITE. */
+export function replaceFile(path: string, text: string): void {
+  try {
+    swapText(path, text);
+  } catch (cause) {
+    throw writeFailed(path, cause);
+  }
+}
 
 /** Says besides what to do about a store that is damaged; other errors stay as they are. */
 export function withWayOut(error: unknown, dataDir: string): unknown {

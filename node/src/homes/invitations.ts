@@ -19,7 +19,7 @@ import { joinBytes, type JoinStatement } from '../../../core/src/joining.js';
 import { MAX_INVITATIONS } from '../../../core/src/limits.js';
 import type { VerifySignature } from '../../../core/src/vote.js';
 import { readTextFile } from '../textFile.js';
-import { replaceFile } from '../directory.js';
+import { replaceFile } from '../health/trouble.js';
 
 const form = z.strictObject({
   format: z.literal(1),

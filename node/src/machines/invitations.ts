@@ -3,7 +3,8 @@
 import { existsSync, rmSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { z } from 'zod';
-import { makeDirectory, replaceFile } from '../directory.js';
+import { makeDirectory } from '../directory.js';
+import { replaceFile } from '../health/trouble.js';
 import { readTextFile } from '../textFile.js';
 
 export const MACHINE_INVITATIONS = 'machine-invitations';

@@ -6,7 +6,8 @@ import { dirname, join } from 'node:path';
 import { buffer } from 'node:stream/consumers';
 import { z } from 'zod';
 import { MAX_DIRECT_MESSAGE_BYTES } from '../../../core/src/limits.js';
-import { makeDirectory, replaceFile, syncDirectory } from '../directory.js';
+import { makeDirectory, syncDirectory } from '../directory.js';
+import { replaceFile } from '../health/trouble.js';
 import { readTextFile } from '../textFile.js';
 import { computePieceName, HOLDER_STATES, type Manifest, readManifest } from './format.js';
 

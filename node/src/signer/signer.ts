@@ -4,9 +4,8 @@
 import { join } from 'node:path';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { type Hash, sha256 } from '../../../core/src/hash.js';
-import type { PublicKey } from '../../../core/src/ids.js';
+import type { KeyPair, PublicKey } from '../../../core/src/ids.js';
 import { PRECOMMIT, voteBytes } from '../../../core/src/vote.js';
-import type { KeyPair } from '../crypto/backend.js';
 import { type Device, openFileDevice } from './device.js';
 import { KeyWatch } from './keyWatch.js';
 import { LockFile, type LockRecord } from './lockFile.js';

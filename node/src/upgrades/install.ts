@@ -1,7 +1,8 @@
 // Gives a node the approvals of an upgrade, running or not: it looks into the folder by itself, and
 // counts the signatures again.
 import { chownSync, statSync } from 'node:fs';
-import { makeDirectory, replaceFile } from '../directory.js';
+import { makeDirectory } from '../directory.js';
+import { replaceFile } from '../health/trouble.js';
 import { type UpgradeFile, upgradeText } from './file.js';
 import { upgradePath, upgradesFolder } from './folder.js';
 

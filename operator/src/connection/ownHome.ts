@@ -6,7 +6,7 @@ import { present } from '../../../core/src/assert.js';
 import { type ErrorCode, ProtocolError } from '../../../core/src/errors.js';
 import { homePaths } from '../../../home/src/folder/paths.js';
 import { readSettings } from '../../../home/src/folder/settings.js';
-import type { MyMethods } from '../../../home/src/my/my.js';
+import type { MyMethods } from '../../../home/src/methodTypes.js';
 import { askRunning } from '../../../home/src/serve/door.js';
 import { METHOD_NOT_FOUND, REFUSED } from '../../../rpc/src/protocol/envelope.js';
 import { printDiagnostic } from '../print.js';

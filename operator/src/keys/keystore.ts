@@ -6,7 +6,7 @@ import { Writable } from 'node:stream';
 import { publicKeyOf, sign } from '../../../core/src/ed25519.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { homePaths } from '../../../home/src/folder/paths.js';
-import type { KeyPair } from '../../../node/src/crypto/backend.js';
+import type { KeyPair } from '../../../core/src/ids.js';
 import { readKeyFile } from '../../../node/src/signer/keyfile.js';
 import { askLine } from './askLine.js';
 import { readKeyInfo } from './keyInfo.js';

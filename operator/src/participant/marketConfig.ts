@@ -11,7 +11,9 @@ import {
   PARAM_NAMES,
   type ParamName,
 } from '../../../core/src/markets.js';
-import type { MarketView } from './marketNow.js';
+import type { ResultOf } from '../../../rpc/src/client/typedClient.js';
+
+export type MarketView = ResultOf<'chain_parameters'>['markets'][number];
 
 type Said = MarketView['params'][string] | undefined;
 

@@ -1,10 +1,8 @@
 // Markets by their names in commands, and the period that takes orders unless another is named.
 import { least } from '../../../core/src/amount.js';
 import { ProtocolError } from '../../../core/src/errors.js';
-import type { ResultOf } from '../../../rpc/src/client/typedClient.js';
+import type { MarketView } from './marketConfig.js';
 import { chainNow, type Actor, pause } from '../signing/submit.js';
-
-export type MarketView = ResultOf<'chain_parameters'>['markets'][number];
 
 /** Throws UNKNOWN_MARKET. */
 export function marketOf({ parameters }: Pick<Actor, 'parameters'>, market: string): MarketView {

@@ -9,13 +9,13 @@ import { asHash } from '../../../core/src/hash.js';
 import {
   type AccountId,
   accountIdOf,
+  type KeyPair,
   parseAccount,
   printAccount,
   type PublicKey,
 } from '../../../core/src/ids.js';
 import { BODIES, type Tx, type TxKind } from '../../../core/src/tx.js';
 import type { ResultOf, RpcClient } from '../../../rpc/src/client/typedClient.js';
-import type { KeyPair } from '../../../node/src/crypto/backend.js';
 import { notOffered, payeeOf } from '../../../state/src/tx/offered.js';
 import {
   type NodeOptions,

@@ -2,7 +2,7 @@
 // of both chains. All that a pass needs is on the chains, so the relay may be killed at any time.
 import { magnitude } from '../../../core/src/amount.js';
 import { CODES, ProtocolError } from '../../../core/src/errors.js';
-import type { KeyPair } from '../../../node/src/crypto/backend.js';
+import type { KeyPair } from '../../../core/src/ids.js';
 import { type Clock, type ClockWorker, systemClock } from '../../../rpc/src/client/clock.js';
 import { followEvents } from '../../../rpc/src/client/follow.js';
 import type { RpcClient } from '../../../rpc/src/client/typedClient.js';

@@ -14,11 +14,11 @@ import type { ChainMs, Money, PeriodIndex, Price, WattHour } from '../../../core
 import { assert, AssertionFailure, present } from '../../../core/src/assert.js';
 import { fromHex, toHex, u64be } from '../../../core/src/bytes.js';
 import type { Hash } from '../../../core/src/hash.js';
-import { type AccountId, accountIdOf } from '../../../core/src/ids.js';
+import { type AccountId, accountIdOf, type KeyPair } from '../../../core/src/ids.js';
 import { OFFSETS } from '../../../core/src/markets.js';
 import { sealedBidHash } from '../../../core/src/seal.js';
 import { type BodyOf, buildTx, type TxKind } from '../../../core/src/tx.js';
-import { type KeyPair, openCrypto } from '../../../node/src/crypto/backend.js';
+import { openCrypto } from '../../../node/src/crypto/backend.js';
 import { followEvents } from '../../../rpc/src/client/follow.js';
 import { type AuctionMs, burstMs, type LoadedNetwork, type Submission } from './offer.js';
 

@@ -11,7 +11,7 @@ import { CONNECTION_KW, MARKET_ID } from '../../../lab/src/network/genesis.js';
 import { newToken } from '../../../lab/src/network/keys.js';
 import { createNetwork, type Network, type NodeKey } from '../../../lab/src/network/network.js';
 import { listenAddress, newPlan } from '../../../lab/src/network/plan.js';
-import type { KeyPair } from '../../../node/src/crypto/backend.js';
+import type { KeyPair } from '../../../core/src/ids.js';
 import { PROGRAM } from '../../../operator/src/installation.js';
 import { beaconJsonOf } from '../../../operator/src/keys/beaconClaim.js';
 import { sodium } from './offer.js';

@@ -6,7 +6,7 @@ import { once } from 'node:events';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { WebSocket } from 'ws';
 import { assert } from '../../../core/src/assert.js';
-import type { KeyPair } from '../../../node/src/crypto/backend.js';
+import type { KeyPair } from '../../../core/src/ids.js';
 import {
   burstMs,
   type LoadedNetwork,

@@ -2,7 +2,7 @@
 // (home/src/my/my.ts) check what comes from outside, and are large; the page sends what compiles.
 import { ProtocolError } from '../../../core/src/errors.js';
 import { accountIn } from '../../../core/src/ids.js';
-import type { MyMethods } from '../../../home/src/my/my.js';
+import type { MyMethods } from '../../../home/src/methodTypes.js';
 import type { Json } from '../../../rpc/src/protocol/encode.js';
 import type { OwnHome } from './ownHome.js';
 

@@ -20,7 +20,9 @@ import {
   SALT_BYTES,
   SECRET_BYTES,
 } from '../../../node/src/signer/keyForm.js';
-import type { WhyNot } from './messages.js';
+
+/** Why a key file does not open; in `data.why` of KEY_FILE. */
+export type WhyNot = 'passphrase' | 'damaged' | 'other' | 'memory';
 
 /** 128 MB and about a second: phones have to open it, too. */
 const SCRYPT_N = 2 ** 17;

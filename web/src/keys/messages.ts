@@ -2,9 +2,6 @@
 import type { Json } from '../../../rpc/src/protocol/encode.js';
 import type { Place } from '../belief/messages.js';
 
-/** Why a key file does not open; in `data.why` of KEY_FILE. */
-export type WhyNot = 'passphrase' | 'damaged' | 'other' | 'memory';
-
 /** What a key works with: a chain, and the nodes that may be asked. */
 export interface Around {
   /** Hex; empty: whatever chain the node has. */

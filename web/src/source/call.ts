@@ -3,7 +3,7 @@
 import { signal } from '@preact/signals';
 import { repeatWhileBusy } from '../../../rpc/src/client/busy.js';
 import type { ParamsOf, MethodName, ResultOf } from '../../../rpc/src/client/typedClient.js';
-import type { MyMethods } from '../../../home/src/my/my.js';
+import type { MyMethods } from '../../../home/src/methodTypes.js';
 import { ownHome } from './ownKey.js';
 import { askedPlace, HERE } from './place.js';
 import { phoneCode, session } from './session.js';

@@ -3,7 +3,7 @@
 import { effect } from '@preact/signals';
 import { useEffect, useState } from 'preact/hooks';
 import type { MethodName, ParamsOf, ResultOf } from '../../../rpc/src/client/typedClient.js';
-import type { MyMethods } from '../../../home/src/my/my.js';
+import type { MyMethods } from '../../../home/src/methodTypes.js';
 import { Asking } from './asking.js';
 import { my, Refused } from './call.js';
 import { ownHome } from './ownKey.js';

@@ -4,7 +4,7 @@ import { ProtocolError } from '../../../../core/src/errors.js';
 import type { MarketConfig } from '../../../../core/src/markets.js';
 import { DEVICE_NAMES, labelDevice } from '../../agent/devices/names.js';
 import type { Past } from '../../agent/past.js';
-import type { HomeChain } from '../../chain.js';
+import type { HomeChain } from '../../agent/homeChain.js';
 import type { PlannedPeriod } from '../../devices/shown.js';
 import { isInvoiced } from '../../money/invoiced.js';
 import type { Billed } from '../../run/bill.js';

@@ -8,7 +8,7 @@ import { encode } from '../../../../core/src/codec/codec.js';
 import { FULL_CREDIT, firstBeacon, nextBeacon } from '../../../../core/src/draw.js';
 import { type Hash, sha256, sha256Of, ZERO_HASH } from '../../../../core/src/hash.js';
 import { encodeHeader, type Header } from '../../../../core/src/header.js';
-import { accountIdOf, type PublicKey } from '../../../../core/src/ids.js';
+import { accountIdOf, type KeyPair, type PublicKey } from '../../../../core/src/ids.js';
 import { sortById, type Validator } from '../../../../core/src/validators.js';
 import {
   type Certificate,
@@ -18,7 +18,7 @@ import {
 } from '../../../../core/src/vote.js';
 import type { DrawData, HeaderSummary } from '../../../../consensus/src/input.js';
 import { proposerList } from '../../../../consensus/src/proposer.js';
-import { fastestBackend, type KeyPair } from '../../../../node/src/crypto/backend.js';
+import { fastestBackend } from '../../../../node/src/crypto/backend.js';
 import { summaryOf } from '../../../../node/src/engine/outbound.js';
 import { SignatureMemory } from '../../../../node/src/engine/signatures.js';
 import { blockMessage } from '../../../../node/src/net/wire.js';

@@ -6,7 +6,7 @@ import { present } from '../../../../core/src/assert.js';
 import { utf8ToBytes, u32be, concatBytes } from '../../../../core/src/bytes.js';
 import { EMPTY_HASH, type Hash, sha256 } from '../../../../core/src/hash.js';
 import { encodeHeader, type Header, headerHash } from '../../../../core/src/header.js';
-import { accountIdOf } from '../../../../core/src/ids.js';
+import { accountIdOf, type KeyPair } from '../../../../core/src/ids.js';
 import { appendPeak, NO_PEAKS, rootOfPeaks } from '../../../../core/src/merkle.js';
 import { NEWEST_VERSION } from '../../../../core/src/rules.js';
 import {
@@ -26,7 +26,7 @@ import {
 import type { TrustedHeader } from '../../../../light/src/believe.js';
 import type { Hop } from '../../../../light/src/follow.js';
 import type { HeightFacts, PlannedHop } from '../../../../light/src/plan.js';
-import type { CryptoBackend, KeyPair } from '../../../../node/src/crypto/backend.js';
+import type { CryptoBackend } from '../../../../node/src/crypto/backend.js';
 import { createPrng } from '../../../../lab/src/discreteEvents/prng.js';
 
 const hashOf = (text: string): Hash => sha256(utf8ToBytes(text));

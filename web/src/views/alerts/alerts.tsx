@@ -5,7 +5,7 @@ import type { AlertChannel } from '../../../../home/src/setup/householdMethods.j
 import { sentenceOf } from '../../kit/refusalNote.js';
 import { Section } from '../../kit/section.js';
 import { Trouble } from '../../kit/trouble.js';
-import type { MyMethods } from '../../../../home/src/my/my.js';
+import type { MyMethods } from '../../../../home/src/methodTypes.js';
 import { my } from '../../source/call.js';
 import { useMy } from '../../source/live.js';
 import { Problem, useAction } from '../settings/fields.js';

@@ -1,5 +1,5 @@
 // The fields of each kind of meter, and the settings of home.json that they make.
-import type { MyMethods } from '../../../../home/src/my/my.js';
+import type { MyMethods } from '../../../../home/src/methodTypes.js';
 import type { MeterRole } from '../../../../home/src/setup/methods.js';
 import { readField } from '../settings/fields.js';
 

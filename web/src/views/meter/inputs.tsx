@@ -1,7 +1,7 @@
 // The inputs of the meter's form.
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
-import type { MyMethods } from '../../../../home/src/my/my.js';
+import type { MyMethods } from '../../../../home/src/methodTypes.js';
 import type { MeterRole } from '../../../../home/src/setup/methods.js';
 import { TextField } from '../settings/fields.js';
 import { EXAMPLES, type Field, isRequired, MODELS, SECRET } from './form.js';

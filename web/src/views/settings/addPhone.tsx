@@ -1,6 +1,6 @@
 // What the owner holds up to a new phone: a code to scan, and the same to type.
 import { useEffect, useRef, useState } from 'preact/hooks';
-import type { MyMethods } from '../../../../home/src/my/my.js';
+import type { MyMethods } from '../../../../home/src/methodTypes.js';
 import { QrCode } from '../../kit/qrCode.js';
 import { Sheet } from '../../kit/sheet.js';
 import { refusalOf } from '../../kit/refusal.js';

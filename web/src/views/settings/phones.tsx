@@ -1,7 +1,7 @@
 // The phones that may open this page in the network at home. Where no home answers, as on the page
 // of a node, there is nothing to set.
 import { useState } from 'preact/hooks';
-import type { MyMethods } from '../../../../home/src/my/my.js';
+import type { MyMethods } from '../../../../home/src/methodTypes.js';
 import { Section } from '../../kit/section.js';
 import { refusalOf } from '../../kit/refusal.js';
 import { language } from '../../show/language.js';
