@@ -76,7 +76,9 @@ const codePages = build({
 const modules = build({
   entryPoints: [
     `${DIST}sdk/src/sdk.js`,
-    ...['client', 'transactions', 'proofs'].map((name) => `${DIST}rpc/src/client/${name}.js`),
+    `${DIST}rpc/src/client/client.js`,
+    `${DIST}client/src/sending/transactions.js`,
+    `${DIST}client/src/verify/proofs.js`,
   ],
   entryNames: '[name]',
   outdir: `${DIST}bundle/api`,

@@ -16,7 +16,7 @@ export interface Selection {
 /** The modules that stand for files which the build turns into code. */
 const BUILT_INTO: readonly (readonly [RegExp, string])[] = [
   [/^messages\/(catalogues\/|languages\.txt)/, 'messages/generated/languages.ts'],
-  [/^node\/native\//, 'node/src/crypto/native.ts'],
+  [/^node\/native\//, 'platform/src/crypto/native.ts'],
   [/^web\/src\//, 'test/browser.ts'],
   [/^tools\/codecs/, 'state/src/codecs/generated.ts'],
   [/^formats\/profiles\//, 'formats/src/table/profiles.ts'],

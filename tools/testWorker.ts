@@ -8,7 +8,7 @@ import { mock, suite } from 'node:test';
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { pathToFileURL } from 'node:url';
 import { installBls } from '../core/src/beaconKey.js';
-import { openCrypto } from '../node/src/crypto/backend.js';
+import { openCrypto } from '../platform/src/crypto/backend.js';
 import { nativeBls } from '../node/src/crypto/bls.js';
 import { listChangedState, readProcessState } from './testIsolation.js';
 import { CHANNEL_FD, readCpuSeconds, sendMessage } from './testReporter.js';

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { type TestContext, test } from 'node:test';
 import { sealedBidHash } from '../../core/src/seal.js';
-import { ownAccount, lookAt } from '../../home/src/run/look.js';
+import { ownAccount, lookAt } from '../../client/src/trading/look.js';
 import { Aggregator, type AggregatorEvent } from '../../operator/src/aggregator/aggregator.js';
 import { openActor, submitTx } from '../../operator/src/signing/submit.js';
 import { leavesAt } from '../../rpc/src/methods/read.js';

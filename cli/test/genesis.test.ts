@@ -19,7 +19,7 @@ import {
 } from '../../core/src/markets.js';
 import { readGenesis } from '../../state/src/genesis/genesis.js';
 import { person } from '../../state/test/harness.js';
-import { writeKeyFile } from '../../node/src/signer/keyfile.js';
+import { writeKeyFile } from '../../platform/src/keyfile.js';
 import { VERSIONS } from '../../core/src/rules.js';
 import * as genesis from '../src/commands/genesis.js';
 import { runCommand } from './run.js';

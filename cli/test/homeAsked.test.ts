@@ -2,11 +2,11 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { Community } from '../../home/test/community.js';
-import { MeterPast } from '../../home/src/agent/past.js';
+import { MeterPast } from '../../client/src/agent/past.js';
 import { makeFolder } from '../../home/src/folder/durable.js';
 import { Notebook } from '../../home/src/folder/notebook.js';
 import { homePaths } from '../../home/src/folder/paths.js';
-import { Bill } from '../../home/src/run/bill.js';
+import { Bill } from '../../client/src/trading/bill.js';
 import * as account from '../src/commands/account.js';
 import * as home from '../src/commands/home.js';
 import * as order from '../src/commands/order.js';

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { asksOf } from '../../rpc/test/methods/asks.js';
 import type { PeriodIndex, Price, WattHour } from '../../core/src/amount.js';
-import { billedIn } from '../../home/src/run/bill.js';
+import { billedIn } from '../../client/src/trading/bill.js';
 import { readerOf } from '../../state/src/world.js';
 import { PERIOD, person, testGenesis } from '../../state/test/harness.js';
 import { readingOf } from '../../state/test/trade.js';

@@ -7,7 +7,7 @@ import { after, before, test } from 'node:test';
 import { PROGRAM } from '../../operator/src/installation.js';
 import { toHex } from '../../core/src/bytes.js';
 import { ZERO_HASH } from '../../core/src/hash.js';
-import { SCRYPT_N_DEMO, writeKeyFile } from '../../node/src/signer/keyfile.js';
+import { SCRYPT_N_DEMO, writeKeyFile } from '../../platform/src/keyfile.js';
 import { PERIOD, person, testGenesis } from '../../state/test/harness.js';
 import * as account from '../src/commands/account.js';
 import * as admit from '../src/commands/admit.js';

@@ -8,7 +8,7 @@ import { join } from 'node:path';
 import { after, test } from 'node:test';
 import { PROGRAM } from '../../operator/src/installation.js';
 import { loadOptions } from '../../node/src/config.js';
-import { writeKeyFile } from '../../node/src/signer/keyfile.js';
+import { writeKeyFile } from '../../platform/src/keyfile.js';
 import { person, testGenesis } from '../../state/test/harness.js';
 import { addressOf } from '../../operator/src/connection/client.js';
 import { centreKeyIn } from '../../operator/src/connection/ownNode.js';

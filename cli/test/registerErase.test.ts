@@ -4,7 +4,7 @@ import { renameSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { type TestContext, test } from 'node:test';
 import { DAY_MS } from '../../core/src/time.js';
-import { writeKeyFile } from '../../node/src/signer/keyfile.js';
+import { writeKeyFile } from '../../platform/src/keyfile.js';
 import { locateRegister } from '../../community/src/register/database.js';
 import { addErasures, computeErasureMark } from '../../community/src/register/erasureList.js';
 import { importData } from '../../community/src/register/importData.js';

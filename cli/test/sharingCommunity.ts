@@ -1,7 +1,7 @@
 // A sharing community for tests: a real register, and a chain in this process behind a real server.
 import assert from 'node:assert/strict';
 import { readFileSync, writeFileSync } from 'node:fs';
-import { openCrypto } from '../../node/src/crypto/backend.js';
+import { openCrypto } from '../../platform/src/crypto/backend.js';
 import type { Direction } from '../../market/src/sharing/model.js';
 import { listHeldRuns, releaseRuns } from '../../community/src/invoices/runTable.js';
 import type { Register } from '../../community/src/register/database.js';

@@ -6,7 +6,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { printAccount } from '../../core/src/ids.js';
 import { served } from '../../rpc/src/methods/serve.js';
-import { writeKeyFile } from '../../node/src/signer/keyfile.js';
+import { writeKeyFile } from '../../platform/src/keyfile.js';
 import { FakeView } from '../../node/test/fakeView.js';
 import { createRpcServer, type RpcServer } from '../../rpc/src/server/server.js';
 import { person } from '../../state/test/harness.js';

@@ -5,7 +5,7 @@ import { spawnSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { fileURLToPath } from 'node:url';
-import { checkEvidence, evidence } from '../../rpc/src/client/evidence.js';
+import { checkEvidence, evidence } from '../../client/src/verify/evidence.js';
 import { ProtocolError } from '../../core/src/errors.js';
 import { LAYOUTS } from '../../core/src/sheets.js';
 import { createPrng } from '../../lab/src/discreteEvents/prng.js';

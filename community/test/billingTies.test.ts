@@ -4,7 +4,7 @@ import { test } from 'node:test';
 import { printAccount } from '../../core/src/ids.js';
 import { readLine } from '../../core/src/line.js';
 import { amountsBy, netOf } from '../../core/src/totals.js';
-import { billedIn } from '../../home/src/run/bill.js';
+import { billedIn } from '../../client/src/trading/bill.js';
 import { leavesAt } from '../../rpc/src/methods/read.js';
 import { buildStatement } from '../../bills/src/statement/build.js';
 import type { Statement } from '../../bills/src/statement/form.js';

@@ -7,7 +7,7 @@ import { after, before, test } from 'node:test';
 import { extractText, getDocumentProxy } from 'unpdf';
 import { toHex } from '../../core/src/bytes.js';
 import { keyFileOf, loadOptions } from '../../node/src/config.js';
-import { readKeyFile } from '../../node/src/signer/keyfile.js';
+import { readKeyFile } from '../../platform/src/keyfile.js';
 import { createToken, issueLink, revokeLink } from '../src/access/links.js';
 import type { Route } from '../src/console/route.js';
 import { ROUTES } from '../src/console/routeTable.js';

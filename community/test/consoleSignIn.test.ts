@@ -7,7 +7,7 @@ import { after, before, test } from 'node:test';
 import { promisify } from 'node:util';
 import { BODIES } from '../../core/src/tx.js';
 import { keyFileOf, loadOptions } from '../../node/src/config.js';
-import { readKeyFile } from '../../node/src/signer/keyfile.js';
+import { readKeyFile } from '../../platform/src/keyfile.js';
 import { listAuditEntries } from '../src/access/auditLog.js';
 import {
   findPasswordVersion,

@@ -12,7 +12,7 @@ import { DAY_MS } from '../../core/src/time.js';
 import { givenBytes } from '../../rpc/src/client/given.js';
 import type { RpcClient } from '../../rpc/src/client/typedClient.js';
 import { squareTie } from '../src/bank/squaring.js';
-import { configOf } from '../../operator/src/participant/marketConfig.js';
+import { configOf } from '../../client/src/marketConfig.js';
 import { ROUTES } from '../src/console/routeTable.js';
 import { writeCommunity } from '../src/register/community.js';
 import { type Actor, submitTx } from '../../operator/src/signing/submit.js';

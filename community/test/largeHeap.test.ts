@@ -7,7 +7,7 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { test } from 'node:test';
 import { loadOptions } from '../../node/src/config.js';
-import { nativeModule } from '../../node/src/crypto/native.js';
+import { nativeModule } from '../../platform/src/crypto/native.js';
 import { listHeapArguments } from '../../node/src/process/heap.js';
 import { PROGRAM } from '../../operator/src/installation.js';
 import { until } from '../../test/support/until.js';

@@ -16,7 +16,7 @@ import { printAccount } from '../../core/src/ids.js';
 import { DAY_MS } from '../../core/src/time.js';
 import type { Tx } from '../../core/src/tx.js';
 import { PAYOUT_MEMO } from '../../home/src/money/payout.js';
-import { readKeyFile } from '../../node/src/signer/keyfile.js';
+import { readKeyFile } from '../../platform/src/keyfile.js';
 import { FakeView } from '../../node/test/fakeView.js';
 import { firstLineOf } from '../../operator/src/keys/keystore.js';
 import { served } from '../../rpc/src/methods/serve.js';

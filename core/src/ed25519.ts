@@ -1,7 +1,7 @@
 // The strict Ed25519 predicate (conventions "Signatures"), in pure JavaScript, and the checks on
 // bytes that every native backend puts in front of its own verification. All of them together give
 // one verdict; without `precheck` the libraries disagree, and a chain that mixes them forks.
-// Native speed lives in node/src/crypto.
+// Native speed lives in platform/src/crypto.
 import { ED25519_TORSION_SUBGROUP, ed25519 } from '@noble/curves/ed25519.js';
 import { sha512 } from '@noble/hashes/sha2.js';
 import { assert } from './assert.js';

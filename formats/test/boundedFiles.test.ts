@@ -8,7 +8,7 @@ import { after, test } from 'node:test';
 import { readIfThere } from '../../home/src/folder/durable.js';
 import { readCycle } from '../../home/src/meters/simulated.js';
 import { loadOptions } from '../../node/src/config.js';
-import { readKeyFile } from '../../node/src/signer/keyfile.js';
+import { readKeyFile } from '../../platform/src/keyfile.js';
 import { readBytes } from '../src/files/read.js';
 
 const dir = mkdtempSync(join(tmpdir(), 'busbar-bounded-'));

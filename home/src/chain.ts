@@ -2,7 +2,7 @@
 import { toHex } from '../../core/src/bytes.js';
 import { ProtocolError } from '../../core/src/errors.js';
 import { readGenesis } from '../../state/src/genesis/genesis.js';
-import { type HomeChain, homeChainOf } from './agent/homeChain.js';
+import { type HomeChain, homeChainOf } from '../../client/src/agent/homeChain.js';
 import { readJsonIfThere } from './folder/durable.js';
 
 /** Throws FILE_FORMAT, GENESIS. */

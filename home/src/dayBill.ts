@@ -2,14 +2,14 @@
 // settlements of its periods, and what its meter showed. It needs no node and no running program.
 import { largest, sumOf } from '../../core/src/amount.js';
 import { ProtocolError } from '../../core/src/errors.js';
-import type { ChainClock } from './agent/clock.js';
-import { MeterPast, type Registers } from './agent/past.js';
+import type { ChainClock } from '../../client/src/agent/clock.js';
+import { MeterPast, type Registers } from '../../client/src/agent/past.js';
 import { readChain } from './chain.js';
-import type { HomeChain } from './agent/homeChain.js';
+import type { HomeChain } from '../../client/src/agent/homeChain.js';
 import { keptIn } from './folder/notebook.js';
 import { homePaths } from './folder/paths.js';
 import { readSettings } from './folder/settings.js';
-import { Bill, type Billed } from './run/bill.js';
+import { Bill, type Billed } from '../../client/src/trading/bill.js';
 
 /** Energies in Wh; money in base units, positive where the home gets it. */
 export interface DayBill {

@@ -5,8 +5,8 @@
 import { existsSync } from 'node:fs';
 import { pathToFileURL } from 'node:url';
 import { ProtocolError } from '../../core/src/errors.js';
-import { type Forecast, ownForecast } from './agent/forecast.js';
-import { ownStrategy, type Strategy } from './agent/strategy.js';
+import { type Forecast, ownForecast } from '../../client/src/agent/forecast.js';
+import { ownStrategy, type Strategy } from '../../client/src/agent/strategy.js';
 import type { HomePaths } from './folder/paths.js';
 
 export interface OwnFunctions {

@@ -2,8 +2,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { Board, keptForm } from '../src/alerts/board.js';
-import { CALM_MS, CONDITIONS } from '../src/alerts/conditions.js';
-import type { ConditionName } from '../src/events.js';
+import { CALM_MS, CONDITIONS } from '../../client/src/conditions.js';
+import type { ConditionName } from '../../client/src/events.js';
 
 const MINUTE = 60_000;
 const WAY = 'mail';

@@ -19,7 +19,7 @@ import { type Look, until } from '../../test/support/until.js';
 import { writeKeys } from '../src/folder/keys.js';
 import { homePaths } from '../src/folder/paths.js';
 import { writeSettings } from '../src/folder/settings.js';
-import type { HomeNode } from '../src/nodes.js';
+import type { HomeNode } from '../../client/src/nodes.js';
 import { type Program, type ProgramOptions, startHome } from '../src/run/program.js';
 
 /** What a node makes of its honest answers; `genesis` is that of the chain. */

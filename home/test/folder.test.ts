@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { after, test } from 'node:test';
 import type { ErrorCode } from '../../core/src/errors.js';
-import { HomeEvents } from '../src/events.js';
+import { HomeEvents } from '../../client/src/events.js';
 import { Diary, readDiary } from '../src/folder/diary.js';
 import { readIfThere } from '../src/folder/durable.js';
 import { makeKeys, readKeys, writeKeys } from '../src/folder/keys.js';

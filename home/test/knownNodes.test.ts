@@ -8,7 +8,7 @@ import { createTempFolder } from '../../test/support/tempFolder.js';
 import { homePaths } from '../src/folder/paths.js';
 import { writeSettings } from '../src/folder/settings.js';
 import { learnNodes, MAX_LEARNED_NODES, readNodes } from '../src/link/knownNodes.js';
-import type { Link } from '../src/nodes.js';
+import type { Link } from '../../client/src/nodes.js';
 import { createRegisterLink } from '../src/run/registerLink.js';
 
 const createNode = (name: string, key: number, host = key) => ({

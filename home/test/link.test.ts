@@ -17,7 +17,7 @@ import { FakeView } from '../../node/test/fakeView.js';
 import { PERIOD, person, testGenesis } from '../../state/test/harness.js';
 import { joinChain } from '../src/join/join.js';
 import { createHost } from '../src/link/host.js';
-import type { HomeNode, Link } from '../src/nodes.js';
+import type { HomeNode, Link } from '../../client/src/nodes.js';
 import { openLinks } from '../src/link/link.js';
 
 const LISTEN = '/ip4/127.0.0.1/tcp/0';

@@ -2,14 +2,14 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { DAY_MS, HOUR_MS } from '../../core/src/time.js';
-import type { Battery } from '../src/agent/devices/battery.js';
-import type { Stay } from '../src/agent/devices/car.js';
-import type { DeviceName } from '../src/agent/devices/names.js';
-import { meterWhOf, type Planning, planDevices } from '../src/agent/devices/plan.js';
-import type { Slot } from '../src/agent/devices/slot.js';
-import { utcMinuteAt } from '../src/agent/devices/stay.js';
-import { Steward } from '../src/agent/devices/steward.js';
-import { MemoryKeep } from '../src/agent/keep.js';
+import type { Battery } from '../../client/src/agent/devices/battery.js';
+import type { Stay } from '../../client/src/agent/devices/car.js';
+import type { DeviceName } from '../../client/src/agent/devices/names.js';
+import { meterWhOf, type Planning, planDevices } from '../../client/src/agent/devices/plan.js';
+import type { Slot } from '../../client/src/agent/devices/slot.js';
+import { utcMinuteAt } from '../../client/src/agent/devices/stay.js';
+import { Steward } from '../../client/src/agent/devices/steward.js';
+import { MemoryKeep } from '../../client/src/agent/keep.js';
 import { parseReport } from '../src/devices/report.js';
 
 /** One slot an hour: what the house needs in Wh, or the fields that differ from the usual ones. */

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { HOUR_MS } from '../../core/src/time.js';
-import { MemoryKeep } from '../src/agent/keep.js';
+import { MemoryKeep } from '../../client/src/agent/keep.js';
 import { openOverlapStore } from '../src/meters/counterState.js';
 import type { CountedRegisters, MeterShows } from '../src/meters/meter.js';
 import { createNetting } from '../src/meters/netting.js';

@@ -13,10 +13,10 @@ import { BadWire, FAULT_NAMES, type Fault } from '../../operator/src/meters/faul
 import { type SimulatorOptions, startSimulator } from '../../operator/src/meters/simulator.js';
 import { until } from '../../test/support/until.js';
 import { noTerminals, terminalPair } from '../../test/terminalPair.js';
-import { chainClock } from '../src/agent/clock.js';
-import { MemoryKeep } from '../src/agent/keep.js';
-import { MeterPast } from '../src/agent/past.js';
-import { HomeEvents } from '../src/events.js';
+import { chainClock } from '../../client/src/agent/clock.js';
+import { MemoryKeep } from '../../client/src/agent/keep.js';
+import { MeterPast } from '../../client/src/agent/past.js';
+import { HomeEvents } from '../../client/src/events.js';
 import type { MeterContext, MeterShows, WireCounts } from '../src/meters/meter.js';
 import { openMeter } from '../src/meters/open.js';
 import { behindForm, meterForm } from '../src/meters/settings.js';

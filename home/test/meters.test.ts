@@ -6,14 +6,14 @@ import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { test } from 'node:test';
 import { DAY_MS } from '../../core/src/time.js';
-import { MemoryKeep } from '../src/agent/keep.js';
-import { MeterPast } from '../src/agent/past.js';
-import { HomeEvents } from '../src/events.js';
+import { MemoryKeep } from '../../client/src/agent/keep.js';
+import { MeterPast } from '../../client/src/agent/past.js';
+import { HomeEvents } from '../../client/src/events.js';
 import { Counter } from '../src/meters/counter.js';
 import type { MeterContext, MeterShows } from '../src/meters/meter.js';
 import { openMeter } from '../src/meters/open.js';
 import { behindForm, meterForm } from '../src/meters/settings.js';
-import { Flows } from '../src/my/flows.js';
+import { Flows } from '../../client/src/my/flows.js';
 import { BehindMeters } from '../src/run/behind.js';
 import { Gauge, type GaugeOptions } from '../src/run/gauge.js';
 

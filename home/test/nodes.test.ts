@@ -2,11 +2,11 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { type ErrorCode, ProtocolError } from '../../core/src/errors.js';
-import type { Parcel } from '../src/agent/outbox.js';
+import type { Parcel } from '../../client/src/agent/outbox.js';
 import { errorOf, isUnknownMethod } from '../../rpc/src/client/http.js';
 import { beginAt } from '../src/belief/checkpoint.js';
-import { type Link, Nodes } from '../src/nodes.js';
-import { Outbound } from '../src/run/outbound.js';
+import { type Link, Nodes } from '../../client/src/nodes.js';
+import { Outbound } from '../../client/src/trading/outbound.js';
 
 type Answer = (method: string) => unknown;
 

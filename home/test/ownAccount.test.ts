@@ -8,7 +8,7 @@ import type { Tx } from '../../core/src/tx.js';
 import { person, PERIOD, testGenesis } from '../../state/test/harness.js';
 import { issueTo, sealOf, transferOf } from '../../state/test/trade.js';
 import { until } from '../../test/support/until.js';
-import { Trading } from '../src/run/trading.js';
+import { Trading } from '../../client/src/trading/trading.js';
 import { Community } from './community.js';
 
 const SHADE = { uses: 0.4, makes: 0 };

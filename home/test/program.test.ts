@@ -17,7 +17,7 @@ import { PERIOD, person } from '../../state/test/harness.js';
 import { homePaths } from '../src/folder/paths.js';
 import { readSettings, writeSettings } from '../src/folder/settings.js';
 import { trustCheckpoint } from '../src/folder/trust.js';
-import { MY_METHODS } from '../src/my/my.js';
+import { MY_METHODS } from '../../client/src/my/my.js';
 import type { MyMethods } from '../src/methodTypes.js';
 import { askRunning } from '../src/serve/door.js';
 import { Community, type CommunityOptions, type Lie } from './community.js';

@@ -6,16 +6,16 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { TestContext } from 'node:test';
 import { createSetupMarket, type SetupMarket } from '../../operator/src/genesis/setupMarket.js';
-import { homeChainOf } from '../src/agent/homeChain.js';
-import { MemoryKeep } from '../src/agent/keep.js';
-import { Keeper, type KeeperOptions } from '../src/my/keeper.js';
+import { homeChainOf } from '../../client/src/agent/homeChain.js';
+import { MemoryKeep } from '../../client/src/agent/keep.js';
+import { Keeper, type KeeperOptions } from '../../client/src/my/keeper.js';
 import type { MyMethods } from '../src/methodTypes.js';
 import { Programs, type ProgramsOptions } from '../src/programs/programs.js';
 import { createProgramAccess } from '../src/programs/serve.js';
 import { ProgramTokens } from '../src/programs/tokens.js';
 import { type HouseholdOptions, household } from '../src/serve/household.js';
-import { MeterPast } from '../src/agent/past.js';
-import type { Village } from './village.js';
+import { MeterPast } from '../../client/src/agent/past.js';
+import type { Village } from '../../client/test/village.js';
 
 export type Call = <M extends keyof MyMethods>(
   method: M,

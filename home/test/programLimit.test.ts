@@ -8,10 +8,10 @@ import { DAY_MS } from '../../core/src/time.js';
 import { POSITIONS } from '../../state/src/schema.js';
 import { person, testGenesis } from '../../state/test/harness.js';
 import { SECOND_SEED, SEED } from '../../test/seed.js';
-import { chance } from '../src/agent/draw.js';
-import type { MyOrder } from '../src/programs/methods.js';
+import { chance } from '../../client/src/agent/draw.js';
+import type { MyOrder } from '../../client/src/my/programMethods.js';
 import { createMarket, createRequest, ProgramHome, type Reply } from './programHome.js';
-import { Village } from './village.js';
+import { Village } from '../../client/test/village.js';
 
 const LIMIT = 900_000n;
 const RETAIL = 300n;

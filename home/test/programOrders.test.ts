@@ -4,9 +4,9 @@ import { type TestContext, test } from 'node:test';
 import { MY_MAX_CHANGES } from '../../core/src/limits.js';
 import { TRADING_MECHANISMS } from '../../core/src/mechanisms.js';
 import { testGenesis } from '../../state/test/harness.js';
-import { type MyOrder, PROGRAM_METHODS } from '../src/programs/methods.js';
+import { type MyOrder, PROGRAM_METHODS } from '../../client/src/my/programMethods.js';
 import { type Call, createMarket, ProgramHome } from './programHome.js';
-import { Village } from './village.js';
+import { Village } from '../../client/test/village.js';
 
 const LIMIT = 5_000_000n;
 const SALE = { side: 'sell', energyWh: '600', price: '120' } as const;

@@ -10,11 +10,11 @@ import { ProtocolError } from '../../core/src/errors.js';
 import { FakeView } from '../../node/test/fakeView.js';
 import { testGenesis } from '../../state/test/harness.js';
 import { nodeOf } from '../../web/test/chain.js';
-import { homeChainOf } from '../src/agent/homeChain.js';
+import { homeChainOf } from '../../client/src/agent/homeChain.js';
 import { openBelief } from '../src/belief/open.js';
-import { HomeEvents } from '../src/events.js';
+import { HomeEvents } from '../../client/src/events.js';
 import { homePaths } from '../src/folder/paths.js';
-import { type Link, Nodes } from '../src/nodes.js';
+import { type Link, Nodes } from '../../client/src/nodes.js';
 
 const GENESIS = testGenesis(['ann'], { consensus: { maxIdleMs: 120_000 } });
 const WHOLE = [1, 2, 3, 4, 5];

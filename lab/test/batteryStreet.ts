@@ -3,12 +3,12 @@
 import { createHash } from 'node:crypto';
 import { largest, least, sumOf } from '../../core/src/amount.js';
 import { present } from '../../core/src/assert.js';
-import { storedOf } from '../../home/src/agent/devices/battery.js';
-import { following } from '../../home/src/agent/devices/plan.js';
-import { type Forecast, type Guess, ownForecast } from '../../home/src/agent/forecast.js';
-import { type Counted, netOf } from '../../home/src/agent/past.js';
+import { storedOf } from '../../client/src/agent/devices/battery.js';
+import { following } from '../../client/src/agent/devices/plan.js';
+import { type Forecast, type Guess, ownForecast } from '../../client/src/agent/forecast.js';
+import { type Counted, netOf } from '../../client/src/agent/past.js';
 import { equipmentOf } from '../../home/src/devices/equipment.js';
-import { sharedIn } from '../../home/src/run/bill.js';
+import { sharedIn } from '../../client/src/trading/bill.js';
 import type { HomeProfile, Profiles } from '../src/demo/profiles.js';
 import { outcomeOf } from '../src/experiments/outcome.js';
 import { trade } from '../src/experiments/trade.js';

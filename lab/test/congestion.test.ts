@@ -5,7 +5,7 @@ import { test } from 'node:test';
 import { served } from '../../rpc/src/methods/serve.js';
 import { present } from '../../core/src/assert.js';
 import { HOUR_MS } from '../../core/src/time.js';
-import { Village } from '../../home/test/village.js';
+import { Village } from '../../client/test/village.js';
 import { GridProgram } from '../../operator/src/grid/program.js';
 import { toJson } from '../../rpc/src/protocol/encode.js';
 import { repGenesis } from '../../state/test/reputationTrade.js';

@@ -1,7 +1,7 @@
 // The demo's check that no bid or bond was lost, fed by a real outbox.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { type Kind, Outbox, type Parcel } from '../../home/src/agent/outbox.js';
+import { type Kind, Outbox, type Parcel } from '../../client/src/agent/outbox.js';
 import { BidRecord, checkNothingLost, findLostBids } from '../src/demo/lostBids.js';
 
 const START_MS = Date.UTC(2026, 5, 21, 8, 15);

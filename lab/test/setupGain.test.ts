@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { TRADING_MECHANISMS } from '../../core/src/mechanisms.js';
 import { hasTrait } from '../../core/src/mechanismTraits.js';
-import { ownForecast } from '../../home/src/agent/forecast.js';
+import { ownForecast } from '../../client/src/agent/forecast.js';
 import { sumSplits } from '../src/demo/energySplit.js';
 import { generateProfiles } from '../src/demo/generate.js';
 import { resample } from '../src/demo/profiles.js';

@@ -1,7 +1,7 @@
 // A street whose cars and batteries behave as evcc does on a tariff, slot by slot, in a `metered`
 // market. docs/research/devices.md states the assumptions.
 import { DAY_MS, HOUR_MS } from '../../core/src/time.js';
-import { between, chance } from '../../home/src/agent/draw.js';
+import { between, chance } from '../../client/src/agent/draw.js';
 import type { CommunityHour } from '../../home/src/signal/forecast.js';
 import { PAST_DAYS } from '../../home/src/signal/published.js';
 import {

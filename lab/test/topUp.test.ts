@@ -2,8 +2,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { served } from '../../rpc/src/methods/serve.js';
-import { walletOf } from '../../home/src/agent/wallet.js';
-import { nodeBackend } from '../../node/src/crypto/backend.js';
+import { walletOf } from '../../client/src/agent/wallet.js';
+import { nodeBackend } from '../../platform/src/crypto/backend.js';
 import { FakeView } from '../../node/test/fakeView.js';
 import { toJson } from '../../rpc/src/protocol/encode.js';
 import { person } from '../../state/test/harness.js';

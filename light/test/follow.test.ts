@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { MAX_LIGHT_HOPS } from '../../core/src/limits.js';
 import { decodeCertificate } from '../../core/src/vote.js';
-import { openCrypto } from '../../node/src/crypto/backend.js';
+import { openCrypto } from '../../platform/src/crypto/backend.js';
 import { MadeChain } from '../../tools/sim/src/light/chain.js';
 import type { TrustedHeader } from '../src/believe.js';
 import {

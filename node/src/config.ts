@@ -8,7 +8,7 @@ import { CHANGE_KINDS } from '../../core/src/changes.js';
 import { PUBLIC_KEY_BYTES } from '../../core/src/ids.js';
 import { ProtocolError } from '../../core/src/errors.js';
 import { NO_LISTEN } from '../../core/src/peerAddress.js';
-import { readTextFile } from './textFile.js';
+import { readTextFile } from '../../platform/src/textFile.js';
 import { isOrigin } from '../../rpc/src/server/guard.js';
 
 const MAX_FILE_BYTES = 256 * 1024;

@@ -10,7 +10,7 @@ import { BlockCache } from './engine/blocks.js';
 import { Committer } from './engine/commit.js';
 import type { ApprovalRule } from './conduct/approvals.js';
 import { Witness } from './conduct/witness.js';
-import type { CryptoBackend } from './crypto/backend.js';
+import type { CryptoBackend } from '../../platform/src/crypto/backend.js';
 import type { Verifier } from './crypto/verifier.js';
 import { Executor } from './engine/executor.js';
 import { FirstBlocks } from './sync/firstBlocks.js';

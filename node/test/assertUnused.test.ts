@@ -8,7 +8,7 @@ import { test } from 'node:test';
 import { type ErrorCode, ProtocolError } from '../../core/src/errors.js';
 import { type Hash, ZERO_HASH } from '../../core/src/hash.js';
 import type { PublicKey } from '../../core/src/ids.js';
-import { nodeBackend } from '../src/crypto/backend.js';
+import { nodeBackend } from '../../platform/src/crypto/backend.js';
 import { viewOf } from '../src/query/nodeView.js';
 import type { NodeParts } from '../src/parts.js';
 import { assertKeyUnused } from '../src/signer/assertUnused.js';

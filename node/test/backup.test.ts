@@ -17,7 +17,7 @@ import { person } from '../../state/test/harness.js';
 import { restoreBackup } from '../src/backup/restore.js';
 import { saveBackup } from '../src/backup/save.js';
 import { loadOptions } from '../src/config.js';
-import { SCRYPT_N_DEMO, writeKeyFile } from '../src/signer/keyfile.js';
+import { SCRYPT_N_DEMO, writeKeyFile } from '../../platform/src/keyfile.js';
 
 const dir = mkdtempSync(join(tmpdir(), 'busbar-backup-'));
 after(() => rmSync(dir, { recursive: true }));

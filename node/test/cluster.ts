@@ -18,7 +18,7 @@ import type { World } from '../../state/src/world.js';
 import type { OnWrite } from '../../state/src/containment/supervisor.js';
 import { GENEROUS_MS } from '../../test/support/until.js';
 import type { ApprovalRule } from '../src/conduct/approvals.js';
-import { nodeBackend, sodiumBackend } from '../src/crypto/backend.js';
+import { nodeBackend, sodiumBackend } from '../../platform/src/crypto/backend.js';
 import { createVerifier } from '../src/crypto/verifier.js';
 import { watchAdmissions } from '../src/net/admitted.js';
 import { type AddressedLinks, openLinks } from '../src/net/links.js';

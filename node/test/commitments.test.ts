@@ -7,7 +7,7 @@ import fc from 'fast-check';
 import { present } from '../../core/src/assert.js';
 import { NOBLE_COMMITMENTS, sumBlindings } from '../../core/src/sharingCommitments.js';
 import { assertProperty } from '../../test/property.js';
-import { loadNativeCommitments } from '../src/crypto/commitments.js';
+import { loadNativeCommitments } from '../../platform/src/crypto/commitments.js';
 
 const loaded = loadNativeCommitments();
 const options = { skip: loaded === undefined && 'the native module is not built' };

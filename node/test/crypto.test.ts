@@ -15,8 +15,8 @@ import {
   openCrypto,
   sodiumBackend,
   moduleBackend,
-} from '../src/crypto/backend.js';
-import { nativeSha256 } from '../src/crypto/sha256.js';
+} from '../../platform/src/crypto/backend.js';
+import { nativeSha256 } from '../../platform/src/crypto/sha256.js';
 import { createVerifier, defaultWorkers } from '../src/crypto/verifier.js';
 
 const backends = (): readonly CryptoBackend[] => [

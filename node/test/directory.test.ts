@@ -4,7 +4,7 @@ import { mkdtempSync, rmdirSync, rmSync, statSync, writeFileSync } from 'node:fs
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { after, test } from 'node:test';
-import { createDirectories } from '../src/directory.js';
+import { createDirectories } from '../../platform/src/directory.js';
 
 const dir = mkdtempSync(join(tmpdir(), 'busbar-directory-'));
 after(() => rmSync(dir, { recursive: true }));

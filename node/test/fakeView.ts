@@ -20,7 +20,7 @@ import { computeStateRoot } from '../../state/src/sheets/prove.js';
 import type { Built } from '../../state/src/transition.js';
 import { checkTx } from '../../state/src/kinds.js';
 import { person, type Signing, TestChain } from '../../state/test/harness.js';
-import { fastestBackend } from '../src/crypto/backend.js';
+import { fastestBackend } from '../../platform/src/crypto/backend.js';
 import type { KeyPair } from '../../core/src/ids.js';
 import { committeeView } from '../src/engine/committee.js';
 import { Forgotten } from '../src/query/forgotten.js';

@@ -13,7 +13,7 @@ import { optionsSchema } from '../src/config.js';
 import { openLinks } from '../src/net/links.js';
 import { createLibp2pTransport } from '../src/net/libp2p/adapter.js';
 import type { PeerEvents } from '../src/parts.js';
-import { writeKeyFile } from '../src/signer/keyfile.js';
+import { writeKeyFile } from '../../platform/src/keyfile.js';
 import { fetchFromPeers } from '../src/snapshot/fetch.js';
 import { SharedSnapshot } from '../src/snapshot/share.js';
 import { BlockStore } from '../src/store/store.js';

@@ -28,7 +28,7 @@ import { ASKED, fileOf, releases, unpackNetwork } from '../../test/released/stor
 import { SECOND_SEED as SEED } from '../../test/seed.js';
 import { BillIndex } from '../src/billIndex/billIndex.js';
 import { BillIndexer } from '../src/billIndex/indexer.js';
-import { openCrypto } from '../src/crypto/backend.js';
+import { openCrypto } from '../../platform/src/crypto/backend.js';
 import { nativeBls } from '../src/crypto/bls.js';
 import { PastSets } from '../src/engine/pastSets.js';
 import type { HistoryCheck } from '../src/history/historyCheck.js';

@@ -6,7 +6,7 @@ import { utf8ToBytes } from '../../core/src/bytes.js';
 import { ProtocolError } from '../../core/src/errors.js';
 import { sha256, ZERO_HASH } from '../../core/src/hash.js';
 import { PRECOMMIT } from '../../core/src/vote.js';
-import { nodeBackend } from '../src/crypto/backend.js';
+import { nodeBackend } from '../../platform/src/crypto/backend.js';
 import { KeyUse } from '../src/engine/keyUse.js';
 import { MemoryDevice } from '../src/signer/device.js';
 import { createSigner, type Signer } from '../src/signer/signer.js';

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { sha256, ZERO_HASH } from '../../core/src/hash.js';
 import { utf8ToBytes } from '../../core/src/bytes.js';
-import { nodeBackend } from '../src/crypto/backend.js';
+import { nodeBackend } from '../../platform/src/crypto/backend.js';
 import { MemoryDevice } from '../src/signer/device.js';
 import { SETTLED_HEIGHTS, type Signed, TOLD_HEIGHTS } from '../src/signer/keyWatch.js';
 import { createSigner, type Signer } from '../src/signer/signer.js';

@@ -7,7 +7,12 @@ import { after, test } from 'node:test';
 import { toHex } from '../../core/src/bytes.js';
 import { publicKeyOf } from '../../core/src/ed25519.js';
 import { ProtocolError } from '../../core/src/errors.js';
-import { readKeyFile, SCRYPT_N_DEMO, type StoredKey, writeKeyFile } from '../src/signer/keyfile.js';
+import {
+  readKeyFile,
+  SCRYPT_N_DEMO,
+  type StoredKey,
+  writeKeyFile,
+} from '../../platform/src/keyfile.js';
 
 const dir = mkdtempSync(join(tmpdir(), 'busbar-keys-'));
 after(() => rmSync(dir, { recursive: true }));

@@ -11,11 +11,16 @@ import { sha256, sha256Spans } from '../../core/src/hash.js';
 import { computeListRoots, listRoot } from '../../core/src/merkle.js';
 import { gridCases, twelveCases } from '../../test/compliance/ed25519Cases.js';
 import { assertProperty } from '../../test/property.js';
-import { fastestBackend, moduleBackend, sodiumBackend, verdictsOf } from '../src/crypto/backend.js';
+import {
+  fastestBackend,
+  moduleBackend,
+  sodiumBackend,
+  verdictsOf,
+} from '../../platform/src/crypto/backend.js';
 import { nativeBls } from '../src/crypto/bls.js';
-import { nativeModule } from '../src/crypto/native.js';
-import { nativeSha256 } from '../src/crypto/sha256.js';
-import { packItems, type VerifyItem } from '../src/crypto/verifyJob.js';
+import { nativeModule } from '../../platform/src/crypto/native.js';
+import { nativeSha256 } from '../../platform/src/crypto/sha256.js';
+import { packItems, type VerifyItem } from '../../platform/src/crypto/verifyJob.js';
 
 /** Where CI has Rust, a module that does not build or load is a failure. */
 const isExpected = process.env.CI === 'true' && spawnSync('cargo', ['-V']).status === 0;

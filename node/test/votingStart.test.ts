@@ -5,7 +5,7 @@ import { person } from '../../state/test/harness.js';
 import { VotingStart } from '../src/engine/votingStart.js';
 import { MemoryDevice } from '../src/signer/device.js';
 import { createSigner } from '../src/signer/signer.js';
-import { nodeBackend } from '../src/crypto/backend.js';
+import { nodeBackend } from '../../platform/src/crypto/backend.js';
 import { Cluster, quietLog, timers } from './cluster.js';
 
 const TOLD_TIP = 10n;

@@ -18,7 +18,7 @@ import {
 } from '../../core/src/sources.js';
 import { energyIn, priceIn } from './arguments.js';
 import type { Scale } from './connection/client.js';
-import { configOf } from './participant/marketConfig.js';
+import { configOf } from '../../client/src/marketConfig.js';
 import { fetchMarketFor } from './participant/marketNow.js';
 import { readText } from '../../formats/src/files/read.js';
 import type { Actor } from './signing/submit.js';

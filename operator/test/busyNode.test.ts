@@ -5,7 +5,7 @@ import type { Money } from '../../core/src/amount.js';
 import { toHex } from '../../core/src/bytes.js';
 import { ProtocolError } from '../../core/src/errors.js';
 import { RPC_MAX_BATCH, RPC_MAX_BUSY_MS } from '../../core/src/limits.js';
-import { Nodes } from '../../home/src/nodes.js';
+import { Nodes } from '../../client/src/nodes.js';
 import { drawOwnTokens, listOwnTokens } from '../../node/src/query/ownTokens.js';
 import { createClient, type RpcClient } from '../../rpc/src/client/typedClient.js';
 import { fixture, stillTiming, TOKENS } from '../../rpc/test/server/fixture.js';

@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { ProtocolError } from '../../core/src/errors.js';
-import { writeKeyFile } from '../../node/src/signer/keyfile.js';
+import { writeKeyFile } from '../../platform/src/keyfile.js';
 import { FakeView } from '../../node/test/fakeView.js';
 import { served } from '../../rpc/src/methods/serve.js';
 import { createRpcServer } from '../../rpc/src/server/server.js';

@@ -1,9 +1,9 @@
 // Connects a program to a member's running home, which holds the key and signs, seals and reveals.
 import { RPC_ANSWER_MS } from '../../core/src/limits.js';
 import { MY_MAX_WAIT_MS } from '../../core/src/programLimits.js';
-import { BUSY } from '../../rpc/src/client/history.js';
+import { BUSY } from '../../client/src/sending/history.js';
 import type { MyMethods } from '../../home/src/methodTypes.js';
-import type { MyEvent, MyOrder } from '../../home/src/programs/methods.js';
+import type { MyEvent, MyOrder } from '../../client/src/my/programMethods.js';
 import type { MethodName, ParamsOf, ResultOf } from '../../rpc/src/client/typedClient.js';
 import { toJson } from '../../rpc/src/protocol/encode.js';
 import { type Amount, createUnits, type Units } from './amounts.js';

@@ -1,6 +1,6 @@
 // Opens a key file with the code that the web UI uses for it.
-import { signerOf } from '../../rpc/src/client/transactions.js';
-import { openForm, readForm } from '../../web/src/keys/keyFile.js';
+import { signerOf } from '../../client/src/sending/transactions.js';
+import { openForm, readForm } from '../../client/src/keyFile.js';
 import { ProtocolError } from './errors.js';
 import type { Signer } from './types.js';
 

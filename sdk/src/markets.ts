@@ -1,6 +1,6 @@
 // Reads prices and coming periods. A home passes these calls on to a node, so both use this code.
 import { hasTrait } from '../../core/src/mechanismTraits.js';
-import { hasResult } from '../../home/src/agent/outcome.js';
+import { hasResult } from '../../client/src/agent/outcome.js';
 import type { ParamsOf, ResultOf } from '../../rpc/src/client/typedClient.js';
 import type { Units } from './amounts.js';
 import { ProtocolError } from './errors.js';

@@ -9,7 +9,7 @@ import { join } from 'node:path';
 import { test } from 'node:test';
 import fc from 'fast-check';
 import { verifyStrict } from '../../core/src/ed25519.js';
-import { SCRYPT_N_DEMO, writeKeyFile } from '../../node/src/signer/keyfile.js';
+import { SCRYPT_N_DEMO, writeKeyFile } from '../../platform/src/keyfile.js';
 import { person } from '../../state/test/harness.js';
 import { assertProperty } from '../../test/property.js';
 import { createUnits } from '../src/amounts.js';

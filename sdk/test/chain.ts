@@ -7,7 +7,7 @@ import type { Tx } from '../../core/src/tx.js';
 import type { Stepper } from '../../lab/src/stepping/stepper.js';
 import { FakeView } from '../../node/test/fakeView.js';
 import { describeSteppedChain, stepView } from '../../node/test/steppedView.js';
-import { signerOf } from '../../rpc/src/client/transactions.js';
+import { signerOf } from '../../client/src/sending/transactions.js';
 import { served } from '../../rpc/src/methods/serve.js';
 import { createRpcServer, type RpcServer } from '../../rpc/src/server/server.js';
 import { stillTiming } from '../../rpc/test/server/fixture.js';

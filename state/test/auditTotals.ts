@@ -15,7 +15,7 @@ import {
   type TotalField,
   type Totals,
 } from '../../core/src/totals.js';
-import { billedIn } from '../../home/src/run/bill.js';
+import { billedIn } from '../../client/src/trading/bill.js';
 import { type AuctionRule, hasTwoPrices } from '../../market/src/neighbourhood/auction.js';
 import { marketOf } from '../src/chain.js';
 import type { EntryType } from '../src/ledger/ledger.js';

@@ -9,7 +9,7 @@ import { NEWEST_VERSION, supports, type Version, VERSIONS } from '../../core/src
 import type { Layout } from '../../core/src/sheets.js';
 import { type BodyOf, buildTx, decodeTx, type Tx, type TxKind } from '../../core/src/tx.js';
 import { concatBytes, equalBytes, toHex, utf8ToBytes } from '../../core/src/bytes.js';
-import { fastestBackend } from '../../node/src/crypto/backend.js';
+import { fastestBackend } from '../../platform/src/crypto/backend.js';
 import { type Genesis, readGenesis } from '../src/genesis/genesis.js';
 import { genesisState } from '../src/genesis/start.js';
 import {

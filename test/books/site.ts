@@ -29,7 +29,7 @@ import { keyFileOf, loadOptions } from '../../node/src/config.js';
 import { openGenesis } from '../../node/src/process/process.js';
 import { startService } from '../../node/src/process/service.js';
 import { readTokens } from '../../node/src/query/tokens.js';
-import { readKeyFile } from '../../node/src/signer/keyfile.js';
+import { readKeyFile } from '../../platform/src/keyfile.js';
 import { quietLog, uncounted } from '../../node/test/cluster.js';
 import { findKeptPassword } from '../../operator/src/keys/keystore.js';
 import { type Actor, finalTime, submitTx } from '../../operator/src/signing/submit.js';

@@ -6,7 +6,7 @@ import { decodeBlock } from '../../core/src/block.js';
 import { equalBytes, fromHex } from '../../core/src/bytes.js';
 import { ProtocolError } from '../../core/src/errors.js';
 import type { RpcClient } from '../../lab/src/network/client.js';
-import { nodeBackend } from '../../node/src/crypto/backend.js';
+import { nodeBackend } from '../../platform/src/crypto/backend.js';
 import { type Genesis, readGenesis } from '../../state/src/genesis/genesis.js';
 import { genesisState } from '../../state/src/genesis/start.js';
 import { computeStateRoot } from '../../state/src/sheets/prove.js';

@@ -9,7 +9,7 @@ import { createLogger } from '../../node/src/health/log.js';
 import { portLog } from '../../node/src/health/observe.js';
 import { openGenesis } from '../../node/src/process/process.js';
 import { startService } from '../../node/src/process/service.js';
-import { readKeyFile } from '../../node/src/signer/keyfile.js';
+import { readKeyFile } from '../../platform/src/keyfile.js';
 import { readTokens } from '../../node/src/query/tokens.js';
 import { uncounted } from '../../node/test/cluster.js';
 import { losesVotes, twoBlocks } from '../../node/test/liars.js';

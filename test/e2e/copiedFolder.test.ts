@@ -11,7 +11,7 @@ import { toHex } from '../../core/src/bytes.js';
 import { PROGRAM } from '../../operator/src/installation.js';
 import { nodePaths } from '../../lab/src/network/files.js';
 import { reservePort, reservePorts } from '../../operator/src/connection/tcpPorts.js';
-import { readKeyFile } from '../../node/src/signer/keyfile.js';
+import { readKeyFile } from '../../platform/src/keyfile.js';
 import { SETTLED_HEIGHTS } from '../../node/src/signer/keyWatch.js';
 import { firstBlock, pay } from '../released/pay.js';
 import { Processes } from '../released/processes.js';

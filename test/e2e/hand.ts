@@ -8,7 +8,7 @@ import { type AccountId, accountIdOf, printAccount } from '../../core/src/ids.js
 import { sealedBidHash } from '../../core/src/seal.js';
 import { type BodyOf, buildTx, type Side, type TxKind, type TxOf } from '../../core/src/tx.js';
 import type { HomeKeys } from '../../lab/src/network/keys.js';
-import type { Secret } from '../../home/src/agent/wallet.js';
+import type { Secret } from '../../client/src/agent/wallet.js';
 
 export const MARKET = 'spot';
 /** Chain ms; the longest that the default parameters allow. */

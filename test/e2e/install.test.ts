@@ -7,7 +7,7 @@ import { after, before, test } from 'node:test';
 import { CASES, createPrintable } from '../../community/test/printables.js';
 import { writeTaggedJson } from '../../rpc/src/protocol/taggedJson.js';
 import { nodePaths } from '../../lab/src/network/files.js';
-import { fastestBackend } from '../../node/src/crypto/backend.js';
+import { fastestBackend } from '../../platform/src/crypto/backend.js';
 import type { Sbom } from '../../tools/sbom.js';
 import { listLinks } from '../../tools/test/manual/markdown.js';
 import { SharedClock } from '../support/sharedClock.js';

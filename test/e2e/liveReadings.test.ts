@@ -19,7 +19,7 @@ import { selectBatch } from '../../home/src/run/live.js';
 import { writeNodeFiles } from '../../lab/src/network/files.js';
 import { loadHomes } from '../../lab/src/network/keys.js';
 import { makeNetwork } from '../../lab/src/network/local.js';
-import { writeKeyFile } from '../../node/src/signer/keyfile.js';
+import { writeKeyFile } from '../../platform/src/keyfile.js';
 import { openClient } from '../../operator/src/connection/client.js';
 import { networkPaths, readJson } from '../../operator/src/connection/networkPaths.js';
 import { PROGRAM } from '../../operator/src/installation.js';

@@ -10,7 +10,7 @@ import type { Hash } from '../../core/src/hash.js';
 import { printAccount, systemAccountId } from '../../core/src/ids.js';
 import { nodePaths } from '../../lab/src/network/files.js';
 import { readSettings } from '../../home/src/folder/settings.js';
-import { readKeyFile } from '../../node/src/signer/keyfile.js';
+import { readKeyFile } from '../../platform/src/keyfile.js';
 import { SharedClock } from '../support/sharedClock.js';
 import { until } from '../support/until.js';
 import { genesisOf, replay } from './audit.js';

@@ -8,14 +8,14 @@ import type { PublicKey } from '../../core/src/ids.js';
 import { toHex } from '../../core/src/bytes.js';
 import { clientOf, type RpcClient } from '../../lab/src/network/client.js';
 import { publicKeyIn, writeJson } from '../../lab/src/network/files.js';
-import type { Secret } from '../../home/src/agent/wallet.js';
+import type { Secret } from '../../client/src/agent/wallet.js';
 import { newSecret } from '../../lab/src/network/keys.js';
 import { PROGRAM } from '../../operator/src/installation.js';
 import { listenAddress, type NetworkPlan } from '../../lab/src/network/plan.js';
 import { reservePorts } from '../../operator/src/connection/tcpPorts.js';
 import type { BodyOf, TxOf } from '../../core/src/tx.js';
 import type { Signer, Window } from './hand.js';
-import { writeKeyFile } from '../../node/src/signer/keyfile.js';
+import { writeKeyFile } from '../../platform/src/keyfile.js';
 import { networkPaths, readJson } from '../../operator/src/connection/networkPaths.js';
 import { CALL_MS } from './devNetwork.js';
 

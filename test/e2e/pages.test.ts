@@ -8,7 +8,7 @@ import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { test } from 'node:test';
 import { PROGRAM } from '../../operator/src/installation.js';
-import { chainClock } from '../../home/src/agent/clock.js';
+import { chainClock } from '../../client/src/agent/clock.js';
 import { openClient } from '../../operator/src/connection/client.js';
 import { SharedClock } from '../support/sharedClock.js';
 import { until } from '../support/until.js';

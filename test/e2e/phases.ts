@@ -1,6 +1,6 @@
 // Takes a test's chain to its next phase by moving the shared clock. A jump never crosses a
 // boundary of a market, so each boundary gets a block of its own, as it does in real time.
-import { type ChainClock, chainClock } from '../../home/src/agent/clock.js';
+import { type ChainClock, chainClock } from '../../client/src/agent/clock.js';
 import type { RpcClient } from '../../lab/src/network/client.js';
 import { nextBoundaryMs } from '../../state/src/boundary/stamp.js';
 import type { Genesis } from '../../state/src/genesis/genesis.js';

@@ -6,7 +6,7 @@ import {
   type AccountProof,
   provenBalance,
   type ProvenBalance,
-} from '../../rpc/src/client/proofs.js';
+} from '../../client/src/verify/proofs.js';
 import type { Genesis } from '../../state/src/genesis/genesis.js';
 
 export function believes(

@@ -22,7 +22,7 @@ import {
   TEMPLATE_VERSIONS,
 } from '../../bills/src/templates/versions.js';
 import { pdfMessages as PDF_WORDS } from '../../messages/generated/all/pdf.js';
-import { openCrypto } from '../../node/src/crypto/backend.js';
+import { openCrypto } from '../../platform/src/crypto/backend.js';
 import { listArchives, releases, unpackArchive } from '../released/stored.js';
 import * as templates from '../released/templates.js';
 

@@ -5,7 +5,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { installBls } from '../../core/src/beaconKey.js';
 import { supports, VERSIONS } from '../../core/src/rules.js';
-import { openCrypto } from '../../node/src/crypto/backend.js';
+import { openCrypto } from '../../platform/src/crypto/backend.js';
 import { nativeBls } from '../../node/src/crypto/bls.js';
 import { findDifference, unpackHistories } from '../released/histories.js';
 import { fileOf, releases } from '../released/stored.js';

@@ -14,7 +14,7 @@ import { createPrng } from '../../lab/src/discreteEvents/prng.js';
 import { locateSegment, readLog } from '../../node/src/backup/logFile.js';
 import { locateChain } from '../../node/src/backup/repository.js';
 import { writeState } from '../../node/src/backup/state.js';
-import { fastestBackend } from '../../node/src/crypto/backend.js';
+import { fastestBackend } from '../../platform/src/crypto/backend.js';
 import { createVerifier } from '../../node/src/crypto/verifier.js';
 import { explainSnapshotSync } from '../../node/src/health/snapshotSync.js';
 import {

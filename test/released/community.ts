@@ -11,7 +11,7 @@ import { OPERATOR, TestConsole } from '../../community/test/console.js';
 import { formatStatement, listTransfers } from '../../community/test/monthFiles.js';
 import type { ChainMs, WattHour } from '../../core/src/amount.js';
 import { secretOf } from '../../lab/src/network/keys.js';
-import { readKeyFile } from '../../node/src/signer/keyfile.js';
+import { readKeyFile } from '../../platform/src/keyfile.js';
 import { openClient } from '../../operator/src/connection/client.js';
 import { firstLineOf } from '../../operator/src/keys/keystore.js';
 import { chainIdOf, settle } from '../e2e/desk.js';

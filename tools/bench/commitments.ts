@@ -9,7 +9,7 @@ import {
   NOBLE_COMMITMENTS,
   sumCommitments,
 } from '../../core/src/sharingCommitments.js';
-import { loadNativeCommitments } from '../../node/src/crypto/commitments.js';
+import { loadNativeCommitments } from '../../platform/src/crypto/commitments.js';
 
 const POINTS = 200;
 /** A month of 500 metering points. */

@@ -7,8 +7,8 @@ import { readData } from '../../formats/src/intervals/folder.js';
 import { spanOf } from '../../formats/src/portal/gaps.js';
 import type { HomeProfile } from '../../lab/src/demo/profiles.js';
 import { DAY_MS } from '../../core/src/time.js';
-import { type Forecast, type Guess, ownForecast } from '../../home/src/agent/forecast.js';
-import { type Counted, netOf, PAST_DAYS } from '../../home/src/agent/past.js';
+import { type Forecast, type Guess, ownForecast } from '../../client/src/agent/forecast.js';
+import { type Counted, netOf, PAST_DAYS } from '../../client/src/agent/past.js';
 import { meanOfWeek, sameAsNow, yesterdayAgain } from './support/yardsticks.js';
 
 const { values, positionals: files } = parseArgs({

@@ -16,8 +16,8 @@ import { accountIdOf, type KeyPair, type PublicKey } from '../../core/src/ids.js
 import { buildTx } from '../../core/src/tx.js';
 import { PRECOMMIT } from '../../core/src/vote.js';
 import { Committer } from '../../node/src/engine/commit.js';
-import { openCrypto } from '../../node/src/crypto/backend.js';
-import { nativeSha256 } from '../../node/src/crypto/sha256.js';
+import { openCrypto } from '../../platform/src/crypto/backend.js';
+import { nativeSha256 } from '../../platform/src/crypto/sha256.js';
 import { Executor } from '../../node/src/engine/executor.js';
 import { createVerifier } from '../../node/src/crypto/verifier.js';
 import { Intake, type IntakeNeeds } from '../../node/src/mempool/intake.js';

@@ -10,7 +10,7 @@ import { cutProfiles, type Profiles, resample } from '../../lab/src/demo/profile
 import { kWh, percent } from '../../lab/src/demo/show.js';
 import { periodMsOf } from '../../lab/src/network/genesis.js';
 import { HOUR_MS } from '../../core/src/time.js';
-import { type Forecast, ownForecast } from '../../home/src/agent/forecast.js';
+import { type Forecast, ownForecast } from '../../client/src/agent/forecast.js';
 import { type Came, tradeHours } from './support/homeHours.js';
 import { yesterdayAgain } from './support/yardsticks.js';
 

@@ -14,7 +14,7 @@ import { agreedAt, chainIdOf } from '../../test/e2e/desk.js';
 import { DevNetwork } from '../../test/e2e/devNetwork.js';
 import { killAll, type KillReport, killOne } from '../../test/e2e/kill.js';
 import { Traffic } from '../../test/e2e/traffic.js';
-import { chance } from '../../home/src/agent/draw.js';
+import { chance } from '../../client/src/agent/draw.js';
 import { LAYOUTS } from '../../core/src/sheets.js';
 import { parseChoice } from './support/options.js';
 

@@ -14,7 +14,7 @@ import { MAX_DATA_HOMES } from '../../core/src/limits.js';
 import { hasParam, MARKET_PARAMS, PARAM_NAMES } from '../../core/src/markets.js';
 import { type Mechanism, TRADING_MECHANISMS } from '../../core/src/mechanisms.js';
 import { DAY_MS } from '../../core/src/time.js';
-import { ownForecast } from '../../home/src/agent/forecast.js';
+import { ownForecast } from '../../client/src/agent/forecast.js';
 import { equip } from '../../lab/src/demo/equip.js';
 import { boasting } from '../../lab/src/demo/foresight.js';
 import type { Profiles } from '../../lab/src/demo/profiles.js';

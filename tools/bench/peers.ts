@@ -13,7 +13,7 @@ import { tmpdir } from 'node:os';
 import { basename, join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
 import { printTable } from '../../operator/src/print.js';
-import { fastestBackend } from '../../node/src/crypto/backend.js';
+import { fastestBackend } from '../../platform/src/crypto/backend.js';
 import { startBusbar } from './load/busbar.js';
 import {
   type AuctionMs,

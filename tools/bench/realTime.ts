@@ -18,7 +18,7 @@ import { LAYOUTS } from '../../core/src/sheets.js';
 import { decodeCertificate } from '../../core/src/vote.js';
 import type { EndpointFile } from '../../lab/src/network/files.js';
 import { runNetwork } from '../../lab/src/network/network.js';
-import { openCrypto } from '../../node/src/crypto/backend.js';
+import { openCrypto } from '../../platform/src/crypto/backend.js';
 import { withStore } from '../../node/src/store/stopped.js';
 import { createClient } from '../../rpc/src/client/typedClient.js';
 import { periodTimes } from '../../state/src/boundary/timing.js';

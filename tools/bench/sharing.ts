@@ -6,7 +6,7 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
 import { SharingCommunity, ZONE } from '../../cli/test/sharingCommunity.js';
-import { loadNativeCommitments } from '../../node/src/crypto/commitments.js';
+import { loadNativeCommitments } from '../../platform/src/crypto/commitments.js';
 import { importData } from '../../community/src/register/importData.js';
 import { createLocalDay, parseDay } from '../../bills/src/sharing/calendar.js';
 

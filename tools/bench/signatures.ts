@@ -9,8 +9,8 @@ import {
   moduleBackend,
   sodiumBackend,
   verdictsOf,
-} from '../../node/src/crypto/backend.js';
-import { nativeModule } from '../../node/src/crypto/native.js';
+} from '../../platform/src/crypto/backend.js';
+import { nativeModule } from '../../platform/src/crypto/native.js';
 
 const { values } = parseArgs({
   options: {

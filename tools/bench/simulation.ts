@@ -13,7 +13,7 @@ import { type Experiment, readExperiment } from '../../lab/src/experiments/exper
 import { runExperiment } from '../../lab/src/experiments/runs.js';
 import { periodMsOf } from '../../lab/src/network/genesis.js';
 import { Working } from '../../lab/src/results/working.js';
-import { nativeSha256 } from '../../node/src/crypto/sha256.js';
+import { nativeSha256 } from '../../platform/src/crypto/sha256.js';
 import { cpuMs, signatureUs } from './support/community.js';
 import { parseChoice, parseCount } from './support/options.js';
 

@@ -11,7 +11,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
 import { asHash, HASH_BYTES, sha256 } from '../../core/src/hash.js';
-import { openCrypto } from '../../node/src/crypto/backend.js';
+import { openCrypto } from '../../platform/src/crypto/backend.js';
 import { fatal } from '../../node/src/snapshot/folder.js';
 import { checkStore, type LinksOf } from '../../node/src/store/check.js';
 import { keyIn, SPACE } from '../../node/src/store/keys.js';

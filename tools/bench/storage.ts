@@ -13,9 +13,9 @@ import { generateProfiles } from '../../lab/src/demo/generate.js';
 import { type HomeProfile, type Profiles, resample } from '../../lab/src/demo/profiles.js';
 import { kWh, moneyWords } from '../../lab/src/demo/show.js';
 import { periodMsOf } from '../../lab/src/network/genesis.js';
-import { energyOf } from '../../home/src/agent/devices/slot.js';
-import { utcMinuteAt } from '../../home/src/agent/devices/stay.js';
-import { ownForecast } from '../../home/src/agent/forecast.js';
+import { energyOf } from '../../client/src/agent/devices/slot.js';
+import { utcMinuteAt } from '../../client/src/agent/devices/stay.js';
+import { ownForecast } from '../../client/src/agent/forecast.js';
 import { equipmentOf } from '../../home/src/devices/equipment.js';
 import { tradeHours } from './support/homeHours.js';
 

@@ -9,7 +9,7 @@ import type { PublicKey } from '../../core/src/ids.js';
 import { NEWEST_VERSION } from '../../core/src/rules.js';
 import { computeTieAccount, encodeQuote, type TieQuote } from '../../core/src/ties.js';
 import { type BodyOf, decodeTx, type Tx, type TxKind } from '../../core/src/tx.js';
-import { nodeBackend, sodiumBackend } from '../../node/src/crypto/backend.js';
+import { nodeBackend, sodiumBackend } from '../../platform/src/crypto/backend.js';
 import { readGenesis } from '../../state/src/genesis/genesis.js';
 import { proveValue } from '../../state/src/sheets/prove.js';
 import { TIE_CLIENTS, TIE_LOCKS, TIE_SALES } from '../../state/src/ties/tables.js';

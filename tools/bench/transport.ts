@@ -16,7 +16,7 @@ import { parseArgs } from 'node:util';
 import { toHex, utf8ToBytes } from '../../core/src/bytes.js';
 import { publicKeyOf } from '../../core/src/ed25519.js';
 import { sha256 } from '../../core/src/hash.js';
-import { openCrypto } from '../../node/src/crypto/backend.js';
+import { openCrypto } from '../../platform/src/crypto/backend.js';
 import { createLibp2pTransport } from '../../node/src/net/libp2p/adapter.js';
 import { txTopic } from '../../node/src/net/libp2p/gossip.js';
 import type { PeerAddress } from '../../node/src/net/transport.js';

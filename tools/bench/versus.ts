@@ -3,7 +3,7 @@
 //   npm run bench -- versus [--operations 1000000] [--seed N]
 import { parseArgs } from 'node:util';
 import { installSha256 } from '../../core/src/hash.js';
-import { nativeSha256 } from '../../node/src/crypto/sha256.js';
+import { nativeSha256 } from '../../platform/src/crypto/sha256.js';
 import { Town } from '../../test/naive/versus.js';
 
 const { values } = parseArgs({

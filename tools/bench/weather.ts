@@ -4,10 +4,10 @@
 import { readFileSync } from 'node:fs';
 import { parseArgs } from 'node:util';
 import { DAY_MS, HOUR_MS } from '../../core/src/time.js';
-import { chance } from '../../home/src/agent/draw.js';
-import { ownForecast } from '../../home/src/agent/forecast.js';
-import { type Counted, netOf } from '../../home/src/agent/past.js';
-import type { Series } from '../../home/src/agent/series.js';
+import { chance } from '../../client/src/agent/draw.js';
+import { ownForecast } from '../../client/src/agent/forecast.js';
+import { type Counted, netOf } from '../../client/src/agent/past.js';
+import type { Series } from '../../client/src/agent/series.js';
 
 const { values, positionals: files } = parseArgs({
   allowPositionals: true,

@@ -10,9 +10,9 @@ import {
   schemaOf,
   wordsOf,
 } from '../../rpc/src/methods/openrpc.js';
-import { MY_METHODS } from '../../home/src/my/my.js';
+import { MY_METHODS } from '../../client/src/my/my.js';
 import { PHONE_METHODS } from '../../home/src/phones/methods.js';
-import { PROGRAM_METHODS, TOKEN_METHODS } from '../../home/src/programs/methods.js';
+import { PROGRAM_METHODS, TOKEN_METHODS } from '../../client/src/my/programMethods.js';
 import { SETUP_METHODS } from '../../home/src/setup/methods.js';
 import { TABLES } from '../../state/src/schema.js';
 import { headings, recordDocs } from './docstrings.js';
@@ -155,7 +155,7 @@ export function home(): Page {
   return {
     file: 'home.md',
     title: 'JSON-RPC methods of the home program',
-    source: 'home/src/my/my.ts',
+    source: 'client/src/my/my.ts',
     body,
   };
 }

@@ -173,7 +173,7 @@ test('packages and Node in their places', () => {
     ['@libp2p/tcp', 'node/src/net/libp2p/a.ts'],
     ['@chainsafe/libp2p-noise', 'node/src/net/libp2p/a.ts'],
     ['level', 'node/src/store/a.ts'],
-    ['sodium-native', 'node/src/crypto/a.ts'],
+    ['sodium-native', 'platform/src/crypto/a.ts'],
     ['fastify', 'rpc/src/server/a.ts'],
     ['@fastify/websocket', 'rpc/src/server/a.ts'],
     ['commander', 'cli/src/a.ts'],
@@ -186,6 +186,7 @@ test('packages and Node in their places', () => {
   assert.deepEqual(of('node/src/net/dialler.ts', 'libp2p'), ['1 import']);
   assert.deepEqual(of('node/src/commands.ts', 'commander'), ['1 import']);
   assert.deepEqual(of(PURE, 'node:fs'), ['1 import']);
+  assert.deepEqual(of('client/src/a.ts', 'node:fs'), ['1 import']);
   assert.deepEqual(of(PURE, 'zod'), ['1 import']);
   assert.deepEqual(of(SHELL, 'node:fs'), []);
 });

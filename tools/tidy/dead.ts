@@ -4,7 +4,7 @@ import { importsOf } from './imports.js';
 import { roomOf } from './path.js';
 import type { Source } from './source.js';
 
-const ENTRY = /\/main\.tsx?$|\.d\.ts$|^rpc\/src\/client\/(client|transactions|proofs)\.ts$/;
+const ENTRY = /\/main\.tsx?$|\.d\.ts$|\/(client\/client|sending\/transactions|verify\/proofs)\.ts$/;
 const EXPORTED = ['sdk/src/sdk.ts', 'lab/src/testing/testing.ts'];
 /** Generated modules, which git ignores, import this file. */
 const OF_GENERATED = 'messages/src/part.ts';

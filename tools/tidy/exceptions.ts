@@ -23,6 +23,8 @@ export const EXCEPTIONS: readonly Exception[] = [
   exception('number', 'state/src/ties/client.ts', 'places in the header history, below 2^48'),
   exception('number', 'core/src/tariffs.ts', 'times of a calendar'),
   exception('clock', 'core/src/tariffs.ts', 'days of a given time; no clock is read'),
+  exception('chance', 'core/src/keyForm.ts', 'its callers pass the random bytes'),
+  exception('library arithmetic', 'core/src/keyForm.ts', 'the cost of scrypt, a power of two'),
   exception('number', 'core/src/select.ts', 'a draw below a sum of weights'),
   exception('number', 'market/src/file/csv.ts', 'counts of a CSV, which the reader checks again'),
   exception('number', 'market/src/shares.ts', 'how many shares get one more, below their number'),

@@ -13,7 +13,7 @@ export const isPure = (path: string): boolean =>
   PURE_ROOMS.some((room) => path.startsWith(`${room}/src/`));
 
 /** Does what it does with what it is handed: a disk, a clock, a network. */
-export const isHanded = (path: string): boolean => /^home\/src\/(agent|my)\//.test(path);
+export const isHanded = (path: string): boolean => path.startsWith('client/src/');
 
 const EMPTY_NAME = /(^|\/)(utils?|helpers?|common|misc)(\.|\/)/;
 

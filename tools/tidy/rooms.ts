@@ -6,8 +6,10 @@ export const PURE_ROOMS = ['core', 'market', 'state', 'light', 'consensus'] as c
 export const ROOMS = [
   ...PURE_ROOMS,
   'messages',
+  'platform',
   'rpc',
   'bills',
+  'client',
   'node',
   'formats',
   'home',
@@ -38,19 +40,15 @@ const CLIENT_IMPORTS: readonly Way[] = [
   { to: 'market' },
   { to: 'state' },
   { to: 'light' },
+  { to: 'platform' },
+  { to: 'client' },
   { to: 'home' },
   { to: 'rpc', only: /^rpc\/src\/(protocol|client)\// },
   { to: 'bills' },
   { to: 'formats' },
   { to: 'rpc', only: /^rpc\/src\/methods\/(table|openrpc|show)\.ts$/ },
-  {
-    to: 'node',
-    only: /^node\/src\/(config|textFile|query\/tokens|signer\/keyfile|crypto\/backend)\.ts$/,
-  },
-  {
-    to: 'node',
-    only: /^node\/src\/(directory|store\/stopped|upgrades\/(advice|file|install))\.ts$/,
-  },
+  { to: 'node', only: /^node\/src\/(config|query\/tokens|store\/stopped)\.ts$/ },
+  { to: 'node', only: /^node\/src\/upgrades\/(advice|file|install)\.ts$/ },
 ];
 
 export const WAYS: Readonly<Record<Room, readonly Way[]>> = {
@@ -60,10 +58,11 @@ export const WAYS: Readonly<Record<Room, readonly Way[]>> = {
   light: [{ to: 'core' }],
   consensus: [{ to: 'core' }],
   messages: [{ to: 'core' }],
+  platform: [{ to: 'core' }],
   rpc: [
     { to: 'core' },
     { to: 'market', from: /^rpc\/src\/methods\// },
-    { to: 'state', from: /^rpc\/src\/(methods|client)\// },
+    { to: 'state', from: /^rpc\/src\/methods\// },
     { to: 'light', from: /^rpc\/src\/(methods|client)\// },
   ],
   bills: [
@@ -74,15 +73,26 @@ export const WAYS: Readonly<Record<Room, readonly Way[]>> = {
     { to: 'light' },
     { to: 'rpc', only: /^rpc\/src\/client\// },
   ],
+  client: [
+    { to: 'core' },
+    { to: 'messages' },
+    { to: 'market' },
+    { to: 'state' },
+    { to: 'light' },
+    { to: 'rpc', only: /^rpc\/src\/(?!server\/)/ },
+    { to: 'rpc', types: true },
+    { to: 'bills' },
+  ],
   formats: [
     { to: 'core' },
     { to: 'messages' },
     { to: 'market' },
     { to: 'bills' },
-    { to: 'node', only: /^node\/src\/(directory|textFile)\.ts$/ },
+    { to: 'platform' },
   ],
   node: [
     { to: 'core' },
+    { to: 'platform' },
     { to: 'market', types: true },
     { to: 'state' },
     { to: 'light', from: /^node\/src\/snapshot\// },
@@ -97,14 +107,15 @@ export const WAYS: Readonly<Record<Room, readonly Way[]>> = {
     { to: 'light' },
     { to: 'rpc' },
     { to: 'bills' },
-    { to: 'node', only: /^node\/src\/(directory|textFile|signer\/keyfile|crypto\/[a-zA-Z]+)\.ts$/ },
+    { to: 'platform' },
+    { to: 'client' },
     {
       to: 'node',
       from: /^home\/src\/link\//,
       only: /^node\/src\/net\/libp2p\/(keys|muxer|polyfill)\.ts$/,
     },
   ],
-  // Browsers run it: of the home what trades, of the rest what is pure.
+  // Browsers run `web` and `sdk`.
   web: [
     { to: 'core' },
     { to: 'messages' },
@@ -116,28 +127,17 @@ export const WAYS: Readonly<Record<Room, readonly Way[]>> = {
     { to: 'bills' },
     { to: 'community', from: /^web\/src\/(console|member|start)\//, types: true },
     { to: 'community', from: /^web\/src\/belief\/pdf\.ts$/, only: /\/invoicePdf\/redraw\.ts$/ },
-    { to: 'home', only: /^home\/src\/((agent|my|money)\/|timeZone\.ts$)/ },
-    // A key in the browser trades as a home does, and is kept in the same file.
-    {
-      to: 'home',
-      from: /^web\/src\/keys\//,
-      only: /^home\/src\/(run\/(trading|outbound)|belief\/state|nodes|events)\.ts$/,
-    },
-    { to: 'node', from: /^web\/src\/keys\//, only: /^node\/src\/signer\/keyForm\.ts$/ },
+    { to: 'client' },
   ],
-  // Browsers run it too.
   sdk: [
     { to: 'core' },
     { to: 'rpc', only: /^rpc\/src\/(protocol|client)\// },
+    { to: 'client' },
     { to: 'home', types: true },
-    { to: 'home', only: /^home\/src\/(agent\/|meeting\.ts$)/ },
-    { to: 'operator', only: /^operator\/src\/(signing\/delivery|participant\/marketConfig)\.ts$/ },
-    { to: 'web', only: /^web\/src\/keys\/keyFile\.ts$/ },
-    { to: 'community', types: true },
   ],
   operator: [
     ...CLIENT_IMPORTS,
-    { to: 'node', from: /^operator\/src\/doctor\//, only: /\/(crypto\/native|memory)\.ts$/ },
+    { to: 'node', from: /^operator\/src\/doctor\//, only: /\/memory\.ts$/ },
     { to: 'node', from: /^operator\/src\/snapshot\//, only: /^node\/src\/snapshot\// },
     {
       to: 'node',
@@ -159,7 +159,6 @@ export const WAYS: Readonly<Record<Room, readonly Way[]>> = {
       from: /^community\/src\/(neighbours|setup)\//,
       only: /^node\/src\/(machines\/invitations|net\/libp2p\/guest)\.ts$/,
     },
-    { to: 'node', from: /^community\/src\/console\/server\//, only: /\/crypto\/native\.ts$/ },
     { to: 'node', from: /^community\/src\/(console\/server|setup)\//, only: /\/ownTokens\.ts$/ },
     { to: 'rpc', from: /^community\/src\/launcher\//, only: /\/server\/(guard|page)\.ts$/ },
     { to: 'node', from: /^community\/src\/launcher\//, only: /\/process\/lastResort\.ts$/ },
@@ -206,6 +205,7 @@ export const WAYS: Readonly<Record<Room, readonly Way[]>> = {
     { to: 'state' },
     { to: 'light' },
     { to: 'consensus' },
+    { to: 'platform' },
     { to: 'rpc' },
     { to: 'node' },
     { to: 'lab', only: /^lab\/src\/discreteEvents\// },
@@ -249,7 +249,12 @@ export const PACKAGES: readonly PackageRule[] = [
     instead: 'import it in home/src/meters only',
   },
   {
-    name: /^(sodium-native|level|pino|prom-client)$/,
+    name: /^sodium-native$/,
+    by: /^(node|platform|tools\/bench|test)\//,
+    instead: 'import it in node and platform only, behind its port',
+  },
+  {
+    name: /^(level|pino|prom-client)$/,
     by: /^(node|tools\/bench|test)\//,
     instead: 'import it in node only, behind its port',
   },

@@ -21,7 +21,7 @@ const BARE_ERROR = ban(
 const UNBOUNDED_READ = ban(
   'unbounded read',
   /\b(readFileSync|readFile|createReadStream)\(/g,
-  'readBoundedFile or readTextFile of node/src/textFile.ts: a pipe or device reports no size',
+  'readBoundedFile or readTextFile of platform/src/textFile.ts: a pipe or device reports no size',
 );
 
 const UNSEEDED = ban(

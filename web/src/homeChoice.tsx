@@ -1,8 +1,8 @@
 // The name of the home that the page speaks for. In a demo, where a reader has all of them, the
 // way to another one.
 import { useEffect, useState } from 'preact/hooks';
-import { type DemoHomes, LIST_HOMES } from '../../home/src/my/homes.js';
-import type { MyHomeAnswer } from '../../home/src/my/my.js';
+import { type DemoHomes, LIST_HOMES } from '../../client/src/my/homes.js';
+import type { MyHomeAnswer } from '../../client/src/my/my.js';
 import { startPart } from '../../messages/generated/start.js';
 import { selectWords } from './show/language.js';
 import { ask } from './source/call.js';

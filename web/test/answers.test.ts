@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { printAccount } from '../../core/src/ids.js';
-import { homeChainOf } from '../../home/src/agent/homeChain.js';
+import { homeChainOf } from '../../client/src/agent/homeChain.js';
 import { person } from '../../state/test/harness.js';
 import { checkAnswer, type Checking } from '../src/belief/checks.js';
 import { Headers } from '../src/belief/headers.js';

@@ -2,7 +2,7 @@
 // that a page could get wrong without anybody seeing it.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import type { MyPeriod, MyPlan } from '../../home/src/my/my.js';
+import type { MyPeriod, MyPlan } from '../../client/src/my/my.js';
 import { guessedIn, hoursOf, offBy } from '../src/views/energy/guessed.js';
 import { exceptionsIn, qualitiesOf } from '../src/views/energy/quality.js';
 import { type Contract, openOrders, promisedIn, type Stake } from '../src/views/energy/stakes.js';

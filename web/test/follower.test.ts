@@ -4,13 +4,13 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { toHex } from '../../core/src/bytes.js';
 import { ProtocolError } from '../../core/src/errors.js';
-import { homeChainOf } from '../../home/src/agent/homeChain.js';
+import { homeChainOf } from '../../client/src/agent/homeChain.js';
 import {
   type Follower,
   followHeaders,
   HeaderStore,
   type TrustPolicy,
-} from '../../rpc/src/client/follower.js';
+} from '../../client/src/verify/follower.js';
 import { type Asked, askWay } from '../../rpc/src/client/given.js';
 import { Headers } from '../src/belief/headers.js';
 import { chainSince } from './chain.js';

@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { ProtocolError } from '../../core/src/errors.js';
-import { homeChainOf } from '../../home/src/agent/homeChain.js';
+import { homeChainOf } from '../../client/src/agent/homeChain.js';
 import { homeChainFrom } from '../src/belief/genesis.js';
 import { Headers, keptOf, trustedIn } from '../src/belief/headers.js';
 import { blameFor } from '../src/belief/node.js';

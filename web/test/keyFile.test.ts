@@ -6,8 +6,8 @@ import { join } from 'node:path';
 import { after, test } from 'node:test';
 import { publicKeyOf } from '../../core/src/ed25519.js';
 import { ProtocolError } from '../../core/src/errors.js';
-import { readKeyFile, SCRYPT_N_DEMO, writeKeyFile } from '../../node/src/signer/keyfile.js';
-import { makeFile, openForm, readForm } from '../src/keys/keyFile.js';
+import { readKeyFile, SCRYPT_N_DEMO, writeKeyFile } from '../../platform/src/keyfile.js';
+import { makeFile, openForm, readForm } from '../../client/src/keyFile.js';
 
 const dir = mkdtempSync(join(tmpdir(), 'busbar-keys-'));
 after(() => rmSync(dir, { recursive: true }));

@@ -12,7 +12,7 @@ import { printAccount } from '../../core/src/ids.js';
 import { homePaths } from '../../home/src/folder/paths.js';
 import { Community } from '../../home/test/community.js';
 import type { FakeView } from '../../node/test/fakeView.js';
-import { SCRYPT_N_DEMO, writeKeyFile } from '../../node/src/signer/keyfile.js';
+import { SCRYPT_N_DEMO, writeKeyFile } from '../../platform/src/keyfile.js';
 import { createRpcServer } from '../../rpc/src/server/server.js';
 import { stillTiming } from '../../rpc/test/server/fixture.js';
 import { LIMITS } from '../../state/src/markets/metered/tables.js';

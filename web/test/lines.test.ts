@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { printAccount } from '../../core/src/ids.js';
-import { homeChainOf } from '../../home/src/agent/homeChain.js';
+import { homeChainOf } from '../../client/src/agent/homeChain.js';
 import { FakeView } from '../../node/test/fakeView.js';
 import { CleanRun, cleanGenesis } from '../../state/test/clean.js';
 import { PERIOD } from '../../state/test/harness.js';

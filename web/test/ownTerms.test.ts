@@ -1,7 +1,7 @@
 // A key in the browser keeps its trading preferences on the chain (energy-sources 2).
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import type { Terms } from '../../home/src/agent/terms.js';
+import type { Terms } from '../../client/src/agent/terms.js';
 import { readOnce, testGenesis } from '../../state/test/harness.js';
 import { OwnTerms } from '../src/keys/ownTerms.js';
 

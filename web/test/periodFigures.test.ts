@@ -2,7 +2,7 @@
 // present flow in a metered market.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import type { MyFlow, MyPeriod } from '../../home/src/my/my.js';
+import type { MyFlow, MyPeriod } from '../../client/src/my/my.js';
 import { estimateNeighboursW } from '../src/views/today/shares.js';
 import { findGridTerms } from '../src/views/trade/gridTerms.js';
 

@@ -1,7 +1,7 @@
 // What a home saved today and in its month: two questions, asked at different times, and one sum.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import type { MyPeriod } from '../../home/src/my/my.js';
+import type { MyPeriod } from '../../client/src/my/my.js';
 import { savedIn, savedInMonth } from '../src/views/today/saved.js';
 
 const DAY_MS = 86_400_000;

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { ProtocolError } from '../../core/src/errors.js';
-import { homeChainOf } from '../../home/src/agent/homeChain.js';
+import { homeChainOf } from '../../client/src/agent/homeChain.js';
 import { FakeView } from '../../node/test/fakeView.js';
 import type { Asked } from '../../rpc/src/client/given.js';
 import { testGenesis } from '../../state/test/harness.js';

@@ -6,7 +6,7 @@ import type { Asked } from '../../rpc/src/client/given.js';
 import type { Statement } from '../../bills/src/statement/form.js';
 import { printAccount } from '../../core/src/ids.js';
 import { NEWEST_VERSION } from '../../core/src/rules.js';
-import { homeChainOf } from '../../home/src/agent/homeChain.js';
+import { homeChainOf } from '../../client/src/agent/homeChain.js';
 import { FakeView } from '../../node/test/fakeView.js';
 import { CleanRun, cleanGenesis } from '../../state/test/clean.js';
 import { chooseFormat, person } from '../../state/test/harness.js';

@@ -4,7 +4,7 @@ import { ProtocolError } from '../../../core/src/errors.js';
 import { ENERGY_SOURCES, GREEN_PREFERENCES } from '../../../core/src/sources.js';
 import { printMinimal } from '../../../core/src/decimal.js';
 import type { ResultOf, RpcClient } from '../../../rpc/src/client/typedClient.js';
-import { lastHeader } from '../../../rpc/src/client/evidence.js';
+import { lastHeader } from '../../../client/src/verify/evidence.js';
 import {
   type AccountAt,
   openAccount,

@@ -28,7 +28,7 @@ import { checkProposal } from '../trading/contractCheck.js';
 import { confirmReceipt, type Found, registerParty } from '../trading/contractParty.js';
 import { registerDisputes } from '../trading/contractDisputes.js';
 import { registerWaiting } from '../trading/contractWaiting.js';
-import { configOf } from '../../../operator/src/participant/marketConfig.js';
+import { configOf } from '../../../client/src/marketConfig.js';
 import { fetchMarketFor, marketThatIs } from '../../../operator/src/participant/marketNow.js';
 import { printTerms, readTerms } from '../trading/listingFile.js';
 import { printJson, printLine, printTable } from '../../../operator/src/print.js';

@@ -46,7 +46,7 @@ import {
   makeNetwork,
 } from '../../../lab/src/network/local.js';
 import { type Network, type RunningNetwork, runNetwork } from '../../../lab/src/network/network.js';
-import { openCrypto } from '../../../node/src/crypto/backend.js';
+import { openCrypto } from '../../../platform/src/crypto/backend.js';
 import { untilSignal } from '../../../operator/src/signals.js';
 import { printJson, printLine, ReportedFailure } from '../../../operator/src/print.js';
 import { addDataOptions } from '../options/data.js';

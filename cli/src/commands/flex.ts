@@ -10,7 +10,7 @@ import {
   marketThatIs,
   periodNow,
 } from '../../../operator/src/participant/marketNow.js';
-import type { MarketView } from '../../../operator/src/participant/marketConfig.js';
+import type { MarketView } from '../../../client/src/marketConfig.js';
 import {
   openActor,
   submitAndPrint,

@@ -1,8 +1,8 @@
 // `busbar home ...`: the program of a household (home/src), and what its owner says to it. The
 // commands work on the folder of the home; a running program notices at once.
 import type { Command } from 'commander';
-import { listPricesAhead, remarkSentences } from '../../../home/src/agent/remarks.js';
-import { parseTerms as checkTerms } from '../../../home/src/agent/terms.js';
+import { listPricesAhead, remarkSentences } from '../../../client/src/agent/remarks.js';
+import { parseTerms as checkTerms } from '../../../client/src/agent/terms.js';
 import { readDiary } from '../../../home/src/folder/diary.js';
 import { loadMarketTerms } from '../../../home/src/folder/marketTerms.js';
 import { homePaths } from '../../../home/src/folder/paths.js';
@@ -23,7 +23,7 @@ import { registerMoney } from './homeMoney.js';
 import { registerPhone } from './homePhone.js';
 import { registerPlan } from './homePlan.js';
 import { registerSignal } from './homeSignal.js';
-import { chainClock } from '../../../home/src/agent/clock.js';
+import { chainClock } from '../../../client/src/agent/clock.js';
 
 interface TermsOptions extends HomeOptions {
   readonly sellFrom?: string;

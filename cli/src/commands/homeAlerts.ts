@@ -5,7 +5,7 @@ import { ProtocolError } from '../../../core/src/errors.js';
 import type { Hash } from '../../../core/src/hash.js';
 import { printAccount } from '../../../core/src/ids.js';
 import { standingIn } from '../../../home/src/alerts/alerts.js';
-import { CONDITION_NAMES, CONDITIONS } from '../../../home/src/alerts/conditions.js';
+import { CONDITION_NAMES, CONDITIONS } from '../../../client/src/conditions.js';
 import { sendTestAlert } from '../../../home/src/alerts/sendTest.js';
 import { WAYS, type WayName } from '../../../home/src/alerts/settings.js';
 import {

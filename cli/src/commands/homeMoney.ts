@@ -17,7 +17,7 @@ import {
   type HomeSettings,
   readSettings,
 } from '../../../home/src/folder/settings.js';
-import type { Link } from '../../../home/src/nodes.js';
+import type { Link } from '../../../client/src/nodes.js';
 import { requirePrepaid } from '../../../home/src/money/invoiced.js';
 import { CENT_DECIMALS, createPayoutBody } from '../../../home/src/money/payout.js';
 import { printReference, referenceOf } from '../../../bills/src/payment/reference.js';

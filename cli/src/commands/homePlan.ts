@@ -2,11 +2,11 @@
 import type { Command } from 'commander';
 import { sumOf } from '../../../core/src/amount.js';
 import { parseDecimal, printFixed } from '../../../core/src/decimal.js';
-import type { DeviceName } from '../../../home/src/agent/devices/names.js';
+import type { DeviceName } from '../../../client/src/agent/devices/names.js';
 import type { ShownPlan } from '../../../home/src/devices/running.js';
 import type { PlannedPeriod } from '../../../home/src/devices/shown.js';
 import { isInvoiced } from '../../../home/src/money/invoiced.js';
-import { containsTime, convertTimes, describeTimeZone } from '../../../home/src/timeZone.js';
+import { containsTime, convertTimes, describeTimeZone } from '../../../client/src/timeZone.js';
 import { type Column, printJson, printLine, printTable } from '../../../operator/src/print.js';
 import { answerOf, type HomeOptions, readTimeZone, statusIn } from './homeRun.js';
 

@@ -9,7 +9,7 @@ import { readSettings } from '../../../home/src/folder/settings.js';
 import { parseCheckpoint, trustCheckpoint } from '../../../home/src/folder/trust.js';
 import { isInvoiced } from '../../../home/src/money/invoiced.js';
 import { staySmall } from '../../../home/src/run/small.js';
-import { labelDevice } from '../../../home/src/agent/devices/names.js';
+import { labelDevice } from '../../../client/src/agent/devices/names.js';
 import type { HomeStatus } from '../../../home/src/run/status.js';
 import { askRunning } from '../../../home/src/serve/door.js';
 import {
@@ -17,7 +17,7 @@ import {
   convertTimes,
   describeTimeZone,
   getTimeZone,
-} from '../../../home/src/timeZone.js';
+} from '../../../client/src/timeZone.js';
 import { type ErrorCode, ProtocolError } from '../../../core/src/errors.js';
 import { findHomePassword, type KeyOptions } from '../../../operator/src/keys/keystore.js';
 import { untilSignal } from '../../../operator/src/signals.js';

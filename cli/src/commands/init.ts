@@ -9,7 +9,7 @@ import { toHex } from '../../../core/src/bytes.js';
 import { publicKeyOf } from '../../../core/src/ed25519.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { checkOptions, DEFAULT_RPC_PORT, NODE_EXPORTER_CLASH } from '../../../node/src/config.js';
-import { writeKeyFile } from '../../../node/src/signer/keyfile.js';
+import { writeKeyFile } from '../../../platform/src/keyfile.js';
 import { readGenesis } from '../../../state/src/genesis/genesis.js';
 import { readGenesisJson, writeGenesisJson } from '../../../operator/src/genesis/genesisFile.js';
 import type { KeyOptions } from '../../../operator/src/keys/keystore.js';

@@ -7,7 +7,7 @@ import { publicKeyOf } from '../../../core/src/ed25519.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { asHash } from '../../../core/src/hash.js';
 import { accountIdOf, printAccount, type PublicKey } from '../../../core/src/ids.js';
-import { writeKeyFile } from '../../../node/src/signer/keyfile.js';
+import { writeKeyFile } from '../../../platform/src/keyfile.js';
 import { type KeyInfo, readKeyInfo } from '../../../operator/src/keys/keyInfo.js';
 import {
   confirmed,

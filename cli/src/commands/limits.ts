@@ -9,7 +9,7 @@ import { printAccount } from '../../../core/src/ids.js';
 import { pointed, priceIn } from '../../../operator/src/arguments.js';
 import type { Scale } from '../../../operator/src/connection/client.js';
 import { marketOf, periodNow } from '../../../operator/src/participant/marketNow.js';
-import type { MarketView } from '../../../operator/src/participant/marketConfig.js';
+import type { MarketView } from '../../../client/src/marketConfig.js';
 import { printJson, printLine } from '../../../operator/src/print.js';
 import {
   type Actor,

@@ -1,7 +1,7 @@
 // `busbar meter gateway`: the operator reads the meters of a building and sends their readings
 // (operator/src/meters/gateway.ts).
 import type { Command } from 'commander';
-import { timeText } from '../../../home/src/events.js';
+import { timeText } from '../../../client/src/events.js';
 import type { NodeOptions } from '../../../operator/src/connection/client.js';
 import type { KeyOptions } from '../../../operator/src/keys/keystore.js';
 import { untilSignal } from '../../../operator/src/signals.js';

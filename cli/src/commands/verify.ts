@@ -1,6 +1,6 @@
 // `busbar verify FILE`: whether proofs that somebody shows hold, without any node.
 import type { Command } from 'commander';
-import { checkEvidence, type Shown } from '../../../rpc/src/client/evidence.js';
+import { checkEvidence, type Shown } from '../../../client/src/verify/evidence.js';
 import { showLine } from '../../../rpc/src/methods/show.js';
 import { localText } from '../../../bills/src/statement/span.js';
 import { fromHex, toHex } from '../../../core/src/bytes.js';

@@ -3,7 +3,7 @@ import { sumOf } from '../../../core/src/amount.js';
 import { printFixed, printMinimal } from '../../../core/src/decimal.js';
 import { formatDay } from '../../../bills/src/sharing/calendar.js';
 import { ProtocolError } from '../../../core/src/errors.js';
-import { openCrypto } from '../../../node/src/crypto/backend.js';
+import { openCrypto } from '../../../platform/src/crypto/backend.js';
 import { wholeNumber } from '../../../operator/src/arguments.js';
 import { type LanguageOption, languageOf } from '../../../operator/src/connection/spanOptions.js';
 import { type NodeOptions, openClient } from '../../../operator/src/connection/client.js';

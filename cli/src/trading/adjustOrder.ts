@@ -7,7 +7,7 @@ import { agentQuotes, quoteDecimals, quotesPerPrice } from '../../../market/src/
 import type { ResultOf } from '../../../rpc/src/client/typedClient.js';
 import { priceIn } from '../../../operator/src/arguments.js';
 import { marketThatIs } from '../../../operator/src/participant/marketNow.js';
-import type { MarketView } from '../../../operator/src/participant/marketConfig.js';
+import type { MarketView } from '../../../client/src/marketConfig.js';
 import type { PeriodView } from '../../../operator/src/signing/phaseText.js';
 import { periodOf } from './sealedOrder.js';
 import {

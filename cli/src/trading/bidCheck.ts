@@ -12,7 +12,7 @@ import { type Connection, limitOf } from '../../../state/src/tx/locks.js';
 import type { Bidder, EarlierQuote, Terms } from '../../../state/src/tx/terms.js';
 import type { StoredBid } from './bidFile.js';
 import { ENERGY_DECIMALS } from '../../../operator/src/connection/client.js';
-import { configOf } from '../../../operator/src/participant/marketConfig.js';
+import { configOf } from '../../../client/src/marketConfig.js';
 import type { PeriodView } from '../../../operator/src/signing/phaseText.js';
 import { accountAt, type Actor } from '../../../operator/src/signing/submit.js';
 

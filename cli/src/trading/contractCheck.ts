@@ -7,10 +7,10 @@ import type { ListingTerms } from '../../../core/src/listing.js';
 import type { MarketConfig } from '../../../core/src/markets.js';
 import type { Side } from '../../../core/src/tx.js';
 import type { ResultOf } from '../../../rpc/src/client/typedClient.js';
-import { refuseOwnSide, refuseTime } from '../../../home/src/agent/listing.js';
+import { refuseOwnSide, refuseTime } from '../../../client/src/agent/listing.js';
 import { checkAmounts, refuseParty } from '../../../state/src/markets/bilateral/terms.js';
 import { limitsIn } from './bidCheck.js';
-import { configOf } from '../../../operator/src/participant/marketConfig.js';
+import { configOf } from '../../../client/src/marketConfig.js';
 import { fetchMarketFor } from '../../../operator/src/participant/marketNow.js';
 import { accountAt, chainNow, type Actor } from '../../../operator/src/signing/submit.js';
 

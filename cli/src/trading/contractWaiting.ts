@@ -11,7 +11,7 @@ import {
 } from '../../../operator/src/participant/accountPage.js';
 import { periodIn } from '../../../operator/src/arguments.js';
 import { ENERGY_DECIMALS } from '../../../operator/src/connection/client.js';
-import type { MarketView } from '../../../operator/src/participant/marketConfig.js';
+import type { MarketView } from '../../../client/src/marketConfig.js';
 import { type PeriodView, timeOf } from '../../../operator/src/signing/phaseText.js';
 import { printJson, printLine, printTable } from '../../../operator/src/print.js';
 import { withNode } from '../options/node.js';

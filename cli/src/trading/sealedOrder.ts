@@ -11,7 +11,7 @@ import { sealBody, type SealedBid } from '../../../core/src/seal.js';
 import { bondOf, sealedBondOf } from '../../../state/src/tx/locks.js';
 import { bidFileOf, keepBid, openingOf, type StoredBid } from './bidFile.js';
 import { checkBid, connectionOf } from './bidCheck.js';
-import { configOf } from '../../../operator/src/participant/marketConfig.js';
+import { configOf } from '../../../client/src/marketConfig.js';
 import { type PeriodView, phaseText } from '../../../operator/src/signing/phaseText.js';
 import { printDiagnostic } from '../../../operator/src/print.js';
 import {

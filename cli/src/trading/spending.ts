@@ -5,7 +5,7 @@ import { ProtocolError } from '../../../core/src/errors.js';
 import { refuseTerms } from '../../../state/src/tx/bids.js';
 import { type Bidding, bidderOf } from './bidCheck.js';
 import { bidFileOf, openingOf, type StoredBid } from './bidFile.js';
-import { configOf } from '../../../operator/src/participant/marketConfig.js';
+import { configOf } from '../../../client/src/marketConfig.js';
 import { periodNow } from '../../../operator/src/participant/marketNow.js';
 import { isSealed, periodOf } from './sealedOrder.js';
 import { accountAt, type Actor, type SubmitOptions } from '../../../operator/src/signing/submit.js';

@@ -1,5 +1,5 @@
 // Proofs as commands get them from a node, keep them in a file and tell people of them. Whether
-// they hold is decided in rpc/src/client/evidence.ts, by the genesis file on this machine.
+// they hold is decided in client/src/verify/evidence.ts, by the genesis file on this machine.
 import type { z } from 'zod';
 import type { ResultOf, RpcClient } from '../../../rpc/src/client/typedClient.js';
 import {
@@ -9,8 +9,8 @@ import {
   type KnownChain,
   lastHeader,
   type Shown,
-} from '../../../rpc/src/client/evidence.js';
-import { leafQuestion, proven } from '../../../rpc/src/client/proven.js';
+} from '../../../client/src/verify/evidence.js';
+import { leafQuestion, proven } from '../../../client/src/verify/proven.js';
 import { METHODS } from '../../../rpc/src/methods/table.js';
 import { present } from '../../../core/src/assert.js';
 import { fromHex, toHex } from '../../../core/src/bytes.js';

@@ -4,7 +4,7 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { z } from 'zod';
 import { ProtocolError } from '../../../core/src/errors.js';
-import { readTextFile } from '../../../node/src/textFile.js';
+import { readTextFile } from '../../../platform/src/textFile.js';
 import { locateRegister } from '../register/database.js';
 
 const form = z.object({ url: z.string(), token: z.string() });

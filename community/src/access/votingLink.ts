@@ -4,8 +4,8 @@ import { existsSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { z } from 'zod';
 import { DAY_MS } from '../../../core/src/time.js';
-import { replaceFile } from '../../../node/src/health/trouble.js';
-import { readTextFile } from '../../../node/src/textFile.js';
+import { replaceFile } from '../../../platform/src/directory.js';
+import { readTextFile } from '../../../platform/src/textFile.js';
 import { createToken, hashToken } from './links.js';
 
 const FILE = 'voting-link.json';

@@ -13,7 +13,7 @@ import {
   writeState,
 } from '../../../node/src/backup/state.js';
 import { keyFileOf, loadOptions, type NodeOptions } from '../../../node/src/config.js';
-import { makeDirectory } from '../../../node/src/directory.js';
+import { makeDirectory } from '../../../platform/src/directory.js';
 import { checkedBefore } from '../../../node/src/process/checkedGenesis.js';
 import { readGenesisFile } from '../../../node/src/process/genesisFile.js';
 import { readKeyInfo } from '../../../operator/src/keys/keyInfo.js';

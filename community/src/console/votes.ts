@@ -4,7 +4,7 @@ import { printAccount } from '../../../core/src/ids.js';
 import type { ResultOf } from '../../../rpc/src/client/typedClient.js';
 import { type Difference, listDifferences } from '../../../state/src/changes/differences.js';
 import { idOf } from '../../../operator/src/arguments.js';
-import { configOf, type MarketView } from '../../../operator/src/participant/marketConfig.js';
+import { configOf, type MarketView } from '../../../client/src/marketConfig.js';
 import type { Office } from '../register/office.js';
 import { MARKET_CHANGES } from './signingPolicy.js';
 import { explainProposal } from './proposalDetails.js';

@@ -1,8 +1,8 @@
 // The unfinished choice of a first start. It is kept on disk, so that it survives a restart.
 import { existsSync, rmSync } from 'node:fs';
 import { z } from 'zod';
-import { replaceFile } from '../../../node/src/health/trouble.js';
-import { readTextFile } from '../../../node/src/textFile.js';
+import { replaceFile } from '../../../platform/src/directory.js';
+import { readTextFile } from '../../../platform/src/textFile.js';
 import type { Folders } from '../launcher/folders.js';
 
 const wattHours = z.string().regex(/^\d{1,20}$/);

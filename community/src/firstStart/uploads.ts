@@ -6,7 +6,7 @@ import { pipeline } from 'node:stream/promises';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { ExplainedError } from '../../../messages/src/explainedError.js';
 import { explain } from '../../../messages/src/explanation.js';
-import { createDirectories } from '../../../node/src/directory.js';
+import { createDirectories } from '../../../platform/src/directory.js';
 import type { Folders } from '../launcher/folders.js';
 
 /** A larger backup is restored from a folder. */

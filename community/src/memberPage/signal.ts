@@ -4,12 +4,12 @@
 import type { ChainMs } from '../../../core/src/amount.js';
 import { ExplainedError } from '../../../messages/src/explainedError.js';
 import { explain } from '../../../messages/src/explanation.js';
-import type { Outside } from '../../../home/src/agent/series.js';
+import type { Outside } from '../../../client/src/agent/series.js';
 import { CommunitySignal } from '../../../home/src/signal/community.js';
 import { type EvccRate, type EvccTariff, listEvccRates } from '../../../home/src/signal/evcc.js';
 import type { PrepaidTerms } from '../../../home/src/signal/tariffs.js';
 import { readTerms } from '../prepaid/terms.js';
-import { configOf } from '../../../operator/src/participant/marketConfig.js';
+import { configOf } from '../../../client/src/marketConfig.js';
 import type { Office } from '../register/office.js';
 import type { Member } from '../register/members.js';
 import { findSettings, type Settings } from '../register/settings.js';

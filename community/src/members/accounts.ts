@@ -10,7 +10,7 @@ import { formatPayoutReference } from '../../../formats/src/bank/payoutReference
 import { ExplainedError } from '../../../messages/src/explainedError.js';
 import { explain } from '../../../messages/src/explanation.js';
 import { energyIn, moneyIn } from '../../../operator/src/arguments.js';
-import { UnknownOutcome } from '../../../operator/src/signing/delivery.js';
+import { UnknownOutcome } from '../../../client/src/sending/delivery.js';
 import { computeUnitsPerCent } from '../bank/pointLedger.js';
 import { redeemForTransfer } from '../bank/prepaid.js';
 import { formatKey, type PointChange } from '../bank/submitChanges.js';

@@ -6,7 +6,7 @@ import { ProtocolError } from '../../../core/src/errors.js';
 import type { PieceFolder } from '../../../node/src/registerCopy/files.js';
 import { computePieceName, ERASURE_PREFIX_BYTES } from '../../../node/src/registerCopy/format.js';
 import type { RecoveryKeys } from '../../../node/src/registerCopy/sealing.js';
-import { readBoundedFile } from '../../../node/src/textFile.js';
+import { readBoundedFile } from '../../../platform/src/textFile.js';
 import { clearCalls } from '../access/apiCalls.js';
 import { recordRestore } from '../invoices/runTable.js';
 import { applyErasures } from '../office/erase.js';
@@ -14,8 +14,15 @@ import { migrate, useRegister } from '../office/openRegister.js';
 import { locateRegister, type Register } from '../register/database.js';
 import { addErasures, computeErasureMark } from '../register/erasureList.js';
 import { storeSourceFile } from '../register/sources.js';
-import { type CopyIndex, dumpRows, insertRows, LOCAL_TABLES, quoteName } from './contents.js';
-import { readSchema, SEQUENCES } from './contents.js';
+import {
+  type CopyIndex,
+  dumpRows,
+  insertRows,
+  LOCAL_TABLES,
+  quoteName,
+  readSchema,
+  SEQUENCES,
+} from './contents.js';
 import { type FoundCopy, openPiece } from './findCopies.js';
 
 export interface FetchedCopy {

@@ -10,7 +10,7 @@ import { COPY_RESERVE_BYTES, MAX_COPY_BYTES, MAX_COPY_PIECES } from '../../../co
 import { type CopyFiles, measureFreeBytes } from '../../../node/src/registerCopy/files.js';
 import { ERASURE_PREFIX_BYTES, manifestField } from '../../../node/src/registerCopy/format.js';
 import { seal } from '../../../node/src/registerCopy/sealing.js';
-import { readBoundedFile } from '../../../node/src/textFile.js';
+import { readBoundedFile } from '../../../platform/src/textFile.js';
 import { locateRegister, type Register } from '../register/database.js';
 import { computeErasureMark, findErasures } from '../register/erasureList.js';
 import { listSources, locateSource } from '../register/sources.js';

@@ -4,7 +4,7 @@ import { createHash } from 'node:crypto';
 import { existsSync } from 'node:fs';
 import { ExplainedError } from '../../../messages/src/explainedError.js';
 import { explain } from '../../../messages/src/explanation.js';
-import { replaceFile } from '../../../node/src/health/trouble.js';
+import { replaceFile } from '../../../platform/src/directory.js';
 import { readText } from '../../../formats/src/files/read.js';
 import { MAX_ERASURE_LIST_BYTES } from './limits.js';
 import type { Member } from './members.js';

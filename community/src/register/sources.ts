@@ -2,7 +2,7 @@
 // holds data that the register must not keep; the hash stays in either case.
 import { existsSync, readdirSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { makeDirectory, syncDirectory } from '../../../node/src/directory.js';
+import { makeDirectory, syncDirectory } from '../../../platform/src/directory.js';
 import type { Mapping } from '../../../formats/src/portal/mapping.js';
 import type { DataOptions } from '../../../formats/src/portal/options.js';
 import { locateRegister, type Register } from './database.js';

@@ -13,8 +13,8 @@ import { ALWAYS, SHARING_PRICE_DECIMALS } from '../../../core/src/sharingTariff.
 import { ExplainedError } from '../../../messages/src/explainedError.js';
 import { explain } from '../../../messages/src/explanation.js';
 import { checkOptions } from '../../../node/src/config.js';
-import { replaceFile } from '../../../node/src/health/trouble.js';
-import { writeKeyFile } from '../../../node/src/signer/keyfile.js';
+import { replaceFile } from '../../../platform/src/directory.js';
+import { writeKeyFile } from '../../../platform/src/keyfile.js';
 import { parseDay } from '../../../bills/src/sharing/calendar.js';
 import { readGenesis } from '../../../state/src/genesis/genesis.js';
 import type { Office } from '../register/office.js';

@@ -21,9 +21,9 @@ import { isPeerAddress, NO_LISTEN } from '../../../core/src/peerAddress.js';
 import { ExplainedError } from '../../../messages/src/explainedError.js';
 import { explain } from '../../../messages/src/explanation.js';
 import { loadOptions } from '../../../node/src/config.js';
-import { replaceFile } from '../../../node/src/health/trouble.js';
+import { replaceFile } from '../../../platform/src/directory.js';
 import { askAsGuest } from '../../../node/src/net/libp2p/guest.js';
-import { readKeyFile, writeKeyFile } from '../../../node/src/signer/keyfile.js';
+import { readKeyFile, writeKeyFile } from '../../../platform/src/keyfile.js';
 import { type Genesis, readGenesis } from '../../../state/src/genesis/genesis.js';
 import {
   checkUnused,

@@ -2,9 +2,9 @@
 import { isIP } from 'node:net';
 import { networkInterfaces } from 'node:os';
 import { parse, stringify } from 'smol-toml';
-import { readTextFile } from '../../../node/src/textFile.js';
+import { readTextFile } from '../../../platform/src/textFile.js';
 import { checkOptions } from '../../../node/src/config.js';
-import { replaceFile } from '../../../node/src/health/trouble.js';
+import { replaceFile } from '../../../platform/src/directory.js';
 
 /** The host that invitations name: that of the members' pages, or this machine's in its network. */
 export function findOwnHost(url: string | undefined, host: string): string {

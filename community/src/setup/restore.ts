@@ -10,7 +10,7 @@ import { equalBytes, toHex } from '../../../core/src/bytes.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { restoreBackup } from '../../../node/src/backup/restore.js';
 import { keyFileOf, loadOptions, type NodeOptions } from '../../../node/src/config.js';
-import { replaceFile } from '../../../node/src/health/trouble.js';
+import { createDirectories, replaceFile } from '../../../platform/src/directory.js';
 import { readGenesisFile } from '../../../node/src/process/process.js';
 import { assertKeyUnused } from '../../../node/src/signer/assertUnused.js';
 import { openStoredState } from '../../../node/src/start.js';
@@ -32,9 +32,8 @@ import { editNodeFile, renewHomesAddress } from './nodeFile.js';
 import { findFreePorts } from './ports.js';
 import { ping } from '../office/reach.js';
 import { type PublicKey, printAccount } from '../../../core/src/ids.js';
-import { createDirectories } from '../../../node/src/directory.js';
 import { locateSeenHeights } from '../../../node/src/backup/seenHeights.js';
-import { readTextFile } from '../../../node/src/textFile.js';
+import { readTextFile } from '../../../platform/src/textFile.js';
 import type { RpcClient } from '../../../rpc/src/client/typedClient.js';
 import {
   type BackupFacts,

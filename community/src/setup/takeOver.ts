@@ -10,7 +10,7 @@ import { accountIdOf, type PublicKey } from '../../../core/src/ids.js';
 import { hasTrait } from '../../../core/src/mechanismTraits.js';
 import { NO_LISTEN } from '../../../core/src/peerAddress.js';
 import { loadOptions } from '../../../node/src/config.js';
-import { writeKeyFile } from '../../../node/src/signer/keyfile.js';
+import { writeKeyFile } from '../../../platform/src/keyfile.js';
 import { changesOf } from '../../../operator/src/governance/changeList.js';
 import { createHandover, requireKind } from '../../../operator/src/governance/handOver.js';
 import { readKeyInfo } from '../../../operator/src/keys/keyInfo.js';

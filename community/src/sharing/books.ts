@@ -23,7 +23,7 @@ import {
   NotAccepted,
   submitTx,
 } from '../../../operator/src/signing/submit.js';
-import { throwUnknown } from '../../../operator/src/signing/delivery.js';
+import { throwUnknown } from '../../../client/src/sending/delivery.js';
 import type { Prices } from './invoices.js';
 import { ExplainedError, explainError } from '../../../messages/src/explainedError.js';
 import { type Explanation, explain } from '../../../messages/src/explanation.js';

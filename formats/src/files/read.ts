@@ -1,7 +1,7 @@
 // Files that a command is given. Refusals carry the code that the command ends with.
 import { ProtocolError } from '../../../core/src/errors.js';
 import { explain } from '../../../messages/src/explanation.js';
-import { readBoundedFile } from '../../../node/src/textFile.js';
+import { readBoundedFile } from '../../../platform/src/textFile.js';
 import { createFileError } from './fileError.js';
 
 /** The bytes of a file of at most `maxBytes`. Throws NOT_FOUND, TOO_LARGE, FILE_FORMAT. */

@@ -2,7 +2,7 @@
 import { type WriteFileOptions, writeFileSync } from 'node:fs';
 import { ExplainedError } from '../../../messages/src/explainedError.js';
 import { explain } from '../../../messages/src/explanation.js';
-import { createDirectories } from '../../../node/src/directory.js';
+import { createDirectories } from '../../../platform/src/directory.js';
 import { explainInFile } from './fileError.js';
 
 function refuse(path: string, cause: unknown): never {

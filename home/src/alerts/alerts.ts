@@ -2,20 +2,20 @@
 // and how often that is told is decided in board.ts, by which ways in home.json. Nothing here
 // throws or keeps anybody waiting: a home trades on while its mail server is broken.
 import { ProtocolError } from '../../../core/src/errors.js';
-import type { ConditionName, HomeEvents } from '../events.js';
+import type { ConditionName, HomeEvents } from '../../../client/src/events.js';
 import { readJsonIfThere, writeJsonDurably } from '../folder/durable.js';
 import { homePaths } from '../folder/paths.js';
 import { readSettings } from '../folder/settings.js';
 import { Board, type Due, type Kept, keptForm } from './board.js';
 import { isInvoiced } from '../money/invoiced.js';
 import { type Balance, balanceWarning } from '../money/lasts.js';
-import { CONDITION_NAMES, CONDITIONS } from './conditions.js';
+import { CONDITION_NAMES, CONDITIONS } from '../../../client/src/conditions.js';
 import { followMqttSettings } from './homeAssistant/follow.js';
 import type { Sources } from './homeAssistant/figures.js';
 import { oneLine } from './message.js';
 import { send } from './send.js';
 import { type AlertSettings, WAYS, type WayName } from './settings.js';
-import { convertTimes } from '../timeZone.js';
+import { convertTimes } from '../../../client/src/timeZone.js';
 
 export interface AlertsOptions {
   /** Folder of the home. */

@@ -4,8 +4,8 @@
 // does not answer is asked less and less often, and learns then how things are by that time.
 // Time is told: ms that never go back.
 import { z } from 'zod';
-import type { ConditionName } from '../events.js';
-import { CALM_MS, CONDITION_NAMES, CONDITIONS } from './conditions.js';
+import type { ConditionName } from '../../../client/src/events.js';
+import { CALM_MS, CONDITION_NAMES, CONDITIONS } from '../../../client/src/conditions.js';
 
 const conditionForm = z.enum(CONDITION_NAMES);
 

@@ -5,7 +5,7 @@ import { statSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { type ConnectionOptions, checkServerIdentity } from 'node:tls';
 import { ProtocolError } from '../../../core/src/errors.js';
-import { readBoundedFile } from '../../../node/src/textFile.js';
+import { readBoundedFile } from '../../../platform/src/textFile.js';
 
 const MAX_CERTIFICATE_FILE_BYTES = 1_048_576;
 const PEM_BLOCK = /-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----/g;

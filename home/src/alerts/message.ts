@@ -1,7 +1,7 @@
 // What a person reads. Words may come from others (names, answers of servers): they stay text, on
 // one line, wherever they end up.
-import type { ConditionName } from '../events.js';
-import { CONDITIONS } from './conditions.js';
+import type { ConditionName } from '../../../client/src/events.js';
+import { CONDITIONS } from '../../../client/src/conditions.js';
 
 export interface Message {
   /** Name of the home. */

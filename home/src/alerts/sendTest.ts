@@ -2,7 +2,7 @@
 import { ProtocolError } from '../../../core/src/errors.js';
 import { readSettings } from '../folder/settings.js';
 import { reasonOf, standingIn } from './alerts.js';
-import { CONDITION_NAMES } from './conditions.js';
+import { CONDITION_NAMES } from '../../../client/src/conditions.js';
 import { send } from './send.js';
 import type { WayName } from './settings.js';
 

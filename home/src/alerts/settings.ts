@@ -2,7 +2,7 @@
 // and the address of a webhook, which is one, have files of their own that only their owner reads.
 import { join } from 'node:path';
 import { z } from 'zod';
-import { readPrivateFile } from '../../../node/src/signer/keyfile.js';
+import { readPrivateFile } from '../../../platform/src/keyfile.js';
 import { writeDurably } from '../folder/durable.js';
 import { homePaths } from '../folder/paths.js';
 

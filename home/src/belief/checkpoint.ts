@@ -7,7 +7,7 @@ import { present } from '../../../core/src/assert.js';
 import type { TrustedHeader } from '../../../light/src/believe.js';
 import { trustedCheckpoint } from '../../../light/src/start.js';
 import type { Checkpoint } from '../folder/settings.js';
-import type { Nodes } from '../nodes.js';
+import type { Nodes } from '../../../client/src/nodes.js';
 import { askStart } from '../../../rpc/src/client/given.js';
 
 export function beginAt(

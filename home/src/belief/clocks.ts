@@ -2,9 +2,9 @@
 // also gives the node this home's time, which may confirm its date (consensus 5.4a).
 import { uptime } from 'node:os';
 import { CLOCK_BEHIND_MS } from '../../../core/src/limits.js';
-import type { ChainClock } from '../agent/clock.js';
-import { timeText } from '../events.js';
-import type { Link } from '../nodes.js';
+import type { ChainClock } from '../../../client/src/agent/clock.js';
+import { timeText } from '../../../client/src/events.js';
+import type { Link } from '../../../client/src/nodes.js';
 
 /** `ifAgreed`: what is wrong if both clocks show the same time. */
 export async function explainClocks(

@@ -12,7 +12,7 @@ import {
 } from '../../../light/src/believe.js';
 import { lasting, type SignedHeader } from '../../../light/src/follow.js';
 import { readJsonIfThere, writeJsonDurably } from '../folder/durable.js';
-import type { Link } from '../nodes.js';
+import type { Link } from '../../../client/src/nodes.js';
 import { askHeader, askWay } from '../../../rpc/src/client/given.js';
 
 type Signed = Pick<SignedHeader, 'header' | 'headerBytes' | 'certificateBytes'>;

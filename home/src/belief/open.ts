@@ -1,7 +1,7 @@
 // What a home believes, begun from its folder: from the newest header on its disk, else from the
 // checkpoint that it was given, else from the genesis file.
 import type { VerifySignature } from '../../../core/src/vote.js';
-import type { HomeChain } from '../agent/homeChain.js';
+import type { HomeChain } from '../../../client/src/agent/homeChain.js';
 import type { Checkpoint } from '../folder/settings.js';
 import { Belief, type BeliefOptions } from './belief.js';
 import { beginAt } from './checkpoint.js';

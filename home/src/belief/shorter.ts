@@ -3,8 +3,8 @@
 import { ProtocolError } from '../../../core/src/errors.js';
 import type { TrustedHeader } from '../../../light/src/believe.js';
 import { hasLaterTip } from '../../../rpc/src/client/given.js';
-import type { HomeEvents } from '../events.js';
-import type { Link } from '../nodes.js';
+import type { HomeEvents } from '../../../client/src/events.js';
+import type { Link } from '../../../client/src/nodes.js';
 import { toHex } from '../../../core/src/bytes.js';
 import type { Believed } from './believed.js';
 

@@ -2,9 +2,9 @@
 import { present } from '../../../core/src/assert.js';
 import { parseDecimal } from '../../../core/src/decimal.js';
 import { minuteOf } from '../../../core/src/tariffs.js';
-import type { DeviceName } from '../agent/devices/names.js';
-import type { Car } from '../agent/devices/stay.js';
-import type { Equipment } from '../agent/devices/steward.js';
+import type { DeviceName } from '../../../client/src/agent/devices/names.js';
+import type { Car } from '../../../client/src/agent/devices/stay.js';
+import type { Equipment } from '../../../client/src/agent/devices/steward.js';
 import type { DeviceSettings } from './settings.js';
 
 export type Described = Pick<DeviceSettings, DeviceName | 'evcc' | 'flexible'>;

@@ -2,8 +2,8 @@
 import { z } from 'zod';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { DEVICE_MAX_REPORT_BYTES } from '../../../core/src/limits.js';
-import type { Report } from '../agent/devices/heard.js';
-import { type DeviceName, labelDevice } from '../agent/devices/names.js';
+import type { Report } from '../../../client/src/agent/devices/heard.js';
+import { type DeviceName, labelDevice } from '../../../client/src/agent/devices/names.js';
 import { registerWh } from '../meters/meter.js';
 
 /** Templates write numbers as text. */

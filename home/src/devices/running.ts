@@ -3,14 +3,18 @@
 import { ProtocolError } from '../../../core/src/errors.js';
 import { DEVICE_SILENT_MS } from '../../../core/src/limits.js';
 import { MINUTE_MS } from '../../../core/src/time.js';
-import type { Report } from '../agent/devices/heard.js';
-import { type DeviceName, labelDevice, LOAD_NAMES } from '../agent/devices/names.js';
-import { type MinuteAt, utcMinuteAt } from '../agent/devices/stay.js';
-import { type Device, Steward } from '../agent/devices/steward.js';
-import type { HomeChain } from '../agent/homeChain.js';
-import type { Keep } from '../agent/keep.js';
+import type { Report } from '../../../client/src/agent/devices/heard.js';
+import {
+  type DeviceName,
+  labelDevice,
+  LOAD_NAMES,
+} from '../../../client/src/agent/devices/names.js';
+import { type MinuteAt, utcMinuteAt } from '../../../client/src/agent/devices/stay.js';
+import { type Device, Steward } from '../../../client/src/agent/devices/steward.js';
+import type { HomeChain } from '../../../client/src/agent/homeChain.js';
+import type { Keep } from '../../../client/src/agent/keep.js';
 import { oneLine } from '../alerts/message.js';
-import { type HomeEvents, timeText } from '../events.js';
+import { type HomeEvents, timeText } from '../../../client/src/events.js';
 import type { MeterShows } from '../meters/meter.js';
 import { equipmentOf } from './equipment.js';
 import type { EvccDriver } from './evcc/driver.js';
@@ -29,7 +33,7 @@ import {
   whyShort,
 } from './shown.js';
 import { openWays, type Way } from './ways.js';
-import { isRealTime } from '../agent/clock.js';
+import { isRealTime } from '../../../client/src/agent/clock.js';
 
 export interface DevicesOptions {
   readonly dir: string;

@@ -4,8 +4,8 @@ import { z } from 'zod';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { MAX_CONNECTION_KW } from '../../../core/src/limits.js';
 import { minuteOf } from '../../../core/src/tariffs.js';
-import { BATTERY_MODES } from '../agent/devices/battery.js';
-import { DEVICE_NAMES, labelDevice } from '../agent/devices/names.js';
+import { BATTERY_MODES } from '../../../client/src/agent/devices/battery.js';
+import { DEVICE_NAMES, labelDevice } from '../../../client/src/agent/devices/names.js';
 import { serverForm } from '../alerts/settings.js';
 
 const MOST_KWH = 10_000;

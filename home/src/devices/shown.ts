@@ -2,16 +2,25 @@
 // wall clock, reasons in words.
 import { magnitude, sumOf } from '../../../core/src/amount.js';
 import { printFixed, printMinimal } from '../../../core/src/decimal.js';
-import type { BatteryMode } from '../agent/devices/battery.js';
-import type { Report } from '../agent/devices/heard.js';
-import { type DeviceName, labelDevice, type LoadName } from '../agent/devices/names.js';
-import { findStay, meterWhOf, type Step } from '../agent/devices/plan.js';
-import type { SaleObstacle } from '../agent/devices/sales.js';
-import type { MinuteAt } from '../agent/devices/stay.js';
-import type { Device, Equipment, Steward } from '../agent/devices/steward.js';
-import { batteryWords, CAR_WORDS, GENERATOR_WORDS, LOAD_WORDS } from '../agent/devices/words.js';
-import type { HomeChain } from '../agent/homeChain.js';
-import { timeText } from '../events.js';
+import type { BatteryMode } from '../../../client/src/agent/devices/battery.js';
+import type { Report } from '../../../client/src/agent/devices/heard.js';
+import {
+  type DeviceName,
+  labelDevice,
+  type LoadName,
+} from '../../../client/src/agent/devices/names.js';
+import { findStay, meterWhOf, type Step } from '../../../client/src/agent/devices/plan.js';
+import type { SaleObstacle } from '../../../client/src/agent/devices/sales.js';
+import type { MinuteAt } from '../../../client/src/agent/devices/stay.js';
+import type { Device, Equipment, Steward } from '../../../client/src/agent/devices/steward.js';
+import {
+  batteryWords,
+  CAR_WORDS,
+  GENERATOR_WORDS,
+  LOAD_WORDS,
+} from '../../../client/src/agent/devices/words.js';
+import type { HomeChain } from '../../../client/src/agent/homeChain.js';
+import { timeText } from '../../../client/src/events.js';
 
 export interface Showing extends Equipment {
   readonly steward: Steward;

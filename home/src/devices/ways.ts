@@ -3,7 +3,7 @@
 // newer one follows soon.
 import { resolve } from 'node:path';
 import { ProtocolError } from '../../../core/src/errors.js';
-import type { DeviceName } from '../agent/devices/names.js';
+import type { DeviceName } from '../../../client/src/agent/devices/names.js';
 import { reasonOf } from '../alerts/alerts.js';
 import { readTrust } from '../alerts/certificate.js';
 import { secretAt } from '../alerts/settings.js';

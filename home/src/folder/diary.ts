@@ -1,7 +1,7 @@
 // home.log: what the home did, a line each, in plain words: time, weight, subject, text, with two
 // blanks between them. The newest megabyte is kept, and the one before it.
 import { appendFileSync, renameSync, statSync } from 'node:fs';
-import { type HomeEvent, timeText, type Weight } from '../events.js';
+import { type HomeEvent, timeText, type Weight } from '../../../client/src/events.js';
 import { PRIVATE, readIfThere } from './durable.js';
 
 export interface DiaryLine {

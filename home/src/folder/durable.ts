@@ -5,8 +5,8 @@ import { dirname } from 'node:path';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { parseJson } from '../../../core/src/jsonText.js';
 import { MAX_HOME_FILE_BYTES } from '../../../core/src/limits.js';
-import { readTextFile } from '../../../node/src/textFile.js';
-import { createDirectories, swapText, syncDirectory } from '../../../node/src/directory.js';
+import { readTextFile } from '../../../platform/src/textFile.js';
+import { createDirectories, swapText, syncDirectory } from '../../../platform/src/directory.js';
 
 export const PRIVATE = 0o600;
 

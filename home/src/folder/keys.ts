@@ -7,7 +7,7 @@ import { existsSync, renameSync } from 'node:fs';
 import { publicKeyOf } from '../../../core/src/ed25519.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { type AccountId, accountIn, printAccount } from '../../../core/src/ids.js';
-import { readKeyFile, writeKeyFile } from '../../../node/src/signer/keyfile.js';
+import { readKeyFile, writeKeyFile } from '../../../platform/src/keyfile.js';
 import {
   makeFolder,
   readIfThere,

@@ -5,7 +5,7 @@ import { fromHex, toHex } from '../../../core/src/bytes.js';
 import { parseJson } from '../../../core/src/jsonText.js';
 import { isPlainNumber, METER_SALT_BYTES } from '../../../core/src/meterNumber.js';
 import { MAX_HOME_FILE_BYTES } from '../../../core/src/limits.js';
-import { readTextFile } from '../../../node/src/textFile.js';
+import { readTextFile } from '../../../platform/src/textFile.js';
 import { writeJsonDurably } from './durable.js';
 import { homePaths } from './paths.js';
 

@@ -2,9 +2,9 @@
 // home.log is for people. The newest quarter of a megabyte is kept, and the one before it: a week
 // or more. Nothing of it is in memory while nobody asks.
 import { appendFileSync, renameSync, statSync } from 'node:fs';
-import type { AgentEvent } from '../agent/events.js';
-import type { MyNews } from '../my/my.js';
-import { newestOf, newsOf, type NewsBook } from '../my/news.js';
+import type { AgentEvent } from '../../../client/src/agent/events.js';
+import type { MyNews } from '../../../client/src/my/my.js';
+import { newestOf, newsOf, type NewsBook } from '../../../client/src/my/news.js';
 import { PRIVATE, readIfThere } from './durable.js';
 
 const MAX_BYTES = 1 << 18;

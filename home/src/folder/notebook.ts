@@ -3,7 +3,7 @@
 // newest line of a name counts. It is written anew when most of it is outdated.
 import { appendFileSync, existsSync, readFileSync, truncateSync } from 'node:fs';
 import { ProtocolError } from '../../../core/src/errors.js';
-import { type Keep, MemoryKeep } from '../agent/keep.js';
+import { type Keep, MemoryKeep } from '../../../client/src/agent/keep.js';
 import { appendDurably, writeDurably, writeFailed } from './durable.js';
 
 /** Lines beyond those that count before the file is written anew. */

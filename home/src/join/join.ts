@@ -13,7 +13,7 @@ import { keepMeterNumber } from '../folder/meterNumber.js';
 import { homePaths } from '../folder/paths.js';
 import { writeSettings } from '../folder/settings.js';
 import { openLinks } from '../link/link.js';
-import type { HomeNode, Link } from '../nodes.js';
+import type { HomeNode, Link } from '../../../client/src/nodes.js';
 import type { MeterSettings } from '../meters/settings.js';
 import { proveAdmission } from './prove.js';
 import { type Asking, askToJoin, type FirstReading, type JoinAnswer } from './request.js';

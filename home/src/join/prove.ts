@@ -3,16 +3,16 @@
 // meter.
 import { ProtocolError } from '../../../core/src/errors.js';
 import { type AccountId, type PublicKey } from '../../../core/src/ids.js';
-import { nodeBackend } from '../../../node/src/crypto/backend.js';
+import { nodeBackend } from '../../../platform/src/crypto/backend.js';
 import { ACCOUNTS, KEYS } from '../../../state/src/schema.js';
 import { openBelief } from '../belief/open.js';
-import { ProvenState } from '../belief/state.js';
+import { ProvenState } from '../../../client/src/verify/state.js';
 import { readChain } from '../chain.js';
-import { HomeEvents } from '../events.js';
+import { HomeEvents } from '../../../client/src/events.js';
 import { makeFolder } from '../folder/durable.js';
 import { homePaths } from '../folder/paths.js';
 import type { Checkpoint } from '../folder/settings.js';
-import { type Link, Nodes } from '../nodes.js';
+import { type Link, Nodes } from '../../../client/src/nodes.js';
 
 export interface Claim {
   readonly dir: string;

@@ -7,7 +7,7 @@ import { publicKeyOf, sign } from '../../../core/src/ed25519.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { type Invitation, joinBytes } from '../../../core/src/joining.js';
 import type { HomeKeys } from '../folder/keys.js';
-import type { Link } from '../nodes.js';
+import type { Link } from '../../../client/src/nodes.js';
 
 /** What stands on the meter, and what the house is connected with. */
 export interface House {

@@ -11,7 +11,7 @@ import { ProtocolError } from '../../../core/src/errors.js';
 import { HOME_MAX_ANSWER_BYTES, HOME_MAX_STREAMS } from '../../../core/src/limits.js';
 import { peerIdOf } from '../../../node/src/net/libp2p/keys.js';
 import { HOME_PROTOCOL, TextStream } from '../../../rpc/src/server/textStream.js';
-import type { HomeNode } from '../nodes.js';
+import type { HomeNode } from '../../../client/src/nodes.js';
 
 export interface Host {
   /** A new stream of texts; one connection with a node carries them all. */

@@ -6,7 +6,7 @@ import { readJsonIfThere, writeJsonDurably } from '../folder/durable.js';
 import { homePaths } from '../folder/paths.js';
 import { nodeForm, readSettings } from '../folder/settings.js';
 import { isPeerAddress } from '../../../core/src/peerAddress.js';
-import type { HomeNode } from '../nodes.js';
+import type { HomeNode } from '../../../client/src/nodes.js';
 
 /** Beyond this many, the nodes that were named longest ago are forgotten. */
 export const MAX_LEARNED_NODES = 16;

@@ -7,7 +7,7 @@ import { HOME_ANSWER_MS } from '../../../core/src/limits.js';
 import { errorOf } from '../../../rpc/src/client/http.js';
 import { followEvents, type FollowOptions } from '../../../rpc/src/client/follow.js';
 import type { TextStream } from '../../../rpc/src/server/textStream.js';
-import type { HomeNode, Link } from '../nodes.js';
+import type { HomeNode, Link } from '../../../client/src/nodes.js';
 import { createHost, type Host, unreachable } from './host.js';
 import { objectIn, StreamSocket } from './socket.js';
 

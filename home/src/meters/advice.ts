@@ -6,7 +6,7 @@ import { DAY_MS, HOUR_MS } from '../../../core/src/time.js';
 import { formatEnglish } from '../../../messages/src/explainedError.js';
 import { type Explanation, explain } from '../../../messages/src/explanation.js';
 import { mostWh } from '../../../state/src/boundary/timing.js';
-import { timeText } from '../events.js';
+import { timeText } from '../../../client/src/events.js';
 import type { ChainMeter } from './carried.js';
 import type { Finding } from './counter.js';
 import type { MeterShows } from './meter.js';

@@ -2,7 +2,7 @@
 // that is stored in a notebook. A record that is missing or unreadable costs no reading that
 // counted.
 import { z } from 'zod';
-import type { Keep } from '../agent/keep.js';
+import type { Keep } from '../../../client/src/agent/keep.js';
 import type { OverlapStore } from './meter.js';
 
 const register = z

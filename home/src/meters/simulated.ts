@@ -4,8 +4,8 @@ import { resolve } from 'node:path';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { DAY_MS } from '../../../core/src/time.js';
 import { MAX_HOME_FILE_BYTES } from '../../../core/src/limits.js';
-import { readTextFile } from '../../../node/src/textFile.js';
-import { between, chance } from '../agent/draw.js';
+import { readTextFile } from '../../../platform/src/textFile.js';
+import { between, chance } from '../../../client/src/agent/draw.js';
 import type { Meter, MeterContext, MeterShows } from './meter.js';
 import type { SimulatedSettings } from './settings.js';
 

@@ -4,13 +4,13 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { z } from 'zod';
 import { CODES, type ErrorCode, ProtocolError } from '../../../core/src/errors.js';
 import { readGenesis } from '../../../state/src/genesis/genesis.js';
-import type { Wallet } from '../agent/wallet.js';
-import type { HomeChain } from '../agent/homeChain.js';
-import type { HomeEvents } from '../events.js';
+import type { Wallet } from '../../../client/src/agent/wallet.js';
+import type { HomeChain } from '../../../client/src/agent/homeChain.js';
+import type { HomeEvents } from '../../../client/src/events.js';
 import { readJsonIfThere, writeJsonDurably } from '../folder/durable.js';
 import { homePaths } from '../folder/paths.js';
-import type { Nodes } from '../nodes.js';
-import type { Known, Trading } from '../run/trading.js';
+import type { Nodes } from '../../../client/src/nodes.js';
+import type { Known, Trading } from '../../../client/src/trading/trading.js';
 import type { Payout } from '../setup/householdMethods.js';
 import { createPayoutBody } from './payout.js';
 

@@ -5,7 +5,7 @@ import type { RequestListener } from 'node:http';
 import type { Server } from 'node:https';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { DAY_MS } from '../../../core/src/time.js';
-import type { HomeEvents } from '../events.js';
+import type { HomeEvents } from '../../../client/src/events.js';
 import type { HomePaths } from '../folder/paths.js';
 import { type Answer, portFor } from '../serve/listener.js';
 import { ownAddresses, ownName } from './address.js';

@@ -3,8 +3,8 @@
 import { randomBytes } from 'node:crypto';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { MY_KEPT_EVENTS, MY_MAX_EVENTS } from '../../../core/src/programLimits.js';
-import type { Keep } from '../agent/keep.js';
-import type { MyEvent, ProgramMethods } from './methods.js';
+import type { Keep } from '../../../client/src/agent/keep.js';
+import type { MyEvent, ProgramMethods } from '../../../client/src/my/programMethods.js';
 
 type Unstamped<Event> = Event extends MyEvent ? Omit<Event, 'cursor' | 'at'> : never;
 export type NewEvent = Unstamped<MyEvent>;

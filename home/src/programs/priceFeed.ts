@@ -6,9 +6,9 @@ import { ProtocolError } from '../../../core/src/errors.js';
 import { MY_MAX_EVENTS } from '../../../core/src/programLimits.js';
 import type { MarketConfig } from '../../../core/src/markets.js';
 import { goneBy } from '../../../state/src/boundary/timing.js';
-import type { ChainClock } from '../agent/clock.js';
-import { hasResult } from '../agent/outcome.js';
-import type { Nodes } from '../nodes.js';
+import type { ChainClock } from '../../../client/src/agent/clock.js';
+import { hasResult } from '../../../client/src/agent/outcome.js';
+import type { Nodes } from '../../../client/src/nodes.js';
 import type { EventLog } from './eventLog.js';
 
 export interface PriceFeedOptions {

@@ -6,11 +6,15 @@ import { METHODS } from '../../../rpc/src/methods/table.js';
 import type { Method, Methods } from '../../../rpc/src/server/method.js';
 import { marketOf } from '../../../state/src/chain.js';
 import { limitOf } from '../../../state/src/tx/locks.js';
-import type { HomeEvents } from '../events.js';
-import type { Keeper } from '../my/keeper.js';
-import { methodsBy } from '../my/methods.js';
-import { MY_METHODS, type MyKeeper } from '../my/my.js';
-import { PROGRAM_METHODS, type ProgramMethods, TOKEN_METHODS } from './methods.js';
+import type { HomeEvents } from '../../../client/src/events.js';
+import type { Keeper } from '../../../client/src/my/keeper.js';
+import { methodsBy } from '../serve/myMethods.js';
+import { MY_METHODS, type MyKeeper } from '../../../client/src/my/my.js';
+import {
+  PROGRAM_METHODS,
+  type ProgramMethods,
+  TOKEN_METHODS,
+} from '../../../client/src/my/programMethods.js';
 import type { Caller } from './orders.js';
 import type { Programs } from './programs.js';
 import type { ProgramToken } from './tokens.js';

@@ -1,7 +1,7 @@
 // What counts towards a program's daily limit (docs/developers/tokens.md).
 import { largest, PPM } from '../../../core/src/amount.js';
 import { type MarketConfig, wheelingOf } from '../../../core/src/markets.js';
-import type { Bid } from '../agent/bid.js';
+import type { Bid } from '../../../client/src/agent/bid.js';
 
 /** An order or a transfer. */
 export interface Charge {

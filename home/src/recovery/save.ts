@@ -7,7 +7,7 @@ import { readJsonIfThere, writeJsonDurably } from '../folder/durable.js';
 import { readKeys } from '../folder/keys.js';
 import { homePaths } from '../folder/paths.js';
 import { type HomeSettings, readSettings } from '../folder/settings.js';
-import type { HomeNode } from '../nodes.js';
+import type { HomeNode } from '../../../client/src/nodes.js';
 import { readNodes } from '../link/knownNodes.js';
 import { formatRecoveryFile, type Recovery, type RecoveryFile } from './file.js';
 import { collectSettings, computeDigest, type SavedSettings } from './settings.js';

@@ -2,17 +2,17 @@
 // Nothing of them goes to the chain, and trading needs none of them.
 import { setTimeout as sleep } from 'node:timers/promises';
 import { DAY_MS } from '../../../core/src/time.js';
-import type { Keep } from '../agent/keep.js';
-import { type Counted, MeterPast } from '../agent/past.js';
-import type { HomeEvents } from '../events.js';
+import type { Keep } from '../../../client/src/agent/keep.js';
+import { type Counted, MeterPast } from '../../../client/src/agent/past.js';
+import type { HomeEvents } from '../../../client/src/events.js';
 import { describeFinding } from '../meters/advice.js';
 import { Counter, type Finding } from '../meters/counter.js';
 import { openCounterStore, openOverlapStore } from '../meters/counterState.js';
 import type { Meter, MeterContext, MeterShows } from '../meters/meter.js';
 import { openMeter } from '../meters/open.js';
 import type { BehindSettings } from '../meters/settings.js';
-import type { Flows } from '../my/flows.js';
-import type { Aside } from '../my/periods.js';
+import type { Flows } from '../../../client/src/my/flows.js';
+import type { Aside } from '../../../client/src/my/periods.js';
 
 export const BEHIND = ['roof', 'battery'] as const;
 export type Behind = (typeof BEHIND)[number];

@@ -7,11 +7,11 @@ import type { MarketConfig } from '../../../core/src/markets.js';
 import { DAY_MS } from '../../../core/src/time.js';
 import { formatEnglish } from '../../../messages/src/explainedError.js';
 import type { Explanation } from '../../../messages/src/explanation.js';
-import { readWallMs } from '../agent/clock.js';
-import type { Keep } from '../agent/keep.js';
-import type { MeterPast } from '../agent/past.js';
-import type { HomeChain } from '../agent/homeChain.js';
-import { type HomeEvents, timeText } from '../events.js';
+import { readWallMs } from '../../../client/src/agent/clock.js';
+import type { Keep } from '../../../client/src/agent/keep.js';
+import type { MeterPast } from '../../../client/src/agent/past.js';
+import type { HomeChain } from '../../../client/src/agent/homeChain.js';
+import { type HomeEvents, timeText } from '../../../client/src/events.js';
 import { describeFinding, explainFall, STALL_REMEDY } from '../meters/advice.js';
 import { type ChainMeter, explainNotCarried } from '../meters/carried.js';
 import { Counter, type Finding } from '../meters/counter.js';
@@ -20,9 +20,9 @@ import { describeMeter, type Meter, type MeterContext, type MeterShows } from '.
 import { netSince } from '../meters/netting.js';
 import { openMeter } from '../meters/open.js';
 import type { MeterSettings } from '../meters/settings.js';
-import { Flows } from '../my/flows.js';
+import { Flows } from '../../../client/src/my/flows.js';
 import { BehindMeters, type BehindOptions, RELEASE_MS } from './behind.js';
-import { canFollow, type ChainRegisters } from './readings.js';
+import { canFollow, type ChainRegisters } from '../../../client/src/trading/readings.js';
 
 export interface GaugeOptions {
   readonly dir: string;

@@ -1,14 +1,14 @@
 // The day book of a running home (my/dayBook.ts), which is brought up to date in the background.
 import { ProtocolError } from '../../../core/src/errors.js';
 import { HOUR_MS } from '../../../core/src/time.js';
-import type { Keep } from '../agent/keep.js';
-import type { Past } from '../agent/past.js';
-import type { HomeChain } from '../agent/homeChain.js';
-import { DayBook } from '../my/dayBook.js';
-import { periodsOf } from '../my/periods.js';
-import { getTimeZone } from '../timeZone.js';
+import type { Keep } from '../../../client/src/agent/keep.js';
+import type { Past } from '../../../client/src/agent/past.js';
+import type { HomeChain } from '../../../client/src/agent/homeChain.js';
+import { DayBook } from '../../../client/src/my/dayBook.js';
+import { periodsOf } from '../../../client/src/my/periods.js';
+import { getTimeZone } from '../../../client/src/timeZone.js';
 import type { Gauge } from './gauge.js';
-import type { Trading } from './trading.js';
+import type { Trading } from '../../../client/src/trading/trading.js';
 
 export interface HistoryOptions {
   readonly home: HomeChain;

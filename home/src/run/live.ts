@@ -5,9 +5,9 @@ import { ProtocolError } from '../../../core/src/errors.js';
 import { hasFallen, MAX_LIVE_READINGS } from '../../../core/src/liveReadings.js';
 import { hasTrait } from '../../../core/src/mechanismTraits.js';
 import type { RpcClient } from '../../../rpc/src/client/typedClient.js';
-import type { Past, Registers } from '../agent/past.js';
-import type { Wallet } from '../agent/wallet.js';
-import type { Weight } from '../events.js';
+import type { Past, Registers } from '../../../client/src/agent/past.js';
+import type { Wallet } from '../../../client/src/agent/wallet.js';
+import type { Weight } from '../../../client/src/events.js';
 
 export interface LiveSenderOptions {
   readonly node: Pick<RpcClient, 'call'>;

@@ -1,12 +1,12 @@
 // What is read from a home's folder, and opened, before its parts start.
 import { publicKeyOf } from '../../../core/src/ed25519.js';
-import { type CryptoBackend, nodeBackend } from '../../../node/src/crypto/backend.js';
+import { type CryptoBackend, nodeBackend } from '../../../platform/src/crypto/backend.js';
 import type { Clock } from '../../../rpc/src/client/clock.js';
-import { type Secret, type Wallet, walletOf } from '../agent/wallet.js';
+import { type Secret, type Wallet, walletOf } from '../../../client/src/agent/wallet.js';
 import { readChain } from '../chain.js';
-import type { HomeChain } from '../agent/homeChain.js';
+import type { HomeChain } from '../../../client/src/agent/homeChain.js';
 import type { RunningDevices } from '../devices/running.js';
-import { HomeEvents } from '../events.js';
+import { HomeEvents } from '../../../client/src/events.js';
 import { type HomeKeys, readAccounts, readKeys } from '../folder/keys.js';
 import { readMoveOut } from '../folder/moveOut.js';
 import { Notebook } from '../folder/notebook.js';

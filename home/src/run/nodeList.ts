@@ -1,10 +1,10 @@
 // Keeps a running home's list of nodes up to date (joining 2.5), so that it knows the neighbours'
 // machines before the day on which it needs them.
 import { ProtocolError } from '../../../core/src/errors.js';
-import type { HomeEvents } from '../events.js';
+import type { HomeEvents } from '../../../client/src/events.js';
 import { isSameNode, learnNodes, MAX_LEARNED_NODES, nameApart } from '../link/knownNodes.js';
 import type { Links } from '../link/link.js';
-import type { Nodes } from '../nodes.js';
+import type { Nodes } from '../../../client/src/nodes.js';
 
 export interface NodeListOptions {
   readonly dir: string;

@@ -1,23 +1,23 @@
 // The keeper of a running home (my/keeper.ts): what it hands to it.
 import { toHex } from '../../../core/src/bytes.js';
 import { MONEY_MORE, printMinimal } from '../../../core/src/decimal.js';
-import type { Steward } from '../agent/devices/steward.js';
-import type { Past } from '../agent/past.js';
-import { parseTerms as termsIn, type Terms } from '../agent/terms.js';
-import type { Wallet } from '../agent/wallet.js';
-import type { HomeChain } from '../agent/homeChain.js';
-import type { HomeEvents } from '../events.js';
+import type { Steward } from '../../../client/src/agent/devices/steward.js';
+import type { Past } from '../../../client/src/agent/past.js';
+import { parseTerms as termsIn, type Terms } from '../../../client/src/agent/terms.js';
+import type { Wallet } from '../../../client/src/agent/wallet.js';
+import type { HomeChain } from '../../../client/src/agent/homeChain.js';
+import type { HomeEvents } from '../../../client/src/events.js';
 import type { NewsFile } from '../folder/newsFile.js';
 import { changeTerms, readTerms, type WrittenTerms } from '../folder/terms.js';
-import type { DayBook } from '../my/dayBook.js';
-import { submitToNodes } from '../my/hand.js';
-import { Keeper } from '../my/keeper.js';
-import type { MyHomeAnswer } from '../my/my.js';
-import type { Nodes, NodeStanding } from '../nodes.js';
+import type { DayBook } from '../../../client/src/my/dayBook.js';
+import { submitToNodes } from '../../../client/src/my/hand.js';
+import { Keeper } from '../../../client/src/my/keeper.js';
+import type { MyHomeAnswer } from '../../../client/src/my/my.js';
+import type { Nodes, NodeStanding } from '../../../client/src/nodes.js';
 import type { Programs } from '../programs/programs.js';
-import { getTimeZone } from '../timeZone.js';
+import { getTimeZone } from '../../../client/src/timeZone.js';
 import type { Gauge } from './gauge.js';
-import type { Trading } from './trading.js';
+import type { Trading } from '../../../client/src/trading/trading.js';
 
 export interface OwnerOptions {
   readonly dir: string;

@@ -1,7 +1,7 @@
 // What is asked at the door of the running home, by its path: / JSON-RPC, /meter what a meter
 // shows, /meter/roof and /meter/battery those behind it, /devices/battery and the like what
 // these report, /status, /plan, /signal and /trust for the commands.
-import { DEVICE_NAMES } from '../agent/devices/names.js';
+import { DEVICE_NAMES } from '../../../client/src/agent/devices/names.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import type { RunningDevices } from '../devices/running.js';
 import { withoutDevice } from '../devices/settings.js';

@@ -4,9 +4,9 @@ import { present } from '../../../core/src/assert.js';
 import { toHex } from '../../../core/src/bytes.js';
 import type { RpcClient } from '../../../rpc/src/client/typedClient.js';
 import { NETWORK } from '../../../state/src/schema.js';
-import type { ProvenState } from '../belief/state.js';
+import type { ProvenState } from '../../../client/src/verify/state.js';
 import type { Links } from '../link/link.js';
-import type { Link } from '../nodes.js';
+import type { Link } from '../../../client/src/nodes.js';
 
 /** Wall ms: a header of this age is new enough to name the centre. */
 const MAX_AGE_MS = 60_000;

@@ -9,18 +9,18 @@ import type { MarketConfig } from '../../../core/src/markets.js';
 import { hasTrait } from '../../../core/src/mechanismTraits.js';
 import { createFlatPrice, SHARING_PRICE_DECIMALS } from '../../../core/src/sharingTariff.js';
 import { MINUTE_MS } from '../../../core/src/time.js';
-import type { Outside } from '../agent/series.js';
-import type { HomeChain } from '../agent/homeChain.js';
-import type { HomeEvents } from '../events.js';
+import type { Outside } from '../../../client/src/agent/series.js';
+import type { HomeChain } from '../../../client/src/agent/homeChain.js';
+import type { HomeEvents } from '../../../client/src/events.js';
 import { homePaths } from '../folder/paths.js';
 import { readSettings } from '../folder/settings.js';
-import type { Nodes } from '../nodes.js';
+import type { Nodes } from '../../../client/src/nodes.js';
 import type { AccessChange, SignalAccess, SignalPort } from '../serve/signalPort.js';
 import type { CommunitySignal, Signal } from '../signal/community.js';
 import { type EvccTariffSettings, formatEvccSettings, listEvccRates } from '../signal/evcc.js';
 import type { Caller } from '../signal/published.js';
 import type { SignalSlot } from '../signal/signal.js';
-import { getTimeZone } from '../timeZone.js';
+import { getTimeZone } from '../../../client/src/timeZone.js';
 
 export interface RunningSignalOptions {
   readonly dir: string;

@@ -3,14 +3,14 @@ import { MONEY_MORE, printFixed, printMinimal } from '../../../core/src/decimal.
 import { divHalfAway } from '../../../core/src/amount.js';
 import { computeCorrectionMoney, type GapCorrection } from '../../../core/src/gapCorrection.js';
 import { DAY_MS } from '../../../core/src/time.js';
-import type { HomeChain } from '../agent/homeChain.js';
+import type { HomeChain } from '../../../client/src/agent/homeChain.js';
 import type { RunningDevices } from '../devices/running.js';
 import type { DeviceStatus } from '../devices/shown.js';
-import { type HomeEvents, timeText } from '../events.js';
+import { type HomeEvents, timeText } from '../../../client/src/events.js';
 import type { Counter } from '../meters/counter.js';
-import type { NodeStanding } from '../nodes.js';
-import type { Known, Trading } from './trading.js';
-import { isRealTime, readWallMs } from '../agent/clock.js';
+import type { NodeStanding } from '../../../client/src/nodes.js';
+import type { Known, Trading } from '../../../client/src/trading/trading.js';
+import { isRealTime, readWallMs } from '../../../client/src/agent/clock.js';
 
 export interface StatusOptions {
   readonly name: string;

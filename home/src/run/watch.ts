@@ -2,8 +2,8 @@
 // paid in, a payment, another program that has its key. The node that is asked tells of it, and is
 // believed in nothing: the home looks for itself then.
 import type { TxKind } from '../../../core/src/tx.js';
-import type { HomeEvents } from '../events.js';
-import type { Link, Nodes } from '../nodes.js';
+import type { HomeEvents } from '../../../client/src/events.js';
+import type { Link, Nodes } from '../../../client/src/nodes.js';
 
 export interface AccountWatchOptions {
   /** bb1... */

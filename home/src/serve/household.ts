@@ -3,7 +3,7 @@
 // proven leaves; everything else a node tells. Each answer says which: `proved`, or `toldBy` a
 // node. What the home itself says and does is beside it: my/my.ts.
 import { discoverParams, openRpc } from '../../../rpc/src/methods/openrpc.js';
-import { leafQuestion } from '../../../rpc/src/client/proven.js';
+import { leafQuestion } from '../../../client/src/verify/proven.js';
 import { METHODS } from '../../../rpc/src/methods/table.js';
 import { equalBytes } from '../../../core/src/bytes.js';
 import { ProtocolError } from '../../../core/src/errors.js';
@@ -13,14 +13,14 @@ import { Budget, Share } from '../../../rpc/src/server/budget.js';
 import { createDispatch } from '../../../rpc/src/server/dispatch.js';
 import { toJson, Verbatim } from '../../../rpc/src/protocol/encode.js';
 import type { Method, Methods } from '../../../rpc/src/server/method.js';
-import type { ProvenState } from '../belief/state.js';
+import type { ProvenState } from '../../../client/src/verify/state.js';
 import { createEvccHandlers, type EvccOptions } from '../devices/evcc/handlers.js';
 import { EVCC_METHODS } from '../devices/evcc/methods.js';
-import type { Link, Nodes } from '../nodes.js';
-import { methodsBy, myMethods } from '../my/methods.js';
-import { MY_METHODS, type MyKeeper } from '../my/my.js';
+import type { Link, Nodes } from '../../../client/src/nodes.js';
+import { methodsBy, myMethods } from './myMethods.js';
+import { MY_METHODS, type MyKeeper } from '../../../client/src/my/my.js';
 import { PHONE_METHODS, type PhoneKeeper } from '../phones/methods.js';
-import { PROGRAM_METHODS, TOKEN_METHODS } from '../programs/methods.js';
+import { PROGRAM_METHODS, TOKEN_METHODS } from '../../../client/src/my/programMethods.js';
 import type { ProgramAccess } from '../programs/serve.js';
 import { SETUP_METHODS, type SetupKeeper } from '../setup/methods.js';
 

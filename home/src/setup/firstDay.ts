@@ -4,8 +4,8 @@ import type { PeriodIndex } from '../../../core/src/amount.js';
 import type { MarketConfig } from '../../../core/src/markets.js';
 import { DAY_MS } from '../../../core/src/time.js';
 import { periodTimes, windowOf } from '../../../state/src/boundary/timing.js';
-import type { Habit } from '../agent/habit.js';
-import { habitOf } from '../agent/habits.js';
+import type { Habit } from '../../../client/src/agent/habit.js';
+import { habitOf } from '../../../client/src/agent/habits.js';
 import { isInvoiced } from '../money/invoiced.js';
 import type { FirstStep } from './householdMethods.js';
 

@@ -4,7 +4,7 @@ import { ProtocolError } from '../../../core/src/errors.js';
 import { listIndexNames, SHARING_PRICE_DECIMALS } from '../../../core/src/sharingTariff.js';
 import { HOUR_MS } from '../../../core/src/time.js';
 import type { IndexPart } from '../../../market/src/sharing/prices.js';
-import { findMean, type Outside } from '../agent/series.js';
+import { findMean, type Outside } from '../../../client/src/agent/series.js';
 import type { CommunityPast } from './forecast.js';
 import {
   type Caller,

@@ -7,7 +7,7 @@ import { MAX_TX_BYTES } from '../../../core/src/limits.js';
 import { type SharingTariff, sharingTariff } from '../../../core/src/sharingTariff.js';
 import { DAY_MS, HOUR_MS } from '../../../core/src/time.js';
 import type { IndexPart } from '../../../market/src/sharing/prices.js';
-import { bytesOf } from '../../../rpc/src/client/transactions.js';
+import { bytesOf } from '../../../client/src/sending/transactions.js';
 import type { ResultOf, RpcClient } from '../../../rpc/src/client/typedClient.js';
 import { createLocalDay } from '../../../bills/src/sharing/calendar.js';
 import type { CommunityHour, CommunityPast } from './forecast.js';

@@ -1,7 +1,7 @@
 // The price signal: what a member can expect to pay and earn per kWh in the next 48 hours
 // (docs/households/price-signal.md). It uses only published sums, and has no I/O.
 import { HOUR_MS, MINUTE_MS } from '../../../core/src/time.js';
-import { chance } from '../agent/draw.js';
+import { chance } from '../../../client/src/agent/draw.js';
 import {
   type CommunityPast,
   createCommunityForecast,

@@ -1,6 +1,6 @@
 // The weather and price sources of a running home. Only a home that names one loads this file.
-import type { ChainClock } from '../agent/clock.js';
-import type { HomeEvents } from '../events.js';
+import type { ChainClock } from '../../../client/src/agent/clock.js';
+import type { HomeEvents } from '../../../client/src/events.js';
 import type { SourcesSettings } from './settings.js';
 import { Sources } from './sources.js';
 

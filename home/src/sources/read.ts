@@ -1,7 +1,7 @@
 // Reads a series from the JSON of a weather or price source (docs/households/sources.md).
 import { ProtocolError } from '../../../core/src/errors.js';
 import { HOUR_MS } from '../../../core/src/time.js';
-import type { Series, SeriesValue } from '../agent/series.js';
+import type { Series, SeriesValue } from '../../../client/src/agent/series.js';
 import { findValue } from '../meters/formats/jsonPath.js';
 
 export interface Layout {

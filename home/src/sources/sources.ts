@@ -3,8 +3,8 @@
 import { resolve } from 'node:path';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { DAY_MS, HOUR_MS } from '../../../core/src/time.js';
-import type { Forecast } from '../agent/forecast.js';
-import type { Outside, Series } from '../agent/series.js';
+import type { Forecast } from '../../../client/src/agent/forecast.js';
+import type { Outside, Series } from '../../../client/src/agent/series.js';
 import { readIfThere } from '../folder/durable.js';
 import { JsonClient } from '../meters/http/client.js';
 import { describePrices, describeWeather, type Source } from './presets.js';

@@ -5,7 +5,7 @@ import { ProtocolError } from '../../../core/src/errors.js';
 import { parseJson } from '../../../core/src/jsonText.js';
 import type { Customer } from '../powerFlow/feeder.js';
 import { powerIn, type Span } from '../powerFlow/shape.js';
-import { bell, between, chance } from '../../../home/src/agent/draw.js';
+import { bell, between, chance } from '../../../client/src/agent/draw.js';
 import { readText } from '../../../formats/src/files/read.js';
 
 export const STEP_MINUTES = 5;

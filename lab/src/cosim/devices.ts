@@ -3,14 +3,14 @@
 import { parseDecimal } from '../../../core/src/decimal.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { DAY_MS, MINUTE_MS } from '../../../core/src/time.js';
-import { planDevices } from '../../../home/src/agent/devices/plan.js';
-import type { Slot } from '../../../home/src/agent/devices/slot.js';
+import { planDevices } from '../../../client/src/agent/devices/plan.js';
+import type { Slot } from '../../../client/src/agent/devices/slot.js';
 import {
   type Car,
   isWithinHours,
   stayOf,
   utcMinuteAt,
-} from '../../../home/src/agent/devices/stay.js';
+} from '../../../client/src/agent/devices/stay.js';
 import { type Described, equipmentOf } from '../../../home/src/devices/equipment.js';
 import { priceDecimalsFor } from '../../../operator/src/genesis/prices.js';
 import type { DevicePeriod } from '../demo/devices.js';

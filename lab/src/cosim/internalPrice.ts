@@ -5,7 +5,7 @@ import { type Price, sumOf, type WattHour } from '../../../core/src/amount.js';
 import { parseDecimal } from '../../../core/src/decimal.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { MAX_PRICE_STEPS } from '../../../core/src/limits.js';
-import { offerOf } from '../../../home/src/agent/markets/neighbourhood.js';
+import { offerOf } from '../../../client/src/agent/markets/neighbourhood.js';
 import { type GameOptions, playGame } from '../../../market/src/internalPrice/game.js';
 import { priceDecimalsFor } from '../../../operator/src/genesis/prices.js';
 import { describeForesight } from '../demo/foresight.js';

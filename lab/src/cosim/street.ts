@@ -1,7 +1,7 @@
 // An invented street as an OpenDSS script: a transformer, cables of up to 28 homes, each home on
 // one phase with a load of the demo's homes. For trying the co-simulation without anybody's feeder.
 // The street `paper` is tuned to the case study of papers/003; the street `demo` is not.
-import { between, chance } from '../../../home/src/agent/draw.js';
+import { between, chance } from '../../../client/src/agent/draw.js';
 import { GENERATED_START_MS, generateProfiles, PERIODS_PER_DAY } from '../demo/generate.js';
 import { PROFILE_MS } from '../demo/profiles.js';
 

@@ -1,7 +1,7 @@
 // One local day of the data as profiles of homes, in periods that a market can take.
 import { ProtocolError } from '../../../core/src/errors.js';
 import { DAY_MS } from '../../../core/src/time.js';
-import { PAST_DAYS } from '../../../home/src/agent/past.js';
+import { PAST_DAYS } from '../../../client/src/agent/past.js';
 import {
   type Flows,
   type HomeProfile,

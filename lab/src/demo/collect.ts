@@ -4,7 +4,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { isDeepStrictEqual } from 'node:util';
 import { ProtocolError } from '../../../core/src/errors.js';
 import type { Traded } from '../../../core/src/traded.js';
-import { fetchPeriod, type PeriodNews, type PeriodOf } from '../../../home/src/agent/news.js';
+import { fetchPeriod, type PeriodNews, type PeriodOf } from '../../../client/src/agent/news.js';
 import type { NodeEndpoint, RpcClient } from '../network/client.js';
 import type { NodePool } from './pool.js';
 import { fetchTiedLines, type TiedLine } from './tiedLines.js';

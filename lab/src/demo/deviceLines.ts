@@ -1,7 +1,7 @@
 // What the devices came to in a run, for its summary. Pure.
 import { largest, sumOf } from '../../../core/src/amount.js';
-import type { DeviceName, LoadName } from '../../../home/src/agent/devices/names.js';
-import type { Writing } from '../../../home/src/agent/sentences.js';
+import type { DeviceName, LoadName } from '../../../client/src/agent/devices/names.js';
+import type { Writing } from '../../../client/src/agent/sentences.js';
 import type { Column } from '../../../operator/src/print.js';
 import type { DevicePeriod } from './devices.js';
 import type { Home } from './homes.js';

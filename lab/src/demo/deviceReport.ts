@@ -1,12 +1,12 @@
 // The part of a report that shows when the devices ran, and why: a colour a reason.
-import { LOAD_NAMES, type LoadName } from '../../../home/src/agent/devices/names.js';
-import type { BatteryReason, CarReason } from '../../../home/src/agent/devices/plan.js';
+import { LOAD_NAMES, type LoadName } from '../../../client/src/agent/devices/names.js';
+import type { BatteryReason, CarReason } from '../../../client/src/agent/devices/plan.js';
 import {
   BATTERY_WORDS,
   CAR_WORDS,
   GENERATOR_WORDS,
   LOAD_WORDS,
-} from '../../../home/src/agent/devices/words.js';
+} from '../../../client/src/agent/devices/words.js';
 import { type DeviceLine, titleDevices } from './deviceLines.js';
 import { type DevicePeriod, sumLoadsWh } from './devices.js';
 import type { Summary } from './summary.js';

@@ -1,24 +1,24 @@
 // The devices of a demo. The steward of `busbar home` plans them; here stands the made-up
 // hardware that follows its targets, a period at a time, and the meter in front of it.
 import { largest, least, sumOf } from '../../../core/src/amount.js';
-import { storedOf } from '../../../home/src/agent/devices/battery.js';
+import { storedOf } from '../../../client/src/agent/devices/battery.js';
 import {
   DEVICE_NAMES,
   type DeviceName,
   LOAD_NAMES,
   type LoadName,
-} from '../../../home/src/agent/devices/names.js';
+} from '../../../client/src/agent/devices/names.js';
 import {
   type BatteryReason,
   type CarReason,
   following,
   type GeneratorReason,
-} from '../../../home/src/agent/devices/plan.js';
-import { energyOf, type Range, within } from '../../../home/src/agent/devices/slot.js';
-import { isWithinHours, utcMinuteAt } from '../../../home/src/agent/devices/stay.js';
-import { type Equipment, Steward } from '../../../home/src/agent/devices/steward.js';
-import { holdIn } from '../../../home/src/agent/devices/targets.js';
-import type { Keep } from '../../../home/src/agent/keep.js';
+} from '../../../client/src/agent/devices/plan.js';
+import { energyOf, type Range, within } from '../../../client/src/agent/devices/slot.js';
+import { isWithinHours, utcMinuteAt } from '../../../client/src/agent/devices/stay.js';
+import { type Equipment, Steward } from '../../../client/src/agent/devices/steward.js';
+import { holdIn } from '../../../client/src/agent/devices/targets.js';
+import type { Keep } from '../../../client/src/agent/keep.js';
 import type { HomeProfile, Metered, Profiles } from './profiles.js';
 
 /** What each load took; and what it still needs. */

@@ -1,7 +1,7 @@
 // What a run on a feeder came to, line by line, and the check that no set of trades which the chain
 // accepted exceeded a line. That is counted anew from the contracts and their parties' places.
 import { largest, magnitude, sumOf, type WattHour } from '../../../core/src/amount.js';
-import type { Caller } from '../../../home/src/agent/news.js';
+import type { Caller } from '../../../client/src/agent/news.js';
 import { lineFault } from '../../../market/src/grid/faults.js';
 import { type Flows, flowsWith } from '../../../market/src/grid/flow.js';
 import type { Grid, LineData } from '../../../market/src/grid/tree.js';

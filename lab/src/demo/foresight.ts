@@ -1,8 +1,8 @@
 // What a home of a demo knows of the periods to come: its profile, off by an error of a given size.
 // Only what it is sure of is told, so that a run shows what the market does and not what weather
 // does.
-import { between, chance } from '../../../home/src/agent/draw.js';
-import type { Forecast } from '../../../home/src/agent/forecast.js';
+import { between, chance } from '../../../client/src/agent/draw.js';
+import type { Forecast } from '../../../client/src/agent/forecast.js';
 import type { HomeProfile, Profiles } from './profiles.js';
 
 export interface Taste {

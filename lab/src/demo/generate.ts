@@ -1,7 +1,7 @@
 // Plausible homes on a summer day, from a seed: a base load, peaks in the morning and the evening,
 // now and then an appliance, and on about three homes of five a roof with PV under passing clouds.
 // Invented, not measured: for trying the product without anybody's data.
-import { bell, between, chance } from '../../../home/src/agent/draw.js';
+import { bell, between, chance } from '../../../client/src/agent/draw.js';
 import { cutProfiles, meterHome, PROFILE_MS, type Profiles, type RawHome } from './profiles.js';
 import { RAW_DECIMALS } from '../../../formats/src/table/quantity.js';
 

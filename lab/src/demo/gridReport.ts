@@ -1,7 +1,7 @@
 // The parts of a report that tell of places: the feeder with the flows on its lines, and the graph
 // of auctioneers.
 import { printMinimal } from '../../../core/src/decimal.js';
-import type { Writing } from '../../../home/src/agent/sentences.js';
+import type { Writing } from '../../../client/src/agent/sentences.js';
 import { type FeederSummary, type LineRow, lineRows, type Load, loadOf } from './feederSummary.js';
 import { feederFacts, fullestLines, fullness, LINES_TITLE, lineColumns } from './gridWords.js';
 import { renderColumns, renderDetails, renderFacts, renderSection } from './reportParts.js';

@@ -1,7 +1,7 @@
 // The result of a demo in words: one sentence with one figure, and a few facts. The terminal and
 // the report both open with them.
 import { magnitude, sumOf } from '../../../core/src/amount.js';
-import type { Writing } from '../../../home/src/agent/sentences.js';
+import type { Writing } from '../../../client/src/agent/sentences.js';
 import { timeOfDay } from '../../../operator/src/chainTime.js';
 import { congestionOf } from './feederSummary.js';
 import { describeForesight } from './foresight.js';

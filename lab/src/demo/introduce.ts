@@ -1,8 +1,8 @@
 // Homes of a local network take the names of its files, under which neighbours then see them on
 // bills and in markets.
 import { supports } from '../../../core/src/rules.js';
-import type { Parcel } from '../../../home/src/agent/outbox.js';
-import type { Wallet } from '../../../home/src/agent/wallet.js';
+import type { Parcel } from '../../../client/src/agent/outbox.js';
+import type { Wallet } from '../../../client/src/agent/wallet.js';
 import type { Genesis } from '../../../state/src/genesis/genesis.js';
 
 export function introductions(

@@ -1,6 +1,6 @@
 // The lines of a demo's periods, with the base flows and flags that the chain has since forgotten.
 import { present } from '../../../core/src/assert.js';
-import type { Caller } from '../../../home/src/agent/news.js';
+import type { Caller } from '../../../client/src/agent/news.js';
 import { pagesOf } from '../../../operator/src/connection/allPages.js';
 import type { ResultOf } from '../../../rpc/src/client/typedClient.js';
 

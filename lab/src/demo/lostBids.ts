@@ -2,9 +2,9 @@
 // judges them: a run that lost bids or bonds shows the machine's speed, not the market's result.
 import { sumOf } from '../../../core/src/amount.js';
 import { hasTrait } from '../../../core/src/mechanismTraits.js';
-import type { AgentEvent } from '../../../home/src/agent/events.js';
-import type { Kind, OutboxOptions, Parcel } from '../../../home/src/agent/outbox.js';
-import type { Writing } from '../../../home/src/agent/sentences.js';
+import type { AgentEvent } from '../../../client/src/agent/events.js';
+import type { Kind, OutboxOptions, Parcel } from '../../../client/src/agent/outbox.js';
+import type { Writing } from '../../../client/src/agent/sentences.js';
 import { counted, createMoneyFormat, describePeriods } from './show.js';
 
 /** A bid with several causes, such as a late reveal in a void period, counts under the first. */

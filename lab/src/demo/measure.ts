@@ -8,7 +8,7 @@ import { clientOf, type NodeEndpoint } from '../network/client.js';
 import { DEFAULT_PERIOD_MS, type Mechanism, OFFSETS } from '../../../core/src/markets.js';
 import { DEMO_CONSENSUS } from '../network/genesis.js';
 import { PROGRAM } from '../../../operator/src/installation.js';
-import { BLOCKS_PER_PHASE } from '../../../home/src/agent/pace.js';
+import { BLOCKS_PER_PHASE } from '../../../client/src/agent/pace.js';
 import { hasTrait } from '../../../core/src/mechanismTraits.js';
 
 const CALL_MS = 1000;

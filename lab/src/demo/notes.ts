@@ -8,7 +8,7 @@ import {
   truncateSync,
   writeFileSync,
 } from 'node:fs';
-import type { Keep } from '../../../home/src/agent/keep.js';
+import type { Keep } from '../../../client/src/agent/keep.js';
 
 type Line = readonly [home: string, name: string, value: string | null];
 

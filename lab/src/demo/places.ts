@@ -1,6 +1,6 @@
 // Where the homes of a run are, and between which nodes their trades went, as the chain says it.
 import type { ResultOf } from '../../../rpc/src/client/typedClient.js';
-import type { Caller } from '../../../home/src/agent/news.js';
+import type { Caller } from '../../../client/src/agent/news.js';
 import { metersOf } from '../../../community/src/meterChecks/meters.js';
 
 export interface Places {

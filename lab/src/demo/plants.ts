@@ -1,7 +1,7 @@
 // Solar plants of a demo that do not trade, as the DSO's program sees them: a forecast that the
 // weather spoils, and what they really feed in.
 import { largest } from '../../../core/src/amount.js';
-import { between, chance } from '../../../home/src/agent/draw.js';
+import { between, chance } from '../../../client/src/agent/draw.js';
 import type { BusPower, FlowSource } from '../../../operator/src/grid/branches.js';
 import { sunOf } from './feederOption.js';
 import type { Profiles } from './profiles.js';

@@ -2,7 +2,7 @@
 // is handed to all in turn. A node that fails is left alone for a moment.
 import { present } from '../../../core/src/assert.js';
 import { ProtocolError } from '../../../core/src/errors.js';
-import type { Submitted } from '../../../home/src/agent/outbox.js';
+import type { Submitted } from '../../../client/src/agent/outbox.js';
 import { clientOf, type NodeEndpoint, type RpcClient } from '../network/client.js';
 
 const CALL_MS = 1500;

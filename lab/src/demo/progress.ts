@@ -1,7 +1,7 @@
 // The live line of a run: rewritten on a terminal, a line every ten periods elsewhere. Always on
 // stderr, so that stdout holds the summary alone.
 import type { Writable } from 'node:stream';
-import type { PeriodNews } from '../../../home/src/agent/news.js';
+import type { PeriodNews } from '../../../client/src/agent/news.js';
 import { soldIn } from './sold.js';
 import { createMoneyFormat, kWh, whole } from './show.js';
 import { timeOfDay } from '../../../operator/src/chainTime.js';

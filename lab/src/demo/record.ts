@@ -1,5 +1,5 @@
 // What a run has seen so far: periods as they were cleared, blocks, and where time went.
-import type { PeriodNews } from '../../../home/src/agent/news.js';
+import type { PeriodNews } from '../../../client/src/agent/news.js';
 import type { BlockNews, OpenedBid, PublishedResult } from './watch.js';
 
 /** Phases in which more trades may come. */

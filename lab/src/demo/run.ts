@@ -1,10 +1,10 @@
 // One run of the demo on a network that is up: homes trade until the last delivery is settled, then
 // the chain is asked for what it came to. Who makes the network: commands/demo.ts.
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { ChainClock } from '../../../home/src/agent/clock.js';
-import type { PeriodNews } from '../../../home/src/agent/news.js';
-import { quantile } from '../../../home/src/agent/quantile.js';
-import type { Writing } from '../../../home/src/agent/sentences.js';
+import type { ChainClock } from '../../../client/src/agent/clock.js';
+import type { PeriodNews } from '../../../client/src/agent/news.js';
+import { quantile } from '../../../client/src/agent/quantile.js';
+import type { Writing } from '../../../client/src/agent/sentences.js';
 import { hasNetting } from '../../../core/src/gridOnly.js';
 import { mostWh } from '../../../state/src/boundary/timing.js';
 import { MARKET_ID } from '../network/genesis.js';

@@ -1,7 +1,7 @@
 // Numbers of a run as people read them.
 import { divHalfAway } from '../../../core/src/amount.js';
 import { printFixed, printMinimal } from '../../../core/src/decimal.js';
-import type { Writing } from '../../../home/src/agent/sentences.js';
+import type { Writing } from '../../../client/src/agent/sentences.js';
 import { timeOfDay } from '../../../operator/src/chainTime.js';
 
 /** Wh as kWh. */

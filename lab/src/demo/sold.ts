@@ -1,6 +1,6 @@
 // What neighbours sold each other in a period: in trades, or all that was shared by the meter.
 import { sumOf } from '../../../core/src/amount.js';
-import type { PeriodNews, Trade } from '../../../home/src/agent/news.js';
+import type { PeriodNews, Trade } from '../../../client/src/agent/news.js';
 
 export const energyOf = (trades: readonly Trade[]): bigint => sumOf(trades.map((t) => t.energyWh));
 export const turnoverOf = (trades: readonly Trade[]): bigint =>

@@ -1,7 +1,7 @@
 // What the chain shows of the conduct of homes, all in one request: missing energy costs them
 // credit, and the less of it they have, the more careful they bid.
 import { ProtocolError } from '../../../core/src/errors.js';
-import { extractSourcing } from '../../../home/src/agent/chain.js';
+import { extractSourcing } from '../../../client/src/agent/chain.js';
 import type { RpcClient } from '../network/client.js';
 import type { Standing } from './homes.js';
 

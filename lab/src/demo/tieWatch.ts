@@ -2,11 +2,11 @@
 // home's offer. One node is asked for all of them.
 import { toHex } from '../../../core/src/bytes.js';
 import { ProtocolError } from '../../../core/src/errors.js';
-import type { OpenTie } from '../../../home/src/agent/chain.js';
-import type { HomeTies } from '../../../home/src/agent/home.js';
-import { listOpenTies } from '../../../home/src/agent/ties.js';
-import type { Secret, WalletOptions } from '../../../home/src/agent/wallet.js';
-import type { CryptoBackend } from '../../../node/src/crypto/backend.js';
+import type { OpenTie } from '../../../client/src/agent/chain.js';
+import type { HomeTies } from '../../../client/src/agent/home.js';
+import { listOpenTies } from '../../../client/src/agent/ties.js';
+import type { Secret, WalletOptions } from '../../../client/src/agent/wallet.js';
+import type { CryptoBackend } from '../../../platform/src/crypto/backend.js';
 import type { KeyPair } from '../../../core/src/ids.js';
 import type { RpcClient } from '../network/client.js';
 import { deriveSecrets } from '../network/keys.js';

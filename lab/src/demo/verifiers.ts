@@ -3,10 +3,10 @@
 import { ProtocolError } from '../../../core/src/errors.js';
 import type { MarketConfig } from '../../../core/src/markets.js';
 import { supports } from '../../../core/src/rules.js';
-import type { ChainClock } from '../../../home/src/agent/clock.js';
-import { answerDuty, computeNextDrawMs } from '../../../home/src/agent/duty.js';
-import type { Outbox } from '../../../home/src/agent/outbox.js';
-import type { Wallet } from '../../../home/src/agent/wallet.js';
+import type { ChainClock } from '../../../client/src/agent/clock.js';
+import { answerDuty, computeNextDrawMs } from '../../../client/src/agent/duty.js';
+import type { Outbox } from '../../../client/src/agent/outbox.js';
+import type { Wallet } from '../../../client/src/agent/wallet.js';
 import { accountDuty } from '../../../rpc/src/methods/leaves/dutySchema.js';
 import type { Genesis } from '../../../state/src/genesis/genesis.js';
 import type { RpcClient } from '../network/client.js';

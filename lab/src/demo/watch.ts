@@ -2,9 +2,9 @@
 // final block since the start. Another node is asked when this one fails or falls behind.
 import type { ResultOf } from '../../../rpc/src/client/typedClient.js';
 import { ProtocolError } from '../../../core/src/errors.js';
-import { fetchPeriod, type PeriodNews } from '../../../home/src/agent/news.js';
+import { fetchPeriod, type PeriodNews } from '../../../client/src/agent/news.js';
 import type { RpcClient } from '../network/client.js';
-import type { ChainClock } from '../../../home/src/agent/clock.js';
+import type { ChainClock } from '../../../client/src/agent/clock.js';
 import type { NodePool } from './pool.js';
 
 export interface OpenedBid {

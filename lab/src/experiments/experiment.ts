@@ -10,8 +10,8 @@ import {
   MAX_EXPERIMENT_RUNS,
 } from '../../../core/src/limits.js';
 import { TRADING_MECHANISMS } from '../../../core/src/markets.js';
-import { type Forecast, ownForecast } from '../../../home/src/agent/forecast.js';
-import type { Strategy } from '../../../home/src/agent/strategy.js';
+import { type Forecast, ownForecast } from '../../../client/src/agent/forecast.js';
+import type { Strategy } from '../../../client/src/agent/strategy.js';
 import { functionIn } from '../../../home/src/own.js';
 import { columnsOption, unitOption, zoneOption } from '../../../formats/src/portal/options.js';
 import { readToml } from '../../../formats/src/files/tomlFile.js';

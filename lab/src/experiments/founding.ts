@@ -8,8 +8,8 @@ import { SIGNATURE_BYTES } from '../../../core/src/ed25519.js';
 import { sha256 } from '../../../core/src/hash.js';
 import { MARKET_PARAMS, topOf } from '../../../core/src/marketParams.js';
 import type { Version } from '../../../core/src/rules.js';
-import { type Secret, type Wallet, walletOf } from '../../../home/src/agent/wallet.js';
-import { openCrypto } from '../../../node/src/crypto/backend.js';
+import { type Secret, type Wallet, walletOf } from '../../../client/src/agent/wallet.js';
+import { openCrypto } from '../../../platform/src/crypto/backend.js';
 import {
   createSetupMarket,
   findSetupPriceDecimals,

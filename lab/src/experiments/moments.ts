@@ -3,7 +3,7 @@
 import type { PeriodIndex } from '../../../core/src/amount.js';
 import { present } from '../../../core/src/assert.js';
 import type { MarketConfig } from '../../../core/src/markets.js';
-import { meetsMs } from '../../../home/src/agent/meeting.js';
+import { meetsMs } from '../../../client/src/agent/meeting.js';
 import { periodTimes } from '../../../state/src/boundary/timing.js';
 import { scheduleOf } from '../../../state/src/schedules.js';
 import { hasTrait } from '../../../core/src/mechanismTraits.js';

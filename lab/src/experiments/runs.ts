@@ -1,7 +1,7 @@
 // Carries an experiment out: each of its runs over the same homes. All are checked before the first
 // one begins.
 import { ProtocolError } from '../../../core/src/errors.js';
-import { ownStrategy } from '../../../home/src/agent/strategy.js';
+import { ownStrategy } from '../../../client/src/agent/strategy.js';
 import { equip } from '../demo/equip.js';
 import { periodMsOf } from '../network/genesis.js';
 import type { Result } from '../results/result.js';

@@ -1,19 +1,18 @@
 // The homes of a demo trade on a chain in this process, on a clock of its own: the agents and the
 // rules that ship, and nothing that depends on the machine.
 import type { ChainMs, PeriodIndex } from '../../../core/src/amount.js';
-import { pricedAt } from '../../../core/src/markets.js';
+import { type MarketConfig, pricedAt } from '../../../core/src/markets.js';
 import { present } from '../../../core/src/assert.js';
-import type { MarketConfig } from '../../../core/src/markets.js';
-import type { AgentEvent } from '../../../home/src/agent/events.js';
-import { MemoryKeep } from '../../../home/src/agent/keep.js';
-import { fetchPeriod, type PeriodNews } from '../../../home/src/agent/news.js';
-import { Outbox, type OutboxCounts } from '../../../home/src/agent/outbox.js';
-import type { Wallet } from '../../../home/src/agent/wallet.js';
-import { type Billed, billedIn } from '../../../home/src/run/bill.js';
+import type { AgentEvent } from '../../../client/src/agent/events.js';
+import { MemoryKeep } from '../../../client/src/agent/keep.js';
+import { fetchPeriod, type PeriodNews } from '../../../client/src/agent/news.js';
+import { Outbox, type OutboxCounts } from '../../../client/src/agent/outbox.js';
+import type { Wallet } from '../../../client/src/agent/wallet.js';
+import { type Billed, billedIn } from '../../../client/src/trading/bill.js';
 import { GridProgram } from '../../../operator/src/grid/program.js';
 import { keepMs, tradingPeriod } from '../../../state/src/boundary/timing.js';
 import { LISTINGS } from '../../../state/src/markets/bilateral/tables.js';
-import { extractSourcing } from '../../../home/src/agent/chain.js';
+import { extractSourcing } from '../../../client/src/agent/chain.js';
 import { readSourcing } from '../../../rpc/src/methods/leaves/account.js';
 import { ACCOUNTS, CLOSED, SETTLEMENTS, type Settlement } from '../../../state/src/schema.js';
 import { readerOf } from '../../../state/src/world.js';

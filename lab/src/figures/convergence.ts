@@ -2,8 +2,8 @@
 // (market-neighbourhood 1.3.4). On random streets with random bids.
 import type { Price, WattHour } from '../../../core/src/amount.js';
 import { present } from '../../../core/src/assert.js';
-import { chance } from '../../../home/src/agent/draw.js';
-import { priceOf } from '../../../home/src/agent/strategy.js';
+import { chance } from '../../../client/src/agent/draw.js';
+import { priceOf } from '../../../client/src/agent/strategy.js';
 import { AUCTION_RULES } from '../../../market/src/neighbourhood/auction.js';
 import { clearNeighbourhood, GRID_NODE } from '../../../market/src/neighbourhood/clear.js';
 import { auctionTree, type Edge } from '../../../market/src/neighbourhood/graph.js';

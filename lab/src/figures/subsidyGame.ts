@@ -1,5 +1,5 @@
 // Papers/002 figure 5: the game of the DSO, the providers and the users (market-reputation 1.17).
-import { between, chance } from '../../../home/src/agent/draw.js';
+import { between, chance } from '../../../client/src/agent/draw.js';
 import {
   chooseSubsidy,
   type Follower,

@@ -5,7 +5,7 @@ import { fromHex, toHex, utf8ToBytes } from '../../../core/src/bytes.js';
 import { publicKeyOf } from '../../../core/src/ed25519.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { sha256 } from '../../../core/src/hash.js';
-import type { Secret, WalletKeys } from '../../../home/src/agent/wallet.js';
+import type { Secret, WalletKeys } from '../../../client/src/agent/wallet.js';
 
 export interface HomeKeys extends WalletKeys {
   /** 12 digits. */

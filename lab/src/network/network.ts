@@ -6,8 +6,7 @@ import { ProtocolError } from '../../../core/src/errors.js';
 import { noteChecked } from '../../../node/src/process/checkedGenesis.js';
 import { PROGRAM } from '../../../operator/src/installation.js';
 import { makeFolder } from '../../../formats/src/files/write.js';
-import type { Genesis } from '../../../state/src/genesis/genesis.js';
-import { readGenesis } from '../../../state/src/genesis/genesis.js';
+import { type Genesis, readGenesis } from '../../../state/src/genesis/genesis.js';
 import { clientOf, type NodeEndpoint } from './client.js';
 import {
   type EndpointFile,
@@ -19,7 +18,7 @@ import {
   writeNodeFiles,
 } from './files.js';
 import { endFormerRun, removeRun, writeRun } from './former.js';
-import type { Secret } from '../../../home/src/agent/wallet.js';
+import type { Secret } from '../../../client/src/agent/wallet.js';
 import { type HomeKeys, loadHomes, newSecret, newToken, storeHomes } from './keys.js';
 import { type NetworkPlan, type PlannedNode, processesOf, rpcUrl, withFreePorts } from './plan.js';
 import { openStepper } from './steppedTime.js';

@@ -3,7 +3,7 @@
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { ProtocolError } from '../../../core/src/errors.js';
-import { readTextFile } from '../../../node/src/textFile.js';
+import { readTextFile } from '../../../platform/src/textFile.js';
 import { makeFolder } from '../../../formats/src/files/write.js';
 
 export const PAGE = 'index.html';

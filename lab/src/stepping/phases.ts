@@ -1,6 +1,6 @@
 // Advances a stepped chain to a phase of a delivery period.
 import { ProtocolError } from '../../../core/src/errors.js';
-import { hasResult } from '../../../home/src/agent/outcome.js';
+import { hasResult } from '../../../client/src/agent/outcome.js';
 import type { ResultOf, RpcClient } from '../../../rpc/src/client/typedClient.js';
 import { MARKET_ID } from '../network/genesis.js';
 

@@ -3,7 +3,7 @@ import { MARKETS } from '../../../community/src/setup/answers.js';
 import { toHex } from '../../../core/src/bytes.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { hasTrait } from '../../../core/src/mechanismTraits.js';
-import type { Secret } from '../../../home/src/agent/wallet.js';
+import type { Secret } from '../../../client/src/agent/wallet.js';
 import { createSetupGenesis } from '../../../operator/src/genesis/setupMarket.js';
 import { type Genesis, readGenesis } from '../../../state/src/genesis/genesis.js';
 import { GENERATED_START_MS } from '../demo/generate.js';

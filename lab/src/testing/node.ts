@@ -4,7 +4,7 @@ import { present } from '../../../core/src/assert.js';
 import type { ProtocolError } from '../../../core/src/errors.js';
 import { NO_LISTEN } from '../../../core/src/peerAddress.js';
 import { createNodeClock } from '../../../node/src/clock.js';
-import { makeDirectory } from '../../../node/src/directory.js';
+import { makeDirectory } from '../../../platform/src/directory.js';
 import { createMetrics } from '../../../node/src/health/metrics.js';
 import { countersOf } from '../../../node/src/health/observe.js';
 import { type Service, startService } from '../../../node/src/process/service.js';

@@ -3,7 +3,7 @@
 import { MAX_AMOUNT } from '../../../core/src/amount.js';
 import { MONEY_MORE, parseDecimal } from '../../../core/src/decimal.js';
 import { ProtocolError as OwnError } from '../../../core/src/errors.js';
-import { nodeBackend } from '../../../node/src/crypto/backend.js';
+import { nodeBackend } from '../../../platform/src/crypto/backend.js';
 import { connectHome, ProtocolError, parseUnits } from '../../../sdk/src/sdk.js';
 import { CONNECTION_KW, connectionWh } from '../network/genesis.js';
 import { TestCommunity } from './community.js';

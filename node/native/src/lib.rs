@@ -1,6 +1,6 @@
 //! What a node calls for every transaction: signatures and hashes, many in one call. No rule of the
 //! chain is decided here, and a node without this module gets the same results
-//! (docs/decisions/0036). node/src/crypto/native.ts is the other side.
+//! (docs/decisions/0036). platform/src/crypto/native.ts is the other side.
 //!
 //! Results go into arrays of the caller, since making one here costs more than a hash. The caller
 //! never gives the same memory as input and as output.

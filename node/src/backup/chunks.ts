@@ -2,7 +2,7 @@
 import { closeSync, existsSync, fstatSync, openSync, readdirSync, rmSync, statSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { gzipSync } from 'node:zlib';
-import { makeDirectory } from '../directory.js';
+import { makeDirectory } from '../../../platform/src/directory.js';
 import { CHUNKS, findChunk, hashChunk, locateChunk, type StoredFile } from './manifest.js';
 import type { PackedFile } from './pack.js';
 import { inheritOwner, PART, replaceShared } from './replaceShared.js';

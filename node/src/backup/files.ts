@@ -8,7 +8,7 @@ import { keyFileOf, loadOptions, type NodeOptions } from '../config.js';
 import { INVITATIONS_FILE } from '../homes/invitations.js';
 import { MACHINE_INVITATIONS } from '../machines/invitations.js';
 import { MET_PEERS_FILE } from '../net/metPeers.js';
-import { readTextFile, readBoundedFile } from '../textFile.js';
+import { readTextFile, readBoundedFile } from '../../../platform/src/textFile.js';
 import { UPGRADES } from '../upgrades/folder.js';
 import type { PackedFile } from './pack.js';
 

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { gunzipSync, gzipSync } from 'node:zlib';
 import { z } from 'zod';
 import { ProtocolError } from '../../../core/src/errors.js';
-import { readBoundedFile } from '../textFile.js';
+import { readBoundedFile } from '../../../platform/src/textFile.js';
 import type { TakeFile } from './pack.js';
 import { replaceShared } from './replaceShared.js';
 import { MAX_CHUNK_BYTES } from './split.js';

@@ -6,7 +6,7 @@ import { dirname } from 'node:path';
 import { Readable, type Transform } from 'node:stream';
 import { createGunzip, createGzip } from 'node:zlib';
 import { ProtocolError } from '../../../core/src/errors.js';
-import { syncDirectory } from '../directory.js';
+import { syncDirectory } from '../../../platform/src/directory.js';
 
 export interface PackedFile {
   readonly name: string;

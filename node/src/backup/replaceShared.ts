@@ -3,7 +3,7 @@
 import { randomBytes } from 'node:crypto';
 import { lchownSync, linkSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
-import { syncDirectory } from '../directory.js';
+import { syncDirectory } from '../../../platform/src/directory.js';
 
 export const PART = '.part';
 

@@ -3,9 +3,13 @@
 import { existsSync, readdirSync, renameSync, rmSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import { ProtocolError } from '../../../core/src/errors.js';
-import { createDirectories, makeDirectory, syncDirectory } from '../directory.js';
+import {
+  createDirectories,
+  makeDirectory,
+  syncDirectory,
+} from '../../../platform/src/directory.js';
 import { giveTo, ownerOf } from '../process/owner.js';
-import { writeFailed } from '../health/trouble.js';
+import { writeFailed } from '../../../platform/src/trouble.js';
 import { DATA, isOfNode, isOfRegister, isOfStore, OPTIONS, PASSWORD, SNAPSHOT } from './files.js';
 import { findSource } from './findSource.js';
 import { readPack, removeHalf, type TakeFile, writeWhole } from './pack.js';

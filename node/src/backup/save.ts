@@ -2,7 +2,7 @@
 import { existsSync, statSync } from 'node:fs';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { keyFileOf, loadOptions } from '../config.js';
-import { readKeyFile } from '../signer/keyfile.js';
+import { readKeyFile } from '../../../platform/src/keyfile.js';
 import { filesOfNode, PASSWORD, SNAPSHOT } from './files.js';
 import { type PackedFile, writePack } from './pack.js';
 import { useStoreFiles } from './store.js';

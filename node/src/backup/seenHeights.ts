@@ -5,8 +5,8 @@ import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { z } from 'zod';
 import type { CallContext, Methods } from '../../../rpc/src/server/method.js';
-import { replaceFile } from '../health/trouble.js';
-import { readTextFile } from '../textFile.js';
+import { replaceFile } from '../../../platform/src/directory.js';
+import { readTextFile } from '../../../platform/src/textFile.js';
 
 /** Ample for a header, and for a certificate of the largest validator set. */
 const MAX_HEX_CHARS = 65_536;

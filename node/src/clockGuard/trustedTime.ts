@@ -4,9 +4,9 @@
 import { join } from 'node:path';
 import { CLOCK_BEHIND_MS } from '../../../core/src/limits.js';
 import { DAY_MS } from '../../../core/src/time.js';
-import { replaceFile } from '../health/trouble.js';
+import { replaceFile } from '../../../platform/src/directory.js';
 import { giveTo, ownerOf } from '../process/owner.js';
-import { readTextFile } from '../textFile.js';
+import { readTextFile } from '../../../platform/src/textFile.js';
 
 /** `jumped`: the clock is too far ahead of the trusted time. `behind`: it is before it. */
 export type ClockDoubt = 'jumped' | 'behind';

@@ -1,7 +1,7 @@
 // Signatures of heralds by the native module. In JavaScript every eighth block waits for one.
 import { BEACON_SIGNATURE_BYTES } from '../../../core/src/beaconBytes.js';
 import { BEACON_SUITE, type BlsBackend } from '../../../core/src/beaconKey.js';
-import { nativeModule } from './native.js';
+import { nativeModule } from '../../../platform/src/crypto/native.js';
 
 const SUITE = Buffer.from(BEACON_SUITE);
 

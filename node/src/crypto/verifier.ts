@@ -4,10 +4,10 @@
 import { availableParallelism } from 'node:os';
 import { Worker } from 'node:worker_threads';
 import { ProtocolError } from '../../../core/src/errors.js';
-import { type CryptoBackend, verdictsOf } from './backend.js';
-import { type VerifyItem, packItems } from './verifyJob.js';
+import { type CryptoBackend, verdictsOf } from '../../../platform/src/crypto/backend.js';
+import { type VerifyItem, packItems } from '../../../platform/src/crypto/verifyJob.js';
 
-export type { VerifyItem } from './verifyJob.js';
+export type { VerifyItem } from '../../../platform/src/crypto/verifyJob.js';
 
 export interface VerifierOptions {
   readonly backend: CryptoBackend;

@@ -1,8 +1,8 @@
 // A verifying thread: takes packed batches, answers their verdicts. Holds no key and no state.
 import { parentPort } from 'node:worker_threads';
 import { present } from '../../../core/src/assert.js';
-import { fastestBackend, verdictsOf } from './backend.js';
-import { unpackItems } from './verifyJob.js';
+import { fastestBackend, verdictsOf } from '../../../platform/src/crypto/backend.js';
+import { unpackItems } from '../../../platform/src/crypto/verifyJob.js';
 
 const port = present(parentPort, 'runs as a worker');
 const backend = fastestBackend();

@@ -7,7 +7,7 @@ import type { ErrorCode } from '../../../core/src/errors.js';
 import type { Certificate, VerifySignature } from '../../../core/src/vote.js';
 import type { Genesis } from '../../../state/src/genesis/genesis.js';
 import { trustHeraldValue } from '../beacon/heralds.js';
-import { type CryptoBackend, openCrypto } from '../crypto/backend.js';
+import { type CryptoBackend, openCrypto } from '../../../platform/src/crypto/backend.js';
 import { Mempool } from '../mempool/mempool.js';
 import { openStoredState } from '../start.js';
 import type { BlockStore } from '../store/store.js';

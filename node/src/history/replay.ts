@@ -11,7 +11,7 @@ import { decodeHeader, headerHash } from '../../../core/src/header.js';
 import { PRUNE_LEAST_BLOCKS } from '../../../core/src/limits.js';
 import { decodeCertificate } from '../../../core/src/vote.js';
 import type { Genesis } from '../../../state/src/genesis/genesis.js';
-import type { CryptoBackend } from '../crypto/backend.js';
+import type { CryptoBackend } from '../../../platform/src/crypto/backend.js';
 import type { Executor } from '../engine/executor.js';
 import { type OfflineEngine, openOfflineEngine } from '../engine/offline.js';
 import { correctNotes } from '../query/forgotten.js';

@@ -18,8 +18,8 @@ import type { PublicKey } from '../../../core/src/ids.js';
 import { joinBytes, type JoinStatement } from '../../../core/src/joining.js';
 import { MAX_INVITATIONS } from '../../../core/src/limits.js';
 import type { VerifySignature } from '../../../core/src/vote.js';
-import { readTextFile } from '../textFile.js';
-import { replaceFile } from '../health/trouble.js';
+import { readTextFile } from '../../../platform/src/textFile.js';
+import { replaceFile } from '../../../platform/src/directory.js';
 
 const form = z.strictObject({
   format: z.literal(1),

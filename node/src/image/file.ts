@@ -8,7 +8,7 @@ import { dirname, join } from 'node:path';
 import { equalBytes, u32be, utf8ToBytes } from '../../../core/src/bytes.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { HASH_BYTES } from '../../../core/src/hash.js';
-import { syncDirectory } from '../directory.js';
+import { syncDirectory } from '../../../platform/src/directory.js';
 import { STORE_DIR } from '../store/storeDir.js';
 
 /** Stands for the checksum before the first. Other pieces, or another packed tree, need another. */

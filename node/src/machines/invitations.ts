@@ -3,9 +3,8 @@
 import { existsSync, rmSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { z } from 'zod';
-import { makeDirectory } from '../directory.js';
-import { replaceFile } from '../health/trouble.js';
-import { readTextFile } from '../textFile.js';
+import { makeDirectory, replaceFile } from '../../../platform/src/directory.js';
+import { readTextFile } from '../../../platform/src/textFile.js';
 
 export const MACHINE_INVITATIONS = 'machine-invitations';
 

@@ -4,10 +4,10 @@ import { join } from 'node:path';
 import { isPeerAddress } from '../../../core/src/peerAddress.js';
 import { fromHex } from '../../../core/src/bytes.js';
 import { MAX_PEERS } from '../../../core/src/limits.js';
-import { swapText } from '../directory.js';
+import { swapText } from '../../../platform/src/directory.js';
 import type { PeerAddress, PeerInfo } from './transport.js';
 import type { Log } from '../ports.js';
-import { readTextFile } from '../textFile.js';
+import { readTextFile } from '../../../platform/src/textFile.js';
 
 /** Parts of an address such as /ip4/10.0.0.1/tcp/9000, without the key that may follow. */
 const PLACE_PARTS = 5;

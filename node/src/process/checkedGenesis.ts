@@ -4,7 +4,7 @@ import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { toHex } from '../../../core/src/bytes.js';
 import type { Hash } from '../../../core/src/hash.js';
-import { writeFailed } from '../health/trouble.js';
+import { writeFailed } from '../../../platform/src/trouble.js';
 
 const noteIn = (dataDir: string): string => join(dataDir, 'genesis-checked');
 

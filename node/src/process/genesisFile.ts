@@ -5,7 +5,7 @@ import {
   type GenesisOptions,
   readGenesis,
 } from '../../../state/src/genesis/genesis.js';
-import { readTextFile } from '../textFile.js';
+import { readTextFile } from '../../../platform/src/textFile.js';
 
 /** Throws GENESIS where the file is no genesis. */
 export function readGenesisFile(path: string, options: GenesisOptions = {}): Genesis {

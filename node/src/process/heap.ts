@@ -4,7 +4,7 @@
 import { PerformanceObserver } from 'node:perf_hooks';
 import { getHeapSpaceStatistics, getHeapStatistics, setFlagsFromString } from 'node:v8';
 import type { Worker } from 'node:worker_threads';
-import { nativeModule } from '../crypto/native.js';
+import { nativeModule } from '../../../platform/src/crypto/native.js';
 import { memoryBytes } from './memory.js';
 
 const MIB = 2 ** 20;

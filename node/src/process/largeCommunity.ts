@@ -3,7 +3,7 @@
 import { existsSync, statSync, writeFile } from 'node:fs';
 import { join } from 'node:path';
 import { loadOptions } from '../config.js';
-import { nativeModule } from '../crypto/native.js';
+import { nativeModule } from '../../../platform/src/crypto/native.js';
 import { LARGE_COMMUNITY_HOMES, listHeapArguments } from './heap.js';
 
 /** An account with a meter takes at least this much of a genesis file. */

@@ -9,7 +9,7 @@ import { networkOf } from '../../../state/src/draw.js';
 import { watchAdmissions } from '../net/admitted.js';
 import { openBeaconKey } from '../beacon/ownKey.js';
 import { type Answering, openPorts, orElse, peersOf } from '../query/answering.js';
-import { openCrypto } from '../crypto/backend.js';
+import { openCrypto } from '../../../platform/src/crypto/backend.js';
 import { createVerifier, defaultWorkers } from '../crypto/verifier.js';
 import { LinkLog } from '../health/linkLog.js';
 import { MachineAdmission } from '../machines/admission.js';

@@ -3,7 +3,7 @@ import { z } from 'zod';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { parseJson } from '../../../core/src/jsonText.js';
 import { SCOPES, type TokenEntry } from '../../../rpc/src/server/access.js';
-import { readTextFile } from '../textFile.js';
+import { readTextFile } from '../../../platform/src/textFile.js';
 
 const tokensForm = z.array(
   z.strictObject({

@@ -6,9 +6,8 @@ import { dirname, join } from 'node:path';
 import { buffer } from 'node:stream/consumers';
 import { z } from 'zod';
 import { MAX_DIRECT_MESSAGE_BYTES } from '../../../core/src/limits.js';
-import { makeDirectory, syncDirectory } from '../directory.js';
-import { replaceFile } from '../health/trouble.js';
-import { readTextFile } from '../textFile.js';
+import { makeDirectory, replaceFile, syncDirectory } from '../../../platform/src/directory.js';
+import { readTextFile } from '../../../platform/src/textFile.js';
 import { computePieceName, HOLDER_STATES, type Manifest, readManifest } from './format.js';
 
 /** A small JSON file. One that is missing or damaged counts as `empty`. */

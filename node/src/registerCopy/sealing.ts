@@ -3,7 +3,7 @@
 // the recovery code opens was made by the centre.
 import { createHash } from 'node:crypto';
 import { ProtocolError } from '../../../core/src/errors.js';
-import { loadBinary } from '../crypto/native.js';
+import { loadBinary } from '../../../platform/src/crypto/native.js';
 
 type Sodium = typeof import('sodium-native');
 

@@ -8,15 +8,14 @@ import { ProtocolError } from '../../../core/src/errors.js';
 import { type Genesis, readGenesis } from '../../../state/src/genesis/genesis.js';
 import { createNodeClock } from '../clock.js';
 import type { NodeOptions } from '../config.js';
-import { makeDirectory, syncDirectory } from '../directory.js';
-import { replaceFile } from '../health/trouble.js';
+import { makeDirectory, replaceFile, syncDirectory } from '../../../platform/src/directory.js';
 import { giveTo, ownerOf } from '../process/owner.js';
 import { readGenesisFile } from '../process/process.js';
 import { STORE_DIR } from '../store/storeDir.js';
 import { timeOf } from '../store/prune.js';
 import { hasStore, withStore } from '../store/stopped.js';
 import type { BlockStore } from '../store/store.js';
-import { readTextFile } from '../textFile.js';
+import { readTextFile } from '../../../platform/src/textFile.js';
 import { checkHasAllBlocks, planAnnulment } from './plan.js';
 import { type Rebuilding, type RepeatedTx, rebuildStore } from './rebuild.js';
 

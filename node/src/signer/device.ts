@@ -12,7 +12,7 @@ import {
 } from 'node:fs';
 import { dirname } from 'node:path';
 import { ProtocolError } from '../../../core/src/errors.js';
-import { syncDirectory } from '../directory.js';
+import { syncDirectory } from '../../../platform/src/directory.js';
 
 export interface Device {
   /** Up to `length` bytes from `offset`; fewer at the end of the file. */

@@ -3,7 +3,7 @@
 // lost: the node votes again some blocks later, when that is safe either way.
 import { existsSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
-import { syncDirectory } from '../directory.js';
+import { syncDirectory } from '../../../platform/src/directory.js';
 import { openFileDevice } from './device.js';
 import { isBlank, LOCK_FILE, SIGN_STATE_FILE } from './signer.js';
 import { SignState } from './signState.js';

@@ -8,7 +8,7 @@ import { assert } from '../../../core/src/assert.js';
 import { concatBytes, equalBytes } from '../../../core/src/bytes.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { sha256 } from '../../../core/src/hash.js';
-import { writeFailed } from '../health/trouble.js';
+import { writeFailed } from '../../../platform/src/trouble.js';
 import type { Device } from './device.js';
 
 const MAGIC = 0x42427332;

@@ -7,11 +7,11 @@ import type { PublicKey } from '../../../core/src/ids.js';
 import type { Genesis } from '../../../state/src/genesis/genesis.js';
 import { peersOf } from '../query/answering.js';
 import { keyFileOf, type NodeOptions } from '../config.js';
-import { makeDirectory } from '../directory.js';
+import { makeDirectory } from '../../../platform/src/directory.js';
 import { openLinks } from '../net/links.js';
 import { createLibp2pTransport } from '../net/libp2p/adapter.js';
 import { peerNames } from '../health/peerNames.js';
-import { readKeyFile } from '../signer/keyfile.js';
+import { readKeyFile } from '../../../platform/src/keyfile.js';
 import { downloadSnapshot, locateDownload } from './download.js';
 import { checkWithoutBlocks } from './folder.js';
 

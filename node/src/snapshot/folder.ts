@@ -3,7 +3,7 @@
 import { renameSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { ProtocolError } from '../../../core/src/errors.js';
-import { syncDirectory } from '../directory.js';
+import { syncDirectory } from '../../../platform/src/directory.js';
 import { dropOlderState } from '../signer/olderState.js';
 import { openStore } from '../store/open.js';
 import { STORE_DIR } from '../store/storeDir.js';

@@ -16,7 +16,7 @@ import { NETWORK, type Network } from '../../../state/src/schema.js';
 import { LAYOUT } from '../../../state/src/sheets/tables.js';
 import { foldParts, type PartRoot, partRoot } from '../../../state/src/tree/parts.js';
 import type { Table } from '../../../state/src/table.js';
-import { syncDirectory } from '../directory.js';
+import { syncDirectory } from '../../../platform/src/directory.js';
 import type { PinnedSheets, SheetPiece } from '../store/pinnedSheets.js';
 import type { BlockStore } from '../store/store.js';
 import {

@@ -7,8 +7,8 @@ import { dirname, join } from 'node:path';
 import { setImmediate as pause } from 'node:timers/promises';
 import { Level } from 'level';
 import { ProtocolError } from '../../../core/src/errors.js';
-import { syncDirectory } from '../directory.js';
-import { refusedBy, writeFailed } from '../health/trouble.js';
+import { syncDirectory } from '../../../platform/src/directory.js';
+import { refusedBy, writeFailed } from '../../../platform/src/trouble.js';
 import type { Kv, KvEntry, KvRange, KvWrite } from './kv.js';
 
 type Bytes = Uint8Array;

@@ -1,7 +1,7 @@
 // The store in a data directory. One process at a time: LevelDB's lock file holds the second off.
 import { join } from 'node:path';
-import { makeDirectory } from '../directory.js';
-import { withWayOut } from '../health/trouble.js';
+import { makeDirectory } from '../../../platform/src/directory.js';
+import { withWayOut } from '../../../platform/src/trouble.js';
 import { openLevel } from './level.js';
 import { BlockStore, type OnFatal } from './store.js';
 import { STORE_DIR } from './storeDir.js';

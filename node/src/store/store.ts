@@ -5,7 +5,7 @@
 import { assert } from '../../../core/src/assert.js';
 import { concatBytes, keyText } from '../../../core/src/bytes.js';
 import { ProtocolError } from '../../../core/src/errors.js';
-import { writeFailed } from '../health/trouble.js';
+import { writeFailed } from '../../../platform/src/trouble.js';
 import { Archive, type TxLocation } from './archive.js';
 import { type BlockBatch, sealBlock, sealLocation } from './blockBatch.js';
 import { BillRecords } from './billRecords.js';

@@ -3,7 +3,7 @@
 // state is in memory, and what votes need of the chain: a node with an old block damaged goes on.
 import { ProtocolError } from '../../../core/src/errors.js';
 import type { Log, Timers } from '../ports.js';
-import { withWayOut } from '../health/trouble.js';
+import { withWayOut } from '../../../platform/src/trouble.js';
 import { descend, type LinksOf } from './check.js';
 import type { BlockStore } from './store.js';
 

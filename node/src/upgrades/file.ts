@@ -10,7 +10,7 @@ import { MAX_VALIDATORS } from '../../../core/src/limits.js';
 import { type Counted, countApprovals, upgradeBytes } from '../../../core/src/upgrade.js';
 import type { VerifySignature } from '../../../core/src/vote.js';
 import type { Genesis } from '../../../state/src/genesis/genesis.js';
-import { readTextFile } from '../textFile.js';
+import { readTextFile } from '../../../platform/src/textFile.js';
 
 const form = z.strictObject({
   form: z.literal('busbar-upgrade/1'),

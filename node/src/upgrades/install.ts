@@ -1,8 +1,7 @@
 // Gives a node the approvals of an upgrade, running or not: it looks into the folder by itself, and
 // counts the signatures again.
 import { chownSync, statSync } from 'node:fs';
-import { makeDirectory } from '../directory.js';
-import { replaceFile } from '../health/trouble.js';
+import { makeDirectory, replaceFile } from '../../../platform/src/directory.js';
 import { type UpgradeFile, upgradeText } from './file.js';
 import { upgradePath, upgradesFolder } from './folder.js';
 

@@ -1,7 +1,7 @@
 // Locates and reads the files of a local network's folder, which `--dir` may name.
 import { join } from 'node:path';
 import { ProtocolError } from '../../../core/src/errors.js';
-import { readTextFile } from '../../../node/src/textFile.js';
+import { readTextFile } from '../../../platform/src/textFile.js';
 
 export const networkPaths = (dir: string) => ({
   plan: join(dir, 'network.json'),

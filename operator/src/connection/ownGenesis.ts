@@ -2,7 +2,7 @@
 // network. A node could show a genesis file of its own making, so none is ever asked for it.
 import { existsSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import type { KnownChain } from '../../../rpc/src/client/evidence.js';
+import type { KnownChain } from '../../../client/src/verify/evidence.js';
 import type { KnownGenesis } from '../../../bills/src/statement/check.js';
 import { knownGenesis } from '../../../bills/src/statement/known.js';
 import { ProtocolError } from '../../../core/src/errors.js';
@@ -12,7 +12,7 @@ import { readGenesis } from '../../../state/src/genesis/genesis.js';
 import { chainOf } from '../../../state/src/genesis/start.js';
 import type { NodeOptions } from './client.js';
 import { readGenesisJson } from '../genesis/genesisFile.js';
-import { chainClock } from '../../../home/src/agent/clock.js';
+import { chainClock } from '../../../client/src/agent/clock.js';
 import { readKeptClockMs } from './networkPaths.js';
 
 export interface GenesisPlace extends Pick<NodeOptions, 'config' | 'dir'> {

@@ -4,8 +4,8 @@ import { localText, monthOf, type Span } from '../../../bills/src/statement/span
 import { type Language, LANGUAGES } from '../../../bills/src/statement/words.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import type { Parameters } from './client.js';
-import { isRealTime, parseClock } from '../../../home/src/agent/clock.js';
-import { getTimeZone } from '../../../home/src/timeZone.js';
+import { isRealTime, parseClock } from '../../../client/src/agent/clock.js';
+import { getTimeZone } from '../../../client/src/timeZone.js';
 
 export interface SpanOptions {
   readonly month?: string;

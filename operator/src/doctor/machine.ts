@@ -1,5 +1,5 @@
 // The machine of a node: its Node.js, its memory, its clock.
-import { type NativeState, probeNativeModule } from '../../../node/src/crypto/native.js';
+import { type NativeState, probeNativeModule } from '../../../platform/src/crypto/native.js';
 import { neededNode } from '../installation.js';
 import { type Finding, fault, warning } from './finding.js';
 

@@ -7,7 +7,7 @@ import { z } from 'zod';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { MAX_EXPORT_STATE_BYTES } from '../../../core/src/limits.js';
 import { hold } from '../../../home/src/serve/door.js';
-import { swapText } from '../../../node/src/directory.js';
+import { swapText } from '../../../platform/src/directory.js';
 import { readText } from '../../../formats/src/files/read.js';
 import { makeFolder } from '../../../formats/src/files/write.js';
 import { carriedForm } from './rows.js';

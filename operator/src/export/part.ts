@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { fileWriter, ParquetWriter, type SchemaElement } from 'hyparquet-writer';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { EXPORT_BUFFER_ROWS } from '../../../core/src/limits.js';
-import { makeDirectory, syncDirectory } from '../../../node/src/directory.js';
+import { makeDirectory, syncDirectory } from '../../../platform/src/directory.js';
 import { type Calendar, findZone, readClock } from '../../../bills/src/calendar.js';
 import { namePartFiles } from './folder.js';
 import {

@@ -23,7 +23,7 @@ import { FormatRules } from '../../../state/src/genesis/formatRules.js';
 import { readMarket } from '../../../state/src/genesis/markets.js';
 import { looksAtLines } from '../../../state/src/markets/reputation/network.js';
 import { pagesOf } from '../connection/allPages.js';
-import { configOf, type MarketView } from '../participant/marketConfig.js';
+import { configOf, type MarketView } from '../../../client/src/marketConfig.js';
 import { hasKind } from '../connection/rulesOfChain.js';
 import { isDated } from '../../../formats/src/table/stamp.js';
 import { ExplainedError } from '../../../messages/src/explainedError.js';

@@ -1,7 +1,7 @@
 // The feeder as a node shows it: all its lines, and the nodes on which a home can sit.
 import type { ResultOf, RpcClient } from '../../../rpc/src/client/typedClient.js';
 import { looksAtLines } from '../../../state/src/markets/reputation/network.js';
-import { configOf } from '../participant/marketConfig.js';
+import { configOf } from '../../../client/src/marketConfig.js';
 import type { Actor } from '../signing/submit.js';
 
 export type Published = Omit<ResultOf<'market_grid'>, 'cursor'>;

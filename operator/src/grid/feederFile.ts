@@ -7,7 +7,7 @@ import { readFeeder } from '../../../state/src/genesis/feeder.js';
 import { Fields } from '../../../state/src/genesis/fields.js';
 import { looksAtLines } from '../../../state/src/markets/reputation/network.js';
 import type { FeederLine } from '../../../state/src/markets/reputation/tables.js';
-import { configOf } from '../participant/marketConfig.js';
+import { configOf } from '../../../client/src/marketConfig.js';
 import { hasKind } from '../connection/rulesOfChain.js';
 import { readText } from '../../../formats/src/files/read.js';
 import { openNode, propose } from '../governance/proposal.js';

@@ -3,8 +3,8 @@
 import { largest } from '../../../core/src/amount.js';
 import { compareBytes } from '../../../core/src/bytes.js';
 import { parseAccount } from '../../../core/src/ids.js';
-import type { PeriodNews } from '../../../home/src/agent/news.js';
-import { isCleared } from '../../../home/src/agent/outcome.js';
+import type { PeriodNews } from '../../../client/src/agent/news.js';
+import { isCleared } from '../../../client/src/agent/outcome.js';
 import type { Follower } from '../../../market/src/reputation/subsidyGame.js';
 
 /** What is known of a period before its bidding begins. */

@@ -7,10 +7,10 @@ import { MAX_CONTRACTS_PER_TX } from '../../../core/src/limits.js';
 import { type MarketConfig, pricedAt } from '../../../core/src/markets.js';
 import { hasTrait } from '../../../core/src/mechanismTraits.js';
 import { HOUR_MS } from '../../../core/src/time.js';
-import { type Caller, fetchPeriod, type PeriodNews } from '../../../home/src/agent/news.js';
-import type { Parcel } from '../../../home/src/agent/outbox.js';
-import { idOf } from '../../../home/src/agent/periodWork.js';
-import type { Draft, Wallet } from '../../../home/src/agent/wallet.js';
+import { type Caller, fetchPeriod, type PeriodNews } from '../../../client/src/agent/news.js';
+import type { Parcel } from '../../../client/src/agent/outbox.js';
+import { idOf } from '../../../client/src/agent/periodWork.js';
+import type { Draft, Wallet } from '../../../client/src/agent/wallet.js';
 import {
   chooseSubsidy,
   predictFloor,

@@ -3,7 +3,7 @@
 import { beaconKeyOf, claimOf } from '../../../core/src/beaconKey.js';
 import { toHex } from '../../../core/src/bytes.js';
 import { publicKeyOf } from '../../../core/src/ed25519.js';
-import { readKeyFile, type ReadKeyOptions } from '../../../node/src/signer/keyfile.js';
+import { readKeyFile, type ReadKeyOptions } from '../../../platform/src/keyfile.js';
 
 /** With the names that they have in the genesis file. */
 export interface BeaconJson {

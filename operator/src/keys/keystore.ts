@@ -7,7 +7,7 @@ import { publicKeyOf, sign } from '../../../core/src/ed25519.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { homePaths } from '../../../home/src/folder/paths.js';
 import type { KeyPair } from '../../../core/src/ids.js';
-import { readKeyFile } from '../../../node/src/signer/keyfile.js';
+import { readKeyFile } from '../../../platform/src/keyfile.js';
 import { askLine } from './askLine.js';
 import { readKeyInfo } from './keyInfo.js';
 import { readText } from '../../../formats/src/files/read.js';

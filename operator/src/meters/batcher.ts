@@ -7,8 +7,8 @@ import type { ChainMs, WattHour } from '../../../core/src/amount.js';
 import { compareBytes } from '../../../core/src/bytes.js';
 import type { PublicKey } from '../../../core/src/ids.js';
 import { countReadingsThatFit, type KeyHolder } from '../../../core/src/meters.js';
-import type { Registers } from '../../../home/src/agent/past.js';
-import { computeSequence, type Wallet, type Window } from '../../../home/src/agent/wallet.js';
+import type { Registers } from '../../../client/src/agent/past.js';
+import { computeSequence, type Wallet, type Window } from '../../../client/src/agent/wallet.js';
 
 /** A bound meter of the gateway. */
 export interface Member {

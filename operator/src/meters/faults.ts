@@ -1,5 +1,5 @@
 // What a bad wire does to the frames of a simulated meter. The same seed gives the same faults.
-import { chance } from '../../../home/src/agent/draw.js';
+import { chance } from '../../../client/src/agent/draw.js';
 import {
   ENERGY_BYTES,
   encodeFrame,

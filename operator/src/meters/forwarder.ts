@@ -6,20 +6,24 @@ import type { RpcClient } from '../../../rpc/src/client/typedClient.js';
 import type { PeriodIndex } from '../../../core/src/amount.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import type { MarketConfig } from '../../../core/src/markets.js';
-import type { ChainClock } from '../../../home/src/agent/clock.js';
-import type { Keep } from '../../../home/src/agent/keep.js';
-import { isOver } from '../../../home/src/agent/outbox.js';
-import { MeterPast } from '../../../home/src/agent/past.js';
-import type { Wallet } from '../../../home/src/agent/wallet.js';
-import { HomeEvents, timeText, type Weight } from '../../../home/src/events.js';
+import type { ChainClock } from '../../../client/src/agent/clock.js';
+import type { Keep } from '../../../client/src/agent/keep.js';
+import { isOver } from '../../../client/src/agent/outbox.js';
+import { MeterPast } from '../../../client/src/agent/past.js';
+import type { Wallet } from '../../../client/src/agent/wallet.js';
+import { HomeEvents, timeText, type Weight } from '../../../client/src/events.js';
 import type { ChainMeter } from '../../../home/src/meters/carried.js';
 import type { MeterSettings } from '../../../home/src/meters/settings.js';
 import { Gauge } from '../../../home/src/run/gauge.js';
 import { findLiveMarket, LiveSender } from '../../../home/src/run/live.js';
-import { type ChainRegisters, nextReading, type Reading } from '../../../home/src/run/readings.js';
+import {
+  type ChainRegisters,
+  nextReading,
+  type Reading,
+} from '../../../client/src/trading/readings.js';
 import { periodTimes } from '../../../state/src/boundary/timing.js';
 import type { Parameters } from '../connection/client.js';
-import { configOf } from '../participant/marketConfig.js';
+import { configOf } from '../../../client/src/marketConfig.js';
 import { hasKind } from '../connection/rulesOfChain.js';
 import type { Batcher, Member } from './batcher.js';
 import { countsText, registersText } from './words.js';

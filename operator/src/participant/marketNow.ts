@@ -1,7 +1,7 @@
 // Markets by their names in commands, and the period that takes orders unless another is named.
 import { least } from '../../../core/src/amount.js';
 import { ProtocolError } from '../../../core/src/errors.js';
-import type { MarketView } from './marketConfig.js';
+import type { MarketView } from '../../../client/src/marketConfig.js';
 import { chainNow, type Actor, pause } from '../signing/submit.js';
 
 /** Throws UNKNOWN_MARKET. */

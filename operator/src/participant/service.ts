@@ -2,14 +2,14 @@
 // options or key stops it at the start. Later faults are reported once, and it goes on trying.
 import { setTimeout as sleep } from 'node:timers/promises';
 import { type ErrorCode, ProtocolError } from '../../../core/src/errors.js';
-import { timeText } from '../../../home/src/events.js';
+import { timeText } from '../../../client/src/events.js';
 import { toJson } from '../../../rpc/src/protocol/encode.js';
 import { type JsonOption, printJson, printLine } from '../print.js';
 import { untilSignal } from '../signals.js';
 import { type KeyOptions, openSigner } from '../keys/keystore.js';
 import { type Actor, createActor } from '../signing/submit.js';
 import { type NodeOptions, openClient } from '../connection/client.js';
-import { parseClock } from '../../../home/src/agent/clock.js';
+import { parseClock } from '../../../client/src/agent/clock.js';
 
 export interface ServiceOptions extends NodeOptions, KeyOptions {
   readonly signal: AbortSignal;

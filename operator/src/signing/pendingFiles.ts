@@ -6,7 +6,7 @@ import { homedir, uptime } from 'node:os';
 import { join, resolve } from 'node:path';
 import { explain } from '../../../messages/src/explanation.js';
 import { ExplainedError } from '../../../messages/src/explainedError.js';
-import { createDirectories, syncDirectory } from '../../../node/src/directory.js';
+import { createDirectories, syncDirectory } from '../../../platform/src/directory.js';
 
 /**
  * How long a record is needed. `payment`: until its command is repeated. `once`: until the

@@ -4,7 +4,7 @@
 import { ProtocolError } from '../../../core/src/errors.js';
 import { explain } from '../../../messages/src/explanation.js';
 import { explainError } from '../../../messages/src/explainedError.js';
-import { UnknownOutcome } from './delivery.js';
+import { UnknownOutcome } from '../../../client/src/sending/delivery.js';
 import {
   assignPendingFile,
   createPendingFile,

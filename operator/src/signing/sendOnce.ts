@@ -13,7 +13,13 @@ import { ExplainedError } from '../../../messages/src/explainedError.js';
 import { explain } from '../../../messages/src/explanation.js';
 import type { RpcClient } from '../../../rpc/src/client/typedClient.js';
 import type { Parameters } from '../connection/client.js';
-import { type Delivery, deliverTx, NotAccepted, resumeTx, type Submitted } from './delivery.js';
+import {
+  type Delivery,
+  deliverTx,
+  NotAccepted,
+  resumeTx,
+  type Submitted,
+} from '../../../client/src/sending/delivery.js';
 import {
   formatPath,
   type Lifetime,

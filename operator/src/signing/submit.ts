@@ -27,12 +27,12 @@ import {
 import { type KeyOptions, openSigner } from '../keys/keystore.js';
 import { centreKeyIn, findNodeKey } from '../connection/ownNode.js';
 import { askPhase, type PhaseQuestion } from './phaseText.js';
-import { createRefusal, type Submitted } from './delivery.js';
+import { createRefusal, type Submitted } from '../../../client/src/sending/delivery.js';
 import { type Sender, sendOnce, type UnsignedTx } from './sendOnce.js';
 import { printDiagnostic, printJson, printLine } from '../print.js';
 import { hasKind } from '../connection/rulesOfChain.js';
 
-export { NotAccepted, type Submitted } from './delivery.js';
+export { NotAccepted, type Submitted } from '../../../client/src/sending/delivery.js';
 
 export interface SubmitOptions extends NodeOptions, KeyOptions {
   readonly wait?: boolean;

@@ -9,7 +9,7 @@ import { isTieName, type TieUnits } from '../../../core/src/ties.js';
 import type { BodyOf } from '../../../core/src/tx.js';
 import { askStart, givenBytes, nonsense } from '../../../rpc/src/client/given.js';
 import { takesTies } from '../../../state/src/ties/ends.js';
-import { configOf } from '../participant/marketConfig.js';
+import { configOf } from '../../../client/src/marketConfig.js';
 import { marketOf } from '../participant/marketNow.js';
 import { hasKind } from '../connection/rulesOfChain.js';
 import { nameRegion, type Region } from './ends.js';

@@ -11,7 +11,7 @@ import {
   signerOf,
   signTx,
   toHex,
-} from '../../src/client/transactions.js';
+} from '../../../client/src/sending/transactions.js';
 
 const page = readFileSync('docs/developers/transaction-bytes.md', 'utf8');
 /** Hex of the page, without the words beside it. */

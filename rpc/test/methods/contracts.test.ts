@@ -11,7 +11,7 @@ import type { Side } from '../../../core/src/tx.js';
 import { OFFERS } from '../../../state/src/markets/bilateral/tables.js';
 import { Pairs } from '../../../state/test/bilateral.js';
 import { PERIOD, person } from '../../../state/test/harness.js';
-import { leafQuestion } from '../../src/client/proven.js';
+import { leafQuestion } from '../../../client/src/verify/proven.js';
 import { leavesAt } from '../../src/methods/read.js';
 import type { NodeView } from '../../src/methods/view.js';
 import { asksOf } from './asks.js';

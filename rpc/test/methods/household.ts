@@ -7,7 +7,7 @@ import { concatBytes, u32be, utf8ToBytes } from '../../../core/src/bytes.js';
 import type { ErrorCode } from '../../../core/src/errors.js';
 import { sha256 } from '../../../core/src/hash.js';
 import type { Side, Tx } from '../../../core/src/tx.js';
-import { nodeBackend } from '../../../node/src/crypto/backend.js';
+import { nodeBackend } from '../../../platform/src/crypto/backend.js';
 import type { KeyPair } from '../../../core/src/ids.js';
 import { FakeView } from '../../../node/test/fakeView.js';
 import {

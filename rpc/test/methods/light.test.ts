@@ -15,7 +15,7 @@ import { FakeView } from '../../../node/test/fakeView.js';
 import { chainOf as chainAtGenesis } from '../../../state/src/genesis/start.js';
 import { chooseFormat, person, testGenesis } from '../../../state/test/harness.js';
 import { transferOf } from '../../../state/test/trade.js';
-import { leafQuestion, proven } from '../../src/client/proven.js';
+import { leafQuestion, proven } from '../../../client/src/verify/proven.js';
 import { showLine } from '../../src/methods/show.js';
 import { asksOf } from './asks.js';
 

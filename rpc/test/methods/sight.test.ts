@@ -19,7 +19,7 @@ import { transferOf } from '../../../state/test/trade.js';
 import { doubtsOf } from '../../src/server/access.js';
 import type { MethodName } from '../../src/client/typedClient.js';
 import { leafProof } from '../../src/methods/proof.js';
-import { type FetchLeaves, leafQuestion, proven } from '../../src/client/proven.js';
+import { type FetchLeaves, leafQuestion, proven } from '../../../client/src/verify/proven.js';
 import { METHODS } from '../../src/methods/table.js';
 import { Sight } from '../../src/methods/sight.js';
 import { assertFits } from './fits.js';

@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { between, gridOnlyOf, netOf } from '../../../core/src/totals.js';
 import { decodeHeader } from '../../../core/src/header.js';
-import { billedIn } from '../../../home/src/run/bill.js';
+import { billedIn } from '../../../client/src/trading/bill.js';
 import { verifyEventProof } from '../../../light/src/event.js';
 import { FakeView } from '../../../node/test/fakeView.js';
 import { PERIOD, person, testGenesis } from '../../../state/test/harness.js';

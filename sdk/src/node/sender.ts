@@ -2,8 +2,8 @@
 // bytes are stored before they leave (docs/developers/programs.md, "Repeat safely").
 import { toHex } from '../../../core/src/bytes.js';
 import { BODIES, decodeTx, type TxKind } from '../../../core/src/tx.js';
-import { deliverTx, resumeTx, type Submitted } from '../../../operator/src/signing/delivery.js';
-import { type Draft, signTx } from '../../../rpc/src/client/transactions.js';
+import { deliverTx, resumeTx, type Submitted } from '../../../client/src/sending/delivery.js';
+import { type Draft, signTx } from '../../../client/src/sending/transactions.js';
 import type { RpcClient } from '../../../rpc/src/client/typedClient.js';
 import { hasCode, ProtocolError } from '../errors.js';
 import { chooseKey, createUnknownOutcome, refuse } from '../requests.js';

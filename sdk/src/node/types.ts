@@ -1,6 +1,6 @@
 // What a connection to a node takes and offers.
 import type { BodyOf, TxKind } from '../../../core/src/tx.js';
-import type { Plain } from '../../../rpc/src/client/plain.js';
+import type { Plain } from '../../../client/src/sending/plain.js';
 import type { MethodName, ParamsOf, ResultOf } from '../../../rpc/src/client/typedClient.js';
 import type { CallOptions, ConnectOptions } from '../transport.js';
 import type {

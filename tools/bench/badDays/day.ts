@@ -5,7 +5,7 @@ import { fromHex } from '../../../core/src/bytes.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { secretOf } from '../../../lab/src/network/keys.js';
 import { CHAIN_DAY_MS } from '../../../core/src/time.js';
-import { readKeyFile } from '../../../node/src/signer/keyfile.js';
+import { readKeyFile } from '../../../platform/src/keyfile.js';
 import { chainIdOf, finalTime, settle } from '../../../test/e2e/desk.js';
 import { Signer } from '../../../test/e2e/hand.js';
 import type { OwnNodes } from '../../../test/e2e/ownNodes.js';

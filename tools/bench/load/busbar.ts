@@ -18,7 +18,7 @@ import { type AccountId, accountIdOf, type KeyPair } from '../../../core/src/ids
 import { OFFSETS } from '../../../core/src/markets.js';
 import { sealedBidHash } from '../../../core/src/seal.js';
 import { type BodyOf, buildTx, type TxKind } from '../../../core/src/tx.js';
-import { openCrypto } from '../../../node/src/crypto/backend.js';
+import { openCrypto } from '../../../platform/src/crypto/backend.js';
 import { followEvents } from '../../../rpc/src/client/follow.js';
 import { type AuctionMs, burstMs, type LoadedNetwork, type Submission } from './offer.js';
 

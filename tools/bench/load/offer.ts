@@ -5,7 +5,7 @@ import { readFileSync } from 'node:fs';
 import { Agent, request } from 'node:http';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { assert, present } from '../../../core/src/assert.js';
-import { sodiumBackend } from '../../../node/src/crypto/backend.js';
+import { sodiumBackend } from '../../../platform/src/crypto/backend.js';
 
 export interface Submission {
   readonly id: string;

@@ -14,7 +14,7 @@ import { NEWEST_VERSION } from '../../../core/src/rules.js';
 import { decodeTx } from '../../../core/src/tx.js';
 import { encodeCertificate, packCertificate, PRECOMMIT, PREVOTE } from '../../../core/src/vote.js';
 import { type CommitNeeds, Committer } from '../../../node/src/engine/commit.js';
-import { nodeBackend, sodiumBackend } from '../../../node/src/crypto/backend.js';
+import { nodeBackend, sodiumBackend } from '../../../platform/src/crypto/backend.js';
 import { Executor } from '../../../node/src/engine/executor.js';
 import { Mempool } from '../../../node/src/mempool/mempool.js';
 import { openLevel } from '../../../node/src/store/level.js';

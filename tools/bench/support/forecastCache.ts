@@ -3,10 +3,10 @@
 // change to either starts an empty cache.
 import { createHash } from 'node:crypto';
 import { existsSync, mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
-import type { Forecast, Guess } from '../../../home/src/agent/forecast.js';
+import type { Forecast, Guess } from '../../../client/src/agent/forecast.js';
 
 const FOLDER = new URL('../../../../.cache/forecasts/', import.meta.url);
-const FORECAST = new URL('../../../home/src/agent/forecast.js', import.meta.url);
+const FORECAST = new URL('../../../client/src/agent/forecast.js', import.meta.url);
 
 /** Reads a compiled module and all that it imports. */
 function readModules(url: URL, found = new Map<string, string>()): ReadonlyMap<string, string> {

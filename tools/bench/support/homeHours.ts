@@ -4,7 +4,7 @@ import type { Homes } from '../../../lab/src/demo/homes.js';
 import type { Profiles } from '../../../lab/src/demo/profiles.js';
 import { outcomeOf } from '../../../lab/src/experiments/outcome.js';
 import { trade } from '../../../lab/src/experiments/trade.js';
-import type { Forecast } from '../../../home/src/agent/forecast.js';
+import type { Forecast } from '../../../client/src/agent/forecast.js';
 
 export interface Hours {
   readonly market: string;

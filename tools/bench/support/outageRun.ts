@@ -34,8 +34,9 @@ const { Traders } = await load<typeof import('./traders.js')>('tools/bench/suppo
 const { TOTALS } =
   await load<typeof import('../../../state/src/totals/tables.js')>('state/src/totals/tables');
 const { METERS } = await load<typeof import('../../../state/src/schema.js')>('state/src/schema');
-const { openCrypto } =
-  await load<typeof import('../../../node/src/crypto/backend.js')>('node/src/crypto/backend');
+const { openCrypto } = await load<typeof import('../../../platform/src/crypto/backend.js')>(
+  'platform/src/crypto/backend',
+);
 openCrypto(console.error);
 
 const dir = mkdtempSync(join(tmpdir(), 'busbar-outage-'));

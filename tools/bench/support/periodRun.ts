@@ -39,10 +39,12 @@ const { Community, cpuMs, openUnsynced, signatureUs } = await applyNodeHeap(
 );
 const { backendOf, installSha256 } =
   await load<typeof import('../../../core/src/hash.js')>('core/src/hash');
-const { nativeSha256 } =
-  await load<typeof import('../../../node/src/crypto/sha256.js')>('node/src/crypto/sha256');
-const { openCrypto } =
-  await load<typeof import('../../../node/src/crypto/backend.js')>('node/src/crypto/backend');
+const { nativeSha256 } = await load<typeof import('../../../platform/src/crypto/sha256.js')>(
+  'platform/src/crypto/sha256',
+);
+const { openCrypto } = await load<typeof import('../../../platform/src/crypto/backend.js')>(
+  'platform/src/crypto/backend',
+);
 openCrypto(console.error);
 
 const dir = mkdtempSync(join(tmpdir(), 'busbar-period-'));

@@ -6,7 +6,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { present } from '../../../core/src/assert.js';
 import { installSha256 } from '../../../core/src/hash.js';
-import { nativeSha256 } from '../../../node/src/crypto/sha256.js';
+import { nativeSha256 } from '../../../platform/src/crypto/sha256.js';
 import {
   governHeap,
   LARGE_COMMUNITY_HOMES,

@@ -1,7 +1,7 @@
 // Forecasts that take no thought: what any other has to beat.
 import { DAY_MS } from '../../../core/src/time.js';
-import type { Forecast, Guess } from '../../../home/src/agent/forecast.js';
-import { type ForecastQuery, netOf } from '../../../home/src/agent/past.js';
+import type { Forecast, Guess } from '../../../client/src/agent/forecast.js';
+import { type ForecastQuery, netOf } from '../../../client/src/agent/past.js';
 
 const WEEK = [1, 2, 3, 4, 5, 6, 7];
 

@@ -6,7 +6,7 @@ import { toHex } from '../../../core/src/bytes.js';
 import { installSha256 } from '../../../core/src/hash.js';
 import { faultyOf } from '../../../core/src/validators.js';
 import { type Cluster, createCluster } from './cluster.js';
-import { nativeSha256 } from '../../../node/src/crypto/sha256.js';
+import { nativeSha256 } from '../../../platform/src/crypto/sha256.js';
 import { createPrng, type Prng } from '../../../lab/src/discreteEvents/prng.js';
 import type { Quirks } from './process/life.js';
 import { type Profile, PROFILES } from './profiles.js';

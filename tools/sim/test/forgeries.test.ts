@@ -1,7 +1,7 @@
 // A small run of what `npm run sim -- light` does by the hundred thousand.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { openCrypto } from '../../../node/src/crypto/backend.js';
+import { openCrypto } from '../../../platform/src/crypto/backend.js';
 import { tryForgeries } from '../src/light/run.js';
 import { listRuns } from '../../../test/seed.js';
 

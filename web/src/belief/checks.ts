@@ -1,8 +1,8 @@
 // What the worker finds about an answer, and what it asks for that.
 import type { Asked } from '../../../rpc/src/client/given.js';
-import type { LeafQuestion } from '../../../rpc/src/client/proven.js';
+import type { LeafQuestion } from '../../../client/src/verify/proven.js';
 import { ProtocolError } from '../../../core/src/errors.js';
-import type { HomeChain } from '../../../home/src/agent/homeChain.js';
+import type { HomeChain } from '../../../client/src/agent/homeChain.js';
 import type { Believed, Headers } from './headers.js';
 import type { Answer, Task, Verdict } from './messages.js';
 import { blameFor, giverOf } from './node.js';

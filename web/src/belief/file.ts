@@ -1,7 +1,7 @@
 // A proved answer as a file, for anybody who has the genesis file (light-clients 4.4).
 import { askLeaves } from '../../../rpc/src/client/given.js';
 import { EVIDENCE_FORM } from '../../../rpc/src/methods/leaves/provable.js';
-import { proven } from '../../../rpc/src/client/proven.js';
+import { proven } from '../../../client/src/verify/proven.js';
 import { present } from '../../../core/src/assert.js';
 import { toHex } from '../../../core/src/bytes.js';
 import { type Json, toJson } from '../../../rpc/src/protocol/encode.js';

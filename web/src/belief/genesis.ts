@@ -3,8 +3,8 @@
 import type { Asked } from '../../../rpc/src/client/given.js';
 import { toHex } from '../../../core/src/bytes.js';
 import { ProtocolError } from '../../../core/src/errors.js';
-import { parseClock } from '../../../home/src/agent/clock.js';
-import { type HomeChain, homeChainOf } from '../../../home/src/agent/homeChain.js';
+import { parseClock } from '../../../client/src/agent/clock.js';
+import { type HomeChain, homeChainOf } from '../../../client/src/agent/homeChain.js';
 import { type Genesis, readGenesis } from '../../../state/src/genesis/genesis.js';
 
 /** Of a million characters each: thousands of homes. */

@@ -5,7 +5,7 @@ import { fromHex } from '../../../core/src/bytes.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { asHash } from '../../../core/src/hash.js';
 import type { Header } from '../../../core/src/header.js';
-import type { HomeChain } from '../../../home/src/agent/homeChain.js';
+import type { HomeChain } from '../../../client/src/agent/homeChain.js';
 import type { BelieveOptions, TrustedHeader } from '../../../light/src/believe.js';
 import { isStale, type Pace } from '../../../light/src/follow.js';
 import {
@@ -13,7 +13,7 @@ import {
   type HeaderProvider,
   HeaderStore,
   type TrustPolicy,
-} from '../../../rpc/src/client/follower.js';
+} from '../../../client/src/verify/follower.js';
 import { type Json, toJson } from '../../../rpc/src/protocol/encode.js';
 import { givenBy } from './node.js';
 

@@ -3,7 +3,7 @@
 import type { Asked as Node } from '../../../rpc/src/client/given.js';
 import { toHex } from '../../../core/src/bytes.js';
 import type { ProtocolError } from '../../../core/src/errors.js';
-import type { HomeChain } from '../../../home/src/agent/homeChain.js';
+import type { HomeChain } from '../../../client/src/agent/homeChain.js';
 import { checkAnswer } from './checks.js';
 import { checkEvent } from './event.js';
 import { proofFile } from './file.js';

@@ -1,7 +1,7 @@
 // Whether an answer of a node is what the state says: the question is asked again over leaves with
 // proofs, at the height that the answer speaks of, and both are compared (light-clients 4.3).
 import { type Asked, askLeaves } from '../../../rpc/src/client/given.js';
-import { leafQuestion, type LeafQuestion, proven } from '../../../rpc/src/client/proven.js';
+import { leafQuestion, type LeafQuestion, proven } from '../../../client/src/verify/proven.js';
 import { fromHex } from '../../../core/src/bytes.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { accountIn } from '../../../core/src/ids.js';

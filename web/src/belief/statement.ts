@@ -13,7 +13,7 @@ import { toHex } from '../../../core/src/bytes.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { supports } from '../../../core/src/rules.js';
 import { type Json, toJson } from '../../../rpc/src/protocol/encode.js';
-import type { HomeChain } from '../../../home/src/agent/homeChain.js';
+import type { HomeChain } from '../../../client/src/agent/homeChain.js';
 import { genesisFrom } from './genesis.js';
 import type { Answer, StatementTask, Verdict } from './messages.js';
 import { loaded } from './node.js';

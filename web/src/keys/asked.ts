@@ -1,5 +1,5 @@
 // Questions of the page to a home in its browser: from JSON to what code has. Their schemas
-// (home/src/my/my.ts) check what comes from outside, and are large; the page sends what compiles.
+// (client/src/my/my.ts) check what comes from outside, and are large; the page sends what compiles.
 import { ProtocolError } from '../../../core/src/errors.js';
 import { accountIn } from '../../../core/src/ids.js';
 import type { MyMethods } from '../../../home/src/methodTypes.js';

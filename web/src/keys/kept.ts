@@ -4,8 +4,8 @@
 // until then nothing leaves that follows from it.
 import { ProtocolError } from '../../../core/src/errors.js';
 import { utf8ToBytes } from '../../../core/src/bytes.js';
-import type { Keep } from '../../../home/src/agent/keep.js';
-import { randomBytes } from './keyFile.js';
+import type { Keep } from '../../../client/src/agent/keep.js';
+import { randomBytes } from '../../../client/src/keyFile.js';
 
 const [DATABASE, STORE] = ['busbar', 'kept'];
 

@@ -1,8 +1,8 @@
 // What a home in a browser did, and what came of it: it is there again when the page is.
-import type { AgentEvent } from '../../../home/src/agent/events.js';
-import type { Keep } from '../../../home/src/agent/keep.js';
-import type { MyNews } from '../../../home/src/my/my.js';
-import { type NewsBook, newestOf, newsOf } from '../../../home/src/my/news.js';
+import type { AgentEvent } from '../../../client/src/agent/events.js';
+import type { Keep } from '../../../client/src/agent/keep.js';
+import type { MyNews } from '../../../client/src/my/my.js';
+import { type NewsBook, newestOf, newsOf } from '../../../client/src/my/news.js';
 
 const NAME = 'news';
 const MOST = 100;

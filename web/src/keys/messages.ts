@@ -27,7 +27,7 @@ export type KeyTask =
     }
   /** What is kept for the home of an account is deleted. */
   | { readonly is: 'forget'; readonly account: string }
-  /** A method of the home (home/src/my/my.ts). */
+  /** A method of the home (client/src/my/my.ts). */
   | { readonly is: 'my'; readonly method: string; readonly params: Readonly<Record<string, Json>> };
 
 export interface KeyQuestion {

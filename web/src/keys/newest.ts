@@ -1,7 +1,7 @@
 // The newest header that a home in a browser believes: what the validators signed, whichever node
 // brings it (light-clients 3).
 import { ProtocolError } from '../../../core/src/errors.js';
-import type { Nodes } from '../../../home/src/nodes.js';
+import type { Nodes } from '../../../client/src/nodes.js';
 import type { Believed, Headers } from '../belief/headers.js';
 
 export interface Newest {

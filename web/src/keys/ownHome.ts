@@ -4,24 +4,24 @@
 import { toHex } from '../../../core/src/bytes.js';
 import { publicKeyOf, sign } from '../../../core/src/ed25519.js';
 import type { AccountId, PublicKey } from '../../../core/src/ids.js';
-import type { HomeChain } from '../../../home/src/agent/homeChain.js';
-import { MemoryKeep } from '../../../home/src/agent/keep.js';
-import { MeterPast } from '../../../home/src/agent/past.js';
-import { DEFAULT_TERMS } from '../../../home/src/agent/terms.js';
-import { type Wallet, walletOf } from '../../../home/src/agent/wallet.js';
-import { ProvenState } from '../../../home/src/belief/state.js';
-import { HomeEvents } from '../../../home/src/events.js';
-import { submitToNodes } from '../../../home/src/my/hand.js';
-import { Keeper } from '../../../home/src/my/keeper.js';
-import type { Nodes } from '../../../home/src/nodes.js';
-import { Outbound } from '../../../home/src/run/outbound.js';
-import { Trading } from '../../../home/src/run/trading.js';
+import type { HomeChain } from '../../../client/src/agent/homeChain.js';
+import { MemoryKeep } from '../../../client/src/agent/keep.js';
+import { MeterPast } from '../../../client/src/agent/past.js';
+import { DEFAULT_TERMS } from '../../../client/src/agent/terms.js';
+import { type Wallet, walletOf } from '../../../client/src/agent/wallet.js';
+import { ProvenState } from '../../../client/src/verify/state.js';
+import { HomeEvents } from '../../../client/src/events.js';
+import { submitToNodes } from '../../../client/src/my/hand.js';
+import { Keeper } from '../../../client/src/my/keeper.js';
+import type { Nodes } from '../../../client/src/nodes.js';
+import { Outbound } from '../../../client/src/trading/outbound.js';
+import { Trading } from '../../../client/src/trading/trading.js';
 import type { Headers } from '../belief/headers.js';
 import type { BrowserKeep } from './kept.js';
 import { KeptNews } from './keptNews.js';
 import { newestOf } from './newest.js';
 import { OwnTerms } from './ownTerms.js';
-import { getTimeZone } from '../../../home/src/timeZone.js';
+import { getTimeZone } from '../../../client/src/timeZone.js';
 
 const monotonic = (): number => performance.now();
 

@@ -4,11 +4,11 @@
 import { ProtocolError } from '../../../core/src/errors.js';
 import type { MarketConfig } from '../../../core/src/markets.js';
 import { hasPool } from '../../../core/src/mechanismTraits.js';
-import { extractSourcing, type Sourcing } from '../../../home/src/agent/chain.js';
-import { findPendingPreference } from '../../../home/src/agent/green.js';
-import { limitsIn, limitsText, termsFrom } from '../../../home/src/agent/markets/metered.js';
-import { DEFAULT_TERMS, type Terms } from '../../../home/src/agent/terms.js';
-import type { Trading } from '../../../home/src/run/trading.js';
+import { extractSourcing, type Sourcing } from '../../../client/src/agent/chain.js';
+import { findPendingPreference } from '../../../client/src/agent/green.js';
+import { limitsIn, limitsText, termsFrom } from '../../../client/src/agent/markets/metered.js';
+import { DEFAULT_TERMS, type Terms } from '../../../client/src/agent/terms.js';
+import type { Trading } from '../../../client/src/trading/trading.js';
 import { type Json, toJson } from '../../../rpc/src/protocol/encode.js';
 
 type Body = Readonly<Record<string, Json>>;

@@ -1,5 +1,5 @@
 // What needs a person, once and on every view: what it is, and what to do.
-import type { MyHomeAnswer } from '../../../home/src/my/my.js';
+import type { MyHomeAnswer } from '../../../client/src/my/my.js';
 import { startPart } from '../../../messages/generated/start.js';
 import { selectWords } from '../show/language.js';
 import { useMy, useTold } from '../source/live.js';

@@ -1,13 +1,13 @@
 // Whom the page speaks for: the home whose keys trade, if one answers, and what the token may see.
 import { signal } from '@preact/signals';
 import { hasTrait } from '../../../core/src/mechanismTraits.js';
-import type { MyHomeAnswer } from '../../../home/src/my/my.js';
+import type { MyHomeAnswer } from '../../../client/src/my/my.js';
 import { unit } from '../show/numbers.js';
 import { isMetered } from '../show/withoutTrading.js';
 import { call, my, Refused } from './call.js';
 import { changeSession, session } from './session.js';
-import { parseClock } from '../../../home/src/agent/clock.js';
-import { getTimeZone } from '../../../home/src/timeZone.js';
+import { parseClock } from '../../../client/src/agent/clock.js';
+import { getTimeZone } from '../../../client/src/timeZone.js';
 
 export interface Who {
   /** undefined: nobody trades for the reader here, as on the page of a node. */

@@ -9,7 +9,7 @@ import { SHARING_PRICE_DECIMALS } from '../../../../core/src/sharingTariff.js';
 import { toldBy } from '../../../../bills/src/statement/known.js';
 import { HOUR_MS } from '../../../../core/src/time.js';
 import { createLocalDay, formatDay, parseDay } from '../../../../bills/src/sharing/calendar.js';
-import { configOf } from '../../../../operator/src/participant/marketConfig.js';
+import { configOf } from '../../../../client/src/marketConfig.js';
 import { createTerms } from '../../../../operator/src/governance/terms.js';
 import { listDifferences } from '../../../../state/src/changes/differences.js';
 import { castVote, listOpenVotes, VOTE } from '../votes.js';

@@ -4,7 +4,7 @@ import { rmSync } from 'node:fs';
 import { type FileHandle, open, rename, stat, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { ProtocolError } from '../../../../core/src/errors.js';
-import { createDirectories } from '../../../../node/src/directory.js';
+import { createDirectories } from '../../../../platform/src/directory.js';
 import { createToken } from '../../access/links.js';
 import { locateRegister, type Register } from '../../register/database.js';
 import type { FileLink } from '../route.js';

@@ -2,7 +2,7 @@
 import { ProtocolError } from '../../../../core/src/errors.js';
 import { ExplainedError } from '../../../../messages/src/explainedError.js';
 import { explain } from '../../../../messages/src/explanation.js';
-import { replaceFile } from '../../../../node/src/health/trouble.js';
+import { replaceFile } from '../../../../platform/src/directory.js';
 import {
   type ApiToken,
   createApiSecret,

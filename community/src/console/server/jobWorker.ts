@@ -1,7 +1,7 @@
 // The entry point of the thread for the console's long work.
 import { type MessagePort, parentPort, workerData } from 'node:worker_threads';
 import { present } from '../../../../core/src/assert.js';
-import { openCrypto } from '../../../../node/src/crypto/backend.js';
+import { openCrypto } from '../../../../platform/src/crypto/backend.js';
 import { backUpIfDue } from '../../backups/backUp.js';
 import { sealDocuments } from '../../billing/seals.js';
 import { prepareViews } from '../prepareViews.js';

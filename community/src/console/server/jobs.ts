@@ -1,7 +1,7 @@
 // Runs long work, one job at a time, in a thread of its own, so that the console keeps answering.
 import { rm } from 'node:fs';
 import { Worker } from 'node:worker_threads';
-import { nativeModule } from '../../../../node/src/crypto/native.js';
+import { nativeModule } from '../../../../platform/src/crypto/native.js';
 import { ExplainedError } from '../../../../messages/src/explainedError.js';
 import { explain } from '../../../../messages/src/explanation.js';
 import { createToken } from '../../access/links.js';
@@ -12,8 +12,14 @@ import {
   MAX_JOB_THREAD_BYTES,
   MAX_WAITING_JOBS,
 } from './limits.js';
-import type { ConsoleSetup, JobMessage, JobRequest, Outcome, Progress } from './messages.js';
-import { RESOURCE_LIMITS } from './messages.js';
+import {
+  type ConsoleSetup,
+  type JobMessage,
+  type JobRequest,
+  type Outcome,
+  type Progress,
+  RESOURCE_LIMITS,
+} from './messages.js';
 import { describeFailure } from './perform.js';
 
 export interface Job {

@@ -1,6 +1,6 @@
 // The entry point of the thread in which the console's server or a voting page runs.
 import { parentPort, workerData } from 'node:worker_threads';
-import { openCrypto } from '../../../../node/src/crypto/backend.js';
+import { openCrypto } from '../../../../platform/src/crypto/backend.js';
 import { loadOptions } from '../../../../node/src/config.js';
 import type { ConsoleSetup } from './messages.js';
 

@@ -8,7 +8,7 @@ import { pipeline } from 'node:stream/promises';
 import { ProtocolError } from '../../../../core/src/errors.js';
 import { ExplainedError } from '../../../../messages/src/explainedError.js';
 import { explain } from '../../../../messages/src/explanation.js';
-import { createDirectories } from '../../../../node/src/directory.js';
+import { createDirectories } from '../../../../platform/src/directory.js';
 import { locateRegister, type Register } from '../../register/database.js';
 import { createToken } from '../../access/links.js';
 import type { Upload } from '../../register/uploads.js';

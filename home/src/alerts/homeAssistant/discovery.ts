@@ -1,8 +1,8 @@
 // The home as a device of Home Assistant's MQTT discovery (docs/households/home-assistant.md). Two
 // documents describe the one device, because `busbar home alerts test` publishes that of the
 // problems without a running home, and must not remove the other entities.
-import type { ConditionName } from '../../events.js';
-import { CONDITION_NAMES, CONDITIONS } from '../conditions.js';
+import type { ConditionName } from '../../../../client/src/events.js';
+import { CONDITION_NAMES, CONDITIONS } from '../../../../client/src/conditions.js';
 import { oneLine } from '../message.js';
 import type { Publication } from '../mqttClient.js';
 import type { Figures } from './figures.js';

@@ -2,13 +2,13 @@
 import { printMinimal } from '../../../../core/src/decimal.js';
 import { ProtocolError } from '../../../../core/src/errors.js';
 import type { MarketConfig } from '../../../../core/src/markets.js';
-import { DEVICE_NAMES, labelDevice } from '../../agent/devices/names.js';
-import type { Past } from '../../agent/past.js';
-import type { HomeChain } from '../../agent/homeChain.js';
+import { DEVICE_NAMES, labelDevice } from '../../../../client/src/agent/devices/names.js';
+import type { Past } from '../../../../client/src/agent/past.js';
+import type { HomeChain } from '../../../../client/src/agent/homeChain.js';
 import type { PlannedPeriod } from '../../devices/shown.js';
 import { isInvoiced } from '../../money/invoiced.js';
-import type { Billed } from '../../run/bill.js';
-import type { Trading } from '../../run/trading.js';
+import type { Billed } from '../../../../client/src/trading/bill.js';
+import type { Trading } from '../../../../client/src/trading/trading.js';
 import type { SignalSlot } from '../../signal/signal.js';
 import type { Flows, PeriodFlows, Totals } from './totals.js';
 

@@ -1,7 +1,7 @@
 // The running home's connection to Home Assistant: it announces the device, publishes what has
 // changed, and takes the pause switch. However the program ends, its will marks it unavailable.
 import { MINUTE_MS } from '../../../../core/src/time.js';
-import type { ConditionName, HomeEvents } from '../../events.js';
+import type { ConditionName, HomeEvents } from '../../../../client/src/events.js';
 import { changeTerms } from '../../folder/terms.js';
 import { type MqttSettings, readServer } from '../mqtt.js';
 import { type Publication, stayConnected } from '../mqttClient.js';

@@ -1,8 +1,8 @@
 // A charging point of evcc as the home's car: its report, and the charging plan that the home hands
 // over. A plan is a goal with a deadline, which evcc meets and then deletes without the home.
-import type { Charger } from '../../agent/devices/car.js';
-import type { Report } from '../../agent/devices/heard.js';
-import type { Car } from '../../agent/devices/stay.js';
+import type { Charger } from '../../../../client/src/agent/devices/car.js';
+import type { Report } from '../../../../client/src/agent/devices/heard.js';
+import type { Car } from '../../../../client/src/agent/devices/stay.js';
 import { computePowers, type Loadpoint, type Vehicle } from './api.js';
 
 /** The share of the charged energy that evcc expects to reach a car's battery. */

@@ -2,13 +2,13 @@
 // ends by itself: a battery mode, which evcc drops after a minute, and a charging plan.
 import { ProtocolError } from '../../../../core/src/errors.js';
 import { DAY_MS, HOUR_MS } from '../../../../core/src/time.js';
-import type { BatteryMode } from '../../agent/devices/battery.js';
-import type { Report } from '../../agent/devices/heard.js';
-import type { DeviceName } from '../../agent/devices/names.js';
-import { nextAt } from '../../agent/devices/stay.js';
-import type { Keep } from '../../agent/keep.js';
+import type { BatteryMode } from '../../../../client/src/agent/devices/battery.js';
+import type { Report } from '../../../../client/src/agent/devices/heard.js';
+import type { DeviceName } from '../../../../client/src/agent/devices/names.js';
+import { nextAt } from '../../../../client/src/agent/devices/stay.js';
+import type { Keep } from '../../../../client/src/agent/keep.js';
 import { reasonOf } from '../../alerts/alerts.js';
-import { type HomeEvents, timeText } from '../../events.js';
+import { type HomeEvents, timeText } from '../../../../client/src/events.js';
 import { readTerms } from '../../folder/terms.js';
 import type { EvccSettings } from '../settings.js';
 import type { Showing } from '../shown.js';

@@ -3,7 +3,7 @@ import { randomUUID } from 'node:crypto';
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { ProtocolError } from '../../../../core/src/errors.js';
-import { DEVICE_NAMES } from '../../agent/devices/names.js';
+import { DEVICE_NAMES } from '../../../../client/src/agent/devices/names.js';
 import { readJsonIfThere, writeDurably } from '../../folder/durable.js';
 import { homePaths } from '../../folder/paths.js';
 import { readSettings } from '../../folder/settings.js';

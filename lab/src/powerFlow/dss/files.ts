@@ -4,7 +4,7 @@ import { existsSync, readdirSync, statSync } from 'node:fs';
 import { dirname, isAbsolute, join } from 'node:path';
 import { ProtocolError } from '../../../../core/src/errors.js';
 import { MAX_DSS_BYTES, MAX_DSS_FILE_BYTES, MAX_DSS_FILES } from '../../../../core/src/limits.js';
-import { readBoundedFile } from '../../../../node/src/textFile.js';
+import { readBoundedFile } from '../../../../platform/src/textFile.js';
 import { type Place, refuse } from '../network.js';
 
 /** The path as it is written here, if there is such a file. */

@@ -18,7 +18,7 @@ import {
 } from '../../../../core/src/vote.js';
 import type { DrawData, HeaderSummary } from '../../../../consensus/src/input.js';
 import { proposerList } from '../../../../consensus/src/proposer.js';
-import { fastestBackend } from '../../../../node/src/crypto/backend.js';
+import { fastestBackend } from '../../../../platform/src/crypto/backend.js';
 import { summaryOf } from '../../../../node/src/engine/outbound.js';
 import { SignatureMemory } from '../../../../node/src/engine/signatures.js';
 import { blockMessage } from '../../../../node/src/net/wire.js';

@@ -6,7 +6,7 @@ import { installSha256 } from '../../../../core/src/hash.js';
 import { SIZING_MAX_FRAMES, SIZING_PATIENCE_MS } from '../../../../core/src/limits.js';
 import { createMachine } from '../../../../consensus/src/machine.js';
 import type { ConsensusMachine } from '../../../../consensus/src/port.js';
-import { nativeSha256 } from '../../../../node/src/crypto/sha256.js';
+import { nativeSha256 } from '../../../../platform/src/crypto/sha256.js';
 import { pulseMessage } from '../../../../node/src/net/wire.js';
 import { createPrng } from '../../discreteEvents/prng.js';
 import { createQueue } from '../../discreteEvents/queue.js';

@@ -26,7 +26,7 @@ import {
 import type { TrustedHeader } from '../../../../light/src/believe.js';
 import type { Hop } from '../../../../light/src/follow.js';
 import type { HeightFacts, PlannedHop } from '../../../../light/src/plan.js';
-import type { CryptoBackend } from '../../../../node/src/crypto/backend.js';
+import type { CryptoBackend } from '../../../../platform/src/crypto/backend.js';
 import { createPrng } from '../../../../lab/src/discreteEvents/prng.js';
 
 const hashOf = (text: string): Hash => sha256(utf8ToBytes(text));

@@ -4,7 +4,7 @@ import { concatBytes, u32be, utf8ToBytes } from '../../../../core/src/bytes.js';
 import { type Hash, sha256 } from '../../../../core/src/hash.js';
 import { receiptRootOf } from '../../../../core/src/receipt.js';
 import type { BelieveOptions } from '../../../../light/src/believe.js';
-import type { CryptoBackend } from '../../../../node/src/crypto/backend.js';
+import type { CryptoBackend } from '../../../../platform/src/crypto/backend.js';
 import {
   EMPTY_TREE,
   rootOf,

@@ -2,7 +2,7 @@
 // client is told by liars and by honest nodes. Ends with 1 where it believes one lie, or doubts one
 // truth.
 import { parseArgs } from 'node:util';
-import { openCrypto } from '../../../../node/src/crypto/backend.js';
+import { openCrypto } from '../../../../platform/src/crypto/backend.js';
 import { type Tried, tryForgeries } from './run.js';
 
 const { values } = parseArgs({

@@ -1,6 +1,6 @@
 // Many forged and honest headers and proofs, drawn from one seed: none of the first may be
 // believed, and all of the second.
-import type { CryptoBackend } from '../../../../node/src/crypto/backend.js';
+import type { CryptoBackend } from '../../../../platform/src/crypto/backend.js';
 import { createPrng } from '../../../../lab/src/discreteEvents/prng.js';
 import { FORGED_EVENTS, HONEST_EVENTS } from './events.js';
 import { type Attempt, makeScene } from './forgery.js';

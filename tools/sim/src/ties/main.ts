@@ -2,7 +2,7 @@
 // trade over ties under faults. --first stops at the first failure; --trace prints every block.
 import { parseArgs } from 'node:util';
 import { installSha256 } from '../../../../core/src/hash.js';
-import { nativeSha256 } from '../../../../node/src/crypto/sha256.js';
+import { nativeSha256 } from '../../../../platform/src/crypto/sha256.js';
 import { createCoverage } from '../coverage.js';
 import { listUnexercised, SEEDS_FOR_COVERAGE } from './required.js';
 import { runTieSeed } from './run.js';

@@ -6,7 +6,7 @@ import type { Hash } from '../../../../core/src/hash.js';
 import { headerHash } from '../../../../core/src/header.js';
 import { verifyInclusion } from '../../../../core/src/merkle.js';
 import type { SignedHeader } from '../../../../light/src/follow.js';
-import { followHeaders, HeaderStore } from '../../../../rpc/src/client/follower.js';
+import { followHeaders, HeaderStore } from '../../../../client/src/verify/follower.js';
 import type { KnownGenesis } from '../../../../bills/src/statement/check.js';
 import { bytesOf, hopsOf } from '../../../../bills/src/statement/form.js';
 import { knownGenesis } from '../../../../bills/src/statement/known.js';

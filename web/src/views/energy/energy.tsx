@@ -1,7 +1,7 @@
 // My energy, my rights: what of it is free, promised or on sale, and what proves where it came
 // from.
 import { DAY_MS } from '../../../../core/src/time.js';
-import type { MyPlan } from '../../../../home/src/my/my.js';
+import type { MyPlan } from '../../../../client/src/my/my.js';
 import { Lead } from '../../kit/lead.js';
 import { Trouble } from '../../kit/trouble.js';
 import { clock, energy, shortDay } from '../../show/numbers.js';

@@ -1,7 +1,7 @@
 // What a home expected beside what its meter counted: single periods for the drawing, hours for the
 // table, and how far off it was.
 import { HOUR_MS } from '../../../../core/src/time.js';
-import type { MyExpected, MyPeriod } from '../../../../home/src/my/my.js';
+import type { MyExpected, MyPeriod } from '../../../../client/src/my/my.js';
 
 /** Wh fed in less Wh taken; null: nobody knows. */
 export interface Guessed {

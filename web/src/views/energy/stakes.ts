@@ -2,7 +2,7 @@
 // tells what it sent, the chain what became of it: an order whose energy is in contracts is no
 // order any more.
 import type { ResultOf } from '../../../../rpc/src/client/typedClient.js';
-import type { MyPlan } from '../../../../home/src/my/my.js';
+import type { MyPlan } from '../../../../client/src/my/my.js';
 
 type Contracts = ResultOf<'account_contracts'>;
 export type Contract = Contracts['contracts'][number];

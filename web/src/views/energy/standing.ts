@@ -1,6 +1,6 @@
 // What a home will have over and what it will need, by its forecast, and how much of both is
 // promised to neighbours, stands in a market, or is still free.
-import type { MyPeriod } from '../../../../home/src/my/my.js';
+import type { MyPeriod } from '../../../../client/src/my/my.js';
 import type { Stake } from './stakes.js';
 
 /** Wh */

@@ -1,7 +1,7 @@
 // Why a key does not open here, in a sentence; for a key that no community knows yet, what its
 // operator needs to let it in.
 import { signal } from '@preact/signals';
-import type { WhyNot } from '../../keys/keyFile.js';
+import type { WhyNot } from '../../../../client/src/keyFile.js';
 import { refusalOf } from '../../kit/refusal.js';
 import type { Refused } from '../../source/call.js';
 import type { KeptKey } from '../../source/ownKey.js';

@@ -1,7 +1,7 @@
 // What the home does next in this market, and the way to do it differently: by hand, as long as the
 // market lets one.
 import { useState } from 'preact/hooks';
-import type { MyPlan } from '../../../../home/src/my/my.js';
+import type { MyPlan } from '../../../../client/src/my/my.js';
 import { marketPart } from '../../../../messages/generated/market.js';
 import { Section } from '../../kit/section.js';
 import { selectWords } from '../../show/language.js';

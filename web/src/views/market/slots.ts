@@ -1,5 +1,5 @@
 // Coming delivery periods that still take orders, with the time until when.
-import type { MyPlan } from '../../../../home/src/my/my.js';
+import type { MyPlan } from '../../../../client/src/my/my.js';
 import { who } from '../../source/who.js';
 import type { Period } from './props.js';
 

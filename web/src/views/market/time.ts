@@ -1,7 +1,7 @@
 // The chain's time as it goes on between two answers of the home, and answers that stay until the
 // next one is there.
 import { useEffect, useRef, useState } from 'preact/hooks';
-import { type ChainClock, parseClock } from '../../../../home/src/agent/clock.js';
+import { type ChainClock, parseClock } from '../../../../client/src/agent/clock.js';
 import { useMy, useTold } from '../../source/live.js';
 import { who } from '../../source/who.js';
 

@@ -2,7 +2,7 @@
 // can cost at most and until when it can be changed.
 import { useState } from 'preact/hooks';
 import type { Side } from '../../../../core/src/tx.js';
-import type { MyPlan, MyWish } from '../../../../home/src/my/my.js';
+import type { MyPlan, MyWish } from '../../../../client/src/my/my.js';
 import { marketPart } from '../../../../messages/generated/market.js';
 import { Sheet } from '../../kit/sheet.js';
 import { refusalOf } from '../../kit/refusal.js';

@@ -1,6 +1,6 @@
 // The tokens of the member's own programs: what each may spend and has spent, and revoking it.
 import { useState } from 'preact/hooks';
-import type { MyProgram } from '../../../../home/src/programs/methods.js';
+import type { MyProgram } from '../../../../client/src/my/programMethods.js';
 import { refusalOf } from '../../kit/refusal.js';
 import { Section } from '../../kit/section.js';
 import { Sheet } from '../../kit/sheet.js';

@@ -1,5 +1,5 @@
 // The home's devices: how each stands, and what it does now.
-import type { MyDevices } from '../../../../home/src/my/my.js';
+import type { MyDevices } from '../../../../client/src/my/my.js';
 import { todayPart } from '../../../../messages/generated/today.js';
 import { Section } from '../../kit/section.js';
 import { selectWords } from '../../show/language.js';

@@ -1,8 +1,8 @@
 // A home's periods and days as buckets of the energy chart, and the figures beside it.
 import { DAY_MS } from '../../../../core/src/time.js';
 import { findBounds, listDayStarts } from '../../../../bills/src/calendar.js';
-import type { MyDay, MyPeriod } from '../../../../home/src/my/my.js';
-import { computePeriodShares } from '../../../../home/src/my/shares.js';
+import type { MyDay, MyPeriod } from '../../../../client/src/my/my.js';
+import { computePeriodShares } from '../../../../client/src/my/shares.js';
 import { type BySource, type EnergyBucket, SOURCES } from '../../kit/energyBars.js';
 import type { Span } from '../../kit/spans.js';
 

@@ -1,7 +1,7 @@
 // What flows now: the home in the middle, and a line with an arrow to everything that gives or
 // takes power. A line is as thick as its power; what is idle stays in its place, pale.
 import { BatteryMedium, House, Sun, UsersRound, UtilityPole } from 'lucide-preact';
-import type { MyFlow, MyPeriod } from '../../../../home/src/my/my.js';
+import type { MyFlow, MyPeriod } from '../../../../client/src/my/my.js';
 import { todayPart } from '../../../../messages/generated/today.js';
 import { Drawing } from '../../kit/drawing.js';
 import { type Source, sourceNames } from '../../kit/sources.js';

@@ -1,9 +1,9 @@
 // The home's energy over a day, week, month or year: the figures beside the chart.
 import { useMemo, useState } from 'preact/hooks';
 import { DAY_MS } from '../../../../core/src/time.js';
-import { PAST_DAYS } from '../../../../home/src/agent/past.js';
-import { sumDay } from '../../../../home/src/my/dayBook.js';
-import type { MyDay } from '../../../../home/src/my/my.js';
+import { PAST_DAYS } from '../../../../client/src/agent/past.js';
+import { sumDay } from '../../../../client/src/my/dayBook.js';
+import type { MyDay } from '../../../../client/src/my/my.js';
 import { todayPart } from '../../../../messages/generated/today.js';
 import { EnergyChart } from '../../kit/energyChart.js';
 import { Section } from '../../kit/section.js';

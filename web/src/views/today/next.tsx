@@ -1,6 +1,6 @@
 // What the home does next and why, and the one switch: pause.
 import { useEffect, useState } from 'preact/hooks';
-import type { MyPlan, MyTerms } from '../../../../home/src/my/my.js';
+import type { MyPlan, MyTerms } from '../../../../client/src/my/my.js';
 import { defer } from '../../kit/deferred.js';
 import { Section } from '../../kit/section.js';
 import { clock, energy, price } from '../../show/numbers.js';

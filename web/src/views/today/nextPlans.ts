@@ -1,5 +1,5 @@
 // Which of the coming periods Today lists.
-import type { MyPlan } from '../../../../home/src/my/my.js';
+import type { MyPlan } from '../../../../client/src/my/my.js';
 
 const MAX_LINES = 3;
 

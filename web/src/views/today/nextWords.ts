@@ -1,5 +1,5 @@
 // What the home does next.
-import type { MyPlan } from '../../../../home/src/my/my.js';
+import type { MyPlan } from '../../../../client/src/my/my.js';
 import { todayPart } from '../../../../messages/generated/today.js';
 import { selectWords } from '../../show/language.js';
 import { withoutTrading } from '../../show/withoutTrading.js';

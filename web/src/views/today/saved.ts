@@ -1,6 +1,6 @@
 // How much better off a home is than with the grid alone: of today and of the month, from the same
 // answer where they tell of the same periods, so that the month is never behind its own day.
-import type { MyPeriod } from '../../../../home/src/my/my.js';
+import type { MyPeriod } from '../../../../client/src/my/my.js';
 
 /** Base units, also below 0; undefined: nothing is settled. */
 export function savedIn(periods: readonly MyPeriod[]): bigint | undefined {

@@ -1,6 +1,6 @@
 // The neighbours' part of the present flow, where no contract fixes it.
 import { HOUR_MS } from '../../../../core/src/time.js';
-import type { MyFlow, MyPeriod } from '../../../../home/src/my/my.js';
+import type { MyFlow, MyPeriod } from '../../../../client/src/my/my.js';
 
 /** A settlement older than this says nothing about the present, chain ms. */
 const RECENT_MS = 3 * HOUR_MS;

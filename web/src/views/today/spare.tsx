@@ -1,7 +1,7 @@
 // When to run the washing machine: the hours in which neighbours have power to spare.
 import { Sun } from 'lucide-preact';
 import { DAY_MS, HOUR_MS } from '../../../../core/src/time.js';
-import { computePeriodShares } from '../../../../home/src/my/shares.js';
+import { computePeriodShares } from '../../../../client/src/my/shares.js';
 import { todayPart } from '../../../../messages/generated/today.js';
 import { selectWords } from '../../show/language.js';
 import { dayStart } from '../../show/numbers.js';

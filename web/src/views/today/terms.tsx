@@ -1,6 +1,6 @@
 // The prices on which the home trades. It never goes past them.
 import { useState } from 'preact/hooks';
-import type { MyTerms } from '../../../../home/src/my/my.js';
+import type { MyTerms } from '../../../../client/src/my/my.js';
 import { todayPart } from '../../../../messages/generated/today.js';
 import { Sheet } from '../../kit/sheet.js';
 import { sentenceOf } from '../../kit/refusalNote.js';

@@ -1,7 +1,7 @@
 // Is my home doing well? One sentence with one figure, what flows now, the energy of a day to a
 // year, and what comes next. Only the sentence is part of the first view.
 import { DAY_MS } from '../../../../core/src/time.js';
-import type { MyHomeAnswer } from '../../../../home/src/my/my.js';
+import type { MyHomeAnswer } from '../../../../client/src/my/my.js';
 import { defer } from '../../kit/deferred.js';
 import { Lead } from '../../kit/lead.js';
 import { Seal } from '../../kit/seal.js';

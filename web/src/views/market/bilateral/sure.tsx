@@ -1,6 +1,6 @@
 // Asks once more before money moves: what it costs, then one button. Says what went wrong in place.
 import { useState } from 'preact/hooks';
-import type { MyDraft } from '../../../../../home/src/my/my.js';
+import type { MyDraft } from '../../../../../client/src/my/my.js';
 import { Sheet } from '../../../kit/sheet.js';
 import { refusalOf } from '../../../kit/refusal.js';
 import { my, type Refused } from '../../../source/call.js';

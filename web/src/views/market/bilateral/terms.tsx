@@ -3,7 +3,7 @@
 import { useState } from 'preact/hooks';
 import type { ResultOf } from '../../../../../rpc/src/client/typedClient.js';
 import type { Side } from '../../../../../core/src/tx.js';
-import type { MyDraft } from '../../../../../home/src/my/my.js';
+import type { MyDraft } from '../../../../../client/src/my/my.js';
 import type { MyMethods } from '../../../../../home/src/methodTypes.js';
 import { marketPart } from '../../../../../messages/generated/market.js';
 import { Sheet } from '../../../kit/sheet.js';

@@ -1,0 +1,28 @@
+// What needs a person, and how long it has to be so before anybody is told. What passes by itself
+// is no news, and what comes and goes is told once.
+
+import { MINUTE_MS } from '../../core/src/time.js';
+import type { ConditionName } from './events.js';
+
+export interface Condition {
+  /** In a subject, after the name of the home. */
+  readonly title: string;
+  /** Wall ms for which it holds before it is told. */
+  readonly afterMs: number;
+}
+
+export const CONDITIONS: Readonly<Record<ConditionName, Condition>> = {
+  // Whoever notes it has waited already: some meters tell every quarter of an hour.
+  meterSilent: { title: 'Meter silent', afterMs: 0 },
+  balanceLow: { title: 'Balance low', afterMs: 0 },
+  bondAtRisk: { title: 'Bond at risk', afterMs: 0 },
+  noNode: { title: 'No node answers', afterMs: 10 * MINUTE_MS },
+  twoHeaders: { title: 'Two versions of the chain', afterMs: 0 },
+  // The home's only node may be catching up after a restore, which takes minutes.
+  shorterChain: { title: 'Chain shorter than before', afterMs: 10 * MINUTE_MS },
+  suspended: { title: 'Account suspended', afterMs: 0 },
+};
+export const CONDITION_NAMES = Object.keys(CONDITIONS) as readonly ConditionName[];
+
+/** Wall ms for which a condition has to be over before that is told. */
+export const CALM_MS = 10 * MINUTE_MS;

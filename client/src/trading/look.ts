@@ -1,0 +1,129 @@
+// One look at the chain: everything that the home wants to know of it now, in one question over
+// proven leaves: its account and meter, the periods in which it trades, what became of its
+// transactions, and the bills of the periods that were settled meanwhile.
+import { profileOf } from '../../../rpc/src/methods/leaves/account.js';
+import { readDuty } from '../../../rpc/src/methods/leaves/duty.js';
+import type { AccountDuty } from '../../../rpc/src/methods/leaves/dutySchema.js';
+import {
+  type BookedCorrection,
+  listGapCorrections,
+} from '../../../rpc/src/methods/gapCorrections.js';
+import type { Leaves } from '../../../rpc/src/methods/read.js';
+import type { PeriodIndex } from '../../../core/src/amount.js';
+import type { AccountId } from '../../../core/src/ids.js';
+import { supports } from '../../../core/src/rules.js';
+import { type Chain, marketOf } from '../../../state/src/chain.js';
+import { findMandate } from '../../../state/src/mandates/tables.js';
+import { LIMITS } from '../../../state/src/markets/metered/tables.js';
+import { ACCOUNTS, BALANCES, CREDITS, CURSOR } from '../../../state/src/schema.js';
+import { TIE_POSITIONS } from '../../../state/src/ties/tables.js';
+import { termsIn } from '../../../state/src/versions/versions.js';
+import type { Watched } from '../agent/agent.js';
+import { extractSourcing, type OwnAccount, type StoredLimits } from '../agent/chain.js';
+import type { TieNews } from '../agent/ties.js';
+import { periodOf, type ProvenPeriod } from './period.js';
+import { type Billed, billedIn, findParked } from './bill.js';
+import { Outbound, type ToldPlace } from './outbound.js';
+import { hasTrait } from '../../../core/src/mechanismTraits.js';
+
+export type Profile = ReturnType<typeof profileOf>;
+
+export interface Wanted {
+  readonly account: AccountId;
+  readonly watched: readonly Watched[];
+  readonly places: readonly ToldPlace[];
+  /** Periods of the market that settles the meter. */
+  readonly bills: readonly bigint[];
+  /** Periods of that market in which the home has made offers on ties. */
+  readonly offers?: readonly bigint[];
+}
+
+export interface Seen {
+  readonly version: Chain['version'];
+  readonly terms: Chain['terms'];
+  readonly profile: Profile;
+  /** Of a metered market: the newest that the chain has. */
+  readonly limits: StoredLimits | undefined;
+  readonly duty: AccountDuty;
+  /** An aggregator may bid for the home in its market. */
+  readonly hasMandate: boolean;
+  /** The newest correction of a long gap. */
+  readonly correction?: BookedCorrection | undefined;
+  readonly periods: readonly ProvenPeriod[];
+  readonly ties: readonly TieNews[];
+  /** Transactions that are in the chain. */
+  readonly arrived: readonly string[];
+  readonly bills: readonly { readonly period: bigint; readonly billed: Billed }[];
+  /** The periods whose bills were wanted, and those of them that are parked. */
+  readonly parking?: { readonly asked: readonly bigint[]; readonly parked: readonly bigint[] };
+}
+
+export function lookAt(given: Leaves, wanted: Wanted): Seen {
+  const { account, watched, places, bills, offers = [] } = wanted;
+  const { read } = given;
+  // What is surely wanted is named first: a question that ends early asks for little at a time.
+  read(CURSOR, '');
+  read(BALANCES, account);
+  read(ACCOUNTS, account);
+  read(CREDITS, account);
+  const correction = listGapCorrections(given, account).at(-1);
+  const chain = marketsIn(given);
+  const leaves = { ...given, chain };
+  const duty = readDuty(leaves, account);
+  const arrived = Outbound.proven(read, places);
+  const periods = watched.flatMap(({ market: id, period }) => {
+    const market = marketOf(chain, id, period);
+    return market === undefined ? [] : [periodOf(leaves, market, { period, account })];
+  });
+  const profile = profileOf(leaves, account);
+  const own = marketOf(chain, profile.market ?? '');
+  const hasLimits =
+    hasTrait(own?.mechanism, 'sharesByMeter') || supports(chain.version, 'limitsEverywhere');
+  const limits =
+    own && hasLimits ? read(LIMITS, { market: own.id, account })?.terms.at(-1) : undefined;
+  const mandate = supports(chain.version, 'mandate')
+    ? findMandate(read, account, given.timeMs)
+    : undefined;
+  const parked = own === undefined ? [] : findParked(leaves, own.id, bills);
+  return {
+    duty,
+    correction,
+    version: chain.version,
+    ties: offers.map((period) => {
+      const key = { market: profile.market ?? '', period: period as PeriodIndex, account };
+      return { period, timeMs: given.timeMs, position: read(TIE_POSITIONS, key) };
+    }),
+    hasMandate: mandate !== undefined && mandate.market === own?.id,
+    parking: { asked: bills, parked },
+    ...{ profile, limits, periods, arrived, terms: chain.terms },
+    bills: bills.flatMap((period) => {
+      if (parked.includes(period)) return [];
+      const market = own && (marketOf(chain, own.id, period) ?? own);
+      const billed = market && billedIn(leaves, market, { period, account });
+      return billed === undefined ? [] : [{ period, billed }];
+    }),
+  };
+}
+
+/** The chain with its markets as they are now: since version 5 of the rules they can change. */
+const marketsIn = ({ chain, read }: Leaves): Chain =>
+  !supports(chain.version, 'terms') ? chain : termsIn({ get: read }, chain);
+
+/** What the agent has to know of it. */
+export function ownAccount({
+  profile,
+  limits,
+  hasMandate,
+}: Pick<Seen, 'hasMandate' | 'profile' | 'limits'>): OwnAccount {
+  const byMandate = hasMandate === true ? 'mandate' : undefined;
+  const { available, arrears, connection, credit, status } = profile;
+  return {
+    ...{ available, limits },
+    green: profile.green === true,
+    sourcing: extractSourcing(profile),
+    pMaxImportW: connection?.pMaxImportW ?? 0n,
+    pMaxExportW: connection?.pMaxExportW ?? 0n,
+    credit: credit?.C,
+    barred: status === 'suspended' ? 'suspended' : arrears > 0n ? 'arrears' : byMandate,
+  };
+}

@@ -1,0 +1,468 @@
+// The home at work: what time makes due is done at each turn, and the chain is looked at when
+// something may have changed there: a phase has begun, a transaction is under way, a period has
+// ended, or a node tells of its account (watch.ts). An idle home looks once a period,
+// and once more when the period's verifiers are drawn.
+import type { PeriodIndex } from '../../../core/src/amount.js';
+import type { AccountId } from '../../../core/src/ids.js';
+import { ProtocolError } from '../../../core/src/errors.js';
+import type { MarketConfig } from '../../../core/src/markets.js';
+import { type MarketTerms, withTerms } from '../../../core/src/marketTerms.js';
+import { supports } from '../../../core/src/rules.js';
+import { windowOf } from '../../../state/src/boundary/timing.js';
+import { type Chain, marketOf } from '../../../state/src/chain.js';
+import { differencesOf, heldBefore } from '../../../state/src/changes/differences.js';
+import { Agent } from '../agent/agent.js';
+import type { OwnAccount } from '../agent/chain.js';
+import { readSendingMs } from '../agent/clock.js';
+import { answerDuty, computeNextDrawMs } from '../agent/duty.js';
+import { mustAvoidOthers } from '../agent/green.js';
+import { habitOf } from '../agent/habits.js';
+import type { HomeOptions, HomeTies } from '../agent/home.js';
+import type { Keep } from '../agent/keep.js';
+import type { Parcel } from '../agent/outbox.js';
+import type { Past } from '../agent/past.js';
+import type { ProvenState } from '../verify/state.js';
+import type { ProvenPeriod } from './period.js';
+import type { HomeChain } from '../agent/homeChain.js';
+import { type HomeEvents, timeText } from '../events.js';
+import { NodeMeeting } from './meeting.js';
+import type { Nodes } from '../nodes.js';
+import { Bill, sharedIn } from './bill.js';
+import { lookAt, ownAccount, type Seen } from './look.js';
+import { detailed } from './details.js';
+import { GreenHomes } from './green.js';
+import { OBJECTION, objectionTo } from './objection.js';
+import type { Outbound } from './outbound.js';
+import { nextReading } from './readings.js';
+import { KnownTies } from './ties.js';
+
+export interface TradingOptions {
+  readonly home: HomeChain;
+  readonly account: AccountId;
+  readonly state: Pick<ProvenState, 'ask'>;
+  readonly nodes: Pick<Nodes, 'ask' | 'tellAll'>;
+  readonly outbound: Outbound;
+  readonly keep: Keep;
+  readonly past: Past;
+  readonly events: HomeEvents;
+  /** What the agent is handed besides. */
+  readonly agent: Pick<
+    HomeOptions,
+    | 'wallet'
+    | 'forecast'
+    | 'strategy'
+    | 'terms'
+    | 'tell'
+    | 'isLate'
+    | 'isMovingOut'
+    | 'isByHand'
+    | 'devices'
+  >;
+  /** Whether the owner lets the home verify deliveries; absent: this program takes no duty. */
+  readonly isVerifier?: boolean;
+  /** Makes the one-time keys of offers on ties; absent: this program makes no such offers. */
+  readonly createKeys?: HomeTies['createKeys'];
+  /** Monotonic ms. */
+  readonly now: () => number;
+  /** Gets all market terms of the chain whenever one of them is new. */
+  readonly onMarketTerms?: (terms: readonly MarketTerms[]) => void;
+}
+
+/** What was proven last. */
+export interface Known extends Pick<Seen, 'profile' | 'limits' | 'hasMandate' | 'correction'> {
+  readonly height: bigint;
+  /** Chain ms. */
+  readonly timeMs: bigint;
+}
+
+/** While the chain is to do something: parts of a period between two looks, and wall ms. */
+const SOON = { part: 600, leastMs: 100 };
+const LATER = { part: 150, mostMs: 5000 };
+const LONGER = 1.5;
+/** After a moment that the schedule names, the chain takes some for its block, chain ms. */
+const AFTER_MS = 1;
+
+export class Trading {
+  readonly #options: TradingOptions;
+  readonly #bill: Bill;
+  readonly #green: GreenHomes;
+  readonly #ties: KnownTies;
+  #agent: Agent | undefined;
+  #meeting: NodeMeeting | undefined;
+  #market: MarketConfig | undefined;
+  #known: Known | undefined;
+  /** Monotonic ms. */
+  #lookAt = Number.NEGATIVE_INFINITY;
+  #pauseMs = 0;
+  #isLooking = false;
+  /** Something has happened since the look that is under way began. */
+  #isHurried = false;
+  #wasAwaited = false;
+  #hasFallen = false;
+  #refusedMs = 0;
+  #sealed: readonly ProvenPeriod['news'][] = [];
+  #isAtRisk = false;
+  /** Chain ms: a computer that slept, or whose clock was set, is late by its own count. */
+  #dueMs = Number.POSITIVE_INFINITY;
+  #trouble: { readonly text: string; readonly untilMs: number } | undefined;
+
+  constructor(options: TradingOptions) {
+    this.#options = options;
+    this.#bill = new Bill(options.keep);
+    for (const billed of this.#bill.between(0, Number.POSITIVE_INFINITY))
+      options.agent.devices?.settle(billed);
+    this.#green = new GreenHomes(options.nodes);
+    this.#ties = new KnownTies(options);
+  }
+
+  get known(): Known | undefined {
+    return this.#known;
+  }
+
+  /** Whether the chain has any reading of the meter; undefined: not known yet. */
+  get hasReadings(): boolean | undefined {
+    return this.#known && (this.#known.profile.meter?.sequence ?? 0n) > 0n;
+  }
+
+  /** The meter shows less than the chain has of it. */
+  get hasFallen(): boolean {
+    return this.#hasFallen;
+  }
+
+  get market(): MarketConfig | undefined {
+    return this.#market;
+  }
+
+  /** undefined: it is not known yet in which market the home trades. */
+  get agent(): Agent | undefined {
+    return this.#agent;
+  }
+
+  get bill(): Pick<Bill, 'sum' | 'between'> {
+    return this.#bill;
+  }
+
+  /** Wall ms between two turns: a phase may be short where the chain's clock is fast. */
+  get turnMs(): number {
+    const { clock } = this.#options.home;
+    const periodMs = Number(this.#market?.periodMs ?? 900_000) / clock.rate;
+    return Math.min(1000, Math.max(50, periodMs / 100));
+  }
+
+  /** The chain ms at which a turn next has something to do, unless a block comes first. */
+  findDueMs(): number {
+    const { home, outbound, now } = this.#options;
+    const [nowMs, { rate }] = [home.clock.now(), home.clock];
+    return Math.min(
+      nowMs + (this.#lookAt - now()) * rate,
+      outbound.findDueMs(nowMs, rate),
+      this.#agent?.findDueMs(nowMs) ?? Number.POSITIVE_INFINITY,
+    );
+  }
+
+  /** Sees a transaction of the owner through. */
+  send(parcel: Parcel): void {
+    this.#options.outbound.add(parcel);
+  }
+
+  /** Of late. */
+  hasSent(id: string): boolean {
+    return this.#options.outbound.isOwn(id);
+  }
+
+  /** Something that the chain has to hear of, or that happened there. */
+  hurry(): void {
+    this.#isHurried = true;
+    this.#lookAt = Number.NEGATIVE_INFINITY;
+  }
+
+  /** Resolves when what was due is done. */
+  async turn(): Promise<void> {
+    const { home, outbound, now } = this.#options;
+    const nowMs = home.clock.now();
+    this.#bestOf(() => this.#agent?.turn(nowMs));
+    this.#read(nowMs);
+    const sent = outbound.flush(readSendingMs(home.clock));
+    // What was just taken by a node is soon in a block.
+    if (outbound.isAwaited && !this.#wasAwaited)
+      this.#lookAt = Math.min(this.#lookAt, now() + this.#pausesMs.soon);
+    this.#wasAwaited = outbound.isAwaited;
+    const isDue = now() >= this.#lookAt || nowMs >= this.#dueMs;
+    if (!this.#isLooking && isDue) await this.#look();
+    await sent;
+  }
+
+  /**
+   * A disk that is full and terms that cannot be read end nothing: the home promises nothing new
+   * then, sees through what it has promised, and says so once an hour.
+   */
+  #bestOf(work: () => void): void {
+    const { events, now } = this.#options;
+    try {
+      work();
+    } catch (error) {
+      if (!(error instanceof ProtocolError)) throw error;
+      const { message: text } = error;
+      if (text === this.#trouble?.text && now() < this.#trouble.untilMs) return;
+      this.#trouble = { text, untilMs: now() + TROUBLE_MS };
+      events.tell('warning', 'program', `no new bids: ${text}`);
+    }
+  }
+
+  async #look(): Promise<void> {
+    const { events, now } = this.#options;
+    this.#isLooking = true;
+    this.#isHurried = false;
+    this.#dueMs = Number.POSITIVE_INFINITY;
+    try {
+      const isFirst = this.#agent === undefined;
+      const seen = await this.#see();
+      events.condition('noNode', false);
+      if (this.#isAtRisk) events.condition('bondAtRisk', false);
+      this.#isAtRisk = false;
+      this.#sealed = seen.periods.filter(({ news }) => news.isSealed).map(({ news }) => news);
+      this.#take(seen);
+      this.#verify(seen);
+      for (const { news } of seen.periods) await this.#show(news);
+      await this.#meeting?.turn(this.#options.home.clock.now());
+      await this.#followTies(seen);
+      // What the agent has promised, and has to see to, is known from now on.
+      const pauseMs = isFirst || this.#isHurried ? 0 : this.#pauseAfter(seen);
+      this.#lookAt = now() + pauseMs;
+      this.#dueMs = this.#options.home.clock.now() + pauseMs * this.#options.home.clock.rate;
+    } catch (error) {
+      if (!(error instanceof ProtocolError)) throw error;
+      this.#lookAt = now() + this.#pausesMs.later;
+      const { code, message } = error;
+      // It stands already, with words of its own.
+      if (code === 'CONFLICT') return;
+      events.condition(
+        'noNode',
+        !events.standing.has('shorterChain'),
+        `the home cannot verify the current state of the chain: ${message}`,
+      );
+      for (const news of this.#sealed) this.#warnOfBond(news);
+    } finally {
+      this.#isLooking = false;
+    }
+  }
+
+  async #followTies({ ties, version }: Seen): Promise<void> {
+    const { home, createKeys } = this.#options;
+    for (const news of ties) this.#bestOf(() => this.#agent?.seeTies(news, home.clock.now()));
+    const market = this.#market;
+    if (createKeys === undefined || market === undefined || !supports(version, 'tie')) return;
+    if (habitOf(market) !== undefined) await this.#ties.refresh(market, home.clock.now());
+  }
+
+  /** What was sealed when the home last knew has to be opened, and no node takes that. */
+  #warnOfBond({ market: id, period }: ProvenPeriod['news']): void {
+    const { home, events } = this.#options;
+    const market = marketOf(home.chain, id);
+    const window = market && windowOf(market, period as PeriodIndex, 'reveal');
+    if (window === undefined) return;
+    const [startMs, endMs] = [Number(window.startMs), Number(window.endMs)];
+    const nowMs = home.clock.now();
+    // Most breaks are shorter.
+    if (nowMs < startMs + (endMs - startMs) * RISK_PART || nowMs >= endMs) return;
+    const time = timeText(home.clock.wallAt(endMs));
+    this.#isAtRisk = true;
+    const advice = 'check your internet connection';
+    const text = `a sealed bid must be revealed before ${time} or its bond is forfeited`;
+    events.condition('bondAtRisk', true, `${text}, but no node responds: ${advice}`);
+  }
+
+  async #see(): Promise<Seen> {
+    const { home, state, outbound, account } = this.#options;
+    const nowMs = home.clock.now();
+    const places = await outbound.places();
+    const watched = this.#agent?.watched(nowMs).slice(0, MOST_WATCHED) ?? [];
+    const bills = this.#market ? this.#billsOf(this.#market, nowMs) : [];
+    const offers = this.#agent?.listAwaitedOffers(nowMs).slice(-MOST_WATCHED) ?? [];
+    const wanted = { account, watched, places, bills, offers };
+    const { value, height, timeMs } = await state.ask((leaves) => lookAt(leaves, wanted));
+    const { profile, limits, hasMandate, correction } = value;
+    this.#known = { profile, limits, hasMandate, correction, height, timeMs };
+    return value;
+  }
+
+  #billsOf(market: MarketConfig, nowMs: number): readonly bigint[] {
+    const readMs = this.#known?.profile.meter?.endMs ?? 0n;
+    const due = this.#bill.due(market, nowMs, this.#sinceMs(nowMs));
+    return [...due, ...this.#bill.corrected(market, nowMs, readMs)];
+  }
+
+  /** A home that was off for long has the bills of its last day. */
+  #sinceMs(nowMs: number): number {
+    return Math.max(this.#options.home.startMs, nowMs - 86_400_000);
+  }
+
+  #take({ profile, arrived, bills, terms, parking }: Seen): void {
+    const { home, outbound, events } = this.#options;
+    this.#learn(terms);
+    const market = marketOf(home.chain, profile.market ?? '');
+    const isSuspended = profile.status === 'suspended';
+    events.condition('suspended', isSuspended, 'the community has suspended this account');
+    if (market !== undefined && market !== this.#market) this.#begin(market);
+    for (const id of arrived) outbound.end(id);
+    if (profile.keyChange?.objected === false) this.#object(profile.keyChange);
+    if (parking !== undefined) this.#bill.trackParked(parking.asked, parking.parked);
+    for (const { period, billed } of bills) {
+      const isNews = this.#bill.take(period, billed);
+      if (isNews) this.#options.agent.devices?.settle(billed);
+      if (!isNews || market?.mechanism !== 'metered') continue;
+      const own = marketOf(home.chain, market.id, period) ?? market;
+      this.#options.agent.tell(sharedIn(own, billed, home.clock.now()));
+    }
+  }
+
+  #verify({ duty }: Seen): void {
+    const { home, outbound, events, agent, isVerifier: isWilling } = this.#options;
+    if (this.#market === undefined || isWilling === undefined) return;
+    const options = { chain: home.chain, wallet: agent.wallet, isWilling, nowMs: home.clock.now() };
+    for (const parcel of answerDuty(duty, options)) {
+      if (parcel.kind === 'attest' && !outbound.isOwn(parcel.id))
+        events.tell('detail', 'market', "drawn to verify neighbours' deliveries; sending ballots");
+      outbound.add(parcel);
+    }
+  }
+
+  #object(change: { readonly fromMs: bigint }): void {
+    const { home, outbound, events, agent } = this.#options;
+    const { maxTxWindowMs } = home.chain.consensus;
+    const nowMs = home.clock.now();
+    const parcel = objectionTo(change, { wallet: agent.wallet, maxTxWindowMs, nowMs });
+    if (!outbound.isOwn(parcel.id)) events.tell('warning', 'program', OBJECTION);
+    outbound.add(parcel);
+  }
+
+  /** New terms are new markets: the agent begins again with them, and keeps its promises. */
+  #learn(terms: Seen['terms']): void {
+    const { home, events } = this.#options;
+    const { chain } = home;
+    const isKnown = (one: MarketTerms): boolean => chain.terms.some((old) => sameTerms(one, old));
+    const last = terms.findLast((one) => !isKnown(one));
+    if (last === undefined) return;
+    home.chain = { ...chain, terms, markets: withTerms(chain.markets, terms) };
+    this.#options.onMarketTerms?.(terms);
+    const from = timeText(home.clock.wallAt(Number(last.fromMs)));
+    events.tell(
+      'news',
+      'market',
+      `market ${last.market.id} ${newsOf(home.chain, last)} from ${from} on`,
+    );
+  }
+
+  async #show(news: ProvenPeriod['news']): Promise<void> {
+    const { home, nodes, agent } = this.#options;
+    const market = marketOf(home.chain, news.market);
+    if (market === undefined) return;
+    const proven = { ...news, height: this.#known?.height ?? 0n };
+    const whole = await detailed(nodes, market, { proven, account: agent.wallet.account });
+    await this.#learnGreen((whole.sellers ?? []).map(({ account }) => account));
+    await this.#learnGreen((whole.contracts ?? []).map(({ seller }) => seller));
+    this.#bestOf(() => this.#agent?.see(whole, home.clock.now()));
+  }
+
+  async #learnGreen(sellers: readonly string[]): Promise<void> {
+    let isWanted = false;
+    this.#bestOf(() => {
+      isWanted = mustAvoidOthers(this.#options.agent.terms(), this.#agent?.account);
+    });
+    if (isWanted) await this.#green.learn(sellers);
+  }
+
+  #begin(market: MarketConfig): void {
+    const { home, outbound, keep, past, agent, nodes, createKeys } = this.#options;
+    const { chain, startMs } = home;
+    this.#market = market;
+    // Readings go in order, and after a break too (readings.ts).
+    const send = (parcel: Parcel): void => {
+      if (parcel.kind !== 'reading') outbound.add(parcel);
+    };
+    this.#meeting = new NodeMeeting({
+      ...{ markets: chain.markets, wallet: agent.wallet, send },
+      ask: (question) => nodes.ask(question),
+      tellAll: (message) => nodes.tellAll(message),
+      onOffers: (offers) =>
+        this.#learnGreen(offers.flatMap(({ side, account }) => (side === 'sell' ? account : []))),
+    });
+    this.#agent = new Agent({
+      chain: { ...chain, startMs },
+      market: market.id,
+      ...{ keep, past },
+      ...agent,
+      account: (): OwnAccount | undefined => this.#known && ownAccount(this.#known),
+      ...{ send, meeting: this.#meeting },
+      isGreen: (seller) => this.#green.has(seller),
+      ties: createKeys && { createKeys, listOpen: () => this.#ties.open },
+    });
+  }
+
+  #read(nowMs: number): void {
+    const { past, agent, home, outbound } = this.#options;
+    const meter = this.#known?.profile.meter;
+    // Without a market its binding has ended: the chain takes no readings until there is another.
+    this.#hasFallen = false;
+    if (this.#market === undefined || !meter?.market) return;
+    const { maxTxWindowMs } = home.chain.consensus;
+    const options = { past, wallet: agent.wallet, market: this.#market, maxTxWindowMs };
+    const next = nextReading({ ...options, refusedMs: this.#refusedMs }, meter, nowMs);
+    this.#hasFallen = next === 'fallen';
+    if (next === undefined || next === 'fallen') return;
+    // The next one may be taken, and ends the gap.
+    if (outbound.isRefused(next)) this.#refusedMs = next.endMs;
+    else outbound.add(next);
+  }
+
+  /** Wall ms between two looks, at first and after some. */
+  get #pausesMs(): { readonly soon: number; readonly later: number } {
+    const periodMs = Number(this.#market?.periodMs ?? 900_000) / this.#options.home.clock.rate;
+    const soon = Math.max(SOON.leastMs, periodMs / SOON.part);
+    return { soon, later: Math.max(soon, Math.min(LATER.mostMs, periodMs / LATER.part)) };
+  }
+
+  /** Wall ms until something may have changed. */
+  #pauseAfter({ periods, duty, ties }: Seen): number {
+    const { home, outbound } = this.#options;
+    const nowMs = home.clock.now();
+    const periodMs = Number(this.#market?.periodMs ?? 900_000);
+    const endMs = (Math.floor(nowMs / periodMs) + 1) * periodMs;
+    const meetsMs = this.#meeting?.nextMs(nowMs) ?? endMs;
+    const mayBeDrawn = duty.isWilling && duty.isEligible ? this.#market : undefined;
+    const drawMs = mayBeDrawn ? computeNextDrawMs(mayBeDrawn, this.#known?.timeMs ?? 0n) : endMs;
+    const stepsMs = periods.map(({ nextMs: at }) => at ?? endMs);
+    const nextMs = Math.min(endMs, meetsMs, drawMs, ...stepsMs);
+    const awaitsDeadline = ties.some(({ period, timeMs }) => timeMs < Number(period) * periodMs);
+    if (outbound.isAwaited || awaitsDeadline || nextMs <= nowMs || periods.some(isUnderWay)) {
+      const { soon, later } = this.#pausesMs;
+      this.#pauseMs = Math.min(later, Math.max(soon, this.#pauseMs * LONGER));
+      return this.#pauseMs;
+    }
+    this.#pauseMs = 0;
+    return (nextMs + AFTER_MS - nowMs) / home.clock.rate;
+  }
+}
+
+/** The chain is about to take a step. */
+const isUnderWay = ({ news: { phase } }: ProvenPeriod): boolean =>
+  phase === 'closing' || phase === 'clearing';
+
+const TROUBLE_MS = 3_600_000;
+/** Part of the time for opening after which a person is called. */
+const RISK_PART = 0.25;
+
+/** Periods of one look. */
+const MOST_WATCHED = 8;
+
+const sameTerms = (a: MarketTerms, b: MarketTerms): boolean =>
+  a.market.id === b.market.id && a.fromMs === b.fromMs;
+
+/** In words of the operator's proposal: a household reads which prices change. */
+function newsOf(chain: Chain, { closed, market, fromMs }: MarketTerms): string {
+  const before = heldBefore(chain, market.id, fromMs);
+  if (closed) return 'closes';
+  if (before === undefined) return 'opens';
+  const changes = differencesOf(before, market, chain.priceDecimals).join('; ');
+  return `has new parameters (${changes})`;
+}
