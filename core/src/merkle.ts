@@ -123,6 +123,18 @@ export function verifyInclusion(
   return folded !== undefined && equalBytes(folded, root);
 }
 
+/** The root of the items before `place`, from the left siblings of a verified inclusion path. */
+export function foldPrefix(place: Place, path: readonly Hash[]): Hash {
+  const left: Hash[] = [];
+  let level = path.length;
+  pathBy(place, (from) => {
+    const sibling = present(path[--level], 'a verified path has every level');
+    if (from < place.index) left.push(sibling);
+    return sibling;
+  });
+  return left.length === 0 ? EMPTY_HASH : left.reduceRight((root, one) => innerHash(one, root));
+}
+
 /** The root that a path leads to from a leaf hash, or undefined where it is not of the form. */
 export function foldInclusion(leaf: Hash, place: Place, path: readonly Hash[]): Hash | undefined {
   let { index } = place;

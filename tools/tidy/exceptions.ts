@@ -20,6 +20,7 @@ export const EXCEPTIONS: readonly Exception[] = [
   exception('unseeded', 'state/test/model.test.ts', 'one counterexample, by its seed and path'),
   exception('number', 'core/src/ed25519.ts', 'bytes of the group order, once at start'),
   exception('number', 'light/src/event.ts', 'places in a list, bounded by its count'),
+  exception('number', 'light/src/history.ts', 'places in the header history, below 2^53'),
   exception('number', 'state/src/ties/client.ts', 'places in the header history, below 2^48'),
   exception('number', 'core/src/tariffs.ts', 'times of a calendar'),
   exception('clock', 'core/src/tariffs.ts', 'days of a given time; no clock is read'),

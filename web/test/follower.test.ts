@@ -6,6 +6,7 @@ import { toHex } from '../../core/src/bytes.js';
 import { ProtocolError } from '../../core/src/errors.js';
 import { homeChainOf } from '../../client/src/agent/homeChain.js';
 import {
+  createProvider,
   type Follower,
   followHeaders,
   HeaderStore,
@@ -20,7 +21,7 @@ for (let height = 1n; height <= 5n; height++) view.block(height * 1000n);
 const homeChain = homeChainOf(view.genesis);
 
 const createFollower = (policy: Partial<TrustPolicy> = {}): Follower => ({
-  provider: (from) => askWay(node, from, from.height + 1n),
+  provider: { ...createProvider(node), fetchHops: (from) => askWay(node, from, from.height + 1n) },
   store: new HeaderStore(homeChain.first),
   policy: {
     chainId: homeChain.chain.chainId,
@@ -53,7 +54,10 @@ test('nothing of a response with a bad hop is stored', async () => {
   const { hops, tip } = await askWay(node, homeChain.first);
   const follower = {
     ...createFollower(),
-    provider: async () => ({ hops: [...hops, ...hops], tip }),
+    provider: {
+      ...createProvider(node),
+      fetchHops: async () => ({ hops: [...hops, ...hops], tip }),
+    },
   };
   await assert.rejects(followHeaders(follower), { code: 'NOT_NEWER', message: /hop 1/ });
   assert.equal(follower.store.newest.height, 0n);

@@ -4,10 +4,11 @@ import { equalBytes, toHex } from '../../../core/src/bytes.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import type { Hash } from '../../../core/src/hash.js';
 import { printAccount } from '../../../core/src/ids.js';
-import { verifyInclusion } from '../../../core/src/merkle.js';
 import { supports } from '../../../core/src/rules.js';
+import { verifyDescent } from '../../../light/src/history.js';
 import { verifyTreeProof } from '../../../light/src/leaf.js';
 import { type Explanation, explain } from '../../../messages/src/explanation.js';
+import { fetchHistoryProof } from '../../../rpc/src/client/given.js';
 import { AUDITS, SEALS } from '../../../state/src/seals/tables.js';
 import { type BillLeaf, type LeafName, Leaves, nameLeaf, type RunKey } from '../sharing/leaves.js';
 import { type Caller, wayBeyond } from '../statement/build.js';
@@ -67,15 +68,10 @@ async function fetchProvedLeaves(node: Caller, tip: Way, names: LeafName[]): Pro
 async function isAncestor(node: Caller, older: Way, tip: Way): Promise<boolean> {
   const [height, under] = [older.header.height, tip.header.height];
   if (height >= under) return equalBytes(older.hash, tip.hash);
-  const { ancestor } = await node.call('light_path', {
-    fromHeight: `${under}`,
-    fromHash: toHex(tip.hash),
-    toHeight: `${under}`,
-    ancestorHeight: `${height}`,
-  });
-  const path = (ancestor ?? refuseAnswer()).path.map((hex) => bytesOf<Hash>(hex, 'path'));
-  const place = { index: Number(height - 1n), count: Number(under - 1n) };
-  return verifyInclusion(tip.header.historyRoot, older.hash, place, path);
+  const link = { call: node.call.bind(node), name: 'the node' };
+  const proof = await fetchHistoryProof(link, height, { height: under, hash: tip.hash });
+  const id = { height, hash: older.hash };
+  return verifyDescent(id, tip.header, proof ?? refuseAnswer()) === 'continued';
 }
 
 export interface Confirmation {

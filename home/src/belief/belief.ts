@@ -3,8 +3,6 @@
 // same. Two believed headers of one height end it until a person decides.
 import { present } from '../../../core/src/assert.js';
 import { ProtocolError } from '../../../core/src/errors.js';
-import { CLOCK_BEHIND_MS } from '../../../core/src/limits.js';
-import { DAY_MS } from '../../../core/src/time.js';
 import type { BelieveOptions, Disbelief, TrustedHeader } from '../../../light/src/believe.js';
 import { isStale, type Refused } from '../../../light/src/follow.js';
 import type { ChainClock } from '../../../client/src/agent/clock.js';
@@ -15,7 +13,7 @@ import { explainClocks } from './clocks.js';
 import { type Believed, keepBelieved, readBelieved } from './believed.js';
 import { conflictIn, contradictionOf, keepConflict } from './conflict.js';
 import { ShorterChain, showHeader } from './shorter.js';
-import { followHeaders, HeaderStore } from '../../../client/src/verify/follower.js';
+import { createProvider, followHeaders, HeaderStore } from '../../../client/src/verify/follower.js';
 import { askWay } from '../../../rpc/src/client/given.js';
 import { setHeadersAside } from '../folder/trust.js';
 
@@ -47,15 +45,6 @@ const WORDS: Partial<Record<Disbelief, string>> = {
     'reports different validators, and this home was offline for too long to verify the ' +
     'change: ask your operator for a checkpoint, then run busbar home trust HEIGHT HASH',
 };
-
-/**
- * A home that shared a wrong date with its community trusts a header from the future. After a
- * repair of the chain, the headers that follow it are older (light-clients 3.8).
- */
-const backdate = (trusted: TrustedHeader, nowMs: bigint): TrustedHeader =>
-  trusted.time > nowMs + BigInt(CLOCK_BEHIND_MS)
-    ? { ...trusted, time: (nowMs - BigInt(DAY_MS)) as TrustedHeader['time'] }
-    : trusted;
 
 export class Belief {
   readonly #options: BeliefOptions;
@@ -166,8 +155,8 @@ export class Belief {
       );
     // Each node starts from a new store: its headers count only once the checks below have passed.
     const newest = await followHeaders({
-      provider: (trusted) => this.#hops(link, trusted),
-      store: new HeaderStore(backdate(from, now())),
+      provider: { ...createProvider(link), fetchHops: (trusted) => this.#hops(link, trusted) },
+      store: new HeaderStore(from),
       policy: { ...believe, now, createError },
     }).catch(async (error: unknown) => {
       if (!(error instanceof ProtocolError) || error.code !== 'FROM_FUTURE') throw error;

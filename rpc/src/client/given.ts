@@ -3,9 +3,11 @@
 // to say.
 import { fromHex, toHex } from '../../../core/src/bytes.js';
 import { type ErrorCode, ProtocolError } from '../../../core/src/errors.js';
+import type { Hash } from '../../../core/src/hash.js';
 import { decodeHeader } from '../../../core/src/header.js';
 import type { GivenHeader, GivenSet, TrustedHeader } from '../../../light/src/believe.js';
 import type { Hop } from '../../../light/src/follow.js';
+import type { AncestorProof } from '../../../light/src/history.js';
 import type { LeafKey } from '../../../light/src/leaf.js';
 import type { GivenLeaf } from '../../../light/src/prove.js';
 import type { ResultOf, RpcClient } from './typedClient.js';
@@ -83,6 +85,40 @@ export async function askWay(link: Asked, from: Standing, to?: bigint): Promise<
       next: next && setOf(next),
     })),
   }));
+}
+
+/** An ancestor proof with the newer header that it leads to. */
+export interface HistoryProof extends AncestorProof {
+  readonly newer: Uint8Array;
+}
+
+const TRANSIENT: ReadonlySet<string> = new Set(['RPC_UNREACHABLE', 'RPC_LIMIT', 'NOT_READY']);
+
+/**
+ * Requests what the history of `newer` holds at a height. Undefined: the node does not show it, as
+ * one that began from a snapshot or is older than 0.7.0 cannot.
+ */
+export async function fetchHistoryProof(
+  link: Asked,
+  height: bigint,
+  newer: Standing,
+): Promise<HistoryProof | undefined> {
+  const heights = { toHeight: String(newer.height), ancestorHeight: String(height) };
+  try {
+    const path = await link.call('light_path', { ...questionOf(newer), ...heights, start: true });
+    return readAnswer(
+      link,
+      () =>
+        path.ancestor && {
+          newer: givenBytes(path.start?.header ?? ''),
+          header: givenBytes(path.ancestor.header),
+          path: path.ancestor.path.map((hex) => givenBytes<Hash>(hex)),
+        },
+    );
+  } catch (error) {
+    if (error instanceof ProtocolError && !TRANSIENT.has(error.code)) return undefined;
+    throw error;
+  }
 }
 
 /** The header of a checkpoint, and the set after it. */

@@ -9,8 +9,8 @@ import type { HomeChain } from '../../../client/src/agent/homeChain.js';
 import type { BelieveOptions, TrustedHeader } from '../../../light/src/believe.js';
 import { isStale, type Pace } from '../../../light/src/follow.js';
 import {
+  createProvider,
   followHeaders,
-  type HeaderProvider,
   HeaderStore,
   type TrustPolicy,
 } from '../../../client/src/verify/follower.js';
@@ -98,7 +98,7 @@ export class Headers {
       maxRequests: MAX_ASKED,
       createError: ({ code, hop }) => new ProtocolError(code, `hop ${hop} of ${node.name}`),
     };
-    const provider: HeaderProvider = (from, to) => askWay(node, from, to);
+    const provider = createProvider(node);
     const found = await followHeaders({ provider, store: this.#store, policy }, height);
     if (found?.trusted.height !== height)
       throw new ProtocolError(

@@ -3,9 +3,8 @@
 import { toHex } from '../../../../core/src/bytes.js';
 import { ProtocolError } from '../../../../core/src/errors.js';
 import type { Hash } from '../../../../core/src/hash.js';
-import { headerHash } from '../../../../core/src/header.js';
-import { verifyInclusion } from '../../../../core/src/merkle.js';
 import type { SignedHeader } from '../../../../light/src/follow.js';
+import { verifyDescent } from '../../../../light/src/history.js';
 import { followHeaders, HeaderStore } from '../../../../client/src/verify/follower.js';
 import type { KnownGenesis } from '../../../../bills/src/statement/check.js';
 import { bytesOf, hopsOf } from '../../../../bills/src/statement/form.js';
@@ -37,7 +36,11 @@ export async function fetchGenesis(call: Call): Promise<KnownGenesis> {
 export function fetchTip(call: Call, known: KnownGenesis): Promise<SignedHeader | undefined> {
   return followHeaders({
     // The console sends the whole way from genesis in one response, and claims no newer height.
-    provider: async () => ({ hops: hopsOf((await call('member_headers', {})).hops), tip: 0n }),
+    // The page remembers too little of a header to follow from it, so it calls `compareHistory`.
+    provider: {
+      fetchHops: async () => ({ hops: hopsOf((await call('member_headers', {})).hops), tip: 0n }),
+      fetchHistory: async () => undefined,
+    },
     store: new HeaderStore(known.genesis),
     policy: {
       chainId: known.chainId,
@@ -68,9 +71,9 @@ export async function compareHistory(
   const under = tip.header.height;
   if (under === height) return toHex(tip.hash) === older.hash ? 'contained' : 'altered';
   const { header, path } = await call('member_ancestor', { height, under });
-  const hash = headerHash(bytesOf(header, 'header'));
-  const place = { index: Number(height - 1n), count: Number(under - 1n) };
-  const siblings = path.map((hex) => bytesOf<Hash>(hex, 'path'));
-  const isProved = verifyInclusion(tip.header.historyRoot, hash, place, siblings);
-  return isProved && toHex(hash) === older.hash ? 'contained' : 'altered';
+  const descent = verifyDescent({ height, hash: bytesOf<Hash>(older.hash, 'hash') }, tip.header, {
+    header: bytesOf(header, 'header'),
+    path: path.map((hex) => bytesOf<Hash>(hex, 'path')),
+  });
+  return descent === 'continued' ? 'contained' : 'altered';
 }
