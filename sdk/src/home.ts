@@ -1,10 +1,15 @@
 // Connects a program to a member's running home, which holds the key and signs, seals and reveals.
 import { RPC_ANSWER_MS } from '../../core/src/limits.js';
 import { MY_MAX_WAIT_MS } from '../../core/src/programLimits.js';
-import { BUSY } from '../../client/src/sending/history.js';
+import { BUSY, fetchOutcome } from '../../client/src/sending/outcome.js';
 import type { MyMethods } from '../../home/src/methodTypes.js';
 import type { MyEvent, MyOrder } from '../../client/src/my/programMethods.js';
-import type { MethodName, ParamsOf, ResultOf } from '../../rpc/src/client/typedClient.js';
+import type {
+  MethodName,
+  ParamsOf,
+  ResultOf,
+  RpcClient,
+} from '../../rpc/src/client/typedClient.js';
 import { toJson } from '../../rpc/src/protocol/encode.js';
 import { type Amount, createUnits, type Units } from './amounts.js';
 import { type ErrorCode, hasCode, ProtocolError } from './errors.js';
@@ -188,17 +193,19 @@ async function transfer(
   );
   const { id } = result;
   const patience = { signal: options.signal, giveUpMs: performance.now() + timeoutMs };
+  const node = {
+    call: (method, params) => call(method as never, params as never, options),
+  } as Pick<RpcClient, 'call'>;
   const throwUnknown = (error: unknown): never => {
     if (!(error instanceof ProtocolError)) throw error;
     throw createUnknownOutcome(key, new ProtocolError(error.code, error.message, { id }));
   };
   for (; performance.now() < patience.giveUpMs; await sleep(POLL_MS, options.signal)) {
-    const found = await retry(() => call('tx_get', { id }, options), patience).catch(throwUnknown);
-    const { status, code = 'OK', height = '0' } = found;
-    if (status === 'final' && code === 'OK') return { id, height };
+    const found = await retry(() => fetchOutcome(node, { id }), patience).catch(throwUnknown);
+    if (found.status === 'final') return { id, height: found.height ?? '0' };
     // The home sends again what a busy node has dropped.
-    if (status === 'final' || (status === 'rejected' && !BUSY.has(code)))
-      throw new ProtocolError(code as ErrorCode, `the transfer was rejected: ${code}`, { id });
+    if (found.status === 'refused' && !BUSY.has(found.code))
+      throw new ProtocolError(found.code, `the transfer was rejected: ${found.code}`, { id });
   }
   return throwUnknown(new ProtocolError('TIMEOUT', 'the transfer is not final yet'));
 }

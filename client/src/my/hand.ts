@@ -11,7 +11,7 @@ import type { ListingTerms } from '../../../core/src/listing.js';
 import type { MarketConfig } from '../../../core/src/markets.js';
 import type { BodyOf, TxKind } from '../../../core/src/tx.js';
 import { checkAmounts } from '../../../state/src/markets/bilateral/terms.js';
-import { BUSY, hasHistory } from '../sending/history.js';
+import { BUSY, fetchIsBooked, parseCode } from '../sending/outcome.js';
 import type { RpcClient } from '../../../rpc/src/client/typedClient.js';
 import type { Agent } from '../agent/agent.js';
 import type { ChainClock } from '../agent/clock.js';
@@ -217,7 +217,7 @@ export class Hand {
     });
     if (status !== 'rejected' || code === 'DUPLICATE_TX') return undefined;
     if ((isRepeat || wasSent === true) && BUSY.has(code)) throw createUnknownOutcome(parcel);
-    return codeIn(code);
+    return parseCode(code);
   }
 
   /** Sends it again. False: it has expired without being booked. */
@@ -229,17 +229,10 @@ export class Hand {
 
   /** Of an expired transaction. Throws OUTCOME_UNKNOWN. */
   async #isBooked(parcel: Parcel): Promise<boolean> {
-    const { tellAll, maxTxWindowMs } = this.#options;
-    const fromMs = BigInt(parcel.untilMs - maxTxWindowMs);
-    const fates = new Set<string>();
-    await tellAll(async (node) => {
-      const { time } = await node.call('node_status', {});
-      const { status } = await node.call('tx_get', { id: parcel.id });
-      const isOver = Number(time) >= parcel.untilMs;
-      if (status === 'final' || (isOver && (await hasHistory(node, fromMs)))) fates.add(status);
-    });
-    if (fates.size === 0) throw createUnknownOutcome(parcel);
-    return fates.has('final');
+    const { tellAll, maxTxWindowMs: windowMs } = this.#options;
+    const isBooked = await fetchIsBooked(tellAll, { ...parcel, windowMs });
+    if (isBooked === undefined) throw createUnknownOutcome(parcel);
+    return isBooked;
   }
 
   /** What it changed may undo an earlier setting, which then has to be signed anew. */
@@ -296,6 +289,3 @@ export class Hand {
     return refuseOwnSide(market, terms, { ...about, settler: settler() ?? market });
   }
 }
-
-const codeIn = (code: string | undefined): ErrorCode =>
-  code !== undefined && Object.hasOwn(CODES, code) ? (code as ErrorCode) : 'RPC_FAULT';

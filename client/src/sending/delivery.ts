@@ -4,7 +4,7 @@ import { CODES, type ErrorCode, ProtocolError } from '../../../core/src/errors.j
 import { type Explanation, explain } from '../../../messages/src/explanation.js';
 import { ExplainedError, explainCode, explainError } from '../../../messages/src/explainedError.js';
 import type { RpcClient } from '../../../rpc/src/client/typedClient.js';
-import { BUSY, hasHistory } from './history.js';
+import { BUSY, fetchOutcome } from './outcome.js';
 
 export interface Delivery {
   /** Hex. */
@@ -108,9 +108,9 @@ async function handIn(client: RpcClient, tx: Delivery, wasSent: boolean): Promis
 async function awaitFinal(client: RpcClient, tx: Delivery): Promise<Submitted> {
   const { id } = tx;
   for (const end = performance.now() + WAIT_MS; performance.now() < end; await sleep(AGAIN_MS)) {
-    const found = await client.call('tx_get', { id }).catch((error) => throwUnknown(tx, error));
+    const found = await fetchOutcome(client, { id }).catch((error) => throwUnknown(tx, error));
     if (found.status === 'final') return { id, status: 'final', height: found.height };
-    if (found.status === 'rejected') throw createRefusal(found.code, 'pending');
+    if (found.status === 'refused') throw createRefusal(found.code, 'pending');
   }
   return throwTimeout(tx);
 }
@@ -133,22 +133,17 @@ export async function deliverTx(
 
 /** `open`: it can still enter a block. `closing`: the node's clock has passed its end. */
 async function findFate(client: RpcClient, tx: Delivery, record: string) {
-  // The time comes first: what is in no block after that was in none before.
-  const timeMs = BigInt((await client.call('node_status', {})).time);
-  const { status, height } = await client.call('tx_get', { id: tx.id });
-  if (status === 'final') return { id: tx.id, status, height };
-  if (timeMs < tx.validUntil) {
-    const { code } = await client.call('tx_submit', { bytes: tx.bytes });
-    // One that is in a block without effect can never be booked.
-    if (
-      code === 'DUPLICATE_TX' &&
-      (await client.call('tx_get', { id: tx.id })).status === 'rejected'
-    )
-      return 'expired';
-    return code === 'EXPIRED' ? 'closing' : 'open';
-  }
-  if (await hasHistory(client, tx.validFrom)) return 'expired';
-  throw new ExplainedError('HISTORY_PRUNED', explain('errors.chain.fatePruned', { record }));
+  const { id } = tx;
+  const outcome = await fetchOutcome(client, { id, window: tx });
+  if (outcome.status === 'final') return { id, ...outcome };
+  if (outcome.status === 'refused' && outcome.isCertain) return 'expired';
+  if (outcome.status === 'unknown' && outcome.why === 'pruned')
+    throw new ExplainedError('HISTORY_PRUNED', explain('errors.chain.fatePruned', { record }));
+  const { code } = await client.call('tx_submit', { bytes: tx.bytes });
+  // One that is in a block without effect can never be booked.
+  if (code === 'DUPLICATE_TX' && (await fetchOutcome(client, { id })).status === 'refused')
+    return 'expired';
+  return code === 'EXPIRED' ? 'closing' : 'open';
 }
 
 /**

@@ -4,7 +4,7 @@ import { sumOf } from '../../../core/src/amount.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { parseJson } from '../../../core/src/jsonText.js';
 import { fetchGenesisText } from '../../../operator/src/connection/genesisText.js';
-import { hasHistory } from '../../../client/src/sending/history.js';
+import { hasHistory } from '../../../client/src/sending/outcome.js';
 import { finalTime } from '../../../operator/src/signing/submit.js';
 import type { ResultOf, RpcClient } from '../../../rpc/src/client/typedClient.js';
 import { readGenesis } from '../../../state/src/genesis/genesis.js';

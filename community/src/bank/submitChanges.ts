@@ -8,7 +8,7 @@ import { ExplainedError } from '../../../messages/src/explainedError.js';
 import { explain } from '../../../messages/src/explanation.js';
 import { sha256 } from '../../../core/src/hash.js';
 import { parseAccount } from '../../../core/src/ids.js';
-import { hasHistory } from '../../../client/src/sending/history.js';
+import { hasHistory } from '../../../client/src/sending/outcome.js';
 import {
   type Actor,
   bytesOf,

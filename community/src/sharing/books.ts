@@ -24,6 +24,7 @@ import {
   submitTx,
 } from '../../../operator/src/signing/submit.js';
 import { throwUnknown } from '../../../client/src/sending/delivery.js';
+import { fetchOutcome } from '../../../client/src/sending/outcome.js';
 import type { Prices } from './invoices.js';
 import { ExplainedError, explainError } from '../../../messages/src/explainedError.js';
 import { type Explanation, explain } from '../../../messages/src/explanation.js';
@@ -137,14 +138,13 @@ async function send(actor: Actor, { tx }: Publication): Promise<Outcome> {
 async function awaitOutcome(actor: Actor, sent: Outcome): Promise<ErrorCode | undefined> {
   if ('code' in sent) return sent.code;
   for (const end = Date.now() + FINAL_WITHIN_MS; Date.now() < end; await pause(POLL_MS)) {
-    const { status, code = '' } = await actor.client
-      .call('tx_get', { id: sent.id })
-      .catch((error) => throwUnknown({ id: sent.id, isRepeatable: true }, error));
-    if (status === 'final') return undefined;
-    // A node that restarted may have forgotten it.
-    if (status === 'unknown') return 'EXPIRED';
-    if (status === 'rejected')
-      return Object.hasOwn(CODES, code) ? (code as ErrorCode) : 'RPC_FAULT';
+    const outcome = await fetchOutcome(actor.client, { id: sent.id }).catch((error) =>
+      throwUnknown({ id: sent.id, isRepeatable: true }, error),
+    );
+    if (outcome.status === 'final') return undefined;
+    if (outcome.status === 'refused') return outcome.code;
+    // A node that restarted may have forgotten it. A publication can be repeated without harm.
+    if (outcome.why === 'unseen') return 'EXPIRED';
   }
   const stalled = new ExplainedError('NOT_READY', explain('errors.sharing.chainStalled'));
   return throwUnknown({ id: sent.id, isRepeatable: true }, stalled);

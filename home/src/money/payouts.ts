@@ -3,6 +3,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { z } from 'zod';
 import { CODES, type ErrorCode, ProtocolError } from '../../../core/src/errors.js';
+import { fetchIsBooked, parseCode } from '../../../client/src/sending/outcome.js';
 import { readGenesis } from '../../../state/src/genesis/genesis.js';
 import type { Wallet } from '../../../client/src/agent/wallet.js';
 import type { HomeChain } from '../../../client/src/agent/homeChain.js';
@@ -138,8 +139,7 @@ export class Payouts {
         if (!(error instanceof ProtocolError)) throw error;
         throw createUnknownOutcome(id);
       });
-    if (status === 'rejected' && code !== 'DUPLICATE_TX')
-      return Object.hasOwn(CODES, code) ? (code as ErrorCode) : 'RPC_FAULT';
+    if (status === 'rejected' && code !== 'DUPLICATE_TX') return parseCode(code);
     trading.send({ id, bytes, kind: 'transaction', fromMs: Number(at), untilMs });
     return undefined;
   }
@@ -152,23 +152,20 @@ export class Payouts {
     }
   }
 
-  /** A payout has failed only once a node has a block past its window, and none has booked it. */
+  /** A payout has failed only once a node has all blocks of its window, and none has booked it. */
   async #followPending(): Promise<void> {
     const pending = this.#read().find(({ state }) => state === 'pending');
     if (pending === undefined) return;
-    const { nodes, trading } = this.#options;
+    const { nodes, trading, home } = this.#options;
     const { key, id, bytes, at, untilMs } = pending;
-    const states = new Set<Stored['state']>();
-    const asked = nodes.tellAll(async (link) => {
-      const { time } = await link.call('node_status', {});
-      const { status } = await link.call('tx_get', { id });
-      if (status === 'final') states.add('booked');
-      else if (Number(time) > untilMs) states.add('failed');
-    });
-    await Promise.race([asked, sleep(FOLLOW_MS, undefined, { ref: false })]);
-    if (states.size === 0)
+    const isBooked = await fetchIsBooked(
+      (question) =>
+        Promise.race([nodes.tellAll(question), sleep(FOLLOW_MS, undefined, { ref: false })]),
+      { id, untilMs, windowMs: home.chain.consensus.maxTxWindowMs },
+    );
+    if (isBooked === undefined)
       return trading.send({ id, bytes, kind: 'transaction', fromMs: Number(at), untilMs });
-    this.#setState(key, states.has('booked') ? 'booked' : 'failed');
+    this.#setState(key, isBooked ? 'booked' : 'failed');
     trading.hurry();
   }
 

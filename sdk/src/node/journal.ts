@@ -1,7 +1,7 @@
 // Follows an account's journal over HTTP: browsers cannot send a token over a WebSocket, and
 // Node.js 20 has none.
 import { printAccount } from '../../../core/src/ids.js';
-import { hasHistory } from '../../../client/src/sending/history.js';
+import { hasHistory } from '../../../client/src/sending/outcome.js';
 import type { RpcClient } from '../../../rpc/src/client/typedClient.js';
 import { ProtocolError } from '../errors.js';
 import { refuse } from '../requests.js';
