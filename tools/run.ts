@@ -23,6 +23,7 @@ const SIMULATIONS: Programs = new Map(
     light: { file: 'sim/src/light/main.js', summary: 'forged headers against a light client' },
     ties: { file: 'sim/src/ties/main.js', summary: 'chains that trade over ties, under faults' },
     mutations: { file: 'sim/src/planted/main.js', summary: 'known bugs that tests must find' },
+    audit: { file: '../client/test/audit/main.js', summary: 'homes that recompute their bills' },
     drill: { file: '../test/drill/main.js', summary: 'real communities through random accidents' },
     books: { file: '../test/books/main.js', summary: "a treasurer's random year against a model" },
     state: {

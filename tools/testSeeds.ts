@@ -21,12 +21,17 @@ export const SIMULATORS: ReadonlyMap<string, string> = new Map([
   ['light', 'dist/tools/sim/src/light/main.js --forged 2000 --honest 200 --seed'],
   ['ties', 'dist/tools/sim/src/ties/main.js --seeds 25 --first --from'],
   ['state', 'dist/state/test/whole/main.js --seed'],
+  ['audit', 'dist/client/test/audit/main.js --seeds 1 --from'],
   ['books', 'dist/test/books/main.js --shrink 30 --seeds 1 --from'],
   ['drill', 'dist/test/drill/main.js --months 1 --hourly --seeds 1 --from'],
 ]);
 
 /** These files run many fixed seeds of a simulator, and would add only one fresh seed of it. */
-const COVERED_BY_SIMULATOR = ['state/test/whole/whole.test.ts', 'test/e2e/books.test.ts'];
+const COVERED_BY_SIMULATOR = [
+  'client/test/audit/audit.test.ts',
+  'state/test/whole/whole.test.ts',
+  'test/e2e/books.test.ts',
+];
 
 /** Lists the test files that take their seeds from test/seed.ts. */
 export const listRandomisedFiles = (): readonly string[] =>

@@ -20,6 +20,10 @@ export const CONDITIONS: Readonly<Record<ConditionName, Condition>> = {
   twoHeaders: { title: 'Two versions of the chain', afterMs: 0 },
   // The home's only node may be catching up after a restore, which takes minutes.
   shorterChain: { title: 'Chain shorter than before', afterMs: 10 * MINUTE_MS },
+  // A node that began from a snapshot fetches the older headers afterwards.
+  unprovedHistory: { title: 'History not proved', afterMs: 60 * MINUTE_MS },
+  wrongBill: { title: 'Wrong bill', afterMs: 0 },
+  uncheckedBills: { title: 'Bills not checked', afterMs: 60 * MINUTE_MS },
   suspended: { title: 'Account suspended', afterMs: 0 },
 };
 export const CONDITION_NAMES = Object.keys(CONDITIONS) as readonly ConditionName[];

@@ -9,6 +9,9 @@ export type ConditionName =
   | 'noNode'
   | 'twoHeaders'
   | 'shorterChain'
+  | 'unprovedHistory'
+  | 'wrongBill'
+  | 'uncheckedBills'
   | 'suspended';
 
 /** How much it matters: of a day that went well people read the news alone. */

@@ -164,8 +164,8 @@ export class Village {
   async step(nowMs: number): Promise<void> {
     this.nowMs = nowMs;
     const { txs } = this.view.block(BigInt(nowMs) + 1n, [
-      ...this.#ballots(),
-      ...this.#signatures(),
+      ...listBallots(this.view),
+      ...listSignatures(this.view),
     ]);
     for (const villager of this.#villagers) {
       const life = this.#lives.get(villager.name);
@@ -268,28 +268,33 @@ export class Village {
     this.#wallets.set(name, wallet);
     return wallet;
   }
-
-  /** The grid company signs what was matched. */
-  #signatures(): readonly Tx[] {
-    const waiting = this.view
-      .world()
-      .entries(CONTRACTS)
-      .filter(({ value }) => value.state === 'PROPOSED' && !value.signedGrid);
-    return waiting.map(({ key: { id }, value: { market, period } }) =>
-      this.view.test.tx(person('grid'), 'sign', { market, period, contracts: [id] }),
-    );
-  }
-
-  /** The committee of negotiated contracts is one validator here. */
-  #ballots(): readonly Tx[] {
-    const waiting = this.view
-      .world()
-      .entries(LISTINGS)
-      .filter(({ value }) => value.state === 'LISTED' && value.ballots.length === 0);
-    return waiting.map(({ key, value: { market, period } }) =>
-      this.view.test.tx(person('v1'), 'ballot', {
-        ...{ market, period, phase: 'A', contract: key.id, bits: 1, readings: undefined },
-      }),
-    );
-  }
 }
+
+/** The grid company signs what was matched. */
+function listSignatures(view: FakeView): readonly Tx[] {
+  const waiting = view
+    .world()
+    .entries(CONTRACTS)
+    .filter(({ value }) => value.state === 'PROPOSED' && !value.signedGrid);
+  return waiting.map(({ key: { id }, value: { market, period } }) =>
+    view.test.tx(person('grid'), 'sign', { market, period, contracts: [id] }),
+  );
+}
+
+/** The committee of negotiated contracts is one validator here. */
+function listBallots(view: FakeView): readonly Tx[] {
+  const waiting = view
+    .world()
+    .entries(LISTINGS)
+    .filter(({ value }) => value.state === 'LISTED' && value.ballots.length === 0);
+  return waiting.map(({ key, value: { market, period } }) =>
+    view.test.tx(person('v1'), 'ballot', {
+      ...{ market, period, phase: 'A', contract: key.id, bits: 1, readings: undefined },
+    }),
+  );
+}
+
+export const listApprovals = (view: FakeView): readonly Tx[] => [
+  ...listSignatures(view),
+  ...listBallots(view),
+];

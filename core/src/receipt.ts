@@ -211,3 +211,9 @@ export function isLineOf(bytes: Uint8Array, kind: LineKind, account: Uint8Array)
   for (let i = 0; i < account.length; i++) if (bytes[at + 3 + i] !== account[i]) return false;
   return true;
 }
+
+/** The account of an encoded event of that kind; undefined for any other kind. */
+export function readLineAccount(bytes: Uint8Array, kind: LineKind): Uint8Array | undefined {
+  const at = bytes[0] === 0xdc ? 3 : 1;
+  return bytes[at] === LINE_KINDS[kind].kind ? bytes.subarray(at + 3, at + 23) : undefined;
+}

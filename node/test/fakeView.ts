@@ -104,8 +104,13 @@ export class FakeView implements NodeView {
 
   /** A final block at a time, with what was submitted and these transactions. */
   block(timeMs: bigint, txs: readonly Tx[] = []): Built {
+    return this.append(() => this.test.block(timeMs, [...this.pending.values(), ...txs]));
+  }
+
+  /** Stores and signs the block by which `build` moves the test chain on. */
+  append(build: () => Built): Built {
     this.sets.push(validatorsOf(this.world(), this.chain, this.tip().timeMs));
-    const built = this.test.block(timeMs, [...this.pending.values(), ...txs]);
+    const built = build();
     this.pending.clear();
     for (const { key, value } of this.forgotten.notesOf(built.writes))
       if (value !== undefined) this.notes.set(toHex(key), value);

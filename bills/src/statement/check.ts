@@ -35,6 +35,7 @@ import { localText, type RowOf, rowsOf } from './span.js';
 import { provedSince } from './begin.js';
 import { verifyCorrections } from './corrections.js';
 import { neighbourFaults } from './neighbours.js';
+import { checkPrices } from './prices.js';
 import { verifyShared } from './shared.js';
 import { verifyTies } from './ties.js';
 
@@ -50,6 +51,8 @@ export interface KnownGenesis {
   readonly markets: readonly Tariff[];
   /** The chain has kept running totals from its beginning. */
   readonly isWhole: boolean;
+  /** By market: whether it pays for contracted rather than delivered energy. */
+  readonly paysByContract: ReadonlyMap<string, boolean>;
 }
 
 /** Of whoever has no genesis file: the hash of one header that is on the way in the file. */
@@ -62,6 +65,8 @@ export interface Checked {
   /** What it would have to say. */
   readonly proved: Told;
   readonly faults: readonly Fault[];
+  /** Markets whose grid charge could not be recomputed. */
+  readonly unpriced: readonly string[];
   /** Under which everything is proved. */
   readonly header: Header;
   readonly hash: Hash;
@@ -102,8 +107,13 @@ export function checkStatement(json: unknown, known: KnownGenesis | KnownHeader)
   const shared = verifyShared(facts, { header, marks, rows });
   const corrections = verifyCorrections(facts, { header, marks });
   const proved = compose({ ...facts, ties, shared, corrections }, provedSums(facts, marks));
-  const faults = [...differences(statement, proved), ...neighbourFaults(proved)];
-  return { statement, proved, faults, ...way };
+  const prices = checkPrices(
+    statement,
+    marks,
+    'genesis' in known ? known.paysByContract : undefined,
+  );
+  const faults = [...differences(statement, proved), ...neighbourFaults(proved), ...prices.faults];
+  return { statement, proved, faults, unpriced: prices.unpriced, ...way };
 }
 
 export type Way = Pick<Checked, 'header' | 'hash' | 'signers'>;

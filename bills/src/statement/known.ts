@@ -75,6 +75,9 @@ export function knownGenesis(genesis: Genesis, now: bigint): KnownGenesis {
   const keys = validators.map(({ publicKey }) => publicKey);
   return {
     ...{ chainId, now, community, trustingPeriodMs: consensus.trustingPeriodMs },
+    paysByContract: new Map(
+      genesis.markets.map(({ id, params }) => [id, params.payment === 'contract']),
+    ),
     isWhole: supports(genesis.format, 'keepsTotals'),
     genesis: trustedGenesis({ chainId, time, validators: keys }),
     markets: genesis.markets

@@ -6,6 +6,7 @@ import { readChain } from '../../../home/src/chain.js';
 import { readIfThere } from '../../../home/src/folder/durable.js';
 import { homePaths } from '../../../home/src/folder/paths.js';
 import { readSettings } from '../../../home/src/folder/settings.js';
+import { dismissAlarm } from '../../../home/src/run/auditing.js';
 import { parseCheckpoint, trustCheckpoint } from '../../../home/src/folder/trust.js';
 import { isInvoiced } from '../../../home/src/money/invoiced.js';
 import { staySmall } from '../../../home/src/run/small.js';
@@ -79,6 +80,10 @@ export function registerRun(home: Command, withHome: (command: Command) => Comma
     .argument('<hash>', 'hash of that block')
     .addHelpText('after', '\nExample:\n  $ busbar home trust 120400 4f1c...e2')
     .action(trust);
+  withHome(home.command('dismiss'))
+    .description('end the alarm about a wrong bill; the saved findings stay')
+    .addHelpText('after', '\nExample:\n  $ busbar home dismiss')
+    .action(dismiss);
 }
 
 async function start(options: StartOptions): Promise<void> {
@@ -202,6 +207,7 @@ function linesOf(found: HomeStatus): readonly (readonly [name: string, text: str
     ...(postTo === undefined ? [] : [['post to', postTo] as const]),
     ...(found.devices ?? []).map(({ device, text }) => [labelDevice(device), text] as const),
     ['checked', `${checkedText(found)}${by}`],
+    ...(found.audit ? [['bills', describeAudit(found.audit)] as const] : []),
   ];
 }
 
@@ -235,6 +241,12 @@ function meterText({ about, heardAt, ...registers }: HomeStatus['meter']): strin
 const checkedText = ({ proved }: HomeStatus): string =>
   proved === null ? 'nothing yet' : `up to block ${proved.height}, made ${ago(proved.time)}`;
 
+function describeAudit({ balanceAt, notChecked }: NonNullable<HomeStatus['audit']>): string {
+  const checked =
+    balanceAt === null ? 'not compared with the balance yet' : `recomputed ${ago(balanceAt)}`;
+  return [checked, ...notChecked.map((why) => `not checked where ${why}`)].join('; ');
+}
+
 const MINUTE_S = 60;
 
 /** In the largest unit that says enough. */
@@ -250,4 +262,11 @@ async function trust(height: string, hash: string, { dir, json }: HomeOptions): 
   await askHome(dir, '/trust');
   if (json === true) return printJson({ height, hash });
   printLine(`The home program now trusts block ${height} and verifies the chain from there.`);
+}
+
+function dismiss({ dir, json }: HomeOptions): void {
+  readSettings(dir);
+  const dismissed = dismissAlarm(homePaths(dir).alarm);
+  if (json === true) printJson({ dismissed });
+  else printLine(dismissed ? 'The alarm is dismissed.' : 'This home has no alarm about a bill.');
 }

@@ -11,7 +11,8 @@ import { MAX_LEAF_BYTES } from '../../../core/src/limits.js';
 import { toJson } from '../../../rpc/src/protocol/encode.js';
 import { TABLES } from '../../../state/src/schema.js';
 import type { Table } from '../../../state/src/table.js';
-import { evidenceIn, printProved, provedAt } from '../verify/evidence.js';
+import { printProved, provedAt, readEvidence, readProofFile } from '../verify/evidence.js';
+import { isFinding, reportFinding } from '../verify/finding.js';
 import {
   type GenesisPlace,
   ownGenesisIfThere,
@@ -30,6 +31,9 @@ const HELP = `
 FILE is a file written with --out by "statement", "account show --proof" or "account journal". Every
 proof in it must lead to a block header signed by the validators in your genesis file, so even one
 changed digit is detected. The command prints the proved values as they were at that block.
+
+FILE can also be the finding that a home has saved with an alarm. The command repeats the home's
+check, and ends with status 1 if the bill or the history is indeed wrong.
 
 FILE can also be a member's bill of energy sharing. The command then recomputes the shares and the
 invoice, and says "valid" or what is wrong. --against compares the bill's values with your own
@@ -95,7 +99,9 @@ async function verify(file: string, options: VerifyOptions): Promise<void> {
       '--header works only for statements and bills: give the genesis file with --genesis FILE',
     );
   const known = ownGenesisOf(options);
-  const given = evidenceIn(file);
+  const json = readProofFile(file);
+  if (isFinding(json)) return reportFinding({ file, json }, known, options.json === true);
+  const given = readEvidence(json, file);
   const shown = await checkEvidence(given, known);
   const { answer } = shown;
   const events = shown.events.map(({ line, header }) => ({
@@ -130,6 +136,14 @@ function findTrust(options: VerifyOptions) {
   throw new ProtocolError('USAGE', '--header: expected a header hash of 64 hex digits');
 }
 
+function describePrices(unpriced: readonly string[]): string {
+  const others = 'only the home program recomputes trades, fees and penalties';
+  return unpriced.length === 0
+    ? `recomputed the grid's charge, from the energy and the grid prices; ${others}`
+    : `not recomputed: the grid's charge in ${unpriced.join(', ')}, whose prices vary or are ` +
+        `not proved; ${others}`;
+}
+
 function verifyStatement(
   given: NonNullable<ReturnType<typeof statementIn>>,
   options: VerifyOptions,
@@ -138,11 +152,11 @@ function verifyStatement(
   const trust = findTrust(options);
   const known = 'genesis' in trust ? trust : undefined;
   const found = checkFile(given, trust);
-  const { faults, proved, signers } = found;
+  const { faults, proved, signers, unpriced } = found;
   const { height, time } = found.header;
   const at = { height: String(height), time: new Date(Number(time)).toISOString() };
   if (json === true)
-    printJson({ faults, statement: proved, proved: { ...at, signed: String(signers) } });
+    printJson({ faults, unpriced, statement: proved, proved: { ...at, signed: String(signers) } });
   else {
     const { name, span, sum, community, account, settledUntil } = proved;
     const who = name === '' ? account : `${account} (named ${name}; the name is not proved)`;
@@ -161,6 +175,7 @@ function verifyStatement(
         : `${signers} ${signers === 1 ? 'validator' : 'validators'}`;
     const blockTime = localText(span.zone, Number(time) + Number(community.aheadMs));
     printLine(`proved     block ${at.height} of ${blockTime}, by ${by}`);
+    printLine(describePrices(unpriced));
     if (known === undefined)
       printLine(`not proved ${FROM_GENESIS}: verifying these needs the genesis file`);
   }

@@ -35,7 +35,8 @@ export function readEvidence(json: unknown, file: string): z.output<typeof evide
 
 const MAX_EVIDENCE_BYTES = 16 << 20;
 
-export function evidenceIn(file: string): z.output<typeof evidence> {
+/** Throws FILE_FORMAT unless the file is JSON that names its form. */
+export function readProofFile(file: string): unknown {
   const text = readText(file, MAX_EVIDENCE_BYTES);
   let json: unknown;
   try {
@@ -49,7 +50,7 @@ export function evidenceIn(file: string): z.output<typeof evidence> {
       `${file} is not a file of proofs: create one with busbar account show --proof --out FILE`,
       { file },
     );
-  return readEvidence(json, file);
+  return json;
 }
 
 export const writeEvidence = (file: string, given: EvidenceJson): void =>

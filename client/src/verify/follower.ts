@@ -2,8 +2,9 @@
 // a provider, verifies them from a header in a store, demands proof that the result shares one
 // history with the stored headers, and adds it to that store. The home program, the web UI, the SDK
 // and a member's page differ in provider, store and policy.
-import { equalBytes } from '../../../core/src/bytes.js';
+import { equalBytes, fromHex, toHex } from '../../../core/src/bytes.js';
 import { ProtocolError } from '../../../core/src/errors.js';
+import type { Hash } from '../../../core/src/hash.js';
 import { decodeHeader, headerHash } from '../../../core/src/header.js';
 import { CLOCK_BEHIND_MS } from '../../../core/src/limits.js';
 import { DAY_MS } from '../../../core/src/time.js';
@@ -48,34 +49,28 @@ export interface VerifiedHeader extends SignedHeader {
   readonly trusted: TrustedHeader;
   /** The size of the set that the signers belong to. */
   readonly validators: number;
+  /** The hop that led to it. */
+  readonly hop: Hop;
 }
 
 /** The validators have signed a header that does not share one history with a trusted header. */
 export class ForkError extends ProtocolError {
   readonly other: VerifiedHeader;
-  /** The hop that led to `other`. */
-  readonly hop: Hop;
   /** Absent if both headers have the same height. */
   readonly proof: AncestorProof | undefined;
   readonly trusted: BlockId;
 
-  constructor(trusted: BlockId, { header, hop }: Candidate, proof?: AncestorProof) {
+  constructor(trusted: BlockId, other: VerifiedHeader, proof?: AncestorProof) {
     super(
       'CONFLICT',
-      `the validators have signed two histories: block ${header.header.height} and the ` +
+      `the validators have signed two histories: block ${other.header.height} and the ` +
         `verified block ${trusted.height} are not on one chain`,
       { height: String(trusted.height) },
     );
     this.trusted = trusted;
-    this.other = header;
-    this.hop = hop;
+    this.other = other;
     this.proof = proof;
   }
-}
-
-interface Candidate {
-  readonly header: VerifiedHeader;
-  readonly hop: Hop;
 }
 
 const MAX_STORED = 64;
@@ -118,6 +113,17 @@ export class HeaderStore {
   }
 }
 
+/** `HeaderStore.unproved` as JSON. */
+export const formatBlockIds = (ids: readonly BlockId[]): string[] =>
+  ids.map(({ height, hash }) => `${height}:${toHex(hash)}`);
+
+/** Ignores what `formatBlockIds` has not written. */
+export const parseBlockIds = (texts: unknown): BlockId[] =>
+  (Array.isArray(texts) ? texts : []).flatMap((text) => {
+    const [, height, hex] = /^(\d{1,19}):([0-9a-f]{64})$/.exec(String(text)) ?? [];
+    return height && hex ? [{ height: BigInt(height), hash: fromHex(hex) as Hash }] : [];
+  });
+
 export interface Follower {
   readonly provider: HeaderProvider;
   readonly store: HeaderStore;
@@ -128,9 +134,9 @@ export interface Follower {
 async function proveOneHistory(
   provider: HeaderProvider,
   trusted: BlockId,
-  candidate: Candidate,
+  candidate: VerifiedHeader,
 ): Promise<boolean> {
-  const found = candidate.header.trusted;
+  const found = candidate.trusted;
   if (found.height === trusted.height) {
     if (equalBytes(found.hash, trusted.hash)) return true;
     throw new ForkError(trusted, candidate);
@@ -146,8 +152,8 @@ async function proveOneHistory(
 }
 
 /** Stores a header once it is compared with its neighbours, which other calls may add meanwhile. */
-async function admit({ provider, store }: Follower, candidate: Candidate): Promise<void> {
-  const found = candidate.header.trusted;
+async function admit({ provider, store }: Follower, candidate: VerifiedHeader): Promise<void> {
+  const found = candidate.trusted;
   const open = store.unproved.length < MAX_UNPROVED && found.height > store.newest.height;
   for (const old of open ? store.unproved : []) {
     if (!(await proveOneHistory(provider, old, candidate))) break;
@@ -195,8 +201,8 @@ export async function followHeaders(
     const [last, hop] = [way.believed.at(-1), hops.at(-1)];
     if (last === undefined || hop === undefined) break;
     from = way.trusted;
-    verified = { ...last, trusted: from, validators: hop.set.length };
-    await admit(follower, { header: verified, hop });
+    verified = { ...last, trusted: from, validators: hop.set.length, hop };
+    await admit(follower, verified);
     if (from.height >= (height ?? tip)) break;
   }
   return verified;

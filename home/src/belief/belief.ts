@@ -1,24 +1,45 @@
 // The newest header that the home believes (light-clients 3). It follows the certificates of the
 // validators, whichever node brings them, and asks another node now and then whether it has the
-// same. Two believed headers of one height end it until a person decides.
+// same. Two signed headers that do not share one history end it until a person decides.
 import { present } from '../../../core/src/assert.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import type { BelieveOptions, Disbelief, TrustedHeader } from '../../../light/src/believe.js';
-import { isStale, type Refused } from '../../../light/src/follow.js';
+import { type Hop, isStale, type Refused } from '../../../light/src/follow.js';
 import type { ChainClock } from '../../../client/src/agent/clock.js';
 import { type HomeEvents, timeText } from '../../../client/src/events.js';
 import type { HomePaths } from '../folder/paths.js';
 import type { Link, Nodes } from '../../../client/src/nodes.js';
 import { explainClocks } from './clocks.js';
 import { type Believed, keepBelieved, readBelieved } from './believed.js';
-import { conflictIn, contradictionOf, keepConflict } from './conflict.js';
+import {
+  conflictIn,
+  contradictionOf,
+  describeChoice,
+  type Fork,
+  type OtherHeader,
+  saveFork,
+} from './conflict.js';
+import {
+  describeOtherChain,
+  fetchOtherTip,
+  fetchWayTo,
+  type Inquiry,
+  ignoreRefusal,
+  type Owner,
+} from './otherChain.js';
+import type { Writing } from '../../../client/src/agent/sentences.js';
 import { ShorterChain, showHeader } from './shorter.js';
-import { createProvider, followHeaders, HeaderStore } from '../../../client/src/verify/follower.js';
-import { askWay } from '../../../rpc/src/client/given.js';
+import {
+  createProvider,
+  ForkError,
+  followHeaders,
+  HeaderStore,
+} from '../../../client/src/verify/follower.js';
+import { askWay, fetchHistoryProof } from '../../../rpc/src/client/given.js';
 import { setHeadersAside } from '../folder/trust.js';
 
 export interface BeliefOptions {
-  readonly paths: Pick<HomePaths, 'trusted' | 'conflict'>;
+  readonly paths: Pick<HomePaths, 'trusted' | 'conflict' | 'shorter'>;
   readonly nodes: Nodes;
   readonly events: HomeEvents;
   readonly clock: ChainClock;
@@ -29,6 +50,10 @@ export interface BeliefOptions {
   readonly begin: () => Promise<TrustedHeader>;
   /** Monotonic ms. */
   readonly now: () => number;
+  readonly genesis: TrustedHeader;
+  readonly writing: Writing;
+  /** For showing what another chain changes. */
+  readonly findOwner?: (() => Owner) | undefined;
 }
 
 /** Wall ms between two questions to another node. */
@@ -55,6 +80,8 @@ export class Belief {
   #keptAt = Number.NEGATIVE_INFINITY;
   #trouble: string | undefined;
   #checkpoints = 0;
+  /** The owner's choice about a shorter chain, and when it was found out, in monotonic ms. */
+  #shorter: { readonly text: string; readonly atMs: number } | undefined;
 
   /** Throws STORE_DAMAGED. */
   constructor(options: BeliefOptions) {
@@ -64,11 +91,31 @@ export class Belief {
 
   /** From what is on the disk: at the start, and after a person has given a checkpoint. */
   restart(): void {
-    const { paths, events } = this.#options;
+    const { paths, events, writing } = this.#options;
     this.#believed = readBelieved(paths.trusted);
-    const conflict = conflictIn(paths.conflict);
+    this.#shorter = undefined;
+    const conflict = conflictIn(paths.conflict, writing);
     events.condition('twoHeaders', conflict !== undefined, conflict);
     events.condition('shorterChain', false);
+    this.#warnOfUnproved();
+  }
+
+  #warnOfUnproved(): void {
+    const [oldest] = this.#believed?.unproved ?? [];
+    this.#options.events.condition(
+      'unprovedHistory',
+      oldest !== undefined,
+      `no node has proved that the chain still contains block ${oldest?.height}, which this home ` +
+        'has verified. A node that began from a snapshot can do so later; tell your operator if ' +
+        'this lasts',
+    );
+  }
+
+  /** Hops from genesis to a verified header, for a file of evidence. */
+  async fetchWay({ header, trusted, hop }: Believed): Promise<readonly Hop[]> {
+    const link = this.#options.nodes.asked;
+    if (link === undefined) return hop ? [hop] : [];
+    return fetchWayTo(this.#createInquiry(link), { header, hash: trusted.hash, hop });
   }
 
   /** A request under way may have saved headers again after the command moved them aside. */
@@ -116,6 +163,8 @@ export class Belief {
     this.#checkSameTrust(checkpoints);
     this.#believed = newest;
     this.#askedAt = askedAt;
+    this.#shorter = undefined;
+    this.#warnOfUnproved();
     if (askedAt - this.#keptAt > KEEP_EVERY_MS) this.#keep(newest);
     return newest;
   }
@@ -126,7 +175,7 @@ export class Belief {
     try {
       return await nodes.ask((link) => this.#wayOf(shorter.watch(link), from));
     } finally {
-      await shorter.report(events);
+      await shorter.report(events, (link) => this.#describeShorter(link));
     }
   }
 
@@ -144,21 +193,30 @@ export class Belief {
     }
   }
 
-  /** The newest header that a node has, by the way from a trusted one; undefined: that is it. */
-  async #wayOf(link: Link, from: TrustedHeader): Promise<Believed | undefined> {
-    const { believe, clock, maxIdleMs } = this.#options;
+  #createInquiry(link: Link): Inquiry {
+    const { believe, clock, genesis } = this.#options;
     const now = (): bigint => BigInt(Math.floor(clock.now()));
     const createError = ({ code }: Refused): ProtocolError =>
       new ProtocolError(
         code,
         `${link.name} ${WORDS[code] ?? 'sent headers that failed verification'}`,
       );
+    return { link, genesis, policy: { ...believe, now, createError } };
+  }
+
+  /** The newest header that a node has, by the way from a trusted one; undefined: that is it. */
+  async #wayOf(link: Link, from: TrustedHeader): Promise<Believed | undefined> {
+    const { clock, maxIdleMs } = this.#options;
+    const { policy } = this.#createInquiry(link);
+    const { now } = policy;
     // Each node starts from a new store: its headers count only once the checks below have passed.
+    const store = new HeaderStore(from, this.#believed?.unproved);
     const newest = await followHeaders({
       provider: { ...createProvider(link), fetchHops: (trusted) => this.#hops(link, trusted) },
-      store: new HeaderStore(from),
-      policy: { ...believe, now, createError },
+      store,
+      policy,
     }).catch(async (error: unknown) => {
+      if (error instanceof ForkError) return this.#forked(link, error);
       if (!(error instanceof ProtocolError) || error.code !== 'FROM_FUTURE') throw error;
       const why = await explainClocks(link, clock, "the community's chain is ahead");
       throw new ProtocolError(error.code, `${error.message}; ${why}`);
@@ -171,7 +229,7 @@ export class Belief {
       const why = await explainClocks(link, clock, 'the node has stopped receiving blocks');
       throw new ProtocolError('NOT_READY', `${link.name} has no block newer than ${at}; ${why}`);
     }
-    return newest;
+    return newest && { ...newest, unproved: store.unproved };
   }
 
   async #hops(link: Link, from: TrustedHeader) {
@@ -204,7 +262,7 @@ export class Belief {
 
   /** Another header at a height that is believed: both are kept, or the node has lied. */
   async #contradicted(link: Link, own: Believed | undefined): Promise<never> {
-    const { begin, believe, clock, paths, events } = this.#options;
+    const { begin, believe, clock } = this.#options;
     if (own === undefined)
       throw new ProtocolError(
         'NOT_READY',
@@ -215,8 +273,57 @@ export class Belief {
     const checkpoints = this.#checkpoints;
     const other = await contradictionOf(link, { from: await begin(), own, now }, believe);
     this.#checkSameTrust(checkpoints);
-    const text = keepConflict(paths.conflict, [own, other]);
+    return this.#stop(link, { own, other });
+  }
+
+  /** An older header than the newest may be the one that the other chain lacks. */
+  async #forked(link: Link, { other, trusted, proof }: ForkError): Promise<never> {
+    const own = this.#believed;
+    if (own === undefined)
+      throw new ProtocolError(
+        'NOT_READY',
+        `the chain of ${link.name} does not contain this home's checkpoint: confirm it with ` +
+          'your operator, then run busbar home trust HEIGHT HASH',
+      );
+    const { height } = own.header;
+    const ancestor =
+      trusted.height === height
+        ? proof
+        : await fetchHistoryProof(link, height, other.trusted).catch(ignoreRefusal);
+    return this.#stop(link, { own, other, ancestor });
+  }
+
+  async #gather(link: Link, own: Believed, other: OtherHeader): Promise<Fork> {
+    const inquiry = this.#createInquiry(link);
+    const hops = await fetchWayTo(inquiry, other);
+    const tip = (await fetchOtherTip(inquiry)) ?? other;
+    const otherChain = await describeOtherChain(link, tip, this.#options.findOwner?.());
+    return { own, other, hops, otherChain };
+  }
+
+  async #stop(
+    link: Link,
+    { own, other, ancestor }: Pick<Fork, 'ancestor'> & { own: Believed; other: OtherHeader },
+  ): Promise<never> {
+    const { paths, events, writing } = this.#options;
+    const checkpoints = this.#checkpoints;
+    const fork = await this.#gather(link, own, other);
+    this.#checkSameTrust(checkpoints);
+    saveFork(paths.conflict, { ...fork, ancestor });
+    const text = present(conflictIn(paths.conflict, writing), 'it was just saved');
     events.condition('twoHeaders', true, text);
     throw new ProtocolError('CONFLICT', text);
+  }
+
+  async #describeShorter(link: Link): Promise<string> {
+    const { paths, writing, now } = this.#options;
+    if (this.#shorter && now() - this.#shorter.atMs < KEEP_EVERY_MS) return this.#shorter.text;
+    const own = this.#believed;
+    const tip = own && (await fetchOtherTip(this.#createInquiry(link)));
+    const fork = own && tip && (await this.#gather(link, own, tip));
+    if (fork) saveFork(paths.shorter, fork);
+    const saved = fork ? `Both blocks are saved in ${paths.shorter}. ` : '';
+    this.#shorter = { text: saved + describeChoice(fork?.otherChain, writing), atMs: now() };
+    return this.#shorter.text;
   }
 }

@@ -5,6 +5,9 @@ import { ProtocolError } from '../../../core/src/errors.js';
 import { decodeHeader, type Header, headerHash } from '../../../core/src/header.js';
 import type { AccountId, PublicKey } from '../../../core/src/ids.js';
 import type { TrustedHeader } from '../../../light/src/believe.js';
+import type { Hop } from '../../../light/src/follow.js';
+import type { BlockId } from '../../../light/src/history.js';
+import { formatBlockIds, parseBlockIds } from '../../../client/src/verify/follower.js';
 import { readJsonIfThere, writeJsonDurably } from '../folder/durable.js';
 
 export interface Believed {
@@ -13,16 +16,21 @@ export interface Believed {
   readonly header: Header;
   readonly headerBytes: Uint8Array;
   readonly certificateBytes: Uint8Array;
+  /** Absent after a restart. */
+  readonly hop?: Hop;
+  /** Earlier headers that no node has proved to be in its history. */
+  readonly unproved?: readonly BlockId[];
 }
 
 interface Stored {
   readonly header: string;
   readonly certificate: string;
   readonly nextSet: readonly { readonly id: string; readonly publicKey: string }[];
+  readonly unproved?: readonly string[];
 }
 
 export function keepBelieved(path: string, believed: Believed): void {
-  const { trusted, headerBytes, certificateBytes } = believed;
+  const { trusted, headerBytes, certificateBytes, unproved = [] } = believed;
   const stored: Stored = {
     header: toHex(headerBytes),
     certificate: toHex(certificateBytes),
@@ -30,6 +38,7 @@ export function keepBelieved(path: string, believed: Believed): void {
       id: toHex(id),
       publicKey: toHex(publicKey),
     })),
+    ...(unproved.length > 0 && { unproved: formatBlockIds(unproved) }),
   };
   writeJsonDurably(path, stored);
 }
@@ -59,5 +68,11 @@ export function readBelieved(path: string): Believed | undefined {
     hash: headerHash(headerBytes),
     nextSet: nextSet as TrustedHeader['nextSet'],
   };
-  return { trusted, header, headerBytes, certificateBytes };
+  return {
+    trusted,
+    header,
+    headerBytes,
+    certificateBytes,
+    unproved: parseBlockIds(stored.unproved),
+  };
 }

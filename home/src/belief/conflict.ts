@@ -1,5 +1,6 @@
-// Two headers of one height, both signed by a quorum (light-clients 3.3): more than a third of the
-// validators have done what none may do. Both are kept to be shown, and nothing newer is believed.
+// Two signed headers that do not share one history (light-clients 3.3, 3.9): more than a third of
+// the validators have done what none may do. Both are kept to be shown, and nothing newer is
+// believed.
 import { toHex } from '../../../core/src/bytes.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { headerHash } from '../../../core/src/header.js';
@@ -10,12 +11,21 @@ import {
   type GivenSet,
   type TrustedHeader,
 } from '../../../light/src/believe.js';
-import { lasting, type SignedHeader } from '../../../light/src/follow.js';
+import { type Hop, lasting, type SignedHeader } from '../../../light/src/follow.js';
+import type { AncestorProof } from '../../../light/src/history.js';
+import type { Writing } from '../../../client/src/agent/sentences.js';
+import { formatMoney } from '../../../client/src/audit/sentences.js';
+import { FORK_FORM } from '../../../client/src/verify/findingForms.js';
+import type { VerifiedHeader } from '../../../client/src/verify/follower.js';
+import { toJson } from '../../../rpc/src/protocol/encode.js';
+import type { Holdings, OtherChain } from './otherChain.js';
 import { readJsonIfThere, writeJsonDurably } from '../folder/durable.js';
 import type { Link } from '../../../client/src/nodes.js';
 import { askHeader, askWay } from '../../../rpc/src/client/given.js';
 
 type Signed = Pick<SignedHeader, 'header' | 'headerBytes' | 'certificateBytes'>;
+
+export type OtherHeader = Signed & Pick<VerifiedHeader, 'hash' | 'hop'>;
 
 export interface Contradicted {
   /** Genesis or a checkpoint. */
@@ -30,7 +40,7 @@ export async function contradictionOf(
   link: Link,
   { from, own, now }: Contradicted,
   believe: BelieveOptions,
-): Promise<Signed> {
+): Promise<OtherHeader> {
   const { height } = own.header;
   const known = { header: own.header, hash: headerHash(own.headerBytes) };
   const given = await askHeader(link, height);
@@ -39,7 +49,8 @@ export async function contradictionOf(
     // A liar may call the same header another one.
     if (belief.code !== 'ok' || conflictOf(known, belief) === undefined) continue;
     const { header, certificate } = given;
-    return { header: belief.header, headerBytes: header, certificateBytes: certificate };
+    const bytes = { headerBytes: header, certificateBytes: certificate };
+    return { header: belief.header, hash: belief.hash, ...bytes, hop: { ...given, ...set } };
   }
   throw new ProtocolError(
     'BAD_HEADER',
@@ -58,24 +69,53 @@ async function setsOf(link: Link, from: TrustedHeader): Promise<readonly GivenSe
   ]);
 }
 
-const textOf = (height: string, path: string): string =>
-  `the validators have signed two different blocks at height ${height}; both are saved in ` +
-  `${path}. This happens after a restore that lost blocks. The home accepts no newer blocks: ` +
-  'ask your operator which block is valid, then run busbar home trust HEIGHT HASH';
+export interface Fork {
+  readonly own: Signed;
+  readonly other: Signed;
+  /** From genesis to `other`. */
+  readonly hops: readonly Hop[];
+  /** What the history of `other` holds at the height of `own`. */
+  readonly ancestor?: AncestorProof | undefined;
+  readonly otherChain: OtherChain;
+}
 
-/** Gives the words for it. Throws STORE_WRITE. */
-export function keepConflict(path: string, signed: readonly [Signed, Signed]): string {
-  const height = String(signed[0].header.height);
-  const headers = signed.map(({ headerBytes, certificateBytes }) => ({
+/** Saves the file from which `busbar verify` repeats the finding. Throws STORE_WRITE. */
+export function saveFork(path: string, { own, other, hops, ancestor, otherChain }: Fork): void {
+  const headers = [own, other].map(({ headerBytes, certificateBytes }) => ({
     header: toHex(headerBytes),
     certificate: toHex(certificateBytes),
   }));
-  writeJsonDurably(path, { height, headers });
-  return textOf(height, path);
+  const { chainId, height } = own.header;
+  const proof = ancestor && { header: ancestor.header, path: ancestor.path };
+  const signed = toJson({ chainId, height, headers, hops, ancestor: proof }) as object;
+  writeJsonDurably(path, { form: FORK_FORM, ...signed, otherChain });
+}
+
+/** Undefined: there is no file, or a release before 0.9.0 wrote it. */
+export const readOtherChain = (path: string): OtherChain | undefined =>
+  (readJsonIfThere(path) as Partial<Fork> | undefined)?.otherChain;
+
+/** Says what the other chain changes for the owner, and how to accept it. */
+export function describeChoice(other: OtherChain | undefined, writing: Writing): string {
+  const { height = 'HEIGHT', hash = 'HASH', before, after } = other ?? {};
+  const format = ({ balance }: Holdings): string => formatMoney(BigInt(balance), writing);
+  const change =
+    before && after
+      ? `Your balance was ${format(before)}, and is ${format(after)} on the other chain. `
+      : '';
+  return (
+    `${change}Ask your operator whether a backup was restored. To accept the other chain, use ` +
+    `the home's page or run busbar home trust ${height} ${hash}`
+  );
 }
 
 /** What was kept, in words; undefined: nothing. */
-export function conflictIn(path: string): string | undefined {
+export function conflictIn(path: string, writing: Writing): string | undefined {
   const kept = readJsonIfThere(path) as { readonly height?: string } | undefined;
-  return kept && textOf(kept.height ?? '?', path);
+  return (
+    kept &&
+    `the validators have signed two different blocks at height ${kept.height ?? '?'} or below; ` +
+      `the proof is saved in ${path}. The home accepts no newer blocks. ` +
+      describeChoice(readOtherChain(path), writing)
+  );
 }

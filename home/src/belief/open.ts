@@ -8,6 +8,8 @@ import { beginAt } from './checkpoint.js';
 
 export interface OpenBelief extends Pick<BeliefOptions, 'paths' | 'events' | 'nodes' | 'now'> {
   readonly home: HomeChain;
+  /** Absent: the account is not known yet. */
+  readonly findOwner?: BeliefOptions['findOwner'];
   readonly verify: VerifySignature;
   /** As it is when it is needed: a person may change it. */
   readonly checkpoint: () => Checkpoint | undefined;
@@ -20,7 +22,8 @@ export function openBelief({ home, verify, checkpoint, ...rest }: OpenBelief): B
   const { trustingPeriodMs, maxIdleMs } = consensus;
   return new Belief({
     ...rest,
-    ...{ clock, maxIdleMs },
+    ...{ clock, maxIdleMs, genesis: first },
+    writing: { currency: home.currency, priceDecimals: chain.priceDecimals },
     believe: { chainId, trustingPeriodMs: BigInt(trustingPeriodMs), verify },
     begin: async () => {
       const given = checkpoint();

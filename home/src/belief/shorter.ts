@@ -44,16 +44,19 @@ export class ShorterChain {
     return { ...link, call: call as Link['call'] };
   }
 
-  /** While no node says anything about the header, an earlier report stands. */
-  async report(events: HomeEvents): Promise<void> {
+  /**
+   * While no node says anything about the header, an earlier report stands. `describe` saves the
+   * evidence from a node, and returns the owner's choice.
+   */
+  async report(events: HomeEvents, describe: (link: Link) => Promise<string>): Promise<void> {
     if (this.#isReached) return events.condition('shorterChain', false);
-    if (!(await this.#isShorter())) return;
+    const [link] = this.#behind;
+    if (link === undefined || !(await this.#isShorter())) return;
     events.condition(
       'shorterChain',
       true,
       'the chain is shorter than this home remembers: no node has block ' +
-        `${this.#trusted.height}, which the home has verified. Ask your operator whether a ` +
-        'backup was restored; if the blocks are lost, run busbar home trust HEIGHT HASH',
+        `${this.#trusted.height}, which the home has verified. ${await describe(link)}`,
     );
   }
 

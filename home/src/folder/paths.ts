@@ -31,6 +31,11 @@ export const homePaths = (dir: string) => ({
   trusted: join(dir, 'state', 'trusted.json'),
   /** Two headers of one height that were both believed. */
   conflict: join(dir, 'state', 'conflict.json'),
+  /** The evidence of a chain that is shorter than the home remembers. */
+  shorter: join(dir, 'state', 'shorter.json'),
+  /** Exists while the owner has not dismissed the alarm about a wrong bill. */
+  alarm: join(dir, 'state', 'alarm.json'),
+  findings: join(dir, 'state', 'findings'),
   /** Nodes that were named after the home had joined (link/knownNodes.ts). */
   nodes: join(dir, 'state', 'nodes.json'),
   /** What the agent must not forget: openings, signed transactions. */

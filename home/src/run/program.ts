@@ -1,5 +1,6 @@
 // The program of a household: the one place that knows all its parts. It reads the folder, opens
 // links and meter, and takes turns until it is closed.
+import { existsSync } from 'node:fs';
 import { takesMeters } from '../../../core/src/mechanismTraits.js';
 import { MONEY_MORE } from '../../../core/src/decimal.js';
 import { present } from '../../../core/src/assert.js';
@@ -27,6 +28,8 @@ import type { HouseholdOptions } from '../serve/household.js';
 import { type OpenDoor, openDoor } from '../serve/door.js';
 import type { SetupKeeperOptions } from '../setup/keeper.js';
 import type { OfferedBroker } from '../setup/setup.js';
+import { Auditor } from '../../../client/src/audit/auditor.js';
+import { Auditing } from './auditing.js';
 import { Gauge } from './gauge.js';
 import { History } from './history.js';
 import { findLiveMarket, LiveSender } from './live.js';
@@ -126,6 +129,7 @@ class Parts {
   readonly #nodes: Nodes;
   readonly #nodeList: NodeList;
   readonly #trading: Trading;
+  readonly #auditing: Auditing;
   readonly #watch: AccountWatch;
   readonly #gauge: Gauge;
   readonly #history: History;
@@ -152,7 +156,7 @@ class Parts {
     });
     this.failed.catch(() => undefined);
     this.#fail = fail;
-    const { events, paths, echo, links, home, keep, wallet, dir, settings } = loaded;
+    const { events, paths, echo, links, home, keep, dir, settings } = loaded;
     const { monotonicMs: monotonic, attach } = loaded.clock;
     const { note } = new Diary(paths.log, echo);
     // Closing the links fails the requests that are under way, which is no reason for a warning.
@@ -162,13 +166,18 @@ class Parts {
     this.#news = new NewsFile(paths.news);
     this.#nodes = new Nodes({ links: links.all, now: monotonic, events });
     this.#nodeList = new NodeList({ dir, links, events, nodes: this.#nodes, now: monotonic });
-    const belief = this.#belief();
+    const auditor = new Auditor({ account: loaded.wallet.id, home, keep, nodes: this.#nodes });
+    // Without a trusted header, the owner has accepted another chain while the home was stopped.
+    if (!existsSync(paths.trusted)) auditor.reset();
+    const wallet = auditor.notes.watch(loaded.wallet);
+    const belief = this.#belief(auditor);
     const state = new ProvenState({ belief, nodes: this.#nodes, home });
     const past = new MeterPast(keep);
     const onlyMarket = findOnlyMarket(home);
     this.#programs = this.#openPrograms();
     const around = { state, past, nodes: this.#nodes, now: monotonic, note: this.#note };
-    this.#trading = openTrading(loaded, around);
+    this.#trading = openTrading({ ...loaded, wallet }, around);
+    this.#auditing = new Auditing({ paths, home, events, auditor, belief, trading: this.#trading });
     this.#watch = new AccountWatch({
       ...{ account: wallet.account, nodes: this.#nodes, events, now: monotonic },
       isOwn: (id) => this.#trading.hasSent(id),
@@ -204,6 +213,7 @@ class Parts {
     };
     const restartBelief = (): void => {
       belief.trustCheckpoint();
+      auditor.reset();
       this.#trading.hurry();
     };
     reception.open({
@@ -249,6 +259,7 @@ class Parts {
       ...{ name: settings.name, account: this.account, home, events, url: this.url },
       isPaused: readTerms(dir).paused,
       trading: { known, bill, market: this.#market },
+      audit: this.#auditing.status,
       meter: this.#gauge,
       devices: this.#loaded.devices,
       sources: this.#loaded.sources,
@@ -318,11 +329,16 @@ class Parts {
     });
   }
 
-  #belief(): Belief {
-    const { paths, home, events, backend, dir, clock } = this.#loaded;
+  #belief(auditor: Auditor): Belief {
+    const { paths, home, events, backend, dir, clock, wallet } = this.#loaded;
     const around = { paths, home, events, nodes: this.#nodes, now: clock.monotonicMs };
     const checkpoint = () => readSettings(dir).checkpoint;
-    return openBelief({ ...around, verify: backend.verify, checkpoint });
+    const findOwner = () => ({
+      account: wallet.id,
+      chain: home.chain,
+      sums: auditor.books?.expected,
+    });
+    return openBelief({ ...around, verify: backend.verify, checkpoint, findOwner });
   }
 
   #openPrograms(): Programs {
@@ -381,6 +397,7 @@ class Parts {
     if (this.#trading.known !== undefined) this.#nodeList.turn().catch(this.#fail);
     if (this.#loaded.isMovedOut) this.#loaded.events.condition('meterSilent', false);
     else this.#readMeter();
+    this.#track(this.#auditing.turn());
     this.#track(this.#history.turn());
     this.#track(this.#programs.turn());
     if (this.#liveMarket !== undefined) this.#live.turn().catch(this.#fail);

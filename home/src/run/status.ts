@@ -7,6 +7,7 @@ import type { HomeChain } from '../../../client/src/agent/homeChain.js';
 import type { RunningDevices } from '../devices/running.js';
 import type { DeviceStatus } from '../devices/shown.js';
 import { type HomeEvents, timeText } from '../../../client/src/events.js';
+import type { AuditStatus } from './auditing.js';
 import type { Counter } from '../meters/counter.js';
 import type { NodeStanding } from '../../../client/src/nodes.js';
 import type { Known, Trading } from '../../../client/src/trading/trading.js';
@@ -33,6 +34,7 @@ export interface StatusOptions {
   readonly nodes: readonly NodeStanding[];
   readonly events: Pick<HomeEvents, 'standing'>;
   readonly url: string | undefined;
+  readonly audit?: AuditStatus | undefined;
 }
 
 export interface HomeStatus {
@@ -71,6 +73,8 @@ export interface HomeStatus {
   /** Battery and car, where it plans any. */
   readonly devices?: readonly DeviceStatus[];
   /** The state that money and market were proven in. */
+  /** Absent in `sharing`, and in releases before 0.9.0. */
+  readonly audit?: AuditStatus | undefined;
   readonly proved: { readonly height: string; readonly time: string } | null;
   readonly nodes: readonly { readonly name: string; readonly state: string }[];
   /** Where programs of this machine ask the home. */
@@ -109,6 +113,7 @@ export function statusOf(options: StatusOptions): HomeStatus {
     meter: meterOf(options),
     ...(known?.correction && { correction: summariseCorrection(home, known.correction) }),
     ...(devices && { devices: devices.status }),
+    audit: options.audit,
     proved: known === undefined ? null : provedAt(home, known),
     nodes: nodes.map((node) => ({ name: node.name, state: stateOf(node) })),
     url: url ?? null,

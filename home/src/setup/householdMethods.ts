@@ -1,6 +1,7 @@
 // The methods for alerts, payouts, the recovery file, moving out and the first day. They are part
 // of SETUP_METHODS (methods.ts).
 import { z } from 'zod';
+import { SUBJECTS, type Subject } from '../../../client/src/audit/difference.js';
 import { flag, hash, integer, list, signed, text } from '../../../rpc/src/methods/forms.js';
 
 const none = z.strictObject({});
@@ -73,6 +74,49 @@ const firstStep = z.object({
     'when it is expected if the meter works from now on, chain ms; null: it is done, or it waits ' +
       'for a person',
   ).nullable(),
+});
+
+const findingFile = z
+  .object({ name: text('file name'), text: text('content') })
+  .describe('the file from which `busbar verify` repeats the finding')
+  .optional();
+
+const holdings = z.object({
+  balance: signed('available and locked money, less arrears'),
+  importWh: signed('all energy that was billed as drawn'),
+  exportWh: signed('all energy that was billed as fed in'),
+});
+
+const alarms = z.object({
+  bill: z
+    .object({
+      count: z.number().describe('the number of figures that differ'),
+      differences: list(
+        z.object({
+          subject: z.enum(Object.keys(SUBJECTS) as Subject[]),
+          unit: z.enum(['energy', 'money', 'price']),
+          expected: signed('the right value, or the limit that `found` passes'),
+          found: signed('the value on the chain'),
+          startMs: integer('start of the delivery period, chain ms').optional(),
+        }),
+      ).describe('the first ten'),
+      file: findingFile,
+    })
+    .optional(),
+  chain: z
+    .object({
+      other: z
+        .object({
+          height: integer('pass it to `my_trust` to accept the other chain'),
+          hash: text('hash of that block, hex'),
+          before: holdings.describe('on the chain that the home had verified').optional(),
+          after: holdings.describe('on the other chain').optional(),
+        })
+        .optional(),
+      file: findingFile,
+    })
+    .describe('blocks that the home had verified are lost or replaced')
+    .optional(),
 });
 
 export const HOUSEHOLD_METHODS = {
@@ -151,6 +195,18 @@ export const HOUSEHOLD_METHODS = {
     }),
     result: z.object({ name: text('suggested file name'), text: text('content of the file') }),
   },
+  my_alarms: {
+    scope: 'operate',
+    summary: `Returns what the home has found wrong with its bills or its chain.${OWN_TOKEN}`,
+    params: none,
+    result: alarms,
+  },
+  my_dismiss: {
+    scope: 'operate',
+    summary: `Ends the alarm about wrong bills. The saved findings stay.${OWN_TOKEN}`,
+    params: none,
+    result: z.object({ dismissed: flag('false: there was no such alarm') }),
+  },
   my_trust: {
     scope: 'operate',
     summary: `Sets the checkpoint from which the home verifies the chain again.${OWN_TOKEN}`,
@@ -193,6 +249,7 @@ export const HOUSEHOLD_METHODS = {
 } as const;
 
 export type AlertChannel = z.input<typeof alertChannel>;
+export type Alarms = z.input<typeof alarms>;
 export type Payout = z.input<typeof payout>;
 export type MoveOut = z.input<typeof moveOut>;
 export type FirstStep = z.input<typeof firstStep>;

@@ -6,6 +6,9 @@ import type { Past } from '../../../client/src/agent/past.js';
 import { Promises } from '../../../client/src/agent/promises.js';
 import { readMoveOut } from '../folder/moveOut.js';
 import { homePaths } from '../folder/paths.js';
+import type { HomeEvents } from '../../../client/src/events.js';
+import { dismissAlarm } from '../run/auditing.js';
+import { listAlarms } from './alarms.js';
 import { parseCheckpoint, trustCheckpoint } from '../folder/trust.js';
 import { Payouts } from '../money/payouts.js';
 import { createRecoveryFile, readRecoveryState } from '../recovery/save.js';
@@ -20,6 +23,7 @@ import { Setup, type SetupOptions } from './setup.js';
 
 export interface SetupKeeperOptions extends SetupOptions, Omit<MoveOutOptions, 'trading'> {
   readonly trading: Trading;
+  readonly events: HomeEvents;
   readonly past: Past;
   /** undefined: not known yet, or the meter is in none. */
   readonly market: () => MarketConfig | undefined;
@@ -70,6 +74,12 @@ export function createSetupKeeper(options: SetupKeeperOptions): SetupKeeper {
       const file = createRecoveryFile(dir, password);
       events.tell('news', 'program', "a recovery file with the home's keys was downloaded");
       return file;
+    },
+    my_alarms: () => listAlarms(dir, events),
+    my_dismiss() {
+      const dismissed = dismissAlarm(homePaths(dir).alarm);
+      events.condition('wrongBill', false);
+      return { dismissed };
     },
     my_trust({ height, hash }) {
       trustCheckpoint(dir, parseCheckpoint(height, hash));

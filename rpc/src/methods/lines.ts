@@ -97,7 +97,7 @@ export function findKnownBefore(view: NodeView, from: bigint | undefined): bigin
 }
 
 /** Throws HISTORY_PRUNED. */
-function readReceipts(view: NodeView, height: bigint): readonly Receipt[] {
+export function readReceipts(view: NodeView, height: bigint): readonly Receipt[] {
   const receipts = view.receiptsOf(height);
   if (receipts !== undefined) return receipts;
   throw new ProtocolError(

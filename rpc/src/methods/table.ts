@@ -21,6 +21,7 @@ import { feederMeterMethods } from './feederMeter.js';
 import { gapMethods } from './gaps.js';
 import { genesisMethods } from './genesis.js';
 import { invitationMethods } from './invitation.js';
+import { accountChangeMethods } from './accountChanges.js';
 import { journalMethods } from './journal.js';
 import { lightMethods } from './light.js';
 import { liveReadingMethods } from './liveReadings.js';
@@ -67,6 +68,7 @@ const called = {
   ...txMethods,
   ...accountMethods,
   ...journalMethods,
+  ...accountChangeMethods,
   ...totalsMethods,
   ...neighbourMethods,
   ...billMethods,

@@ -87,6 +87,7 @@ export function callsOf(view: NodeView, meterNumber: string): Readonly<Record<Me
     meter_report: [],
     meter_findings: [{}],
     meter_gaps: accounts,
+    account_changes: accounts.map((one) => ({ ...one, after: '0' })),
     account_journal: accounts,
     account_mandate: accounts,
     aggregator_mandates: accounts.map(({ account }) => ({ aggregator: account })),

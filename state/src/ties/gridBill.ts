@@ -53,7 +53,11 @@ export function subtractTies(step: MarketStep, account: AccountId, energy: GridE
 }
 
 /** What residual sharing and netting leave for the grid. */
-function subtractShared(market: MarketConfig, energy: GridEnergy, shared?: Traded): GridEnergy {
+function subtractShared(
+  market: Pick<MarketConfig, 'params'>,
+  energy: GridEnergy,
+  shared?: Traded,
+): GridEnergy {
   if (!market.params.residualSharing) return energy;
   const rest = shared === undefined ? energy : subtractTraded(energy, shared);
   const metered = { importWh: rest.drawnWh, exportWh: rest.fedWh };
@@ -66,16 +70,27 @@ export interface ResidualEnergy extends GridEnergy {
   readonly shared?: Traded | undefined;
 }
 
+/** The energy that the grid bills, after contracts over ties, residual sharing and netting. */
+export const computeGridEnergy = (
+  market: Pick<MarketConfig, 'params'>,
+  position: TiePosition | undefined,
+  energy: ResidualEnergy,
+): GridEnergy =>
+  subtractShared(
+    market,
+    position === undefined ? energy : subtractTraded(energy, splitPosition(position)),
+    energy.shared,
+  );
+
 /** Prices a household's grid energy. The first call also releases a seller's lock to pay with. */
 export function billGrid(step: MarketStep, account: AccountId, energy: ResidualEnergy): GridBill {
   const { world, due, market } = step;
   const key = { market: due.market, period: due.period, account };
   const position = world.get(TIE_POSITIONS, key);
-  if (position === undefined)
-    return priceEnergy(market.params, subtractShared(market, energy, energy.shared));
+  const rest = computeGridEnergy(market, position, energy);
+  if (position === undefined) return priceEnergy(market.params, rest);
   releaseLock(step.ledger, account, position.lock);
   const tied = splitPosition(position);
-  const rest = subtractShared(market, subtractTraded(energy, tied), energy.shared);
   // A purchase that is proved later is billed from `grid` alone, so that excludes shared energy.
   const { drawnWh, fedWh } = market.params.residualSharing
     ? { drawnWh: rest.drawnWh + tied.boughtWh, fedWh: rest.fedWh + tied.soldWh }

@@ -29,7 +29,7 @@ export function Doubts() {
     const timer = setInterval(look, LOOK_MS);
     return () => clearInterval(timer);
   }, []);
-  const { lied, split, left, stays, stale, clock, shorter } = words();
+  const { lied, split, left, stays, stale, clock, shorter, unproved } = words();
   const { isStale = false, isClockWrong = false, isShorter, newestMs = 0 } = news.value ?? {};
   const isWaiting = isStale && !isClockWrong && !isShorter && !isAway.value;
   return (
@@ -41,6 +41,7 @@ export function Doubts() {
       ))}
       {isClockWrong && <p class="note">{clock}</p>}
       {isShorter && <p class="note alarm">{shorter}</p>}
+      {Boolean(news.value?.kept.unproved?.length) && <p class="note">{unproved}</p>}
       {isWaiting && <p class="note">{stale({ time: wallTime(newestMs) })}</p>}
     </div>
   );

@@ -11,7 +11,9 @@ import { isStale, type Pace } from '../../../light/src/follow.js';
 import {
   createProvider,
   followHeaders,
+  formatBlockIds,
   HeaderStore,
+  parseBlockIds,
   type TrustPolicy,
 } from '../../../client/src/verify/follower.js';
 import { type Json, toJson } from '../../../rpc/src/protocol/encode.js';
@@ -38,16 +40,21 @@ export class Headers {
   readonly #known = new Map<bigint, Promise<Believed>>();
   readonly #store: HeaderStore;
 
-  constructor(homeChain: HomeChain, kept: TrustedHeader | undefined) {
+  constructor(homeChain: HomeChain, kept: TrustedHeader | undefined, unproved?: unknown) {
     const { chainId, consensus } = homeChain.chain;
     this.#homeChain = homeChain;
     this.#believe = { chainId, trustingPeriodMs: BigInt(consensus.trustingPeriodMs) };
-    this.#store = new HeaderStore(homeChain.first);
+    this.#store = new HeaderStore(homeChain.first, parseBlockIds(unproved));
     if (kept) this.#store.add(kept);
   }
 
   get newest(): TrustedHeader {
     return this.#store.newest;
+  }
+
+  /** Verified headers that no node has proved to be in the history of the newest, as JSON. */
+  get unproved(): readonly string[] {
+    return formatBlockIds(this.#store.unproved);
   }
 
   /** UTC ms of the newest. */

@@ -29,7 +29,7 @@ const say = (said: Said): void => postMessage(said);
 async function begin(node: Node): Promise<Begun> {
   const home = await homeChainFrom(node, kept?.chain ?? '');
   const isFirstUse = kept?.isFirstUse ?? true;
-  return { home, headers: new Headers(home, trustedIn(kept?.trusted)), isFirstUse };
+  return { home, headers: new Headers(home, trustedIn(kept?.trusted), kept?.unproved), isFirstUse };
 }
 
 function tell({ home, headers, isFirstUse }: Begun, isClockWrong = false): void {
@@ -39,7 +39,7 @@ function tell({ home, headers, isFirstUse }: Begun, isClockWrong = false): void 
   const { priceDecimals } = home.chain;
   say({
     news: {
-      kept: { chain, isFirstUse, trusted: keptOf(newest) },
+      kept: { chain, isFirstUse, trusted: keptOf(newest), unproved: headers.unproved },
       ...{ currency, priceDecimals, newestMs, isStale, isClockWrong, isShorter },
     },
   });

@@ -19,6 +19,8 @@ export interface Kept {
   /** The link had no chain id: that of the first node was taken. */
   readonly isFirstUse: boolean;
   readonly trusted: Json;
+  /** Earlier headers that are not proved to be in its history (light-clients 3.9). */
+  readonly unproved?: readonly string[];
 }
 
 export type Answer = { readonly [name: string]: Json | undefined };

@@ -34,6 +34,7 @@ const SUBJECTS: Readonly<Record<string, 'meter' | 'trust'>> = {
   meterSilent: 'meter',
   twoHeaders: 'trust',
   shorterChain: 'trust',
+  wrongBill: 'trust',
 };
 
 export function Attention() {

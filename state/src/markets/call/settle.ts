@@ -52,7 +52,7 @@ const UNIT = price(1n);
 type Balanced = Pick<Settlement, 'side' | 'tradedWh' | 'importWh' | 'exportWh'>;
 
 /** A buyer forfeits what it did not use (market-call 15), unless it can share it. */
-function computeRest({ market }: MarketStep, of: Balanced): GridEnergy {
+export function computeRest({ market }: Pick<MarketStep, 'market'>, of: Balanced): GridEnergy {
   const { side, tradedWh, importWh, exportWh } = of;
   if (market.params.residualSharing)
     return subtractTraded({ drawnWh: importWh, fedWh: exportWh }, splitTraded({ side, tradedWh }));

@@ -1,4 +1,4 @@
-// After the operator's restore of a backup: takes the block from which the home verifies again.
+// Shows the home's alarms, and takes the block from which it verifies again after a restore.
 import type { JSX } from 'preact';
 import { recoveryPart } from '../../../../messages/generated/recovery.js';
 import { sentenceOf } from '../../kit/refusalNote.js';
@@ -6,15 +6,16 @@ import { Section } from '../../kit/section.js';
 import { selectWords } from '../../show/language.js';
 import { my } from '../../source/call.js';
 import { keep } from '../../source/kept.js';
+import { useMy } from '../../source/live.js';
 import { hrefOf } from '../../source/route.js';
 import { BELIEVED } from '../../source/session.js';
 import { Problem, readField, TextField, takeForm, useAction } from '../settings/fields.js';
+import { BillAlarm, ChainAlarm } from './alarms.js';
 
 const words = selectWords(recoveryPart, 'trust');
 
-async function trust(form: FormData): Promise<void> {
-  const read = (name: string): string => readField(form, name)?.toLowerCase() ?? '';
-  await my('my_trust', { height: read('height'), hash: read('hash') });
+async function trust(block: { height: string; hash: string }): Promise<void> {
+  await my('my_trust', block);
   // This browser verifies the chain too, and remembers a block that may be lost.
   keep(BELIEVED, null);
   location.hash = hrefOf('today');
@@ -24,15 +25,19 @@ async function trust(form: FormData): Promise<void> {
 export function TrustView(): JSX.Element {
   const { isBusy, refused, run } = useAction();
   const say = words();
+  const { bill, chain } = useMy('my_alarms', {}).value ?? {};
   const submit = (event: SubmitEvent): void => {
     const form = takeForm(event);
-    run(() => trust(form));
+    const read = (name: string): string => readField(form, name)?.toLowerCase() ?? '';
+    run(() => trust({ height: read('height'), hash: read('hash') }));
   };
   return (
     <>
       <h1>{say.title}</h1>
-      <p class="quiet">{say.why}</p>
+      {bill && <BillAlarm alarm={bill} />}
+      {chain && <ChainAlarm alarm={chain} accept={trust} />}
       <Section title={say.block}>
+        <p class="quiet">{say.why}</p>
         <form onSubmit={submit}>
           <TextField name="height" label={say.height} isRequired />
           <TextField name="hash" label={say.hash} isRequired />

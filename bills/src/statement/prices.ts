@@ -1,0 +1,65 @@
+// Prices a statement's energy again (light-clients 5.5). Its running totals prove only sums, which
+// fix the grid's bill while a market has had one pair of grid prices.
+import { largest } from '../../../core/src/amount.js';
+import { MONEY_MORE, parseDecimal, printFixed } from '../../../core/src/decimal.js';
+import type { Amounts } from '../../../core/src/totals.js';
+import { type Marks, sumBetween } from './compose.js';
+import type { Fault, Statement } from './form.js';
+
+export interface GridPrices {
+  readonly retail: bigint;
+  readonly feedIn: bigint;
+  /** A buyer forfeits what it has bought and not used (market-call 15). */
+  readonly paysByContract: boolean;
+}
+
+/**
+ * Netting and corrections add the same energy to both directions, so the grid's energy, drawn less
+ * fed, is what the meter counted less what was traded. Returns the nearest right charge.
+ */
+export function computeGridCharge(sum: Amounts, prices: GridPrices): bigint {
+  const { retail, feedIn, paysByContract } = prices;
+  const restWh = sum.importWh - sum.boughtWh - sum.exportWh + sum.soldWh;
+  const mostFedWh = feedIn === 0n ? sum.exportWh + sum.boughtWh : sum.gridCredit / feedIn;
+  const mostWh = restWh + mostFedWh + (paysByContract ? largest(sum.boughtWh, 0n) : 0n);
+  return sum.gridCharge > mostWh * retail ? mostWh * retail : sum.gridCharge;
+}
+
+export interface Recomputed {
+  readonly faults: readonly Fault[];
+  /** Markets whose grid prices have changed or vary by the time of day, or are not proved. */
+  readonly unpriced: readonly string[];
+}
+
+/** `contractMarkets` is from the genesis file; without one, the prices are not proved. */
+export function checkPrices(
+  { markets, community }: Pick<Statement, 'markets' | 'community'>,
+  marks: readonly Marks[],
+  contractMarkets: ReadonlyMap<string, boolean> | undefined,
+): Recomputed {
+  const moneyDecimals = Number(community.moneyDecimals);
+  const parse = (text: string): bigint =>
+    parseDecimal(text, { field: 'markets', decimals: moneyDecimals - MONEY_MORE, signed: true });
+  const faults: Fault[] = [];
+  const unpriced: string[] = [];
+  for (const { market: id, lines } of marks) {
+    if (lines.at(-1) === undefined) continue;
+    const { retail = '', feedIn = '' } = markets.find((one) => one.id === id) ?? {};
+    const paysByContract = contractMarkets?.get(id);
+    if (paysByContract === undefined || retail === '' || feedIn === '') {
+      unpriced.push(id);
+      continue;
+    }
+    const sum = sumBetween(lines[0], lines.at(-1));
+    const charge = computeGridCharge(sum, {
+      retail: parse(retail),
+      feedIn: parse(feedIn),
+      paysByContract,
+    });
+    if (charge === sum.gridCharge) continue;
+    const [says, most] = [sum.gridCharge, charge].map((one) => printFixed(one, moneyDecimals));
+    const proved = `energy for at most ${most} at the grid prices of market ${id}`;
+    faults.push({ field: 'gridCharge', says: says ?? '', proved });
+  }
+  return { faults, unpriced };
+}

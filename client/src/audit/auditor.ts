@@ -1,0 +1,260 @@
+// Runs the audit of a household's bills (light-clients 5): it asks a node where to look, runs each
+// step over proved leaves, and stores the books.
+import { least } from '../../../core/src/amount.js';
+import { ProtocolError } from '../../../core/src/errors.js';
+import type { Header } from '../../../core/src/header.js';
+import { type AccountId, printAccount } from '../../../core/src/ids.js';
+import { hasTrait } from '../../../core/src/mechanismTraits.js';
+import { DAY_MS } from '../../../core/src/time.js';
+import type { GivenLeaf } from '../../../light/src/prove.js';
+import { type Asked, askLeaves } from '../../../rpc/src/client/given.js';
+import { isUnknownMethod } from '../../../rpc/src/client/http.js';
+import { type Chain, marketOf } from '../../../state/src/chain.js';
+import type { Keep } from '../agent/keep.js';
+import type { Nodes } from '../nodes.js';
+import { proven } from '../verify/proven.js';
+import { addChanges, type Books, type Change, formatKey, type PeriodEntry } from './books.js';
+import { joinReports, type Report } from './difference.js';
+import type { OwnPeriod } from './own.js';
+import { OwnNotes } from './ownNotes.js';
+import { Records } from './records.js';
+import { runStep, type StepInput, type StepPeriod } from './step.js';
+
+export interface AuditorOptions {
+  readonly account: AccountId;
+  /** Its markets may change while it runs. */
+  readonly home: { readonly chain: Chain };
+  readonly nodes: Pick<Nodes, 'ask' | 'askAnother'>;
+  readonly keep: Keep;
+}
+
+/** A step with all that is needed to repeat it. */
+export interface AuditedStep {
+  readonly input: StepInput;
+  readonly leaves: readonly GivenLeaf[];
+  /** Absent: they cannot be opened at this height. */
+  readonly books: Books | undefined;
+  readonly report: Report;
+  readonly records: number;
+  readonly isAgreed: boolean;
+  /** Another step at the same height would get further. */
+  readonly hasMore: boolean;
+  /** How often the books had been reset when the step began. */
+  readonly resets: number;
+}
+
+const MAX_PERIODS = 12;
+const MAX_CORRECTED = 256;
+const MAX_CONTRACT_PAGES = 4;
+/** Own readings and bids wait so long for a record, and a period's entry for a correction. */
+const NOTES_DAYS = 3n;
+const DAY = BigInt(DAY_MS);
+
+/** Undefined: the node is of an earlier release, or has pruned those blocks. */
+async function fetchChanges(node: Asked, account: string, after: bigint) {
+  try {
+    const found = await node.call('account_changes', { account, after: `${after}` });
+    const changes = found.changes.map(
+      ({ height, type, market, period, amount }): Change => ({
+        type: String(type),
+        market: String(market),
+        height: BigInt(height),
+        period: BigInt(period),
+        amount: BigInt(amount),
+      }),
+    );
+    const claims = found.claims.map(({ debtor, number }) => ({ debtor, number: BigInt(number) }));
+    const unique = [...new Map(claims.map((one) => [one.number, one])).values()];
+    const [reached, tip] = [BigInt(found.reached), BigInt(found.at.height)];
+    return { changes, claims: unique, correctedMs: found.correctedMs.map(BigInt), reached, tip };
+  } catch (error) {
+    if (!(error instanceof ProtocolError)) throw error;
+    if (isUnknownMethod(error) || error.code === 'HISTORY_PRUNED') return undefined;
+    throw error;
+  }
+}
+
+async function fetchIndexes(node: Asked, account: string, { market, period }: PeriodEntry) {
+  const indexes = new Set<bigint>();
+  const span = { account, from: `${period}`, to: `${period + 1n}` };
+  let cursor: string | undefined;
+  for (let pages = 0; pages < MAX_CONTRACT_PAGES && (pages === 0 || cursor); pages++) {
+    const page = await node.call('account_contracts', { ...span, ...(cursor && { cursor }) });
+    for (const one of page.contracts) if (one.market === market) indexes.add(BigInt(one.index));
+    for (const one of page.signed) if (one.market === market) indexes.add(BigInt(one.number));
+    cursor = page.cursor;
+  }
+  return [...indexes];
+}
+
+export class Auditor {
+  readonly notes: OwnNotes;
+  readonly #options: AuditorOptions;
+  readonly #stored: Records<Books>;
+  /** Periods that have left the books. */
+  readonly #earlier: Records<PeriodEntry>;
+  #books: Books | undefined;
+  #resets = 0;
+
+  constructor(options: AuditorOptions) {
+    const { account, keep } = options;
+    this.#options = options;
+    this.notes = new OwnNotes(
+      account,
+      new Records(keep, 'audit/bid/'),
+      new Records(keep, 'audit/reading/'),
+    );
+    this.#stored = new Records(keep, 'audit/books');
+    this.#earlier = new Records(keep, 'audit/period/');
+    this.#books = this.#stored.get('') ?? undefined;
+  }
+
+  get books(): Books | undefined {
+    return this.#books;
+  }
+
+  /** After the owner has accepted another history, the books are opened again. */
+  reset(): void {
+    this.#resets++;
+    if (this.#books === undefined) return;
+    this.#books = undefined;
+    this.#stored.put('', null as never);
+    this.#earlier.dropWhere(() => true);
+  }
+
+  /** Takes the next step under a verified header. Call `commit` once its report is handled. */
+  async audit(header: Header): Promise<AuditedStep> {
+    const { nodes } = this.#options;
+    if (header.height < (this.#books?.height ?? 0n))
+      throw new ProtocolError('NOT_READY', 'the node is behind the last block that was audited');
+    // After a repair of its clock, a chain has undone the settlements of the annulled blocks.
+    if (header.time < (this.#books?.timeMs ?? 0n)) this.reset();
+    const step = await nodes.ask((node) => this.#runAt(node, header));
+    if (step.report.differences.length === 0) return step;
+    // One node can list the wrong changes of an honest chain.
+    const other = await nodes.askAnother((node) => this.#runAt(node, header));
+    const isComplete = other?.isAgreed === true && other.records >= step.records;
+    return isComplete && other.report.differences.length === 0 ? other : step;
+  }
+
+  commit({ books, resets }: AuditedStep): void {
+    if (books === undefined || resets !== this.#resets) return;
+    const wasDay = (this.#books?.timeMs ?? 0n) / DAY;
+    // The books are stored with their finished periods first, so that a kill loses nothing.
+    const isStored = this.#stored.put('', books);
+    const periods = books.periods.filter((entry) => {
+      const isFinished = !entry.isUnread && (entry.bill !== undefined || entry.wasFaulty);
+      return !(isStored && isFinished && this.#earlier.put(formatKey(entry), entry));
+    });
+    this.#books = { ...books, periods };
+    if (books.timeMs / DAY !== wasDay) this.#dropOld(books.timeMs);
+  }
+
+  #dropOld(nowMs: bigint): void {
+    const { markets } = this.#options.home.chain;
+    const limitMs = nowMs - NOTES_DAYS * DAY;
+    this.notes.readings.dropWhere((endMs) => BigInt(endMs) < limitMs);
+    this.notes.orders.dropWhere((period) =>
+      markets.every(
+        ({ periodMs }) =>
+          BigInt(period) * periodMs < limitMs || BigInt(period) * periodMs > 2n * nowMs,
+      ),
+    );
+    this.#earlier.dropWhere((key) => {
+      const [id = '', period = '0'] = key.split('/');
+      const market = markets.find((one) => one.id === id);
+      const keptMs = BigInt(market?.params.correctionDays ?? 0) * DAY;
+      return BigInt(period) * (market?.periodMs ?? 0n) < limitMs - keptMs;
+    });
+  }
+
+  #describeOwn(books: Books, { market: id, period }: PeriodEntry, isBehind: boolean): OwnPeriod {
+    const periodMs = marketOf(this.#options.home.chain, id)?.periodMs ?? 0n;
+    const ends = [period * periodMs, (period + 1n) * periodMs];
+    const [start, end] = ends.map((endMs) => this.notes.readings.get(`${endMs}`));
+    const isOverruled = ends.some((endMs) => books.correctedMs.includes(endMs));
+    return { start, end, isOverruled, isBehind, orders: this.notes.orders.get(`${period}`) };
+  }
+
+  /** While the changes lag behind the header, only settled periods can be read. */
+  #listDue(books: Books, { height, time }: Header): PeriodEntry[] {
+    return books.periods.filter(({ market, period, isUnread, isSettled, bill, wasFaulty }) => {
+      if (books.height < height) return isUnread && isSettled;
+      const periodMs = marketOf(this.#options.home.chain, market)?.periodMs ?? 0n;
+      return isUnread || (!bill && !wasFaulty && (period + 1n) * periodMs + 2n * DAY < time);
+    });
+  }
+
+  async #listPeriods(node: Asked, books: Books, header: Header): Promise<StepPeriod[]> {
+    const { account, home } = this.#options;
+    const periods: StepPeriod[] = [];
+    for (const entry of this.#listDue(books, header).slice(0, MAX_PERIODS)) {
+      const { market, period } = entry;
+      const hasContracts = !hasTrait(marketOf(home.chain, market)?.mechanism, 'sharesByMeter');
+      const indexes = hasContracts ? await fetchIndexes(node, printAccount(account), entry) : [];
+      const own = this.#describeOwn(books, entry, books.height < header.height);
+      periods.push({ market, period, indexes, own });
+    }
+    return periods;
+  }
+
+  /** Takes the node's changes into the books, unless those still have a whole step's work. */
+  async #prepare(node: Asked, header: Header): Promise<[StepInput, Partial<Report>]> {
+    const account = printAccount(this.#options.account);
+    const old = this.#books;
+    const blank = { account, books: old, periods: [], claims: [], isCurrent: false };
+    if (old && old.height < header.height && this.#listDue(old, header).length > MAX_PERIODS)
+      return [{ ...blank, periods: await this.#listPeriods(node, old, header) }, {}];
+    const found = await fetchChanges(node, account, old?.height ?? header.height);
+    if (found === undefined)
+      return [{ ...blank, books: undefined, isCurrent: true }, { omissions: ['events'] }];
+    const { changes, claims, reached, tip } = found;
+    // The claims are those of the node's newest block.
+    const isPaidSince = changes.some(
+      (one) => one.height > header.height && one.type === 'arrears-paid',
+    );
+    const isCurrent = reached >= header.height && reached >= tip && !isPaidSince;
+    if (old === undefined) return [{ ...blank, claims, isCurrent }, {}];
+    const height = least(reached, header.height);
+    const own = changes.filter((one) => one.height <= height);
+    const { notices, books: added } = addChanges(old, own, (key) => this.#earlier.get(key));
+    const correctedMs = [...new Set([...old.correctedMs, ...found.correctedMs])].slice(
+      -MAX_CORRECTED,
+    );
+    const books = { ...added, height, correctedMs };
+    const periods = await this.#listPeriods(node, books, header);
+    return [{ account, books, periods, claims, isCurrent }, { notices }];
+  }
+
+  async #runAt(node: Asked, header: Header): Promise<AuditedStep> {
+    const resets = this.#resets;
+    const [input, report] = await this.#prepare(node, header);
+    const leaves: GivenLeaf[] = [];
+    const result = await proven(
+      (state) => runStep(state, header.height, input),
+      { chain: this.#options.home.chain, header },
+      async (keys, height) => {
+        const given = await askLeaves(node, height, keys);
+        leaves.push(...given);
+        return given;
+      },
+    );
+    const { books, records = 0, isAgreed = false } = result ?? {};
+    const countDue = (of?: Books): number => (of ? this.#listDue(of, header).length : 0);
+    const isLeft = books !== undefined && (books.height < header.height || countDue(books) > 0);
+    const hasMoved =
+      (books?.height ?? 0n) > (this.#books?.height ?? 0n) ||
+      countDue(books) < countDue(input.books);
+    const hasMore = isLeft && hasMoved;
+    return {
+      input,
+      leaves,
+      books,
+      records,
+      isAgreed,
+      hasMore,
+      resets,
+      report: joinReports([report, result?.report ?? {}]),
+    };
+  }
+}

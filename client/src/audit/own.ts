@@ -1,0 +1,118 @@
+// Compares a settled period with what the home itself has signed: its readings and its bids
+// (light-clients 5.2).
+import { largest, least, sumOf } from '../../../core/src/amount.js';
+import { toHex } from '../../../core/src/bytes.js';
+import type { AccountId } from '../../../core/src/ids.js';
+import { hasTrait } from '../../../core/src/mechanismTraits.js';
+import type { Leaves } from '../../../rpc/src/methods/read.js';
+import { findRegisterRange } from '../../../state/src/meters/periods.js';
+import { factsOf } from '../../../state/src/meters/registers.js';
+import { REGISTERS, type Settlement } from '../../../state/src/schema.js';
+import { meteredOf } from '../../../state/src/tx/reading.js';
+import type { World } from '../../../state/src/world.js';
+import type { PeriodIndex } from '../../../core/src/amount.js';
+import { compareExactly, compareWithLimit, type Difference, type Report } from './difference.js';
+import type { OwnOrders, OwnReading } from './ownNotes.js';
+import { type SettledPeriod, sumContracts } from './record.js';
+
+export interface OwnPeriod {
+  readonly start?: OwnReading | undefined;
+  readonly end?: OwnReading | undefined;
+  /** A node reports that a centre has corrected one of the two readings. */
+  readonly isOverruled?: boolean;
+  /** The node's changes do not reach the header yet, so a later correction is not known. */
+  readonly isBehind?: boolean;
+  readonly orders?: OwnOrders | undefined;
+}
+
+interface Energy {
+  readonly importWh: bigint;
+  readonly exportWh: bigint;
+}
+
+const compareEnergy = (expected: Energy, record: Settlement): Difference[] => [
+  ...compareExactly('importWh', expected.importWh, record.importWh),
+  ...compareExactly('exportWh', expected.exportWh, record.exportWh),
+];
+
+const markOwn = (differences: readonly Difference[]): Difference[] =>
+  differences.map((one) => ({ ...one, isByOwnNotes: true }));
+
+/** Undefined after a rollover, or if the home has not signed exactly one value for each end. */
+function computeOwnEnergy({ start, end }: OwnPeriod): Energy | undefined {
+  if (start === undefined || end === undefined || start.isAmbiguous || end.isAmbiguous)
+    return undefined;
+  const [importWh, exportWh] = [end.importWh - start.importWh, end.exportWh - start.exportWh];
+  return importWh < 0n || exportWh < 0n ? undefined : { importWh, exportWh };
+}
+
+interface Metered {
+  readonly meter: AccountId;
+  readonly period: PeriodIndex;
+  readonly own: OwnPeriod;
+}
+
+export function checkEnergy(
+  { read, chain }: Leaves,
+  { market, record }: SettledPeriod,
+  { meter, period, own }: Metered,
+): Partial<Report> {
+  // These functions only get single leaves.
+  const world = { get: read } as World;
+  const range = findRegisterRange({ chain, world }, meter, { market, period });
+  const counted = meteredOf({ world }, meter, range);
+  const { replacedMs } = factsOf(world, meter);
+  const startMs = period * market.periodMs;
+  const isRead = [range.startMs, range.endMs].every(
+    (endMs) => (read(REGISTERS, { meter, endMs: endMs as never })?.sequence ?? 0n) > 0n,
+  );
+  if (record.quality === 'substitute') return { omissions: ['meter'] };
+  const differences = counted === undefined ? [] : compareEnergy(counted, record);
+  if (differences.length > 0) return { differences };
+  const signed = range.startMs === startMs && isRead ? computeOwnEnergy(own) : undefined;
+  if (signed === undefined) return { omissions: ['meter'] };
+  const changed = markOwn(compareEnergy(signed, record));
+  const [first] = changed;
+  if (first === undefined) return {};
+  const isOverruled = own.isOverruled === true || (own.isBehind === true && record.version > 1);
+  const isLawful = isOverruled || counted?.spread === true || replacedMs >= startMs;
+  if (!isLawful) return { differences: changed };
+  return {
+    notices: [{ kind: 'overruled', startMs, ownWh: first.expected, billedWh: first.found }],
+  };
+}
+
+/** A household trades no more than it has bid, and at no worse a price. */
+export function checkBids(settled: SettledPeriod, orders: OwnOrders | undefined): Partial<Report> {
+  const { market, position, contracts } = settled;
+  if (contracts.length === 0) return {};
+  const isNegotiated = contracts.every((one) => one.isNegotiated);
+  if (
+    orders === undefined ||
+    !(isNegotiated || orders.ids.includes(toHex(position?.order ?? new Uint8Array(0))))
+  )
+    return { omissions: ['order'] };
+  const mayAddUp =
+    contracts.some((one) => one.isNegotiated) ||
+    hasTrait(market.mechanism, 'tradesAtOnce') ||
+    hasTrait(market.mechanism, 'hasBiddingRounds');
+  const differences = (['buy', 'sell'] as const).flatMap((side) => {
+    const bids = orders.bids.filter((one) => one.side === side);
+    const traded = contracts.filter((one) => one.side === side);
+    const energies = bids.map(({ energyWh }) => energyWh);
+    const limitWh = mayAddUp ? sumOf(energies) : energies.reduce((a, b) => largest(a, b), 0n);
+    const tradedWh = sumContracts(traded, (one) => one.energyWh);
+    const found = orders.unlimited.includes('energy')
+      ? []
+      : compareWithLimit('tradedWh', limitWh, tradedWh);
+    if (orders.unlimited.includes('price') || bids.length === 0) return found;
+    const limit = bids
+      .map(({ price }) => price)
+      .reduce((a, b) => (side === 'buy' ? largest(a, b) : least(a, b)));
+    const worse = traded.find(({ priceTwice }) =>
+      side === 'buy' ? priceTwice > 2n * limit : priceTwice < 2n * limit,
+    );
+    return worse ? [...found, ...compareExactly('price', limit, worse.priceTwice / 2n)] : found;
+  });
+  return { differences: markOwn(differences) };
+}

@@ -1,0 +1,94 @@
+// Audits one delivery period of a household over proved leaves, and says what it adds to the
+// running totals and the balance (light-clients 5.1 to 5.3).
+import type { PeriodIndex } from '../../../core/src/amount.js';
+import type { AccountId } from '../../../core/src/ids.js';
+import type { MarketConfig } from '../../../core/src/markets.js';
+import { hasTrait } from '../../../core/src/mechanismTraits.js';
+import { supports } from '../../../core/src/rules.js';
+import { netOf } from '../../../core/src/totals.js';
+import type { Leaves } from '../../../rpc/src/methods/read.js';
+import { PARKED, UNWOUND } from '../../../state/src/parking/tables.js';
+import {
+  ACCOUNTS,
+  CLOSED,
+  CORRECTIONS,
+  OLD_SETTLEMENTS,
+  POSITIONS,
+  SETTLEMENTS,
+} from '../../../state/src/schema.js';
+import { TIE_POSITIONS } from '../../../state/src/ties/tables.js';
+import { addTiePosition, billOf } from '../../../state/src/totals/totals.js';
+import { readContracts } from './contracts.js';
+import { joinReports, type Report } from './difference.js';
+import { checkBids, checkEnergy, type OwnPeriod } from './own.js';
+import { checkRecord, type SettledPeriod, sumContracts } from './record.js';
+
+export interface PeriodQuery {
+  readonly account: AccountId;
+  /** With the parameters of the period. */
+  readonly market: MarketConfig;
+  readonly period: PeriodIndex;
+  /** Of the household's contracts, as a node lists them. */
+  readonly indexes: readonly bigint[];
+  readonly own: OwnPeriod;
+}
+
+export interface PeriodBill {
+  readonly version: number;
+  /** Income is positive. */
+  readonly net: bigint;
+  /** The part of `net` whose money has not moved yet. */
+  readonly unpaid: bigint;
+  readonly importWh: bigint;
+  readonly exportWh: bigint;
+  /** By how much the money of a correction may differ from its record (settlement 3.5c). */
+  readonly tolerance: bigint;
+}
+
+export type PeriodResult =
+  | { readonly status: 'unsettled' | 'busy' | 'faulty' }
+  | { readonly status: 'settled'; readonly bill: PeriodBill; readonly report: Report };
+
+function computeBill(settled: SettledPeriod): PeriodBill {
+  const { market, record, first, position, tied, contracts } = settled;
+  const { version, importWh, exportWh } = record;
+  const subsidy = sumContracts(contracts, (one) => one.subsidy);
+  return {
+    version,
+    importWh,
+    exportWh,
+    net: netOf(addTiePosition(billOf(market, record, position), tied)) + subsidy,
+    unpaid: sumContracts(contracts, (one) => (one.isUnpaid ? one.energyMoney - one.fees : 0n)),
+    tolerance: version > 1 ? first.penalty + first.penaltyShare : 0n,
+  };
+}
+
+export function auditPeriod(leaves: Leaves, query: PeriodQuery): PeriodResult {
+  const { read, chain } = leaves;
+  const { account, market, period, indexes, own } = query;
+  const at = { market: market.id, period };
+  const key = { ...at, account };
+  const meter = read(ACCOUNTS, account)?.partner;
+  const [record, position] = [read(SETTLEMENTS, key), read(POSITIONS, key)];
+  const isClosed = read(CLOSED, at) !== undefined;
+  const isQueued = meter !== undefined && read(CORRECTIONS, { ...at, meter }) !== undefined;
+  const mayHaveTies =
+    supports(chain.version, 'tieOffer') && !hasTrait(market.mechanism, 'sharesByMeter');
+  const tied = mayHaveTies ? read(TIE_POSITIONS, key) : undefined;
+  const keys = indexes.map((index) => ({ ...at, index }));
+  const contracts = readContracts(leaves, market, { account, keys });
+  if (supports(chain.version, 'parksSteps') && (read(PARKED, at) ?? read(UNWOUND, at)))
+    return { status: 'faulty' };
+  if (record === undefined) return { status: 'unsettled' };
+  if (!isClosed || isQueued) return { status: 'busy' };
+  const old = record.version > 1 ? read(OLD_SETTLEMENTS, { ...key, version: 1n }) : undefined;
+  const settled = { market, record, first: old ?? record, position, tied, contracts };
+  const report = joinReports([
+    { differences: checkRecord(settled) },
+    meter ? checkEnergy(leaves, settled, { meter, period, own }) : { omissions: ['meter'] },
+    checkBids(settled, own.orders),
+  ]);
+  const startMs = period * market.periodMs;
+  const differences = report.differences.map((one) => ({ ...one, startMs }));
+  return { status: 'settled', bill: computeBill(settled), report: { ...report, differences } };
+}

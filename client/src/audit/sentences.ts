@@ -1,0 +1,96 @@
+// Words the findings of an audit in English, for the log, the alerts and `busbar verify`.
+import { MONEY_MORE, printMinimal } from '../../../core/src/decimal.js';
+import type { Writing } from '../agent/sentences.js';
+import { timeText } from '../events.js';
+import {
+  type Difference,
+  type Notice,
+  type Omission,
+  SUBJECTS,
+  type Subject,
+} from './difference.js';
+
+export interface Units extends Writing {
+  /** Converts chain ms to UTC ms. */
+  readonly wallAt: (chainMs: number) => number;
+}
+
+const NAMES: Readonly<Record<Subject, string>> = {
+  importWh: 'the energy drawn',
+  exportWh: 'the energy fed in',
+  tradedWh: 'the energy traded',
+  shortfallWh: 'the shortfall',
+  price: 'a price',
+  gridCharge: "the grid's charge",
+  gridCredit: "the grid's payment",
+  energyMoney: 'the money for trades',
+  fees: 'the fee',
+  penalty: 'the penalty',
+  reward: 'the reward or fine',
+  forfeited: 'the forfeited bond',
+  totalImportWh: 'the running total of energy drawn',
+  totalExportWh: 'the running total of energy fed in',
+  totals: 'the running total of the bills',
+  balance: 'the balance',
+};
+
+export const OMISSIONS: Readonly<Record<Omission, string>> = {
+  meter: 'the energy is an estimate, or this home did not sign both readings',
+  order: 'another program or an aggregator placed the order',
+  unwound: 'the chain parked or unwound the period',
+  events: "the node is older than this program, or has dropped the account's history",
+  earlier: 'money moved for a period from before the checks began, or whose record has expired',
+};
+
+export const formatMoney = (amount: bigint, { currency, priceDecimals }: Writing): string =>
+  `${printMinimal(amount, priceDecimals + MONEY_MORE)} ${currency}`;
+
+const formatEnergy = (wh: bigint): string => `${printMinimal(wh, 3)} kWh`;
+
+const formatStart = (startMs: bigint, { wallAt }: Units): string =>
+  timeText(wallAt(Number(startMs)));
+
+export function describeDifference(difference: Difference, units: Units): string {
+  const { subject, expected, found, startMs } = difference;
+  const format = {
+    energy: formatEnergy,
+    money: (amount: bigint): string => formatMoney(amount, units),
+    price: (price: bigint): string =>
+      `${printMinimal(price, units.priceDecimals)} ${units.currency}/kWh`,
+  }[SUBJECTS[subject]];
+  const when = startMs === undefined ? '' : ` for the period from ${formatStart(startMs, units)}`;
+  const gap = format(found > expected ? found - expected : expected - found);
+  const figures = `${format(found)} instead of ${format(expected)}`;
+  return `${NAMES[subject]}${when} is ${figures}, a difference of ${gap}`;
+}
+
+const describeAmount = (amount: bigint, units: Units): string =>
+  amount < 0n ? `charged ${formatMoney(-amount, units)}` : `credited ${formatMoney(amount, units)}`;
+
+/** All corrected periods make one sentence, because a late reading can correct a whole day. */
+export function describeNotices(notices: readonly Notice[], units: Units): string[] {
+  const corrected = notices.filter((one) => one.kind === 'corrected');
+  const sum = corrected.reduce((all, { amount }) => all + amount, 0n);
+  const [first] = corrected;
+  const periods = corrected.length === 1 ? 'the period' : `${corrected.length} periods`;
+  const when = first && `${periods} from ${formatStart(first.startMs, units)}`;
+  const lines = when ? [`a correction of ${when} ${describeAmount(sum, units)}`] : [];
+  for (const notice of notices) {
+    if (notice.kind === 'corrected') continue;
+    if (notice.kind === 'overruled')
+      lines.push(
+        `a correction bills ${formatEnergy(notice.billedWh)} for the period from ` +
+          `${formatStart(notice.startMs, units)}, where this home read ` +
+          formatEnergy(notice.ownWh),
+      );
+    else if (notice.kind === 'gap')
+      lines.push(
+        `the correction of a long gap in the readings ${describeAmount(notice.amount, units)}`,
+      );
+    else {
+      const what = notice.kind === 'redeem' ? 'a payout by the trading centre' : 'a transfer';
+      lines.push(`${what} took ${formatMoney(-notice.amount, units)} from the account`);
+    }
+  }
+  return lines;
+}

@@ -1,0 +1,299 @@
+// One step of a household's audit, as a pure function of proved leaves and of the home's own books
+// (light-clients 5.3). The books say what the running totals and the balance should be. A node's
+// list of changes says which periods to read; their records and the payments outside any period
+// move the books, which must then agree with the chain. `busbar verify` repeats a step from a saved
+// file.
+import { type PeriodIndex, sumOf } from '../../../core/src/amount.js';
+import { type AccountId, parseAccount } from '../../../core/src/ids.js';
+import { type MarketConfig, wheelingOf } from '../../../core/src/markets.js';
+import { hasTrait } from '../../../core/src/mechanismTraits.js';
+import { supports } from '../../../core/src/rules.js';
+import { DAY_MS } from '../../../core/src/time.js';
+import type { Leaves } from '../../../rpc/src/methods/read.js';
+import { goneBy, periodTimes } from '../../../state/src/boundary/timing.js';
+import { marketOf } from '../../../state/src/chain.js';
+import { handlingOf } from '../../../state/src/markets/bilateral/terms.js';
+import { GAP_CORRECTIONS } from '../../../state/src/meters/tables.js';
+import { ACCOUNTS, BALANCES, CURSOR } from '../../../state/src/schema.js';
+import { bondOf } from '../../../state/src/tx/locks.js';
+import { findPeriodVersion, termsIn } from '../../../state/src/versions/versions.js';
+import { type Books, formatKey, type PeriodEntry, type Sums } from './books.js';
+import {
+  compareExactly,
+  compareWithLimit,
+  type Difference,
+  joinReports,
+  type Omission,
+  type PeriodRef,
+  type Report,
+} from './difference.js';
+import type { OwnPeriod } from './own.js';
+import { auditPeriod, type PeriodBill } from './period.js';
+import { readSums, type SumsQuery } from './sums.js';
+
+export interface StepPeriod extends PeriodRef {
+  readonly indexes: readonly bigint[];
+  readonly own: OwnPeriod;
+}
+
+export interface StepInput {
+  readonly account: string;
+  /** Absent in the first step, which only opens the books. They have the node's changes. */
+  readonly books: Books | undefined;
+  /** Those of the books' unread periods that this step reads. */
+  readonly periods: readonly StepPeriod[];
+  readonly claims: SumsQuery['claims'];
+  /** The changes and claims are those of the header's height. */
+  readonly isCurrent: boolean;
+}
+
+export interface StepResult {
+  readonly books: Books;
+  readonly report: Report;
+  /** The settlement records that were priced again. */
+  readonly records: number;
+  /** The totals and the balance were compared with the books, and agree. */
+  readonly isAgreed: boolean;
+}
+
+interface Context {
+  readonly leaves: Leaves;
+  readonly account: AccountId;
+}
+
+type Draft = { -readonly [K in keyof Books]: Books[K] };
+
+const NO_BILL: PeriodBill = {
+  version: 0,
+  net: 0n,
+  unpaid: 0n,
+  importWh: 0n,
+  exportWh: 0n,
+  tolerance: 0n,
+};
+
+const readGaps = ({ leaves: { read, chain }, account }: Context) =>
+  (supports(chain.version, 'squaresGaps') && read(GAP_CORRECTIONS, account)?.corrections) || [];
+
+function addTo(books: Draft, change: Partial<Sums>): void {
+  const { balance = 0n, totals = 0n, totalImportWh = 0n, totalExportWh = 0n } = change;
+  const old = books.expected;
+  books.expected = {
+    balance: old.balance + balance,
+    totals: old.totals + totals,
+    totalImportWh: old.totalImportWh + totalImportWh,
+    totalExportWh: old.totalExportWh + totalExportWh,
+  };
+}
+
+const addDoubt = (books: Draft, doubt: Omission): void => {
+  if (!books.doubts.includes(doubt)) books.doubts = [...books.doubts, doubt];
+};
+
+/** The one correction of a long gap has no records to price, so it is shown instead. */
+function bookGaps(context: Context, books: Draft): Partial<Report> {
+  const added = readGaps(context).filter(({ height }) => height > books.gapHeight);
+  const notices = added.map((gap) => {
+    const amount = gap.meteredMoney - gap.estimatedMoney;
+    const energy = { totalImportWh: gap.importWh - gap.estimatedWh, totalExportWh: gap.exportWh };
+    addTo(books, { balance: amount, totals: amount, ...energy });
+    books.gapHeight = gap.height;
+    return { kind: 'gap', amount } as const;
+  });
+  return { notices };
+}
+
+/** A forfeit is at most the bond, and each negotiated contract costs the handling fee once. */
+function checkCharges({ leaves, account }: Context, market: MarketConfig, entry: PeriodEntry) {
+  const owner = leaves.read(ACCOUNTS, account);
+  const bonds =
+    owner !== undefined && hasTrait(market.mechanism, 'sealsBids')
+      ? [bondOf(owner, market, 'buy'), bondOf(owner, market, 'sell')]
+      : [0n];
+  const bond = bonds.reduce((most, one) => (one > most ? one : most));
+  return [
+    ...compareWithLimit('forfeited', bond, entry.forfeited),
+    ...compareWithLimit('fees', handlingOf(market), entry.handling),
+  ].map((one) => ({ ...one, startMs: entry.period * market.periodMs }));
+}
+
+/** Replaces what the books had counted for a period by its bill. */
+function bookBill({ leaves }: Context, books: Draft, entry: PeriodEntry, bill: PeriodBill) {
+  const { chain } = leaves;
+  const market = marketOf(chain, entry.market, entry.period);
+  const old = entry.bill;
+  const [net, counted] = [bill.net + entry.extra, bill.net + entry.extra - bill.unpaid];
+  addTo(books, { balance: counted - entry.counted });
+  const version = market && findPeriodVersion(chain, market, entry.period as PeriodIndex);
+  if (version !== undefined && supports(version, 'keepsTotals'))
+    addTo(books, {
+      totals: net - (old?.net ?? 0n),
+      totalImportWh: bill.importWh - (old?.importWh ?? 0n),
+      totalExportWh: bill.exportWh - (old?.exportWh ?? 0n),
+    });
+  if (bill.version !== old?.version) books.tolerance += bill.tolerance;
+  const { importWh, exportWh } = bill;
+  return { ...entry, counted, bill: { version: bill.version, net, importWh, exportWh } };
+}
+
+interface Read {
+  readonly entry: PeriodEntry;
+  readonly report?: Partial<Report>;
+  readonly isPriced?: boolean;
+}
+
+/** Money of a period without a record counts as it moved, until the period is long overdue. */
+function readUnsettled(
+  context: Context,
+  books: Draft,
+  entry: PeriodEntry,
+  market: MarketConfig,
+): Read {
+  const settleMs = periodTimes(market, entry.period as PeriodIndex).settle;
+  const isOverdue = context.leaves.timeMs > settleMs + BigInt(DAY_MS);
+  const isGone = entry.period <= (goneBy(market, context.leaves.timeMs) ?? -1n);
+  if (isGone) addDoubt(books, 'earlier');
+  if (entry.bill !== undefined) return { entry };
+  if (isOverdue || isGone) return { entry: bookBill(context, books, entry, NO_BILL) };
+  const counted = hasTrait(market.mechanism, 'sharesByMeter') ? 0n : entry.moved;
+  addTo(books, { balance: counted - entry.counted });
+  return { entry: { ...entry, counted } };
+}
+
+function readPeriod(context: Context, books: Draft, given: PeriodEntry, hints: StepPeriod): Read {
+  const { leaves, account } = context;
+  const market = marketOf(leaves.chain, given.market, given.period);
+  const entry = { ...given, isUnread: false };
+  if (market === undefined) return { entry };
+  const period = given.period as PeriodIndex;
+  const result = auditPeriod(leaves, { ...hints, account, market, period });
+  if (result.status === 'busy') return { entry: given };
+  if (result.status === 'faulty' || entry.wasFaulty) addDoubt(books, 'unwound');
+  if (result.status === 'faulty') return { entry: { ...entry, wasFaulty: true } };
+  const charges = checkCharges(context, market, entry);
+  const checked = { ...entry, forfeited: 0n, handling: 0n };
+  if (result.status !== 'settled')
+    return { ...readUnsettled(context, books, checked, market), report: { differences: charges } };
+  const { bill, report } = result;
+  const old = entry.bill;
+  const { opens, settle } = periodTimes(market, period);
+  const mayBeInherited = hints.indexes.length > 0 || !hasTrait(market.mechanism, 'sharesByMeter');
+  if (old === undefined && (mayBeInherited ? opens : settle) < books.sinceMs)
+    addDoubt(books, 'earlier');
+  const booked = bookBill(context, books, checked, bill);
+  if (bill.version === old?.version) return { entry: booked, report: { differences: charges } };
+  const amount = booked.bill.net - (old?.net ?? 0n);
+  const notices =
+    old !== undefined && old.version > 0 && amount !== 0n
+      ? [{ kind: 'corrected', startMs: period * market.periodMs, amount } as const]
+      : [];
+  return {
+    entry: booked,
+    report: joinReports([report, { differences: charges, notices }]),
+    isPriced: true,
+  };
+}
+
+/** A period's prices are fixed before it begins. */
+function checkTariffs({ leaves: { chain, timeMs } }: Context, books: Draft): Difference[] {
+  const listPrices = ({ market: id, period }: PeriodRef): bigint[] => {
+    const market = marketOf(chain, id, period);
+    const { retail = 0n, feedIn = 0n, price = 0n } = market?.params ?? {};
+    return [retail, feedIn, price, market ? wheelingOf(market) : 0n];
+  };
+  const differences = books.tariffs.flatMap(({ prices, ...ref }) =>
+    listPrices(ref).flatMap((found, i) => compareExactly('price', prices[i] ?? 0n, found)),
+  );
+  books.tariffs = chain.markets.flatMap(({ id, periodMs, mechanism }) => {
+    const ref = { market: id, period: timeMs / periodMs };
+    return hasTrait(mechanism, 'publishesBooks') ? [] : [{ ...ref, prices: listPrices(ref) }];
+  });
+  return differences.map((one) => ({ ...one, isByOwnNotes: true }));
+}
+
+/** A surplus of the balance harms nobody, and ranking rewards are paid without a record. */
+function compareSums({ leaves }: Context, books: Books, found: Sums): Difference[] {
+  const { expected, tolerance, periods } = books;
+  const hasRanking = leaves.chain.markets.some((one) =>
+    hasTrait(one.mechanism, 'ranksByReputation'),
+  );
+  // A later period can take a charge into the totals before the charge's own period is settled.
+  const early = sumOf(periods.map(({ bill, extra }) => (bill ? 0n : extra < 0n ? -extra : extra)));
+  const off = found.totals - expected.totals;
+  const isTotalsOff = off < -tolerance - early || (off > tolerance + early && !hasRanking);
+  const isShort = found.balance < expected.balance - tolerance;
+  return [
+    ...(isShort ? compareExactly('balance', expected.balance, found.balance) : []),
+    ...(isTotalsOff ? compareExactly('totals', expected.totals, found.totals) : []),
+    ...compareExactly('totalImportWh', expected.totalImportWh, found.totalImportWh),
+    ...compareExactly('totalExportWh', expected.totalExportWh, found.totalExportWh),
+  ].map((one) => ({ ...one, isByOwnNotes: true }));
+}
+
+/** Compares the books with the chain, and continues from the chain's figures. */
+function reconcile(context: Context, books: Draft, found: Sums): Partial<Report> {
+  const differences = compareSums(context, books, found);
+  const { doubts } = books;
+  const isEarly = books.periods.some(({ bill, extra }) => bill === undefined && extra !== 0n);
+  const keepsTotals = isEarly && differences.length === 0 && books.tolerance === 0n;
+  books.expected = { ...found, totals: keepsTotals ? books.expected.totals : found.totals };
+  Object.assign(books, { tolerance: 0n, doubts: [], reconciledMs: context.leaves.timeMs });
+  if (differences.length === 0) return {};
+  return doubts.length > 0 ? { omissions: doubts } : { differences };
+}
+
+function openBooks(context: Context, found: Sums, height: bigint): Books {
+  const { timeMs, read } = context.leaves;
+  const isNew =
+    found.totalImportWh + found.totalExportWh === 0n &&
+    supports(context.leaves.chain.version, 'keepsTotals') &&
+    (read(BALANCES, context.account)?.locked ?? 0n) === 0n;
+  return {
+    height,
+    timeMs,
+    reconciledMs: timeMs,
+    sinceMs: isNew ? 0n : timeMs,
+    expected: found,
+    tolerance: 0n,
+    doubts: [],
+    periods: [],
+    tariffs: [],
+    correctedMs: [],
+    gapHeight: readGaps(context).at(-1)?.height ?? 0n,
+  };
+}
+
+export function runStep(given: Leaves, height: bigint, input: StepInput): StepResult | undefined {
+  const { read, timeMs } = given;
+  const hasTerms = supports(given.chain.version, 'terms');
+  const chain = hasTerms ? termsIn({ get: read }, given.chain) : given.chain;
+  const context = { leaves: { ...given, chain }, account: parseAccount(input.account) };
+  const found = readSums(context.leaves, { account: context.account, claims: input.claims });
+  const isCalm = input.isCurrent && read(CURSOR, '')?.unfinished !== true;
+  if (input.books === undefined)
+    return isCalm
+      ? {
+          books: openBooks(context, found, height),
+          report: joinReports([]),
+          records: 0,
+          isAgreed: false,
+        }
+      : undefined;
+  const books: Draft = { ...input.books, timeMs };
+  const hints = new Map(input.periods.map((one) => [formatKey(one), one]));
+  const reads = books.periods.map((entry): Read => {
+    const own = hints.get(formatKey(entry));
+    return own === undefined ? { entry } : readPeriod(context, books, entry, own);
+  });
+  books.periods = reads.map(({ entry }) => entry);
+  const reports = [
+    ...reads.map(({ report = {} }) => report),
+    bookGaps(context, books),
+    { differences: checkTariffs(context, books) },
+  ];
+  const isReady = isCalm && !books.periods.some(({ isUnread }) => isUnread);
+  const outcome = isReady ? reconcile(context, books, found) : undefined;
+  const records = reads.filter(({ isPriced }) => isPriced).length;
+  const isAgreed = outcome !== undefined && Object.keys(outcome).length === 0;
+  return { books, report: joinReports([...reports, outcome ?? {}]), records, isAgreed };
+}

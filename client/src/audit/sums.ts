@@ -1,0 +1,35 @@
+// Reads the figures of an account that the home's books have to agree with.
+import { sumOf } from '../../../core/src/amount.js';
+import { equalBytes } from '../../../core/src/bytes.js';
+import { type AccountId, parseAccount } from '../../../core/src/ids.js';
+import { supports } from '../../../core/src/rules.js';
+import { type Amounts, netOf } from '../../../core/src/totals.js';
+import type { Leaves } from '../../../rpc/src/methods/read.js';
+import { ARREARS, BALANCES } from '../../../state/src/schema.js';
+import { TOTALS } from '../../../state/src/totals/tables.js';
+import type { Sums } from './books.js';
+
+export interface SumsQuery {
+  readonly account: AccountId;
+  /** The debts that others owe to the account, as a node lists them. */
+  readonly claims: readonly { readonly debtor: string; readonly number: bigint }[];
+}
+
+export function readSums({ read, chain }: Leaves, { account, claims }: SumsQuery): Sums {
+  const { available = 0n, locked = 0n, arrears = 0n } = read(BALANCES, account) ?? {};
+  const owed = claims.map(({ debtor, number }) => {
+    const debt = read(ARREARS, { debtor: parseAccount(debtor), number });
+    return debt !== undefined && equalBytes(debt.creditor, account) ? debt.amount : 0n;
+  });
+  const records = supports(chain.version, 'keepsTotals')
+    ? chain.markets.flatMap(({ id }) => read(TOTALS, { market: id, account }) ?? [])
+    : [];
+  const sum = (pick: (amounts: Amounts) => bigint): bigint =>
+    sumOf(records.map(({ added, back }) => pick(added) - pick(back)));
+  return {
+    balance: available + locked - arrears + sumOf(owed),
+    totals: sum(netOf),
+    totalImportWh: sum((one) => one.importWh),
+    totalExportWh: sum((one) => one.exportWh),
+  };
+}

@@ -1,0 +1,15 @@
+// A few seeds of the randomised test of the households' audit. main.ts runs more.
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { SECOND_SEED } from '../../../test/seed.js';
+import { auditSeed, Tally } from './replay.js';
+
+const SEEDS = [3, 6, 7];
+
+test('light-clients 5.3: honest histories raise no alarm', async () => {
+  const tally = new Tally();
+  for (const seed of [...SEEDS, SECOND_SEED])
+    assert.deepEqual((await auditSeed(seed, tally)).falseAlarms, [], `seed ${seed}`);
+  for (const name of ['records priced again', 'balances reconciled', 'shown: corrected'])
+    assert.ok(tally.has(name), name);
+});

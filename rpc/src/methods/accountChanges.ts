@@ -1,0 +1,155 @@
+// account_changes: where a household's audit has to look (light-clients 5.3). Nothing in it has a
+// proof, because the audit reads the leaves that it names.
+import { z } from 'zod';
+import { present } from '../../../core/src/assert.js';
+import { decodeBlock, type Receipt } from '../../../core/src/block.js';
+import { equalBytes, keyText } from '../../../core/src/bytes.js';
+import { type AccountId, printAccount } from '../../../core/src/ids.js';
+import { readLine } from '../../../core/src/line.js';
+import { readLineAccount } from '../../../core/src/receipt.js';
+import { decodeTx } from '../../../core/src/tx.js';
+import { ACCOUNTS, ARREARS } from '../../../state/src/schema.js';
+import { account, accountText, integer, list, signed, stated, text } from './forms.js';
+import { refused } from './hide.js';
+import { readReceipts } from './lines.js';
+import { method } from './method.js';
+import { atTip, blockBytesOf, keptFor, scanBlocks } from './read.js';
+import type { NodeView } from './view.js';
+
+const MAX_BLOCKS = 2000n;
+/** A response ends with the block that passes one of these limits. */
+const MAX_CHANGES = 200;
+const MAX_RECEIPTS = 20_000;
+const MAX_CLAIMS = 512;
+/** All homes ask about the same recent blocks, so these many events and blocks stay indexed. */
+const MAX_INDEXED = 100_000;
+
+const change = z.object({
+  height: integer('block height'),
+  type: text('`settlement` for a new or corrected record, or else the type of a journal entry'),
+  market: text('market id; empty if there is none'),
+  period: integer('delivery period; 0 if there is none'),
+  amount: signed('change of the available and locked money together'),
+});
+type Change = z.output<typeof change>;
+
+interface IndexedBlock {
+  readonly byAccount: ReadonlyMap<string, readonly Uint8Array[]>;
+  /** The centres' corrections of readings. */
+  readonly corrections: readonly { readonly meter: AccountId; readonly endMs: bigint }[];
+  readonly receipts: number;
+  readonly size: number;
+}
+
+function listCorrections(view: NodeView, height: bigint, receipts: readonly Receipt[]) {
+  // A reading has an event, and so only few blocks have to be decoded.
+  const silent = receipts.filter(({ code, lines }) => code === 'OK' && lines.length === 0);
+  if (silent.length === 0) return [];
+  const { txs } = present(decodeBlock(blockBytesOf(view, height)), 'a stored block decodes');
+  return txs.flatMap((bytes) => {
+    const tx = decodeTx(view.chain.chainId, bytes);
+    return tx?.kind === 'correct' ? [tx.body] : [];
+  });
+}
+
+function indexBlock(view: NodeView, height: bigint): IndexedBlock {
+  const receipts = readReceipts(view, height);
+  const byAccount = new Map<string, Uint8Array[]>();
+  let size = 1;
+  for (const line of receipts.flatMap(({ lines }) => lines)) {
+    const owner = readLineAccount(line, 'entry') ?? readLineAccount(line, 'settlement');
+    if (owner === undefined) continue;
+    const lines = byAccount.get(keyText(owner)) ?? [];
+    byAccount.set(keyText(owner), lines);
+    // The copy lets the block's other receipts be freed.
+    lines.push(Uint8Array.from(line));
+    size++;
+  }
+  const corrections = listCorrections(view, height, receipts);
+  return { byAccount, corrections, receipts: receipts.length, size };
+}
+
+const findIndex = keptFor(() => ({ blocks: new Map<bigint, IndexedBlock>(), size: 0 }));
+
+function readIndexed(view: NodeView, height: bigint): IndexedBlock {
+  const index = findIndex(view);
+  const block = index.blocks.get(height) ?? indexBlock(view, height);
+  if (index.blocks.has(height)) return block;
+  index.blocks.set(height, block);
+  index.size += block.size;
+  for (const [old, { size }] of index.blocks) {
+    if (index.size <= MAX_INDEXED && index.blocks.size <= MAX_BLOCKS) break;
+    index.blocks.delete(old);
+    index.size -= size;
+  }
+  return block;
+}
+
+function describeLine(bytes: Uint8Array, height: bigint): Change {
+  const { kind, fields } = present(readLine(bytes), 'a stored event is of a known kind');
+  const { type = kind, market, period, available = 0n, locked = 0n } = fields;
+  const amount = (available as bigint) + (locked as bigint);
+  return { height, type: String(type), market: String(market), period: period as bigint, amount };
+}
+
+const listClaims = (view: NodeView, creditor: AccountId) =>
+  view
+    .world()
+    .entries(ARREARS)
+    .filter(({ value }) => equalBytes(value.creditor, creditor))
+    .slice(0, MAX_CLAIMS)
+    .map(({ key }) => ({ debtor: printAccount(key.debtor), number: key.number }));
+
+function scanChanges(view: NodeView, of: AccountId, after: bigint) {
+  const at = atTip(view);
+  const meter = view.world().get(ACCOUNTS, of)?.partner;
+  const claims = listClaims(view, of);
+  const changes: Change[] = [];
+  const correctedMs: bigint[] = [];
+  let [reached, receipts] = [after, 0];
+  return scanBlocks(view, () => {
+    const isFull = changes.length >= MAX_CHANGES || receipts >= MAX_RECEIPTS;
+    if (isFull || reached >= at.height || reached >= after + MAX_BLOCKS)
+      return { changes, correctedMs, claims, reached, at };
+    const block = readIndexed(view, reached + 1n);
+    reached++;
+    receipts += block.receipts;
+    for (const line of block.byAccount.get(keyText(of)) ?? []) {
+      const one = describeLine(line, reached);
+      if (one.amount !== 0n || one.type === 'settlement') changes.push(one);
+    }
+    for (const { meter: other, endMs } of block.corrections)
+      if (meter !== undefined && equalBytes(meter, other)) correctedMs.push(endMs);
+    return undefined;
+  });
+}
+
+export const accountChangeMethods = {
+  account_changes: method({
+    scope: 'read',
+    household: true,
+    summary:
+      "Lists what has changed an account's bills and balance after a height, oldest first. If " +
+      '`reached` is below `at`, call again from there.',
+    params: z.strictObject({
+      account: account("the household's account"),
+      after: integer('the last height that the caller has seen'),
+    }),
+    result: stated({
+      changes: list(change),
+      correctedMs: list(integer('chain ms')).describe(
+        "the times of the meter's readings that a centre has sent a correction for",
+      ),
+      claims: list(
+        z.object({ debtor: accountText('debtor'), number: integer('number of the debt') }),
+      ).describe(`the first ${MAX_CLAIMS} debts that others owe to the account at \`at\``),
+      reached: integer('the last height that the lists cover'),
+    }),
+    run: (view, { account: of, after }) => scanChanges(view, of, after),
+    forHomes(answer, sight, { account: of }) {
+      if (sight.meter(printAccount(of))) return answer;
+      throw refused('the changes of this account');
+    },
+    hidden: 'Without `operate`, a token can query only its own accounts.',
+  }),
+};

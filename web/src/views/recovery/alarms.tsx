@@ -1,0 +1,141 @@
+// What the home has found wrong with its bills or its chain, each with the one click that ends it.
+import type { JSX } from 'preact';
+import type { MyMethods } from '../../../../home/src/methodTypes.js';
+import { recoveryPart } from '../../../../messages/generated/recovery.js';
+import { sentenceOf } from '../../kit/refusalNote.js';
+import { Section } from '../../kit/section.js';
+import { selectWords } from '../../show/language.js';
+import { clock, energy, money, price, shortDay } from '../../show/numbers.js';
+import { my } from '../../source/call.js';
+import { hrefOf } from '../../source/route.js';
+import { saveFile } from '../../source/save.js';
+import { Problem, useAction } from '../settings/fields.js';
+
+type Alarms = MyMethods['my_alarms']['result'];
+type Bill = NonNullable<Alarms['bill']>;
+type Chain = NonNullable<Alarms['chain']>;
+
+const words = selectWords(recoveryPart, 'alarm');
+const subjects = selectWords(recoveryPart, 'subjects');
+
+/** A wrong bill can be off by less than a cent. */
+const FORMATS = {
+  energy: (wh: string): string => energy(wh, 3),
+  money: (units: string): string => money(units, 4),
+  price: (units: string): string => price(units, 4),
+};
+
+interface ActionsProps {
+  readonly file: Bill['file'];
+  readonly label: string;
+  readonly end: (() => Promise<void>) | undefined;
+}
+
+function Actions({ file, label, end }: ActionsProps): JSX.Element {
+  const { isBusy, refused, run } = useAction();
+  return (
+    <>
+      <Problem text={refused && sentenceOf(refused)} />
+      <div class="actions">
+        {file && (
+          <button type="button" onClick={() => saveFile(file.name, 'application/json', file.text)}>
+            {words().save}
+          </button>
+        )}
+        {end && (
+          <button type="button" aria-busy={isBusy} onClick={() => run(end)}>
+            {label}
+          </button>
+        )}
+      </div>
+    </>
+  );
+}
+
+type Row = readonly [label: string, left: string, right: string];
+
+function Figures({
+  titles,
+  rows,
+}: {
+  titles: readonly string[];
+  rows: readonly Row[];
+}): JSX.Element {
+  return (
+    <table>
+      <thead>
+        <tr>
+          <td />
+          {titles.map((title) => (
+            <th key={title} scope="col">
+              {title}
+            </th>
+          ))}
+        </tr>
+      </thead>
+      <tbody>
+        {rows.map(([label, left, right]) => (
+          <tr key={`${label}${left}`}>
+            <th scope="row">{label}</th>
+            <td>{left}</td>
+            <td>{right}</td>
+          </tr>
+        ))}
+      </tbody>
+    </table>
+  );
+}
+
+async function dismiss(): Promise<void> {
+  await my('my_dismiss', {});
+  location.hash = hrefOf('today');
+}
+
+export function BillAlarm({ alarm }: { readonly alarm: Bill }): JSX.Element {
+  const say = words();
+  const rows = alarm.differences.map(({ subject, unit, expected, found, startMs }): Row => {
+    const when = startMs === undefined ? '' : `, ${shortDay(startMs)} ${clock(startMs)}`;
+    return [`${subjects()[subject]}${when}`, FORMATS[unit](expected), FORMATS[unit](found)];
+  });
+  return (
+    <Section title={say.billTitle}>
+      <Figures titles={[say.expected, say.found]} rows={rows} />
+      {alarm.count > rows.length && <p>{say.more({ count: alarm.count - rows.length })}</p>}
+      <p class="quiet">{say.billAdvice}</p>
+      <Actions file={alarm.file} label={say.dismiss} end={dismiss} />
+    </Section>
+  );
+}
+
+interface ChainProps {
+  readonly alarm: Chain;
+  readonly accept: (block: { height: string; hash: string }) => Promise<void>;
+}
+
+export function ChainAlarm({ alarm: { other, file }, accept }: ChainProps): JSX.Element {
+  const say = words();
+  const { before, after } = other ?? {};
+  const names = subjects();
+  return (
+    <Section title={say.chainTitle}>
+      {before && after ? (
+        <Figures
+          titles={[say.before, say.after]}
+          rows={[
+            [names.balance, money(before.balance), money(after.balance)],
+            [names.totalImportWh, energy(before.importWh, 3), energy(after.importWh, 3)],
+            [names.totalExportWh, energy(before.exportWh, 3), energy(after.exportWh, 3)],
+          ]}
+        />
+      ) : (
+        <p>{say.unknown}</p>
+      )}
+      <p class="quiet">{say.chainAdvice}</p>
+      <Actions
+        file={file}
+        label={say.accept}
+        end={other && (() => accept({ height: other.height, hash: other.hash }))}
+      />
+    </Section>
+  );
+}
