@@ -1,12 +1,11 @@
 // The reference pages, printed from code so that they cannot lie.
-//   node dist/tools/docs.js --write    writes docs/reference/*.md and the *.generated.ts files
+//   node dist/tools/docs.js --write    writes docs/reference/*.md
 //   node dist/tools/docs.js --check    ends with 1 where a page differs from what the code says
 import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join, relative, resolve } from 'node:path';
 import { describeMethods } from '../community/src/console/discover.js';
 import { cli } from './docs/cliPage.js';
 import { createConsolePage } from './docs/consolePage.js';
-import { printConsoleSources, readResultSchemas } from './docs/consoleSources.js';
 import { errors, limits, lines, parameters, transactions } from './docs/corePages.js';
 import { type Page, printPage } from './docs/markdown.js';
 import { misprints } from './docs/misprintsPage.js';
@@ -16,15 +15,12 @@ import { createSourcesPage } from './docs/sourcesPage.js';
 
 const FOLDER = join('docs', 'reference');
 
-const consoleMethods = describeMethods(readResultSchemas());
-const sources = printConsoleSources(consoleMethods);
-
 async function pages(): Promise<readonly Page[]> {
   const chain = [errors, transactions, state, lines, parameters, limits, misprints];
   const node = [options, metrics, rpc, home, createSourcesPage];
   return [
     ...[...chain, ...node].map((page) => page()),
-    createConsolePage(consoleMethods),
+    createConsolePage(describeMethods()),
     await cli(),
   ];
 }
@@ -46,15 +42,13 @@ function write(all: readonly Page[]): void {
   mkdirSync(FOLDER, { recursive: true });
   for (const name of strangers(all)) rmSync(join(FOLDER, name));
   for (const page of all) writeFileSync(join(FOLDER, page.file), printPage(page));
-  for (const [file, text] of sources) if (read(file) !== text) writeFileSync(file, text);
   console.log(`docs: ${all.length} pages written`);
 }
 
 /** Names of the pages that do not say what the code says. */
 function differing(all: readonly Page[]): readonly string[] {
   const stale = all.filter((page) => read(page.file) !== printPage(page)).map(({ file }) => file);
-  const staleSources = [...sources].filter(([file, text]) => read(file) !== text);
-  return [...stale, ...strangers(all), ...staleSources.map(([file]) => file)];
+  return [...stale, ...strangers(all)];
 }
 
 const all = await pages();

@@ -19,6 +19,7 @@ const BUILT_INTO: readonly (readonly [RegExp, string])[] = [
   [/^node\/native\//, 'platform/src/crypto/native.ts'],
   [/^web\/src\//, 'test/browser.ts'],
   [/^tools\/codecs/, 'state/src/codecs/generated.ts'],
+  [/^tools\/consoleApi\//, 'community/src/console/discover.ts'],
   [/^formats\/profiles\//, 'formats/src/table/profiles.ts'],
 ];
 

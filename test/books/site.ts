@@ -11,8 +11,7 @@ import {
   ROUTES,
   type RouteName,
 } from '../../community/src/console/routeTable.js';
-import { FILE_LINK } from '../../community/src/console/discover.js';
-import { RESULT_SCHEMAS } from '../../community/src/console/resultSchemas.generated.js';
+import { FILE_LINK, readResultSchemas } from '../../community/src/console/discover.js';
 import { writePlainJson } from '../../community/src/console/server/plainJson.js';
 import { assertPublishedResult } from '../../community/test/publishedSchemas.js';
 import { openConsoleOffice } from '../../community/src/console/server/perform.js';
@@ -162,7 +161,7 @@ export class Site {
     const result = isScripted
       ? await callRepeatedly(this.office, name, given as object)
       : await runAndSeal(route, context, params);
-    if (route.scope !== 'page' && RESULT_SCHEMAS[name]?.title !== FILE_LINK)
+    if (route.scope !== 'page' && readResultSchemas()[name]?.title !== FILE_LINK)
       assertPublishedResult(name, JSON.parse(writePlainJson(result)));
     successes.set(name, (successes.get(name) ?? 0) + 1);
     return result as ResultOf<Name>;

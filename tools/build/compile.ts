@@ -10,6 +10,9 @@ export const INSTALLED_PACKAGES = 'node_modules/.package-lock.json';
 /** The compiler writes an empty module here, which the next step replaces. */
 export const GENERATED_CODECS = 'dist/state/src/codecs/generated.js';
 
+/** It follows from the other sources, so it is not counted among them. */
+export const SDK_TYPES = 'sdk/src/consoleMethods.generated.ts';
+
 /** These projects and those that they refer to are all that the bundler needs. */
 const PROGRAM_PROJECTS = ['cli', 'tools'];
 
@@ -27,6 +30,11 @@ function listPackages(): string[] {
   };
   return [...new Set(references.map(({ path }) => path.replace(/\/.*/, '')))];
 }
+
+export const listSources = (): string[] =>
+  listFiles(...listPackages(), 'tsconfig.json', 'tsconfig.base.json').filter(
+    (path) => SOURCE.test(path) && path !== SDK_TYPES,
+  );
 
 export const listCompiled = (): string[] =>
   listFiles(...listPackages().map((name) => `dist/${name}`));
@@ -68,12 +76,7 @@ export const createCompileStep = (checksTypes: boolean): Step => ({
   title: checksTypes ? 'Checking types and compiling the tests' : 'Compiling the program',
   variant: checksTypes ? 'checked' : 'unchecked',
   betterVariant: 'checked',
-  listInputs: () => [
-    ...listFiles(...listPackages(), 'tsconfig.json', 'tsconfig.base.json').filter((path) =>
-      SOURCE.test(path),
-    ),
-    INSTALLED_PACKAGES,
-  ],
+  listInputs: () => [...listSources(), INSTALLED_PACKAGES],
   listOutputs,
   run() {
     removeOrphans();

@@ -8,6 +8,7 @@ import {
   listCompiled,
   runCompiler,
 } from './compile.js';
+import { CONSOLE_API, installSdkTypes } from './consoleApi.js';
 import { listFiles, saveKnownHashes } from './files.js';
 import { createNativeStep, listBinaries, listMissingMachines, NATIVE_FOLDER } from './native.js';
 import { runNode, runStep, type Step } from './step.js';
@@ -22,6 +23,8 @@ const GOALS = ['program', 'tests', 'package', 'release'];
 
 const NOTICES = /^dist\/(bundle|native)\/(LICENCES\.txt|sbom\.cdx\.json)$/;
 const BUNDLE_INPUTS = 'dist/bundleInputs.json';
+/** It holds no code, and the first build of the goal `program` lacks it. */
+const SDK_TYPES_MODULE = 'dist/sdk/src/consoleMethods.generated.js';
 const SHIPPED_MODULE = /^dist\/(?!tools\/)\w+\/(src|generated)\/.*\.js$/;
 
 const listModules = (pattern: RegExp): string[] =>
@@ -58,7 +61,7 @@ const BUNDLE: Step = {
   name: 'bundle',
   title: 'Bundling the program and its pages',
   listInputs: () => [
-    ...listModules(SHIPPED_MODULE),
+    ...listModules(SHIPPED_MODULE).filter((path) => path !== SDK_TYPES_MODULE),
     ...listFiles('web/src').filter((path) => !/\.tsx?$/.test(path)),
     ...listModules(/^dist\/tools\/(bundle\w*|release\/targets)\.js$/),
     'package.json',
@@ -81,10 +84,22 @@ const LICENCES: Step = {
   run: () => runNode('dist/tools/notices.js'),
 };
 
+/** Only the check of types needs the SDK's, so without it both steps run side by side. */
+async function compile(checksTypes: boolean): Promise<boolean> {
+  const step = createCompileStep(checksTypes);
+  const [isDescribed, isCompiled] = await Promise.all([
+    runStep(CONSOLE_API),
+    !checksTypes && runStep(step),
+  ]);
+  if (!isDescribed) return false;
+  installSdkTypes();
+  return checksTypes ? runStep(step) : isCompiled;
+}
+
 async function buildProgram(checksTypes: boolean): Promise<boolean> {
   dropUnreliableRecords();
-  for (const step of [MESSAGES, createCompileStep(checksTypes), CODECS, BUNDLE])
-    if (!(await runStep(step))) return false;
+  if (!(await runStep(MESSAGES)) || !(await compile(checksTypes))) return false;
+  for (const step of [CODECS, BUNDLE]) if (!(await runStep(step))) return false;
   // bin/busbar.js runs the bundle only if it is newer than the compiler's records.
   const now = new Date();
   utimesSync('dist/bundle/cli/main.js', now, now);

@@ -1,7 +1,7 @@
 // The reference page of the console's API. test/released/promises.ts reads its stable methods.
 import { type ConsoleMethod, FILE_LINK } from '../../community/src/console/discover.js';
 import { INTEGER_TEXT, type Schema } from '../../rpc/src/methods/openrpc.js';
-import { joinParams } from './consoleSources.js';
+import { joinParams } from '../consoleApi/consoleSources.js';
 import { code, type Page, table } from './markdown.js';
 
 const SUBJECTS = {

@@ -17,7 +17,7 @@ function write(path: string, text: string): void {
   fs.writeFileSync(locate(path), text);
 }
 
-const PROJECTS = ['cli', 'tools', 'tools/messages', 'test'];
+const PROJECTS = ['cli', 'community', 'sdk', 'tools', 'tools/messages', 'test'];
 const FS = `// @ts-nocheck\nimport fs from 'node:fs';\n`;
 
 for (const path of PROJECTS) {
@@ -31,7 +31,10 @@ for (const path of PROJECTS) {
     outDir: locate('dist'),
     tsBuildInfoFile: locate(`dist/${path.replace('/', '-')}.tsbuildinfo`),
   };
-  write(`${path}/tsconfig.json`, JSON.stringify({ compilerOptions, include: ['*.ts', 'src'] }));
+  const isAbove = path === 'cli' || path === 'test';
+  const references = isAbove ? [{ path: '../community' }, { path: '../sdk' }] : [];
+  const project = { compilerOptions, references, include: ['*.ts', 'src'] };
+  write(`${path}/tsconfig.json`, JSON.stringify(project));
 }
 write(
   'tsconfig.json',
@@ -44,6 +47,14 @@ write('cli/src/main.ts', 'export const value = 1;');
 write('test/a.ts', 'export {};');
 write('tools/messages/main.ts', 'export {};');
 write('tools/codecs.ts', 'export {};');
+write('community/src/route.ts', 'export type Result = number;');
+write('sdk/src/sdk.ts', `export type { Result } from './consoleMethods.generated.js';`);
+write(
+  'tools/consoleApi/run.js',
+  `${FS}fs.mkdirSync('dist/consoleApi', { recursive: true });
+  for (const name of ['resultSchemas.json', 'sdkTypes.txt'])
+    fs.copyFileSync('community/src/route.ts', 'dist/consoleApi/' + name);`,
+);
 write(
   'tools/bundle.ts',
   `${FS}fs.mkdirSync('dist/bundle/cli', { recursive: true });
@@ -70,7 +81,7 @@ function build(goal = 'program', expectedStatus = 0): string {
 const readBundle = (): string => read('dist/bundle/cli/main.js');
 
 test('each step says what it does on stderr, and runs only once', () => {
-  assert.equal(build(), 'Compiling Compiling Generating Bundling');
+  assert.equal(build(), 'Compiling Describing Compiling Generating Bundling');
   assert.ok(!fs.existsSync(locate('dist/test')));
   assert.equal(build(), '');
   assert.equal(build('tests'), 'Checking');
@@ -102,6 +113,21 @@ test('damaged output is built again', () => {
   assert.equal(build(), 'Bundling');
 });
 
+test('a changed route reaches the schemas in every goal, and the check of types', () => {
+  const use = `import type { Result } from '../sdk/src/sdk.js'; export const one: Result = 1;`;
+  write('test/a.ts', use);
+  build('tests');
+  write('community/src/route.ts', 'export type Result = string;');
+  assert.equal(build(), 'Describing Compiling');
+  assert.match(read('dist/consoleApi/resultSchemas.json'), /string/);
+  assert.equal(build('tests', 1), 'Checking');
+  write('community/src/route.ts', 'export type Result = number;');
+  assert.equal(build('tests'), 'Describing Checking');
+  fs.rmSync(locate('sdk/src/consoleMethods.generated.ts'));
+  assert.equal(build(), '');
+  assert.match(read('sdk/src/consoleMethods.generated.ts'), /number/);
+});
+
 test('other packages repeat every step, and the check of types', () => {
   write('node_modules/library/package.json', '{ "types": "index.d.ts" }');
   write('node_modules/library/index.d.ts', 'export declare const size: number;');
@@ -109,7 +135,7 @@ test('other packages repeat every step, and the check of types', () => {
   build('tests');
   write('node_modules/library/index.d.ts', 'export declare const size: string;');
   write('node_modules/.package-lock.json', '2');
-  assert.equal(build('tests', 1), 'Compiling Checking');
+  assert.equal(build('tests', 1), 'Compiling Describing Checking');
   assert.equal(build('tests', 1), 'Checking');
   assert.match(build(), /Generating Bundling$/);
 });

@@ -9,7 +9,6 @@ export const MAX_FILE_LINES = 500;
 
 export function sizes(source: Source): readonly Finding[] {
   const { path: file, lines } = source;
-  if (file.endsWith('.generated.ts')) return [];
   const findings: Finding[] = [];
   lines.forEach((text, i) => {
     const width = [...text].length;

@@ -1,5 +1,8 @@
 // The OpenRPC document of the console's API, from the table that serves it.
+import { fileURLToPath } from 'node:url';
 import type { z } from 'zod';
+import { present } from '../../../core/src/assert.js';
+import { readTextFile } from '../../../platform/src/textFile.js';
 import {
   createDocument,
   describeParams,
@@ -7,7 +10,6 @@ import {
   REFUSAL,
   type Schema,
 } from '../../../rpc/src/methods/openrpc.js';
-import { RESULT_SCHEMAS } from './resultSchemas.generated.js';
 import type { Route } from './route.js';
 import { ROUTES } from './routeTable.js';
 
@@ -34,7 +36,18 @@ function describeAccess({ scope, describe, isExport, needsPassword, needsNoScope
   return `Scope: ${scopes} and${when} \`sensitive\`.`;
 }
 
-export function describeMethods(results: Readonly<Record<string, Schema>> = RESULT_SCHEMAS) {
+type Schemas = Readonly<Record<string, Schema>>;
+
+let resultSchemas: Schemas | undefined;
+
+/** By method. The build derives them from the types of the routes (tools/consoleApi). */
+export function readResultSchemas(): Schemas {
+  const file = fileURLToPath(import.meta.resolve('#resultSchemas'));
+  resultSchemas ??= JSON.parse(readTextFile(file)) as Schemas;
+  return resultSchemas;
+}
+
+export function describeMethods(results: Schemas = readResultSchemas()) {
   return listPublicRoutes().map(([name, route]) => ({
     name,
     summary: route.summary,
@@ -42,7 +55,10 @@ export function describeMethods(results: Readonly<Record<string, Schema>> = RESU
     tags: [{ name: route.scope }] as const,
     paramStructure: 'by-name',
     params: describeParams(route),
-    result: { name: 'result', schema: results[name] ?? {} },
+    result: {
+      name: 'result',
+      schema: present(results[name], `${name} has a schema: run npm run build`),
+    },
     errors: [REFUSAL],
     'x-stable': route.isStable === true,
     'x-long': route.isLong === true,

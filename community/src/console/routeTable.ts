@@ -74,5 +74,5 @@ export type ResultOf<Name extends RouteName> = Routes[Name]['run'] extends (
   ? Awaited<Result>
   : never;
 
-/** `npm run docs` derives the published schemas of results from this type. */
+/** The build derives the published schemas of results from this type. */
 export type Results = { [Name in RouteName]: ResultOf<Name> };

@@ -1,6 +1,5 @@
-// The two source files that follow from the console's routes: the schemas of their results, and the
-// SDK's types, which must not refer to the declarations of `community`.
-import { fileURLToPath } from 'node:url';
+// What follows from the console's routes: the schemas of their results, and the SDK's types, which
+// must not refer to the declarations of `community`.
 import {
   type ConsoleMethod,
   FILE_LINK,
@@ -10,10 +9,7 @@ import { assert } from '../../core/src/assert.js';
 import { INTEGER_TEXT, type Schema } from '../../rpc/src/methods/openrpc.js';
 import { readTypeSchemas } from './typeSchemas.js';
 
-const locate = (path: string): string =>
-  fileURLToPath(new URL(`../../../${path}`, import.meta.url));
-
-const HEADER = '// Generated from community/src/console/routes by `npm run docs`. Do not edit.';
+const HEADER = '// Generated from community/src/console/routes by the build. Do not edit.';
 
 const FILE: Schema = {
   title: FILE_LINK,
@@ -48,10 +44,10 @@ function addUnits(schema: Schema, units: Readonly<Record<string, string>>, path:
   return { ...schema, properties: Object.fromEntries(fields) };
 }
 
-export function readResultSchemas(): Record<string, Schema> {
+export function deriveResultSchemas(): Record<string, Schema> {
   const source = {
-    project: locate('community/tsconfig.json'),
-    file: locate('community/src/console/routeTable.ts'),
+    project: 'tools/consoleApi/tsconfig.routes.json',
+    file: 'community/src/console/routeTable.ts',
     name: 'Results',
   };
   const named = { Explanation: { type: 'string' }, Download: FILE, FileDownload: FILE };
@@ -59,7 +55,7 @@ export function readResultSchemas(): Record<string, Schema> {
   return Object.fromEntries(
     listPublicRoutes().map(([name, { units = {} }]) => {
       const schema = schemas.get(name);
-      assert(schema !== undefined, `${name} has no type: build first`);
+      assert(schema !== undefined, `${name} has no type in Results`);
       return [name, addUnits(schema, units, name)];
     }),
   );
@@ -116,19 +112,6 @@ function printMethod(method: ConsoleMethod): string[] {
   ];
 }
 
-/** Returns the text of each file by its path. */
-export function printConsoleSources(methods: readonly ConsoleMethod[]): Map<string, string> {
-  const schemas = methods.map(({ name, result }) => `${name}: ${JSON.stringify(result.schema)},`);
-  return new Map([
-    [
-      locate('community/src/console/resultSchemas.generated.ts'),
-      `${HEADER}\nimport type { Schema } from '../../../rpc/src/methods/openrpc.js';\n\n` +
-        `export const RESULT_SCHEMAS: Readonly<Record<string, Schema>> = {\n${indent(schemas)}};\n`,
-    ],
-    [
-      locate('sdk/src/consoleMethods.generated.ts'),
-      `${HEADER}\n\nexport interface ${FILE_LINK} ${printObject(FILE)}\n\n` +
-        `export interface ConsoleMethods {\n${indent(methods.flatMap(printMethod))}}\n`,
-    ],
-  ]);
-}
+export const printSdkTypes = (methods: readonly ConsoleMethod[]): string =>
+  `${HEADER}\n\nexport interface ${FILE_LINK} ${printObject(FILE)}\n\n` +
+  `export interface ConsoleMethods {\n${indent(methods.flatMap(printMethod))}}\n`;
