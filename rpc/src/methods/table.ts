@@ -49,6 +49,7 @@ import { settlementMethods } from './settlement.js';
 import { sharingMethods } from './sharing.js';
 import { signatureMethods } from './signatures.js';
 import { totalsMethods } from './totals.js';
+import { tradeMethods } from './trades.js';
 import { txMethods } from './tx.js';
 import { tieMethods } from './ties.js';
 
@@ -71,6 +72,7 @@ const called = {
   ...accountChangeMethods,
   ...totalsMethods,
   ...neighbourMethods,
+  ...tradeMethods,
   ...billMethods,
   ...orderMethods,
   ...mandateMethods,

@@ -117,17 +117,45 @@ function addPayment(side: Side, money: bigint, price: bigint | undefined): void 
   side.worth += money;
 }
 
+/** The prices of shared energy. */
+export class PoolPrices {
+  readonly #chain: Terms;
+  /** By market and period. */
+  readonly #paidPrices = new Map<string, bigint>();
+
+  constructor(chain: Terms) {
+    this.#chain = chain;
+  }
+
+  note({ kind, market, period, amount }: TradeFact): void {
+    const terms = termsOf(this.#chain.terms, market);
+    if (terms.length > 0 && (kind === 'price' || terms.every((one) => one.market.params.netting)))
+      this.#paidPrices.set(`${market}/${period}`, amount);
+  }
+
+  /**
+   * Finds the price of a period's pool. Receipts outlive the terms in the state: for a period whose
+   * terms are forgotten, only its settlement gives the price.
+   */
+  find({ id, periodMs }: MarketConfig, period: bigint): bigint | undefined {
+    const isForgotten = (termsOf(this.#chain.terms, id)[0]?.fromMs ?? 0n) > period * periodMs;
+    return isForgotten
+      ? this.#paidPrices.get(`${id}/${period}`)
+      : marketOf(this.#chain, id, period)?.params.price;
+  }
+}
+
 /** Sums by neighbour over the delivery periods that begin in a span of chain time. */
 export class TradeSums {
   readonly #chain: Terms;
   readonly #span: { readonly from: bigint; readonly to: bigint };
   readonly #neighbours = new Map<string, NeighbourSums>();
-  /** By market and period. */
-  readonly #paidPrices = new Map<string, bigint>();
+  readonly #prices: PoolPrices;
 
   constructor(chain: Terms, span: { readonly from: bigint; readonly to: bigint }) {
     this.#chain = chain;
     this.#span = span;
+    this.#prices = new PoolPrices(chain);
   }
 
   /** Add the newest fact first, so that a settlement comes before the payments that it sums up. */
@@ -137,7 +165,7 @@ export class TradeSums {
     const beginsMs = fact.period * (market?.periodMs ?? 0n);
     if (market === undefined || beginsMs < this.#span.from || beginsMs >= this.#span.to) return;
     if (neighbour === undefined) {
-      this.#notePrice(fact);
+      this.#prices.note(fact);
       return;
     }
     const sums = this.#findOrAdd(neighbour);
@@ -149,7 +177,7 @@ export class TradeSums {
     const side = kind === 'paid' || kind === 'paidShared' ? 'bought' : 'sold';
     const isShared = kind === 'paidShared' || kind === 'receivedShared';
     // All shared energy of a period has one price.
-    const price = isShared || isPooled(market) ? this.#findPrice(market, fact.period) : undefined;
+    const price = isShared || isPooled(market) ? this.#prices.find(market, fact.period) : undefined;
     addPayment(sums.all[side], amount, price);
     if (!isShared) return;
     sums.shared ??= createSides();
@@ -166,22 +194,5 @@ export class TradeSums {
     const sums = this.#neighbours.get(name) ?? { id, all: createSides(), shared: undefined };
     this.#neighbours.set(name, sums);
     return sums;
-  }
-
-  #notePrice({ kind, market, period, amount }: TradeFact): void {
-    const terms = termsOf(this.#chain.terms, market);
-    if (terms.length > 0 && (kind === 'price' || terms.every((one) => one.market.params.netting)))
-      this.#paidPrices.set(`${market}/${period}`, amount);
-  }
-
-  /**
-   * Finds the price of a period's pool. Receipts outlive the terms in the state: for a period whose
-   * terms are forgotten, only its settlement gives the price.
-   */
-  #findPrice({ id, periodMs }: MarketConfig, period: bigint): bigint | undefined {
-    const isForgotten = (termsOf(this.#chain.terms, id)[0]?.fromMs ?? 0n) > period * periodMs;
-    return isForgotten
-      ? this.#paidPrices.get(`${id}/${period}`)
-      : marketOf(this.#chain, id, period)?.params.price;
   }
 }

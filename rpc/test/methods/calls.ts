@@ -89,6 +89,7 @@ export function callsOf(view: NodeView, meterNumber: string): Readonly<Record<Me
     meter_gaps: accounts,
     account_changes: accounts.map((one) => ({ ...one, after: '0' })),
     account_journal: accounts,
+    account_trades: accounts,
     account_mandate: accounts,
     aggregator_mandates: accounts.map(({ account }) => ({ aggregator: account })),
     aggregator_readings: [],

@@ -235,4 +235,7 @@ test('a household sees all of its own, with proofs; a program sees money as befo
   assert.deepEqual(Object.keys(seen?.meter as object).includes('importWh'), false);
   const refused = await node.ask('account_journal', { account: shade }, 'home');
   assert.deepEqual(refused.error?.data, { scope: 'operate', code: 'RPC_TOKEN' });
+  assert.ok((await node.ask('account_trades', { account: coal }, 'home')).result);
+  const trades = await node.ask('account_trades', { account: shade }, 'home');
+  assert.deepEqual(trades.error?.data, refused.error?.data);
 });

@@ -111,6 +111,16 @@ test('the tie_ methods return terms, offers, open contracts, flows and positions
   assert.throws(() => asks.tie_flows(tooMany), { code: 'PARAM_RANGE' });
 });
 
+test('account_trades has the firm contracts over a tie, and not one that is only locked', () => {
+  const { village } = trade('anna', 'ben');
+  const listTrades = (name: string) =>
+    asksOf(village.view)
+      .account_trades({ account: village.chain.id(person(name)) })
+      .trades.map((one) => [one.kind, one.side, one.counterparty, one.energyWh, one.price]);
+  assert.deepEqual(listTrades('anna'), [['tie', 'sell', null, 2000n, 100n]]);
+  assert.deepEqual(listTrades('ben'), [['tie', 'buy', null, 500n, 100n]]);
+});
+
 test("settlement 1.1, 1.3: a tie's account has a name and a journal, and is counted", async () => {
   const { village } = trade('anna', 'ben');
   const asks = asksOf(village.view);
