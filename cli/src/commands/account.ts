@@ -3,7 +3,9 @@ import { Argument, type Command } from 'commander';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { ENERGY_SOURCES, GREEN_PREFERENCES } from '../../../core/src/sources.js';
 import { printMinimal } from '../../../core/src/decimal.js';
+import type { Asked } from '../../../rpc/src/client/given.js';
 import type { ResultOf, RpcClient } from '../../../rpc/src/client/typedClient.js';
+import { fetchProvenEvent } from '../../../client/src/verify/event.js';
 import { lastHeader } from '../../../client/src/verify/evidence.js';
 import {
   type AccountAt,
@@ -21,7 +23,6 @@ import {
   askProven,
   askWay,
   check,
-  type EvidenceJson,
   printProved,
   provedAt,
   readEvidence,
@@ -225,14 +226,12 @@ async function writeProofs(
 ): Promise<void> {
   const known = ownGenesisOf(options);
   const way = await askWay(client, known);
-  const { height } = lastHeader(readEvidence(way, "the node's response"), known).header;
-  const old = entries.filter((entry) => BigInt(entry.height) < height);
+  const { header } = lastHeader(readEvidence(way, "the node's response"), known);
+  const node: Asked = { name: 'the node', call: client.call };
+  const old = entries.filter((entry) => BigInt(entry.height) < header.height);
   const events: string[] = [];
-  for (const { place } of old)
-    events.push((await client.call('event_proof', { place, under: String(height) })).proof);
-  const evidence: EvidenceJson = { ...way, events };
-  await check(evidence, known);
-  writeEvidence(options.out ?? '', evidence);
+  for (const { place } of old) events.push((await fetchProvenEvent(node, place, header)).proof);
+  writeEvidence(options.out ?? '', { ...way, events });
   const left = entries.length - old.length;
   if (left > 0)
     printDiagnostic(

@@ -1,9 +1,9 @@
 // Lines of receipts, however old, under the newest header that is believed (light-clients 4.2). A
 // line never changes: each is asked for once.
 import { showLine } from '../../../rpc/src/methods/leaves/line.js';
-import { fromHex } from '../../../core/src/bytes.js';
+import { fetchProvenEvent } from '../../../client/src/verify/event.js';
 import { ProtocolError } from '../../../core/src/errors.js';
-import { type ProvenEvent, verifyEventProof } from '../../../light/src/event.js';
+import type { ProvenEvent } from '../../../light/src/event.js';
 import { toJson } from '../../../rpc/src/protocol/encode.js';
 import type { Checking } from './checks.js';
 import type { Believed } from './headers.js';
@@ -28,14 +28,7 @@ async function prove(place: string, { headers, node }: Checking): Promise<Proven
       'the newest block can be verified only after the next block',
     );
   const under = await headers.at(node, headers.newest.height);
-  const { proof } = await node.call('event_proof', {
-    ...{ place, under: String(under.header.height) },
-  });
-  const event = verifyEventProof(under.header, fromHex(proof) ?? new Uint8Array());
-  if (event.code !== 'ok') throw new ProtocolError(event.code, `${node.name}: event ${place}`);
-  const found = `${event.header.height}:${event.receiptIndex}:${event.lineIndex}`;
-  if (found === place) return { event, under };
-  throw new ProtocolError('BAD_PROOF', `${node.name} sent a proof of ${found} instead of ${place}`);
+  return { event: await fetchProvenEvent(node, place, under.header), under };
 }
 
 export function provenLine(place: string, checking: Checking): Promise<Proven> {
