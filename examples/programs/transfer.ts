@@ -6,7 +6,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { createClient } from 'busbar/client';
-import { provenBalance } from 'busbar/proofs';
+import { parseGenesis, provenBalance } from 'busbar/proofs';
 import { accountOf, bytesOf, printAccount, signerOf, signTx, toHex } from 'busbar/transactions';
 
 const [, , dir = 'my-net'] = process.argv;
@@ -45,9 +45,11 @@ while (submitted.status !== 'rejected' && !['final', 'rejected'].includes(state.
 }
 console.log(`transaction ${toHex(id)}: ${state.status} ${submitted.code ?? state.code}`);
 
-const genesis = read('genesis.json') as { validators: readonly { publicKey: string }[] };
-const validators = genesis.validators.map(({ publicKey }) => bytesOf(publicKey));
+const genesis = parseGenesis(readFileSync(join(dir, 'genesis.json')));
 const account = printAccount(to);
-const { proof } = await client.call('account_get', { account, proof: true });
-const balance = proof && provenBalance({ chainId, validators }, account, proof);
+const { proof, at } = await client.call('account_get', { account, proof: true });
+// The hops lead from the validators of the genesis file to those of today.
+const way = { fromHeight: '0', fromHash: toHex(genesis.chainId), toHeight: at.height };
+const { hops } = await client.call('light_path', way);
+const balance = proof && provenBalance(genesis, account, proof, hops);
 console.log(`${account}: ${balance?.available ?? 'the proof does not hold'}`);

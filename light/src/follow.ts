@@ -65,7 +65,13 @@ export function follow(
 const NEVER = 1n << 62n;
 
 /** Such a genesis file does not say when its chain began, so nobody can tell how old it is. */
-const isOfUnknownAge = ({ height, time }: TrustedHeader): boolean => height === 0n && time === 0n;
+export const isOfUnknownAge = ({ height, time }: Pick<TrustedHeader, 'height' | 'time'>): boolean =>
+  height === 0n && time === 0n;
+
+export const withoutExpiry = (options: BelieveOptions): BelieveOptions => ({
+  ...options,
+  trustingPeriodMs: NEVER,
+});
 
 /**
  * Keys of validators that have left could be in anybody's hands after the trusting period. As long
@@ -76,9 +82,7 @@ export const lasting = (
   sets: readonly Pick<Hop, 'set' | 'next'>[],
   options: BelieveOptions,
 ): BelieveOptions =>
-  isOfUnknownAge(from) || keepsValidators(from, sets)
-    ? { ...options, trustingPeriodMs: NEVER }
-    : options;
+  isOfUnknownAge(from) || keepsValidators(from, sets) ? withoutExpiry(options) : options;
 
 /**
  * Whether the validators stay the same, except that others may join a sole validator. That one

@@ -10,14 +10,17 @@ import {
   accountIdOf,
   parseAccount,
   type PublicKey,
-  printAccount,
+  printAccount as printAccountId,
 } from '../../../core/src/ids.js';
 import { type SealedBid, sealBody } from '../../../core/src/seal.js';
 import { type BodyOf, buildTx, type TxDraft, type TxKind } from '../../../core/src/tx.js';
 import type { Plain } from './plain.js';
 
 export type { AccountId, Plain, TxKind };
-export { parseAccount, printAccount, toHex };
+export { parseAccount, toHex };
+
+/** The address (bb1...) of an account's 20 bytes. */
+export const printAccount = (account: Uint8Array): string => printAccountId(account as AccountId);
 
 /** Bytes of lower-case hex; throws ProtocolError where the text is anything else. */
 export function bytesOf(hex: string): Uint8Array {

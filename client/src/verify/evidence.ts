@@ -8,7 +8,7 @@ import type { Hash } from '../../../core/src/hash.js';
 import { MAX_LIGHT_HOPS } from '../../../core/src/limits.js';
 import type { TrustedHeader } from '../../../light/src/believe.js';
 import { type ProvenEvent, verifyEventProof } from '../../../light/src/event.js';
-import { follow, type Hop, keepsValidators, type SignedHeader } from '../../../light/src/follow.js';
+import { follow, type Hop, lasting, type SignedHeader } from '../../../light/src/follow.js';
 import { type LeafKey, verifyTreeProof } from '../../../light/src/leaf.js';
 import type { GivenLeaf } from '../../../light/src/prove.js';
 import type { Chain } from '../../../state/src/chain.js';
@@ -42,8 +42,6 @@ export interface KnownChain {
   readonly now: bigint;
 }
 
-const NEVER = 1n << 62n;
-
 /**
  * The last header of the way. Keys of validators that have left could be in anybody's hands after
  * the trusting period: as long as none has left, genesis is trusted without an end.
@@ -55,17 +53,18 @@ export function lastHeader(
   // Their sizes are in the schema; nothing else is taken for granted of them.
   const hops = given as unknown as readonly Hop[];
   const { chainId, consensus } = chain;
-  const way = follow(genesis, hops, now, { chainId, trustingPeriodMs: NEVER });
+  const options = { chainId, trustingPeriodMs: BigInt(consensus.trustingPeriodMs) };
+  const way = follow(genesis, hops, now, lasting(genesis, hops, options));
+  if (way.code === 'TRUST_EXPIRED')
+    throw new ProtocolError(
+      way.code,
+      'validators have left the set since genesis, too long ago to trust it: start from a ' +
+        'newer header',
+    );
   if (way.code !== 'ok') {
     const which = `header ${way.hop + 1} of ${hops.length}`;
     throw new ProtocolError(way.code, `${which} failed verification`);
   }
-  if (!keepsValidators(genesis, hops) && now - genesis.time >= BigInt(consensus.trustingPeriodMs))
-    throw new ProtocolError(
-      'TRUST_EXPIRED',
-      'validators have left the set since genesis, too long ago to trust it: start from a ' +
-        'newer header',
-    );
   return present(way.believed.at(-1), 'a way has a header');
 }
 

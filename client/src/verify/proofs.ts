@@ -9,15 +9,49 @@ import { accountIdOf, parseAccount, type PublicKey } from '../../../core/src/ids
 import { sortById } from '../../../core/src/validators.js';
 import { checkCertificate, decodeCertificate, PRECOMMIT } from '../../../core/src/vote.js';
 import type { ResultOf } from '../../../rpc/src/client/typedClient.js';
-import { verifyTreeProof } from '../../../light/src/leaf.js';
 import { BALANCES } from '../../../state/src/tables/accounts.js';
+import { readGenesisContent } from './genesisFile.js';
+import {
+  type Bytes,
+  follow,
+  type PlainHop,
+  trustedGenesis,
+  verifyTreeProof,
+} from './plainInput.js';
 
-export { believeHeader, conflictOf, trustedFrom } from '../../../light/src/believe.js';
-export { verifyEventProof } from '../../../light/src/event.js';
-export { findConflict, follow, isStale } from '../../../light/src/follow.js';
-export { prove } from '../../../light/src/prove.js';
-export { trustedCheckpoint, trustedGenesis } from '../../../light/src/start.js';
-export { verifyTreeProof };
+export { conflictOf } from '../../../light/src/believe.js';
+export { findConflict, isStale } from '../../../light/src/follow.js';
+export { type ChainEvent, decodeEvent } from './decodeEvent.js';
+export {
+  believeHeader,
+  prove,
+  trustedCheckpoint,
+  trustedFrom,
+  verifyEventProof,
+} from './plainInput.js';
+export { type Bytes, follow, trustedGenesis, verifyTreeProof };
+
+/** It serves as the genesis of `trustedGenesis`, and as the options of the other functions. */
+export interface ParsedGenesis {
+  readonly chainId: Uint8Array;
+  /** Chain ms. */
+  readonly time: bigint;
+  readonly validators: readonly Uint8Array[];
+  readonly trustingPeriodMs: bigint;
+  readonly priceDecimals: number;
+}
+
+/** `content` is that of a genesis file, from which it computes the chain id. Throws GENESIS. */
+export function parseGenesis(content: string | Uint8Array): ParsedGenesis {
+  const { chainId, time, validators, consensus, priceDecimals } = readGenesisContent(content);
+  return {
+    chainId,
+    time,
+    validators: validators.map(({ publicKey }) => publicKey),
+    trustingPeriodMs: BigInt(consensus.trustingPeriodMs),
+    priceDecimals,
+  };
+}
 
 /** What has to be known without any node: both are in the genesis file. */
 export interface Trust {
@@ -47,13 +81,17 @@ const MAX_BALANCE_BYTES = 100;
 /** A missing text is no proof of anything. */
 const bytesOf = (hex: string | null): Uint8Array => fromHex(hex ?? '') ?? new Uint8Array(0);
 
-/** The balance of an account (bb1...), or undefined where not everything holds. */
+/**
+ * The balance of an account (bb1...), or undefined where not everything holds. Once the validators
+ * have changed, it needs the `hops` of `light_path` from the genesis to the proof's height.
+ */
 export function provenBalance(
   trust: Trust,
   account: string,
   proof: AccountProof,
+  hops?: readonly PlainHop[],
 ): ProvenBalance | undefined {
-  const header = signedHeader(trust, proof);
+  const header = hops === undefined ? signedHeader(trust, proof) : followHops(trust, hops);
   if (header === undefined) return undefined;
   const value = bytesOf(proof.balance.value);
   const key = parseAccount(account);
@@ -61,6 +99,15 @@ export function provenBalance(
   if (!verifyTreeProof(claim, bytesOf(proof.balance.proof))) return undefined;
   const balance = tryDecode(BALANCES.value, value, { maxBytes: MAX_BALANCE_BYTES });
   return balance && { height: header.height, time: header.time, ...balance };
+}
+
+/** `provenBalance` reads no clock, so no header is from its future. */
+const FAR_FUTURE = 1n << 60n;
+
+function followHops({ chainId, validators }: Trust, hops: readonly PlainHop[]): Header | undefined {
+  const genesis = trustedGenesis({ chainId, validators, time: 0n });
+  const way = follow(genesis, hops, FAR_FUTURE, { chainId, trustingPeriodMs: FAR_FUTURE });
+  return way.code === 'ok' ? way.believed.at(-1)?.header : undefined;
 }
 
 /** The header, where more than two thirds of the validators have signed it. */
