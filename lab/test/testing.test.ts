@@ -62,6 +62,12 @@ test('a metered market bills what the meters count', async (t) => {
   const [from, to] = [String(price?.start.getTime()), String(chain.now.getTime())];
   const bill = await buyer.call('account_bill', { account: buyer.account, from, to });
   assert.equal(formatUnits(BigInt(bill.boughtMoney), 7), '0.19');
+  await chain.advanceBy(PERIOD_MS / 10);
+  const [trade] = await buyer.getTrades();
+  assert.deepEqual([trade?.start, trade?.kwh, trade?.amount], [price?.start, '1', '0.19']);
+  const event = await buyer.verifyEvent({ genesis: chain.genesis, place: trade?.place ?? '' });
+  assert.equal(event.kind === 'settlement' && event.fields.energyMoney, '-0.19');
+  assert.deepEqual(await buyer.getOrders(), []);
 });
 
 test('a program that signs for itself follows the clock', async (t) => {

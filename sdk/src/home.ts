@@ -13,6 +13,7 @@ import type {
 import { toJson } from '../../rpc/src/protocol/encode.js';
 import { type Amount, createUnits, type Units } from './amounts.js';
 import { type ErrorCode, hasCode, ProtocolError } from './errors.js';
+import { listOrders, listTrades } from './history.js';
 import { type MarketNow, MarketReader } from './markets.js';
 import { chooseKey, createUnknownOutcome, parseOrder, parseTransfer } from './requests.js';
 import { type CallOptions, type ConnectOptions, createCall } from './transport.js';
@@ -28,6 +29,7 @@ import type {
   WatchOptions,
   WriteOptions,
 } from './types.js';
+import { createVerifyEvent } from './verifying.js';
 import { endOnAbort, isTransient, retry, sleep, startEarly } from './waiting.js';
 
 export interface HomePeriod extends Period {
@@ -275,6 +277,7 @@ export async function connectHome(options: ConnectOptions): Promise<HomeClient> 
     isStepped,
     fetchMarket: (id, given) => fetchMarket(call, id, given),
   });
+  const history = { account, call: untyped, units, reader };
   return {
     account,
     currency: chain.currency,
@@ -285,6 +288,9 @@ export async function connectHome(options: ConnectOptions): Promise<HomeClient> 
       addForecasts(connection, await reader.getPeriods(given), given),
     getOrder: async (id, given) =>
       createPlacedOrder(connection, (await call('my_order_get', { id }, given)).order),
+    getOrders: (given = {}) => listOrders(history, given),
+    getTrades: (given = {}) => listTrades(history, given),
+    verifyEvent: createVerifyEvent(untyped, options),
     placeOrder: (order, given = {}) => placeOrder(connection, order, given),
     transfer: (request, given = {}) => transfer(connection, request, given),
     watchEvents: (given = {}) => watchEvents(connection, given),

@@ -39,13 +39,13 @@ const MAX_POLL_MS = 10_000;
 /** Real ms that `watchPeriods` leaves a program for its order. */
 const MIN_NOTICE_MS = 2000;
 
-function checkCount(count: number): number {
+export function checkCount(count: number): number {
   const isValid = Number.isInteger(count) && count >= 1 && count <= MAX_COUNT;
   return isValid ? count : refuse('count', `a whole number from 1 to ${MAX_COUNT}`);
 }
 
 /** The cursor of a price or period is the period's number. */
-function parseCursor(cursor: string | undefined): number | undefined {
+export function parseCursor(cursor: string | undefined): number | undefined {
   if (cursor === undefined) return undefined;
   return /^[0-9]{1,12}$/.test(cursor) ? Number(cursor) : refuse('cursor', 'that of an item');
 }
@@ -61,7 +61,7 @@ export class MarketReader {
     return this.#source.call(method, params, options) as Promise<ResultOf<M>>;
   }
 
-  async #fetchMarket(options: CallOptions & InMarket): Promise<MarketNow> {
+  async fetchMarket(options: CallOptions & InMarket): Promise<MarketNow> {
     const market = await this.#source.fetchMarket(options.market, options);
     if (!hasTrait(market.mechanism, 'publishesBooks')) return market;
     throw new ProtocolError(
@@ -125,14 +125,14 @@ export class MarketReader {
 
   async getPrices(options: ListOptions = {}): Promise<Price[]> {
     const count = checkCount(options.count ?? 96);
-    const market = await this.#fetchMarket(options);
+    const market = await this.fetchMarket(options);
     const to = (await this.#findNewestFinal(market, options)) + 1;
     return this.#list(market, [to - count, to], options);
   }
 
   async getPeriods(options: ListOptions = {}): Promise<Period[]> {
     const count = checkCount(options.count ?? 4);
-    return this.#listNext(await this.#fetchMarket(options), count, options);
+    return this.#listNext(await this.fetchMarket(options), count, options);
   }
 
   async #listNext(market: MarketNow, count: number, options: CallOptions): Promise<Period[]> {
@@ -152,7 +152,7 @@ export class MarketReader {
 
   async *#followPrices(options: WatchOptions & InMarket): AsyncIterable<Price> {
     const after = parseCursor(options.cursor);
-    const market = await retry(() => this.#fetchMarket(options), options);
+    const market = await retry(() => this.fetchMarket(options), options);
     const newest = await retry(() => this.#findNewestFinal(market, options), options);
     let next = after === undefined ? Math.max(0, newest) : after + 1;
     for (;;) {
@@ -176,7 +176,7 @@ export class MarketReader {
   }
 
   async #fetchWithNotice(options: CallOptions & InMarket): Promise<MarketNow> {
-    const market = await this.#fetchMarket(options);
+    const market = await this.fetchMarket(options);
     const { nowMs, nextMs, periodMs, deadlineMs } = market;
     const noticeMs = Math.min(MIN_NOTICE_MS * this.#source.rate, periodMs / 2);
     if (deadlineMs === undefined || deadlineMs - nowMs >= noticeMs) return market;

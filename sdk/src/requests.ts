@@ -73,3 +73,9 @@ export function createUnknownOutcome(key: string, cause: ProtocolError): Protoco
     { key, cause: reason, ...(id !== undefined && { id }) },
   );
 }
+
+const PLACE = /^([1-9][0-9]{0,17})(:(0|[1-9][0-9]{0,8})){2}$/;
+
+/** Returns the height of an event's place. `field` names it in an error. */
+export const parsePlace = (place: string, field: string): bigint =>
+  BigInt(PLACE.exec(place)?.[1] ?? refuse(field, 'that of a trade or an event'));

@@ -17,6 +17,9 @@ export type { CallOptions, ConnectOptions } from './transport.js';
 export type {
   Balance,
   BalanceEvent,
+  BookedOrder,
+  EventRequest,
+  HistoryOptions,
   Order,
   OrderRequest,
   Period,
@@ -25,8 +28,10 @@ export type {
   Receipt,
   Signer,
   Store,
+  Trade,
   Trader,
   Transfer,
+  VerifiedEvent,
   WatchOptions,
   WriteOptions,
 } from './types.js';

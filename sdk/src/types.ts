@@ -1,4 +1,5 @@
 // The values and methods that a connection to a home and one to a node have in common.
+import type { ChainEvent } from '../../client/src/verify/decodeEvent.js';
 import type { Amount } from './amounts.js';
 import type { ErrorCode, ProtocolError } from './errors.js';
 import type { CallOptions } from './transport.js';
@@ -102,6 +103,78 @@ export interface PlacedOrder extends Order {
   cancel(options?: CallOptions): Promise<Order>;
 }
 
+/** An order as the chain records it, whoever placed it. Null: the chain lacks that field. */
+export interface BookedOrder {
+  readonly market: string;
+  readonly start: Date;
+  /** `forfeited`: a sealed bid was not revealed. `void`: the market set the order aside. */
+  readonly state:
+    | 'placed'
+    | 'revealed'
+    | 'filled'
+    | 'unmatched'
+    | 'cancelled'
+    | 'forfeited'
+    | 'void';
+  readonly side: 'buy' | 'sell' | null;
+  /** Of an order in an open book: what is still open. */
+  readonly kwh: Amount | null;
+  /** The order's limit, which the chain keeps from the reveal until clearing. */
+  readonly price: Amount | null;
+  readonly filledKwh: Amount | null;
+  readonly filledPrice: Amount | null;
+  /** The value of its trades. */
+  readonly amount: Amount | null;
+  readonly cursor: string;
+}
+
+/** Energy as it was agreed or shared. The bill says what was delivered of it. */
+export interface Trade {
+  readonly market: string;
+  /** The number of the delivery period, by which events name it. */
+  readonly period: string;
+  readonly start: Date;
+  readonly side: 'buy' | 'sell';
+  /** Null: the energy was shared, or traded over a tie. */
+  readonly counterparty: string | null;
+  readonly kwh: Amount;
+  /** Per kWh; rounded where it is the mean of two quotes. */
+  readonly price: Amount;
+  /** The value of the energy, without fees. */
+  readonly amount: Amount;
+  /** When the chain booked it. */
+  readonly time: Date;
+  /** The place of its event, for `verifyEvent`. */
+  readonly place: string;
+  readonly cursor: string;
+}
+
+export interface HistoryOptions extends CallOptions {
+  /** Default: seven days before `to`. */
+  readonly from?: Date | undefined;
+  /** Exclusive; by default the list begins with the newest. */
+  readonly to?: Date | undefined;
+  /** Default: 100. Items with the same cursor stay together, so a list can be a little longer. */
+  readonly count?: number | undefined;
+  /** Continues after the item that had this cursor. */
+  readonly cursor?: string | undefined;
+}
+
+export interface EventRequest {
+  /** The content of the community's genesis file, from a source that you trust. */
+  readonly genesis: string | Uint8Array;
+  /** "height:receipt:line", as a trade or a journal entry has it. */
+  readonly place: string;
+}
+
+export type VerifiedEvent = ChainEvent & {
+  readonly place: string;
+  readonly height: string;
+  readonly time: Date;
+  /** The id of the transaction or boundary step that emitted it. */
+  readonly cause: string;
+};
+
 export interface Transfer {
   /** An account id: bb1... */
   readonly to: string;
@@ -131,6 +204,11 @@ export interface Markets<Upcoming extends Period = Period> {
   watchPrices(options?: WatchOptions & InMarket): AsyncIterableIterator<Price>;
   /** Yields each period once it is the next to take orders. It skips those that have closed. */
   watchPeriods(options?: WatchOptions & InMarket): AsyncIterableIterator<Upcoming>;
+  /**
+   * Returns the event at a place, once it is proved from the genesis file. Throws CONFLICT if the
+   * chain no longer holds a block that an earlier call on this connection verified.
+   */
+  verifyEvent(request: EventRequest, options?: CallOptions): Promise<VerifiedEvent>;
 }
 
 /** What a program can do at a home and at a node alike. */
@@ -140,6 +218,10 @@ export interface Trader<Upcoming extends Period = Period> extends Markets<Upcomi
   /** Resolves once the order is stored. It replaces an earlier order for the same period. */
   placeOrder(order: OrderRequest, options?: WriteOptions): Promise<PlacedOrder>;
   getOrder(id: string, options?: CallOptions): Promise<PlacedOrder>;
+  /** The orders for periods that begin between `from` and `to`, newest first. */
+  getOrders(options?: HistoryOptions & InMarket): Promise<BookedOrder[]>;
+  /** The trades in all markets that were booked between `from` and `to`, newest first. */
+  getTrades(options?: HistoryOptions): Promise<Trade[]>;
   /** Resolves once the payment is final. */
   transfer(transfer: Transfer, options?: WriteOptions): Promise<Receipt>;
 }

@@ -80,6 +80,27 @@ for (const [name, market] of Object.entries(MARKETS))
       [price.start, price.kwh, price.price, price.retail],
       [start, '0.4', bought.filledPrice, '0.3'],
     );
+    const genesis = chain.view.genesisText();
+    for (const [own, other, order] of [
+      [ann, bob, sold],
+      [bob, ann, bought],
+    ] as const) {
+      const trades = await until('the trade is firm', async () => {
+        const found = await own.getTrades();
+        return found.some(({ time }) => time.getTime() < chain.view.tip().timeMs) && found;
+      });
+      assert.deepEqual(
+        trades.map((one) => [one.start, one.side, one.counterparty, one.kwh, one.price]),
+        [[start, order.side, other.account, '0.4', order.filledPrice]],
+      );
+      const event = await own.verifyEvent({ genesis, place: trades[0]?.place ?? '' });
+      assert.ok(event.kind === 'trade' || event.kind === 'deal');
+      assert.deepEqual([event.account, event.fields.energyKwh], [own.account, '0.4']);
+      const booked = await until('the order is closed', async () =>
+        (await own.getOrders()).find(({ state }) => state === 'filled'),
+      );
+      assert.deepEqual([booked.start, booked.side, booked.filledKwh], [start, order.side, '0.4']);
+    }
   });
 
 add('a market without orders refuses one, and so does any market a bad one', async (t) => {

@@ -1,7 +1,6 @@
-// A member who joins a test network by invitation, runs the home with `busbar run`, and starts the
-// example programs from the installed package.
+// A member who joins a test network by invitation, and runs the home with `busbar run` of the
+// installed package.
 import assert from 'node:assert/strict';
-import { type ChildProcess, spawn } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { homePaths } from '../../home/src/folder/paths.js';
@@ -15,7 +14,6 @@ import { TestLauncher } from './launcher.js';
 export class BotMember {
   readonly launcher: TestLauncher;
   readonly #installed: Installed;
-  readonly #children: ChildProcess[] = [];
 
   constructor(installed: Installed) {
     this.#installed = installed;
@@ -28,7 +26,7 @@ export class BotMember {
       installed.busbar(...args, '--dir', net.dir);
     const text = scanned(await operate('invite', 'Ann', '--max-import', '17', '--money', '20'));
     const simulated = ['--simulated', '--roof', '0', '--number', '4711'];
-    const joining = this.start([
+    const joining = installed.start([
       installed.program,
       'home',
       'join',
@@ -65,23 +63,8 @@ export class BotMember {
     return readFileSync(homePaths(this.launcher.dir).log, 'utf8');
   }
 
-  start(args: readonly string[], env: NodeJS.ProcessEnv = {}) {
-    const options = { cwd: this.#installed.dir, env: { ...process.env, ...env } };
-    const child = spawn(process.execPath, args, options);
-    this.#children.push(child);
-    let output = '';
-    for (const stream of [child.stdout, child.stderr])
-      stream.on('data', (part) => {
-        output += part;
-      });
-    const read = (): string => `${args[0]} printed:\n${output}`;
-    const waitFor = (pattern: RegExp): Promise<RegExpExecArray> =>
-      until(read, () => pattern.exec(output) ?? (child.stderr.closed && assert.fail(read())));
-    return { child, read, waitFor };
-  }
-
   async close(): Promise<void> {
-    for (const child of this.#children) child.kill();
+    await this.#installed.stopAll();
     await this.launcher.stop();
   }
 }

@@ -222,7 +222,7 @@ test(
     const period = await openPeriod(client, phases);
     const { rpc = '', token = '' } = net.nodes()[0] ?? {};
     const key = join(net.dir, 'keys', 'home-1.json');
-    const seller = member.start(['--input-type=module', '-e', SELLER, rpc, token, key]);
+    const seller = installed.start(['--input-type=module', '-e', SELLER, rpc, token, key]);
     const { url, dir } = member.launcher;
     const trading = { BUSBAR_URL: url, BUSBAR_TOKEN: await member.createToken('bot', '10000000') };
     const reading = { BUSBAR_URL: url, BUSBAR_TOKEN: await member.createToken('feed', null) };
@@ -231,9 +231,9 @@ test(
     const query = { market: 'spot', period: `${period}`, account };
     const findSeal = async () => (await client.call('market_period', query)).order?.hash;
     const automatic = await until(() => member.readLog(), findSeal);
-    const bot = member.start(['bot.js'], { ...trading, ...trust });
-    const feed = member.start(['feed.js'], { ...reading, ...trust });
-    await member.start(['feed.js'], reading).waitFor(/not trusted.*NODE_EXTRA_CA_CERTS/);
+    const bot = installed.start(['bot.js'], { ...trading, ...trust });
+    const feed = installed.start(['feed.js'], { ...reading, ...trust });
+    await installed.start(['feed.js'], reading).waitFor(/not trusted.*NODE_EXTRA_CA_CERTS/);
     const describe = (): string => [bot.read(), seller.read(), member.readLog()].join('\n');
     await until(describe, async () => ![undefined, automatic].includes(await findSeal()));
     await phases.advanceUntil(

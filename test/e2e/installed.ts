@@ -1,12 +1,15 @@
 // The package as somebody else gets it: packed, and installed into an empty folder with a space in
 // its name. Versions of its dependencies are those of the project's lock file, whose packages
 // `npm ci` has left in npm's cache: a test needs no network for it.
-import { execFile } from 'node:child_process';
+import assert from 'node:assert/strict';
+import { type ChildProcess, execFile, spawn } from 'node:child_process';
+import { once } from 'node:events';
 import { copyFileSync, mkdtempSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { basename, join, resolve } from 'node:path';
 import { promisify } from 'node:util';
 import { copyFixture } from '../support/fixture.js';
+import { until } from '../support/until.js';
 
 const run = promisify(execFile);
 
@@ -53,6 +56,7 @@ async function installInto(root: string): Promise<void> {
 
 export class Installed {
   readonly #root = mkdtempSync(join(tmpdir(), 'busbar-install-'));
+  readonly #children: ChildProcess[] = [];
   readonly dir = join(this.#root, FOLDER);
   readonly package = join(this.dir, 'node_modules', 'busbar');
   readonly program = join(this.package, 'bin', 'busbar.js');
@@ -74,6 +78,27 @@ export class Installed {
 
   busbar(...args: readonly string[]): Promise<string> {
     return this.run(process.execPath, this.program, ...args);
+  }
+
+  /** Starts Node.js there, until `stopAll`. */
+  start(args: readonly string[], env: NodeJS.ProcessEnv = {}) {
+    const options = { cwd: this.dir, env: { ...process.env, ...env } };
+    const child = spawn(process.execPath, args, options);
+    this.#children.push(child);
+    let output = '';
+    for (const stream of [child.stdout, child.stderr])
+      stream.on('data', (part) => {
+        output += part;
+      });
+    const read = (): string => `${args[0]} printed:\n${output}`;
+    const waitFor = (pattern: RegExp): Promise<RegExpExecArray> =>
+      until(read, () => pattern.exec(output) ?? (child.stderr.closed && assert.fail(read())));
+    return { child, read, waitFor };
+  }
+
+  async stopAll(): Promise<void> {
+    const running = this.#children.filter((child) => child.kill('SIGKILL'));
+    await Promise.all(running.map((child) => once(child, 'exit')));
   }
 
   /** Compiles programs there as strictly as it goes, with the types of the package checked too. */

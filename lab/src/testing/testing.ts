@@ -103,6 +103,7 @@ async function openChain<Name extends string>(community: TestCommunity): Promise
     homes: Object.fromEntries(homes) as Record<Name, TestHome>,
     url: node.url,
     token: node.token,
+    genesis: JSON.stringify(community.chain.json),
     get now() {
       return new Date(control.nowMs);
     },

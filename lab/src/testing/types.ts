@@ -66,6 +66,8 @@ export interface TestChain<Name extends string> {
   /** The node, for `connectNode`. The token has every scope. */
   readonly url: string;
   readonly token: string;
+  /** The content of the genesis file, for `verifyEvent`. */
+  readonly genesis: string;
   /** The time at which the clock stands. */
   readonly now: Date;
   /**

@@ -9,11 +9,13 @@ import { repeatWhileBusy } from '../../../rpc/src/client/busy.js';
 import { accountOf, bytesOf } from '../../../client/src/sending/transactions.js';
 import { createUnits } from '../amounts.js';
 import { ProtocolError } from '../errors.js';
+import { listOrders, listTrades } from '../history.js';
 import { type MarketNow, MarketReader } from '../markets.js';
 import type { NodeClient, NodeOptions, NodeReader } from './types.js';
 import { parseTransfer, refuse } from '../requests.js';
 import { type Call, type ConnectOptions, createCall, MAX_TIMER_MS } from '../transport.js';
 import type { Signer, Store } from '../types.js';
+import { createVerifyEvent } from '../verifying.js';
 import { sleep } from '../waiting.js';
 import { watchJournal } from './journal.js';
 import { Orders } from './orders.js';
@@ -93,6 +95,7 @@ export async function openNode(options: ConnectOptions | NodeOptions): Promise<N
     getPeriods: (given) => reader.getPeriods(given),
     watchPrices: (given) => reader.watchPrices(given),
     watchPeriods: (given = {}) => reader.watchPeriods(given, async (periods) => periods),
+    verifyEvent: createVerifyEvent(untyped, options),
   };
   if (!('signer' in options) || id === undefined) return reading;
   // An account's id is made of the chain's, so it tells chains apart too.
@@ -108,12 +111,15 @@ async function addSigning(
   const account = printAccount(session.account);
   const orders = await Orders.open(session);
   const sender = new Sender(session, orders);
+  const history = { account, call: session.call as Call, units: session.units, reader };
   return {
     ...reading,
     account,
     getBalance: (options) => reader.getBalance(account, options),
     placeOrder: (order, options = {}) => orders.place(order, options),
     getOrder: async (id) => orders.get(id),
+    getOrders: (options = {}) => listOrders(history, options),
+    getTrades: (options = {}) => listTrades(history, options),
     send: (tx, options = {}) => sender.send(tx, options),
     transfer: async (request, options = {}) =>
       sender.send({ kind: 'transfer', body: parseTransfer(request, session.units) }, options),
