@@ -2,11 +2,12 @@
 // starts in a third of the time, most of which was finding and opening some 900 modules
 // (docs/decisions/0007). What is not bundled: libraries with native code.
 //   node dist/tools/bundle.js
-import { rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { build, type Plugin } from 'esbuild';
 import { copyPdfAssets } from './bundleFonts.js';
 import { bundlePage } from './bundlePages.js';
+import { bundleVerifier } from './bundleVerifier.js';
 import { bundleDesk } from './bundleWeb.js';
 import { NATIVE_LIBRARIES } from './release/targets.js';
 
@@ -35,6 +36,7 @@ const withPublicSdk: Plugin = {
 };
 
 rmSync(`${DIST}bundle`, { recursive: true, force: true });
+mkdirSync(`${DIST}bundle`);
 const program = build({
   entryPoints: [
     `${DIST}cli/src/main.js`,
@@ -96,6 +98,7 @@ const metafiles = await Promise.all([
   bundlePage('console'),
   bundlePage('member'),
   bundlePage('start'),
+  bundleVerifier(),
 ]);
 // tools/notices.ts finds the licences of these files.
 const files = [...metafiles.flatMap(({ inputs }) => Object.keys(inputs)), ...copyPdfAssets(OUT)];

@@ -1,9 +1,11 @@
 // Builds a release into the folder `release`: the npm package, a Debian package for each
-// architecture, a Dockerfile and a Home Assistant add-on for the npm package, and checksums.
+// architecture, a Dockerfile and a Home Assistant add-on for the npm package, the verifier, and
+// checksums.
 //   npm run release
-import { mkdirSync, renameSync, rmSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { copyFileSync, mkdirSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { basename, join } from 'node:path';
 import { ProtocolError } from '../core/src/errors.js';
+import { VERIFIER_FILE } from '../operator/src/installation.js';
 import { createAddOn, formatReleaseDockerfile } from './release/container.js';
 import { buildDebianPackage } from './release/debian.js';
 import { CACHE, formatChecksums, NAMES, RELEASE, runTool } from './release/files.js';
@@ -32,6 +34,7 @@ function buildRelease(): void {
   }
   writeFileSync(join(out, 'Dockerfile'), formatReleaseDockerfile());
   writeFileSync(join(out, NAMES.addOn), createAddOn(npmPackage));
+  copyFileSync(VERIFIER_FILE, join(out, basename(VERIFIER_FILE)));
   const checksums = formatChecksums(out);
   writeFileSync(join(out, 'SHA256SUMS'), checksums);
 

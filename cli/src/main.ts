@@ -75,6 +75,7 @@ const COMMANDS = {
   status: () => import('./commands/status.js'),
   upgrade: () => import('./commands/upgrade.js'),
   validator: () => import('./commands/validator.js'),
+  verifier: () => import('./commands/verifier.js'),
   verify: () => import('./commands/verify.js'),
   watch: () => import('./commands/watch.js'),
   withdraw: () => import('./commands/withdraw.js'),

@@ -56,7 +56,7 @@ test('a bill is valid as JSON, and as a page in each language', async () => {
   const { code, out } = await verify(bill);
   assert.equal(code, undefined);
   // 6 kWh at 0.12, 9 kWh at 0.17, a fee of 0.10 for 3 days, and 20 % VAT.
-  assert.match(out, /^total +you pay 3\.06 EUR$/m);
+  assert.match(out, /^total +issued over 3\.06 EUR$/m);
   assert.match(out, /^valid /m);
   for (const language of LANGUAGES) {
     const html = renderBill(prosumer, language);
@@ -78,7 +78,10 @@ test('a trusted header replaces the genesis file; another chain proves nothing',
 test('a correction in the first run has nothing to correct', async () => {
   const { code, out } = await verify(renderBill(correction));
   assert.equal(code, 'BAD_PROOF');
-  assert.match(out, /you receive 1\.50 EUR[\s\S]*wrong +the correction names no earlier run/);
+  assert.match(
+    out,
+    /issued over 1\.50 EUR in your favour[\s\S]*wrong +the correction names no earlier run/,
+  );
   const download = writeDownload((values) => values);
   assert.equal((await verify(correction, '--against', download)).code, 'NOT_FOUND');
 });

@@ -7,15 +7,15 @@ import { PNG } from 'pngjs';
 import type { Printable } from '../../bills/src/document/model.js';
 import type { Bill, Revision } from '../../bills/src/sharing/bill.js';
 import { renderBill } from '../../bills/src/sharing/page.js';
-import { NEWEST_TEMPLATE } from '../../bills/src/templates/versions.js';
 import { bookByHand } from '../../community/src/bank/manual.js';
 import { auditCommunity } from '../../community/src/billing/audit.js';
 import { reissueDocuments } from '../../community/src/billing/reissue.js';
 import { sealDocuments } from '../../community/src/billing/seals.js';
+import { renderFile } from '../../community/src/billing/write.js';
 import { addFreeLine } from '../../community/src/fees/freeLines.js';
 import { listDocuments } from '../../community/src/invoices/documents.js';
 import { setNetting } from '../../community/src/invoices/netting.js';
-import { prepareLogo } from '../../community/src/invoicePdf/logo.js';
+import { readInvoicePdf } from '../../community/src/invoicePdf/read.js';
 import { renderPdf } from '../../community/src/invoicePdf/render.js';
 import { releaseRuns } from '../../community/src/invoices/runTable.js';
 import { writeCommunity, writeLogo } from '../../community/src/register/community.js';
@@ -31,13 +31,8 @@ import { publishTariff } from '../../community/src/sharing/publishPrices.js';
 import { createLogo } from '../../community/test/printables.js';
 import { parseDay } from '../../bills/src/sharing/calendar.js';
 import { readTariffFile } from '../../formats/src/prices/tariffFile.js';
-import {
-  changeDocument,
-  rewritePdf,
-  SealedCommunity,
-  swapPage,
-  TARIFF,
-} from './sealedCommunity.js';
+import { listForgeries, OTHER_IBAN, OTHER_SEAL } from './forgeries.js';
+import { changeDocument, rewritePdf, SealedCommunity, TARIFF } from './sealedCommunity.js';
 
 const community = await SealedCommunity.start();
 const { base, office } = community;
@@ -48,7 +43,6 @@ const firstRun = await community.print(1);
 const invoice = firstRun[0] as Printable;
 const { document } = invoice;
 const truePdf = await renderPdf(invoice);
-const OTHER_IBAN = 'DE89370400440532013000';
 
 const readBill = ({ proof }: Printable): Bill =>
   proof?.kind === 'bill' ? proof.bill : assert.fail();
@@ -107,113 +101,7 @@ test('an identifier with the check digits of an IBAN is no account', async () =>
   assert.doesNotMatch(out, /names the account/);
 });
 
-const showPage = async (printable: Printable) => swapPage(await renderPdf(printable), truePdf);
-const dearer = { grossCents: document.grossCents + 9000n, dueCents: document.dueCents + 9000n };
-const elsewhere = { community: { ...document.community, iban: OTHER_IBAN } };
-const stranger = { member: { ...document.member, name: 'Somebody else' } };
-const tripled = {
-  lines: document.lines.map((one) => ({ ...one, microUnits: 3n * one.microUnits })),
-};
-const unsealed = { ...invoice, seal: undefined };
-
-const NOT_VALID = ['not valid', 'BAD_PROOF'] as const;
-const PARTLY = ['partly verified', 'PARTLY_VERIFIED'] as const;
-const OTHER_PAGE = /^wrong +the page is not the one that its data give/m;
-const OTHER_SEAL = /^wrong +the document is not the one that the community sealed/m;
-
-type Forgery = readonly [
-  what: string,
-  verdict: readonly [string, string],
-  files: readonly (readonly [() => Promise<Uint8Array>, RegExp])[],
-];
-
-const FORGERIES: readonly Forgery[] = [
-  [
-    'Shows another amount, account, payment code, energy or addressee than its data',
-    NOT_VALID,
-    [dearer, elsewhere, tripled, stranger].map((change) => [
-      () => showPage(changeDocument(invoice, change)),
-      OTHER_PAGE,
-    ]),
-  ],
-  [
-    'Has white text, or a picture that covers text',
-    NOT_VALID,
-    ['1 1 1 rg BT /F1 3 Tf <0001> Tj ET', '1 1 1 rg 400 280 140 30 re f'].map((added) => [
-      () =>
-        rewritePdf(truePdf, (one) => {
-          const text = Buffer.from(one.stream ?? []).toString('latin1');
-          return text.includes('\nBT\n')
-            ? { ...one, stream: Buffer.from(text + added, 'latin1') }
-            : one;
-        }),
-      OTHER_PAGE,
-    ]),
-  ],
-  [
-    'Has another e-invoice than its page',
-    NOT_VALID,
-    [
-      [
-        () =>
-          rewritePdf(truePdf, (one) => {
-            if (!one.head.includes('text#2Fxml')) return one;
-            const xml = Buffer.from(one.stream ?? []).toString();
-            return {
-              ...one,
-              stream: Buffer.from(xml.replace(document.community.iban, OTHER_IBAN)),
-            };
-          }),
-        /^wrong +the embedded e-invoice/m,
-      ],
-    ],
-  ],
-  [
-    'Has another amount, account, energy or addressee in its data too',
-    NOT_VALID,
-    (
-      [
-        [dearer, /^wrong +total: /m],
-        [elsewhere, /^wrong +bank account: the document has "DE89/m],
-        [tripled, /^wrong +quantities: /m],
-        [stranger, /^wrong +addressee: /m],
-        [{ dueCents: dearer.dueCents }, /^wrong +the amounts of the document do not add up/m],
-      ] as const
-    ).map(([change, fault]) => [() => renderPdf(changeDocument(unsealed, change)), fault]),
-  ],
-  [
-    'Has another due date, reference, footer or logo than the community sealed',
-    NOT_VALID,
-    [
-      changeDocument(invoice, { dueDate: document.date }),
-      changeDocument(invoice, { payment: { ...document.payment, reference: 'RF18539007547034' } }),
-      { ...invoice, footer: 'Pay at the door.' },
-      { ...invoice, logo: prepareLogo(PNG.sync.write(createLogo(48))) },
-    ].map((printable) => [() => renderPdf(printable), OTHER_SEAL]),
-  ],
-  [
-    'Was added to or saved by another program, or poses as one of release 0.7.0',
-    NOT_VALID,
-    [
-      async () => Buffer.concat([truePdf, Buffer.from('99 0 obj\n(more)\nendobj\n')]),
-      () =>
-        rewritePdf(truePdf, (one) =>
-          one.head === `(${NEWEST_TEMPLATE})` ? { ...one, head: '(1)' } : one,
-        ),
-    ].map((create) => [create, /^wrong +this PDF is not as Busbar wrote it/m]),
-  ],
-  ['Has no seal', PARTLY, [[() => renderPdf(unsealed), /^not proved the document has no seal/m]]],
-  [
-    "Names another account than the payee's in a remark",
-    PARTLY,
-    [
-      [
-        () => renderPdf({ ...unsealed, footer: 'Pay to DE89 3704 0044 0532 0130 00 instead.' }),
-        /^not proved its text names the account DE89370400440532013000/m,
-      ],
-    ],
-  ],
-];
+const FORGERIES = listForgeries(invoice, truePdf);
 
 for (const [what, [verdict, expected], files] of FORGERIES)
   test(`${what}: ${verdict}`, async () => {
@@ -375,6 +263,37 @@ test('a member recomputes corrections of VAT and of the holder', async () => {
   );
 });
 
+/** A PDF that is made after its cancellation proves that, and asks for no payment. */
+async function assertCancelled(original: Printable, { document: by }: Printable): Promise<void> {
+  const { name, bytes } = await renderFile(original);
+  assert.match(name, /-cancelled\.pdf$/);
+  const { text, eInvoice } = await readInvoicePdf(name, new Uint8Array(bytes));
+  assert.match(text, new RegExp(`\\(cancelled\\).*Cancelled by ${by.number} of`, 's'));
+  assert.doesNotMatch(text, /You pay|You receive|transfer|Scan to pay/);
+  assert.doesNotMatch(eInvoice, /PaymentMeans/);
+  const { out } = await community.verify(bytes);
+  assert.match(out, new RegExp(`^cancelled +by ${by.number} of ${by.date}: do not pay it$`, 'm'));
+  assert.doesNotMatch(out, /^(wrong|not known)|you pay/m);
+  const cancellation = original.cancellation ?? assert.fail();
+  const cancels = { number: document.number, date: document.date };
+  for (const forged of [
+    { ...invoice, cancellation },
+    { ...invoice, cancellation: { ...cancellation, document: { ...by, cancels } } },
+  ])
+    assert.match((await verify(forged)).out, /^wrong +the file says that .* cancels it/m);
+  const unsealed = { document: { ...by, cancels }, footer: '' };
+  const { message } = await verify({ ...invoice, cancellation: unsealed });
+  assert.match(message, /partly verified: its cancellation .* has no seal/);
+}
+
+test('a verdict says what was issued, and what a file cannot know', async () => {
+  const { out } = await community.verify(truePdf);
+  assert.match(out, /^document +1-0001, issued over 18\.67 EUR$/m);
+  assert.match(out, /^not known +whether it was cancelled or paid after this file was made/m);
+  assert.match(out, /^community +fingerprint( [0-9A-F]{4}){8}$/m);
+  assert.doesNotMatch(out, /you pay/i);
+});
+
 test('a cancellation and a reissue are valid, and a free line is partly verified', async () => {
   edit('M1', 'address=Street 2, 4020 Linz');
   for (const { document, openCents } of listDocuments(register, { member: 1 }))
@@ -395,6 +314,8 @@ test('a cancellation and a reissue are valid, and a free line is partly verified
   const printed = await assertValid(issued);
   assert.match(printed, new RegExp(`^cancels +${wish.number}, whose proof follows$`, 'm'));
   assert.match(printed, new RegExp(`^replaces +${wish.number}$`, 'm'));
+  const original = (await community.print(3)).find((one) => one.document.number === wish.number);
+  await assertCancelled(original as Printable, issued[0] as Printable);
   const reissue = renderBill(readBill(issued[1] as Printable));
   assert.match((await community.verify(reissue)).message, /partly verified: a reissued bill/);
   const member = selectMember(register, 'M1').id;
@@ -407,6 +328,7 @@ test('a cancellation and a reissue are valid, and a free line is partly verified
   const fees = (await community.print(4)).find((one) => one.document.source === 'fees');
   const { code, out } = await verify(fees as Printable, '--json');
   assert.deepEqual([code, JSON.parse(out).verdict], ['PARTLY_VERIFIED', 'partly-verified']);
+  const elsewhere = { community: { ...document.community, iban: OTHER_IBAN } };
   const forged = await verify(changeDocument(fees as Printable, elsewhere));
   assert.match(forged.out, OTHER_SEAL);
 });

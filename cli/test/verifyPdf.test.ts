@@ -94,7 +94,7 @@ function createForeignPdf(files: Record<string, string>): Promise<Buffer> {
 test('under rules version 6, an invoice is valid and names what is not sealed', async () => {
   const { code, out } = await verify(await print(invoice));
   assert.equal(code, undefined, out);
-  assert.match(out, /^document +2025-1, total 3\.06 EUR: you pay 3\.06 EUR$/m);
+  assert.match(out, /^document +2025-1, issued over 3\.06 EUR$/m);
   assert.doesNotMatch(out, /which the page shows|attachment/);
   assert.match(out, /^not proved the document has no seal.*\nvalid .*\n$/m);
   const late = await verify(await print({ ...invoice, arrearsCents: 500n }));

@@ -11,6 +11,9 @@ export const shipped = (path: string): string => fileURLToPath(new URL(path, ROO
 /** The program `busbar` of this installation. */
 export const PROGRAM = shipped('bin/busbar.js');
 
+/** The page with which members check invoices. A browser may tie its memory to the file's name. */
+export const VERIFIER_FILE = shipped('dist/bundle/busbar-verify.html');
+
 interface PackageText {
   readonly version: string;
   readonly engines: { readonly node: string };

@@ -15,10 +15,14 @@ import { tmpdir } from 'node:os';
 import { basename, join } from 'node:path';
 import { test } from 'node:test';
 import { PROGRAM } from '../../operator/src/installation.js';
-import { editNodeFile } from '../../community/src/setup/nodeFile.js';
-import { ANY_PORTS, findFreePorts } from '../../community/src/setup/ports.js';
 import { computeCents, formatReport } from '../../community/test/monthFiles.js';
-import { Community, CORRECTED, HOUR_MS, type Recorded } from '../released/community.js';
+import {
+  Community,
+  CORRECTED,
+  HOUR_MS,
+  moveToFreePorts,
+  type Recorded,
+} from '../released/community.js';
 import { missing } from '../released/questions.js';
 import { listArchives, releases, unpackArchive } from '../released/stored.js';
 import { until } from '../support/until.js';
@@ -26,17 +30,6 @@ import { until } from '../support/until.js';
 type Correction = NonNullable<Recorded['correction']>;
 
 const UNSENT_MAIL = /\.(mail: (waiting|needless) became uncertain|mailReason: +became restored)$/;
-
-/** The ports of the recording may be in use. */
-async function moveToFreePorts({ dir }: Community): Promise<void> {
-  const ports = await findFreePorts(ANY_PORTS);
-  editNodeFile(join(dir, 'node.toml'), (file) => {
-    file.listen = `/ip4/127.0.0.1/tcp/${ports.peers}`;
-    file.rpc = { ...file.rpc, port: ports.rpc };
-    file.console = { ...file.console, port: ports.console };
-    if (file.homes?.listen) file.homes.listen = `/ip4/127.0.0.1/tcp/${ports.homes}`;
-  });
-}
 
 /** Bills May, and returns what the last member owes for it by hand calculation, in cents. */
 async function billSharing(community: Community): Promise<bigint> {

@@ -7,6 +7,8 @@ import { once } from 'node:events';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import type { SetUpReport } from '../../cli/src/setup/report.js';
+import { editNodeFile } from '../../community/src/setup/nodeFile.js';
+import { ANY_PORTS, findFreePorts } from '../../community/src/setup/ports.js';
 import { OPERATOR, TestConsole } from '../../community/test/console.js';
 import { formatStatement, listTransfers } from '../../community/test/monthFiles.js';
 import type { ChainMs, WattHour } from '../../core/src/amount.js';
@@ -43,6 +45,17 @@ export const createClockEnv = (file: string): NodeJS.ProcessEnv => ({
   NODE_OPTIONS: FOLLOW_CLOCK,
   TEST_CLOCK: file,
 });
+
+/** The ports of the recording may be in use. */
+export async function moveToFreePorts({ dir }: Community): Promise<void> {
+  const ports = await findFreePorts(ANY_PORTS);
+  editNodeFile(join(dir, 'node.toml'), (file) => {
+    file.listen = `/ip4/127.0.0.1/tcp/${ports.peers}`;
+    file.rpc = { ...file.rpc, port: ports.rpc };
+    file.console = { ...file.console, port: ports.console };
+    if (file.homes?.listen) file.homes.listen = `/ip4/127.0.0.1/tcp/${ports.homes}`;
+  });
+}
 
 export class Community {
   /** Holds `community/`, and what belongs to its operator and members. */

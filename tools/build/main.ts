@@ -63,8 +63,9 @@ const BUNDLE: Step = {
   listInputs: () => [
     ...listModules(SHIPPED_MODULE).filter((path) => path !== SDK_TYPES_MODULE),
     ...listFiles('web/src').filter((path) => !/\.tsx?$/.test(path)),
-    ...listModules(/^dist\/tools\/(bundle\w*|release\/targets)\.js$/),
+    ...listModules(/^dist\/tools\/(bundle\w*|licences|release\/targets)\.js$/),
     'package.json',
+    'LICENSE',
     INSTALLED_PACKAGES,
   ],
   listOutputs: () => listFiles('dist/bundle', BUNDLE_INPUTS).filter((path) => !NOTICES.test(path)),

@@ -52,6 +52,7 @@ export const EXCEPTIONS: readonly Exception[] = [
   exception('unbounded read', 'community/src/console/server/rpcHttp.ts', 'a file that we wrote'),
   exception('unbounded read', 'operator/src/installation.ts', 'a file of the package'),
   exception('unbounded read', 'community/src/invoicePdf/assetFiles.ts', 'a file of the package'),
+  exception('unbounded read', 'cli/src/commands/verifier.ts', 'a file of the package'),
   exception('unbounded read', 'rpc/src/server/page.ts', 'a file of the package'),
   exception('unbounded read', 'lab/src/network/processes.ts', 'a file of /proc'),
   exception('unbounded read', 'operator/src/doctor/cpuTime.ts', 'a file of /proc'),

@@ -126,7 +126,11 @@ export const WAYS: Readonly<Record<Room, readonly Way[]>> = {
     { to: 'home', types: true },
     { to: 'bills' },
     { to: 'community', from: /^web\/src\/(console|member|start)\//, types: true },
-    { to: 'community', from: /^web\/src\/belief\/pdf\.ts$/, only: /\/invoicePdf\/redraw\.ts$/ },
+    {
+      to: 'community',
+      from: /^web\/src\/(belief\/pdf|verifier\/check)\.ts$/,
+      only: /\/invoicePdf\/redraw\.ts$/,
+    },
     { to: 'client' },
   ],
   sdk: [

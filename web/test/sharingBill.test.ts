@@ -84,7 +84,7 @@ test('the browser draws a dropped PDF again, with the verdicts of the command', 
 }, async (t) => {
   const community = await SealedCommunity.start('zh');
   const { base } = community;
-  const view = Object.assign(base.node.view, { genesisText: () => JSON.stringify(base.genesis) });
+  const { view } = base.node;
   const [invoice] = (await community.print(1)) as [Printable];
   view.block(view.chainNowMs());
   const browser = await openBrowser();

@@ -47,6 +47,15 @@ export function listAudits(leaves: Leaves, { seal, booking }: Anchor): Audit[] {
     }));
 }
 
+export type DatedAudit = Omit<Audit, 'signedMs'> & { readonly date: string };
+
+/** `aheadMs`: what wall clocks are ahead of the chain's. The date is that of UTC. */
+export const dateAudits = (audits: readonly Audit[], aheadMs: string): DatedAudit[] =>
+  audits.map(({ signedMs, ...audit }) => ({
+    ...audit,
+    date: new Date(Number(signedMs + BigInt(aheadMs))).toISOString().slice(0, 10),
+  }));
+
 const refuseAnswer = (): never => {
   throw new ProtocolError('BAD_PROOF', 'the node sent a proof that fails; ask another node');
 };

@@ -129,6 +129,9 @@ export type DocumentProof =
   | { readonly kind: 'bill'; readonly bill: Bill }
   | { readonly kind: 'statement'; readonly statement: Statement };
 
+/** The genesis file of `busbar setup` has about 1,000. */
+export const MAX_EMBEDDED_GENESIS_CHARS = 64 * 1024;
+
 /** All that a PDF is made from. The same input gives the same bytes. */
 export interface Printable {
   readonly document: BillingDocument;
@@ -142,4 +145,8 @@ export interface Printable {
   readonly logo?: Uint8Array | undefined;
   /** A few sentences of the operator, below the totals. */
   readonly footer: string;
+  /** The text of the genesis file, unless it is large or private. Anybody could have written it. */
+  readonly genesis?: string | undefined;
+  /** The document that had cancelled this one when the PDF was made. */
+  readonly cancellation?: Pick<Printable, 'document' | 'footer' | 'logo' | 'seal'> | undefined;
 }

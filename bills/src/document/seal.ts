@@ -15,6 +15,7 @@ import {
 } from '../statement/check.js';
 import { bytesOf, HOPS } from '../statement/form.js';
 import { type Shaped, shaped } from '../statement/shape.js';
+import { ANCESTORS, type History, listCheckpoints } from './history.js';
 
 const SEAL_PROOF = {
   chainId: 'text',
@@ -24,8 +25,10 @@ const SEAL_PROOF = {
   count: 'text',
   path: ['list', 'text'],
   hops: HOPS,
-  /** The seal, and the signed audits if there are any. */
+  /** The seal, the member's earlier seals, and the signed audits if there are any. */
   leaves: LEAVES,
+  /** The blocks that published these seals. Release 0.8.0 proved neither them nor earlier seals. */
+  ancestors: ['maybe', ANCESTORS],
 } as const;
 
 export type SealProof = Shaped<typeof SEAL_PROOF>;
@@ -56,6 +59,8 @@ export interface CheckedSeal extends Way {
   readonly leaves: Leaves;
   /** Undefined where the content is not what was sealed. */
   readonly sealed: { readonly root: Hash; readonly number: number } | undefined;
+  /** Undefined with `sealed`. */
+  readonly history: History | undefined;
 }
 
 /** Throws FILE_FORMAT, WRONG_CHAIN, BAD_PROOF and the codes of light-clients 3.4. */
@@ -74,5 +79,10 @@ export function verifySeal(
   const root = isPlace ? foldInclusion(leafHash(item), place, path) : undefined;
   const seal = root && leaves.find(SEALS, { root });
   const sealed = root && seal?.count === place.count ? { root, number: seal.number } : undefined;
-  return { ...way, leaves, sealed };
+  const history = sealed && {
+    seal: sealed.number,
+    checkpoints: listCheckpoints(way, leaves, proof.ancestors ?? []),
+    isLegacy: proof.ancestors === undefined,
+  };
+  return { ...way, leaves, sealed, history };
 }

@@ -20,6 +20,7 @@ import { bytesOf, type Statement } from '../statement/form.js';
 import { type Anchor, type Audit, listAudits } from './audits.js';
 import { addsUp, compareWithBill, compareWithStatement, hasRightVat } from './compare.js';
 import { splitBill } from './fromBill.js';
+import type { History } from './history.js';
 import type { BillingDocument, Printable } from './model.js';
 import { verifySeal } from './seal.js';
 
@@ -46,6 +47,10 @@ export interface CheckedDocument extends Findings {
   readonly audits: readonly Audit[];
   readonly bill?: CheckedBill | undefined;
   readonly statement?: Checked | undefined;
+  /** Undefined without a seal. */
+  readonly history?: History | undefined;
+  /** The cancellation that the file carries. */
+  readonly cancelledBy?: Pick<BillingDocument, 'number' | 'date'> | undefined;
 }
 
 /** Anybody can make up a chain whose proofs hold under its own last header. */
@@ -135,9 +140,28 @@ function checkAmounts({ document, proof }: DocumentInputs, trust?: Trust): Check
   return { statement, faults: [...differences, ...faults, ...wrongVat], unchecked: [], added };
 }
 
-export interface DocumentInputs extends Omit<Printable, 'days'> {
+export interface SealedInputs extends Pick<Printable, 'document' | 'footer' | 'logo' | 'seal'> {
   /** The document as the file holds it, with the fields that this release does not draw. */
   readonly json: unknown;
+}
+
+export interface DocumentInputs extends SealedInputs, Pick<Printable, 'proof' | 'genesis'> {
+  readonly cancellation?: SealedInputs | undefined;
+}
+
+const checkSeal = ({ json, footer, logo, seal }: SealedInputs, trust: Trust | undefined) =>
+  seal && verifySeal({ document: json, footer, logo }, seal, trust ?? createSelfTrust(seal));
+
+/** A cancellation is sealed like any document, and names the one that it cancels. */
+function checkCancellation({ document, cancellation }: DocumentInputs, trust?: Trust): Findings {
+  if (cancellation === undefined) return { faults: [], unchecked: [] };
+  const { number, cancels } = cancellation.document;
+  const seal = checkSeal(cancellation, trust);
+  const isFalse = cancels?.number !== document.number || (seal !== undefined && !seal.sealed);
+  return {
+    faults: isFalse ? [explain('errors.verify.otherCancellation', { number })] : [],
+    unchecked: seal ? [] : [explain('errors.verify.unsealedCancellation', { number })],
+  };
 }
 
 /**
@@ -145,18 +169,13 @@ export interface DocumentInputs extends Omit<Printable, 'days'> {
  * BAD_PROOF and the codes of light-clients 3.4.
  */
 export function verifyDocument(inputs: DocumentInputs, trust?: Trust): CheckedDocument {
-  const { document, json, footer, logo } = inputs;
+  const { document } = inputs;
   const { bill, statement, added, ...amounts } = checkAmounts(inputs, trust);
-  const seal =
-    inputs.seal &&
-    verifySeal(
-      { document: json, footer, logo },
-      inputs.seal,
-      trust ?? createSelfTrust(inputs.seal),
-    );
+  const seal = checkSeal(inputs, trust);
+  const cancellation = checkCancellation(inputs, trust);
   const way = bill ?? statement ?? seal;
   if (way === undefined) throw new ProtocolError('FILE_FORMAT', 'this document has no proof');
-  const faults = [...amounts.faults];
+  const faults = [...amounts.faults, ...cancellation.faults];
   if (!addsUp(document)) faults.push(explain('errors.verify.sums'));
   const isSameChain = toHex(way.header.chainId) === inputs.seal?.chainId;
   if (seal && !(seal.sealed && isSameChain)) faults.push(explain('errors.verify.otherSeal'));
@@ -181,9 +200,13 @@ export function verifyDocument(inputs: DocumentInputs, trust?: Trust): CheckedDo
     ...(isReleased ? [] : missing),
     ...amounts.unchecked,
     ...(keepsVerdict ? [] : fromAccount),
+    ...cancellation.unchecked,
   ];
   const anchor = { way, seal: seal?.sealed, booking: bill?.booking };
   const leaves = seal?.leaves ?? (isBooked ? bill?.books.leaves : undefined);
   const audits = leaves === undefined ? [] : listAudits(leaves, anchor);
-  return { faults, unchecked, limits, anchor, audits, bill, statement };
+  const by = inputs.cancellation?.document;
+  const cancelledBy = by && { number: by.number, date: by.date };
+  const history = seal?.history;
+  return { faults, unchecked, limits, anchor, audits, bill, statement, history, cancelledBy };
 }

@@ -41,7 +41,7 @@ download from the grid operator; the options from --columns on describe that dow
 
 FILE can also be an invoice as a PDF. The command checks the document inside it against its proof
 and its seal, draws the whole file again, and compares. Without a genesis file or header, it says
-"self-consistent only".
+"self-consistent only". Members without Busbar use the page that "busbar verifier" saves.
 
 For a bill or an invoice, --rpc asks a neighbour's node whether it has the same document, and who
 has audited it. The node's answers are verified against the genesis file.

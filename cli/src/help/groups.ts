@@ -30,7 +30,7 @@ export const TOPICS: readonly HelpTopic[] = [
     summary: 'admit and suspend members, vote on proposals, upgrade',
     heading: 'Members and governance:',
     commands: [
-      ...['account', 'points', 'books'],
+      ...['account', 'points', 'books', 'verifier'],
       ...['admit', 'suspend', 'readmit', 'correct', 'changes', 'approve', 'withdraw'],
       ...['reinstate', 'appoint', 'validator', 'upgrade', 'audit', 'regulator', 'tie'],
     ],

@@ -71,6 +71,7 @@ export const SUMMARIES: ReadonlyMap<string, string> = new Map(
     tie: 'trade with another region over a tie',
     upgrade: "upgrade a running chain to a newer rules version, with its validators' approval",
     validator: "list, add, replace or remove validators, or move the centre's role",
+    verifier: 'save the HTML page with which members check invoices',
     verify: 'verify the proofs in a statement, bill or other file, offline',
     watch: 'print the events of final blocks, one JSON document per line',
     why: 'explain why the chain is not producing blocks',

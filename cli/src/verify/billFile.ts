@@ -1,9 +1,8 @@
 // Checks a member's bill file, compares it with their DSO download, and prints the result
 // (docs/households/sharing-bill.md).
-import { printFixed, printMinimal } from '../../../core/src/decimal.js';
+import { printMinimal } from '../../../core/src/decimal.js';
 import { listAudits } from '../../../bills/src/document/audits.js';
 import type { Explanation } from '../../../messages/src/explanation.js';
-import { magnitude } from '../../../core/src/amount.js';
 import { compareBill, type ComparedSeries } from '../../../bills/src/sharing/compare.js';
 import { formatNotice } from '../../../bills/src/sharing/notices.js';
 import {
@@ -22,7 +21,9 @@ import { formatEnglish } from '../../../messages/src/explainedError.js';
 import {
   type AskOptions,
   decideOutcome,
+  describeIssued,
   findStanding,
+  NOT_KNOWN,
   printSome,
   printStanding,
   refuseUnlessValid,
@@ -107,9 +108,7 @@ function printChecked({ books, header, signers }: CheckedBill): void {
   const isCorrection = kind === 'correction';
   const title = isCorrection ? 'Correction' : 'Invoice';
   printLine(`${title} ${number} from ${issuer.name} to ${member.name}, ${from} to ${to}`);
-  const total = BigInt(sums.totalCents);
-  const who = total < 0n ? 'you receive' : 'you pay';
-  printLine(`total      ${who} ${printFixed(magnitude(total), 2)} ${currency}`);
+  printLine(`total      ${describeIssued(BigInt(sums.totalCents), currency)}`);
   const [bought, sold] = [sums.boughtMicroKwh, sums.soldMicroKwh].map((microKwh) =>
     printMinimal(BigInt(microKwh), 6),
   );
@@ -166,6 +165,7 @@ export async function reportBill(
   } else {
     printChecked(checked);
     printStanding(standing);
+    printLine(`not known  ${NOT_KNOWN}`);
     for (const notice of notices) printLine(`note       ${formatNotice(notice)}`);
     printSome('wrong', outcome.faults.map(formatEnglish));
     printSome('not proved', 'genesis' in known ? unproved : [...unproved, WITHOUT_GENESIS]);

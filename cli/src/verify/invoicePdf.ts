@@ -1,4 +1,5 @@
 // `busbar verify` for an invoice as a PDF (docs/households/sharing-bill.md).
+import { formatFingerprint } from '../../../bills/src/document/fingerprint.js';
 import { computePayableCents } from '../../../bills/src/document/model.js';
 import type { Trust } from '../../../bills/src/document/verify.js';
 import { formatNotice } from '../../../bills/src/sharing/notices.js';
@@ -19,15 +20,14 @@ import {
 } from './billFile.js';
 import {
   decideOutcome,
+  describeIssued,
   findStanding,
+  NOT_KNOWN,
   printSome,
   printStanding,
   refuseUnlessValid,
 } from './verdict.js';
 import type { PdfReport } from './undrawnPdf.js';
-
-const describeAmount = (cents: bigint, currency: string): string =>
-  `${cents < 0n ? 'you receive' : 'you pay'} ${printFixed(magnitude(cents), 2)} ${currency}`;
 
 function summariseProof({ bill, statement }: PdfReport): string[] {
   if (statement !== undefined) {
@@ -45,7 +45,7 @@ function summariseProof({ bill, statement }: PdfReport): string[] {
   return [
     `${invoice.issuer.name} to ${invoice.member.name}, ${invoice.from} to ${invoice.to}`,
     ...(invoice.kind === 'correction' ? [] : [energy]),
-    `charges and credits together: ${describeAmount(BigInt(invoice.totalCents), invoice.currency)}`,
+    `charges and credits together: ${describeIssued(BigInt(invoice.totalCents), invoice.currency)}`,
   ];
 }
 
@@ -61,9 +61,13 @@ function listUnproved(report: PdfReport, trust: Trust | undefined): string[] {
 
 function printDocument(report: PdfReport, trust: Trust | undefined): void {
   const { number, grossCents, dueCents, currency, community, member } = report.document;
-  const total = `total ${printFixed(magnitude(grossCents), 2)} ${currency}`;
-  const asked = dueCents === 0n ? 'nothing to pay' : describeAmount(dueCents, currency);
-  printLine(`document   ${number}, ${total}: ${asked}`);
+  const open = `${printFixed(magnitude(dueCents), 2)} ${currency}`;
+  const rest = dueCents === grossCents ? '' : `, of which ${open} was not yet settled`;
+  printLine(`document   ${number}, ${describeIssued(grossCents, currency)}${rest}`);
+  if (report.cancelledBy !== undefined) {
+    const { number: by, date } = report.cancelledBy;
+    printLine(`cancelled  by ${by} of ${date}: do not pay it`.replace(/\p{C}/gu, ' '));
+  }
   if (community !== undefined && member !== undefined) {
     const payee = [community.name, community.iban].filter(Boolean).join(', ');
     printLine(`parties    from ${payee} to ${member.name}`.replace(/\p{C}/gu, ' '));
@@ -76,6 +80,8 @@ function printDocument(report: PdfReport, trust: Trust | undefined): void {
   const { header, signers } = report.anchor.way;
   const by = `${signers} ${signers === 1 ? 'validator' : 'validators'}`;
   printLine(`chain      block ${header.height}, signed by ${by}`);
+  if ('genesis' in trust)
+    printLine(`community  fingerprint ${formatFingerprint(trust.community.chainId)}`);
 }
 
 const SELF_CONSISTENT =
@@ -139,6 +145,7 @@ export async function reportPdf(
       verdict: verdict === 'valid' && trust === undefined ? 'self-consistent' : verdict,
       selfConsistent: faults.length === 0,
       document: { number, currency, grossCents: String(grossCents), dueCents: String(dueCents) },
+      cancelledBy: report.cancelledBy,
       faults,
       unproved,
       notes,
@@ -152,6 +159,7 @@ export async function reportPdf(
   } else {
     printDocument(report, trust);
     printStanding(standing);
+    if (report.cancelledBy === undefined) printLine(`not known  ${NOT_KNOWN}`);
     printSome('note', [...new Set(notes)]);
     printSome('not proved', unproved);
     if (against !== undefined) printComparison(against);

@@ -1,15 +1,24 @@
 // What `busbar verify` says last of a bill or an invoice: its audits, what a neighbour's node has,
 // and the verdict with its exit status (docs/households/sharing-bill.md).
-import { type Anchor, type Audit, confirmWithNode } from '../../../bills/src/document/audits.js';
+import {
+  type Anchor,
+  type Audit,
+  confirmWithNode,
+  type DatedAudit,
+  dateAudits,
+} from '../../../bills/src/document/audits.js';
 import {
   decideVerdict,
   type Findings,
   type Trust,
   type Verdict,
 } from '../../../bills/src/document/verify.js';
+import { magnitude } from '../../../core/src/amount.js';
+import { printFixed } from '../../../core/src/decimal.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { supports } from '../../../core/src/rules.js';
 import { formatEnglish } from '../../../messages/src/explainedError.js';
+import { explain } from '../../../messages/src/explanation.js';
 import { openClient } from '../../../operator/src/connection/client.js';
 import { printLine, ReportedFailure } from '../../../operator/src/print.js';
 
@@ -28,9 +37,17 @@ export function printSome(label: string, lines: readonly string[]): void {
     printLine(`${label.padEnd(11)}and ${lines.length - MAX_LISTED} more; --json lists all`);
 }
 
+/** A file cannot know whether its amount is still open, so no verdict tells anybody to pay. */
+export function describeIssued(cents: bigint, currency: string): string {
+  const issued = `issued over ${printFixed(magnitude(cents), 2)} ${currency}`;
+  return cents < 0n ? `${issued} in your favour` : issued;
+}
+
+export const NOT_KNOWN = formatEnglish(explain('errors.verify.notKnown'));
+
 export interface Standing extends Pick<Findings, 'faults'> {
   /** Undefined on a chain whose rules have no signed audits. */
-  readonly audits: readonly (Omit<Audit, 'signedMs'> & { readonly date: string })[] | undefined;
+  readonly audits: readonly DatedAudit[] | undefined;
   /** The node that was asked, and its newest block. */
   readonly node?: { readonly url: string; readonly height: string };
 }
@@ -44,11 +61,7 @@ export async function findStanding(
   const known = trust !== undefined && 'genesis' in trust ? trust : undefined;
   const present = (all: readonly Audit[], { header }: Anchor['way']): Standing['audits'] => {
     if (trust === undefined || !supports(header.version, 'signAudit')) return undefined;
-    const aheadMs = BigInt(known?.community.aheadMs ?? 0);
-    return all.map(({ signedMs, ...audit }) => ({
-      ...audit,
-      date: new Date(Number(signedMs + aheadMs)).toISOString().slice(0, 10),
-    }));
+    return dateAudits(all, known?.community.aheadMs ?? '0');
   };
   if (rpc === undefined) return { faults: [], audits: present(audits, anchor.way) };
   if (known === undefined)

@@ -7,7 +7,9 @@ import type { LoadProof, Reader } from '../kinds/kind.js';
 import { findAdoption } from '../invoices/adoptions.js';
 import { findLogo, readCommunity } from '../register/community.js';
 import type { Register } from '../register/database.js';
-import { openSeals } from './seals.js';
+import { findCancellation } from '../invoices/cancellations.js';
+import { fetchGenesisCopy } from './genesisCopy.js';
+import { openSeals } from './sealProofs.js';
 import { ExplainedError } from '../../../messages/src/explainedError.js';
 import { explain } from '../../../messages/src/explanation.js';
 
@@ -41,12 +43,21 @@ export async function openPrinter(office: Reader, run: number): Promise<Printer>
     return original && loadProof(original);
   };
   const loadSeal = openSeals(office, run);
+  const genesis = await fetchGenesisCopy(office);
   return {
     async load(stored) {
       const { document } = stored;
       const proof = await loadOwnProof(stored);
       const hops = (proof?.kind === 'bill' ? proof.bill : proof?.statement)?.proof.hops;
-      return { document, days: [], proof, ...common, ...(await loadSeal(document, hops)) };
+      const own = { ...common, ...(await loadSeal(document, hops)) };
+      const by = findCancellation(register, document.number);
+      const cancelling = by === undefined ? undefined : findDocument(register, by)?.document;
+      const cancellation = cancelling && {
+        document: cancelling,
+        footer: '',
+        ...(await loadSeal(cancelling, hops)),
+      };
+      return { document, days: [], proof, ...own, genesis, cancellation };
     },
   };
 }

@@ -1,24 +1,15 @@
-// Seals issued documents on the chain, and proves the seal of one for its PDF (settlement 13.1).
+// Seals issued documents on the chain (settlement 13.1).
 import { randomBytes } from 'node:crypto';
-import type { BillingDocument, Printable } from '../../../bills/src/document/model.js';
-import { hashDocument, type SealProof } from '../../../bills/src/document/seal.js';
-import { fetchLeaves } from '../../../bills/src/sharing/assemble.js';
-import { Leaves, nameLeaf } from '../../../bills/src/sharing/leaves.js';
-import { wayBeyond } from '../../../bills/src/statement/build.js';
-import { bytesOf } from '../../../bills/src/statement/form.js';
-import { toHex } from '../../../core/src/bytes.js';
+import { hashDocument } from '../../../bills/src/document/seal.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { HASH_BYTES, type Hash } from '../../../core/src/hash.js';
-import { decodeHeader, type Header } from '../../../core/src/header.js';
 import { MAX_SEALED_DOCUMENTS } from '../../../core/src/limits.js';
-import { inclusionPath } from '../../../core/src/merkle.js';
 import { supports } from '../../../core/src/rules.js';
 import { explainError } from '../../../messages/src/explainedError.js';
 import { type Explanation, explain } from '../../../messages/src/explanation.js';
 import { readTaggedJson } from '../../../rpc/src/protocol/taggedJson.js';
-import { AUDITS, SEALS } from '../../../state/src/seals/tables.js';
-import { findSealedDocument, readSeal, saveSeal } from '../invoices/sealTables.js';
-import type { Reader } from '../kinds/kind.js';
+import { SEALS } from '../../../state/src/seals/tables.js';
+import { saveSeal } from '../invoices/sealTables.js';
 import { findLogo, readCommunity } from '../register/community.js';
 import type { Register } from '../register/database.js';
 import type { Office } from '../register/office.js';
@@ -106,58 +97,4 @@ export async function sealDocuments(office: Sealer): Promise<Explanation | undef
     if (!(error instanceof ProtocolError)) throw error;
     return explain('errors.verify.sealFailed', { why: explainError(error) });
   }
-}
-
-type Hops = SealProof['hops'];
-type SealedParts = Pick<Printable, 'seal' | 'footer' | 'logo'>;
-export type LoadSeal = (document: BillingDocument, hops?: Hops) => Promise<SealedParts | undefined>;
-
-const readTip = (hops: Hops): Header =>
-  decodeHeader(bytesOf(hops.at(-1)?.header ?? '', 'hops')) as Header;
-
-/**
- * Proves a seal under the `hops` of the document's proof, so that one trusted header serves both. A
- * node proves only recent blocks, so all seals of the run are fetched with the first.
- */
-export function openSeals({ register, client }: Reader, run: number): LoadSeal {
-  const sql = `SELECT DISTINCT root FROM seals JOIN document_seals ON seal = seals.id
-    JOIN documents ON number = document WHERE run = ?`;
-  const fetched = new Map<bigint, Leaves>();
-  const fetchUnder = async (hops: Hops): Promise<Leaves> => {
-    const { height } = readTip(hops);
-    const known = fetched.get(height);
-    if (known !== undefined) return known;
-    const seals = register.all<{ root: Hash }>(sql, run).map((key) => nameLeaf(SEALS, key));
-    const found = await fetchLeaves(client, height, [nameLeaf(AUDITS, ''), ...seals]);
-    fetched.clear();
-    return fetched.set(height, new Leaves().add(found)).get(height) as Leaves;
-  };
-  const fetchHops = async (): Promise<Hops> =>
-    (await wayBeyond(client, await client.call('chain_parameters', {}), 0n)).hops;
-  const prove = async (root: Hash, hops: Hops) => {
-    const all = await fetchUnder(hops);
-    const own = all.findLeaf(nameLeaf(SEALS, { root }));
-    return own && { hops, leaves: [own, all.findLeaf(nameLeaf(AUDITS, '')) ?? []].flat() };
-  };
-  return async ({ number }, given) => {
-    const sealed = findSealedDocument(register, number);
-    if (sealed === undefined) return undefined;
-    const { root, items, footer, logo } = readSeal(register, sealed.seal);
-    const skipOldBlock = (error: unknown): undefined => {
-      if (!(error instanceof ProtocolError)) throw error;
-    };
-    const proved =
-      (given && (await prove(root, given).catch(skipOldBlock))) ??
-      (await prove(root, await fetchHops()));
-    if (proved === undefined) return undefined;
-    const seal = {
-      chainId: toHex(readTip(proved.hops).chainId),
-      salt: toHex(sealed.salt),
-      index: String(sealed.position),
-      count: String(items.length),
-      path: inclusionPath(items, sealed.position).map((hash) => toHex(hash)),
-      ...proved,
-    };
-    return { seal, footer, logo };
-  };
 }

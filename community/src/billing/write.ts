@@ -17,11 +17,16 @@ export interface PdfFile {
 
 const MAX_NAME_CHARS = 40;
 
+/** The end of a PDF's file name. */
+export const nameEnding = ({ cancellation }: Printable): string =>
+  cancellation === undefined ? '.pdf' : '-cancelled.pdf';
+
 export async function renderFile(printable: Printable): Promise<PdfFile> {
   const { renderPdf } = await import('../invoicePdf/render.js');
   const { number, member } = printable.document;
   const suffix = member.number.replace(/[^A-Za-z0-9-]/g, '_').slice(0, MAX_NAME_CHARS);
-  return { name: `${number || 'preview'}-${suffix}.pdf`, bytes: await renderPdf(printable) };
+  const name = `${number || 'preview'}-${suffix}${nameEnding(printable)}`;
+  return { name, bytes: await renderPdf(printable) };
 }
 
 export const printDocument = async (printer: Printer, stored: StoredDocument): Promise<PdfFile> =>

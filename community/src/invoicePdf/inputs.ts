@@ -1,13 +1,15 @@
-// The attachment from which a PDF is drawn again: its document, footer, logo and seal. Anybody may
-// have written it, so every field is checked and bounded before it is drawn.
+// The attachment from which a PDF is drawn again: its document, footer, logo and seal, its
+// cancellation and the genesis file. Anybody may have written it, so every field is checked and
+// bounded before it is drawn.
 import { z } from 'zod';
-import type {
-  BillingDocument,
-  DocumentLine,
-  Printable,
+import {
+  type BillingDocument,
+  type DocumentLine,
+  MAX_EMBEDDED_GENESIS_CHARS,
+  type Printable,
 } from '../../../bills/src/document/model.js';
 import { encodeSorted, readSealProof } from '../../../bills/src/document/seal.js';
-import type { DocumentInputs } from '../../../bills/src/document/verify.js';
+import type { DocumentInputs, SealedInputs } from '../../../bills/src/document/verify.js';
 import { isBill, readBill } from '../../../bills/src/sharing/bill.js';
 import { readStatement } from '../../../bills/src/statement/form.js';
 import { fromHex, toHex } from '../../../core/src/bytes.js';
@@ -82,15 +84,29 @@ const document = z.object({
   remarks: z.array(text),
 } satisfies Fields<BillingDocument>);
 
-const inputs = z.strictObject({
+const sealed = z.strictObject({
   document,
   footer: text,
   logo: text.optional(),
   seal: z.unknown().optional(),
 });
 
-export const formatInputs = ({ document, footer, logo, seal }: Omit<Printable, 'days'>): string =>
-  encodeSorted({ document, footer, logo: logo && toHex(logo), seal });
+const inputs = sealed.extend({
+  genesis: text.max(MAX_EMBEDDED_GENESIS_CHARS).optional(),
+  cancellation: sealed.optional(),
+});
+
+const formatSealed = ({ document, footer, logo, seal }: Omit<SealedInputs, 'json'>): object => ({
+  document,
+  footer,
+  logo: logo && toHex(logo),
+  seal,
+});
+
+export function formatInputs(given: Omit<Printable, 'days'>): string {
+  const cancellation = given.cancellation && formatSealed(given.cancellation);
+  return encodeSorted({ ...formatSealed(given), genesis: given.genesis, cancellation });
+}
 
 const PNG_HEADER = 8;
 const OPAQUE_RGB = [8, 2, 0, 0, 0].join();
@@ -129,11 +145,7 @@ function readProof(given: string): Printable['proof'] {
   return { kind: 'statement', statement: readStatement(json) };
 }
 
-/** Throws FILE_FORMAT and TOO_LARGE. */
-export function readInputs(given: string, proof: string | undefined): DocumentInputs {
-  const raw = parseJson(given, 'the document');
-  const { data, error } = inputs.safeParse(raw);
-  if (data === undefined) return refuse(error?.issues[0]?.path.join('.') || 'the document');
+function readSealed(data: z.infer<typeof sealed>, raw: unknown): SealedInputs {
   const json = (raw as { document: unknown }).document;
   if (JSON.stringify(json).length + data.footer.length > MAX_DOCUMENT_CHARS)
     throw new ProtocolError('TOO_LARGE', `${INPUTS_FILE}: over ${MAX_DOCUMENT_CHARS} characters`);
@@ -145,6 +157,19 @@ export function readInputs(given: string, proof: string | undefined): DocumentIn
     footer: data.footer,
     logo,
     seal: data.seal === undefined ? undefined : readSealProof(data.seal),
+  };
+}
+
+/** Throws FILE_FORMAT and TOO_LARGE. */
+export function readInputs(given: string, proof: string | undefined): DocumentInputs {
+  const raw = parseJson(given, 'the document');
+  const { data, error } = inputs.safeParse(raw);
+  if (data === undefined) return refuse(error?.issues[0]?.path.join('.') || 'the document');
+  const { cancellation } = raw as { cancellation: unknown };
+  return {
+    ...readSealed(data, raw),
+    genesis: data.genesis,
+    cancellation: data.cancellation && readSealed(data.cancellation, cancellation),
     proof: proof === undefined ? undefined : readProof(proof),
   };
 }

@@ -1,13 +1,46 @@
 // A PDF in the newest template: the drawing code of template 2, with the text of the catalogues.
 // Browsers run it too, so it uses nothing of Node.js.
-import type { Printable } from '../../../bills/src/document/model.js';
+import type { BillingDocument, Printable } from '../../../bills/src/document/model.js';
+import { dayWritten } from '../../../bills/src/statement/dates.js';
 import { NEWEST_TEMPLATE } from '../../../bills/src/templates/versions.js';
 import { pdfMessages } from '../../../messages/generated/all/pdf.js';
 import { drawFile, type Embedded } from './v2/file.js';
+import type { PdfWords } from './v2/words.js';
+
+/** A cancelled document keeps its amounts, but has no payment code and asks for nothing. */
+function markCancelled(
+  document: BillingDocument,
+  { number, date }: BillingDocument,
+): { readonly document: BillingDocument; readonly words: PdfWords } {
+  const words = pdfMessages[document.language];
+  const titles = Object.entries(words.titles).map(([kind, title]) => [
+    kind,
+    words.cancelledTitle({ title }),
+  ]);
+  const note = words.cancelledBy({ number, date: dayWritten(document.language, date) });
+  const reason = document.reason === undefined ? [] : [words.reason({ reason: document.reason })];
+  return {
+    document: {
+      ...document,
+      payment: { ...document.payment, means: 'none' },
+      // The letter prints the reason below the title, and the e-invoice has it as a note.
+      reason: [...reason, note].join('\n'),
+    },
+    words: {
+      ...words,
+      titles: Object.fromEntries(titles),
+      youPay: words.cancelled,
+      youReceive: words.cancelled,
+      reason: ({ reason: text }) => String(text),
+    },
+  };
+}
 
 /** `given.logo` is a picture from `prepareLogo`. */
-export const writePdf = (given: Printable, embedded: Embedded): Promise<Uint8Array> =>
-  drawFile(given, embedded, {
-    version: NEWEST_TEMPLATE,
-    words: pdfMessages[given.document.language],
-  });
+export function writePdf(given: Printable, embedded: Embedded): Promise<Uint8Array> {
+  const { document, words } =
+    given.cancellation === undefined
+      ? { document: given.document, words: pdfMessages[given.document.language] }
+      : markCancelled(given.document, given.cancellation.document);
+  return drawFile({ ...given, document }, embedded, { version: NEWEST_TEMPLATE, words });
+}

@@ -65,22 +65,39 @@ export interface CheckedPdf extends CheckedDocument {
 /** Why a file cannot be drawn again. `foreign`: it is not as Busbar wrote it, or has no proof. */
 export type Undrawable = 'template1' | 'foreign';
 
-/** Throws UNKNOWN_TEMPLATE, TOO_LARGE, and as `verifyDocument` does. */
-export async function verifyPdf(
-  bytes: Uint8Array,
-  trust?: Trust,
-): Promise<CheckedPdf | Undrawable> {
+export interface OpenedPdf extends Given {
+  readonly template: keyof typeof PDF_WRITERS;
+}
+
+/** Verifies nothing yet. Throws UNKNOWN_TEMPLATE, FILE_FORMAT and TOO_LARGE. */
+export async function openPdf(bytes: Uint8Array): Promise<OpenedPdf | Undrawable> {
   const file = await readObjects(bytes);
   if (file === undefined) return 'foreign';
   const template = parseTemplateVersion(findInformation(file, TEMPLATE_ENTRY));
   const [text, proof] = [findAttachment(file, INPUTS_FILE), findAttachment(file, PROOF_FILE)];
-  if (template === 1) return proof === undefined ? 'foreign' : 'template1';
+  if (template === 1) return proof !== undefined && text === undefined ? 'template1' : 'foreign';
   if (text === undefined) return 'foreign';
   const inputs = readInputs(text, proof);
+  // Template 2 would draw a cancelled invoice with its payment code.
+  if (template === 2 && inputs.cancellation !== undefined) return 'foreign';
+  return { file, template, inputs, texts: { inputs: text, proof } };
+}
+
+/** Throws as `verifyDocument` does. */
+export async function verifyOpenedPdf(given: OpenedPdf, trust?: Trust): Promise<CheckedPdf> {
+  const { inputs, template } = given;
   const checked = verifyDocument(inputs, trust);
-  const given = { file, inputs, texts: { inputs: text, proof } };
   // The chart of a faulty proof could be of any size.
   const page: Explanation[] =
     checked.faults.length > 0 ? [] : await compareFile(given, PDF_WRITERS[template]);
   return { ...checked, faults: [...checked.faults, ...page], document: inputs.document };
+}
+
+/** Throws as `openPdf` and `verifyDocument` do. */
+export async function verifyPdf(
+  bytes: Uint8Array,
+  trust?: Trust,
+): Promise<CheckedPdf | Undrawable> {
+  const opened = await openPdf(bytes);
+  return typeof opened === 'string' ? opened : verifyOpenedPdf(opened, trust);
 }

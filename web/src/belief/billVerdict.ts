@@ -1,5 +1,5 @@
 // Completes the check of a bill or a PDF with what this page's node has, for the page to show.
-import { confirmWithNode } from '../../../bills/src/document/audits.js';
+import { confirmWithNode, dateAudits } from '../../../bills/src/document/audits.js';
 import type { CheckedDocument } from '../../../bills/src/document/verify.js';
 import { formatNotice, type Notice } from '../../../bills/src/sharing/notices.js';
 import type { Caller } from '../../../bills/src/statement/build.js';
@@ -31,7 +31,11 @@ interface Checked extends Omit<CheckedDocument, 'bill' | 'statement'> {
 
 export async function createVerdict(checked: Checked, asking: Asking): Promise<BillVerdict> {
   const { known, language, node } = asking;
-  const { summary, faults, unchecked, limits, anchor } = checked;
+  const { summary, faults, unchecked, cancelledBy, anchor } = checked;
+  const standing = cancelledBy
+    ? explain('errors.verify.cancelled', cancelledBy)
+    : explain('errors.verify.notKnown');
+  const limits = [standing, ...checked.limits];
   const notices = checked.notices.map((notice) => formatNotice(notice, language));
   const verdict = { summary, faults, unchecked, limits, notices };
   if (faults.length > 0) return verdict;
@@ -40,10 +44,7 @@ export async function createVerdict(checked: Checked, asking: Asking): Promise<B
     if (!(error instanceof ProtocolError)) throw error;
   });
   const { header } = confirmed?.tip ?? anchor.way;
-  const audits = (confirmed ?? checked).audits.map(({ signedMs, ...audit }) => {
-    const wallMs = Number(signedMs + BigInt(known.community.aheadMs));
-    return { ...audit, date: new Date(wallMs).toISOString().slice(0, 10) };
-  });
+  const audits = dateAudits((confirmed ?? checked).audits, known.community.aheadMs);
   return {
     ...verdict,
     faults: confirmed?.faults ?? [],

@@ -1,5 +1,6 @@
 // Says what this browser has checked, what a page cannot check, and how to check without it.
 import type { JSX } from 'preact';
+import { formatFingerprint } from '../../../bills/src/document/fingerprint.js';
 import { memberPart } from '../../../messages/generated/member.js';
 import { call } from '../console/kit/api.js';
 import { formatTime } from '../console/kit/format.js';
@@ -23,21 +24,24 @@ export function CheckFailure(): JSX.Element | null {
   );
 }
 
-function OwnCheck({ home }: { readonly home: Home }): JSX.Element {
+function OwnCheck(): JSX.Element {
   const action = useAction();
   const save = async (): Promise<void> =>
     saveFile('genesis.json', 'application/json', (await call('member_genesis', {})).text);
-  const file = `${home.invoices[0]?.number ?? 'invoice'}.pdf`;
   return (
     <details>
       <summary>{words().how}</summary>
       <p class="small">{words().steps}</p>
-      <p class="command small">
-        <code>busbar verify {file} --genesis genesis.json</code>
+      <p>
+        <a class="button soft" href="busbar-verify.html" download>
+          {words().verifier}
+        </a>
       </p>
       <p class="small quiet">
-        {words().chain} <code>{linkedChain.value || report.value.memory.chain}</code>
+        {words().chain}{' '}
+        <code>{formatFingerprint(linkedChain.value || report.value.memory.chain)}</code>
       </p>
+      <p class="small quiet">{words().genesisWhy}</p>
       <button type="button" class="soft" onClick={() => action.run(save)}>
         {words().genesis}
       </button>
@@ -62,7 +66,7 @@ export function Checks({ home }: { readonly home: Home }): JSX.Element {
       {!canRemember.value && <p class="note">{words().forgetful}</p>}
       {hasOthers && <p class="note">{words().others}</p>}
       <p class="small quiet">{words().limit}</p>
-      <OwnCheck home={home} />
+      <OwnCheck />
       {past.length > 0 && (
         <details>
           <summary>{words().past}</summary>

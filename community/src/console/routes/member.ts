@@ -5,6 +5,7 @@ import { DAY_MS } from '../../../../core/src/time.js';
 import { explain } from '../../../../messages/src/explanation.js';
 import { createIssue } from '../../../../formats/src/files/schemaIssue.js';
 import { formatEvccSettings } from '../../../../home/src/signal/evcc.js';
+import { nameEnding } from '../../billing/write.js';
 import { renderPdf } from '../../invoicePdf/render.js';
 import { fetchAncestor, fetchHops } from '../../memberPage/headers.js';
 import { createPaymentCode, loadOwnInvoice } from '../../memberPage/invoices.js';
@@ -53,8 +54,9 @@ export const memberRoutes = {
   member_invoice: defineMemberQuery({
     params: INVOICE,
     async run(context, { number }) {
-      const pdf = await renderPdf(await loadOwnInvoice(context, number));
-      return new Download(`${number}.pdf`, 'application/pdf', pdf);
+      const printable = await loadOwnInvoice(context, number);
+      const name = `${number}${nameEnding(printable)}`;
+      return new Download(name, 'application/pdf', await renderPdf(printable));
     },
   }),
   member_payment: defineMemberQuery({

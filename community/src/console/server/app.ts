@@ -2,11 +2,13 @@
 // and static pages. Tokens travel in a header and never in a cookie, so another site cannot act
 // with them.
 import { createReadStream, rm } from 'node:fs';
+import { basename } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import fastify, { type FastifyInstance, type FastifyReply, type FastifyRequest } from 'fastify';
 import { ProtocolError } from '../../../../core/src/errors.js';
 import { ExplainedError } from '../../../../messages/src/explainedError.js';
 import { explain } from '../../../../messages/src/explanation.js';
+import { VERIFIER_FILE } from '../../../../operator/src/installation.js';
 import { readTaggedJson, writeTaggedJson } from '../../../../rpc/src/protocol/taggedJson.js';
 import { Page } from '../../../../rpc/src/server/page.js';
 import * as limits from './limits.js';
@@ -76,10 +78,7 @@ export function createSender(log: ServerOptions['log']) {
     // Without a valid token, a page shows its own text.
     const details = code === 'RPC_TOKEN' ? {} : { explanation };
     const body = writeTaggedJson({ code, message, ...details });
-    return reply
-      .code(findStatus(code))
-      .type('application/json')
-      .send(body);
+    return reply.code(findStatus(code)).type('application/json').send(body);
   };
 }
 
@@ -136,6 +135,17 @@ export function addPage(app: FastifyInstance, prefix: string, name: 'console' | 
       return reply.code(file.status).headers(file.headers).send(file.body);
     });
   if (prefix !== '') app.get(prefix, (_, reply) => reply.redirect(`${prefix.slice(1)}/`));
+}
+
+/** The verifier is a download, because a page that the operator serves could change every time. */
+export function addVerifier(app: FastifyInstance): void {
+  const name = basename(VERIFIER_FILE);
+  app.get(`/${name}`, (_, reply) =>
+    reply
+      .type('text/html; charset=utf-8')
+      .header('content-disposition', `attachment; filename="${name}"`)
+      .send(createReadStream(VERIFIER_FILE)),
+  );
 }
 
 /** Returns the server's address. Throws CONFIG, naming the `option` of node.toml. */

@@ -10,6 +10,7 @@ import { MemberSignal } from '../../memberPage/signal.js';
 import type { Office } from '../../register/office.js';
 import {
   addPage,
+  addVerifier,
   createApp,
   createSender,
   describeCaller,
@@ -131,6 +132,7 @@ export async function startConsoleServer(
   addRpc(app, { calls: new Calls(office, jobs, options.log), grants, log: options.log });
   addApi(app, parts);
   addPrices(app, parts);
+  addVerifier(app);
   addPage(app, '', 'member');
   addPage(app, '/console', 'console');
   const url = await listen(app, { host, port }, 'console.port').catch((error: unknown) => {

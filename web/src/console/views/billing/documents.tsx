@@ -86,6 +86,12 @@ export function SendPart({ run: { run, mails } }: { readonly run: Run }): JSX.El
           (!canMail || mails.waiting === 0) &&
           renderButton(words().markAll, () => markRest(run))}
       </div>
+      <p class="small quiet field">
+        {words().verifierHint}{' '}
+        <a href="../busbar-verify.html" download>
+          {words().verifier}
+        </a>
+      </p>
       {mails.uncertain > 0 && <p class="note">{words().uncertainHint}</p>}
       {server && !canMail && toMail > 0 && (
         <p class="note">
