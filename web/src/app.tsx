@@ -4,7 +4,6 @@ import type { ComponentType } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import { HandCoins, House, ReceiptText, Scale, Settings, UsersRound, Wrench } from 'lucide-preact';
 import { startPart } from '../../messages/generated/start.js';
-import { Attention } from './kit/attention.js';
 import { Doubts } from './belief/doubts.js';
 import { HomeChoice } from './homeChoice.js';
 import { Away, Trouble } from './kit/trouble.js';
@@ -14,6 +13,7 @@ import { loadWithWords, selectWords } from './show/language.js';
 import { isMetered } from './show/withoutTrading.js';
 import { keptKey } from './source/ownKey.js';
 import { renew } from './source/renew.js';
+import { useMy } from './source/live.js';
 import { hrefOf, route } from './source/route.js';
 import { phoneCode } from './source/session.js';
 import { who, whoTrouble } from './source/who.js';
@@ -45,6 +45,7 @@ const LOADED: Readonly<Record<string, Load>> = {
   meter: async () => (await import('./views/meter/meter.js')).MeterView,
   topup: async () => (await import('./views/topup/topup.js')).TopUpView,
   keys: async () => (await import('./views/keys/keys.js')).KeysView,
+  attention: async () => (await import('./kit/attention.js')).Attention,
   keyNotice: async () => (await import('./views/keys/notice.js')).KeyNotice,
   phone: async () => (await import('./views/settings/thisPhone.js')).ThisPhone,
 };
@@ -63,6 +64,12 @@ function View({ name }: { readonly name: string }) {
   }, [name]);
   if (LOADED[name] === undefined) return <Today />;
   return loaded?.name === name ? <loaded.Part /> : null;
+}
+
+/** Most homes have nothing to report, so those texts are not part of the first view. */
+function HomeAttention() {
+  const isNeeded = Boolean(useMy('my_home', {}).value?.attention.length);
+  return <div role="status">{isNeeded && <View name="attention" />}</div>;
 }
 
 export function App() {
@@ -113,7 +120,7 @@ export function App() {
         <Away />
         {!isFirstKey && <Trouble of={whoTrouble.value} />}
         {known !== undefined && <Doubts />}
-        {known?.home !== undefined && <Attention />}
+        {known?.home !== undefined && <HomeAttention />}
         {known !== undefined && view !== 'operate' && <Parked />}
         {keptKey.value !== null && !isOthers && <View name="keyNotice" />}
         {(known !== undefined || isFirstKey) && <View key={known?.home?.account} name={view} />}

@@ -1,14 +1,14 @@
 // What needs a person, once and on every view: what it is, and what to do.
 import type { MyHomeAnswer } from '../../../client/src/my/my.js';
-import { startPart } from '../../../messages/generated/start.js';
+import { homeNotesPart } from '../../../messages/generated/homeNotes.js';
 import { selectWords } from '../show/language.js';
 import { useMy, useTold } from '../source/live.js';
 import { hrefOf } from '../source/route.js';
 import { maySetUp } from '../source/who.js';
 
-const words = selectWords(startPart, 'attention');
+const words = selectWords(homeNotesPart, 'attention');
 
-const moneyWords = selectWords(startPart, 'attentionMoney');
+const moneyWords = selectWords(homeNotesPart, 'attentionMoney');
 
 /** What is wrong with the money: the home says that something is, the account says what. */
 function Money({ home: { account } }: { readonly home: MyHomeAnswer }) {
@@ -27,7 +27,7 @@ function Money({ home: { account } }: { readonly home: MyHomeAnswer }) {
 
 const MONEY_EVERY_MS = 5000;
 
-const linkWords = selectWords(startPart, 'attentionLinks');
+const linkWords = selectWords(homeNotesPart, 'attentionLinks');
 
 /** The subjects of Settings in which a problem is solved. */
 const SUBJECTS: Readonly<Record<string, 'meter' | 'trust'>> = {
@@ -40,7 +40,7 @@ const SUBJECTS: Readonly<Record<string, 'meter' | 'trust'>> = {
 export function Attention() {
   const home = useMy('my_home', {}).value;
   return (
-    <div role="status">
+    <>
       {home?.attention.map(({ about }) => {
         if (about === 'balanceLow') return <Money key={about} home={home} />;
         // Today says that it has never reported.
@@ -54,6 +54,6 @@ export function Attention() {
           </p>
         );
       })}
-    </div>
+    </>
   );
 }
