@@ -93,6 +93,7 @@ function listValues({ view }: Village, accounts: readonly string[], fromHeight: 
     periods: ['4'],
     time: ['0'],
     uptimeMs: ['0'],
+    after: ['0'],
   };
 }
 

@@ -194,7 +194,14 @@ export function verifyDocument(inputs: DocumentInputs, trust?: Trust): CheckedDo
   const fromAccount = listAccountAmounts(inputs);
   // Only the documents of that release lack this field, and an upgrade keeps their verdict.
   const keepsVerdict = isReleased || document.payment.offsetCents === undefined;
-  const limits = [...(isReleased ? missing : []), ...(keepsVerdict ? fromAccount : [])];
+  const unpriced = statement?.unpriced.map((market) =>
+    explain('errors.verify.unpriced', { market }),
+  );
+  const limits = [
+    ...(isReleased ? missing : []),
+    ...(keepsVerdict ? fromAccount : []),
+    ...(unpriced ?? []),
+  ];
   const unchecked = [
     ...accounts.map((iban) => explain('errors.verify.otherAccount', { iban })),
     ...(isReleased ? [] : missing),
