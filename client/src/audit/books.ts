@@ -103,9 +103,11 @@ export function addChanges(
   let { balance } = books.expected;
   for (const change of changes) {
     const { type, market, period, amount } = change;
+    // No record justifies these, so the owner sees each one.
+    if (amount < 0n && (isOutside(change) || type === 'transfer' || type === 'forfeit'))
+      notices.push({ kind: type === 'redeem' || type === 'forfeit' ? type : 'transfer', amount });
     if (isOutside(change)) {
       balance += amount;
-      if (amount < 0n) notices.push({ kind: type === 'redeem' ? type : 'transfer', amount });
     } else if (type !== 'arrears-paid' && type !== 'correction') {
       // Paying a debt leaves the balance as it is, and a correction has a record or is of a gap.
       const key = formatKey(change);

@@ -37,7 +37,7 @@ export interface Difference {
   readonly isByOwnNotes?: true;
 }
 
-/** A lawful change of a bill or a balance that the owner should know of. */
+/** A change of a bill or a balance that is no alarm, but that the owner should know of. */
 export type Notice =
   | { readonly kind: 'corrected'; readonly startMs: bigint; readonly amount: bigint }
   | {
@@ -46,7 +46,9 @@ export type Notice =
       readonly ownWh: bigint;
       readonly billedWh: bigint;
     }
-  | { readonly kind: 'gap' | 'redeem' | 'transfer'; readonly amount: bigint };
+  | { readonly kind: 'gap' | 'redeem' | 'transfer' | 'forfeit'; readonly amount: bigint }
+  /** The balance is short by this amount, which an omission may explain. */
+  | { readonly kind: 'unexplained'; readonly amount: bigint };
 
 /** Why a check could not be made. */
 export type Omission =

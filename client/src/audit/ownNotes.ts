@@ -3,6 +3,7 @@
 import { equalBytes, toHex } from '../../../core/src/bytes.js';
 import type { Side } from '../../../core/src/fields.js';
 import type { AccountId } from '../../../core/src/ids.js';
+import { MAX_LISTING_PERIODS } from '../../../core/src/limits.js';
 import type { ListingTerms } from '../../../core/src/listing.js';
 import type { BodyOf, TxKind } from '../../../core/src/tx.js';
 import type { Wallet } from '../agent/wallet.js';
@@ -75,7 +76,9 @@ export class OwnNotes {
     const id = txId ?? [toHex(seller), toHex(buyer), period, count, energyWh, price].join();
     const side = equalBytes(seller, this.#account) ? 'sell' : 'buy';
     const orders = { ids: [id], bids: [{ side, energyWh, price }], unlimited: [] } as const;
-    for (let index = 0n; index < BigInt(count); index++) this.#add(period + index, orders);
+    // The chain refuses a longer listing.
+    const periods = count > MAX_LISTING_PERIODS ? 0 : count;
+    for (let index = 0; index < periods; index++) this.#add(period + BigInt(index), orders);
   }
 
   #add(period: bigint, more: OwnOrders): void {

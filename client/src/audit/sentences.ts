@@ -64,6 +64,13 @@ export function describeDifference(difference: Difference, units: Units): string
   return `${NAMES[subject]}${when} is ${figures}, a difference of ${gap}`;
 }
 
+const LOSSES = {
+  redeem: 'was paid out by the trading centre',
+  transfer: 'was transferred to another account',
+  forfeit: 'was forfeited for a sealed bid',
+  unexplained: 'is missing from the balance, which could not be checked: ask your operator',
+};
+
 const describeAmount = (amount: bigint, units: Units): string =>
   amount < 0n ? `charged ${formatMoney(-amount, units)}` : `credited ${formatMoney(amount, units)}`;
 
@@ -87,10 +94,7 @@ export function describeNotices(notices: readonly Notice[], units: Units): strin
       lines.push(
         `the correction of a long gap in the readings ${describeAmount(notice.amount, units)}`,
       );
-    else {
-      const what = notice.kind === 'redeem' ? 'a payout by the trading centre' : 'a transfer';
-      lines.push(`${what} took ${formatMoney(-notice.amount, units)} from the account`);
-    }
+    else lines.push(`${formatMoney(-notice.amount, units)} ${LOSSES[notice.kind]}`);
   }
   return lines;
 }

@@ -149,13 +149,15 @@ function readUnsettled(
   entry: PeriodEntry,
   market: MarketConfig,
 ): Read {
-  const settleMs = periodTimes(market, entry.period as PeriodIndex).settle;
+  const { opens, settle: settleMs } = periodTimes(market, entry.period as PeriodIndex);
   const isOverdue = context.leaves.timeMs > settleMs + BigInt(DAY_MS);
   const isGone = entry.period <= (goneBy(market, context.leaves.timeMs) ?? -1n);
   if (isGone) addDoubt(books, 'earlier');
   if (entry.bill !== undefined) return { entry };
   if (isOverdue || isGone) return { entry: bookBill(context, books, entry, NO_BILL) };
-  const counted = hasTrait(market.mechanism, 'sharesByMeter') ? 0n : entry.moved;
+  const mayHaveMoved =
+    !hasTrait(market.mechanism, 'sharesByMeter') && opens <= context.leaves.timeMs;
+  const counted = mayHaveMoved ? entry.moved : 0n;
   addTo(books, { balance: counted - entry.counted });
   return { entry: { ...entry, counted } };
 }
@@ -239,7 +241,11 @@ function reconcile(context: Context, books: Draft, found: Sums): Partial<Report>
   books.expected = { ...found, totals: keepsTotals ? books.expected.totals : found.totals };
   Object.assign(books, { tolerance: 0n, doubts: [], reconciledMs: context.leaves.timeMs });
   if (differences.length === 0) return {};
-  return doubts.length > 0 ? { omissions: doubts } : { differences };
+  if (doubts.length === 0) return { differences };
+  const notices = differences
+    .filter(({ subject }) => subject === 'balance')
+    .map((one) => ({ kind: 'unexplained', amount: one.found - one.expected }) as const);
+  return { omissions: doubts, notices };
 }
 
 function openBooks(context: Context, found: Sums, height: bigint): Books {

@@ -4,7 +4,7 @@ import { test } from 'node:test';
 import { SECOND_SEED } from '../../../test/seed.js';
 import { auditSeed, Tally } from './replay.js';
 
-const SEEDS = [3, 6, 7];
+const SEEDS = [3, 6, 7, 9];
 
 test('light-clients 5.3: honest histories raise no alarm', async () => {
   const tally = new Tally();

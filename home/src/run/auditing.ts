@@ -161,7 +161,8 @@ export class Auditing {
     if (differences.length > 0) await this.#raise(step, verified);
     auditor.commit(step);
     const timeMs = Number(verified.header.time);
-    for (const text of describeNotices(notices, this.#units)) events.tell('news', 'money', text);
+    const weight = notices.some(({ kind }) => kind === 'unexplained') ? 'warning' : 'news';
+    for (const text of describeNotices(notices, this.#units)) events.tell(weight, 'money', text);
     for (const omission of omissions) this.#omitted.set(omission, timeMs);
     const isBlind = omissions.includes('events');
     this.#trouble = isBlind ? OMISSIONS.events : 'the chain is still settling';
