@@ -33,7 +33,11 @@ export interface Recomputed {
 
 /** `contractMarkets` is from the genesis file; without one, the prices are not proved. */
 export function checkPrices(
-  { markets, community }: Pick<Statement, 'markets' | 'community'>,
+  {
+    markets,
+    community,
+    corrections = [],
+  }: Pick<Statement, 'markets' | 'community' | 'corrections'>,
   marks: readonly Marks[],
   contractMarkets: ReadonlyMap<string, boolean> | undefined,
 ): Recomputed {
@@ -46,7 +50,9 @@ export function checkPrices(
     if (lines.at(-1) === undefined) continue;
     const { retail = '', feedIn = '' } = markets.find((one) => one.id === id) ?? {};
     const paysByContract = contractMarkets?.get(id);
-    if (paysByContract === undefined || retail === '' || feedIn === '') {
+    // The correction of a long gap can have the prices of a market that the home has left.
+    const hasOtherPrices = corrections.length > 0 && contractMarkets?.size !== 1;
+    if (paysByContract === undefined || hasOtherPrices || retail === '' || feedIn === '') {
       unpriced.push(id);
       continue;
     }

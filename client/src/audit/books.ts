@@ -1,5 +1,6 @@
 // The home's own books: what its totals and balance should be, and what it has counted for each
 // period (light-clients 5.3). They take in a node's list of changes, of which nothing is proved.
+import { largest } from '../../../core/src/amount.js';
 import type { Notice, Omission, PeriodRef } from './difference.js';
 
 /** The balance includes locked money, arrears and what others owe. Income is positive. */
@@ -18,11 +19,10 @@ export interface PeriodEntry extends PeriodRef {
   readonly wasFaulty?: boolean;
   /** The sum of its journal entries. */
   readonly moved: bigint;
-  /** The part of `moved` that no settlement record has: forfeits, handling fees and resales. */
+  /** The part of `moved` that no settlement record has: forfeits and resales. */
   readonly extra: bigint;
-  /** The largest forfeit and handling fee since it was last read. */
+  /** The largest forfeit since it was last read. */
   readonly forfeited: bigint;
-  readonly handling: bigint;
   /** What the expected balance includes of it. */
   readonly counted: bigint;
   /** What the expected totals include of it. */
@@ -42,6 +42,8 @@ export interface Books {
   readonly reconciledMs: bigint;
   readonly sinceMs: bigint;
   readonly expected: Sums;
+  /** Handling fees that are paid, and enter the totals when their contracts are settled. */
+  readonly prepaid: bigint;
   /** Until the next comparison: by how much it may be off, and why it may prove nothing. */
   readonly tolerance: bigint;
   readonly doubts: readonly Omission[];
@@ -66,20 +68,17 @@ export const formatKey = ({ market, period }: PeriodRef): string => `${market}/$
 
 /** Points that enter or leave an account without a bill. */
 const isOutside = ({ type, period }: Change): boolean =>
-  ['issue', 'redeem', 'grant'].includes(type) || (type === 'transfer' && period === 0n);
-const EXTRA_TYPES = ['forfeit', 'handling', 'transfer'];
+  ['issue', 'redeem', 'grant', 'handling'].includes(type) || (type === 'transfer' && period === 0n);
+const EXTRA_TYPES = ['forfeit', 'transfer'];
 
 function addChange(entry: PeriodEntry, { type, amount }: Change): PeriodEntry {
-  const findMost = (name: string, old: bigint): bigint =>
-    type === name && -amount > old ? -amount : old;
   return {
     ...entry,
     isUnread: true,
     ...(type === 'settlement' && { isSettled: true }),
     moved: entry.moved + amount,
     extra: entry.extra + (EXTRA_TYPES.includes(type) ? amount : 0n),
-    forfeited: findMost('forfeit', entry.forfeited),
-    handling: findMost('handling', entry.handling),
+    forfeited: type === 'forfeit' ? largest(entry.forfeited, -amount) : entry.forfeited,
   };
 }
 
@@ -88,7 +87,6 @@ const NEW_ENTRY = {
   moved: 0n,
   extra: 0n,
   forfeited: 0n,
-  handling: 0n,
   counted: 0n,
 };
 
@@ -101,13 +99,18 @@ export function addChanges(
   const periods = new Map(books.periods.map((entry) => [formatKey(entry), entry]));
   const notices: Notice[] = [];
   let { balance } = books.expected;
+  let { prepaid } = books;
   for (const change of changes) {
     const { type, market, period, amount } = change;
     // No record justifies these, so the owner sees each one.
     if (amount < 0n && (isOutside(change) || type === 'transfer' || type === 'forfeit'))
-      notices.push({ kind: type === 'redeem' || type === 'forfeit' ? type : 'transfer', amount });
+      notices.push({
+        kind: type === 'redeem' || type === 'forfeit' || type === 'handling' ? type : 'transfer',
+        amount,
+      });
     if (isOutside(change)) {
       balance += amount;
+      if (type === 'handling') prepaid -= amount;
     } else if (type !== 'arrears-paid' && type !== 'correction') {
       // Paying a debt leaves the balance as it is, and a correction has a record or is of a gap.
       const key = formatKey(change);
@@ -116,5 +119,5 @@ export function addChanges(
     }
   }
   const expected = { ...books.expected, balance };
-  return { books: { ...books, expected, periods: [...periods.values()] }, notices };
+  return { books: { ...books, expected, prepaid, periods: [...periods.values()] }, notices };
 }

@@ -46,7 +46,10 @@ export type Notice =
       readonly ownWh: bigint;
       readonly billedWh: bigint;
     }
-  | { readonly kind: 'gap' | 'redeem' | 'transfer' | 'forfeit'; readonly amount: bigint }
+  | {
+      readonly kind: 'gap' | 'redeem' | 'transfer' | 'forfeit' | 'handling';
+      readonly amount: bigint;
+    }
   /** The balance is short by this amount, which an omission may explain. */
   | { readonly kind: 'unexplained'; readonly amount: bigint };
 

@@ -67,6 +67,7 @@ export function describeDifference(difference: Difference, units: Units): string
 const LOSSES = {
   redeem: 'was paid out by the trading centre',
   transfer: 'was transferred to another account',
+  handling: 'was charged as the handling fee of a contract',
   forfeit: 'was forfeited for a sealed bid',
   unexplained: 'is missing from the balance, which could not be checked: ask your operator',
 };

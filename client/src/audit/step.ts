@@ -3,7 +3,7 @@
 // list of changes says which periods to read; their records and the payments outside any period
 // move the books, which must then agree with the chain. `busbar verify` repeats a step from a saved
 // file.
-import { type PeriodIndex, sumOf } from '../../../core/src/amount.js';
+import { largest, type PeriodIndex, sumOf } from '../../../core/src/amount.js';
 import { type AccountId, parseAccount } from '../../../core/src/ids.js';
 import { type MarketConfig, wheelingOf } from '../../../core/src/markets.js';
 import { hasTrait } from '../../../core/src/mechanismTraits.js';
@@ -12,7 +12,6 @@ import { DAY_MS } from '../../../core/src/time.js';
 import type { Leaves } from '../../../rpc/src/methods/read.js';
 import { goneBy, periodTimes } from '../../../state/src/boundary/timing.js';
 import { marketOf } from '../../../state/src/chain.js';
-import { handlingOf } from '../../../state/src/markets/bilateral/terms.js';
 import { GAP_CORRECTIONS } from '../../../state/src/meters/tables.js';
 import { ACCOUNTS, BALANCES, CURSOR } from '../../../state/src/schema.js';
 import { bondOf } from '../../../state/src/tx/locks.js';
@@ -103,7 +102,7 @@ function bookGaps(context: Context, books: Draft): Partial<Report> {
   return { notices };
 }
 
-/** A forfeit is at most the bond, and each negotiated contract costs the handling fee once. */
+/** A forfeit is at most the bond. */
 function checkCharges({ leaves, account }: Context, market: MarketConfig, entry: PeriodEntry) {
   const owner = leaves.read(ACCOUNTS, account);
   const bonds =
@@ -111,10 +110,10 @@ function checkCharges({ leaves, account }: Context, market: MarketConfig, entry:
       ? [bondOf(owner, market, 'buy'), bondOf(owner, market, 'sell')]
       : [0n];
   const bond = bonds.reduce((most, one) => (one > most ? one : most));
-  return [
-    ...compareWithLimit('forfeited', bond, entry.forfeited),
-    ...compareWithLimit('fees', handlingOf(market), entry.handling),
-  ].map((one) => ({ ...one, startMs: entry.period * market.periodMs }));
+  return compareWithLimit('forfeited', bond, entry.forfeited).map((one) => ({
+    ...one,
+    startMs: entry.period * market.periodMs,
+  }));
 }
 
 /** Replaces what the books had counted for a period by its bill. */
@@ -157,7 +156,7 @@ function readUnsettled(
   if (isOverdue || isGone) return { entry: bookBill(context, books, entry, NO_BILL) };
   const mayHaveMoved =
     !hasTrait(market.mechanism, 'sharesByMeter') && opens <= context.leaves.timeMs;
-  const counted = mayHaveMoved ? entry.moved : 0n;
+  const counted = mayHaveMoved ? entry.moved : entry.extra;
   addTo(books, { balance: counted - entry.counted });
   return { entry: { ...entry, counted } };
 }
@@ -173,7 +172,7 @@ function readPeriod(context: Context, books: Draft, given: PeriodEntry, hints: S
   if (result.status === 'faulty' || entry.wasFaulty) addDoubt(books, 'unwound');
   if (result.status === 'faulty') return { entry: { ...entry, wasFaulty: true } };
   const charges = checkCharges(context, market, entry);
-  const checked = { ...entry, forfeited: 0n, handling: 0n };
+  const checked = { ...entry, forfeited: 0n };
   if (result.status !== 'settled')
     return { ...readUnsettled(context, books, checked, market), report: { differences: charges } };
   const { bill, report } = result;
@@ -222,7 +221,8 @@ function compareSums({ leaves }: Context, books: Books, found: Sums): Difference
   // A later period can take a charge into the totals before the charge's own period is settled.
   const early = sumOf(periods.map(({ bill, extra }) => (bill ? 0n : extra < 0n ? -extra : extra)));
   const off = found.totals - expected.totals;
-  const isTotalsOff = off < -tolerance - early || (off > tolerance + early && !hasRanking);
+  const isTotalsOff =
+    off < -tolerance - early - books.prepaid || (off > tolerance + early && !hasRanking);
   const isShort = found.balance < expected.balance - tolerance;
   return [
     ...(isShort ? compareExactly('balance', expected.balance, found.balance) : []),
@@ -238,6 +238,8 @@ function reconcile(context: Context, books: Draft, found: Sums): Partial<Report>
   const { doubts } = books;
   const isEarly = books.periods.some(({ bill, extra }) => bill === undefined && extra !== 0n);
   const keepsTotals = isEarly && differences.length === 0 && books.tolerance === 0n;
+  const entered = keepsTotals ? 0n : largest(books.expected.totals - found.totals, 0n);
+  books.prepaid = largest(books.prepaid - entered, 0n);
   books.expected = { ...found, totals: keepsTotals ? books.expected.totals : found.totals };
   Object.assign(books, { tolerance: 0n, doubts: [], reconciledMs: context.leaves.timeMs });
   if (differences.length === 0) return {};
@@ -260,6 +262,7 @@ function openBooks(context: Context, found: Sums, height: bigint): Books {
     reconciledMs: timeMs,
     sinceMs: isNew ? 0n : timeMs,
     expected: found,
+    prepaid: 0n,
     tolerance: 0n,
     doubts: [],
     periods: [],

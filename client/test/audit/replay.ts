@@ -3,6 +3,7 @@
 // random, and restarts from its notebook.
 import { computeGridCharge } from '../../../bills/src/statement/prices.js';
 import { type Amounts, amountsBy } from '../../../core/src/totals.js';
+import { GAP_CORRECTIONS } from '../../../state/src/meters/tables.js';
 import { TOTALS } from '../../../state/src/totals/tables.js';
 import { equalBytes, toHex } from '../../../core/src/bytes.js';
 import { ProtocolError } from '../../../core/src/errors.js';
@@ -53,6 +54,7 @@ class Household {
   readonly omissions = new Set<string>();
   readonly #keep = new MemoryKeep();
   readonly #totals = new Map<string, Amounts>();
+  #gapHeight: bigint | undefined;
   #auditor: Auditor;
 
   readonly view: FakeView;
@@ -102,6 +104,12 @@ class Household {
     const { chain } = this.view;
     if (!supports(chain.version, 'keepsTotals')) return;
     const { terms } = supports(chain.version, 'terms') ? termsIn(this.view.world(), chain) : chain;
+    const gapHeight = this.view
+      .world()
+      .get(GAP_CORRECTIONS, this.account)
+      ?.corrections.at(-1)?.height;
+    const hasNewGap = gapHeight !== this.#gapHeight;
+    this.#gapHeight = gapHeight;
     for (const { id, params } of chain.markets) {
       const now = this.view.world().get(TOTALS, { market: id, account: this.account });
       const isVaried = params.tariffs.length > 0 || terms.some(({ market }) => market.id === id);
@@ -109,6 +117,7 @@ class Household {
       const net = amountsBy((name) => now.added[name] - now.back[name]);
       const sum = amountsBy((name) => net[name] - (this.#totals.get(id)?.[name] ?? 0n));
       this.#totals.set(id, net);
+      if (hasNewGap) continue;
       const paysByContract = params.payment === 'contract';
       const expected = computeGridCharge(sum, { ...params, paysByContract });
       tally.count('statements priced again');
