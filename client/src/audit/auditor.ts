@@ -14,7 +14,7 @@ import type { Keep } from '../agent/keep.js';
 import type { Nodes } from '../nodes.js';
 import { proven } from '../verify/proven.js';
 import { addChanges, type Books, type Change, formatKey, type PeriodEntry } from './books.js';
-import { joinReports, type Report } from './difference.js';
+import { joinReports, type PeriodRef, type Report } from './difference.js';
 import type { OwnPeriod } from './own.js';
 import { OwnNotes } from './ownNotes.js';
 import { Records } from './records.js';
@@ -65,8 +65,19 @@ async function fetchChanges(node: Asked, account: string, after: bigint) {
     );
     const claims = found.claims.map(({ debtor, number }) => ({ debtor, number: BigInt(number) }));
     const unique = [...new Map(claims.map((one) => [one.number, one])).values()];
+    const debt = found.debt && {
+      market: String(found.debt.market),
+      period: BigInt(found.debt.period),
+    };
     const [reached, tip] = [BigInt(found.reached), BigInt(found.at.height)];
-    return { changes, claims: unique, correctedMs: found.correctedMs.map(BigInt), reached, tip };
+    return {
+      changes,
+      debt,
+      claims: unique,
+      correctedMs: found.correctedMs.map(BigInt),
+      reached,
+      tip,
+    };
   } catch (error) {
     if (!(error instanceof ProtocolError)) throw error;
     if (isUnknownMethod(error) || error.code === 'HISTORY_PRUNED') return undefined;
@@ -198,6 +209,14 @@ export class Auditor {
     return periods;
   }
 
+  /** Whether a recent period is not in the books yet. */
+  #isUnknown(books: Books, ref: PeriodRef): boolean {
+    const periodMs = marketOf(this.#options.home.chain, ref.market)?.periodMs ?? 0n;
+    const key = formatKey(ref);
+    const isKnown = this.#earlier.get(key) ?? books.periods.find((one) => formatKey(one) === key);
+    return !isKnown && (ref.period + 1n) * periodMs + DAY > books.timeMs;
+  }
+
   /** Takes the node's changes into the books, unless those still have a whole step's work. */
   async #prepare(node: Asked, header: Header): Promise<[StepInput, Partial<Report>]> {
     const account = printAccount(this.#options.account);
@@ -217,6 +236,8 @@ export class Auditor {
     if (old === undefined) return [{ ...blank, claims, isCurrent }, {}];
     const height = least(reached, header.height);
     const own = changes.filter((one) => one.height <= height);
+    if (found.debt && this.#isUnknown(old, found.debt))
+      own.push({ ...found.debt, height, type: 'debt', amount: 0n });
     const { notices, books: added } = addChanges(old, own, (key) => this.#earlier.get(key));
     const correctedMs = [...new Set([...old.correctedMs, ...found.correctedMs])].slice(
       -MAX_CORRECTED,

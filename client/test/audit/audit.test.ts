@@ -4,7 +4,8 @@ import { test } from 'node:test';
 import { SECOND_SEED } from '../../../test/seed.js';
 import { auditSeed, Tally } from './replay.js';
 
-const SEEDS = [3, 6, 7, 9];
+/** Each of these once raised a false alarm. */
+const SEEDS = [3, 6, 7, 9, 17, 42, 45, 52];
 
 test('light-clients 5.3: honest histories raise no alarm', async () => {
   const tally = new Tally();

@@ -8,7 +8,7 @@ import { type AccountId, printAccount } from '../../../core/src/ids.js';
 import { readLine } from '../../../core/src/line.js';
 import { readLineAccount } from '../../../core/src/receipt.js';
 import { decodeTx } from '../../../core/src/tx.js';
-import { ACCOUNTS, ARREARS } from '../../../state/src/schema.js';
+import { ACCOUNTS, ARREARS, arrearGroup } from '../../../state/src/schema.js';
 import { account, accountText, integer, list, signed, stated, text } from './forms.js';
 import { refused } from './hide.js';
 import { readReceipts } from './lines.js';
@@ -100,17 +100,24 @@ const listClaims = (view: NodeView, creditor: AccountId) =>
     .slice(0, MAX_CLAIMS)
     .map(({ key }) => ({ debtor: printAccount(key.debtor), number: key.number }));
 
+/** A step can leave a debt without any event, and then be parked. */
+function findNewestDebt(view: NodeView, debtor: AccountId) {
+  const debt = view.world().entries(ARREARS, arrearGroup(debtor)).at(-1)?.value;
+  return debt && { market: debt.market, period: debt.period };
+}
+
 function scanChanges(view: NodeView, of: AccountId, after: bigint) {
   const at = atTip(view);
   const meter = view.world().get(ACCOUNTS, of)?.partner;
   const claims = listClaims(view, of);
+  const debt = findNewestDebt(view, of);
   const changes: Change[] = [];
   const correctedMs: bigint[] = [];
   let [reached, receipts] = [after, 0];
   return scanBlocks(view, () => {
     const isFull = changes.length >= MAX_CHANGES || receipts >= MAX_RECEIPTS;
     if (isFull || reached >= at.height || reached >= after + MAX_BLOCKS)
-      return { changes, correctedMs, claims, reached, at };
+      return { changes, correctedMs, claims, ...(debt && { debt }), reached, at };
     const block = readIndexed(view, reached + 1n);
     reached++;
     receipts += block.receipts;
@@ -143,6 +150,10 @@ export const accountChangeMethods = {
       claims: list(
         z.object({ debtor: accountText('debtor'), number: integer('number of the debt') }),
       ).describe(`the first ${MAX_CLAIMS} debts that others owe to the account at \`at\``),
+      debt: z
+        .object({ market: text('market id'), period: integer('delivery period') })
+        .describe("the period of the account's newest debt")
+        .optional(),
       reached: integer('the last height that the lists cover'),
     }),
     run: (view, { account: of, after }) => scanChanges(view, of, after),
