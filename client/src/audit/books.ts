@@ -42,7 +42,7 @@ export interface Books {
   readonly reconciledMs: bigint;
   readonly sinceMs: bigint;
   readonly expected: Sums;
-  /** Handling fees that are paid, and enter the totals when their contracts are settled. */
+  /** Handling fees, forfeits and resales that are paid, and enter the totals at some later time. */
   readonly prepaid: bigint;
   /** Until the next comparison: by how much it may be off, and why it may prove nothing. */
   readonly tolerance: bigint;
@@ -108,10 +108,10 @@ export function addChanges(
         kind: type === 'redeem' || type === 'forfeit' || type === 'handling' ? type : 'transfer',
         amount,
       });
-    if (isOutside(change)) {
-      balance += amount;
-      if (type === 'handling') prepaid -= amount;
-    } else if (type !== 'arrears-paid' && type !== 'correction') {
+    const entersTotals = type === 'handling' || (EXTRA_TYPES.includes(type) && !isOutside(change));
+    if (entersTotals && amount < 0n) prepaid -= amount;
+    if (isOutside(change)) balance += amount;
+    else if (type !== 'arrears-paid' && type !== 'correction') {
       // Paying a debt leaves the balance as it is, and a correction has a record or is of a gap.
       const key = formatKey(change);
       const entry = periods.get(key) ?? findEarlier(key) ?? { ...NEW_ENTRY, market, period };

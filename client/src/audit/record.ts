@@ -88,7 +88,10 @@ function checkRest(settled: SettledPeriod, rest: GridEnergy, paid: readonly OwnC
   return [
     ...differences,
     ...compareExactly('price', market.params.price, shared.price),
-    ...compareExactly('price', wheelingOf(market), shared.wheeling),
+    // No proof shows which of the grid company's publications was the newest.
+    ...(hasTrait(market.mechanism, 'takesDsoPrices')
+      ? []
+      : compareExactly('price', wheelingOf(market), shared.wheeling)),
     ...(isFirst ? compareWithLimit('tradedWh', pooled.drawnWh, shared.boughtWh) : []),
     ...(isFirst ? compareWithLimit('tradedWh', pooled.fedWh, shared.soldWh) : []),
   ];

@@ -3,7 +3,7 @@
 // list of changes says which periods to read; their records and the payments outside any period
 // move the books, which must then agree with the chain. `busbar verify` repeats a step from a saved
 // file.
-import { largest, type PeriodIndex, sumOf } from '../../../core/src/amount.js';
+import { largest, type PeriodIndex } from '../../../core/src/amount.js';
 import { type AccountId, parseAccount } from '../../../core/src/ids.js';
 import { type MarketConfig, wheelingOf } from '../../../core/src/markets.js';
 import { hasTrait } from '../../../core/src/mechanismTraits.js';
@@ -121,17 +121,17 @@ function bookBill({ leaves }: Context, books: Draft, entry: PeriodEntry, bill: P
   const { chain } = leaves;
   const market = marketOf(chain, entry.market, entry.period);
   const old = entry.bill;
-  const [net, counted] = [bill.net + entry.extra, bill.net + entry.extra - bill.unpaid];
+  const { net, importWh, exportWh } = bill;
+  const counted = net + entry.extra - bill.unpaid;
   addTo(books, { balance: counted - entry.counted });
   const version = market && findPeriodVersion(chain, market, entry.period as PeriodIndex);
   if (version !== undefined && supports(version, 'keepsTotals'))
     addTo(books, {
       totals: net - (old?.net ?? 0n),
-      totalImportWh: bill.importWh - (old?.importWh ?? 0n),
-      totalExportWh: bill.exportWh - (old?.exportWh ?? 0n),
+      totalImportWh: importWh - (old?.importWh ?? 0n),
+      totalExportWh: exportWh - (old?.exportWh ?? 0n),
     });
   if (bill.version !== old?.version) books.tolerance += bill.tolerance;
-  const { importWh, exportWh } = bill;
   return { ...entry, counted, bill: { version: bill.version, net, importWh, exportWh } };
 }
 
@@ -202,7 +202,12 @@ function checkTariffs({ leaves: { chain, timeMs } }: Context, books: Draft): Dif
     const { retail = 0n, feedIn = 0n, price = 0n } = market?.params ?? {};
     return [retail, feedIn, price, market ? wheelingOf(market) : 0n];
   };
-  const differences = books.tariffs.flatMap(({ prices, ...ref }) =>
+  // The chain forgets a market's old terms after the periods that they priced.
+  const kept = books.tariffs.filter(({ market: id, period }) => {
+    const market = marketOf(chain, id);
+    return market !== undefined && (period + 1n) * market.periodMs + 2n * BigInt(DAY_MS) > timeMs;
+  });
+  const differences = kept.flatMap(({ prices, ...ref }) =>
     listPrices(ref).flatMap((found, i) => compareExactly('price', prices[i] ?? 0n, found)),
   );
   books.tariffs = chain.markets.flatMap(({ id, periodMs, mechanism }) => {
@@ -212,17 +217,9 @@ function checkTariffs({ leaves: { chain, timeMs } }: Context, books: Draft): Dif
   return differences.map((one) => ({ ...one, isByOwnNotes: true }));
 }
 
-/** A surplus of the balance harms nobody, and ranking rewards are paid without a record. */
-function compareSums({ leaves }: Context, books: Books, found: Sums): Difference[] {
-  const { expected, tolerance, periods } = books;
-  const hasRanking = leaves.chain.markets.some((one) =>
-    hasTrait(one.mechanism, 'ranksByReputation'),
-  );
-  // A later period can take a charge into the totals before the charge's own period is settled.
-  const early = sumOf(periods.map(({ bill, extra }) => (bill ? 0n : extra < 0n ? -extra : extra)));
-  const off = found.totals - expected.totals;
-  const isTotalsOff =
-    off < -tolerance - early - books.prepaid || (off > tolerance + early && !hasRanking);
+/** A surplus harms nobody, and ranking rewards and resales are paid without a record. */
+function compareSums({ expected, tolerance, prepaid }: Books, found: Sums): Difference[] {
+  const isTotalsOff = found.totals < expected.totals - tolerance - prepaid;
   const isShort = found.balance < expected.balance - tolerance;
   return [
     ...(isShort ? compareExactly('balance', expected.balance, found.balance) : []),
@@ -234,13 +231,12 @@ function compareSums({ leaves }: Context, books: Books, found: Sums): Difference
 
 /** Compares the books with the chain, and continues from the chain's figures. */
 function reconcile(context: Context, books: Draft, found: Sums): Partial<Report> {
-  const differences = compareSums(context, books, found);
+  const differences = compareSums(books, found);
   const { doubts } = books;
-  const isEarly = books.periods.some(({ bill, extra }) => bill === undefined && extra !== 0n);
-  const keepsTotals = isEarly && differences.length === 0 && books.tolerance === 0n;
-  const entered = keepsTotals ? 0n : largest(books.expected.totals - found.totals, 0n);
+  const isExact = doubts.length === 0 && books.tolerance === 0n;
+  const entered = isExact ? largest(books.expected.totals - found.totals, 0n) : 0n;
   books.prepaid = largest(books.prepaid - entered, 0n);
-  books.expected = { ...found, totals: keepsTotals ? books.expected.totals : found.totals };
+  books.expected = found;
   Object.assign(books, { tolerance: 0n, doubts: [], reconciledMs: context.leaves.timeMs });
   if (differences.length === 0) return {};
   if (doubts.length === 0) return { differences };

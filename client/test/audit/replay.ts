@@ -182,6 +182,8 @@ export async function auditSeed(seed: number, tally: Tally, lie?: LieName): Prom
     view.test.at = { ...view.test.at, chain: { ...view.chain, batchSize: history.batchSize } };
   const homes = pickHouseholds(view, random);
   const [victim] = homes;
+  // The second home begins to audit in the middle of a history, as after an update of its program.
+  const lateStart = random.below(history.blocks.length);
   const listFalse = () =>
     homes.flatMap(({ account, alarms }) =>
       alarms.map(
@@ -210,9 +212,11 @@ export async function auditSeed(seed: number, tally: Tally, lie?: LieName): Prom
       built.receipts.filter(({ code }) => code === 'OK').map(({ id }) => toHex(id)),
     );
     for (const home of before === undefined ? homes : homes.slice(0, 1)) {
+      const first = home === homes[1] ? lateStart : 0;
+      if (index < first) continue;
       for (const tx of input.candidates) home.sign(tx, accepted.has(toHex(tx.id)));
       if (random.chance(0.02)) home.restart();
-      if (index === 0 || index === history.blocks.length - 1 || random.chance(home.attention))
+      if (index === first || index === history.blocks.length - 1 || random.chance(home.attention))
         await home.look(built, tally);
     }
     if (before !== undefined && listFalse().length > before.length)
