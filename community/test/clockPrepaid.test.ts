@@ -136,4 +136,5 @@ test('consensus 5.4b: a repair keeps payments, and the home follows', async () =
   const statement = await buildStatement(client(), { account, span, withNeighbours: false });
   const genesis = readGenesisFile(join(site.dir, 'genesis.json'));
   assert.deepEqual(checkStatement(statement, knownGenesis(genesis, BigInt(Date.now()))).faults, []);
+  assert.doesNotMatch(home.log, /a bill is wrong|two different blocks/);
 });

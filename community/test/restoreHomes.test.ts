@@ -50,11 +50,13 @@ async function importEntries(site: TestConsole, entries: readonly BankEntry[]): 
 const readHome = async (site: TestConsole) =>
   (await site.call('members_list', {}))[0] ?? assert.fail();
 
+const fetchStatus = async () =>
+  (await askRunning(homePaths(join(root, 'home')), '/status', {})) as HomeStatus | undefined;
+
 /** Until the home program has verified this balance. */
 const awaitBalance = (euros: number) =>
   until(`a balance of ${euros} at the home`, async () => {
-    const status = await askRunning(homePaths(join(root, 'home')), '/status', {});
-    return Number((status as HomeStatus | undefined)?.money?.available) === euros;
+    return Number((await fetchStatus())?.money?.available) === euros;
   });
 
 /** The backup has the home's request, but not the redemption of the payout that the bank made. */
@@ -142,6 +144,7 @@ test('a restore asks the homes, says what is lost, and moves no money twice', as
   assert.equal((await readHome(whole)).points, 30n * EURO);
   await whole.call('members_topUp', { id: 1, amount: '1', reference: 'ab'.repeat(16) });
   await awaitBalance(31);
+  assert.doesNotMatch(`${(await fetchStatus())?.attention}`, /bill is wrong|two different|shorter/);
   await whole.call('restore_dismiss', {});
   assert.deepEqual(await listReasons(whole), []);
   await whole.halt('SIGKILL');

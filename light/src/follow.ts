@@ -62,7 +62,10 @@ export function follow(
   return { code: 'ok', trusted, believed };
 }
 
-const NEVER = 1n << 62n;
+/** A trusting period without an end. */
+export const NEVER = 1n << 62n;
+/** The present of a verifier that reads no clock: no header is from its future. */
+export const FAR_FUTURE = 1n << 60n;
 
 /** Such a genesis file does not say when its chain began, so nobody can tell how old it is. */
 export const isOfUnknownAge = ({ height, time }: Pick<TrustedHeader, 'height' | 'time'>): boolean =>

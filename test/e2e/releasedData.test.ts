@@ -11,6 +11,7 @@ import type { BodyOf } from '../../core/src/tx.js';
 import { nodePaths, removeTree } from '../../lab/src/network/files.js';
 import { readGenesis } from '../../state/src/genesis/genesis.js';
 import { byCommands, lacking } from '../released/commands.js';
+import { auditHouseholds } from '../released/audit.js';
 import { homeGoesOn } from '../released/home.js';
 import { NEWCOMER, type Opened, StoredNetwork } from '../released/opened.js';
 import { type Asked, ask, missing, OF_THE_MOMENT } from '../released/questions.js';
@@ -134,6 +135,7 @@ for (const release of releases())
         await answersAsBefore(node, answersOf(release)[name] ?? []);
         const printed = commandsOf(release).online[name] ?? [];
         assert.deepEqual(await lacking(byCommands(net.dir, node), printed), []);
+        await auditHouseholds(net, node);
         // A home needs blocks.
         const hasHome = existsSync(join(net.dir, HOME));
         await (hasHome || isLived(release, name) ? goesOn(net) : executesAll(net, node));

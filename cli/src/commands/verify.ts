@@ -33,7 +33,7 @@ proof in it must lead to a block header signed by the validators in your genesis
 changed digit is detected. The command prints the proved values as they were at that block.
 
 FILE can also be the finding that a home has saved with an alarm. The command repeats the home's
-check, and ends with status 1 if the bill or the history is indeed wrong.
+check, says what each difference rests on, and ends with status 1 if it finds the same.
 
 FILE can also be a member's bill of energy sharing. The command then recomputes the shares and the
 invoice, and says "valid" or what is wrong. --against compares the bill's values with your own
@@ -139,7 +139,7 @@ function findTrust(options: VerifyOptions) {
 function describePrices(unpriced: readonly string[]): string {
   const others = 'only the home program recomputes trades, fees and penalties';
   return unpriced.length === 0
-    ? `recomputed the grid's charge, from the energy and the grid prices; ${others}`
+    ? `recomputed the most that the grid may charge for this energy; ${others}`
     : `not recomputed: the grid's charge in ${unpriced.join(', ')}, whose prices vary or are ` +
         `not proved; ${others}`;
 }

@@ -22,8 +22,8 @@ function describe(found: Repeated, units: Units): { isConfirmed: boolean; lines:
     });
     const isConfirmed = lines.length > 0;
     const title = isConfirmed
-      ? `The bills of ${found.account} differ from what they should be at block ${height}:`
-      : `Not confirmed: the bills of ${found.account} in this file are right.`;
+      ? `The home's check of ${found.account} at block ${height} finds these differences again:`
+      : `Not confirmed: this file shows no difference in the bills of ${found.account}.`;
     return { isConfirmed, lines: [title, ...lines] };
   }
   const { isConfirmed, kind } = found;
@@ -61,12 +61,11 @@ export async function reportFinding(
   });
   const block = { height: found.signed.header.height, hash: toHex(found.signed.hash) };
   const differences = found.kind === 'bill' ? found.differences : [];
-  if (asJson)
-    printJson(toJson({ finding: found.kind, confirmed: isConfirmed, block, differences }));
+  if (asJson) printJson(toJson({ finding: found.kind, repeated: isConfirmed, block, differences }));
   else for (const line of lines) printLine(line);
   if (!isConfirmed) return;
   throw new (asJson ? ReportedFailure : ProtocolError)(
     found.kind === 'bill' ? 'CHECK_FAILED' : 'CONFLICT',
-    "the home's finding is confirmed: show this file to the operator and to your neighbours",
+    "the file repeats the home's finding: show this file to the operator and to your neighbours",
   );
 }

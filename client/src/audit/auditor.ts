@@ -50,8 +50,8 @@ const MAX_CONTRACT_PAGES = 4;
 const NOTES_DAYS = 3n;
 const DAY = BigInt(DAY_MS);
 
-/** Undefined: the node is of an earlier release, or has pruned those blocks. */
-async function fetchChanges(node: Asked, account: string, after: bigint) {
+/** `unknown`: the node is of an earlier release. `pruned`: it no longer has those blocks. */
+export async function fetchChanges(node: Asked, account: string, after: bigint) {
   try {
     const found = await node.call('account_changes', { account, after: `${after}` });
     const changes = found.changes.map(
@@ -80,7 +80,8 @@ async function fetchChanges(node: Asked, account: string, after: bigint) {
     };
   } catch (error) {
     if (!(error instanceof ProtocolError)) throw error;
-    if (isUnknownMethod(error) || error.code === 'HISTORY_PRUNED') return undefined;
+    if (isUnknownMethod(error)) return 'unknown';
+    if (error.code === 'HISTORY_PRUNED') return 'pruned';
     throw error;
   }
 }
@@ -141,9 +142,11 @@ export class Auditor {
     // After a repair of its clock, a chain has undone the settlements of the annulled blocks.
     if (header.time < (this.#books?.timeMs ?? 0n)) this.reset();
     const step = await nodes.ask((node) => this.#runAt(node, header));
-    if (step.report.differences.length === 0) return step;
-    // One node can list the wrong changes of an honest chain.
+    const isBlind = ({ report }: AuditedStep): boolean => report.omissions.includes('events');
+    if (step.report.differences.length === 0 && !isBlind(step)) return step;
+    // One node can lack the changes of an honest chain, or list the wrong ones.
     const other = await nodes.askAnother((node) => this.#runAt(node, header));
+    if (isBlind(step)) return other === undefined || isBlind(other) ? step : other;
     const isComplete = other?.isAgreed === true && other.records >= step.records;
     return isComplete && other.report.differences.length === 0 ? other : step;
   }
@@ -225,8 +228,12 @@ export class Auditor {
     if (old && old.height < header.height && this.#listDue(old, header).length > MAX_PERIODS)
       return [{ ...blank, periods: await this.#listPeriods(node, old, header) }, {}];
     const found = await fetchChanges(node, account, old?.height ?? header.height);
-    if (found === undefined)
-      return [{ ...blank, books: undefined, isCurrent: true }, { omissions: ['events'] }];
+    // The books wait for a node that is updated. Pruned blocks do not come back.
+    if (typeof found === 'string')
+      return [
+        { ...blank, books: undefined, isCurrent: found === 'pruned' },
+        { omissions: ['events'] },
+      ];
     const { changes, claims, reached, tip } = found;
     // The claims are those of the node's newest block.
     const isPaidSince = changes.some(
@@ -267,6 +274,10 @@ export class Auditor {
       (books?.height ?? 0n) > (this.#books?.height ?? 0n) ||
       countDue(books) < countDue(input.books);
     const hasMore = isLeft && hasMoved;
+    const old = input.books === undefined ? this.#books : undefined;
+    const amount = (books?.expected.balance ?? 0n) - (old?.expected.balance ?? 0n);
+    const notices =
+      old && books ? [{ kind: 'reopened', sinceMs: old.timeMs, amount } as const] : [];
     return {
       input,
       leaves,
@@ -275,7 +286,7 @@ export class Auditor {
       isAgreed,
       hasMore,
       resets,
-      report: joinReports([report, result?.report ?? {}]),
+      report: joinReports([report, result?.report ?? {}, { notices }]),
     };
   }
 }

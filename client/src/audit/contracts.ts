@@ -23,6 +23,8 @@ export interface OwnContract {
   readonly priceTwice: bigint;
   readonly isNegotiated: boolean;
   readonly isReplacement: boolean;
+  /** Its first buyer has sold it on. It keeps its price, and a transfer settled the difference. */
+  readonly isResold: boolean;
   readonly deliveredWh: bigint;
   /** For the delivered energy at the contract's price; income is positive. */
   readonly energyMoney: bigint;
@@ -41,6 +43,7 @@ interface Terms {
   readonly wheeling: bigint;
   readonly deliveredWh?: bigint;
   readonly kind?: string;
+  readonly isResold?: boolean;
   readonly congestion?: bigint;
   readonly subsidy?: bigint;
   readonly isUnpaid?: boolean;
@@ -62,12 +65,14 @@ function readTerms(leaves: Leaves, market: MarketConfig, key: TradeKey): Terms |
   const own = hasTrait(market.mechanism, 'hasAuctioneers')
     ? read(TERMS, { ...key, id: contractId(chain, key, key.index) })
     : undefined;
+  const origin = read(CONTRACTS, key);
   return {
     ...trade,
     sellTwice: 2n * (own?.sellPrice ?? trade.price),
     buyTwice: 2n * trade.price,
     wheeling: wheelingOf(market),
-    kind: read(CONTRACTS, key)?.kind ?? 'trade',
+    kind: origin?.kind ?? 'trade',
+    isResold: origin?.after !== undefined,
   };
 }
 
@@ -85,6 +90,7 @@ function describeContract(terms: Terms, side: Side, deliveredWh: bigint): OwnCon
     isUnpaid,
     isNegotiated: kind !== 'trade',
     isReplacement: kind === 'replacement',
+    isResold: terms.isResold === true,
     energyMoney: (isSeller ? 1n : -1n) * halfCost(deliveredWh, priceTwice),
     fees: isSeller ? fees.wheelingSeller : fees.wheelingBuyer + fees.congestion,
     subsidy: isSeller ? subsidy : 0n,

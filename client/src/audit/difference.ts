@@ -31,6 +31,7 @@ export interface Difference {
   /** The right value, or the limit that `found` passes. */
   readonly expected: bigint;
   readonly found: bigint;
+  readonly isLimit?: true;
   /** The start of the delivery period, in chain ms. */
   readonly startMs?: bigint;
   /** `expected` follows from what the home noted, and not from signed data alone. */
@@ -50,14 +51,16 @@ export type Notice =
       readonly kind: 'gap' | 'redeem' | 'transfer' | 'forfeit' | 'handling';
       readonly amount: bigint;
     }
-  /** The balance is short by this amount, which an omission may explain. */
-  | { readonly kind: 'unexplained'; readonly amount: bigint };
+  /** The balance or the totals are short by this amount, which an omission may explain. */
+  | { readonly kind: 'unexplained'; readonly amount: bigint }
+  /** No node has the changes since the last step, in which the balance moved by this amount. */
+  | { readonly kind: 'reopened'; readonly sinceMs: bigint; readonly amount: bigint };
 
 /** Why a check could not be made. */
 export type Omission =
   /** The home did not sign both readings of the period, or the bill uses an estimate. */
   | 'meter'
-  /** Another program or an aggregator placed the order. */
+  /** Another program or an aggregator placed the order, or it bought a resold contract. */
   | 'order'
   /** A period was unwound after a fault of the chain. */
   | 'unwound'
@@ -82,4 +85,4 @@ export const compareExactly = (subject: Subject, expected: bigint, found: bigint
   expected === found ? [] : [{ subject, expected, found }];
 
 export const compareWithLimit = (subject: Subject, limit: bigint, found: bigint): Difference[] =>
-  found <= limit ? [] : [{ subject, expected: limit, found }];
+  found <= limit ? [] : [{ subject, expected: limit, found, isLimit: true }];

@@ -11,7 +11,13 @@ import { REGISTERS, type Settlement } from '../../../state/src/schema.js';
 import { meteredOf } from '../../../state/src/tx/reading.js';
 import type { World } from '../../../state/src/world.js';
 import type { PeriodIndex } from '../../../core/src/amount.js';
-import { compareExactly, compareWithLimit, type Difference, type Report } from './difference.js';
+import {
+  compareExactly,
+  compareWithLimit,
+  type Difference,
+  type Notice,
+  type Report,
+} from './difference.js';
 import type { OwnOrders, OwnReading } from './ownNotes.js';
 import { type SettledPeriod, sumContracts } from './record.js';
 
@@ -66,20 +72,22 @@ export function checkEnergy(
   const isRead = [range.startMs, range.endMs].every(
     (endMs) => (read(REGISTERS, { meter, endMs: endMs as never })?.sequence ?? 0n) > 0n,
   );
-  if (record.quality === 'substitute') return { omissions: ['meter'] };
+  const show = ([first]: readonly Difference[]): Notice[] =>
+    first ? [{ kind: 'overruled', startMs, ownWh: first.expected, billedWh: first.found }] : [];
+  const ownEnergy = computeOwnEnergy(own);
+  if (record.quality === 'substitute')
+    return {
+      omissions: ['meter'],
+      notices: ownEnergy ? show(compareEnergy(ownEnergy, record)) : [],
+    };
   const differences = counted === undefined ? [] : compareEnergy(counted, record);
   if (differences.length > 0) return { differences };
-  const signed = range.startMs === startMs && isRead ? computeOwnEnergy(own) : undefined;
+  const signed = range.startMs === startMs && isRead ? ownEnergy : undefined;
   if (signed === undefined) return { omissions: ['meter'] };
   const changed = markOwn(compareEnergy(signed, record));
-  const [first] = changed;
-  if (first === undefined) return {};
   const isOverruled = own.isOverruled === true || (own.isBehind === true && record.version > 1);
   const isLawful = isOverruled || counted?.spread === true || replacedMs >= startMs;
-  if (!isLawful) return { differences: changed };
-  return {
-    notices: [{ kind: 'overruled', startMs, ownWh: first.expected, billedWh: first.found }],
-  };
+  return isLawful ? { notices: show(changed) } : { differences: changed };
 }
 
 /** A household trades no more than it has bid, and at no worse a price. */
@@ -109,10 +117,13 @@ export function checkBids(settled: SettledPeriod, orders: OwnOrders | undefined)
     const limit = bids
       .map(({ price }) => price)
       .reduce((a, b) => (side === 'buy' ? largest(a, b) : least(a, b)));
-    const worse = traded.find(({ priceTwice }) =>
-      side === 'buy' ? priceTwice > 2n * limit : priceTwice < 2n * limit,
+    const worse = traded.find(({ priceTwice, isResold }) =>
+      side === 'buy' ? priceTwice > 2n * limit && !isResold : priceTwice < 2n * limit,
     );
-    return worse ? [...found, ...compareExactly('price', limit, worse.priceTwice / 2n)] : found;
+    if (worse === undefined) return found;
+    const price = side === 'buy' ? (worse.priceTwice + 1n) / 2n : worse.priceTwice / 2n;
+    return [...found, { subject: 'price', expected: limit, found: price, isLimit: true } as const];
   });
-  return { differences: markOwn(differences) };
+  const isResold = contracts.some((one) => one.isResold && one.side === 'buy');
+  return { differences: markOwn(differences), omissions: isResold ? ['order'] : [] };
 }

@@ -31,6 +31,8 @@ export interface PeriodQuery {
   /** Of the household's contracts, as a node lists them. */
   readonly indexes: readonly bigint[];
   readonly own: OwnPeriod;
+  /** The period had opened before the books were, so the home may have bids that it did not note. */
+  readonly isInherited: boolean;
 }
 
 export interface PeriodBill {
@@ -83,10 +85,11 @@ export function auditPeriod(leaves: Leaves, query: PeriodQuery): PeriodResult {
   if (!isClosed || isQueued) return { status: 'busy' };
   const old = record.version > 1 ? read(OLD_SETTLEMENTS, { ...key, version: 1n }) : undefined;
   const settled = { market, record, first: old ?? record, position, tied, contracts };
+  const bids = checkBids(settled, own.orders);
   const report = joinReports([
     { differences: checkRecord(settled) },
     meter ? checkEnergy(leaves, settled, { meter, period, own }) : { omissions: ['meter'] },
-    checkBids(settled, own.orders),
+    query.isInherited && bids.differences?.length ? { omissions: ['earlier'] } : bids,
   ]);
   const startMs = period * market.periodMs;
   const differences = report.differences.map((one) => ({ ...one, startMs }));

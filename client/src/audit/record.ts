@@ -168,9 +168,12 @@ function computeLeastReward({ market, record, position, contracts }: SettledPeri
 function checkReward(settled: SettledPeriod): Difference[] {
   const { rewardDue, reward } = settled.record;
   const expected = computeLeastReward(settled);
-  if (rewardDue < expected) return [{ subject: 'reward', expected, found: rewardDue }];
+  if (rewardDue < expected)
+    return [{ subject: 'reward', expected, found: rewardDue, isLimit: true }];
   const leastPaid = least(rewardDue, 0n);
-  return reward < leastPaid ? [{ subject: 'reward', expected: leastPaid, found: reward }] : [];
+  return reward < leastPaid
+    ? [{ subject: 'reward', expected: leastPaid, found: reward, isLimit: true }]
+    : [];
 }
 
 export function checkRecord(settled: SettledPeriod): Difference[] {

@@ -1,13 +1,7 @@
 // Values with bigints under one prefix of a home's notebook.
 import { ProtocolError } from '../../../core/src/errors.js';
+import { readTaggedJson, writeTaggedJson } from '../../../rpc/src/protocol/taggedJson.js';
 import type { Keep } from '../agent/keep.js';
-
-/** JSON in which a bigint is `{ "$": "123" }`. */
-export const encodeRecord = (value: unknown, indent = 0): string =>
-  JSON.stringify(value, (_, one) => (typeof one === 'bigint' ? { $: `${one}` } : one), indent);
-
-export const decodeRecord = (text: string): unknown =>
-  JSON.parse(text, (_, one) => (typeof one?.$ === 'string' ? BigInt(one.$) : one));
 
 export class Records<T> {
   readonly #keep: Keep;
@@ -24,12 +18,12 @@ export class Records<T> {
 
   get(name: string): T | undefined {
     const text = this.#texts.get(name);
-    return text === undefined ? undefined : (decodeRecord(text) as T);
+    return text === undefined ? undefined : (readTaggedJson(text) as T);
   }
 
   /** Returns false if the value is in memory only: a full disk must not stop trading. */
   put(name: string, value: T): boolean {
-    const text = encodeRecord(value);
+    const text = writeTaggedJson(value);
     this.#texts.set(name, text);
     try {
       this.#keep.put(this.#prefix + name, text);

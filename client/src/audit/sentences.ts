@@ -36,7 +36,7 @@ const NAMES: Readonly<Record<Subject, string>> = {
 
 export const OMISSIONS: Readonly<Record<Omission, string>> = {
   meter: 'the energy is an estimate, or this home did not sign both readings',
-  order: 'another program or an aggregator placed the order',
+  order: 'another program or an aggregator placed the order, or the energy was resold',
   unwound: 'the chain parked or unwound the period',
   events: "the node is older than this program, or has dropped the account's history",
   earlier: 'money moved for a period from before the checks began, or whose record has expired',
@@ -51,7 +51,7 @@ const formatStart = (startMs: bigint, { wallAt }: Units): string =>
   timeText(wallAt(Number(startMs)));
 
 export function describeDifference(difference: Difference, units: Units): string {
-  const { subject, expected, found, startMs } = difference;
+  const { subject, expected, found, isLimit, startMs } = difference;
   const format = {
     energy: formatEnergy,
     money: (amount: bigint): string => formatMoney(amount, units),
@@ -60,7 +60,7 @@ export function describeDifference(difference: Difference, units: Units): string
   }[SUBJECTS[subject]];
   const when = startMs === undefined ? '' : ` for the period from ${formatStart(startMs, units)}`;
   const gap = format(found > expected ? found - expected : expected - found);
-  const figures = `${format(found)} instead of ${format(expected)}`;
+  const figures = `${format(found)} ${isLimit ? 'against a limit' : 'instead'} of ${format(expected)}`;
   return `${NAMES[subject]}${when} is ${figures}, a difference of ${gap}`;
 }
 
@@ -69,7 +69,8 @@ const LOSSES = {
   transfer: 'was transferred to another account',
   handling: 'was charged as the handling fee of a contract',
   forfeit: 'was forfeited for a sealed bid',
-  unexplained: 'is missing from the balance, which could not be checked: ask your operator',
+  unexplained:
+    'is missing from the balance or the totals, and could not be checked: ask your operator',
 };
 
 const describeAmount = (amount: bigint, units: Units): string =>
@@ -87,13 +88,18 @@ export function describeNotices(notices: readonly Notice[], units: Units): strin
     if (notice.kind === 'corrected') continue;
     if (notice.kind === 'overruled')
       lines.push(
-        `a correction bills ${formatEnergy(notice.billedWh)} for the period from ` +
+        `an estimate or a correction bills ${formatEnergy(notice.billedWh)} for the period from ` +
           `${formatStart(notice.startMs, units)}, where this home read ` +
           formatEnergy(notice.ownWh),
       );
     else if (notice.kind === 'gap')
       lines.push(
         `the correction of a long gap in the readings ${describeAmount(notice.amount, units)}`,
+      );
+    else if (notice.kind === 'reopened')
+      lines.push(
+        `no node has the blocks since ${formatStart(notice.sinceMs, units)} any more, so what ` +
+          `they booked could not be checked: they ${describeAmount(notice.amount, units)}`,
       );
     else lines.push(`${formatMoney(-notice.amount, units)} ${LOSSES[notice.kind]}`);
   }

@@ -14,7 +14,7 @@ import { goneBy, periodTimes } from '../../../state/src/boundary/timing.js';
 import { marketOf } from '../../../state/src/chain.js';
 import { GAP_CORRECTIONS } from '../../../state/src/meters/tables.js';
 import { ACCOUNTS, BALANCES, CURSOR } from '../../../state/src/schema.js';
-import { bondOf } from '../../../state/src/tx/locks.js';
+import { sealedBondOf } from '../../../state/src/tx/locks.js';
 import { findPeriodVersion, termsIn } from '../../../state/src/versions/versions.js';
 import { type Books, formatKey, type PeriodEntry, type Sums } from './books.js';
 import {
@@ -105,14 +105,12 @@ function bookGaps(context: Context, books: Draft): Partial<Report> {
 /** A forfeit is at most the bond. */
 function checkCharges({ leaves, account }: Context, market: MarketConfig, entry: PeriodEntry) {
   const owner = leaves.read(ACCOUNTS, account);
-  const bonds =
-    owner !== undefined && hasTrait(market.mechanism, 'sealsBids')
-      ? [bondOf(owner, market, 'buy'), bondOf(owner, market, 'sell')]
-      : [0n];
-  const bond = bonds.reduce((most, one) => (one > most ? one : most));
+  const isSealed = owner !== undefined && hasTrait(market.mechanism, 'sealsBids');
+  const bond = isSealed ? sealedBondOf(owner, market) : 0n;
   return compareWithLimit('forfeited', bond, entry.forfeited).map((one) => ({
     ...one,
     startMs: entry.period * market.periodMs,
+    isByOwnNotes: true as const,
   }));
 }
 
@@ -167,7 +165,9 @@ function readPeriod(context: Context, books: Draft, given: PeriodEntry, hints: S
   const entry = { ...given, isUnread: false };
   if (market === undefined) return { entry };
   const period = given.period as PeriodIndex;
-  const result = auditPeriod(leaves, { ...hints, account, market, period });
+  const { opens, settle } = periodTimes(market, period);
+  const isInherited = opens < books.sinceMs;
+  const result = auditPeriod(leaves, { ...hints, account, market, period, isInherited });
   if (result.status === 'busy') return { entry: given };
   if (result.status === 'faulty' || entry.wasFaulty) addDoubt(books, 'unwound');
   if (result.status === 'faulty') return { entry: { ...entry, wasFaulty: true } };
@@ -177,9 +177,8 @@ function readPeriod(context: Context, books: Draft, given: PeriodEntry, hints: S
     return { ...readUnsettled(context, books, checked, market), report: { differences: charges } };
   const { bill, report } = result;
   const old = entry.bill;
-  const { opens, settle } = periodTimes(market, period);
-  const mayBeInherited = hints.indexes.length > 0 || !hasTrait(market.mechanism, 'sharesByMeter');
-  if (old === undefined && (mayBeInherited ? opens : settle) < books.sinceMs)
+  const isByMeter = hasTrait(market.mechanism, 'sharesByMeter');
+  if (old === undefined && (isByMeter ? settle < books.sinceMs : isInherited))
     addDoubt(books, 'earlier');
   const booked = bookBill(context, books, checked, bill);
   if (bill.version === old?.version) return { entry: booked, report: { differences: charges } };
@@ -241,7 +240,8 @@ function reconcile(context: Context, books: Draft, found: Sums): Partial<Report>
   if (differences.length === 0) return {};
   if (doubts.length === 0) return { differences };
   const notices = differences
-    .filter(({ subject }) => subject === 'balance')
+    .filter(({ subject }) => subject === 'balance' || subject === 'totals')
+    .slice(0, 1)
     .map((one) => ({ kind: 'unexplained', amount: one.found - one.expected }) as const);
   return { omissions: doubts, notices };
 }

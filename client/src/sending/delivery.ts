@@ -4,7 +4,7 @@ import { CODES, type ErrorCode, ProtocolError } from '../../../core/src/errors.j
 import { type Explanation, explain } from '../../../messages/src/explanation.js';
 import { ExplainedError, explainCode, explainError } from '../../../messages/src/explainedError.js';
 import type { RpcClient } from '../../../rpc/src/client/typedClient.js';
-import { BUSY, fetchOutcome } from './outcome.js';
+import { BUSY, fetchOutcome, parseCode } from './outcome.js';
 
 export interface Delivery {
   /** Hex. */
@@ -65,9 +65,8 @@ export function createRefusal(
   given: string | undefined,
   stage: 'unsent' | 'submitted' | 'pending',
 ): ExplainedError {
-  const known = given !== undefined && Object.hasOwn(CODES, given);
-  const code = known ? (given as ErrorCode) : 'RPC_FAULT';
-  const meaning = explainCode(code, known ? meaningOf(code) : 'the node rejected it');
+  const code = parseCode(given);
+  const meaning = explainCode(code, code === given ? meaningOf(code) : 'the node rejected it');
   const why = explain('errors.chain.rejected', { stage, meaning });
   return stage === 'submitted' ? new NotAccepted(code, why) : new ExplainedError(code, why);
 }

@@ -73,9 +73,8 @@ export type Outcome =
 export async function fetchOutcome(node: Caller, { id, window }: SentTx): Promise<Outcome> {
   // The time comes first: what is in no block after that was in none before.
   const timeMs = window && BigInt((await node.call('node_status', {})).time);
-  const { status, height, code = 'OK' } = await node.call('tx_get', { id });
-  if (status === 'final' && code === 'OK') return { status, height };
-  if (status === 'final') return { status: 'refused', code: parseCode(code), isCertain: true };
+  const { status, height, code } = await node.call('tx_get', { id });
+  if (status === 'final') return { status, height };
   const refusal = status === 'rejected' ? parseCode(code) : undefined;
   if (window !== undefined && timeMs !== undefined && timeMs >= window.validUntil)
     return (await hasHistory(node, window.validFrom))

@@ -5,12 +5,12 @@ import { equalBytes } from '../../../core/src/bytes.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import type { Hash } from '../../../core/src/hash.js';
 import { type BelievedHeader, believeHeader } from '../../../light/src/believe.js';
-import type { Hop, SignedHeader } from '../../../light/src/follow.js';
+import { FAR_FUTURE, type Hop, NEVER, type SignedHeader } from '../../../light/src/follow.js';
 import { verifyDescent } from '../../../light/src/history.js';
 import { bytes, hash, list } from '../../../rpc/src/methods/forms.js';
 import { leafProof } from '../../../rpc/src/methods/proof.js';
 import type { Difference } from '../audit/difference.js';
-import { decodeRecord } from '../audit/records.js';
+import { readTaggedJson } from '../../../rpc/src/protocol/taggedJson.js';
 import { runStep, type StepInput } from '../audit/step.js';
 import { evidence, type KnownChain, lastHeader } from './evidence.js';
 import { AUDIT_FORM, FORK_FORM } from './findingForms.js';
@@ -42,12 +42,12 @@ export type Repeated = { readonly signed: SignedHeader } & (
 
 /** The other chain's way from genesis names every validator set that can have signed it. */
 function verifyOwnHeader({ hops, headers: [own] }: Fork, known: KnownChain): BelievedHeader {
-  const options = { chainId: known.chain.chainId, trustingPeriodMs: 1n << 62n };
+  const options = { chainId: known.chain.chainId, trustingPeriodMs: NEVER };
   const sets = (hops as unknown as readonly Hop[]).flatMap((hop) => [hop, hop.next ?? hop]);
   for (const signers of sets)
     for (const { set: nextSet } of [{ set: known.genesis.nextSet }, ...sets]) {
       const from = { ...known.genesis, nextSet };
-      const verified = believeHeader({ ...signers, ...own }, from, 1n << 61n, options);
+      const verified = believeHeader({ ...signers, ...own }, from, FAR_FUTURE, options);
       if (verified.code === 'ok') return verified;
     }
   throw new ProtocolError('BAD_HEADER', "the home's own header is not signed by the validators");
@@ -89,7 +89,7 @@ export async function repeatFinding(given: Finding, known: KnownChain): Promise<
   if (given.form === FORK_FORM) return repeatFork(given, signed, known);
   const { header } = signed;
   try {
-    const input = decodeRecord(given.input) as StepInput;
+    const input = readTaggedJson(given.input) as StepInput;
     const step = await proven(
       (leaves) => runStep(leaves, header.height, input),
       { chain, header },

@@ -74,7 +74,7 @@ export class ForkError extends ProtocolError {
 }
 
 const MAX_STORED = 64;
-/** With so many unproved headers, later ones go unrecorded, so the list is never cleared. */
+/** Of more unproved headers, the oldest and the newest ones stay. */
 const MAX_UNPROVED = 32;
 
 /** Trusted headers in memory. The root is never dropped: all others can be reached from it. */
@@ -154,8 +154,7 @@ async function proveOneHistory(
 /** Stores a header once it is compared with its neighbours, which other calls may add meanwhile. */
 async function admit({ provider, store }: Follower, candidate: VerifiedHeader): Promise<void> {
   const found = candidate.trusted;
-  const open = store.unproved.length < MAX_UNPROVED && found.height > store.newest.height;
-  for (const old of open ? store.unproved : []) {
+  for (const old of found.height > store.newest.height ? store.unproved : []) {
     if (!(await proveOneHistory(provider, old, candidate))) break;
     store.unproved = store.unproved.filter((one) => one !== old);
   }
@@ -165,8 +164,9 @@ async function admit({ provider, store }: Follower, candidate: VerifiedHeader): 
     compared.add(neighbour);
     if (await proveOneHistory(provider, neighbour, candidate)) continue;
     const { height, hash } = neighbour.height < found.height ? neighbour : found;
-    if (!store.unproved.some((one) => one.height === height))
-      store.unproved = [...store.unproved, { height, hash }].slice(0, MAX_UNPROVED);
+    if (store.unproved.some((one) => one.height === height)) continue;
+    const all = [...store.unproved, { height, hash }];
+    store.unproved = all.filter((_, i) => i === 0 || i > all.length - MAX_UNPROVED);
   }
 }
 

@@ -1,5 +1,6 @@
 // `busbar/proofs`: whether to believe what a node says, for programs outside this repository. It
 // asks nobody and reads no clock. (light-clients 2 to 4)
+import { FAR_FUTURE, NEVER } from '../../../light/src/follow.js';
 import { fromHex } from '../../../core/src/bytes.js';
 import { tryDecode } from '../../../core/src/codec/codec.js';
 import { verifyStrict } from '../../../core/src/ed25519.js';
@@ -101,12 +102,10 @@ export function provenBalance(
   return balance && { height: header.height, time: header.time, ...balance };
 }
 
-/** `provenBalance` reads no clock, so no header is from its future. */
-const FAR_FUTURE = 1n << 60n;
-
+/** `provenBalance` reads no clock, so it cannot apply a trusting period. */
 function followHops({ chainId, validators }: Trust, hops: readonly PlainHop[]): Header | undefined {
   const genesis = trustedGenesis({ chainId, validators, time: 0n });
-  const way = follow(genesis, hops, FAR_FUTURE, { chainId, trustingPeriodMs: FAR_FUTURE });
+  const way = follow(genesis, hops, FAR_FUTURE, { chainId, trustingPeriodMs: NEVER });
   return way.code === 'ok' ? way.believed.at(-1)?.header : undefined;
 }
 

@@ -24,7 +24,7 @@ import { runSeed } from '../../../state/test/whole/scenario.js';
 import { MemoryKeep } from '../../src/agent/keep.js';
 import { Auditor } from '../../src/audit/auditor.js';
 import type { Difference } from '../../src/audit/difference.js';
-import { encodeRecord } from '../../src/audit/records.js';
+import { writeTaggedJson } from '../../../rpc/src/protocol/taggedJson.js';
 import { HomeEvents } from '../../src/events.js';
 import { type Link, Nodes } from '../../src/nodes.js';
 import { buildLying, type LieName } from './lies.js';
@@ -188,7 +188,7 @@ export async function auditSeed(seed: number, tally: Tally, lie?: LieName): Prom
     homes.flatMap(({ account, alarms }) =>
       alarms.map(
         (one) =>
-          `${printAccount(account)} ${encodeRecord(one).replace(/\{"\$":"(-?\d+)"\}/g, '$1')}`,
+          `${printAccount(account)} ${writeTaggedJson(one).replace(/\{"\$n":"(-?\d+)"\}/g, '$1')}`,
       ),
     );
   let before: readonly string[] | undefined;

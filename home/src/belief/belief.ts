@@ -10,7 +10,7 @@ import { type HomeEvents, timeText } from '../../../client/src/events.js';
 import type { HomePaths } from '../folder/paths.js';
 import type { Link, Nodes } from '../../../client/src/nodes.js';
 import { explainClocks } from './clocks.js';
-import { type Believed, keepBelieved, readBelieved } from './believed.js';
+import { type Believed, keepBelieved, readBelieved, type Signed } from './believed.js';
 import {
   conflictIn,
   contradictionOf,
@@ -229,7 +229,11 @@ export class Belief {
       const why = await explainClocks(link, clock, 'the node has stopped receiving blocks');
       throw new ProtocolError('NOT_READY', `${link.name} has no block newer than ${at}; ${why}`);
     }
-    return newest && { ...newest, unproved: store.unproved };
+    const { unproved } = store;
+    const oldest = [this.#believed?.oldest, this.#believed].find(
+      (one) => one !== undefined && one.header.height === unproved[0]?.height,
+    );
+    return newest && { ...newest, unproved, oldest };
   }
 
   async #hops(link: Link, from: TrustedHeader) {
@@ -278,7 +282,8 @@ export class Belief {
 
   /** An older header than the newest may be the one that the other chain lacks. */
   async #forked(link: Link, { other, trusted, proof }: ForkError): Promise<never> {
-    const own = this.#believed;
+    const { oldest } = this.#believed ?? {};
+    const own = oldest?.header.height === trusted.height ? oldest : this.#believed;
     if (own === undefined)
       throw new ProtocolError(
         'NOT_READY',
@@ -293,17 +298,19 @@ export class Belief {
     return this.#stop(link, { own, other, ancestor });
   }
 
-  async #gather(link: Link, own: Believed, other: OtherHeader): Promise<Fork> {
+  async #gather(link: Link, own: Signed, other: OtherHeader): Promise<Fork> {
     const inquiry = this.#createInquiry(link);
     const hops = await fetchWayTo(inquiry, other);
     const tip = (await fetchOtherTip(inquiry)) ?? other;
-    const otherChain = await describeOtherChain(link, tip, this.#options.findOwner?.());
+    // After an older header, the home's books have already followed the other chain.
+    const owner = own === this.#believed?.oldest ? undefined : this.#options.findOwner?.();
+    const otherChain = await describeOtherChain(link, tip, owner);
     return { own, other, hops, otherChain };
   }
 
   async #stop(
     link: Link,
-    { own, other, ancestor }: Pick<Fork, 'ancestor'> & { own: Believed; other: OtherHeader },
+    { own, other, ancestor }: Pick<Fork, 'ancestor'> & { own: Signed; other: OtherHeader },
   ): Promise<never> {
     const { paths, events, writing } = this.#options;
     const checkpoints = this.#checkpoints;
@@ -321,8 +328,14 @@ export class Belief {
     const own = this.#believed;
     const tip = own && (await fetchOtherTip(this.#createInquiry(link)));
     const fork = own && tip && (await this.#gather(link, own, tip));
-    if (fork) saveFork(paths.shorter, fork);
-    const saved = fork ? `Both blocks are saved in ${paths.shorter}. ` : '';
+    let saved = '';
+    try {
+      if (fork) saveFork(paths.shorter, fork);
+      if (fork) saved = `Both blocks are saved in ${paths.shorter}. `;
+    } catch (error) {
+      // A full disk must not suppress the alarm.
+      ignoreRefusal(error);
+    }
     this.#shorter = { text: saved + describeChoice(fork?.otherChain, writing), atMs: now() };
     return this.#shorter.text;
   }

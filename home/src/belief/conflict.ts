@@ -1,7 +1,7 @@
 // Two signed headers that do not share one history (light-clients 3.3, 3.9): more than a third of
 // the validators have done what none may do. Both are kept to be shown, and nothing newer is
 // believed.
-import { toHex } from '../../../core/src/bytes.js';
+import { formatSigned, type Signed } from './believed.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { headerHash } from '../../../core/src/header.js';
 import {
@@ -11,7 +11,7 @@ import {
   type GivenSet,
   type TrustedHeader,
 } from '../../../light/src/believe.js';
-import { type Hop, lasting, type SignedHeader } from '../../../light/src/follow.js';
+import { type Hop, lasting } from '../../../light/src/follow.js';
 import type { AncestorProof } from '../../../light/src/history.js';
 import type { Writing } from '../../../client/src/agent/sentences.js';
 import { formatMoney } from '../../../client/src/audit/sentences.js';
@@ -22,8 +22,6 @@ import type { Holdings, OtherChain } from './otherChain.js';
 import { readJsonIfThere, writeJsonDurably } from '../folder/durable.js';
 import type { Link } from '../../../client/src/nodes.js';
 import { askHeader, askWay } from '../../../rpc/src/client/given.js';
-
-type Signed = Pick<SignedHeader, 'header' | 'headerBytes' | 'certificateBytes'>;
 
 export type OtherHeader = Signed & Pick<VerifiedHeader, 'hash' | 'hop'>;
 
@@ -81,10 +79,7 @@ export interface Fork {
 
 /** Saves the file from which `busbar verify` repeats the finding. Throws STORE_WRITE. */
 export function saveFork(path: string, { own, other, hops, ancestor, otherChain }: Fork): void {
-  const headers = [own, other].map(({ headerBytes, certificateBytes }) => ({
-    header: toHex(headerBytes),
-    certificate: toHex(certificateBytes),
-  }));
+  const headers = [own, other].map(formatSigned);
   const { chainId, height } = own.header;
   const proof = ancestor && { header: ancestor.header, path: ancestor.path };
   const signed = toJson({ chainId, height, headers, hops, ancestor: proof }) as object;

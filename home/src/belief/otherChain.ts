@@ -1,5 +1,6 @@
 // What a home finds out about a chain that does not continue the one that it has verified: the
 // evidence, the block that its owner may accept, and what the account holds there.
+import { fetchChanges } from '../../../client/src/audit/auditor.js';
 import { readSums, type SumsQuery } from '../../../client/src/audit/sums.js';
 import type { Link } from '../../../client/src/nodes.js';
 import {
@@ -12,6 +13,7 @@ import {
 import { proven } from '../../../client/src/verify/proven.js';
 import { equalBytes, toHex } from '../../../core/src/bytes.js';
 import { ProtocolError } from '../../../core/src/errors.js';
+import { printAccount } from '../../../core/src/ids.js';
 import type { TrustedHeader } from '../../../light/src/believe.js';
 import { follow, type Hop, lasting } from '../../../light/src/follow.js';
 import { askLeaves, askWay } from '../../../rpc/src/client/given.js';
@@ -87,8 +89,10 @@ export async function describeOtherChain(
   const block = { height: `${header.height}`, hash: toHex(hash) };
   if (owner === undefined) return block;
   const { account, chain, sums } = owner;
+  const found = await fetchChanges(link, printAccount(account), header.height).catch(ignoreRefusal);
+  const claims = typeof found === 'object' ? found.claims : [];
   const after = await proven(
-    (leaves) => readSums(leaves, { account, claims: [] }),
+    (leaves) => readSums(leaves, { account, claims }),
     { chain, header },
     (keys, height) => askLeaves(link, height, keys),
   ).catch(ignoreRefusal);

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import type { HomeChain } from '../../../client/src/agent/homeChain.js';
 import type { AuditedStep, Auditor } from '../../../client/src/audit/auditor.js';
 import type { Difference, Omission } from '../../../client/src/audit/difference.js';
-import { decodeRecord, encodeRecord } from '../../../client/src/audit/records.js';
+import { readTaggedJson, writeTaggedJson } from '../../../rpc/src/protocol/taggedJson.js';
 import {
   describeDifference,
   describeNotices,
@@ -55,16 +55,19 @@ export interface AuditStatus {
   readonly notChecked: readonly string[];
 }
 
+export interface Checks {
+  readonly agreedMs: number | undefined;
+  readonly omissions: readonly Omission[];
+}
+
 const MAX_LISTED = 10;
-/** A node that goes on lying must not fill the disk. */
-const MAX_FILES = 20;
 /** A step in several parts, or a silent node, delays the audit for less than this. */
 const OVERDUE_PERIODS = 4;
 
 export function readAlarm(path: string): BillAlarm | undefined {
   const text = readIfThere(path);
   try {
-    return text === undefined ? undefined : (decodeRecord(text) as BillAlarm);
+    return text === undefined ? undefined : (readTaggedJson(text) as BillAlarm);
   } catch {
     throw new ProtocolError('STORE_DAMAGED', `${path} is damaged: run busbar home dismiss`, {
       path,
@@ -93,7 +96,9 @@ export class Auditing {
   #agreedMs: number | undefined;
   #waitingSinceMs: number | undefined;
   #trouble = 'the chain is still settling';
-  /** An alarm that could not be written stands until the program ends. */
+  /** The newest loss that no check could explain. It is a warning for a day. */
+  #loss: { readonly atMs: number; readonly text: string } | undefined;
+  /** The alarm could not be written, so the next step finds it again. */
   #isUnsaved = false;
 
   constructor(options: AuditingOptions) {
@@ -103,14 +108,21 @@ export class Auditing {
     this.#showAlarm(readAlarm(options.paths.alarm));
   }
 
+  /** When the balance last agreed with the bills, in chain ms, and the last day's omissions. */
+  get checks(): Checks {
+    const nowMs = this.#options.home.clock.now();
+    const recent = [...this.#omitted].filter(([, atMs]) => nowMs - atMs < DAY_MS);
+    return { agreedMs: this.#agreedMs, omissions: recent.map(([omission]) => omission) };
+  }
+
   /** Undefined where the chain bills nothing, as in `sharing`. */
   get status(): AuditStatus | undefined {
     const { clock, chain } = this.#options.home;
     if (!chain.markets.some(takesMeters)) return undefined;
-    const recent = [...this.#omitted].filter(([, atMs]) => clock.now() - atMs < DAY_MS);
+    const { agreedMs, omissions } = this.checks;
     return {
-      balanceAt: this.#agreedMs === undefined ? null : timeText(clock.wallAt(this.#agreedMs)),
-      notChecked: recent.map(([omission]) => OMISSIONS[omission]),
+      balanceAt: agreedMs === undefined ? null : timeText(clock.wallAt(agreedMs)),
+      notChecked: omissions.map((omission) => OMISSIONS[omission]),
     };
   }
 
@@ -161,9 +173,18 @@ export class Auditing {
     if (differences.length > 0) await this.#raise(step, verified);
     auditor.commit(step);
     const timeMs = Number(verified.header.time);
-    const weight = notices.some(({ kind }) => kind === 'unexplained') ? 'warning' : 'news';
-    for (const text of describeNotices(notices, this.#units)) events.tell(weight, 'money', text);
-    for (const omission of omissions) this.#omitted.set(omission, timeMs);
+    const losses = notices.filter(({ kind }) => kind === 'unexplained' || kind === 'reopened');
+    for (const text of describeNotices(losses, this.#units)) {
+      if (events.standing.has('uncheckedBills')) events.tell('warning', 'money', text);
+      this.#loss = { atMs: timeMs, text };
+    }
+    const shown = notices.filter((one) => !losses.includes(one));
+    for (const text of describeNotices(shown, this.#units)) events.tell('news', 'money', text);
+    for (const omission of omissions) {
+      if (!this.checks.omissions.includes(omission))
+        events.tell('news', 'money', `a bill was not fully checked: ${OMISSIONS[omission]}`);
+      this.#omitted.set(omission, timeMs);
+    }
     const isBlind = omissions.includes('events');
     this.#trouble = isBlind ? OMISSIONS.events : 'the chain is still settling';
     if (step.books?.reconciledMs === verified.header.time && !isBlind)
@@ -175,35 +196,35 @@ export class Auditing {
   #warnIfOverdue(nowMs: number): void {
     const { events, home } = this.#options;
     const sinceMs = this.#waitingSinceMs ?? nowMs;
+    const loss = this.#loss && nowMs - this.#loss.atMs < DAY_MS ? this.#loss.text : undefined;
     events.condition(
       'uncheckedBills',
-      nowMs - sinceMs > OVERDUE_PERIODS * this.#periodMs,
-      `the bills since ${timeText(home.clock.wallAt(sinceMs))} could not be checked: ` +
-        `${this.#trouble}. Tell your operator if this lasts`,
+      loss !== undefined || nowMs - sinceMs > OVERDUE_PERIODS * this.#periodMs,
+      loss ??
+        `the bills since ${timeText(home.clock.wallAt(sinceMs))} could not be checked: ` +
+          `${this.#trouble}. Tell your operator if this lasts`,
     );
   }
 
+  /** Throws STORE_WRITE, and then the step must not be committed. */
   async #raise({ input, leaves, report }: AuditedStep, verified: Believed): Promise<void> {
-    const { paths, belief, home, events } = this.#options;
+    const { paths, belief, home } = this.#options;
     const old = readAlarm(paths.alarm);
     const count = (old?.count ?? 0) + report.differences.length;
     const differences = [...(old?.differences ?? []), ...report.differences].slice(0, MAX_LISTED);
-    const file = join(paths.findings, `bill-${verified.header.height}.json`);
-    const alarm = { count, differences, file: old?.file ?? file };
+    const file = old?.file ?? join(paths.findings, `bill-${verified.header.height}.json`);
+    this.#isUnsaved = true;
     try {
-      if ((old?.count ?? 0) < MAX_FILES) {
+      if (old === undefined) {
         const hops = await belief.fetchWay(verified);
         const proofs = toJson({ chainId: home.chain.chainId, hops, leaves }) as object;
         makeFolder(paths.findings);
-        writeJsonDurably(file, { form: AUDIT_FORM, ...proofs, input: encodeRecord(input) });
+        writeJsonDurably(file, { form: AUDIT_FORM, ...proofs, input: writeTaggedJson(input) });
       }
-      writeDurably(paths.alarm, encodeRecord(alarm));
-      this.#showAlarm(alarm);
-    } catch (error) {
-      if (!(error instanceof ProtocolError)) throw error;
-      events.tell('warning', 'program', error.message);
-      this.#isUnsaved = true;
-      this.#showAlarm({ ...alarm, file: old?.file });
+      writeDurably(paths.alarm, writeTaggedJson({ count, differences, file }));
+      this.#isUnsaved = false;
+    } finally {
+      this.#showAlarm({ count, differences, file: this.#isUnsaved ? old?.file : file });
     }
   }
 

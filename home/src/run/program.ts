@@ -225,6 +225,7 @@ class Parts {
         broker: loaded.broker,
         keep,
         restartBelief,
+        auditing: this.#auditing,
         market: () => this.#market,
         hasLiveReading: () => (this.#live.untilMs ?? 0) > 0,
       }),

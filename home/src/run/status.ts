@@ -72,9 +72,9 @@ export interface HomeStatus {
   readonly correction?: { readonly from: string; readonly to: string; readonly amount: string };
   /** Battery and car, where it plans any. */
   readonly devices?: readonly DeviceStatus[];
-  /** The state that money and market were proven in. */
   /** Absent in `sharing`, and in releases before 0.9.0. */
   readonly audit?: AuditStatus | undefined;
+  /** The state that money and market were proven in. */
   readonly proved: { readonly height: string; readonly time: string } | null;
   readonly nodes: readonly { readonly name: string; readonly state: string }[];
   /** Where programs of this machine ask the home. */

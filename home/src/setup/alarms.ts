@@ -1,11 +1,10 @@
 // Serves a home's alarms to its page: what differs, and the file that repeats it.
 import { basename } from 'node:path';
-import { SUBJECTS } from '../../../client/src/audit/difference.js';
 import type { HomeEvents } from '../../../client/src/events.js';
 import { readOtherChain } from '../belief/conflict.js';
 import { readIfThere } from '../folder/durable.js';
 import { homePaths } from '../folder/paths.js';
-import { readAlarm } from '../run/auditing.js';
+import { type Checks, readAlarm } from '../run/auditing.js';
 import type { Alarms } from './householdMethods.js';
 
 function readFinding(path: string | undefined): { name: string; text: string } | undefined {
@@ -13,17 +12,23 @@ function readFinding(path: string | undefined): { name: string; text: string } |
   return path === undefined || text === undefined ? undefined : { name: basename(path), text };
 }
 
-export function listAlarms(dir: string, { standing }: Pick<HomeEvents, 'standing'>): Alarms {
+export function listAlarms(
+  dir: string,
+  { standing }: Pick<HomeEvents, 'standing'>,
+  checks: Checks,
+): Alarms {
   const paths = homePaths(dir);
   const alarm = readAlarm(paths.alarm);
   const shorter = standing.has('shorterChain') ? paths.shorter : undefined;
   const path = standing.has('twoHeaders') ? paths.conflict : shorter;
   return {
+    agreedMs: checks.agreedMs?.toString(),
+    omissions: [...checks.omissions],
     bill: alarm && {
       count: alarm.count,
-      differences: alarm.differences.map(({ subject, expected, found, startMs }) => ({
+      differences: alarm.differences.map(({ subject, expected, found, isLimit, startMs }) => ({
         subject,
-        unit: SUBJECTS[subject],
+        isLimit: isLimit === true,
         expected: `${expected}`,
         found: `${found}`,
         startMs: startMs?.toString(),

@@ -82,20 +82,24 @@ const findingFile = z
   .optional();
 
 const holdings = z.object({
-  balance: signed('available and locked money, less arrears'),
+  balance: signed('available and locked money and claims on others, less arrears'),
   importWh: signed('all energy that was billed as drawn'),
   exportWh: signed('all energy that was billed as fed in'),
 });
 
 const alarms = z.object({
+  agreedMs: integer('when the balance last agreed with the bills, chain ms').optional(),
+  omissions: list(z.enum(['meter', 'order', 'unwound', 'events', 'earlier'])).describe(
+    'why parts of the bills of the last day could not be checked',
+  ),
   bill: z
     .object({
       count: z.number().describe('the number of figures that differ'),
       differences: list(
         z.object({
           subject: z.enum(Object.keys(SUBJECTS) as Subject[]),
-          unit: z.enum(['energy', 'money', 'price']),
-          expected: signed('the right value, or the limit that `found` passes'),
+          isLimit: flag('true: `expected` is a limit that `found` passes'),
+          expected: signed('the right value'),
           found: signed('the value on the chain'),
           startMs: integer('start of the delivery period, chain ms').optional(),
         }),
@@ -197,7 +201,7 @@ export const HOUSEHOLD_METHODS = {
   },
   my_alarms: {
     scope: 'operate',
-    summary: `Returns what the home has found wrong with its bills or its chain.${OWN_TOKEN}`,
+    summary: `Returns what the home has found wrong, and what it could not check.${OWN_TOKEN}`,
     params: none,
     result: alarms,
   },

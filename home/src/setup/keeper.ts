@@ -7,7 +7,7 @@ import { Promises } from '../../../client/src/agent/promises.js';
 import { readMoveOut } from '../folder/moveOut.js';
 import { homePaths } from '../folder/paths.js';
 import type { HomeEvents } from '../../../client/src/events.js';
-import { dismissAlarm } from '../run/auditing.js';
+import { type Auditing, dismissAlarm } from '../run/auditing.js';
 import { listAlarms } from './alarms.js';
 import { parseCheckpoint, trustCheckpoint } from '../folder/trust.js';
 import { Payouts } from '../money/payouts.js';
@@ -25,6 +25,7 @@ export interface SetupKeeperOptions extends SetupOptions, Omit<MoveOutOptions, '
   readonly trading: Trading;
   readonly events: HomeEvents;
   readonly past: Past;
+  readonly auditing: Pick<Auditing, 'checks'>;
   /** undefined: not known yet, or the meter is in none. */
   readonly market: () => MarketConfig | undefined;
   /** Whether the register of a `sharing` community has a reading. */
@@ -75,7 +76,7 @@ export function createSetupKeeper(options: SetupKeeperOptions): SetupKeeper {
       events.tell('news', 'program', "a recovery file with the home's keys was downloaded");
       return file;
     },
-    my_alarms: () => listAlarms(dir, events),
+    my_alarms: () => listAlarms(dir, events, options.auditing.checks),
     my_dismiss() {
       const dismissed = dismissAlarm(homePaths(dir).alarm);
       events.condition('wrongBill', false);

@@ -1,4 +1,5 @@
 // Signs and submits the transactions of one pass of the relay, and finds out what became of them.
+import { parseCode } from '../../../client/src/sending/outcome.js';
 import { randomBytes } from 'node:crypto';
 import { type ChainMs, least } from '../../../core/src/amount.js';
 import { toHex } from '../../../core/src/bytes.js';
@@ -30,7 +31,7 @@ const ADVICE: Partial<Record<ErrorCode, string>> = {
 };
 
 function explainRefusal(said: string | undefined): ProtocolError {
-  const code = said !== undefined && Object.hasOwn(CODES, said) ? (said as ErrorCode) : 'RPC_FAULT';
+  const code = parseCode(said);
   const text = `refused: ${CODES[code].meaning} ${ADVICE[code] ?? ''}`;
   return new ProtocolError(code, text.replace(/[. ]+$/, ''));
 }

@@ -1,5 +1,5 @@
-// JSON that keeps `bigint`, written as {"$n": "12"}. The console's private API and the register's
-// documents use it; JSON-RPC does not.
+// JSON that keeps `bigint`, written as {"$n": "12"}. The console's private API, the register's
+// documents and a home's audit use it; JSON-RPC does not.
 
 export const writeTaggedJson = (value: unknown): string =>
   JSON.stringify(value ?? null, (_, one) => (typeof one === 'bigint' ? { $n: String(one) } : one));

@@ -1,4 +1,5 @@
 // Checks one dropped file with the code of `busbar verify`. It runs in the worker.
+import { FAR_FUTURE, NEVER } from '../../../light/src/follow.js';
 import { dateAudits } from '../../../bills/src/document/audits.js';
 import type { DocumentInputs } from '../../../bills/src/document/verify.js';
 import type { KnownGenesis } from '../../../bills/src/statement/check.js';
@@ -19,10 +20,6 @@ import type { Community, Result, Task } from './results.js';
 const MAX_PDF_BYTES = 16 << 20;
 const MAX_GENESIS_BYTES = 64 << 20;
 
-/** The verdict must not depend on the clock of the member's device. */
-const FAR_FUTURE = 1n << 60n;
-const NO_LIMIT_MS = 2 ** 62;
-
 interface Trusted {
   readonly community: Community;
   readonly known: KnownGenesis;
@@ -33,6 +30,7 @@ function openGenesis(text: string, options: GenesisOptions = {}): Trusted | unde
   try {
     const genesis = readGenesis(JSON.parse(text), options);
     const community = { chainId: toHex(genesis.chainId), name: genesis.name, genesis: text };
+    // The verdict must not depend on the clock of the member's device.
     return { community, known: knownGenesis(genesis, FAR_FUTURE) };
   } catch (error) {
     if (error instanceof ProtocolError || error instanceof SyntaxError) return undefined;
@@ -58,7 +56,7 @@ async function verifyAtAnyAge(opened: OpenedPdf, known?: KnownGenesis): Promise<
     return await verifyOpenedPdf(opened, known);
   } catch (error) {
     if (!(known && error instanceof ProtocolError && error.code === 'TRUST_EXPIRED')) throw error;
-    const checked = await verifyOpenedPdf(opened, { ...known, trustingPeriodMs: NO_LIMIT_MS });
+    const checked = await verifyOpenedPdf(opened, { ...known, trustingPeriodMs: Number(NEVER) });
     const unchecked = [...checked.unchecked, explain('errors.verify.formerValidators')];
     return { ...checked, unchecked };
   }

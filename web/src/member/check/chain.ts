@@ -3,7 +3,7 @@
 import { toHex } from '../../../../core/src/bytes.js';
 import { ProtocolError } from '../../../../core/src/errors.js';
 import type { Hash } from '../../../../core/src/hash.js';
-import type { SignedHeader } from '../../../../light/src/follow.js';
+import { FAR_FUTURE, NEVER, type SignedHeader } from '../../../../light/src/follow.js';
 import { verifyDescent } from '../../../../light/src/history.js';
 import { followHeaders, HeaderStore } from '../../../../client/src/verify/follower.js';
 import type { KnownGenesis } from '../../../../bills/src/statement/check.js';
@@ -23,13 +23,10 @@ export type Call = <Name extends RouteName>(
  * history proof takes its place: whoever signs, the remembered header must be among the ancestors.
  * Without a period the page needs no clock either.
  */
-const FAR_FUTURE = 1n << 60n;
-const NO_LIMIT_MS = 2 ** 62;
-
 export async function fetchGenesis(call: Call): Promise<KnownGenesis> {
   const { text } = await call('member_genesis', {});
   const known = knownGenesis(readGenesis(JSON.parse(text)), FAR_FUTURE);
-  return { ...known, trustingPeriodMs: NO_LIMIT_MS };
+  return { ...known, trustingPeriodMs: Number(NEVER) };
 }
 
 /** Undefined before the first block. Throws the codes of light-clients 3.4. */

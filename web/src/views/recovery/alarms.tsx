@@ -1,5 +1,6 @@
 // What the home has found wrong with its bills or its chain, each with the one click that ends it.
 import type { JSX } from 'preact';
+import { SUBJECTS } from '../../../../client/src/audit/difference.js';
 import type { MyMethods } from '../../../../home/src/methodTypes.js';
 import { recoveryPart } from '../../../../messages/generated/recovery.js';
 import { sentenceOf } from '../../kit/refusalNote.js';
@@ -16,6 +17,7 @@ type Bill = NonNullable<Alarms['bill']>;
 type Chain = NonNullable<Alarms['chain']>;
 
 const words = selectWords(recoveryPart, 'alarm');
+const reasons = selectWords(recoveryPart, 'omissions');
 const subjects = selectWords(recoveryPart, 'subjects');
 
 /** A wrong bill can be off by less than a cent. */
@@ -65,7 +67,7 @@ function Figures({
     <table>
       <thead>
         <tr>
-          <td />
+          <th scope="col">{words().figure}</th>
           {titles.map((title) => (
             <th key={title} scope="col">
               {title}
@@ -93,9 +95,15 @@ async function dismiss(): Promise<void> {
 
 export function BillAlarm({ alarm }: { readonly alarm: Bill }): JSX.Element {
   const say = words();
-  const rows = alarm.differences.map(({ subject, unit, expected, found, startMs }): Row => {
+  const rows = alarm.differences.map(({ subject, expected, found, isLimit, startMs }): Row => {
+    const format = FORMATS[SUBJECTS[subject]];
+    const bound = BigInt(found) > BigInt(expected) ? '≤ ' : '≥ ';
     const when = startMs === undefined ? '' : `, ${shortDay(startMs)} ${clock(startMs)}`;
-    return [`${subjects()[subject]}${when}`, FORMATS[unit](expected), FORMATS[unit](found)];
+    return [
+      `${subjects()[subject]}${when}`,
+      (isLimit ? bound : '') + format(expected),
+      format(found),
+    ];
   });
   return (
     <Section title={say.billTitle}>
@@ -103,6 +111,23 @@ export function BillAlarm({ alarm }: { readonly alarm: Bill }): JSX.Element {
       {alarm.count > rows.length && <p>{say.more({ count: alarm.count - rows.length })}</p>}
       <p class="quiet">{say.billAdvice}</p>
       <Actions file={alarm.file} label={say.dismiss} end={dismiss} />
+    </Section>
+  );
+}
+
+/** Shows nothing in a community whose chain bills nothing. */
+export function Checks({ agreedMs, omissions }: Alarms): JSX.Element | null {
+  if (agreedMs === undefined && omissions.length === 0) return null;
+  const say = words();
+  const when = agreedMs && `${shortDay(agreedMs)} ${clock(agreedMs)}`;
+  return (
+    <Section title={say.checksTitle}>
+      <p>{when ? say.agreed({ when }) : say.notAgreed}</p>
+      {omissions.map((one) => (
+        <p key={one} class="quiet">
+          {reasons()[one]}
+        </p>
+      ))}
     </Section>
   );
 }

@@ -10,7 +10,7 @@ import { useMy } from '../../source/live.js';
 import { hrefOf } from '../../source/route.js';
 import { BELIEVED } from '../../source/session.js';
 import { Problem, readField, TextField, takeForm, useAction } from '../settings/fields.js';
-import { BillAlarm, ChainAlarm } from './alarms.js';
+import { BillAlarm, ChainAlarm, Checks } from './alarms.js';
 
 const words = selectWords(recoveryPart, 'trust');
 
@@ -25,7 +25,8 @@ async function trust(block: { height: string; hash: string }): Promise<void> {
 export function TrustView(): JSX.Element {
   const { isBusy, refused, run } = useAction();
   const say = words();
-  const { bill, chain } = useMy('my_alarms', {}).value ?? {};
+  const alarms = useMy('my_alarms', {}).value;
+  const { bill, chain } = alarms ?? {};
   const submit = (event: SubmitEvent): void => {
     const form = takeForm(event);
     const read = (name: string): string => readField(form, name)?.toLowerCase() ?? '';
@@ -36,6 +37,7 @@ export function TrustView(): JSX.Element {
       <h1>{say.title}</h1>
       {bill && <BillAlarm alarm={bill} />}
       {chain && <ChainAlarm alarm={chain} accept={trust} />}
+      {alarms && <Checks {...alarms} />}
       <Section title={say.block}>
         <p class="quiet">{say.why}</p>
         <form onSubmit={submit}>
