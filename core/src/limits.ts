@@ -382,6 +382,8 @@ export const MAX_PERIODS_AHEAD = 2976;
 export const MAX_TERMS_AHEAD_MS = 315_576_000_000n;
 /** Periods of one listing. */
 export const MAX_LISTING_PERIODS = 96;
+/** Debts to one account that `account_changes` names. It reports only the sum of further ones. */
+export const MAX_LISTED_CLAIMS = 64;
 /**
  * Coarsest resolution of a meter, Wh; a shortfall up to its meter's resolution costs a household
  * nothing.

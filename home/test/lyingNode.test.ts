@@ -1,10 +1,12 @@
 // Real home programs beside a sole validator that changes one thing and signs everything again. The
 // seed chooses the lie for each market and layout. client/test/audit has far more histories.
 import assert from 'node:assert/strict';
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import * as home from '../../cli/src/commands/home.js';
-import * as statement from '../../cli/src/commands/statement.js';
+import { buildStatement } from '../../bills/src/statement/build.js';
+import { clientOfHome } from '../../operator/src/connection/ownHome.js';
 import * as verify from '../../cli/src/commands/verify.js';
 import { runCommand } from '../../cli/test/run.js';
 import { LIES, type LieName } from '../../client/test/audit/lies.js';
@@ -103,13 +105,15 @@ test('light-clients 5.3: a node that hides a lie as pruned history causes a warn
 });
 
 test('light-clients 5.5: busbar verify refuses a statement at wrong grid prices', async (t) => {
-  const { community, chain, dir, periodMs } = await openScene(t, 'metered', 'tree');
+  const { community, chain, ann, dir, periodMs } = await openScene(t, 'metered', 'tree');
   const file = join(community.dir, 'statement.json');
   const day = new Date(Number(community.nowMs)).toISOString().slice(0, 10);
   const check = async () => {
-    const write = ['statement', '--dir', dir, '--day', day, '--zone', 'UTC', '--out', file];
-    const written = await runCommand([statement], write);
-    assert.equal(written.code, undefined, written.message);
+    // An event is proved under a later block.
+    community.view.block(community.nowMs);
+    const wish = { account: ann.account, span: { from: day, to: day, zone: 'UTC' } };
+    const built = await buildStatement(clientOfHome(dir, {}), { ...wish, withNeighbours: false });
+    writeFileSync(file, JSON.stringify(built));
     return runCommand([verify], ['verify', file, '--genesis', homePaths(dir).genesis]);
   };
   assert.match((await check()).out, /recomputed the most that the grid may charge/);
@@ -118,5 +122,5 @@ test('light-clients 5.5: busbar verify refuses a statement at wrong grid prices'
   await community.advanceBy(periodMs);
   const { code, out } = await check();
   assert.equal(code, 'BAD_PROOF');
-  assert.match(out, /gridCharge: the file says .* at the grid prices of market spot/);
+  assert.match(out, /gridCredit: the file says .* at least .* at the grid prices of market spot/);
 });

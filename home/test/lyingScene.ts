@@ -37,14 +37,12 @@ export const TOP_UP = 50_000_000n;
 /** What the node does when a home names a header that its chain does not have. */
 export type Manner = 'admits' | 'denies' | 'withholds';
 
-export async function openScene(t: TestContext, mechanism: Mechanism, layout: string) {
+function describeMarket(mechanism: Mechanism): object {
   const { params, ...more } = MARKETS[mechanism] as { params?: object };
-  const market = {
-    id: 'spot',
-    mechanism,
-    params: { feedIn: '0.08', retail: '0.30', ...params },
-    ...more,
-  };
+  return { id: 'spot', mechanism, params: { feedIn: '0.08', retail: '0.30', ...params }, ...more };
+}
+
+export async function openScene(t: TestContext, mechanism: Mechanism, layout: string) {
   const node = { manner: 'admits' as Manner, genesis: {}, isPruned: false };
   const wrap = (methods: Methods, genesis: object): Methods => {
     const path = methods.light_path ?? assert.fail();
@@ -70,7 +68,7 @@ export async function openScene(t: TestContext, mechanism: Mechanism, layout: st
   const community = await Community.open({
     homes: ['ann', 'bob'],
     rate: 'step',
-    change: { markets: [market], layout },
+    change: { markets: [describeMarket(mechanism)], layout },
     nodes: { v1: wrap },
   });
   t.after(() => community.close());

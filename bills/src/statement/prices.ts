@@ -1,9 +1,10 @@
 // Prices a statement's energy again (light-clients 5.5). Its running totals prove only sums, which
 // fix the grid's bill while a market has had one pair of grid prices.
+import type { NamedLine } from '../../../core/src/line.js';
 import { largest } from '../../../core/src/amount.js';
 import { MONEY_MORE, parseDecimal, printFixed } from '../../../core/src/decimal.js';
 import type { Amounts } from '../../../core/src/totals.js';
-import { type Marks, sumBetween } from './compose.js';
+import { type Marks, numberOf, sumBetween } from './compose.js';
 import type { Fault, Statement } from './form.js';
 
 export interface GridPrices {
@@ -24,6 +25,10 @@ export function computeGridCharge(sum: Amounts, prices: GridPrices): bigint {
   const mostWh = restWh + mostFedWh + (paysByContract ? largest(sum.boughtWh, 0n) : 0n);
   return sum.gridCharge > mostWh * retail ? mostWh * retail : sum.gridCharge;
 }
+
+/** A correction can change what a buyer has forfeited in a period before the statement. */
+const countCorrections = (older: NamedLine | undefined, newer: NamedLine | undefined): bigint =>
+  numberOf(newer) - numberOf(older) - sumBetween(older, newer).periods;
 
 export interface Recomputed {
   readonly faults: readonly Fault[];
@@ -57,15 +62,20 @@ export function checkPrices(
       continue;
     }
     const sum = sumBetween(lines[0], lines.at(-1));
-    const charge = computeGridCharge(sum, {
-      retail: parse(retail),
-      feedIn: parse(feedIn),
-      paysByContract,
-    });
+    const prices = { retail: parse(retail), feedIn: parse(feedIn), paysByContract };
+    const charge = computeGridCharge(sum, prices);
     if (charge === sum.gridCharge) continue;
-    const [says, most] = [sum.gridCharge, charge].map((one) => printFixed(one, moneyDecimals));
-    const proved = `energy for at most ${most} at the grid prices of market ${id}`;
-    faults.push({ field: 'gridCharge', says: says ?? '', proved });
+    if (paysByContract && countCorrections(lines[0], lines.at(-1)) > 0n) {
+      unpriced.push(id);
+      continue;
+    }
+    // No charge is low enough if the grid has paid for less energy than it took.
+    const isUnderpaid = charge < 0n && sum.gridCharge === 0n;
+    const field = isUnderpaid ? 'gridCredit' : 'gridCharge';
+    const limit = isUnderpaid ? sum.gridCredit - (charge / prices.retail) * prices.feedIn : charge;
+    const bound = `at ${isUnderpaid ? 'least' : 'most'} ${printFixed(limit, moneyDecimals)}`;
+    const proved = `energy for ${bound} at the grid prices of market ${id}`;
+    faults.push({ field, says: printFixed(sum[field], moneyDecimals), proved });
   }
   return { faults, unpriced };
 }

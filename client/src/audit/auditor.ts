@@ -74,6 +74,7 @@ export async function fetchChanges(node: Asked, account: string, after: bigint) 
       changes,
       debt,
       claims: unique,
+      moreOwed: BigInt(found.moreOwed),
       correctedMs: found.correctedMs.map(BigInt),
       reached,
       tip,
@@ -234,13 +235,14 @@ export class Auditor {
         { ...blank, books: undefined, isCurrent: found === 'pruned' },
         { omissions: ['events'] },
       ];
-    const { changes, claims, reached, tip } = found;
+    const { changes, claims, moreOwed, reached, tip } = found;
     // The claims are those of the node's newest block.
     const isPaidSince = changes.some(
       (one) => one.height > header.height && one.type === 'arrears-paid',
     );
-    const isCurrent = reached >= header.height && reached >= tip && !isPaidSince;
-    if (old === undefined) return [{ ...blank, claims, isCurrent }, {}];
+    const isOwedSince = moreOwed > 0n && tip > header.height;
+    const isCurrent = reached >= header.height && reached >= tip && !isPaidSince && !isOwedSince;
+    if (old === undefined) return [{ ...blank, claims, moreOwed, isCurrent }, {}];
     const height = least(reached, header.height);
     const own = changes.filter((one) => one.height <= height);
     if (found.debt && this.#isUnknown(old, found.debt))
@@ -251,7 +253,7 @@ export class Auditor {
     );
     const books = { ...added, height, correctedMs };
     const periods = await this.#listPeriods(node, books, header);
-    return [{ account, books, periods, claims, isCurrent }, { notices }];
+    return [{ account, books, periods, claims, moreOwed, isCurrent }, { notices }];
   }
 
   async #runAt(node: Asked, header: Header): Promise<AuditedStep> {

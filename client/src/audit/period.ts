@@ -3,6 +3,8 @@
 import type { PeriodIndex } from '../../../core/src/amount.js';
 import type { AccountId } from '../../../core/src/ids.js';
 import type { MarketConfig } from '../../../core/src/markets.js';
+import { MAX_PERIODS_AHEAD } from '../../../core/src/limits.js';
+import { periodTimes } from '../../../state/src/boundary/timing.js';
 import { hasTrait } from '../../../core/src/mechanismTraits.js';
 import { supports } from '../../../core/src/rules.js';
 import { netOf } from '../../../core/src/totals.js';
@@ -31,8 +33,8 @@ export interface PeriodQuery {
   /** Of the household's contracts, as a node lists them. */
   readonly indexes: readonly bigint[];
   readonly own: OwnPeriod;
-  /** The period had opened before the books were, so the home may have bids that it did not note. */
-  readonly isInherited: boolean;
+  /** When the books were opened, in chain ms. */
+  readonly sinceMs: bigint;
 }
 
 export interface PeriodBill {
@@ -49,7 +51,21 @@ export interface PeriodBill {
 
 export type PeriodResult =
   | { readonly status: 'unsettled' | 'busy' | 'faulty' }
-  | { readonly status: 'settled'; readonly bill: PeriodBill; readonly report: Report };
+  | {
+      readonly status: 'settled';
+      readonly bill: PeriodBill;
+      readonly report: Report;
+      /** Bids or payments for it may be older than the books. */
+      readonly isInherited: boolean;
+    };
+
+/** The first moment at which a household can have bid or paid for a period. */
+function findFirstMs({ market, contracts }: SettledPeriod, period: PeriodIndex): bigint {
+  const { opens, settle, deliveryStart } = periodTimes(market, period);
+  if (hasTrait(market.mechanism, 'sharesByMeter')) return settle;
+  const listedMs = deliveryStart - BigInt(MAX_PERIODS_AHEAD) * market.periodMs;
+  return contracts.some((one) => one.isNegotiated) ? listedMs : opens;
+}
 
 function computeBill(settled: SettledPeriod): PeriodBill {
   const { market, record, first, position, tied, contracts } = settled;
@@ -85,13 +101,19 @@ export function auditPeriod(leaves: Leaves, query: PeriodQuery): PeriodResult {
   if (!isClosed || isQueued) return { status: 'busy' };
   const old = record.version > 1 ? read(OLD_SETTLEMENTS, { ...key, version: 1n }) : undefined;
   const settled = { market, record, first: old ?? record, position, tied, contracts };
+  const isInherited = query.sinceMs > 0n && findFirstMs(settled, period) < query.sinceMs;
   const bids = checkBids(settled, own.orders);
   const report = joinReports([
     { differences: checkRecord(settled) },
     meter ? checkEnergy(leaves, settled, { meter, period, own }) : { omissions: ['meter'] },
-    query.isInherited && bids.differences?.length ? { omissions: ['earlier'] } : bids,
+    isInherited && bids.differences?.length ? { omissions: ['earlier'] } : bids,
   ]);
   const startMs = period * market.periodMs;
   const differences = report.differences.map((one) => ({ ...one, startMs }));
-  return { status: 'settled', bill: computeBill(settled), report: { ...report, differences } };
+  return {
+    status: 'settled',
+    isInherited,
+    bill: computeBill(settled),
+    report: { ...report, differences },
+  };
 }

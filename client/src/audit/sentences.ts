@@ -60,7 +60,8 @@ export function describeDifference(difference: Difference, units: Units): string
   }[SUBJECTS[subject]];
   const when = startMs === undefined ? '' : ` for the period from ${formatStart(startMs, units)}`;
   const gap = format(found > expected ? found - expected : expected - found);
-  const figures = `${format(found)} ${isLimit ? 'against a limit' : 'instead'} of ${format(expected)}`;
+  const relation = isLimit ? 'against a limit of' : 'instead of';
+  const figures = `${format(found)} ${relation} ${format(expected)}`;
   return `${NAMES[subject]}${when} is ${figures}, a difference of ${gap}`;
 }
 

@@ -35,13 +35,12 @@ export interface StepPeriod extends PeriodRef {
   readonly own: OwnPeriod;
 }
 
-export interface StepInput {
+export interface StepInput extends Omit<SumsQuery, 'account'> {
   readonly account: string;
   /** Absent in the first step, which only opens the books. They have the node's changes. */
   readonly books: Books | undefined;
   /** Those of the books' unread periods that this step reads. */
   readonly periods: readonly StepPeriod[];
-  readonly claims: SumsQuery['claims'];
   /** The changes and claims are those of the header's height. */
   readonly isCurrent: boolean;
 }
@@ -165,9 +164,7 @@ function readPeriod(context: Context, books: Draft, given: PeriodEntry, hints: S
   const entry = { ...given, isUnread: false };
   if (market === undefined) return { entry };
   const period = given.period as PeriodIndex;
-  const { opens, settle } = periodTimes(market, period);
-  const isInherited = opens < books.sinceMs;
-  const result = auditPeriod(leaves, { ...hints, account, market, period, isInherited });
+  const result = auditPeriod(leaves, { ...hints, account, market, period, sinceMs: books.sinceMs });
   if (result.status === 'busy') return { entry: given };
   if (result.status === 'faulty' || entry.wasFaulty) addDoubt(books, 'unwound');
   if (result.status === 'faulty') return { entry: { ...entry, wasFaulty: true } };
@@ -177,9 +174,9 @@ function readPeriod(context: Context, books: Draft, given: PeriodEntry, hints: S
     return { ...readUnsettled(context, books, checked, market), report: { differences: charges } };
   const { bill, report } = result;
   const old = entry.bill;
-  const isByMeter = hasTrait(market.mechanism, 'sharesByMeter');
-  if (old === undefined && (isByMeter ? settle < books.sinceMs : isInherited))
-    addDoubt(books, 'earlier');
+  // A correction can come for a period whose first bill has left the books.
+  const isForgotten = bill.version > 1 && periodTimes(market, period).settle < books.reconciledMs;
+  if (old === undefined && (result.isInherited || isForgotten)) addDoubt(books, 'earlier');
   const booked = bookBill(context, books, checked, bill);
   if (bill.version === old?.version) return { entry: booked, report: { differences: charges } };
   const amount = booked.bill.net - (old?.net ?? 0n);
@@ -273,7 +270,7 @@ export function runStep(given: Leaves, height: bigint, input: StepInput): StepRe
   const hasTerms = supports(given.chain.version, 'terms');
   const chain = hasTerms ? termsIn({ get: read }, given.chain) : given.chain;
   const context = { leaves: { ...given, chain }, account: parseAccount(input.account) };
-  const found = readSums(context.leaves, { account: context.account, claims: input.claims });
+  const found = readSums(context.leaves, { ...input, account: context.account });
   const isCalm = input.isCurrent && read(CURSOR, '')?.unfinished !== true;
   if (input.books === undefined)
     return isCalm

@@ -2,6 +2,7 @@
 import { sumOf } from '../../../core/src/amount.js';
 import { equalBytes } from '../../../core/src/bytes.js';
 import { type AccountId, parseAccount } from '../../../core/src/ids.js';
+import { MAX_LISTED_CLAIMS } from '../../../core/src/limits.js';
 import { supports } from '../../../core/src/rules.js';
 import { type Amounts, netOf } from '../../../core/src/totals.js';
 import type { Leaves } from '../../../rpc/src/methods/read.js';
@@ -13,21 +14,25 @@ export interface SumsQuery {
   readonly account: AccountId;
   /** The debts that others owe to the account, as a node lists them. */
   readonly claims: readonly { readonly debtor: string; readonly number: bigint }[];
+  /** The sum of those that it has not listed. It counts only after a full list of true ones. */
+  readonly moreOwed?: bigint | undefined;
 }
 
-export function readSums({ read, chain }: Leaves, { account, claims }: SumsQuery): Sums {
+export function readSums({ read, chain }: Leaves, query: SumsQuery): Sums {
+  const { account, claims, moreOwed = 0n } = query;
   const { available = 0n, locked = 0n, arrears = 0n } = read(BALANCES, account) ?? {};
   const owed = claims.map(({ debtor, number }) => {
     const debt = read(ARREARS, { debtor: parseAccount(debtor), number });
     return debt !== undefined && equalBytes(debt.creditor, account) ? debt.amount : 0n;
   });
+  const isFull = owed.filter((amount) => amount > 0n).length >= MAX_LISTED_CLAIMS;
   const records = supports(chain.version, 'keepsTotals')
     ? chain.markets.flatMap(({ id }) => read(TOTALS, { market: id, account }) ?? [])
     : [];
   const sum = (pick: (amounts: Amounts) => bigint): bigint =>
     sumOf(records.map(({ added, back }) => pick(added) - pick(back)));
   return {
-    balance: available + locked - arrears + sumOf(owed),
+    balance: available + locked - arrears + sumOf(owed) + (isFull ? moreOwed : 0n),
     totals: sum(netOf),
     totalImportWh: sum((one) => one.importWh),
     totalExportWh: sum((one) => one.exportWh),

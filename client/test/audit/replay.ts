@@ -5,6 +5,7 @@ import { computeGridCharge } from '../../../bills/src/statement/prices.js';
 import { type Amounts, amountsBy } from '../../../core/src/totals.js';
 import { GAP_CORRECTIONS } from '../../../state/src/meters/tables.js';
 import { TOTALS } from '../../../state/src/totals/tables.js';
+import { MAX_AMOUNT } from '../../../core/src/amount.js';
 import { equalBytes, toHex } from '../../../core/src/bytes.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { type AccountId, printAccount } from '../../../core/src/ids.js';
@@ -13,7 +14,7 @@ import type { Tx } from '../../../core/src/tx.js';
 import { FakeView } from '../../../node/test/fakeView.js';
 import { served } from '../../../rpc/src/methods/serve.js';
 import { toJson } from '../../../rpc/src/protocol/encode.js';
-import { ACCOUNTS, METERS } from '../../../state/src/schema.js';
+import { ACCOUNTS, BALANCES, METERS } from '../../../state/src/schema.js';
 import { type Built, buildBlock, nextAt } from '../../../state/src/transition.js';
 import { termsIn, upgraded } from '../../../state/src/versions/versions.js';
 import { ACCEPT_SIGNATURES } from '../../../state/test/whole/fastCrypto.js';
@@ -54,6 +55,7 @@ class Household {
   readonly omissions = new Set<string>();
   readonly #keep = new MemoryKeep();
   readonly #totals = new Map<string, Amounts>();
+  readonly #corrections = new Map<string, bigint>();
   #gapHeight: bigint | undefined;
   #auditor: Auditor;
 
@@ -117,8 +119,10 @@ class Household {
       const net = amountsBy((name) => now.added[name] - now.back[name]);
       const sum = amountsBy((name) => net[name] - (this.#totals.get(id)?.[name] ?? 0n));
       this.#totals.set(id, net);
-      if (hasNewGap) continue;
       const paysByContract = params.payment === 'contract';
+      const isCorrected = now.number - now.periods !== (this.#corrections.get(id) ?? 0n);
+      this.#corrections.set(id, now.number - now.periods);
+      if (hasNewGap || (paysByContract && isCorrected)) continue;
       const expected = computeGridCharge(sum, { ...params, paysByContract });
       tally.count('statements priced again');
       if (expected !== sum.gridCharge)
@@ -207,6 +211,11 @@ export async function auditSeed(seed: number, tally: Tally, lie?: LieName): Prom
       if (built.faults.length > 0) return { falseAlarms: listFalse() };
       before = listFalse();
       victim?.omissions.clear();
+    }
+    // At this limit the chain drops further debts (settlement 3.4), which a home rightly reports.
+    if (view.world().get(BALANCES, view.chain.system.grid)?.arrears === MAX_AMOUNT) {
+      tally.count('histories that ended at the largest possible debt');
+      break;
     }
     const accepted = new Set(
       built.receipts.filter(({ code }) => code === 'OK').map(({ id }) => toHex(id)),

@@ -90,9 +90,9 @@ export async function describeOtherChain(
   if (owner === undefined) return block;
   const { account, chain, sums } = owner;
   const found = await fetchChanges(link, printAccount(account), header.height).catch(ignoreRefusal);
-  const claims = typeof found === 'object' ? found.claims : [];
+  const owed = typeof found === 'object' ? found : { claims: [] };
   const after = await proven(
-    (leaves) => readSums(leaves, { account, claims }),
+    (leaves) => readSums(leaves, { ...owed, account }),
     { chain, header },
     (keys, height) => askLeaves(link, height, keys),
   ).catch(ignoreRefusal);

@@ -1,5 +1,7 @@
 // account_changes: where a household's audit has to look (light-clients 5.3). Nothing in it has a
 // proof, because the audit reads the leaves that it names.
+import { sumOf } from '../../../core/src/amount.js';
+import { MAX_LISTED_CLAIMS } from '../../../core/src/limits.js';
 import { z } from 'zod';
 import { present } from '../../../core/src/assert.js';
 import { decodeBlock, type Receipt } from '../../../core/src/block.js';
@@ -20,7 +22,6 @@ const MAX_BLOCKS = 2000n;
 /** A response ends with the block that passes one of these limits. */
 const MAX_CHANGES = 200;
 const MAX_RECEIPTS = 20_000;
-const MAX_CLAIMS = 512;
 /** All homes ask about the same recent blocks, so these many events and blocks stay indexed. */
 const MAX_INDEXED = 100_000;
 
@@ -92,13 +93,16 @@ function describeLine(bytes: Uint8Array, height: bigint): Change {
   return { height, type: String(type), market: String(market), period: period as bigint, amount };
 }
 
-const listClaims = (view: NodeView, creditor: AccountId) =>
-  view
-    .world()
-    .entries(ARREARS)
-    .filter(({ value }) => equalBytes(value.creditor, creditor))
-    .slice(0, MAX_CLAIMS)
-    .map(({ key }) => ({ debtor: printAccount(key.debtor), number: key.number }));
+function listClaims(view: NodeView, creditor: AccountId) {
+  const debts = view.world().entries(ARREARS);
+  const all = debts.filter(({ value }) => equalBytes(value.creditor, creditor));
+  return {
+    claims: all
+      .slice(0, MAX_LISTED_CLAIMS)
+      .map(({ key }) => ({ debtor: printAccount(key.debtor), number: key.number })),
+    moreOwed: sumOf(all.slice(MAX_LISTED_CLAIMS).map(({ value }) => value.amount)),
+  };
+}
 
 /** A step can leave a debt without any event, and then be parked. */
 function findNewestDebt(view: NodeView, debtor: AccountId) {
@@ -117,7 +121,7 @@ function scanChanges(view: NodeView, of: AccountId, after: bigint) {
   return scanBlocks(view, () => {
     const isFull = changes.length >= MAX_CHANGES || receipts >= MAX_RECEIPTS;
     if (isFull || reached >= at.height || reached >= after + MAX_BLOCKS)
-      return { changes, correctedMs, claims, ...(debt && { debt }), reached, at };
+      return { changes, correctedMs, ...claims, ...(debt && { debt }), reached, at };
     const block = readIndexed(view, reached + 1n);
     reached++;
     receipts += block.receipts;
@@ -149,7 +153,8 @@ export const accountChangeMethods = {
       ),
       claims: list(
         z.object({ debtor: accountText('debtor'), number: integer('number of the debt') }),
-      ).describe(`the first ${MAX_CLAIMS} debts that others owe to the account at \`at\``),
+      ).describe(`the first ${MAX_LISTED_CLAIMS} debts that others owe to the account at \`at\``),
+      moreOwed: integer('the sum of the further debts'),
       debt: z
         .object({ market: text('market id'), period: integer('delivery period') })
         .describe("the period of the account's newest debt")
