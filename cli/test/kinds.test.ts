@@ -13,9 +13,13 @@ const textIn = (paths: readonly string[]): string =>
     .map((path) => readFileSync(path, 'utf8'))
     .join('\n');
 const text = textIn(
-  [SOURCE, join('operator', 'src'), join('community', 'src'), join('home', 'src', 'agent')].flatMap(
-    (folder) =>
-      readdirSync(folder, { recursive: true, encoding: 'utf8' }).map((name) => join(folder, name)),
+  [
+    SOURCE,
+    join('operator', 'src'),
+    join('community', 'src'),
+    join('client', 'src', 'agent'),
+  ].flatMap((folder) =>
+    readdirSync(folder, { recursive: true, encoding: 'utf8' }).map((name) => join(folder, name)),
   ),
 );
 const NODE = join('node', 'src');

@@ -21,7 +21,8 @@ test('a second visit takes one hop, from what the browser has kept', async () =>
   assert.equal(again.newest.height, 5n);
   asked.length = 0;
   await again.look(node);
-  assert.deepEqual([again.newest.height, asked.length], [6n, 2]);
+  // The third call fetches the proof that the history has only grown.
+  assert.deepEqual([again.newest.height, asked.length], [6n, 3]);
   assert.equal(trustedIn({ ...kept, hash: 'ab' }), undefined);
 });
 

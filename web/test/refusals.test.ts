@@ -13,6 +13,10 @@ const REFUSERS = [
   'state/src/parking/hold.ts',
   'state/src/markets',
   'home/src',
+  'client/src/agent',
+  'client/src/my',
+  'client/src/trading',
+  'client/src/nodes.ts',
   'node/src/mempool/intake.ts',
 ];
 

@@ -13,7 +13,14 @@ import { type Chain, marketOf } from '../../../state/src/chain.js';
 import type { Keep } from '../agent/keep.js';
 import type { Nodes } from '../nodes.js';
 import { proven } from '../verify/proven.js';
-import { addChanges, type Books, type Change, formatKey, type PeriodEntry } from './books.js';
+import {
+  addChanges,
+  type Books,
+  type Change,
+  formatKey,
+  NOTES_MS,
+  type PeriodEntry,
+} from './books.js';
 import { joinReports, type PeriodRef, type Report } from './difference.js';
 import type { OwnPeriod } from './own.js';
 import { OwnNotes } from './ownNotes.js';
@@ -46,8 +53,6 @@ export interface AuditedStep {
 const MAX_PERIODS = 12;
 const MAX_CORRECTED = 256;
 const MAX_CONTRACT_PAGES = 4;
-/** Own readings and bids wait so long for a record, and a period's entry for a correction. */
-const NOTES_DAYS = 3n;
 const DAY = BigInt(DAY_MS);
 
 /** `unknown`: the node is of an earlier release. `pruned`: it no longer has those blocks. */
@@ -167,7 +172,7 @@ export class Auditor {
 
   #dropOld(nowMs: bigint): void {
     const { markets } = this.#options.home.chain;
-    const limitMs = nowMs - NOTES_DAYS * DAY;
+    const limitMs = nowMs - NOTES_MS;
     this.notes.readings.dropWhere((endMs) => BigInt(endMs) < limitMs);
     this.notes.orders.dropWhere((period) =>
       markets.every(

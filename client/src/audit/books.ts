@@ -1,6 +1,7 @@
 // The home's own books: what its totals and balance should be, and what it has counted for each
 // period (light-clients 5.3). They take in a node's list of changes, of which nothing is proved.
 import { largest } from '../../../core/src/amount.js';
+import { DAY_MS } from '../../../core/src/time.js';
 import type { Notice, Omission, PeriodRef } from './difference.js';
 
 /** The balance includes locked money, arrears and what others owe. Income is positive. */
@@ -63,6 +64,9 @@ export interface Change extends PeriodRef {
   readonly type: string;
   readonly amount: bigint;
 }
+
+/** Own readings and bids wait so long for a record, and a period's entry at least so long. */
+export const NOTES_MS = 3n * BigInt(DAY_MS);
 
 export const formatKey = ({ market, period }: PeriodRef): string => `${market}/${period}`;
 

@@ -16,7 +16,7 @@ import { GAP_CORRECTIONS } from '../../../state/src/meters/tables.js';
 import { ACCOUNTS, BALANCES, CURSOR } from '../../../state/src/schema.js';
 import { sealedBondOf } from '../../../state/src/tx/locks.js';
 import { findPeriodVersion, termsIn } from '../../../state/src/versions/versions.js';
-import { type Books, formatKey, type PeriodEntry, type Sums } from './books.js';
+import { type Books, formatKey, NOTES_MS, type PeriodEntry, type Sums } from './books.js';
 import {
   compareExactly,
   compareWithLimit,
@@ -174,8 +174,8 @@ function readPeriod(context: Context, books: Draft, given: PeriodEntry, hints: S
     return { ...readUnsettled(context, books, checked, market), report: { differences: charges } };
   const { bill, report } = result;
   const old = entry.bill;
-  // A correction can come for a period whose first bill has left the books.
-  const isForgotten = bill.version > 1 && periodTimes(market, period).settle < books.reconciledMs;
+  // A late record or correction can come for a period whose entry has left the books.
+  const isForgotten = period * market.periodMs < books.reconciledMs - NOTES_MS;
   if (old === undefined && (result.isInherited || isForgotten)) addDoubt(books, 'earlier');
   const booked = bookBill(context, books, checked, bill);
   if (bill.version === old?.version) return { entry: booked, report: { differences: charges } };

@@ -5,7 +5,6 @@ import { computeGridCharge } from '../../../bills/src/statement/prices.js';
 import { type Amounts, amountsBy } from '../../../core/src/totals.js';
 import { GAP_CORRECTIONS } from '../../../state/src/meters/tables.js';
 import { TOTALS } from '../../../state/src/totals/tables.js';
-import { MAX_AMOUNT } from '../../../core/src/amount.js';
 import { equalBytes, toHex } from '../../../core/src/bytes.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { type AccountId, printAccount } from '../../../core/src/ids.js';
@@ -14,7 +13,7 @@ import type { Tx } from '../../../core/src/tx.js';
 import { FakeView } from '../../../node/test/fakeView.js';
 import { served } from '../../../rpc/src/methods/serve.js';
 import { toJson } from '../../../rpc/src/protocol/encode.js';
-import { ACCOUNTS, BALANCES, METERS } from '../../../state/src/schema.js';
+import { ACCOUNTS, METERS } from '../../../state/src/schema.js';
 import { type Built, buildBlock, nextAt } from '../../../state/src/transition.js';
 import { termsIn, upgraded } from '../../../state/src/versions/versions.js';
 import { ACCEPT_SIGNATURES } from '../../../state/test/whole/fastCrypto.js';
@@ -211,11 +210,6 @@ export async function auditSeed(seed: number, tally: Tally, lie?: LieName): Prom
       if (built.faults.length > 0) return { falseAlarms: listFalse() };
       before = listFalse();
       victim?.omissions.clear();
-    }
-    // At this limit the chain drops further debts (settlement 3.4), which a home rightly reports.
-    if (view.world().get(BALANCES, view.chain.system.grid)?.arrears === MAX_AMOUNT) {
-      tally.count('histories that ended at the largest possible debt');
-      break;
     }
     const accepted = new Set(
       built.receipts.filter(({ code }) => code === 'OK').map(({ id }) => toHex(id)),
