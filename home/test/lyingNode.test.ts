@@ -10,6 +10,7 @@ import { clientOfHome } from '../../operator/src/connection/ownHome.js';
 import * as verify from '../../cli/src/commands/verify.js';
 import { runCommand } from '../../cli/test/run.js';
 import { LIES, type LieName } from '../../client/test/audit/lies.js';
+import type { Built } from '../../state/src/transition.js';
 import { SECOND_SEED } from '../../test/seed.js';
 import { readOtherChain } from '../src/belief/conflict.js';
 import { homePaths } from '../src/folder/paths.js';
@@ -123,4 +124,18 @@ test('light-clients 5.5: busbar verify refuses a statement at wrong grid prices'
   const { code, out } = await check();
   assert.equal(code, 'BAD_PROOF');
   assert.match(out, /gridCredit: the file says .* at least .* at the grid prices of market spot/);
+});
+
+test('a home that has lost the chain seals no bid that it could not reveal', async (t) => {
+  const scene = await openScene(t, 'call', 'tree');
+  const { community, view, periodMs } = scene;
+  const countSeals = () => {
+    const blocks = (view as unknown as { stored: { built: Built }[] }).stored;
+    return blocks.flatMap(({ built }) => built.txs).filter(({ kind }) => kind === 'sealBid').length;
+  };
+  await rewrite(scene, 'denies');
+  const before = countSeals();
+  assert.ok(before > 0);
+  await community.advanceBy(3 * periodMs);
+  assert.equal(countSeals(), before);
 });

@@ -18,7 +18,7 @@ Examples:
 export function register(program: Command): void {
   program
     .command('verifier')
-    .requiredOption('--out <file>', 'where to save the page')
+    .option('--out <file>', 'where to save the page', 'busbar-verify.html')
     .option('--json', 'one JSON document on stdout')
     .addHelpText('after', HELP)
     .action(saveVerifier);
@@ -29,5 +29,5 @@ function saveVerifier({ out, json }: { readonly out: string; readonly json?: boo
   writeText(out, page);
   const saved = { file: resolve(out), sha256: toHex(sha256(page)) };
   if (json === true) printJson(saved);
-  else printLine(`Saved ${saved.file}\nIts SHA-256 is ${saved.sha256}`);
+  else printLine(`Saved ${saved.file}; its SHA-256 is ${saved.sha256}`);
 }

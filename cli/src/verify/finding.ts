@@ -30,8 +30,8 @@ function describe(found: Repeated, units: Units): { isConfirmed: boolean; lines:
   const own = found.own.header.height;
   const confirmed =
     kind === 'fork'
-      ? `The validators have signed two histories: block ${height} does not continue the ` +
-        `block ${own} that they signed before.`
+      ? `The validators have signed two histories: this chain, up to block ${height}, lacks ` +
+        `the block ${own} that they signed before.`
       : `Blocks were lost: the validators signed block ${own}, and then a block ${height} ` +
         'with a later time.';
   const open =

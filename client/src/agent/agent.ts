@@ -193,7 +193,9 @@ export class Agent {
     if (!this.#hasBegun) this.#beginAgain(nowMs);
     const [home, promises, markets] = [this.#home, this.#promises, this.#markets];
     home.devices?.turn({ home, promises, markets, market: this.#own }, nowMs);
-    const dueMs = Math.min(...markets.map((market) => this.#trade(market, nowMs)));
+    const dueMs = home.isBlind?.()
+      ? nowMs
+      : Math.min(...markets.map((market) => this.#trade(market, nowMs)));
     this.#dueMs = home.devices === undefined ? dueMs : nowMs;
     for (const [name, { startMs, market, period }] of this.#works)
       if (startMs + KEPT_PERIODS * Number(market.periodMs) < nowMs) {

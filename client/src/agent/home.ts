@@ -41,6 +41,8 @@ export interface HomeOptions {
   readonly isLate?: () => boolean;
   /** The household is moving out, or has done so: it places no new orders. */
   readonly isMovingOut?: () => boolean;
+  /** The home cannot verify the chain, so it could not follow a bid up, and makes none. */
+  readonly isBlind?: () => boolean;
   /** Its owner alone decides: nothing is promised that was not wished for. */
   readonly isByHand?: boolean;
   /** From 0 up to 1, by delivery; absent: drawn from its key. */

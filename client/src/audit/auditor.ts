@@ -1,6 +1,6 @@
 // Runs the audit of a household's bills (light-clients 5): it asks a node where to look, runs each
 // step over proved leaves, and stores the books.
-import { least } from '../../../core/src/amount.js';
+import { largest, least } from '../../../core/src/amount.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import type { Header } from '../../../core/src/header.js';
 import { type AccountId, printAccount } from '../../../core/src/ids.js';
@@ -117,11 +117,7 @@ export class Auditor {
   constructor(options: AuditorOptions) {
     const { account, keep } = options;
     this.#options = options;
-    this.notes = new OwnNotes(
-      account,
-      new Records(keep, 'audit/bid/'),
-      new Records(keep, 'audit/reading/'),
-    );
+    this.notes = new OwnNotes(account, keep);
     this.#stored = new Records(keep, 'audit/books');
     this.#earlier = new Records(keep, 'audit/period/');
     this.#books = this.#stored.get('') ?? undefined;
@@ -256,7 +252,8 @@ export class Auditor {
     const correctedMs = [...new Set([...old.correctedMs, ...found.correctedMs])].slice(
       -MAX_CORRECTED,
     );
-    const books = { ...added, height, correctedMs };
+    const delegatedMs = largest(old.delegatedMs, this.notes.delegatedMs);
+    const books = { ...added, height, correctedMs, delegatedMs };
     const periods = await this.#listPeriods(node, books, header);
     return [{ account, books, periods, claims, moreOwed, isCurrent }, { notices }];
   }

@@ -42,6 +42,8 @@ export interface Books {
   readonly timeMs: bigint;
   readonly reconciledMs: bigint;
   readonly sinceMs: bigint;
+  /** Until this chain ms, an aggregator may have placed orders of which the home has no note. */
+  readonly delegatedMs: bigint;
   readonly expected: Sums;
   /** Handling fees, forfeits and resales that are paid, and enter the totals at some later time. */
   readonly prepaid: bigint;

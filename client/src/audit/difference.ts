@@ -51,7 +51,7 @@ export type Notice =
       readonly kind: 'gap' | 'redeem' | 'transfer' | 'forfeit' | 'handling';
       readonly amount: bigint;
     }
-  /** The balance or the totals are short by this amount, which an omission may explain. */
+  /** The balance is short by this amount, which an omission may explain. */
   | { readonly kind: 'unexplained'; readonly amount: bigint }
   /** No node has the changes since the last step, in which the balance moved by this amount. */
   | { readonly kind: 'reopened'; readonly sinceMs: bigint; readonly amount: bigint };

@@ -1,5 +1,7 @@
 // Notes every reading and bid that a home signs, before it leaves, so that the audit can compare
 // the bill with them (light-clients 5.2).
+import { largest } from '../../../core/src/amount.js';
+import type { Keep } from '../agent/keep.js';
 import { equalBytes, toHex } from '../../../core/src/bytes.js';
 import type { Side } from '../../../core/src/fields.js';
 import type { AccountId } from '../../../core/src/ids.js';
@@ -7,7 +9,7 @@ import { MAX_LISTING_PERIODS } from '../../../core/src/limits.js';
 import type { ListingTerms } from '../../../core/src/listing.js';
 import type { BodyOf, TxKind } from '../../../core/src/tx.js';
 import type { Wallet } from '../agent/wallet.js';
-import type { Records } from './records.js';
+import { Records } from './records.js';
 
 export interface OwnBid {
   readonly side: Side;
@@ -43,13 +45,20 @@ const NO_ORDERS: OwnOrders = { ids: [], bids: [], unlimited: [] };
 export class OwnNotes {
   readonly orders: Records<OwnOrders>;
   readonly readings: Records<OwnReading>;
+  readonly #mandate: Records<bigint>;
   readonly #account: AccountId;
 
   /** Orders are stored by their delivery period, and readings by their time. */
-  constructor(account: AccountId, orders: Records<OwnOrders>, readings: Records<OwnReading>) {
+  constructor(account: AccountId, keep: Keep) {
     this.#account = account;
-    this.orders = orders;
-    this.readings = readings;
+    this.orders = new Records(keep, 'audit/bid/');
+    this.readings = new Records(keep, 'audit/reading/');
+    this.#mandate = new Records(keep, 'audit/mandate');
+  }
+
+  /** The latest end of a mandate that the home has signed, in chain ms. */
+  get delegatedMs(): bigint {
+    return this.#mandate.get('') ?? 0n;
   }
 
   noteReading(endMs: bigint, { importWh, exportWh }: OwnReading): void {
@@ -64,6 +73,8 @@ export class OwnNotes {
       this.noteTerms(body as BodyOf<'list'>, id);
       return;
     }
+    if (kind === 'mandate')
+      this.#mandate.put('', largest(this.delegatedMs, (body as BodyOf<'mandate'>).untilMs));
     if (!('period' in body) || typeof body.period !== 'bigint') return;
     const { side, energyWh, price } = body as BodyOf<'marketOrder'>;
     const isBid = BID_KINDS.includes(kind);

@@ -35,6 +35,8 @@ export interface PeriodQuery {
   readonly own: OwnPeriod;
   /** When the books were opened, in chain ms. */
   readonly sinceMs: bigint;
+  /** See `Books.delegatedMs`. */
+  readonly delegatedMs: bigint;
 }
 
 export interface PeriodBill {
@@ -102,7 +104,8 @@ export function auditPeriod(leaves: Leaves, query: PeriodQuery): PeriodResult {
   const old = record.version > 1 ? read(OLD_SETTLEMENTS, { ...key, version: 1n }) : undefined;
   const settled = { market, record, first: old ?? record, position, tied, contracts };
   const isInherited = query.sinceMs > 0n && findFirstMs(settled, period) < query.sinceMs;
-  const bids = checkBids(settled, own.orders);
+  const isDelegated = periodTimes(market, period).opens < query.delegatedMs;
+  const bids = checkBids(settled, isDelegated ? undefined : own.orders);
   const report = joinReports([
     { differences: checkRecord(settled) },
     meter ? checkEnergy(leaves, settled, { meter, period, own }) : { omissions: ['meter'] },

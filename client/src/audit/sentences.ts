@@ -35,7 +35,7 @@ const NAMES: Readonly<Record<Subject, string>> = {
 };
 
 export const OMISSIONS: Readonly<Record<Omission, string>> = {
-  meter: 'the energy is an estimate, or this home did not sign both readings',
+  meter: 'the energy is an estimate, or this home did not sign both readings, as after a start',
   order: 'another program or an aggregator placed the order, or the energy was resold',
   unwound: 'the chain parked or unwound the period',
   events: "the node is older than this program, or has dropped the account's history",
@@ -70,8 +70,7 @@ const LOSSES = {
   transfer: 'was transferred to another account',
   handling: 'was charged as the handling fee of a contract',
   forfeit: 'was forfeited for a sealed bid',
-  unexplained:
-    'is missing from the balance or the totals, and could not be checked: ask your operator',
+  unexplained: 'is missing from the balance, and could not be checked: ask your operator',
 };
 
 const describeAmount = (amount: bigint, units: Units): string =>

@@ -12,8 +12,9 @@ import { DAY_MS } from '../../../core/src/time.js';
 import type { Leaves } from '../../../rpc/src/methods/read.js';
 import { goneBy, periodTimes } from '../../../state/src/boundary/timing.js';
 import { marketOf } from '../../../state/src/chain.js';
+import { MANDATES } from '../../../state/src/mandates/tables.js';
 import { GAP_CORRECTIONS } from '../../../state/src/meters/tables.js';
-import { ACCOUNTS, BALANCES, CURSOR } from '../../../state/src/schema.js';
+import { ACCOUNTS, BALANCES, CURSOR, PERIODS } from '../../../state/src/schema.js';
 import { sealedBondOf } from '../../../state/src/tx/locks.js';
 import { findPeriodVersion, termsIn } from '../../../state/src/versions/versions.js';
 import { type Books, formatKey, NOTES_MS, type PeriodEntry, type Sums } from './books.js';
@@ -72,6 +73,9 @@ const NO_BILL: PeriodBill = {
 
 const readGaps = ({ leaves: { read, chain }, account }: Context) =>
   (supports(chain.version, 'squaresGaps') && read(GAP_CORRECTIONS, account)?.corrections) || [];
+
+const readMandateEnd = ({ leaves: { read, chain }, account }: Context): bigint =>
+  (supports(chain.version, 'mandate') && read(MANDATES, account)?.untilMs) || 0n;
 
 function addTo(books: Draft, change: Partial<Sums>): void {
   const { balance = 0n, totals = 0n, totalImportWh = 0n, totalExportWh = 0n } = change;
@@ -146,7 +150,12 @@ function readUnsettled(
   market: MarketConfig,
 ): Read {
   const { opens, settle: settleMs } = periodTimes(market, entry.period as PeriodIndex);
-  const isOverdue = context.leaves.timeMs > settleMs + BigInt(DAY_MS);
+  const lateMs = context.leaves.timeMs - settleMs;
+  // After an outage, the chain keeps a period open for late readings.
+  const key = { market: market.id, period: entry.period as PeriodIndex };
+  const isOpen = context.leaves.read(PERIODS, key) !== undefined;
+  const isOverdue = lateMs > (isOpen ? 7n : 1n) * BigInt(DAY_MS);
+  if (isOverdue && isOpen) addDoubt(books, 'unwound');
   const isGone = entry.period <= (goneBy(market, context.leaves.timeMs) ?? -1n);
   if (isGone) addDoubt(books, 'earlier');
   if (entry.bill !== undefined) return { entry };
@@ -164,7 +173,8 @@ function readPeriod(context: Context, books: Draft, given: PeriodEntry, hints: S
   const entry = { ...given, isUnread: false };
   if (market === undefined) return { entry };
   const period = given.period as PeriodIndex;
-  const result = auditPeriod(leaves, { ...hints, account, market, period, sinceMs: books.sinceMs });
+  const { sinceMs, delegatedMs } = books;
+  const result = auditPeriod(leaves, { ...hints, account, market, period, sinceMs, delegatedMs });
   if (result.status === 'busy') return { entry: given };
   if (result.status === 'faulty' || entry.wasFaulty) addDoubt(books, 'unwound');
   if (result.status === 'faulty') return { entry: { ...entry, wasFaulty: true } };
@@ -176,7 +186,9 @@ function readPeriod(context: Context, books: Draft, given: PeriodEntry, hints: S
   const old = entry.bill;
   // A late record or correction can come for a period whose entry has left the books.
   const isForgotten = period * market.periodMs < books.reconciledMs - NOTES_MS;
-  if (old === undefined && (result.isInherited || isForgotten)) addDoubt(books, 'earlier');
+  const wasWrittenOff = old?.version === 0;
+  if (wasWrittenOff || (old === undefined && (result.isInherited || isForgotten)))
+    addDoubt(books, 'earlier');
   const booked = bookBill(context, books, checked, bill);
   if (bill.version === old?.version) return { entry: booked, report: { differences: charges } };
   const amount = booked.bill.net - (old?.net ?? 0n);
@@ -237,8 +249,7 @@ function reconcile(context: Context, books: Draft, found: Sums): Partial<Report>
   if (differences.length === 0) return {};
   if (doubts.length === 0) return { differences };
   const notices = differences
-    .filter(({ subject }) => subject === 'balance' || subject === 'totals')
-    .slice(0, 1)
+    .filter(({ subject }) => subject === 'balance')
     .map((one) => ({ kind: 'unexplained', amount: one.found - one.expected }) as const);
   return { omissions: doubts, notices };
 }
@@ -254,6 +265,7 @@ function openBooks(context: Context, found: Sums, height: bigint): Books {
     timeMs,
     reconciledMs: timeMs,
     sinceMs: isNew ? 0n : timeMs,
+    delegatedMs: readMandateEnd(context),
     expected: found,
     prepaid: 0n,
     tolerance: 0n,
@@ -281,7 +293,8 @@ export function runStep(given: Leaves, height: bigint, input: StepInput): StepRe
           isAgreed: false,
         }
       : undefined;
-  const books: Draft = { ...input.books, timeMs };
+  const delegatedMs = largest(input.books.delegatedMs, readMandateEnd(context));
+  const books: Draft = { ...input.books, timeMs, delegatedMs };
   const hints = new Map(input.periods.map((one) => [formatKey(one), one]));
   const reads = books.periods.map((entry): Read => {
     const own = hints.get(formatKey(entry));

@@ -95,6 +95,8 @@ export class Trading {
   #lookAt = Number.NEGATIVE_INFINITY;
   #pauseMs = 0;
   #isLooking = false;
+  /** The last look has failed. */
+  #isBlind = false;
   /** Something has happened since the look that is under way began. */
   #isHurried = false;
   #wasAwaited = false;
@@ -216,7 +218,11 @@ export class Trading {
     this.#dueMs = Number.POSITIVE_INFINITY;
     try {
       const isFirst = this.#agent === undefined;
-      const seen = await this.#see();
+      const seen = await this.#see().catch((error: unknown) => {
+        this.#isBlind = true;
+        throw error;
+      });
+      this.#isBlind = false;
       events.condition('noNode', false);
       if (this.#isAtRisk) events.condition('bondAtRisk', false);
       this.#isAtRisk = false;
@@ -235,7 +241,7 @@ export class Trading {
       this.#lookAt = now() + this.#pausesMs.later;
       const { code, message } = error;
       // It stands already, with words of its own.
-      if (code === 'CONFLICT') return;
+      if (code === 'CONFLICT') return events.condition('noNode', false);
       events.condition(
         'noNode',
         !events.standing.has('shorterChain'),
@@ -394,6 +400,7 @@ export class Trading {
       ...agent,
       account: (): OwnAccount | undefined => this.#known && ownAccount(this.#known),
       ...{ send, meeting: this.#meeting },
+      isBlind: () => this.#isBlind,
       isGreen: (seller) => this.#green.has(seller),
       ties: createKeys && { createKeys, listOpen: () => this.#ties.open },
     });

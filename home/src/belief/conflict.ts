@@ -96,10 +96,12 @@ export function describeChoice(other: OtherChain | undefined, writing: Writing):
   const format = ({ balance }: Holdings): string => formatMoney(BigInt(balance), writing);
   const change =
     before && after
-      ? `Your balance was ${format(before)}, and is ${format(after)} on the other chain. `
+      ? `Your balance was ${format(before)}, locked money included, and is ${format(after)} at ` +
+        `block ${height} of the other chain. `
       : '';
   return (
-    `${change}Ask your operator whether a backup was restored. To accept the other chain, use ` +
+    `${change}The home places no bids until you accept the other chain. Ask your operator ` +
+    'whether a backup was restored. To accept it, use ' +
     `the home's page or run busbar home trust ${height} ${hash}`
   );
 }
@@ -110,7 +112,7 @@ export function conflictIn(path: string, writing: Writing): string | undefined {
   return (
     kept &&
     `the validators have signed two different blocks at height ${kept.height ?? '?'} or below; ` +
-      `the proof is saved in ${path}. The home accepts no newer blocks. ` +
+      `the proof is saved in ${path}. Blocks were lost or replaced. ` +
       describeChoice(readOtherChain(path), writing)
   );
 }

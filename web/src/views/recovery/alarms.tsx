@@ -143,9 +143,9 @@ export function ChainAlarm({ alarm: { other, file }, accept }: ChainProps): JSX.
   const names = subjects();
   return (
     <Section title={say.chainTitle}>
-      {before && after ? (
+      {other && before && after ? (
         <Figures
-          titles={[say.before, say.after]}
+          titles={[say.before, say.after({ height: other.height })]}
           rows={[
             [names.balance, money(before.balance), money(after.balance)],
             [names.totalImportWh, energy(before.importWh, 3), energy(after.importWh, 3)],
