@@ -63,8 +63,8 @@ export type PeriodResult =
 
 /** The first moment at which a household can have bid or paid for a period. */
 function findFirstMs({ market, contracts }: SettledPeriod, period: PeriodIndex): bigint {
-  const { opens, settle, deliveryStart } = periodTimes(market, period);
-  if (hasTrait(market.mechanism, 'sharesByMeter')) return settle;
+  const { opens, deliveryStart, deliveryEnd } = periodTimes(market, period);
+  if (hasTrait(market.mechanism, 'sharesByMeter')) return deliveryEnd;
   const listedMs = deliveryStart - BigInt(MAX_PERIODS_AHEAD) * market.periodMs;
   return contracts.some((one) => one.isNegotiated) ? listedMs : opens;
 }
