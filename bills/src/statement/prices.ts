@@ -26,7 +26,10 @@ export function computeGridCharge(sum: Amounts, prices: GridPrices): bigint {
   return sum.gridCharge > mostWh * retail ? mostWh * retail : sum.gridCharge;
 }
 
-/** A correction can change what a buyer has forfeited in a period before the statement. */
+/** Forfeited or unpaid energy is in no sum. A correction can change that of earlier periods. */
+export const hidesEnergy = ({ paysByContract, feedIn }: GridPrices): boolean =>
+  paysByContract || feedIn === 0n;
+
 const countCorrections = (older: NamedLine | undefined, newer: NamedLine | undefined): bigint =>
   numberOf(newer) - numberOf(older) - sumBetween(older, newer).periods;
 
@@ -65,7 +68,7 @@ export function checkPrices(
     const prices = { retail: parse(retail), feedIn: parse(feedIn), paysByContract };
     const charge = computeGridCharge(sum, prices);
     if (charge === sum.gridCharge) continue;
-    if (paysByContract && countCorrections(lines[0], lines.at(-1)) > 0n) {
+    if (hidesEnergy(prices) && countCorrections(lines[0], lines.at(-1)) > 0n) {
       unpriced.push(id);
       continue;
     }

@@ -1,7 +1,7 @@
 // Audits households through the random histories of the whole state machine (state/test/whole).
 // Each has the home's auditor, asks the real methods with a household's rights, is offline at
 // random, and restarts from its notebook.
-import { computeGridCharge } from '../../../bills/src/statement/prices.js';
+import { computeGridCharge, hidesEnergy } from '../../../bills/src/statement/prices.js';
 import { type Amounts, amountsBy } from '../../../core/src/totals.js';
 import { GAP_CORRECTIONS } from '../../../state/src/meters/tables.js';
 import { TOTALS } from '../../../state/src/totals/tables.js';
@@ -118,11 +118,11 @@ class Household {
       const net = amountsBy((name) => now.added[name] - now.back[name]);
       const sum = amountsBy((name) => net[name] - (this.#totals.get(id)?.[name] ?? 0n));
       this.#totals.set(id, net);
-      const paysByContract = params.payment === 'contract';
+      const prices = { ...params, paysByContract: params.payment === 'contract' };
       const isCorrected = now.number - now.periods !== (this.#corrections.get(id) ?? 0n);
       this.#corrections.set(id, now.number - now.periods);
-      if (hasNewGap || (paysByContract && isCorrected)) continue;
-      const expected = computeGridCharge(sum, { ...params, paysByContract });
+      if (hasNewGap || (hidesEnergy(prices) && isCorrected)) continue;
+      const expected = computeGridCharge(sum, prices);
       tally.count('statements priced again');
       if (expected !== sum.gridCharge)
         this.alarms.push({ subject: 'gridCharge', expected, found: sum.gridCharge });
