@@ -189,7 +189,10 @@ export class Auditor {
     const ends = [period * periodMs, (period + 1n) * periodMs];
     const [start, end] = ends.map((endMs) => this.notes.readings.get(`${endMs}`));
     const isOverruled = ends.some((endMs) => books.correctedMs.includes(endMs));
-    return { start, end, isOverruled, isBehind, orders: this.notes.orders.get(`${period}`) };
+    // Once a period's bids are dropped, a later transaction for it makes a note without them.
+    const isKept = period * periodMs >= books.timeMs - NOTES_MS;
+    const orders = isKept ? this.notes.orders.get(`${period}`) : undefined;
+    return { start, end, isOverruled, isBehind, orders };
   }
 
   /** While the changes lag behind the header, only settled periods can be read. */
