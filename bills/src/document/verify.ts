@@ -194,9 +194,9 @@ export function verifyDocument(inputs: DocumentInputs, trust?: Trust): CheckedDo
   const fromAccount = listAccountAmounts(inputs);
   // Only the documents of that release lack this field, and an upgrade keeps their verdict.
   const keepsVerdict = isReleased || document.payment.offsetCents === undefined;
-  const unpriced = statement?.unpriced.map((market) =>
-    explain('errors.verify.unpriced', { market }),
-  );
+  // Without the genesis file no price is proved, which the verdict says already.
+  const markets = trust !== undefined && 'genesis' in trust ? statement?.unpriced : undefined;
+  const unpriced = markets?.map((market) => explain('errors.verify.unpriced', { market }));
   const limits = [
     ...(isReleased ? missing : []),
     ...(keepsVerdict ? fromAccount : []),

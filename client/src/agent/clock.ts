@@ -1,6 +1,6 @@
 // Chain time by the wall clock, as every node of the network has it (consensus 5.1).
 import type { ClockOrigin } from '../../../core/src/time.js';
-import { systemClock } from '../../../rpc/src/client/clock.js';
+import { readSystemMs } from '../../../rpc/src/client/clock.js';
 import type { RpcClient } from '../../../rpc/src/client/typedClient.js';
 
 export interface ChainClock {
@@ -19,7 +19,7 @@ export interface ChainClock {
 export function chainClock(origin: ClockOrigin, readSteppedMs?: () => number): ChainClock {
   const [wallStart, chainStart] = [Number(origin.wallStartMs), Number(origin.chainStartMs)];
   const { rate } = origin;
-  const wallNow = readSteppedMs ?? systemClock.wallMs;
+  const wallNow = readSteppedMs ?? readSystemMs;
   return {
     rate,
     isStepped: readSteppedMs !== undefined,

@@ -44,7 +44,7 @@ let offsetMs = Date.now() - performance.now();
  * Monotonic time stands still while a machine sleeps, and ignores a clock that is set forwards.
  * Deadlines of the chain do not, so each jump of the wall clock shortens the long timers.
  */
-function readWallMs(): number {
+export function readSystemMs(): number {
   const [wallMs, nowMs] = [Date.now(), performance.now()];
   const jumpMs = wallMs - nowMs - offsetMs;
   offsetMs = wallMs - nowMs;
@@ -59,7 +59,7 @@ function readWallMs(): number {
 
 function startTimer(wantedMs: number, action: () => void): Cancel {
   // A jump that came before this timer must not shorten it.
-  readWallMs();
+  readSystemMs();
   const ms = Math.min(wantedMs, MAX_TIMEOUT_MS);
   const fire = (): void => {
     timers.delete(timer);
@@ -74,7 +74,7 @@ function startTimer(wantedMs: number, action: () => void): Cancel {
 }
 
 export const systemClock: Clock = {
-  wallMs: readWallMs,
+  wallMs: readSystemMs,
   monotonicMs: () => performance.now(),
   after: startTimer,
 };
