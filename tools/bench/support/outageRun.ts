@@ -9,6 +9,7 @@ import { asHash, sha256 } from '../../../core/src/hash.js';
 import { toHex, utf8ToBytes } from '../../../core/src/bytes.js';
 import type { Executed } from '../../../state/src/transition.js';
 import { applyNodeHeap } from './nodeHeap.js';
+import { findCryptoFolder } from './cryptoFolder.js';
 
 export interface OutageResult {
   readonly longestBlockMs: number;
@@ -35,7 +36,7 @@ const { TOTALS } =
   await load<typeof import('../../../state/src/totals/tables.js')>('state/src/totals/tables');
 const { METERS } = await load<typeof import('../../../state/src/schema.js')>('state/src/schema');
 const { openCrypto } = await load<typeof import('../../../platform/src/crypto/backend.js')>(
-  'platform/src/crypto/backend',
+  `${findCryptoFolder(checkout)}/backend`,
 );
 openCrypto(console.error);
 

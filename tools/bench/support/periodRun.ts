@@ -6,6 +6,7 @@ import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { BlockObserver, CommunityOptions } from './community.js';
 import { applyNodeHeap } from './nodeHeap.js';
+import { findCryptoFolder } from './cryptoFolder.js';
 
 export interface PeriodSetup {
   readonly checkout: string;
@@ -40,10 +41,10 @@ const { Community, cpuMs, openUnsynced, signatureUs } = await applyNodeHeap(
 const { backendOf, installSha256 } =
   await load<typeof import('../../../core/src/hash.js')>('core/src/hash');
 const { nativeSha256 } = await load<typeof import('../../../platform/src/crypto/sha256.js')>(
-  'platform/src/crypto/sha256',
+  `${findCryptoFolder(setup.checkout)}/sha256`,
 );
 const { openCrypto } = await load<typeof import('../../../platform/src/crypto/backend.js')>(
-  'platform/src/crypto/backend',
+  `${findCryptoFolder(setup.checkout)}/backend`,
 );
 openCrypto(console.error);
 
