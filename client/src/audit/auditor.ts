@@ -55,10 +55,15 @@ const MAX_CORRECTED = 256;
 const MAX_CONTRACT_PAGES = 4;
 const DAY = BigInt(DAY_MS);
 
+const parseRef = ({ market, period }: { market: string; period: string }): PeriodRef => ({
+  market: String(market),
+  period: BigInt(period),
+});
+
 /** `unknown`: the node is of an earlier release. `pruned`: it no longer has those blocks. */
-export async function fetchChanges(node: Asked, account: string, after: bigint) {
+export async function fetchChanges(node: Asked, account: string, after: bigint, withNotes = false) {
   try {
-    const found = await node.call('account_changes', { account, after: `${after}` });
+    const found = await node.call('account_changes', { account, after: `${after}`, withNotes });
     const changes = found.changes.map(
       ({ height, type, market, period, amount }): Change => ({
         type: String(type),
@@ -70,14 +75,11 @@ export async function fetchChanges(node: Asked, account: string, after: bigint) 
     );
     const claims = found.claims.map(({ debtor, number }) => ({ debtor, number: BigInt(number) }));
     const unique = [...new Map(claims.map((one) => [one.number, one])).values()];
-    const debt = found.debt && {
-      market: String(found.debt.market),
-      period: BigInt(found.debt.period),
-    };
     const [reached, tip] = [BigInt(found.reached), BigInt(found.at.height)];
     return {
       changes,
-      debt,
+      parked: found.parked.map(parseRef),
+      notes: found.notes.map(parseRef),
       claims: unique,
       moreOwed: BigInt(found.moreOwed),
       correctedMs: found.correctedMs.map(BigInt),
@@ -207,7 +209,11 @@ export class Auditor {
   async #listPeriods(node: Asked, books: Books, header: Header): Promise<StepPeriod[]> {
     const { account, home } = this.#options;
     const periods: StepPeriod[] = [];
-    for (const entry of this.#listDue(books, header).slice(0, MAX_PERIODS)) {
+    // Overdue periods can stay due, and must not keep the unread ones waiting.
+    const due = this.#listDue(books, header).sort(
+      (a, b) => Number(b.isUnread) - Number(a.isUnread),
+    );
+    for (const entry of due.slice(0, MAX_PERIODS)) {
       const { market, period } = entry;
       const hasContracts = !hasTrait(marketOf(home.chain, market)?.mechanism, 'sharesByMeter');
       const indexes = hasContracts ? await fetchIndexes(node, printAccount(account), entry) : [];
@@ -217,12 +223,10 @@ export class Auditor {
     return periods;
   }
 
-  /** Whether a recent period is not in the books yet. */
-  #isUnknown(books: Books, ref: PeriodRef): boolean {
-    const periodMs = marketOf(this.#options.home.chain, ref.market)?.periodMs ?? 0n;
+  #isKnownAsFaulty(books: Books, ref: PeriodRef): boolean {
     const key = formatKey(ref);
-    const isKnown = this.#earlier.get(key) ?? books.periods.find((one) => formatKey(one) === key);
-    return !isKnown && (ref.period + 1n) * periodMs + DAY > books.timeMs;
+    const entry = books.periods.find((one) => formatKey(one) === key) ?? this.#earlier.get(key);
+    return entry?.wasFaulty === true;
   }
 
   /** Takes the node's changes into the books, unless those still have a whole step's work. */
@@ -232,25 +236,31 @@ export class Auditor {
     const blank = { account, books: old, periods: [], claims: [], isCurrent: false };
     if (old && old.height < header.height && this.#listDue(old, header).length > MAX_PERIODS)
       return [{ ...blank, periods: await this.#listPeriods(node, old, header) }, {}];
-    const found = await fetchChanges(node, account, old?.height ?? header.height);
+    const found = await fetchChanges(node, account, old?.height ?? header.height, !old);
     // The books wait for a node that is updated. Pruned blocks do not come back.
     if (typeof found === 'string')
       return [
         { ...blank, books: undefined, isCurrent: found === 'pruned' },
         { omissions: ['events'] },
       ];
-    const { changes, claims, moreOwed, reached, tip } = found;
+    const { changes, claims, moreOwed, parked, notes, reached, tip } = found;
     // The claims are those of the node's newest block.
     const isPaidSince = changes.some(
       (one) => one.height > header.height && one.type === 'arrears-paid',
     );
     const isOwedSince = moreOwed > 0n && tip > header.height;
     const isCurrent = reached >= header.height && reached >= tip && !isPaidSince && !isOwedSince;
-    if (old === undefined) return [{ ...blank, claims, moreOwed, isCurrent }, {}];
+    if (old === undefined) {
+      // A settlement since the header has taken notes that the list now lacks.
+      const hasAllNotes = !changes.some(({ type }) => type === 'settlement');
+      return [{ ...blank, claims, moreOwed, notes, isCurrent: isCurrent && hasAllNotes }, {}];
+    }
     const height = least(reached, header.height);
     const own = changes.filter((one) => one.height <= height);
-    if (found.debt && this.#isUnknown(old, found.debt))
-      own.push({ ...found.debt, height, type: 'debt', amount: 0n });
+    // Once for each height, or periods that the node only calls parked would be read without end.
+    for (const ref of height > old.height ? parked : [])
+      if (!this.#isKnownAsFaulty(old, ref))
+        own.push({ ...ref, height, type: 'parked', amount: 0n });
     const { notices, books: added } = addChanges(old, own, (key) => this.#earlier.get(key));
     const correctedMs = [...new Set([...old.correctedMs, ...found.correctedMs])].slice(
       -MAX_CORRECTED,
@@ -258,7 +268,10 @@ export class Auditor {
     const delegatedMs = largest(old.delegatedMs, this.notes.delegatedMs);
     const books = { ...added, height, correctedMs, delegatedMs };
     const periods = await this.#listPeriods(node, books, header);
-    return [{ account, books, periods, claims, moreOwed, isCurrent }, { notices }];
+    return [
+      { account, books, periods, claims, moreOwed, parked: parked.at(-1), isCurrent },
+      { notices },
+    ];
   }
 
   async #runAt(node: Asked, header: Header): Promise<AuditedStep> {

@@ -4,11 +4,13 @@ import { largest, least, sumOf } from '../../../core/src/amount.js';
 import { toHex } from '../../../core/src/bytes.js';
 import type { AccountId } from '../../../core/src/ids.js';
 import { hasTrait } from '../../../core/src/mechanismTraits.js';
+import { supports } from '../../../core/src/rules.js';
 import type { Leaves } from '../../../rpc/src/methods/read.js';
 import { findRegisterRange } from '../../../state/src/meters/periods.js';
 import { factsOf } from '../../../state/src/meters/registers.js';
 import { REGISTERS, type Settlement } from '../../../state/src/schema.js';
 import { meteredOf } from '../../../state/src/tx/reading.js';
+import { findPeriodVersion } from '../../../state/src/versions/versions.js';
 import type { World } from '../../../state/src/world.js';
 import type { PeriodIndex } from '../../../core/src/amount.js';
 import {
@@ -80,7 +82,9 @@ export function checkEnergy(
       omissions: ['meter'],
       notices: ownEnergy ? show(compareEnergy(ownEnergy, record)) : [],
     };
-  const differences = counted === undefined ? [] : compareEnergy(counted, record);
+  // Under older rules, a correction that names another market leaves the record as it is.
+  const followsRegisters = supports(findPeriodVersion(chain, market, period), 'correctsByMeter');
+  const differences = counted && followsRegisters ? compareEnergy(counted, record) : [];
   if (differences.length > 0) return { differences };
   const signed = range.startMs === startMs && isRead ? ownEnergy : undefined;
   if (signed === undefined) return { omissions: ['meter'] };

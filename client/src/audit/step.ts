@@ -3,18 +3,21 @@
 // list of changes says which periods to read; their records and the payments outside any period
 // move the books, which must then agree with the chain. `busbar verify` repeats a step from a saved
 // file.
-import { largest, type PeriodIndex } from '../../../core/src/amount.js';
+import { largest, type PeriodIndex, sumOf } from '../../../core/src/amount.js';
 import { type AccountId, parseAccount } from '../../../core/src/ids.js';
 import { type MarketConfig, wheelingOf } from '../../../core/src/markets.js';
 import { hasTrait } from '../../../core/src/mechanismTraits.js';
 import { supports } from '../../../core/src/rules.js';
 import { DAY_MS } from '../../../core/src/time.js';
+import { netOf } from '../../../core/src/totals.js';
 import type { Leaves } from '../../../rpc/src/methods/read.js';
 import { goneBy, periodTimes } from '../../../state/src/boundary/timing.js';
 import { marketOf } from '../../../state/src/chain.js';
 import { MANDATES } from '../../../state/src/mandates/tables.js';
 import { GAP_CORRECTIONS } from '../../../state/src/meters/tables.js';
-import { ACCOUNTS, BALANCES, CURSOR, PERIODS } from '../../../state/src/schema.js';
+import { PARKED } from '../../../state/src/parking/tables.js';
+import { ACCOUNTS, BALANCES, CURSOR, type PeriodKey, PERIODS } from '../../../state/src/schema.js';
+import { NOTED } from '../../../state/src/totals/tables.js';
 import { sealedBondOf } from '../../../state/src/tx/locks.js';
 import { findPeriodVersion, termsIn } from '../../../state/src/versions/versions.js';
 import { type Books, formatKey, NOTES_MS, type PeriodEntry, type Sums } from './books.js';
@@ -42,6 +45,10 @@ export interface StepInput extends Omit<SumsQuery, 'account'> {
   readonly books: Books | undefined;
   /** Those of the books' unread periods that this step reads. */
   readonly periods: readonly StepPeriod[];
+  /** For opening the books: the periods with payments that the totals do not include yet. */
+  readonly notes?: readonly PeriodRef[];
+  /** Any period that is parked now. */
+  readonly parked?: PeriodRef | undefined;
   /** The changes and claims are those of the header's height. */
   readonly isCurrent: boolean;
 }
@@ -254,7 +261,15 @@ function reconcile(context: Context, books: Draft, found: Sums): Partial<Report>
   return { omissions: doubts, notices };
 }
 
-function openBooks(context: Context, found: Sums, height: bigint): Books {
+function readPrepaid({ leaves, account }: Context, notes: readonly PeriodRef[]): bigint {
+  const losses = notes.map(({ market, period }) => {
+    const note = leaves.read(NOTED, { market, account, period: period as PeriodIndex });
+    return note === undefined ? 0n : largest(-netOf(note), 0n);
+  });
+  return sumOf(losses);
+}
+
+function openBooks(context: Context, found: Sums, height: bigint, prepaid: bigint): Books {
   const { timeMs, read } = context.leaves;
   const isNew =
     found.totalImportWh + found.totalExportWh === 0n &&
@@ -267,7 +282,7 @@ function openBooks(context: Context, found: Sums, height: bigint): Books {
     sinceMs: isNew ? 0n : timeMs,
     delegatedMs: readMandateEnd(context),
     expected: found,
-    prepaid: 0n,
+    prepaid,
     tolerance: 0n,
     doubts: [],
     periods: [],
@@ -287,7 +302,7 @@ export function runStep(given: Leaves, height: bigint, input: StepInput): StepRe
   if (input.books === undefined)
     return isCalm
       ? {
-          books: openBooks(context, found, height),
+          books: openBooks(context, found, height, readPrepaid(context, input.notes ?? [])),
           report: joinReports([]),
           records: 0,
           isAgreed: false,
@@ -295,6 +310,7 @@ export function runStep(given: Leaves, height: bigint, input: StepInput): StepRe
       : undefined;
   const delegatedMs = largest(input.books.delegatedMs, readMandateEnd(context));
   const books: Draft = { ...input.books, timeMs, delegatedMs };
+  if (input.parked && read(PARKED, input.parked as PeriodKey)) addDoubt(books, 'unwound');
   const hints = new Map(input.periods.map((one) => [formatKey(one), one]));
   const reads = books.periods.map((entry): Read => {
     const own = hints.get(formatKey(entry));

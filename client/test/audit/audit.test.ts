@@ -5,7 +5,10 @@ import { SECOND_SEED } from '../../../test/seed.js';
 import { auditSeed, Tally } from './replay.js';
 
 /** Each of these once raised a false alarm. */
-const SEEDS = [62, 63, 78, 90, 107, 162, 218, 3011, 3046, 4015, 5043, 5127];
+const SEEDS = [
+  62, 63, 78, 90, 107, 162, 218, 3011, 3046, 4015, 5043, 5127, 10090, 10153, 10286, 40261, 40274,
+  42068,
+];
 
 test('light-clients 5.3: honest histories raise no alarm', async () => {
   const tally = new Tally();

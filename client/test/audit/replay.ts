@@ -1,6 +1,7 @@
 // Audits households through the random histories of the whole state machine (state/test/whole).
 // Each has the home's auditor, asks the real methods with a household's rights, is offline at
 // random, and restarts from its notebook.
+import assert from 'node:assert/strict';
 import { computeGridCharge, hidesEnergy } from '../../../bills/src/statement/prices.js';
 import { type Amounts, amountsBy } from '../../../core/src/totals.js';
 import { GAP_CORRECTIONS } from '../../../state/src/meters/tables.js';
@@ -30,6 +31,7 @@ import { type Link, Nodes } from '../../src/nodes.js';
 import { buildLying, type LieName } from './lies.js';
 
 const AUDITED_HOMES = 4;
+const MAX_STEPS = 1000;
 
 /** A node as a household's link reaches it. */
 export function linkTo(view: FakeView, account: AccountId): Link {
@@ -131,7 +133,8 @@ class Household {
 
   async look({ block }: Built, tally: Tally): Promise<void> {
     this.#priceStatement(tally);
-    for (let hasMore = true; hasMore; ) {
+    for (let hasMore = true, steps = 0; hasMore; steps++) {
+      assert.ok(steps < MAX_STEPS, 'the audit of one block does not end');
       const step = await this.#auditor.audit(block.head);
       this.#auditor.commit(step);
       const { differences, notices, omissions } = step.report;

@@ -10,8 +10,10 @@ import { type AccountId, printAccount } from '../../../core/src/ids.js';
 import { readLine } from '../../../core/src/line.js';
 import { readLineAccount } from '../../../core/src/receipt.js';
 import { decodeTx } from '../../../core/src/tx.js';
-import { ACCOUNTS, ARREARS, arrearGroup } from '../../../state/src/schema.js';
-import { account, accountText, integer, list, signed, stated, text } from './forms.js';
+import { PARKED } from '../../../state/src/parking/tables.js';
+import { ACCOUNTS, ARREARS } from '../../../state/src/schema.js';
+import { NOTED } from '../../../state/src/totals/tables.js';
+import { account, accountText, flag, integer, list, signed, stated, text } from './forms.js';
 import { refused } from './hide.js';
 import { readReceipts } from './lines.js';
 import { method } from './method.js';
@@ -25,6 +27,9 @@ const MAX_RECEIPTS = 20_000;
 /** All homes ask about the same recent blocks, so these many events and blocks stay indexed. */
 const MAX_INDEXED = 100_000;
 
+const MAX_PARKED = 1000;
+
+const periodRef = z.object({ market: text('market id'), period: integer('delivery period') });
 const change = z.object({
   height: integer('block height'),
   type: text('`settlement` for a new or corrected record, or else the type of a journal entry'),
@@ -43,9 +48,11 @@ interface IndexedBlock {
 }
 
 function listCorrections(view: NodeView, height: bigint, receipts: readonly Receipt[]) {
-  // A reading has an event, and so only few blocks have to be decoded.
-  const silent = receipts.filter(({ code, lines }) => code === 'OK' && lines.length === 0);
-  if (silent.length === 0) return [];
+  // A correction has no event unless it also corrects a gap, so only few blocks have to be decoded.
+  const mayCorrect = ({ code, lines }: Receipt): boolean =>
+    code === 'OK' &&
+    (lines.length === 0 || lines.some((line) => readLineAccount(line, 'gapCorrection')));
+  if (!receipts.some(mayCorrect)) return [];
   const { txs } = present(decodeBlock(blockBytesOf(view, height)), 'a stored block decodes');
   return txs.flatMap((bytes) => {
     const tx = decodeTx(view.chain.chainId, bytes);
@@ -104,24 +111,30 @@ function listClaims(view: NodeView, creditor: AccountId) {
   };
 }
 
-/** A step can leave a debt without any event, and then be parked. */
-function findNewestDebt(view: NodeView, debtor: AccountId) {
-  const debt = view.world().entries(ARREARS, arrearGroup(debtor)).at(-1)?.value;
-  return debt && { market: debt.market, period: debt.period };
-}
+const listNotes = (view: NodeView, owner: AccountId) =>
+  view
+    .world()
+    .entries(NOTED)
+    .filter(({ key }) => equalBytes(key.account, owner))
+    .map(({ key: { market, period } }) => ({ market, period }));
 
-function scanChanges(view: NodeView, of: AccountId, after: bigint) {
+function scanChanges(view: NodeView, of: AccountId, after: bigint, withNotes: boolean) {
   const at = atTip(view);
   const meter = view.world().get(ACCOUNTS, of)?.partner;
   const claims = listClaims(view, of);
-  const debt = findNewestDebt(view, of);
+  const parked = view
+    .world()
+    .entries(PARKED)
+    .flatMap(({ key }) => (key.market === '' ? [] : [key]))
+    .slice(-MAX_PARKED);
+  const notes = withNotes ? listNotes(view, of) : [];
   const changes: Change[] = [];
   const correctedMs: bigint[] = [];
   let [reached, receipts] = [after, 0];
   return scanBlocks(view, () => {
     const isFull = changes.length >= MAX_CHANGES || receipts >= MAX_RECEIPTS;
     if (isFull || reached >= at.height || reached >= after + MAX_BLOCKS)
-      return { changes, correctedMs, ...claims, ...(debt && { debt }), reached, at };
+      return { changes, correctedMs, ...claims, parked, notes, reached, at };
     const block = readIndexed(view, reached + 1n);
     reached++;
     receipts += block.receipts;
@@ -145,6 +158,7 @@ export const accountChangeMethods = {
     params: z.strictObject({
       account: account("the household's account"),
       after: integer('the last height that the caller has seen'),
+      withNotes: flag('also list `notes`').optional(),
     }),
     result: stated({
       changes: list(change),
@@ -155,13 +169,16 @@ export const accountChangeMethods = {
         z.object({ debtor: accountText('debtor'), number: integer('number of the debt') }),
       ).describe(`the first ${MAX_LISTED_CLAIMS} debts that others owe to the account at \`at\``),
       moreOwed: integer('the sum of the further debts'),
-      debt: z
-        .object({ market: text('market id'), period: integer('delivery period') })
-        .describe("the period of the account's newest debt")
-        .optional(),
+      parked: list(periodRef).describe(
+        'parked periods, whose steps can leave debts without an event',
+      ),
+      notes: list(periodRef).describe(
+        'periods with payments that the running totals do not include yet',
+      ),
       reached: integer('the last height that the lists cover'),
     }),
-    run: (view, { account: of, after }) => scanChanges(view, of, after),
+    run: (view, { account: of, after, withNotes = false }) =>
+      scanChanges(view, of, after, withNotes),
     forHomes(answer, sight, { account: of }) {
       if (sight.meter(printAccount(of))) return answer;
       throw refused('the changes of this account');
