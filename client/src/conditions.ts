@@ -24,6 +24,7 @@ export const CONDITIONS: Readonly<Record<ConditionName, Condition>> = {
   unprovedHistory: { title: 'History not proved', afterMs: 60 * MINUTE_MS },
   wrongBill: { title: 'Wrong bill', afterMs: 0 },
   uncheckedBills: { title: 'Bills not checked', afterMs: 60 * MINUTE_MS },
+  missingSignatures: { title: 'Signatures missing', afterMs: 60 * MINUTE_MS },
   suspended: { title: 'Account suspended', afterMs: 0 },
 };
 export const CONDITION_NAMES = Object.keys(CONDITIONS) as readonly ConditionName[];

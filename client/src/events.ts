@@ -12,6 +12,7 @@ export type ConditionName =
   | 'unprovedHistory'
   | 'wrongBill'
   | 'uncheckedBills'
+  | 'missingSignatures'
   | 'suspended';
 
 /** How much it matters: of a day that went well people read the news alone. */

@@ -130,6 +130,7 @@ test('a prepaid invoice shows the price of little energy', async (t) => {
   };
   const [draft] = draftDocuments(issuing, {
     ...membership,
+    isUnconfirmed: false,
     home: { ...membership.home, sum, excess: undefined },
     member: listMembers(register)[1] ?? assert.fail(),
     takeNumber: () => '1-0001',

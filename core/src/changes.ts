@@ -149,6 +149,14 @@ export const CHANGE_BODIES = records({
     /** Least energy that a candidate's household must have metered in a term. */
     minKwh: u32,
   },
+  /** Households begin or stop to countersign (confirmation 1). */
+  countersigning: {
+    market,
+    /** Time between two checkpoints; 0 ends the countersigning. */
+    minutes: u32,
+  },
+  /** A neighbour's machine validates with its household's credit (consensus 8.5p). */
+  lendCredit: { market, machine: account, household: account },
   /** The community's feeder, until a market uses it (consensus 8.5k). */
   feeder: { market, lines: list(feederLineField, MAX_FEEDER_LINES) },
   /** The chain holds its households' data as rows of sheets, for good (consensus 8.5l). */
@@ -181,5 +189,7 @@ export const CHANGE_KINDS = [
   ...(['tie', 'closeTie', 'writeOffTie'] as const),
   'replace',
   'handOver',
+  'countersigning',
+  'lendCredit',
 ] as const;
 export type ChangeKind = (typeof CHANGE_KINDS)[number];

@@ -66,6 +66,9 @@ export const CONSENSUS_RANGES = {
     electionHours: range('chain hours of a term; 0: no election', 0, 0, 8784),
     electionMinKwh: range('kWh in a term', 100, 1, 1_000_000),
   }),
+  ...assignVersion(8, {
+    checkpointMinutes: range('chain minutes; 0: households do not countersign', 0, 0, 1440),
+  }),
 } as const satisfies Record<string, Range>;
 
 export type ConsensusParams = { readonly [K in keyof typeof CONSENSUS_RANGES]: number } & {

@@ -152,7 +152,7 @@ const FEATURES = {
       'changesMaxOrders',
     ],
   },
-  8: { rules: [] },
+  8: { kinds: ['countersign', 'review', 'countersigning', 'lendCredit'] },
 } as const satisfies Record<Version, Features<string>>;
 
 interface Features<Name> {

@@ -1,7 +1,7 @@
 // The transactions with which households verify deliveries, and the seal of a ballot
 // (verification 1, 5).
 import type { PeriodIndex } from './amount.js';
-import { bool, encodeWire, list, records } from './codec/codec.js';
+import { bool, encodeWire, list, records, u32, u64 } from './codec/codec.js';
 import { hash, market, period } from './fields.js';
 import { type Hash, sha256 } from './hash.js';
 import type { AccountId } from './ids.js';
@@ -12,6 +12,13 @@ export const VERIFICATION_BODIES = records({
   volunteer: { market, isWilling: bool },
   /** One seal for each check of the sender's duty, in their order. */
   attest: { market, period, seals: list(hash, MAX_CHECKS_PER_VERIFIER) },
+  /**
+   * The checkpoint extends all that the sender has seen, its bills up to it were right, and so were
+   * the tallies numbered from `since` to below `until` (confirmation 5).
+   */
+  countersign: { market, height: u64, hash, since: u64, until: u64 },
+  /** The first `count` terms of negotiated contracts for the period are admissible. */
+  review: { market, period, count: u32 },
 });
 
 export const VERDICTS = ['fulfilled', 'short'] as const;

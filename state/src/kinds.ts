@@ -7,6 +7,7 @@ import { supports } from '../../core/src/rules.js';
 import { isReveal, type Tx, type TxKind } from '../../core/src/tx.js';
 import { beaconKey } from './beacon/keys.js';
 import type { Chain } from './chain.js';
+import { countersign, review } from './confirmation/signatures.js';
 import type { Ledger } from './ledger/ledger.js';
 import { ACCOUNTS } from './schema.js';
 import { ballot } from './markets/bilateral/ballot.js';
@@ -146,6 +147,10 @@ const RULES: Rules = {
   verify,
   volunteer,
   attest,
+  countersign,
+  review,
+  countersigning: proposing('countersigning'),
+  lendCredit: proposing('lendCredit'),
   describeMeter,
   replaceMeter,
   replaceKey,
@@ -207,6 +212,8 @@ const GOES_ON: ReadonlySet<TxKind> = new Set([
   'verify',
   'volunteer',
   'attest',
+  'countersign',
+  'review',
   // Else a centre would suspend an auditor who has found a fault.
   'signAudit',
   // Else a centre would suspend first, and replace the key then.

@@ -1,6 +1,7 @@
 // The key space: every kind of leaf in one table (light-clients 2.1). A number once used keeps its
 // meaning; docs/reference/state.md is printed from TABLES. Kinds that belong to one market or one
 // subject stand with it, the others in tables/.
+import { CONFIRMATION_TABLES } from './confirmation/tables.js';
 import * as accounts from './tables/accounts.js';
 import * as chain from './tables/chain.js';
 import * as periods from './tables/periods.js';
@@ -14,7 +15,7 @@ import { BILATERAL_TABLES } from './markets/bilateral/tables.js';
 import { SEAL_TABLES } from './seals/tables.js';
 import { SHARING_TABLES } from './markets/sharing/tables.js';
 import { TOTAL_TABLES } from './totals/tables.js';
-import { SET_TABLES } from './changes/setTables.js';
+import { LENT_CREDITS, SET_TABLES } from './changes/setTables.js';
 import { CENTRE_TABLES } from './centres/tables.js';
 import { ELECTION_TABLES } from './election/tables.js';
 import { BEACON_TABLES } from './beacon/tables.js';
@@ -96,4 +97,6 @@ export const TABLES = [
   ...GAP_TABLES,
   ...SEAL_TABLES,
   ...BATCH_TABLES,
+  ...CONFIRMATION_TABLES,
+  LENT_CREDITS,
 ] as const;

@@ -36,6 +36,7 @@ import { moveOn } from './changes/set.js';
 import { noteTurn } from './centres/turns.js';
 import type { Chain } from './chain.js';
 import { installCodecs } from './codecs/install.js';
+import { noteCheckpoint } from './confirmation/checkpoints.js';
 import { setRootsOf, validatorsOf } from './draw.js';
 import { findBookkeeper } from './election/bookkeeper.js';
 import { holdElection } from './election/election.js';
@@ -189,6 +190,7 @@ export function beginBlock(world: World, at: StateAt, proposer: PublicKey): Hash
     world.get(ELECTION, '') && findBookkeeper(world, validatorsOf(world, at.chain, timeMs));
   noteTurn(world, at.chain, { proposer, height: height + 1n, bookkeeper: bookkeeper?.publicKey });
   holdElection(world, at.chain, timeMs);
+  noteCheckpoint(world, at.chain, at.parent);
   drawDuties(world, at.chain, at.parent);
   drawVerifiers(world, at.chain, at.parent);
   noteHerald(world, at);

@@ -3,10 +3,10 @@ import { readdirSync, readFileSync } from 'node:fs';
 import type { Field } from '../../core/src/codec/codec.js';
 import { CODES, type CodeEntry } from '../../core/src/errors.js';
 import * as coreLimits from '../../core/src/limits.js';
+import * as countersigningLimits from '../../core/src/countersigningLimits.js';
 import * as programLimits from '../../core/src/programLimits.js';
 import {
   CHAIN_MECHANISMS,
-  TRADING_MECHANISMS,
   DEFAULT_PERIOD_MS,
   defaultOf,
   hasParam,
@@ -15,6 +15,7 @@ import {
   OFFSETS,
   type Param,
   PARAM_NAMES,
+  TRADING_MECHANISMS,
 } from '../../core/src/markets.js';
 import { CONSENSUS_RANGES, isIdleIn, type Range } from '../../core/src/params.js';
 import { LINE_KINDS } from '../../core/src/receipt.js';
@@ -257,6 +258,9 @@ export function limits(): Page {
     "## A member's programs",
     '',
     ...table(titles, limitRows(programLimits, 'core/src/programLimits.ts')),
+    '## Countersignatures and tallies',
+    '',
+    ...table(titles, limitRows(countersigningLimits, 'core/src/countersigningLimits.ts')),
     '## Network layer',
     '',
     ...table(titles, limitRows(netLimits, 'node/src/net/limits.ts')),

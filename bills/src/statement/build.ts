@@ -131,7 +131,8 @@ async function proved(node: Caller, facts: Facts, edges: readonly bigint[]): Pro
   const upgrades = await upgradesAt(node, way.height);
   const ties = await proveTies(node, totals, way.height);
   const more = booked.length > 0 && { corrections: booked.map(({ place }) => findProof(place)) };
-  const proof = { hops: way.hops, marks: proven, upgrades, ...more };
+  const signed = await fetchCountersigned(node, facts.account, way.hops);
+  const proof = { hops: way.hops, marks: proven, upgrades, ...more, ...signed };
   return {
     sums: provedSums(facts, marks),
     settledMs: findSettledMs(facts, marks),
@@ -159,6 +160,22 @@ async function proveTies(node: Caller, totals: readonly TotalsOf[], under: bigin
       if (hasTraded(sum)) found.push({ sum, ends });
     }
   return found;
+}
+
+/** Returns nothing unless neighbours have signed a checkpoint below the last header. */
+async function fetchCountersigned(
+  node: Caller,
+  account: string,
+  hops: Hops,
+): Promise<Pick<Statement['proof'], 'countersigned'>> {
+  const last = hops.at(-1)?.header ?? '';
+  if (!supports(decodeHeader(givenBytes(last))?.version ?? 0, 'countersign')) return {};
+  const { height, signatures } = await node.call('chain_countersignatures', { account });
+  const from = standing(last);
+  if (height === undefined || BigInt(height) >= BigInt(from.fromHeight)) return {};
+  const asked = { toHeight: from.fromHeight, ancestorHeight: height, ...from };
+  const { ancestor } = await node.call('light_path', asked);
+  return ancestor ? { countersigned: { signatures, ...ancestor } } : {};
 }
 
 async function upgradesAt(node: Caller, height: bigint) {

@@ -118,6 +118,15 @@ const SHAPE = {
     ties: ['maybe', ['list', { first: 'text', last: 'text' }]],
     /** The `gapCorrection` event of each correction. */
     corrections: ['maybe', ['list', 'text']],
+    /** A checkpoint with its path to the last header, and the neighbours' signatures of it. */
+    countersigned: [
+      'maybe',
+      {
+        header: 'text',
+        path: ['list', 'text'],
+        signatures: ['list', { publicKey: 'text', tx: 'text' }],
+      },
+    ],
   },
 } as const;
 

@@ -3,7 +3,9 @@
 import { writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import type { Command } from 'commander';
+import { present } from '../../../core/src/assert.js';
 import { ProtocolError } from '../../../core/src/errors.js';
+import { accountIdOf, printAccount } from '../../../core/src/ids.js';
 import { profilesOfDay, profilesSince } from '../../../lab/src/data/day.js';
 import { readData } from '../../../formats/src/intervals/folder.js';
 import type { DataOptions } from '../../../formats/src/portal/options.js';
@@ -74,6 +76,7 @@ With --regions 2, --homes (default: 10) and --validators count per region.
 
 Examples:
   $ busbar demo
+  $ busbar demo --cheat --from 25 --periods 8
   $ busbar demo --market sharing
   $ busbar demo --regions 2
   $ busbar demo --from 13 --periods 12
@@ -110,6 +113,7 @@ interface Options extends DataOptions {
   readonly retail: string;
   readonly feedIn: string;
   readonly oneProcess?: boolean;
+  readonly cheat?: boolean;
   readonly restart: boolean;
   readonly open: boolean;
   readonly tables?: boolean;
@@ -182,15 +186,19 @@ export function register(program: Command): void {
     .option('--generators <n>', 'number of homes with a generator', countOf('--generators'), 0)
     .option('--retail <price>', 'price per kWh that the grid charges', '0.30')
     .option('--feed-in <price>', 'price per kWh that the grid pays', '0.08')
-    .option('--one-process', 'run all nodes in one process, for a small machine')
-    .option('--no-restart', 'do not restart processes that stop')
-    .option('--no-open', 'do not open the web UI in a browser');
-  addDataOptions(command)
+    .option('--cheat', 'a sole validator falsifies one period, and the homes catch it');
+  addDataOptions(addProcessOptions(command))
     .option('--tables', 'also print the tables of bills, energy, validators and checks')
     .option('--json', 'print the summary as one JSON document')
     .addHelpText('after', EXAMPLES)
     .action(demo);
 }
+
+const addProcessOptions = (command: Command): Command =>
+  command
+    .option('--one-process', 'run all nodes in one process, for a small machine')
+    .option('--no-restart', 'do not restart processes that stop')
+    .option('--no-open', 'do not open the web UI in a browser');
 
 function addSpanOptions(command: Command): Command {
   return command
@@ -222,7 +230,11 @@ function errorOption(text: string): number {
 }
 
 async function demo(given: Options, command: Command): Promise<void> {
-  const options = given.ownForecasts === true ? { ...given, forecastError: undefined } : given;
+  const options = {
+    ...(given.cheat === true && { validators: 1 }),
+    ...given,
+    ...(given.ownForecasts === true && { forecastError: undefined }),
+  };
   const progress = new Progress(process.stderr);
   const stop = new AbortController();
   void untilSignal().then((signal) => {
@@ -305,6 +317,7 @@ const wantedOf = (options: Options, profiles: Profiles): LocalOptions => ({
   kind: 'demo',
   isOneProcess: options.oneProcess,
   paysVerifiers: true,
+  countersigns: true,
   ...{ market: options.market, rate: options.rate, validators: options.validators },
   // Lines are built for what homes do, not for what a reversed meter says.
   layout: layoutOf(options, withReversed(profiles, options.reversedMeter)),
@@ -313,6 +326,21 @@ const wantedOf = (options: Options, profiles: Profiles): LocalOptions => ({
   homes: profiles.homes.length,
 });
 
+/** Returns the nodes' environment. The first home is the victim, in the middle of the run. */
+function planCheat({ genesis }: Network, { profiles, options, progress }: Setting) {
+  const periodMs = periodMsOf(options.market);
+  const startMs = profiles.startMs + Math.floor(profiles.periods / 2) * periodMs;
+  const victim = accountIdOf(
+    genesis.chainId,
+    present(genesis.accounts[0], 'a demo has homes').publicKey,
+  );
+  progress.say(
+    `The centre will cheat in the period from ${timeOfDay(startMs)}: it overcharges ` +
+      `${profiles.homes[0]?.name}, and misstates the sum of the pool by 1 Wh.`,
+  );
+  return { BUSBAR_DEMO_CHEAT: `${printAccount(victim)}/${startMs / periodMs}` };
+}
+
 /** A network that is found goes on with the clock that it has. */
 async function bringUp(setting: Setting): Promise<Prepared> {
   const { dir, options, profiles, progress, stop } = setting;
@@ -320,7 +348,13 @@ async function bringUp(setting: Setting): Promise<Prepared> {
   const wanted = wantedOf(options, profiles);
   const say = (text: string): void => progress.say(text);
   const run = (network: Network): Promise<RunningNetwork> =>
-    runNetwork(network, { restart, logLevel: 'info', note: say, readyMs: READY_MS });
+    runNetwork(network, {
+      restart,
+      logLevel: 'info',
+      note: say,
+      readyMs: READY_MS,
+      env: options.cheat ? planCheat(network, setting) : undefined,
+    });
   const found = findDay(dir, wanted, profiles);
   if (found !== undefined) {
     const running = await run(found);
@@ -364,6 +398,7 @@ async function day({ running, finalityMs }: Prepared, setting: Setting): Promise
     seed,
     ...{ forecastError, unreliable },
     reversed: options.reversedMeter,
+    isWatchful: options.cheat,
     finalityMs,
     progress,
     stop,

@@ -2,6 +2,7 @@
 // (home/src/run).
 import { resolve } from 'node:path';
 import type { Command } from 'commander';
+import { describeConfirmation } from '../../../client/src/audit/sentences.js';
 import { readChain } from '../../../home/src/chain.js';
 import { readIfThere } from '../../../home/src/folder/durable.js';
 import { homePaths } from '../../../home/src/folder/paths.js';
@@ -208,6 +209,7 @@ function linesOf(found: HomeStatus): readonly (readonly [name: string, text: str
     ...(found.devices ?? []).map(({ device, text }) => [labelDevice(device), text] as const),
     ['checked', `${checkedText(found)}${by}`],
     ...(found.audit ? [['bills', describeAudit(found.audit)] as const] : []),
+    ...(found.confirmation ? [['signed', describeConfirmation(found.confirmation)] as const] : []),
   ];
 }
 

@@ -58,6 +58,8 @@ export function register(program: Command): void {
       // The other commands start in a fraction of the time without the node.
       const { restartWithLargeHeap } = await import('../../../node/src/process/largeCommunity.js');
       restartWithLargeHeap(config);
+      const cheat = process.env.BUSBAR_DEMO_CHEAT;
+      if (cheat) (await import('../../../lab/src/demo/cheat.js')).installCheat(cheat);
       const { runNodes } = await import('../../../community/src/setup/runNodes.js');
       // Nobody is asked: a node also starts where no person is.
       const status = await runNodes(config, { password: passwordGiven(options) });

@@ -7,6 +7,7 @@ import { ProtocolError } from '../../../core/src/errors.js';
 import { accountIdOf, type AccountId, parseAccount, printAccount } from '../../../core/src/ids.js';
 import { type NodeOptions, openClient } from '../../../operator/src/connection/client.js';
 import { consentIn, consentText, openHousehold } from '../../../operator/src/governance/credit.js';
+import { proposeCountersigning, proposeCredit, showVerifiers } from '../governance/confirmation.js';
 import { proposeElection, showElection } from '../governance/election.js';
 import { accountNamed } from '../../../operator/src/keys/keyInfo.js';
 import { type KeyOptions, openSigner } from '../../../operator/src/keys/keystore.js';
@@ -98,6 +99,7 @@ export function register(program: Command): void {
     .action(newKey);
   registerSuccession(validator);
   registerElection(validator);
+  registerConfirmation(validator);
 }
 
 const UNCHECKED = 'do not check that the machine is connected to this node and up to date';
@@ -176,6 +178,41 @@ function registerElection(validator: Command): void {
     .option('--min-kwh <n>', "least metered energy of a candidate's household; default: 100")
     .addHelpText('after', ELECT_HELP)
     .action(proposeElection);
+}
+
+const COUNTERSIGN_HELP = `
+Homes then check each period's tally and countersign the history, in place of voting on deliveries.
+A home that finds a fault stops bidding until its owner accepts. Without the layout sheets, homes
+check only their own bills and the history. "busbar setup" turns this on.
+
+Example:
+  $ busbar validator countersign on --config node.toml`;
+
+const CREDIT_HELP = `
+The household's credit and record then give the machine its weight in the draw of validators. For a
+full node this holds from its promotion, so a sole centre can decide it beforehand. Ask the
+household first: the machine's wrong votes also reset its discount on penalties.
+
+Example:
+  $ busbar validator credit machine-2 bb1... --config node.toml`;
+
+function registerConfirmation(validator: Command): void {
+  withNode(validator.command('verifiers'))
+    .description('show which periods the households have confirmed, and who was drawn')
+    .option('--json', 'one JSON document on stdout')
+    .addHelpText('after', '\nExample:\n  $ busbar validator verifiers --config node.toml')
+    .action(showVerifiers);
+  withSubmit(validator.command('countersign'))
+    .description('propose that households begin or stop to countersign')
+    .argument('<interval>', 'on (every 360 minutes), a number of minutes, or off')
+    .addHelpText('after', COUNTERSIGN_HELP)
+    .action(proposeCountersigning);
+  withSubmit(validator.command('credit'))
+    .description("propose that a neighbour's machine validates with its household's credit")
+    .argument('<machine>', 'its name on the chain, or its account')
+    .argument('<household>', "the household's account, or none")
+    .addHelpText('after', CREDIT_HELP)
+    .action(proposeCredit);
 }
 
 type View = ResultOf<'chain_validators'>['validators'][number];

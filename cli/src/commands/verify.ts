@@ -1,6 +1,7 @@
 // `busbar verify FILE`: whether proofs that somebody shows hold, without any node.
 import type { Command } from 'commander';
 import { checkEvidence, type Shown } from '../../../client/src/verify/evidence.js';
+import { supports } from '../../../core/src/rules.js';
 import { showLine } from '../../../rpc/src/methods/show.js';
 import { localText } from '../../../bills/src/statement/span.js';
 import { fromHex, toHex } from '../../../core/src/bytes.js';
@@ -11,6 +12,11 @@ import { MAX_LEAF_BYTES } from '../../../core/src/limits.js';
 import { toJson } from '../../../rpc/src/protocol/encode.js';
 import { TABLES } from '../../../state/src/schema.js';
 import type { Table } from '../../../state/src/table.js';
+import {
+  describeSignatures,
+  readSignatures,
+  requireKnownSigners,
+} from '../verify/countersigned.js';
 import { printProved, provedAt, readEvidence, readProofFile } from '../verify/evidence.js';
 import { isFinding, reportFinding } from '../verify/finding.js';
 import {
@@ -25,6 +31,7 @@ import { checkFile, statementIn } from '../../../operator/src/files/statementFil
 
 interface VerifyOptions extends GenesisPlace, BillOptions {
   readonly header?: string;
+  readonly countersigned?: boolean;
 }
 
 const HELP = `
@@ -73,12 +80,18 @@ export function register(program: Command): void {
     .option('--config <file>', 'node.toml of a node on this machine')
     .option('--rpc <url>', "for a bill or an invoice: URL of a neighbour's node to ask")
     .option('--token <token>', 'access token of that node')
+    .option(
+      '--countersigned',
+      "for a statement: fail unless most of the home's known neighbours signed its history",
+    )
     .option('--json', 'one JSON document on stdout')
     .option('--against <file>', "for a sharing bill: your own download of the meter's values");
   addDataOptions(command).addHelpText('after', HELP).action(verify);
 }
 
 async function verify(file: string, options: VerifyOptions): Promise<void> {
+  if (options.countersigned && (isPdfFile(file) || findBillFile(file) || !statementIn(file)))
+    throw new ProtocolError('USAGE', `--countersigned works only for statements; ${file} is none`);
   if (isPdfFile(file)) {
     const { reportPdf } = await import('../verify/invoicePdf.js');
     const isNamed = (options.header ?? options.dir ?? options.config) !== undefined;
@@ -153,10 +166,19 @@ function verifyStatement(
   const known = 'genesis' in trust ? trust : undefined;
   const found = checkFile(given, trust);
   const { faults, proved, signers, unpriced } = found;
+  const signatures = readSignatures(found, options.dir);
+  const mayBeSigned = supports(found.header.version, 'countersign');
+  if (options.countersigned && faults.length === 0) requireKnownSigners(signatures);
   const { height, time } = found.header;
   const at = { height: String(height), time: new Date(Number(time)).toISOString() };
   if (json === true)
-    printJson({ faults, unpriced, statement: proved, proved: { ...at, signed: String(signers) } });
+    printJson({
+      faults,
+      unpriced,
+      statement: proved,
+      proved: { ...at, signed: String(signers) },
+      ...(mayBeSigned && { countersigned: signatures }),
+    });
   else {
     const { name, span, sum, community, account, settledUntil } = proved;
     const who = name === '' ? account : `${account} (named ${name}; the name is not proved)`;
@@ -175,6 +197,7 @@ function verifyStatement(
         : `${signers} ${signers === 1 ? 'validator' : 'validators'}`;
     const blockTime = localText(span.zone, Number(time) + Number(community.aheadMs));
     printLine(`proved     block ${at.height} of ${blockTime}, by ${by}`);
+    if (mayBeSigned) printLine(describeSignatures(signatures));
     printLine(describePrices(unpriced));
     if (known === undefined)
       printLine(`not proved ${FROM_GENESIS}: verifying these needs the genesis file`);

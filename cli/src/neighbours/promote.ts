@@ -86,6 +86,10 @@ export function promoteMachines(
         'From then on, billing needs more than two thirds of the validators to be running, and ' +
           'only they can undo this. Check with each neighbour that the machine is theirs.',
       );
+      if (hasKind(actor.parameters, 'lendCredit'))
+        printDiagnostic(
+          "To give a machine its household's credit, first run busbar validator credit.",
+        );
       if ((await confirmed('Type yes to promote them: ')) !== true)
         throw new ProtocolError('USAGE', 'nothing was changed: type yes, or give --yes');
       await checkReady(office, chosen);

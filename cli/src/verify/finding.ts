@@ -1,6 +1,6 @@
 // `busbar verify` for the file that a home saves with an alarm.
 import { describeDifference, type Units } from '../../../client/src/audit/sentences.js';
-import { AUDIT_FORM, FORK_FORM } from '../../../client/src/verify/findingForms.js';
+import { AUDIT_FORM, FORK_FORM, TALLY_FORM } from '../../../client/src/verify/findingForms.js';
 import { finding, type Repeated, repeatFinding } from '../../../client/src/verify/findings.js';
 import type { OwnGenesis } from '../../../operator/src/connection/ownGenesis.js';
 import { toHex } from '../../../core/src/bytes.js';
@@ -9,7 +9,7 @@ import { printJson, printLine, ReportedFailure } from '../../../operator/src/pri
 import { toJson } from '../../../rpc/src/protocol/encode.js';
 
 export const isFinding = (json: unknown): boolean =>
-  [AUDIT_FORM, FORK_FORM].includes(String((json as { form?: unknown } | null)?.form));
+  [AUDIT_FORM, TALLY_FORM, FORK_FORM].includes(String((json as { form?: unknown } | null)?.form));
 
 function describe(found: Repeated, units: Units): { isConfirmed: boolean; lines: string[] } {
   const { height } = found.signed.header;
@@ -17,7 +17,7 @@ function describe(found: Repeated, units: Units): { isConfirmed: boolean; lines:
     const lines = found.differences.map((one) => {
       const basis = one.isByOwnNotes
         ? "by the home's own notes, which nobody has signed"
-        : "by signed data and the node's list of contracts";
+        : "by signed data and the node's lists";
       return `  ${describeDifference(one, units)} (${basis})`;
     });
     const isConfirmed = lines.length > 0;

@@ -62,5 +62,5 @@ export interface OwnAccount {
   /** undefined: the chain's rules have no sources and preferences. */
   readonly sourcing?: Sourcing | undefined;
   /** Why it may open nothing new; undefined: it may. */
-  readonly barred?: 'suspended' | 'arrears' | 'mandate' | undefined;
+  readonly barred?: 'suspended' | 'arrears' | 'mandate' | 'alarm' | undefined;
 }

@@ -12,6 +12,8 @@ export type QuietReason =
   | 'arrears'
   /** An aggregator bids for it. */
   | 'mandate'
+  /** It has found a fault, which its owner has not accepted yet. */
+  | 'alarm'
   /** Its meter has not counted long enough. */
   | 'unknown'
   /** Too little is over or needed, or it is not sure enough. */

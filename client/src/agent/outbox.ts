@@ -7,6 +7,8 @@ export type Kind =
   | 'keepKey'
   | 'volunteer'
   | 'attest'
+  | 'countersign'
+  | 'review'
   | 'seal'
   | 'reveal'
   | 'order'

@@ -17,6 +17,7 @@ const REASONS: { readonly [W in QuietReason]: string } = {
   owner: 'you chose not to trade in this period',
   suspended: 'the community has suspended this home, so it may not place new orders',
   mandate: 'an aggregator bids for this home',
+  alarm: 'this home has found a fault, and bids again once you dismiss the alarm',
   arrears: 'this home owes money; it may trade again once that is paid',
   unknown: 'the meter has not recorded enough data for a forecast yet',
   nothing: 'the expected surplus or demand is too small',

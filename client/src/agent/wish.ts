@@ -70,7 +70,7 @@ export function refuseWish(
   return wished?.bid === undefined ? undefined : refuseSaid(work, wished.bid, promised);
 }
 
-const BARRED = { suspended: 'SUSPENDED', arrears: 'ARREARS' } as const;
+const BARRED = { suspended: 'SUSPENDED', arrears: 'ARREARS', alarm: 'CHECK_FAILED' } as const;
 
 function refuseSaid(
   work: PeriodWork,

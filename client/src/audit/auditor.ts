@@ -94,7 +94,7 @@ export async function fetchChanges(node: Asked, account: string, after: bigint, 
   }
 }
 
-async function fetchIndexes(node: Asked, account: string, { market, period }: PeriodEntry) {
+export async function fetchIndexes(node: Asked, account: string, { market, period }: PeriodRef) {
   const indexes = new Set<bigint>();
   const span = { account, from: `${period}`, to: `${period + 1n}` };
   let cursor: string | undefined;
@@ -191,9 +191,7 @@ export class Auditor {
     const ends = [period * periodMs, (period + 1n) * periodMs];
     const [start, end] = ends.map((endMs) => this.notes.readings.get(`${endMs}`));
     const isOverruled = ends.some((endMs) => books.correctedMs.includes(endMs));
-    // Once a period's bids are dropped, a later transaction for it makes a note without them.
-    const isKept = period * periodMs >= books.timeMs - NOTES_MS;
-    const orders = isKept ? this.notes.orders.get(`${period}`) : undefined;
+    const orders = this.notes.findOrders(period, periodMs, books.timeMs);
     return { start, end, isOverruled, isBehind, orders };
   }
 

@@ -18,6 +18,16 @@ export const SUBJECTS = {
   totalExportWh: 'energy',
   totals: 'money',
   balance: 'money',
+  pooledWh: 'energy',
+  sharedWh: 'energy',
+  bidWh: 'energy',
+  poolWh: 'energy',
+  clearedWh: 'energy',
+  clearedMoney: 'money',
+  verifiers: 'count',
+  malformed: 'count',
+  terms: 'count',
+  checkpoint: 'count',
 } as const;
 export type Subject = keyof typeof SUBJECTS;
 
@@ -67,7 +77,9 @@ export type Omission =
   /** The node does not list the account's events, so the balance was not reconciled. */
   | 'events'
   /** Money moved for a period from before the audit began, or whose record is gone. */
-  | 'earlier';
+  | 'earlier'
+  /** The tally says that the home's share was not the plain pro rata share. */
+  | 'share';
 
 export interface Report {
   readonly differences: readonly Difference[];
@@ -86,3 +98,11 @@ export const compareExactly = (subject: Subject, expected: bigint, found: bigint
 
 export const compareWithLimit = (subject: Subject, limit: bigint, found: bigint): Difference[] =>
   found <= limit ? [] : [{ subject, expected: limit, found, isLimit: true }];
+
+/** What a home knows of the others' signatures, and of the periods of yesterday and today. */
+export interface Confirmation {
+  readonly neighbours: number;
+  readonly signers: number;
+  readonly settled: number;
+  readonly confirmed: number;
+}

@@ -9,12 +9,15 @@ import { MAX_LISTING_PERIODS } from '../../../core/src/limits.js';
 import type { ListingTerms } from '../../../core/src/listing.js';
 import type { BodyOf, TxKind } from '../../../core/src/tx.js';
 import type { Wallet } from '../agent/wallet.js';
+import { NOTES_MS } from './books.js';
 import { Records } from './records.js';
 
 export interface OwnBid {
   readonly side: Side;
   readonly energyWh: bigint;
   readonly price: bigint;
+  /** The book of an open order. */
+  readonly type?: string | undefined;
 }
 
 /** What the home has signed for one delivery period. */
@@ -24,6 +27,8 @@ export interface OwnOrders {
   readonly bids: readonly OwnBid[];
   /** What a transaction has allowed beyond those bids. */
   readonly unlimited: readonly ('price' | 'energy')[];
+  /** What it has done that takes energy out of an order or a contract. */
+  readonly undone?: readonly ('withdrawal' | 'resale')[];
 }
 
 export interface OwnReading {
@@ -38,6 +43,13 @@ const UNLIMITED: Partial<Record<TxKind, OwnOrders['unlimited']>> = {
   choose: ['price'],
   flex: ['price', 'energy'],
   takeRight: ['price', 'energy'],
+};
+const UNDOING: Partial<Record<TxKind, OwnOrders['undone']>> = {
+  cancel: ['withdrawal'],
+  reduce: ['withdrawal'],
+  marketOrder: ['withdrawal'],
+  offerRight: ['resale'],
+  takeRight: ['resale'],
 };
 const BID_KINDS: readonly TxKind[] = ['revealBid', 'order', 'marketOrder'];
 const NO_ORDERS: OwnOrders = { ids: [], bids: [], unlimited: [] };
@@ -61,6 +73,11 @@ export class OwnNotes {
     return this.#mandate.get('') ?? 0n;
   }
 
+  /** Once a period's bids are dropped, a later transaction for it makes a note without them. */
+  findOrders(period: bigint, periodMs: bigint, nowMs: bigint): OwnOrders | undefined {
+    return period * periodMs >= nowMs - NOTES_MS ? this.orders.get(`${period}`) : undefined;
+  }
+
   noteReading(endMs: bigint, { importWh, exportWh }: OwnReading): void {
     const old = this.readings.get(`${endMs}`);
     if (old === undefined) this.readings.put(`${endMs}`, { importWh, exportWh });
@@ -76,11 +93,12 @@ export class OwnNotes {
     if (kind === 'mandate')
       this.#mandate.put('', largest(this.delegatedMs, (body as BodyOf<'mandate'>).untilMs));
     if (!('period' in body) || typeof body.period !== 'bigint') return;
-    const { side, energyWh, price } = body as BodyOf<'marketOrder'>;
+    const { side, energyWh, price, type } = body as BodyOf<'marketOrder'>;
     const isBid = BID_KINDS.includes(kind);
-    const bids = isBid ? [{ side, energyWh, price: price ?? 0n }] : [];
+    const bids = isBid ? [{ side, energyWh, price: price ?? 0n, type }] : [];
     const unlimited = isBid && price === undefined ? ['price' as const] : (UNLIMITED[kind] ?? []);
-    this.#add(body.period, { ids: [id], bids, unlimited });
+    const undone = 'right' in body && body.right ? ['resale' as const] : UNDOING[kind];
+    this.#add(body.period, { ids: [id], bids, unlimited, undone });
   }
 
   noteTerms({ seller, buyer, period, count, energyWh, price }: ListingTerms, txId?: string): void {
@@ -99,6 +117,7 @@ export class OwnNotes {
       ids: [...old.ids, ...more.ids],
       bids: [...old.bids, ...more.bids],
       unlimited: [...new Set([...old.unlimited, ...more.unlimited])],
+      undone: [...new Set([...(old.undone ?? []), ...(more.undone ?? [])])],
     });
   }
 

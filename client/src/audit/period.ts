@@ -83,9 +83,12 @@ function computeBill(settled: SettledPeriod): PeriodBill {
   };
 }
 
-export function auditPeriod(leaves: Leaves, query: PeriodQuery): PeriodResult {
+export function readSettled(
+  leaves: Leaves,
+  query: Pick<PeriodQuery, 'account' | 'market' | 'period' | 'indexes'>,
+): SettledPeriod | 'unsettled' | 'busy' | 'faulty' {
   const { read, chain } = leaves;
-  const { account, market, period, indexes, own } = query;
+  const { account, market, period, indexes } = query;
   const at = { market: market.id, period };
   const key = { ...at, account };
   const meter = read(ACCOUNTS, account)?.partner;
@@ -98,11 +101,18 @@ export function auditPeriod(leaves: Leaves, query: PeriodQuery): PeriodResult {
   const keys = indexes.map((index) => ({ ...at, index }));
   const contracts = readContracts(leaves, market, { account, keys });
   if (supports(chain.version, 'parksSteps') && (read(PARKED, at) ?? read(UNWOUND, at)))
-    return { status: 'faulty' };
-  if (record === undefined) return { status: 'unsettled' };
-  if (!isClosed || isQueued) return { status: 'busy' };
+    return 'faulty';
+  if (record === undefined) return 'unsettled';
+  if (!isClosed || isQueued) return 'busy';
   const old = record.version > 1 ? read(OLD_SETTLEMENTS, { ...key, version: 1n }) : undefined;
-  const settled = { market, record, first: old ?? record, position, tied, contracts };
+  return { market, record, first: old ?? record, position, tied, contracts };
+}
+
+export function auditPeriod(leaves: Leaves, query: PeriodQuery): PeriodResult {
+  const { account, market, period, own } = query;
+  const settled = readSettled(leaves, query);
+  if (typeof settled === 'string') return { status: settled };
+  const meter = leaves.read(ACCOUNTS, account)?.partner;
   const isInherited = query.sinceMs > 0n && findFirstMs(settled, period) < query.sinceMs;
   const isDelegated = periodTimes(market, period).opens < query.delegatedMs;
   const bids = checkBids(settled, isDelegated ? undefined : own.orders);

@@ -63,7 +63,8 @@ function checkMetered(settled: SettledPeriod): Difference[] {
 }
 
 /** Checks what follows from the energy that the contracts leave. */
-function checkRest(settled: SettledPeriod, rest: GridEnergy, paid: readonly OwnContract[]) {
+function checkRest(settled: SettledPeriod, paid: readonly OwnContract[]) {
+  const rest = computeOwnRest(settled);
   const { market, record, tied } = settled;
   const { shared } = record;
   const { drawnWh, fedWh } = computeGridEnergy(market, tied, { ...rest, shared });
@@ -99,27 +100,35 @@ function checkRest(settled: SettledPeriod, rest: GridEnergy, paid: readonly OwnC
 
 /** A call pays for its trades before delivery, by the position. */
 function checkCall(settled: SettledPeriod): Difference[] {
-  const { market, record, position, contracts } = settled;
+  const { record, position, contracts } = settled;
   const tradedWh = sumContracts(contracts, (one) => one.energyWh);
   const amount = sumContracts(contracts, (one) => halfCost(one.energyWh, one.priceTwice));
   const sign = position?.side === 'sell' ? 1n : -1n;
   return [
     ...compareExactly('tradedWh', tradedWh, record.tradedWh),
     ...compareExactly('energyMoney', sign * amount, sign * (position?.amount ?? 0n)),
-    ...checkRest(settled, computeRest({ market }, record), []),
+    ...checkRest(settled, []),
   ];
+}
+
+/** The energy that a household's contracts with neighbours leave. */
+export function computeOwnRest({ market, record, contracts }: SettledPeriod): GridEnergy {
+  if (market.params.payment === 'contract') return computeRest({ market }, record);
+  return {
+    drawnWh: record.importWh - sumSide(contracts, 'buy', (one) => one.deliveredWh),
+    fedWh: record.exportWh - sumSide(contracts, 'sell', (one) => one.deliveredWh),
+  };
 }
 
 function checkDelivered(settled: SettledPeriod): Difference[] {
   const { record, contracts } = settled;
   const soldWh = sumSide(contracts, 'sell', (one) => one.deliveredWh);
   const boughtWh = sumSide(contracts, 'buy', (one) => one.deliveredWh);
-  const rest = { drawnWh: record.importWh - boughtWh, fedWh: record.exportWh - soldWh };
   return [
     ...contracts.flatMap((one) => compareWithLimit('tradedWh', one.energyWh, one.deliveredWh)),
     ...compareWithLimit('tradedWh', record.exportWh, soldWh),
     ...compareWithLimit('tradedWh', record.importWh, boughtWh),
-    ...checkRest(settled, rest, contracts),
+    ...checkRest(settled, contracts),
   ];
 }
 

@@ -3,11 +3,12 @@ import { MONEY_MORE, printMinimal } from '../../../core/src/decimal.js';
 import type { Writing } from '../agent/sentences.js';
 import { timeText } from '../events.js';
 import {
+  type Confirmation,
   type Difference,
   type Notice,
   type Omission,
-  SUBJECTS,
   type Subject,
+  SUBJECTS,
 } from './difference.js';
 
 export interface Units extends Writing {
@@ -32,6 +33,16 @@ const NAMES: Readonly<Record<Subject, string>> = {
   totalExportWh: 'the running total of energy fed in',
   totals: 'the running total of the bills',
   balance: 'the balance',
+  pooledWh: "this home's energy in the tally",
+  sharedWh: "this home's share of the pool",
+  bidWh: "this home's bid in the tally",
+  poolWh: 'the sum of the pool',
+  clearedWh: "the energy of an order's trades",
+  clearedMoney: "the money of an order's trades",
+  verifiers: 'the number of verifiers that were not drawn by lot',
+  malformed: 'the number of invalid items in the tally',
+  terms: 'the number of contracts with forbidden terms',
+  checkpoint: 'the number of checkpoints that are not in this history',
 };
 
 export const OMISSIONS: Readonly<Record<Omission, string>> = {
@@ -40,6 +51,9 @@ export const OMISSIONS: Readonly<Record<Omission, string>> = {
   unwound: 'the chain parked or unwound the period',
   events: "the node is older than this program, or has dropped the account's history",
   earlier: 'money moved for a period from before the checks began, or whose record has expired',
+  share:
+    'the node says that a suspension, lack of money, required green energy or the feeder changed ' +
+    'the share',
 };
 
 export const formatMoney = (amount: bigint, { currency, priceDecimals }: Writing): string =>
@@ -54,11 +68,13 @@ export function describeDifference(difference: Difference, units: Units): string
   const { subject, expected, found, isLimit, startMs } = difference;
   const format = {
     energy: formatEnergy,
+    count: String,
     money: (amount: bigint): string => formatMoney(amount, units),
     price: (price: bigint): string =>
       `${printMinimal(price, units.priceDecimals)} ${units.currency}/kWh`,
   }[SUBJECTS[subject]];
   const when = startMs === undefined ? '' : ` for the period from ${formatStart(startMs, units)}`;
+  if (SUBJECTS[subject] === 'count') return `${NAMES[subject]}${when} is ${found}`;
   const gap = format(found > expected ? found - expected : expected - found);
   const relation = isLimit ? 'against a limit of' : 'instead of';
   const figures = `${format(found)} ${relation} ${format(expected)}`;
@@ -105,3 +121,12 @@ export function describeNotices(notices: readonly Notice[], units: Units): strin
   }
   return lines;
 }
+
+export const describeConfirmation = ({
+  signers,
+  neighbours,
+  confirmed,
+  settled,
+}: Confirmation): string =>
+  `${signers} of ${neighbours} neighbours signed the same history` +
+  (settled === 0 ? '' : `; ${confirmed} of ${settled} periods since yesterday are confirmed`);

@@ -13,6 +13,7 @@ import type { PeriodIndex } from '../../../core/src/amount.js';
 import type { AccountId } from '../../../core/src/ids.js';
 import { supports } from '../../../core/src/rules.js';
 import { type Chain, marketOf } from '../../../state/src/chain.js';
+import { isCountersigned } from '../../../state/src/confirmation/tallies.js';
 import { findMandate } from '../../../state/src/mandates/tables.js';
 import { LIMITS } from '../../../state/src/markets/metered/tables.js';
 import { ACCOUNTS, BALANCES, CREDITS, CURSOR } from '../../../state/src/schema.js';
@@ -45,6 +46,8 @@ export interface Seen {
   /** Of a metered market: the newest that the chain has. */
   readonly limits: StoredLimits | undefined;
   readonly duty: AccountDuty;
+  /** Households countersign, and so have no duties. */
+  readonly isCountersigned: boolean;
   /** An aggregator may bid for the home in its market. */
   readonly hasMandate: boolean;
   /** The newest correction of a long gap. */
@@ -87,6 +90,7 @@ export function lookAt(given: Leaves, wanted: Wanted): Seen {
   const parked = own === undefined ? [] : findParked(leaves, own.id, bills);
   return {
     duty,
+    isCountersigned: supports(chain.version, 'countersign') && isCountersigned({ get: read }),
     correction,
     version: chain.version,
     ties: offers.map((period) => {
@@ -110,12 +114,11 @@ const marketsIn = ({ chain, read }: Leaves): Chain =>
   !supports(chain.version, 'terms') ? chain : termsIn({ get: read }, chain);
 
 /** What the agent has to know of it. */
-export function ownAccount({
-  profile,
-  limits,
-  hasMandate,
-}: Pick<Seen, 'hasMandate' | 'profile' | 'limits'>): OwnAccount {
-  const byMandate = hasMandate === true ? 'mandate' : undefined;
+export function ownAccount(
+  { profile, limits, hasMandate }: Pick<Seen, 'hasMandate' | 'profile' | 'limits'>,
+  isAlarmed = false,
+): OwnAccount {
+  const byMandate = hasMandate === true ? 'mandate' : isAlarmed ? 'alarm' : undefined;
   const { available, arrears, connection, credit, status } = profile;
   return {
     ...{ available, limits },

@@ -69,7 +69,8 @@ export interface TradingOptions {
 }
 
 /** What was proven last. */
-export interface Known extends Pick<Seen, 'profile' | 'limits' | 'hasMandate' | 'correction'> {
+export interface Known
+  extends Pick<Seen, 'profile' | 'limits' | 'hasMandate' | 'correction' | 'isCountersigned'> {
   readonly height: bigint;
   /** Chain ms. */
   readonly timeMs: bigint;
@@ -287,8 +288,8 @@ export class Trading {
     const offers = this.#agent?.listAwaitedOffers(nowMs).slice(-MOST_WATCHED) ?? [];
     const wanted = { account, watched, places, bills, offers };
     const { value, height, timeMs } = await state.ask((leaves) => lookAt(leaves, wanted));
-    const { profile, limits, hasMandate, correction } = value;
-    this.#known = { profile, limits, hasMandate, correction, height, timeMs };
+    const { profile, limits, hasMandate, correction, isCountersigned } = value;
+    this.#known = { profile, limits, hasMandate, correction, isCountersigned, height, timeMs };
     return value;
   }
 
@@ -322,9 +323,9 @@ export class Trading {
     }
   }
 
-  #verify({ duty }: Seen): void {
+  #verify({ duty, isCountersigned }: Seen): void {
     const { home, outbound, events, agent, isVerifier: isWilling } = this.#options;
-    if (this.#market === undefined || isWilling === undefined) return;
+    if ((this.#market === undefined && !isCountersigned) || isWilling === undefined) return;
     const options = { chain: home.chain, wallet: agent.wallet, isWilling, nowMs: home.clock.now() };
     for (const parcel of answerDuty(duty, options)) {
       if (parcel.kind === 'attest' && !outbound.isOwn(parcel.id))
@@ -379,7 +380,7 @@ export class Trading {
   }
 
   #begin(market: MarketConfig): void {
-    const { home, outbound, keep, past, agent, nodes, createKeys } = this.#options;
+    const { home, outbound, keep, past, agent, nodes, createKeys, events } = this.#options;
     const { chain, startMs } = home;
     this.#market = market;
     // Readings go in order, and after a break too (readings.ts).
@@ -398,7 +399,9 @@ export class Trading {
       market: market.id,
       ...{ keep, past },
       ...agent,
-      account: (): OwnAccount | undefined => this.#known && ownAccount(this.#known),
+      account: (): OwnAccount | undefined =>
+        this.#known &&
+        ownAccount(this.#known, this.#known.isCountersigned && events.standing.has('wrongBill')),
       ...{ send, meeting: this.#meeting },
       isBlind: () => this.#isBlind,
       isGreen: (seller) => this.#green.has(seller),
@@ -430,13 +433,14 @@ export class Trading {
   }
 
   /** Wall ms until something may have changed. */
-  #pauseAfter({ periods, duty, ties }: Seen): number {
+  #pauseAfter({ periods, duty, ties, isCountersigned }: Seen): number {
     const { home, outbound } = this.#options;
     const nowMs = home.clock.now();
     const periodMs = Number(this.#market?.periodMs ?? 900_000);
     const endMs = (Math.floor(nowMs / periodMs) + 1) * periodMs;
     const meetsMs = this.#meeting?.nextMs(nowMs) ?? endMs;
-    const mayBeDrawn = duty.isWilling && duty.isEligible ? this.#market : undefined;
+    const mayBeDrawn =
+      duty.isWilling && duty.isEligible && !isCountersigned ? this.#market : undefined;
     const drawMs = mayBeDrawn ? computeNextDrawMs(mayBeDrawn, this.#known?.timeMs ?? 0n) : endMs;
     const stepsMs = periods.map(({ nextMs: at }) => at ?? endMs);
     const nextMs = Math.min(endMs, meetsMs, drawMs, ...stepsMs);

@@ -12,8 +12,9 @@ import { leafProof } from '../../../rpc/src/methods/proof.js';
 import type { Difference } from '../audit/difference.js';
 import { readTaggedJson } from '../../../rpc/src/protocol/taggedJson.js';
 import { runStep, type StepInput } from '../audit/step.js';
+import { type CheckInput, runCheck } from '../confirm/check.js';
 import { evidence, type KnownChain, lastHeader } from './evidence.js';
-import { AUDIT_FORM, FORK_FORM } from './findingForms.js';
+import { AUDIT_FORM, FORK_FORM, TALLY_FORM } from './findingForms.js';
 import { proven } from './proven.js';
 
 const signedHeader = z.object({ header: bytes('a header'), certificate: bytes('its certificate') });
@@ -26,7 +27,12 @@ export const finding = z.discriminatedUnion('form', [
     headers: z.tuple([signedHeader], signedHeader),
     ancestor: z.object({ header: bytes('a header'), path: list(hash('a sibling')) }).optional(),
   }),
-  z.object({ form: z.literal(AUDIT_FORM), ...way, leaves: list(leafProof), input: z.string() }),
+  z.object({
+    form: z.literal([AUDIT_FORM, TALLY_FORM]),
+    ...way,
+    leaves: list(leafProof),
+    input: z.string(),
+  }),
 ]);
 type Finding = z.output<typeof finding>;
 type Fork = Extract<Finding, { form: typeof FORK_FORM }>;
@@ -89,18 +95,16 @@ export async function repeatFinding(given: Finding, known: KnownChain): Promise<
   if (given.form === FORK_FORM) return repeatFork(given, signed, known);
   const { header } = signed;
   try {
-    const input = readTaggedJson(given.input) as StepInput;
-    const step = await proven(
-      (leaves) => runStep(leaves, header.height, input),
+    const input = readTaggedJson(given.input) as StepInput & CheckInput;
+    const report = await proven(
+      (leaves) =>
+        given.form === TALLY_FORM
+          ? runCheck(leaves, header, input)
+          : runStep(leaves, header.height, input)?.report,
       { chain, header },
       async () => given.leaves,
     );
-    return {
-      kind: 'bill',
-      signed,
-      account: input.account,
-      differences: step?.report.differences ?? [],
-    };
+    return { kind: 'bill', signed, account: input.account, differences: report?.differences ?? [] };
   } catch (error) {
     if (error instanceof ProtocolError) throw error;
     throw new ProtocolError('FILE_FORMAT', "input: the home's notes in this file are damaged");

@@ -8,6 +8,7 @@ const { values } = parseArgs({
   options: {
     seeds: { type: 'string', default: '100' },
     from: { type: 'string', default: '1' },
+    countersigns: { type: 'boolean', default: false },
     lies: { type: 'boolean', default: false },
   },
 });
@@ -22,7 +23,10 @@ const tally = new Tally();
 const failed: number[] = [];
 for (let seed = from; seed < from + seeds; seed++) {
   const name = values.lies ? names[seed % names.length] : undefined;
-  const { falseAlarms, lie } = await auditSeed(seed, tally, name).catch((error) => ({
+  const { falseAlarms, lie } = await auditSeed(seed, tally, {
+    lie: name,
+    countersigns: values.countersigns,
+  }).catch((error) => ({
     falseAlarms: [String(error.stack)],
     lie: undefined,
   }));

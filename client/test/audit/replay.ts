@@ -3,6 +3,7 @@
 // random, and restarts from its notebook.
 import assert from 'node:assert/strict';
 import { computeGridCharge, hidesEnergy } from '../../../bills/src/statement/prices.js';
+import type { Header } from '../../../core/src/header.js';
 import { type Amounts, amountsBy } from '../../../core/src/totals.js';
 import { GAP_CORRECTIONS } from '../../../state/src/meters/tables.js';
 import { TOTALS } from '../../../state/src/totals/tables.js';
@@ -26,6 +27,8 @@ import { MemoryKeep } from '../../src/agent/keep.js';
 import { Auditor } from '../../src/audit/auditor.js';
 import type { Difference } from '../../src/audit/difference.js';
 import { writeTaggedJson } from '../../../rpc/src/protocol/taggedJson.js';
+import { Countersigner } from '../../src/confirm/countersigner.js';
+import { takeVerifierTurn, type Turn } from '../../src/confirm/turn.js';
 import { HomeEvents } from '../../src/events.js';
 import { type Link, Nodes } from '../../src/nodes.js';
 import { buildLying, type LieName } from './lies.js';
@@ -59,6 +62,7 @@ class Household {
   readonly #corrections = new Map<string, bigint>();
   #gapHeight: bigint | undefined;
   #auditor: Auditor;
+  #signer: Countersigner | undefined;
 
   readonly view: FakeView;
   readonly account: AccountId;
@@ -86,6 +90,16 @@ class Household {
       events: new HomeEvents(),
     });
     this.#auditor = new Auditor({ account, home, nodes, keep: this.#keep });
+    // The history is fixed, so what the home signs goes nowhere; the generators send their own.
+    const sign = () => ({ id: new Uint8Array(32), bytes: new Uint8Array(0) });
+    this.#signer = new Countersigner({
+      wallet: { id: account, account: printAccount(account), sign } as never,
+      home,
+      nodes,
+      keep: this.#keep,
+      auditor: this.#auditor,
+      verify: () => true,
+    });
     return this.#auditor;
   }
 
@@ -146,6 +160,25 @@ class Household {
       for (const one of omissions) this.omissions.add(one);
       hasMore = step.hasMore;
     }
+    await this.#confirm(block.head, tally);
+  }
+
+  async #confirm(header: Header, tally: Tally): Promise<void> {
+    const turn: Turn = {
+      block: { header, trusted: this.view.test.at.parent },
+      markets: this.view.chain.markets,
+      billsHeight: header.height,
+      hasAlarm: () => this.alarms.length > 0,
+      report: async ({ input, report }) => {
+        this.alarms.push(...report.differences);
+        const isWhole = input.kind === 'tally' && Object.keys(input.whole).length > 0;
+        tally.count(isWhole ? 'tallies checked whole' : 'tallies checked');
+        for (const one of report.omissions) tally.count(`not checked in a tally: ${one}`);
+      },
+      send: ({ kind }) => tally.count(`signed: ${kind}`),
+    };
+    for (let steps = 0; this.#signer && (await takeVerifierTurn(this.#signer, turn)); steps++)
+      assert.ok(steps < MAX_STEPS, 'the check of the tallies does not end');
   }
 }
 
@@ -180,8 +213,13 @@ export interface Verdict {
 }
 
 /** With a lie, the first household is its victim from the middle of the history on. */
-export async function auditSeed(seed: number, tally: Tally, lie?: LieName): Promise<Verdict> {
-  const { history } = runSeed(seed, { injectsBugs: lie === undefined });
+export async function auditSeed(
+  seed: number,
+  tally: Tally,
+  { lie, countersigns = false }: { lie?: LieName | undefined; countersigns?: boolean } = {},
+): Promise<Verdict> {
+  const { history, failure } = runSeed(seed, { injectsBugs: lie === undefined, countersigns });
+  if (failure !== undefined) throw failure.error;
   const random = createRandom(seed);
   const view = new FakeView(history.genesis, { statesKept: 2 });
   if (history.batchSize)

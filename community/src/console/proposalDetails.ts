@@ -124,6 +124,15 @@ const EXPLAINERS: Readonly<Record<ChangeKind, Explainer | undefined>> = {
     Number(change.body.hours) === 0
       ? explain('errors.proposal.electionEnds')
       : explain('errors.proposal.election', readFields(change, 'hours', 'minKwh')),
+  countersigning: (change) =>
+    Number(change.body.minutes) === 0
+      ? explain('errors.proposal.countersigningEnds')
+      : explain('errors.proposal.countersigning', readFields(change, 'minutes')),
+  lendCredit: (change) =>
+    explain('errors.proposal.lendCredit', {
+      name: findName(change, change.body.machine),
+      household: findName(change, change.body.household),
+    }),
   feeder: explainFeeder,
   layout: undefined,
   terms({ body }) {

@@ -27,6 +27,8 @@ export interface CloseConsent {
   readonly alwaysAsks?: boolean | undefined;
   readonly allowNoAddress?: boolean | undefined;
   readonly allowUnusualPrices?: boolean | undefined;
+  /** Closes a prepaid market's run without waiting for the households' confirmation. */
+  readonly allowUnconfirmed?: boolean | undefined;
 }
 
 /** It leaves out what changes by itself between preview and close: numbers, dates and balances. */

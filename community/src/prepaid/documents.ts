@@ -91,6 +91,8 @@ export interface HomeFacts extends HomeMembership {
   readonly terms: Terms;
   /** Of the home's sums. */
   readonly moneyDecimals: number;
+  /** Households countersign on this chain, and have not confirmed these days. */
+  readonly isUnconfirmed: boolean;
 }
 
 /** None if the home had neither energy nor money. */
@@ -111,6 +113,7 @@ export function draftDocuments({ community, currency }: Issuing, facts: HomeFact
     ...(unpaid > 0n
       ? [words.unpaidPoints({ amount: formatMoney(language, unpaid, currency) })]
       : []),
+    ...(facts.isUnconfirmed ? [words.unconfirmed] : []),
   ];
   const first = { remarks, savingCents: toCents(FIGURES.saved.of(home.sum)) };
   const parties = { community, member, meter: home.number && words.meter({ number: home.number }) };

@@ -17,6 +17,7 @@ import { openMemberFacts } from '../register/memberFacts.js';
 import type { Member } from '../register/members.js';
 import type { Office } from '../register/office.js';
 import { collectBooks } from './collect.js';
+import { findUnconfirmed } from './confirmation.js';
 import { draftDocuments } from './documents.js';
 import { readMemberships } from './membership.js';
 import { readTerms, type Terms } from './terms.js';
@@ -81,6 +82,7 @@ export async function prepareRedraft(
     onProgress?.('reading days', done, total),
   );
   const { currency, moneyDecimals } = books.community;
+  const isUnconfirmed = (await findUnconfirmed(client, { firstDay, lastDay, zone })) !== undefined;
   return (member, { day, takeNumber, cancelled }) => {
     const [first] = cancelled;
     if (first === undefined) return { member, drafts: [] };
@@ -96,6 +98,7 @@ export async function prepareRedraft(
         ...membership,
         ...taxed,
         takeNumber,
+        isUnconfirmed,
         moneyDecimals: Number(moneyDecimals),
       });
     if (drafts === undefined || sumPrepaid(drafts) !== sumPrepaid(cancelled))

@@ -31,6 +31,7 @@ import { findToday, readCommunity } from '../register/community.js';
 import type { Register } from '../register/database.js';
 import { addMember, listMembers } from '../register/members.js';
 import { type Books, collectBooks } from './collect.js';
+import { findUnconfirmed, type RunConfirmation } from './confirmation.js';
 import { draftDocuments } from './documents.js';
 import { recordPrepaidEnergy, sampleHours } from './energySums.js';
 import { findDayStart, type HomeMembership, readMemberships } from './membership.js';
@@ -57,6 +58,7 @@ interface Collected extends Pick<Rehearsal, 'firstDay' | 'lastDay' | 'isOver'> {
   readonly run: number;
   readonly community: Books['community'];
   readonly memberships: readonly HomeMembership[];
+  readonly unconfirmed: RunConfirmation | undefined;
 }
 
 async function collectRun(
@@ -93,7 +95,8 @@ async function collectRun(
   );
   const isQuiet = tipMs > findDayStart(books, askedDay + 1) + BigInt(DAY_MS);
   const isOver = askedDay < tipDay && (memberships.length > 0 ? books.isClosed : isQuiet);
-  return { run, firstDay, lastDay, isOver, community, memberships };
+  const unconfirmed = await findUnconfirmed(client, { firstDay, lastDay, zone });
+  return { run, firstDay, lastDay, isOver, community, memberships, unconfirmed };
 }
 
 /** Inside a transaction, because a home that the register lacks becomes a member. */
@@ -102,7 +105,10 @@ function issueRun(register: Register, collected: Collected, day: number): Rehear
   const { currency, name, moneyDecimals } = collected.community;
   const own = readCommunity(register);
   const issuing = { register, community: { ...own, name: own.name || name }, run, day, currency };
-  const common = { moneyDecimals: Number(moneyDecimals) };
+  const common = {
+    moneyDecimals: Number(moneyDecimals),
+    isUnconfirmed: collected.unconfirmed !== undefined,
+  };
   const series = takeSeries(register, { isNewRun: true });
   const takeNumber = openNumbering(register, { run, day, series });
   const members = new Map(listMembers(register).map((member) => [member.account, member]));
@@ -159,6 +165,19 @@ export async function closePrepaidRun(
       'NOT_READY',
       explain('errors.prepaid.notSettled', { day: formatDay(parseLastDay(wish)) }),
     );
+  const { unconfirmed } = collected;
+  if (
+    unconfirmed?.isAwaited &&
+    readSchedule(register).awaitsConfirmation &&
+    !wish.allowUnconfirmed
+  ) {
+    const { confirmed, settled } = unconfirmed;
+    const day = formatDay(lastDay + 2);
+    throw new ExplainedError(
+      'NOT_READY',
+      explain('errors.prepaid.unconfirmed', { confirmed, settled, day }),
+    );
+  }
   await reconcilePoints(office);
   register.transact(() => {
     const today = findToday(register);

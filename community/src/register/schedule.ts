@@ -18,6 +18,8 @@ export interface Schedule {
   readonly asksBeforeImport: boolean;
   /** Whether `members erase` waits for corrections and the refund period. `setup` sets it. */
   readonly delaysErasure: boolean;
+  /** Whether a close waits up to a day for the households' confirmation. `setup` sets it. */
+  readonly awaitsConfirmation: boolean;
 }
 
 const META = 'schedule';
@@ -28,6 +30,7 @@ const DEFAULTS: Schedule = {
   asksBeforeClose: false,
   asksBeforeImport: false,
   delaysErasure: false,
+  awaitsConfirmation: false,
 };
 
 export const readSchedule = (register: Register): Schedule => ({

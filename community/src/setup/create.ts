@@ -230,6 +230,7 @@ export async function createCommunity(given: NewCommunity): Promise<CreatedCommu
           asksBeforeClose: true,
           asksBeforeImport: true,
           delaysErasure: true,
+          awaitsConfirmation: true,
         });
         requestFirstCode(register);
         if (retail === undefined) register.writeMeta(FIRST_TARIFF_META, { fromDay, price });

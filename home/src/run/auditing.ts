@@ -1,10 +1,14 @@
-// Runs the audit of a home's bills beside its trading, and tells the owner what it finds: an alarm
-// that stands until they dismiss it, corrections, and what could not be checked.
+// Runs the audit of a home's bills and its turns as a verifier beside its trading, and tells the
+// owner what they find: an alarm that stands until the owner dismisses it, corrections, missing
+// signatures, and what could not be checked.
 import { existsSync, renameSync } from 'node:fs';
 import { join } from 'node:path';
 import type { HomeChain } from '../../../client/src/agent/homeChain.js';
 import type { AuditedStep, Auditor } from '../../../client/src/audit/auditor.js';
-import type { Difference, Omission } from '../../../client/src/audit/difference.js';
+import type { Confirmation, Difference, Omission } from '../../../client/src/audit/difference.js';
+import type { Countersigner } from '../../../client/src/confirm/countersigner.js';
+import type { Checked } from '../../../client/src/confirm/reading.js';
+import { takeVerifierTurn } from '../../../client/src/confirm/turn.js';
 import { readTaggedJson, writeTaggedJson } from '../../../rpc/src/protocol/taggedJson.js';
 import {
   describeDifference,
@@ -14,11 +18,10 @@ import {
 } from '../../../client/src/audit/sentences.js';
 import { type HomeEvents, timeText } from '../../../client/src/events.js';
 import type { Known, Trading } from '../../../client/src/trading/trading.js';
-import { AUDIT_FORM } from '../../../client/src/verify/findingForms.js';
+import { formatFinding } from '../../../client/src/verify/findingForms.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { takesMeters } from '../../../core/src/mechanismTraits.js';
 import { DAY_MS, HOUR_MS } from '../../../core/src/time.js';
-import { toJson } from '../../../rpc/src/protocol/encode.js';
 import type { Belief } from '../belief/belief.js';
 import type { Believed } from '../belief/believed.js';
 import {
@@ -35,8 +38,9 @@ export interface AuditingOptions {
   readonly home: HomeChain;
   readonly events: HomeEvents;
   readonly auditor: Auditor;
+  readonly signer: Countersigner;
   readonly belief: Pick<Belief, 'newest' | 'fetchWay'>;
-  readonly trading: Pick<Trading, 'known' | 'market'>;
+  readonly trading: Pick<Trading, 'known' | 'market' | 'send'>;
 }
 
 /** What the home has found since the owner last dismissed an alarm. */
@@ -58,6 +62,8 @@ export interface AuditStatus {
 export interface Checks {
   readonly agreedMs: number | undefined;
   readonly omissions: readonly Omission[];
+  /** Absent unless households countersign. */
+  readonly confirmation?: Confirmation | undefined;
 }
 
 const MAX_LISTED = 10;
@@ -100,6 +106,8 @@ export class Auditing {
   #loss: { readonly atMs: number; readonly text: string } | undefined;
   /** The alarm could not be written, so the next step finds it again. */
   #isUnsaved = false;
+  /** The height at which the books were last compared with the chain. */
+  #billsHeight = 0n;
 
   constructor(options: AuditingOptions) {
     const { currency, chain, clock } = options.home;
@@ -112,13 +120,18 @@ export class Auditing {
   get checks(): Checks {
     const nowMs = this.#options.home.clock.now();
     const recent = [...this.#omitted].filter(([, atMs]) => nowMs - atMs < DAY_MS);
-    return { agreedMs: this.#agreedMs, omissions: recent.map(([omission]) => omission) };
+    const { signer, trading } = this.#options;
+    return {
+      agreedMs: this.#agreedMs,
+      omissions: recent.map(([omission]) => omission),
+      confirmation: trading.known?.isCountersigned ? signer.confirmation : undefined,
+    };
   }
 
   /** Undefined where the chain bills nothing, as in `sharing`. */
   get status(): AuditStatus | undefined {
-    const { clock, chain } = this.#options.home;
-    if (!chain.markets.some(takesMeters)) return undefined;
+    const { clock } = this.#options.home;
+    if (!this.#hasBills) return undefined;
     const { agreedMs, omissions } = this.checks;
     return {
       balanceAt: agreedMs === undefined ? null : timeText(clock.wallAt(agreedMs)),
@@ -137,7 +150,8 @@ export class Auditing {
     this.#last = known;
     this.#waitingSinceMs ??= Number(known.timeMs);
     try {
-      while (await this.#step());
+      while (this.#hasBills && (await this.#step()));
+      while (known.isCountersigned && (await this.#confirm()));
     } catch (error) {
       if (!(error instanceof ProtocolError)) throw error;
       this.#trouble = error.message;
@@ -145,6 +159,11 @@ export class Auditing {
       this.#isRunning = false;
     }
     this.#warnIfOverdue(Number(known.timeMs));
+    this.#warnOfMissing(known);
+  }
+
+  get #hasBills(): boolean {
+    return this.#options.home.chain.markets.some(takesMeters);
   }
 
   get #periodMs(): number {
@@ -152,9 +171,10 @@ export class Auditing {
   }
 
   #isDue(known: Known): boolean {
-    const { home, auditor } = this.#options;
+    const { auditor } = this.#options;
     const last = this.#last;
-    if (last === undefined) return home.chain.markets.some(takesMeters);
+    if (!this.#hasBills && !known.isCountersigned) return false;
+    if (last === undefined) return true;
     if (known.height === last.height) return false;
     const sum = ({ profile }: Known): bigint =>
       profile.available + profile.locked - profile.arrears;
@@ -166,10 +186,11 @@ export class Auditing {
 
   /** Returns whether another step would get further. */
   async #step(): Promise<boolean> {
-    const { belief, auditor, events } = this.#options;
+    const { belief, auditor, events, signer } = this.#options;
     const verified = await belief.newest(Number.POSITIVE_INFINITY);
     const step = await auditor.audit(verified.header);
     const { differences, notices, omissions } = step.report;
+    if (differences.length > 0) signer.taint();
     if (differences.length > 0) await this.#raise(step, verified);
     auditor.commit(step);
     const timeMs = Number(verified.header.time);
@@ -180,17 +201,61 @@ export class Auditing {
     }
     const shown = notices.filter((one) => !losses.includes(one));
     for (const text of describeNotices(shown, this.#units)) events.tell('news', 'money', text);
-    for (const omission of omissions) {
-      if (!this.checks.omissions.includes(omission))
-        events.tell('news', 'money', `a bill was not fully checked: ${OMISSIONS[omission]}`);
-      this.#omitted.set(omission, timeMs);
-    }
+    this.#noteOmissions(omissions, timeMs);
     const isBlind = omissions.includes('events');
     this.#trouble = isBlind ? OMISSIONS.events : 'the chain is still settling';
-    if (step.books?.reconciledMs === verified.header.time && !isBlind)
-      this.#waitingSinceMs = undefined;
+    if (step.books?.reconciledMs === verified.header.time && !isBlind) {
+      this.#billsHeight = verified.header.height;
+      if (!this.#last?.isCountersigned) this.#waitingSinceMs = undefined;
+    }
     if (step.isAgreed) this.#agreedMs = timeMs;
     return step.hasMore;
+  }
+
+  /** Returns whether tallies are left. */
+  async #confirm(): Promise<boolean> {
+    const { belief, signer, events, home, trading } = this.#options;
+    const block = await belief.newest(Number.POSITIVE_INFINITY);
+    const { height, time } = block.header;
+    const hasMore = await takeVerifierTurn(signer, {
+      block,
+      markets: home.chain.markets,
+      billsHeight: this.#hasBills ? this.#billsHeight : height,
+      hasAlarm: () => events.standing.has('wrongBill'),
+      report: async (checked) => {
+        if (checked.report.differences.length > 0) await this.#raise(checked, block);
+        this.#noteOmissions(checked.report.omissions, Number(time));
+      },
+      send: (parcel) => trading.send(parcel),
+    });
+    if (!hasMore && (!this.#hasBills || this.#billsHeight >= (this.#last?.height ?? 0n)))
+      this.#waitingSinceMs = undefined;
+    return hasMore;
+  }
+
+  #noteOmissions(omissions: readonly Omission[], timeMs: number): void {
+    for (const omission of omissions) {
+      if (!this.checks.omissions.includes(omission))
+        this.#options.events.tell(
+          'news',
+          'money',
+          `a bill was not fully checked: ${OMISSIONS[omission]}`,
+        );
+      this.#omitted.set(omission, timeMs);
+    }
+  }
+
+  #warnOfMissing({ isCountersigned }: Known): void {
+    const { signer, events } = this.#options;
+    const missing = isCountersigned ? signer.missing : undefined;
+    const text =
+      missing === 'own'
+        ? "the chain leaves out this home's countersignatures, or leaves it off the roster: ask " +
+          'your operator'
+        : `${missing?.missing} of ${missing?.known} known neighbours have not signed this history ` +
+          'for two days. Their homes may be off, have found a fault, or be shown another chain: ' +
+          'ask them in person';
+    events.condition('missingSignatures', missing !== undefined, text);
   }
 
   #warnIfOverdue(nowMs: number): void {
@@ -207,7 +272,10 @@ export class Auditing {
   }
 
   /** Throws STORE_WRITE, and then the step must not be committed. */
-  async #raise({ input, leaves, report }: AuditedStep, verified: Believed): Promise<void> {
+  async #raise(
+    { input, leaves, report }: AuditedStep | Checked,
+    verified: Believed,
+  ): Promise<void> {
     const { paths, belief, home } = this.#options;
     const old = readAlarm(paths.alarm);
     const count = (old?.count ?? 0) + report.differences.length;
@@ -217,9 +285,8 @@ export class Auditing {
     try {
       if (old === undefined) {
         const hops = await belief.fetchWay(verified);
-        const proofs = toJson({ chainId: home.chain.chainId, hops, leaves }) as object;
         makeFolder(paths.findings);
-        writeJsonDurably(file, { form: AUDIT_FORM, ...proofs, input: writeTaggedJson(input) });
+        writeJsonDurably(file, formatFinding({ chainId: home.chain.chainId, hops, leaves, input }));
       }
       writeDurably(paths.alarm, writeTaggedJson({ count, differences, file }));
       this.#isUnsaved = false;
@@ -232,12 +299,15 @@ export class Auditing {
     const [first] = alarm?.differences ?? [];
     if (alarm === undefined || first === undefined) return;
     const more = alarm.count > 1 ? `, and ${alarm.count - 1} more figures differ` : '';
+    const stop = this.#options.trading.known?.isCountersigned
+      ? '. Until then, this home neither countersigns nor places new bids'
+      : '';
     const proof = alarm.file ? `Anybody can repeat this with busbar verify ${alarm.file}. ` : '';
     this.#options.events.condition(
       'wrongBill',
       true,
       `a bill is wrong: ${describeDifference(first, this.#units)}${more}. ${proof}Ask your ` +
-        'operator, and run busbar home dismiss once it is settled',
+        `operator, and run busbar home dismiss once it is settled${stop}`,
     );
   }
 }

@@ -1,6 +1,7 @@
 // The program of a household: the one place that knows all its parts. It reads the folder, opens
 // links and meter, and takes turns until it is closed.
 import { existsSync } from 'node:fs';
+import { Countersigner } from '../../../client/src/confirm/countersigner.js';
 import { takesMeters } from '../../../core/src/mechanismTraits.js';
 import { MONEY_MORE } from '../../../core/src/decimal.js';
 import { present } from '../../../core/src/assert.js';
@@ -166,10 +167,7 @@ class Parts {
     this.#news = new NewsFile(paths.news);
     this.#nodes = new Nodes({ links: links.all, now: monotonic, events });
     this.#nodeList = new NodeList({ dir, links, events, nodes: this.#nodes, now: monotonic });
-    const auditor = new Auditor({ account: loaded.wallet.id, home, keep, nodes: this.#nodes });
-    // Without a trusted header, the owner has accepted another chain while the home was stopped.
-    if (!existsSync(paths.trusted)) auditor.reset();
-    const wallet = auditor.notes.watch(loaded.wallet);
+    const { auditor, signer, wallet, resetChecks } = openChecks(loaded, this.#nodes);
     const belief = this.#belief(auditor);
     const state = new ProvenState({ belief, nodes: this.#nodes, home });
     const past = new MeterPast(keep);
@@ -177,7 +175,15 @@ class Parts {
     this.#programs = this.#openPrograms();
     const around = { state, past, nodes: this.#nodes, now: monotonic, note: this.#note };
     this.#trading = openTrading({ ...loaded, wallet }, around);
-    this.#auditing = new Auditing({ paths, home, events, auditor, belief, trading: this.#trading });
+    this.#auditing = new Auditing({
+      paths,
+      home,
+      events,
+      auditor,
+      signer,
+      belief,
+      trading: this.#trading,
+    });
     this.#watch = new AccountWatch({
       ...{ account: wallet.account, nodes: this.#nodes, events, now: monotonic },
       isOwn: (id) => this.#trading.hasSent(id),
@@ -213,7 +219,7 @@ class Parts {
     };
     const restartBelief = (): void => {
       belief.trustCheckpoint();
-      auditor.reset();
+      resetChecks();
       this.#trading.hurry();
     };
     reception.open({
@@ -261,6 +267,7 @@ class Parts {
       isPaused: readTerms(dir).paused,
       trading: { known, bill, market: this.#market },
       audit: this.#auditing.status,
+      confirmation: this.#auditing.checks.confirmation,
       meter: this.#gauge,
       devices: this.#loaded.devices,
       sources: this.#loaded.sources,
@@ -403,6 +410,22 @@ class Parts {
     this.#track(this.#programs.turn());
     if (this.#liveMarket !== undefined) this.#live.turn().catch(this.#fail);
   }
+}
+
+/** Returns the wallet that notes what the home signs. */
+function openChecks(loaded: Loaded, nodes: Nodes) {
+  const { home, keep, paths, backend } = loaded;
+  const auditor = new Auditor({ account: loaded.wallet.id, home, keep, nodes });
+  const wallet = auditor.notes.watch(loaded.wallet);
+  const { verify } = backend;
+  const signer = new Countersigner({ wallet: loaded.wallet, home, nodes, keep, auditor, verify });
+  const resetChecks = (): void => {
+    auditor.reset();
+    signer.reset();
+  };
+  // Without a trusted header, the owner has accepted another chain while the home was stopped.
+  if (!existsSync(paths.trusted)) resetChecks();
+  return { auditor, signer, wallet, resetChecks };
 }
 
 const createLiveSender = (

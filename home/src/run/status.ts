@@ -1,4 +1,5 @@
 // How the home is, at a glance: for its owner, and as JSON with decimals as people write them.
+import type { Confirmation } from '../../../client/src/audit/difference.js';
 import { MONEY_MORE, printFixed, printMinimal } from '../../../core/src/decimal.js';
 import { divHalfAway } from '../../../core/src/amount.js';
 import { computeCorrectionMoney, type GapCorrection } from '../../../core/src/gapCorrection.js';
@@ -35,6 +36,7 @@ export interface StatusOptions {
   readonly events: Pick<HomeEvents, 'standing'>;
   readonly url: string | undefined;
   readonly audit?: AuditStatus | undefined;
+  readonly confirmation?: Confirmation | undefined;
 }
 
 export interface HomeStatus {
@@ -74,6 +76,8 @@ export interface HomeStatus {
   readonly devices?: readonly DeviceStatus[];
   /** Absent in `sharing`, and in releases before 0.9.0. */
   readonly audit?: AuditStatus | undefined;
+  /** Absent unless households countersign. */
+  readonly confirmation?: Confirmation | undefined;
   /** The state that money and market were proven in. */
   readonly proved: { readonly height: string; readonly time: string } | null;
   readonly nodes: readonly { readonly name: string; readonly state: string }[];
@@ -114,6 +118,7 @@ export function statusOf(options: StatusOptions): HomeStatus {
     ...(known?.correction && { correction: summariseCorrection(home, known.correction) }),
     ...(devices && { devices: devices.status }),
     audit: options.audit,
+    confirmation: options.confirmation,
     proved: known === undefined ? null : provedAt(home, known),
     nodes: nodes.map((node) => ({ name: node.name, state: stateOf(node) })),
     url: url ?? null,

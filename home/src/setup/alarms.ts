@@ -24,6 +24,7 @@ export function listAlarms(
   return {
     agreedMs: checks.agreedMs?.toString(),
     omissions: [...checks.omissions],
+    confirmation: checks.confirmation,
     bill: alarm && {
       count: alarm.count,
       differences: alarm.differences.map(({ subject, expected, found, isLimit, startMs }) => ({

@@ -89,9 +89,18 @@ const holdings = z.object({
 
 const alarms = z.object({
   agreedMs: integer('when the balance last agreed with the bills, chain ms').optional(),
-  omissions: list(z.enum(['meter', 'order', 'unwound', 'events', 'earlier'])).describe(
+  omissions: list(z.enum(['meter', 'order', 'unwound', 'events', 'earlier', 'share'])).describe(
     'why parts of the bills of the last day could not be checked',
   ),
+  confirmation: z
+    .object({
+      neighbours: z.number().describe('the neighbours whose signatures the home follows'),
+      signers: z.number().describe('those who have signed its history within two days'),
+      settled: z.number().describe('the settled periods of yesterday and today, in UTC'),
+      confirmed: z.number().describe('those of them that are confirmed'),
+    })
+    .describe('absent unless households countersign')
+    .optional(),
   bill: z
     .object({
       count: z.number().describe('the number of figures that differ'),

@@ -5,6 +5,7 @@ import { appendFileSync, renameSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import type { PeriodIndex } from '../../../core/src/amount.js';
 import { present } from '../../../core/src/assert.js';
+import { FULL_CREDIT } from '../../../core/src/draw.js';
 import { RPC_MAX_BATCH } from '../../../core/src/limits.js';
 import type { MarketConfig } from '../../../core/src/markets.js';
 import { type ChainClock, chainClock } from '../../../client/src/agent/clock.js';
@@ -16,6 +17,7 @@ import { Pace } from '../../../client/src/agent/pace.js';
 import { sentenceOf } from '../../../client/src/agent/sentences.js';
 import type { Terms } from '../../../client/src/agent/terms.js';
 import { type Wallet, walletOf } from '../../../client/src/agent/wallet.js';
+import type { VerifySignature } from '../../../core/src/vote.js';
 import { openCrypto } from '../../../platform/src/crypto/backend.js';
 import { GridProgram, type GridProgramOptions } from '../../../operator/src/grid/program.js';
 import { type Clock, systemClock } from '../../../rpc/src/client/clock.js';
@@ -27,7 +29,7 @@ import type { Network } from '../network/network.js';
 import { FeederWatch } from './feederWatch.js';
 import { describeForesight } from './foresight.js';
 import { NewBlocks } from './newBlocks.js';
-import { Homes } from './homes.js';
+import { Homes, type Standing } from './homes.js';
 import { introductions } from './introduce.js';
 import { Keepers } from './keepers.js';
 import { BidRecord } from './lostBids.js';
@@ -35,6 +37,7 @@ import { Notes } from './notes.js';
 import { NodePool } from './pool.js';
 import type { Profiles } from './profiles.js';
 import { dayTime } from './show.js';
+import { Signers } from './signers.js';
 import { Standings } from './standings.js';
 import { TieWatch } from './tieWatch.js';
 import { Verifiers } from './verifiers.js';
@@ -57,6 +60,8 @@ export interface CommunityOptions {
   readonly termsOf?: ((home: string) => Terms) | undefined;
   /** The market has ties, or will get them: its homes offer there what they have left. */
   readonly hasTies?: boolean | undefined;
+  /** The homes check every period at once, instead of every few. */
+  readonly isWatchful?: boolean | undefined;
   /** Wall ms that an empty block took before the start. */
   readonly finalityMs: number | undefined;
   readonly say: (text: string) => void;
@@ -103,6 +108,19 @@ const createOutbox = (
     ...(isStepped && { batchSize: RPC_MAX_BATCH }),
   });
 
+/** Periods between two checks of a demo's homes. Fewer take longer, and find nothing more. */
+const CHECK_STRIDE = 12;
+
+function openSigners(
+  { network: { genesis, dir }, say, isWatchful }: CommunityOptions,
+  { clock, pool, outbox }: Pick<Community, 'clock' | 'pool' | 'outbox'>,
+  verify: VerifySignature,
+): Signers | undefined {
+  if (genesis.consensus.checkpointMinutes === 0) return undefined;
+  const [send, stride] = [(parcel: Parcel) => outbox.add(parcel), isWatchful ? 1 : CHECK_STRIDE];
+  return new Signers({ genesis, dir, clock, pool, verify, say, send, stride });
+}
+
 export class Community {
   readonly clock: ChainClock;
   readonly market: MarketConfig;
@@ -118,6 +136,8 @@ export class Community {
   readonly grid: GridProgram | undefined;
   /** Where the network was given one. */
   readonly feeder: FeederWatch | undefined;
+  /** Where households countersign. */
+  readonly signers: Signers | undefined;
   afterTurn: (() => Promise<void>) | undefined;
   readonly #log: string;
   readonly #notes: Notes;
@@ -149,7 +169,9 @@ export class Community {
     this.pool = new NodePool(endpoints, { now, isStepped });
     this.outbox = createOutbox(this, now, isStepped);
     const walletOptions = { chainId: genesis.chainId, backend: openCrypto(say) };
-    this.wallets = network.homes.map((home) => walletOf(home, walletOptions));
+    this.signers = openSigners(options, this, walletOptions.backend.verify);
+    const wallets = network.homes.map((home) => walletOf(home, walletOptions));
+    this.wallets = wallets.map((wallet) => this.signers?.add(wallet) ?? wallet);
     const signs = hasTrait(this.market.mechanism, 'signsContracts');
     const owner = signs || network.plan.plantsW !== undefined ? gridSecret(dir) : undefined;
     this.#log = join(dir, 'homes.log');
@@ -173,7 +195,7 @@ export class Community {
     this.homes = new Homes({
       ...{ genesis, market: this.market, profiles, wallets: this.wallets, isLate },
       ...{ forecast, termsOf: options.termsOf, ties: this.#ties },
-      standingOf: (account) => this.#standings.of(account),
+      standingOf: (account) => this.#findStanding(account),
       keepOf: (home) => this.#notes.of(home),
       taste: { seed: options.seed, error: forecastError ?? 0, unreliable },
       send: (parcel, home) => this.outbox.add(this.bids.track(parcel, home)),
@@ -263,6 +285,7 @@ export class Community {
       this.#seen.add(period);
     }
     await this.#verifiers.answer(watch.timeMs);
+    await this.signers?.turn(watch.timeMs);
     await this.#askStandings();
     await this.#ties?.look(this.pool.reader(), homes, { nowMs, timeMs: watch.timeMs });
     return true;
@@ -292,6 +315,13 @@ export class Community {
     this.#detach?.();
   }
 
+  #findStanding(account: string): Standing | undefined {
+    const standing = this.#standings.of(account);
+    return this.signers?.alarms.has(account)
+      ? { credit: FULL_CREDIT, ...standing, barred: 'alarm' }
+      : standing;
+  }
+
   #markFinal(txIds: readonly string[]): void {
     this.bids.onFinal(txIds);
     for (const id of txIds) this.outbox.onFinal(id);
@@ -314,6 +344,8 @@ export class Community {
     const [newest = homes.quietPeriod(clock.now()), ...others] = homes.watched(clock.now());
     await this.#lookAt(newest);
     await this.#verifiers.answer(this.watch.timeMs);
+    // The clock does not wait, so the checks must not hold up a reveal.
+    void this.signers?.turn(this.watch.timeMs);
     void this.outbox.flush(clock.now());
     await this.#askStandings();
     if (monotonic() < this.#backAt) return;

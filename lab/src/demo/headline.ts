@@ -1,5 +1,7 @@
 // The result of a demo in words: one sentence with one figure, and a few facts. The terminal and
 // the report both open with them.
+import { dirname } from 'node:path';
+import { describeConfirmation } from '../../../client/src/audit/sentences.js';
 import { magnitude, sumOf } from '../../../core/src/amount.js';
 import type { Writing } from '../../../client/src/agent/sentences.js';
 import { timeOfDay } from '../../../operator/src/chainTime.js';
@@ -148,6 +150,19 @@ export function describeChain({ roots, blocks, txs, wallSeconds, duties }: Summa
   );
 }
 
+function listConfirmationFacts({ confirmation }: Summary): readonly Fact[] {
+  if (confirmation === undefined) return [];
+  const { alarms } = confirmation;
+  const signed: Fact = ['Signed', `bills recomputed; ${describeConfirmation(confirmation)}`];
+  if (alarms[0] === undefined) return [signed];
+  const homes = alarms.map(({ home }) => home).join(', ');
+  const repeat = `busbar verify ${alarms[0].file} --dir ${dirname(alarms[0].file)}`;
+  return [
+    signed,
+    ['Alarms', `${homes} caught the centre cheating. To repeat a finding: ${repeat}`],
+  ];
+}
+
 export function listHeadline(summary: Summary): readonly Fact[] {
   const { homes, gain, suspended } = summary;
   const refused = summary.lostBids.filter(({ cause }) => cause === 'refused').length;
@@ -165,5 +180,6 @@ export function listHeadline(summary: Summary): readonly Fact[] {
     ...listAuctionFacts(summary),
     ['Forecast', describeForecast(summary)],
     ['Chain', describeChain(summary)],
+    ...listConfirmationFacts(summary),
   ];
 }

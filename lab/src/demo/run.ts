@@ -48,6 +48,8 @@ const STEPPED_COLLECT_MS = 300_000;
 /** Chain ms by which a stepped clock advances while a settlement is missing. */
 const COLLECT_STEP_MS = 300_000;
 const RECENT = 60;
+/** Times that the homes look for the last checkpoint and its signatures, within half a period. */
+const CONFIRM_TURNS = 4;
 
 interface Run {
   readonly options: DemoOptions;
@@ -86,6 +88,7 @@ export async function runDemo(options: DemoOptions): Promise<void> {
       await community.run(stop, lastMs);
     } else await stepper.advanceTo(lastMs + 1, { stop });
     isShown = false;
+    await confirmDay(community, options);
     progress.end();
     if (!stop.aborted) options.onSummary(await finish({ options, community, record }, beganMs));
     isOver = true;
@@ -97,6 +100,24 @@ export async function runDemo(options: DemoOptions): Promise<void> {
   } finally {
     // Otherwise its subscription reconnects for ever, and a failed demo never exits.
     community.stop();
+  }
+}
+
+/** Goes on to the checkpoint after the last settlement, and until the homes' signatures are in. */
+async function confirmDay(community: Community, { stepper, stop }: DemoOptions): Promise<void> {
+  const { signers, clock, market } = community;
+  if (signers === undefined) return;
+  const periodMs = Number(market.periodMs);
+  const advanceTo = (ms: number) => stepper?.advanceTo(ms, { stop }) ?? community.run(stop, ms);
+  const checkpointMs = Math.ceil(clock.now() / periodMs) * periodMs;
+  for (let turn = 1; turn <= CONFIRM_TURNS && !stop.aborted; turn++) {
+    await advanceTo(
+      Math.max(checkpointMs + (turn * periodMs) / (2 * CONFIRM_TURNS), clock.now() + 1),
+    );
+    await signers.check();
+    await community.outbox.flush(clock.now());
+    const { settled = 0, confirmed } = signers.confirmation ?? {};
+    if (confirmed === settled) return;
   }
 }
 
@@ -204,6 +225,7 @@ async function finish(run: Run, beganMs: number): Promise<Summary> {
   return summarise({
     ...{ profiles: homes.metered, duties, devices },
     verification: await collectVerification(pool.reader(), { genesis, market: MARKET_ID, periods }),
+    confirmation: run.community.signers?.confirmation,
     lived: withReversed(homes.metered, options.reversed),
     ...(await placesIn(run, collected.periods)),
     periods,

@@ -11,6 +11,7 @@ import type { Auctioneer } from './auctioneers.js';
 import type { Collected, SettledLine } from './collect.js';
 import type { DeviceLine } from './deviceLines.js';
 import type { Duty } from './duty.js';
+import type { DemoConfirmation } from './signers.js';
 import type { Verification } from './verifiers.js';
 import { type EnergySplit, splitEnergy, sumSplits } from './energySplit.js';
 import type { FeederSummary } from './feederSummary.js';
@@ -113,6 +114,7 @@ export interface Summary extends Setting {
   /** Of validators on the credit of a home. */
   readonly duties: readonly Duty[];
   readonly verification?: Verification | undefined;
+  readonly confirmation?: DemoConfirmation | undefined;
   /** Of homes with a battery or a car. */
   readonly devices: readonly DeviceLine[];
   /** What coefficients would have let neighbours use, Wh. */
@@ -144,6 +146,7 @@ export interface SummaryInput extends Setting {
   readonly collected: Collected;
   readonly duties: readonly Duty[];
   readonly verification?: Verification | undefined;
+  readonly confirmation?: DemoConfirmation | undefined;
   readonly devices?: readonly DeviceLine[];
   readonly record: RunRecord;
   readonly counts: OutboxCounts;
@@ -214,6 +217,7 @@ export function summarise(input: SummaryInput): Summary {
     homes,
     duties: input.duties,
     verification: input.verification,
+    confirmation: input.confirmation,
     devices: input.devices ?? [],
     feeder: input.feeder,
     auctioneers: input.auctioneers,

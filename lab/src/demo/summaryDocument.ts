@@ -125,6 +125,7 @@ export function summaryDocument(summary: Summary, report: string) {
     })),
     ...partsDocument(summary),
     ...(summary.verification && { verification: summary.verification }),
+    ...(summary.confirmation && { confirmation: summary.confirmation }),
     validators: summary.duties.map(dutyDocument),
     report,
   };

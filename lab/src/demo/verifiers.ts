@@ -7,6 +7,7 @@ import type { ChainClock } from '../../../client/src/agent/clock.js';
 import { answerDuty, computeNextDrawMs } from '../../../client/src/agent/duty.js';
 import type { Outbox } from '../../../client/src/agent/outbox.js';
 import type { Wallet } from '../../../client/src/agent/wallet.js';
+import { DAY_MS } from '../../../core/src/time.js';
 import { accountDuty } from '../../../rpc/src/methods/leaves/dutySchema.js';
 import type { Genesis } from '../../../state/src/genesis/genesis.js';
 import type { RpcClient } from '../network/client.js';
@@ -44,7 +45,10 @@ export class Verifiers {
         return undefined;
       });
     if (answers === undefined) return;
-    this.#dueMs = computeNextDrawMs(market, blockMs);
+    const hasDuties = this.#genesis.consensus.checkpointMinutes === 0;
+    const areWilling = answers.every((one) => one.ok && one.result.isWilling);
+    this.#dueMs =
+      areWilling && !hasDuties ? Number(blockMs) + DAY_MS / 4 : computeNextDrawMs(market, blockMs);
     for (const [i, wallet] of wallets.entries()) {
       const answer = answers[i];
       if (answer?.ok !== true) continue;
@@ -91,6 +95,9 @@ export function listVerificationFacts(
   if (found === undefined || drawn.length === 0) return [];
   const [least, most] = [Math.min(...drawn), Math.max(...drawn)];
   const homes = least === most ? `${most}` : `${least} to ${most}`;
-  const ballots = `${found.ballots} ballots, ${found.wrong} wrong; ${found.missed} duties missed`;
-  return [['verified by', `${homes} of the homes in each of ${drawn.length} periods: ${ballots}`]];
+  const ballots =
+    found.ballots + found.missed === 0
+      ? ''
+      : `: ${found.ballots} ballots, ${found.wrong} wrong; ${found.missed} duties missed`;
+  return [['verified by', `${homes} of the homes in each of ${drawn.length} periods${ballots}`]];
 }

@@ -14,6 +14,7 @@ import {
 import { NEWEST_VERSION, supports, type Version } from '../../../core/src/rules.js';
 import type { Layout as StateLayout } from '../../../core/src/sheets.js';
 import { CONSENSUS_RANGES } from '../../../core/src/params.js';
+import { MINUTE_MS } from '../../../core/src/time.js';
 import type { BeaconJson } from '../../../operator/src/keys/beaconClaim.js';
 import { priceDecimalsFor } from '../../../operator/src/genesis/prices.js';
 import { listSetupModules, listSetupParams } from '../../../operator/src/genesis/setupMarket.js';
@@ -139,6 +140,8 @@ export interface GenesisOptions {
   readonly layout?: Layout | undefined;
   /** Households get a grant for each delivery that they verify. */
   readonly paysVerifiers?: boolean | undefined;
+  /** Households countersign a checkpoint in every period, in place of their ballots. */
+  readonly countersigns?: boolean | undefined;
 }
 
 /** The file as a JSON value. */
@@ -157,6 +160,9 @@ export function makeGenesis(options: GenesisOptions): object {
     money: { currency: options.currency, priceDecimals: priceDecimalsFor(prices) },
     consensus: {
       ...(isCrowd(validators.length) ? CROWD_CONSENSUS : DEMO_CONSENSUS),
+      ...(options.countersigns && {
+        checkpointMinutes: DEFAULT_PERIOD_MS[options.mechanism as Mechanism] / MINUTE_MS,
+      }),
       ...(options.isStepped && { maxIdleMs: STEPPED_IDLE_MS }),
       ...(hasTrait(options.mechanism, 'ranksByReputation') && hasGreenWeights && GREEN_WEIGHTS),
     },

@@ -38,6 +38,7 @@ export interface LocalOptions {
   readonly layout?: Layout | undefined;
   /** Households get a grant for each delivery that they verify. */
   readonly paysVerifiers?: boolean;
+  readonly countersigns?: boolean;
 }
 
 export const DEFAULT_VALIDATORS = 4;
@@ -176,6 +177,7 @@ async function newNetwork(wanted: LocalOptions, fresh: NewGenesis): Promise<NewN
         format: wanted.rules,
         stateLayout: wanted.stateLayout ?? (kind === 'demo' ? 'sheets' : 'tree'),
         paysVerifiers: wanted.paysVerifiers,
+        countersigns: wanted.countersigns,
         layout,
         centres: peers.filter(({ node }) => node.role !== 'validator'),
         // Each on the credit of a home that trades, as long as there are some.

@@ -109,6 +109,8 @@ export interface RunOptions {
   readonly readyMs: number;
   /** The centre serves the console there. */
   readonly consolePort?: number;
+  /** More variables for the nodes' environment. */
+  readonly env?: Readonly<Record<string, string>> | undefined;
   /** That of another network, whose stepped clock this one shares. */
   readonly stepper?: Stepper | undefined;
 }
@@ -147,6 +149,7 @@ export async function runNetwork(opened: Network, options: RunOptions): Promise<
     stepper,
     programs: processes.map((nodes) => programOf(dir, nodes)),
     restart: options.restart,
+    env: options.env,
     onStart: () => writePids(running, state.isReady),
     onExit: (name, how) => options.note(`${name} stopped unexpectedly (${how})`),
   });

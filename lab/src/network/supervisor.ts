@@ -17,6 +17,7 @@ export interface Program {
 
 export interface SupervisorOptions {
   readonly programs: readonly Program[];
+  readonly env?: Readonly<Record<string, string>> | undefined;
   /** False: a process that ends stays ended. */
   readonly restart: boolean;
   /** A process was started; its pid. */
@@ -105,7 +106,7 @@ export class Supervisor {
     const { stepper } = this.#options;
     const stepped = { [STEPPED_CLOCK_VARIABLE]: stepper?.nowMs.toString() };
     // As deploy/start.sh has it.
-    const env = { MALLOC_ARENA_MAX: '2', ...process.env, ...stepped };
+    const env = { MALLOC_ARENA_MAX: '2', ...process.env, ...this.#options.env, ...stepped };
     const channel = stepper === undefined ? 'ignore' : 'ipc';
     const child = spawn(process.execPath, args, { env, stdio: ['ignore', log, log, channel] });
     if (stepper !== undefined) stepChild(stepper, child);

@@ -76,13 +76,13 @@ export const defaultTerms = (tariffs: {
   preferGreen: false,
 });
 
-function offerOf(home: MeteredHome, { price, isNetted }: ShareRules): bigint {
+export function offerOf(home: MeteredHome, { price, isNetted }: ShareRules): bigint {
   const sellFrom = home.terms?.sellFrom;
   return sellFrom !== undefined && sellFrom <= price ? applyNetting(home, isNetted).exportWh : 0n;
 }
 
 /** At most what it can pay for: neighbours are paid in full. */
-function needOf(home: MeteredHome, { price, wheeling, isNetted }: ShareRules): bigint {
+export function needOf(home: MeteredHome, { price, wheeling, isNetted }: ShareRules): bigint {
   const cost = price + wheeling;
   const buyUpTo = home.terms?.buyUpTo;
   if (buyUpTo === undefined || buyUpTo < cost) return 0n;

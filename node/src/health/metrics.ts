@@ -86,6 +86,16 @@ export const METRICS = {
     'site',
   ),
 
+  // Confirmation by households
+  busbar_periods_settled: gauge(
+    'Periods of yesterday and today (UTC) that households can confirm.',
+  ),
+  busbar_periods_confirmed: gauge('Those of them that most of their verifiers have countersigned.'),
+  busbar_verifier_weight: gauge(
+    "A household's weight, from 0 to 1, while it is a verifier of the newest period; else 0.",
+    'account',
+  ),
+
   // Ties
   busbar_tie_status: gauge(
     '1 for the status of a tie: open, closed, paused or frozen.',

@@ -3,6 +3,7 @@ import { statfsSync } from 'node:fs';
 import { centresOf } from '../../../state/src/centres/turns.js';
 import { isPaused } from '../../../state/src/parking/hold.js';
 import { PARKED } from '../../../state/src/parking/tables.js';
+import { setConfirmationGauges } from './confirmationGauges.js';
 import { degradedOf } from './degraded.js';
 import { endingSoon, NOTICE_DAYS } from './expiry.js';
 import { FAULT_SITES } from '../faults/faultLog.js';
@@ -81,6 +82,7 @@ export function countersOf(metrics: Metrics): Counters {
 /** Gauges that are read at each scrape; gives what stops the watch on the event loop. */
 export function watchGauges(metrics: Metrics, parts: NodeParts): () => void {
   const codes = new Set<string>();
+  const verifiers = new Set<string>();
   // Prometheus sees the first increase of a counter only if it has seen the 0 before.
   for (const site of FAULT_SITES) metrics.count('busbar_faults_total', 0, { site });
   parts.faults.onReport((site) => metrics.count('busbar_faults_total', 1, { site }));
@@ -88,7 +90,9 @@ export function watchGauges(metrics: Metrics, parts: NodeParts): () => void {
     setHealth(metrics, parts, codes);
     setParking(metrics, parts);
     const { chain, parent } = parts.executor.at;
-    setTieGauges(metrics, { world: parts.executor.world(), chain, timeMs: parent.timeMs });
+    const tip = { world: parts.executor.world(), chain, timeMs: parent.timeMs };
+    setTieGauges(metrics, tip);
+    setConfirmationGauges(metrics, tip, verifiers);
     const leastDays = Math.min(...endingSoon(parts).map(({ days }) => days));
     for (const days of NOTICE_DAYS)
       metrics.set('busbar_admission_ends', leastDays < days ? 1 : 0, { days: String(days) });

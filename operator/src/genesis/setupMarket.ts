@@ -27,6 +27,8 @@ export interface SetupMarket {
 
 /** A transaction still gets its block at once. */
 export const MAX_IDLE_MS = 120_000;
+/** Each home then sends four countersignatures a day. */
+export const CHECKPOINT_MINUTES = 360;
 /** In shorter periods than this, the default deadline for readings may not fit. */
 const SHORT_PERIOD_MINUTES = 10;
 /** Four decimals leave room for a later price such as 8.03 cents. */
@@ -127,7 +129,7 @@ export function createSetupGenesis(chain: SetupChain): GenesisJson {
     name,
     time: 0,
     money: { currency, priceDecimals: findSetupPriceDecimals(market) },
-    consensus: { maxIdleMs: MAX_IDLE_MS, ...consensus },
+    consensus: { maxIdleMs: MAX_IDLE_MS, checkpointMinutes: CHECKPOINT_MINUTES, ...consensus },
     centres: [{ name: 'centre', publicKey: centre }],
     validators: [{ name: 'centre', organisation: 'centre', publicKey: centre }],
     grid: { publicKey: grid },

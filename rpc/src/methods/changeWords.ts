@@ -86,6 +86,15 @@ const WORDS: { readonly [K in ChangeKind]: (about: About<K>) => string } = {
       ? 'the elections end, and the centres propose first again'
       : `every ${hours} h, the validator whose household has the least uncovered emissions and ` +
         `at least ${minKwh} kWh of metered energy is elected to propose first`,
+  countersigning: ({ body: { minutes } }) =>
+    minutes === 0
+      ? 'households stop countersigning, and verify deliveries by ballots again'
+      : `households countersign a checkpoint every ${minutes} minutes, and a home that finds a ` +
+        'fault stops bidding until its owner accepts',
+  lendCredit: ({ body: { machine, household }, name }) =>
+    equalBytes(machine, household)
+      ? `${name(machine)} validates with its own credit`
+      : `${name(machine)} validates with the credit of the household ${printAccount(household)}`,
   feeder({ body: { lines } }) {
     const named = lines
       .slice(0, NAMED_BRANCHES)

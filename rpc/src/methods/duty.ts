@@ -2,6 +2,7 @@
 import { z } from 'zod';
 import type { PeriodIndex } from '../../../core/src/amount.js';
 import { judgeDelivery } from '../../../core/src/verification.js';
+import { TALLIES } from '../../../state/src/confirmation/tables.js';
 import { periodGroup } from '../../../state/src/schema.js';
 import { VERIFIER_DUTIES } from '../../../state/src/verification/dutyTables.js';
 import { countVerdicts } from '../../../state/src/verification/votes.js';
@@ -41,7 +42,7 @@ export const dutyMethods = {
     summary: 'Counts the households that were drawn to verify a period, and their ballots.',
     params: z.strictObject({ market: marketId, period: integer('delivery period') }),
     result: stated({
-      homesDrawn: count('households that got deliveries to check'),
+      homesDrawn: count('households that got deliveries or the tally to check'),
       ballots: count('ballots received, one for each household and delivery'),
       wrong: count('ballots that were judged wrong'),
       missed: count('households that sent no ballots before the deadline'),
@@ -57,7 +58,7 @@ export const dutyMethods = {
       if (duties.length === 0) checkKept(view, key);
       const doubtful = duties.flatMap(({ outcome, checks }) => (outcome === 'wrong' ? checks : []));
       return {
-        homesDrawn: duties.length,
+        homesDrawn: duties.length || (world.get(TALLIES, key)?.verifiers.length ?? 0),
         ballots: duties.reduce((sum, { seals }) => sum + seals.length, 0),
         wrong: doubtful.filter((check) => check.vote !== judgeDelivery(check)).length,
         missed: duties.filter(({ outcome }) => outcome === 'missed').length,

@@ -111,6 +111,10 @@ const BODIES: Readonly<Record<TxKind, Closeness>> = {
   verify: 'public',
   volunteer: 'home',
   attest: 'home',
+  countersign: 'public',
+  review: 'public',
+  countersigning: 'public',
+  lendCredit: 'public',
   describeMeter: 'meter',
   replaceMeter: 'meter',
   // What a centre does to the key of a home, all may see.
@@ -169,6 +173,8 @@ const PUBLIC_LEAVES: ReadonlySet<number> = new Set([
   170,
   // Until when households vote on deliveries.
   142,
+  // Checkpoints, rosters, countersignatures, tallies without their items; lent credit.
+  ...[143, 144, 145, 146, 147, 153, 154],
   // Parked and unwound periods.
   ...[120, 121],
   // The books of `sharing` markets.
@@ -197,8 +203,8 @@ const OF_TRADES: ReadonlySet<number> = new Set([27, 52, 114]);
 /** By ids that name nobody: that there is none tells nothing of a home. */
 const NAMELESS: ReadonlySet<number> = new Set([42]);
 
-/** Batches of a divided step: each tells of hundreds of homes beside the one that asks. */
-const OPERATOR_LEAVES: ReadonlySet<number> = new Set([240, 241, 242]);
+/** Batches of a divided step, and what a tally is made of: each tells of many other homes. */
+const OPERATOR_LEAVES: ReadonlySet<number> = new Set([240, 241, 242, 148, 149]);
 
 const closenessOf = (leaf: number): Closeness =>
   PUBLIC_LEAVES.has(leaf) ? 'public' : HOME_LEAVES.has(leaf) ? 'home' : 'meter';

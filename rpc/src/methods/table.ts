@@ -10,6 +10,7 @@ import { chainMethods } from './chain.js';
 import { chainEventMethods } from './chainEvents.js';
 import { changeMethods } from './changes.js';
 import { communityMethods } from './community.js';
+import { confirmationMethods } from './confirmation.js';
 import { congestionMethods } from './congestion.js';
 import { contractMethods } from './contract.js';
 import { disputeMethods } from './disputes.js';
@@ -48,6 +49,7 @@ import { sessionMethods } from './session.js';
 import { settlementMethods } from './settlement.js';
 import { sharingMethods } from './sharing.js';
 import { signatureMethods } from './signatures.js';
+import { tallyMethods } from './tallies.js';
 import { totalsMethods } from './totals.js';
 import { tradeMethods } from './trades.js';
 import { txMethods } from './tx.js';
@@ -80,6 +82,8 @@ const called = {
   ...disputeMethods,
   ...regulatorMethods,
   ...dutyMethods,
+  ...confirmationMethods,
+  ...tallyMethods,
   ...marketMethods,
   ...congestionMethods,
   ...periodMethods,

@@ -4,6 +4,15 @@
 import { HASH_BYTES } from '../../../core/src/hash.js';
 import type { MarketConfig } from '../../../core/src/markets.js';
 import { supports } from '../../../core/src/rules.js';
+import { CHAIN_DAY_MS } from '../../../core/src/time.js';
+import {
+  ARRIVALS,
+  COUNTERSIGNING,
+  ROSTERS,
+  TALLIES,
+  TALLY_NUMBERS,
+  TALLY_ROWS,
+} from '../confirmation/tables.js';
 import {
   CLOSED,
   DELIVERIES,
@@ -42,7 +51,7 @@ import type { Table } from '../table.js';
 import type { World } from '../world.js';
 import type { StepContext, StepResult } from './step.js';
 import { keepMs, periodTimes } from './timing.js';
-import { findRetention, isParked } from '../parking/hold.js';
+import { findRetention, isParked, type Retention } from '../parking/hold.js';
 import { UNWOUND } from '../parking/tables.js';
 import { listExpiredPositions, listExpiredTieLeaves, needsSettlement } from '../ties/retention.js';
 
@@ -51,6 +60,8 @@ const PART_LEAVES = 4096;
 const LEAVES_PER_WORK = 16;
 /** Forgetting an id touches a set in memory alone. */
 const IDS_PER_LEAF = 64;
+/** A roster serves for a day, and for periods that are listed days ahead. */
+const ROSTER_GRACE_MS = 7n * CHAIN_DAY_MS;
 
 export function expire(step: StepContext): StepResult {
   let removed = 0;
@@ -82,6 +93,8 @@ function* outdatedLeaves(step: StepContext): Iterable<() => void> {
   const retention = findRetention(world, chain);
   let silent: readonly MeterEntry[] | undefined;
   for (const market of chain.markets) {
+    // First, so that no home checks a tally whose period has lost some of its records.
+    yield* listExpiredTallies(world, market, { now, retention });
     for (const { key } of world.entries(CLOSED, market.id)) {
       if (periodTimes(market, key.period).deliveryEnd + keepMs(market) > now) break;
       // A contract of it is still open, or its ratings do not count yet.
@@ -104,6 +117,27 @@ function* outdatedLeaves(step: StepContext): Iterable<() => void> {
   for (const group of world.oldGroups(REGISTERS, now - longest + 1n))
     if (!retention.keepsTime(group)) yield* removals(world, REGISTERS, group.toString());
   yield* listExpiredTieLeaves(world, { nowMs: now, keepMs: longest });
+  const newest = world.get(COUNTERSIGNING, '')?.roster?.number;
+  for (const { key, value } of newest === undefined ? [] : world.entries(ROSTERS))
+    if (key !== newest && value.timeMs + longest + ROSTER_GRACE_MS < now)
+      yield () => world.delete(ROSTERS, key);
+}
+
+function* listExpiredTallies(
+  world: World,
+  market: MarketConfig,
+  { now, retention }: { readonly now: bigint; readonly retention: Retention },
+): Iterable<Action> {
+  for (const { key, value } of world.entries(TALLIES, market.id)) {
+    if (periodTimes(market, key.period).deliveryEnd + keepMs(market) > now) break;
+    if (retention.keepsPeriod(key)) continue;
+    const { number } = value;
+    if (number !== undefined && world.get(TALLY_NUMBERS, number) !== undefined)
+      yield () => world.delete(TALLY_NUMBERS, number);
+    yield* removals(world, TALLY_ROWS, periodGroup(key));
+    yield* removals(world, ARRIVALS, periodGroup(key));
+    yield () => world.delete(TALLIES, key);
+  }
 }
 
 /** Removes one leaf, or as many rows as it says. */

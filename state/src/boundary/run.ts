@@ -9,6 +9,7 @@ import { equalBytes } from '../../../core/src/bytes.js';
 import { SHEETS_BOUNDARY_WORK } from '../../../core/src/limits.js';
 import { supports } from '../../../core/src/rules.js';
 import { type Chain, marketOf } from '../chain.js';
+import { numberTally } from '../confirmation/tallies.js';
 import { Ledger } from '../ledger/ledger.js';
 import { CURSOR } from '../schema.js';
 import { findLayout } from '../sheets/layout.js';
@@ -229,6 +230,8 @@ function perform(context: StepContext, beacon: Hash): StepResult {
   if (due.step !== 'settle')
     return present(steps[due.step], 'a due step is one of its mechanism')(step);
   const result = storeNextResults(step) ?? settle(step);
-  if (!result.unfinished) beginVerifying(step);
+  if (result.unfinished) return result;
+  beginVerifying(step);
+  numberTally(step);
   return result;
 }

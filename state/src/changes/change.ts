@@ -10,6 +10,7 @@ import { MAX_OPEN_CHANGES, MAX_TX_BYTES } from '../../../core/src/limits.js';
 import { BODIES, type BodyOf } from '../../../core/src/tx.js';
 import { quorumOf } from '../../../core/src/validators.js';
 import { supports } from '../../../core/src/rules.js';
+import { countersigning } from '../confirmation/checkpoints.js';
 import { NETWORK } from '../schema.js';
 import { type ApplyContext, type CheckContext, isCentre, type TxRule } from '../tx/context.js';
 import type { World } from '../world.js';
@@ -21,6 +22,7 @@ import { heightIn } from './height.js';
 import { join } from './join.js';
 import { layout } from './layout.js';
 import { leave } from './leave.js';
+import { lendCredit } from './lendCredit.js';
 import { newKey } from './newKey.js';
 import { promote } from './promote.js';
 import { reinstate } from './reinstate.js';
@@ -52,6 +54,8 @@ const RULES: { readonly [K in ChangeKind]: ChangeRule<K> } = {
   tie,
   closeTie,
   writeOffTie,
+  countersigning,
+  lendCredit,
 };
 
 const ruleOf = (kind: string): ChangeRule<ChangeKind> =>

@@ -10,6 +10,7 @@ import { type ApplyContext, type CheckContext, isSuspended } from '../tx/context
 import { isPlainName } from '../tx/nickname.js';
 import { equalBytes } from '../../../core/src/bytes.js';
 import { NO_KEY, refuseGivenKey, registerGivenKey } from '../beacon/keys.js';
+import { takeLentCredit } from './lendCredit.js';
 import type { ChangeRule } from './rule.js';
 import { isConsentGood } from './consent.js';
 import {
@@ -97,7 +98,7 @@ export function addValidator(context: ApplyContext, body: BodyOf<'join'>, id: Ac
   const account = world.get(ACCOUNTS, id);
   if (account === undefined) return;
   const { publicKey } = account;
-  const creditOf = creditedBy(body, id);
+  const creditOf = body.creditOf ?? takeLentCredit(world, id);
   const one = { id, publicKey, beaconKey: NO_KEY, name, organisation, creditOf };
   countToday(context, 'joined');
   replaceValidators(world, [...newestValidators(world), one]);

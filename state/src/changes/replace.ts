@@ -6,6 +6,7 @@ import { NO_KEY } from '../beacon/keys.js';
 import { ACCOUNTS } from '../schema.js';
 import type { ApplyContext, CheckContext } from '../tx/context.js';
 import { checkAccounts, checkCandidate } from './join.js';
+import { takeLentCredit } from './lendCredit.js';
 import { createApplication, isMachineName } from './promote.js';
 import type { ChangeRule } from './rule.js';
 import {
@@ -47,9 +48,10 @@ export function swapValidator(context: ApplyContext, { validator, account, name 
   const publicKey = world.get(ACCOUNTS, account)?.publicKey;
   if (publicKey === undefined) return;
   countToday(context, 'left');
+  const creditOf = takeLentCredit(world, account);
   replaceValidators(world, [
     ...newestValidators(world).filter(({ id }) => !equalBytes(id, validator)),
-    { id: account, publicKey, beaconKey: NO_KEY, name, organisation: name, creditOf: account },
+    { id: account, publicKey, beaconKey: NO_KEY, name, organisation: name, creditOf },
   ]);
 }
 

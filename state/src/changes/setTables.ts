@@ -1,6 +1,7 @@
 // Kinds 100 to 102 of the state: the validators of other heights than the next, and how many have
 // changed on a day (consensus 8.5e, 8.5f).
 import { list, record, u32, u64, type ValueOf } from '../../../core/src/codec/codec.js';
+import { account } from '../../../core/src/fields.js';
 import { MAX_VALIDATORS } from '../../../core/src/limits.js';
 import { validatorField } from '../tables/chain.js';
 import { keyIs, single, table } from '../table.js';
@@ -40,3 +41,11 @@ export const BEFORE = single(
 );
 
 export const SET_TABLES = [COMING, TODAY, BEFORE] as const;
+
+export const LENT_CREDITS = table({
+  kind: 154,
+  broughtBy: 8,
+  key: keyIs(account),
+  value: record('lent credit', { household: account }),
+  about: "key: a machine's account id. The household whose credit it will use as a validator.",
+});

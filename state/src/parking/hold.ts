@@ -73,6 +73,7 @@ const INDEPENDENT: ReadonlySet<TxKind> = new Set([
   'list',
   'listWithSource',
   'ballot',
+  'review',
   'confirmListing',
   'terms',
   'closeMarket',

@@ -1,6 +1,13 @@
 // Residual sharing (settlement 12): after contracts and ties, the households of a trading market
 // share the rest of their energy in the pool of pool.ts, and only what is left goes to the grid.
-import { largest, least, type Money, type Price, type WattHour } from '../../../core/src/amount.js';
+import {
+  largest,
+  least,
+  type Money,
+  type Price,
+  sumOf,
+  type WattHour,
+} from '../../../core/src/amount.js';
 import { present } from '../../../core/src/assert.js';
 import type { AccountId } from '../../../core/src/ids.js';
 import { wheelingOf } from '../../../core/src/markets.js';
@@ -16,6 +23,7 @@ import {
 } from '../../../market/src/metered/share.js';
 import type { MarketStep } from '../boundary/step.js';
 import type { Results } from '../boundary/tables.js';
+import { tallyPool } from '../confirmation/itemise.js';
 import * as network from '../markets/reputation/network.js';
 import { CONTRACTS } from '../markets/reputation/tables.js';
 import {
@@ -68,6 +76,8 @@ export function shareResidual(
   const members = homes.map((home) => describeHome(step, home, grid));
   const proposed = share(members, rules).pairs;
   const pairs = grid ? fitToFeeder(step, grid, { homes, delivered, proposed }) : proposed;
+  const sumWh = (all: readonly Pair[]): bigint => sumOf(all.map(({ energyWh }) => energyWh));
+  tallyPool(step, { homes, members, rules, isCut: sumWh(pairs) < sumWh(proposed) });
   const numbered = numberPairs(pairs, { homes, firstIndex: findFirstIndex(step) });
   return { shared: sumPairs(pairs, rules), pairs: numbered };
 }

@@ -15,6 +15,7 @@ import { supports } from '../../../core/src/rules.js';
 import { baseCommittee, drawByWeight } from '../../../core/src/select.js';
 import { type MarketStep, periodKey } from '../boundary/step.js';
 import { periodTimes } from '../boundary/timing.js';
+import { isCountersigned } from '../confirmation/tallies.js';
 import { ACCOUNTS, hasSubstance, PERIODS, REGISTERS } from '../schema.js';
 import { type Home, homesOf } from '../settlement/homes.js';
 import { isSuspended } from '../tx/context.js';
@@ -89,6 +90,7 @@ export function drawHouseholds(step: MarketStep, beacon: Hash): number {
   const { world, chain, market, due } = step;
   const key = periodKey(step);
   if (!supports(findPeriodVersion(chain, market, due.period), 'householdsVerify')) return 0;
+  if (isCountersigned(world)) return 0;
   const record = world.get(PERIODS, key);
   // A retried step runs after its deadline, when nobody could vote any more.
   if (record === undefined || !hasSubstance(record) || step.retriedMs !== undefined) return 0;

@@ -69,8 +69,8 @@ function payVerifier(step: MarketStep, account: AccountId, checks: number): Mone
   return (ledger.balance(account).available - before) as Money;
 }
 
-function keepRecord(
-  { world }: MarketStep,
+export function keepRecord(
+  { world }: Pick<MarketStep, 'world'>,
   account: AccountId,
   { outcome, earned }: { readonly outcome: DutyOutcome; readonly earned: Money },
 ): void {

@@ -12,6 +12,7 @@ import {
   type TxKind,
 } from '../../../core/src/tx.js';
 import { ACCOUNT_GENERATORS } from './drawAccounts.js';
+import { CONFIRMATION_GENERATORS } from './drawConfirmation.js';
 import { CONTRACT_GENERATORS } from './drawContracts.js';
 import { DEAL_GENERATORS } from './drawDeals.js';
 import { DUTY_GENERATORS } from './drawDuties.js';
@@ -43,6 +44,7 @@ const GENERATORS: Generators<TxKind> = {
   ...SOURCE_GENERATORS,
   ...TIE_GENERATORS,
   ...SEAL_GENERATORS,
+  ...CONFIRMATION_GENERATORS,
 };
 
 /** How often one seed sends each kind, and how often it distorts a transaction. */
@@ -52,8 +54,9 @@ export interface Mix {
 }
 
 /** Each seed leaves out some rare kinds and favours others, which finds more than an even mix. */
-export function drawMix(random: Random): Mix {
-  const rates = TX_KINDS.map((kind): [TxKind, number] => {
+export function drawMix(random: Random, countersigns = false): Mix {
+  const kinds = TX_KINDS.filter((kind) => countersigns || !(kind in CONFIRMATION_GENERATORS));
+  const rates = kinds.map((kind): [TxKind, number] => {
     const { rate } = GENERATORS[kind];
     return [kind, rate >= 0.5 ? rate : rate * random.pick([0, 1, 1, 1, 4])];
   });
@@ -112,7 +115,7 @@ export function encodeDraft(
 /** The candidates of one block. Kinds come in random order; a meter's readings stay in order. */
 export function drawCandidates(scene: Scene, mix: Mix, isFinishing: boolean): readonly Tx[] {
   const { random, chain, timeMs, memory } = scene;
-  const kinds = TX_KINDS.filter(
+  const kinds = [...mix.rates.keys()].filter(
     (kind) =>
       (!isFinishing || GENERATORS[kind].finishes) &&
       random.chance(mix.rates.get(kind) ?? 0) &&

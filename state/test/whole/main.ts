@@ -19,6 +19,7 @@ const { values } = parseArgs({
     large: { type: 'boolean', default: false },
     sheets: { type: 'boolean' },
     ties: { type: 'boolean' },
+    countersigns: { type: 'boolean' },
     first: { type: 'boolean', default: false },
     counts: { type: 'boolean', default: false },
   },
@@ -35,7 +36,8 @@ const readNumber = (name: string, text: string): number =>
     : refuse(`--${name} takes a whole number of up to 9 digits, not "${text}".`);
 
 function readOptions(): ScenarioOptions {
-  const common = { isLarge: values.large, hasTwin: values.sheets, hasTies: values.ties };
+  const { large: isLarge, sheets: hasTwin, ties: hasTies, countersigns } = values;
+  const common = { isLarge, hasTwin, hasTies, countersigns };
   if (values.version === undefined) return common;
   const version = readNumber('version', values.version);
   return isVersion(version)

@@ -20,6 +20,7 @@ import { admissionRefusal } from '../../src/kinds.js';
 import { chainIn, upgraded } from '../../src/versions/versions.js';
 import { type LeafWrite, World } from '../../src/world.js';
 import { readOnce } from '../harness.js';
+import { ConfirmationCheck } from './drawConfirmation.js';
 import { GreenCheck } from './drawSources.js';
 import { BillingCheck } from './checkBilling.js';
 import { BoundsCheck } from './checkBounds.js';
@@ -80,6 +81,7 @@ export class Run {
       new IndexCheck(),
       new MandateCheck(this.coverage),
       new DutyCheck(),
+      new ConfirmationCheck(this.coverage),
       new OversightCheck(),
       new CentreCheck(),
       new MoneyCheck(world),

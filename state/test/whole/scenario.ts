@@ -37,12 +37,16 @@ export interface ScenarioOptions {
   readonly hasTwin?: boolean | undefined;
   /** Whether the validators propose ties. Default: in some seeds. */
   readonly hasTies?: boolean | undefined;
+  /** Whether households countersign, from the start or after a vote. Default: in some seeds. */
+  readonly countersigns?: boolean | undefined;
 }
 
 /** Odd, because odd seeds begin with sheets and even ones vote to switch. */
 const TWIN_EVERY = 9;
 /** Two of so many seeds have tiny batches. It shares no factor with the other rules of seeds. */
 const DIVIDED_EVERY = 7;
+/** These seeds have no twin, because ties between orders go by their tags only on sheets. */
+const COUNTERSIGNED_EVERY = 11;
 
 export interface Failure {
   /** The name of the check, or the message of the exception. */
@@ -80,7 +84,7 @@ function drawBlocks(
   setup: Setup,
   options: ScenarioOptions & { highestVersion: Version; isLarge: boolean },
 ): void {
-  const { highestVersion, isLarge, injectsBugs, hasTwin } = options;
+  const { highestVersion, isLarge, injectsBugs, hasTwin, countersigns } = options;
   const { random } = setup.style;
   const memory: Memory = {
     setup,
@@ -89,12 +93,12 @@ function drawBlocks(
     bids: new Map(),
     silentUntil: new Map(),
     silenceRate: random.pick([0, 0.03, 0.1, 0.3]),
-    switchRate: !hasTwin ? 0 : isLarge ? 0.4 : random.pick([0.03, 0.06, 0.2]),
+    switchRate: !hasTwin && !countersigns ? 0 : isLarge ? 0.4 : random.pick([0.03, 0.06, 0.2]),
     hasTies: options.hasTies ?? random.chance(hasTwin ? 0.8 : 0.5),
     serial: 0,
     salt: 0n,
   };
-  const mix = drawMix(random);
+  const mix = drawMix(random, countersigns);
   const outageRate = random.pick([0, 0, 0.005, 0.02]);
   const length = isLarge ? random.between(25, 40) : random.between(150, 260);
   // The last blocks of a history start nothing new.
@@ -172,9 +176,14 @@ export function runSeed(seed: number, options: ScenarioOptions = {}): Outcome {
     highestVersion = options.version ?? NEWEST_VERSION,
   } = options;
   const allowed = VERSIONS.filter((one) => one <= highestVersion);
+  const countersigns =
+    (options.countersigns ?? (!options.hasTwin && (seed + 1) % COUNTERSIGNED_EVERY === 0)) &&
+    supports(highestVersion, 'countersign');
   const hasTwin =
-    (options.hasTwin ?? seed % TWIN_EVERY === 0) && supports(highestVersion, 'hasSheets');
-  const beginsWithSheets = hasTwin && seed % 2 === 1;
+    !countersigns &&
+    (options.hasTwin ?? seed % TWIN_EVERY === 0) &&
+    supports(highestVersion, 'hasSheets');
+  const beginsWithSheets = countersigns ? random.chance(0.75) : hasTwin && seed % 2 === 1;
   const {
     version = beginsWithSheets || random.chance(0.65) ? highestVersion : random.pick(allowed),
   } = options;
@@ -189,10 +198,16 @@ export function runSeed(seed: number, options: ScenarioOptions = {}): Outcome {
   // Few steps a block put restarts and upgrades between the parts of a step.
   const { consensus } = setup.genesis as { readonly consensus: object };
   const isShort = batchSize !== undefined && seed % (2 * DIVIDED_EVERY) === DIVIDED_EVERY + 1;
-  const short = isShort && { consensus: { ...consensus, maxBoundarySteps: 4 } };
+  const signsAtOnce = countersigns && supports(version, 'countersign') && random.chance(0.8);
+  const changed = {
+    ...consensus,
+    ...(isShort && { maxBoundarySteps: 4 }),
+    ...(signsAtOnce && { checkpointMinutes: random.pick([1, 15, 60, 360]) }),
+  };
+  const all = { ...options, highestVersion, isLarge, injectsBugs, hasTwin, countersigns };
   return runChecked(
-    { genesis: { ...setup.genesis, ...layout, ...short }, hasTwin, batchSize },
-    (run) => drawBlocks(run, setup, { ...options, highestVersion, isLarge, injectsBugs, hasTwin }),
+    { genesis: { ...setup.genesis, ...layout, consensus: changed }, hasTwin, batchSize },
+    (run) => drawBlocks(run, setup, all),
   );
 }
 

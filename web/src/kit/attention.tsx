@@ -35,6 +35,7 @@ const SUBJECTS: Readonly<Record<string, 'meter' | 'trust'>> = {
   twoHeaders: 'trust',
   shorterChain: 'trust',
   wrongBill: 'trust',
+  missingSignatures: 'trust',
 };
 
 export function Attention() {

@@ -90,6 +90,10 @@ export const billingRoutes = {
         .boolean()
         .optional()
         .describe("Closes although shares differ from the DSO's."),
+      allowUnconfirmed: z
+        .boolean()
+        .optional()
+        .describe("Closes a prepaid market without waiting for the households' confirmation."),
       previewHash: z
         .string()
         .max(64)

@@ -4,6 +4,7 @@ import { describeAccount } from '../../explorer/accounts.js';
 import { describeBlock, listBlocks } from '../../explorer/blocks.js';
 import { searchChain } from '../../explorer/search.js';
 import { describeTransaction } from '../../explorer/transactions.js';
+import { countConfirmedPeriods, describeVerifiers } from '../../explorer/verifiers.js';
 import { defineQuery } from '../route.js';
 import { CHAIN_MONEY, HEIGHT } from './fields.js';
 
@@ -18,6 +19,19 @@ export const explorerRoutes = {
     units: { tip: HEIGHT, lowest: HEIGHT, older: HEIGHT },
     params: z.strictObject({ from: height.optional().describe('The `older` of the page before.') }),
     run: (office, { from }) => listBlocks(office, from),
+  }),
+  explorer_confirmed: defineQuery({
+    summary: 'Counts the settled and the confirmed periods of yesterday and today.',
+    scope: 'read',
+    params: z.strictObject({}),
+    run: countConfirmedPeriods,
+  }),
+  explorer_verifiers: defineQuery({
+    summary:
+      'Lists the households drawn for the newest periods, and how often validators are drawn.',
+    scope: 'read',
+    params: z.strictObject({}),
+    run: describeVerifiers,
   }),
   explorer_search: defineQuery({
     summary: 'Finds a block, a transaction, an account or a member.',

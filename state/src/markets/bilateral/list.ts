@@ -11,6 +11,7 @@ import type { TxOf } from '../../../../core/src/tx.js';
 import type { VerifySignature } from '../../../../core/src/vote.js';
 import { periodTimes } from '../../boundary/timing.js';
 import { type Chain, marketWith } from '../../chain.js';
+import { submitForReview } from '../../confirmation/signatures.js';
 import { ACCOUNTS, PERIODS } from '../../schema.js';
 import { LISTED, LISTING_SOURCES } from './tables.js';
 import type { CheckContext, Writes } from '../../tx/context.js';
@@ -96,6 +97,7 @@ export const list = (context: CheckContext, tx: ListingTx): ErrorCode | Writes =
       buyerLock: NO_MONEY,
       contracts: [],
     });
+    submitForReview(context, terms);
     for (const account of parties) countListed(world, account, 1);
     const key = { market: market.id, period: terms.period };
     const period = openPeriod(world, market, key);

@@ -130,7 +130,10 @@ export function refuseParty(party: PartyStanding | undefined): ErrorCode | undef
 }
 
 /** Energy, price and number of periods, whoever agrees on them. */
-export function checkAmounts(market: MarketConfig, terms: ListingTerms): ErrorCode | undefined {
+export function checkAmounts(
+  market: MarketConfig,
+  terms: Pick<ListingTerms, 'count' | 'energyWh' | 'price'> & Partial<ListingTerms>,
+): ErrorCode | undefined {
   const { count, energyWh, price, replaces } = terms;
   if (count < 1 || count > MAX_LISTING_PERIODS) return 'AMOUNT_RANGE';
   if (replaces !== undefined && count !== 1) return 'AMOUNT_RANGE';

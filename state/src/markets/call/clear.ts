@@ -6,6 +6,7 @@ import { clearCall } from '../../../../market/src/call/clear.js';
 import { type MarketStep, periodKey, type StepResult } from '../../boundary/step.js';
 import type { Bidder } from '../../boundary/tables.js';
 import { periodTimes } from '../../boundary/timing.js';
+import { tallyBook } from '../../confirmation/itemise.js';
 import {
   type Order,
   type OrderKey,
@@ -52,6 +53,7 @@ function runAuction(step: MarketStep, opened: readonly Entry<OrderKey, Order>[])
   book.sort((a, b) => (a.place < b.place ? -1 : 1));
   const accountOf = (order: number) => present(book[order], 'an order of the book').account;
   const { trades } = clearCall(book, { tick: step.market.params.tick });
+  tallyBook(step, 'book', { owners: book, orders: book, trades });
   return trades.map(({ sell, buy, energyWh, price, biddingRound, queue }) => ({
     seller: accountOf(sell),
     buyer: accountOf(buy),

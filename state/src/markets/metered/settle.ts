@@ -22,6 +22,7 @@ import {
   type Shared,
   type ShareRules,
 } from '../../../../market/src/metered/share.js';
+import { type Pool, tallyPool } from '../../confirmation/itemise.js';
 import { keep } from '../../settlement/again.js';
 import type { Energy } from '../../settlement/homes.js';
 import {
@@ -47,15 +48,15 @@ const pricesOf = ({ market }: MarketStep): ShareRules => ({
   isNetted: market.params.netting,
 });
 
-export const computeShares = (step: MarketStep, homes: readonly MeteredAccount[]): Shared =>
-  share(
-    homes.map((home) => sharerOf(step, home)),
-    pricesOf(step),
-  );
+export function computeShares(step: MarketStep, homes: readonly MeteredAccount[]): Shared & Pool {
+  const [members, rules] = [homes.map((home) => sharerOf(step, home)), pricesOf(step)];
+  return { homes, members, rules, ...share(members, rules) };
+}
 
 /** Who shares what with whom. */
 function shareAll(step: MarketStep, metered: readonly MeteredAccount[]): Results {
   const shared = computeShares(step, metered);
+  tallyPool(step, shared);
   const homes = metered.map(({ account, energy }, i) => {
     const traded = present(shared.traded[i], 'a part per home');
     const { soldWh, boughtWh } = traded;

@@ -5,9 +5,17 @@ import { supports } from '../../../../core/src/rules.js';
 import { equalBytes } from '../../../../core/src/bytes.js';
 import { present } from '../../../../core/src/assert.js';
 import { matchArrival } from '../../../../market/src/continuous/arrival.js';
-import { findPass, type GreenRole } from '../../../../market/src/green.js';
+import { listPartners } from '../../../../market/src/continuous/partners.js';
+import type { GreenRole } from '../../../../market/src/green.js';
 import { contractKeyOf } from '../../../../core/src/listing.js';
-import { BOOK, type OpenOrder, type TradeKey } from '../../schema.js';
+import {
+  recordArrival,
+  recordFill,
+  recordRest,
+  recordRole,
+  tallyArrivals,
+} from '../../confirmation/arrivals.js';
+import { BOOK, type TradeKey } from '../../schema.js';
 import type { MarketStep, StepResult } from '../../boundary/step.js';
 import { byTrades } from '../../settlement/trades.js';
 import { findGreenRole } from '../../sources/lookUp.js';
@@ -31,19 +39,6 @@ import type { ChainMechanism } from '../mechanism.js';
 import { CLEARED, listOwnOrders, matchBook, openBook } from './clear.js';
 import { cancel, terms } from './openOrders.js';
 
-/** Resting orders of the other side that the arriving one meets, best first, then earliest. */
-function crossing(at: BookAt, { order }: BookOrder): readonly BookOrder[] {
-  const sells = order.side === 'sell';
-  const better = (a: OpenOrder, b: OpenOrder): number =>
-    a.price === b.price ? 0 : a.price < b.price === !sells ? -1 : 1;
-  const version = findPeriodVersion(at.ledger.chain, at.market, at.key.period);
-  const keepsTypes = supports(version, 'continuousKeepsTypes');
-  return bookOf(at.world, at.key)
-    .filter(({ order: o }) => o.side !== order.side && (o.type === order.type || !keepsTypes))
-    .filter(({ order: o }) => (sells ? o.price >= order.price : o.price <= order.price))
-    .sort((a, b) => better(a.order, b.order) || (a.order.place < b.order.place ? -1 : 1));
-}
-
 /** A resold contract has the source of its first seller. */
 function findRole(at: BookAt, { account, order }: BookOrder): GreenRole | undefined {
   const { world, market, key, ledger } = at;
@@ -56,27 +51,28 @@ function findRole(at: BookAt, { account, order }: BookOrder): GreenRole | undefi
   );
 }
 
-/** The crossing orders that the arriving one may take, green pairs first (energy-sources 3). */
-function listPartners(at: BookAt, one: BookOrder): readonly BookOrder[] {
-  const own = findRole(at, one);
-  const isSale = one.order.side === 'sell';
-  const passes: BookOrder[][] = [[], []];
-  for (const other of crossing(at, one)) {
-    const role = findRole(at, other);
-    const pass = isSale ? findPass(own, role) : findPass(role, own);
-    if (pass !== undefined) passes[pass]?.push(other);
-  }
-  return passes.flat();
+/** Records the arriving order for the tally, and returns the resting orders that it may take. */
+function openArrival(at: BookAt, one: BookOrder) {
+  const version = findPeriodVersion(at.ledger.chain, at.market, at.key.period);
+  const keepsTypes = supports(version, 'continuousKeepsTypes');
+  const describe = (other: BookOrder) => {
+    const { side, price, type, energyWh: remainingWh } = other.order;
+    return { other, side, price, type: keepsTypes ? type : '', remainingWh };
+  };
+  const greenRole = findRole(at, one);
+  recordArrival(at, one, greenRole);
+  return listPartners(
+    { greenRole, ...describe(one) },
+    bookOf(at.world, at.key).map(describe),
+    ({ other }) =>
+      recordRole(at, other, { greenRole: findRole(at, other), place: one.order.place }),
+  );
 }
 
 /** Trades an order that was just locked for, and rests what is left of it. */
 export function arrive(at: BookAt, one: BookOrder): void {
   const { account, order } = one;
-  const resting = listPartners(at, one).map((other) => ({
-    other,
-    price: other.order.price,
-    remainingWh: other.order.energyWh,
-  }));
+  const resting = openArrival(at, one);
   const { fills, remainingWh, selfTradeWh } = matchArrival(
     {
       side: order.side,
@@ -86,7 +82,8 @@ export function arrive(at: BookAt, one: BookOrder): void {
     },
     resting,
   );
-  for (const { resting: met, energyWh } of fills) {
+  for (const { resting: met, energyWh, price } of fills) {
+    for (const party of [one, met.other]) recordFill(at, party, energyWh, price);
     const left = tradedOff(at.market, met.other.order, energyWh);
     putOrder(at, met.other, left.energyWh === 0n ? undefined : left);
   }
@@ -105,8 +102,8 @@ export function arrive(at: BookAt, one: BookOrder): void {
   for (const deal of deals) if (isRight(deal)) sellRight(at, deal, one.order.place);
   if (selfTradeWh > 0n) sayReduced(at, one, { code: 'SELF_TRADE', energyWh: selfTradeWh });
   restOrder(at, one, { remainingWh, selfTradeWh });
-  for (const { resting: met } of fills) dropOtherSide(at, met.other);
-  if (fills.length > 0) dropOtherSide(at, one);
+  for (const { resting: met } of fills) dropOtherSide(at, met.other, order.place);
+  if (fills.length > 0) dropOtherSide(at, one, order.place);
   changePeriod(at.world, at.key, () => ({ live: bookOf(at.world, at.key).length }));
 }
 
@@ -148,7 +145,7 @@ function sellRight(at: BookAt, deal: BookDeal, place: bigint): void {
  * Whoever has traded is on that side of the period: its orders of the other side go (settlement
  * 7.4). A right is of no side.
  */
-function dropOtherSide(at: BookAt, { account, order }: BookOrder): void {
+function dropOtherSide(at: BookAt, { account, order }: BookOrder, place: bigint): void {
   if (order.right !== undefined) return;
   const orders = at.world.get(BOOK, orderKeyOf(at, account))?.orders ?? [];
   for (const other of orders) {
@@ -156,13 +153,17 @@ function dropOtherSide(at: BookAt, { account, order }: BookOrder): void {
     const one = { account, order: other };
     releaseLock(at.ledger, account, other.lock);
     putOrder(at, one, undefined);
+    recordRest(at, one, 0n, place);
     sayReduced(at, one, { code: 'WRONG_SIDE', energyWh: other.energyWh });
   }
 }
 
 /** The gate: what rests goes to the grid; trades stand, also where the gate is late (5a.6c). */
 const GATE: Clearing = {
-  match: (step) => matchBook(step, () => []),
+  match(step) {
+    tallyArrivals(step);
+    return matchBook(step, () => []);
+  },
   booksTradesFirst: true,
   bookBidder(step, bidder) {
     for (const one of listOwnOrders(step, bidder)) closeOrder(openBook(step), one, 'UNMATCHED');

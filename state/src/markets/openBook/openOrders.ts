@@ -8,6 +8,7 @@ import type { MarketConfig } from '../../../../core/src/markets.js';
 import type { TxOf } from '../../../../core/src/tx.js';
 import { checkQuantity } from '../../../../market/src/order.js';
 import { windowOf } from '../../boundary/timing.js';
+import { recordRest } from '../../confirmation/arrivals.js';
 import { BOOK, type OpenOrder, type PeriodKey } from '../../schema.js';
 import type { ApplyContext, CheckContext } from '../../tx/context.js';
 import { countLive, refusePhase } from '../../tx/orders.js';
@@ -64,6 +65,7 @@ export const cancel: MarketRule<'cancel'> = (context, market, tx) => {
     const at = bookIn(applying, market, tx.body);
     releaseLock(at.ledger, sender, found.lock);
     putOrder(at, { account: sender, order: found }, undefined);
+    recordRest(at, { order: found }, 0n, applying.place);
     countLive(at.world, market, { key: orderKeyOf(at, sender), change: -1 });
   };
 };

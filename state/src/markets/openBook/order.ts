@@ -11,6 +11,7 @@ import type { TxOf } from '../../../../core/src/tx.js';
 import { checkQuantity } from '../../../../market/src/order.js';
 import { checkStepQuotes, quotesPerPrice } from '../../../../market/src/twoRound/adjust.js';
 import { marketOf } from '../../chain.js';
+import { isFullOfChanges, recordRest } from '../../confirmation/arrivals.js';
 import { claimsOtherSource } from '../../sources/lookUp.js';
 import { applyLockPrice, putOrder } from './book.js';
 import { onOfferWh, tradeOf } from '../bilateral/rights.js';
@@ -108,12 +109,15 @@ export const reduce: TxRule<'reduce'> = (context, tx) => {
   if (energyWh >= found.energyWh) return 'QUANTITY_LIMIT';
   const small = checkQuantity(energyWh, { minOrderWh: market.params.minOrderWh as WattHour });
   if (small !== undefined) return small;
+  const at = { world: context.world, key: tx.body };
+  if (isFullOfChanges(at, { order: found })) return 'QUOTA';
   return (applying) => {
     const lock = openLockOf(market, { ...found, energyWh });
     moveLock(applying.ledger, tx.sender, { from: found.lock, to: lock });
     // It keeps its time: whoever wants less does not go to the end of the queue.
     const next = { ...found, energyWh, lock };
     putOrder(bookIn(applying, market, tx.body), { account: tx.sender, order: found }, next);
+    recordRest(at, { order: found }, energyWh, applying.place);
   };
 };
 

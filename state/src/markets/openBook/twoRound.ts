@@ -5,6 +5,7 @@ import type { OpenTrade } from '../../../../market/src/openBook.js';
 import { quotesPerPrice } from '../../../../market/src/twoRound/adjust.js';
 import { clearRound1, clearRound2 } from '../../../../market/src/twoRound/clear.js';
 import { type MarketStep, periodKey, type StepResult } from '../../boundary/step.js';
+import { tallyBook } from '../../confirmation/itemise.js';
 import { periodGroup, REFERENCES } from '../../schema.js';
 import { byTrades } from '../../settlement/trades.js';
 import { type Clearing, runClearing } from '../clearing.js';
@@ -28,7 +29,9 @@ const optionsOf = ({ market }: MarketStep) => ({
 });
 
 function runRound1(step: MarketStep, orders: readonly BookOrder[]): readonly OpenTrade[] {
-  const { trades, references } = clearRound1(listOpenOrders(step, orders), optionsOf(step));
+  const open = listOpenOrders(step, orders);
+  const { trades, references } = clearRound1(open, optionsOf(step));
+  tallyBook(step, 'book', { owners: orders, orders: open, trades });
   for (const { type = '', askMax, bidMin } of references)
     step.world.set(REFERENCES, { type, ...periodKey(step) }, { askMax, bidMin });
   return trades;
@@ -50,7 +53,7 @@ const referencesOf = ({ world, due }: MarketStep) => world.entries(REFERENCES, p
 
 const ROUND_2: Clearing = {
   // Round 2 too late is void by itself: the trades of round 1 stand (consensus 5a.6d).
-  match: (step) => matchBook(step, (orders) => (isLate(step) ? [] : round2(step, orders).trades)),
+  match: (step) => matchBook(step, (orders) => (isLate(step) ? [] : runRound2(step, orders))),
   booksTradesFirst: true,
   bookBidder(step, bidder) {
     const { account, order } = findOnlyOrder(step, bidder);
@@ -66,10 +69,11 @@ const ROUND_2: Clearing = {
 const clear = (step: MarketStep): StepResult => runClearing(step, ROUND_1);
 const adjust = (step: MarketStep): StepResult => runClearing(step, ROUND_2);
 
-const round2 = (step: MarketStep, orders: readonly BookOrder[]) =>
-  clearRound2(
+function runRound2(step: MarketStep, orders: readonly BookOrder[]): readonly OpenTrade[] {
+  const open = listOpenOrders(step, orders);
+  const { trades } = clearRound2(
     {
-      orders: listOpenOrders(step, orders),
+      orders: open,
       remainingWh: orders.map(({ order }) => order.energyWh),
       references: referencesOf(step).map(({ key, value }) => ({
         type: key.type,
@@ -84,6 +88,10 @@ const round2 = (step: MarketStep, orders: readonly BookOrder[]) =>
       perPrice: quotesPerPrice(step.chain.priceDecimals),
     },
   );
+  const quoted = open.map((one, i) => ({ quotes: orders[i]?.order.quotes ?? [], ...one }));
+  tallyBook(step, 'round2', { owners: orders, orders: quoted, trades });
+  return trades;
+}
 
 export const twoRound: ChainMechanism = {
   ...byTrades,

@@ -1,9 +1,10 @@
 // The uniform-price market on the chain (market-uniform 1-5): open orders until `clear`, one price.
-import { compareIds } from '../../../../core/src/bytes.js';
+import { compareBytes } from '../../../../core/src/bytes.js';
 import { present } from '../../../../core/src/assert.js';
 import type { OpenTrade } from '../../../../market/src/openBook.js';
 import { clearUniform } from '../../../../market/src/uniform/clear.js';
 import type { MarketStep, StepResult } from '../../boundary/step.js';
+import { listTieBreakers, tallyBook } from '../../confirmation/itemise.js';
 import { byTrades } from '../../settlement/trades.js';
 import { type Clearing, runClearing } from '../clearing.js';
 import type { ChainMechanism } from '../mechanism.js';
@@ -20,11 +21,18 @@ import {
 import { cancel, terms } from './openOrders.js';
 
 function runAuction(step: MarketStep, orders: readonly BookOrder[]): readonly OpenTrade[] {
-  const accountOf = (index: number) => present(orders[index], 'an order of the book').account;
-  return clearUniform(listOpenOrders(step, orders), {
+  const ids = listTieBreakers(
+    step,
+    orders.map(({ account }) => account),
+  );
+  const findId = (index: number) => present(ids[index], 'an order of the book');
+  const open = listOpenOrders(step, orders);
+  const { trades } = clearUniform(open, {
     tick: step.market.params.tick,
-    compareIds: (a, b) => compareIds(accountOf(a), accountOf(b)),
-  }).trades;
+    compareIds: (a, b) => compareBytes(findId(a), findId(b)),
+  });
+  tallyBook(step, 'book', { owners: orders, orders: open, trades });
+  return trades;
 }
 
 const AUCTION: Clearing = {

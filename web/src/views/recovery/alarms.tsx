@@ -22,6 +22,7 @@ const subjects = selectWords(recoveryPart, 'subjects');
 
 /** A wrong bill can be off by less than a cent. */
 const FORMATS = {
+  count: (count: string): string => count,
   energy: (wh: string): string => energy(wh, 3),
   money: (units: string): string => money(units, 4),
   price: (units: string): string => price(units, 4),
@@ -93,7 +94,13 @@ async function dismiss(): Promise<void> {
   location.hash = hrefOf('today');
 }
 
-export function BillAlarm({ alarm }: { readonly alarm: Bill }): JSX.Element {
+export function BillAlarm({
+  alarm,
+  isHalted,
+}: {
+  readonly alarm: Bill;
+  readonly isHalted: boolean;
+}): JSX.Element {
   const say = words();
   const rows = alarm.differences.map(({ subject, expected, found, isLimit, startMs }): Row => {
     const format = FORMATS[SUBJECTS[subject]];
@@ -109,20 +116,26 @@ export function BillAlarm({ alarm }: { readonly alarm: Bill }): JSX.Element {
     <Section title={say.billTitle}>
       <Figures titles={[say.expected, say.found]} rows={rows} />
       {alarm.count > rows.length && <p>{say.more({ count: alarm.count - rows.length })}</p>}
-      <p class="quiet">{say.billAdvice}</p>
+      <p class="quiet">
+        {say.billAdvice} {isHalted ? say.halted : say.goesOn}
+      </p>
       <Actions file={alarm.file} label={say.dismiss} end={dismiss} />
     </Section>
   );
 }
 
 /** Shows nothing in a community whose chain bills nothing. */
-export function Checks({ agreedMs, omissions }: Alarms): JSX.Element | null {
-  if (agreedMs === undefined && omissions.length === 0) return null;
+export function Checks({ agreedMs, omissions, confirmation }: Alarms): JSX.Element | null {
+  const hasBills = agreedMs !== undefined || omissions.length > 0;
+  if (!hasBills && confirmation === undefined) return null;
   const say = words();
   const when = agreedMs && `${shortDay(agreedMs)} ${clock(agreedMs)}`;
   return (
     <Section title={say.checksTitle}>
-      <p>{when ? say.agreed({ when }) : say.notAgreed}</p>
+      <p>
+        {hasBills && (when ? say.agreed({ when }) : say.notAgreed)}{' '}
+        {confirmation && say.signed(confirmation)}
+      </p>
       {omissions.map((one) => (
         <p key={one} class="quiet">
           {reasons()[one]}

@@ -35,7 +35,7 @@ export function TrustView(): JSX.Element {
   return (
     <>
       <h1>{say.title}</h1>
-      {bill && <BillAlarm alarm={bill} />}
+      {bill && <BillAlarm alarm={bill} isHalted={alarms?.confirmation !== undefined} />}
       {chain && <ChainAlarm alarm={chain} accept={trust} />}
       {alarms && <Checks {...alarms} />}
       <Section title={say.block}>

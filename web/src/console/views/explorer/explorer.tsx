@@ -11,9 +11,11 @@ import { useQuery } from '../../kit/hooks.js';
 import { Notice } from '../../kit/notice.js';
 import { session } from '../../kit/session.js';
 import { BlockPage } from './block.js';
+import { ConfirmedLine } from './confirmed.js';
 import { nameKind } from './kinds.js';
 import { AccountPage, TransactionPage } from './pages.js';
 import { BlockLink, PageLink } from './parts.js';
+import { VerifiersPage } from './verifiers.js';
 import { words } from './words.js';
 
 type Row = ResultOf<'explorer_blocks'>['rows'][number];
@@ -43,6 +45,7 @@ function LatestBlocks(params: { readonly from?: string }): JSX.Element {
   const renderCount = ({ count }: Row): string => (count === 0 ? '' : whole(count));
   return (
     <Section title={text.latest}>
+      <ConfirmedLine />
       <Table
         {...{ label: text.title, rows, empty: text.noBlocks }}
         findKey={({ height }) => String(height)}
@@ -101,6 +104,7 @@ function Page(): JSX.Element {
   const [page, id = ''] = rest;
   const { from, height, q: text } = Object.fromEntries(query);
   const paging = from === undefined ? {} : { from };
+  if (page === 'verifiers') return <VerifiersPage />;
   if (page === 'block') return <BlockPage height={id} {...paging} />;
   if (page === 'transaction') return <TransactionPage id={id} height={height} />;
   if (page === 'account') return <AccountPage account={id} {...paging} />;

@@ -24,6 +24,7 @@ import {
 import { BalanceFigure } from '../bank/balances.js';
 import { joinNames } from '../billing/preview.js';
 import { RecentEnergy } from '../energy/recent.js';
+import { ConfirmedLine } from '../explorer/confirmed.js';
 import { ClockNotice } from './clockNotice.js';
 import { RestoreReport } from './restoreReport.js';
 import { words } from './words.js';
@@ -194,6 +195,7 @@ export function OverviewView(): JSX.Element {
         </div>
         <div id="tasks">
           <AttentionList query={attention} />
+          <ConfirmedLine />
           {query.data === undefined ? <Notice of={query} /> : <Month status={query.data} />}
         </div>
       </div>

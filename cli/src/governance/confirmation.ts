@@ -1,0 +1,109 @@
+// `busbar validator verifiers`, `countersign` and `credit`: shows which periods the households have
+// confirmed, and proposes to change how they take part (confirmation 1; consensus 8.5p).
+import { printFixed } from '../../../core/src/decimal.js';
+import { ProtocolError } from '../../../core/src/errors.js';
+import { accountIn, parseAccount } from '../../../core/src/ids.js';
+import { CONSENSUS_RANGES } from '../../../core/src/params.js';
+import { accountsOf } from '../../../operator/src/connection/allPages.js';
+import { type NodeOptions, openClient } from '../../../operator/src/connection/client.js';
+import { hasKind } from '../../../operator/src/connection/rulesOfChain.js';
+import { CHECKPOINT_MINUTES } from '../../../operator/src/genesis/setupMarket.js';
+import { openNode, propose } from '../../../operator/src/governance/proposal.js';
+import { printJson, printLine, printTable } from '../../../operator/src/print.js';
+import type { SubmitOptions } from '../../../operator/src/signing/submit.js';
+import type { ResultOf } from '../../../rpc/src/client/typedClient.js';
+
+type Draw = ResultOf<'chain_confirmation'>['periods'][number];
+
+const SHOWN_PERIODS = 8;
+const MAX_NAMED = 4;
+
+function describeVerifiers({ verifiers }: Draw): string {
+  const named = verifiers
+    .slice(0, MAX_NAMED)
+    .map(
+      ({ account, weightPpm }) =>
+        `${account.slice(0, 10)}... (${printFixed(BigInt(weightPpm) / 10_000n, 2)})`,
+    );
+  const more = verifiers.length > MAX_NAMED ? ` and ${verifiers.length - MAX_NAMED} more` : '';
+  return named.join(', ') + more || 'nobody was on the roster';
+}
+
+export async function showVerifiers(options: NodeOptions & { json?: boolean }): Promise<void> {
+  const found = await openClient(options).call('chain_confirmation', {
+    periods: `${SHOWN_PERIODS}`,
+  });
+  if (options.json === true) return printJson(found);
+  const { checkpointMinutes, candidates, confirmed, settled, periods } = found;
+  if (checkpointMinutes === '0')
+    return printLine(
+      'Households do not countersign. To propose it: busbar validator countersign on',
+    );
+  printLine(
+    `Households on today's roster: ${candidates}. They sign every ${checkpointMinutes} minutes.`,
+  );
+  printLine(`Since yesterday, ${confirmed} of ${settled} settled periods are confirmed.`);
+  printTable<Draw>('Newest periods', periods, [
+    {
+      title: 'from (UTC)',
+      of: ({ start }) => new Date(Number(start)).toISOString().slice(0, 16).replace('T', ' '),
+    },
+    { title: 'status', of: ({ isConfirmed }) => (isConfirmed ? 'confirmed' : 'final') },
+    {
+      title: 'signed',
+      of: ({ verifiers }) =>
+        `${verifiers.filter((one) => one.hasSigned).length} of ${verifiers.length}`,
+      right: true,
+    },
+    { title: 'drawn (weight)', of: describeVerifiers },
+  ]);
+}
+
+async function openActor(options: SubmitOptions, kind: 'countersigning' | 'lendCredit') {
+  const actor = await openNode(options);
+  if (hasKind(actor.parameters, kind)) return actor;
+  throw new ProtocolError(
+    'NOT_SUPPORTED',
+    'this needs rules version 8: see busbar upgrade propose --help',
+  );
+}
+
+export async function proposeCountersigning(text: string, options: SubmitOptions): Promise<void> {
+  const { max } = CONSENSUS_RANGES.checkpointMinutes;
+  const given = text === 'on' ? `${CHECKPOINT_MINUTES}` : text === 'off' ? '0' : text;
+  const minutes = /^\d{1,4}$/.test(given) ? Number(given) : -1;
+  if (minutes < 0 || minutes > max)
+    throw new ProtocolError(
+      'USAGE',
+      `give on, off, or the minutes between two checkpoints, up to ${max}`,
+    );
+  const tx = {
+    kind: 'countersigning',
+    body: { market: '', minutes },
+    about: { minutes: `${minutes}` },
+  } as const;
+  await propose(await openActor(options, tx.kind), tx, options);
+}
+
+export async function proposeCredit(
+  name: string,
+  household: string,
+  options: SubmitOptions,
+): Promise<void> {
+  const actor = await openActor(options, 'lendCredit');
+  const { validators } = await actor.client.call('chain_validators', {});
+  const machine =
+    validators.find((one) => one.name === name)?.id ??
+    (await accountsOf(actor.client)).find(
+      ({ role, organisation }) => role === 'full' && organisation === name,
+    )?.account ??
+    name;
+  if (accountIn(machine) === undefined)
+    throw new ProtocolError(
+      'NOT_FOUND',
+      `no machine is named ${name}: give its name on the chain, such as machine-2, or its account`,
+    );
+  const lender = household === 'none' ? machine : household;
+  const body = { market: '', machine: parseAccount(machine), household: parseAccount(lender) };
+  await propose(actor, { kind: 'lendCredit', body, about: { machine: name, household } }, options);
+}

@@ -1,0 +1,162 @@
+// The checks that come before a countersignature, as pure functions of proved leaves and of what a
+// node has sent (confirmation 6, 8). `busbar verify` repeats one from a saved file.
+import type { PeriodIndex } from '../../../core/src/amount.js';
+import { equalBytes } from '../../../core/src/bytes.js';
+import { tryDecode } from '../../../core/src/codec/codec.js';
+import {
+  drawPeriodVerifiers,
+  findRosterIndex,
+  type Roster,
+  rosterField,
+} from '../../../core/src/countersigning.js';
+import { ProtocolError } from '../../../core/src/errors.js';
+import { type Hash, sha256 } from '../../../core/src/hash.js';
+import type { Header } from '../../../core/src/header.js';
+import { type AccountId, parseAccount } from '../../../core/src/ids.js';
+import { MAX_LEAF_BYTES } from '../../../core/src/limits.js';
+import type { MarketConfig } from '../../../core/src/markets.js';
+import { CHAIN_HOUR_MS } from '../../../core/src/time.js';
+import { type AncestorProof, type BlockId, verifyDescent } from '../../../light/src/history.js';
+import type { Leaves } from '../../../rpc/src/methods/read.js';
+import { goneBy } from '../../../state/src/boundary/timing.js';
+import { marketOf } from '../../../state/src/chain.js';
+import {
+  COUNTERSIGNING,
+  type RosterId,
+  TALLIES,
+  type Tally,
+  TALLY_NUMBERS,
+} from '../../../state/src/confirmation/tables.js';
+import { isItemised } from '../../../state/src/confirmation/tallies.js';
+import { checkAmounts } from '../../../state/src/markets/bilateral/terms.js';
+import { termsIn } from '../../../state/src/versions/versions.js';
+import {
+  compareExactly,
+  type Difference,
+  joinReports,
+  type PeriodRef,
+  type Report,
+} from '../audit/difference.js';
+import type { OwnOrders } from '../audit/ownNotes.js';
+import { readSettled } from '../audit/period.js';
+import { checkOwnItems } from './checkOwn.js';
+import { addPieces, clearAgain } from './checkWhole.js';
+import { MalformedTally, type OwnPart, refuseData, TallyItems, type WholeParts } from './items.js';
+
+export interface TallyInput {
+  readonly number: bigint;
+  /** The canonical bytes of the tally's roster. */
+  readonly roster: Uint8Array | undefined;
+  readonly own: readonly OwnPart[];
+  /** Empty unless the home was drawn. */
+  readonly whole: WholeParts;
+  /** Of the household's contracts, as a node lists them. */
+  readonly indexes: readonly bigint[];
+  readonly orders: OwnOrders | undefined;
+}
+
+export type CheckInput = { readonly account: string } & (
+  | ({ readonly kind: 'tally' } & TallyInput)
+  | ({ readonly kind: 'terms' } & PeriodRef)
+  /** Without `signed`, it is the state's newest checkpoint. */
+  | { readonly kind: 'checkpoint'; readonly proof: AncestorProof; readonly signed?: BlockId }
+);
+
+let lastRoster:
+  | { readonly bytes: Uint8Array; readonly hash: Hash; readonly roster: Roster }
+  | undefined;
+
+/** A roster serves for a day, so the last one stays decoded. */
+export function decodeRoster(bytes: Uint8Array | undefined, id: RosterId): Roster {
+  if (bytes !== undefined && bytes !== lastRoster?.bytes) {
+    const roster = tryDecode(rosterField, bytes, { maxBytes: MAX_LEAF_BYTES });
+    lastRoster = roster && { bytes, hash: sha256(bytes), roster };
+  }
+  return lastRoster && equalBytes(lastRoster.hash, id.hash)
+    ? lastRoster.roster
+    : refuseData('the roster');
+}
+
+/** The leaves with the markets' parameters as the state has them now. */
+export const addTerms = (leaves: Leaves): Leaves => ({
+  ...leaves,
+  chain: termsIn({ get: leaves.read }, leaves.chain),
+});
+
+/** Returns undefined for a tally that has expired, or will before a node has answered about it. */
+export function findTally({ read, chain, timeMs }: Leaves, number: bigint) {
+  const key = read(TALLY_NUMBERS, number);
+  const tally = key && read(TALLIES, key);
+  const market = key && marketOf(chain, key.market, key.period);
+  if (key === undefined || tally === undefined || market === undefined) return undefined;
+  return key.period <= (goneBy(market, timeMs + CHAIN_HOUR_MS) ?? -1n)
+    ? undefined
+    : { key, tally, market };
+}
+
+function checkTerms(market: MarketConfig, { terms }: Pick<Tally, 'terms'>): Difference[] {
+  const forbidden = terms.filter((one) => checkAmounts(market, one) !== undefined);
+  return compareExactly('terms', 0n, BigInt(forbidden.length));
+}
+
+function checkTally(leaves: Leaves, account: AccountId, input: TallyInput): Partial<Report> {
+  const { key, tally, market } = findTally(leaves, input.number) ?? refuseData('the tally');
+  const { period } = key;
+  const roster = tally.roster && decodeRoster(input.roster, tally.roster);
+  const drawn = roster ? drawPeriodVerifiers(leaves.chain, roster, key) : [];
+  const picked =
+    Math.max(drawn.length, tally.verifiers.length) -
+    drawn.filter((one) => tally.verifiers.includes(one)).length;
+  const reports: Partial<Report>[] = [
+    { differences: compareExactly('verifiers', 0n, BigInt(picked)) },
+  ];
+  const isDrawn =
+    picked === 0 && roster !== undefined && drawn.includes(findRosterIndex(roster, account));
+  if (isDrawn) reports.push({ differences: checkTerms(market, tally) });
+  const hasItems = isItemised({ get: leaves.read }, market, period);
+  const settled = readSettled(leaves, { account, market, period, indexes: input.indexes });
+  if (settled === 'busy') throw new ProtocolError('NOT_READY', 'the chain is still settling');
+  const items = new TallyItems(tally, account, input);
+  try {
+    if (hasItems && settled === 'faulty') reports.push({ omissions: ['unwound'] });
+    if (hasItems && typeof settled !== 'string')
+      reports.push(
+        checkOwnItems({ leaves, account, period, settled, tally, items, orders: input.orders }),
+      );
+    if (hasItems && isDrawn)
+      reports.push({
+        differences: [
+          ...addPieces(tally, items),
+          ...clearAgain(market, leaves.chain.priceDecimals, items),
+        ],
+      });
+  } catch (error) {
+    if (!(error instanceof MalformedTally)) throw error;
+    reports.push({ differences: compareExactly('malformed', 0n, 1n) });
+  }
+  const { differences, omissions } = joinReports(reports);
+  const startMs = period * market.periodMs;
+  return { omissions, differences: differences.map((one) => ({ ...one, startMs })) };
+}
+
+export function runCheck(given: Leaves, header: Header, input: CheckInput): Report {
+  const leaves = addTerms(given);
+  if (input.kind === 'tally')
+    return joinReports([checkTally(leaves, parseAccount(input.account), input)]);
+  if (input.kind === 'terms') {
+    const key = { market: input.market, period: input.period as PeriodIndex };
+    const [market, tally] = [
+      marketOf(leaves.chain, key.market, key.period),
+      leaves.read(TALLIES, key),
+    ];
+    const found = market && tally ? checkTerms(market, tally) : [];
+    const startMs = key.period * (market?.periodMs ?? 0n);
+    return joinReports([{ differences: found.map((one) => ({ ...one, startMs })) }]);
+  }
+  const checkpoint = input.signed ?? leaves.read(COUNTERSIGNING, '')?.checkpoint;
+  const descent = checkpoint ? verifyDescent(checkpoint, header, input.proof) : 'invalid';
+  if (descent === 'invalid') refuseData('the history');
+  const basis = input.signed && ({ isByOwnNotes: true } as const);
+  const found = compareExactly('checkpoint', 0n, descent === 'forked' ? 1n : 0n);
+  return joinReports([{ differences: found.map((one) => ({ ...one, ...basis })) }]);
+}

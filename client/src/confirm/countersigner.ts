@@ -1,0 +1,325 @@
+// A home as a verifier (confirmation 5 to 9). It checks each tally in the order of their numbers,
+// and signs the newest checkpoint once its bills and all tallies up to it have passed. The caller
+// raises the alarm for what it finds, and sends what it signs.
+import { largest, least, type PeriodIndex } from '../../../core/src/amount.js';
+import { present } from '../../../core/src/assert.js';
+import { equalBytes } from '../../../core/src/bytes.js';
+import { findRosterIndex, type Roster } from '../../../core/src/countersigning.js';
+import { MAX_ROSTER, MAX_SIGNED_TALLIES } from '../../../core/src/countersigningLimits.js';
+import { type Hash, sha256 } from '../../../core/src/hash.js';
+import type { MarketConfig } from '../../../core/src/markets.js';
+import { hasTrait } from '../../../core/src/mechanismTraits.js';
+import { supports } from '../../../core/src/rules.js';
+import { CHAIN_DAY_MS, MINUTE_MS } from '../../../core/src/time.js';
+import type { BodyOf } from '../../../core/src/tx.js';
+import type { VerifySignature } from '../../../core/src/vote.js';
+import type { BlockId } from '../../../light/src/history.js';
+import { readDuty } from '../../../rpc/src/methods/leaves/duty.js';
+import { periodTimes } from '../../../state/src/boundary/timing.js';
+import type { Chain } from '../../../state/src/chain.js';
+import { countConfirmed, type PeriodCounts } from '../../../state/src/confirmation/report.js';
+import {
+  type Checkpoint,
+  COUNTERSIGNATURES,
+  COUNTERSIGNING,
+  type Countersigning,
+  type RosterId,
+  TALLIES,
+} from '../../../state/src/confirmation/tables.js';
+import { VERIFIERS } from '../../../state/src/verification/dutyTables.js';
+import type { Keep } from '../agent/keep.js';
+import type { Parcel } from '../agent/outbox.js';
+import type { Wallet } from '../agent/wallet.js';
+import { type Auditor, fetchIndexes } from '../audit/auditor.js';
+import type { Confirmation } from '../audit/difference.js';
+import { readSettled } from '../audit/period.js';
+import { Records } from '../audit/records.js';
+import type { Nodes } from '../nodes.js';
+import { addTerms, decodeRoster, findTally } from './check.js';
+import { Neighbours } from './neighbours.js';
+import { type Checked, StateReader, type VerifiedBlock } from './reading.js';
+
+export interface CountersignerOptions {
+  readonly wallet: Pick<Wallet, 'id' | 'account' | 'sign'>;
+  readonly home: { readonly chain: Chain };
+  readonly nodes: Pick<Nodes, 'ask'>;
+  readonly keep: Keep;
+  readonly auditor: Pick<Auditor, 'books' | 'notes'>;
+  readonly verify: VerifySignature;
+}
+
+interface Progress {
+  /** The tallies from `since` to below `next` have passed. */
+  readonly since: bigint;
+  readonly next: bigint;
+  /** A fault was found, so no signature may cover a tally that exists by now. */
+  readonly isTainted?: boolean;
+  /** The newest checkpoint that the home has signed, and the time of the one before it. */
+  readonly signed?: BlockId & { readonly timeMs: bigint; readonly beforeMs: bigint };
+  /** Signatures in a row that the chain has not taken. */
+  readonly unanswered?: number;
+  /** The newest roster seen, and how many in a row have lacked this home without a reason. */
+  readonly roster?: { readonly number: bigint; readonly lacking: number };
+}
+
+/** Who is missing from the signatures, if that has lasted. */
+export type Missing = 'own' | { readonly missing: number; readonly known: number };
+
+/** A signature or a roster can cross a change of the home's standing; three in a row cannot. */
+const LEFT_OUT_AFTER = 3;
+
+export class Countersigner {
+  readonly neighbours: Neighbours;
+  readonly #options: CountersignerOptions;
+  readonly #stored: Records<Progress>;
+  #progress: Progress | undefined;
+  #roster: { readonly hash: Hash; readonly bytes: Uint8Array } | undefined;
+  #counts: PeriodCounts | undefined;
+  #checkpointMs = 0n;
+  #state: { readonly hash: Hash; readonly value: Countersigning | undefined } | undefined;
+
+  constructor(options: CountersignerOptions) {
+    this.#options = options;
+    this.neighbours = new Neighbours(options.keep);
+    this.#stored = new Records(options.keep, 'confirm/progress');
+    this.#progress = this.#stored.get('') ?? undefined;
+  }
+
+  /** Undefined until `survey` has run. */
+  get confirmation(): Confirmation | undefined {
+    const { neighbours, signers } = this.neighbours.count(this.#checkpointMs);
+    return this.#counts && { neighbours, signers, ...this.#counts };
+  }
+
+  get missing(): Missing | undefined {
+    const { unanswered = 0, roster, signed } = this.#progress ?? {};
+    if (Math.max(unanswered, roster?.lacking ?? 0) >= LEFT_OUT_AFTER) return 'own';
+    // After an outage of the chain, the neighbours have one more checkpoint to sign.
+    const { known, missing } = this.neighbours.count(signed?.beforeMs ?? 0n);
+    return signed && known > 0 && 2 * missing >= known ? { known, missing } : undefined;
+  }
+
+  /** After the owner has accepted another history. */
+  reset(): void {
+    if (this.#progress === undefined) return;
+    this.#progress = undefined;
+    this.#stored.put('', null as never);
+  }
+
+  /** Call it for every alarm: a period that was doubted stays unsigned after the owner accepts. */
+  taint(): void {
+    if (this.#progress !== undefined) this.#update({ isTainted: true });
+  }
+
+  #update(change: Partial<Progress>): boolean {
+    this.#progress = { since: 0n, next: 0n, ...this.#progress, ...change };
+    return this.#stored.put('', this.#progress);
+  }
+
+  /** `work` gets the state of countersigning; without that, the result is undefined. */
+  #ask<T>(
+    block: VerifiedBlock,
+    work: (reader: StateReader, state: Countersigning, progress: Progress) => Promise<T>,
+  ): Promise<T | undefined> {
+    const { nodes, home } = this.#options;
+    if (!supports(block.header.version, 'countersign')) return Promise.resolve(undefined);
+    return nodes.ask(async (node) => {
+      const reader = new StateReader(node, home.chain, block);
+      const { hash } = block.trusted;
+      if (this.#state === undefined || !equalBytes(this.#state.hash, hash))
+        this.#state = { hash, value: await reader.prove(({ read }) => read(COUNTERSIGNING, '')) };
+      const state = this.#state.value;
+      if (!state?.minutes) return undefined;
+      const { tallies } = state;
+      const old = this.#progress;
+      // A repair of the chain's clock undoes settlements.
+      if (old === undefined || old.next > tallies) this.#update({ since: tallies, next: tallies });
+      else if (old.isTainted) this.#update({ since: tallies, isTainted: false });
+      return work(reader, state, present(this.#progress, 'it was just stored'));
+    });
+  }
+
+  async #loadRoster(reader: StateReader, id: RosterId): Promise<Roster | undefined> {
+    if (this.#roster === undefined || !equalBytes(this.#roster.hash, id.hash)) {
+      const bytes = await reader.fetchRoster(id);
+      if (bytes === undefined) return undefined;
+      this.#roster = { hash: sha256(bytes), bytes };
+    }
+    return decodeRoster(this.#roster.bytes, id);
+  }
+
+  /** Its bids count only if the home has noted all of them. */
+  #findOrders(market: MarketConfig, period: PeriodIndex, nowMs: bigint) {
+    const { books, notes } = this.#options.auditor;
+    const { opens } = periodTimes(market, period);
+    const firstMs = largest(
+      notes.delegatedMs,
+      largest(books?.delegatedMs ?? 0n, books?.sinceMs ?? nowMs),
+    );
+    return firstMs > 0n && opens < firstMs
+      ? undefined
+      : notes.findOrders(period, market.periodMs, nowMs);
+  }
+
+  /**
+   * Checks the next tally. Returns 'skipped' for one that the state has forgotten, and undefined if
+   * none is ready. Call `commit` once the report is handled.
+   */
+  checkNext(block: VerifiedBlock): Promise<Checked | 'skipped' | undefined> {
+    const { id, account } = this.#options.wallet;
+    return this.#ask(block, async (reader, { tallies }, progress) => {
+      const number = largest(progress.next, tallies - BigInt(MAX_SIGNED_TALLIES));
+      if (number >= tallies) return undefined;
+      const found = await reader.prove((leaves) => findTally(addTerms(leaves), number));
+      const roster = found?.tally.roster && (await this.#loadRoster(reader, found.tally.roster));
+      if (found === undefined || (found.tally.roster && !roster)) {
+        this.#update({ since: largest(progress.since, number + 1n), next: number + 1n });
+        return 'skipped';
+      }
+      const { key, tally, market } = found;
+      const isDrawn = roster !== undefined && tally.verifiers.includes(findRosterIndex(roster, id));
+      const hasParts = tally.parts.length > 0;
+      const hasContracts = !hasTrait(market.mechanism, 'sharesByMeter');
+      const indexes = hasContracts ? await fetchIndexes(reader.node, account, key) : [];
+      const query = { account: id, market, period: key.period, indexes };
+      if ((await reader.prove((leaves) => readSettled(leaves, query))) === 'busy') return undefined;
+      return reader.check({
+        kind: 'tally',
+        account,
+        number,
+        roster: this.#roster?.bytes,
+        own: hasParts ? await reader.fetchOwnItems(account, number) : [],
+        whole: isDrawn ? await reader.fetchWhole(account, number, tally) : {},
+        indexes,
+        orders: this.#findOrders(market, key.period, block.header.time),
+      });
+    });
+  }
+
+  commit({ input }: Checked): void {
+    if (input.kind === 'tally' && this.#progress !== undefined)
+      this.#update({ next: input.number + 1n });
+  }
+
+  #createParcel<K extends 'countersign' | 'review'>(
+    kind: K,
+    body: BodyOf<K>,
+    { header }: VerifiedBlock,
+    endMs: bigint,
+  ): Parcel {
+    const { wallet, home } = this.#options;
+    // The same window for half of its length gives the same bytes, which are sent once.
+    const half = BigInt(home.chain.consensus.maxTxWindowMs) / 2n;
+    const from = (header.time / half) * half;
+    const until = least(from + 2n * half, endMs - 1n);
+    const signed = wallet.sign({ kind, body, name: '' }, { from, until });
+    return { ...signed, kind, fromMs: Number(from), untilMs: Number(until) };
+  }
+
+  /** Reviews the negotiated terms of the next period, if the home was drawn for it. */
+  review(
+    block: VerifiedBlock,
+    { id: market, periodMs }: MarketConfig,
+  ): Promise<Checked | Parcel | undefined> {
+    const { id, account } = this.#options.wallet;
+    const key = { market, period: (block.header.time / periodMs + 1n) as PeriodIndex };
+    return this.#ask(block, async (reader) => {
+      const tally = await reader.prove(({ read }) => read(TALLIES, key));
+      const roster = tally?.roster && (await this.#loadRoster(reader, tally.roster));
+      const index = roster ? findRosterIndex(roster, id) : -1;
+      if (!tally?.verifiers.includes(index) || tally.reviewed.includes(index)) return undefined;
+      const checked = await reader.check({ kind: 'terms', account, ...key });
+      if (checked.report.differences.length > 0) return checked;
+      return this.#createParcel(
+        'review',
+        { count: tally.terms.length, ...key },
+        block,
+        key.period * periodMs,
+      );
+    });
+  }
+
+  /** Returns the failed check if the checkpoint, or the last one signed, is of another history. */
+  async #checkHistory(
+    reader: StateReader,
+    checkpoint: Checkpoint,
+    signed: BlockId | undefined,
+  ): Promise<Checked | undefined> {
+    const { account } = this.#options.wallet;
+    for (const own of [undefined, ...(signed ? [signed] : [])]) {
+      const proof = await reader.fetchAncestor((own ?? checkpoint).height);
+      const checked = await reader.check({ kind: 'checkpoint', account, proof, signed: own });
+      if (checked.report.differences.length > 0) return checked;
+    }
+    return undefined;
+  }
+
+  /** Signs the newest checkpoint if it is not above `billsHeight`, up to which the bills are right. */
+  sign(block: VerifiedBlock, billsHeight: bigint): Promise<Checked | Parcel | undefined> {
+    const { id } = this.#options.wallet;
+    return this.#ask(block, async (reader, { checkpoint, minutes }, progress) => {
+      if (checkpoint === undefined) return undefined;
+      const { height, hash, timeMs, tallies: until } = checkpoint;
+      const { signed, unanswered = 0 } = progress;
+      const [taken, record] = await reader.prove(
+        ({ read }) => [read(COUNTERSIGNATURES, id), read(VERIFIERS, id)] as const,
+      );
+      if (unanswered > 0 && taken?.checkpoint.height === signed?.height)
+        this.#update({ unanswered: 0 });
+      if (!record?.isWilling || taken?.checkpoint.height === height) return undefined;
+      const spanMs = BigInt(minutes * MINUTE_MS);
+      const endMs = (timeMs / spanMs + 1n) * spanMs;
+      if (billsHeight < height || progress.next < until || block.header.time >= endMs - 1n)
+        return undefined;
+      if (signed === undefined || !equalBytes(signed.hash, hash)) {
+        const failed = await this.#checkHistory(reader, checkpoint, signed);
+        if (failed !== undefined) return failed;
+        const beforeMs = signed?.timeMs ?? 0n;
+        const old = this.#progress;
+        // After a restart the home must know what it has signed, so a full disk stops it here.
+        if (
+          !this.#update({
+            signed: { height, hash, timeMs, beforeMs },
+            unanswered: (old?.unanswered ?? 0) + 1,
+          })
+        ) {
+          this.#progress = old;
+          return undefined;
+        }
+      }
+      const body = { market: '', height, hash, since: least(progress.since, until), until };
+      return this.#createParcel('countersign', body, block, endMs);
+    });
+  }
+
+  async #noteRoster(reader: StateReader, id: RosterId, { roster: seen }: Progress): Promise<void> {
+    const roster = seen?.number === id.number ? undefined : await this.#loadRoster(reader, id);
+    if (roster === undefined) return;
+    const own = this.#options.wallet.id;
+    const { isWilling, isEligible } = await reader.prove((leaves) => readDuty(leaves, own));
+    const isLacking =
+      isWilling &&
+      isEligible &&
+      roster.candidates.length < MAX_ROSTER &&
+      findRosterIndex(roster, own) < 0;
+    this.neighbours.noteRoster(roster, own);
+    this.#update({
+      roster: { number: id.number, lacking: isLacking ? (seen?.lacking ?? 0) + 1 : 0 },
+    });
+  }
+
+  /** Follows the roster and the neighbours' signatures, and counts the confirmed periods. */
+  async survey(block: VerifiedBlock): Promise<void> {
+    const day = block.header.time / CHAIN_DAY_MS;
+    this.#counts = await this.#ask(block, async (reader, { roster, checkpoint }, progress) => {
+      if (roster !== undefined) await this.#noteRoster(reader, roster, progress);
+      this.#checkpointMs = checkpoint?.timeMs ?? 0n;
+      await this.neighbours.verify(
+        reader,
+        this.#checkpointMs - CHAIN_DAY_MS / 2n,
+        this.#options.verify,
+      );
+      return reader.prove(({ read }) => countConfirmed({ get: read }, day - 1n, day));
+    });
+  }
+}

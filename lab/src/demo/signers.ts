@@ -1,0 +1,221 @@
+// The homes of a demo audit their bills, check tallies and countersign, with the code of `busbar
+// home`. They share one verified header, and their requests travel in batches.
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import type { ChainClock } from '../../../client/src/agent/clock.js';
+import { MemoryKeep } from '../../../client/src/agent/keep.js';
+import type { Parcel } from '../../../client/src/agent/outbox.js';
+import type { Wallet } from '../../../client/src/agent/wallet.js';
+import { type AuditedStep, Auditor } from '../../../client/src/audit/auditor.js';
+import type { Confirmation } from '../../../client/src/audit/difference.js';
+import { describeDifference } from '../../../client/src/audit/sentences.js';
+import { Countersigner } from '../../../client/src/confirm/countersigner.js';
+import { takeVerifierTurn } from '../../../client/src/confirm/turn.js';
+import type { Checked } from '../../../client/src/confirm/reading.js';
+import type { Link, Nodes } from '../../../client/src/nodes.js';
+import { formatFinding } from '../../../client/src/verify/findingForms.js';
+import {
+  createProvider,
+  followHeaders,
+  HeaderStore,
+  type VerifiedHeader,
+} from '../../../client/src/verify/follower.js';
+import { type ErrorCode, ProtocolError } from '../../../core/src/errors.js';
+import type { VerifySignature } from '../../../core/src/vote.js';
+import type { TrustedHeader } from '../../../light/src/believe.js';
+import { trustedGenesis } from '../../../light/src/start.js';
+import { askWay } from '../../../rpc/src/client/given.js';
+import type { Chain } from '../../../state/src/chain.js';
+import type { Genesis } from '../../../state/src/genesis/genesis.js';
+import { chainOf } from '../../../state/src/genesis/start.js';
+import type { NodePool } from './pool.js';
+
+export interface SignersOptions {
+  readonly genesis: Genesis;
+  readonly dir: string;
+  readonly clock: ChainClock;
+  readonly pool: NodePool;
+  readonly verify: VerifySignature;
+  readonly send: (parcel: Parcel) => void;
+  readonly say: (text: string) => void;
+  /** The homes check once in so many periods. */
+  readonly stride: number;
+}
+
+export interface DemoAlarm {
+  readonly home: string;
+  readonly text: string;
+  /** From which `busbar verify` repeats the finding. */
+  readonly file: string;
+}
+
+export interface DemoConfirmation extends Confirmation {
+  readonly alarms: readonly DemoAlarm[];
+}
+
+interface Home {
+  readonly wallet: Wallet;
+  readonly auditor: Auditor;
+  readonly signer: Countersigner;
+}
+
+interface Request {
+  readonly params: object;
+  readonly resolve: (result: unknown) => void;
+  readonly reject: (error: unknown) => void;
+}
+
+/** Sends the calls of one method that are made in one turn of the event loop as one batch. */
+function createBatchingLink(pool: NodePool): Link {
+  const waiting = new Map<string, Request[]>();
+  const flush = async (method: string): Promise<void> => {
+    const requests = waiting.get(method) ?? [];
+    waiting.delete(method);
+    try {
+      const answers = await pool.reader().batch(
+        method as 'light_leaves',
+        requests.map(({ params }) => params as never),
+      );
+      answers.forEach((one, i) =>
+        one.ok ? requests[i]?.resolve(one.result) : requests[i]?.reject(one.error),
+      );
+    } catch (error) {
+      for (const { reject } of requests) reject(error);
+    }
+  };
+  const call = (method: string, params: object): Promise<unknown> =>
+    new Promise((resolve, reject) => {
+      if (!waiting.has(method)) setImmediate(() => void flush(method));
+      waiting.set(method, [...(waiting.get(method) ?? []), { params, resolve, reject }]);
+    });
+  return { name: 'the node', call } as Link;
+}
+
+export class Signers {
+  readonly alarms = new Map<string, DemoAlarm>();
+  readonly #options: SignersOptions;
+  readonly #homes: Home[] = [];
+  readonly #chain: Chain;
+  readonly #link: Link;
+  readonly #genesis: TrustedHeader;
+  readonly #headers: HeaderStore;
+  #dueMs = 0n;
+  #running: Promise<boolean> | undefined;
+
+  constructor(options: SignersOptions) {
+    const { genesis, pool } = options;
+    const validators = genesis.validators.map(({ publicKey }) => publicKey);
+    this.#options = options;
+    this.#chain = chainOf(genesis);
+    this.#link = createBatchingLink(pool);
+    this.#genesis = trustedGenesis({ chainId: genesis.chainId, time: genesis.time, validators });
+    this.#headers = new HeaderStore(this.#genesis);
+  }
+
+  /** Returns the wallet that notes what the home signs. */
+  add(wallet: Wallet): Wallet {
+    const [home, keep] = [{ chain: this.#chain }, new MemoryKeep()];
+    const nodes: Pick<Nodes, 'ask' | 'askAnother'> = {
+      ask: (question) => question(this.#link),
+      askAnother: async () => undefined,
+    };
+    const auditor = new Auditor({ account: wallet.id, home, nodes, keep });
+    const { verify } = this.#options;
+    const signer = new Countersigner({ wallet, home, nodes, keep, auditor, verify });
+    this.#homes.push({ wallet, auditor, signer });
+    return auditor.notes.watch(wallet);
+  }
+
+  /** As the first home without an alarm sees it. */
+  get confirmation(): DemoConfirmation | undefined {
+    const home =
+      this.#homes.find(({ wallet }) => !this.alarms.has(wallet.account)) ?? this.#homes[0];
+    const found = home?.signer.confirmation;
+    return found && { alarms: [...this.alarms.values()], ...found };
+  }
+
+  /** `blockMs` is the time of the newest block that the homes know of. */
+  async turn(blockMs: bigint): Promise<void> {
+    if (blockMs < this.#dueMs || this.#running !== undefined) return;
+    const strideMs = BigInt(this.#options.stride) * (this.#chain.markets[0]?.periodMs ?? 0n);
+    await this.check();
+    this.#dueMs = blockMs + strideMs;
+  }
+
+  /** Returns whether a home has sent something. */
+  async check(): Promise<boolean> {
+    await this.#running;
+    this.#running = this.#checkAll().catch((error: unknown) => {
+      if (!(error instanceof ProtocolError)) throw error;
+      return false;
+    });
+    const hasSent = await this.#running;
+    this.#running = undefined;
+    return hasSent;
+  }
+
+  async #checkAll(): Promise<boolean> {
+    const { genesis, clock } = this.#options;
+    const policy = {
+      chainId: genesis.chainId,
+      trustingPeriodMs: BigInt(genesis.consensus.trustingPeriodMs),
+      verify: this.#options.verify,
+      now: () => BigInt(Math.floor(clock.now())),
+      createError: ({ code }: { code: ErrorCode }) =>
+        new ProtocolError(code, "the demo's headers failed verification"),
+    };
+    const block = await followHeaders({
+      provider: createProvider(this.#link),
+      store: this.#headers,
+      policy,
+    });
+    if (block === undefined) return false;
+    const results = await Promise.allSettled(
+      this.#homes.map((home) => this.#checkHome(home, block)),
+    );
+    for (const one of results) if (one.status === 'rejected') throw one.reason;
+    return results.some((one) => one.status === 'fulfilled' && one.value);
+  }
+
+  async #checkHome({ wallet, auditor, signer }: Home, block: VerifiedHeader): Promise<boolean> {
+    const report = (checked: AuditedStep | Checked): Promise<void> =>
+      this.#report(wallet, checked, block);
+    for (let hasMore = true; hasMore; ) {
+      const step = await auditor.audit(block.header);
+      await report(step);
+      auditor.commit(step);
+      hasMore = step.hasMore;
+    }
+    let hasSent = false;
+    const turn = {
+      block,
+      report,
+      markets: this.#chain.markets,
+      billsHeight: auditor.books?.reconciledMs === block.header.time ? block.header.height : 0n,
+      hasAlarm: () => this.alarms.has(wallet.account),
+      send: (parcel: Parcel): void => {
+        hasSent = true;
+        this.#options.send(parcel);
+      },
+    };
+    while (await takeVerifierTurn(signer, turn));
+    return hasSent;
+  }
+
+  async #report(
+    wallet: Wallet,
+    checked: AuditedStep | Checked,
+    { header }: VerifiedHeader,
+  ): Promise<void> {
+    const [first] = checked.report.differences;
+    if (first === undefined || this.alarms.has(wallet.account)) return;
+    const { genesis, dir, say } = this.#options;
+    const { chainId, currency, priceDecimals } = genesis;
+    const { hops } = await askWay(this.#link, this.#genesis, header.height);
+    const file = join(dir, `finding-${this.alarms.size + 1}.json`);
+    const text = describeDifference(first, { currency, priceDecimals, wallAt: (ms) => ms });
+    this.alarms.set(wallet.account, { home: wallet.name, text, file });
+    writeFileSync(file, JSON.stringify(formatFinding({ chainId, hops, ...checked })));
+    say(`ALARM at ${wallet.name}: ${text}. It stops signing and bidding.`);
+  }
+}
