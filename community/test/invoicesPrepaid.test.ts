@@ -5,6 +5,8 @@ import { join } from 'node:path';
 import { type TestContext, test } from 'node:test';
 import * as books from '../../cli/src/commands/books.js';
 import { community, DAY, moveIn, NAMES, trade } from '../../cli/test/community.js';
+import type { CleanOptions } from '../../state/test/clean.js';
+import { HOUR, person } from '../../state/test/harness.js';
 import { NO_END, saveFee } from '../src/fees/list.js';
 import { writeTerms } from '../src/prepaid/terms.js';
 import { openClient } from '../../operator/src/connection/client.js';
@@ -25,16 +27,17 @@ import { draftDocuments } from '../src/prepaid/documents.js';
 import { priceLine } from '../src/invoicePdf/v2/presentation.js';
 import { readCommunity } from '../src/register/community.js';
 import { listUnrecordedRuns, recordEarlierRuns } from '../src/prepaid/energySums.js';
+import { readSchedule, writeSchedule } from '../src/register/schedule.js';
 import { createReport } from '../src/reports/report.js';
 import { openActor } from '../../operator/src/signing/submit.js';
 import { amountsBy } from '../../core/src/totals.js';
 
 const FIRST_DAY = { to: '1970-01-01' };
 
-async function start(t: TestContext) {
+async function start(t: TestContext, more?: CleanOptions) {
   const registers: { close(): void }[] = [];
   t.after(() => registers[0]?.close());
-  const { node, run } = await community(t, [books]);
+  const { node, run } = await community(t, [books], more);
   const register = openRegister(node.dir, { create: true, now: () => Date.UTC(2026, 0, 15) });
   registers.push(register);
   const office: Office = {
@@ -218,4 +221,24 @@ test("a prepaid report has the documents' sums, also if read from the chain", as
   assert.equal(listUnrecordedRuns(register).length, 1);
   await recordEarlierRuns(office);
   assert.deepEqual([report(), listUnrecordedRuns(register)], [closed, []]);
+});
+
+test('confirmation 10: a close waits a day for confirmation, and then says that it is missing', async (t) => {
+  const { run, register, office } = await start(t, { consensus: { checkpointMinutes: 60 } });
+  writeSchedule(register, { ...readSchedule(register), awaitsConfirmation: true });
+  const volunteer = (name: string) =>
+    run.chain.tx(person(name), 'volunteer', { market: '', isWilling: true });
+  run.now(...run.homes.map(volunteer));
+  moveIn(run);
+  await assert.rejects(closeBilling(office, FIRST_DAY), {
+    code: 'NOT_READY',
+    message: /confirmed only 0 of \d+ periods.*From 1970-01-03/,
+  });
+  run.block(48n * HOUR + 1n);
+  await closeBilling(office, FIRST_DAY);
+  releaseRuns(register, [1]);
+  assert.match(
+    JSON.stringify(listDocuments(register), (_, one) => (typeof one === 'bigint' ? 0 : one)),
+    /Unconfirmed: too few households/,
+  );
 });

@@ -89,3 +89,5 @@ export function isqrt(value: bigint): bigint {
     root = next;
   }
 }
+
+export const compareIntegers = (a: bigint, b: bigint): number => (a < b ? -1 : a > b ? 1 : 0);

@@ -26,9 +26,9 @@ export type Roster = ValueOf<typeof rosterField>;
 const PPM = 1_000_000;
 
 /**
- * Returns the ascending indexes of the candidates with the lowest tickets. A ticket is a hash of the
- * seed and the account, divided by the weight. It depends on no other candidate, so changing one
- * entry of a roster does not give a new draw.
+ * Returns the ascending indexes of the candidates with the lowest tickets. A ticket is a hash of
+ * the seed and the account, divided by the weight. It depends on no other candidate, so changing
+ * one entry of a roster does not give a new draw.
  */
 export function drawTickets(
   candidates: readonly Pick<RosterEntry, 'account' | 'weight'>[],

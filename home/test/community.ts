@@ -11,7 +11,7 @@ import { type Homes, openHomes } from '../../node/src/homes/homes.js';
 import { quietLog, uncounted } from '../../node/test/cluster.js';
 import { FakeView } from '../../node/test/fakeView.js';
 import type { Methods } from '../../rpc/src/server/method.js';
-import { PERIOD, person, testGenesis } from '../../state/test/harness.js';
+import { PERIOD, person, REAL, testGenesis } from '../../state/test/harness.js';
 import { present } from '../../core/src/assert.js';
 import { describeSteppedChain, stepView } from '../../node/test/steppedView.js';
 import type { Stepper } from '../../lab/src/stepping/stepper.js';
@@ -33,6 +33,8 @@ export interface CommunityOptions {
   readonly offsets?: object;
   /** Of the genesis file. */
   readonly change?: object;
+  /** Takes transactions with any signature, for a benchmark's many homes. */
+  readonly isUnsigned?: boolean;
   /** By the names of the nodes; undefined: honest. */
   readonly nodes: Readonly<Record<string, Lie | undefined>>;
 }
@@ -61,7 +63,13 @@ export class Community {
   readonly #timer: NodeJS.Timeout | undefined;
   readonly #stepper: Stepper | undefined;
 
-  private constructor({ homes, rate, change = {}, offsets = OFFSETS }: CommunityOptions) {
+  private constructor({
+    homes,
+    rate,
+    change = {},
+    offsets = OFFSETS,
+    isUnsigned,
+  }: CommunityOptions) {
     this.#rate = rate === 'step' ? 1 : rate;
     const clock = { wallStartMs: this.#wallStartMs, chainStartMs: Number(START_MS), rate };
     const times =
@@ -71,7 +79,10 @@ export class Community {
     const params = { feedIn: '0.08', retail: '0.30', readingDeadlineMs: Number(PERIOD) };
     const markets = [{ id: 'spot', mechanism: 'call', params, offsets }];
     this.#genesis = testGenesis(homes, { ...times, markets, ...change });
-    this.view = new FakeView(this.#genesis);
+    this.view = new FakeView(
+      this.#genesis,
+      isUnsigned ? { signing: { ...REAL, verify: () => true }, statesKept: 8 } : {},
+    );
     if (rate === 'step') this.#stepper = stepView(this.view);
     else this.#timer = setInterval(() => this.view.block(this.nowMs), BLOCK_MS);
   }

@@ -37,7 +37,7 @@ export const TOP_UP = 50_000_000n;
 /** What the node does when a home names a header that its chain does not have. */
 export type Manner = 'admits' | 'denies' | 'withholds';
 
-function describeMarket(mechanism: Mechanism): object {
+export function describeMarket(mechanism: Mechanism): object {
   const { params, ...more } = MARKETS[mechanism] as { params?: object };
   return { id: 'spot', mechanism, params: { feedIn: '0.08', retail: '0.30', ...params }, ...more };
 }

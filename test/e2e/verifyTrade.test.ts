@@ -1,12 +1,15 @@
 // Programs outside the repository verify a trade on a community from `busbar setup`, whose genesis
-// is dated 1970, before and after `busbar validator promote`.
+// is dated 1970, before and after `busbar validator promote`. Its homes confirm periods.
 import assert from 'node:assert/strict';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { after, test } from 'node:test';
+import { setTimeout } from 'node:timers/promises';
 import { TestConsole } from '../../community/test/console.js';
 import { homePaths } from '../../home/src/folder/paths.js';
+import type { RpcClient } from '../../lab/src/network/client.js';
 import { openClient } from '../../operator/src/connection/client.js';
+import { CHECKPOINT_MINUTES } from '../../operator/src/genesis/setupMarket.js';
 import { connectHome } from '../../sdk/src/sdk.js';
 import { readGenesis } from '../../state/src/genesis/genesis.js';
 import { SharedClock } from '../support/sharedClock.js';
@@ -17,6 +20,7 @@ import { Installed } from './installed.js';
 import { Phases } from './phases.js';
 import { openPeriod } from './trade.js';
 
+const CHECKPOINT_MS = CHECKPOINT_MINUTES * 60_000;
 const EXAMPLE = join('examples', 'programs', 'trades.ts');
 
 /** The same job with the three modules of the lower layer, and a balance. */
@@ -104,6 +108,35 @@ async function promoteNeighbours(site: TestConsole): Promise<void> {
   assert.match(printed, /^final /);
 }
 
+/** Goes on to the next checkpoint after a settlement, and saves a statement with its signatures. */
+async function confirmPeriods(client: RpcClient, phases: Phases, home: string): Promise<void> {
+  const read = () => client.call('chain_confirmation', {});
+  const jumpToCheckpoint = async (): Promise<void> => {
+    clock.jumpTo((Math.floor(Date.now() / CHECKPOINT_MS) + 1) * CHECKPOINT_MS);
+    await phases.step();
+  };
+  // The first checkpoint after the homes have volunteered puts them on the roster.
+  await jumpToCheckpoint();
+  await until('the roster', async () => (await read()).candidates === '2');
+  await jumpToCheckpoint();
+  await phases.advanceUntil('a confirmed period', async () => {
+    await setTimeout(1000);
+    return Number((await read()).confirmed) > 0;
+  });
+  const file = join(installed.dir, 'statement.json');
+  await until('a statement with the signature of the neighbour', async () => {
+    await installed.busbar('statement', '--dir', home, '--out', file);
+    const printed = await installed.busbar('verify', file, '--genesis', genesisFile);
+    return /countersigned up to block \d+ by 1 key that this computer cannot vouch for/.test(
+      printed,
+    );
+  });
+  assert.match(
+    await installed.busbar('validator', 'verifiers', '--dir', dir),
+    / confirmed +1 of 1 /,
+  );
+}
+
 test('programs without a cast verify a trade, also after the validators change', async () => {
   await installed.install();
   const lower = join(createTempFolder('program'), 'lower.ts');
@@ -157,6 +190,7 @@ test('programs without a cast verify a trade, also after the validators change',
   await verify(1);
   const [order] = await buyer.home.getOrders({ count: 1, to: new Date(Date.now() + 900_000) });
   assert.deepEqual([order?.state, order?.filledKwh, order?.filledPrice], ['filled', '1.5', '0.15']);
+  await confirmPeriods(client, phases, join(installed.dir, 'buyer'));
   await promoteNeighbours(site);
   // The new validators sign from the second block after the change.
   await phases.step();

@@ -1,16 +1,32 @@
 // What the program of a home takes of its computer: memory after an hour's worth of trading, and
 // CPU while the chain's clock is that of life. Linux alone: it reads /proc.
-// npm run bench -- homeCost [--seconds 60]
+// npm run bench -- homeCost [--seconds 60] [--drawn 2000]
+// `--drawn` measures instead the peak memory of a home that verifies every period of a `call`
+// market from `busbar setup` with so many homes. It is the only one on the roster.
 import { type ChildProcess, spawn } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { parseArgs } from 'node:util';
+import type { PeriodIndex } from '../../core/src/amount.js';
+import { isConfirmed } from '../../core/src/countersigning.js';
+import { MAX_ACCOUNTS_AT_GENESIS } from '../../core/src/limits.js';
+import { decodeTx } from '../../core/src/tx.js';
+import type { Tally } from '../../lab/src/conformance/tally.js';
+import type { CommunityOptions } from '../../lab/src/demo/community.js';
+import { createSetupMarket } from '../../operator/src/genesis/setupMarket.js';
 import { PROGRAM } from '../../operator/src/installation.js';
 import { HOUR_MS } from '../../core/src/time.js';
 import { Community } from '../../home/test/community.js';
+import { TALLIES } from '../../state/src/confirmation/tables.js';
+import { Filler } from './support/filler.js';
+import { parseCount } from './support/options.js';
+import { Traders } from './support/traders.js';
 
-const { values } = parseArgs({ options: { seconds: { type: 'string', default: '60' } } });
+const { values } = parseArgs({
+  options: { seconds: { type: 'string', default: '60' }, drawn: { type: 'string' } },
+});
 const MS = 1000 * Number(values.seconds);
 const MOST_MB = 96;
+const MOST_DRAWN_MB = 105;
 const MOST_PERCENT = 1;
 /** Of /proc/PID/stat: ticks of user and system. */
 const TICKS_PER_S = 100;
@@ -22,23 +38,76 @@ function cpuMs({ pid }: ChildProcess): number {
   return ((Number(fields[11]) + Number(fields[12])) * 1000) / TICKS_PER_S;
 }
 
-const memoryMb = ({ pid }: ChildProcess): number =>
-  Number(/VmRSS:\s+([0-9]+)/.exec(readFileSync(`/proc/${pid}/status`, 'utf8'))?.[1]) / 1024;
+const memoryMb = ({ pid }: ChildProcess, field = 'VmRSS'): number =>
+  Number(
+    new RegExp(`${field}:\\s+([0-9]+)`).exec(readFileSync(`/proc/${pid}/status`, 'utf8'))?.[1],
+  ) / 1024;
 
 /** Runs a home beside a chain of that rate for MS, and then asks what it took. */
-async function during<T>(rate: number, ask: (home: ChildProcess) => Promise<T>): Promise<T> {
-  const community = await Community.open({ homes: ['ann'], rate, nodes: { v1: undefined } });
+async function during<T>(
+  rate: number,
+  ask: (home: ChildProcess, community: Community) => Promise<T>,
+  more: Partial<CommunityOptions> = {},
+): Promise<T> {
+  const community = await Community.open({
+    homes: ['ann'],
+    rate,
+    nodes: { v1: undefined },
+    ...more,
+  });
   const dir = community.folder('ann', { uses: 0.1, makes: 0.6 });
   const home = spawn(process.execPath, [PROGRAM, 'home', 'start', '--dir', dir], {
     stdio: 'ignore',
   });
   try {
-    return await ask(home);
+    return await ask(home, community);
   } finally {
     home.kill('SIGTERM');
     await new Promise((resolve) => home.once('exit', resolve));
     await community.close();
   }
+}
+
+/** The other homes bid and read their meters, until Ann has confirmed three tallies with items. */
+async function tradeUntilConfirmed(community: Community): Promise<void> {
+  const { view } = community;
+  const others = { ...view.genesis, accounts: view.genesis.accounts.slice(1) };
+  const consensus = { ...others.consensus, checkpointMinutes: 0 };
+  const traders = new Traders({ ...others, consensus }, new Filler());
+  const isFull = ({ value }: { readonly value: Tally }): boolean =>
+    isConfirmed(value) && value.parts.some(({ part, count }) => part === 'book' && count > 1);
+  for (let period = community.nowMs / PERIOD + 1n; ; period++) {
+    const confirmed = view.world().entries(TALLIES).filter(isFull);
+    console.error(
+      `confirmed: ${JSON.stringify(confirmed.map(({ value }) => value.parts.map(({ count }) => count)))}`,
+    );
+    if (confirmed.length >= 3) return;
+    for (const { timeMs, createTxs } of traders.listActivities(period as PeriodIndex)) {
+      while (community.nowMs < timeMs) await sleep(20);
+      const txs = (createTxs?.() ?? []).flatMap((one) => decodeTx(view.chain.chainId, one) ?? []);
+      view.block(community.nowMs, txs);
+    }
+  }
+}
+
+if (values.drawn !== undefined) {
+  const count = parseCount('drawn', values.drawn, [2, MAX_ACCOUNTS_AT_GENESIS]);
+  const market = createSetupMarket({ mechanism: 'call', feedIn: '0.08', retail: '0.30' });
+  const markets = [{ ...market, params: { ...market.params, maxOrders: count } }];
+  const peak = await during(
+    60,
+    async (home, community) => {
+      await tradeUntilConfirmed(community);
+      return memoryMb(home, 'VmHWM');
+    },
+    {
+      homes: ['ann', ...Array.from({ length: count - 1 }, (_, i) => `home ${i}`)],
+      change: { markets, layout: 'sheets', consensus: { checkpointMinutes: 15 } },
+      isUnsigned: true,
+    },
+  );
+  console.log(`peak memory of a drawn home: ${peak.toFixed(0)} MB, at most ${MOST_DRAWN_MB}`);
+  process.exit(peak <= MOST_DRAWN_MB ? 0 : 1);
 }
 
 const memory = await during(HOUR_MS / MS, async (home) => {

@@ -1,12 +1,14 @@
 // What one home costs a node in one period: CPU, disk and memory.
 //   npm run bench -- period [--homes 200] [--market call] [--warmup 4] [--periods 3] [--json]
 //       [--against DIR] [--rules 6] [--no-console] [--layout sheets|tree] [--gateways]
-//       [--max-idle-ms 120000] [--counts]
+//       [--max-idle-ms 120000] [--counts] [--countersign]
 // `--against` runs the same community with another built checkout. Each build has its own process
 // and its node's heap settings, and both begin each period together; pin them to one core with
 // `taskset`, so that they meet the same changes of its speed. With `--rules`, the chains must be
 // equal. The market is that of `busbar setup`; with either option it has the default parameters,
 // which every build knows. Settled periods expire after a day, so `--warmup 104` includes that.
+// `--countersign` compares a chain whose homes all countersign with one where none does; they sign
+// every 24 periods, so give `--periods 24`.
 import { fork } from 'node:child_process';
 import { once } from 'node:events';
 import { resolve } from 'node:path';
@@ -17,6 +19,7 @@ import { hasParam } from '../../core/src/markets.js';
 import { NEWEST_VERSION } from '../../core/src/rules.js';
 import { LAYOUTS } from '../../core/src/sheets.js';
 import { DAY_MS } from '../../core/src/time.js';
+import { CHECKPOINT_MINUTES } from '../../operator/src/genesis/setupMarket.js';
 import { listNodeArguments } from './support/nodeHeap.js';
 import { parseChoice, parseCount } from './support/options.js';
 import type { PeriodCost, PeriodRequest, PeriodSetup } from './support/periodRun.js';
@@ -35,6 +38,7 @@ const { values } = parseArgs({
     layout: { type: 'string', default: 'sheets' },
     gateways: { type: 'boolean', default: false },
     'max-idle-ms': { type: 'string', default: '120000' },
+    countersign: { type: 'boolean', default: false },
     counts: { type: 'boolean', default: false },
     json: { type: 'boolean', default: false },
   },
@@ -63,8 +67,13 @@ const locate = (path: string): string => resolve(fileURLToPath(new URL(path, imp
 const round = (value: number, digits = 2): number => Number(value.toFixed(digits));
 const sum = (numbers: readonly number[]): number => numbers.reduce((a, b) => a + b, 0);
 
-async function startBuild(checkout: string) {
-  const setup: PeriodSetup = { checkout, community, hasConsole: !values['no-console'] };
+async function startBuild(checkout: string, index: number) {
+  const consensus = { checkpointMinutes: CHECKPOINT_MINUTES, ...community.consensus };
+  const setup: PeriodSetup = {
+    checkout,
+    community: values.countersign && index === 0 ? { ...community, consensus } : community,
+    hasConsole: !values['no-console'],
+  };
   const execArgv = await listNodeArguments({ ...setup, homes });
   const child = fork(locate('support/periodRun.js'), [JSON.stringify(setup)], { execArgv });
   child.once('exit', (status) => {
@@ -109,7 +118,8 @@ function summarise(checkout: string, costs: readonly PeriodCost[]) {
   };
 }
 
-const checkouts = [locate('../../..'), ...(values.against ? [resolve(values.against)] : [])];
+const against = values.against ?? (values.countersign ? locate('../../..') : undefined);
+const checkouts = [locate('../../..'), ...(against ? [resolve(against)] : [])];
 const builds = await Promise.all(checkouts.map(startBuild));
 let reportedAt = performance.now();
 for (let done = 1; done <= warmup + periods; done++) {

@@ -15,7 +15,7 @@ import { counted } from '../../../lab/src/demo/show.js';
 
 export interface Signatures {
   readonly signers: number;
-  /** Absent unless a home's folder was named: its known neighbours, and those of them who signed. */
+  /** With a home's folder: its known neighbours, and those of them who have signed. */
   readonly known?: { readonly neighbours: number; readonly signers: number };
   readonly height?: string;
   /** Whether the signed checkpoint is after the statement's last period. */
@@ -68,10 +68,12 @@ export function requireKnownSigners({ known, coversAll }: Signatures): void {
     refuse('this home knows no neighbour yet: that takes a week of running beside them');
   if (2 * known.signers <= known.neighbours)
     refuse(
-      `only ${known.signers} of ${known.neighbours} known neighbours have countersigned: ask the others in person`,
+      `only ${known.signers} of ${known.neighbours} known neighbours have countersigned: ` +
+        'ask the others in person',
     );
   if (!coversAll)
     refuse(
-      "the signatures are older than the statement's last periods: save it again after the next checkpoint",
+      "the signatures are older than the statement's last periods: " +
+        'save it again after the next checkpoint',
     );
 }

@@ -56,11 +56,12 @@ function computePooled(settled: SettledPeriod): PoolSides | undefined {
   return { sell: exportWh, buy: importWh };
 }
 
-/** A suspension and an empty account leave no trace that a later state could prove. */
+/** A suspension, an empty account or a failed tie leave no trace in a later state. */
 function judgeWithheld(own: OwnTally, { side, reason }: Withheld): 'lawful' | 'claimed' | 'false' {
   const { leaves, account, period, settled } = own;
   const { market, first } = settled;
   if (reason === 'barred') return first.quality === 'substitute' ? 'lawful' : 'claimed';
+  if (reason === 'tie') return settled.tied ? 'lawful' : 'claimed';
   if (reason === 'funds') return side === 'buy' ? 'claimed' : 'false';
   const newest = leaves.read(LIMITS, { market: market.id, account })?.terms.at(-1);
   if ((newest?.fromPeriod ?? 0n) > period || hasTrait(market.mechanism, 'takesDsoPrices'))
@@ -98,7 +99,9 @@ function checkPool(own: OwnTally): Partial<Report> {
   const withheld = items.readOwn('withheld', withheldField);
   const verdicts = withheld.map((one) => judgeWithheld(own, one));
   const excused = withheld.filter((_, i) => verdicts[i] !== 'false');
-  const pooled = computePooled(settled);
+  const pooled = withheld.some(({ reason }) => reason === 'tie')
+    ? undefined
+    : computePooled(settled);
   const differences = SIDES.flatMap((side) =>
     pooled
       ? compareExactly('pooledWh', pooled[side], brought[side] + sumPieces(excused, side))

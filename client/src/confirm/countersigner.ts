@@ -254,7 +254,7 @@ export class Countersigner {
     return undefined;
   }
 
-  /** Signs the newest checkpoint if it is not above `billsHeight`, up to which the bills are right. */
+  /** Signs the newest checkpoint, unless it is above `billsHeight`, the last audited block. */
   sign(block: VerifiedBlock, billsHeight: bigint): Promise<Checked | Parcel | undefined> {
     const { id } = this.#options.wallet;
     return this.#ask(block, async (reader, { checkpoint, minutes }, progress) => {

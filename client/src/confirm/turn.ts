@@ -17,7 +17,7 @@ export interface Turn {
   readonly send: (parcel: Parcel) => void;
 }
 
-/** A node proves only its recent states, so a home that catches up takes a new header now and then. */
+/** A node proves only its recent states, so a home that catches up needs newer headers. */
 const MAX_TALLIES_PER_TURN = 32;
 
 /** Returns whether tallies are left for another turn. */

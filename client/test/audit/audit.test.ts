@@ -14,6 +14,15 @@ test('light-clients 5.3: honest histories raise no alarm', async () => {
   const tally = new Tally();
   for (const seed of [...SEEDS, SECOND_SEED])
     assert.deepEqual((await auditSeed(seed, tally)).falseAlarms, [], `seed ${seed}`);
-  for (const name of ['records priced again', 'balances reconciled', 'shown: corrected'])
+  for (const seed of [60001, 60017, SECOND_SEED]) {
+    const { falseAlarms } = await auditSeed(seed, tally, { countersigns: true });
+    assert.deepEqual(falseAlarms, [], `seed ${seed} with countersignatures`);
+  }
+  for (const name of [
+    'tallies checked whole',
+    'records priced again',
+    'balances reconciled',
+    'shown: corrected',
+  ])
     assert.ok(tally.has(name), name);
 });

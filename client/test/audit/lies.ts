@@ -16,14 +16,14 @@ export interface Target {
 
 // biome-ignore lint/suspicious/noExplicitAny: a lie handles the rows of any table
 type Row = any;
-interface Write {
+export interface Write {
   readonly world: World;
   readonly table: unknown;
   readonly key: Row;
   readonly value: Row;
 }
 /** Returns the wrong value, or undefined if this write is not the one to change. */
-type Lie = (write: Write, target: Target) => Row;
+export type Lie = (write: Write, target: Target) => Row;
 
 const inRecord =
   (change: (record: Row, amount: bigint) => Row): Lie =>
@@ -75,11 +75,12 @@ export const LIES = {
 export type LieName = keyof typeof LIES;
 
 /** Runs `build` while the state machine lies. `isTold` says whether the lie found its write. */
-export function buildLying<T>(name: LieName, target: Target, build: () => T) {
+export function buildLying<T>(lie: LieName | Lie, target: Target, build: () => T) {
+  const tell: Lie = typeof lie === 'string' ? LIES[lie] : lie;
   const { set } = World.prototype;
   let isTold = false;
   World.prototype.set = function (this: World, table: Row, key: Row, value: Row) {
-    const wrong = LIES[name]({ world: this, table, key, value }, target);
+    const wrong = tell({ world: this, table, key, value }, target);
     isTold ||= wrong !== undefined;
     set.call(this, table, key, wrong ?? value);
   };

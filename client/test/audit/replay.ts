@@ -218,7 +218,11 @@ export async function auditSeed(
   tally: Tally,
   { lie, countersigns = false }: { lie?: LieName | undefined; countersigns?: boolean } = {},
 ): Promise<Verdict> {
-  const { history, failure } = runSeed(seed, { injectsBugs: lie === undefined, countersigns });
+  const { history, failure } = runSeed(seed, {
+    injectsBugs: lie === undefined,
+    countersigns,
+    skipsChecks: true,
+  });
   if (failure !== undefined) throw failure.error;
   const random = createRandom(seed);
   const view = new FakeView(history.genesis, { statesKept: 2 });

@@ -252,9 +252,9 @@ export class Auditing {
       missing === 'own'
         ? "the chain leaves out this home's countersignatures, or leaves it off the roster: ask " +
           'your operator'
-        : `${missing?.missing} of ${missing?.known} known neighbours have not signed this history ` +
-          'for two days. Their homes may be off, have found a fault, or be shown another chain: ' +
-          'ask them in person';
+        : `${missing?.missing} of ${missing?.known} known neighbours have not signed this ` +
+          'history for two days. Their homes may be off, have found a fault, or be shown ' +
+          'another chain: ask them in person';
     events.condition('missingSignatures', missing !== undefined, text);
   }
 

@@ -1,6 +1,6 @@
-// The centre of `busbar demo --cheat`. In one period it overcharges one home and misstates the sum of
-// the pool, and signs all that follows as usual. The demo names the home in its nodes' environment;
-// an account belongs to one chain, so this changes nothing on any other.
+// The centre of `busbar demo --cheat`. In one period it overcharges one home and misstates the sum
+// of the pool, and signs all that follows as usual. The demo names the home in its nodes'
+// environment; an account belongs to one chain, so this changes nothing on any other.
 import { equalBytes } from '../../../core/src/bytes.js';
 import { parseAccount } from '../../../core/src/ids.js';
 import { TALLIES, type Tally } from '../../../state/src/confirmation/tables.js';

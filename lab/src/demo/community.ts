@@ -178,14 +178,12 @@ export class Community {
     this.#notes = new Notes(join(dir, 'homes.notes'));
     const { pace, tell } = isStepped ? {} : sittingOut(options, this.market, this.outbox);
     this.#pace = pace;
-    const isLate = pace && (() => pace.isLate);
     // Homes that know their profiles miss nothing, and keep the credit that they have.
     const { unreliable = 0, forecastError } = options;
     const forecast = forecastError === undefined ? forecastUntilEnd(profiles) : undefined;
     if (forecastError !== undefined) say(describeForesight(forecastError));
     this.#isWatched = forecast !== undefined || unreliable > 0;
-    const accounts = this.wallets.map(({ account }) => account);
-    this.#standings = new Standings(accounts);
+    this.#standings = new Standings(wallets.map(({ account }) => account));
     if (options.hasTies === true) this.#ties = new TieWatch(this.market.id, walletOptions);
     this.keepers = new Keepers({
       ...{ genesis, market: this.market, clock: this.clock, profiles },
@@ -193,8 +191,8 @@ export class Community {
       ...{ pool: this.pool, outbox: this.outbox },
     });
     this.homes = new Homes({
-      ...{ genesis, market: this.market, profiles, wallets: this.wallets, isLate },
-      ...{ forecast, termsOf: options.termsOf, ties: this.#ties },
+      ...{ genesis, market: this.market, profiles, wallets: this.wallets, forecast },
+      ...{ isLate: pace && (() => pace.isLate), termsOf: options.termsOf, ties: this.#ties },
       standingOf: (account) => this.#findStanding(account),
       keepOf: (home) => this.#notes.of(home),
       taste: { seed: options.seed, error: forecastError ?? 0, unreliable },

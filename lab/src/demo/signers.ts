@@ -76,9 +76,9 @@ function createBatchingLink(pool: NodePool): Link {
         method as 'light_leaves',
         requests.map(({ params }) => params as never),
       );
-      answers.forEach((one, i) =>
-        one.ok ? requests[i]?.resolve(one.result) : requests[i]?.reject(one.error),
-      );
+      for (const [i, one] of answers.entries())
+        if (one.ok) requests[i]?.resolve(one.result);
+        else requests[i]?.reject(one.error);
     } catch (error) {
       for (const { reject } of requests) reject(error);
     }

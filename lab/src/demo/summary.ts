@@ -95,6 +95,8 @@ interface Setting extends OfPlaces {
   readonly priceDecimals: number;
   readonly rate: number;
   readonly wallSeconds: number;
+  readonly verification?: Verification | undefined;
+  readonly confirmation?: DemoConfirmation | undefined;
 }
 
 export interface Summary extends Setting {
@@ -113,8 +115,6 @@ export interface Summary extends Setting {
   readonly homes: readonly HomeLine[];
   /** Of validators on the credit of a home. */
   readonly duties: readonly Duty[];
-  readonly verification?: Verification | undefined;
-  readonly confirmation?: DemoConfirmation | undefined;
   /** Of homes with a battery or a car. */
   readonly devices: readonly DeviceLine[];
   /** What coefficients would have let neighbours use, Wh. */
@@ -145,8 +145,6 @@ export interface SummaryInput extends Setting {
   readonly accounts: readonly string[];
   readonly collected: Collected;
   readonly duties: readonly Duty[];
-  readonly verification?: Verification | undefined;
-  readonly confirmation?: DemoConfirmation | undefined;
   readonly devices?: readonly DeviceLine[];
   readonly record: RunRecord;
   readonly counts: OutboxCounts;

@@ -9,7 +9,7 @@ interface Quote {
   readonly type: string;
 }
 
-/** `book` is in the order of time. Green pairs come first, then the better price, then the earlier. */
+/** `book` is in the order of time. Green pairs come first, then price, then time. */
 export function listPartners<T extends Quote>(
   arriving: Quote & { readonly greenRole: GreenRole | undefined },
   book: readonly T[],

@@ -1,6 +1,6 @@
 // Clears a tally's anonymous order book again, with the functions that the chain has used
 // (confirmation 6).
-import type { WattHour } from '../../../core/src/amount.js';
+import { compareIntegers, type WattHour } from '../../../core/src/amount.js';
 import { present } from '../../../core/src/assert.js';
 import type { MarketConfig, Mechanism } from '../../../core/src/markets.js';
 import { clearCall } from '../call/clear.js';
@@ -60,7 +60,7 @@ function replayArrivals(book: readonly TallyOrder[]): Fill[] {
   const orders = book.map((order, index) => ({ index, remainingWh: 0n as WattHour, ...order }));
   const changes = orders
     .flatMap((order) => order.changes.map((change) => ({ order, change })))
-    .sort((a, b) => Number(a.change.before - b.change.before));
+    .sort((a, b) => compareIntegers(a.change.before, b.change.before));
   const trades: Fill[] = [];
   let [resting, applied] = [orders.slice(0, 0), 0];
   for (const order of orders) {

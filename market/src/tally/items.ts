@@ -22,8 +22,11 @@ export type Piece = ValueOf<typeof pieceField>;
 export const withheldField = record('withheld energy', {
   side,
   energyWh: u64,
-  /** `barred`: an estimate, a suspension, or a connection that is not on the feeder. */
-  reason: oneOf('barred', 'limit', 'funds'),
+  /**
+   * `barred`: an estimate, a suspension, or a connection that is not on the feeder. `tie`: a
+   * purchase over a tie was still undecided.
+   */
+  reason: oneOf('barred', 'limit', 'funds', 'tie'),
 });
 export type Withheld = ValueOf<typeof withheldField>;
 

@@ -125,8 +125,8 @@ export const confirmationMethods = {
     scope: 'read',
     household: true,
     summary:
-      `Returns the signatures of up to ${MAX_KNOWN_NEIGHBOURS} of a household's neighbours on one ` +
-      'recent checkpoint.',
+      `Returns the signatures of up to ${MAX_KNOWN_NEIGHBOURS} of a household's neighbours on ` +
+      'one recent checkpoint.',
     params: z.strictObject({ account: account('the household, which selects the neighbours') }),
     result: stated({
       height: integer('height of the checkpoint; absent: nobody has signed').optional(),

@@ -188,7 +188,6 @@ export const tallyMethods = {
       if (isOwn && answer.isDrawn && asked.part !== 'withheld') return answer;
       throw refused('this part of the tally');
     },
-    hidden:
-      'Without `operate`, only a drawn household gets a response, and never for the part `withheld`.',
+    hidden: 'Without `operate`, only a drawn household gets a response, and none for `withheld`.',
   }),
 };

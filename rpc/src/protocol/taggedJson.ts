@@ -1,5 +1,5 @@
-// JSON that keeps `bigint` and bytes, written as {"$n": "12"} and {"$b": "0c"}. The console's private
-// API, the register's documents and a home's audit use it; JSON-RPC does not.
+// JSON that keeps `bigint` and bytes, written as {"$n": "12"} and {"$b": "0c"}. The console's
+// private API, the register's documents and a home's audit use it; JSON-RPC does not.
 import { fromHex, toHex } from '../../../core/src/bytes.js';
 
 /** `held` is the value before its `toJSON`, which a Buffer has. */

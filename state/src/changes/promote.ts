@@ -12,7 +12,10 @@ import { addValidator, checkCandidate } from './join.js';
 import type { ChangeRule } from './rule.js';
 import { countJoinsLeft, newestValidators } from './set.js';
 
-/** Each node's own credit counts unless a household's was lent to it, and it registers its beacon key itself (consensus 4.5f). */
+/**
+ * Each node's own credit counts unless a household's was lent to it, and it registers its beacon
+ * key itself (consensus 4.5f).
+ */
 export const createApplication = (name: string): BodyOf<'join'> => ({
   market: '',
   name,

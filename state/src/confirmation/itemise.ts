@@ -1,6 +1,6 @@
 // Writes an order book and the pool into a period's tally, with tags in place of accounts
 // (confirmation 4).
-import { sumOf } from '../../../core/src/amount.js';
+import { compareIntegers, sumOf } from '../../../core/src/amount.js';
 import { present } from '../../../core/src/assert.js';
 import { compareBytes, keyText, readU64be } from '../../../core/src/bytes.js';
 import { encodeShared, type Field } from '../../../core/src/codec/codec.js';
@@ -121,7 +121,7 @@ export function tallyBook(step: MarketStep, part: 'book' | 'round2', cleared: Cl
   }));
   // A home that always bids early could be recognised by that, so time only orders equal prices.
   // In round 2 any two quotes can become equal.
-  if (part === 'book') orders.sort((a, b) => Number(a.value.price - b.value.price));
+  if (part === 'book') orders.sort((a, b) => compareIntegers(a.value.price, b.value.price));
   storeOrders(step, part, orders);
 }
 
@@ -145,18 +145,22 @@ export interface Pool {
   readonly rules: ShareRules;
   /** The feeder did not carry all pairs. */
   readonly isCut?: boolean;
+  /** In the order of `homes`: what undecided purchases over ties have taken from their need. */
+  readonly pendingWh?: readonly bigint[];
 }
 
-function listWithheld({ homes, members, rules }: Pool): Owned<Withheld>[] {
+function listWithheld({ homes, members, rules, pendingWh }: Pool): Owned<Withheld>[] {
   const all: Owned<Withheld>[] = [];
   members.forEach((member, i) => {
     const { terms } = member;
+    const { account } = present(homes[i], 'a home for each member');
+    const tiedWh = pendingWh?.[i] ?? 0n;
+    if (tiedWh > 0n) all.push({ account, value: { side: 'buy', energyWh: tiedWh, reason: 'tie' } });
     const { importWh, exportWh } = applyNetting(member, rules.isNetted);
     const left = { sell: exportWh - offerOf(member, rules), buy: importWh - needOf(member, rules) };
     for (const side of SIDES) {
       if (left[side] <= 0n) continue;
       const reason = !terms ? 'barred' : isWithinLimits(terms, side, rules) ? 'funds' : 'limit';
-      const { account } = present(homes[i], 'a home for each member');
       all.push({ account, value: { side, energyWh: left[side], reason } });
     }
   });

@@ -77,7 +77,10 @@ export function shareResidual(
   const proposed = share(members, rules).pairs;
   const pairs = grid ? fitToFeeder(step, grid, { homes, delivered, proposed }) : proposed;
   const sumWh = (all: readonly Pair[]): bigint => sumOf(all.map(({ energyWh }) => energyWh));
-  tallyPool(step, { homes, members, rules, isCut: sumWh(pairs) < sumWh(proposed) });
+  const pendingWh = homes.map(
+    ({ account }) => step.world.get(TIE_POSITIONS, orderKey(step, account))?.pendingWh ?? 0n,
+  );
+  tallyPool(step, { homes, members, rules, pendingWh, isCut: sumWh(pairs) < sumWh(proposed) });
   const numbered = numberPairs(pairs, { homes, firstIndex: findFirstIndex(step) });
   return { shared: sumPairs(pairs, rules), pairs: numbered };
 }

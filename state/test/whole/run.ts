@@ -63,9 +63,14 @@ export class Run {
   readonly #grants: GrantCheck;
   readonly #checks: readonly Check[];
   readonly #twin: Twin | undefined;
+  readonly #skipsChecks: boolean;
   readonly #pages = new PageStore();
 
-  constructor({ genesis, hasTwin, batchSize = BATCH_SIZE }: Omit<History, 'blocks'>) {
+  constructor(
+    { genesis, hasTwin, batchSize = BATCH_SIZE }: Omit<History, 'blocks'>,
+    skipsChecks = false,
+  ) {
+    this.#skipsChecks = skipsChecks;
     this.#genesis = readOnce(genesis);
     this.#twin = hasTwin ? new Twin(this.#genesis, this.coverage) : undefined;
     const start = genesisState(this.#genesis);
@@ -181,16 +186,17 @@ export class Run {
     const lines = built.receipts.reduce((sum, receipt) => sum + receipt.lines.length, 0);
     if (lines > MAX_OLD_LINES && !supports(at.chain.version, 'setsOffDebts'))
       throw new Abandoned('a cycle of debts before version 6');
-    checkContainment(built, (txs, more) =>
-      buildBlock(at, {
-        ...request,
-        candidates: txs,
-        onWrite(unit, write) {
-          onWrite?.(unit, write);
-          more?.(unit, write);
-        },
-      }),
-    );
+    if (!this.#skipsChecks)
+      checkContainment(built, (txs, more) =>
+        buildBlock(at, {
+          ...request,
+          candidates: txs,
+          onWrite(unit, write) {
+            onWrite?.(unit, write);
+            more?.(unit, write);
+          },
+        }),
+      );
     // After a restart, a node that kept running has to arrive at the same block.
     if (isRechecked || restarts || this.#twin?.random.chance(0.1))
       this.#recheck(running, built, input);
@@ -200,12 +206,12 @@ export class Run {
     this.#twin?.follow({ before: at, request, built, after: this.at });
     if (this.#twin?.random.chance(0.05)) this.#pages.store(at.base.sheets);
     this.last = observe(built, this.at);
-    for (const check of this.#checks) check.checkBlock(this.last);
+    for (const check of this.#skipsChecks ? [] : this.#checks) check.checkBlock(this.last);
   }
 
   /** The checks that need every period to be settled. */
   checkEnd(): void {
-    if (this.last === undefined) return;
+    if (this.last === undefined || this.#skipsChecks) return;
     this.#twin?.checkEnd(this.at);
     for (const check of this.#checks) check.checkEnd?.(this.last);
     for (const cause of this.#grants.causes) this.coverage.count(`grant ${cause}`);

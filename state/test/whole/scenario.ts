@@ -39,6 +39,8 @@ export interface ScenarioOptions {
   readonly hasTies?: boolean | undefined;
   /** Whether households countersign, from the start or after a vote. Default: in some seeds. */
   readonly countersigns?: boolean | undefined;
+  /** Only draws the history, for a test with checks of its own. */
+  readonly skipsChecks?: boolean;
 }
 
 /** Odd, because odd seeds begin with sheets and even ones vote to switch. */
@@ -150,8 +152,12 @@ const describeKind = (error: unknown): string =>
     .replace(/\n.*/s, '')
     .replace(/[0-9a-f]{8,}|\d+/g, '#');
 
-function runChecked(start: Omit<History, 'blocks'>, play: (run: Run) => void): Outcome {
-  const run = new Run(start);
+function runChecked(
+  start: Omit<History, 'blocks'>,
+  play: (run: Run) => void,
+  skipsChecks = false,
+): Outcome {
+  const run = new Run(start, skipsChecks);
   let failure: Failure | undefined;
   try {
     straddlePages(() => {
@@ -208,6 +214,7 @@ export function runSeed(seed: number, options: ScenarioOptions = {}): Outcome {
   return runChecked(
     { genesis: { ...setup.genesis, ...layout, consensus: changed }, hasTwin, batchSize },
     (run) => drawBlocks(run, setup, all),
+    options.skipsChecks,
   );
 }
 

@@ -9,8 +9,11 @@ import { MAX_READINGS_PER_TX } from '../../../core/src/limits.js';
 import { CHAIN_MECHANISMS, type MarketConfig } from '../../../core/src/markets.js';
 import { hasTrait, takesMeters } from '../../../core/src/mechanismTraits.js';
 import { sealBody } from '../../../core/src/seal.js';
+import { MINUTE_MS } from '../../../core/src/time.js';
 import { type BodyOf, buildTx, type Side, type TxKind } from '../../../core/src/tx.js';
+import type { Executor } from '../../../node/src/engine/executor.js';
 import { periodTimes, windowOf } from '../../../state/src/boundary/timing.js';
+import { COUNTERSIGNING } from '../../../state/src/confirmation/tables.js';
 import type { Genesis } from '../../../state/src/genesis/genesis.js';
 import { scheduleOf } from '../../../state/src/schedules.js';
 import { type Activity, type Draft, Negotiations, planMatchedContracts } from './contracts.js';
@@ -20,6 +23,8 @@ export const DRIVEN_MECHANISMS = CHAIN_MECHANISMS.filter((mechanism) => takesMet
 
 /** Signs with the key of home `index`, or with that of its meter. */
 export type SignAs = (index: number, isMeter: boolean, bytes: Uint8Array) => Uint8Array;
+
+type Reader = Pick<Executor, 'world'>;
 
 interface Home {
   readonly index: number;
@@ -56,11 +61,13 @@ export class Traders {
   readonly #gatewayKey: PublicKey | undefined;
   readonly #bids = new Map<bigint, Bids>();
   readonly #negotiations: Negotiations;
+  readonly #checkpointMs: bigint;
 
   constructor(genesis: Genesis, filler: Filler, { sign, gateway }: TraderOptions = {}) {
     this.#chainId = genesis.chainId;
     this.#market = present(genesis.markets[0], 'a market');
     this.#filler = filler;
+    this.#checkpointMs = BigInt(genesis.consensus.checkpointMinutes * MINUTE_MS);
     this.#sign = sign;
     this.#gatewayKey = gateway ? genesis.accounts[0]?.meter?.publicKey : undefined;
     this.firstPeriod = genesis.time / this.#market.periodMs;
@@ -91,24 +98,47 @@ export class Traders {
       const other = byTime.get(timeMs);
       byTime.set(timeMs, { name: other ? `${other.name}+${step}` : step, timeMs });
     }
-    return [...byTime.values(), ...this.#planReading(ended), ...this.#planTrading(now)].sort(
-      (a, b) => Number(a.timeMs - b.timeMs),
-    );
+    return [
+      ...byTime.values(),
+      ...this.#planReading(ended),
+      ...this.#planTrading(now),
+      ...this.#planSigning(now),
+    ].sort((a, b) => Number(a.timeMs - b.timeMs));
   }
 
   /** One transaction from each home, or from its meter. */
   #planForAll<K extends TxKind>(
     kind: K,
     timeMs: bigint,
-    toBody: (home: Home) => BodyOf<K>,
+    toBody: (home: Home, node?: Reader) => BodyOf<K>,
   ): Activity {
     const isMeter = kind === 'reading' || kind === 'appointGateway';
-    const create = (home: Home): Uint8Array => {
+    const create = (home: Home, node?: Reader): Uint8Array => {
       const sender = isMeter ? home.meter : home.account;
       const sign = this.#sign?.bind(undefined, home.index, isMeter);
-      return this.#build({ kind, sender, timeMs, body: toBody(home) }, sign).bytes;
+      return this.#build({ kind, sender, timeMs, body: toBody(home, node) }, sign).bytes;
     };
-    return { name: kind, timeMs, createTxs: () => this.#homes.map(create) };
+    return {
+      name: kind,
+      timeMs,
+      createTxs: (node) => this.#homes.map((home) => create(home, node)),
+    };
+  }
+
+  /** All homes volunteer in the first period, and sign in the period after each checkpoint. */
+  #planSigning(now: PeriodIndex): readonly Activity[] {
+    const { periodMs } = this.#market;
+    const [market, timeMs] = ['', (now + 1n) * periodMs - periodMs / 30n];
+    if (this.#checkpointMs === 0n) return [];
+    if (now === this.firstPeriod)
+      return [this.#planForAll('volunteer', timeMs, () => ({ market, isWilling: true }))];
+    if ((now * periodMs) % this.#checkpointMs !== 0n) return [];
+    const sign = (_: Home, node?: Reader): BodyOf<'countersign'> => {
+      const { checkpoint } = node?.world().get(COUNTERSIGNING, '') ?? {};
+      const { height, hash, tallies } = present(checkpoint, 'a checkpoint');
+      return { market, height, hash, since: 0n, until: tallies };
+    };
+    return [this.#planForAll('countersign', timeMs, sign)];
   }
 
   #planReading(period: PeriodIndex): readonly Activity[] {

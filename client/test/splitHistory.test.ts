@@ -1,0 +1,101 @@
+// A sole validator shows two halves of a street different chains (confirmation 9).
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { fromHex } from '../../core/src/bytes.js';
+import { isConfirmed } from '../../core/src/countersigning.js';
+import { verifyStrict } from '../../core/src/ed25519.js';
+import { decodeHeader } from '../../core/src/header.js';
+import { decodeTx, type Tx } from '../../core/src/tx.js';
+import { FakeView } from '../../node/test/fakeView.js';
+import { openCrypto } from '../../platform/src/crypto/backend.js';
+import { HOUR, person } from '../../state/test/harness.js';
+import { describeStreet, nameHomes, SigningStreet } from '../../state/test/signingStreet.js';
+import { MemoryKeep } from '../src/agent/keep.js';
+import { walletOf } from '../src/agent/wallet.js';
+import { Auditor } from '../src/audit/auditor.js';
+import { Countersigner } from '../src/confirm/countersigner.js';
+import { takeVerifierTurn } from '../src/confirm/turn.js';
+import { linkTo } from './audit/replay.js';
+
+const NAMES = nameHomes(6);
+
+function openHome(name: string, view: FakeView) {
+  const { chain } = view;
+  const keys = { publicKey: person(name).key, seed: person(name).seed };
+  const backend = openCrypto(assert.fail);
+  const wallet = walletOf({ name, owner: keys, meter: keys }, { chainId: chain.chainId, backend });
+  const shown = { view };
+  const nodes = {
+    ask: <T>(question: (link: ReturnType<typeof linkTo>) => T) =>
+      question(linkTo(shown.view, wallet.id)),
+    askAnother: async () => undefined,
+  };
+  const parts = { home: { chain }, nodes, keep: new MemoryKeep() };
+  const auditor = new Auditor({ account: wallet.id, ...parts });
+  const signer = new Countersigner({ wallet, auditor, verify: verifyStrict, ...parts });
+  const alarms: string[] = [];
+  /** Returns what the home signs. */
+  const look = async (): Promise<Tx[]> => {
+    const trusted = shown.view.test.at.parent;
+    const header = decodeHeader(shown.view.headerBytes(trusted.height) ?? assert.fail());
+    const txs: Tx[] = [];
+    await takeVerifierTurn(signer, {
+      block: { header: header ?? assert.fail(), trusted },
+      markets: chain.markets,
+      billsHeight: trusted.height,
+      hasAlarm: () => alarms.length > 0,
+      report: async ({ report }) =>
+        void alarms.push(...report.differences.map((one) => one.subject)),
+      send: ({ bytes }) =>
+        txs.push(decodeTx(chain.chainId, fromHex(bytes) ?? assert.fail()) ?? assert.fail()),
+    });
+    return txs;
+  };
+  return { shown, signer, alarms, look };
+}
+
+test('confirmation 9: two halves miss each other, and confirm no period twice', async () => {
+  const genesis = describeStreet(NAMES, HOUR);
+  const [first, second] = [0, 1].map(() => {
+    const view = new FakeView(genesis);
+    return { view, street: new SigningStreet(view.test, NAMES, view) };
+  });
+  assert.ok(first && second);
+  const homes = NAMES.map((name) => openHome(name, first.view));
+  // The validator offers every signature to both chains.
+  const passDays = async (days: number): Promise<void> => {
+    for (let day = 0; day < days; day++) {
+      // The chain is quiet but for one period a day, and settles the others without readings.
+      for (const { view, street } of [first, second]) {
+        view.block(view.tip().timeMs + 23n * HOUR);
+        street.passPeriod();
+      }
+      const txs = (await Promise.all(homes.map(({ look }) => look()))).flat();
+      for (const { street } of [first, second]) street.send(txs);
+    }
+  };
+  await passDays(9);
+  assert.deepEqual(
+    homes.map(({ signer }) => [signer.missing, signer.neighbours.knownKeys.length]),
+    NAMES.map(() => [undefined, 5]),
+  );
+  assert.ok(second.street.tallies.slice(1, -2).every(isConfirmed));
+
+  const splitAt = first.street.tallies.length;
+  second.street.send([]);
+  for (const { shown } of homes.slice(3)) shown.view = second.view;
+  await passDays(4);
+  for (const { signer, alarms } of homes)
+    assert.deepEqual([signer.missing, alarms], [{ known: 5, missing: 3 }, []]);
+  const [these, those] = [first, second].map(({ street }) =>
+    street.tallies.slice(splitAt).map(isConfirmed),
+  );
+  assert.ok(these?.every((isOne, i) => !(isOne && those?.[i])));
+
+  // A home that is then shown the other chain has signed a block that this chain lacks.
+  const [moved] = homes;
+  assert.ok(moved);
+  moved.shown.view = second.view;
+  second.street.passPeriod();
+  assert.deepEqual([await moved.look(), moved.alarms], [[], ['checkpoint']]);
+});

@@ -1,0 +1,193 @@
+// Rosters, tallies and countersignatures on the chain. The homes' checks have their own tests.
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { toHex } from '../../core/src/bytes.js';
+import { decode } from '../../core/src/codec/codec.js';
+import { drawTickets, isConfirmed } from '../../core/src/countersigning.js';
+import { sha256 } from '../../core/src/hash.js';
+import { TAG_BYTES } from '../../core/src/tally.js';
+import type { Tx } from '../../core/src/tx.js';
+import { pieceField } from '../../market/src/tally/items.js';
+import { CHANGES } from '../src/changes/tables.js';
+import { ROSTERS, TALLY_ROWS } from '../src/confirmation/tables.js';
+import { networkOf } from '../src/draw.js';
+import { ACCOUNTS } from '../src/schema.js';
+import { VERIFIERS } from '../src/verification/dutyTables.js';
+import { HOUR, PERIOD, person, QUICK, TestChain } from './harness.js';
+import { describeStreet, nameHomes, SigningStreet } from './signingStreet.js';
+
+function openStreet(count: number, periodMs = PERIOD, more = {}): SigningStreet {
+  const homes = nameHomes(count);
+  return new SigningStreet(new TestChain(describeStreet(homes, periodMs, more), QUICK), homes);
+}
+
+/** The homes sign each new checkpoint. */
+function passPeriods(street: SigningStreet, count: number, signers: readonly string[]): void {
+  for (let i = 0; i < count; i++) {
+    const before = street.checkpoint.height;
+    street.passPeriod();
+    if (street.checkpoint.height === before) continue;
+    const codes = street.send(signers.map((name) => street.createSignature(name)));
+    assert.deepEqual(new Set([...codes, 'OK']), new Set(['OK']));
+  }
+}
+
+function approve(street: SigningStreet, proposal: Tx): void {
+  assert.deepEqual(street.send([proposal]), ['OK']);
+  const open = street.test.world().entries(CHANGES);
+  const votes = open
+    .filter(({ value }) => value.status === 'open')
+    .map(({ key }) =>
+      street.test.tx(person('v1'), 'approve', { market: '', change: key.id, yes: true }),
+    );
+  street.send(votes);
+}
+
+test('confirmation 3: the draw follows the weights, and one changed entry moves one seat', () => {
+  const candidates = Array.from({ length: 20 }, (_, i) => ({
+    account: sha256(Uint8Array.of(i)).slice(0, 20) as never,
+    weight: i < 10 ? 1_000_000 : 500_000,
+  }));
+  let heavy = 0;
+  for (let i = 0; i < 1000; i++) {
+    const seed = sha256(Uint8Array.of(i >> 8, i, 0));
+    const drawn = drawTickets(candidates, seed, 4);
+    heavy += drawn.filter((index) => index < 10).length;
+    const changed = candidates.map((one, at) => (at === i % 20 ? { ...one, weight: 1 } : one));
+    assert.ok(drawTickets(changed, seed, 4).filter((one) => !drawn.includes(one)).length <= 1);
+  }
+  assert.ok(heavy > 2520 && heavy < 2800, `${heavy} of 4000 seats`);
+});
+
+test('confirmation 5: only a volunteer signs, once, and only the newest checkpoint', () => {
+  const street = openStreet(4);
+  street.passPeriod();
+  const [first = '', second = ''] = street.homes;
+  const txs = [
+    street.createSignature('centre'),
+    street.createSignature(first, { height: street.checkpoint.height + 1n }),
+    street.createSignature(first, { hash: new Uint8Array(32) }),
+    street.createSignature(first, { until: 9n }),
+    street.createSignature(first, { since: 9n }),
+    street.createSignature(second),
+    street.createSignature(second),
+  ];
+  assert.deepEqual(street.send(txs), [
+    ...['NOT_ALLOWED', 'WRONG_PHASE', 'CONFLICT', 'CONFLICT', 'BAD_ENCODING'],
+    ...['OK', 'DUPLICATE_TX'],
+  ]);
+});
+
+test('confirmation 5, 7: with 2 of 20 homes dead, 95 % of the periods are confirmed', (t) => {
+  const street = openStreet(20);
+  passPeriods(street, 4 * 96 + 1, street.homes.slice(2));
+  const until = street.checkpoint.tallies;
+  const tallies = street.tallies.filter(({ number = 0n }) => number < until);
+  const confirmed = tallies.filter(isConfirmed).length;
+  t.diagnostic(`${confirmed} of ${tallies.length} periods are confirmed`);
+  assert.ok(tallies.length > 370 && confirmed >= 0.95 * tallies.length);
+  const world = street.test.world();
+  const read = (i: number) => world.get(VERIFIERS, street.test.id(person(`home ${i}`)));
+  assert.deepEqual([read(0)?.missed, read(0)?.isWilling], [3, false]);
+  assert.deepEqual([read(2)?.missed, read(2)?.right], [0, 5]);
+  const weights = world.get(ROSTERS, 2n)?.candidates.map(({ weight }) => weight) ?? [];
+  assert.equal(weights.filter((weight) => weight < Math.max(...weights) / 2).length, 2);
+});
+
+test('confirmation 5: with all homes off for a week, every period is billed as with them', () => {
+  const [off, on] = [openStreet(4, HOUR), openStreet(4, HOUR)];
+  passPeriods(off, 7 * 24, []);
+  passPeriods(on, 7 * 24, on.homes);
+  const listBills = ({ test, homes }: SigningStreet) =>
+    homes.map((name) => test.balance(person(name)));
+  assert.ok(
+    off.tallies.length >= 166 &&
+      listBills(off).every(({ available }) => available !== 100_000_000n),
+  );
+  assert.deepEqual(listBills(off), listBills(on));
+  assert.deepEqual([off.tallies.some(isConfirmed), on.tallies.some(isConfirmed)], [false, true]);
+});
+
+test('confirmation 4.2: no piece links an energy to an account or to another period', () => {
+  const street = openStreet(20);
+  passPeriods(street, 24, []);
+  const world = street.test.world();
+  const ids = world.entries(ACCOUNTS).flatMap(({ key, value }) => [key, value.publicKey]);
+  const rows = world.entries(TALLY_ROWS);
+  const seen = new Set<string>();
+  let [pieces, whole] = [0, 0];
+  for (const { key, value } of rows) {
+    const tags = value.items.map((item) => toHex(item.subarray(0, TAG_BYTES)));
+    assert.deepEqual(tags, [...tags].sort(), 'the order says nothing');
+    const energies = street.homes.flatMap((_, i) =>
+      Object.values(SigningStreet.findEnergy(i, key.period)),
+    );
+    for (const item of value.items) {
+      const text = toHex(item);
+      assert.ok(!ids.some((id) => text.includes(toHex(id).slice(0, 12))));
+      // No four bytes of a tag come again, in this period or another.
+      for (let at = 0; at < 2 * TAG_BYTES; at += 8) {
+        assert.ok(!seen.has(`${at}/${text.slice(at, at + 8)}`));
+        seen.add(`${at}/${text.slice(at, at + 8)}`);
+      }
+      const piece = decode(pieceField, item.subarray(TAG_BYTES), { maxBytes: 64 });
+      assert.deepEqual(Object.keys(piece), ['side', 'energyWh']);
+      pieces++;
+      if (energies.includes(piece.energyWh)) whole++;
+    }
+  }
+  assert.ok(pieces > 1000 && whole < pieces / 10, `${whole} of ${pieces} equal a meter's energy`);
+});
+
+test('confirmation 1, 4.4: a chain without sheets votes, and confirms tallies without items', () => {
+  const street = openStreet(5, HOUR, { layout: 'tree', consensus: {} });
+  const vote = (minutes: number) =>
+    approve(street, street.test.tx(person('v1'), 'countersigning', { market: '', minutes }));
+  street.passPeriod();
+  assert.deepEqual(street.tallies, []);
+  vote(60);
+  street.passPeriod();
+  passPeriods(street, 3, street.homes);
+  assert.ok(street.tallies.some(isConfirmed));
+  assert.deepEqual(street.test.world().entries(TALLY_ROWS), []);
+  const late = street.createSignature('home 0');
+  vote(0);
+  assert.deepEqual(street.send([late]), ['NOT_SUPPORTED']);
+});
+
+test("consensus 8.5p: a machine uses its household's credit, from its promotion or later", () => {
+  const street = openStreet(3);
+  const { test: chain } = street;
+  const names = ['a', 'b', 'c'];
+  const findId = (name: string) => chain.id(person(name));
+  const admit = (name: string): Tx =>
+    chain.tx(person('centre'), 'admit', {
+      ...{ market: '', publicKey: person(name).key, role: 'full', organisation: '', node: '' },
+      ...{ pMaxImportW: 0n, pMaxExportW: 0n, green: false },
+      ...{ expiresMs: 0n as never, commitment: undefined },
+    });
+  const lend = (machine: string, household: string): Tx =>
+    chain.tx(person('v1'), 'lendCredit', {
+      market: '',
+      machine: findId(machine),
+      household: findId(household),
+    });
+  street.send(names.map(admit));
+  approve(street, lend('a', 'home 0'));
+  approve(street, lend('v1', 'home 1'));
+  for (let i = 0; i < 3; i++) street.send([]);
+  assert.deepEqual(street.send([lend('b', 'home 1'), lend('home 2', 'home 0'), lend('b', 'c')]), [
+    'CREDIT_TAKEN',
+    'NOT_ALLOWED',
+    'NOT_ALLOWED',
+  ]);
+  const body = { market: '', accounts: names.map(findId), names };
+  approve(street, chain.tx(person('v1'), 'promote', body));
+  for (let i = 0; i < 3; i++) street.send([]);
+  assert.deepEqual(
+    networkOf(chain.world())
+      .validators.map(({ creditOf }) => toHex(creditOf))
+      .sort(),
+    ['home 0', 'home 1', 'b', 'c'].map((name) => toHex(findId(name))).sort(),
+  );
+});
