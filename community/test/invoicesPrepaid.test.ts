@@ -223,7 +223,7 @@ test("a prepaid report has the documents' sums, also if read from the chain", as
   assert.deepEqual([report(), listUnrecordedRuns(register)], [closed, []]);
 });
 
-test('confirmation 10: a close waits a day for confirmation, and then says that it is missing', async (t) => {
+test('confirmation 10: a close waits a day, and its invoices say unconfirmed', async (t) => {
   const { run, register, office } = await start(t, { consensus: { checkpointMinutes: 60 } });
   writeSchedule(register, { ...readSchedule(register), awaitsConfirmation: true });
   const volunteer = (name: string) =>

@@ -235,9 +235,15 @@ test('confirmation 6.1: a home that is left out of pieces and sums raises the al
 test('confirmation 8: verifiers review negotiated terms before delivery', async (t) => {
   const { community, view, listTallies, listAttention } = await openStreet(t, 'bilateral', 1);
   const terms = {
-    ...{ market: 'spot', period: community.nowMs / PERIOD + 6n, count: 1 },
-    ...{ seller: view.test.id(person('bob')), buyer: view.test.id(person('cat')) },
-    ...{ energyWh: 1000n, price: 200n, replaces: undefined, noteHash: new Uint8Array(32) },
+    market: 'spot',
+    period: community.nowMs / PERIOD + 6n,
+    count: 1,
+    seller: view.test.id(person('bob')),
+    buyer: view.test.id(person('cat')),
+    energyWh: 1000n,
+    price: 200n,
+    replaces: undefined,
+    noteHash: new Uint8Array(32),
   } as ListingTerms;
   const signature = view.test.signBytes(person('cat'), listingBytes(view.chain.chainId, terms));
   const listing = view.test.tx(person('bob'), 'list', { ...terms, signature });

@@ -139,7 +139,7 @@ test('confirmation 4.2: no piece links an energy to an account or to another per
   assert.ok(pieces > 1000 && whole < pieces / 10, `${whole} of ${pieces} equal a meter's energy`);
 });
 
-test('confirmation 1, 4.4: a chain without sheets votes, and confirms tallies without items', () => {
+test('confirmation 1, 4.4: a chain without sheets votes, and confirms empty tallies', () => {
   const street = openStreet(5, HOUR, { layout: 'tree', consensus: {} });
   const vote = (minutes: number) =>
     approve(street, street.test.tx(person('v1'), 'countersigning', { market: '', minutes }));
@@ -162,9 +162,16 @@ test("consensus 8.5p: a machine uses its household's credit, from its promotion 
   const findId = (name: string) => chain.id(person(name));
   const admit = (name: string): Tx =>
     chain.tx(person('centre'), 'admit', {
-      ...{ market: '', publicKey: person(name).key, role: 'full', organisation: '', node: '' },
-      ...{ pMaxImportW: 0n, pMaxExportW: 0n, green: false },
-      ...{ expiresMs: 0n as never, commitment: undefined },
+      market: '',
+      publicKey: person(name).key,
+      role: 'full',
+      organisation: '',
+      node: '',
+      pMaxImportW: 0n,
+      pMaxExportW: 0n,
+      green: false,
+      expiresMs: 0n as never,
+      commitment: undefined,
     });
   const lend = (machine: string, household: string): Tx =>
     chain.tx(person('v1'), 'lendCredit', {

@@ -10,13 +10,12 @@ import type { PeriodIndex } from '../../core/src/amount.js';
 import { isConfirmed } from '../../core/src/countersigning.js';
 import { MAX_ACCOUNTS_AT_GENESIS } from '../../core/src/limits.js';
 import { decodeTx } from '../../core/src/tx.js';
-import type { Tally } from '../../lab/src/conformance/tally.js';
-import type { CommunityOptions } from '../../lab/src/demo/community.js';
 import { createSetupMarket } from '../../operator/src/genesis/setupMarket.js';
 import { PROGRAM } from '../../operator/src/installation.js';
 import { HOUR_MS } from '../../core/src/time.js';
-import { Community } from '../../home/test/community.js';
-import { TALLIES } from '../../state/src/confirmation/tables.js';
+import { Community, type CommunityOptions } from '../../home/test/community.js';
+import { TALLIES, type Tally } from '../../state/src/confirmation/tables.js';
+import { PERIOD } from '../../state/test/harness.js';
 import { Filler } from './support/filler.js';
 import { parseCount } from './support/options.js';
 import { Traders } from './support/traders.js';
@@ -78,9 +77,8 @@ async function tradeUntilConfirmed(community: Community): Promise<void> {
     isConfirmed(value) && value.parts.some(({ part, count }) => part === 'book' && count > 1);
   for (let period = community.nowMs / PERIOD + 1n; ; period++) {
     const confirmed = view.world().entries(TALLIES).filter(isFull);
-    console.error(
-      `confirmed: ${JSON.stringify(confirmed.map(({ value }) => value.parts.map(({ count }) => count)))}`,
-    );
+    const sizes = confirmed.map(({ value }) => value.parts.map(({ count }) => count).join('+'));
+    console.error(`items of the confirmed tallies: ${sizes.join(', ') || 'none yet'}`);
     if (confirmed.length >= 3) return;
     for (const { timeMs, createTxs } of traders.listActivities(period as PeriodIndex)) {
       while (community.nowMs < timeMs) await sleep(20);
