@@ -18,6 +18,7 @@ const text = textIn(
     join('operator', 'src'),
     join('community', 'src'),
     join('client', 'src', 'agent'),
+    join('client', 'src', 'confirm'),
   ].flatMap((folder) =>
     readdirSync(folder, { recursive: true, encoding: 'utf8' }).map((name) => join(folder, name)),
   ),
@@ -30,6 +31,7 @@ const ofNodes = textIn(
 for (const kind of TX_KINDS)
   test(`${kind} is sent by a command, or by nodes`, () => {
     if (ofNodes.includes(`.send('${kind}'`) || text.includes(`sends('${kind}'`)) return;
+    if (new RegExp(`createParcel\\(\\s*'${kind}'`).test(text)) return;
     const sends = new RegExp(`kind: '${kind}'|of \\[.*'${kind}'.*\\] as const|, '${kind}'\\],`);
     assert.match(text, sends);
   });

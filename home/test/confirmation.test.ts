@@ -10,11 +10,17 @@ import { listApprovals } from '../../client/test/village.js';
 import { equalBytes, toHex } from '../../core/src/bytes.js';
 import { decode, encode } from '../../core/src/codec/codec.js';
 import { isConfirmed } from '../../core/src/countersigning.js';
+import { sha256 } from '../../core/src/hash.js';
 import { listingBytes, type ListingTerms } from '../../core/src/listing.js';
 import { listRoot } from '../../core/src/merkle.js';
 import { TAG_BYTES, type TallyPart } from '../../core/src/tally.js';
 import { type TallyOrder, tallyOrderField } from '../../market/src/tally/items.js';
-import { COUNTERSIGNATURES, TALLIES, TALLY_ROWS } from '../../state/src/confirmation/tables.js';
+import {
+  COUNTERSIGNATURES,
+  ROSTERS,
+  TALLIES,
+  TALLY_ROWS,
+} from '../../state/src/confirmation/tables.js';
 import { LIMITS } from '../../state/src/markets/metered/tables.js';
 import type { PeriodKey } from '../../state/src/schema.js';
 import { World } from '../../state/src/world.js';
@@ -80,6 +86,18 @@ const LIES = {
             verifiers: [0, 1, 2, 3].filter((one) => !value.verifiers.includes(one)).slice(0, 2),
           }
         : undefined,
+  ],
+  'a roster of its own': [
+    'verifiers',
+    ({ world, table, key, value }) => {
+      const isNew = table === TALLIES && value.number !== undefined;
+      if (!isNew || world.get(TALLIES, key)?.number !== undefined) return;
+      const all = world.get(ROSTERS, value.roster.number) ?? assert.fail();
+      const own = { ...all, candidates: all.candidates.slice(0, 1) };
+      world.set(ROSTERS, 99n, own);
+      const roster = { number: 99n, hash: sha256(encode(ROSTERS.value, own)) };
+      return { ...value, roster, verifiers: [0] };
+    },
   ],
   'a skipped bid': [
     'clearedWh',
@@ -183,6 +201,7 @@ test('confirmation 6: in metered, honest periods are confirmed and lies are not'
     'an understated sum',
     "a home's piece left out",
     'its own verifiers',
+    'a roster of its own',
   ] as const)
     await catchLie(street, name);
   assert.equal(street.homes[0]?.status.confirmation?.signers, 5);

@@ -1,6 +1,6 @@
 // How home programs in a `bilateral` market pair their offers (market-bilateral L2). Each computes
 // the same pairs; in an anonymous market a node does too, to tell each home only its partners.
-import { least } from '../../core/src/amount.js';
+import { compareIntegers, least } from '../../core/src/amount.js';
 import { type EnergySource, rankSource } from '../../core/src/sources.js';
 import type { Side } from '../../core/src/tx.js';
 import { findPass, type WithGreenRole } from './green.js';
@@ -23,8 +23,6 @@ export interface Pair {
   readonly price: bigint;
 }
 
-const compareSize = (a: bigint, b: bigint): number => (a < b ? -1 : a > b ? 1 : 0);
-
 /**
  * The largest seller agrees with the largest buyer, until one side has nothing left, at the mean of
  * what both had in mind; the same for everybody who sees the same offers. Sellers of the market's
@@ -43,7 +41,7 @@ export function pairsOf(
       .sort(
         (a, b) =>
           rank(a) - rank(b) ||
-          compareSize(b.restWh, a.restWh) ||
+          compareIntegers(b.restWh, a.restWh) ||
           ((a.id ?? a.account) < (b.id ?? b.account) ? -1 : 1),
       );
   const [sellers, buyers] = [side('sell'), side('buy')];

@@ -16,9 +16,11 @@ import { TIE_OVERDUE_MS } from '../../core/src/limits.js';
 import { openLinks } from '../../home/src/link/link.js';
 import { isPaused } from '../../state/src/parking/hold.js';
 import { TIE_LOCKS } from '../../state/src/ties/tables.js';
-import { person } from '../../state/test/harness.js';
+import { person, HOUR, QUICK, TestChain } from '../../state/test/harness.js';
+import { describeStreet, nameHomes, SigningStreet } from '../../state/test/signingStreet.js';
 import { connect, createChain, Region } from '../../state/test/ties/regions.js';
 import { until } from '../../test/support/until.js';
+import { setConfirmationGauges } from '../src/health/confirmationGauges.js';
 import { createMetrics, METRICS, type Metrics } from '../src/health/metrics.js';
 import { createLibp2pTransport } from '../src/net/libp2p/adapter.js';
 import type { PeerAddress, Transport } from '../src/net/transport.js';
@@ -189,6 +191,20 @@ async function parkPeriods(seen: Seen): Promise<void> {
 }
 
 /** The gauges of both ends of a tie whose relay stopped after the seller's chain had accepted. */
+function confirmPeriods(): Promise<string> {
+  const homes = nameHomes(3);
+  const street = new SigningStreet(new TestChain(describeStreet(homes, HOUR), QUICK), homes);
+  for (let i = 0; i < 7; i++) street.passPeriod();
+  street.send(homes.map((name) => street.createSignature(name)));
+  const [metrics, { test: chain }] = [createMetrics('confirmed'), street];
+  setConfirmationGauges(
+    metrics,
+    { world: chain.world(), timeMs: chain.at.parent.timeMs },
+    new Set(),
+  );
+  return metrics.expose();
+}
+
 async function stallTie(overdueMs: number): Promise<readonly string[]> {
   const [town, village] = [new Region(createChain('town')), new Region(createChain('village'))];
   connect(town, village);
@@ -223,6 +239,7 @@ test('every metric moves in a network with traffic and faults', async () => {
   const network = new Network();
   const { seen } = network;
   await parkPeriods(seen);
+  seen.read(await confirmPeriods());
   for (const text of await stallTie(TIE_OVERDUE_MS)) seen.read(text);
   const watchUntil = (what: string, holds: () => boolean) =>
     until(

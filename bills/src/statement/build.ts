@@ -174,7 +174,11 @@ async function fetchCountersigned(
   const from = standing(last);
   if (height === undefined || BigInt(height) >= BigInt(from.fromHeight)) return {};
   const asked = { toHeight: from.fromHeight, ancestorHeight: height, ...from };
-  const { ancestor } = await node.call('light_path', asked);
+  const { ancestor } = await node.call('light_path', asked).catch((error: unknown) => {
+    if (error instanceof ProtocolError && error.code === 'HISTORY_PRUNED')
+      return { ancestor: undefined };
+    throw error;
+  });
   return ancestor ? { countersigned: { signatures, ...ancestor } } : {};
 }
 

@@ -53,7 +53,7 @@ export const OMISSIONS: Readonly<Record<Omission, string>> = {
   earlier: 'money moved for a period from before the checks began, or whose record has expired',
   share:
     'the node says that a suspension, lack of money, required green energy or the feeder changed ' +
-    'the share',
+    'the share, or the period has no tally with items',
 };
 
 export const formatMoney = (amount: bigint, { currency, priceDecimals }: Writing): string =>

@@ -9,20 +9,24 @@ import {
   type Roster,
   rosterField,
 } from '../../../core/src/countersigning.js';
+import { MIN_ROSTER } from '../../../core/src/countersigningLimits.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { type Hash, sha256 } from '../../../core/src/hash.js';
 import type { Header } from '../../../core/src/header.js';
 import { type AccountId, parseAccount } from '../../../core/src/ids.js';
 import { MAX_LEAF_BYTES } from '../../../core/src/limits.js';
 import type { MarketConfig } from '../../../core/src/markets.js';
-import { CHAIN_HOUR_MS } from '../../../core/src/time.js';
+import { hasPool } from '../../../core/src/mechanismTraits.js';
+import { CHAIN_DAY_MS, CHAIN_HOUR_MS } from '../../../core/src/time.js';
 import { type AncestorProof, type BlockId, verifyDescent } from '../../../light/src/history.js';
+import { CLEAR_AGAIN } from '../../../market/src/tally/books.js';
 import type { Leaves } from '../../../rpc/src/methods/read.js';
 import { goneBy } from '../../../state/src/boundary/timing.js';
 import { marketOf } from '../../../state/src/chain.js';
 import {
   COUNTERSIGNING,
   type RosterId,
+  ROSTERS,
   TALLIES,
   type Tally,
   TALLY_NUMBERS,
@@ -94,24 +98,64 @@ export function findTally({ read, chain, timeMs }: Leaves, number: bigint) {
     : { key, tally, market };
 }
 
+export type FoundTally = NonNullable<ReturnType<typeof findTally>>;
+
 function checkTerms(market: MarketConfig, { terms }: Pick<Tally, 'terms'>): Difference[] {
   const forbidden = terms.filter((one) => checkAmounts(market, one) !== undefined);
   return compareExactly('terms', 0n, BigInt(forbidden.length));
 }
 
+interface Drawn {
+  readonly tally: Tally;
+  readonly roster: Roster;
+  readonly startMs: bigint;
+  readonly isListed: boolean;
+}
+
+/** Whether the tally names a roster that did not hold for its period (confirmation 2, 3). */
+function isRosterPicked({ read }: Leaves, { tally, roster, startMs, isListed }: Drawn): boolean {
+  const [id, newest] = [tally.roster, read(COUNTERSIGNING, '')?.roster];
+  if (id === undefined || newest === undefined || id.number > newest.number) return true;
+  if (id.number === newest.number && !equalBytes(id.hash, newest.hash)) return true;
+  const isReplacedEarly = (old: Roster | undefined, next: Roster | undefined): boolean =>
+    old !== undefined &&
+    next !== undefined &&
+    old.candidates.length >= MIN_ROSTER &&
+    old.timeMs / CHAIN_DAY_MS === next.timeMs / CHAIN_DAY_MS;
+  // Rosters are large, so a home reads an earlier one only if this one lacks it.
+  const before = isListed || id.number === 0n ? undefined : read(ROSTERS, id.number - 1n);
+  const next = id.number < newest.number ? read(ROSTERS, id.number + 1n) : undefined;
+  // Verifiers who review terms are drawn before the period.
+  const isStale = next !== undefined && next.timeMs < startMs && tally.terms.length === 0;
+  return isStale || isReplacedEarly(before, roster) || isReplacedEarly(roster, next);
+}
+
+/** Returns the drawn indexes of the roster, and how many of the tally's verifiers are others. */
+function repeatDraw(
+  leaves: Leaves,
+  { key, tally, market }: FoundTally,
+  { roster, index }: { readonly roster: Roster | undefined; readonly index: number },
+) {
+  const drawn = roster ? drawPeriodVerifiers(leaves.chain, roster, key) : [];
+  const startMs = key.period * market.periodMs;
+  const isPicked =
+    roster !== undefined &&
+    isRosterPicked(leaves, { tally, roster, startMs, isListed: index >= 0 });
+  const right = isPicked ? 0 : drawn.filter((one) => tally.verifiers.includes(one)).length;
+  return { drawn, picked: Math.max(drawn.length, tally.verifiers.length) - right };
+}
+
 function checkTally(leaves: Leaves, account: AccountId, input: TallyInput): Partial<Report> {
-  const { key, tally, market } = findTally(leaves, input.number) ?? refuseData('the tally');
+  const found = findTally(leaves, input.number) ?? refuseData('the tally');
+  const { key, tally, market } = found;
   const { period } = key;
   const roster = tally.roster && decodeRoster(input.roster, tally.roster);
-  const drawn = roster ? drawPeriodVerifiers(leaves.chain, roster, key) : [];
-  const picked =
-    Math.max(drawn.length, tally.verifiers.length) -
-    drawn.filter((one) => tally.verifiers.includes(one)).length;
+  const index = roster ? findRosterIndex(roster, account) : -1;
+  const { drawn, picked } = repeatDraw(leaves, found, { roster, index });
   const reports: Partial<Report>[] = [
     { differences: compareExactly('verifiers', 0n, BigInt(picked)) },
   ];
-  const isDrawn =
-    picked === 0 && roster !== undefined && drawn.includes(findRosterIndex(roster, account));
+  const isDrawn = picked === 0 && drawn.includes(index);
   if (isDrawn) reports.push({ differences: checkTerms(market, tally) });
   const hasItems = isItemised({ get: leaves.read }, market, period);
   const settled = readSettled(leaves, { account, market, period, indexes: input.indexes });
@@ -123,7 +167,10 @@ function checkTally(leaves: Leaves, account: AccountId, input: TallyInput): Part
       reports.push(
         checkOwnItems({ leaves, account, period, settled, tally, items, orders: input.orders }),
       );
-    if (hasItems && isDrawn)
+    const isTallied = hasPool(market) || market.mechanism in CLEAR_AGAIN;
+    if (!hasItems && isTallied && typeof settled !== 'string')
+      reports.push({ omissions: ['share'] });
+    if (isDrawn)
       reports.push({
         differences: [
           ...addPieces(tally, items),

@@ -35,14 +35,14 @@ import type { Confirmation } from '../audit/difference.js';
 import { readSettled } from '../audit/period.js';
 import { Records } from '../audit/records.js';
 import type { Nodes } from '../nodes.js';
-import { addTerms, decodeRoster, findTally } from './check.js';
+import { addTerms, decodeRoster, findTally, type FoundTally } from './check.js';
 import { Neighbours } from './neighbours.js';
 import { type Checked, StateReader, type VerifiedBlock } from './reading.js';
 
 export interface CountersignerOptions {
   readonly wallet: Pick<Wallet, 'id' | 'account' | 'sign'>;
   readonly home: { readonly chain: Chain };
-  readonly nodes: Pick<Nodes, 'ask'>;
+  readonly nodes: Pick<Nodes, 'ask' | 'askAnother'>;
   readonly keep: Keep;
   readonly auditor: Pick<Auditor, 'books' | 'notes'>;
   readonly verify: VerifySignature;
@@ -166,7 +166,7 @@ export class Countersigner {
    * none is ready. Call `commit` once the report is handled.
    */
   checkNext(block: VerifiedBlock): Promise<Checked | 'skipped' | undefined> {
-    const { id, account } = this.#options.wallet;
+    const { nodes, home } = this.#options;
     return this.#ask(block, async (reader, { tallies }, progress) => {
       const number = largest(progress.next, tallies - BigInt(MAX_SIGNED_TALLIES));
       if (number >= tallies) return undefined;
@@ -176,23 +176,36 @@ export class Countersigner {
         this.#update({ since: largest(progress.since, number + 1n), next: number + 1n });
         return 'skipped';
       }
-      const { key, tally, market } = found;
-      const isDrawn = roster !== undefined && tally.verifiers.includes(findRosterIndex(roster, id));
-      const hasParts = tally.parts.length > 0;
-      const hasContracts = !hasTrait(market.mechanism, 'sharesByMeter');
-      const indexes = hasContracts ? await fetchIndexes(reader.node, account, key) : [];
-      const query = { account: id, market, period: key.period, indexes };
-      if ((await reader.prove((leaves) => readSettled(leaves, query))) === 'busy') return undefined;
-      return reader.check({
-        kind: 'tally',
-        account,
-        number,
-        roster: this.#roster?.bytes,
-        own: hasParts ? await reader.fetchOwnItems(account, number) : [],
-        whole: isDrawn ? await reader.fetchWhole(account, number, tally) : {},
-        indexes,
-        orders: this.#findOrders(market, key.period, block.header.time),
-      });
+      const checked = await this.#checkTally(reader, number, { roster, ...found });
+      if (!checked?.report.differences.length) return checked;
+      // Nothing proves that a node has listed all of the home's items and contracts.
+      const other = await nodes.askAnother((node) =>
+        this.#checkTally(new StateReader(node, home.chain, block), number, { roster, ...found }),
+      );
+      return other?.report.differences.length === 0 ? other : checked;
+    });
+  }
+
+  async #checkTally(
+    reader: StateReader,
+    number: bigint,
+    { key, tally, market, roster }: FoundTally & { readonly roster: Roster | undefined },
+  ): Promise<Checked | undefined> {
+    const { id, account } = this.#options.wallet;
+    const isDrawn = roster !== undefined && tally.verifiers.includes(findRosterIndex(roster, id));
+    const hasContracts = !hasTrait(market.mechanism, 'sharesByMeter');
+    const indexes = hasContracts ? await fetchIndexes(reader.node, account, key) : [];
+    const query = { account: id, market, period: key.period, indexes };
+    if ((await reader.prove((leaves) => readSettled(leaves, query))) === 'busy') return undefined;
+    return reader.check({
+      kind: 'tally',
+      account,
+      number,
+      roster: this.#roster?.bytes,
+      own: tally.parts.length > 0 ? await reader.fetchOwnItems(account, number) : [],
+      whole: isDrawn ? await reader.fetchWhole(account, number, tally) : {},
+      indexes,
+      orders: this.#findOrders(market, key.period, reader.block.header.time),
     });
   }
 

@@ -7,8 +7,9 @@ import { decodeHeader } from '../../../core/src/header.js';
 import type { AccountId, PublicKey } from '../../../core/src/ids.js';
 import { CHAIN_DAY_MS } from '../../../core/src/time.js';
 import type { VerifySignature } from '../../../core/src/vote.js';
-import { verifyDescent } from '../../../light/src/history.js';
+import { type AncestorProof, verifyDescent } from '../../../light/src/history.js';
 import { readCountersignature } from '../../../bills/src/statement/countersigned.js';
+import { fetchHistoryProof } from '../../../rpc/src/client/given.js';
 import { COUNTERSIGNATURES } from '../../../state/src/confirmation/tables.js';
 import type { Keep } from '../agent/keep.js';
 import { Records } from '../audit/records.js';
@@ -84,7 +85,7 @@ export class Neighbours {
 
   /** Verifies the signatures of those who have none from the last `freshMs` yet. */
   async verify(reader: StateReader, freshMs: bigint, verify: VerifySignature): Promise<void> {
-    const { header } = reader.block;
+    const { header, trusted } = reader.block;
     const due = this.#followed.filter(
       ({ signedMs = -1n }) => signedMs < freshMs || signedMs > header.time,
     );
@@ -92,14 +93,17 @@ export class Neighbours {
       due.map(({ account }) => read(COUNTERSIGNATURES, account)),
     );
     const signed = new Map<Neighbour, bigint>();
-    const proofs = new Map<bigint, Awaited<ReturnType<StateReader['fetchAncestor']>>>();
+    const proofs = new Map<bigint, AncestorProof>();
     for (const [i, neighbour] of due.entries()) {
       const leaf = leaves[i];
       if (leaf === undefined || leaf.checkpoint.timeMs === neighbour.signedMs) continue;
       const { publicKey } = neighbour;
       const body = readCountersignature(header.chainId, { publicKey, tx: leaf.tx }, verify);
       if (body === undefined || body.height >= header.height) continue;
-      const proof = proofs.get(body.height) ?? (await reader.fetchAncestor(body.height));
+      const proof =
+        proofs.get(body.height) ?? (await fetchHistoryProof(reader.node, body.height, trusted));
+      // A node that began from a snapshot may lack an old checkpoint.
+      if (proof === undefined) continue;
       proofs.set(body.height, proof);
       const timeMs = decodeHeader(proof.header)?.time;
       if (timeMs !== undefined && verifyDescent(body, header, proof) === 'continued')

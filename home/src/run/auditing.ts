@@ -67,6 +67,16 @@ export interface Checks {
 }
 
 const MAX_LISTED = 10;
+/** These differences need not concern the home's own bill. */
+const OF_OTHERS: readonly Difference['subject'][] = [
+  'poolWh',
+  'clearedWh',
+  'clearedMoney',
+  'verifiers',
+  'malformed',
+  'terms',
+  'checkpoint',
+];
 /** A step in several parts, or a silent node, delays the audit for less than this. */
 const OVERDUE_PERIODS = 4;
 
@@ -302,11 +312,12 @@ export class Auditing {
     const stop = this.#options.trading.known?.isCountersigned
       ? '. Until then, this home neither countersigns nor places new bids'
       : '';
+    const what = OF_OTHERS.includes(first.subject) ? "the chain's work" : 'a bill';
     const proof = alarm.file ? `Anybody can repeat this with busbar verify ${alarm.file}. ` : '';
     this.#options.events.condition(
       'wrongBill',
       true,
-      `a bill is wrong: ${describeDifference(first, this.#units)}${more}. ${proof}Ask your ` +
+      `${what} is wrong: ${describeDifference(first, this.#units)}${more}. ${proof}Ask your ` +
         `operator, and run busbar home dismiss once it is settled${stop}`,
     );
   }

@@ -100,7 +100,7 @@ export class Signers {
   readonly #genesis: TrustedHeader;
   readonly #headers: HeaderStore;
   #dueMs = 0n;
-  #running: Promise<boolean> | undefined;
+  #running: Promise<void> | undefined;
 
   constructor(options: SignersOptions) {
     const { genesis, pool } = options;
@@ -142,19 +142,16 @@ export class Signers {
     this.#dueMs = blockMs + strideMs;
   }
 
-  /** Returns whether a home has sent something. */
-  async check(): Promise<boolean> {
+  async check(): Promise<void> {
     await this.#running;
     this.#running = this.#checkAll().catch((error: unknown) => {
       if (!(error instanceof ProtocolError)) throw error;
-      return false;
     });
-    const hasSent = await this.#running;
+    await this.#running;
     this.#running = undefined;
-    return hasSent;
   }
 
-  async #checkAll(): Promise<boolean> {
+  async #checkAll(): Promise<void> {
     const { genesis, clock } = this.#options;
     const policy = {
       chainId: genesis.chainId,
@@ -169,15 +166,14 @@ export class Signers {
       store: this.#headers,
       policy,
     });
-    if (block === undefined) return false;
+    if (block === undefined) return;
     const results = await Promise.allSettled(
       this.#homes.map((home) => this.#checkHome(home, block)),
     );
     for (const one of results) if (one.status === 'rejected') throw one.reason;
-    return results.some((one) => one.status === 'fulfilled' && one.value);
   }
 
-  async #checkHome({ wallet, auditor, signer }: Home, block: VerifiedHeader): Promise<boolean> {
+  async #checkHome({ wallet, auditor, signer }: Home, block: VerifiedHeader): Promise<void> {
     const report = (checked: AuditedStep | Checked): Promise<void> =>
       this.#report(wallet, checked, block);
     for (let hasMore = true; hasMore; ) {
@@ -186,20 +182,15 @@ export class Signers {
       auditor.commit(step);
       hasMore = step.hasMore;
     }
-    let hasSent = false;
     const turn = {
       block,
       report,
       markets: this.#chain.markets,
       billsHeight: auditor.books?.reconciledMs === block.header.time ? block.header.height : 0n,
       hasAlarm: () => this.alarms.has(wallet.account),
-      send: (parcel: Parcel): void => {
-        hasSent = true;
-        this.#options.send(parcel);
-      },
+      send: this.#options.send,
     };
     while (await takeVerifierTurn(signer, turn));
-    return hasSent;
   }
 
   async #report(

@@ -1,7 +1,7 @@
 // The orders of a `market compare` file shared by coefficients in place of a market: what is for
 // sale is what a member feeds in, what is wanted is what it takes. The field `sharing` of the file:
 // {"price": "0.10", "coefficients": "equal" | "power" | {"ACCOUNT": "0.25", ...}}.
-import { type Price, sumOf, type WattHour } from '../../../core/src/amount.js';
+import { compareIntegers, sumOf, type WattHour } from '../../../core/src/amount.js';
 import { computeGridOnly } from '../../../core/src/gridOnly.js';
 import { printMinimal } from '../../../core/src/decimal.js';
 import type { Side } from '../../../core/src/tx.js';
@@ -136,12 +136,10 @@ export function sumsOf({ members, params, tariffs }: Community, shares: readonly
 function worthOf({ orders }: FileMember, side: Side, share: MemberShare): bigint {
   let restWh: bigint = side === 'buy' ? share.usedWh : share.soldWh;
   const own = orders.filter((order) => order.side === side);
-  own.sort((a, b) => compare(a.reserve, b.reserve) * (side === 'buy' ? -1 : 1));
+  own.sort((a, b) => compareIntegers(a.reserve, b.reserve) * (side === 'buy' ? -1 : 1));
   return own.reduce((worth, { energyWh, reserve }) => {
     const wh = energyWh < restWh ? energyWh : restWh;
     restWh -= wh;
     return worth + wh * reserve;
   }, 0n);
 }
-
-const compare = (a: Price, b: Price): number => (a < b ? -1 : a > b ? 1 : 0);

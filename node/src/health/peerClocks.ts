@@ -1,6 +1,6 @@
 // How far this machine's clock is from those of its peers (consensus 5.3), by their statuses, each
 // compared when it arrived. For people and alarms; no rule asks.
-import { magnitude } from '../../../core/src/amount.js';
+import { compareIntegers, magnitude } from '../../../core/src/amount.js';
 import { toHex } from '../../../core/src/bytes.js';
 import type { PublicKey } from '../../../core/src/ids.js';
 
@@ -16,7 +16,7 @@ export interface ClockFault {
 
 /** In the middle, or the upper of two. */
 const median = (values: readonly bigint[]): bigint | undefined =>
-  [...values].sort((a, b) => (a < b ? -1 : a > b ? 1 : 0))[values.length >> 1];
+  [...values].sort(compareIntegers)[values.length >> 1];
 
 export class PeerClocks {
   /** Own clock less the peer's, chain ms, by peer. */

@@ -173,6 +173,10 @@ export const tallyMethods = {
       isDrawn: flag('whether the household is a verifier of the period'),
       items: list(bytes('the tag, then the canonical bytes')),
     }),
+    screen(sight, asked) {
+      const isOwn = sight.meter(printAccount(asked.account));
+      if (!isOwn || asked.part === 'withheld') throw refused('this part of the tally');
+    },
     run(view, asked) {
       const found = findTally(view, asked.number);
       const { roster: id, verifiers } = found.tally;
@@ -183,9 +187,8 @@ export const tallyMethods = {
       const rows = readRows(found, asked.part, from, MAX_TALLY_ROWS_PER_PAGE);
       return { isDrawn, items: rows.flatMap(({ items }) => items), at: atTip(view) };
     },
-    forHomes(answer, sight, asked) {
-      const isOwn = sight.meter(printAccount(asked.account));
-      if (isOwn && answer.isDrawn && asked.part !== 'withheld') return answer;
+    forHomes(answer) {
+      if (answer.isDrawn) return answer;
       throw refused('this part of the tally');
     },
     hidden: 'Without `operate`, only a drawn household gets a response, and none for `withheld`.',

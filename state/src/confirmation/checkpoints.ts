@@ -63,10 +63,11 @@ function renewRoster(
   checkpoint: Checkpoint,
 ): RosterId | undefined {
   const { height, timeMs } = checkpoint;
-  const old = id && before && world.get(ROSTERS, id.number);
+  const old = id && world.get(ROSTERS, id.number);
   const isSameDay = old !== undefined && old.timeMs / CHAIN_DAY_MS === timeMs / CHAIN_DAY_MS;
   if (isSameDay && old.candidates.length >= MIN_ROSTER) return id;
-  if (old !== undefined && !isSameDay) judgeAbsent(world, old, checkpoint);
+  // Without an earlier checkpoint, households have just begun to countersign again.
+  if (old && before && !isSameDay) judgeAbsent(world, old, checkpoint);
   const roster = { height, timeMs, candidates: listCandidates(world, chain, timeMs) };
   if (isSameDay && roster.candidates.length <= old.candidates.length) return id;
   const number = id === undefined ? 0n : id.number + 1n;

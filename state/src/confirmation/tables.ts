@@ -124,7 +124,7 @@ export const TALLY_NUMBERS = table({
   broughtBy: 8,
   key: keyIs(u64),
   value: record('period of a tally', { market, period }),
-  about: 'key: number. The periods in the order of their settlement, so that none can be hidden.',
+  about: 'key: number. The periods in the order of their settlement, which homes follow.',
 });
 
 export const TALLY_ROWS = table({
