@@ -94,6 +94,9 @@ function listValues({ view }: Village, accounts: readonly string[], fromHeight: 
     time: ['0'],
     uptimeMs: ['0'],
     after: ['0'],
+    number: ['0'],
+    part: ['book'],
+    page: ['0'],
   };
 }
 
