@@ -217,7 +217,13 @@ step("a member's link opens their page, until it is revoked", async () => {
 step('every view fits a phone and a wide screen, and axe finds nothing', async () => {
   // The fees are a part of other views, and only a private grid has points.
   const views = readdirSync('web/src/console/views').filter((name) => !/fees|points/.test(name));
-  await checkLooks(page, [...views, 'billing/2', `members/${files.MEMBERS}`, 'explorer/block/2']);
+  await checkLooks(page, [
+    ...views,
+    'billing/2',
+    `members/${files.MEMBERS}`,
+    'explorer/block/2',
+    'explorer/verifiers',
+  ]);
   assert.deepEqual(ui.faults, []);
 });
 

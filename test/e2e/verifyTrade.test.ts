@@ -6,6 +6,7 @@ import { join } from 'node:path';
 import { after, test } from 'node:test';
 import { setTimeout } from 'node:timers/promises';
 import { TestConsole } from '../../community/test/console.js';
+import { DAY_MS } from '../../core/src/time.js';
 import { homePaths } from '../../home/src/folder/paths.js';
 import type { RpcClient } from '../../lab/src/network/client.js';
 import { openClient } from '../../operator/src/connection/client.js';
@@ -95,7 +96,6 @@ async function addHome(site: TestConsole, name: string) {
 }
 
 async function promoteNeighbours(site: TestConsole): Promise<void> {
-  await site.signUp();
   for (const name of ['Oak', 'Elm', 'Ash']) {
     const { address } = await site.call('neighbours_list', {});
     const { text } = await site.call('neighbours_invite', { name, ...address });
@@ -124,8 +124,17 @@ async function confirmPeriods(client: RpcClient, phases: Phases, home: string): 
     return Number((await read()).confirmed) > 0;
   });
   const file = join(installed.dir, 'statement.json');
+  const formatDay = (ms: number): string => new Date(ms).toISOString().slice(0, 10);
+  const span = [
+    '--from',
+    formatDay(Date.now() - DAY_MS),
+    '--to',
+    formatDay(Date.now()),
+    '--zone',
+    'UTC',
+  ];
   await until('a statement with the signature of the neighbour', async () => {
-    await installed.busbar('statement', '--dir', home, '--out', file);
+    await installed.busbar('statement', '--dir', home, ...span, '--out', file);
     const printed = await installed.busbar('verify', file, '--genesis', genesisFile);
     return /countersigned up to block \d+ by 1 key that this computer cannot vouch for/.test(
       printed,
@@ -191,6 +200,9 @@ test('programs without a cast verify a trade, also after the validators change',
   const [order] = await buyer.home.getOrders({ count: 1, to: new Date(Date.now() + 900_000) });
   assert.deepEqual([order?.state, order?.filledKwh, order?.filledPrice], ['filled', '1.5', '0.15']);
   await confirmPeriods(client, phases, join(installed.dir, 'buyer'));
+  await site.signUp();
+  const { periods } = await site.call('explorer_verifiers', {});
+  assert.ok(periods.some(({ isConfirmed, verifiers }) => isConfirmed && verifiers[0]?.hasSigned));
   await promoteNeighbours(site);
   // The new validators sign from the second block after the change.
   await phases.step();
