@@ -7,6 +7,7 @@ import { buildLying, type LieName } from '../../client/test/audit/lies.js';
 import { listApprovals } from '../../client/test/village.js';
 import { ProtocolError } from '../../core/src/errors.js';
 import { headerHash } from '../../core/src/header.js';
+import { HOUR_MS } from '../../core/src/time.js';
 import { FakeView } from '../../node/test/fakeView.js';
 import type { Methods } from '../../rpc/src/server/method.js';
 import { SETTLEMENTS } from '../../state/src/schema.js';
@@ -93,6 +94,8 @@ export async function openScene(t: TestContext, mechanism: Mechanism, layout: st
       .world()
       .entries(SETTLEMENTS)
       .some(({ value }) => value.side === 'sell' && value.tradedWh > 0n && value.exportWh > 0n);
+  // Contracts need a forecast from a day of readings, which takes longer than `until` waits.
+  if (mechanism === 'bilateral') await community.advanceBy(22 * HOUR_MS);
   await community.advanceUntil(() => `a trade\n${lines.join('\n')}`, hasSold, periodMs);
   await community.advanceBy(periodMs);
   for (const { status } of [ann, bob]) {

@@ -96,6 +96,7 @@ async function addHome(site: TestConsole, name: string) {
 }
 
 async function promoteNeighbours(site: TestConsole): Promise<void> {
+  await site.signUp();
   for (const name of ['Oak', 'Elm', 'Ash']) {
     const { address } = await site.call('neighbours_list', {});
     const { text } = await site.call('neighbours_invite', { name, ...address });
@@ -199,12 +200,13 @@ test('programs without a cast verify a trade, also after the validators change',
   await verify(1);
   const [order] = await buyer.home.getOrders({ count: 1, to: new Date(Date.now() + 900_000) });
   assert.deepEqual([order?.state, order?.filledKwh, order?.filledPrice], ['filled', '1.5', '0.15']);
-  await confirmPeriods(client, phases, join(installed.dir, 'buyer'));
-  await site.signUp();
-  const { periods } = await site.call('explorer_verifiers', {});
-  assert.ok(periods.some(({ isConfirmed, verifiers }) => isConfirmed && verifiers[0]?.hasSigned));
   await promoteNeighbours(site);
   // The new validators sign from the second block after the change.
   await phases.step();
   await verify(3);
+  // This comes last, because the homes trade by themselves in the hours that it takes.
+  await confirmPeriods(client, phases, join(installed.dir, 'buyer'));
+  await site.signUp();
+  const { periods } = await site.call('explorer_verifiers', {});
+  assert.ok(periods.some(({ isConfirmed, verifiers }) => isConfirmed && verifiers[0]?.hasSigned));
 });
