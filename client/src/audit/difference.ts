@@ -78,7 +78,7 @@ export type Omission =
   | 'events'
   /** Money moved for a period from before the audit began, or whose record is gone. */
   | 'earlier'
-  /** The tally says that the home's share was not the plain pro rata share. */
+  /** The tally has no items, or says that the home's share was not the plain pro rata share. */
   | 'share';
 
 export interface Report {

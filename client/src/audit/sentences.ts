@@ -39,7 +39,7 @@ const NAMES: Readonly<Record<Subject, string>> = {
   poolWh: 'the sum of the pool',
   clearedWh: "the energy of an order's trades",
   clearedMoney: "the money of an order's trades",
-  verifiers: 'the number of verifiers that were not drawn by lot',
+  verifiers: 'the number of verifiers that the draw did not select',
   malformed: 'the number of invalid items in the tally',
   terms: 'the number of contracts with forbidden terms',
   checkpoint: 'the number of checkpoints that are not in this history',

@@ -108,7 +108,7 @@ const createOutbox = (
     ...(isStepped && { batchSize: RPC_MAX_BATCH }),
   });
 
-/** Periods between two checks of a demo's homes. Fewer take longer, and find nothing more. */
+/** Periods between two checks of a demo's homes. Each check covers all periods since the last. */
 const CHECK_STRIDE = 12;
 
 function openSigners(

@@ -1,5 +1,6 @@
 // The resting orders that an arriving one may take, in the order in which it takes them
 // (market-uniform "continuous" 1, energy-sources 3).
+import { compareIntegers } from '../../../core/src/amount.js';
 import type { Side } from '../../../core/src/fields.js';
 import { findPass, type GreenRole } from '../green.js';
 
@@ -20,7 +21,7 @@ export function listPartners<T extends Quote>(
   const crossing = book
     .filter((other) => other.side !== side && other.type === type)
     .filter((other) => (isSale ? other.price >= price : other.price <= price))
-    .sort((a, b) => (a.price === b.price ? 0 : a.price < b.price === isSale ? 1 : -1));
+    .sort((a, b) => (isSale ? -1 : 1) * compareIntegers(a.price, b.price));
   const passes: T[][] = [[], []];
   for (const other of crossing) {
     const role = findRole(other);
