@@ -93,11 +93,12 @@ export function toHex(bytes: Uint8Array): string {
   return keyText(digits);
 }
 
-const HEX = /^([0-9a-f]{2})*$/;
+/** A repeated group would need memory for each pair of digits. */
+const NOT_HEX = /[^0-9a-f]/;
 
 /** Bytes of lower-case hex without prefix, or undefined where the text is anything else. */
 export function fromHex(text: string, length?: number): Uint8Array | undefined {
-  if (!HEX.test(text)) return undefined;
+  if (NOT_HEX.test(text) || text.length % 2 !== 0) return undefined;
   if (length !== undefined && text.length !== 2 * length) return undefined;
   return hexToBytes(text);
 }

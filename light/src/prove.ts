@@ -34,15 +34,19 @@ export interface Unproved extends LeafKey {
   readonly code: 'BAD_PROOF';
 }
 
+/** The values of leaves that are proved under one state root, by kind and key. */
+export type ProvedValues = Map<string, Uint8Array | undefined>;
+
 /** Leaves that hold under one state root, and what a run has asked for besides. */
 class Leaves {
   readonly #root: Hash;
-  readonly #known = new Map<string, Uint8Array | undefined>();
+  readonly #known: ProvedValues;
   readonly missing = new Map<string, LeafKey>();
   unreadable: LeafKey | undefined;
 
-  constructor(root: Hash) {
+  constructor(root: Hash, known: ProvedValues) {
     this.#root = root;
+    this.#known = known;
   }
 
   /** Takes an answer over; the first of the missing leaves that it does not prove. */
@@ -77,7 +81,7 @@ class EnoughAsked extends Error {
   override name = 'EnoughAsked';
 }
 
-const nameOf = ({ kind, key }: LeafKey): string => `${kind}/${keyText(key)}`;
+export const nameOf = ({ kind, key }: LeafKey): string => `${kind}/${keyText(key)}`;
 
 /**
  * What `question` answers in the state with that root. A leaf that is not known yet reads as
@@ -87,8 +91,9 @@ const nameOf = ({ kind, key }: LeafKey): string => `${kind}/${keyText(key)}`;
 export function* prove<T>(
   question: (read: ReadLeaf) => T,
   stateRoot: Hash,
+  known: ProvedValues = new Map(),
 ): Generator<readonly LeafKey[], Proved<T> | Unproved, readonly GivenLeaf[]> {
-  const leaves = new Leaves(stateRoot);
+  const leaves = new Leaves(stateRoot, known);
   for (;;) {
     const run = attempt(question, leaves.read);
     if (leaves.unreadable !== undefined) return { code: 'BAD_PROOF', ...leaves.unreadable };

@@ -1,6 +1,5 @@
 // One node's state under one verified header: it proves leaves once, fetches what a check needs
 // beside them, and keeps all of it for a file of evidence.
-import { keyText } from '../../../core/src/bytes.js';
 import {
   MAX_TALLY_ROWS_PER_PAGE,
   TALLY_ROW_ITEMS,
@@ -9,8 +8,7 @@ import { asHash, type Hash } from '../../../core/src/hash.js';
 import type { Header } from '../../../core/src/header.js';
 import type { TallyPart } from '../../../core/src/tally.js';
 import type { AncestorProof, BlockId } from '../../../light/src/history.js';
-import type { LeafKey } from '../../../light/src/leaf.js';
-import type { GivenLeaf } from '../../../light/src/prove.js';
+import { type GivenLeaf, nameOf as nameLeaf, type ProvedValues } from '../../../light/src/prove.js';
 import {
   type Asked,
   askLeaves,
@@ -37,13 +35,12 @@ export interface Checked {
   readonly report: Report;
 }
 
-const nameLeaf = ({ kind, key }: LeafKey): string => `${kind}/${keyText(key)}`;
-
 export class StateReader {
   readonly node: Asked;
   readonly block: VerifiedBlock;
   readonly #chain: Chain;
   readonly #leaves = new Map<string, GivenLeaf>();
+  readonly #known: ProvedValues = new Map();
 
   constructor(node: Asked, chain: Chain, block: VerifiedBlock) {
     this.node = node;
@@ -52,12 +49,11 @@ export class StateReader {
   }
 
   prove<T>(question: (leaves: Leaves) => T): Promise<T> {
-    return proven(question, { chain: this.#chain, header: this.block.header }, async (keys, at) => {
-      const missing = keys.filter((key) => !this.#leaves.has(nameLeaf(key)));
-      if (missing.length > 0)
-        for (const leaf of await askLeaves(this.node, at, missing))
-          this.#leaves.set(nameLeaf(leaf), leaf);
-      return keys.flatMap((key) => this.#leaves.get(nameLeaf(key)) ?? []);
+    const state = { chain: this.#chain, header: this.block.header, known: this.#known };
+    return proven(question, state, async (keys, height) => {
+      const leaves = await askLeaves(this.node, height, keys);
+      for (const leaf of leaves) this.#leaves.set(nameLeaf(leaf), leaf);
+      return leaves;
     });
   }
 
@@ -77,6 +73,7 @@ export class StateReader {
     const name = nameLeaf({ kind: ROSTERS.kind, key: ROSTERS.keyBytes(number) });
     const bytes = this.#leaves.get(name)?.value;
     this.#leaves.delete(name);
+    this.#known.delete(name);
     return roster && (bytes ?? undefined);
   }
 

@@ -8,7 +8,7 @@ import type { Header } from '../../../core/src/header.js';
 import { contractKeyOf } from '../../../core/src/listing.js';
 import { isVersion } from '../../../core/src/rules.js';
 import type { LeafKey } from '../../../light/src/leaf.js';
-import { type GivenLeaf, prove } from '../../../light/src/prove.js';
+import { type GivenLeaf, prove, type ProvedValues } from '../../../light/src/prove.js';
 import { type Chain, marketOf } from '../../../state/src/chain.js';
 import { CLOSED } from '../../../state/src/schema.js';
 import type { PeriodIndex } from '../../../core/src/amount.js';
@@ -88,6 +88,8 @@ export interface ProvenState {
   readonly chain: Chain;
   /** Believed: light/src/follow.ts. */
   readonly header: Header;
+  /** Questions under the same header share this, so that each leaf is fetched and verified once. */
+  readonly known?: ProvedValues;
 }
 
 /** Gets leaves of a height from a node, which need not be trusted. */
@@ -99,13 +101,13 @@ export type FetchLeaves = (
 /** What the question answers in that state. Throws BAD_PROOF, and what the question throws. */
 export async function proven<T>(
   question: (leaves: Leaves) => T,
-  { chain, header }: ProvenState,
+  { chain, header, known }: ProvenState,
   fetchLeaves: FetchLeaves,
 ): Promise<T> {
   const { height, stateRoot, time: timeMs, version } = header;
   // Leaves are as the rules of their block made them, whatever the chain began with.
   const then = isVersion(version) ? { ...chain, version } : chain;
-  const run = prove((read) => question({ read, chain: then, timeMs }), stateRoot);
+  const run = prove((read) => question({ read, chain: then, timeMs }), stateRoot, known);
   let step = run.next([]);
   while (step.done !== true) step = run.next(await fetchLeaves(step.value, height));
   if (step.value.code === 'ok') return step.value.value;
