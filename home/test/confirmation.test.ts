@@ -249,6 +249,8 @@ test('confirmation 6.1: a home that is left out of pieces and sums raises the al
     [[dirs[0], 'pooledWh']],
   );
   assert.equal(view.world().get(COUNTERSIGNATURES, ann)?.checkpoint.height, signed);
+  const { signers, neighbours } = street.homes[1]?.status.confirmation ?? assert.fail();
+  assert.deepEqual([signers, neighbours], [1, 2], 'Bob sees that Ann has stopped signing');
 });
 
 test('confirmation 8: verifiers review negotiated terms before delivery', async (t) => {

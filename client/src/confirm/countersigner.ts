@@ -17,7 +17,7 @@ import type { BlockId } from '../../../light/src/history.js';
 import { readDuty } from '../../../rpc/src/methods/leaves/duty.js';
 import { periodTimes } from '../../../state/src/boundary/timing.js';
 import type { Chain } from '../../../state/src/chain.js';
-import { countConfirmed, type PeriodCounts } from '../../../state/src/confirmation/report.js';
+import { countConfirmed } from '../../../state/src/confirmation/report.js';
 import {
   type Checkpoint,
   COUNTERSIGNATURES,
@@ -74,8 +74,7 @@ export class Countersigner {
   readonly #stored: Records<Progress>;
   #progress: Progress | undefined;
   #roster: { readonly hash: Hash; readonly bytes: Uint8Array } | undefined;
-  #counts: PeriodCounts | undefined;
-  #checkpointMs = 0n;
+  #confirmation: Confirmation | undefined;
   #state: { readonly hash: Hash; readonly value: Countersigning | undefined } | undefined;
 
   constructor(options: CountersignerOptions) {
@@ -87,15 +86,14 @@ export class Countersigner {
 
   /** Undefined until `survey` has run. */
   get confirmation(): Confirmation | undefined {
-    const { neighbours, signers } = this.neighbours.count(this.#checkpointMs);
-    return this.#counts && { neighbours, signers, ...this.#counts };
+    return this.#confirmation;
   }
 
   get missing(): Missing | undefined {
     const { unanswered = 0, roster, signed } = this.#progress ?? {};
     if (Math.max(unanswered, roster?.lacking ?? 0) >= LEFT_OUT_AFTER) return 'own';
     // After an outage of the chain, the neighbours have one more checkpoint to sign.
-    const { known, missing } = this.neighbours.count(signed?.beforeMs ?? 0n);
+    const { known, missing } = this.neighbours.countMissing(signed?.beforeMs ?? 0n);
     return signed && known > 0 && 2 * missing >= known ? { known, missing } : undefined;
   }
 
@@ -324,15 +322,14 @@ export class Countersigner {
   /** Follows the roster and the neighbours' signatures, and counts the confirmed periods. */
   async survey(block: VerifiedBlock): Promise<void> {
     const day = block.header.time / CHAIN_DAY_MS;
-    this.#counts = await this.#ask(block, async (reader, { roster, checkpoint }, progress) => {
-      if (roster !== undefined) await this.#noteRoster(reader, roster, progress);
-      this.#checkpointMs = checkpoint?.timeMs ?? 0n;
-      await this.neighbours.verify(
-        reader,
-        this.#checkpointMs - CHAIN_DAY_MS / 2n,
-        this.#options.verify,
-      );
-      return reader.prove(({ read }) => countConfirmed({ get: read }, day - 1n, day));
+    this.#confirmation = await this.#ask(block, async (reader, state, progress) => {
+      if (state.roster !== undefined) await this.#noteRoster(reader, state.roster, progress);
+      // The newest checkpoint is still being signed, so the one before it counts too.
+      const spanMs = BigInt(state.minutes * MINUTE_MS);
+      const sinceMs = ((state.checkpoint?.timeMs ?? 0n) / spanMs - 1n) * spanMs;
+      await this.neighbours.verify(reader, sinceMs, this.#options.verify);
+      const counts = await reader.prove(({ read }) => countConfirmed({ get: read }, day - 1n, day));
+      return { ...this.neighbours.countSigners(sinceMs), ...counts };
     });
   }
 }

@@ -34,6 +34,9 @@ const MAX_REMEMBERED = 3 * MAX_KNOWN_NEIGHBOURS;
 
 const isKnown = ({ sinceMs, listedMs }: Neighbour): boolean => listedMs - sinceMs >= KNOWN_AFTER_MS;
 
+const hasSigned = ({ signedMs }: Neighbour, sinceMs: bigint): boolean =>
+  signedMs !== undefined && signedMs >= sinceMs;
+
 export class Neighbours {
   readonly #stored: Records<readonly Neighbour[]>;
   #all: readonly Neighbour[];
@@ -57,17 +60,17 @@ export class Neighbours {
     this.#stored.put('', all);
   }
 
-  /** Counts those who have signed within two days before a time, among all and among the known. */
-  count(timeMs: bigint) {
-    const hasSigned = ({ signedMs }: Neighbour): boolean =>
-      signedMs !== undefined && signedMs + MISSING_AFTER_MS > timeMs;
+  /** Counts those who have signed a checkpoint of `sinceMs` or later. */
+  countSigners(sinceMs: bigint): { neighbours: number; signers: number } {
+    const signers = this.#followed.filter((one) => hasSigned(one, sinceMs));
+    return { neighbours: this.#followed.length, signers: signers.length };
+  }
+
+  /** Counts the known ones who have not signed within two days before a time. */
+  countMissing(timeMs: bigint): { known: number; missing: number } {
     const known = this.#followed.filter(isKnown);
-    return {
-      neighbours: this.#followed.length,
-      signers: this.#followed.filter(hasSigned).length,
-      known: known.length,
-      missing: known.filter((one) => !hasSigned(one)).length,
-    };
+    const missing = known.filter((one) => !hasSigned(one, timeMs - MISSING_AFTER_MS + 1n));
+    return { known: known.length, missing: missing.length };
   }
 
   noteRoster(roster: Roster, own: AccountId): void {
@@ -83,11 +86,11 @@ export class Neighbours {
     this.#store([...kept, ...added].slice(0, MAX_REMEMBERED));
   }
 
-  /** Verifies the signatures of those who have none from the last `freshMs` yet. */
-  async verify(reader: StateReader, freshMs: bigint, verify: VerifySignature): Promise<void> {
+  /** Verifies the signatures of those who have none of `sinceMs` or later yet. */
+  async verify(reader: StateReader, sinceMs: bigint, verify: VerifySignature): Promise<void> {
     const { header, trusted } = reader.block;
     const due = this.#followed.filter(
-      ({ signedMs = -1n }) => signedMs < freshMs || signedMs > header.time,
+      (one) => !hasSigned(one, sinceMs) || hasSigned(one, header.time + 1n),
     );
     const leaves = await reader.prove(({ read }) =>
       due.map(({ account }) => read(COUNTERSIGNATURES, account)),
