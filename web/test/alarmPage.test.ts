@@ -37,7 +37,7 @@ test('a wrong bill is shown, proved and dismissed', { skip: noBrowser }, async (
   const { community, chain, ann } = scene;
   chain.lie = 'price';
   await community.advanceUntil('the alarm', () => ann.status.attention[0], scene.periodMs);
-  const tab = await openAlarm(t, scene, 'What is wrong in your bills');
+  const tab = await openAlarm(t, scene, 'What your home found wrong');
   assert.equal((await scene.repeat(await saveProof(tab))).code, 'CHECK_FAILED');
   await press(tab, 'Dismiss the alarm');
   await community.advanceUntil('no alarm', () => ann.status.attention.length === 0);
