@@ -3,14 +3,16 @@
 // unit (the checks of `busbar demo`, which ends with 1 where one fails).
 import assert from 'node:assert/strict';
 import { execFile } from 'node:child_process';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { test } from 'node:test';
 import { promisify } from 'node:util';
+import type { DemoConfirmation } from '../../lab/src/demo/signers.js';
 import { PROGRAM } from '../../operator/src/installation.js';
 import { createTempFolder } from '../support/tempFolder.js';
 
 interface Summary {
-  readonly verification: { readonly homesDrawn: readonly number[]; readonly wrong: number };
+  readonly confirmation: DemoConfirmation;
+  readonly verification: { readonly homesDrawn: readonly number[] };
   readonly gain: { readonly percent: string };
   readonly validators: readonly { readonly credit: number }[];
   readonly energy: { readonly traded: string; readonly bound: string };
@@ -45,8 +47,7 @@ interface Part {
 const USUAL: Part = { from: 45, periods: 3 };
 const PARTS: Readonly<Record<string, Part>> = {
   continuous: USUAL,
-  // Households are drawn only in periods whose readings arrive early; one such period is enough.
-  uniform: { ...USUAL, periods: 6 },
+  uniform: USUAL,
   // The shipped forecast, in a run that ends while homes could still trade.
   call: { ...USUAL, flags: ['--unreliable', '1', '--homes', '8'] },
   'two-round': USUAL,
@@ -89,6 +90,13 @@ function assertAuctioned({ auctioneers = [] }: Summary): void {
   assert.ok(sum('agreed') > 0 && sum('differed') === 0, told);
 }
 
+function assertConfirmed({ confirmation, periods }: Summary): void {
+  const { neighbours, settled } = confirmation;
+  assert.ok(neighbours > 0 && settled >= periods.length, JSON.stringify(confirmation));
+  const all = { neighbours, signers: neighbours, settled, confirmed: settled, alarms: [] };
+  assert.deepEqual(confirmation, all);
+}
+
 for (const [market, part] of Object.entries(PARTS))
   test(`${market}: ${part.periods} periods of a community on four nodes`, async () => {
     const summary = await demo(market, part);
@@ -97,8 +105,8 @@ for (const [market, part] of Object.entries(PARTS))
     assert.deepEqual(failed, []);
     assert.equal(periods.length, part.periods);
     assert.ok(Number(energy.traded) > 0, `${energy.traded} of ${energy.bound} kWh`);
-    assert.equal(verification.wrong, 0);
-    if (market === 'uniform') assert.ok(verification.homesDrawn.some((homes) => homes > 0));
+    assertConfirmed(summary);
+    assert.ok(verification.homesDrawn.every((homes) => homes > 0));
     if (market === 'call') {
       assert.ok(Number(summary.gain.percent) >= 98, `${summary.gain.percent} %`);
       assert.ok(
@@ -109,6 +117,20 @@ for (const [market, part] of Object.entries(PARTS))
     if (market === 'reputation') assertCongested(summary);
     if (market === 'neighbourhood') assertAuctioned(summary);
   });
+
+test('with --cheat, homes catch the centre, and busbar verify repeats their finding', async () => {
+  const flags = ['--cheat', '--homes', '8'];
+  const { confirmation } = await demo('metered', { from: 45, periods: 6, flags });
+  const { alarms, confirmed, settled, signers, neighbours } = confirmation;
+  const shown = JSON.stringify(confirmation);
+  assert.ok(confirmed > 0 && confirmed < settled, shown);
+  assert.equal(signers, neighbours - alarms.length, shown);
+  for (const subject of ["the grid's charge", 'the sum of the pool']) {
+    const { file } = alarms.find(({ text }) => text.startsWith(subject)) ?? assert.fail(shown);
+    const args = [PROGRAM, 'verify', file, '--dir', dirname(file)];
+    await assert.rejects(promisify(execFile)(process.execPath, args), { stderr: /CHECK_FAILED/ });
+  }
+});
 
 // A busy machine may lose bids at a fixed rate, so this asserts only what holds at any speed.
 test('a demo with --rate runs on the real clock', async () => {

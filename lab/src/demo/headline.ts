@@ -152,8 +152,13 @@ export function describeChain({ roots, blocks, txs, wallSeconds, duties }: Summa
 
 function listConfirmationFacts({ confirmation }: Summary): readonly Fact[] {
   if (confirmation === undefined) return [];
-  const { alarms } = confirmation;
-  const signed: Fact = ['Signed', `bills recomputed; ${describeConfirmation(confirmation)}`];
+  const { alarms, failure } = confirmation;
+  const signed: Fact = [
+    'Signed',
+    failure === undefined
+      ? `bills recomputed; ${describeConfirmation(confirmation)}`
+      : `the homes could not finish their checks: ${failure}`,
+  ];
   if (alarms[0] === undefined) return [signed];
   const homes = alarms.map(({ home }) => home).join(', ');
   const repeat = `busbar verify ${alarms[0].file} --dir ${dirname(alarms[0].file)}`;

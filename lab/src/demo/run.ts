@@ -108,7 +108,8 @@ async function confirmDay(community: Community, { stepper, stop }: DemoOptions):
   const { signers, clock, market } = community;
   if (signers === undefined) return;
   const periodMs = Number(market.periodMs);
-  const advanceTo = (ms: number) => stepper?.advanceTo(ms, { stop }) ?? community.run(stop, ms);
+  const advanceTo = (ms: number) =>
+    stepper?.advanceTo(ms, { stop, endsWithBlock: true }) ?? community.run(stop, ms);
   const checkpointMs = Math.ceil(clock.now() / periodMs) * periodMs;
   for (let turn = 1; turn <= CONFIRM_TURNS && !stop.aborted; turn++) {
     await advanceTo(
@@ -116,8 +117,8 @@ async function confirmDay(community: Community, { stepper, stop }: DemoOptions):
     );
     await signers.check();
     await community.outbox.flush(clock.now());
-    const { settled = 0, confirmed } = signers.confirmation ?? {};
-    if (confirmed === settled) return;
+    const { settled, confirmed, failure } = signers.confirmation;
+    if (confirmed === settled && failure === undefined) return;
   }
 }
 

@@ -20,6 +20,7 @@ import {
   HeaderStore,
   type VerifiedHeader,
 } from '../../../client/src/verify/follower.js';
+import { present } from '../../../core/src/assert.js';
 import { type ErrorCode, ProtocolError } from '../../../core/src/errors.js';
 import type { VerifySignature } from '../../../core/src/vote.js';
 import type { TrustedHeader } from '../../../light/src/believe.js';
@@ -51,7 +52,11 @@ export interface DemoAlarm {
 
 export interface DemoConfirmation extends Confirmation {
   readonly alarms: readonly DemoAlarm[];
+  /** Why the homes could not finish their last check. */
+  readonly failure?: string | undefined;
 }
+
+const NOTHING_CONFIRMED: Confirmation = { neighbours: 0, signers: 0, settled: 0, confirmed: 0 };
 
 interface Home {
   readonly wallet: Wallet;
@@ -99,7 +104,9 @@ export class Signers {
   readonly #link: Link;
   readonly #genesis: TrustedHeader;
   readonly #headers: HeaderStore;
-  #dueMs = 0n;
+  #duePeriod = 0n;
+  #lastBlockMs = 0n;
+  #failure: string | undefined;
   #running: Promise<void> | undefined;
 
   constructor(options: SignersOptions) {
@@ -127,25 +134,31 @@ export class Signers {
   }
 
   /** As the first home without an alarm sees it. */
-  get confirmation(): DemoConfirmation | undefined {
+  get confirmation(): DemoConfirmation {
     const home =
       this.#homes.find(({ wallet }) => !this.alarms.has(wallet.account)) ?? this.#homes[0];
-    const found = home?.signer.confirmation;
-    return found && { alarms: [...this.alarms.values()], ...found };
+    const found = home?.signer.confirmation ?? NOTHING_CONFIRMED;
+    return { alarms: [...this.alarms.values()], failure: this.#failure, ...found };
   }
 
   /** `blockMs` is the time of the newest block that the homes know of. */
   async turn(blockMs: bigint): Promise<void> {
-    if (blockMs < this.#dueMs || this.#running !== undefined) return;
-    const strideMs = BigInt(this.#options.stride) * (this.#chain.markets[0]?.periodMs ?? 0n);
+    const { periodMs } = present(this.#chain.markets[0], 'a demo has a market');
+    const period = blockMs / periodMs;
+    // A period's first block is its checkpoint, which only the next block notes.
+    const hasCheckpoint = this.#lastBlockMs < blockMs && this.#lastBlockMs / periodMs === period;
+    this.#lastBlockMs = blockMs;
+    if (!hasCheckpoint || period < this.#duePeriod || this.#running !== undefined) return;
+    this.#duePeriod = period + BigInt(this.#options.stride);
     await this.check();
-    this.#dueMs = blockMs + strideMs;
   }
 
   async check(): Promise<void> {
     await this.#running;
+    this.#failure = undefined;
     this.#running = this.#checkAll().catch((error: unknown) => {
       if (!(error instanceof ProtocolError)) throw error;
+      this.#failure = error.message;
     });
     await this.#running;
     this.#running = undefined;

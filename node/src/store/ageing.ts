@@ -43,10 +43,12 @@ export class Ageing {
     if (this.#isStopped) return;
     const { store, timers, log } = this.#needs;
     this.#cancel = timers.after(LOOK_MS, () => {
-      this.#work = store.maintain(() => this.#step()).then(
-        () => this.start(),
-        (error: Error) => log.error({ error: error.message }, 'pruning and archiving stopped'),
-      );
+      this.#work = store
+        .maintain(() => this.#step())
+        .then(
+          () => this.start(),
+          (error: Error) => log.error({ error: error.message }, 'pruning and archiving stopped'),
+        );
     });
   }
 
