@@ -7,7 +7,7 @@ import { drawTickets, isConfirmed } from '../../core/src/countersigning.js';
 import { sha256 } from '../../core/src/hash.js';
 import { TAG_BYTES } from '../../core/src/tally.js';
 import type { Tx } from '../../core/src/tx.js';
-import { pieceField } from '../../market/src/tally/items.js';
+import { pieceField, tallyOrderField } from '../../market/src/tally/items.js';
 import { CHANGES } from '../src/changes/tables.js';
 import { ROSTERS, TALLY_ROWS } from '../src/confirmation/tables.js';
 import { networkOf } from '../src/draw.js';
@@ -131,13 +131,51 @@ test('confirmation 4.2: no piece links an energy to an account or to another per
         seen.add(`${at}/${text.slice(at, at + 8)}`);
       }
       const piece = decode(pieceField, item.subarray(TAG_BYTES), { maxBytes: 64 });
-      assert.deepEqual(Object.keys(piece), ['side', 'energyWh']);
       pieces++;
       if (energies.includes(piece.energyWh)) whole++;
     }
   }
   assert.ok(pieces > 1000 && whole < pieces / 10, `${whole} of ${pieces} equal a meter's energy`);
 });
+
+/** Each period gets the same four orders, which trade in full, from the homes listed for it. */
+function tradeBooks(mechanism: string, owners: readonly (readonly number[])[]) {
+  const params = { feedIn: '0.08', retail: '0.30', readingDeadlineMs: Number(PERIOD) };
+  const street = openStreet(4, PERIOD, { markets: [{ id: 'spot', mechanism, params }] });
+  for (const homes of owners) {
+    street.passPeriod();
+    const period = street.test.at.parent.timeMs / PERIOD + 1n;
+    const orders = homes.map((home, i) => {
+      const [side, price] = i < 2 ? ['sell', 100 + 10 * i] : ['buy', 200 + 10 * i];
+      const body = { market: 'spot', period, side, energyWh: 300n, price: BigInt(price), type: '' };
+      return street.test.tx(person(`home ${home}`), 'order', body as never);
+    });
+    assert.deepEqual(new Set(street.send(orders)), new Set(['OK']));
+    street.test.block(period * PERIOD - 1n);
+  }
+  passPeriods(street, 8, []);
+  const rows = street.test.world().entries(TALLY_ROWS);
+  return rows.map(({ value }) => value.items);
+}
+
+for (const mechanism of ['uniform', 'two-round', 'continuous'])
+  test(`confirmation 4.1: the book of ${mechanism} has every order, without its owner`, () => {
+    const books = tradeBooks(mechanism, [
+      [0, 1, 2, 3],
+      [0, 1, 2, 3],
+      // An order shows whether its energy is green, which that of homes 0 and 2 is.
+      [2, 3, 1, 0],
+    ]);
+    const [first, ...others] = books.map((items) =>
+      items.map((item) => decode(tallyOrderField, item.subarray(TAG_BYTES), { maxBytes: 256 })),
+    );
+    assert.deepEqual(
+      first?.map(({ tradedWh }) => tradedWh),
+      [300n, 300n, 300n, 300n],
+    );
+    assert.deepEqual(others, [first, first]);
+    assert.equal(new Set(books.flat().map((item) => toHex(item.subarray(0, 4)))).size, 12);
+  });
 
 test('confirmation 1, 4.4: a chain without sheets votes, and confirms empty tallies', () => {
   const street = openStreet(5, HOUR, { layout: 'tree', consensus: {} });

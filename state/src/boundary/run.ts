@@ -9,6 +9,7 @@ import { equalBytes } from '../../../core/src/bytes.js';
 import { SHEETS_BOUNDARY_WORK } from '../../../core/src/limits.js';
 import { supports } from '../../../core/src/rules.js';
 import { type Chain, marketOf } from '../chain.js';
+import { tallyArrivals } from '../confirmation/arrivals.js';
 import { numberTally } from '../confirmation/tallies.js';
 import { Ledger } from '../ledger/ledger.js';
 import { CURSOR } from '../schema.js';
@@ -232,6 +233,7 @@ function perform(context: StepContext, beacon: Hash): StepResult {
   const result = storeNextResults(step) ?? settle(step);
   if (result.unfinished) return result;
   beginVerifying(step);
+  tallyArrivals(step);
   numberTally(step);
   return result;
 }

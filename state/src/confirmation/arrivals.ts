@@ -1,5 +1,5 @@
 // Records the orders of `continuous` as they arrive, trade and change, and writes them into the
-// tally at the gate (confirmation 4.1). Each function does nothing for an order without a record.
+// tally at settlement (confirmation 4.1). Each function does nothing for an order without a record.
 import type { WattHour } from '../../../core/src/amount.js';
 import { keyText } from '../../../core/src/bytes.js';
 import { MAX_ORDER_CHANGES } from '../../../core/src/countersigningLimits.js';
@@ -28,7 +28,7 @@ export function recordArrival(at: BookAt, one: BookOrder, greenRole: GreenRole |
   if (!isItemised(world, market, key.period)) return;
   const order = describeOrder({ greenRole, ...one.order });
   world.set(ARRIVALS, findKey(at, one), { account: one.account, order });
-  // The records expire with the tally, should the gate never come.
+  // The records expire with the tally, should the period never be settled.
   if (world.get(TALLIES, key) === undefined) world.set(TALLIES, key, readTally(world, key));
 }
 
@@ -95,9 +95,11 @@ function countBelow(ascending: readonly bigint[], limit: bigint): number {
   return low;
 }
 
+/** The gate cannot do this, because it is skipped when no order rests. */
 export function tallyArrivals(step: MarketStep): void {
   const { world, market, due } = step;
   const arrivals = world.entries(ARRIVALS, periodGroup(due));
+  if (arrivals.length === 0) return;
   for (const { key } of arrivals) world.delete(ARRIVALS, key);
   if (!isItemised(world, market, due.period)) return;
   const places = arrivals.map(({ key }) => key.place);

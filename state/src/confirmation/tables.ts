@@ -148,7 +148,7 @@ export const ARRIVALS = table({
   group: (k) => `${k.market}/${k.period}`,
   about:
     'key: market, period, place in the chain. An order of `continuous` and what became of it, ' +
-    'until the gate. Its changes name places instead of indexes.',
+    'until settlement. Its changes name places instead of indexes.',
 });
 
 export const CONFIRMED_DAYS = table({

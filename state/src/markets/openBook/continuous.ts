@@ -8,13 +8,7 @@ import { matchArrival } from '../../../../market/src/continuous/arrival.js';
 import { listPartners } from '../../../../market/src/continuous/partners.js';
 import type { GreenRole } from '../../../../market/src/green.js';
 import { contractKeyOf } from '../../../../core/src/listing.js';
-import {
-  recordArrival,
-  recordFill,
-  recordRest,
-  recordRole,
-  tallyArrivals,
-} from '../../confirmation/arrivals.js';
+import { recordArrival, recordFill, recordRest, recordRole } from '../../confirmation/arrivals.js';
 import { BOOK, type TradeKey } from '../../schema.js';
 import type { MarketStep, StepResult } from '../../boundary/step.js';
 import { byTrades } from '../../settlement/trades.js';
@@ -160,10 +154,7 @@ function dropOtherSide(at: BookAt, { account, order }: BookOrder, place: bigint)
 
 /** The gate: what rests goes to the grid; trades stand, also where the gate is late (5a.6c). */
 const GATE: Clearing = {
-  match(step) {
-    tallyArrivals(step);
-    return matchBook(step, () => []);
-  },
+  match: (step) => matchBook(step, () => []),
   booksTradesFirst: true,
   bookBidder(step, bidder) {
     for (const one of listOwnOrders(step, bidder)) closeOrder(openBook(step), one, 'UNMATCHED');
