@@ -6,6 +6,7 @@ import type { AccountId } from '../../../core/src/ids.js';
 import { hasTrait } from '../../../core/src/mechanismTraits.js';
 import { supports } from '../../../core/src/rules.js';
 import type { Leaves } from '../../../rpc/src/methods/read.js';
+import { hasRights } from '../../../state/src/markets/bilateral/sellOn.js';
 import { findRegisterRange } from '../../../state/src/meters/periods.js';
 import { factsOf } from '../../../state/src/meters/registers.js';
 import { REGISTERS, type Settlement } from '../../../state/src/schema.js';
@@ -128,6 +129,9 @@ export function checkBids(settled: SettledPeriod, orders: OwnOrders | undefined)
     const price = side === 'buy' ? (worse.priceTwice + 1n) / 2n : worse.priceTwice / 2n;
     return [...found, { subject: 'price', expected: limit, found: price, isLimit: true } as const];
   });
-  const isResold = contracts.some((one) => one.isResold && one.side === 'buy');
+  // Taking a resold contract lifts the limits above, even if the chain refused it.
+  const isResold =
+    contracts.some((one) => one.isResold && one.side === 'buy') ||
+    (hasRights(market) && orders.unlimited.includes('energy'));
   return { differences: markOwn(differences), omissions: isResold ? ['order'] : [] };
 }

@@ -14,7 +14,7 @@ test('light-clients 5.3: honest histories raise no alarm', async () => {
   const tally = new Tally();
   for (const seed of [...SEEDS, SECOND_SEED])
     assert.deepEqual((await auditSeed(seed, tally)).falseAlarms, [], `seed ${seed}`);
-  for (const seed of [60001, 60017, SECOND_SEED]) {
+  for (const seed of [60001, 60017, 80016, SECOND_SEED]) {
     const { falseAlarms } = await auditSeed(seed, tally, { countersigns: true });
     assert.deepEqual(falseAlarms, [], `seed ${seed} with countersignatures`);
   }
@@ -25,4 +25,8 @@ test('light-clients 5.3: honest histories raise no alarm', async () => {
     'shown: corrected',
   ])
     assert.ok(tally.has(name), name);
+});
+
+test('light-clients 5.2: a price without a known limit is reported as not checked', async () => {
+  assert.equal((await auditSeed(1075, new Tally(), { lie: 'trade' })).lie, 'not checked');
 });
