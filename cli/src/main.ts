@@ -3,6 +3,7 @@
 import { Command, CommanderError } from 'commander';
 import { ProtocolError } from '../../core/src/errors.js';
 import { writtenDirs } from '../../community/src/register/written.js';
+import { staySmall } from '../../home/src/run/small.js';
 import { COMPLETE, listCompletions } from './help/complete.js';
 import { configureHelp } from './help/programHelp.js';
 import { rejectRedirectedWord } from './help/redirects.js';
@@ -144,6 +145,8 @@ async function complete(words: readonly string[]): Promise<number> {
 
 async function main(args: readonly string[]): Promise<number> {
   if (args[0] === COMPLETE) return complete(args.slice(1));
+  // Loading the command's modules would already grow the heap.
+  if (args[0] === 'home' && args[1] === 'start') staySmall();
   try {
     const program = await programOf(args);
     rejectRedirectedWord(program, args[0] ?? '');

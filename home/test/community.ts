@@ -6,6 +6,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { served } from '../../rpc/src/methods/serve.js';
 import { toHex } from '../../core/src/bytes.js';
+import { PROOF_HEIGHTS } from '../../core/src/limits.js';
 import { HomePort } from '../../node/src/homes/homePort.js';
 import { type Homes, openHomes } from '../../node/src/homes/homes.js';
 import { quietLog, uncounted } from '../../node/test/cluster.js';
@@ -81,7 +82,7 @@ export class Community {
     this.#genesis = testGenesis(homes, { ...times, markets, ...change });
     this.view = new FakeView(
       this.#genesis,
-      isUnsigned ? { signing: { ...REAL, verify: () => true }, statesKept: 8 } : {},
+      isUnsigned ? { signing: { ...REAL, verify: () => true }, statesKept: PROOF_HEIGHTS } : {},
     );
     if (rate === 'step') this.#stepper = stepView(this.view);
     else this.#timer = setInterval(() => this.view.block(this.nowMs), BLOCK_MS);

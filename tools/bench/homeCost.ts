@@ -1,13 +1,12 @@
 // What the program of a home takes of its computer: memory after an hour's worth of trading, and
 // CPU while the chain's clock is that of life. Linux alone: it reads /proc.
 // npm run bench -- homeCost [--seconds 60] [--drawn 2000]
-// `--drawn` measures instead the peak memory of a home that verifies every period of a `call`
-// market from `busbar setup` with so many homes. It is the only one on the roster.
+// `--drawn` measures instead the peak memory of a home in a `call` market from `busbar setup`
+// with so many homes, all on the roster, until it has verified two whole tallies.
 import { type ChildProcess, spawn } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { parseArgs } from 'node:util';
 import type { PeriodIndex } from '../../core/src/amount.js';
-import { isConfirmed } from '../../core/src/countersigning.js';
 import { MAX_ACCOUNTS_AT_GENESIS } from '../../core/src/limits.js';
 import { decodeTx } from '../../core/src/tx.js';
 import { createSetupMarket } from '../../operator/src/genesis/setupMarket.js';
@@ -15,7 +14,8 @@ import { PROGRAM } from '../../operator/src/installation.js';
 import { HOUR_MS } from '../../core/src/time.js';
 import { Community, type CommunityOptions } from '../../home/test/community.js';
 import { TALLIES, type Tally } from '../../state/src/confirmation/tables.js';
-import { PERIOD } from '../../state/test/harness.js';
+import { VERIFIERS } from '../../state/src/verification/dutyTables.js';
+import { PERIOD, person } from '../../state/test/harness.js';
 import { Filler } from './support/filler.js';
 import { parseCount } from './support/options.js';
 import { Traders } from './support/traders.js';
@@ -67,19 +67,31 @@ async function during<T>(
   }
 }
 
-/** The other homes bid and read their meters, until Ann has confirmed three tallies with items. */
-async function tradeUntilConfirmed(community: Community): Promise<void> {
+/** A roster of three or more stands for the day, so the others wait until Ann has volunteered. */
+async function fillRoster(community: Community, others: readonly string[]): Promise<void> {
+  const { view } = community;
+  while (view.world().entries(VERIFIERS).length === 0) await sleep(20);
+  const body = { market: '', isWilling: true };
+  const txs = others.map((name) => view.test.tx(person(name), 'volunteer', body));
+  view.block(community.nowMs, txs);
+}
+
+/** The other homes bid and read their meters. Only Ann countersigns. */
+async function tradeUntilSigned(community: Community): Promise<void> {
   const { view } = community;
   const others = { ...view.genesis, accounts: view.genesis.accounts.slice(1) };
   const consensus = { ...others.consensus, checkpointMinutes: 0 };
   const traders = new Traders({ ...others, consensus }, new Filler());
   const isFull = ({ value }: { readonly value: Tally }): boolean =>
-    isConfirmed(value) && value.parts.some(({ part, count }) => part === 'book' && count > 1);
+    value.signed.length > 0 && value.parts.some(({ part, count }) => part === 'book' && count > 1);
   for (let period = community.nowMs / PERIOD + 1n; ; period++) {
-    const confirmed = view.world().entries(TALLIES).filter(isFull);
-    const sizes = confirmed.map(({ value }) => value.parts.map(({ count }) => count).join('+'));
-    console.error(`items of the confirmed tallies: ${sizes.join(', ') || 'none yet'}`);
-    if (confirmed.length >= 3) return;
+    const signed = view.world().entries(TALLIES).filter(isFull);
+    const sizes = signed.map(
+      ({ value: { parts, verifiers } }) =>
+        `${parts.map(({ count }) => count).join('+')} items, as one of ${verifiers.length}`,
+    );
+    console.error(`tallies that the home has verified: ${sizes.join('; ') || 'none yet'}`);
+    if (signed.length >= 2) return;
     for (const { timeMs, createTxs } of traders.listActivities(period as PeriodIndex)) {
       while (community.nowMs < timeMs) await sleep(20);
       const txs = (createTxs?.() ?? []).flatMap((one) => decodeTx(view.chain.chainId, one) ?? []);
@@ -92,14 +104,16 @@ if (values.drawn !== undefined) {
   const count = parseCount('drawn', values.drawn, [2, MAX_ACCOUNTS_AT_GENESIS]);
   const market = createSetupMarket({ mechanism: 'call', feedIn: '0.08', retail: '0.30' });
   const markets = [{ ...market, params: { ...market.params, maxOrders: count } }];
+  const others = Array.from({ length: count - 1 }, (_, i) => `home ${i}`);
   const peak = await during(
     60,
     async (home, community) => {
-      await tradeUntilConfirmed(community);
+      await fillRoster(community, others);
+      await tradeUntilSigned(community);
       return memoryMb(home, 'VmHWM');
     },
     {
-      homes: ['ann', ...Array.from({ length: count - 1 }, (_, i) => `home ${i}`)],
+      homes: ['ann', ...others],
       change: { markets, layout: 'sheets', consensus: { checkpointMinutes: 15 } },
       isUnsigned: true,
     },

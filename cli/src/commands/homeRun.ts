@@ -10,7 +10,6 @@ import { readSettings } from '../../../home/src/folder/settings.js';
 import { dismissAlarm } from '../../../home/src/run/auditing.js';
 import { parseCheckpoint, trustCheckpoint } from '../../../home/src/folder/trust.js';
 import { isInvoiced } from '../../../home/src/money/invoiced.js';
-import { staySmall } from '../../../home/src/run/small.js';
 import { labelDevice } from '../../../client/src/agent/devices/names.js';
 import type { HomeStatus } from '../../../home/src/run/status.js';
 import { askRunning } from '../../../home/src/serve/door.js';
@@ -88,7 +87,6 @@ export function registerRun(home: Command, withHome: (command: Command) => Comma
 }
 
 async function start(options: StartOptions): Promise<void> {
-  staySmall();
   const { startHome } = await import('../../../home/src/run/program.js');
   const dir = resolve(options.dir);
   const program = await startHome({

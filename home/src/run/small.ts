@@ -4,6 +4,10 @@ import { setFlagsFromString } from 'node:v8';
 
 /** Before the program is loaded: what the heap has taken it does not give back. */
 export function staySmall(): void {
-  for (const flag of ['--semi-space-growth-factor=1', '--optimize-for-size'])
+  for (const flag of [
+    '--semi-space-growth-factor=1',
+    '--optimize-for-size',
+    '--heap-growing-percent=10',
+  ])
     setFlagsFromString(flag);
 }
