@@ -1,15 +1,25 @@
 // A sole validator shows two halves of a street different chains (confirmation 9).
 import assert from 'node:assert/strict';
+import { mkdirSync, writeFileSync } from 'node:fs';
+import { dirname } from 'node:path';
 import { test } from 'node:test';
+import { buildStatement } from '../../bills/src/statement/build.js';
+import { checkStatement } from '../../bills/src/statement/check.js';
+import { knownGenesis } from '../../bills/src/statement/known.js';
+import { readSignatures, requireKnownSigners } from '../../cli/src/verify/countersigned.js';
 import { fromHex } from '../../core/src/bytes.js';
 import { isConfirmed } from '../../core/src/countersigning.js';
 import { verifyStrict } from '../../core/src/ed25519.js';
 import { decodeHeader } from '../../core/src/header.js';
 import { decodeTx, type Tx } from '../../core/src/tx.js';
+import { Notebook } from '../../home/src/folder/notebook.js';
+import { homePaths } from '../../home/src/folder/paths.js';
 import { FakeView } from '../../node/test/fakeView.js';
 import { openCrypto } from '../../platform/src/crypto/backend.js';
+import { clientOf } from '../../rpc/test/methods/statements.js';
 import { HOUR, person } from '../../state/test/harness.js';
 import { describeStreet, nameHomes, SigningStreet } from '../../state/test/signingStreet.js';
+import { createTempFolder } from '../../test/support/tempFolder.js';
 import { MemoryKeep } from '../src/agent/keep.js';
 import { walletOf } from '../src/agent/wallet.js';
 import { Auditor } from '../src/audit/auditor.js';
@@ -51,7 +61,23 @@ function openHome(name: string, view: FakeView) {
     });
     return txs;
   };
-  return { shown, signer, alarms, look };
+  /** What `busbar verify --countersigned` does with the statement of a day. */
+  const verifyDay = async (day: string) => {
+    const dir = createTempFolder('split');
+    const { kept, settings } = homePaths(dir);
+    mkdirSync(dirname(kept), { recursive: true });
+    writeFileSync(settings, '');
+    const notebook = new Notebook(kept);
+    for (const [key, value] of parts.keep.entries()) notebook.put(key, value);
+    const span = { from: day, to: day, zone: 'UTC' };
+    const wish = { account: wallet.account, span, withNeighbours: false };
+    const statement = await buildStatement(clientOf(shown.view), wish);
+    const known = knownGenesis(shown.view.genesis, shown.view.chainNowMs());
+    const signatures = readSignatures(checkStatement(statement, known), dir);
+    requireKnownSigners(signatures);
+    return signatures.known;
+  };
+  return { shown, signer, alarms, look, verifyDay };
 }
 
 test('confirmation 9: two halves miss each other, and confirm no period twice', async () => {
@@ -80,6 +106,9 @@ test('confirmation 9: two halves miss each other, and confirm no period twice', 
     NAMES.map(() => [undefined, 5]),
   );
   assert.ok(second.street.tallies.slice(1, -2).every(isConfirmed));
+  const [moved] = homes;
+  assert.ok(moved);
+  assert.deepEqual(await moved.verifyDay('1970-01-07'), { neighbours: 5, signers: 5 });
 
   const splitAt = first.street.tallies.length;
   second.street.send([]);
@@ -91,10 +120,9 @@ test('confirmation 9: two halves miss each other, and confirm no period twice', 
     street.tallies.slice(splitAt).map(isConfirmed),
   );
   assert.ok(these?.every((isOne, i) => !(isOne && those?.[i])));
+  await assert.rejects(moved.verifyDay('1970-01-11'), { code: 'CHECK_FAILED' });
 
   // A home that is then shown the other chain has signed a block that this chain lacks.
-  const [moved] = homes;
-  assert.ok(moved);
   moved.shown.view = second.view;
   second.street.passPeriod();
   assert.deepEqual([await moved.look(), moved.alarms], [[], ['checkpoint']]);
