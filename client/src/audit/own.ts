@@ -44,7 +44,7 @@ const compareEnergy = (expected: Energy, record: Settlement): Difference[] => [
   ...compareExactly('exportWh', expected.exportWh, record.exportWh),
 ];
 
-const markOwn = (differences: readonly Difference[]): Difference[] =>
+export const markOwn = (differences: readonly Difference[]): Difference[] =>
   differences.map((one) => ({ ...one, isByOwnNotes: true }));
 
 /** Undefined after a rollover, or if the home has not signed exactly one value for each end. */

@@ -73,9 +73,13 @@ export class OwnNotes {
     return this.#mandate.get('') ?? 0n;
   }
 
-  /** Once a period's bids are dropped, a later transaction for it makes a note without them. */
+  /**
+   * Returns undefined for a note that may lack bids: they were dropped as old, or a full disk has
+   * kept a sealed bid's note but not that of its reveal.
+   */
   findOrders(period: bigint, periodMs: bigint, nowMs: bigint): OwnOrders | undefined {
-    return period * periodMs >= nowMs - NOTES_MS ? this.orders.get(`${period}`) : undefined;
+    const orders = this.orders.get(`${period}`);
+    return period * periodMs >= nowMs - NOTES_MS && orders?.bids.length ? orders : undefined;
   }
 
   noteReading(endMs: bigint, { importWh, exportWh }: OwnReading): void {

@@ -28,6 +28,7 @@ import { hasRights } from '../../../state/src/markets/bilateral/sellOn.js';
 import { limitsAt } from '../../../state/src/markets/metered/limits.js';
 import { LIMITS } from '../../../state/src/markets/metered/tables.js';
 import { compareExactly, type Difference, joinReports, type Report } from '../audit/difference.js';
+import { markOwn } from '../audit/own.js';
 import type { OwnOrders } from '../audit/ownNotes.js';
 import { computeOwnRest, type SettledPeriod, sumContracts } from '../audit/record.js';
 import { sumPieces } from './checkWhole.js';
@@ -46,10 +47,9 @@ export interface OwnTally {
 
 /** What the home had for the pool; undefined where later events have changed that rest. */
 function computePooled(settled: SettledPeriod): PoolSides | undefined {
-  const { market, record, first, tied, contracts } = settled;
+  const { market, record, first, tied } = settled;
   const isMetered = hasTrait(market.mechanism, 'sharesByMeter');
-  const mayBeRefunded = hasTrait(market.mechanism, 'signsContracts') && contracts.length > 0;
-  if (!isMetered && (record.version > 1 || tied !== undefined || mayBeRefunded)) return undefined;
+  if (!isMetered && (record.version > 1 || tied !== undefined)) return undefined;
   const { drawnWh, fedWh } = computeOwnRest({ ...settled, record: first });
   const energy = isMetered ? first : { importWh: drawnWh, exportWh: fedWh };
   const { importWh, exportWh } = applyNetting(energy, market.params.netting);
@@ -169,10 +169,12 @@ function checkOrders({ settled, items, orders }: OwnTally): Partial<Report> {
     (!isNoted ||
       orders.undone?.includes('resale') === true ||
       contracts.some(({ isResold, side }) => isResold && side === 'buy'));
-  if (differences.length > 0) return mayHaveResold ? { omissions: ['order'] } : { differences };
+  if (differences.length > 0 && mayHaveResold) return { omissions: ['order'] };
+  // Only the home's notes say that it has resold nothing.
+  if (differences.length > 0)
+    return { differences: hasRights(market) ? markOwn(differences) : differences };
   if (!isNoted) return book.length > 0 ? { omissions: ['order'] } : {};
-  const byNotes = compareWithNotes(book, orders);
-  return { differences: byNotes.map((one) => ({ ...one, isByOwnNotes: true })) };
+  return { differences: markOwn(compareWithNotes(book, orders)) };
 }
 
 export const checkOwnItems = (own: OwnTally): Report =>

@@ -2,6 +2,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { SECOND_SEED } from '../../../test/seed.js';
+import { MemoryKeep } from '../../src/agent/keep.js';
+import { OwnNotes } from '../../src/audit/ownNotes.js';
 import { auditSeed, Tally } from './replay.js';
 
 /** Each of these once raised a false alarm. */
@@ -29,4 +31,13 @@ test('light-clients 5.3: honest histories raise no alarm', async () => {
 
 test('light-clients 5.2: a price without a known limit is reported as not checked', async () => {
   assert.equal((await auditSeed(1075, new Tally(), { lie: 'trade' })).lie, 'not checked');
+});
+
+test('light-clients 5.2: the note of a sealed bid limits no trade without its reveal', () => {
+  const notes = new OwnNotes(new Uint8Array(20) as never, new MemoryKeep());
+  const bid = { period: 1n, side: 'buy', energyWh: 5n, price: 7n };
+  notes.noteTx('seal', 'sealBid', { period: 1n } as never);
+  assert.equal(notes.findOrders(1n, 900_000n, 0n), undefined);
+  notes.noteTx('reveal', 'revealBid', bid as never);
+  assert.deepEqual(notes.findOrders(1n, 900_000n, 0n)?.ids, ['seal', 'reveal']);
 });

@@ -106,7 +106,7 @@ export class Signers {
   readonly #headers: HeaderStore;
   #duePeriod = 0n;
   #lastBlockMs = 0n;
-  #failure: string | undefined;
+  #failure: string | undefined = 'they have verified no block';
   #running: Promise<void> | undefined;
 
   constructor(options: SignersOptions) {
@@ -155,7 +155,6 @@ export class Signers {
 
   async check(): Promise<void> {
     await this.#running;
-    this.#failure = undefined;
     this.#running = this.#checkAll().catch((error: unknown) => {
       if (!(error instanceof ProtocolError)) throw error;
       this.#failure = error.message;
@@ -184,6 +183,7 @@ export class Signers {
       this.#homes.map((home) => this.#checkHome(home, block)),
     );
     for (const one of results) if (one.status === 'rejected') throw one.reason;
+    this.#failure = undefined;
   }
 
   async #checkHome({ wallet, auditor, signer }: Home, block: VerifiedHeader): Promise<void> {

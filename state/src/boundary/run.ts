@@ -233,7 +233,7 @@ function perform(context: StepContext, beacon: Hash): StepResult {
   const result = storeNextResults(step) ?? settle(step);
   if (result.unfinished) return result;
   beginVerifying(step);
-  tallyArrivals(step);
+  const work = result.work + tallyArrivals(step);
   numberTally(step);
-  return result;
+  return { ...result, work };
 }

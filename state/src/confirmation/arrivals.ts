@@ -95,13 +95,13 @@ function countBelow(ascending: readonly bigint[], limit: bigint): number {
   return low;
 }
 
-/** The gate cannot do this, because it is skipped when no order rests. */
-export function tallyArrivals(step: MarketStep): void {
+/** Returns the number of orders. The gate cannot do this: it is skipped when no order rests. */
+export function tallyArrivals(step: MarketStep): number {
   const { world, market, due } = step;
   const arrivals = world.entries(ARRIVALS, periodGroup(due));
-  if (arrivals.length === 0) return;
+  if (arrivals.length === 0) return 0;
   for (const { key } of arrivals) world.delete(ARRIVALS, key);
-  if (!isItemised(world, market, due.period)) return;
+  if (!isItemised(world, market, due.period)) return arrivals.length;
   const places = arrivals.map(({ key }) => key.place);
   const owners = new Map<string, number>();
   const orders = arrivals.map(({ value: { account, order } }, index) => {
@@ -114,4 +114,5 @@ export function tallyArrivals(step: MarketStep): void {
     return { account, value: { ...order, owner, changes } };
   });
   storeOrders(step, 'book', orders);
+  return arrivals.length;
 }

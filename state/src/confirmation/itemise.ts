@@ -131,10 +131,8 @@ export function listTieBreakers(
   accounts: readonly AccountId[],
 ): readonly Uint8Array[] {
   if (!hasItems(step)) return accounts;
-  const secrets = deriveHomeSecrets(derivePartSecret(step, 'book'), accounts);
-  const tags = hashAccounts(
-    accounts.map((account, i) => ({ secret: present(secrets[i], 'a secret each'), account })),
-  );
+  const orders = accounts.map((account) => ({ account, value: undefined }));
+  const tags = hashAccounts(tagItems(step, 'book', orders));
   return accounts.map((_, i) => tags.subarray(i * HASH_BYTES, i * HASH_BYTES + TAG_BYTES));
 }
 
