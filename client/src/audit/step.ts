@@ -270,10 +270,12 @@ function readPrepaid({ leaves, account }: Context, notes: readonly PeriodRef[]):
 }
 
 function openBooks(context: Context, found: Sums, height: bigint, prepaid: bigint): Books {
-  const { timeMs, read } = context.leaves;
+  const { timeMs, read, chain } = context.leaves;
+  // Empty totals show a household without bills only if the chain has always kept them.
   const isNew =
     found.totalImportWh + found.totalExportWh === 0n &&
-    supports(context.leaves.chain.version, 'keepsTotals') &&
+    found.totals === 0n &&
+    supports(chain.upgrades[0]?.from ?? chain.version, 'keepsTotals') &&
     (read(BALANCES, context.account)?.locked ?? 0n) === 0n;
   return {
     height,
