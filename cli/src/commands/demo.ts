@@ -326,17 +326,18 @@ const wantedOf = (options: Options, profiles: Profiles): LocalOptions => ({
   homes: profiles.homes.length,
 });
 
-/** Returns the nodes' environment. The first home is the victim, in the middle of the run. */
-function planCheat({ genesis }: Network, { profiles, options, progress }: Setting) {
+/** Returns the nodes' environment. In the middle period, it harms the home whose page opens. */
+function planCheat({ genesis }: Network, { profiles, options, progress, desk }: Setting) {
+  const index = profiles.homes.findIndex(({ name }) => name === desk.home);
   const periodMs = periodMsOf(options.market);
   const startMs = profiles.startMs + Math.floor(profiles.periods / 2) * periodMs;
   const victim = accountIdOf(
     genesis.chainId,
-    present(genesis.accounts[0], 'a demo has homes').publicKey,
+    present(genesis.accounts[index], 'a demo has homes').publicKey,
   );
   progress.say(
     `The centre will cheat in the period from ${timeOfDay(startMs)}: it overcharges ` +
-      `${profiles.homes[0]?.name}, and misstates the sum of the pool by 1 Wh.`,
+      `${desk.home}, and misstates the sum of the pool by 1 Wh.`,
   );
   return { BUSBAR_DEMO_CHEAT: `${printAccount(victim)}/${startMs / periodMs}` };
 }

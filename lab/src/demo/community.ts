@@ -188,7 +188,7 @@ export class Community {
     this.keepers = new Keepers({
       ...{ genesis, market: this.market, clock: this.clock, profiles },
       homes: () => this.homes.all,
-      ...{ pool: this.pool, outbox: this.outbox },
+      ...{ pool: this.pool, outbox: this.outbox, signers: this.signers },
     });
     this.homes = new Homes({
       ...{ genesis, market: this.market, profiles, wallets: this.wallets, forecast },

@@ -38,7 +38,10 @@ export function describeSaving(saved: bigint, writing: Writing, than: string): L
 }
 
 export function describeLead(summary: Summary): Lead {
+  const alarms = summary.confirmation?.alarms.length ?? 0;
   if (!areBillsKnown(summary)) return UNKNOWN_SAVING;
+  if (alarms > 0)
+    return { figure: counted(alarms, 'home'), text: 'caught the centre cheating', isLoss: true };
   const than = `than with the grid alone, for ${counted(summary.homes.length, 'home')} together`;
   return describeSaving(summary.gain.saved, summary, than);
 }
@@ -164,7 +167,11 @@ function listConfirmationFacts({ confirmation }: Summary): readonly Fact[] {
   const repeat = `busbar verify ${alarms[0].file} --dir ${dirname(alarms[0].file)}`;
   return [
     signed,
-    ['Alarms', `${homes} caught the centre cheating. To repeat a finding: ${repeat}`],
+    [
+      'Alarms',
+      `${homes}. The demo's own checks only add up the centre's figures, and miss this. ` +
+        `To repeat a finding: ${repeat}`,
+    ],
   ];
 }
 

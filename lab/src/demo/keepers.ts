@@ -16,6 +16,7 @@ import { chainOf } from '../../../state/src/genesis/start.js';
 import type { Home } from './homes.js';
 import type { NodePool } from './pool.js';
 import { flowedBy, type Metered, type Profiles } from './profiles.js';
+import type { Signers } from './signers.js';
 
 export interface KeepersOptions {
   readonly genesis: Genesis;
@@ -25,6 +26,7 @@ export interface KeepersOptions {
   readonly homes: () => readonly Home[];
   readonly pool: NodePool;
   readonly outbox: Outbox;
+  readonly signers?: Signers | undefined;
 }
 
 export class Keepers {
@@ -59,7 +61,7 @@ export class Keepers {
   }
 
   #keeping(home: Home): KeeperOptions {
-    const { genesis, market, clock, pool, outbox } = this.#options;
+    const { genesis, market, clock, pool, outbox, signers } = this.#options;
     const { chainId, name, currency, priceDecimals, markets, chainStartMs, consensus } = genesis;
     const { wallet, past, agent, profile } = home;
     const bills = new AskedBills({
@@ -92,7 +94,10 @@ export class Keepers {
         },
       },
       news: this.#newsOf(profile.name),
-      attention: () => [],
+      attention() {
+        const alarm = signers?.alarms.get(wallet.account);
+        return alarm ? [{ about: 'wrongBill', text: alarm.text }] : [];
+      },
       nodes: () => [],
       blame: () => undefined,
     };
