@@ -143,7 +143,11 @@ async function confirmPeriods(client: RpcClient, phases: Phases, home: string): 
   });
   assert.match(
     await installed.busbar('validator', 'verifiers', '--dir', dir),
-    / confirmed +1 of 1 /,
+    / confirmed +1 of 1 .*\*/,
+  );
+  await assert.rejects(
+    installed.busbar('validator', 'countersign', '1', '--dir', dir),
+    /at least 15 minutes/,
   );
 }
 

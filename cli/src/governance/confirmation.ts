@@ -4,6 +4,7 @@ import { printFixed } from '../../../core/src/decimal.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { accountIn, parseAccount } from '../../../core/src/ids.js';
 import { CONSENSUS_RANGES } from '../../../core/src/params.js';
+import { MINUTE_MS } from '../../../core/src/time.js';
 import { accountsOf } from '../../../operator/src/connection/allPages.js';
 import { type NodeOptions, openClient } from '../../../operator/src/connection/client.js';
 import { hasKind } from '../../../operator/src/connection/rulesOfChain.js';
@@ -15,15 +16,20 @@ import type { ResultOf } from '../../../rpc/src/client/typedClient.js';
 
 type Draw = ResultOf<'chain_confirmation'>['periods'][number];
 
-const SHOWN_PERIODS = 8;
+/** More than the 24 quarter hours that can wait for the next checkpoint. */
+const SHOWN_PERIODS = 32;
 const MAX_NAMED = 4;
+
+const formatTime = (ms: string): string =>
+  new Date(Number(ms)).toISOString().slice(0, 16).replace('T', ' ');
 
 function describeVerifiers({ verifiers }: Draw): string {
   const named = verifiers
     .slice(0, MAX_NAMED)
     .map(
-      ({ account, weightPpm }) =>
-        `${account.slice(0, 10)}... (${printFixed(BigInt(weightPpm) / 10_000n, 2)})`,
+      ({ account, weightPpm, hasSigned }) =>
+        `${account.slice(0, 10)}... (${printFixed(BigInt(weightPpm) / 10_000n, 2)})` +
+        (hasSigned ? '*' : ''),
     );
   const more = verifiers.length > MAX_NAMED ? ` and ${verifiers.length - MAX_NAMED} more` : '';
   return named.join(', ') + more || 'nobody was on the roster';
@@ -34,7 +40,7 @@ export async function showVerifiers(options: NodeOptions & { json?: boolean }): 
     periods: `${SHOWN_PERIODS}`,
   });
   if (options.json === true) return printJson(found);
-  const { checkpointMinutes, candidates, confirmed, settled, periods } = found;
+  const { checkpointMinutes, checkpoint, candidates, confirmed, settled, periods } = found;
   if (checkpointMinutes === '0')
     return printLine(
       'Households do not countersign. To propose it: busbar validator countersign on',
@@ -43,11 +49,12 @@ export async function showVerifiers(options: NodeOptions & { json?: boolean }): 
     `Households on today's roster: ${candidates}. They sign every ${checkpointMinutes} minutes.`,
   );
   printLine(`Since yesterday, ${confirmed} of ${settled} settled periods are confirmed.`);
+  if (checkpoint !== null)
+    printLine(
+      `Periods settled after ${formatTime(checkpoint.time)} UTC wait for the next checkpoint.`,
+    );
   printTable<Draw>('Newest periods', periods, [
-    {
-      title: 'from (UTC)',
-      of: ({ start }) => new Date(Number(start)).toISOString().slice(0, 16).replace('T', ' '),
-    },
+    { title: 'from (UTC)', of: ({ start }) => formatTime(start) },
     { title: 'status', of: ({ isConfirmed }) => (isConfirmed ? 'confirmed' : 'final') },
     {
       title: 'signed',
@@ -55,7 +62,7 @@ export async function showVerifiers(options: NodeOptions & { json?: boolean }): 
         `${verifiers.filter((one) => one.hasSigned).length} of ${verifiers.length}`,
       right: true,
     },
-    { title: 'drawn (weight)', of: describeVerifiers },
+    { title: 'drawn (weight); * has signed', of: describeVerifiers },
   ]);
 }
 
@@ -77,12 +84,21 @@ export async function proposeCountersigning(text: string, options: SubmitOptions
       'USAGE',
       `give on, off, or the minutes between two checkpoints, up to ${max}`,
     );
+  const actor = await openActor(options, 'countersigning');
+  // A resting home looks at the chain once a period, and would miss shorter checkpoints.
+  const periodsMs = actor.parameters.markets.map(({ periodMs }) => Number(periodMs));
+  const min = Math.ceil(Math.max(...periodsMs) / MINUTE_MS);
+  if (minutes > 0 && minutes < min)
+    throw new ProtocolError(
+      'USAGE',
+      `homes sign at most once a period: give at least ${min} minutes`,
+    );
   const tx = {
     kind: 'countersigning',
     body: { market: '', minutes },
     about: { minutes: `${minutes}` },
   } as const;
-  await propose(await openActor(options, tx.kind), tx, options);
+  await propose(actor, tx, options);
 }
 
 export async function proposeCredit(

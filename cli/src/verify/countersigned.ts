@@ -59,7 +59,7 @@ export function requireKnownSigners({ known, coversAll }: Signatures): void {
   if (known === undefined)
     throw new ProtocolError(
       'USAGE',
-      "--countersigned needs a home's known neighbours: give its folder with --dir",
+      "--countersigned needs a home's known neighbours: --dir must name the folder with home.json",
     );
   const refuse = (why: string): never => {
     throw new ProtocolError('CHECK_FAILED', why);

@@ -5,7 +5,8 @@ import { COMMITTEE_FLOOR } from '../../../core/src/select.js';
 import type { Office } from '../register/office.js';
 import { createPartyFinder, type FindParty } from './parties.js';
 
-const SHOWN_PERIODS = 12;
+/** More than the 24 quarter hours that can wait for the next checkpoint. */
+const SHOWN_PERIODS = 32;
 /** A large community draws up to 256 households for a period. */
 const MAX_NAMED = 16;
 const COUNTED_BLOCKS = 100n;

@@ -68,7 +68,6 @@ export function VerifiersPage(): JSX.Element {
           findKey={({ number }) => number}
           columns={[
             { title: text.period, render: ({ startMs }) => formatTime(startMs) },
-            { title: text.households, render: renderDrawn },
             {
               title: text.signed,
               render: ({ signed, drawn }) => `${signed} / ${drawn}`,
@@ -78,6 +77,7 @@ export function VerifiersPage(): JSX.Element {
               title: text.status,
               render: (one) => (one.isConfirmed ? text.confirmed : text.final),
             },
+            { title: text.households, render: renderDrawn },
           ]}
         />
         <p class="quiet small">{text.confirmRule}</p>

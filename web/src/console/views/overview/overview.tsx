@@ -192,10 +192,10 @@ export function OverviewView(): JSX.Element {
           {session.value?.isSharing === false && <Markets />}
           <RecentEnergy />
           <Figures />
+          <ConfirmedLine />
         </div>
         <div id="tasks">
           <AttentionList query={attention} />
-          <ConfirmedLine />
           {query.data === undefined ? <Notice of={query} /> : <Month status={query.data} />}
         </div>
       </div>
