@@ -155,6 +155,7 @@ const BESIDE: Readonly<Record<string, readonly string[]>> = {
   'genesis new': ['--feed-in', '0.08', '--retail', '0.3'],
   'genesis add-market': ['--feed-in', '0.08', '--retail', '0.3'],
   init: ['--plain'],
+  verifier: ['--out', node.file('verifier.html')],
   'home alerts webhook': ['--address-file', webAddress],
   offer: ['--market', 'spot', '--side', 'sell', '--energy', '1', '--first', '9'],
   // Names of columns are looked for in a statement alone.
