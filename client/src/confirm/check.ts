@@ -33,7 +33,7 @@ import {
 } from '../../../state/src/confirmation/tables.js';
 import { isItemised } from '../../../state/src/confirmation/tallies.js';
 import { checkAmounts } from '../../../state/src/markets/bilateral/terms.js';
-import { termsIn } from '../../../state/src/versions/versions.js';
+import { findPeriodVersion, termsIn } from '../../../state/src/versions/versions.js';
 import {
   compareExactly,
   type Difference,
@@ -160,6 +160,7 @@ function checkTally(leaves: Leaves, account: AccountId, input: TallyInput): Part
   const hasItems = isItemised({ get: leaves.read }, market, period);
   const settled = readSettled(leaves, { account, market, period, indexes: input.indexes });
   if (settled === 'busy') throw new ProtocolError('NOT_READY', 'the chain is still settling');
+  const version = findPeriodVersion(leaves.chain, market, period);
   const items = new TallyItems(tally, account, input);
   try {
     if (hasItems && settled === 'faulty') reports.push({ omissions: ['unwound'] });
@@ -174,7 +175,7 @@ function checkTally(leaves: Leaves, account: AccountId, input: TallyInput): Part
       reports.push({
         differences: [
           ...addPieces(tally, items),
-          ...clearAgain(market, leaves.chain.priceDecimals, items),
+          ...clearAgain(market, { priceDecimals: leaves.chain.priceDecimals, version }, items),
         ],
       });
   } catch (error) {

@@ -3,7 +3,7 @@
 import { compareBytes } from '../../../core/src/bytes.js';
 import type { MarketConfig } from '../../../core/src/markets.js';
 import type { Side } from '../../../core/src/tx.js';
-import { CLEAR_AGAIN, sumResults } from '../../../market/src/tally/books.js';
+import { CLEAR_AGAIN, sumResults, type TallyBooks } from '../../../market/src/tally/books.js';
 import {
   type Piece,
   pieceField,
@@ -40,7 +40,7 @@ function compareResults(
 
 export function clearAgain(
   market: MarketConfig,
-  priceDecimals: number,
+  rules: Pick<TallyBooks, 'priceDecimals' | 'version'>,
   items: TallyItems,
 ): Difference[] {
   const clear = CLEAR_AGAIN[market.mechanism];
@@ -51,7 +51,7 @@ export function clearAgain(
     compareBytes(items.readTag('book', a), items.readTag('book', b));
   let trades: ReturnType<typeof clear>;
   try {
-    trades = clear({ book, round2, compareTags, priceDecimals }, market.params);
+    trades = clear({ book, round2, compareTags, ...rules }, market.params);
   } catch (cause) {
     // The clearings assert what the chain demands of an order, such as its energy and its tick.
     throw new MalformedTally('the book cannot be cleared', { cause });

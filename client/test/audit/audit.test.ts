@@ -16,7 +16,7 @@ test('light-clients 5.3: honest histories raise no alarm', async () => {
   const tally = new Tally();
   for (const seed of [...SEEDS, SECOND_SEED])
     assert.deepEqual((await auditSeed(seed, tally)).falseAlarms, [], `seed ${seed}`);
-  for (const seed of [60001, 60017, 80016, 81046, SECOND_SEED]) {
+  for (const seed of [60001, 60017, 80016, 81046, 83156, SECOND_SEED]) {
     const { falseAlarms } = await auditSeed(seed, tally, { countersigns: true });
     assert.deepEqual(falseAlarms, [], `seed ${seed} with countersignatures`);
   }

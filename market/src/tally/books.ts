@@ -3,6 +3,7 @@
 import { compareIntegers, type WattHour } from '../../../core/src/amount.js';
 import { present } from '../../../core/src/assert.js';
 import type { MarketConfig, Mechanism } from '../../../core/src/markets.js';
+import { supports, type Version } from '../../../core/src/rules.js';
 import { clearCall } from '../call/clear.js';
 import { matchArrival } from '../continuous/arrival.js';
 import { listPartners } from '../continuous/partners.js';
@@ -34,6 +35,8 @@ export interface TallyBooks {
   /** Compares the tags of two orders of `book`. */
   readonly compareTags: (a: number, b: number) => number;
   readonly priceDecimals: number;
+  /** Of the period. After an upgrade, periods of the older rules can have tallies too. */
+  readonly version: Version;
 }
 
 type Clear = (
@@ -94,5 +97,8 @@ export const CLEAR_AGAIN: { readonly [M in Mechanism]?: Clear } = {
     book: clearUniform(book, { tick, compareIds: compareTags }).trades,
   }),
   'two-round': clearBothRounds,
-  continuous: ({ book }) => ({ book: replayArrivals(book) }),
+  continuous({ book, version }) {
+    const keepsTypes = supports(version, 'continuousKeepsTypes');
+    return { book: replayArrivals(keepsTypes ? book : book.map((one) => ({ ...one, type: '' }))) };
+  },
 };
