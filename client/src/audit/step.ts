@@ -19,7 +19,7 @@ import { PARKED } from '../../../state/src/parking/tables.js';
 import { ACCOUNTS, BALANCES, CURSOR, type PeriodKey, PERIODS } from '../../../state/src/schema.js';
 import { NOTED } from '../../../state/src/totals/tables.js';
 import { sealedBondOf } from '../../../state/src/tx/locks.js';
-import { findPeriodVersion, termsIn } from '../../../state/src/versions/versions.js';
+import { findPeriodVersion } from '../../../state/src/versions/versions.js';
 import { type Books, formatKey, NOTES_MS, type PeriodEntry, type Sums } from './books.js';
 import {
   compareExactly,
@@ -32,6 +32,7 @@ import {
 } from './difference.js';
 import type { OwnPeriod } from './own.js';
 import { auditPeriod, type PeriodBill } from './period.js';
+import { addProvedRules } from './rules.js';
 import { readSums, type SumsQuery } from './sums.js';
 
 export interface StepPeriod extends PeriodRef {
@@ -296,9 +297,7 @@ function openBooks(context: Context, found: Sums, height: bigint, prepaid: bigin
 
 export function runStep(given: Leaves, height: bigint, input: StepInput): StepResult | undefined {
   const { read, timeMs } = given;
-  const hasTerms = supports(given.chain.version, 'terms');
-  const chain = hasTerms ? termsIn({ get: read }, given.chain) : given.chain;
-  const context = { leaves: { ...given, chain }, account: parseAccount(input.account) };
+  const context = { leaves: addProvedRules(given), account: parseAccount(input.account) };
   const found = readSums(context.leaves, { ...input, account: context.account });
   const isCalm = input.isCurrent && read(CURSOR, '')?.unfinished !== true;
   if (input.books === undefined)

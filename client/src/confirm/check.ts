@@ -33,7 +33,7 @@ import {
 } from '../../../state/src/confirmation/tables.js';
 import { isItemised } from '../../../state/src/confirmation/tallies.js';
 import { checkAmounts } from '../../../state/src/markets/bilateral/terms.js';
-import { findPeriodVersion, termsIn } from '../../../state/src/versions/versions.js';
+import { findPeriodVersion } from '../../../state/src/versions/versions.js';
 import {
   compareExactly,
   type Difference,
@@ -43,6 +43,7 @@ import {
 } from '../audit/difference.js';
 import type { OwnOrders } from '../audit/ownNotes.js';
 import { readSettled } from '../audit/period.js';
+import { addProvedRules } from '../audit/rules.js';
 import { checkOwnItems } from './checkOwn.js';
 import { addPieces, clearAgain } from './checkWhole.js';
 import { MalformedTally, type OwnPart, refuseData, TallyItems, type WholeParts } from './items.js';
@@ -80,12 +81,6 @@ export function decodeRoster(bytes: Uint8Array | undefined, id: RosterId): Roste
     ? lastRoster.roster
     : refuseData('the roster');
 }
-
-/** The leaves with the markets' parameters as the state has them now. */
-export const addTerms = (leaves: Leaves): Leaves => ({
-  ...leaves,
-  chain: termsIn({ get: leaves.read }, leaves.chain),
-});
 
 /** Returns undefined for a tally that has expired, or will before a node has answered about it. */
 export function findTally({ read, chain, timeMs }: Leaves, number: bigint) {
@@ -188,7 +183,7 @@ function checkTally(leaves: Leaves, account: AccountId, input: TallyInput): Part
 }
 
 export function runCheck(given: Leaves, header: Header, input: CheckInput): Report {
-  const leaves = addTerms(given);
+  const leaves = addProvedRules(given);
   if (input.kind === 'tally')
     return joinReports([checkTally(leaves, parseAccount(input.account), input)]);
   if (input.kind === 'terms') {

@@ -34,8 +34,9 @@ import { type Auditor, fetchIndexes } from '../audit/auditor.js';
 import type { Confirmation } from '../audit/difference.js';
 import { readSettled } from '../audit/period.js';
 import { Records } from '../audit/records.js';
+import { addProvedRules } from '../audit/rules.js';
 import type { Nodes } from '../nodes.js';
-import { addTerms, decodeRoster, findTally, type FoundTally } from './check.js';
+import { decodeRoster, findTally, type FoundTally } from './check.js';
 import { Neighbours } from './neighbours.js';
 import { type Checked, StateReader, type VerifiedBlock } from './reading.js';
 
@@ -168,7 +169,7 @@ export class Countersigner {
     return this.#ask(block, async (reader, { tallies }, progress) => {
       const number = largest(progress.next, tallies - BigInt(MAX_SIGNED_TALLIES));
       if (number >= tallies) return undefined;
-      const found = await reader.prove((leaves) => findTally(addTerms(leaves), number));
+      const found = await reader.prove((leaves) => findTally(addProvedRules(leaves), number));
       const roster = found?.tally.roster && (await this.#loadRoster(reader, found.tally.roster));
       if (found === undefined || (found.tally.roster && !roster)) {
         this.#update({ since: largest(progress.since, number + 1n), next: number + 1n });

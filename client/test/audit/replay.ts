@@ -80,7 +80,8 @@ class Household {
     const { view, account } = this;
     const home = {
       get chain() {
-        const { chain } = view;
+        // A home's own copy of the chain never lists upgrades.
+        const chain = { ...view.chain, upgrades: [] };
         return supports(chain.version, 'terms') ? termsIn(view.world(), chain) : chain;
       },
     };
