@@ -131,6 +131,7 @@ test('confirmation 4.2: no piece links an energy to an account or to another per
         seen.add(`${at}/${text.slice(at, at + 8)}`);
       }
       const piece = decode(pieceField, item.subarray(TAG_BYTES), { maxBytes: 64 });
+      assert.deepEqual(Object.keys(piece), ['side', 'energyWh']);
       pieces++;
       if (energies.includes(piece.energyWh)) whole++;
     }

@@ -12,7 +12,7 @@ import { createTempFolder } from '../support/tempFolder.js';
 
 interface Summary {
   readonly confirmation: DemoConfirmation;
-  readonly verification: { readonly homesDrawn: readonly number[] };
+  readonly verification: { readonly homesDrawn: readonly number[]; readonly wrong: number };
   readonly gain: { readonly percent: string };
   readonly validators: readonly { readonly credit: number }[];
   readonly energy: { readonly traded: string; readonly bound: string };
@@ -105,7 +105,9 @@ for (const [market, part] of Object.entries(PARTS))
     assert.deepEqual(failed, []);
     assert.equal(periods.length, part.periods);
     assert.ok(Number(energy.traded) > 0, `${energy.traded} of ${energy.bound} kWh`);
+    assert.equal(verification.wrong, 0);
     assertConfirmed(summary);
+    assert.ok(verification.homesDrawn.length > 0);
     assert.ok(verification.homesDrawn.every((homes) => homes > 0));
     if (market === 'call') {
       assert.ok(Number(summary.gain.percent) >= 98, `${summary.gain.percent} %`);
