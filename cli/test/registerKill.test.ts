@@ -13,19 +13,26 @@ const DAYS = ['2026-04-01', '2026-04-02', '2026-04-03'];
 
 /** Loaded before the program, it kills the process after the given write of a point's day. */
 const createKillHook = (lastWrite: number): string => `
-  const { prototype } = require(${JSON.stringify(join(process.cwd(), 'node_modules', 'libsql'))});
-  const { prepare } = prototype;
+  const Module = require('node:module');
+  const load = Module.prototype.require;
   let writes = 0;
-  prototype.prepare = function (sql) {
-    const statement = prepare.call(this, sql);
-    if (!sql.includes('INTO deliveries')) return statement;
-    const run = statement.run.bind(statement);
-    statement.run = (values) => {
-      const result = run(values);
+  const watch = (statement) => ({
+    run(...values) {
+      const result = statement.run(...values);
       if (++writes === ${lastWrite}) process.kill(process.pid, 'SIGKILL');
       return result;
-    };
-    return statement;
+    },
+  });
+  Module.prototype.require = function (name) {
+    const loaded = load.call(this, name);
+    if (name !== '@photostructure/sqlite') return loaded;
+    function DatabaseSync(...given) {
+      const database = new loaded.DatabaseSync(...given);
+      const prepare = database.prepare.bind(database);
+      const value = (sql) => (sql.includes('INTO deliveries') ? watch(prepare(sql)) : prepare(sql));
+      return Object.defineProperty(database, 'prepare', { value });
+    }
+    return { DatabaseSync };
   };`;
 
 /** A register with three points, and an inbox with one file for each of three days. */

@@ -114,7 +114,7 @@ test('what root writes belongs to the node', {
   assert.deepEqual(new Set(names.map((name) => statSync(join(dir, name)).uid)), new Set([1234]));
 });
 
-test('without libsql, a plain meter leaves no register that later commands fail on', (t) => {
+test('without SQLite, a plain meter leaves no register that later commands fail on', (t) => {
   const { root: dir } = createRegisterFolder(t);
   t.mock.method(Module.prototype, 'require', () => assert.fail('no binary'));
   const meter = { number: '000000000001', stored: '000000000001', salt: undefined };

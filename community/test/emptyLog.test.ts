@@ -11,9 +11,9 @@ import { Register } from '../src/register/database.js';
 
 /** Its checkpoint waits for its own reader, again and again, until a file appears. */
 const OTHER = `
-  import Database from 'libsql';
+  import { DatabaseSync } from '@photostructure/sqlite';
   import { existsSync } from 'node:fs';
-  const [reader, writer] = [0, 1].map(() => new Database(process.argv[1]));
+  const [reader, writer] = [0, 1].map(() => new DatabaseSync(process.argv[1]));
   writer.exec('INSERT INTO t VALUES (1); PRAGMA busy_timeout = 500');
   reader.exec('BEGIN; SELECT * FROM t');
   console.log('reading');

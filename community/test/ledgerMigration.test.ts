@@ -5,7 +5,7 @@ import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { type TestContext, test } from 'node:test';
-import Database from 'libsql';
+import { DatabaseSync } from '@photostructure/sqlite';
 import { unpackArchive } from '../../test/released/stored.js';
 import { listBookings } from '../src/bank/bookings.js';
 import { undoEntry } from '../src/bank/decisions.js';
@@ -20,7 +20,7 @@ import { openRegister } from '../src/office/openRegister.js';
 function openReleased(t: TestContext, sql = '') {
   const dir = mkdtempSync(join(tmpdir(), 'busbar-ledger-'));
   unpackArchive('a219cf1', 'registers/payments', dir);
-  const database = new Database(join(dir, 'register', 'register.db'));
+  const database = new DatabaseSync(join(dir, 'register', 'register.db'));
   database.exec(sql);
   database.close();
   const recorded = JSON.parse(readFileSync(join(dir, 'recorded.json'), 'utf8'));

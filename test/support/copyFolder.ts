@@ -1,6 +1,6 @@
 // A process that closes a file loses all its locks on that file, those of SQLite too
-// (https://sqlite.org/howtocorrupt.html, 2.2), and libsql keeps a closed register open until its
-// statements are collected. A test therefore lets another process copy a folder with a register.
+// (https://sqlite.org/howtocorrupt.html, 2.2). A test therefore lets another process copy a folder
+// with a register.
 import { execFileSync } from 'node:child_process';
 import { mkdirSync } from 'node:fs';
 

@@ -43,7 +43,13 @@ function checkBinary(file: string, target: Target): number {
 export function checkBinaries(folder: string, target: Target): string {
   const binaries = listFiles(folder).filter((path) => path.endsWith('.node'));
   const minors = binaries.map((path) => checkBinary(join(folder, path), target));
-  const libraries = ['@chainsafe', '@libsql', '@serialport', 'classic-level', 'sodium-native'];
+  const libraries = [
+    '@chainsafe',
+    '@photostructure',
+    '@serialport',
+    'classic-level',
+    'sodium-native',
+  ];
   const places = ['dist/native', ...libraries.map((name) => `node_modules/${name}`)];
   const missing = places.filter((place) => !binaries.some((path) => path.startsWith(`${place}/`)));
   if (missing.length > 0)

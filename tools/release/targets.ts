@@ -30,8 +30,8 @@ export const formatCrossCompiler = (rust: string): string => `${rust.replace('-u
 /** The libraries that are not bundled, because they find their binary beside their own files. */
 export const NATIVE_LIBRARIES = [
   '@chainsafe/hashtree',
+  '@photostructure/sqlite',
   'level',
-  'libsql',
   'serialport',
   'sodium-native',
 ];

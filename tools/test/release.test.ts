@@ -61,7 +61,7 @@ test('a package keeps only its own binaries, and fails if one is missing or too 
   const kept = listFiles(folder);
   assert.equal(kept.length, 3, kept.join());
   const binary = readFileSync(join(folder, present(kept[0], 'a binary')));
-  for (const path of ['node_modules/@libsql/a.node', 'node_modules/@chainsafe/a.node'])
+  for (const path of ['node_modules/@photostructure/a.node', 'node_modules/@chainsafe/a.node'])
     put(join(folder, path), binary);
   assert.throws(() => checkBinaries(folder, ARM64), /no binary for arm64 is in dist\/native$/);
   const module = join(folder, 'dist/native/linux-arm64.node');

@@ -142,10 +142,8 @@ export async function backUpCommunity(
 }
 
 function findChangeMs({ dir }: Register): number {
-  const { database } = locateRegister(dir);
-  const files = [database, `${database}-wal`].map((path) =>
-    statSync(path, { throwIfNoEntry: false }),
-  );
+  const { database, log } = locateRegister(dir);
+  const files = [database, log].map((path) => statSync(path, { throwIfNoEntry: false }));
   return Math.ceil(Math.max(...files.map((file) => (file?.size ? file.mtimeMs : 0))));
 }
 

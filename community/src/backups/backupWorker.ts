@@ -3,10 +3,8 @@ import { parentPort, workerData } from 'node:worker_threads';
 import { present } from '../../../core/src/assert.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { useRegister } from '../office/openRegister.js';
-import type { Register } from '../register/database.js';
-import { REGISTER_BUSY_MS } from '../register/limits.js';
 import { type SaveWish, saveContinuous } from './continuous.js';
-import type { FollowerSetup, WorkerReport } from './workerMessages.js';
+import { CHECKING_REGISTER, type FollowerSetup, type WorkerReport } from './workerMessages.js';
 
 const PROGRESS_EVERY_MS = 1000;
 /** A longer wait for a command's backup would look like a disk that hangs. */
@@ -17,27 +15,19 @@ const { config, dir } = workerData as FollowerSetup;
 const send = (report: WorkerReport): void => port.postMessage(report);
 
 let reportedMs = 0;
-function onProgress(): void {
-  if (performance.now() - reportedMs < PROGRESS_EVERY_MS) return;
-  reportedMs = performance.now();
-  send({ kind: 'progress' });
-}
-
-/**
- * Closing the register would move its log into its file after the save. That would look like
- * another change, and have the whole register read a second time.
- */
-function save(register: Register, what: SaveWish['what']): Promise<unknown> {
-  register.exec('PRAGMA busy_timeout = 0');
-  register.emptyLog();
-  register.exec(`PRAGMA busy_timeout = ${REGISTER_BUSY_MS}`);
-  return saveContinuous({ config, register, onProgress }, { what, maxWaitMs: MAX_WAIT_MS });
+let reportedStep = '';
+function onProgress(step: string): void {
+  if (step === reportedStep && performance.now() - reportedMs < PROGRESS_EVERY_MS) return;
+  [reportedStep, reportedMs] = [step, performance.now()];
+  send({ kind: step === CHECKING_REGISTER ? 'checking' : 'progress' });
 }
 
 port.on('message', async (what: SaveWish['what'] | null) => {
   if (what === null) return port.close();
   try {
-    await useRegister(dir, (register) => save(register, what));
+    await useRegister(dir, (register) =>
+      saveContinuous({ config, register, onProgress }, { what, maxWaitMs: MAX_WAIT_MS }),
+    );
     send({ kind: 'saved' });
   } catch (error) {
     if (!(error instanceof ProtocolError)) throw error;

@@ -1,12 +1,13 @@
 // Saves a community into its repository of continuous backups (docs/operators/backup.md). The node
 // logs its blocks there itself; this adds the register, the node's files and copies of the store.
 import { existsSync, rmSync } from 'node:fs';
-import { basename, join, relative } from 'node:path';
+import { basename, join } from 'node:path';
+import { ProtocolError } from '../../../core/src/errors.js';
 import { DAY_MS } from '../../../core/src/time.js';
 import { ExplainedError } from '../../../messages/src/explainedError.js';
 import { type Explanation, explain } from '../../../messages/src/explanation.js';
 import { listPointPaths } from '../../../node/src/backup/findSource.js';
-import { findManifest, type Manifest } from '../../../node/src/backup/manifest.js';
+import { findManifest, type Manifest, type StoredFile } from '../../../node/src/backup/manifest.js';
 import { LATEST, POINT } from '../../../node/src/backup/repository.js';
 import { gatherNodeFiles } from '../../../node/src/backup/save.js';
 import { measureFolder, Saving } from '../../../node/src/backup/saving.js';
@@ -31,6 +32,7 @@ import { locateBackupErasures } from '../register/erasureList.js';
 import type { Office } from '../register/office.js';
 import { isDateTrusted } from '../register/trustedDate.js';
 import { isRestoreUnfinished, updateClaim } from './claim.js';
+import { shortenLog, storeDatabase } from './database.js';
 import { holdLock, listFilesBeside, recordBackup } from './register.js';
 import {
   type Backup,
@@ -43,6 +45,7 @@ import {
   sortBackups,
 } from './rotation.js';
 import { computeStamp } from './stamp.js';
+import { CHECKING_REGISTER } from './workerMessages.js';
 
 export type BackupOffice = Pick<Office, 'config' | 'register' | 'onProgress'>;
 
@@ -56,22 +59,9 @@ export interface SaveWish {
 }
 
 const CHECK_EVERY_MS = 7 * DAY_MS;
-/** A page changes in place, so equal runs of pages share their chunks. */
-const PAGES_PER_CHUNK = 8;
 
 export const explainProblem = (folder: string, { kind }: BackupProblem): Explanation =>
   explain(`errors.backup.${kind}`, { folder });
-
-/** The database as of the open transaction. Opening its file would drop this process's locks. */
-function* readPages(register: Register): Generator<Uint8Array> {
-  const count = register.get<{ page_count: number }>('PRAGMA page_count')?.page_count ?? 0;
-  const sql = 'SELECT data FROM sqlite_dbpage WHERE pgno IN (SELECT value FROM json_each(?))';
-  for (let first = 1; first <= count; first += PAGES_PER_CHUNK) {
-    const length = Math.min(PAGES_PER_CHUNK, count - first + 1);
-    const numbers = JSON.stringify(Array.from({ length }, (_, i) => first + i));
-    yield Buffer.concat(register.all<{ data: Uint8Array }>(sql, numbers).map(({ data }) => data));
-  }
-}
 
 interface Session {
   readonly office: BackupOffice;
@@ -80,16 +70,39 @@ interface Session {
   readonly saving: Saving;
 }
 
-function storeFiles({ office: { config, register }, options, saving }: Session): Manifest {
+/** A damaged register must not replace a sound backup. */
+function checkRegister({ office: { register, onProgress }, claim }: Session): void {
+  onProgress?.(CHECKING_REGISTER, 0, 1);
+  try {
+    register.checkIntegrity();
+  } catch (error) {
+    if (!(error instanceof ProtocolError) || error.code !== 'FILE_FORMAT') throw error;
+    throw new BackupError(claim.repository, { kind: 'registerDamaged' });
+  }
+  onProgress?.('backup', 0, 1);
+}
+
+/** With `earlier`, it may store only the register's log. */
+function storeFiles(session: Session, earlier: readonly StoredFile[] = []) {
+  const { office, options, saving } = session;
+  const { config, register } = office;
   const own = gatherNodeFiles(config, findKeptPassword(keyFileOf(options)));
-  const name = relative(register.dir, locateRegister(register.dir).database);
-  return register.read(() =>
-    saving.storeFiles([
-      ...own,
-      ...listFilesBeside(register),
-      { name, chunks: readPages(register) },
-    ]),
-  );
+  const check = (): void => checkRegister(session);
+  const { files, isLogOnly } = storeDatabase(register, { chunks: saving.chunks, earlier, check });
+  // The imported files come second, so that none is missing which the database names.
+  const others = saving.storeFiles([...own, ...listFilesBeside(register)]);
+  return { manifest: { ...others, files: [...others.files, ...files] }, isLogOnly };
+}
+
+/** Returns whether it stored only the register's log, which leaves little to sweep. */
+async function saveChanges(session: Session, needsCopy: boolean): Promise<boolean> {
+  const { claim, saving } = session;
+  const own = saving.latest?.generation === claim.generation ? saving.latest : undefined;
+  const { manifest, isLogOnly } = storeFiles(session, own?.files);
+  const copies = needsCopy || !(await saving.hasStore());
+  if (copies) await saving.copyStore();
+  await saving.commit(join(claim.repository, LATEST), manifest);
+  return isLogOnly && !copies;
 }
 
 const locatePoint = ({ repository }: Claim, madeMs: number): string =>
@@ -140,12 +153,14 @@ async function keepForeignLatest({ office, claim, saving }: Session): Promise<vo
 async function savePoint(session: Session, madeMs: number): Promise<void> {
   const { office, claim, saving } = session;
   const path = locatePoint(claim, madeMs);
+  // The point stays small, and its record begins the log that the next saves add to.
+  shortenLog(office.register, 0);
   recordBackup(office.register, path, 'REPLACE');
   const held = listHeldRuns(office.register);
   // The register is read first, so the blocks hold every run that it knows as closed.
   let manifest: Manifest;
   try {
-    manifest = storeFiles(session);
+    manifest = storeFiles(session).manifest;
     await saving.copyStore();
     await saving.commit(path, manifest);
   } catch (error) {
@@ -182,6 +197,7 @@ async function save(office: BackupOffice, wish: SaveWish, claim: Claim) {
   const found = findState(dataDir, 'saved');
   const isKnown = found?.repository === claim.repository && claim.isTaken;
   let state = isKnown ? found : createState(claim.repository, found?.sequence ?? 0);
+  shortenLog(register);
   const [nowMs, stamp] = [register.now(), computeStamp(config, options, register.dir)];
   const isCheckDue = wish.what === 'due' && Math.abs(nowMs - state.checkedMs) >= CHECK_EVERY_MS;
   const isChecked = wish.isChecked === true || isCheckDue;
@@ -207,10 +223,9 @@ async function save(office: BackupOffice, wish: SaveWish, claim: Claim) {
   if (wantsPoint) {
     state = { ...state, invitationMs: findInvitationMs(config) };
     await savePoint(session, madeMs);
-  } else {
-    const manifest = storeFiles(session);
-    if (needsCopy || !(await saving.hasStore())) await saving.copyStore();
-    await saving.commit(join(claim.repository, LATEST), manifest);
+  } else if (await saveChanges(session, needsCopy)) {
+    writeState(dataDir, 'saved', { ...state, stamp });
+    return undefined;
   }
   if (isChecked) {
     const damage = { files: damaged, lostPoints: await removeBroken(session) };

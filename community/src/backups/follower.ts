@@ -33,6 +33,7 @@ export class BackupFollower {
   #quietTicks = RETRY_TICKS;
   /** What the files and the hour were before the last save that succeeded. */
   #savedStamp = '';
+  #isChecking = false;
   #failure = '';
   #damageCheckedMs = 0;
 
@@ -88,6 +89,7 @@ export class BackupFollower {
   }
 
   #tick(): void {
+    if (this.#isChecking) return;
     this.#quietTicks += 1;
     if (this.#saving !== undefined) {
       if (this.#quietTicks === HANGING_TICKS) noteProblem(this.#dataDir, { kind: 'hanging' });
@@ -120,7 +122,8 @@ export class BackupFollower {
         if (wasHanging && findState(this.#dataDir, 'problem')?.kind === 'hanging')
           noteProblem(this.#dataDir, undefined);
         this.#quietTicks = 0;
-        if (report.kind === 'progress') return;
+        this.#isChecking = report.kind === 'checking';
+        if (report.kind === 'progress' || this.#isChecking) return;
         thread.off('message', onReport).off('error', onError).unref();
         if (report.kind === 'saved') this.#savedStamp = stamp;
         this.#noteOutcome(report);

@@ -79,6 +79,7 @@ export async function backUpRegister<Result>(
     try {
       const copy = join(backupCopy, 'register.db');
       const held = listHeldRuns(register);
+      register.checkIntegrity();
       register.run('VACUUM INTO ?', copy);
       chmodSync(copy, 0o600);
       const result = await save([

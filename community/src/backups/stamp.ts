@@ -12,8 +12,8 @@ function stampFile(path: string | undefined): string {
 
 /** `dir` is the folder that has the register. */
 export function computeStamp(config: string, options: NodeOptions, dir: string): string {
-  const { database, erasures } = locateRegister(dir);
+  const { database, log, erasures } = locateRegister(dir);
   const ofNode = locateNodeFiles(config, options).map(([, path]) => path);
-  const paths = [config, database, `${database}-wal`, erasures, ...ofNode];
+  const paths = [config, database, log, erasures, ...ofNode];
   return createHash('sha256').update(paths.map(stampFile).join()).digest('hex');
 }

@@ -5,6 +5,9 @@ export interface FollowerSetup {
   readonly dir: string;
 }
 
+/** This step reports no progress, and does not touch the backup disk. */
+export const CHECKING_REGISTER = 'checking the register';
+
 export type WorkerReport =
-  | { readonly kind: 'progress' | 'saved' }
+  | { readonly kind: 'progress' | 'checking' | 'saved' }
   | { readonly kind: 'failed'; readonly code: string; readonly message: string };

@@ -142,7 +142,7 @@ export function scrubRegister(register: Register): boolean {
   sweepSourceFiles(register);
   rmSync(locateRegister(register.dir).backupCopy, { recursive: true, force: true });
   register.vacuum();
-  // The continuous backup empties the log too, as soon as it sees the change.
+  // The continuous backup empties the log too, once it is long.
   if (!register.emptyLog(REGISTER_BUSY_MS)) return false;
   register.transact(() => register.writeMeta('needsScrub', false));
   return true;

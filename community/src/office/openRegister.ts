@@ -5,7 +5,7 @@ import { existsSync, writeFileSync } from 'node:fs';
 import { ExplainedError } from '../../../messages/src/explainedError.js';
 import { explain } from '../../../messages/src/explanation.js';
 import { makeFolder } from '../../../formats/src/files/write.js';
-import { handOverRegister, loadLibsql, locateRegister, Register } from '../register/database.js';
+import { handOverRegister, loadSqlite, locateRegister, Register } from '../register/database.js';
 import { createBilledLookUp } from '../sharing/billedValues.js';
 import { applyErasures } from './erase.js';
 import { EXTENSIONS } from './extensions.js';
@@ -25,7 +25,7 @@ export const hasRegister = (dir: string): boolean => existsSync(locateRegister(d
 function createFile(dir: string): void {
   const { folder, database } = locateRegister(dir);
   // An empty register that cannot be opened would stop every command that looks for one.
-  loadLibsql();
+  loadSqlite();
   makeFolder(folder);
   try {
     // SQLite gives its log files the mode of the database file.

@@ -1,9 +1,8 @@
-// The register's SQLite connection. It hides the quirks of libsql, which binds every number as a
-// float, returns blobs in two types, rounds large integers, and cuts text at a NUL character.
+// The register's SQLite connection, with exact integers, nested transactions and coded errors.
 import { createRequire } from 'node:module';
 import { dirname, join } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
-import type Libsql from 'libsql';
+import type * as Sqlite from '@photostructure/sqlite';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { ExplainedError } from '../../../messages/src/explainedError.js';
 import { explain } from '../../../messages/src/explanation.js';
@@ -21,6 +20,7 @@ export type SqlValue = string | number | bigint | Uint8Array | null | undefined;
 export const locateRegister = (dir: string) => ({
   folder: join(dir, 'register'),
   database: join(dir, 'register', 'register.db'),
+  log: join(dir, 'register', 'register.db-wal'),
   sources: join(dir, 'register', 'sources'),
   uploads: join(dir, 'register', 'uploads'),
   erasures: join(dir, 'register', 'erasures.txt'),
@@ -37,31 +37,30 @@ export function handOverRegister(dir: string): void {
   }
 }
 
-function bindValue(value: SqlValue): SqlValue {
+function bindValue(value: SqlValue): Exclude<SqlValue, undefined> {
   if (typeof value === 'number') return BigInt(value);
   if (typeof value === 'string' && value.includes('\0'))
     throw new ExplainedError('FILE_FORMAT', explain('errors.register.nul'));
   return value ?? null;
 }
 
-function convertRow(row: Record<string, unknown>): unknown {
-  for (const name in row) {
-    const value = row[name];
-    if (value === null) row[name] = undefined;
-    else if (value instanceof ArrayBuffer) row[name] = new Uint8Array(value);
-    else if (typeof value === 'bigint' && Number.isSafeInteger(Number(value)))
-      row[name] = Number(value);
+function convertRow(stored: Record<string, unknown>): unknown {
+  const row: Record<string, unknown> = {};
+  for (const name in stored) {
+    const value = stored[name] ?? undefined;
+    const isSmall = typeof value === 'bigint' && Number.isSafeInteger(Number(value));
+    row[name] = isSmall ? Number(value) : value;
   }
   return row;
 }
 
 /** Throws CONFIG where the package has no binary. */
-export function loadLibsql(): typeof Libsql {
+export function loadSqlite(): typeof Sqlite {
   try {
-    return createRequire(import.meta.url)('libsql') as typeof Libsql;
+    return createRequire(import.meta.url)('@photostructure/sqlite') as typeof Sqlite;
   } catch (cause) {
     const [why = ''] = (cause as Error).message.split('\n');
-    throw new ExplainedError('CONFIG', explain('errors.register.noLibsql', { why }));
+    throw new ExplainedError('CONFIG', explain('errors.register.noSqlite', { why }));
   }
 }
 
@@ -86,17 +85,17 @@ export class Register {
   /** `openRegister` sets it, because billing depends on the register and not the reverse. */
   createBilledLookUp: () => BilledLookUp = () => () => [];
   readonly #path: string;
-  readonly #database: Libsql.Database;
-  readonly #statements = new Map<string, Libsql.Statement>();
+  readonly #database: Sqlite.DatabaseSyncInstance;
+  readonly #statements = new Map<string, Sqlite.StatementSyncInstance>();
   #depth = 0;
 
   constructor(path: string, now: () => number) {
-    const Database = loadLibsql();
+    const { DatabaseSync } = loadSqlite();
     this.dir = dirname(dirname(path));
     this.now = now;
     this.#path = path;
     try {
-      this.#database = new Database(path);
+      this.#database = new DatabaseSync(path, { readBigInts: true });
     } catch (cause) {
       const { message } = cause as Error;
       throw new ExplainedError(
@@ -107,11 +106,11 @@ export class Register {
     // Temporary files would put personal data outside the register's folder.
     this.exec(`PRAGMA busy_timeout = ${REGISTER_BUSY_MS}; PRAGMA journal_mode = WAL;
       PRAGMA synchronous = FULL; PRAGMA secure_delete = ON; PRAGMA foreign_keys = ON;
-      PRAGMA temp_store = MEMORY`);
+      PRAGMA temp_store = MEMORY; PRAGMA journal_size_limit = 0`);
   }
 
   all<Row>(sql: string, ...values: readonly SqlValue[]): Row[] {
-    const rows = this.#call(() => this.#prepare(sql).all(values.map(bindValue)));
+    const rows = this.#call(() => this.#prepare(sql).all(...values.map(bindValue)));
     return (rows as Record<string, unknown>[]).map(convertRow) as Row[];
   }
 
@@ -121,7 +120,7 @@ export class Register {
 
   /** Writes; use it inside `transact`. */
   run(sql: string, ...values: readonly SqlValue[]): { changes: number; id: number } {
-    const result = this.#call(() => this.#prepare(sql).run(values.map(bindValue)));
+    const result = this.#call(() => this.#prepare(sql).run(...values.map(bindValue)));
     return { changes: Number(result.changes), id: Number(result.lastInsertRowid) };
   }
 
@@ -225,6 +224,14 @@ export class Register {
     this.run('INSERT OR REPLACE INTO meta VALUES (?, ?)', name, JSON.stringify(value));
   }
 
+  /** Reads the whole database. Throws FILE_FORMAT if its structure is damaged. */
+  checkIntegrity(): void {
+    const message = this.get<{ quick_check: string }>('PRAGMA quick_check(1)')?.quick_check ?? '';
+    if (message === 'ok') return;
+    const why = explain('errors.register.damaged', { path: this.#path, message });
+    throw new ExplainedError('FILE_FORMAT', why);
+  }
+
   /** Rewrites the database. Its temporary copy may be too large for memory, and stays beside it. */
   vacuum(): void {
     const folder = dirname(this.#path).replaceAll("'", "''");
@@ -250,11 +257,7 @@ export class Register {
   }
 
   close(): void {
-    if (!this.#database.open) return;
-    // libsql keeps the file open until its statements are collected, so SQLite's own checkpoint on
-    // closing may never happen.
-    this.exec('PRAGMA busy_timeout = 0');
-    this.emptyLog();
+    if (!this.#database.isOpen) return;
     this.#statements.clear();
     this.#database.close();
     handOverRegister(this.dir);
@@ -270,7 +273,7 @@ export class Register {
       return result;
     } catch (error) {
       // SQLite has rolled back by itself after some errors, such as a full disk.
-      if (this.#database.inTransaction)
+      if (this.#database.isTransaction)
         this.exec(isOuter ? 'ROLLBACK' : 'ROLLBACK TO part; RELEASE part');
       throw error;
     } finally {
@@ -278,8 +281,8 @@ export class Register {
     }
   }
 
-  #prepare(sql: string): Libsql.Statement {
-    const statement = this.#statements.get(sql) ?? this.#database.prepare(sql).safeIntegers(true);
+  #prepare(sql: string): Sqlite.StatementSyncInstance {
+    const statement = this.#statements.get(sql) ?? this.#database.prepare(sql);
     this.#statements.set(sql, statement);
     return statement;
   }
@@ -288,7 +291,7 @@ export class Register {
     try {
       return work();
     } catch (cause) {
-      const { code = '', message } = cause as NodeJS.ErrnoException;
+      const { sqliteCodeName: code = '', message } = cause as Error & { sqliteCodeName?: string };
       const path = this.#path;
       if (/^SQLITE_(BUSY|LOCKED)/.test(code))
         throw new ExplainedError('NOT_READY', explain('errors.register.busy', { path }));

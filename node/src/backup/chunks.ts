@@ -9,12 +9,6 @@ import { inheritOwner, PART, replaceShared } from './replaceShared.js';
 import { splitBytes, splitFile } from './split.js';
 import { BackupError } from './state.js';
 
-/** A file that its source has already cut, such as a database by its pages. */
-export interface ChunkedFile {
-  readonly name: string;
-  readonly chunks: Iterable<Uint8Array>;
-}
-
 export interface ChunkOptions {
   /** More is refused. */
   readonly spareBytes: number;
@@ -44,29 +38,26 @@ export class Chunks {
   }
 
   /** Durable when it returns. `earlier` are the files of the last manifest of this kind. */
-  store(
-    files: readonly (PackedFile | ChunkedFile)[],
-    earlier: readonly StoredFile[],
-  ): StoredFile[] {
+  store(files: readonly PackedFile[], earlier: readonly StoredFile[]): StoredFile[] {
     const byName = new Map(earlier.map((file) => [file.name, file]));
     return files.map((file) => {
-      if ('chunks' in file) return this.#storeChunks(file.name, file.chunks);
       const { name, from } = file;
-      if (from instanceof Uint8Array) return this.#storeChunks(name, splitBytes(from));
+      if (from instanceof Uint8Array) return this.storeChunks(name, splitBytes(from));
       const descriptor = 'path' in from ? openSync(from.path, 'r') : from.descriptor;
       try {
         const { size: sizeNow, mtimeMs } = fstatSync(descriptor);
         const size = 'size' in from ? from.size : sizeNow;
         const [stamp, before] = [`${size} ${mtimeMs}`, byName.get(name)];
         if (before?.stamp === stamp && this.hasAll([before])) return before;
-        return { ...this.#storeChunks(name, splitFile(descriptor, size)), stamp };
+        return { ...this.storeChunks(name, splitFile(descriptor, size)), stamp };
       } finally {
         if ('path' in from) closeSync(descriptor);
       }
     });
   }
 
-  #storeChunks(name: string, content: Iterable<Uint8Array>): StoredFile {
+  /** For a file that the caller has cut. */
+  storeChunks(name: string, content: Iterable<Uint8Array>): StoredFile {
     const chunks: string[] = [];
     let size = 0;
     for (const bytes of content) {

@@ -4,7 +4,7 @@
 import { readdirSync, rmSync, statSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { STORE_DIR } from '../store/storeDir.js';
-import { type ChunkedFile, Chunks } from './chunks.js';
+import { Chunks } from './chunks.js';
 import { listPointPaths } from './findSource.js';
 import { findNewestHeight, trimLog } from './logFile.js';
 import { findManifest, type Manifest, writeManifest } from './manifest.js';
@@ -83,7 +83,7 @@ export class Saving {
   }
 
   /** Returns a manifest that `commit` can write. */
-  storeFiles(files: readonly (PackedFile | ChunkedFile)[], earlier = this.latest): Manifest {
+  storeFiles(files: readonly PackedFile[], earlier = this.latest): Manifest {
     const { claim, madeMs } = this.#options;
     const stored = this.chunks.store(files, earlier?.files ?? []);
     return { generation: claim.generation, sequence: this.sequence, madeMs, files: stored };

@@ -15,6 +15,7 @@ const problemKind = z.enum([
   'taken',
   'ahead',
   'behind',
+  'registerDamaged',
 ]);
 /** `cause` is the system's error code. */
 const problem = z.object({ kind: problemKind, cause: z.string().optional() });
@@ -119,6 +120,9 @@ const REMEDIES: Readonly<Record<BackupProblem['kind'], string>> = {
     "is newer than this machine's data: stop the community, and restore it into a new folder " +
     `with busbar setup --restore. To give up what only the backup has, ${OTHER_DISK}`,
   behind: 'lacks the newest blocks, and is catching up',
+  registerDamaged:
+    "is not updated, because this machine's member register is damaged: check this machine's " +
+    'disk, stop the community, and restore it into a new folder with busbar setup --restore',
 };
 
 export const describeBackupProblem = (folder: string, { kind, cause }: BackupProblem): string =>
