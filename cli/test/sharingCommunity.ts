@@ -1,9 +1,9 @@
 // A sharing community for tests: a real register, and a chain in this process behind a real server.
 import assert from 'node:assert/strict';
 import { readFileSync, writeFileSync } from 'node:fs';
+import { releaseHeld } from '../../community/src/invoices/held.js';
 import { openCrypto } from '../../platform/src/crypto/backend.js';
 import type { Direction } from '../../market/src/sharing/model.js';
-import { listHeldRuns, releaseRuns } from '../../community/src/invoices/runTable.js';
 import type { Register } from '../../community/src/register/database.js';
 import { importData } from '../../community/src/register/importData.js';
 import { addMember } from '../../community/src/register/members.js';
@@ -142,7 +142,7 @@ export class SharingCommunity {
   /** This node has no files to back up, so the run's documents are released without a backup. */
   async close(to: string, more: CloseOptions = {}): Promise<RunReport> {
     const report = await closeRun(this.register, this.actor, { to, ...more });
-    releaseRuns(this.register, listHeldRuns(this.register));
+    releaseHeld(this.register);
     return report;
   }
 

@@ -14,10 +14,10 @@ import { sealDocuments } from '../../community/src/billing/seals.js';
 import { renderFile } from '../../community/src/billing/write.js';
 import { addFreeLine } from '../../community/src/fees/freeLines.js';
 import { listDocuments } from '../../community/src/invoices/documents.js';
+import { releaseHeld } from '../../community/src/invoices/held.js';
 import { setNetting } from '../../community/src/invoices/netting.js';
 import { readInvoicePdf } from '../../community/src/invoicePdf/read.js';
 import { renderPdf } from '../../community/src/invoicePdf/render.js';
-import { releaseRuns } from '../../community/src/invoices/runTable.js';
 import { writeCommunity, writeLogo } from '../../community/src/register/community.js';
 import { editMember, selectMember } from '../../community/src/register/editMember.js';
 import { listHolders, savePoint } from '../../community/src/register/points.js';
@@ -188,7 +188,7 @@ test('arrears and a set-off are partly verified, unless the bill gives it', asyn
   bookByHand(register, { number: '2-0003', kind: 'cash' });
   bookByHand(register, { number: '1-0003', kind: 'cash', cents: 100n });
   await reissueDocuments(own.office, { number: '1-0003', reason: 'Wrong address' });
-  releaseRuns(register, [1]);
+  releaseHeld(register);
   await sealDocuments(own.office);
   const reissued = (await own.print(1)).at(-1) as Printable;
   assert.match(await describe(reissued), /^partly-verified: the set-off of 1\.00 EUR/);
@@ -302,7 +302,7 @@ test('a cancellation and a reissue are valid, and a free line is partly verified
   const [last] = await community.print(3);
   const wish = { number: last?.document.number, reason: 'Wrong address' };
   const { documents } = await reissueDocuments(office, wish);
-  releaseRuns(register, [3]);
+  releaseHeld(register);
   await sealDocuments(office);
   const issued = (await community.print(3)).filter((one) =>
     documents.includes(one.document.number),

@@ -8,6 +8,7 @@ import { buffer } from 'node:stream/consumers';
 import { after, test } from 'node:test';
 import { inflateSync } from 'node:zlib';
 import PDFDocument from 'pdfkit';
+import { releaseHeld } from '../../community/src/invoices/held.js';
 import { headerHash } from '../../core/src/header.js';
 import { toHex } from '../../core/src/bytes.js';
 import { writeTerms } from '../../community/src/prepaid/terms.js';
@@ -22,7 +23,6 @@ import { splitBill } from '../../bills/src/document/fromBill.js';
 import type { BillingDocument, DocumentProof } from '../../bills/src/document/model.js';
 import { openPrinter } from '../../community/src/billing/printable.js';
 import { closeBilling } from '../../community/src/billing/runs.js';
-import { releaseRuns } from '../../community/src/invoices/runTable.js';
 import { writeRunFiles } from '../../community/src/billing/write.js';
 import { writeCommunity } from '../../community/src/register/community.js';
 import { openRegister } from '../../community/src/office/openRegister.js';
@@ -295,7 +295,7 @@ test('a prepaid invoice proves what was settled, and names the added lines', asy
     const office = { register, client: centre.client, openCentre: async () => centre } as Office;
     writeTerms(register, { vatPercent: '19', creditVatPercent: '19' });
     await closeBilling(office, { to: '1970-01-01' });
-    releaseRuns(register, [1]);
+    releaseHeld(register);
     assert.equal(await sealDocuments(office), undefined);
     const printer = await openPrinter(office, 1);
     const [charges, credits] = await Promise.all(

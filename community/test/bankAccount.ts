@@ -9,6 +9,7 @@ import type { Homes } from '../src/bank/match.js';
 import { createReference } from '../../formats/src/bank/reference.js';
 import { findDocument, saveDocument } from '../src/invoices/documents.js';
 import type { BillingDocument } from '../../bills/src/document/model.js';
+import { releaseHeld } from '../src/invoices/held.js';
 import { writeCommunity } from '../src/register/community.js';
 import type { Register } from '../src/register/database.js';
 import { addMember, type Member, type MemberDetails } from '../src/register/members.js';
@@ -112,6 +113,7 @@ export function addDocument(
     ...changes,
   });
   register.transact(() => saveDocument(register, member.id, document));
+  releaseHeld(register);
   return reference;
 }
 

@@ -18,6 +18,7 @@ import { type DatedFee, listFees, NO_END, removeFee, saveFee } from '../src/fees
 import { recordHomeDays, saveMembership } from '../src/fees/memberDays.js';
 import { renderPdf } from '../src/invoicePdf/render.js';
 import { listDocuments } from '../src/invoices/documents.js';
+import { releaseHeld } from '../src/invoices/held.js';
 import { saveRunDocuments } from '../src/invoices/issue.js';
 import { openNumbering } from '../src/invoices/numbering.js';
 import { listDocumentRuns } from '../src/invoices/runTable.js';
@@ -50,6 +51,7 @@ function closeFees(register: Register, lastDay: number) {
     const takeNumber = openNumbering(register, issuing);
     const { issued, record } = draftFees(issuing, { firstDay, lastDay, takeNumber, earlier: [] });
     saveRunDocuments(register, { run, firstDay, lastDay, day, stage: 'released' }, issued);
+    releaseHeld(register);
     record();
     return issued.flatMap(({ documents }) => documents);
   });

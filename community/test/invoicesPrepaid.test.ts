@@ -8,6 +8,7 @@ import { community, DAY, moveIn, NAMES, trade } from '../../cli/test/community.j
 import type { CleanOptions } from '../../state/test/clean.js';
 import { HOUR, person } from '../../state/test/harness.js';
 import { NO_END, saveFee } from '../src/fees/list.js';
+import { releaseHeld } from '../src/invoices/held.js';
 import { writeTerms } from '../src/prepaid/terms.js';
 import { openClient } from '../../operator/src/connection/client.js';
 import type { Office } from '../src/register/office.js';
@@ -15,7 +16,6 @@ import { listDocuments } from '../src/invoices/documents.js';
 import { listProvedDays } from '../../bills/src/document/chart.js';
 import { openPrinter } from '../src/billing/printable.js';
 import { closeBilling, previewBilling, readBillingStatus } from '../src/billing/runs.js';
-import { releaseRuns } from '../src/invoices/runTable.js';
 import { eraseMember } from '../src/office/erase.js';
 import { reissueDocuments } from '../src/billing/reissue.js';
 import { editMember } from '../src/register/editMember.js';
@@ -81,7 +81,7 @@ test('a prepaid run deducts the points, and charges the fee by days', async (t) 
   const closed = await closeBilling(office, FIRST_DAY);
   assert.equal(closed.chargesCents + closed.creditsCents, sums.totalCents);
   assert.equal((await closeBilling(office, FIRST_DAY)).outcome, 'unchanged');
-  releaseRuns(register, [1]);
+  releaseHeld(register);
   const all = listDocuments(register);
   const fees = all.map(({ document }) => document).filter(({ source }) => source === 'fees');
   const [sold, bought] = [all[1], all[2]].map((stored) => stored?.document ?? assert.fail());
@@ -174,7 +174,7 @@ test('a reissued prepaid run has the new name and VAT, and the same points', asy
   const dry = await node.run(['books', 'reissue', '--run', '1', '--dry-run', '--dir', node.dir]);
   assert.match(dry.out, /M2 Right Name +1-0002 .*Nothing was stored/s);
   const { rows } = await reissueDocuments(office, { run: 1, reason: 'Wrong rate' });
-  releaseRuns(register, [1]);
+  releaseHeld(register);
   const listNew = (member: number) =>
     listDocuments(register, { member }).filter(({ document }) => document.replaces !== undefined);
   const sold = listNew(1).find(({ document }) => document.side === 'credits')?.document;
@@ -192,7 +192,7 @@ test('a reissued prepaid run has the new name and VAT, and the same points', asy
   assert.equal((await printer.load(energy ?? assert.fail())).proof?.kind, 'statement');
   const wish = { number: fees?.document.number, reason: 'Waived', reissue: false };
   assert.equal((await reissueDocuments(office, wish)).documents.length, 1);
-  releaseRuns(register, [1]);
+  releaseHeld(register);
   assert.ok(listDocuments(register, { member: 2 }).every(({ openCents }) => openCents === 0n));
 });
 
@@ -236,7 +236,7 @@ test('confirmation 10: a close waits a day, and its invoices say unconfirmed', a
   });
   run.block(48n * HOUR + 1n);
   await closeBilling(office, FIRST_DAY);
-  releaseRuns(register, [1]);
+  releaseHeld(register);
   assert.match(
     JSON.stringify(listDocuments(register), (_, one) => (typeof one === 'bigint' ? 0 : one)),
     /Unconfirmed: too few households/,

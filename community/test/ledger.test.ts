@@ -15,6 +15,7 @@ import { createJournal } from '../src/bank/journal.js';
 import { bookByHand, undoByHand } from '../src/bank/manual.js';
 import { listOpenItems } from '../src/bank/openItems.js';
 import { findDocument, saveDocument } from '../src/invoices/documents.js';
+import { releaseHeld } from '../src/invoices/held.js';
 import { memberAccount } from '../src/ledger/accounts.js';
 import { listOpenLedgerItems, readBalance } from '../src/ledger/balances.js';
 import { checkLedger } from '../src/ledger/check.js';
@@ -62,6 +63,7 @@ function openBooks(t: TestContext) {
       ...changes,
     });
     register.transact(() => saveDocument(register, member.id, document, { cancels }));
+    releaseHeld(register);
   };
   const correct = (
     number: string,

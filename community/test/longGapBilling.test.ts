@@ -18,7 +18,7 @@ import { sealDocuments } from '../src/billing/seals.js';
 import { openActor } from '../../operator/src/signing/submit.js';
 import { renderPdf } from '../src/invoicePdf/render.js';
 import { listDocuments } from '../src/invoices/documents.js';
-import { releaseRuns } from '../src/invoices/runTable.js';
+import { releaseHeld } from '../src/invoices/held.js';
 import { listMeterStates } from '../src/meterChecks/silent.js';
 import { openRegister } from '../src/office/openRegister.js';
 import { collectBooks } from '../src/prepaid/collect.js';
@@ -126,7 +126,7 @@ test('the correction of a long gap is shown, invoiced and verified', async (t) =
   await assert.rejects(closeBilling(office, { month: '1970-01' }), { code: 'NOT_READY' });
   advance(32n * 24n * HOUR + HOUR);
   await closeBilling(office, { month: '1970-01' });
-  releaseRuns(register, [1, 2]);
+  releaseHeld(register);
   const own = listDocuments(register).filter(({ document }) => document.member.name === 'Member 1');
   assert.deepEqual(
     own.map(({ document }) => document.prepaidCents),

@@ -5,8 +5,8 @@ import type { SMTPServerOptions } from 'smtp-server';
 import { mailServer } from '../../home/test/alertServers.js';
 import { findLink } from '../src/access/links.js';
 import { reissueDocuments } from '../src/billing/reissue.js';
+import { releaseHeld } from '../src/invoices/held.js';
 import { listDocumentRows, summariseRuns } from '../src/invoices/overview.js';
-import { releaseRuns } from '../src/invoices/runTable.js';
 import { markSent, resendDocument, sendRun, sendTestMail } from '../src/mail/send.js';
 import { readMailSettings, showMailSettings, writeMailSettings } from '../src/mail/settings.js';
 import { listUnsent } from '../src/mail/unsent.js';
@@ -71,7 +71,7 @@ test('what was cancelled before it left is not sent, nor its cancellation', asyn
   markSent(register, ['1-0001']);
   register.run("INSERT INTO document_mails VALUES ('1-0002', 'uncertain', '')");
   await reissueDocuments(office, { ...RUN, reason: 'Wrong address' });
-  releaseRuns(register, [1]);
+  releaseHeld(register);
   // 1-0004 cancels 1-0001, which was sent, and 1-0007 cancels 1-0002, which may have been.
   const mailed = ['1-0004', '1-0006', '1-0006-C', '1-0007', '1-0008'];
   assert.deepEqual(

@@ -16,6 +16,7 @@ import { listFreeLines, withdrawFreeLine } from '../src/fees/freeLines.js';
 import { createEpcPayload } from '../src/invoicePdf/v2/paymentCode.js';
 import { renderPdf } from '../src/invoicePdf/render.js';
 import { listDocuments, saveDocuments } from '../src/invoices/documents.js';
+import { releaseHeld } from '../src/invoices/held.js';
 import { completeDrafts, saveRunDocuments } from '../src/invoices/issue.js';
 import { setNetting } from '../src/invoices/netting.js';
 import { listDocumentRows, summariseRuns } from '../src/invoices/overview.js';
@@ -56,6 +57,7 @@ function close(register: Register, run: number, bills: readonly [Member, ...bigi
   const issued = bills.map(([member, ...amounts]) => draft(register, run, member, amounts));
   const head = { run, firstDay: day, lastDay: day, day, stage: 'released' } as const;
   register.transact(() => saveRunDocuments(register, head, issued));
+  releaseHeld(register);
 }
 
 const sendAll = (register: Register): void =>
@@ -149,6 +151,7 @@ test('the reissue of an old prepaid run does not make its member look departed',
   for (const run of [1, 2]) close(register, run, [[member, 100n]]);
   const document = createDocument({ number: '2-9', from: '2025-04-02', to: '2025-04-02' });
   register.transact(() => saveDocuments(register, [{ member: member.id, document }]));
+  releaseHeld(register);
   const reasons = listObstacles(register, member).map(({ reason }) => reason.reason);
   assert.ok(reasons.includes('errors.office.daysUnbilled'), reasons.join());
 });
@@ -244,6 +247,7 @@ function reissueInFile(t: TestContext) {
     { member: 1, document: reissue },
   ];
   register.transact(() => saveDocuments(register, postings));
+  releaseHeld(register);
   assert.equal(listBatches(register)[0]?.outdated, 1);
   for (const create of [createDebitFile, createPayoutFile])
     assert.throws(() => create(register), { code: 'NOT_FOUND' });

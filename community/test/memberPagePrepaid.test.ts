@@ -19,11 +19,11 @@ import {
   type InvoiceFacts,
   NO_MEMORY,
 } from '../../web/src/member/check/memory.js';
+import { releaseHeld } from '../src/invoices/held.js';
 import { closePrepaidRun } from '../src/prepaid/run.js';
 import { writeTerms } from '../src/prepaid/terms.js';
 import type { MemberContext } from '../src/register/office.js';
 import { memberRoutes } from '../src/console/routes/member.js';
-import { releaseRuns } from '../src/invoices/runTable.js';
 import { MemberSignal } from '../src/memberPage/signal.js';
 import { findSpareHours } from '../src/memberData/spareHours.js';
 import { addMember } from '../src/register/members.js';
@@ -89,9 +89,9 @@ test('a prepaid member sees their energy, balance and prices, and a sealed invoi
   assert.deepEqual([year.buckets.length, year.total?.importWh], [1, 4500]);
   assert.deepEqual(await call('member_spare', {}), { hint: undefined });
 
-  const number = await closePrepaidRun(context, { to: DAY });
+  await closePrepaidRun(context, { to: DAY });
   assert.deepEqual((await call('member_home', {})).invoices, [], 'it waits for a backup');
-  register.transact(() => releaseRuns(register, [number]));
+  register.transact(() => releaseHeld(register));
   const { balance, prices, meters, invoices } = await call('member_home', {});
   const { available } = await context.client.call('account_get', { account: member.account });
   assert.equal(String(balance?.units), available);

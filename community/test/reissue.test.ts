@@ -17,8 +17,8 @@ import { previewBilling } from '../src/billing/runs.js';
 import { verifyPdf } from '../src/invoicePdf/redraw.js';
 import { renderPdf } from '../src/invoicePdf/render.js';
 import { findDocument, listDocuments } from '../src/invoices/documents.js';
+import { releaseHeld } from '../src/invoices/held.js';
 import { listDocumentRows } from '../src/invoices/overview.js';
-import { listHeldRuns, releaseRuns } from '../src/invoices/runTable.js';
 import { eraseMember } from '../src/office/erase.js';
 import { editMember } from '../src/register/editMember.js';
 import { mergeMembers } from '../src/register/importMembers.js';
@@ -66,7 +66,7 @@ async function start(t: TestContext, { isUpgraded, ...options }: Options = {}) {
       publishTariff(register, community.actor, readTariffFile(community.write(tariff, 'toml'))),
     async reissue(wish: ReissueWish) {
       const result = await reissueDocuments(office, { reason: 'A mistake', ...wish });
-      releaseRuns(register, listHeldRuns(register));
+      releaseHeld(register);
       return result;
     },
     billed: (member: number) => sumOf(listOwn(member).map(({ document }) => document.grossCents)),

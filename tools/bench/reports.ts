@@ -6,6 +6,7 @@ import { join } from 'node:path';
 import { parseArgs } from 'node:util';
 import { formatDay, parseDay } from '../../bills/src/sharing/calendar.js';
 import { reportsRoutes } from '../../community/src/console/routes/reports.js';
+import { releaseHeld } from '../../community/src/invoices/held.js';
 import { completeDrafts, type Draft } from '../../community/src/invoices/issue.js';
 import { saveDocument } from '../../community/src/invoices/documents.js';
 import { settleItem } from '../../community/src/ledger/post.js';
@@ -53,6 +54,7 @@ function billMonth(register: Register, members: readonly Member[], run: number, 
     const drafts = [createDraft(item, month)];
     for (const document of completeDrafts(issuing, { member, isCorrection: true }, drafts))
       saveDocument(register, member.id, document);
+    releaseHeld(register);
     const payment = { item, cents: 1200n, day: day + 30, source: `hand ${item}` };
     settleItem(register, { from: 'cash', kind: 'cash', ...payment });
   }

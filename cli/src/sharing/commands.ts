@@ -9,7 +9,7 @@ import { type LanguageOption, languageOf } from '../../../operator/src/connectio
 import { type NodeOptions, openClient } from '../../../operator/src/connection/client.js';
 import { DEFECT_TEXTS, listDefects } from '../../../community/src/invoicePdf/defects.js';
 import { listDocuments } from '../../../community/src/invoices/documents.js';
-import { listHeldRuns } from '../../../community/src/invoices/runTable.js';
+import { selectDocumentRun } from '../../../community/src/invoices/runTable.js';
 import { logCommand } from '../../../community/src/access/auditLog.js';
 import { backUpHeldRuns, describeClose } from '../../../community/src/billing/runs.js';
 import { sealDocuments } from '../../../community/src/billing/seals.js';
@@ -319,7 +319,7 @@ export async function runBills(options: BillsOptions): Promise<void> {
     const client = openClient(options);
     await backUp(register, options);
     const bills = await writeBills(await openBooks(register, client), wish);
-    if (listHeldRuns(register).includes(bills.run)) return { ...bills, pdfs: [] };
+    if (selectDocumentRun(register, bills.run).stage === 'closed') return { ...bills, pdfs: [] };
     const office = { register, client, onProgress: wish.onProgress };
     const documents = listDocuments(register, { run: bills.run }).map(({ document }) => document);
     for (const defect of listDefects(documents)) printDiagnostic(DEFECT_TEXTS[defect]);

@@ -16,6 +16,7 @@ import {
 import { keyFileOf, loadOptions, type NodeOptions } from '../../../node/src/config.js';
 import { giveTo, ownerOf } from '../../../node/src/process/owner.js';
 import { findKeptPassword } from '../../../operator/src/keys/keystore.js';
+import { listHeld } from '../invoices/held.js';
 import { findInvitationMs } from '../neighbours/invitations.js';
 import { locateRegister, type Register } from '../register/database.js';
 import { findSettings } from '../register/settings.js';
@@ -148,12 +149,13 @@ function findChangeMs({ dir }: Register): number {
 }
 
 /**
- * Makes a backup if the last one is a day old and something has changed since, and also once a
- * neighbour has joined: a restore waits only for the neighbours that its backup knows.
+ * Makes a backup if the last one is a day old and something has changed since, if a document waits
+ * for one, and once a neighbour has joined: a restore insists on those that its backup knows.
  */
 export async function backUpIfDue(office: BackupOffice): Promise<Backup | undefined> {
   const { config, register } = office;
   const options = loadOptions(config);
+  if (listHeld(register).runs.length > 0) return backUpCommunity(office);
   if (isContinuous(options)) {
     const savedMs = findState(options.dataDir, 'saved')?.invitationMs ?? 0;
     return saveContinuous(office, { what: findInvitationMs(config) > savedMs ? 'point' : 'due' });

@@ -25,7 +25,7 @@ import {
 } from '../../../node/src/backup/state.js';
 import { keyFileOf, loadOptions, type NodeOptions } from '../../../node/src/config.js';
 import { findKeptPassword } from '../../../operator/src/keys/keystore.js';
-import { listHeldRuns, releaseRuns } from '../invoices/runTable.js';
+import { listHeld, releaseHeld } from '../invoices/held.js';
 import { findInvitationMs } from '../neighbours/invitations.js';
 import { locateRegister, type Register } from '../register/database.js';
 import { locateBackupErasures } from '../register/erasureList.js';
@@ -156,7 +156,7 @@ async function savePoint(session: Session, madeMs: number): Promise<void> {
   // The point stays small, and its record begins the log that the next saves add to.
   shortenLog(office.register, 0);
   recordBackup(office.register, path, 'REPLACE');
-  const held = listHeldRuns(office.register);
+  const held = listHeld(office.register);
   // The register is read first, so the blocks hold every run that it knows as closed.
   let manifest: Manifest;
   try {
@@ -169,7 +169,7 @@ async function savePoint(session: Session, madeMs: number): Promise<void> {
     throw error;
   }
   await saving.commit(join(claim.repository, LATEST), manifest);
-  releaseRuns(office.register, held);
+  releaseHeld(office.register, held);
 }
 
 /** After a new point has written again what it could. Returns how many points are lost. */

@@ -6,7 +6,8 @@ import { ProtocolError } from '../../../core/src/errors.js';
 import { findSource, listPointPaths } from '../../../node/src/backup/findSource.js';
 import { findNewestErasures, listRelated } from '../../../node/src/backup/related.js';
 import { makeFolder } from '../../../formats/src/files/write.js';
-import { listHeldRuns, recordRestore, releaseRuns } from '../invoices/runTable.js';
+import { listHeld, releaseHeld } from '../invoices/held.js';
+import { recordRestore } from '../invoices/runTable.js';
 import { findRegisterDir } from '../office/registerDir.js';
 import { locateRegister, Register } from '../register/database.js';
 import {
@@ -78,7 +79,7 @@ export async function backUpRegister<Result>(
     makeFolder(backupCopy);
     try {
       const copy = join(backupCopy, 'register.db');
-      const held = listHeldRuns(register);
+      const held = listHeld(register);
       register.checkIntegrity();
       register.run('VACUUM INTO ?', copy);
       chmodSync(copy, 0o600);
@@ -86,7 +87,7 @@ export async function backUpRegister<Result>(
         { name: relative(dir, database), from: { path: copy } },
         ...listFilesBeside(register),
       ]);
-      releaseRuns(register, held);
+      releaseHeld(register, held);
       return result;
     } finally {
       rmSync(backupCopy, { recursive: true, force: true });

@@ -1,7 +1,7 @@
 // What members owe and are owed: the ledger's items that are not settled, each with the reason, if
 // any, why it cannot go into a bank file.
 import { formatDay, parseDay } from '../../../bills/src/sharing/calendar.js';
-import { IS_RELEASED } from '../invoices/documents.js';
+import { IS_RELEASED } from '../invoices/held.js';
 import { openStates } from '../invoices/state.js';
 import { createReference } from '../../../formats/src/bank/reference.js';
 import { OPEN_AMOUNTS, selectOpenCents } from '../ledger/balances.js';

@@ -1,6 +1,6 @@
 // The items that the text of a bank entry names: by a reference, or by a number as people write it.
 import { createReference, findReferences } from '../../../formats/src/bank/reference.js';
-import { IS_RELEASED } from '../invoices/documents.js';
+import { IS_RELEASED } from '../invoices/held.js';
 import { findItem, selectOpenCents } from '../ledger/balances.js';
 import type { Item } from '../ledger/entries.js';
 import type { Register } from '../register/database.js';

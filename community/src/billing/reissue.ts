@@ -14,12 +14,7 @@ import { listDocuments, type StoredDocument, saveDocuments } from '../invoices/d
 import { redraftFees } from '../fees/issue.js';
 import { completeDrafts } from '../invoices/issue.js';
 import { openNumbering } from '../invoices/numbering.js';
-import {
-  findInterruptedRun,
-  listDocumentRuns,
-  markClosed,
-  selectDocumentRun,
-} from '../invoices/runTable.js';
+import { findInterruptedRun, listDocumentRuns, selectDocumentRun } from '../invoices/runTable.js';
 import { chooseKindOfRun } from '../kinds/choose.js';
 import type { PreparedReissue, Reader, ReissueConsent } from '../kinds/kind.js';
 import { findToday, readCommunity } from '../register/community.js';
@@ -223,8 +218,6 @@ function reissueCase(reissuing: Reissuing, one: Case): ReissueRow {
     reissued.push(...saveReissued(reissuing, { member, cancelled: [document] }, drafted));
     record();
   }
-  // Like those of a close, the new documents wait for a backup, so that no restore loses them.
-  for (const { run } of [...cancellations, ...reissued]) markClosed(register, run);
   return {
     member: member.id,
     memberNumber: member.number,

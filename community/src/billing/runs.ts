@@ -2,9 +2,10 @@
 import type { Printable } from '../../../bills/src/document/model.js';
 import { formatDay } from '../../../bills/src/sharing/calendar.js';
 import { backUpCommunity } from '../backups/backUp.js';
+import { listHeld } from '../invoices/held.js';
 import { type RunSummary, summariseRuns } from '../invoices/overview.js';
 import type { Rehearsal } from '../invoices/rehearsal.js';
-import { findInterruptedRun, listDocumentRuns, listHeldRuns } from '../invoices/runTable.js';
+import { findInterruptedRun, listDocumentRuns } from '../invoices/runTable.js';
 import { findPeriodEnd, hasEarlierDays, type SpanWish } from '../invoices/span.js';
 import { chooseKind } from '../kinds/choose.js';
 import type { CloseResult, CloseWish, Reader } from '../kinds/kind.js';
@@ -25,7 +26,7 @@ export interface BillingStatus {
   readonly next: { month: string; from: string; to: string; isOver: boolean } | undefined;
   /** A run whose close was interrupted. A close without a month finishes it. */
   readonly interrupted: number | undefined;
-  /** Closed runs that wait for a backup. Any backup, or a close without a month, releases them. */
+  /** Runs with documents that wait for a backup, which releases them; 0 before the first run. */
   readonly held: readonly number[];
   readonly onChain: RunsOnChain;
 }
@@ -53,7 +54,7 @@ export async function readBillingStatus(
       ),
       next: open === undefined ? open : describePeriod(open),
       interrupted: findInterruptedRun(register),
-      held: listHeldRuns(register),
+      held: listHeld(register).runs,
       onChain,
     };
   });
@@ -94,14 +95,14 @@ export async function previewDocument(
 }
 
 /**
- * Backs up if a closed run waits for it. `findConfig` names the centre's node.toml. Returns why the
+ * Backs up if a document waits for it. `findConfig` names the centre's node.toml. Returns why the
  * backup failed, or undefined.
  */
 export async function backUpHeldRuns(
   office: Pick<Office, 'register' | 'onProgress'>,
   findConfig: () => string,
 ): Promise<Explanation | undefined> {
-  if (listHeldRuns(office.register).length === 0) return undefined;
+  if (listHeld(office.register).runs.length === 0) return undefined;
   try {
     await backUpCommunity({ ...office, config: findConfig() });
     return undefined;

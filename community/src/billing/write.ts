@@ -1,6 +1,7 @@
 // Issued documents as PDF files.
 import { join } from 'node:path';
 import { makeFolder, writeText } from '../../../formats/src/files/write.js';
+import { isDocumentHeld } from '../invoices/held.js';
 import type { Register } from '../register/database.js';
 import { listDocuments, type StoredDocument } from '../invoices/documents.js';
 import type { Printable } from '../../../bills/src/document/model.js';
@@ -32,11 +33,14 @@ export async function renderFile(printable: Printable): Promise<PdfFile> {
 export const printDocument = async (printer: Printer, stored: StoredDocument): Promise<PdfFile> =>
   renderFile(await printer.load(stored));
 
-/** Also one that is held, so that the caller can say what it waits for. Throws NOT_FOUND. */
+/** Throws NOT_FOUND, and NOT_READY for one that is held. */
 export function selectDocument(register: Register, number: string): StoredDocument {
   const [stored] = listDocuments(register, { number, includesHeld: true });
-  if (stored !== undefined) return stored;
-  throw new ExplainedError('NOT_FOUND', explain('errors.billing.unknownDocument', { number }));
+  if (stored === undefined)
+    throw new ExplainedError('NOT_FOUND', explain('errors.billing.unknownDocument', { number }));
+  if (!isDocumentHeld(register, number)) return stored;
+  if (stored.document.run > 0) selectReleasedRun(register, stored.document.run);
+  throw new ExplainedError('NOT_READY', explain('errors.billing.documentHeld', { number }));
 }
 
 async function* printAll(office: Reader, run: number, all: readonly StoredDocument[]) {

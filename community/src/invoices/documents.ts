@@ -4,6 +4,7 @@ import { parseDay } from '../../../bills/src/sharing/calendar.js';
 import { selectOpenCents } from '../ledger/balances.js';
 import { appendDocument, type DocumentPosting } from '../ledger/document.js';
 import { settleAccount } from '../ledger/settle.js';
+import { IS_RELEASED } from './held.js';
 import { announceOffset, isNettingOn } from './netting.js';
 import type { Register } from '../register/database.js';
 import type { BillingDocument } from '../../../bills/src/document/model.js';
@@ -26,6 +27,7 @@ function insertDocument(register: Register, member: number, document: BillingDoc
     ...[number, run, member, parseDay(date), payment.reference, parseDay(dueDate)],
     ...[grossCents, dueCents, writeTaggedJson(document)],
   );
+  register.run('INSERT INTO held_documents VALUES (?)', number);
   for (const corrected of document.corrects)
     register.run('INSERT INTO document_corrections VALUES (?, ?)', corrected.number, number);
 }
@@ -57,14 +59,12 @@ export interface DocumentFilter {
   readonly run?: number;
   readonly member?: number;
   readonly reference?: string;
-  /** Also those of a run that is not yet published and backed up, which nobody may be given. */
+  /** Also those that wait for the chain or for a backup, which nobody may be given. */
   readonly includesHeld?: boolean;
 }
 
 /** SQL for what is open of a row of `documents`. */
 export const OPEN_CENTS = selectOpenCents('number');
-
-export const IS_RELEASED = "run NOT IN (SELECT run FROM document_runs WHERE stage != 'released')";
 
 /** SQL for a row of `documents` that is unsettled or not yet handed out. */
 export const IS_OPEN = `(${OPEN_CENTS} != 0 OR NOT (${IS_RELEASED}))`;

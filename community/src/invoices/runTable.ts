@@ -3,13 +3,14 @@ import { randomInt } from 'node:crypto';
 import { revokeAllTokens } from '../access/apiTokens.js';
 import { holdFiles } from '../register/restoreHold.js';
 import type { Register } from '../register/database.js';
+import { releaseHeld } from './held.js';
 import { addRestorePoint } from './restorePoints.js';
 import { ExplainedError } from '../../../messages/src/explainedError.js';
 import { explain } from '../../../messages/src/explanation.js';
 
 /**
- * `frozen`: the chain does not have all of it yet. `closed`: it waits for a backup. `released`: its
- * documents may be sent, downloaded and collected.
+ * `frozen`: the chain does not have all of it yet. `closed`: it waits for a backup. `released`: a
+ * backup holds it. Later documents of the run wait by themselves (held.ts).
  */
 export type RunStage = 'frozen' | 'closed' | 'released';
 
@@ -49,19 +50,6 @@ export function markClosed(register: Register, run: number): void {
   register.run("UPDATE document_runs SET stage = 'closed' WHERE run = ?", run);
 }
 
-/** The runs that wait for a backup. */
-export const listHeldRuns = (register: Register): number[] =>
-  listDocumentRuns(register).flatMap(({ run, stage }) => (stage === 'closed' ? [run] : []));
-
-/** `runs` is what `listHeldRuns` returned before a backup began that has now succeeded. */
-export function releaseRuns(register: Register, runs: readonly number[]): void {
-  if (runs.length === 0) return;
-  const sql = "UPDATE document_runs SET stage = 'released' WHERE run = ?";
-  register.transact(() => {
-    for (const run of runs) register.run(sql, run);
-  });
-}
-
 /** Unsent documents that may have been mailed from a register that was lost. */
 export function markMailsUncertain(register: Register, fromRun = 0): void {
   register.run(
@@ -89,7 +77,7 @@ export function recordRestore(register: Register): void {
       NEXT_SERIES_META,
       Array.from({ length: SERIES_LENGTH }, drawLetter).join(''),
     );
-    releaseRuns(register, listHeldRuns(register));
+    releaseHeld(register);
     markMailsUncertain(register);
     addRestorePoint(register);
     holdFiles(register);

@@ -55,6 +55,14 @@ WHERE json_extract(data, '$.side') = 'credits';
 CREATE INDEX documents_unsent ON documents (id) WHERE sentMs IS NULL;
 `;
 
+const HELD_DOCUMENTS = `
+CREATE TABLE held_documents (
+  document TEXT PRIMARY KEY REFERENCES documents (number) ON DELETE CASCADE
+) STRICT;
+INSERT INTO held_documents
+SELECT number FROM document_runs CROSS JOIN documents USING (run) WHERE stage != 'released';
+`;
+
 function exportMember(register: Register, { id: member }: Member): unknown {
   const sql = `SELECT -cents AS cents, day FROM ledger_lines JOIN ledger_entries ON id = entry
     WHERE item = ?1 AND source != 'document ' || ?1 ORDER BY day, id`;
@@ -102,7 +110,7 @@ function listObstacles(register: Register, member: Member): Obstacle[] {
 
 export const DOCUMENT_TABLES: RegisterExtension = {
   name: 'documents',
-  migrations: [FIRST_SCHEMA, SUM_INDEXES],
+  migrations: [FIRST_SCHEMA, SUM_INDEXES, HELD_DOCUMENTS],
   listObstacles,
   exportMember,
   eraseMember: listRetained,

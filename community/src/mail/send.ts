@@ -156,8 +156,7 @@ export function resendDocument(office: MailOffice, number: string): Promise<Send
 export function markSent(register: Register, numbers: readonly string[]): void {
   register.transact(() => {
     for (const number of numbers) {
-      const { run } = selectDocument(register, number).document;
-      if (run > 0) selectReleasedRun(register, run);
+      selectDocument(register, number);
       register.run("DELETE FROM document_mails WHERE document = ? AND state != 'mailed'", number);
       recordSent(register, number);
     }

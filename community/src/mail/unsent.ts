@@ -1,6 +1,6 @@
 // The issued documents that no member has got yet, of whichever run.
 import { IS_NEEDLESS } from '../invoices/cancellations.js';
-import { IS_RELEASED } from '../invoices/documents.js';
+import { IS_RELEASED } from '../invoices/held.js';
 import type { Register } from '../register/database.js';
 
 export interface UnsentDocument {

@@ -8,6 +8,7 @@ import { feeFields } from '../../../../formats/src/prices/listedFee.js';
 import { findTariff } from '../../../../market/src/sharing/invoice.js';
 import { ExplainedError } from '../../../../messages/src/explainedError.js';
 import { explain } from '../../../../messages/src/explanation.js';
+import { sealAndBackUp } from '../../billing/runs.js';
 import { addFreeLine, listFreeLines, withdrawFreeLine } from '../../fees/freeLines.js';
 import { issueFreeLine } from '../../fees/issue.js';
 import { listFees, NO_END, removeFee, saveFee } from '../../fees/list.js';
@@ -210,17 +211,19 @@ export const feesRoutes = {
       vatPercent: feeFields.vatPpm,
       isImmediate: z.boolean().optional().describe('Issues a document of its own now.'),
     }),
+    isLong: true,
     needsPassword: true,
     describe: ({ member, amount, isImmediate }) =>
       `member ${member}, ${amount} cents${isImmediate ? ', at once' : ''}`,
     async run(office, { member, text, amount: cents, vatPercent: vatPpm, isImmediate }) {
       const { register } = office;
       const issuing = isImmediate ? await prepareIssuing(office) : undefined;
-      return register.transact(() => {
+      const added = register.transact(() => {
         const found = selectMember(register, member);
         const line = addFreeLine(register, { member, text, cents, vatPpm });
         return { id: line, number: issuing && issueFreeLine(issuing, found, line) };
       });
+      return { ...added, backupError: issuing && (await sealAndBackUp(office)) };
     },
   }),
   fees_withdrawLine: defineAction({

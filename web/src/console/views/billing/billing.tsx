@@ -20,6 +20,7 @@ import {
   useSteps,
 } from './checklist.js';
 import { Documents, SendPart } from './documents.js';
+import { HeldDocuments } from './heldDocuments.js';
 import { type Preview, PreviewPart } from './preview.js';
 import { words } from './words.js';
 import { type Explanation, explain } from '../../../../../messages/src/explanation.js';
@@ -289,6 +290,7 @@ export function BillingView(): JSX.Element {
   return (
     <>
       <Month status={query.data} />
+      <HeldDocuments status={query.data} />
       <FreeLines />
     </>
   );
