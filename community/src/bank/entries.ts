@@ -19,6 +19,8 @@ export type EntryReason =
   // Why it is unmatched. `part` was split off by hand, and `gap` stands for missing statements.
   | ('unknown' | 'amount' | 'partial' | 'paid' | 'several' | 'reversal')
   | ('undone' | 'part' | 'gap' | 'erased')
+  // It names a document that a restored register lacks.
+  | 'lost'
   // It may repeat its twin, or pay for points that were issued under another day.
   | ('repeat' | 'issued')
   // What it was booked as, if not as a member's payment. `chosen`: a top-up by the operator.

@@ -6,11 +6,12 @@ import {
   findPayoutReference,
   hasPayoutReference,
 } from '../../../formats/src/bank/payoutReference.js';
-import { readOpenCents } from '../ledger/balances.js';
+import { findItem, readOpenCents } from '../ledger/balances.js';
 import type { Item } from '../ledger/entries.js';
 import type { Register } from '../register/database.js';
 import { bookEarlierPoints, bookTopup, payItem, payItems, postAssignment } from './assignments.js';
 import { type Entry, type EntryReason, listEntries, type Outcome, saveOutcome } from './entries.js';
+import { findLostItem, findReturnedItem, namesLostDocument } from './lostPayments.js';
 import {
   findBatch,
   findItemOfId,
@@ -89,6 +90,14 @@ function listItems(register: Register, entry: Entry, isTopup: boolean): Item[] {
   return ofId === undefined ? listNumberedItems(register, entry) : [ofId];
 }
 
+function matchLost(register: Register, entry: Entry): Outcome {
+  const item = entry.isReturn
+    ? findItem(register, findReturnedItem(register, entry) ?? '')
+    : findLostItem(register, entry);
+  if (item === undefined) return leaveUnmatched('lost');
+  return entry.isReturn ? matchReversal(register, entry, item) : payItems(register, entry, [item]);
+}
+
 export function matchEntry(register: Register, entry: Entry, homes: Homes): Outcome {
   const order =
     findOrderById(register, entry) ??
@@ -105,6 +114,12 @@ export function matchEntry(register: Register, entry: Entry, homes: Homes): Outc
   if (item !== undefined) return matchItems(register, entry, [item, ...more]);
   const payee = entry.cents < 0n ? findListedPayout(register, entry.text) : undefined;
   if (payee !== undefined) return bookEarlierPoints(register, entry, payee);
+  if (
+    account === undefined &&
+    !hasPayoutReference(entry.text) &&
+    namesLostDocument(register, entry)
+  )
+    return matchLost(register, entry);
   if (entry.isReturn || (entry.cents > 0n && hasPayoutReference(entry.text)))
     return leaveUnmatched('reversal');
   if (account !== undefined && entry.cents > 0n) return bookTopup(register, entry, account, 0);
@@ -117,7 +132,7 @@ export function matchEntry(register: Register, entry: Entry, homes: Homes): Outc
  */
 export function matchWaitingEntries(register: Register, homes: Homes = new Map()): number[] {
   const where = `state = 'unmatched'
-    AND reason IN ('unknown', 'amount', 'partial', 'reversal', 'repeat')
+    AND reason IN ('unknown', 'amount', 'partial', 'reversal', 'repeat', 'lost')
     ORDER BY day, isReturn, id`;
   return register.transact(() => {
     const booked = listEntries(register, where).flatMap((entry) => {

@@ -1,6 +1,6 @@
 // The entries that wait for the operator, each with its likeliest targets, and a search for others.
 import { formatDay } from '../../../bills/src/sharing/calendar.js';
-import { haveSameSign } from '../../../formats/src/bank/cents.js';
+import { absCents, haveSameSign } from '../../../formats/src/bank/cents.js';
 import { listOpenLedgerItems, type OpenLedgerItem } from '../ledger/balances.js';
 import type { Register } from '../register/database.js';
 import { listMembers } from '../register/members.js';
@@ -120,6 +120,11 @@ function createRanking(register: Register) {
       search
         ? target.kind !== 'document' || contains(`${findName(member)} ${number}`)
         : score > 0 || search === '';
+    // What exceeds an item would become credit, and be paid back.
+    const isSafe = ({ member = 0, cents = 0n }: Candidate): boolean =>
+      entry.reason !== 'lost' ||
+      search !== undefined ||
+      (parties.scores.has(member) && absCents(cents) >= absCents(entry.cents));
     return [
       rateItems(entry, items, parties),
       rateOrders(entry, orders, parties),
@@ -128,7 +133,7 @@ function createRanking(register: Register) {
       accounts,
     ]
       .flat()
-      .filter(isShown)
+      .filter((candidate) => isShown(candidate) && isSafe(candidate))
       .sort((a, b) => b.score - a.score)
       .slice(0, search === undefined ? MAX_SUGGESTIONS : MAX_FOUND)
       .map(({ score: _, member, ...suggestion }) => ({ ...suggestion, name: findName(member) }));

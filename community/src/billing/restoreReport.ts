@@ -12,9 +12,11 @@ import { replaceFile } from '../../../platform/src/directory.js';
 import { readTextFile } from '../../../platform/src/textFile.js';
 import { accountsOf, pagesOf } from '../../../operator/src/connection/allPages.js';
 import { bytesOf } from '../../../operator/src/signing/submit.js';
+import { findLastNumber, isPatternInterrupted } from '../invoices/numbering.js';
 import { chooseKind } from '../kinds/choose.js';
 import type { Reader } from '../kinds/kind.js';
 import { listMembers } from '../register/members.js';
+import { listUnexplainedSeals } from '../sharing/lostSeals.js';
 import { readBillingStatus } from './runs.js';
 
 /** What is known when the backup is unpacked. Times are in ms since 1970. */
@@ -143,10 +145,27 @@ async function explainMoney({ register, client }: Reader, facts: Facts): Promise
   return notes;
 }
 
-/** Empty unless the community was restored, and once the operator has dismissed it. */
+async function explainSeals(office: Reader): Promise<Explanation[]> {
+  const seals = await listUnexplainedSeals(office);
+  if (seals.length === 0) return [];
+  const { aheadMs } = toldBy(await office.client.call('chain_parameters', {})).community;
+  const times = seals.map(({ sealedMs }) => formatTime(sealedMs + Number(aheadMs)));
+  const when = [...new Set([times[0], times.at(-1)])].join(' – ');
+  const count = seals.reduce((sum, seal) => sum + seal.count, 0);
+  const { isSharing } = await chooseKind(office);
+  return [explain('errors.restore.seals', { count, when, isSharing })];
+}
+
+const explainNumbers = ({ register }: Reader): Explanation[] =>
+  isPatternInterrupted(register)
+    ? [explain('errors.restore.numbers', { last: findLastNumber(register) || 'none' })]
+    : [];
+
+/** Empty unless the community was restored. Open questions outlast the report's dismissal. */
 export async function explainRestore(office: Reader): Promise<Explanation[]> {
   const record = findRestoreRecord(office.register.dir);
-  if (record === undefined) return [];
+  const questions = [...(await explainSeals(office)), ...explainNumbers(office)];
+  if (record === undefined) return questions;
   const { community } = toldBy(await office.client.call('chain_parameters', {}));
   const facts: Facts = {
     ...record,
@@ -166,5 +185,6 @@ export async function explainRestore(office: Reader): Promise<Explanation[]> {
     ...explainBlocks(facts),
     ...(await explainRuns(office, facts, isSharing)),
     ...(isSharing ? [] : await explainMoney(office, facts)),
+    ...questions,
   ];
 }

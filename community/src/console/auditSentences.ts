@@ -96,6 +96,8 @@ const DETAILS: Readonly<Record<Exclude<Action, 'unknown'>, RegExp>> = {
   points_writeOff: /^(?<cents>-?\d+)$/,
   points_unsettle: /^\w+ (?<booking>.+)$/,
   points_payOut: /^member (?<member>\d+): (?<amount>.*), (?<means>\w+)$/,
+  restore_explainSeals: /^(?:run (?<run>\d+))?$/,
+  restore_confirmNumber: /^(?<number>.+)?$/,
   restore_dismiss: /^$/,
   recovery_newCode: /^$/,
   recovery_turnOff: /^$/,

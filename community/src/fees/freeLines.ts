@@ -68,14 +68,18 @@ export function markLineBilled(
 }
 
 /** A run that was closed after the backup has billed the lines that waited in the backup. */
+export function createLostLineTest(register: Register, closingDay: number) {
+  const lastId = listRestorePoints(register).at(-1)?.freeLine ?? Number.POSITIVE_INFINITY;
+  return ({ id, day }: FreeLine): boolean => day <= closingDay && id <= lastId;
+}
+
 export function markLinesLost(
   register: Register,
   { run, closingDay }: { readonly run: number; readonly closingDay: number },
 ): void {
-  register.run(
-    'UPDATE free_lines SET run = ? WHERE run IS NULL AND day <= ? AND id <= coalesce(?, id)',
-    ...[run, closingDay, listRestorePoints(register).at(-1)?.freeLine],
-  );
+  const waiting = listFreeLines(register, { state: 'waiting' });
+  for (const { id } of waiting.filter(createLostLineTest(register, closingDay)))
+    register.run('UPDATE free_lines SET run = ? WHERE id = ?', run, id);
 }
 
 /** Throws NOT_FOUND, and CONFLICT once the line is billed. */

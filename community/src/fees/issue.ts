@@ -165,7 +165,14 @@ function findLastRuns(register: Register) {
   return { firstDay: runs[0]?.firstDay, own, lost };
 }
 
-export interface FeeRun extends DaySpan {
+export interface FeeChoice {
+  /** Leaves changed fees of closed days to a later run. */
+  readonly skipsFeeChanges?: boolean | undefined;
+  /** By default, all waiting lines are billed. */
+  readonly takesLine?: ((line: FreeLine) => boolean) | undefined;
+}
+
+export interface FeeRun extends DaySpan, FeeChoice {
   readonly takeNumber: () => string;
   /** The run's documents for energy. */
   readonly earlier: readonly Issued[];
@@ -174,7 +181,7 @@ export interface FeeRun extends DaySpan {
 /** The fee documents of a run that is not stored yet. It only reads the register. */
 export function draftFees(issuing: Issuing, run: FeeRun): FeeDocuments {
   const { register } = issuing;
-  const { lastDay, takeNumber } = run;
+  const { lastDay, takeNumber, takesLine = () => true } = run;
   const { firstDay = run.firstDay, lost } = findLastRuns(register);
   const horizons = { firstDay, lastDay, closedDay: run.firstDay - 1, lostDay: lost?.lastDay };
   const source = { register, fees: listFees(register) };
@@ -186,12 +193,15 @@ export function draftFees(issuing: Issuing, run: FeeRun): FeeDocuments {
     const pending = listPending(source, { member: member.id, days }, horizons);
     const documents = draftMember(issuing, {
       ...pending,
+      ...(run.skipsFeeChanges && { changes: [] }),
       member,
       // A line belongs to the run's period, even if it was entered just before the close.
-      lines: listFreeLines(register, { member: member.id, state: 'waiting' }).map((line) => ({
-        ...line,
-        day: Math.min(line.day, lastDay),
-      })),
+      lines: listFreeLines(register, { member: member.id, state: 'waiting' })
+        .filter(takesLine)
+        .map((line) => ({
+          ...line,
+          day: Math.min(line.day, lastDay),
+        })),
       takeNumber,
       closedDay: horizons.closedDay,
       showsArrears: !billed.has(member.id),

@@ -14,6 +14,8 @@ export interface Adoption {
   readonly bills: number;
   /** Whether the register knows what each member was billed, from which a correction starts. */
   readonly isCorrectable: boolean;
+  /** The ledger has what it billed. Releases up to 0.8.0 posted no adopted run. */
+  readonly isPosted?: boolean;
   /** It corrected earlier runs in an unknown way, so those cannot be corrected any more. */
   readonly hasUnknownCorrections: boolean;
 }
@@ -39,7 +41,7 @@ export function explainAdoption(adoption: Adoption): Explanation[] {
   const { run, kind, bills, isCorrectable, hasUnknownCorrections } = adoption;
   if (kind !== 'lost') return [explain(`errors.adoption.${kind}`, { run })];
   return [
-    explain('errors.adoption.lost', { run, bills }),
+    explain(adoption.isPosted ? 'errors.adoption.posted' : 'errors.adoption.lost', { run, bills }),
     explain(isCorrectable ? 'errors.adoption.correctable' : 'errors.adoption.final', { run }),
     ...(hasUnknownCorrections ? [explain('errors.adoption.unknownCorrections', { run })] : []),
   ];

@@ -6,7 +6,7 @@ import { explain } from '../../../messages/src/explanation.js';
 import { findToday } from '../register/community.js';
 import type { Register } from '../register/database.js';
 import { readSchedule, writeSchedule } from '../register/schedule.js';
-import { readNewSeries } from './runTable.js';
+import { endSeries, readNewSeries } from './runTable.js';
 
 /** A payment reference holds 20 characters, and a bill's second document adds `-C`. */
 const MAX_NUMBER_CHARS = 18;
@@ -97,5 +97,47 @@ export function setNumberPattern(register: Register, pattern: string, nextCount?
     formatNumber(format, nextCount);
     const { firstCounts } = readSchedule(register);
     writeSchedule(register, { firstCounts: { ...firstCounts, [format.stem]: nextCount } });
+  });
+}
+
+/** Undefined unless the pattern gives that number, in any year. */
+function splitNumber(pattern: string, number: string): { stem: string; count: number } | undefined {
+  const { prefix = '', digits = '' } = PATTERN.exec(pattern)?.groups ?? {};
+  const stems = prefix.replaceAll('{YYYY}', '\\d{4}').replaceAll('{YY}', '\\d{2}');
+  const [, stem, count] =
+    new RegExp(`^(${stems})(\\d{${digits.length},9})(?:-C)?$`).exec(number) ?? [];
+  return stem === undefined ? undefined : { stem, count: Number(count) };
+}
+
+/** The register's last number of the pattern, or the empty string. */
+export function findLastNumber(register: Register): string {
+  const { numberPattern } = readSchedule(register);
+  const all = register.all<{ number: string }>('SELECT number FROM documents ORDER BY id DESC');
+  return all.find(({ number }) => splitNumber(numberPattern, number))?.number ?? '';
+}
+
+/** Whether new documents get a restore's series before the treasurer's pattern. */
+export const isPatternInterrupted = (register: Register): boolean =>
+  readSchedule(register).numberPattern !== '' && readNewSeries(register) !== '';
+
+/**
+ * Ends a restore's series. `last` is the last number that was issued, or empty if none was. Throws
+ * NOT_FOUND, USAGE, and CONFLICT if the register has a later one.
+ */
+export function resumePattern(register: Register, last: string): void {
+  register.transact(() => {
+    if (!isPatternInterrupted(register))
+      throw new ExplainedError('NOT_FOUND', explain('errors.restore.noSeries'));
+    const { numberPattern: pattern, firstCounts } = readSchedule(register);
+    const given = last === '' ? { stem: '', count: 0 } : splitNumber(pattern, last);
+    if (given === undefined)
+      throw new ExplainedError('USAGE', explain('errors.restore.notOfPattern', { pattern }));
+    const [{ stem, count }, number] = [given, findLastNumber(register)];
+    const own = splitNumber(pattern, number) ?? given;
+    if (stem === own.stem ? count < own.count : stem < own.stem)
+      throw new ExplainedError('CONFLICT', explain('errors.restore.laterNumber', { number }));
+    const next = Math.max(count + 1, firstCounts[stem] ?? 1);
+    writeSchedule(register, { firstCounts: { ...firstCounts, [stem]: next } });
+    endSeries(register);
   });
 }

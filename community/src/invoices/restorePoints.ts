@@ -13,6 +13,21 @@ const META = 'restorePoints';
 export const listRestorePoints = (register: Register): RestorePoint[] =>
   register.readMeta<RestorePoint[]>(META) ?? [];
 
+/** A restore opens it, and the operator ends it by saying what the lost seals held. */
+interface SealReview {
+  readonly isOpen: boolean;
+  /** The chain time of the last seal that the operator has accounted for. */
+  readonly explainedMs: number;
+}
+
+const REVIEW_META = 'sealReview';
+
+export const readSealReview = (register: Register): SealReview =>
+  register.readMeta<SealReview>(REVIEW_META) ?? { isOpen: false, explainedMs: 0 };
+
+export const writeSealReview = (register: Register, review: SealReview): void =>
+  register.transact(() => register.writeMeta(REVIEW_META, review));
+
 /** Inside the transaction of a restore. */
 export function addRestorePoint(register: Register): void {
   const point = register.get<RestorePoint>(
@@ -20,4 +35,5 @@ export function addRestorePoint(register: Register): void {
        (SELECT coalesce(max(id), 0) FROM free_lines) AS freeLine`,
   );
   register.writeMeta(META, [...listRestorePoints(register), point]);
+  writeSealReview(register, { ...readSealReview(register), isOpen: true });
 }

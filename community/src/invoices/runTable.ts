@@ -88,6 +88,9 @@ export function recordRestore(register: Register): void {
 export const readNewSeries = (register: Register): string =>
   register.readMeta<string>(NEXT_SERIES_META) ?? '';
 
+/** Once the last number of the lost register is known. Inside the caller's transaction. */
+export const endSeries = (register: Register): void => register.writeMeta(NEXT_SERIES_META, '');
+
 /** Empty until a restore. A run that the chain already has keeps the series from before it. */
 export function takeSeries(register: Register, { isNewRun }: { isNewRun: boolean }): string {
   const next = readNewSeries(register);

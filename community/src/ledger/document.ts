@@ -35,20 +35,30 @@ export interface DocumentPosting {
   readonly document: BillingDocument;
   /** The number of the document that this one cancels. */
   readonly cancels?: string | undefined;
+  /** Only its amounts are kept (lostItems.ts). */
+  readonly isLost?: boolean;
 }
 
 /** Inside the caller's transaction. It does not settle the member's account. Throws CONFLICT. */
 export function appendDocument(register: Register, posting: DocumentPosting): void {
-  const { member, document, cancels } = posting;
+  const { member, document, cancels, isLost } = posting;
   const { number: item, dueCents: cents } = document;
-  if (findItemInUse(register, item) !== undefined)
+  if (!isLost && findItemInUse(register, item) !== undefined)
     throw new ExplainedError(
       'CONFLICT',
       explain('errors.ledger.numberIsOpening', { number: item }),
     );
   const [day, corrects] = [parseDay(document.date), document.corrects.map(({ number }) => number)];
   const kind = document.side === 'charges' ? 'invoice' : 'selfBilling';
-  saveItem(register, { item, member, kind, cents, day, corrects, cancels });
+  saveItem(register, {
+    item,
+    member,
+    kind: isLost ? 'opening' : kind,
+    cents,
+    day,
+    corrects,
+    cancels,
+  });
   const change: EntryKind = cancels === undefined ? 'correction' : 'cancellation';
   appendEntry(register, {
     kind: cancels === undefined && corrects.length === 0 ? kind : change,

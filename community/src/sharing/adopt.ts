@@ -1,6 +1,6 @@
 // Takes closed runs that only the chain has into the register (docs/operators/sharing.md). It sends
 // nothing. The members' secrets may be lost, but the public sums show whether the register has the
-// values that were billed; only then can those days be corrected later.
+// values that were billed; only then can the run be posted, and corrected later.
 import { present } from '../../../core/src/assert.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import type { Hash } from '../../../core/src/hash.js';
@@ -10,6 +10,8 @@ import { awaitCurrentNode } from '../../../operator/src/connection/currentNode.j
 import { bytesOf } from '../../../operator/src/signing/submit.js';
 import type { RpcClient } from '../../../rpc/src/client/typedClient.js';
 import { SHARING_DAYS, type SharingDay } from '../../../state/src/markets/sharing/tables.js';
+import { matchWaitingEntries } from '../bank/match.js';
+import { createLostLineTest } from '../fees/freeLines.js';
 import { assumeFeesBilled } from '../fees/issue.js';
 import {
   type Adoption,
@@ -18,6 +20,7 @@ import {
   writeAdoptions,
 } from '../invoices/adoptions.js';
 import { saveDocumentRun } from '../invoices/runTable.js';
+import { postLostDocuments, reverseLostDocuments } from '../ledger/lostItems.js';
 import { reverseUnreleased } from '../ledger/post.js';
 import type { Register } from '../register/database.js';
 import { findKey } from '../register/settings.js';
@@ -32,8 +35,8 @@ import {
 } from './chainRuns.js';
 import { sumPoints } from './corrections.js';
 import { createCalendars, type OnProgress } from './days.js';
+import { freezeWithDocuments } from './documents.js';
 import { recordRunEnergy } from './energySums.js';
-import { freezeRun } from './freeze.js';
 import { findUnfinishedRun, listDays, listRuns, readSums, saveDay, saveRun } from './frozen.js';
 import { listInvoices, type Prices } from './invoices.js';
 import { readBilledState, saveRevision } from './revisions.js';
@@ -85,6 +88,7 @@ export function forgetRuns(register: Register, firstRun: number): void {
   const sql = 'SELECT number FROM documents WHERE run >= ?';
   const numbers = register.all<{ number: string }>(sql, firstRun).map(({ number }) => number);
   reverseUnreleased(register, numbers);
+  reverseLostDocuments(register, firstRun);
   register.run(
     `UPDATE seals SET isPruned = 1 WHERE id IN
        (SELECT seal FROM document_seals JOIN documents ON number = document WHERE run >= ?)`,
@@ -114,14 +118,14 @@ export function hasPublishedSums(register: Register, day: number, leaf: SharingD
 /** What a freeze throws when the register lacks members, groups or values of the lost run. */
 const MISMATCH_CODES: readonly string[] = ['CHECK_FAILED', 'NOT_FOUND', 'TOO_LARGE', 'PARAM_RANGE'];
 
-/** Computes the run again, and keeps its days if they give the published sums and totals. */
+/** Computes the run again, and keeps and posts it if it gives the published sums and totals. */
 function recompute(adopting: Adopting, published: Published, hasCorrections: boolean): boolean {
   const { books, chainId, prices, onProgress } = adopting;
   const { register } = books;
   const { closed, days, closingDay } = published;
   const { run, firstDay, lastDay } = closed;
   const freezeAndCompare = (): void => {
-    freezeRun(register, {
+    const { issued } = freezeWithDocuments(register, {
       run,
       firstDay,
       lastDay,
@@ -129,6 +133,7 @@ function recompute(adopting: Adopting, published: Published, hasCorrections: boo
       prices: { ...prices, tariffs: prices.tariffs.slice(0, closed.publishedTariffs) },
       issueDay: closingDay,
       skipsCorrections: !hasCorrections,
+      takesLine: createLostLineTest(register, closingDay),
       checkFindings: () => undefined,
       onProgress,
     });
@@ -138,6 +143,12 @@ function recompute(adopting: Adopting, published: Published, hasCorrections: boo
       fields.slice(0, hasCorrections ? 4 : 2).every((field) => own[field] === closed[field]) &&
       [...days].every(([day, leaf]) => hasPublishedSums(register, day, leaf));
     if (!isSame) throw new ProtocolError('CHECK_FAILED', `run ${run} had other values`);
+    postLostDocuments(
+      register,
+      issued.flatMap(({ member, documents }) =>
+        documents.map((document) => ({ member: member.id, document })),
+      ),
+    );
     // These invoices are not the ones that the members have, but later corrections start from them.
     const pricing = { register, prices, findCalendar: createCalendars(books.settings) };
     const frozen = present(listRuns(register).at(-1), 'the run is frozen');
@@ -177,11 +188,13 @@ function adoptRun(adopting: Adopting, published: Published, kind: Adoption['kind
   const isLost = kind === 'lost';
   if (!isLost) saveUnbilledDays(adopting.books, published);
   const isWhole = !isLost || recompute(adopting, published, corrections > 0);
+  const isCorrectable = isWhole || (corrections > 0 && recompute(adopting, published, false));
   const adoption = {
     run,
     kind,
     bills: kind === 'abandoned' ? 0 : closed.invoices + corrections,
-    isCorrectable: isWhole || (corrections > 0 && recompute(adopting, published, false)),
+    isCorrectable,
+    ...(isLost && isCorrectable && { isPosted: true }),
     hasUnknownCorrections: !isWhole && corrections > 0,
   };
   const span = { run, firstDay, lastDay };
@@ -237,7 +250,9 @@ export async function adoptFrom(
   };
   return register.transact(() => {
     forgetRuns(register, first.closed.run);
-    return all.map((published) => adoptRun(adopting, published, selectKind(published.closed)));
+    const adoptions = all.map((one) => adoptRun(adopting, one, selectKind(one.closed)));
+    matchWaitingEntries(register);
+    return adoptions;
   });
 }
 

@@ -31,10 +31,11 @@ import { type Books, fetchPrices, openBooks, readLeaf } from './books.js';
 import { explainFinding, type Finding, type OnProgress } from './days.js';
 import { freezeWithDocuments } from './documents.js';
 import type { ShareDifference } from '../invoices/rehearsal.js';
-import type { RunPlan } from './freeze.js';
+import type { RunFindings } from './freeze.js';
 import { findUnfinishedRun, listDays, listRuns, type Run } from './frozen.js';
 import { listInvoices } from './invoices.js';
 import { holdBooks } from './lock.js';
+import { listUnexplainedSeals } from './lostSeals.js';
 import {
   checkDay,
   computeTotals,
@@ -235,6 +236,13 @@ async function checkMarketOpen({ client, market }: Books): Promise<void> {
   throw new ExplainedError('UNKNOWN_MARKET', explain('errors.sharing.marketClosed', { market }));
 }
 
+/** A correction could repeat a lost reissue. A repeated close corrects only if its run did. */
+async function planCorrections(books: Books, repeated: ChainRun | undefined) {
+  const defers = (await listUnexplainedSeals(books)).length > 0;
+  const skipsCorrections = repeated === undefined ? defers : repeated.corrections === 0;
+  return { skipsCorrections, skipsFeeChanges: defers };
+}
+
 async function freezeNext(books: Books, actor: Actor, options: CloseOptions, lastDay: number) {
   const { register, settings } = books;
   await checkDate(books);
@@ -260,12 +268,13 @@ async function freezeNext(books: Books, actor: Actor, options: CloseOptions, las
   if (options.dryRun !== true) await republishRuns(books, actor, options.onProgress);
   const check = await readPublished(books, span);
   const { tariffs, indexes } = await addSupplierIndexes(books, await fetchPrices(books));
-  const plan: Omit<RunPlan, 'issueDay'> = {
+  const plan = {
     ...span,
+    ...(await planCorrections(books, closed)),
     chainId: actor.chainId,
     onProgress: options.onProgress,
     prices: { tariffs: tariffs.slice(0, closed?.publishedTariffs), indexes },
-    checkFindings({ findings, differences }) {
+    checkFindings({ findings, differences }: RunFindings) {
       checkFindings(findings, books, options);
       checkDifferences(differences, books, options);
     },

@@ -9,7 +9,7 @@ import { invoiceMessages } from '../../../messages/generated/all/invoice.js';
 import { sharingBillMessages } from '../../../messages/generated/all/sharingBill.js';
 import type { Language } from '../../../messages/generated/languages.js';
 import type { Explanation } from '../../../messages/src/explanation.js';
-import { draftFees } from '../fees/issue.js';
+import { draftFees, type FeeChoice } from '../fees/issue.js';
 import { openNumbering } from '../invoices/numbering.js';
 import { readCommunity } from '../register/community.js';
 import type { Register } from '../register/database.js';
@@ -19,6 +19,7 @@ import { type FrozenBill, freezeRun, type RunFindings, type RunPlan } from './fr
 import { findSupplier } from './invoices.js';
 import { explainMarketErrors } from './marketErrors.js';
 import { listRunDoubts } from './priceDoubts.js';
+import { recordDeferral } from './revisions.js';
 
 export function wordLines(lines: readonly PartLine[], language: Language): DocumentLine[] {
   const words = invoiceMessages[language];
@@ -78,7 +79,10 @@ export interface FrozenDocuments extends RunFindings {
 }
 
 /** Freezes the run, and returns its documents without storing them. Throws as `freezeRun`. */
-export function freezeWithDocuments(register: Register, plan: RunPlan): FrozenDocuments {
+export function freezeWithDocuments(
+  register: Register,
+  plan: RunPlan & FeeChoice,
+): FrozenDocuments {
   const community = readCommunity(register);
   const { currency } = readSettings(register);
   const issuing = { register, community, currency, run: plan.run, day: plan.issueDay };
@@ -103,12 +107,13 @@ export function freezeWithDocuments(register: Register, plan: RunPlan): FrozenDo
     const documents = completeDrafts(issuing, { member, isCorrection }, drafts);
     issued.push({ member, isCorrection, documents, days: listChartDays(days) });
   };
-  const { firstDay, lastDay, takeNumber = openNumbering(register, issuing) } = plan;
+  const { takeNumber = openNumbering(register, issuing) } = plan;
   const { doubts, accept } = listRunDoubts(register, plan.prices.tariffs, plan);
   const found = explainMarketErrors(() => freezeRun(register, { ...plan, takeNumber, onBill }));
-  const fees = draftFees(issuing, { firstDay, lastDay, takeNumber, earlier: issued });
+  const fees = draftFees(issuing, { ...plan, takeNumber, earlier: issued });
   const record = (): void => {
     fees.record();
+    recordDeferral(register, plan.run, plan.skipsCorrections === true);
     accept();
   };
   return { issued: [...issued, ...fees.issued], doubts, record, ...found };

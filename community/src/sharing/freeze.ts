@@ -67,6 +67,7 @@ import {
   type FrozenSums,
   listAcceptedShares,
   listDays,
+  listRuns,
   listTouchedDays,
   type Run,
   saveAcceptedShares,
@@ -358,7 +359,9 @@ export function freezeRun(register: Register, plan: RunPlan): RunFindings {
     lastDay: plan.lastDay,
     key: findKey(settings, plan.firstDay),
     tariffs,
-    lastSource: sources.at(-1)?.id ?? 0,
+    // The audit takes later files for corrections that are still due.
+    lastSource:
+      (plan.skipsCorrections ? listRuns(register).at(-1)?.lastSource : sources.at(-1)?.id) ?? 0,
     firstCorrectedDay: listCorrectedRuns(register, plan.run)[0]?.firstDay ?? plan.firstDay,
     isClosed: false,
   };
@@ -366,7 +369,7 @@ export function freezeRun(register: Register, plan: RunPlan): RunFindings {
   const hashes = sources
     .filter((source) => freezing.sources.has(source.id))
     .map(({ id, salt, hash }) => ({ source: id, hash: hashSalted(salt, hash) }))
-    .concat(listUnsentMarks(register, run.run));
+    .concat(plan.skipsCorrections ? [] : listUnsentMarks(register, run.run));
   checkItemCount(hashes.length, explain('errors.sharing.counted.sources'));
   for (const { source, hash } of hashes)
     register.run('INSERT INTO run_sources VALUES (?, ?, ?)', run.run, source, hash);

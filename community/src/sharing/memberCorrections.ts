@@ -23,6 +23,7 @@ import { listInvoices, listReissues } from './invoices.js';
 import {
   findLastOwnRun,
   findRevision,
+  listDeferringRuns,
   listRecentRevisions,
   readBilledState,
   saveRevision,
@@ -128,6 +129,7 @@ export function prepareCorrections(
   context: CorrectionContext,
 ): (member: number) => Correction | undefined {
   const { register, run: byRun } = context;
+  if (listDeferringRuns(register).includes(byRun)) return () => undefined;
   const earlier = listRuns(register).filter(({ run }) => run < byRun);
   const isRevised = openRevised(context);
   return (member) => {

@@ -14,6 +14,7 @@ import type { Finding, OnProgress } from './days.js';
 import { freezeWithDocuments } from './documents.js';
 import type { RunPlan } from './freeze.js';
 import { listRuns } from './frozen.js';
+import { listUnexplainedSeals } from './lostSeals.js';
 
 const DATE_CHARS = 10;
 /** What a freeze writes. It takes seconds, for which a preview must not lock the register. */
@@ -56,6 +57,7 @@ export async function rehearseRun(
   const prices = await addSupplierIndexes(books, await fetchPrices(books));
   const today = findLocalDay(settings.zone, register.now());
   const isOver = askedDay < today;
+  const defers = (await listUnexplainedSeals(books)).length > 0;
   return register.rehearseAside(FROZEN_TABLES, () => {
     const firstDay = selectFirstDay(register, wish.from, askedDay);
     // Days whose values cannot have arrived yet would only be reported as gaps.
@@ -68,6 +70,8 @@ export async function rehearseRun(
       issueDay: today,
       prices,
       chainId: chainId as RunPlan['chainId'],
+      skipsCorrections: defers,
+      skipsFeeChanges: defers,
       checkFindings: () => undefined,
       onProgress: wish.onProgress,
     });

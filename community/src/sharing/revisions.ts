@@ -61,13 +61,26 @@ export function readBilledState(
   return billMember(pricing, { member, run, asOf: byRun - 1 }, terms).state;
 }
 
-/** The last run before `run` that this register closed itself, and so with all corrections due. */
+const DEFERRING_META = 'runsWithoutCorrections';
+
+/** The runs that were closed after a restore, and left the corrections to a later run. */
+export const listDeferringRuns = (register: Register): number[] =>
+  register.readMeta<number[]>(DEFERRING_META) ?? [];
+
+/** Inside the transaction of a close. A forgotten run may have had the same number. */
+export function recordDeferral(register: Register, run: number, isDeferring: boolean): void {
+  const earlier = listDeferringRuns(register).filter((one) => one < run);
+  register.writeMeta(DEFERRING_META, isDeferring ? [...earlier, run] : earlier);
+}
+
+/** The last run before `run` that this register closed itself, with all corrections due. */
 export function findLastOwnRun(
   register: Register,
   run = Number.POSITIVE_INFINITY,
 ): Run | undefined {
-  const adopted = new Set(listAdoptions(register).map((adoption) => adoption.run));
-  return listRuns(register).findLast((one) => one.run < run && !adopted.has(one.run));
+  const adopted = listAdoptions(register).map((adoption) => adoption.run);
+  const passed = new Set([...adopted, ...listDeferringRuns(register)]);
+  return listRuns(register).findLast((one) => one.run < run && !passed.has(one.run));
 }
 
 /** The revisions that the run `byRun` made, and the reissues since the close before it. */

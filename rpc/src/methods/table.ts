@@ -45,6 +45,7 @@ import { quoteMethods } from './quotes.js';
 import { readingMethods } from './reading.js';
 import { registerCopyMethods } from './registerCopy.js';
 import { regulatorMethods } from './regulator.js';
+import { sealMethods } from './seals.js';
 import { sessionMethods } from './session.js';
 import { settlementMethods } from './settlement.js';
 import { sharingMethods } from './sharing.js';
@@ -104,6 +105,7 @@ const called = {
   ...certificateMethods,
   ...pointsMethods,
   ...sharingMethods,
+  ...sealMethods,
   ...eventMethods,
   ...genesisMethods,
   ...invitationMethods,

@@ -64,6 +64,7 @@ export function callsOf(view: NodeView, meterNumber: string): Readonly<Record<Me
     chain_supply: [{}],
     chain_changes: [{}],
     chain_election: [{}],
+    chain_seals: [{}],
     chain_confirmation: [{ periods: '8' }],
     chain_countersignatures: accounts,
     tally_get: accounts.map((one) => ({ ...one, number: '0' })),
