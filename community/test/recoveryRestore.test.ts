@@ -51,10 +51,11 @@ before(async () => {
   site = await startTestConsole({ price: '0.12' });
   ({ code } = await site.call('recovery_newCode', {}));
   await site.call('settings_save', files.COMMUNITY);
+  // The backup knows nothing of the neighbour.
+  await keepBackup(site.dir, BACKUP);
   const { address } = await site.call('neighbours_list', {});
   const { text } = await site.call('neighbours_invite', { name: 'Machine 2', ...address });
   await startSetUp(['--join', text, '--dir', NEIGHBOUR, '--port', '0']);
-  await keepBackup(site.dir, BACKUP);
   const list = await site.upload('members.csv', files.formatMemberList());
   await site.call('members_importList', { upload: list, columns: [], mayChangePayment: true });
   await closeDays(`${files.YEAR}-04-01`, `${files.YEAR}-04-02`);

@@ -4,7 +4,7 @@ import { join, resolve } from 'node:path';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { openClient } from '../../../operator/src/connection/client.js';
 import { printDiagnostic, printJson, printLine } from '../../../operator/src/print.js';
-import { runInForeground, waitUntilUp, wantsService } from '../setup/command.js';
+import { awaitOwnNode, runInForeground, waitUntilUp, wantsService } from '../setup/command.js';
 import { type AddressOptions, checkNoOthers, describePorts, readAddress } from './address.js';
 import { checkAddress, setAddress } from '../../../community/src/setup/address.js';
 import { NO_LISTEN } from '../../../core/src/peerAddress.js';
@@ -74,7 +74,7 @@ export async function runJoin(text: string, options: AddressOptions): Promise<vo
     return report('service');
   }
   await runInForeground(config, async () => {
-    await waitUntilUp(isUp, 'the messages above');
+    await awaitOwnNode(isUp);
     report('foreground');
   });
 }

@@ -59,6 +59,7 @@ export interface SetUpOptions
 
 const BACKUP_PAGE = 'docs/operators/backup.md';
 const START_MS = 180_000;
+const SLOW_START_MS = 60_000;
 const POLL_MS = 100;
 /** Sockets of a library may linger after the node has stopped. */
 const EXIT_MS = 200;
@@ -173,6 +174,15 @@ export async function waitUntilUp(isUp: () => Promise<boolean>, log: string): Pr
   }
 }
 
+/** For a node in this process, which reports its own failure. Giving up would stop it. */
+export async function awaitOwnNode(isUp: () => Promise<boolean>): Promise<void> {
+  for (let noteMs = performance.now() + SLOW_START_MS; !(await isUp()); await pause(POLL_MS)) {
+    if (performance.now() < noteMs) continue;
+    printDiagnostic('The community is still starting. Ctrl-C stops it.');
+    noteMs += SLOW_START_MS;
+  }
+}
+
 /** What needs the running node. */
 function finish(dir: string, origin: SetUpReport['origin']) {
   const kept = join(dir, 'password');
@@ -252,7 +262,7 @@ export async function runSetUp(options: SetUpOptions, { isRecovered = false } = 
     return report('service');
   }
   await runInForeground(config, async () => {
-    await waitUntilUp(isUp, 'the messages above');
+    await awaitOwnNode(isUp);
     await report('foreground');
   });
 }

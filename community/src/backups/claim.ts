@@ -1,12 +1,12 @@
 // Chooses the repository of a community's continuous backups. Nothing here touches the backup disk.
-import { randomBytes } from 'node:crypto';
-import { existsSync } from 'node:fs';
+import { existsSync, readdirSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import { present } from '../../../core/src/assert.js';
 import { toHex } from '../../../core/src/bytes.js';
 import { replaceShared } from '../../../node/src/backup/replaceShared.js';
 import {
   type Claim,
+  createGeneration,
   findBackupProblem,
   findState,
   locateState,
@@ -34,7 +34,8 @@ export const locateFolder = (config: string, options: NodeOptions): string =>
 export const createPrefix = (options: NodeOptions): string =>
   `busbar-${toHex(readKeyInfo(keyFileOf(options)).publicKey).slice(0, 8)}-`;
 
-const createGeneration = (): string => randomBytes(8).toString('hex');
+export const hasBackups = (folder: string): boolean =>
+  existsSync(`${folder}/`) && readdirSync(folder).some((name) => name.startsWith('busbar-'));
 
 /** The claim for the folder that the options name now. Throws what the node's disk says. */
 export function updateClaim(config: string, options = loadOptions(config)): Claim {
@@ -63,7 +64,7 @@ export function acceptFolder(config: string): void {
   // What a newer run has written stays beside this machine's, until the chain has passed it.
   const isAhead = findBackupProblem(dataDir)?.kind === 'ahead';
   const generation = isAhead ? createGeneration() : claim.generation;
-  writeState(dataDir, 'claim', { ...claim, generation, isTaken: false });
+  writeState(dataDir, 'claim', { ...claim, generation, isTaken: false, mustExist: false });
   // Another disk may be at the same path, so the next save is a whole restore point.
   const saved = findState(dataDir, 'saved');
   writeState(dataDir, 'saved', saved && { ...saved, repository: '' });

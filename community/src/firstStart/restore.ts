@@ -116,7 +116,10 @@ export async function restoreAndStart(
       job.note(explain('errors.firstStart.otherValidators'));
   }
   await startCommunity(job, async ({ client }) => {
-    for (const why of await listFinalityObstacles(client))
-      job.note(explain('errors.firstStart.blocked', { why }));
+    const obstacles = await listFinalityObstacles(client);
+    for (const { detail } of obstacles) job.launcher.log(`No block can become final: ${detail}`);
+    if (obstacles[0]?.code === 'CLOCK_UNCONFIRMED')
+      job.note(explain('errors.firstStart.confirmDate'));
+    else if (obstacles.length > 0) job.note(explain('errors.firstStart.blocked'));
   });
 }

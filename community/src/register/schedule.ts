@@ -20,6 +20,8 @@ export interface Schedule {
   readonly delaysErasure: boolean;
   /** Whether a close waits up to a day for the households' confirmation. `setup` sets it. */
   readonly awaitsConfirmation: boolean;
+  /** Whether a restore stops if its recovery code finds no copy. `setup` sets it. */
+  readonly awaitsRecoveryCopy: boolean;
 }
 
 const META = 'schedule';
@@ -31,6 +33,7 @@ const DEFAULTS: Schedule = {
   asksBeforeImport: false,
   delaysErasure: false,
   awaitsConfirmation: false,
+  awaitsRecoveryCopy: false,
 };
 
 export const readSchedule = (register: Register): Schedule => ({

@@ -231,6 +231,7 @@ export async function createCommunity(given: NewCommunity): Promise<CreatedCommu
           asksBeforeImport: true,
           delaysErasure: true,
           awaitsConfirmation: true,
+          awaitsRecoveryCopy: true,
         });
         requestFirstCode(register);
         if (retail === undefined) register.writeMeta(FIRST_TARIFF_META, { fromDay, price });

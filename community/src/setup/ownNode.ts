@@ -2,6 +2,7 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { ProtocolError } from '../../../core/src/errors.js';
+import { REDIAL_MAX_MS } from '../../../node/src/net/limits.js';
 import { accountsOf } from '../../../operator/src/connection/allPages.js';
 import { openClient } from '../../../operator/src/connection/client.js';
 import { PROGRAM } from '../../../operator/src/installation.js';
@@ -12,6 +13,8 @@ import type { Reporter } from './restoreEvents.js';
 export const POLL_MS = 250;
 /** A node that has just started finds the peers that are running within this time. */
 const PEERS_MS = 30_000;
+/** A node without any link dials at least twice in this time. */
+const UNKNOWN_PEERS_MS = 3 * REDIAL_MAX_MS;
 const MAX_LOG_CHARS = 2000;
 /** If the command is killed, its node must not stay behind where nobody can stop it. */
 export const END_WITH_PARENT =
@@ -23,8 +26,22 @@ export const isNodeUp = (client: RpcClient): Promise<boolean> =>
     () => false,
   );
 
+/**
+ * Waits until a restored node has taken no block for a while. A neighbour that its backup does not
+ * know dials in by itself, and one of its blocks admits it.
+ */
+export async function awaitUnknownPeers(client: RpcClient): Promise<void> {
+  let last = '';
+  for (let endMs = Infinity; performance.now() < endMs; await pause(POLL_MS)) {
+    const { height } = await client.call('node_status', {});
+    // From here on, the restore waits for the machines that the chain names.
+    if ((await client.call('node_peers', {})).peers.length > 0) return;
+    if (height.final !== last) [last, endMs] = [height.final, performance.now() + UNKNOWN_PEERS_MS];
+  }
+}
+
 /** A machine that is not the centre does not wait for the centre. */
-async function waitForPeers(client: RpcClient, { report }: Reporter): Promise<void> {
+export async function waitForPeers(client: RpcClient, { report }: Reporter): Promise<void> {
   const { roles } = await client.call('node_status', {});
   const machines = (await accountsOf(client)).filter(
     ({ role, status }) => ['full', 'validator'].includes(role) && status === 'active',

@@ -1,7 +1,7 @@
 // `busbar setup --restore`: brings a community back from its backup, on a new machine.
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { existsSync, rmSync } from 'node:fs';
+import { rmSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { setTimeout } from 'node:timers/promises';
@@ -24,7 +24,7 @@ import { openClient } from '../../../operator/src/connection/client.js';
 import { writeText } from '../../../formats/src/files/write.js';
 import { PROGRAM } from '../../../operator/src/installation.js';
 import { formatLocalUrl, formatPublicUrl } from '../office/open.js';
-import { isContinuous, isRestoreUnfinished, RESTORED } from '../backups/claim.js';
+import { hasBackups, isContinuous, isRestoreUnfinished, RESTORED } from '../backups/claim.js';
 import { restoreRegister } from '../backups/register.js';
 import { readKeyInfo } from '../../../operator/src/keys/keyInfo.js';
 import { formatSetUp } from './defaultDir.js';
@@ -46,7 +46,7 @@ import { type RestoredChain, readTestimony, type Testimony } from './homeWitness
 import type { Recovered } from '../../../node/src/backup/recover.js';
 import { ExplainedError } from '../../../messages/src/explainedError.js';
 import { explain } from '../../../messages/src/explanation.js';
-import { END_WITH_PARENT } from './ownNode.js';
+import { awaitUnknownPeers, END_WITH_PARENT } from './ownNode.js';
 import type { Reporter } from './restoreEvents.js';
 
 /** Neighbours' nodes dial again at least once in this time. */
@@ -97,7 +97,8 @@ async function adaptToMachine(
     renewHomesAddress(file, homesHost);
     const host = file.homes?.address?.split('/')[2];
     if (host && host !== homes.address?.split('/')[2]) report?.({ kind: 'homesHost', host });
-    if (web?.backups === undefined || existsSync(dirname(web.backups))) return;
+    // A folder without any backup may be the empty mount point of a disk.
+    if (web?.backups === undefined || hasBackups(web.backups)) return;
     report?.({ kind: 'noBackupFolder', folder: web.backups });
     delete file.console.backups;
   });
@@ -223,6 +224,7 @@ async function catchUp(config: string, chain: StoredChain, waiting: Waiting): Pr
       }
       await setTimeout(POLL_MS);
     }
+    await awaitUnknownPeers(client);
     if (chain.homes.length > 0) report?.({ kind: 'askingHomes', seconds: homesMs / 1000 });
     const height = BigInt((await client.call('node_status', {})).height.final);
     await awaitHomes(loadOptions(config).dataDir, { ...chain, height }, waiting);
@@ -255,14 +257,29 @@ function refuseLoss(dir: string, chain: StoredChain, lost: NonNullable<Testimony
 
 export { isRestoreUnfinished };
 
-const readBackupFacts = (dir: string): BackupFacts =>
-  JSON.parse(readTextFile(join(dir, RESTORED)) || '{}') as BackupFacts;
+/** What an unfinished restore remembers. */
+interface RestoreFacts extends BackupFacts {
+  /** A recovery code has found no copy, and the operator has not yet chosen to go on without. */
+  readonly awaitsCopy?: boolean;
+}
+
+export const updateRestoreFacts = (dir: string, facts: RestoreFacts): void =>
+  replaceFile(join(dir, RESTORED), JSON.stringify({ ...readBackupFacts(dir), ...facts }));
+
+const refuseWithoutCopy = (dir: string): ProtocolError =>
+  new ExplainedError(
+    'NOT_READY',
+    explain('errors.setup.copyMissing', { command: formatSetUp(dir) }),
+    { remedy: 'without-neighbours' },
+  );
+
+const readBackupFacts = (dir: string): RestoreFacts =>
+  JSON.parse(readTextFile(join(dir, RESTORED)) || '{}') as RestoreFacts;
 
 /** Notes for the restore's report that the register is a recovery copy made at `registerMs`. */
 export function recordRegisterCopy(dir: string, registerMs: number): void {
   const facts = { registerMs, isRegisterNewest: false, isRegisterCopy: true };
-  if (isRestoreUnfinished(dir))
-    replaceFile(join(dir, RESTORED), JSON.stringify({ ...readBackupFacts(dir), ...facts }));
+  if (isRestoreUnfinished(dir)) updateRestoreFacts(dir, facts);
   else writeRestoreRecord(dir, { ...findRestoreRecord(dir), ...facts, restoredMs: Date.now() });
 }
 
@@ -284,11 +301,11 @@ async function askOthers(dir: string, withoutNeighbours: boolean, given: FinishO
   let chain = await inspectChain(options);
   // The neighbours' blocks may admit further neighbours and homes, or promote neighbours.
   const asked = new Set<string>();
-  while (chain.isSoleValidator) {
+  for (let isFirst = true; chain.isSoleValidator; isFirst = false) {
     const isNew = (key: string): boolean => !asked.has(key);
     const neighbours = withoutNeighbours ? [] : chain.neighbours.filter(isNew);
     const homes = options.homes.listen === undefined ? [] : chain.homes.filter(isNew);
-    if (neighbours.length + homes.length === 0) break;
+    if (neighbours.length + homes.length === 0 && !isFirst) break;
     createDirectories(locateSeenHeights(options.dataDir));
     const waiting = { neighboursMs: waitMs, homesMs, report, signal };
     const silent = await catchUp(config, { ...chain, neighbours, homes }, waiting);
@@ -334,6 +351,8 @@ export async function finishRestore(
 ): Promise<boolean> {
   const node = loadOptions(join(dir, 'node.toml'));
   const { dataDir } = node;
+  if (withoutNeighbours) updateRestoreFacts(dir, { awaitsCopy: false });
+  if (readBackupFacts(dir).awaitsCopy) throw refuseWithoutCopy(dir);
   const chain = await askOthers(dir, withoutNeighbours, options);
   options.signal?.throwIfAborted();
   // Earlier releases left this file empty.
@@ -359,7 +378,9 @@ export async function finishRestore(
 }
 
 /** Why no block can become final on a node that has just started; empty if blocks can. */
-export async function listFinalityObstacles(client: RpcClient): Promise<string[]> {
+export async function listFinalityObstacles(
+  client: RpcClient,
+): Promise<readonly { code: string; detail: string }[]> {
   const { validators } = await client.call('chain_validators', {});
   // A node notices only after a moment that too few validators can vote.
   const steadyMs = validators.length > 1 ? STEADY_MS : 0;
@@ -373,6 +394,9 @@ export async function listFinalityObstacles(client: RpcClient): Promise<string[]
     }
     blockedMs = performance.now();
     if (blockedMs < endMs) continue;
-    return causes.length > 0 ? causes.map(({ detail }) => detail) : [`this node is ${trouble}`];
+    // The other causes only follow from an unconfirmed date.
+    const ofClock = causes.filter(({ code }) => code === 'CLOCK_UNCONFIRMED');
+    if (ofClock.length > 0) return ofClock;
+    return causes.length > 0 ? causes : [{ code: 'NOT_READY', detail: `this node is ${trouble}` }];
   }
 }

@@ -1,20 +1,23 @@
 // Chooses a recovery copy and makes it this machine's register.
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
+import { locateSeenHeights } from '../../../node/src/backup/seenHeights.js';
+import { createDirectories } from '../../../platform/src/directory.js';
 import { hasRegister, useRegister } from '../office/openRegister.js';
 import { findRecoveryKey, formatUtcTime } from '../recovery/code.js';
 import { compareProgress, measureProgress } from '../recovery/contents.js';
 import { type FoundCopy, fetchPieces } from '../recovery/findCopies.js';
 import { findCopies } from '../recovery/findCopies.js';
 import { type FetchedCopy, installCopy } from '../recovery/install.js';
-import { recordRegisterCopy } from './restore.js';
+import { readSchedule } from '../register/schedule.js';
+import { recordRegisterCopy, updateRestoreFacts } from './restore.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { loadOptions } from '../../../node/src/config.js';
 import { giveTo, ownerOf } from '../../../node/src/process/owner.js';
 import { openCopyFiles, PieceFolder } from '../../../node/src/registerCopy/files.js';
 import type { RecoveryKeys } from '../../../node/src/registerCopy/sealing.js';
 import type { RpcClient } from '../../../rpc/src/client/typedClient.js';
-import { useOwnNode } from './ownNode.js';
+import { awaitUnknownPeers, useOwnNode, waitForPeers } from './ownNode.js';
 import type { Reporter } from './restoreEvents.js';
 
 export interface Recovery extends Reporter {
@@ -99,14 +102,24 @@ export async function takeNewerCopy(
     if (key) report?.({ kind: 'copyNotAsked' });
     return;
   }
+  const config = join(dir, 'node.toml');
+  const schedule =
+    hasRegister(dir) && (await useRegister(dir, readSchedule, { skipsUpkeep: true }));
   const take = async (client: RpcClient): Promise<void> => {
+    if ((await client.call('node_peers', {})).peers.length === 0) {
+      await awaitUnknownPeers(client);
+      if ((await client.call('node_peers', {})).peers.length > 0)
+        await waitForPeers(client, { report });
+    }
     const recovery = { dir, client, keys, report };
     const fetched = await fetchCopy(recovery).catch((error: unknown) => {
       if (!(error instanceof ProtocolError) || error.code !== 'NOT_FOUND') throw error;
       report?.({ kind: 'noCopy' });
     });
     if (fetched && (await isWorthTaking(recovery, fetched))) await takeCopy(recovery, fetched);
+    updateRestoreFacts(dir, { awaitsCopy: !fetched && schedule && schedule.awaitsRecoveryCopy });
   };
-  await useOwnNode(join(dir, 'node.toml'), take, { report });
+  createDirectories(locateSeenHeights(loadOptions(config).dataDir));
+  await useOwnNode(config, take, { report });
   removePieces(dir);
 }

@@ -91,7 +91,8 @@ async function takeRepository(dataDir: string, claim: Claim): Promise<void> {
 export async function checkOwnership(dataDir: string, claim: Claim): Promise<void> {
   const owner = await findOwner(claim.repository);
   if (owner === claim.generation && claim.isTaken) return;
-  if (!claim.isTaken || (claim.isInside && owner === undefined))
+  const isMounted = owner !== undefined || claim.mustExist !== true;
+  if ((!claim.isTaken && isMounted) || (claim.isInside && owner === undefined))
     return takeRepository(dataDir, claim);
   throw new BackupError(claim.repository, { kind: owner === undefined ? 'missing' : 'taken' });
 }

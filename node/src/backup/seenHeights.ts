@@ -24,6 +24,10 @@ export interface SeenHeight {
 
 export const locateSeenHeights = (dataDir: string): string => join(dataDir, 'heights-of-homes');
 
+/** Whether a restore is asking homes and peers for later blocks. */
+export const isCollectingEvidence = (dataDir: string): boolean =>
+  existsSync(locateSeenHeights(dataDir));
+
 /** By the home's account. */
 export function readSeenHeights(dataDir: string): Map<string, SeenHeight> {
   const folder = locateSeenHeights(dataDir);
@@ -42,7 +46,7 @@ export function readSeenHeights(dataDir: string): Map<string, SeenHeight> {
 export function recordSeenHeights(methods: Methods, dataDir: string): Methods {
   const folder = locateSeenHeights(dataDir);
   const { light_path: path } = methods;
-  if (path === undefined || !existsSync(folder)) return methods;
+  if (path === undefined || !isCollectingEvidence(dataDir)) return methods;
   const seen = readSeenHeights(dataDir);
   const update = (
     { session }: CallContext,

@@ -1,5 +1,6 @@
 // What a machine knows about its continuous backups. These files lie in the data directory, so that
 // health checks never touch the backup disk, which may hang.
+import { randomBytes } from 'node:crypto';
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { z } from 'zod';
@@ -30,6 +31,8 @@ const claim = z.object({
   isTaken: z.boolean(),
   /** The repository lies in the community's own folder, so no disk can be missing. */
   isInside: z.boolean(),
+  /** An earlier generation of this machine has used it, so its absence is a missing disk. */
+  mustExist: z.boolean().optional(),
 });
 export type Claim = z.infer<typeof claim>;
 
@@ -87,6 +90,22 @@ export function writeState<Name extends keyof States>(
   const path = locateState(dataDir, name);
   if (state === undefined) rmSync(path, { force: true });
   else replaceShared(path, JSON.stringify(state), { isSynced: name !== 'log' });
+}
+
+export const createGeneration = (): string => randomBytes(8).toString('hex');
+
+/** After the store was replaced, the backup begins a new generation with a copy of it. */
+export function restartBackups(dataDir: string): void {
+  for (const name of ['log', 'saved', 'problem'] as const) writeState(dataDir, name, undefined);
+  const before = findState(dataDir, 'claim');
+  if (before === undefined) return;
+  const mustExist = before.isTaken || before.mustExist;
+  writeState(dataDir, 'claim', {
+    ...before,
+    generation: createGeneration(),
+    isTaken: false,
+    mustExist,
+  });
 }
 
 /** For what only reports: a full disk must not hide the error that is being reported. */

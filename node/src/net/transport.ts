@@ -112,6 +112,9 @@ export interface Guests {
   answer(guest: PeerKey, bytes: Uint8Array): Promise<Uint8Array>;
 }
 
+/** Requests blocks from a peer that is not admitted. The connection ends when it resolves. */
+export type AskStranger = (request: (bytes: Uint8Array) => Promise<Uint8Array>) => Promise<void>;
+
 /** What a service can do with the transport that carries it. */
 export interface ServiceLinks {
   listPeers(): readonly PeerInfo[];

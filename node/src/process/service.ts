@@ -6,8 +6,10 @@ import { ProtocolError } from '../../../core/src/errors.js';
 import { NO_LISTEN } from '../../../core/src/peerAddress.js';
 import { systemClock } from '../../../rpc/src/client/clock.js';
 import { networkOf } from '../../../state/src/draw.js';
+import { isCollectingEvidence } from '../backup/seenHeights.js';
 import { watchAdmissions } from '../net/admitted.js';
 import { openBeaconKey } from '../beacon/ownKey.js';
+import type { AskStranger } from '../net/transport.js';
 import { type Answering, openPorts, orElse, peersOf } from '../query/answering.js';
 import { openCrypto } from '../../../platform/src/crypto/backend.js';
 import { createVerifier, defaultWorkers } from '../crypto/verifier.js';
@@ -49,6 +51,11 @@ export async function startService(options: ServiceOptions): Promise<Service> {
   const copies = createCopyService(options);
   let links: AddressedLinks | undefined;
   const twin = twinOf(options, () => void starting.then(heard, () => undefined));
+  const askStranger: AskStranger = (request) =>
+    starting.then(
+      ({ sync }) => sync.pull(request),
+      () => undefined,
+    );
   /** How the sockets to peers are opened, once it is known who listens to them. */
   const sockets: OpenTransport = (handlers) =>
     createLibp2pTransport({
@@ -58,6 +65,7 @@ export async function startService(options: ServiceOptions): Promise<Service> {
       ...(gossip === 'gossipsub' ? { topic: txTopic(toHex(genesis.chainId)) } : {}),
       mates: options.mates?.keys,
       guests,
+      askStranger: isCollectingEvidence(options.dataDir) ? askStranger : undefined,
       isRelay: (peer) => mesh.directory.find(peer)?.isRelay === true,
       services: [copies],
       handlers: {

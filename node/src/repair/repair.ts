@@ -1,11 +1,12 @@
 // Repairs a stopped node whose chain is ahead of the clock (decision 0058). The new
 // store is made beside the old one. Replacing the genesis file is the point of no return: before it
 // nothing has changed, and after it the old store no longer starts, and a repeat finishes the rest.
-import { copyFileSync, existsSync, readdirSync, renameSync, rmSync, statSync } from 'node:fs';
+import { copyFileSync, existsSync, renameSync, rmSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { type Annulment, findAnnulment } from '../../../core/src/annulment.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { type Genesis, readGenesis } from '../../../state/src/genesis/genesis.js';
+import { restartBackups } from '../backup/state.js';
 import { createNodeClock } from '../clock.js';
 import type { NodeOptions } from '../config.js';
 import { makeDirectory, replaceFile, syncDirectory } from '../../../platform/src/directory.js';
@@ -88,9 +89,7 @@ function swapStores(options: NodeOptions, annulment: Annulment): string {
     syncDirectory(old);
     renameSync(made, current);
   }
-  // A continuous backup then begins anew, as on a restored machine, with a copy of the new store.
-  for (const name of readdirSync(dataDir))
-    if (/^backup-\w+\.json$/.test(name)) rmSync(join(dataDir, name));
+  restartBackups(dataDir);
   syncDirectory(dataDir);
   rmSync(work, { recursive: true, force: true });
   giveTo(ownerOf(dataDir), dataDir);

@@ -228,6 +228,16 @@ export class Sync {
     return refusal ?? (blocks.length < items.length ? 'BAD_BLOCK' : undefined);
   }
 
+  /** Takes blocks from a peer without a link for as long as they are valid. It never rejects. */
+  async pull(request: (bytes: Uint8Array) => Promise<Uint8Array>): Promise<void> {
+    for (let tip = -1n; this.#tip() > tip; ) {
+      tip = this.#tip();
+      const wanted = encode(syncRequest, { from: tip + 1n, count: SYNC_MAX_BLOCKS });
+      const answer = await request(wanted).catch(() => undefined);
+      await this.#take((answer && readMessage(syncAnswer, answer)?.blocks) ?? []);
+    }
+  }
+
   /** Answer to a peer that is behind. */
   async serve(bytes: Uint8Array): Promise<Uint8Array> {
     const { store } = this.#needs;

@@ -23,6 +23,7 @@ import {
 import { Places } from '../places.js';
 import { Spread } from '../spread.js';
 import {
+  type AskStranger,
   type GossipVerdict,
   type Guests,
   isFreeType,
@@ -54,6 +55,7 @@ import {
 } from './link.js';
 import { OWN_KEY_SEEN } from './ownKey.js';
 import { Answerer, ask, SYNC_PROTOCOL } from './requests.js';
+import { receiveStrangers } from './strangers.js';
 
 export interface Libp2pOptions extends TransportOptions {
   /** Ed25519 seed of the node's key: 32 bytes. */
@@ -67,6 +69,7 @@ export interface Libp2pOptions extends TransportOptions {
   /** Nodes in the same process (mates.ts). */
   readonly mates?: Iterable<PeerKey> | undefined;
   readonly guests?: Guests;
+  readonly askStranger?: AskStranger | undefined;
   /** Whether a peer offers the circuit relay. Without it, this node neither offers nor uses one. */
   readonly isRelay?: (peer: PeerKey) => boolean;
   readonly services?: readonly PeerService[];
@@ -78,6 +81,8 @@ export async function createLibp2pTransport(options: Libp2pOptions): Promise<Tra
   const onOwnKey = (): void => options.note?.(OWN_KEY_SEEN, '', 'another process is using it');
   const relay = options.isRelay && new RelayParts(gate);
   const host = await createHost({ seed, listen, gate, topic, onOwnKey, relay });
+  // Gossipsub would pass transactions to every connection.
+  if (options.askStranger && topic === undefined) receiveStrangers(host, gate, options.askStranger);
   return new Libp2pTransport({ options, host, gate, relay });
 }
 
@@ -381,32 +386,27 @@ class Libp2pTransport implements Transport {
     }
   }
 
-  readonly #onLargeStream = (stream: Stream, connection: Connection): void => {
+  /** Returns the peer's key if it may open a link's stream. */
+  #acceptStream(stream: Stream, connection: Connection): PeerKey | undefined {
     const key = peerKeyOf(connection.remotePeer);
-    const link = this.#links.get(key ?? '');
-    if (!this.#gate.admits(key) || connection.direction === 'outbound')
-      stream.abort(
-        new ProtocolError(
-          'PEER_REFUSED',
-          'only the peer that opened the connection may open this stream',
-        ),
-      );
-    else if (link?.connection === connection) link.widen(stream);
+    if (this.#gate.admits(key) && connection.direction === 'inbound') return key;
+    const why = 'only the peer that opened the connection may open this stream';
+    // A stranger would hang up before it has answered, so its streams stay open and unread.
+    if (!this.#gate.isOpenToStrangers) stream.abort(new ProtocolError('PEER_REFUSED', why));
+    return undefined;
+  }
+
+  readonly #onLargeStream = (stream: Stream, connection: Connection): void => {
+    const key = this.#acceptStream(stream, connection);
+    if (key === undefined) return;
+    const link = this.#links.get(key);
+    if (link?.connection === connection) link.widen(stream);
     else this.#early.set(connection, stream);
   };
 
   readonly #onStream = (stream: Stream, connection: Connection): void => {
-    const key = peerKeyOf(connection.remotePeer);
-    if (key === undefined || !this.#gate.admits(key) || connection.direction === 'outbound') {
-      stream.abort(
-        new ProtocolError(
-          'PEER_REFUSED',
-          'only the peer that opened the connection may open this stream',
-        ),
-      );
-      return;
-    }
-    this.#adopt(key, connection, stream);
+    const key = this.#acceptStream(stream, connection);
+    if (key !== undefined) this.#adopt(key, connection, stream);
   };
 
   #onRequestOf(answerer: Answerer): (stream: Stream, connection: Connection) => void {

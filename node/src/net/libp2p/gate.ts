@@ -13,6 +13,8 @@ export class Gate {
   isInvited: (key: PeerKey) => boolean = () => false;
   /** Whether this node has a link with the peer that passes through no relay. */
   isDirect: (key: PeerKey) => boolean = () => false;
+  /** Whether any key may connect in order to be asked for blocks (strangers.ts). */
+  isOpenToStrangers = false;
   #admitted: ReadonlySet<PeerKey> = new Set();
 
   /** The keys that lost their admission and those that gained it. */
@@ -35,7 +37,7 @@ export class Gate {
     denyDialPeer: (peerId: PeerId): boolean => this.#denies(peerId),
     denyInboundEncryptedConnection: (peerId: PeerId, raw: RawConnection): boolean =>
       this.#deniesOver(raw, peerId)
-        ? !this.isInvited(peerKeyOf(peerId) ?? '')
+        ? !this.isOpenToStrangers && !this.isInvited(peerKeyOf(peerId) ?? '')
         : !this.hasRoomFor(peerKeyOf(peerId) ?? ''),
     denyOutboundEncryptedConnection: (peerId: PeerId, raw: RawConnection): boolean =>
       this.#deniesOver(raw, peerId),
