@@ -27,7 +27,7 @@ import { addMember } from '../src/register/members.js';
 import { savePoint } from '../src/register/points.js';
 import { useRegister } from '../src/office/openRegister.js';
 import { createCommunity } from '../src/setup/create.js';
-import { editNodeFile } from '../src/setup/nodeFile.js';
+import { editNodeFile } from '../src/office/nodeFile.js';
 import { ANY_PORTS, findFreePorts } from '../src/setup/ports.js';
 import { finishRestore, restoreCommunity } from '../src/setup/restore.js';
 import { auditBooks } from '../src/sharing/audit.js';

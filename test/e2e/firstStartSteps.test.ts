@@ -18,7 +18,7 @@ import { join } from 'node:path';
 import { after, test } from 'node:test';
 import { promisify } from 'node:util';
 import { firstStart, type Steps } from '../../community/src/firstStart/firstStart.js';
-import { editNodeFile } from '../../community/src/setup/nodeFile.js';
+import { editNodeFile } from '../../community/src/office/nodeFile.js';
 import { OPERATOR } from '../../community/test/console.js';
 import { INVITATION, MACHINE_INVITATION } from '../../core/src/joining.js';
 import { writeMoveOut } from '../../home/src/folder/moveOut.js';

@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
-import { editNodeFile } from '../../community/src/setup/nodeFile.js';
+import { editNodeFile } from '../../community/src/office/nodeFile.js';
 import { TestConsole } from '../../community/test/console.js';
 import { reservePort } from '../../operator/src/connection/tcpPorts.js';
 import { PROGRAM } from '../../operator/src/installation.js';

@@ -7,7 +7,7 @@ import { once } from 'node:events';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import type { SetUpReport } from '../../cli/src/setup/report.js';
-import { editNodeFile } from '../../community/src/setup/nodeFile.js';
+import { editNodeFile } from '../../community/src/office/nodeFile.js';
 import { ANY_PORTS, findFreePorts } from '../../community/src/setup/ports.js';
 import { OPERATOR, TestConsole } from '../../community/test/console.js';
 import { formatStatement, listTransfers } from '../../community/test/monthFiles.js';

@@ -23,7 +23,7 @@ import {
   type NewCommunity,
 } from '../../../community/src/setup/create.js';
 import { findDefaultDir, formatSetUp } from '../../../community/src/setup/defaultDir.js';
-import { editNodeFile, renewHomesAddress } from '../../../community/src/setup/nodeFile.js';
+import { editNodeFile, renewHomesAddress } from '../../../community/src/office/nodeFile.js';
 import { ANY_PORTS, findFreePorts, USUAL_PORTS } from '../../../community/src/setup/ports.js';
 import { createFirstCode, readRecoveryCode } from '../../../community/src/recovery/code.js';
 import { takeNewerCopy } from '../../../community/src/setup/takeCopy.js';

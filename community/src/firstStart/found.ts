@@ -15,7 +15,7 @@ import { createFirstCode } from '../recovery/code.js';
 import type { Office } from '../register/office.js';
 import * as answers from '../setup/answers.js';
 import { createCommunity, finishSetUp } from '../setup/create.js';
-import { findOwnHost } from '../setup/nodeFile.js';
+import { findOwnHost } from '../office/nodeFile.js';
 import { ANY_PORTS, findFreePorts, USUAL_PORTS } from '../setup/ports.js';
 import { readOwnGenesis } from '../setup/restore.js';
 import type { DraftOf } from './draft.js';

@@ -5,7 +5,7 @@ import { NO_LISTEN } from '../../../core/src/peerAddress.js';
 import { loadOptions } from '../../../node/src/config.js';
 import { findOwnKey, formatAddress } from '../neighbours/invitations.js';
 import { parseHost } from './answers.js';
-import { editNodeFile } from './nodeFile.js';
+import { editNodeFile } from '../office/nodeFile.js';
 import { ANY_PORTS, findFreePorts, USUAL_PORTS } from './ports.js';
 
 export interface NewAddress {

@@ -30,7 +30,7 @@ import { findSettings } from '../register/settings.js';
 import { publishTariff } from '../sharing/publishPrices.js';
 import { setUpSharing } from '../sharing/setUp.js';
 import * as answers from './answers.js';
-import { findOwnHost } from './nodeFile.js';
+import { findOwnHost } from '../office/nodeFile.js';
 import type { Ports } from './ports.js';
 
 /** Texts are as the user gave them; prices are per kWh, with a decimal point or comma. */

@@ -28,7 +28,7 @@ import { hasBackups, isContinuous, isRestoreUnfinished, RESTORED } from '../back
 import { restoreRegister } from '../backups/register.js';
 import { readKeyInfo } from '../../../operator/src/keys/keyInfo.js';
 import { formatSetUp } from './defaultDir.js';
-import { editNodeFile, renewHomesAddress } from './nodeFile.js';
+import { editNodeFile, renewHomesAddress } from '../office/nodeFile.js';
 import { findFreePorts } from './ports.js';
 import { ping } from '../office/reach.js';
 import { type PublicKey, printAccount } from '../../../core/src/ids.js';

@@ -19,7 +19,7 @@ import { type Actor, accountAt, submitTx } from '../../../operator/src/signing/s
 import { setAddress } from './address.js';
 import * as answers from './answers.js';
 import { SCRYPT_N } from './create.js';
-import { editNodeFile, findOwnHost } from './nodeFile.js';
+import { editNodeFile, findOwnHost } from '../office/nodeFile.js';
 import { ANY_PORTS, findFreePorts, USUAL_PORTS } from './ports.js';
 import { readOwnGenesis } from './restore.js';
 
