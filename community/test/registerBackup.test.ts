@@ -59,7 +59,9 @@ test('each save restores to a state of its own time, whatever happens meanwhile'
     const { files, isLogOnly } = storeDatabase(reader, { chunks, earlier, check: disturb });
     [earlier, short] = [files, short + Number(isLogOnly)];
     const to = createDir();
-    await readFiles(repository, files, ({ name }, content) => writeWhole(join(to, name), content));
+    await readFiles({ repository }, files, ({ name }, content) =>
+      writeWhole(join(to, name), content),
+    );
     const restored = open(to);
     restored.checkIntegrity();
     const { sum = 0 } = restored.get<{ sum: number }>('SELECT sum(writes) AS sum FROM slots') ?? {};

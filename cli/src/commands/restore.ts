@@ -1,6 +1,7 @@
 // `busbar restore`: the folder of a node out of its backup.
 import { join } from 'node:path';
 import type { Command } from 'commander';
+import { readOptionalCode } from '../../../community/src/recovery/code.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { loadOptions } from '../../../node/src/config.js';
 import { restoreBackup } from '../../../node/src/backup/restore.js';
@@ -14,6 +15,7 @@ interface RestoreOptions {
   readonly dir: string;
   readonly trust?: string;
   readonly erasures?: string;
+  readonly recoveryCode?: string;
   readonly json?: boolean;
 }
 
@@ -37,6 +39,7 @@ export function register(program: Command): void {
         'validators in the genesis file remain',
     )
     .option('--erasures <file>', "the register's newest erasures.txt; its members are erased again")
+    .option('--recovery-code <code>', 'opens an encrypted backup')
     .option('--json', 'one JSON document on stdout')
     .addHelpText('after', HELP)
     .action(restore);
@@ -60,7 +63,8 @@ const beginWith =
 
 async function restore(file: string, options: RestoreOptions): Promise<void> {
   const { dir, trust, erasures, json } = options;
-  const { password, state } = await restoreBackup(file, dir, beginWith(trust), (folder) => {
+  const backup = { file, keys: readOptionalCode(options.recoveryCode) };
+  const { password, state } = await restoreBackup(backup, dir, beginWith(trust), (folder) => {
     const erasureLists = restoreRegister(folder, { file, erasures });
     if (erasureLists !== undefined) printRestoreEvent({ kind: 'register', file, erasureLists });
   });

@@ -64,7 +64,7 @@ export function register(program: Command): void {
     .option('--old-machine-off', 'confirm for --restore that the old machine never runs again')
     .option(
       '--recovery-code <code>',
-      "for --restore: take a neighbour's newer copy of the register",
+      "for --restore: opens an encrypted backup, and a neighbour's newer copy of the register",
     )
     .option('--erasures <file>', 'for --restore: the newest erasures.txt of the register')
     .option('--without-neighbours', "do not wait for neighbours' newer blocks after --restore")

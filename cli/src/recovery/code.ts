@@ -1,10 +1,7 @@
 // `busbar recovery-code`: makes or removes the code, or shows who holds a copy of the register.
 import { openOffice } from '../../../community/src/office/open.js';
-import {
-  createRecoveryCode,
-  formatUtcTime,
-  removeRecoveryCode,
-} from '../../../community/src/recovery/code.js';
+import { formatUtcTime } from '../../../community/src/recovery/code.js';
+import { endRecoveryCode, renewRecoveryCode } from '../../../community/src/recovery/encryption.js';
 import { type Holder, readRecoveryStatus } from '../../../community/src/recovery/status.js';
 import { findDefaultDir } from '../../../community/src/setup/defaultDir.js';
 import { printJson, printLine } from '../../../operator/src/print.js';
@@ -53,12 +50,12 @@ export const runRecoveryCode = (options: CodeOptions): Promise<void> =>
       else for (const line of lines) printLine(line);
     };
     if (options.new === true) {
-      const recoveryCode = createRecoveryCode(office.register);
+      const recoveryCode = renewRecoveryCode(office);
       const advice = 'Keep any earlier code until busbar recovery-code shows all as up to date.';
       return print({ recoveryCode }, [...describeNewCode(recoveryCode), advice]);
     }
     if (options.off === true) {
-      removeRecoveryCode(office.register);
+      endRecoveryCode(office);
       return print({ isOff: true }, ['Each neighbour deletes its copy when it is next connected.']);
     }
     const status = await readRecoveryStatus(office);

@@ -3,11 +3,11 @@
 import { existsSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
+import { setBackupFolder } from '../../../community/src/backups/folder.js';
 import { toHex } from '../../../core/src/bytes.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { loadOptions } from '../../../node/src/config.js';
 import { backUpIfDue, listBackups } from '../../../community/src/backups/backUp.js';
-import { acceptFolder } from '../../../community/src/backups/claim.js';
 import { showPage } from '../../../operator/src/connection/showPage.js';
 import { createSignUpLink, listOperators } from '../../../community/src/access/operators.js';
 import { shipped } from '../../../operator/src/installation.js';
@@ -25,7 +25,7 @@ import {
 import { findDefaultDir, formatSetUp } from '../../../community/src/setup/defaultDir.js';
 import { editNodeFile, renewHomesAddress } from '../../../community/src/office/nodeFile.js';
 import { ANY_PORTS, findFreePorts, USUAL_PORTS } from '../../../community/src/setup/ports.js';
-import { createFirstCode, readRecoveryCode } from '../../../community/src/recovery/code.js';
+import { createFirstCode, readOptionalCode } from '../../../community/src/recovery/code.js';
 import { takeNewerCopy } from '../../../community/src/setup/takeCopy.js';
 import { askAnswers, askYesOrNo, canAsk, type GivenAnswers } from './questions.js';
 import { checkReach, ping } from '../../../community/src/office/reach.js';
@@ -106,15 +106,17 @@ async function restore(dir: string, file: string, options: SetUpOptions): Promis
       'nothing was restored: one key must never run on two machines',
     );
   printDiagnostic('Restoring the backup and checking its blocks.');
-  await restoreCommunity(file, dir, { erasures: options.erasures, report: printRestoreEvent });
+  const keys = readOptionalCode(options.recoveryCode);
+  await restoreCommunity(file, dir, {
+    erasures: options.erasures,
+    keys,
+    report: printRestoreEvent,
+  });
 }
 
 /** Returns whether the public address has changed, which a running node must be restarted for. */
 function applyPlaces(config: string, { url, backups }: SetUpOptions): boolean {
-  editNodeFile(config, (file) => {
-    if (backups !== undefined) file.console = { ...file.console, backups: resolve(backups) };
-  });
-  if (backups !== undefined) acceptFolder(config);
+  if (backups !== undefined) setBackupFolder(config, backups);
   return editNodeFile(config, (file) => {
     if (url === undefined || file.console?.url === parseUrl(url)) return;
     file.console = { ...file.console, url: parseUrl(url) };
@@ -127,8 +129,7 @@ async function prepareFolder(dir: string, options: SetUpOptions): Promise<SetUpR
   if (options.url !== undefined) parseUrl(options.url);
   if (options.erasures !== undefined && options.restore === undefined)
     throw new ProtocolError('USAGE', '--erasures applies only together with --restore');
-  const keys =
-    options.recoveryCode === undefined ? undefined : readRecoveryCode(options.recoveryCode);
+  const keys = readOptionalCode(options.recoveryCode);
   if (keys !== undefined && options.restore === undefined && !isRestoreUnfinished(dir))
     throw new ProtocolError(
       'USAGE',

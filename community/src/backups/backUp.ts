@@ -5,8 +5,12 @@ import { dirname, join, resolve } from 'node:path';
 import { present } from '../../../core/src/assert.js';
 import { DAY_MS } from '../../../core/src/time.js';
 import { makeFolder } from '../../../formats/src/files/write.js';
-import type { Explanation } from '../../../messages/src/explanation.js';
+import { ExplainedError } from '../../../messages/src/explainedError.js';
+import { explain, type Explanation } from '../../../messages/src/explanation.js';
+import { findClosedLock } from '../../../node/src/backup/lock.js';
+import { measureSpace } from '../../../node/src/backup/repository.js';
 import { saveBackup } from '../../../node/src/backup/save.js';
+import { measureFolder } from '../../../node/src/backup/saving.js';
 import {
   type BackupProblem,
   findBackupProblem,
@@ -15,6 +19,7 @@ import {
 } from '../../../node/src/backup/state.js';
 import { keyFileOf, loadOptions, type NodeOptions } from '../../../node/src/config.js';
 import { giveTo, ownerOf } from '../../../node/src/process/owner.js';
+import { STORE_DIR } from '../../../node/src/store/storeDir.js';
 import { findKeptPassword } from '../../../operator/src/keys/keystore.js';
 import { listHeld } from '../invoices/held.js';
 import { findInvitationMs } from '../neighbours/invitations.js';
@@ -140,6 +145,28 @@ export async function backUpCommunity(
     : await writeWholeFile(office, options);
   office.onProgress?.('backup', 1, 1);
   return backup;
+}
+
+/**
+ * Returns a temporary whole backup. It lies among the uploads, which an erasure and each start of
+ * the console delete. Throws NOT_READY unless backups are encrypted, and STORE_WRITE.
+ */
+export async function writeDownload({ config, register }: BackupOffice) {
+  const options = loadOptions(config);
+  if (findClosedLock(options.dataDir) === undefined)
+    throw new ExplainedError('NOT_READY', explain('errors.backup.notEncrypted'));
+  const { folder, uploads } = locateRegister(register.dir);
+  const bytes = measureFolder(join(options.dataDir, STORE_DIR)) + 2 * measureFolder(folder);
+  if (bytes > (await measureSpace(options.dataDir, folder)).spareBytes)
+    throw new ExplainedError('STORE_WRITE', explain('errors.console.diskFull'));
+  const name = `${createPrefix(options)}${formatStamp(register.now())}.backup`;
+  const [file, password] = [join(uploads, name), findKeptPassword(keyFileOf(options))];
+  makeFolder(uploads);
+  // The download may never arrive, so it releases no document.
+  await backUpRegister({ config, file, dir: register.dir, releases: false }, (files) =>
+    saveBackup(file, { config, password, register: files, hasBlocks: true }),
+  );
+  return { name, file };
 }
 
 function findChangeMs({ dir }: Register): number {

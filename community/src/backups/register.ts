@@ -3,7 +3,10 @@ import { chmodSync, existsSync, rmSync } from 'node:fs';
 import { join, relative, resolve } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
 import { ProtocolError } from '../../../core/src/errors.js';
+import { DATA } from '../../../node/src/backup/files.js';
 import { findSource, listPointPaths } from '../../../node/src/backup/findSource.js';
+import { findBackupKey } from '../../../node/src/backup/lock.js';
+import type { Unlocked } from '../../../node/src/backup/manifest.js';
 import { findNewestErasures, listRelated } from '../../../node/src/backup/related.js';
 import { makeFolder } from '../../../formats/src/files/write.js';
 import { listHeld, releaseHeld } from '../invoices/held.js';
@@ -67,7 +70,12 @@ export function listFilesBeside(register: Register): BackupFile[] {
 
 /** Calls `save` with a consistent copy of the node's register, or with no files if it has none. */
 export async function backUpRegister<Result>(
-  from: { readonly config: string; readonly file: string; readonly dir?: string },
+  from: {
+    readonly config: string;
+    readonly file: string;
+    readonly dir?: string;
+    readonly releases?: boolean;
+  },
   save: (files: readonly BackupFile[]) => Promise<Result>,
 ): Promise<Result> {
   const { config, file, dir = findRegisterDir({ config }) } = from;
@@ -87,7 +95,7 @@ export async function backUpRegister<Result>(
         { name: relative(dir, database), from: { path: copy } },
         ...listFilesBeside(register),
       ]);
-      releaseHeld(register, held);
+      if (from.releases !== false) releaseHeld(register, held);
       return result;
     } finally {
       rmSync(backupCopy, { recursive: true, force: true });
@@ -100,8 +108,8 @@ const listErasureFiles = (backups: readonly string[]): string[] =>
   backups.map(locateBackupErasures).filter((path) => existsSync(path));
 
 /** Skips damaged lists, because a failing disk may be the reason to restore another copy. */
-function salvageErasures(repository: string): string[] {
-  const beside = listErasureFiles(listPointPaths(repository)).flatMap((path) => {
+function salvageErasures(from: Unlocked): string[] {
+  const beside = listErasureFiles(listPointPaths(from.repository)).flatMap((path) => {
     try {
       return readErasures(path);
     } catch (error) {
@@ -109,7 +117,7 @@ function salvageErasures(repository: string): string[] {
       throw error;
     }
   });
-  return [...beside, ...(parseErasures(findNewestErasures(repository) ?? '') ?? [])];
+  return [...beside, ...(parseErasures(findNewestErasures(from) ?? '') ?? [])];
 }
 
 /**
@@ -126,7 +134,10 @@ export function restoreRegister(
   const points = source.form === 'file' ? [file] : listPointPaths(source.repository);
   const lists = [...listErasureFiles(points), ...(erasures === undefined ? [] : [erasures])];
   // The source may be an old copy, whose lists lack what the folder in use has recorded since.
-  const later = listRelated(file, dir).flatMap(salvageErasures);
+  const key = findBackupKey(join(dir, DATA));
+  const later = listRelated(file, dir).flatMap((repository) =>
+    salvageErasures({ repository, key }),
+  );
   addErasures(locateRegister(dir).erasures, [...lists.flatMap(readErasures), ...later]);
   const register = openRegister(dir);
   // Retention waits until the restored node has checked its clock.

@@ -2,6 +2,7 @@
 import { createHash } from 'node:crypto';
 import { statSync } from 'node:fs';
 import { locateNodeFiles } from '../../../node/src/backup/files.js';
+import { locateState } from '../../../node/src/backup/state.js';
 import type { NodeOptions } from '../../../node/src/config.js';
 import { locateRegister } from '../register/database.js';
 
@@ -14,6 +15,6 @@ function stampFile(path: string | undefined): string {
 export function computeStamp(config: string, options: NodeOptions, dir: string): string {
   const { database, log, erasures } = locateRegister(dir);
   const ofNode = locateNodeFiles(config, options).map(([, path]) => path);
-  const paths = [config, database, log, erasures, ...ofNode];
+  const paths = [config, database, log, erasures, locateState(options.dataDir, 'key'), ...ofNode];
   return createHash('sha256').update(paths.map(stampFile).join()).digest('hex');
 }

@@ -1,6 +1,6 @@
 // Founds a community from the answers of the first-start page, as `busbar setup` does.
-import { accessSync, constants, existsSync, statSync } from 'node:fs';
-import { isAbsolute, join } from 'node:path';
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
 import type { z } from 'zod';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { ExplainedError } from '../../../messages/src/explainedError.js';
@@ -8,6 +8,7 @@ import { explain } from '../../../messages/src/explanation.js';
 import { loadOptions } from '../../../node/src/config.js';
 import { backUpIfDue } from '../backups/backUp.js';
 import { acceptFolder } from '../backups/claim.js';
+import { checkBackupFolder } from '../backups/folder.js';
 import type { Launcher, StepContext } from '../launcher/steps.js';
 import { openOffice } from '../office/open.js';
 import { useRegister } from '../office/openRegister.js';
@@ -48,17 +49,6 @@ export function listFoundingDefaults(context: StepContext) {
     country: country && updateCountry(country),
     homesHost: suggestHost(context),
   };
-}
-
-/** No page can change the folder later, and invoices wait while backups fail. */
-function checkBackupFolder(folder: string): void {
-  try {
-    accessSync(folder, constants.W_OK);
-    if (isAbsolute(folder) && statSync(folder).isDirectory()) return;
-  } catch {
-    // It is missing or protected, which the refusal covers.
-  }
-  throw new ExplainedError('USAGE', explain('errors.firstStart.backupFolder', { folder }));
 }
 
 function explainInterval(error: unknown): never {

@@ -5,9 +5,10 @@ import type { z } from 'zod';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { ExplainedError } from '../../../messages/src/explainedError.js';
 import { explain } from '../../../messages/src/explanation.js';
+import type { RecoveryKeys } from '../../../node/src/registerCopy/sealing.js';
 import { createDirectories, replaceFile } from '../../../platform/src/directory.js';
 import type { StepContext } from '../launcher/steps.js';
-import { readRecoveryCode } from '../recovery/code.js';
+import { readOptionalCode } from '../recovery/code.js';
 import { parseErasures } from '../register/erasureList.js';
 import {
   finishRestore,
@@ -36,7 +37,7 @@ export function draftRestore(
 ): DraftOf<'restoreCommunity'> {
   const uploads = locateUploads(context.folders);
   if (!isOldMachineOff) throw new ExplainedError('USAGE', explain('errors.firstStart.oldMachine'));
-  if (recoveryCode !== undefined) readRecoveryCode(recoveryCode);
+  readOptionalCode(recoveryCode);
   if (path === undefined && !existsSync(uploads.backup))
     throw new ExplainedError('NOT_FOUND', explain('errors.console.uploadExpired'));
   if (path !== undefined && !(isAbsolute(path) && existsSync(path)))
@@ -73,18 +74,25 @@ function reportEvent(job: Job, event: RestoreEvent): void {
   }
 }
 
-async function unpack(job: Job, { source, homesHost }: DraftOf<'restoreCommunity'>): Promise<void> {
+async function unpack(
+  job: Job,
+  { source, homesHost }: DraftOf<'restoreCommunity'>,
+  keys: RecoveryKeys | undefined,
+): Promise<void> {
   const { folders } = job.launcher;
   const { erasures, backup } = locateUploads(folders);
   job.begin('unpacking');
   await restoreCommunity(source, folders.community, {
     erasures: existsSync(erasures) ? erasures : undefined,
+    keys,
     homesHost,
     report: (event) => reportEvent(job, event),
   }).catch((error: unknown) => {
     if (!(error instanceof ProtocolError) || error instanceof ExplainedError) throw error;
     if (error.code === 'NOT_FOUND')
       throw new ExplainedError(error.code, explain('errors.firstStart.noBackup', { path: source }));
+    if (error.data.remedy === 'recovery-code')
+      throw new ExplainedError(error.code, explain('errors.backup.needsCode'), error.data);
     if (error.code !== 'FILE_FORMAT') throw error;
     job.launcher.log(error.message);
     const isUpload = source === backup;
@@ -102,12 +110,12 @@ export async function restoreAndStart(
   const { signal } = job;
   const dir = job.launcher.folders.community;
   const report = (event: RestoreEvent): void => reportEvent(job, event);
-  if (!existsSync(join(dir, 'node.toml'))) await unpack(job, draft);
+  const keys = readOptionalCode(recoveryCode);
+  if (!existsSync(join(dir, 'node.toml'))) await unpack(job, draft, keys);
   signal.throwIfAborted();
   if (isRestoreUnfinished(dir)) {
     // A loss is accepted only after an attempt that has looked for the copy.
     if (!acceptsLoss) {
-      const keys = recoveryCode === undefined ? undefined : readRecoveryCode(recoveryCode);
       if (keys !== undefined) job.begin('copy');
       await takeNewerCopy(dir, keys, { report });
       signal.throwIfAborted();

@@ -62,5 +62,8 @@ export function readRecoveryCode(text: string): RecoveryKeys {
   throw new ExplainedError('USAGE', explain('errors.setup.recoveryCode'));
 }
 
+export const readOptionalCode = (text: string | undefined): RecoveryKeys | undefined =>
+  text === undefined ? undefined : readRecoveryCode(text);
+
 export const formatUtcTime = (ms: number): string =>
   `${new Date(ms).toISOString().slice(0, 16).replace('T', ' ')} UTC`;

@@ -10,6 +10,7 @@ import { equalBytes, toHex } from '../../../core/src/bytes.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { restoreBackup } from '../../../node/src/backup/restore.js';
 import { keyFileOf, loadOptions, type NodeOptions } from '../../../node/src/config.js';
+import type { RecoveryKeys } from '../../../node/src/registerCopy/sealing.js';
 import { createDirectories, replaceFile } from '../../../platform/src/directory.js';
 import { readGenesisFile } from '../../../node/src/process/process.js';
 import { assertKeyUnused } from '../../../node/src/signer/assertUnused.js';
@@ -73,6 +74,8 @@ async function checkOldMachineOff(options: NodeOptions): Promise<void> {
 
 interface RestoreOptions extends Reporter {
   readonly erasures?: string | undefined;
+  /** Those of the recovery code, which an encrypted backup needs. */
+  readonly keys?: RecoveryKeys | undefined;
   /** As `renewHomesAddress` takes it. */
   readonly homesHost?: string | null | undefined;
 }
@@ -108,7 +111,7 @@ async function adaptToMachine(
 export async function restoreCommunity(
   file: string,
   dir: string,
-  { erasures, homesHost, report }: RestoreOptions = {},
+  { erasures, keys, homesHost, report }: RestoreOptions = {},
 ): Promise<void> {
   const finish = async (folder: string, recovered: Recovered): Promise<void> => {
     const config = join(folder, 'node.toml');
@@ -128,7 +131,7 @@ export async function restoreCommunity(
     await adaptToMachine(config, { homesHost, report });
     writeText(join(folder, RESTORED), JSON.stringify(facts), { flush: true });
   };
-  await restoreBackup(file, dir, async () => undefined, finish);
+  await restoreBackup({ file, keys }, dir, async () => undefined, finish);
 }
 
 /** A whole backup enters itself in the register just before it copies it. */
@@ -301,11 +304,12 @@ async function askOthers(dir: string, withoutNeighbours: boolean, given: FinishO
   let chain = await inspectChain(options);
   // The neighbours' blocks may admit further neighbours and homes, or promote neighbours.
   const asked = new Set<string>();
-  for (let isFirst = true; chain.isSoleValidator; isFirst = false) {
+  // The first round also listens for neighbours that the backup does not know.
+  for (let listens = !withoutNeighbours; chain.isSoleValidator; listens = false) {
     const isNew = (key: string): boolean => !asked.has(key);
     const neighbours = withoutNeighbours ? [] : chain.neighbours.filter(isNew);
     const homes = options.homes.listen === undefined ? [] : chain.homes.filter(isNew);
-    if (neighbours.length + homes.length === 0 && !isFirst) break;
+    if (neighbours.length + homes.length === 0 && !listens) break;
     createDirectories(locateSeenHeights(options.dataDir));
     const waiting = { neighboursMs: waitMs, homesMs, report, signal };
     const silent = await catchUp(config, { ...chain, neighbours, homes }, waiting);

@@ -3,8 +3,8 @@
 import { closeSync, openSync, readSync, statSync } from 'node:fs';
 import { ProtocolError } from '../../../core/src/errors.js';
 
-/** In hex: gzip, and an array of MessagePack. */
-const FIRST_BYTES = { backup: /^1f8b/, snapshot: /^(9|dc|dd)/, replay: /^(9|dc|dd)/ };
+/** In hex: gzip or the mark of an encrypted backup, and an array of MessagePack. */
+const FIRST_BYTES = { backup: /^(1f8b|bbec)/, snapshot: /^(9|dc|dd)/, replay: /^(9|dc|dd)/ };
 
 /** undefined: nothing is there to lose, or the write will say what is wrong. */
 function firstBytesOf(file: string): string | undefined {

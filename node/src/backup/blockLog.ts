@@ -2,14 +2,16 @@
 // backup (reliability D30). It has one request to the backup disk under way at most, so a disk that
 // hangs takes one thread of the pool and nothing else.
 import { basename } from 'node:path';
+import { isDeepStrictEqual } from 'node:util';
 import { largest } from '../../../core/src/amount.js';
 import { equalBytes } from '../../../core/src/bytes.js';
 import type { Hash } from '../../../core/src/hash.js';
 import type { Log } from '../ports.js';
 import type { BlockStore } from '../store/store.js';
+import type { BackupKey } from './encryption.js';
 import type { LoggedBlock } from './logFile.js';
 import { LogWriter, SEGMENT_BYTES } from './logWriter.js';
-import { checkOwnership, locateChain, measureSpace } from './repository.js';
+import { locateChain, measureSpace, prepareWriting } from './repository.js';
 import {
   BackupError,
   type BackupProblem,
@@ -160,8 +162,8 @@ export class BlockLog {
       return false;
     }
     this.#claim = claim;
-    await checkOwnership(dataDir, claim);
-    const writer = await this.#openWriter(locateChain(claim));
+    const key = await prepareWriting(dataDir, claim);
+    const writer = await this.#openWriter(locateChain(claim), key);
     if (this.#isStopped) return false;
     if (this.#isAhead(writer)) throw new BackupError(claim.repository, { kind: 'ahead' });
     const blocks = this.#collect(writer.end + 1n);
@@ -178,13 +180,14 @@ export class BlockLog {
     return true;
   }
 
-  async #openWriter(chain: string): Promise<LogWriter> {
-    const before = this.#writer?.chain === chain ? this.#writer : undefined;
+  async #openWriter(chain: string, key: BackupKey): Promise<LogWriter> {
+    const isSame = this.#writer?.chain === chain && isDeepStrictEqual(this.#writer.key, key);
+    const before = isSame ? this.#writer : undefined;
     if (before !== undefined && this.#ticks - this.#checkedTick < CHECK_TICKS) {
       if (this.#needsCopy) await before.skipToCopy();
       return before;
     }
-    const writer = await LogWriter.open(chain, this.#findTip());
+    const writer = await LogWriter.open(chain, this.#findTip(), key);
     if (writer.end < (before?.end ?? writer.highest))
       this.#needs.log.warn(
         { height: `${writer.end + 1n}` },

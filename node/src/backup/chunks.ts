@@ -3,15 +3,19 @@ import { closeSync, existsSync, fstatSync, openSync, readdirSync, rmSync, statSy
 import { dirname, join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { makeDirectory } from '../../../platform/src/directory.js';
+import { type BackupKey, encrypt } from './encryption.js';
 import { CHUNKS, findChunk, hashChunk, locateChunk, type StoredFile } from './manifest.js';
 import type { PackedFile } from './pack.js';
 import { inheritOwner, PART, replaceShared } from './replaceShared.js';
 import { splitBytes, splitFile } from './split.js';
 import { BackupError } from './state.js';
 
+const ALL_ENCRYPTED = 'encrypted';
+
 export interface ChunkOptions {
   /** More is refused. */
   readonly spareBytes: number;
+  readonly key?: BackupKey;
   /** Called for each chunk that is read. */
   readonly onChunk?: (() => void) | undefined;
 }
@@ -81,9 +85,23 @@ export class Chunks {
       makeDirectory(folder);
       inheritOwner(folder);
     }
-    replaceShared(path, packed);
+    replaceShared(path, encrypt(packed, this.#options.key));
     this.writtenBytes += packed.length;
     this.#known.add(hash);
+  }
+
+  /** Encrypts, once, the chunks from before the repository had a key. */
+  encryptEarlier(): void {
+    const { key, onChunk } = this.#options;
+    const mark = join(this.#repository, ALL_ENCRYPTED);
+    if (key === undefined || existsSync(mark)) return;
+    for (const hash of this.#known) {
+      const plain = findChunk({ repository: this.#repository }, hash);
+      const packed = plain && encrypt(gzipSync(plain, { level: 1 }), key);
+      if (packed) replaceShared(locateChunk(this.#repository, hash), packed);
+      onChunk?.();
+    }
+    replaceShared(mark, '');
   }
 
   /** Deletes the chunks that none of these files needs. */
@@ -96,7 +114,8 @@ export class Chunks {
   removeDamaged(): number {
     const before = this.#known.size;
     for (const hash of this.#known) {
-      if (findChunk(this.#repository, hash) === undefined) this.#remove(hash);
+      if (findChunk({ repository: this.#repository, key: this.#options.key }, hash) === undefined)
+        this.#remove(hash);
       this.#options.onChunk?.();
     }
     return before - this.#known.size;

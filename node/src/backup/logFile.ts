@@ -1,10 +1,11 @@
 // The files of the block log. A segment is named for its first height and holds records of
 // length u32 | envelope(height, block length u32 | block | certificate). It counts up to its first
-// damaged record, or until the next segment begins.
+// damaged record, or until the next segment begins. What follows the height may be encrypted.
 import { readFile, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { concatBytes, u32be } from '../../../core/src/bytes.js';
 import { seal, unseal } from '../store/envelope.js';
+import { type BackupKey, decrypt, encrypt } from './encryption.js';
 import { ifAbsent, listNames, listStoreCopies } from './repository.js';
 
 export interface LoggedBlock {
@@ -23,23 +24,27 @@ const LENGTH_BYTES = 4;
 
 export const locateSegment = (chain: string, first: bigint): string => join(chain, `${first}.log`);
 
-export function encodeRecord({ height, block, certificate }: LoggedBlock): Uint8Array {
-  const { value } = seal(NO_KEY, height, concatBytes(u32be(block.length), block, certificate));
+export function encodeRecord(
+  { height, block, certificate }: LoggedBlock,
+  key: BackupKey,
+): Uint8Array {
+  const payload = concatBytes(u32be(block.length), block, certificate);
+  const { value } = seal(NO_KEY, height, encrypt(payload, key));
   return concatBytes(u32be(value.length), value);
 }
 
-function* decodeRecords(bytes: Buffer): Generator<LoggedBlock> {
+type LogRecord = ReturnType<typeof unseal>;
+
+function* decodeRecords(bytes: Buffer): Generator<LogRecord> {
   for (let at = 0; at + LENGTH_BYTES <= bytes.length; ) {
     const end = at + LENGTH_BYTES + bytes.readUInt32BE(at);
-    let opened: ReturnType<typeof unseal>;
+    let opened: LogRecord;
     try {
       opened = unseal(NO_KEY, new Uint8Array(bytes.subarray(at + LENGTH_BYTES, end)));
     } catch {
       return;
     }
-    const { height, payload } = opened;
-    const split = LENGTH_BYTES + bytes.readUInt32BE(at + LENGTH_BYTES + payload.byteOffset);
-    yield { height, block: payload.slice(LENGTH_BYTES, split), certificate: payload.slice(split) };
+    yield opened;
     at = end;
   }
 }
@@ -58,8 +63,7 @@ const readSegment = ({ path }: Segment): Promise<Buffer> =>
     error.code === 'EIO' ? Buffer.alloc(0) : ifAbsent(Buffer.alloc(0))(error),
   );
 
-/** The blocks that follow `after` without a gap. */
-export async function* readLog(chain: string, after: bigint): AsyncGenerator<LoggedBlock> {
+async function* readRecords(chain: string, after: bigint): AsyncGenerator<LogRecord> {
   const segments = await listSegments(chain);
   let next = after + 1n;
   for (const [i, segment] of segments.entries()) {
@@ -74,11 +78,25 @@ export async function* readLog(chain: string, after: bigint): AsyncGenerator<Log
   }
 }
 
+/** The blocks that follow `after` without a gap. */
+export async function* readLog(
+  chain: string,
+  after: bigint,
+  key?: BackupKey,
+): AsyncGenerator<LoggedBlock> {
+  for await (const { height, payload } of readRecords(chain, after)) {
+    const bytes = decrypt(payload, key);
+    if (bytes === undefined) return;
+    const split = LENGTH_BYTES + new DataView(bytes.buffer, bytes.byteOffset).getUint32(0);
+    yield { height, block: bytes.slice(LENGTH_BYTES, split), certificate: bytes.slice(split) };
+  }
+}
+
 /** The highest block that a generation has ever held, also beyond a damaged part. */
 export async function findNewestHeight(chain: string): Promise<bigint> {
   const last = (await listSegments(chain)).at(-1);
   let height = last === undefined ? 0n : last.first - 1n;
-  for await (const record of readLog(chain, height)) height = record.height;
+  for await (const record of readRecords(chain, height)) height = record.height;
   const copied = (await listStoreCopies(chain))[0]?.height ?? 0n;
   return copied > height ? copied : height;
 }

@@ -3,6 +3,7 @@ import { open, rm } from 'node:fs/promises';
 import { decodeBlock } from '../../../core/src/block.js';
 import { concatBytes } from '../../../core/src/bytes.js';
 import type { Hash } from '../../../core/src/hash.js';
+import type { BackupKey } from './encryption.js';
 import { encodeRecord, type LoggedBlock, listSegments, locateSegment, readLog } from './logFile.js';
 import { listStoreCopies, syncFolder } from './repository.js';
 
@@ -11,6 +12,7 @@ export const SEGMENT_BYTES = 256 * 1024;
 
 export class LogWriter {
   readonly chain: string;
+  readonly key: BackupKey;
   /** A restore from this generation would reach this height. */
   end = 0n;
   /** The hash of the block at `end`, if it was read from the log and nobody has compared it yet. */
@@ -20,18 +22,19 @@ export class LogWriter {
   hasCopy = false;
   #segment: { readonly path: string; readonly bytes: number } | undefined;
 
-  private constructor(chain: string) {
+  private constructor(chain: string, key: BackupKey) {
+    this.key = key;
     this.chain = chain;
   }
 
   /** Reads the log back. A new one begins after `tip`. */
-  static async open(chain: string, tip: bigint): Promise<LogWriter> {
-    const writer = new LogWriter(chain);
+  static async open(chain: string, tip: bigint, key: BackupKey): Promise<LogWriter> {
+    const writer = new LogWriter(chain, key);
     const segments = await listSegments(chain);
     await writer.skipToCopy();
     if (!writer.hasCopy) writer.end = (segments[0]?.first ?? tip + 1n) - 1n;
     let last: LoggedBlock | undefined;
-    for await (const record of readLog(chain, writer.end)) last = record;
+    for await (const record of readLog(chain, writer.end, key)) last = record;
     writer.end = last?.height ?? writer.end;
     writer.unchecked = last && decodeBlock(last.block)?.hash;
     writer.highest = (segments.at(-1)?.first ?? 1n) - 1n;
@@ -50,7 +53,7 @@ export class LogWriter {
 
   /** Durable when it resolves. False if somebody has changed the segment: open the log again. */
   async append(blocks: readonly LoggedBlock[]): Promise<boolean> {
-    const bytes = concatBytes(...blocks.map(encodeRecord));
+    const bytes = concatBytes(...blocks.map((block) => encodeRecord(block, this.key)));
     const current = this.#segment;
     // After a failure the segment may have a torn tail, and is never continued.
     this.#segment = undefined;

@@ -1,11 +1,12 @@
 // A manifest lists files by their chunks. Manifests and chunks are gzip files, and a chunk is named
-// for the SHA-256 of its content.
+// for the SHA-256 of its content. Only chunks are encrypted.
 import { createHash } from 'node:crypto';
 import { join } from 'node:path';
 import { gunzipSync, gzipSync } from 'node:zlib';
 import { z } from 'zod';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { readBoundedFile } from '../../../platform/src/textFile.js';
+import { type BackupKey, decrypt } from './encryption.js';
 import type { TakeFile } from './pack.js';
 import { replaceShared } from './replaceShared.js';
 import { MAX_CHUNK_BYTES } from './split.js';
@@ -31,6 +32,11 @@ const manifest = z.object({
 });
 export type Manifest = z.infer<typeof manifest>;
 
+export interface Unlocked {
+  readonly repository: string;
+  readonly key?: BackupKey;
+}
+
 export const hashChunk = (bytes: Uint8Array): string =>
   createHash('sha256').update(bytes).digest('hex');
 
@@ -38,9 +44,10 @@ export const locateChunk = (repository: string, hash: string): string =>
   join(repository, CHUNKS, hash.charAt(0), hash);
 
 /** Undefined if the file is absent or damaged. Other errors, such as a refusal, are no damage. */
-function findUnpacked(path: string, maxBytes: number): Buffer | undefined {
+function findUnpacked(path: string, maxBytes: number, key?: BackupKey): Buffer | undefined {
   try {
-    return gunzipSync(readBoundedFile(path, 2 * maxBytes), { maxOutputLength: maxBytes });
+    const packed = decrypt(readBoundedFile(path, 2 * maxBytes), key);
+    return packed && gunzipSync(packed, { maxOutputLength: maxBytes });
   } catch (error) {
     const { code, syscall } = error as NodeJS.ErrnoException;
     if (syscall === undefined || code === 'ENOENT' || code === 'EIO') return undefined;
@@ -60,22 +67,22 @@ export function findManifest(path: string): Manifest | undefined {
 export const writeManifest = (path: string, content: Manifest): void =>
   replaceShared(path, gzipSync(JSON.stringify(content), { level: 1 }));
 
-export function findChunk(repository: string, hash: string): Buffer | undefined {
-  const bytes = findUnpacked(locateChunk(repository, hash), MAX_CHUNK_BYTES);
+export function findChunk({ repository, key }: Unlocked, hash: string): Buffer | undefined {
+  const bytes = findUnpacked(locateChunk(repository, hash), MAX_CHUNK_BYTES, key);
   return bytes !== undefined && hashChunk(bytes) === hash ? bytes : undefined;
 }
 
 /** Throws FILE_FORMAT, and what `take` throws. */
 export async function readFiles(
-  repository: string,
+  from: Unlocked,
   files: readonly StoredFile[],
   take: TakeFile,
 ): Promise<void> {
   async function* readContent({ name, chunks }: StoredFile): AsyncGenerator<Uint8Array> {
     for (const hash of chunks) {
-      const bytes = findChunk(repository, hash);
+      const bytes = findChunk(from, hash);
       if (bytes === undefined)
-        throw new ProtocolError('FILE_FORMAT', `${repository}: a part of ${name} is damaged`);
+        throw new ProtocolError('FILE_FORMAT', `${from.repository}: a part of ${name} is damaged`);
       yield bytes;
     }
   }

@@ -103,11 +103,15 @@ export function removeHalf(path: string): void {
 }
 
 /** The name is there once the whole file is on the disk. Throws STORE_WRITE. */
-export async function writePack(file: string, files: readonly PackedFile[]): Promise<void> {
+export async function writePack(
+  file: string,
+  files: readonly PackedFile[],
+  wrap = (archive: AsyncIterable<Uint8Array>) => archive,
+): Promise<void> {
   const beside = `${file}.part`;
   try {
     rmSync(beside, { force: true });
-    await writeWhole(beside, piped(Readable.from(packed(files)), createGzip({ level: 1 })));
+    await writeWhole(beside, wrap(piped(Readable.from(packed(files)), createGzip({ level: 1 }))));
     await rename(beside, file);
     syncDirectory(dirname(file));
   } catch (cause) {
@@ -164,8 +168,12 @@ export type TakeFile = (
 ) => Promise<void>;
 
 /** Throws NOT_FOUND, FILE_FORMAT, and what `take` throws. */
-export async function readPack(file: string, take: TakeFile): Promise<void> {
-  const stored = createReadStream(file);
+export async function readPack(
+  file: string,
+  take: TakeFile,
+  archive?: AsyncIterable<Uint8Array>,
+): Promise<void> {
+  const stored = archive ? Readable.from(archive) : createReadStream(file);
   const unpacked = piped(stored, createGunzip());
   const source = new Source(unpacked);
   try {

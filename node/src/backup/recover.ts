@@ -1,15 +1,16 @@
 // Takes a node's files and its newest blocks out of a repository. Whichever register is asked for,
 // the blocks are the newest, because a sole validator would otherwise sign their heights again.
 import { copyFileSync, renameSync, rmSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { join } from 'node:path';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { decodeHeader } from '../../../core/src/header.js';
 import { readGenesisFile } from '../process/genesisFile.js';
 import { hasStore, withStore } from '../store/stopped.js';
 import { DATA, GENESIS, isOfRegister, STORE } from './files.js';
 import type { Source } from './findSource.js';
+import { type Unlocking, unlockRepository } from './lock.js';
 import { findNewestHeight } from './logFile.js';
-import { findChunk, findManifest, type Manifest, readFiles } from './manifest.js';
+import { findChunk, findManifest, type Manifest, readFiles, type Unlocked } from './manifest.js';
 import type { TakeFile } from './pack.js';
 import { ERASURES, listNewestFirst, listRelated } from './related.js';
 import { type Replayed, replayLogs } from './replay.js';
@@ -28,7 +29,7 @@ export interface Recovered extends Replayed {
 }
 
 /** The folder that is being restored. */
-export interface Target {
+export interface Target extends Unlocking {
   readonly folder: string;
   /** Each call gives a writer for one more set of files. */
   readonly createTake: () => TakeFile;
@@ -40,17 +41,17 @@ const isDamage = (error: unknown): boolean =>
   error instanceof ProtocolError && ['FILE_FORMAT', 'STORE_DAMAGED'].includes(error.code);
 
 /** Undefined if no copy of the store is whole. */
-async function recoverChain(repository: string, target: Target) {
+async function recoverChain(from: Unlocked, target: Target) {
   const { folder, createTake } = target;
   const genesis = readGenesisFile(join(folder, GENESIS));
-  const chains = await listChains(repository);
+  const chains = await listChains(from.repository);
   const damaged: string[] = [];
   for (const chain of chains)
     for (const { path } of await listStoreCopies(chain)) {
       try {
         const files = findManifest(path)?.files;
         if (files === undefined) throw new ProtocolError('FILE_FORMAT', `${path} is damaged`);
-        await readFiles(repository, files, createTake());
+        await readFiles(from, files, createTake());
         // A restored machine may have logged blocks before it had copied its store.
         const logs = [...new Set([chain, chains[0] ?? chain])];
         const replayed = await replayLogs(join(folder, DATA), genesis, logs);
@@ -67,34 +68,35 @@ async function recoverChain(repository: string, target: Target) {
   return undefined;
 }
 
-function findWholeManifest(path: string): Manifest | undefined {
+function findWholeManifest(from: Unlocked, path: string): Manifest | undefined {
   const manifest = findManifest(path);
-  const isWhole = (hash: string): boolean => findChunk(dirname(path), hash) !== undefined;
+  const isWhole = (hash: string): boolean => findChunk(from, hash) !== undefined;
   return manifest?.files.every(({ chunks }) => chunks.every(isWhole)) ? manifest : undefined;
 }
 
 /** The newest manifest of the node's files that is whole. */
-function selectNewest(repository: string) {
+function selectNewest(from: Unlocked) {
   const damaged: string[] = [];
-  for (const path of listNewestFirst(repository)) {
-    const manifest = findWholeManifest(path);
+  for (const path of listNewestFirst(from.repository)) {
+    const manifest = findWholeManifest(from, path);
     if (manifest !== undefined) return { manifest, damaged };
     damaged.push(path);
   }
-  throw refuseDamaged(repository);
+  throw refuseDamaged(from.repository);
 }
 
 const refuseDamaged = (path: string): ProtocolError =>
   new ProtocolError('FILE_FORMAT', `${path} is damaged or incomplete: restore another backup`);
 
-/** Throws FILE_FORMAT, STORE_WRITE. */
+/** Throws FILE_FORMAT, NOT_ALLOWED, STORE_WRITE. */
 export async function recoverFromRepository(
   source: Exclude<Source, { form: 'file' }>,
   target: Target,
 ): Promise<Recovered> {
   const { repository, form } = source;
-  const { manifest: newest, damaged } = selectNewest(repository);
-  const wanted = source.form === 'point' ? findWholeManifest(source.file) : newest;
+  const from = { repository, key: await unlockRepository(repository, target) };
+  const { manifest: newest, damaged } = selectNewest(from);
+  const wanted = source.form === 'point' ? findWholeManifest(from, source.file) : newest;
   if (wanted === undefined) throw refuseDamaged(source.form === 'point' ? source.file : repository);
   // The newest list of erasures applies to an older register too.
   const isFromPoint = (name: string): boolean => isOfRegister(name) && name !== ERASURES;
@@ -102,8 +104,8 @@ export async function recoverFromRepository(
     ...newest.files.filter(({ name }) => !isFromPoint(name)),
     ...wanted.files.filter(({ name }) => isFromPoint(name)),
   ];
-  await readFiles(repository, files, target.createTake());
-  const chain = await recoverChain(repository, target);
+  await readFiles(from, files, target.createTake());
+  const chain = await recoverChain(from, target);
   if (chain === undefined) throw refuseDamaged(repository);
   // The source may be an old copy of the folder that the community goes on using.
   const best = await takeNewerBlocks(chain, repository, target);
@@ -144,12 +146,13 @@ async function takeNewerBlocks(own: RecoveredChain, source: string, target: Targ
     const [chain] = await listChains(repository);
     const newestHeight = chain === undefined ? 0n : await findNewestHeight(chain);
     if (newestHeight <= best.newestHeight) continue;
+    const from = { repository, key: await unlockRepository(repository, target) };
     for (const path of paths) renameSync(path, `${path}.file`);
-    const { files = [] } = findWholeManifest(join(repository, LATEST)) ?? {};
+    const { files = [] } = findWholeManifest(from, join(repository, LATEST)) ?? {};
     const genesis = files.filter(({ name }) => name === GENESIS);
-    if (genesis.length > 0) await readFiles(repository, genesis, target.createTake());
+    if (genesis.length > 0) await readFiles(from, genesis, target.createTake());
     else copyFileSync(join(folder, `${GENESIS}.file`), join(folder, GENESIS));
-    const found = await recoverChain(repository, target);
+    const found = await recoverChain(from, target);
     const isNewer = found !== undefined && found.height > best.height;
     for (const path of paths) {
       rmSync(isNewer ? `${path}.file` : path, { recursive: true, force: true });

@@ -7,7 +7,7 @@ import { loadOptions } from '../config.js';
 import { readGenesisFile } from '../process/genesisFile.js';
 import { GENESIS } from './files.js';
 import { listPointPaths, listRepositories } from './findSource.js';
-import { findChunk, findManifest } from './manifest.js';
+import { findChunk, findManifest, type Unlocked } from './manifest.js';
 import { LATEST } from './repository.js';
 
 export const ERASURES = 'register/erasures.txt';
@@ -31,10 +31,10 @@ export function listRelated(file: string, folder: string): string[] {
 }
 
 /** The text of a repository's newest list of erasures that is whole. */
-export function findNewestErasures(repository: string): string | undefined {
-  for (const path of listNewestFirst(repository)) {
+export function findNewestErasures(from: Unlocked): string | undefined {
+  for (const path of listNewestFirst(from.repository)) {
     const file = findManifest(path)?.files.find(({ name }) => name === ERASURES);
-    const chunks = file?.chunks.map((hash) => findChunk(repository, hash));
+    const chunks = file?.chunks.map((hash) => findChunk(from, hash));
     if (chunks?.every((chunk) => chunk !== undefined)) return Buffer.concat(chunks).toString();
   }
   return undefined;

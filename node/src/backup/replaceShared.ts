@@ -17,7 +17,11 @@ export interface ReplaceOptions {
 export function inheritOwner(path: string): void {
   if (process.getuid?.() !== 0) return;
   const { uid, gid } = statSync(dirname(path));
-  if (uid !== 0) lchownSync(path, uid, gid);
+  try {
+    if (uid !== 0) lchownSync(path, uid, gid);
+  } catch {
+    // Network storage and FAT give every file the same owner.
+  }
 }
 
 /** Throws what the disk says. */

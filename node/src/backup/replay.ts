@@ -4,6 +4,7 @@ import { decodeCertificate } from '../../../core/src/vote.js';
 import type { Genesis } from '../../../state/src/genesis/genesis.js';
 import { openOfflineEngine } from '../engine/offline.js';
 import { withStore } from '../store/stopped.js';
+import { findBackupKey } from './lock.js';
 import { readLog } from './logFile.js';
 
 export interface Replayed {
@@ -22,9 +23,9 @@ export function replayLogs(
 ): Promise<Replayed> {
   return withStore(dataDir, async (store) => {
     const { executor, append } = await openOfflineEngine(store, genesis, { dataDir });
-    const { at } = executor;
+    const [{ at }, key] = [executor, findBackupKey(dataDir)];
     for (const chain of chains)
-      for await (const logged of readLog(chain, executor.at.parent.height)) {
+      for await (const logged of readLog(chain, executor.at.parent.height, key)) {
         const block = decodeBlock(logged.block);
         const certificate = decodeCertificate(logged.certificate);
         if (!block || !certificate || (await append(block, certificate)) !== undefined) break;

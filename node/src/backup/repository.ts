@@ -1,6 +1,7 @@
 // The layout of a repository of continuous backups, and who may write to it (reliability D30).
 //
 //   owner                                the generation that writes here
+//   lock, lock.spare                     the key of chunks and blocks, if they are encrypted
 //   chunks/H/HASH                        the content of all files, shared between manifests
 //   latest, TIME.point                   manifests of the register and the node's files
 //   chain/GENERATION/NUMBER-HEIGHT.copy  manifests of the store
@@ -13,6 +14,8 @@ import { lchown, mkdir, open, readdir, readFile, rename, stat, statfs } from 'no
 import { dirname, join } from 'node:path';
 import { ownerOf } from '../process/owner.js';
 import { imageIn } from '../image/file.js';
+import type { BackupKey } from './encryption.js';
+import { LOCK_FILES, readLocks } from './lock.js';
 import { BackupError, type Claim, findState, writeState } from './state.js';
 
 export const OWNER = 'owner';
@@ -67,17 +70,21 @@ async function createFolder(path: string, dataDir: string): Promise<void> {
   await syncFolder(dirname(path));
 }
 
-async function takeRepository(dataDir: string, claim: Claim): Promise<void> {
-  await createFolder(locateChain(claim), dataDir);
-  const part = join(claim.repository, `${OWNER}.${randomBytes(4).toString('hex')}.next`);
+async function writeSynced(path: string, text: string, dataDir: string): Promise<void> {
+  const part = `${path}.${randomBytes(4).toString('hex')}.next`;
   const handle = await open(part, 'w', 0o600);
   await handle
-    .writeFile(`${OWNER_HEAD}${claim.generation}\n`)
+    .writeFile(text)
     .then(() => handle.sync())
     .finally(() => handle.close());
   await handOver(part, dataDir);
-  await rename(part, join(claim.repository, OWNER));
-  await syncFolder(claim.repository);
+  await rename(part, path);
+  await syncFolder(dirname(path));
+}
+
+async function takeRepository(dataDir: string, claim: Claim): Promise<void> {
+  await createFolder(locateChain(claim), dataDir);
+  await writeSynced(join(claim.repository, OWNER), `${OWNER_HEAD}${claim.generation}\n`, dataDir);
   const now = findState(dataDir, 'claim');
   if (now?.repository === claim.repository && now.generation === claim.generation)
     writeState(dataDir, 'claim', { ...claim, isTaken: true });
@@ -95,6 +102,21 @@ export async function checkOwnership(dataDir: string, claim: Claim): Promise<voi
   if ((!claim.isTaken && isMounted) || (claim.isInside && owner === undefined))
     return takeRepository(dataDir, claim);
   throw new BackupError(claim.repository, { kind: owner === undefined ? 'missing' : 'taken' });
+}
+
+/** As `checkOwnership`. It also keeps the lock up to date, and returns the key for new contents. */
+export async function prepareWriting(dataDir: string, claim: Claim): Promise<BackupKey> {
+  const { repository } = claim;
+  const locks = await readLocks(repository);
+  const own = findState(dataDir, 'key');
+  if (locks.length > 0 && locks.every(({ id }) => id !== own?.lock.id))
+    throw new BackupError(repository, { kind: 'locked' });
+  await checkOwnership(dataDir, claim);
+  if (own === undefined) return undefined;
+  const text = JSON.stringify(own.lock);
+  if (locks.filter((lock) => JSON.stringify(lock) === text).length < LOCK_FILES.length)
+    for (const name of LOCK_FILES) await writeSynced(join(repository, name), text, dataDir);
+  return Buffer.from(own.key, 'hex');
 }
 
 /** How much backups may still write before they take the node's space. */

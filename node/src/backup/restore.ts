@@ -10,6 +10,8 @@ import {
 } from '../../../platform/src/directory.js';
 import { giveTo, ownerOf } from '../process/owner.js';
 import { writeFailed } from '../../../platform/src/trouble.js';
+import type { RecoveryKeys } from '../registerCopy/sealing.js';
+import { decryptFile } from './encryptedFile.js';
 import { DATA, isOfNode, isOfRegister, isOfStore, OPTIONS, PASSWORD, SNAPSHOT } from './files.js';
 import { findSource } from './findSource.js';
 import { readPack, removeHalf, type TakeFile, writeWhole } from './pack.js';
@@ -33,17 +35,18 @@ export type Begin<State> = (folder: string, snapshot: string) => Promise<State>;
 const refuse = (why: string): ProtocolError => new ProtocolError('FILE_FORMAT', why);
 
 /**
- * `file` is a whole backup, a folder of continuous backups, or a restore point in one. `dir` must
+ * `backup` is a whole file, a folder of continuous backups, or a restore point in one. `dir` must
  * not be there, or be empty. Throws NOT_FOUND, FILE_FORMAT, USAGE, CONFIG, STORE_WRITE, and what
- * `begin` throws.
+ * `begin` throws; NOT_ALLOWED for an encrypted backup without the keys of its recovery code.
  */
 export async function restoreBackup<State>(
-  file: string,
+  backup: string | { readonly file: string; readonly keys: RecoveryKeys | undefined },
   dir: string,
   begin: Begin<State>,
   /** Runs on the unpacked folder, before it gets its name. */
   finish?: (folder: string, recovered: Recovered) => void | Promise<void>,
 ): Promise<Restored<State>> {
+  const { file, keys } = typeof backup === 'string' ? { file: backup, keys: undefined } : backup;
   const to = resolve(dir);
   if (existsSync(to) && readdirSync(to).length > 0)
     throw new ProtocolError(
@@ -56,10 +59,15 @@ export async function restoreBackup<State>(
     rmSync(beside, { recursive: true, force: true });
     makeDirectory(join(beside, DATA));
     const source = findSource(file);
-    const target = { folder: beside, createTake: () => createTake(beside) };
+    const target = {
+      folder: beside,
+      dataDir: join(beside, DATA),
+      keys,
+      createTake: () => createTake(beside),
+    };
     const has = (name: string): boolean => existsSync(join(beside, name));
     if (source.form === 'file') {
-      await readPack(file, createTake(beside));
+      await readPack(file, createTake(beside), decryptFile(file, target));
       if (!has(OPTIONS)) throw refuse(`${file}: not a node backup: it does not contain ${OPTIONS}`);
     }
     const recovered =

@@ -3,6 +3,7 @@ import { existsSync, statSync } from 'node:fs';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { keyFileOf, loadOptions } from '../config.js';
 import { readKeyFile } from '../../../platform/src/keyfile.js';
+import { encryptFile } from './encryptedFile.js';
 import { filesOfNode, PASSWORD, SNAPSHOT } from './files.js';
 import { type PackedFile, writePack } from './pack.js';
 import { useStoreFiles } from './store.js';
@@ -54,6 +55,7 @@ export async function saveBackup(
   file: string,
   { config, password, snapshot, register = [], hasBlocks }: BackupParts,
 ): Promise<readonly string[]> {
+  const { dataDir } = loadOptions(config);
   const files = [
     ...gatherNodeFiles(config, password),
     ...register,
@@ -61,8 +63,8 @@ export async function saveBackup(
   ];
   const save = async (blocks: readonly PackedFile[]): Promise<readonly string[]> => {
     const all = [...files, ...blocks];
-    await writePack(file, all);
+    await writePack(file, all, (archive) => encryptFile(archive, dataDir));
     return all.map(({ name }) => name);
   };
-  return hasBlocks === true ? useStoreFiles(loadOptions(config).dataDir, save) : save([]);
+  return hasBlocks === true ? useStoreFiles(dataDir, save) : save([]);
 }

@@ -5,6 +5,7 @@ import { readdirSync, rmSync, statSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { STORE_DIR } from '../store/storeDir.js';
 import { Chunks } from './chunks.js';
+import type { BackupKey } from './encryption.js';
 import { listPointPaths } from './findSource.js';
 import { findNewestHeight, trimLog } from './logFile.js';
 import { findManifest, type Manifest, writeManifest } from './manifest.js';
@@ -17,6 +18,7 @@ import {
   listStoreCopies,
   locateChain,
   measureSpace,
+  prepareWriting,
 } from './repository.js';
 import { BackupError, type Claim, findState } from './state.js';
 import { useStoreFiles } from './store.js';
@@ -53,13 +55,17 @@ export class Saving {
   readonly #repository: string;
   readonly #chain: string;
 
-  private constructor(options: SavingOptions, space: Awaited<ReturnType<typeof measureSpace>>) {
+  private constructor(
+    options: SavingOptions,
+    space: Awaited<ReturnType<typeof measureSpace>>,
+    key: BackupKey,
+  ) {
     const { claim, onChunk } = options;
     this.#options = options;
     this.#repository = claim.repository;
     this.#chain = locateChain(claim);
     this.isOnSameDisk = space.isOnSameDisk;
-    this.chunks = new Chunks(claim.repository, { spareBytes: space.spareBytes, onChunk });
+    this.chunks = new Chunks(claim.repository, { spareBytes: space.spareBytes, key, onChunk });
     this.latest = findManifest(join(claim.repository, LATEST));
     this.sequence = Math.max(options.lastSequence, this.latest?.sequence ?? 0) + 1;
   }
@@ -67,11 +73,12 @@ export class Saving {
   /** All methods throw BACKUP_FAILING, and what the disk says. */
   static async begin(options: SavingOptions): Promise<Saving> {
     const { dataDir, claim, lastSequence } = options;
-    await checkOwnership(dataDir, claim);
-    const saving = new Saving(options, await measureSpace(dataDir, claim.repository));
+    const key = await prepareWriting(dataDir, claim);
+    const saving = new Saving(options, await measureSpace(dataDir, claim.repository), key);
     const { latest } = saving;
     if (latest?.generation === claim.generation && latest.sequence > lastSequence)
       throw new BackupError(claim.repository, { kind: 'ahead' });
+    saving.chunks.encryptEarlier();
     return saving;
   }
 

@@ -17,6 +17,7 @@ const problemKind = z.enum([
   'ahead',
   'behind',
   'registerDamaged',
+  'locked',
 ]);
 /** `cause` is the system's error code. */
 const problem = z.object({ kind: problemKind, cause: z.string().optional() });
@@ -63,7 +64,22 @@ const saved = z.object({
 });
 export type SavedState = z.infer<typeof saved>;
 
-const FORMS = { claim, log, saved, problem };
+const hex = z.string().regex(/^([0-9a-f]{2})+$/);
+
+/** How a backup's key is had from a recovery code (lock.ts). */
+export const lockForm = z.object({
+  /** The SHA-256 of the key. */
+  id: hex,
+  /** The key in a sealed box, for each code that opens the backup. */
+  sealed: z.array(hex),
+  /** The key itself, once encryption has been turned off. */
+  open: hex.optional(),
+});
+export type Lock = z.infer<typeof lockForm>;
+
+const key = z.object({ key: hex.length(64), lock: lockForm });
+
+const FORMS = { key, claim, log, saved, problem };
 type States = { readonly [Name in keyof typeof FORMS]: z.infer<(typeof FORMS)[Name]> };
 
 export const locateState = (dataDir: string, name: keyof States): string =>
@@ -139,6 +155,9 @@ const REMEDIES: Readonly<Record<BackupProblem['kind'], string>> = {
     "is newer than this machine's data: stop the community, and restore it into a new folder " +
     `with busbar setup --restore. To give up what only the backup has, ${OTHER_DISK}`,
   behind: 'lacks the newest blocks, and is catching up',
+  locked:
+    "is encrypted with a key that this machine lacks: enter its recovery code in the console's " +
+    `settings, or ${OTHER_DISK}`,
   registerDamaged:
     "is not updated, because this machine's member register is damaged: check this machine's " +
     'disk, stop the community, and restore it into a new folder with busbar setup --restore',

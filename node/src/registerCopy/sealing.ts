@@ -17,12 +17,12 @@ const findSodium = (): Sodium | undefined => loadBinary<Sodium>('sodium-native')
 
 export const canSeal = (): boolean => findSodium() !== undefined;
 
-function loadSodium(): Sodium {
+export function loadSodium(): Sodium {
   const sodium = findSodium();
   if (sodium !== undefined) return sodium;
   throw new ProtocolError(
     'CONFIG',
-    "the register's recovery copy needs sodium-native, which does not load on this machine",
+    'a recovery code needs sodium-native, which does not load on this machine',
   );
 }
 

@@ -15,6 +15,33 @@ declare module 'sodium-native' {
     message: Uint8Array,
     publicKey: Uint8Array,
   ): boolean;
+  export const crypto_secretstream_xchacha20poly1305_STATEBYTES: number;
+  export const crypto_secretstream_xchacha20poly1305_TAG_MESSAGE: number;
+  export function crypto_secretstream_xchacha20poly1305_init_push(
+    state: Uint8Array,
+    header: Uint8Array,
+    key: Uint8Array,
+  ): void;
+  export function crypto_secretstream_xchacha20poly1305_init_pull(
+    state: Uint8Array,
+    header: Uint8Array,
+    key: Uint8Array,
+  ): void;
+  export function crypto_secretstream_xchacha20poly1305_push(
+    state: Uint8Array,
+    encrypted: Uint8Array,
+    plain: Uint8Array,
+    additional: null,
+    tag: number,
+  ): number;
+  /** Throws for a message that was changed or is out of order. */
+  export function crypto_secretstream_xchacha20poly1305_pull(
+    state: Uint8Array,
+    plain: Uint8Array,
+    tag: Uint8Array,
+    encrypted: Uint8Array,
+    additional: null,
+  ): number;
   export const crypto_box_SEALBYTES: number;
   export function crypto_box_seed_keypair(
     publicKey: Uint8Array,

@@ -118,6 +118,7 @@ function Failed({ progress, status }: Props): JSX.Element {
   const { code, explanation, remedy = '' } = status.failure ?? {};
   const decision = REMEDIES[remedy as keyof typeof REMEDIES];
   const isInterrupted = explanation?.reason === 'errors.firstStart.interrupted';
+  const asksForCode = remedy === 'recovery-code' || (isInterrupted && task === 'restoreCommunity');
   const isHopeless =
     canTakeBack &&
     (decision === 'acceptsLoss' ||
@@ -133,7 +134,7 @@ function Failed({ progress, status }: Props): JSX.Element {
         {explanation && <Explained text={explanation} />}
       </p>
       <Form onSubmit={tryAgain}>
-        {isInterrupted && task === 'restoreCommunity' && <RecoveryCodeField />}
+        {asksForCode && <RecoveryCodeField />}
         <Outcome of={action} />
         <div class="actions">
           {!isHopeless && (

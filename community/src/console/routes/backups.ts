@@ -1,10 +1,13 @@
-// Backups, and whether members can reach their pages. No route returns a backup: it holds the key.
+// Backups, and whether members can reach their pages. A backup holds the centre's key, so no token
+// may move, decrypt or download it.
 import { z } from 'zod';
-import { backUpCommunity, listBackups } from '../../backups/backUp.js';
+import { backUpCommunity, listBackups, writeDownload } from '../../backups/backUp.js';
 import { acceptFolder } from '../../backups/claim.js';
+import { checkBackupFolder, listDisks, setBackupFolder } from '../../backups/folder.js';
 import { isInFuture } from '../../backups/rotation.js';
 import { checkReach } from '../../office/reach.js';
-import { defineAction, defineQuery } from '../route.js';
+import { readEncryption, startEncrypting, stopEncrypting } from '../../recovery/encryption.js';
+import { defineAction, defineQuery, FileDownload } from '../route.js';
 
 const none = z.strictObject({});
 
@@ -22,7 +25,7 @@ export const backupsRoutes = {
         ageMs: Math.max(0, nowMs - one.madeMs),
         isInFuture: isInFuture(one, nowMs),
       }));
-      return { ...place, backups: aged };
+      return { ...place, backups: aged, encryption: readEncryption(office) };
     },
   }),
   backups_create: defineAction({
@@ -38,10 +41,54 @@ export const backupsRoutes = {
     isLong: true,
     describe: () => '',
     run(office, { isNewDisk }) {
-      // Only an empty disk: taking the folder from another machine needs `busbar setup --backups`.
+      // Only an empty disk: to take the folder from another machine, the operator chooses it again.
       if (isNewDisk && listBackups(office).continuous?.problem?.kind === 'missing')
         acceptFolder(office.config);
       return backUpCommunity(office, { isChecked: true });
+    },
+  }),
+  backups_disks: defineQuery({
+    summary: 'Lists the other disks to which this machine can write backups.',
+    scope: 'page',
+    params: none,
+    run: ({ register }) => listDisks(register.dir),
+  }),
+  backups_setFolder: defineAction({
+    summary: 'Changes the folder of backups, and makes a backup there.',
+    scope: 'page',
+    params: z.strictObject({ folder: z.string().trim().max(1000) }),
+    isLong: true,
+    needsPassword: true,
+    describe: () => '',
+    run(office, { folder }) {
+      checkBackupFolder(folder);
+      setBackupFolder(office.config, folder);
+      return backUpCommunity(office);
+    },
+  }),
+  backups_setEncryption: defineAction({
+    summary: 'Encrypts the backups under the recovery code, or without a code ends that.',
+    scope: 'page',
+    params: z.strictObject({ code: z.string().max(100).optional() }),
+    isLong: true,
+    needsPassword: true,
+    describe: ({ code }) => (code === undefined ? 'off' : 'on'),
+    async run(office, { code }) {
+      if (code === undefined) stopEncrypting(office);
+      else await startEncrypting(office, code);
+      return backUpCommunity(office);
+    },
+  }),
+  backups_download: defineAction({
+    summary: 'Returns a whole backup, encrypted under the recovery code.',
+    scope: 'page',
+    params: none,
+    isLong: true,
+    needsPassword: true,
+    describe: () => '',
+    async run(office) {
+      const { name, file } = await writeDownload(office);
+      return new FileDownload(name, 'application/octet-stream', file);
     },
   }),
   backups_reach: defineQuery({

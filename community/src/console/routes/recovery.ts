@@ -1,6 +1,6 @@
 // The recovery code, and the neighbours' copies of the register.
 import { z } from 'zod';
-import { createRecoveryCode, removeRecoveryCode } from '../../recovery/code.js';
+import { endRecoveryCode, renewRecoveryCode } from '../../recovery/encryption.js';
 import { readRecoveryStatus } from '../../recovery/status.js';
 import { defineAction, defineQuery } from '../route.js';
 
@@ -22,7 +22,7 @@ export const recoveryRoutes = {
     params: none,
     describe: () => '',
     needsPassword: true,
-    run: ({ register }) => ({ code: createRecoveryCode(register) }),
+    run: (office) => ({ code: renewRecoveryCode(office) }),
   }),
   recovery_turnOff: defineAction({
     summary: "Removes the recovery code, which ends the neighbours' copies.",
@@ -30,6 +30,6 @@ export const recoveryRoutes = {
     params: none,
     describe: () => '',
     needsPassword: true,
-    run: ({ register }) => removeRecoveryCode(register),
+    run: endRecoveryCode,
   }),
 };

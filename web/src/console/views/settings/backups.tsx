@@ -1,11 +1,13 @@
 // The state of the backups in the console's settings.
 import type { JSX } from 'preact';
+import { useState } from 'preact/hooks';
 import { Section } from '../../../kit/section.js';
-import { call, type ResultOf } from '../../kit/api.js';
+import { call, download, type ResultOf } from '../../kit/api.js';
 import { Explained } from '../../kit/explained.js';
 import { formatAge, formatTime } from '../../kit/format.js';
 import { useAction, useQuery } from '../../kit/hooks.js';
 import { Notice } from '../../kit/notice.js';
+import { SHEETS } from './backupSheets.js';
 import { words } from './words.js';
 
 type List = ResultOf<'backups_list'>;
@@ -48,6 +50,15 @@ export function Backups(): JSX.Element {
   const action = useAction();
   const backUp = (isNewDisk: boolean) => () =>
     action.run((onProgress) => call('backups_create', { isNewDisk }, onProgress));
+  const save = () => action.run((onProgress) => download('backups_download', {}, onProgress));
+  const [open, setOpen] = useState<keyof typeof SHEETS>();
+  const Sheet = open && SHEETS[open];
+  const renderOpener = (name: keyof typeof SHEETS): JSX.Element => (
+    <button type="button" class="soft" onClick={() => setOpen(name)}>
+      {words()[name]}
+    </button>
+  );
+  const [state, problem] = [data?.encryption, data?.continuous?.problem?.kind];
   return (
     <Section title={words().backups}>
       {data && <State {...data} />}
@@ -55,13 +66,28 @@ export function Backups(): JSX.Element {
         <button type="button" class="soft" disabled={action.isBusy} onClick={backUp(false)}>
           {words().backUp}
         </button>
-        {data?.continuous?.problem?.kind === 'missing' && (
+        {renderOpener('changeFolder')}
+        {problem === 'missing' && (
           <button type="button" class="soft" disabled={action.isBusy} onClick={backUp(true)}>
             {words().useNewDisk}
           </button>
         )}
       </div>
+      {state && <p>{words().encryption({ state })}</p>}
+      <div class="actions">
+        {(state === 'off' || state === 'newCode' || problem === 'locked') &&
+          renderOpener('encrypt')}
+        {(state === 'on' || state === 'newCode') && (
+          <>
+            <button type="button" class="soft" disabled={action.isBusy} onClick={save}>
+              {words().downloadBackup}
+            </button>
+            {renderOpener('stopEncrypting')}
+          </>
+        )}
+      </div>
       <Notice of={action} />
+      {Sheet && <Sheet onClose={() => setOpen(undefined)} />}
     </Section>
   );
 }
