@@ -182,6 +182,16 @@ test('a lost record is damage, and not a household without entries', async (t) =
   }
 });
 
+test('a record that is lost while the node runs changes no answer', async (t) => {
+  const wanted = await (await openReader(t)).build('UTC');
+  const reader = await openReader(t);
+  await reader.indexOne();
+  const lost = [];
+  for await (const { key } of reader.store.bills.list(SPACE.billAccountNumber)) lost.push({ key });
+  await reader.store.bills.write(lost, { sync: false });
+  assert.deepEqual(await reader.build('UTC'), wanted);
+});
+
 test('a nearly full disk keeps the index from being built', async (t) => {
   const reader = await openReader(t, copyData(), Number.POSITIVE_INFINITY);
   await reader.store.bills.clear();

@@ -2,6 +2,7 @@
 // (consensus 8.2k). It is derived data: where it has no answer or is damaged, its methods return
 // undefined and the caller reads the block. indexer.ts builds it.
 import { assert, present } from '../../../core/src/assert.js';
+import { keyText } from '../../../core/src/bytes.js';
 import type { BlockEventProof } from '../../../core/src/eventProof.js';
 import type { Hash } from '../../../core/src/hash.js';
 import { decodeHeader } from '../../../core/src/header.js';
@@ -12,7 +13,7 @@ import type { BillRecords } from '../store/billRecords.js';
 import { heightKey, heightOfKey, SPACE } from '../store/keys.js';
 import type { Kept } from '../store/retention.js';
 import type { BlockStore } from '../store/store.js';
-import { findAccountNumber, readAccount } from './accounts.js';
+import { readAccount } from './accounts.js';
 import { type LinePlace, PlaceList, TradeList } from './entries.js';
 import { Excerpts } from './excerpt.js';
 import { createHomeKey, decodeSegment, HOME_RECORDS, readBlockTime } from './segment.js';
@@ -30,6 +31,7 @@ export class BillIndex implements BillIndexView {
   readonly #excerpts: Excerpts;
   /** Consecutive and ascending. */
   #segments: Covered[] = [];
+  readonly #numbers = new Map<string, number>();
 
   constructor(store: Store) {
     this.#store = store;
@@ -63,6 +65,7 @@ export class BillIndex implements BillIndexView {
 
   async clear(): Promise<void> {
     this.#segments = [];
+    this.#numbers.clear();
     await this.#records.clear();
   }
 
@@ -141,11 +144,21 @@ export class BillIndex implements BillIndexView {
     if (segment === undefined || segment.first < this.#records.findFirst(kept)) return undefined;
     const { first, markets, recordFlags } = segment;
     const { space, flag } = HOME_RECORDS[kept];
-    const number = findAccountNumber(this.#records, account);
+    const number = this.#findNumber(account, recordFlags.length);
     if (number === undefined || !((recordFlags[number] ?? 0) & flag))
       return { first, markets, stored: new Uint8Array(0) };
     const record = this.#records.read(createHomeKey(space, first, number));
     return { first, markets, stored: present(record, "a household's record is stored").payload };
+  }
+
+  /** It reads accounts by number: a lost record by account would pass for an unknown household. */
+  #findNumber(account: AccountId, count: number): number | undefined {
+    for (let number = this.#numbers.size; number < count; number++) {
+      const known = keyText(readAccount(this.#records, number));
+      assert(!this.#numbers.has(known), 'an account has one number');
+      this.#numbers.set(known, number);
+    }
+    return this.#numbers.get(keyText(account));
   }
 
   #readSegment(height: bigint) {
