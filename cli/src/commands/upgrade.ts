@@ -33,6 +33,7 @@ export function register(program: Command): void {
       'first block under the new rules; default: in three days, or in about a minute on a dev ' +
         'chain',
     )
+    .option('--hours <n>', 'without --height: in about so many hours; a sole validator needs one')
     .addHelpText('after', PROPOSE_HELP)
     .action(propose);
   withSubmit(upgrade.command('layout'))
@@ -104,14 +105,15 @@ Example:
 interface ProposeOptions extends SubmitOptions {
   readonly to?: string;
   readonly height?: string;
+  readonly hours?: string;
 }
 
 async function propose(options: ProposeOptions): Promise<void> {
-  const { to, height } = options;
+  const { to, height, hours } = options;
   const actor = await openNode(options);
   const { demo, version: from } = actor.parameters;
   const version = targetOf(Number(from), 'votes', to);
-  const plan = await heightFor(actor.client, { height, demo });
+  const plan = await heightFor(actor.client, { height, hours, demo });
   const about = { version: String(version), height: String(plan.height), blocks: `${plan.ahead}` };
   const body = { market: '', version, height: plan.height };
   await proposeTo(actor, { kind: 'upgrade', body, about }, options);
@@ -120,11 +122,17 @@ async function propose(options: ProposeOptions): Promise<void> {
 /** The first block by the new rules, and how far ahead it is. Throws USAGE. */
 async function heightFor(
   client: RpcClient,
-  { height, demo }: { readonly height: string | undefined; readonly demo: boolean },
+  { height, hours, demo }: Pick<ProposeOptions, 'height' | 'hours'> & { readonly demo: boolean },
 ) {
   const pace = await paceOf(client);
   const wanted = height === undefined ? undefined : wholeNumber('--height', height);
-  const ahead = blocksIn(pace, { wanted, demo });
+  const { validators } = await client.call('chain_validators', {});
+  const ahead = blocksIn(pace, {
+    wanted,
+    hours: hours === undefined ? undefined : wholeNumber('--hours', hours),
+    demo,
+    isSoleValidator: validators.length === 1,
+  });
   return { ahead, height: pace.height + ahead, hours: (Number(ahead) * pace.blockMs) / 3_600_000 };
 }
 

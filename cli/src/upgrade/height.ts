@@ -1,5 +1,8 @@
 // At which height new rules begin: far enough ahead that every operator has signed and installed by
 // then, and told in hours, because nobody counts blocks.
+import { largest, least as smallest } from '../../../core/src/amount.js';
+import { UPGRADE_NOTICE_BLOCKS } from '../../../core/src/limits.js';
+import { HOUR_MS } from '../../../core/src/time.js';
 import type { RpcClient } from '../../../rpc/src/client/typedClient.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 
@@ -37,16 +40,24 @@ export async function paceOf(client: Pick<RpcClient, 'call'>): Promise<Pace> {
   return { height, blockMs };
 }
 
+interface Notice {
+  readonly wanted: bigint | undefined;
+  /** Takes the place of the default time. */
+  readonly hours?: bigint | undefined;
+  readonly demo: boolean;
+  readonly isSoleValidator: boolean;
+}
+
 /** Blocks from now until the new rules. Throws USAGE where that is too soon. */
-export function blocksIn(
-  { height, blockMs }: Pace,
-  { wanted, demo }: { readonly wanted: bigint | undefined; readonly demo: boolean },
-): bigint {
-  const least = demo ? LEAST_IN_DEMO : LEAST_BLOCKS;
-  if (wanted === undefined) {
-    const usual = BigInt(Math.ceil((demo ? DEFAULT_IN_DEMO_MS : DEFAULT_MS) / blockMs));
-    return usual > least ? usual : least;
-  }
+export function blocksIn({ height, blockMs }: Pace, notice: Notice): bigint {
+  const { wanted, hours, demo, isSoleValidator } = notice;
+  const countBlocks = (ms: number): bigint => BigInt(Math.ceil(ms / blockMs));
+  // Nobody else has to vote, and a thousand idle blocks take over a day.
+  const ofOne = smallest(LEAST_BLOCKS, largest(2n * UPGRADE_NOTICE_BLOCKS, countBlocks(HOUR_MS)));
+  const least = demo ? LEAST_IN_DEMO : isSoleValidator ? ofOne : LEAST_BLOCKS;
+  const usualMs = demo ? DEFAULT_IN_DEMO_MS : DEFAULT_MS;
+  if (wanted === undefined)
+    return largest(least, countBlocks(hours === undefined ? usualMs : Number(hours) * HOUR_MS));
   const ahead = wanted - height;
   if (ahead >= least) return ahead;
   throw new ProtocolError(
