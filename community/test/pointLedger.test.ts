@@ -236,3 +236,23 @@ for (const isByCommand of [false, true])
     await site.call('bank_topups_issue', {});
     assert.deepEqual([readCents('points'), await listPending()], [points - cents, pending]);
   });
+
+test('the command holds a payment that another file has dated otherwise', async () => {
+  const [file, before] = [join(site.dir, '..', 'statement'), readCents('points')];
+  const text = referenceOf(parseAccount(findAccount(ben)));
+  const write = (...days: number[]) =>
+    writeFileSync(
+      file,
+      `Date;Amount;Purpose\n${days.map((day) => `2026-02-${day};17;${text}\n`).join('')}`,
+    );
+  write(20);
+  await runPoints('topups', file);
+  write(22);
+  const held = await runCommand([points], ['points', 'topups', file, '--dir', site.dir]);
+  assert.deepEqual([held.code, readCents('points')], ['CONFLICT', before - 1700n]);
+  write(20, 22);
+  await runPoints('topups', file);
+  write(23);
+  await runPoints('topups', file, '--allow-similar');
+  assert.equal(readCents('points'), before - 5100n);
+});

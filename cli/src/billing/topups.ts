@@ -1,5 +1,6 @@
 // `busbar points topups`: issues points for the payments in a bank statement that the chain does
 // not have yet, and reports what became of every row.
+import { readSchedule } from '../../../community/src/register/schedule.js';
 import { toHex, utf8ToBytes } from '../../../core/src/bytes.js';
 import { printMinimal } from '../../../core/src/decimal.js';
 import { parseAccount, printAccount } from '../../../core/src/ids.js';
@@ -21,7 +22,7 @@ import {
 } from '../../../operator/src/signing/submit.js';
 import { isCamt } from '../../../formats/src/bank/camt.js';
 import { readCamtTopups } from './camtTopups.js';
-import { issueTopups, planTopups } from '../../../community/src/bank/topups.js';
+import { issueTopups, listDoubtfulTopups, planTopups } from '../../../community/src/bank/topups.js';
 import { useAnyRegister } from '../../../community/src/office/anyRegister.js';
 import {
   type Payment,
@@ -34,12 +35,13 @@ import { type BankTable, readBankTable } from '../../../formats/src/bank/table.j
 
 export interface TopupOptions extends SubmitOptions, StatementOptions {
   readonly dryRun?: boolean;
+  readonly allowSimilar?: boolean;
 }
 
 interface Topup {
   readonly payment: Payment;
   readonly home: Account | undefined;
-  state: 'issued' | 'issued before' | 'to be issued' | 'no such home' | 'no reference';
+  state: 'issued' | 'issued before' | 'to be issued' | 'similar' | 'no such home' | 'no reference';
   /** The reference on the chain, where 0.6.0 spelled the day in another way. */
   issuedAs?: string;
 }
@@ -73,19 +75,33 @@ export async function runTopups(file: string, options: TopupOptions): Promise<vo
     payment.topup.state = 'issued before';
     if (toHex(utf8ToBytes(issuedAs)) !== change.reference) payment.topup.issuedAs = issuedAs;
   }
+  const asks = await useAnyRegister(
+    options,
+    async (register) => register !== undefined && readSchedule(register).asksBeforeTopup,
+  );
+  const similar = asks && options.allowSimilar !== true ? listDoubtfulTopups(plan) : [];
+  for (const { topup } of similar) topup.state = 'similar';
+  const found = plan.found.filter(({ payment }) => payment.topup.state !== 'similar');
   const onIssued = ({ topup }: { readonly topup: Topup }): void => {
     topup.state = 'issued';
   };
   try {
     if (options.dryRun !== true)
       await useAnyRegister(options, (register) =>
-        issueTopups({ actor, register, options }, plan, onIssued),
+        issueTopups({ actor, register, options }, { ...plan, found }, onIssued),
       );
   } finally {
     if (options.json === true) printReportJson(topups, skipped);
     else printReport(actor, topups, skipped);
   }
   failIfUnresolved(file, skipped);
+  if (similar.length === 0) return;
+  throw new ReportedFailure(
+    'CONFLICT',
+    `${file}:${similar.map(({ line }) => line).join(',')}: not issued, because the household got ` +
+      'the same amount for a day nearby. If it has paid twice, repeat this with --allow-similar',
+    { file },
+  );
 }
 
 function matchHomes(payments: readonly Payment[], accounts: readonly Account[]): readonly Topup[] {

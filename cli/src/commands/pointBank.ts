@@ -55,6 +55,7 @@ export function registerBank(points: Command): void {
       ),
     )
     .option('--currency <code>', 'currency of the bank account, if the chain uses another name')
+    .option('--allow-similar', 'also issue a payment that equals one issued for a day nearby')
     .option('--dry-run', 'only show what would be issued')
     .addHelpText('after', TOPUPS_HELP)
     .action(runTopups);

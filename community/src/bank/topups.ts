@@ -7,10 +7,12 @@ import {
   type HomePayment,
   type IdentifiedPayment,
   identifyPayments,
+  isIssuedNearby,
   type IssueHistory,
   SEARCH_MARGIN_MS,
 } from './identity.js';
 import { fetchChanges, postChanges } from './pointLedger.js';
+import { MAX_SHIFT_DAYS } from './repeats.js';
 import {
   type Audit,
   createClock,
@@ -53,6 +55,15 @@ export async function planTopups<P extends HomePayment>(
     payments.map(({ day }) => day),
   );
   return { audit, found: identifyPayments(payments, audit) };
+}
+
+/** The open payments that equal an issue of a nearby day, which no other payment accounts for. */
+export function listDoubtfulTopups<P extends HomePayment>({ audit, found }: TopupPlan<P>): P[] {
+  const times = new Map(audit.times);
+  for (const { change } of found) times.delete(formatKey(change));
+  return found.flatMap(({ payment, issuedAs }) =>
+    issuedAs === undefined && isIssuedNearby(payment, { times }, MAX_SHIFT_DAYS) ? [payment] : [],
+  );
 }
 
 /** Issues the others. */

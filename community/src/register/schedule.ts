@@ -22,6 +22,8 @@ export interface Schedule {
   readonly awaitsConfirmation: boolean;
   /** Whether a restore stops if its recovery code finds no copy. `setup` sets it. */
   readonly awaitsRecoveryCopy: boolean;
+  /** Whether `points topups` holds a payment that may be issued already. `setup` sets it. */
+  readonly asksBeforeTopup: boolean;
 }
 
 const META = 'schedule';
@@ -34,6 +36,7 @@ const DEFAULTS: Schedule = {
   delaysErasure: false,
   awaitsConfirmation: false,
   awaitsRecoveryCopy: false,
+  asksBeforeTopup: false,
 };
 
 export const readSchedule = (register: Register): Schedule => ({

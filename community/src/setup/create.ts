@@ -232,6 +232,7 @@ export async function createCommunity(given: NewCommunity): Promise<CreatedCommu
           delaysErasure: true,
           awaitsConfirmation: true,
           awaitsRecoveryCopy: true,
+          asksBeforeTopup: true,
         });
         requestFirstCode(register);
         if (retail === undefined) register.writeMeta(FIRST_TARIFF_META, { fromDay, price });
