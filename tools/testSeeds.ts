@@ -22,6 +22,7 @@ export const SIMULATORS: ReadonlyMap<string, string> = new Map([
   ['ties', 'dist/tools/sim/src/ties/main.js --seeds 25 --first --from'],
   ['state', 'dist/state/test/whole/main.js --seed'],
   ['audit', 'dist/client/test/audit/main.js --seeds 1 --from'],
+  ['restores', 'dist/test/books/main.js --restores --shrink 30 --seeds 1 --from'],
   ['books', 'dist/test/books/main.js --shrink 30 --seeds 1 --from'],
   ['drill', 'dist/test/drill/main.js --months 1 --hourly --seeds 1 --from'],
 ]);

@@ -51,6 +51,7 @@ export function writeStatement(books: Books, random: Random, given: ReportStyle 
   };
   books.stated = books.bank.bookings.length;
   books.unread.push(statement);
+  books.statements.push(statement);
   return statement;
 }
 
@@ -132,6 +133,12 @@ export async function assignAll(books: Books, random: Random): Promise<void> {
     const sum = bank.bookings.find(
       ({ date, cents, blockId }) => blockId && date === entry.date && cents === entry.cents,
     );
+    if (books.isRestored && (purpose?.kind === 'order' || entry.reason === 'lost')) {
+      const own = { kind: 'member', member: books.byIban.get(entry.iban)?.id ?? 0 } as const;
+      const target = entry.suggestions[0]?.target ?? own;
+      await site.call('bank_assign', { entries: [entry.id], target });
+      continue;
+    }
     if (purpose?.kind === 'order') assert.ok(entry.suggestions[0], `${text} has no suggestion`);
     if (purpose !== undefined) await assign(books, entry, purpose);
     else if (sum === undefined) assert.fail(`the bank never booked the entry ${text}`);
@@ -153,6 +160,8 @@ export async function catchUp(books: Books, random: Random): Promise<void> {
 }
 
 export async function createFile(books: Books, wish: ParamsOf<'bank_plan'>) {
+  // Each close of days from before a restore asks again.
+  if (books.isRestored) await books.site.call('bank_hold_lift', {});
   if ((await books.site.call('bank_plan', wish)).count === 0) return undefined;
   return books.site.call('bank_file_create', wish);
 }

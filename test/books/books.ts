@@ -49,6 +49,10 @@ export abstract class Books<Own extends Model = Model> {
   readonly byIban = new Map<string, Payer>();
   /** The ids that the console gave to bank files, by the ids of their payment blocks. */
   readonly files = new Map<string, number>();
+  /** All that the bank has written. */
+  readonly statements: Statement[] = [];
+  /** The register may lack orders and documents. */
+  isRestored = false;
   /** Written by the bank, and not yet dropped on the console. */
   unread: Statement[] = [];
   /** How many of the bank's bookings its statements cover. */

@@ -55,12 +55,19 @@ function checkNumbers({ site, firstCounts }: Books): void {
 
 export function checkStep(books: Books): void {
   checkLedger(books);
-  checkNumbers(books);
+  if (!books.isRestored) checkNumbers(books);
 }
+
+/** The ledger's lines of adopted runs, which have no documents. */
+const LOST = "ledger_lines JOIN ledger_entries ON id = entry WHERE source GLOB 'document LOST*'";
+
+const readLost = (books: Books, { id }: Payer): bigint =>
+  readSum(books, `${LOST} AND account = ?`, `member:${id}`);
 
 /** What the member owes if nothing was written off. */
 const computeDebt = (books: Books, payer: Payer): bigint =>
   readSum(books, '(SELECT dueCents AS cents FROM documents WHERE member = ?)', payer.id) +
+  readLost(books, payer) +
   payer.openingCents -
   payer.paidCents;
 
@@ -122,13 +129,17 @@ export async function checkOrders(books: Books, orders: readonly MockOrder[], xm
 /** Right after a close, each member has been charged what one run over the final facts charges. */
 export async function checkCharges(books: Books): Promise<void> {
   const sql = `SELECT grossCents AS cents, json_array_length(data, '$.lines') AS lines,
-    json_array_length(data, '$.vat') AS rates FROM documents WHERE member = ?`;
+    json_array_length(data, '$.vat') AS rates FROM documents WHERE member = ?1
+    UNION ALL SELECT 0, 4, 1 FROM ledger_items WHERE member = ?1 AND item GLOB 'LOST*'`;
   for (const payer of books.members) {
     const documents = books.site.register.all<{ cents: number; lines: number; rates: number }>(
       sql,
       payer.id,
     );
-    const [billed, right] = [sumCents(documents), books.model.charge(payer)];
+    const [billed, right] = [
+      sumCents(documents) + readLost(books, payer),
+      books.model.charge(payer),
+    ];
     rounding.members++;
     if (right.minus(billed).isWithin(Math.max(1, documents.length))) continue;
     // Each line is rounded before its VAT of up to 20 %, and so is the VAT of each rate.
@@ -151,5 +162,10 @@ export async function checkReports(books: Books): Promise<void> {
     books,
     "(SELECT json_extract(data, '$.netCents.$n') AS cents FROM documents)",
   );
-  assert.equal(money.salesCents + money.feesCents - money.purchasesCents, billed, 'the report');
+  const lost = -readSum(books, `${LOST} AND account IN ('sales', 'fees', 'purchases')`);
+  assert.equal(
+    money.salesCents + money.feesCents - money.purchasesCents,
+    billed + lost,
+    'the report',
+  );
 }

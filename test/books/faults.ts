@@ -1,4 +1,4 @@
-// Faults of release 0.7.0 that the random years have to find. Each is put back by an edit of one
+// Faults of releases that the random years have to find. Each is put back by an edit of one
 // compiled module while this process loads it.
 import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';
@@ -7,7 +7,29 @@ import { register } from 'node:module';
 
 type Fault = readonly [file: string, sound: RegExp, broken: string];
 
+/** Only the years with restores find these. */
+const RESTORE_FAULTS: Readonly<Record<string, Fault>> = {
+  'lost-run-unposted': ['ledger/lostItems', /of postings\)/, 'of [])'],
+  'lost-payment-as-credit': [
+    'bank/lostPayments',
+    /listRestorePoints\(register\).length === 0/,
+    'true',
+  ],
+  'lost-reissue-ignored': ['sharing/lostSeals', /if \(!isOpen\)/, 'if (true)'],
+  'invoice-before-backup': [
+    'invoices/documents',
+    /register.run\('INSERT INTO held_documents/,
+    "if (document.source !== 'fees') $&",
+  ],
+  'reissue-hides-run': [
+    'invoices/held',
+    /documents.number NOT IN \(SELECT document FROM held_documents\)/,
+    'run NOT IN (SELECT d.run FROM held_documents JOIN documents AS d ON d.number = document)',
+  ],
+};
+
 export const FAULTS: Readonly<Record<string, Fault>> = {
+  ...RESTORE_FAULTS,
   'transfer-beside-debit': [
     'bank/mergeReports',
     /merger.mergePairs\(SURE, /,
@@ -67,7 +89,8 @@ export function plantFault(name: string): void {
 /** Each fault needs a process of its own. `main` is the program that plays the years. */
 export function searchFaults(main: string, seeds: number): boolean {
   const results = Object.keys(FAULTS).map((name) => {
-    const args = ['--fault', name, '--tour', '--seeds', `${seeds}`, '--shrink', '0'];
+    const years = name in RESTORE_FAULTS ? '--restores' : '--tour';
+    const args = ['--fault', name, years, '--seeds', `${seeds}`, '--shrink', '0'];
     const { stdout } = spawnSync(process.execPath, [main, ...args], { encoding: 'utf8' });
     const found = /^seed .* FAILED: .*/m.exec(stdout)?.[0];
     console.log(`${name}: ${found ?? `NOT FOUND in ${seeds} seeds`}`);

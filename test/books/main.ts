@@ -1,12 +1,14 @@
 // Plays random years of the back office against a model (docs/developers/testing.md).
 //
 //   npm run sim -- books [--from 0] [--seeds 20] [--whole] [--tour] [--fault NAME|all]
-//                        [--shrink SECONDS]
+//                        [--restores] [--shrink SECONDS]
 import { parseArgs } from 'node:util';
 import { plantFault, searchFaults } from './faults.js';
 
 /** A tie needs two markets with bids. community/test/consoleTies.test.ts runs these. */
 const TESTED_ELSEWHERE = ['ties_flow', 'ties_saveCentre', 'ties_square', 'ties_bookPayment'];
+/** The years with --restores run these. */
+const AFTER_RESTORE = ['restore_explainSeals', 'restore_confirmNumber'];
 
 const { values } = parseArgs({
   options: {
@@ -14,6 +16,7 @@ const { values } = parseArgs({
     seeds: { type: 'string', default: '20' },
     whole: { type: 'boolean', default: false },
     tour: { type: 'boolean', default: false },
+    restores: { type: 'boolean', default: false },
     shrink: { type: 'string', default: '120' },
     fault: { type: 'string' },
   },
@@ -25,10 +28,13 @@ if (values.fault !== undefined) plantFault(values.fault);
 const { ROUTES } = await import('../../community/src/console/routeTable.js');
 const { rounding } = await import('./checks.js');
 const { successes } = await import('./site.js');
-const { createPlan, play, shrink } = await import('./year.js');
+const { outcomes } = await import('./restoreSteps.js');
+const { createPlan, createRestorePlan, play, shrink } = await import('./year.js');
 
 async function runSeed(seed: number): Promise<boolean> {
-  const plan = createPlan(seed, { isWhole: values.whole, isTour: values.tour });
+  const plan = values.restores
+    ? createRestorePlan(seed)
+    : createPlan(seed, { isWhole: values.whole, isTour: values.tour });
   const first = await play(plan);
   const outcome = first ? `FAILED: ${first.error.message}` : 'passed';
   console.log(`seed ${seed}, ${plan.kind}, ${plan.steps.length} steps: ${outcome}`);
@@ -49,12 +55,13 @@ for (let seed = from; seed < from + count; seed++) {
   failed.push(seed);
 }
 const neverRun = Object.keys(ROUTES).filter(
-  (name) => !successes.has(name) && !TESTED_ELSEWHERE.includes(name),
+  (name) => !successes.has(name) && ![...TESTED_ELSEWHERE, ...AFTER_RESTORE].includes(name),
 );
 console.log(`${count - failed.length} of ${count} seeds passed`);
 console.log(
   `${rounding.beyond} of ${rounding.members} comparisons exceeded a cent a document by rounding`,
 );
+for (const [outcome, times] of outcomes) console.log(`${outcome}: ${times}`);
 if (failed.length > 0) console.log(`Repeat one with --from SEED --seeds 1: ${failed.join(', ')}`);
 if (values.tour) console.log(`Operations that never ran: ${neverRun.join(', ') || 'none'}`);
 process.exit(failed.length > 0 || (values.tour && neverRun.length > 0) ? 1 : 0);

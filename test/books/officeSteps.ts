@@ -1,7 +1,7 @@
 // The console's operations that change no amount: views, downloads, mail and settings. Among all
 // the other steps, they must neither fail nor touch the books.
 import assert from 'node:assert/strict';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { knownGenesis } from '../../bills/src/statement/known.js';
 import { verifyPdf } from '../../community/src/invoicePdf/redraw.js';
 import { readGenesisFile } from '../../node/src/process/genesisFile.js';
@@ -158,9 +158,13 @@ export const RARE_STEPS: Record<string, Step> = {
     await site.call('settings_removeOperator', { name });
     await site.call('tokens_create', { name, scopes: ['read'], days: 30 });
     await site.call('tokens_revoke', { name });
+    await site.call('backups_disks', {});
+    await site.call('backups_setFolder', { folder: dirname(site.register.dir) });
+    await site.call('backups_setEncryption', await site.call('recovery_newCode', {}));
     const plain = [
       'settings_withdrawInvitations',
-      'recovery_newCode',
+      'backups_download',
+      'backups_setEncryption',
       'recovery_turnOff',
       'restore_dismiss',
       'bank_hold_lift',

@@ -87,9 +87,9 @@ export interface Running {
   stop(): Promise<void>;
 }
 
-export async function startSharing(): Promise<Running> {
-  const root = mkdtempSync(join(tmpdir(), 'busbar-books-'));
-  const { dir, config } = await createCommunity({
+/** Returns the path of its node.toml. */
+export async function createSharing(root: string): Promise<string> {
+  const { config } = await createCommunity({
     dir: join(root, 'community'),
     name: 'Test Community',
     host: '127.0.0.1',
@@ -103,15 +103,27 @@ export async function startSharing(): Promise<Running> {
     intervalMinutes: 60,
     ports: await findFreePorts(ANY_PORTS),
   });
+  return config;
+}
+
+/** Stopping it deletes nothing. */
+export async function startCommunity(config: string): Promise<Running> {
   const { service, seed } = await startNode(config);
   const office = openConsoleOffice({ config, seed }, () => Date.now());
+  await until('the first block', () => service.parts.executor.at.parent.height > 0n);
   await finishSetUp(office);
   async function stop(): Promise<void> {
     office.register.close();
     await service.close();
-    rmSync(root, { recursive: true, force: true });
   }
-  return { dir, office, stop };
+  return { dir: dirname(config), office, stop };
+}
+
+export async function startSharing(): Promise<Running> {
+  const root = mkdtempSync(join(tmpdir(), 'busbar-books-'));
+  const running = await startCommunity(await createSharing(root));
+  const remove = () => rmSync(root, { recursive: true, force: true });
+  return { ...running, stop: () => running.stop().then(remove) };
 }
 
 export class Site {

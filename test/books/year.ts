@@ -14,6 +14,14 @@ import { formatDay, PrepaidModel, parseDay, SharingModel } from './model.js';
 import { MONEY_STEPS, RARE_MONEY_STEPS } from './moneySteps.js';
 import { OFFICE_STEPS, RARE_STEPS } from './officeSteps.js';
 import { PREPAID_STEPS, PrepaidBooks, RARE_PREPAID_STEPS } from './prepaid.js';
+import { RestorableSite } from './restorableSite.js';
+import {
+  handOut,
+  NamedGap,
+  prepareRestores,
+  RESTORE_STEPS,
+  type RestoreBooks,
+} from './restoreSteps.js';
 import { RARE_SHARING_STEPS, SHARING_STEPS, SharingBooks } from './sharing.js';
 import { TROUBLE_STEPS } from './troubleSteps.js';
 import { findToday, Site, setClock, startSharing } from './site.js';
@@ -53,6 +61,7 @@ const KINDS = {
     own: { ...PREPAID_STEPS, ...CHAIN_STEPS },
     rare: { ...RARE_STEPS, ...RARE_MONEY_STEPS, ...RARE_PREPAID_STEPS, ...RARE_CHAIN_STEPS },
   },
+  restores: { own: { ...SHARING_STEPS, ...RESTORE_STEPS }, rare: {} },
 };
 
 /** Each step draws from its own seed, so that it stays much the same when others are removed. */
@@ -107,9 +116,29 @@ export function createPlan(seed: number, { isWhole, isTour }: PlanOptions): Plan
   return { seed, kind, steps };
 }
 
+/** The steps whose entries a treasurer can repeat from notes and statements. */
+const REPEATABLE = [
+  ...['collect', 'execute', 'transfer', 'catchUp', 'sendBack', 'changePrices', 'changeKey'],
+  ...['changeStatus', 'move', 'joinLate', 'replaceValues', 'charge', 'reissueRun'],
+  ...['issueWithoutDisk', 'keepCopy', 'keepCopy', 'keepCopy'],
+];
+
+/** A sharing year with one or two restores, each after any step. */
+export function createRestorePlan(seed: number): Plan {
+  const random = createRandom(seed);
+  const draw = () => Array.from({ length: random.below(8) }, () => random.pick(REPEATABLE));
+  const names = Array.from({ length: RUNS - 1 }, () => ['close', ...draw(), 'wait']).flat();
+  for (let left = 1 + random.below(2); left > 0; left--)
+    names.splice(1 + random.below(names.length), 0, 'restore');
+  const steps = [...names, 'close'].map((name) => [name, random.next()] as const);
+  return { seed, kind: 'restores', steps };
+}
+
 async function startBooks({ kind }: Plan, random: Random): Promise<Books> {
   const firstDay = parseDay(random.pick(FIRST_DAYS));
   setClock((firstDay - 0.5) * DAY_MS);
+  if (kind === 'restores')
+    return new SharingBooks(await RestorableSite.start(), new SharingModel(firstDay));
   if (kind === 'sharing')
     return new SharingBooks(new Site(await startSharing()), new SharingModel(firstDay));
   return new PrepaidBooks(
@@ -120,7 +149,7 @@ async function startBooks({ kind }: Plan, random: Random): Promise<Books> {
 
 async function begin(books: Books, { kind }: Plan, random: Random): Promise<void> {
   const { site, model } = books;
-  const dueDays = kind === 'sharing' ? 14 : 2;
+  const dueDays = kind === 'prepaid' ? 2 : 14;
   await site.call('settings_save', {
     ...COMMUNITY,
     vatId: 'ATU12345678',
@@ -128,10 +157,11 @@ async function begin(books: Books, { kind }: Plan, random: Random): Promise<void
     dueDays,
   });
   await site.call('billing_setSchedule', { months: 3, firstDay: formatDay(model.firstDay) });
-  if (kind === 'sharing') await site.call('rounding_set', { from: formatDay(model.firstDay) });
+  if (kind !== 'prepaid') await site.call('rounding_set', { from: formatDay(model.firstDay) });
   await books.begin(random);
   await readStatement(books, writeStatement(books, random));
   await books.passDays(model.firstDay - findToday());
+  if (kind === 'restores') await prepareRestores(books as RestoreBooks, random);
 }
 
 /** Collects what the last run billed, and compares every account with the truth. */
@@ -175,10 +205,12 @@ export async function play(plan: Plan): Promise<Failure | undefined> {
       books.site.trace.push(`- ${name}`);
       await steps[name]?.(books, createRandom(seed));
       checkStep(books);
+      if (plan.kind === 'restores') handOut(books as RestoreBooks);
     }
     await end(books, random);
     return undefined;
   } catch (error) {
+    if (error instanceof NamedGap) return undefined;
     return { error: error as Error, played, trace: books.site.trace };
   } finally {
     await books.site.stop();

@@ -29,3 +29,6 @@ test(`three years from seed ${SECOND_SEED} agree with the model`, () =>
 
 test('the numbers of an abandoned run are used again after it had set off a credit', () =>
   play('--from', '342', '--seeds', '1'));
+
+test('six years with restores charge each member once, and book each payment once', () =>
+  play('--restores', '--seeds', '6'));

@@ -20,6 +20,7 @@ import {
   saveEntry,
   saveOutcome,
 } from './entries.js';
+import { payLostDocument } from './lostPayments.js';
 import { matchBatch, matchOrder } from './matchOrders.js';
 import { requireOrder } from './orderMarks.js';
 import { listOrders } from './orders.js';
@@ -51,6 +52,7 @@ function assignToItem(register: Register, entry: Entry, number: string): Outcome
   const item = findItem(register, number);
   if (item === undefined)
     throw new ExplainedError('NOT_FOUND', explain('errors.bank.noInvoice', { number }));
+  if (entry.reason === 'lost') return payLostDocument(register, entry, item);
   const order = listOrders(register, 'item = ? AND NOT isCancelled', number).at(-1);
   const isBack = entry.isReturn && order !== undefined && !haveSameSign(order.cents, entry.cents);
   return (isBack && matchOrder(register, entry, order)) || payItems(register, entry, [item]);

@@ -6,12 +6,12 @@ import {
   findPayoutReference,
   hasPayoutReference,
 } from '../../../formats/src/bank/payoutReference.js';
-import { findItem, readOpenCents } from '../ledger/balances.js';
+import { readOpenCents } from '../ledger/balances.js';
 import type { Item } from '../ledger/entries.js';
 import type { Register } from '../register/database.js';
 import { bookEarlierPoints, bookTopup, payItem, payItems, postAssignment } from './assignments.js';
 import { type Entry, type EntryReason, listEntries, type Outcome, saveOutcome } from './entries.js';
-import { findLostItem, findReturnedItem, namesLostDocument } from './lostPayments.js';
+import { findLostItem, namesLostDocument, payLostDocument } from './lostPayments.js';
 import {
   findBatch,
   findItemOfId,
@@ -91,11 +91,8 @@ function listItems(register: Register, entry: Entry, isTopup: boolean): Item[] {
 }
 
 function matchLost(register: Register, entry: Entry): Outcome {
-  const item = entry.isReturn
-    ? findItem(register, findReturnedItem(register, entry) ?? '')
-    : findLostItem(register, entry);
-  if (item === undefined) return leaveUnmatched('lost');
-  return entry.isReturn ? matchReversal(register, entry, item) : payItems(register, entry, [item]);
+  const item = entry.isReturn ? undefined : findLostItem(register, entry);
+  return item === undefined ? leaveUnmatched('lost') : payLostDocument(register, entry, item);
 }
 
 export function matchEntry(register: Register, entry: Entry, homes: Homes): Outcome {

@@ -1,6 +1,7 @@
 // Matches a bank entry with the direct debits and payouts that the community itself ordered.
 import { absCents, haveSameSign, sumCents } from '../../../formats/src/bank/cents.js';
 import { findItem, readOpenCents } from '../ledger/balances.js';
+import type { Item } from '../ledger/entries.js';
 import { isStopCode } from '../mandates/reasonCodes.js';
 import { readCommunity } from '../register/community.js';
 import type { Register } from '../register/database.js';
@@ -29,6 +30,8 @@ export const isUnreturned = ({ returnedBy }: Order): boolean => (returnedBy ?? B
 
 const END_TO_END_ID = /[A-Z0-9-]+\.\d+/g;
 
+export const hasOrderId = ({ endToEndId }: Entry): boolean => /^[A-Z0-9-]+\.\d+$/i.test(endToEndId);
+
 /** A CSV export has the end-to-end id somewhere in its text. */
 export function findOrderById(register: Register, entry: Entry): Order | undefined {
   const inText = entry.format === 'csv' ? entry.text.toUpperCase().match(END_TO_END_ID) : [];
@@ -54,6 +57,16 @@ export function recoverOrder(register: Register, entry: Entry): Order | undefine
   const item = entry.isReturn ? undefined : findItemOfId(register, entry);
   // A payer may choose any id, so another amount proves nothing.
   if (item === undefined || readOpenCents(register, item.item) !== entry.cents) return undefined;
+  return saveLostOrder(register, entry, item);
+}
+
+/** Undefined unless the entry executes an order that the register lacks. */
+export function saveLostOrder(
+  register: Register,
+  entry: Entry,
+  item: Pick<Item, 'item' | 'member'>,
+): Order | undefined {
+  if (entry.isReturn || !hasOrderId(entry) || findOrderById(register, entry)) return undefined;
   const [kind, endToEndId] = [
     entry.cents > 0n ? 'debit' : 'payout',
     entry.endToEndId.toUpperCase(),

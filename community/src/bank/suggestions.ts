@@ -120,11 +120,13 @@ function createRanking(register: Register) {
       search
         ? target.kind !== 'document' || contains(`${findName(member)} ${number}`)
         : score > 0 || search === '';
-    // What exceeds an item would become credit, and be paid back.
-    const isSafe = ({ member = 0, cents = 0n }: Candidate): boolean =>
+    // What exceeds an item would be paid back as credit, and no known order has the entry's id.
+    const isSafe = ({ target, member = 0, cents = 0n }: Candidate): boolean =>
       entry.reason !== 'lost' ||
       search !== undefined ||
-      (parties.scores.has(member) && absCents(cents) >= absCents(entry.cents));
+      (target.kind === 'document' &&
+        parties.scores.has(member) &&
+        absCents(cents) >= absCents(entry.cents));
     return [
       rateItems(entry, items, parties),
       rateOrders(entry, orders, parties),

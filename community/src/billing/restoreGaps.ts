@@ -2,7 +2,6 @@
 import { invoiceMessages } from '../../../messages/generated/all/invoice.js';
 import { ExplainedError } from '../../../messages/src/explainedError.js';
 import { explain } from '../../../messages/src/explanation.js';
-import { matchWaitingEntries } from '../bank/match.js';
 import { resumePattern } from '../invoices/numbering.js';
 import { writeSealReview } from '../invoices/restorePoints.js';
 import { chooseKind } from '../kinds/choose.js';
@@ -12,24 +11,16 @@ import { listUnexplainedSeals } from '../sharing/lostSeals.js';
 import { reissueDocuments } from './reissue.js';
 
 /**
- * Lets closes correct earlier runs again. A lost reissue of `reissuedRun` is repeated for the books
- * alone, because the members have its documents. The caller backs up afterwards. Throws NOT_FOUND,
- * and as a reissue.
+ * Lets closes correct earlier runs again, after it has repeated a lost reissue of `reissuedRun`.
+ * The caller backs up afterwards. Throws NOT_FOUND, and as a reissue.
  */
 export async function settleLostSeals(office: Reader, reissuedRun?: number): Promise<void> {
   const { register } = office;
   const last = (await listUnexplainedSeals(office)).at(-1);
   if (last === undefined) throw new ExplainedError('NOT_FOUND', explain('errors.restore.noSeals'));
   const reason = invoiceMessages[readCommunity(register).language].repeatsLost;
-  const wish = { run: reissuedRun, reason };
-  const repeated =
-    reissuedRun === undefined ? [] : (await reissueDocuments(office, wish)).documents;
-  register.transact(() => {
-    for (const number of repeated)
-      register.run('UPDATE documents SET sentMs = ? WHERE number = ?', register.now(), number);
-    writeSealReview(register, { isOpen: false, explainedMs: last.sealedMs });
-    matchWaitingEntries(register);
-  });
+  if (reissuedRun !== undefined) await reissueDocuments(office, { run: reissuedRun, reason });
+  writeSealReview(register, { isOpen: false, explainedMs: last.sealedMs });
 }
 
 /** Throws as `resumePattern`, and CONFLICT while a run may still be closed with its old numbers. */

@@ -267,6 +267,22 @@ function findFirstOpenAdoption(register: Register): number {
 }
 
 /**
+ * The files that a later run needs may correct an earlier one, whose sums they would then miss.
+ * While a run is still to be reproduced, the reproduced ones before it therefore stay.
+ */
+function skipReproduced(
+  register: Register,
+  { firstRun, count }: { readonly firstRun: number; readonly count: number },
+  { unsentFrom }: AdoptOptions,
+): number {
+  for (let run = firstRun; run <= count; run++) {
+    const known = findAdoption(register, run);
+    if (!known?.isPosted || known.hasUnknownCorrections || run === unsentFrom) return run;
+  }
+  return firstRun;
+}
+
+/**
  * Adopts the closed runs that only the chain has. Until the next close it can be repeated, with
  * more values or another answer. Throws NOT_FOUND, USAGE, and CONFLICT during a close.
  */
@@ -293,6 +309,6 @@ export function adoptRuns(
       throw new ExplainedError('NOT_FOUND', explain('errors.adoption.nothingToAdopt'));
     if (typeof unsentFrom === 'number' && (unsentFrom < firstRun || unsentFrom > count))
       throw new ExplainedError('USAGE', explain('errors.adoption.notAdopted', { run: unsentFrom }));
-    return adoptFrom(books, firstRun, options);
+    return adoptFrom(books, skipReproduced(register, { firstRun, count }, options), options);
   });
 }

@@ -2,7 +2,7 @@
 // for the SHA-256 of its content. Only chunks are encrypted.
 import { createHash } from 'node:crypto';
 import { join } from 'node:path';
-import { gunzipSync, gzipSync } from 'node:zlib';
+import { constants, gunzipSync, gzipSync } from 'node:zlib';
 import { z } from 'zod';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { readBoundedFile } from '../../../platform/src/textFile.js';
@@ -64,8 +64,9 @@ export function findManifest(path: string): Manifest | undefined {
   }
 }
 
+/** Hashes do not repeat, so searching for repeats would only take time. */
 export const writeManifest = (path: string, content: Manifest): void =>
-  replaceShared(path, gzipSync(JSON.stringify(content), { level: 1 }));
+  replaceShared(path, gzipSync(JSON.stringify(content), { strategy: constants.Z_HUFFMAN_ONLY }));
 
 export function findChunk({ repository, key }: Unlocked, hash: string): Buffer | undefined {
   const bytes = findUnpacked(locateChunk(repository, hash), MAX_CHUNK_BYTES, key);

@@ -22,7 +22,7 @@ export const restoreRoutes = {
         .int()
         .positive()
         .optional()
-        .describe('Books a lost reissue of this run. Without it, all have been entered again.'),
+        .describe('Repeats a lost reissue of this run. Without it, all have been entered again.'),
     }),
     isLong: true,
     needsPassword: true,

@@ -1,0 +1,125 @@
+// A sharing community that can lose its machine, and the treasurer's paper record of all entries.
+import { mkdtempSync, renameSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { updateClaim } from '../../community/src/backups/claim.js';
+import { saveContinuous } from '../../community/src/backups/continuous.js';
+import { setBackupFolder } from '../../community/src/backups/folder.js';
+import type { ParamsOf, RouteName } from '../../community/src/console/routeTable.js';
+import { listDocuments } from '../../community/src/invoices/documents.js';
+import { readRecoveryCode } from '../../community/src/recovery/code.js';
+import { updateCopy } from '../../community/src/recovery/update.js';
+import { finishRestore, restoreCommunity } from '../../community/src/setup/restore.js';
+import { fetchCopy, isWorthTaking, takeCopy } from '../../community/src/setup/takeCopy.js';
+import { openCopyFiles } from '../../node/src/registerCopy/files.js';
+import { copyFolder } from '../support/copyFolder.js';
+import { createSharing, type Running, Site, startCommunity } from './site.js';
+
+/** The bank's statements stand for the other actions. */
+const NOTED =
+  /^(members_(save|moveOut)|data_import|tariffs_(publish|setKey)|fees_(save|addLine)|billing_(close|reissue))$/;
+
+export interface Note {
+  readonly name: RouteName;
+  readonly given: { to?: string; run?: number };
+}
+
+export interface Loss {
+  /** A copy from `copies`, or else the backup disk. */
+  readonly source: string | undefined;
+  /** Without the backup disk, the blocks since that copy are lost too. */
+  readonly losesDisk: boolean;
+  /** The encrypted copy that a neighbour would hold is at hand. */
+  readonly hasRecoveryCopy: boolean;
+}
+
+export class RestorableSite extends Site {
+  readonly notes: Note[] = [];
+  /** Backups in another house, oldest first. */
+  readonly copies: string[] = [];
+  /** What members hold, by number. */
+  readonly papers = new Map<string, { member: number; run: number; cents: bigint }>();
+  code = '';
+  isReplaying = false;
+  readonly #root: string;
+  readonly #machine: { running: Running | undefined };
+
+  static async start(): Promise<RestorableSite> {
+    const root = mkdtempSync(join(tmpdir(), 'busbar-books-'));
+    const config = await createSharing(root);
+    setBackupFolder(config, join(root, 'usb'));
+    return new RestorableSite(root, await startCommunity(config));
+  }
+
+  private constructor(root: string, running: Running) {
+    const machine: { running: Running | undefined } = { running };
+    async function stop(): Promise<void> {
+      await machine.running?.stop();
+      rmSync(root, { recursive: true, force: true });
+    }
+    super({ ...running, stop });
+    [this.#root, this.#machine] = [root, machine];
+  }
+
+  /** How many of the notes the register has. It is stored there, so that each backup tells. */
+  get entered(): number {
+    return this.register.readMeta<number>('notes') ?? 0;
+  }
+
+  set entered(count: number) {
+    this.register.writeMeta('notes', count);
+  }
+
+  override async call<Name extends RouteName>(name: Name, given: ParamsOf<Name>, member?: number) {
+    const isNoted = NOTED.test(name) && !this.isReplaying;
+    if (isNoted) this.entered = this.notes.push({ name, given: given as object });
+    try {
+      return await super.call(name, given, member);
+    } catch (error) {
+      if (isNoted && this.notes.pop()) this.entered = this.notes.length;
+      throw error;
+    }
+  }
+
+  /** The documents that members can get now. */
+  listReleased() {
+    return listDocuments(this.register).map(
+      ({ member, document: { number, run, grossCents } }) =>
+        [number, { member, run, cents: grossCents }] as const,
+    );
+  }
+
+  async keepCopy(isDownload: boolean): Promise<void> {
+    const path = join(mkdtempSync(join(this.#root, 'elsewhere-')), 'copy');
+    if (isDownload) renameSync((await this.call('backups_download', {})).path, path);
+    else {
+      await saveContinuous(this.office, { what: 'changes' });
+      copyFolder(join(this.#root, 'usb'), path);
+    }
+    this.copies.push(path);
+  }
+
+  async withoutDisk(work: () => Promise<void>): Promise<void> {
+    const usb = join(this.#root, 'usb');
+    renameSync(usb, `${usb}.away`);
+    await work().finally(() => renameSync(`${usb}.away`, usb));
+  }
+
+  async restore({ source, losesDisk, hasRecoveryCopy }: Loss): Promise<void> {
+    const [{ config, client }, { dir }] = [this.office, this.register];
+    const [usb, keys] = [join(this.#root, 'usb'), readRecoveryCode(this.code)];
+    if (hasRecoveryCopy) await updateCopy(this.register, openCopyFiles(join(dir, 'data')), {});
+    const copy = hasRecoveryCopy && (await fetchCopy({ dir: this.#root, client, keys }));
+    await this.#machine.running?.stop();
+    this.#machine.running = undefined;
+    for (const lost of losesDisk ? [dir, usb] : [dir]) rmSync(lost, { recursive: true });
+    await restoreCommunity(source ?? usb, dir, { keys });
+    const recovery = { dir, client, keys };
+    if (copy && (await isWorthTaking(recovery, copy))) await takeCopy(recovery, copy);
+    await finishRestore(dir, true);
+    if (losesDisk) setBackupFolder(config, usb);
+    updateClaim(config);
+    this.#machine.running = await startCommunity(config);
+    Object.assign(this.office, this.#machine.running.office);
+  }
+}
