@@ -6,11 +6,14 @@ import { join } from 'node:path';
 import { test } from 'node:test';
 import { formatDay, parseDay } from '../../bills/src/sharing/calendar.js';
 import { auditCommunity } from '../../community/src/billing/audit.js';
+import { reissueDocuments } from '../../community/src/billing/reissue.js';
+import { settleLostSeals } from '../../community/src/billing/restoreGaps.js';
 import { sealDocuments } from '../../community/src/billing/seals.js';
 import { addFreeLine, withdrawFreeLine } from '../../community/src/fees/freeLines.js';
 import { findAdoption, findFirstCorrectableRun } from '../../community/src/invoices/adoptions.js';
 import { listDocuments } from '../../community/src/invoices/documents.js';
 import { recordRestore } from '../../community/src/invoices/runTable.js';
+import { readBalance } from '../../community/src/ledger/balances.js';
 import { openRegister } from '../../community/src/office/openRegister.js';
 import { addMember } from '../../community/src/register/members.js';
 import { listHolders, savePoint } from '../../community/src/register/points.js';
@@ -244,6 +247,53 @@ test('a chain that has lost a run gets it again from the newer register', () =>
       assert.deepEqual((await older.audit()).faults, []);
     }),
   ));
+
+for (const [own, published] of [
+  [0, 1],
+  [1, 0],
+] as const)
+  test(`a run that ends on day ${own} in the register and ${published} on the chain is adopted`, () =>
+    useCommunity((lost) =>
+      useCommunity(async (older) => {
+        for (const one of [lost, older])
+          one.import(...[0, 1, 2].flatMap((day) => createRows(day, { 2: 1, 3: 2 })));
+        await lost.close(nameDay(own));
+        await older.close(nameDay(published));
+        restore(older, backUp(lost));
+        await assert.rejects(older.close(nameDay(2)), /another last day.*sharing adopt/);
+        await adoptRuns(older.register, older.actor.client);
+        await older.close(nameDay(2));
+        assert.equal(readBalance(older.register, 'member:3'), 120n, '6 kWh at 0.20');
+        assert.deepEqual((await older.audit()).faults, []);
+      }),
+    ));
+
+test('a close defers corrections while a lost seal is unexplained, and loses none', () =>
+  useCommunity(async (community) => {
+    const { actor } = community;
+    const openOffice = () => ({
+      register: community.register,
+      client: actor.client,
+      openCentre: async () => actor,
+    });
+    community.import(...[0, 1, 2].flatMap((day) => createRows(day, { 2: 1, 3: 2 })));
+    await community.close(nameDay(0));
+    await sealDocuments(openOffice());
+    const backup = backUp(community);
+    await reissueDocuments(openOffice(), { run: 1, reason: 'New address' });
+    await sealDocuments(openOffice());
+    restore(community, backup);
+    community.import(...createRows(0, { 2: 5, 3: 2 }, 1));
+    for (const [day, cents] of [
+      [1, 40n],
+      [2, 140n],
+    ] as const) {
+      if (day === 2) await settleLostSeals(openOffice());
+      await community.close(nameDay(day));
+      assert.equal(readBalance(community.register, 'member:2'), cents);
+      assert.deepEqual((await community.audit()).faults, []);
+    }
+  }));
 
 /** What an operator has on paper, and what the members have received. */
 class Drill {

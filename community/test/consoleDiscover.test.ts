@@ -15,6 +15,10 @@ test("every operator's route is a method, except those that grant access", () =>
     .filter(([name, { access }]) => (access === 'operator') !== names.has(name))
     .map(([name]) => name);
   assert.deepEqual(missing.sort(), [
+    'backups_disks',
+    'backups_download',
+    'backups_setEncryption',
+    'backups_setFolder',
     'recovery_newCode',
     'recovery_turnOff',
     'settings_invite',

@@ -299,6 +299,7 @@ test("no token reaches members' routes, operators, tokens or the page's own API"
   const ofOperators = ALL.filter(([, { access }]) => access === 'operator');
   const closed = ofOperators.filter(([, { scope }]) => scope === 'page').map(([name]) => name);
   assert.deepEqual(closed.sort(), [
+    ...['backups_disks', 'backups_download', 'backups_setEncryption', 'backups_setFolder'],
     ...['recovery_newCode', 'recovery_turnOff', 'settings_invite', 'settings_removeOperator'],
     ...['settings_withdrawInvitations', 'tokens_create', 'tokens_list', 'tokens_revoke'],
   ]);

@@ -1,17 +1,10 @@
 // Backups under the recovery code, from the console of a running community to a new machine.
 import assert from 'node:assert/strict';
-import {
-  cpSync,
-  existsSync,
-  mkdirSync,
-  readdirSync,
-  readFileSync,
-  rmSync,
-  writeFileSync,
-} from 'node:fs';
+import { cpSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { after, test } from 'node:test';
 import { isEncrypted } from '../../node/src/backup/encryption.js';
+import { findClosedLock } from '../../node/src/backup/lock.js';
 import { findNewestHeight, readLog } from '../../node/src/backup/logFile.js';
 import { locateChain, prepareWriting } from '../../node/src/backup/repository.js';
 import { restoreBackup } from '../../node/src/backup/restore.js';
@@ -44,8 +37,8 @@ test('disks are the mounts of storage outside the system', () => {
 /dev/mmcblk0p1 /boot/firmware vfat rw 0 0
 tmpfs /run tmpfs rw 0 0
 /dev/sda1 /media/pi/My\\040Disk exfat rw 0 0
-//nas/share /mnt/nas cifs rw 0 0`;
-  assert.deepEqual(parseMounts(table), ['/media/pi/My Disk', '/mnt/nas']);
+//nas/share /media/nas cifs rw 0 0`;
+  assert.deepEqual(parseMounts(table), ['/media/pi/My Disk', '/media/nas']);
 });
 
 test('encryption begins once the code is typed back, and covers earlier points', async () => {
@@ -82,7 +75,7 @@ test('a download needs the code, and any damage to it is noticed', async () => {
   assert.deepEqual(await readNames(file, code), ['Member 1']);
 });
 
-test('a new code opens older points, and the old one does until the new is typed back', async () => {
+test('a new code opens older points, as does the old until the new is typed back', async () => {
   const old = code;
   ({ code } = await site.call('recovery_newCode', {}));
   assert.equal((await site.call('backups_list', {})).encryption, 'newCode');
@@ -98,7 +91,7 @@ test('a new code opens older points, and the old one does until the new is typed
   await site.call('backups_setEncryption', { code });
 });
 
-test('a restore stops while its code has found no copy, and leaves a mount point empty', async () => {
+test('a restore stops while its code finds no copy, and leaves a mount point empty', async () => {
   const form = {
     from: '2030-01-01',
     buy: '0.2',
@@ -124,7 +117,7 @@ test('a restore stops while its code has found no copy, and leaves a mount point
   }
   const { report } = await startSetUp(['--dir', fresh, '--without-neighbours']);
   assert.match(report.restore?.notes.join() ?? '', new RegExp(`up to block ${height} `));
-  assert.ok(existsSync(join(findClaim(fresh).repository, 'lock')), 'backups stay encrypted');
+  assert.ok(findClosedLock(join(fresh, 'data')), 'backups stay encrypted');
   // A repair of the clock does this.
   restartBackups(join(site.dir, 'data'));
   await assert.rejects(prepareWriting(join(site.dir, 'data'), findClaim()), /is missing/);

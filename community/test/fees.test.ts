@@ -7,6 +7,7 @@ import { FLAT_TARIFF } from '../../cli/test/sharingCommunity.js';
 import { readTariffFile } from '../../formats/src/prices/tariffFile.js';
 import { createTempFolder } from '../../test/support/tempFolder.js';
 import { saveMembership } from '../src/fees/memberDays.js';
+import { releaseHeld } from '../src/invoices/held.js';
 import { openRegister } from '../src/office/openRegister.js';
 import type { Register } from '../src/register/database.js';
 import { adoptRuns } from '../src/sharing/adopt.js';
@@ -188,6 +189,8 @@ test('a free line waits, is withdrawn, or is issued at once, and is erased', asy
   const { community, register, office, call, close, getMember } = await start(t, FLAT_TARIFF);
   const line = { member: 2, text: 'Key <b>lost</b>', amount: '7.05', vatPercent: '20' };
   const early = await call('fees_addLine', { ...line, isImmediate: true });
+  assert.deepEqual(listDocuments(register), [], 'it waits for a backup, which this node lacks');
+  releaseHeld(register);
   const [stored] = listDocuments(register);
   assert.deepEqual([early.number, stored?.openCents], ['0-0001', 846n]);
   const printed = await (await openPrinter(office, 0)).load(stored ?? assert.fail());

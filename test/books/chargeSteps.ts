@@ -5,7 +5,11 @@ import { type Fee, formatDay, SharingModel } from './model.js';
 
 const RATES = [0, 10, 20];
 
-async function saveFee({ site, model }: Books, fee: Omit<Fee, 'id'>, id?: number): Promise<void> {
+export async function saveFee(
+  { site, model }: Books,
+  fee: Omit<Fee, 'id'>,
+  id?: number,
+): Promise<void> {
   const { name, per, each, members } = fee;
   const saved = await site.call('fees_save', {
     id,
@@ -21,7 +25,7 @@ async function saveFee({ site, model }: Books, fee: Omit<Fee, 'id'>, id?: number
   model.fees = [...model.fees.filter((other) => other.id !== id), { ...fee, id: saved.id }];
 }
 
-function drawFee(books: Books, random: Random): Omit<Fee, 'id'> {
+export function drawFee(books: Books, random: Random): Omit<Fee, 'id'> {
   const per = random.pick(['month', 'year', 'once'] as const);
   const knowsPoints = books.model instanceof SharingModel;
   const from = books.pickDay(random) - random.pick([0, 40]);

@@ -16,8 +16,10 @@ import { copyFolder } from '../support/copyFolder.js';
 import { createSharing, type Running, Site, startCommunity } from './site.js';
 
 /** The bank's statements stand for the other actions. */
-const NOTED =
-  /^(members_(save|moveOut)|data_import|tariffs_(publish|setKey)|fees_(save|addLine)|billing_(close|reissue))$/;
+const NOTED = [
+  ...['members_save', 'members_moveOut', 'data_import', 'tariffs_publish', 'tariffs_setKey'],
+  ...['fees_save', 'fees_addLine', 'billing_close', 'billing_reissue'],
+];
 
 export interface Note {
   readonly name: RouteName;
@@ -71,7 +73,7 @@ export class RestorableSite extends Site {
   }
 
   override async call<Name extends RouteName>(name: Name, given: ParamsOf<Name>, member?: number) {
-    const isNoted = NOTED.test(name) && !this.isReplaying;
+    const isNoted = NOTED.includes(name) && !this.isReplaying;
     if (isNoted) this.entered = this.notes.push({ name, given: given as object });
     try {
       return await super.call(name, given, member);

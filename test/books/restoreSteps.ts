@@ -6,6 +6,7 @@ import { rehearseRun } from '../../community/src/sharing/rehearse.js';
 import type { Random } from '../../state/test/whole/random.js';
 import { catchUp, drop, execute, writeStatement } from './bank.js';
 import { formatCents, type Step } from './books.js';
+import { drawFee, saveFee } from './chargeSteps.js';
 import { checkAccounts } from './checks.js';
 import { formatDay } from './model.js';
 import type { Note, RestorableSite } from './restorableSite.js';
@@ -144,6 +145,7 @@ async function reissueRun({ site }: RestoreBooks, random: Random): Promise<void>
 export const RESTORE_STEPS: Record<string, Step<RestoreBooks>> = {
   charge,
   reissueRun,
+  addLastingFee: (books, random) => saveFee(books, drawFee(books, random)),
   async keepCopy({ site }, random) {
     const isDownload = random.chance(0.3);
     if (isDownload) await site.call('backups_setEncryption', { code: site.code });

@@ -120,7 +120,7 @@ export function createPlan(seed: number, { isWhole, isTour }: PlanOptions): Plan
 const REPEATABLE = [
   ...['collect', 'execute', 'transfer', 'catchUp', 'sendBack', 'changePrices', 'changeKey'],
   ...['changeStatus', 'move', 'joinLate', 'replaceValues', 'charge', 'reissueRun'],
-  ...['issueWithoutDisk', 'keepCopy', 'keepCopy', 'keepCopy'],
+  ...['addLastingFee', 'issueWithoutDisk', 'keepCopy', 'keepCopy', 'keepCopy'],
 ];
 
 /** A sharing year with one or two restores, each after any step. */

@@ -92,11 +92,12 @@ export class Losses {
         this.#files.length = index + 1;
       }
     }
+    const newDisk = source === 'an older file' ? ['--backups', backups] : [];
     try {
-      return await centre.setUp('setup', '--restore', path, '--old-machine-off');
+      return await centre.setUp('setup', '--restore', path, '--old-machine-off', ...newDisk);
     } catch (error) {
       if (!this.losesBlocks(source) || !String(error).includes('--accept-loss')) throw error;
-      return centre.setUp('setup', '--accept-loss');
+      return centre.setUp('setup', '--accept-loss', ...newDisk);
     }
   }
 

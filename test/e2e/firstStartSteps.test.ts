@@ -283,7 +283,10 @@ test('an old backup is uploaded, and restored once its loss is accepted', { skip
   };
   assert.equal(findReason(await restore(Buffer.from('no backup'))), 'badBackup');
   await successor.call('takeBack');
-  assert.equal((await restore(readFileSync(backupFile)))?.remedy, 'accept-loss');
+  assert.equal((await restore(readFileSync(backupFile)))?.remedy, 'without-neighbours');
+  await successor.call('tryAgain', { withoutNeighbours: true });
+  const { failure } = await waitFor(successor, (status) => status.failure);
+  assert.equal(failure?.remedy, 'accept-loss');
   assert.ok(!existsSync(join(successor.dir, 'uploads')));
   await successor.call('tryAgain', { acceptsLoss: true });
   const { notes } = await waitFor(successor, ({ isDone }) => isDone);

@@ -14,6 +14,8 @@ import {
 import { tmpdir } from 'node:os';
 import { basename, join } from 'node:path';
 import { test } from 'node:test';
+import { listDocuments } from '../../community/src/invoices/documents.js';
+import { openClient } from '../../operator/src/connection/client.js';
 import { PROGRAM } from '../../operator/src/installation.js';
 import { computeCents, formatReport } from '../../community/test/monthFiles.js';
 import {
@@ -154,3 +156,45 @@ for (const release of releases())
       await goOn(opened, kind, format >= 7);
       if (recorded.correction) await assertReissueStands(opened);
     });
+
+test("a prepaid community of 0.7.0, upgraded in its meters' gap, bills all of it", async (t) => {
+  const parent = mkdtempSync(join(tmpdir(), 'busbar-community-'));
+  unpackArchive('a219cf1', 'communities/prepaid', parent);
+  const startMs = Date.parse('2026-05-01T01:00:00Z');
+  const community = new Community(parent, PROGRAM, startMs + 30 * HOUR_MS);
+  t.after(async () => {
+    await community.stop();
+    rmSync(parent, { recursive: true, force: true });
+  });
+  await moveToFreePorts(community);
+  await community.advanceTo(community.nowMs);
+  const { site, dir } = community;
+  await community.run('upgrade', 'propose', '--hours', '1', '--dir', dir);
+  const client = openClient({ dir });
+  const readHeight = async () => (await client.call('node_status', {})).height.final;
+  while (Number((await client.call('chain_parameters', {})).version) < 7) {
+    const height = await readHeight();
+    community.setClock(community.nowMs + 121_000);
+    await until('an idle block', async () => (await readHeight()) !== height);
+  }
+  // The meters had counted seven hours. The gap ends at midnight after the second of May.
+  for (const hours of [45, 47, 48, 49])
+    await community.submitReadings(startMs + hours * HOUR_MS, 7 + 45);
+  await site.signIn();
+  const day = { to: '2026-05-02' };
+  await until(
+    'the days are settled',
+    async () => (await site.call('billing_preview', day)).obstacles.length === 0,
+  );
+  await site.call('billing_close', day);
+  const billed = await site.useOffice(({ register }) =>
+    listDocuments(register, { run: 2, member: 3 }),
+  );
+  const kwh = billed
+    .flatMap(({ document }) => document.lines)
+    .reduce(
+      (sum, { unit, microUnits }) => sum + (unit === 'kWh' ? Number(microUnits) / 1e6 : 0),
+      0,
+    );
+  assert.equal(kwh.toFixed(3), '192.000', 'the last home used 4 kWh in each of 48 hours');
+});

@@ -9,11 +9,18 @@ import { join } from 'node:path';
 import { after, type TestContext, test } from 'node:test';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { present } from '../../core/src/assert.js';
+import { decodeBlock } from '../../core/src/block.js';
+import { toHex } from '../../core/src/bytes.js';
 import { encode } from '../../core/src/codec/codec.js';
 import { createPrng } from '../../lab/src/discreteEvents/prng.js';
 import { locateSegment, readLog } from '../../node/src/backup/logFile.js';
 import { locateChain } from '../../node/src/backup/repository.js';
+import { restoreBackup } from '../../node/src/backup/restore.js';
+import { saveBackup } from '../../node/src/backup/save.js';
 import { writeState } from '../../node/src/backup/state.js';
+import { loadOptions } from '../../node/src/config.js';
+import { repairChain } from '../../node/src/repair/repair.js';
+import { importSnapshot } from '../../operator/src/snapshot/snapshotFile.js';
 import { fastestBackend } from '../../platform/src/crypto/backend.js';
 import { createVerifier } from '../../node/src/crypto/verifier.js';
 import { explainSnapshotSync } from '../../node/src/health/snapshotSync.js';
@@ -278,4 +285,33 @@ test('a new node that is killed again and again ends with every block', async (t
     [client, centre.client].map((one) => one.call('chain_block', { height: '9' })),
   );
   assert.deepEqual([own?.header, own?.receipts], [expected?.header, expected?.receipts]);
+});
+
+test('a node from a snapshot is restored during its check, and repaired after it', async (t) => {
+  const restoreInto = async (from: string, name: string) => {
+    const [file, dir] = [join(root, `${name}.backup`), join(root, name)];
+    const password = readFileSync(join(root, from, 'password'), 'utf8').trim();
+    await saveBackup(file, { config: join(root, from, 'node.toml'), password, hasBlocks: true });
+    await restoreBackup(file, dir, async () => undefined);
+    return loadOptions(dir);
+  };
+  const first = await restoreInto('neighbour', 'begun');
+  rmSync(join(first.dataDir, 'store'), { recursive: true, force: true });
+  await importSnapshot(join(root, 'snapshot'), first, undefined);
+  const begun = await startBeside({ serves: 50 }, { dataDir: first.dataDir, snapshotSync: true });
+  await until('a part of the history', () => (begun.historyCheck?.progress()?.height ?? 0n) >= 50n);
+  const second = await restoreInto('begun', 'resumed').finally(() => begun.close());
+  const timeMs = present(decodeBlock(blocks.at(-2)?.block ?? assert.fail()), 'a block').head.time;
+  const wish = { annulment: { firstHeight: tip, lastHeight: tip, timeMs } };
+  await assert.rejects(repairChain(second, wish), { code: 'HISTORY_PRUNED' });
+  const resumed = await startBeside(
+    { serves: chain.height },
+    { dataDir: second.dataDir, snapshotSync: true },
+  );
+  await until('the whole history', () => resumed.historyCheck?.progress()?.state === 'done');
+  const third = await restoreInto('resumed', 'repaired').finally(() => resumed.close());
+  assert.ok((await repairChain(third, wish))?.oldFolder);
+  const { client } = await startProcess(t, 'repaired');
+  const { hash } = await client.call('chain_header', { height: '9' });
+  assert.equal(hash, toHex(decodeBlock(blocks[8]?.block ?? assert.fail())?.hash ?? assert.fail()));
 });

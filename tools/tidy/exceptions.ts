@@ -57,6 +57,9 @@ export const EXCEPTIONS: readonly Exception[] = [
   exception('unbounded read', 'lab/src/network/processes.ts', 'a file of /proc'),
   exception('unbounded read', 'operator/src/doctor/cpuTime.ts', 'a file of /proc'),
   exception('unbounded read', 'node/src/backup/pack.ts', 'backups are streamed, never held whole'),
+  exception('unbounded read', 'node/src/backup/encryptedFile.ts', 'backups are streamed'),
+  exception('unbounded read', 'node/src/backup/lock.ts', 'a file that Busbar wrote'),
+  exception('unbounded read', 'community/src/backups/folder.ts', 'a file of /proc'),
   exception('function length', 'home/src/run/program.ts', 'constructor: connects the parts'),
   exception('function length', 'node/src/node.ts', 'makePeerParts: parts that call each other'),
   exception(

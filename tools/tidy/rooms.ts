@@ -166,7 +166,11 @@ export const WAYS: Readonly<Record<Room, readonly Way[]>> = {
     { to: 'node', from: /^community\/src\/(console\/server|setup)\//, only: /\/ownTokens\.ts$/ },
     { to: 'rpc', from: /^community\/src\/launcher\//, only: /\/server\/(guard|page)\.ts$/ },
     { to: 'node', from: /^community\/src\/launcher\//, only: /\/process\/lastResort\.ts$/ },
-    { to: 'node', from: /^community\/src\/(recovery|setup)\//, only: /^node\/src\/registerCopy\// },
+    {
+      to: 'node',
+      from: /^community\/src\/(recovery|setup)\//,
+      only: /^node\/src\/(registerCopy\/|(backup\/(lock|state)|net\/limits)\.ts$)/,
+    },
     {
       to: 'node',
       from: /^community\/src\/register\//,

@@ -23,7 +23,7 @@ function describeEvent(event: RestoreEvent): string {
     case 'portChanged':
       return `Port ${event.from} is in use, so ${event.purpose} must connect to ${event.to}.`;
     case 'noBackupFolder':
-      return `This machine has no backups in ${event.folder}: name a folder with --backups.`;
+      return `This machine has no ${event.folder}: name a folder for backups with --backups.`;
     case 'homesHost':
       return `Invitations for homes now name ${event.host}. The console can correct that.`;
     case 'waiting':

@@ -26,7 +26,7 @@ import { findInvitationMs } from '../neighbours/invitations.js';
 import { locateRegister, type Register } from '../register/database.js';
 import { findSettings } from '../register/settings.js';
 import { isDateTrusted } from '../register/trustedDate.js';
-import { createPrefix, isContinuous, locateFolder } from './claim.js';
+import { createPrefix, findDevice, isContinuous, locateFolder } from './claim.js';
 import { type BackupOffice, explainProblem, removeBackup, saveContinuous } from './continuous.js';
 import { backUpRegister } from './register.js';
 import {
@@ -57,10 +57,6 @@ export interface BackupList {
 
 /** After this long a backup is made for the sake of the idle blocks alone. */
 const MAX_AGE_MS = 7 * DAY_MS;
-
-function findDevice(path: string): number {
-  return existsSync(path) ? statSync(path).dev : findDevice(dirname(path));
-}
 
 /** It answers from the node's own disk, because the backup disk may hang. */
 function listContinuous(folder: string, { dataDir }: NodeOptions, nowMs: number): BackupList {

@@ -1,5 +1,5 @@
-// Chooses the repository of a community's continuous backups. Nothing here touches the backup disk.
-import { existsSync, readdirSync } from 'node:fs';
+// Chooses the repository of a community's continuous backups. Only a restore looks at its disk.
+import { existsSync, statSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import { present } from '../../../core/src/assert.js';
 import { toHex } from '../../../core/src/bytes.js';
@@ -34,9 +34,6 @@ export const locateFolder = (config: string, options: NodeOptions): string =>
 export const createPrefix = (options: NodeOptions): string =>
   `busbar-${toHex(readKeyInfo(keyFileOf(options)).publicKey).slice(0, 8)}-`;
 
-export const hasBackups = (folder: string): boolean =>
-  existsSync(`${folder}/`) && readdirSync(folder).some((name) => name.startsWith('busbar-'));
-
 /** The claim for the folder that the options name now. Throws what the node's disk says. */
 export function updateClaim(config: string, options = loadOptions(config)): Claim {
   const { dataDir, genesis = join(dataDir, 'genesis.json') } = options;
@@ -53,6 +50,21 @@ export function updateClaim(config: string, options = loadOptions(config)): Clai
   replaceShared(locateState(dataDir, 'claim'), JSON.stringify(claim), { keepsExisting: !before });
   if (findState(dataDir, 'claim') === undefined) writeState(dataDir, 'claim', claim);
   return present(findState(dataDir, 'claim'), 'the claim was just written');
+}
+
+export function findDevice(path: string): number {
+  return existsSync(path) ? statSync(path).dev : findDevice(dirname(path));
+}
+
+/** On a restored machine, a folder without the repository may be an empty mount point. */
+export function expectEarlierBackups(config: string): void {
+  const options = loadOptions(config);
+  if (!isContinuous(options) || options.console?.backups === undefined) return;
+  const isMounted = !['/', options.dataDir]
+    .map(findDevice)
+    .includes(findDevice(locateFolder(config, options)));
+  if (isMounted) return;
+  writeState(options.dataDir, 'claim', { ...updateClaim(config, options), mustExist: true });
 }
 
 /** The operator's word that the folder is the right one, though it is empty or somebody else's. */

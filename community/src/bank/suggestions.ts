@@ -69,6 +69,18 @@ function rateOrders(entry: Entry, orders: readonly Order[], { scores }: Parties)
   });
 }
 
+/** No known order paid a lost document, and what exceeds an item would be paid back as credit. */
+function isSafe(
+  entry: Entry,
+  { target, member = 0, cents = 0n }: Candidate,
+  { scores }: Parties,
+): boolean {
+  if (entry.reason !== 'lost') return true;
+  return (
+    target.kind === 'document' && scores.has(member) && absCents(cents) >= absCents(entry.cents)
+  );
+}
+
 /** Returns a function that lists the targets that an entry can have, the likeliest first. */
 function createRanking(register: Register) {
   const items = listOpenLedgerItems(register);
@@ -120,13 +132,6 @@ function createRanking(register: Register) {
       search
         ? target.kind !== 'document' || contains(`${findName(member)} ${number}`)
         : score > 0 || search === '';
-    // What exceeds an item would be paid back as credit, and no known order has the entry's id.
-    const isSafe = ({ target, member = 0, cents = 0n }: Candidate): boolean =>
-      entry.reason !== 'lost' ||
-      search !== undefined ||
-      (target.kind === 'document' &&
-        parties.scores.has(member) &&
-        absCents(cents) >= absCents(entry.cents));
     return [
       rateItems(entry, items, parties),
       rateOrders(entry, orders, parties),
@@ -135,7 +140,7 @@ function createRanking(register: Register) {
       accounts,
     ]
       .flat()
-      .filter((candidate) => isShown(candidate) && isSafe(candidate))
+      .filter((one) => isShown(one) && (search !== undefined || isSafe(entry, one, parties)))
       .sort((a, b) => b.score - a.score)
       .slice(0, search === undefined ? MAX_SUGGESTIONS : MAX_FOUND)
       .map(({ score: _, member, ...suggestion }) => ({ ...suggestion, name: findName(member) }));

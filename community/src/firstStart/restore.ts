@@ -5,7 +5,6 @@ import type { z } from 'zod';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { ExplainedError } from '../../../messages/src/explainedError.js';
 import { explain } from '../../../messages/src/explanation.js';
-import type { RecoveryKeys } from '../../../node/src/registerCopy/sealing.js';
 import { createDirectories, replaceFile } from '../../../platform/src/directory.js';
 import type { StepContext } from '../launcher/steps.js';
 import { readOptionalCode } from '../recovery/code.js';
@@ -77,7 +76,7 @@ function reportEvent(job: Job, event: RestoreEvent): void {
 async function unpack(
   job: Job,
   { source, homesHost }: DraftOf<'restoreCommunity'>,
-  keys: RecoveryKeys | undefined,
+  keys: ReturnType<typeof readOptionalCode>,
 ): Promise<void> {
   const { folders } = job.launcher;
   const { erasures, backup } = locateUploads(folders);

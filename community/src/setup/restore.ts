@@ -1,7 +1,7 @@
 // `busbar setup --restore`: brings a community back from its backup, on a new machine.
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { rmSync } from 'node:fs';
+import { existsSync, rmSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { setTimeout } from 'node:timers/promises';
@@ -25,7 +25,12 @@ import { openClient } from '../../../operator/src/connection/client.js';
 import { writeText } from '../../../formats/src/files/write.js';
 import { PROGRAM } from '../../../operator/src/installation.js';
 import { formatLocalUrl, formatPublicUrl } from '../office/open.js';
-import { hasBackups, isContinuous, isRestoreUnfinished, RESTORED } from '../backups/claim.js';
+import {
+  expectEarlierBackups,
+  isContinuous,
+  isRestoreUnfinished,
+  RESTORED,
+} from '../backups/claim.js';
 import { restoreRegister } from '../backups/register.js';
 import { readKeyInfo } from '../../../operator/src/keys/keyInfo.js';
 import { formatSetUp } from './defaultDir.js';
@@ -100,11 +105,11 @@ async function adaptToMachine(
     renewHomesAddress(file, homesHost);
     const host = file.homes?.address?.split('/')[2];
     if (host && host !== homes.address?.split('/')[2]) report?.({ kind: 'homesHost', host });
-    // A folder without any backup may be the empty mount point of a disk.
-    if (web?.backups === undefined || hasBackups(web.backups)) return;
+    if (web?.backups === undefined || existsSync(dirname(web.backups))) return;
     report?.({ kind: 'noBackupFolder', folder: web.backups });
     delete file.console.backups;
   });
+  expectEarlierBackups(config);
 }
 
 /** All of it or nothing. Throws NOT_FOUND, FILE_FORMAT, CONFIG, CONFLICT, STORE_DAMAGED. */

@@ -29,6 +29,7 @@ import { type Books, fetchPrices, isSameValue, openBooks, readLeaf } from './boo
 import {
   type ChainRun,
   findClosingDay,
+  findDivergentRun,
   isAbandoned,
   listChainRuns,
   readChainBooks,
@@ -73,7 +74,7 @@ async function fetchPublished(books: Books, closed: ChainRun): Promise<Published
   return { closed, days, closingDay: await findClosingDay(books, closed) };
 }
 
-/** Deletes the runs from `firstRun` on, none of whose documents any member has got. */
+/** Deletes the runs from `firstRun` on, whose documents no member has got or others replace. */
 export function forgetRuns(register: Register, firstRun: number): void {
   register.run(
     `UPDATE run_days SET isTouched = 1
@@ -304,11 +305,16 @@ export function adoptRuns(
       throw new ExplainedError('USAGE', explain('errors.adoption.replaced', { run: unsentFrom }));
     const isFinished = frozen !== undefined && (await isSameRun(books, frozen));
     if (isFinished) await finishRun(books, frozen);
-    const firstRun = findFirstOpenAdoption(register);
+    const divergent = await findDivergentRun(books);
+    const firstRun = divergent ?? findFirstOpenAdoption(register);
     if (firstRun > count && !isFinished)
       throw new ExplainedError('NOT_FOUND', explain('errors.adoption.nothingToAdopt'));
     if (typeof unsentFrom === 'number' && (unsentFrom < firstRun || unsentFrom > count))
       throw new ExplainedError('USAGE', explain('errors.adoption.notAdopted', { run: unsentFrom }));
-    return adoptFrom(books, skipReproduced(register, { firstRun, count }, options), options);
+    return adoptFrom(
+      books,
+      divergent ?? skipReproduced(register, { firstRun, count }, options),
+      options,
+    );
   });
 }

@@ -30,10 +30,29 @@ export const readChainBooks = async (books: Books): Promise<SharingBooks> =>
 export const isAbandoned = ({ invoices, blinding }: SharingRun): boolean =>
   invoices === 1 && blinding.every((byte) => byte === 0);
 
+/**
+ * The first of the last runs that register and chain have closed with different last days. That
+ * happens if blocks were lost, an older register closed again, and the newer one then came back.
+ */
+export async function findDivergentRun(books: Books): Promise<number | undefined> {
+  let first: number | undefined;
+  for (const { run, lastDay } of listRuns(books.register)
+    .filter(({ isClosed }) => isClosed)
+    .reverse()) {
+    const leaf = await readLeaf(books, SHARING_RUNS, { market: books.market, run });
+    if (leaf?.lastDay === lastDay) break;
+    if (leaf !== undefined) first = run;
+  }
+  return first;
+}
+
 /** The chain's closed runs from `firstRun` on; by default those that the register lacks. */
 export async function listChainRuns(books: Books, firstRun?: number): Promise<ChainRun[]> {
   const { register, market } = books;
-  const first = firstRun ?? listRuns(register).filter(({ isClosed }) => isClosed).length + 1;
+  const first =
+    firstRun ??
+    (await findDivergentRun(books)) ??
+    listRuns(register).filter(({ isClosed }) => isClosed).length + 1;
   const { runs: count } = await readChainBooks(books);
   const runs: ChainRun[] = [];
   for (let run = count; run >= first; run--) {
@@ -92,6 +111,10 @@ export async function findRunsOnChain(books: Books): Promise<RunsOnChain> {
 }
 
 export function refuseMissingRun({ register }: Books, run: ChainRun): ExplainedError {
+  if (listRuns(register)[run.run - 1]?.isClosed) {
+    const why = explain('errors.adoption.divergent', { ...describeSpan(run) });
+    return new ExplainedError('CONFLICT', why, { remedy: 'adopt' });
+  }
   const canRepeat = mayBeSent(run) && findUnfinishedRun(register) === undefined;
   const why = explain('errors.adoption.needed', { ...describeSpan(run), canRepeat });
   return new ExplainedError('CONFLICT', why, { remedy: 'adopt' });

@@ -216,7 +216,9 @@ async function readPublished(books: Books, plan: Pick<Run, 'run' | 'firstDay' | 
 /** The closed run on the chain that this close repeats, if any. Throws CONFLICT. */
 async function findRepeatedRun(books: Books, lastDay: number): Promise<ChainRun | undefined> {
   const [first] = await listChainRuns(books);
-  if (first === undefined || (first.lastDay === lastDay && mayBeSent(first))) return first;
+  if (first === undefined) return undefined;
+  const isNew = first.run > listRuns(books.register).length;
+  if (isNew && first.lastDay === lastDay && mayBeSent(first)) return first;
   throw refuseMissingRun(books, first);
 }
 
@@ -225,6 +227,8 @@ async function adoptBefore(books: Books, options: CloseOptions): Promise<Adoptio
   if (options.from === undefined || options.dryRun === true) return [];
   const missing = await listChainRuns(books);
   if (missing[0] === undefined || missing.at(-1)?.lastDay !== parseDay(options.from) - 1) return [];
+  // Only `adopt` itself withdraws a run that the register has closed.
+  if (missing[0].run <= listRuns(books.register).length) return [];
   return adoptFrom(books, missing[0].run, { onProgress: options.onProgress });
 }
 

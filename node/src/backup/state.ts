@@ -32,7 +32,7 @@ const claim = z.object({
   isTaken: z.boolean(),
   /** The repository lies in the community's own folder, so no disk can be missing. */
   isInside: z.boolean(),
-  /** An earlier generation of this machine has used it, so its absence is a missing disk. */
+  /** An earlier generation has used it, so its absence is a missing disk. */
   mustExist: z.boolean().optional(),
 });
 export type Claim = z.infer<typeof claim>;

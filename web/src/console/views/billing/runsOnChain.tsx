@@ -1,6 +1,7 @@
 // The ways on when the chain has runs that a restored register lacks: close again, adopt, abandon.
 import type { JSX } from 'preact';
 import { consolePart } from '../../../../../messages/generated/console.js';
+import { explain } from '../../../../../messages/src/explanation.js';
 import { Section } from '../../../kit/section.js';
 import { selectWords } from '../../../show/language.js';
 import { call } from '../../kit/api.js';
@@ -118,6 +119,7 @@ export function RunsOnChain({ status }: { readonly status: Status }): JSX.Elemen
         <AbandonPart />
       </Section>
     );
+  const isDivergent = status.runs.some(({ run, stage }) => run === first.run && stage !== 'frozen');
   return (
     <Section title={words().title}>
       {closed.map((run) => (
@@ -126,7 +128,12 @@ export function RunsOnChain({ status }: { readonly status: Status }): JSX.Elemen
         </p>
       ))}
       <p>{words().prepare}</p>
-      {first.mayBeSent && <RepeatPart key={first.run} run={first} />}
+      {isDivergent && (
+        <p class="note alarm">
+          <Explained text={explain('errors.adoption.divergent', formatSpan(first))} />
+        </p>
+      )}
+      {first.mayBeSent && !isDivergent && <RepeatPart key={first.run} run={first} />}
       <p class="quiet">{words().adoptHint}</p>
       <AdoptPart status={status} />
     </Section>

@@ -46,6 +46,7 @@ export function InviteSheet({ address, onClose }: InviteProps): JSX.Element {
         <Command text={`busbar setup --join ${made.text}`} />
         <p class="quiet small">{text.once({ time: formatTime(made.expiresMs) })}</p>
         <p class="note">{text.open({ port: address.port })}</p>
+        <p class="quiet small">{text.renewBackup}</p>
       </Sheet>
     );
   return (
