@@ -252,7 +252,7 @@ for (const [own, published] of [
   [0, 1],
   [1, 0],
 ] as const)
-  test(`a run that ends on day ${own} in the register and ${published} on the chain is adopted`, () =>
+  test(`a run to day ${own} in the register and ${published} on the chain is adopted`, () =>
     useCommunity((lost) =>
       useCommunity(async (older) => {
         for (const one of [lost, older])
@@ -261,7 +261,8 @@ for (const [own, published] of [
         await older.close(nameDay(published));
         restore(older, backUp(lost));
         await assert.rejects(older.close(nameDay(2)), /another last day.*sharing adopt/);
-        await adoptRuns(older.register, older.actor.client);
+        await assert.rejects(adoptRuns(older.register, older.actor.client), /--replace/);
+        await adoptRuns(older.register, older.actor.client, { replace: true });
         await older.close(nameDay(2));
         assert.equal(readBalance(older.register, 'member:3'), 120n, '6 kWh at 0.20');
         assert.deepEqual((await older.audit()).faults, []);

@@ -8,6 +8,7 @@ import { findClosedLock } from '../../node/src/backup/lock.js';
 import { findNewestHeight, readLog } from '../../node/src/backup/logFile.js';
 import { locateChain, prepareWriting } from '../../node/src/backup/repository.js';
 import { restoreBackup } from '../../node/src/backup/restore.js';
+import { saveBackup } from '../../node/src/backup/save.js';
 import { restartBackups } from '../../node/src/backup/state.js';
 import { updateClaim } from '../src/backups/claim.js';
 import { parseMounts } from '../src/backups/folder.js';
@@ -86,6 +87,12 @@ test('a new code opens older points, as does the old until the new is typed back
   await assert.rejects(readNames(usb, old), REFUSED);
   assert.deepEqual(await readNames(usb, code), ['Member 1', 'Member 2']);
   assert.deepEqual(await readNames(file, old), ['Member 1']);
+  // The machine of that older download meets the folder, and must not bring the old code back.
+  const data = join(root, 'unpacked', 'data');
+  await prepareWriting(data, findClaim());
+  assert.deepEqual(findClosedLock(data), findClosedLock(join(site.dir, 'data')));
+  writeFileSync(join(data, 'backup-key.json'), 'damaged');
+  await assert.rejects(saveBackup(file, { config: join(data, '..', 'node.toml') }), /is damaged/);
   await site.call('backups_setEncryption', {});
   assert.equal((await readNames(usb)).length, 2);
   await site.call('backups_setEncryption', { code });

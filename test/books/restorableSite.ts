@@ -11,8 +11,11 @@ import { readRecoveryCode } from '../../community/src/recovery/code.js';
 import { updateCopy } from '../../community/src/recovery/update.js';
 import { finishRestore, restoreCommunity } from '../../community/src/setup/restore.js';
 import { fetchCopy, isWorthTaking, takeCopy } from '../../community/src/setup/takeCopy.js';
+import { findNewestHeight } from '../../node/src/backup/logFile.js';
+import { locateChain } from '../../node/src/backup/repository.js';
 import { openCopyFiles } from '../../node/src/registerCopy/files.js';
 import { copyFolder } from '../support/copyFolder.js';
+import { until } from '../support/until.js';
 import { createSharing, type Running, Site, startCommunity } from './site.js';
 
 /** The bank's statements stand for the other actions. */
@@ -105,6 +108,12 @@ export class RestorableSite extends Site {
     const usb = join(this.#root, 'usb');
     renameSync(usb, `${usb}.away`);
     await work().finally(() => renameSync(`${usb}.away`, usb));
+    const { height } = await this.office.client.call('node_status', {});
+    const chain = locateChain(updateClaim(this.office.config));
+    await until(
+      'the block log',
+      async () => (await findNewestHeight(chain)) >= BigInt(height.final),
+    );
   }
 
   async restore({ source, losesDisk, hasRecoveryCopy }: Loss): Promise<void> {

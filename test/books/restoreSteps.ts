@@ -1,8 +1,10 @@
 // A year in which the machine is lost, and any earlier backup is restored. The treasurer enters
 // again what the notes say, reads all statements, and accepts what the console suggests.
 import assert from 'node:assert/strict';
+import { existsSync } from 'node:fs';
 import { fetchTariffs, openBooks } from '../../community/src/sharing/books.js';
 import { rehearseRun } from '../../community/src/sharing/rehearse.js';
+import { DAY_MS } from '../../core/src/time.js';
 import type { Random } from '../../state/test/whole/random.js';
 import { catchUp, drop, execute, writeStatement } from './bank.js';
 import { formatCents, type Step } from './books.js';
@@ -63,7 +65,8 @@ async function repeatDocuments(books: RestoreBooks, notes: readonly Note[]): Pro
     assert.equal(corrections, 0, 'nothing is corrected while a seal is unexplained');
     const reissuedRun = notes.find(({ name }) => name === 'billing_reissue')?.given.run;
     // An adopted run cannot be reissued, and the next close corrects it.
-    if (!(await site.attempt('restore_explainSeals', { reissuedRun }, ['CONFLICT'])))
+    await site.attempt('restore_explainSeals', { reissuedRun }, ['CONFLICT']);
+    if ((await listReasons(books)).includes('errors.restore.seals'))
       await site.call('restore_explainSeals', {});
     count('seals explained');
   }
@@ -135,11 +138,16 @@ async function charge({ site, model, members }: RestoreBooks, random: Random): P
   model.lines.set(site.notes.length, { member, cents, vat: 0 });
 }
 
-async function reissueRun({ site }: RestoreBooks, random: Random): Promise<void> {
+async function reissueRun({ site, isRestored }: RestoreBooks, random: Random): Promise<void> {
   const [last] = random.one(
     (await site.call('billing_runs', {})).runs.filter(({ adoption }) => !adoption),
   );
-  if (last !== undefined) await site.call('billing_reissue', { run: last.run, reason: 'Mistake' });
+  if (last !== undefined)
+    await site.attempt(
+      'billing_reissue',
+      { run: last.run, reason: 'Mistake' },
+      isRestored ? ['CONFLICT'] : [],
+    );
 }
 
 export const RESTORE_STEPS: Record<string, Step<RestoreBooks>> = {
@@ -181,7 +189,12 @@ export const RESTORE_STEPS: Record<string, Step<RestoreBooks>> = {
         (await listReasons(books)).includes('errors.restore.seals'),
         'lost seals are named',
       );
+    const newer = (await site.call('restore_report', {})).find(({ values }) => values.point);
+    if (!losesDisk && site.listReleased().length < issued.length) assert.ok(newer, 'a newer point');
     await enterAgain(books, random);
+    await site.call('backups_create', {});
+    const isRecent = Date.now() - Date.parse(String(newer?.values.time)) < 89 * DAY_MS;
+    if (isRecent) assert.ok(existsSync(String(newer?.values.point)), 'that point is kept');
     if ((await listReasons(books)).includes('errors.restore.numbers')) {
       const last = [...site.papers.keys()]
         .filter((number) => /^R\d\d-/.test(number))

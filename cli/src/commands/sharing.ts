@@ -103,6 +103,7 @@ export function register(program: Command): void {
     .action(run.runClose);
   withReading(add('adopt', 'after a restore, take over runs that only the chain has', 'adopt'))
     .option('--unsent <run>', 'first run whose invoices members never got, or none')
+    .option('--replace', "delete the register's runs that the chain has with another last day")
     .addHelpText('after', ADOPT_HELP)
     .action(run.runAdopt);
   withSigning(add('abandon', 'give up a close that cannot be finished', 'abandon'))

@@ -1,4 +1,5 @@
 // `busbar sharing` and `busbar audit`: opens the register and the node, calls, and prints.
+import { listHeld } from '../../../community/src/invoices/held.js';
 import { sumOf } from '../../../core/src/amount.js';
 import { printFixed, printMinimal } from '../../../core/src/decimal.js';
 import { formatDay } from '../../../bills/src/sharing/calendar.js';
@@ -9,7 +10,6 @@ import { type LanguageOption, languageOf } from '../../../operator/src/connectio
 import { type NodeOptions, openClient } from '../../../operator/src/connection/client.js';
 import { DEFECT_TEXTS, listDefects } from '../../../community/src/invoicePdf/defects.js';
 import { listDocuments } from '../../../community/src/invoices/documents.js';
-import { selectDocumentRun } from '../../../community/src/invoices/runTable.js';
 import { logCommand } from '../../../community/src/access/auditLog.js';
 import { backUpHeldRuns, describeClose } from '../../../community/src/billing/runs.js';
 import { sealDocuments } from '../../../community/src/billing/seals.js';
@@ -277,13 +277,15 @@ function printAdoptions(adoptions: readonly Adoption[]): void {
   for (const note of adoptions.flatMap(explainAdoption)) printLine(formatEnglish(note));
 }
 
-export async function runAdopt(options: Options & { readonly unsent?: string }): Promise<void> {
+export async function runAdopt(
+  options: Options & { readonly unsent?: string; readonly replace?: boolean },
+): Promise<void> {
   loadNativeModule();
-  const { unsent } = options;
+  const { unsent, replace } = options;
   const unsentFrom =
     unsent === undefined || unsent === 'none' ? unsent : Number(wholeNumber('--unsent', unsent));
   const adopted = await useOwnRegister(options, (register) =>
-    adoptRuns(register, openClient(options), { unsentFrom, onProgress: createProgress() }),
+    adoptRuns(register, openClient(options), { unsentFrom, replace, onProgress: createProgress() }),
   );
   printResult({ adopted }, options, () => {
     printAdoptions(adopted);
@@ -319,7 +321,7 @@ export async function runBills(options: BillsOptions): Promise<void> {
     const client = openClient(options);
     await backUp(register, options);
     const bills = await writeBills(await openBooks(register, client), wish);
-    if (selectDocumentRun(register, bills.run).stage === 'closed') return { ...bills, pdfs: [] };
+    if (listHeld(register).runs.includes(bills.run)) return { ...bills, pdfs: [] };
     const office = { register, client, onProgress: wish.onProgress };
     const documents = listDocuments(register, { run: bills.run }).map(({ document }) => document);
     for (const defect of listDefects(documents)) printDiagnostic(DEFECT_TEXTS[defect]);

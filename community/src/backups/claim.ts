@@ -34,12 +34,16 @@ export const locateFolder = (config: string, options: NodeOptions): string =>
 export const createPrefix = (options: NodeOptions): string =>
   `busbar-${toHex(readKeyInfo(keyFileOf(options)).publicKey).slice(0, 8)}-`;
 
-/** The claim for the folder that the options name now. Throws what the node's disk says. */
-export function updateClaim(config: string, options = loadOptions(config)): Claim {
+export function locateRepository(config: string, options = loadOptions(config)): string {
   const { dataDir, genesis = join(dataDir, 'genesis.json') } = options;
   const { chainId } = readGenesisFile(genesis, { checkedBefore: checkedBefore(dataDir) });
   const name = `${createPrefix(options)}${toHex(chainId).slice(0, 8)}`;
-  const repository = join(locateFolder(config, options), name);
+  return join(locateFolder(config, options), name);
+}
+
+/** The claim for the folder that the options name now. Throws what the node's disk says. */
+export function updateClaim(config: string, options = loadOptions(config)): Claim {
+  const [{ dataDir }, repository] = [options, locateRepository(config, options)];
   const before = findState(dataDir, 'claim');
   if (before?.repository === repository) return before;
   const generation = before?.generation ?? createGeneration();

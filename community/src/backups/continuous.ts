@@ -31,7 +31,7 @@ import { locateRegister, type Register } from '../register/database.js';
 import { locateBackupErasures } from '../register/erasureList.js';
 import type { Office } from '../register/office.js';
 import { isDateTrusted } from '../register/trustedDate.js';
-import { isRestoreUnfinished, updateClaim } from './claim.js';
+import { isContinuous, isRestoreUnfinished, locateRepository, updateClaim } from './claim.js';
 import { shortenLog, storeDatabase } from './database.js';
 import { holdLock, listFilesBeside, recordBackup } from './register.js';
 import {
@@ -59,6 +59,8 @@ export interface SaveWish {
 }
 
 const CHECK_EVERY_MS = 7 * DAY_MS;
+/** The last point from before a restore stays so long, in case the wrong backup was restored. */
+const KEEP_REPLACED_MS = 90 * DAY_MS;
 
 export const explainProblem = (folder: string, { kind }: BackupProblem): Explanation =>
   explain(`errors.backup.${kind}`, { folder });
@@ -105,8 +107,16 @@ async function saveChanges(session: Session, needsCopy: boolean): Promise<boolea
   return isLogOnly && !copies;
 }
 
-const locatePoint = ({ repository }: Claim, madeMs: number): string =>
+const locatePoint = ({ repository }: Pick<Claim, 'repository'>, madeMs: number): string =>
   join(repository, `${formatStamp(madeMs)}${POINT}`);
+
+/** For a restored machine: where its first save will keep the folder's newest register. */
+export function findNewestPoint(config: string): { point: string; madeMs: number } | undefined {
+  if (!isContinuous(loadOptions(config))) return undefined;
+  const claim = { repository: locateRepository(config) };
+  const madeMs = findManifest(join(claim.repository, LATEST))?.madeMs;
+  return madeMs === undefined ? undefined : { point: locatePoint(claim, madeMs), madeMs };
+}
 
 function listPoints({ repository }: Claim, nowMs: number): Backup[] {
   const points = listPointPaths(repository).flatMap((path) => {
@@ -130,7 +140,16 @@ export function removeBackup(register: Register, file: string): void {
 
 /** Returns the size of what is left. */
 function rotate({ office: { register }, claim, saving }: Session): Promise<number> {
-  const list = (): Backup[] => (isDateTrusted(register) ? listPoints(claim, register.now()) : []);
+  const nowMs = register.now();
+  const beforeRestore = listPoints(claim, nowMs).find(
+    ({ madeMs }) =>
+      nowMs - madeMs < KEEP_REPLACED_MS &&
+      findManifest(locatePoint(claim, madeMs))?.generation !== claim.generation,
+  );
+  const list = (): Backup[] =>
+    isDateTrusted(register)
+      ? listPoints(claim, nowMs).filter(({ name }) => name !== beforeRestore?.name)
+      : [];
   const remove = ({ madeMs }: Backup): void => removeBackup(register, locatePoint(claim, madeMs));
   for (const point of selectExpired(list(), register.now())) remove(point);
   return saving.limitSize(measureFolder(locateRegister(register.dir).folder), () => {
@@ -269,6 +288,9 @@ export async function saveContinuous(
     const kind = findBackupProblem(dataDir)?.kind;
     if (kind === 'hanging' || findState(dataDir, 'log')?.problem?.kind === 'ahead')
       throw new BackupError(locate(), { kind: kind ?? 'ahead' });
+    // A damaged register is neither written to nor checked again every few seconds.
+    if (kind === 'registerDamaged' && wish.what !== 'point')
+      throw new BackupError(locate(), { kind });
     const work = () => saveOrShrink(office, wish, dataDir);
     return await holdLock(office.register.dir, work, wish.maxWaitMs);
   } catch (error) {

@@ -7,6 +7,7 @@ import { referenceOf, referencesIn } from '../../../bills/src/payment/reference.
 import { haveSameSign } from '../../../formats/src/bank/cents.js';
 import { memberAccount } from '../ledger/accounts.js';
 import { findItem } from '../ledger/balances.js';
+import { selectItem } from '../ledger/entries.js';
 import type { Register } from '../register/database.js';
 import { findMember, type Member } from '../register/members.js';
 import { createRepeatTest } from './agreement.js';
@@ -21,6 +22,7 @@ import {
   saveOutcome,
 } from './entries.js';
 import { payLostDocument } from './lostPayments.js';
+import { matchWaitingEntries } from './match.js';
 import { matchBatch, matchOrder } from './matchOrders.js';
 import { requireOrder } from './orderMarks.js';
 import { listOrders } from './orders.js';
@@ -85,6 +87,12 @@ function decide(register: Register, entry: Entry, target: Target): Outcome {
       return assignAsTopup(register, entry, target.member);
     case 'member': {
       const { id } = requireMember(register, target.member);
+      if (entry.reason === 'lost' && !entry.isReturn)
+        return assignToItem(
+          register,
+          entry,
+          selectItem(register, { account: memberAccount(id) }, entry.day) ?? '',
+        );
       postAssignment(register, entry, { kind: 'bank', account: memberAccount(id) });
       return { state: 'booked', member: id };
     }
@@ -126,6 +134,7 @@ function requireUnmatched({ id, state }: Entry): void {
 /** Throws NOT_FOUND, USAGE, and CONFLICT for an entry that is assigned already. */
 export function assignEntries(register: Register, ids: readonly number[], target: Target): void {
   register.transact(() => {
+    const hasLost = ids.some((id) => requireEntry(register, id).reason === 'lost');
     for (const id of ids) {
       const entry = requireEntry(register, id);
       const isDismissed =
@@ -134,6 +143,8 @@ export function assignEntries(register: Register, ids: readonly number[], target
       const outcome = isDismissed ? dismissEntry(register, entry) : decide(register, entry, target);
       saveOutcome(register, id, outcome);
     }
+    // The return of an order that has just been recovered may be waiting.
+    if (hasLost) matchWaitingEntries(register);
     // A dismissed entry may have counted towards an opening balance or a gap.
     if (target.kind === 'duplicate') postEntries(register, () => UNDONE);
     reviewTransit(register);

@@ -3,7 +3,7 @@
 import { findReferences } from '../../../formats/src/bank/reference.js';
 import { listRestorePoints } from '../invoices/restorePoints.js';
 import { readOpenCents } from '../ledger/balances.js';
-import type { Item } from '../ledger/entries.js';
+import { IS_LIVE, type Item } from '../ledger/entries.js';
 import { listLostItems } from '../ledger/lostItems.js';
 import type { Register } from '../register/database.js';
 import { payItems } from './assignments.js';
@@ -20,11 +20,17 @@ export function namesLostDocument(register: Register, entry: Entry): boolean {
   return (hasId || hasReference) && listAccountHolders(register, entry.iban).length > 0;
 }
 
-/** The item of an adopted run that has the entry's member and amount. */
+const IS_PAID = `SELECT 1 FROM ledger_lines CROSS JOIN ledger_entries ON id = entry
+  WHERE item = ? AND kind IN ('bank', 'order', 'cash') AND ${IS_LIVE}`;
+
+/** The unpaid item of an adopted run with the entry's member and amount. It may be set off. */
 export function findLostItem(register: Register, { iban, cents }: Entry): Item | undefined {
   const own = listAccountHolders(register, iban).flatMap((id) => listLostItems(register, id));
   const open = own.filter(({ item }) => readOpenCents(register, item) === cents);
-  const fitting = open.length > 0 ? open : own.filter((item) => item.cents === cents);
+  const fitting =
+    open.length > 0
+      ? open
+      : own.filter((one) => one.cents === cents && !register.get(IS_PAID, one.item));
   return new Set(fitting.map(({ member }) => member)).size === 1 ? fitting[0] : undefined;
 }
 

@@ -13,10 +13,12 @@ import { readTextFile } from '../../../platform/src/textFile.js';
 import { accountsOf, pagesOf } from '../../../operator/src/connection/allPages.js';
 import { bytesOf } from '../../../operator/src/signing/submit.js';
 import { findLastNumber, isPatternInterrupted } from '../invoices/numbering.js';
+import { readSealReview } from '../invoices/restorePoints.js';
 import { chooseKind } from '../kinds/choose.js';
 import type { Reader } from '../kinds/kind.js';
+import { readEncryption } from '../recovery/encryption.js';
 import { listMembers } from '../register/members.js';
-import { listUnexplainedSeals } from '../sharing/lostSeals.js';
+import { countDocuments, listUnexplainedSeals } from '../sharing/lostSeals.js';
 import { readBillingStatus } from './runs.js';
 
 /** What is known when the backup is unpacked. Times are in ms since 1970. */
@@ -26,6 +28,8 @@ export interface BackupFacts {
   readonly isRegisterNewest?: boolean;
   /** The register comes from a neighbour's recovery copy. */
   readonly isRegisterCopy?: boolean;
+  /** The restore point that keeps a later register of the community's backup folder. */
+  readonly newer?: { readonly point: string; readonly madeMs: number } | undefined;
   /** Files of the backup that could not be read. */
   readonly damaged?: readonly string[];
   /** The highest block that the backup is known to have held. */
@@ -107,6 +111,7 @@ async function explainRuns(office: Reader, facts: Facts, isSharing: boolean) {
     Date.parse(next.to) + DAY_MS <= facts.restoredMs
   )
     notes.push(explain('errors.restore.runPossible', { from: next.from }));
+  if (isUnknown && isSharing) notes.push(explain('errors.restore.pricesPossible'));
   return notes;
 }
 
@@ -151,10 +156,15 @@ async function explainSeals(office: Reader): Promise<Explanation[]> {
   const { aheadMs } = toldBy(await office.client.call('chain_parameters', {})).community;
   const times = seals.map(({ sealedMs }) => formatTime(sealedMs + Number(aheadMs)));
   const when = [...new Set([times[0], times.at(-1)])].join(' – ');
-  const count = seals.reduce((sum, seal) => sum + seal.count, 0);
+  const count = countDocuments(seals) - (readSealReview(office.register).repeated ?? 0);
   const { isSharing } = await chooseKind(office);
   return [explain('errors.restore.seals', { count, when, isSharing })];
 }
+
+const explainCode = ({ register }: Reader): Explanation[] =>
+  readEncryption({ register, config: join(register.dir, 'node.toml') }) === 'newCode'
+    ? [explain('errors.restore.otherCode')]
+    : [];
 
 const explainNumbers = ({ register }: Reader): Explanation[] =>
   isPatternInterrupted(register)
@@ -164,7 +174,7 @@ const explainNumbers = ({ register }: Reader): Explanation[] =>
 /** Empty unless the community was restored. Open questions outlast the report's dismissal. */
 export async function explainRestore(office: Reader): Promise<Explanation[]> {
   const record = findRestoreRecord(office.register.dir);
-  const questions = [...(await explainSeals(office)), ...explainNumbers(office)];
+  const questions = [...explainNumbers(office), ...(await explainSeals(office))];
   if (record === undefined) return questions;
   const { community } = toldBy(await office.client.call('chain_parameters', {}));
   const facts: Facts = {
@@ -173,18 +183,27 @@ export async function explainRestore(office: Reader): Promise<Explanation[]> {
     currency: community.currency,
     moneyDecimals: Number(community.moneyDecimals),
   };
-  const { registerMs, isRegisterNewest = false, damaged = [] } = facts;
+  const { registerMs, isRegisterNewest = false, damaged = [], newer } = facts;
   const time = registerMs === undefined ? 'none' : formatTime(registerMs);
   const ofBackup = isRegisterNewest ? 'errors.restore.registerNewest' : 'errors.restore.register';
   const { isSharing } = await chooseKind(office);
   return [
     explain(facts.isRegisterCopy === true ? 'errors.restore.registerCopy' : ofBackup, { time }),
+    ...(newer !== undefined && newer.madeMs > (registerMs ?? 0)
+      ? [
+          explain('errors.restore.newerRegister', {
+            point: newer.point,
+            time: formatTime(newer.madeMs),
+          }),
+        ]
+      : []),
     ...(damaged.length > 0
       ? [explain('errors.restore.damaged', { files: damaged.join(', ') })]
       : []),
     ...explainBlocks(facts),
     ...(await explainRuns(office, facts, isSharing)),
     ...(isSharing ? [] : await explainMoney(office, facts)),
+    ...explainCode(office),
     ...questions,
   ];
 }

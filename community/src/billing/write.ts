@@ -1,7 +1,7 @@
 // Issued documents as PDF files.
 import { join } from 'node:path';
 import { makeFolder, writeText } from '../../../formats/src/files/write.js';
-import { isDocumentHeld } from '../invoices/held.js';
+import { isDocumentHeld, listHeld } from '../invoices/held.js';
 import type { Register } from '../register/database.js';
 import { listDocuments, type StoredDocument } from '../invoices/documents.js';
 import type { Printable } from '../../../bills/src/document/model.js';
@@ -45,6 +45,9 @@ export function selectDocument(register: Register, number: string): StoredDocume
 
 async function* printAll(office: Reader, run: number, all: readonly StoredDocument[]) {
   const printer = await openPrinter(office, run);
+  // The set would have cancelled documents without those that replace them.
+  if (listHeld(office.register).runs.includes(run))
+    throw new ExplainedError('NOT_READY', explain('errors.billing.runHeld', { run }));
   for (const [i, stored] of all.entries()) {
     yield { stored, file: await printDocument(printer, stored) };
     office.onProgress?.('writing PDFs', i + 1, all.length);

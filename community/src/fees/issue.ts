@@ -5,7 +5,7 @@ import { countDays, type DaySpan } from '../../../market/src/fees.js';
 import { invoiceMessages } from '../../../messages/generated/all/invoice.js';
 import { ExplainedError } from '../../../messages/src/explainedError.js';
 import { explain } from '../../../messages/src/explanation.js';
-import { listAdoptions } from '../invoices/adoptions.js';
+import { findAdoption, listAdoptions } from '../invoices/adoptions.js';
 import { saveDocument } from '../invoices/documents.js';
 import {
   completeDrafts,
@@ -178,8 +178,20 @@ export interface FeeRun extends DaySpan, FeeChoice {
   readonly earlier: readonly Issued[];
 }
 
+/** The document that a lost run would have had for the fees that were entered again after it. */
+function draftAssumed(issuing: Issuing, billing: Billing): readonly Issued[] {
+  const changes = billing.assumed.map((item) => ({ ...item, issuedCents: 0n, documents: [] }));
+  return draftMember(issuing, { ...billing, ...NO_FEES, changes, lines: [], takeNumber: () => '' })
+    .issued;
+}
+
+export interface RunFees extends FeeDocuments {
+  /** They are only posted, like the lost run to which they belong. */
+  readonly assumed: readonly Issued[];
+}
+
 /** The fee documents of a run that is not stored yet. It only reads the register. */
-export function draftFees(issuing: Issuing, run: FeeRun): FeeDocuments {
+export function draftFees(issuing: Issuing, run: FeeRun): RunFees {
   const { register } = issuing;
   const { lastDay, takeNumber, takesLine = () => true } = run;
   const { firstDay = run.firstDay, lost } = findLastRuns(register);
@@ -191,7 +203,7 @@ export function draftFees(issuing: Issuing, run: FeeRun): FeeDocuments {
     const member = billed.get(stored.id) ?? stored;
     const days = readMemberDays(register, member, run.firstDay);
     const pending = listPending(source, { member: member.id, days }, horizons);
-    const documents = draftMember(issuing, {
+    const billing = {
       ...pending,
       ...(run.skipsFeeChanges && { changes: [] }),
       member,
@@ -205,10 +217,13 @@ export function draftFees(issuing: Issuing, run: FeeRun): FeeDocuments {
       takeNumber,
       closedDay: horizons.closedDay,
       showsArrears: !billed.has(member.id),
-    });
-    return { member, days, documents, isCharged: pending.charges.length > 0 };
+    };
+    const documents = draftMember(issuing, billing);
+    return { member, days, billing, documents, isCharged: pending.charges.length > 0 };
   });
+  const isPosted = lost !== undefined && findAdoption(register, lost.run)?.isPosted;
   return {
+    assumed: isPosted ? all.flatMap(({ billing }) => draftAssumed(issuing, billing)) : [],
     issued: all.flatMap(({ documents }) => documents.issued),
     record(): void {
       recordMembers(register, run.firstDay);

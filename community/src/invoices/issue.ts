@@ -2,6 +2,7 @@
 import { largest, sumOf } from '../../../core/src/amount.js';
 import { formatDay } from '../../../bills/src/sharing/calendar.js';
 import type { Language } from '../../../bills/src/statement/words.js';
+import type { DocumentPosting } from '../ledger/document.js';
 import { findHindrance } from './hindrance.js';
 import { createReference } from '../../../formats/src/bank/reference.js';
 import { openMandates } from '../mandates/mandate.js';
@@ -102,6 +103,11 @@ export function completeDrafts(
   });
 }
 
+export const listPostings = (issued: readonly Issued[]): DocumentPosting[] =>
+  issued.flatMap(({ member, documents }) =>
+    documents.map((document) => ({ member: member.id, document })),
+  );
+
 const MAX_NAMED_MEMBERS = 10;
 
 /** Inside the caller's transaction. Throws CHECK_FAILED if a document is addressed to nobody. */
@@ -119,8 +125,5 @@ export function saveRunDocuments(
   const { zone, footer } = readCommunity(register);
   saveDocumentRun(register, { ...run, zone, footer });
   renewHold(register, run.lastDay);
-  const postings = issued.flatMap(({ member, documents }) =>
-    documents.map((document) => ({ member: member.id, document })),
-  );
-  saveDocuments(register, postings);
+  saveDocuments(register, listPostings(issued));
 }

@@ -6,6 +6,7 @@ import { explain } from '../../../messages/src/explanation.js';
 import { findToday } from '../register/community.js';
 import type { Register } from '../register/database.js';
 import { readSchedule, writeSchedule } from '../register/schedule.js';
+import { listRestorePoints } from './restorePoints.js';
 import { endSeries, readNewSeries } from './runTable.js';
 
 /** A payment reference holds 20 characters, and a bill's second document adds `-C`. */
@@ -90,7 +91,9 @@ export function setNumberPattern(register: Register, pattern: string, nextCount?
     if (pattern === '' || nextCount === undefined) return;
     const format = selectFormat(register, { run: 0, day });
     const last = findLastCount(register, format.stem);
-    if (last > 0 && nextCount !== last + 1) {
+    // The numbers between may be those of documents that a restore has lost.
+    const maySkip = nextCount > last && listRestorePoints(register).length > 0;
+    if (last > 0 && nextCount !== last + 1 && !maySkip) {
       const number = formatNumber(format, last);
       throw new ExplainedError('CONFLICT', explain('errors.invoices.numbersBegun', { number }));
     }
@@ -109,10 +112,12 @@ function splitNumber(pattern: string, number: string): { stem: string; count: nu
   return stem === undefined ? undefined : { stem, count: Number(count) };
 }
 
-/** The register's last number of the pattern, or the empty string. */
+/** The register's last number of the pattern, also of a withdrawn run, or the empty string. */
 export function findLastNumber(register: Register): string {
   const { numberPattern } = readSchedule(register);
-  const all = register.all<{ number: string }>('SELECT number FROM documents ORDER BY id DESC');
+  const all = register.all<{ number: string }>(
+    "SELECT item AS number FROM ledger_items WHERE kind != 'opening' ORDER BY rowid DESC",
+  );
   return all.find(({ number }) => splitNumber(numberPattern, number))?.number ?? '';
 }
 
@@ -122,9 +127,13 @@ export const isPatternInterrupted = (register: Register): boolean =>
 
 /**
  * Ends a restore's series. `last` is the last number that was issued, or empty if none was. Throws
- * NOT_FOUND, USAGE, and CONFLICT if the register has a later one.
+ * NOT_FOUND, USAGE, and CONFLICT if the register has a later one, or `hasLost` later documents.
  */
-export function resumePattern(register: Register, last: string): void {
+export function resumePattern(
+  register: Register,
+  last: string,
+  { hasLost }: { readonly hasLost: boolean },
+): void {
   register.transact(() => {
     if (!isPatternInterrupted(register))
       throw new ExplainedError('NOT_FOUND', explain('errors.restore.noSeries'));
@@ -133,9 +142,11 @@ export function resumePattern(register: Register, last: string): void {
     if (given === undefined)
       throw new ExplainedError('USAGE', explain('errors.restore.notOfPattern', { pattern }));
     const [{ stem, count }, number] = [given, findLastNumber(register)];
-    const own = splitNumber(pattern, number) ?? given;
+    const own = splitNumber(pattern, number) ?? { stem: '', count: 0 };
     if (stem === own.stem ? count < own.count : stem < own.stem)
       throw new ExplainedError('CONFLICT', explain('errors.restore.laterNumber', { number }));
+    if (hasLost && stem === own.stem && count === own.count)
+      throw new ExplainedError('CONFLICT', explain('errors.restore.laterLost'));
     const next = Math.max(count + 1, firstCounts[stem] ?? 1);
     writeSchedule(register, { firstCounts: { ...firstCounts, [stem]: next } });
     endSeries(register);

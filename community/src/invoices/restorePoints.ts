@@ -6,6 +6,8 @@ import type { Register } from '../register/database.js';
 export interface RestorePoint {
   readonly seal: number;
   readonly freeLine: number;
+  /** Absent after a restore by 0.8.0. */
+  readonly run?: number;
 }
 
 const META = 'restorePoints';
@@ -18,6 +20,8 @@ interface SealReview {
   readonly isOpen: boolean;
   /** The chain time of the last seal that the operator has accounted for. */
   readonly explainedMs: number;
+  /** How many of the later seals' documents have been issued again. */
+  readonly repeated?: number;
 }
 
 const REVIEW_META = 'sealReview';
@@ -32,6 +36,7 @@ export const writeSealReview = (register: Register, review: SealReview): void =>
 export function addRestorePoint(register: Register): void {
   const point = register.get<RestorePoint>(
     `SELECT (SELECT coalesce(max(id), 0) FROM seals) AS seal,
+       (SELECT coalesce(max(run), 0) FROM document_runs) AS run,
        (SELECT coalesce(max(id), 0) FROM free_lines) AS freeLine`,
   );
   register.writeMeta(META, [...listRestorePoints(register), point]);

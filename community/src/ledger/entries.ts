@@ -66,7 +66,12 @@ export function saveItem(register: Register, item: NewItem): void {
   );
 }
 
-function selectItem(register: Register, { account, item }: Line, day: number): string | undefined {
+/** The item of a line on a member's account. It creates their credit item at its first use. */
+export function selectItem(
+  register: Register,
+  { account, item }: Pick<Line, 'account' | 'item'>,
+  day: number,
+): string | undefined {
   const member = findAccountHolder(account);
   if (member === undefined) return undefined;
   const name = item ?? creditItem(member);
@@ -75,7 +80,7 @@ function selectItem(register: Register, { account, item }: Line, day: number): s
   if (owner === undefined && name === creditItem(member))
     saveItem(register, { item: name, member, kind: 'credit', cents: 0n, day });
   // Retention may have deleted a settled item that a late reversal opens again.
-  else if (owner === undefined) return selectItem(register, { account, cents: 0n }, day);
+  else if (owner === undefined) return selectItem(register, { account }, day);
   else assert(owner === member, `item ${name} is not on the account ${account}`);
   return name;
 }

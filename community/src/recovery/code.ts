@@ -35,11 +35,13 @@ function writeKey(register: Register, key: RecoveryKey | null): void {
   });
 }
 
+export const useRecoveryKey = (register: Register, { publicKey }: RecoveryKeys): void =>
+  writeKey(register, { publicKey: toHex(publicKey), madeMs: register.now() });
+
 /** The neighbours replace their copies by ones that only this code opens. */
 export function createRecoveryCode(register: Register): string {
   const secret = randomBytes(RECOVERY_SECRET_BYTES);
-  const publicKey = toHex(deriveRecoveryKeys(secret).publicKey);
-  writeKey(register, { publicKey, madeMs: register.now() });
+  useRecoveryKey(register, deriveRecoveryKeys(secret));
   return formatRecoveryCode(secret);
 }
 

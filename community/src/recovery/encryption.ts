@@ -1,13 +1,14 @@
 // The setting that encrypts backups under the recovery code (docs/operators/backup.md).
 import { toHex } from '../../../core/src/bytes.js';
-import { ProtocolError } from '../../../core/src/errors.js';
 import { ExplainedError } from '../../../messages/src/explainedError.js';
 import { explain } from '../../../messages/src/explanation.js';
 import {
+  adoptKey,
   findClosedLock,
   lockBackups,
+  opensWith,
+  readLocks,
   unlockBackups,
-  unlockRepository,
 } from '../../../node/src/backup/lock.js';
 import { findBackupProblem } from '../../../node/src/backup/state.js';
 import { loadOptions } from '../../../node/src/config.js';
@@ -18,30 +19,34 @@ import {
   findRecoveryKey,
   readRecoveryCode,
   removeRecoveryCode,
+  useRecoveryKey,
 } from './code.js';
 
-/** `newCode`: an earlier code still opens the backups, because the newest was not typed back. */
+/** `newCode`: a new code was not typed back yet, or a restore has brought back another one. */
 export type Encryption = 'noCode' | 'off' | 'on' | 'newCode';
 
 export function readEncryption({ config, register }: BackupOffice): Encryption {
-  const lock = findClosedLock(loadOptions(config).dataDir);
-  if (lock !== undefined) return lock.sealed.length > 1 ? 'newCode' : 'on';
-  return findRecoveryKey(register) === undefined ? 'noCode' : 'off';
+  const [lock, own] = [findClosedLock(loadOptions(config).dataDir), findRecoveryKey(register)];
+  if (lock === undefined) return own === undefined ? 'noCode' : 'off';
+  const isOwn = opensWith(lock, Buffer.from(own?.publicKey ?? '', 'hex'));
+  return isOwn && Object.keys(lock.sealed).length === 1 ? 'on' : 'newCode';
 }
 
-/** From now on only this code opens the backups. Throws USAGE, NOT_ALLOWED. */
+/** Makes a code of the register or of the backups the only one. Throws USAGE, NOT_ALLOWED. */
 export async function startEncrypting(
   { config, register }: BackupOffice,
   code: string,
 ): Promise<void> {
   const [{ dataDir }, keys] = [loadOptions(config), readRecoveryCode(code)];
-  if (findBackupProblem(dataDir)?.kind === 'locked')
-    await unlockRepository(updateClaim(config).repository, { dataDir, keys }).catch((error) => {
-      if (!(error instanceof ProtocolError)) throw error;
-      throw new ExplainedError('NOT_ALLOWED', explain('errors.backup.needsCode'));
-    });
-  else if (toHex(keys.publicKey) !== findRecoveryKey(register)?.publicKey)
-    throw new ExplainedError('NOT_ALLOWED', explain('errors.backup.otherCode'));
+  const isLocked = findBackupProblem(dataDir)?.kind === 'locked';
+  const locks = isLocked ? await readLocks(updateClaim(config).repository) : [];
+  if (locks.length > 0 && adoptKey(locks, { dataDir, keys }) === undefined)
+    throw new ExplainedError('NOT_ALLOWED', explain('errors.backup.needsCode'));
+  if (toHex(keys.publicKey) !== findRecoveryKey(register)?.publicKey) {
+    if (!opensWith(findClosedLock(dataDir), keys.publicKey))
+      throw new ExplainedError('NOT_ALLOWED', explain('errors.backup.otherCode'));
+    useRecoveryKey(register, keys);
+  }
   lockBackups(dataDir, keys.publicKey);
 }
 

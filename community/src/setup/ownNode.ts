@@ -34,8 +34,8 @@ export async function awaitUnknownPeers(client: RpcClient): Promise<void> {
   let last = '';
   for (let endMs = Infinity; performance.now() < endMs; await pause(POLL_MS)) {
     const { height } = await client.call('node_status', {});
-    // From here on, the restore waits for the machines that the chain names.
-    if ((await client.call('node_peers', {})).peers.length > 0) return;
+    // Blocks of linked peers prolong nothing, because other validators never stop making them.
+    if (last !== '' && (await client.call('node_peers', {})).peers.length > 0) continue;
     if (height.final !== last) [last, endMs] = [height.final, performance.now() + UNKNOWN_PEERS_MS];
   }
 }

@@ -24,6 +24,7 @@ import { World } from '../../../state/src/world.js';
 import { openClient } from '../../../operator/src/connection/client.js';
 import { writeText } from '../../../formats/src/files/write.js';
 import { PROGRAM } from '../../../operator/src/installation.js';
+import { findNewestPoint } from '../backups/continuous.js';
 import { formatLocalUrl, formatPublicUrl } from '../office/open.js';
 import {
   expectEarlierBackups,
@@ -128,6 +129,7 @@ export async function restoreCommunity(
     const facts: BackupFacts = {
       registerMs: recovered.registerMs ?? findBackupMs(folder),
       isRegisterNewest: recovered.isRegisterNewest,
+      newer: findNewestPoint(config),
       damaged: recovered.damaged,
       newestHeight: String(recovered.newestHeight),
     };

@@ -19,6 +19,7 @@ import {
   listAdoptions,
   writeAdoptions,
 } from '../invoices/adoptions.js';
+import { listPostings } from '../invoices/issue.js';
 import { saveDocumentRun } from '../invoices/runTable.js';
 import { postLostDocuments, reverseLostDocuments } from '../ledger/lostItems.js';
 import { reverseUnreleased } from '../ledger/post.js';
@@ -33,6 +34,7 @@ import {
   isAbandoned,
   listChainRuns,
   readChainBooks,
+  refuseMissingRun,
 } from './chainRuns.js';
 import { sumPoints } from './corrections.js';
 import { createCalendars, type OnProgress } from './days.js';
@@ -50,6 +52,8 @@ export interface AdoptOptions {
    * earlier adoption said, and otherwise counts as sent.
    */
   readonly unsentFrom?: number | 'none' | undefined;
+  /** Also deletes the register's runs that the chain has with other days. */
+  readonly replace?: boolean | undefined;
   readonly onProgress?: OnProgress | undefined;
 }
 
@@ -126,7 +130,7 @@ function recompute(adopting: Adopting, published: Published, hasCorrections: boo
   const { closed, days, closingDay } = published;
   const { run, firstDay, lastDay } = closed;
   const freezeAndCompare = (): void => {
-    const { issued } = freezeWithDocuments(register, {
+    const { issued, assumed } = freezeWithDocuments(register, {
       run,
       firstDay,
       lastDay,
@@ -144,12 +148,7 @@ function recompute(adopting: Adopting, published: Published, hasCorrections: boo
       fields.slice(0, hasCorrections ? 4 : 2).every((field) => own[field] === closed[field]) &&
       [...days].every(([day, leaf]) => hasPublishedSums(register, day, leaf));
     if (!isSame) throw new ProtocolError('CHECK_FAILED', `run ${run} had other values`);
-    postLostDocuments(
-      register,
-      issued.flatMap(({ member, documents }) =>
-        documents.map((document) => ({ member: member.id, document })),
-      ),
-    );
+    postLostDocuments(register, listPostings([...issued, ...assumed]));
     // These invoices are not the ones that the members have, but later corrections start from them.
     const pricing = { register, prices, findCalendar: createCalendars(books.settings) };
     const frozen = present(listRuns(register).at(-1), 'the run is frozen');
@@ -306,6 +305,8 @@ export function adoptRuns(
     const isFinished = frozen !== undefined && (await isSameRun(books, frozen));
     if (isFinished) await finishRun(books, frozen);
     const divergent = await findDivergentRun(books);
+    if (divergent !== undefined && options.replace !== true)
+      throw refuseMissingRun(books, present((await listChainRuns(books))[0], 'the chain has it'));
     const firstRun = divergent ?? findFirstOpenAdoption(register);
     if (firstRun > count && !isFinished)
       throw new ExplainedError('NOT_FOUND', explain('errors.adoption.nothingToAdopt'));

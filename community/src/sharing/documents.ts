@@ -3,14 +3,21 @@ import { listChartDays } from '../../../bills/src/document/chart.js';
 import { formatDay } from '../../../bills/src/sharing/calendar.js';
 import { dayWritten, spanWritten } from '../../../bills/src/statement/dates.js';
 import { type BillPart, type PartLine, splitBill } from '../../../bills/src/document/fromBill.js';
-import { completeDrafts, type Draft, type Issued, selectLanguage } from '../invoices/issue.js';
+import {
+  completeDrafts,
+  type Draft,
+  type Issued,
+  listPostings,
+  selectLanguage,
+} from '../invoices/issue.js';
 import type { DocumentLine } from '../../../bills/src/document/model.js';
 import { invoiceMessages } from '../../../messages/generated/all/invoice.js';
 import { sharingBillMessages } from '../../../messages/generated/all/sharingBill.js';
 import type { Language } from '../../../messages/generated/languages.js';
 import type { Explanation } from '../../../messages/src/explanation.js';
-import { draftFees, type FeeChoice } from '../fees/issue.js';
+import { draftFees, type FeeChoice, type RunFees } from '../fees/issue.js';
 import { openNumbering } from '../invoices/numbering.js';
+import { postLostDocuments } from '../ledger/lostItems.js';
 import { readCommunity } from '../register/community.js';
 import type { Register } from '../register/database.js';
 import { readSettings } from '../register/settings.js';
@@ -71,7 +78,7 @@ function describeCorrection(bill: FrozenBill, { side }: BillPart, language: Lang
   };
 }
 
-export interface FrozenDocuments extends RunFindings {
+export interface FrozenDocuments extends RunFindings, Pick<RunFees, 'assumed'> {
   readonly issued: readonly Issued[];
   readonly doubts: readonly Explanation[];
   /** Records the fees that were billed and the prices that were accepted. A close calls it. */
@@ -113,8 +120,9 @@ export function freezeWithDocuments(
   const fees = draftFees(issuing, { ...plan, takeNumber, earlier: issued });
   const record = (): void => {
     fees.record();
+    postLostDocuments(register, listPostings(fees.assumed));
     recordDeferral(register, plan.run, plan.skipsCorrections === true);
     accept();
   };
-  return { issued: [...issued, ...fees.issued], doubts, record, ...found };
+  return { issued: [...issued, ...fees.issued], assumed: fees.assumed, doubts, record, ...found };
 }

@@ -1,5 +1,6 @@
 // The seals that the chain has and a restored register lacks. A seal tells only when it was made
 // and how many documents it holds. Unless it is that of a run, they may have been reissues.
+import { MAX_SEALED_DOCUMENTS } from '../../../core/src/limits.js';
 import { pagesOf } from '../../../operator/src/connection/allPages.js';
 import { bytesOf } from '../../../operator/src/signing/submit.js';
 import { SHARING_RUNS } from '../../../state/src/markets/sharing/tables.js';
@@ -24,6 +25,9 @@ async function listClosingTimes(books: Books): Promise<number[]> {
   return times;
 }
 
+export const countDocuments = (seals: readonly LostSeal[]): number =>
+  seals.reduce((sum, { count }) => sum + count, 0);
+
 /** Oldest first. Empty once the operator has said what they held. */
 export async function listUnexplainedSeals(
   office: Pick<Books, 'register' | 'client'>,
@@ -37,15 +41,19 @@ export async function listUnexplainedSeals(
       root,
       count: Number(count),
       sealedMs: Number(sealedMs),
-    }));
+    }))
+    // The seals of one block are in any order.
+    .sort((a, b) => a.sealedMs - b.sealedMs || b.count - a.count);
   const lost = seals.filter(
     ({ root, sealedMs }) =>
       sealedMs > explainedMs && !register.get('SELECT 1 FROM seals WHERE root = ?', bytesOf(root)),
   );
   if (lost.length === 0 || findSettings(register) === undefined) return lost;
-  // A close seals its documents before anything else can be issued.
-  const ofRuns = (await listClosingTimes(await openBooks(register, client))).map((closedMs) =>
-    seals.find(({ sealedMs }) => sealedMs >= closedMs),
-  );
+  // A close seals its documents before anything else can be issued, in full seals and a last one.
+  const ofRuns = (await listClosingTimes(await openBooks(register, client))).flatMap((closedMs) => {
+    const later = seals.filter(({ sealedMs }) => sealedMs >= closedMs);
+    const last = later.findIndex(({ count }) => count < MAX_SEALED_DOCUMENTS);
+    return last < 0 ? later : later.slice(0, last + 1);
+  });
   return lost.filter((seal) => !ofRuns.includes(seal));
 }

@@ -17,7 +17,7 @@ import { invoiceMessages } from '../../../messages/generated/all/invoice.js';
 import { ExplainedError } from '../../../messages/src/explainedError.js';
 import { explain } from '../../../messages/src/explanation.js';
 import { bytesOf } from '../../../operator/src/signing/submit.js';
-import { findAdoption } from '../invoices/adoptions.js';
+import { listAdoptions } from '../invoices/adoptions.js';
 import type { Redraft } from '../invoices/cancellations.js';
 import type { StoredDocument } from '../invoices/documents.js';
 import { type Draft, selectLanguage } from '../invoices/issue.js';
@@ -59,10 +59,14 @@ export function listBilledRuns(register: Register, { document, member }: StoredD
   return correction?.data.revisions?.map(({ run }) => Number(run)) ?? runs.map(({ run }) => run);
 }
 
-const findReissuableRun = (register: Register, number: number): Run | undefined =>
-  findAdoption(register, number)?.kind === 'lost'
-    ? undefined
-    : listCorrectableRuns(register).find(({ run }) => run === number);
+/** Neither the invoices nor the corrections of a lost run can be cancelled. */
+function findReissuableRun(register: Register, number: number): Run | undefined {
+  const sql = 'SELECT 1 FROM revisions WHERE run = ? AND byRun = ? AND isCorrection LIMIT 1';
+  const isLost = listAdoptions(register).some(
+    ({ run, kind }) => kind === 'lost' && (run === number || register.get(sql, number, run)),
+  );
+  return isLost ? undefined : listCorrectableRuns(register).find(({ run }) => run === number);
+}
 
 export const isFinal = (register: Register, run: number): boolean =>
   findReissuableRun(register, run) === undefined;

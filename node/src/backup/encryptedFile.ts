@@ -10,7 +10,7 @@ import {
   HEADER_BYTES,
   isEncrypted,
 } from './encryption.js';
-import { adoptKey, findBackupKey, findClosedLock, parseLock, type Unlocking } from './lock.js';
+import { findBackupKey, findClosedLock, parseLock, requireKey, type Unlocking } from './lock.js';
 
 type Bytes = AsyncIterable<Uint8Array>;
 
@@ -60,7 +60,7 @@ export async function* decryptFile(file: string, unlocking: Unlocking): Bytes {
     const lock = parseLock(String((await frames.next()).value));
     const header: Buffer | undefined = (await frames.next()).value;
     if (lock === undefined || header?.length !== HEADER_BYTES) throw refuse();
-    const pull = beginDecrypting(adoptKey(file, [lock], unlocking), header);
+    const pull = beginDecrypting(requireKey(file, [lock], unlocking), header);
     for await (const message of frames) {
       const plain = pull(message);
       if (plain === undefined) throw refuse();

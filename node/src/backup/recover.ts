@@ -8,7 +8,7 @@ import { readGenesisFile } from '../process/genesisFile.js';
 import { hasStore, withStore } from '../store/stopped.js';
 import { DATA, GENESIS, isOfRegister, STORE } from './files.js';
 import type { Source } from './findSource.js';
-import { type Unlocking, unlockRepository } from './lock.js';
+import { adoptKey, readLocks, requireKey, type Unlocking } from './lock.js';
 import { findNewestHeight } from './logFile.js';
 import { findChunk, findManifest, type Manifest, readFiles, type Unlocked } from './manifest.js';
 import type { TakeFile } from './pack.js';
@@ -94,7 +94,8 @@ export async function recoverFromRepository(
   target: Target,
 ): Promise<Recovered> {
   const { repository, form } = source;
-  const from = { repository, key: await unlockRepository(repository, target) };
+  const locks = await readLocks(repository);
+  const from = { repository, key: locks[0] && requireKey(repository, locks, target) };
   const { manifest: newest, damaged } = selectNewest(from);
   const wanted = source.form === 'point' ? findWholeManifest(from, source.file) : newest;
   if (wanted === undefined) throw refuseDamaged(source.form === 'point' ? source.file : repository);
@@ -143,10 +144,11 @@ async function takeNewerBlocks(own: RecoveredChain, source: string, target: Targ
   // The genesis file belongs to the blocks, because a repair of the clock adds to it.
   const paths = [STORE, GENESIS].map((name) => join(folder, name));
   for (const repository of listRelated(source, folder)) {
+    // Without its key it counts as damaged, so the operator decides about its newer blocks.
+    const from = { repository, key: adoptKey(await readLocks(repository), target) };
     const [chain] = await listChains(repository);
     const newestHeight = chain === undefined ? 0n : await findNewestHeight(chain);
     if (newestHeight <= best.newestHeight) continue;
-    const from = { repository, key: await unlockRepository(repository, target) };
     for (const path of paths) renameSync(path, `${path}.file`);
     const { files = [] } = findWholeManifest(from, join(repository, LATEST)) ?? {};
     const genesis = files.filter(({ name }) => name === GENESIS);

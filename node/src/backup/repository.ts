@@ -15,7 +15,7 @@ import { dirname, join } from 'node:path';
 import { ownerOf } from '../process/owner.js';
 import { imageIn } from '../image/file.js';
 import type { BackupKey } from './encryption.js';
-import { LOCK_FILES, readLocks } from './lock.js';
+import { adoptKey, isKeyDamaged, LOCK_FILES, readLocks } from './lock.js';
 import { BackupError, type Claim, findState, writeState } from './state.js';
 
 export const OWNER = 'owner';
@@ -108,10 +108,13 @@ export async function checkOwnership(dataDir: string, claim: Claim): Promise<voi
 export async function prepareWriting(dataDir: string, claim: Claim): Promise<BackupKey> {
   const { repository } = claim;
   const locks = await readLocks(repository);
-  const own = findState(dataDir, 'key');
-  if (locks.length > 0 && locks.every(({ id }) => id !== own?.lock.id))
+  // A machine from an older backup takes the folder's later lock, but never gives up its own key.
+  const before = findState(dataDir, 'key');
+  const usable = locks.filter(({ id }) => id === (before?.lock.id ?? id));
+  if (locks.length > 0 ? adoptKey(usable, { dataDir }) === undefined : isKeyDamaged(dataDir))
     throw new BackupError(repository, { kind: 'locked' });
   await checkOwnership(dataDir, claim);
+  const own = findState(dataDir, 'key');
   if (own === undefined) return undefined;
   const text = JSON.stringify(own.lock);
   if (locks.filter((lock) => JSON.stringify(lock) === text).length < LOCK_FILES.length)

@@ -5,6 +5,7 @@ import { keyFileOf, loadOptions } from '../config.js';
 import { readKeyFile } from '../../../platform/src/keyfile.js';
 import { encryptFile } from './encryptedFile.js';
 import { filesOfNode, PASSWORD, SNAPSHOT } from './files.js';
+import { isKeyDamaged } from './lock.js';
 import { type PackedFile, writePack } from './pack.js';
 import { useStoreFiles } from './store.js';
 
@@ -56,6 +57,11 @@ export async function saveBackup(
   { config, password, snapshot, register = [], hasBlocks }: BackupParts,
 ): Promise<readonly string[]> {
   const { dataDir } = loadOptions(config);
+  if (isKeyDamaged(dataDir))
+    throw new ProtocolError(
+      'KEY_FILE',
+      "the key for encrypted backups is damaged: enter the recovery code in the console's settings",
+    );
   const files = [
     ...gatherNodeFiles(config, password),
     ...register,

@@ -70,8 +70,10 @@ const hex = z.string().regex(/^([0-9a-f]{2})+$/);
 export const lockForm = z.object({
   /** The SHA-256 of the key. */
   id: hex,
-  /** The key in a sealed box, for each code that opens the backup. */
-  sealed: z.array(hex),
+  /** The key in a sealed box for each code that opens it, by the SHA-256 of its public key. */
+  sealed: z.record(hex, hex),
+  /** Of two locks for one key, the later counts. */
+  changedMs: z.int(),
   /** The key itself, once encryption has been turned off. */
   open: hex.optional(),
 });

@@ -125,13 +125,17 @@ export const billingRoutes = {
         .union([id, z.literal('none')])
         .optional()
         .describe('The first run whose documents never reached the members.'),
+      replace: z
+        .boolean()
+        .optional()
+        .describe("Deletes the register's runs that the chain has with another last day."),
     }),
     isLong: true,
     needsPassword: true,
     describe: ({ unsentFrom }) =>
       typeof unsentFrom === 'number' ? `unsent from ${unsentFrom}` : '',
-    run: ({ register, client, onProgress }, { unsentFrom }) =>
-      adoptRuns(register, client, { unsentFrom, onProgress }),
+    run: ({ register, client, onProgress }, wish) =>
+      adoptRuns(register, client, { ...wish, onProgress }),
   }),
   billing_abandon: defineAction({
     summary: 'Gives up the run whose close was interrupted.',

@@ -71,7 +71,13 @@ function listOpenAdoptions({ runs }: Status): Run[] {
   return runs.filter(({ run }) => run > own).reverse();
 }
 
-function AdoptPart({ status }: { readonly status: Status }): JSX.Element {
+function AdoptPart({
+  status,
+  replace,
+}: {
+  readonly status: Status;
+  readonly replace?: boolean;
+}): JSX.Element {
   const action = useAction();
   const open = listOpenAdoptions(status);
   const billed = [
@@ -80,7 +86,7 @@ function AdoptPart({ status }: { readonly status: Status }): JSX.Element {
   ];
   const adopt = ({ unsent = 'none' }: Readonly<Record<string, string>>) => {
     const unsentFrom = unsent === 'none' ? unsent : Number(unsent);
-    return action.run((onProgress) => call('billing_adopt', { unsentFrom }, onProgress));
+    return action.run((onProgress) => call('billing_adopt', { unsentFrom, replace }, onProgress));
   };
   return (
     <Form onSubmit={adopt}>
@@ -135,7 +141,7 @@ export function RunsOnChain({ status }: { readonly status: Status }): JSX.Elemen
       )}
       {first.mayBeSent && !isDivergent && <RepeatPart key={first.run} run={first} />}
       <p class="quiet">{words().adoptHint}</p>
-      <AdoptPart status={status} />
+      <AdoptPart status={status} replace={isDivergent} />
     </Section>
   );
 }

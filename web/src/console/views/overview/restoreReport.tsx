@@ -104,7 +104,7 @@ export function RestoreReport(): JSX.Element {
         const Answer = QUESTIONS[note.reason];
         return (
           Answer && (
-            <div class="section" key={note.reason}>
+            <div class="restore-question" key={note.reason}>
               <p class="note">
                 <Explained text={note} />
               </p>

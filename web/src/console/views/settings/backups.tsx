@@ -73,7 +73,7 @@ export function Backups(): JSX.Element {
           </button>
         )}
       </div>
-      {state && <p>{words().encryption({ state })}</p>}
+      {state && <p class="note small">{words().encryption({ state })}</p>}
       <div class="actions">
         {(state === 'off' || state === 'newCode' || problem === 'locked') &&
           renderOpener('encrypt')}
