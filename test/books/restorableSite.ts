@@ -27,6 +27,8 @@ const NOTED = [
 export interface Note {
   readonly name: RouteName;
   readonly given: { to?: string; run?: number };
+  /** A restore has lost the blocks of its time. */
+  isOffChain?: boolean;
 }
 
 export interface Loss {

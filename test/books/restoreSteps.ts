@@ -184,7 +184,9 @@ export const RESTORE_STEPS: Record<string, Step<RestoreBooks>> = {
     await site.goToDay(findToday());
     const [first] = await site.call('restore_report', {});
     assert.match(String(first?.values.time), /UTC$/, 'the report dates the register');
-    if (!losesDisk && site.notes.slice(site.entered).some(isDocument))
+    const lacking = site.notes.slice(site.entered);
+    for (const note of losesDisk ? lacking : []) note.isOffChain = true;
+    if (lacking.some((note) => isDocument(note) && !note.isOffChain))
       assert.ok(
         (await listReasons(books)).includes('errors.restore.seals'),
         'lost seals are named',

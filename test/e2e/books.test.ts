@@ -32,3 +32,11 @@ test('the numbers of an abandoned run are used again after it had set off a cred
 
 test('six years with restores charge each member once, and book each payment once', () =>
   play('--restores', '--seeds', '6'));
+
+const FOUND_AFTER_RESTORES = {
+  1010: 'a fee that is entered after an adoption is posted',
+  1026: 'a reissue does not repeat a lost correction',
+  1028: 'the return of a lost debit suspends its mandate',
+};
+for (const [seed, title] of Object.entries(FOUND_AFTER_RESTORES))
+  test(title, () => play('--restores', '--from', seed, '--seeds', '1'));

@@ -55,9 +55,14 @@ export function findItemOfId(register: Register, { endToEndId }: Entry) {
  */
 export function recoverOrder(register: Register, entry: Entry): Order | undefined {
   const item = entry.isReturn ? undefined : findItemOfId(register, entry);
-  // A payer may choose any id, so another amount proves nothing.
-  if (item === undefined || readOpenCents(register, item.item) !== entry.cents) return undefined;
-  return saveLostOrder(register, entry, item);
+  if (item === undefined) return undefined;
+  // A payer may choose any id, so it counts only with the amount or the member's mandate.
+  const isDebit =
+    entry.cents > 0n &&
+    entry.mandate !== '' &&
+    entry.mandate === findPayee(register, item.member)?.mandate;
+  const fits = isDebit || readOpenCents(register, item.item) === entry.cents;
+  return fits ? saveLostOrder(register, entry, item) : undefined;
 }
 
 /** Undefined unless the entry executes an order that the register lacks. */
@@ -104,7 +109,7 @@ export function listReturnable(register: Register, entry: Entry): Order[] {
   const where = `${mandate === '' ? 'iban' : 'mandate'} = ? AND day BETWEEN ? AND ?`;
   const days = [day - MAX_RETURN_DAYS, day + MAX_SHIFT_DAYS];
   const fitting = listOrders(register, where, mandate || iban, ...days)
-    .filter((order) => order.isCancelled === 0 && isUnreturned(order))
+    .filter((order) => (order.isCancelled === 0 || !isUnsettled(order)) && isUnreturned(order))
     .filter((order) => !differ(iban, order.iban) && isReturnOf(cents, order.cents))
     .reverse();
   const exact = fitting.filter((one) => absCents(one.cents) === (originalCents || absCents(cents)));
