@@ -56,3 +56,11 @@ test('a transaction that fails in every block does not cause blocks without end'
   assert.equal(stepper.nowMs, 2000);
   assert.ok(cluster.height('v1') - from < 30n, `${cluster.height('v1') - from} blocks`);
 });
+
+test('a step that ends with a block goes on when the proposer has stopped', async (t) => {
+  const { cluster, stepper } = await start(t);
+  const from = cluster.height('v1');
+  await cluster.stop('centre');
+  await stepper.advanceTo(2000, { endsWithBlock: true, stop: AbortSignal.timeout(30_000) });
+  assert.ok(cluster.height('v1') > from);
+});

@@ -50,7 +50,10 @@ const describe = ({ options, executor, machine, loop }: RunningParts): NodeRepor
   inputs: loop.inputCount,
 });
 
-function isBehindClock({ options, executor }: RunningParts): boolean {
+/** A node that has begun a height is left alone: a new input would hide that it waits. */
+function isIdleBehindClock(node: RunningParts): boolean {
+  if (describe(node).isWaiting) return false;
+  const { options, executor } = node;
   const { height, timeMs } = executor.at.parent;
   return height === 0n || timeMs < options.clock.chainNowMs();
 }
@@ -78,7 +81,7 @@ export function createSteppedNodes(
       for (let polls = 0; ; await sleep(POLL_MS)) {
         clock.fireDue();
         const all = listNodes();
-        if (needsBlock && !all.some(isBusy)) all.filter(isBehindClock).forEach(openHeight);
+        if (needsBlock && !all.some(isBusy)) all.filter(isIdleBehindClock).forEach(openHeight);
         if (all.some(isBusy) || clock.dueMs <= clock.wallMs()) continue;
         const nodes = all.map(describe);
         if (!nodes.some(({ isWaiting }) => isWaiting) || ++polls >= WAITING_POLLS)
