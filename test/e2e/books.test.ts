@@ -37,6 +37,7 @@ const FOUND_AFTER_RESTORES = {
   1010: 'a fee that is entered after an adoption is posted',
   1026: 'a reissue does not repeat a lost correction',
   1028: 'the return of a lost debit suspends its mandate',
+  4272: 'a lost payout is not suggested as the return of a later debit',
 };
 for (const [seed, title] of Object.entries(FOUND_AFTER_RESTORES))
   test(title, () => play('--restores', '--from', seed, '--seeds', '1'));

@@ -7,11 +7,18 @@ import { listMembers } from '../register/members.js';
 import { createRepeatTest } from './agreement.js';
 import type { Target } from './decisions.js';
 import { type Entry, type EntryReason, IS_WAITING, listEntries, requireEntry } from './entries.js';
-import { findOrdersOfSum, isReturnOf, isUnreturned, isUnsettled } from './matchOrders.js';
+import {
+  findOrdersOfSum,
+  hasOrderId,
+  isReturnOf,
+  isUnreturned,
+  isUnsettled,
+} from './matchOrders.js';
 import { listOrders, type Order } from './orders.js';
 import { createPartyFinder, type Parties } from './parties.js';
 import { findPayee } from './payees.js';
 import { listPointsDue } from './pointsDue.js';
+import { MAX_SHIFT_DAYS } from './repeats.js';
 
 export interface Suggestion {
   readonly target: Target;
@@ -55,6 +62,11 @@ function rateItems(entry: Entry, items: readonly OpenLedgerItem[], parties: Part
   });
 }
 
+/** The entry is older than the order, or names another one, which a restore may have lost. */
+const excludesOrder = (entry: Entry, { day, endToEndId }: Order): boolean =>
+  day > entry.day + MAX_SHIFT_DAYS ||
+  (hasOrderId(entry) && entry.endToEndId.toUpperCase() !== endToEndId);
+
 /** A payment that arrives beside a debit is taken for a transfer, so its item ranks higher. */
 function rateOrders(entry: Entry, orders: readonly Order[], { scores }: Parties): Candidate[] {
   return orders.flatMap((order) => {
@@ -64,7 +76,8 @@ function rateOrders(entry: Entry, orders: readonly Order[], { scores }: Parties)
     if (!isBack && !isExecution) return [];
     const isLikely = isBack ? entry.isReturn || entry.cents === -cents : cents < 0n;
     const bonus = isLikely ? 2 + Number(isExecution || entry.cents === -cents) : -2;
-    const score = scores.has(member) ? (scores.get(member) ?? 0) + bonus : 0;
+    const fits = scores.has(member) && !(isBack && excludesOrder(entry, order));
+    const score = fits ? (scores.get(member) ?? 0) + bonus : 0;
     return { target: { kind: 'order', endToEndId } as const, number, cents, member, score };
   });
 }
