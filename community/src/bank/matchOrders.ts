@@ -6,7 +6,7 @@ import { isStopCode } from '../mandates/reasonCodes.js';
 import { readCommunity } from '../register/community.js';
 import type { Register } from '../register/database.js';
 import { payItem, postAssignment } from './assignments.js';
-import { type Entry, findEntry, type Outcome } from './entries.js';
+import { type Entry, findEntry, IS_WAITING, listEntries, type Outcome } from './entries.js';
 import { isBookedAsTransfer } from './orderPostings.js';
 import { BY_HAND, listOrders, type Order, updateOrder } from './orders.js';
 import { findPayee } from './payees.js';
@@ -116,23 +116,31 @@ export function listReturnable(register: Register, entry: Entry): Order[] {
   return exact.length > 0 ? exact : fitting;
 }
 
+/** An unexplained sum or lost payment may contain the returned order, which the register lacks. */
+function mayReturnUnknownOrder(register: Register, { day, cents, iban }: Entry): boolean {
+  const where = `${IS_WAITING} AND day <= ? AND (iban = '' OR (iban = ? AND reason = 'lost'))`;
+  return listEntries(register, where, day, iban).some((one) => !haveSameSign(one.cents, cents));
+}
+
 /**
  * Whether the amounts agree, or differ by what can only be a charge. The return of any larger
  * payment, such as a transfer or a debit of former books, would otherwise pass for it.
  */
-function explainsAmount(entry: Entry, order: Order): boolean {
+function explainsAmount(register: Register, entry: Entry, order: Order): boolean {
   const { cents, originalCents, endToEndId, mandate, returnCode } = entry;
   if (cents === -order.cents || originalCents === absCents(order.cents)) return true;
   if (quotesOrder(entry, order)) return true;
   // Some banks give the amount with its charges as the original one.
   const isOther = endToEndId !== '' || ![0n, absCents(cents)].includes(originalCents);
-  return !isOther && mandate + returnCode !== '';
+  return !isOther && mandate + returnCode !== '' && !mayReturnUnknownOrder(register, entry);
 }
 
 /** Of a member's equal orders it takes the one that is quoted, marked, or was executed last. */
 export function findReturnedOrder(register: Register, entry: Entry): Order | undefined {
   if (!entry.isReturn && entry.mandate === '') return undefined;
-  const fitting = listReturnable(register, entry).filter((one) => explainsAmount(entry, one));
+  const fitting = listReturnable(register, entry).filter((one) =>
+    explainsAmount(register, entry, one),
+  );
   // All attempts of an item have the same text.
   const quoted = fitting.filter((order) => quotesOrder(entry, order));
   const orders = quoted.length > 0 ? quoted : fitting;
