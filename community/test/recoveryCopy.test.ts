@@ -322,3 +322,14 @@ test('a neighbour can decline, spares its disk, and has only one centre', async 
   await small.fetch(centre);
   assert.equal((await small.files.heldPieces.list()).size, 0);
 });
+
+test('a copy is dated before a change that arrives while it is being made', async (t) => {
+  const { register, files, publish } = createCentre();
+  createRecoveryCode(register);
+  let nowMs = 1000;
+  t.mock.method(register, 'now', () => nowMs);
+  const copying = publish();
+  nowMs = 2000;
+  await copying;
+  assert.equal((await files.ownPieces.findManifest(files.own.read().id))?.madeMs, 1000n);
+});

@@ -127,6 +127,8 @@ function listCompletedErasures(register: Register): Uint8Array {
 
 async function writeCopy(register: Register, files: CopyFiles, community: Community) {
   const { own, ownPieces } = files;
+  // The first read fixes the rows that the copy holds, so a later date would promise too much.
+  const startMs = BigInt(register.now());
   const key = findRecoveryKey(register);
   const erasures = listCompletedErasures(register);
   const publicKey = fromHex(key?.publicKey ?? '') as Uint8Array;
@@ -142,7 +144,7 @@ async function writeCopy(register: Register, files: CopyFiles, community: Commun
       pieces: pieces.map(([name, bytes]) => ({ name: fromHex(name) as Uint8Array, bytes })),
     });
   if (last === undefined || !equalBytes(encode(manifestField, last), encodeManifest(last.madeMs))) {
-    id = await ownPieces.add(encodeManifest(BigInt(register.now())));
+    id = await ownPieces.add(encodeManifest(startMs));
     ownPieces.sync();
   }
   files.sealed.write(sealer.sealed);
