@@ -28,8 +28,9 @@ const maker: TransportMaker = {
 const VOTE = 2;
 const BLOCK = 6;
 const BYTES_PER_SECOND = 125_000;
+const SILENCE_MS = HEARTBEAT_MS * DEAD_AFTER_TICKS;
 /** Takes a second more than a peer may be silent. */
-const SIZE = BYTES_PER_SECOND * ((HEARTBEAT_MS * DEAD_AFTER_TICKS) / 1000 + 1);
+const SIZE = BYTES_PER_SECOND * (SILENCE_MS / 1000 + 1);
 
 async function listener(i: number): Promise<readonly [Ear, SlowLine]> {
   const ear = await makeEar(maker, i);
@@ -48,7 +49,7 @@ async function bothWays(t: TestContext): Promise<void> {
     near.transport.setPeers([{ key: keyOf(0), address: `/ip4/127.0.0.1/tcp/${line.port}` }]);
     await until('linked', () => far.transport.peers().length + near.transport.peers().length === 2);
     far.answer = async () => new Uint8Array(SIZE);
-    const answer = near.transport.request(keyOf(0), Uint8Array.of(1), { timeoutMs: 3000 });
+    const answer = near.transport.request(keyOf(0), Uint8Array.of(1), { timeoutMs: SILENCE_MS });
     // The stream for large frames opens a moment after the link.
     await until('the stream for large frames', () =>
       widen.mock.calls.some((call) => (call.this as Link).info.key === keyOf(0)),

@@ -84,8 +84,12 @@ export async function openSlowLine(options: SlowLineOptions): Promise<SlowLine> 
     }
   });
   await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
+  let lastMs = performance.now();
   const ticking = setInterval(() => {
-    for (const way of ways) way.pass((bytesPerSecond * TICK_MS) / 1000);
+    // Ticks come late on a busy machine, which must not make the line slower.
+    const nowMs = performance.now();
+    for (const way of ways) way.pass(Math.round((bytesPerSecond * (nowMs - lastMs)) / 1000));
+    lastMs = nowMs;
   }, TICK_MS);
   return {
     port: (server.address() as AddressInfo).port,
