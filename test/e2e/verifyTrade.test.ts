@@ -55,7 +55,8 @@ const LOWER_LAYER = `
     proofs.provenBalance(genesis, account, proof) !== undefined,
   );`;
 
-const clock = new SharedClock();
+/** Starts three hours before a checkpoint, so that every run skips the same periods. */
+const clock = new SharedClock((Date.now() + CHECKPOINT_MS / 2) % CHECKPOINT_MS);
 const installed = new Installed();
 const dir = join(installed.dir, 'centre');
 const genesisFile = join(dir, 'genesis.json');
@@ -119,6 +120,12 @@ async function confirmPeriods(client: RpcClient, phases: Phases, home: string): 
   // The first checkpoint after the homes have volunteered puts them on the roster.
   await jumpToCheckpoint();
   await until('the roster', async () => (await read()).candidates === '2');
+  // The skipped periods are settled late. With those of the next jump, they would fill the lists.
+  const jumpedMs = Date.now();
+  await phases.advanceUntil('the skipped periods', async () => {
+    const { periods } = await client.call('chain_confirmation', { periods: '1' });
+    return Number(periods[0]?.start) > jumpedMs;
+  });
   await jumpToCheckpoint();
   await phases.advanceUntil('a confirmed period', async () => {
     await setTimeout(1000);
