@@ -128,9 +128,15 @@ export async function checkOrders(books: Books, orders: readonly MockOrder[], xm
 
 /** Right after a close, each member has been charged what one run over the final facts charges. */
 export async function checkCharges(books: Books): Promise<void> {
+  // A correction rounds each run by itself, and prints the like lines of all runs as one.
+  const countAdded = (list: string) =>
+    `max(0, json_array_length(value, '$.after.${list}') -
+      json_array_length(value, '$.before.${list}'))`;
   const sql = `SELECT grossCents AS cents, json_array_length(data, '$.lines') AS lines,
     json_array_length(data, '$.vat') AS rates FROM documents WHERE member = ?1
-    UNION ALL SELECT 0, 4, 1 FROM ledger_items WHERE member = ?1 AND item GLOB 'LOST*'`;
+    UNION ALL SELECT 0, 4, 1 FROM ledger_items WHERE member = ?1 AND item GLOB 'LOST*'
+    UNION ALL SELECT 0, ${countAdded('lines')}, ${countAdded('vatLines')}
+      FROM invoices, json_each(data, '$.revisions') WHERE member = ?1 AND key > 0`;
   for (const payer of books.members) {
     const documents = books.site.register.all<{ cents: number; lines: number; rates: number }>(
       sql,

@@ -39,6 +39,7 @@ const FOUND_AFTER_RESTORES = {
   1028: 'the return of a lost debit suspends its mandate',
   4272: 'a lost payout is not suggested as the return of a later debit',
   5151: 'the return of a lost debit is not taken for that of a smaller one with a charge',
+  5260: 'a correction of three runs rounds each of them',
 };
 for (const [seed, title] of Object.entries(FOUND_AFTER_RESTORES))
   test(title, () => play('--restores', '--from', seed, '--seeds', '1'));
