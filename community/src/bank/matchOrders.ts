@@ -109,7 +109,7 @@ export function listReturnable(register: Register, entry: Entry): Order[] {
   const where = `${mandate === '' ? 'iban' : 'mandate'} = ? AND day BETWEEN ? AND ?`;
   const days = [day - MAX_RETURN_DAYS, day + MAX_SHIFT_DAYS];
   const fitting = listOrders(register, where, mandate || iban, ...days)
-    .filter((order) => (order.isCancelled === 0 || !isUnsettled(order)) && isUnreturned(order))
+    .filter((order) => order.isCancelled === 0 && isUnreturned(order))
     .filter((order) => !differ(iban, order.iban) && isReturnOf(cents, order.cents))
     .reverse();
   const exact = fitting.filter((one) => absCents(one.cents) === (originalCents || absCents(cents)));
