@@ -1,20 +1,19 @@
 // The short form of the back office's model-based test (test/books).
 import assert from 'node:assert/strict';
-import { spawnSync } from 'node:child_process';
+import { execFile } from 'node:child_process';
 import { test } from 'node:test';
 import { fileURLToPath } from 'node:url';
+import { promisify } from 'node:util';
 import { applyFault, FAULTS } from '../books/faults.js';
 import { SECOND_SEED } from '../seed.js';
 
 const MAIN = fileURLToPath(new URL('../books/main.js', import.meta.url));
 
-function play(...args: string[]): void {
-  const { status, stdout, stderr } = spawnSync(
-    process.execPath,
-    [MAIN, '--shrink', '30', ...args],
-    { encoding: 'utf8' },
+/** A blocking call would hold back all results of this file, which the runner takes for a hang. */
+async function play(...args: string[]): Promise<void> {
+  await promisify(execFile)(process.execPath, [MAIN, '--shrink', '30', ...args]).catch(
+    ({ stdout, stderr }) => assert.fail(stdout + stderr),
   );
-  assert.equal(status, 0, stdout + stderr);
 }
 
 test('each fault that the random years can put back has its place', () => {
