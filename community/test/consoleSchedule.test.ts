@@ -4,10 +4,12 @@ import assert from 'node:assert/strict';
 import { execFile } from 'node:child_process';
 import { after, before, test } from 'node:test';
 import { promisify } from 'node:util';
+import { formatDay } from '../../bills/src/sharing/calendar.js';
 import { PROGRAM } from '../../operator/src/installation.js';
 import type { Route } from '../src/console/route.js';
 import { ROUTES } from '../src/console/routeTable.js';
 import { recordRestore } from '../src/invoices/runTable.js';
+import { findToday } from '../src/register/community.js';
 import { writeSchedule } from '../src/register/schedule.js';
 import { OPERATOR, startTestConsole, type TestConsole } from './console.js';
 import { formatMemberList, formatReport, YEAR } from './monthFiles.js';
@@ -48,7 +50,8 @@ test('the first run begins on the chosen day, and continues the old numbers', as
   assert.deepEqual(questions[0]?.text.values, { count: 1, names: 'Member 07' });
   await site.call('billing_close', { to, previewHash: hash });
   const counts = (await listNumbers(1)).filter((number) => !number.endsWith('-C'));
-  const expected = Array.from({ length: 20 }, (_, i) => `RE${YEAR + 1}0${118 + i}`);
+  const year = await site.useOffice(({ register }) => formatDay(findToday(register)).slice(0, 4));
+  const expected = Array.from({ length: 20 }, (_, i) => `RE${year}0${118 + i}`);
   assert.deepEqual(counts, expected);
   for (const changes of [{ nextCount: 120 }, { nextCount: 200 }, { firstDay: '' }])
     await assert.rejects(site.call('billing_setSchedule', changes), { code: 'CONFLICT' });

@@ -271,7 +271,8 @@ test(
     const { dir } = net;
     const key = join(dir, 'keys', 'home-1.json');
     const page = join(dir, 'bill.html');
-    const made = await run(dir, 'statement', '--key', key, '--dir', dir, '--out', page);
+    const span = clock.formatRecentDays();
+    const made = await run(dir, 'statement', ...span, '--key', key, '--dir', dir, '--out', page);
     assert.match(made.out, /^proved /m, made.said);
     const verify = () => run(dir, 'verify', page, '--dir', dir);
     assert.equal((await verify()).code, 0);

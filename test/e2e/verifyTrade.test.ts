@@ -6,7 +6,6 @@ import { join } from 'node:path';
 import { after, test } from 'node:test';
 import { setTimeout } from 'node:timers/promises';
 import { TestConsole } from '../../community/test/console.js';
-import { DAY_MS } from '../../core/src/time.js';
 import { homePaths } from '../../home/src/folder/paths.js';
 import type { RpcClient } from '../../lab/src/network/client.js';
 import { openClient } from '../../operator/src/connection/client.js';
@@ -132,15 +131,7 @@ async function confirmPeriods(client: RpcClient, phases: Phases, home: string): 
     return Number((await read()).confirmed) > 0;
   });
   const file = join(installed.dir, 'statement.json');
-  const formatDay = (ms: number): string => new Date(ms).toISOString().slice(0, 10);
-  const span = [
-    '--from',
-    formatDay(Date.now() - DAY_MS),
-    '--to',
-    formatDay(Date.now()),
-    '--zone',
-    'UTC',
-  ];
+  const span = clock.formatRecentDays();
   await until('a statement with the signature of the neighbour', async () => {
     await installed.busbar('statement', '--dir', home, ...span, '--out', file);
     const printed = await installed.busbar('verify', file, '--genesis', genesisFile);

@@ -2,6 +2,7 @@
 // wrong clocks, and of chains from `busbar setup`, which cannot be stepped.
 import { renameSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { DAY_MS } from '../../core/src/time.js';
 import { type ClockSetting, computeNowMs, readClock, readRealMs } from './followClock.js';
 import { createTempFolder } from './tempFolder.js';
 
@@ -34,6 +35,12 @@ export class SharedClock {
   /** For a child process that does not inherit the environment. */
   get env(): Readonly<Record<string, string>> {
     return { TEST_CLOCK: this.#file, NODE_OPTIONS: FOLLOW_CLOCK, BUSBAR_TRUST_CLOCK: this.#trust };
+  }
+
+  /** A command's options for yesterday and today. Its default, this month, may have just begun. */
+  formatRecentDays(): string[] {
+    const format = (ms: number): string => new Date(ms).toISOString().slice(0, 10);
+    return ['--from', format(Date.now() - DAY_MS), '--to', format(Date.now()), '--zone', 'UTC'];
   }
 
   /** Moves the clock forwards, never back. A clock that was held stays held. */
