@@ -133,21 +133,21 @@ export async function checkCharges(books: Books): Promise<void> {
     `max(0, json_array_length(value, '$.after.${list}') -
       json_array_length(value, '$.before.${list}'))`;
   const sql = `SELECT grossCents AS cents, json_array_length(data, '$.lines') AS lines,
-    json_array_length(data, '$.vat') AS rates FROM documents WHERE member = ?1
-    UNION ALL SELECT 0, 4, 1 FROM ledger_items WHERE member = ?1 AND item GLOB 'LOST*'
-    UNION ALL SELECT 0, ${countAdded('lines')}, ${countAdded('vatLines')}
+    json_array_length(data, '$.vat') AS rates, 1 AS isDocument FROM documents WHERE member = ?1
+    UNION ALL SELECT 0, 4, 1, 1 FROM ledger_items WHERE member = ?1 AND item GLOB 'LOST*'
+    UNION ALL SELECT 0, ${countAdded('lines')}, ${countAdded('vatLines')}, 0
       FROM invoices, json_each(data, '$.revisions') WHERE member = ?1 AND key > 0`;
   for (const payer of books.members) {
-    const documents = books.site.register.all<{ cents: number; lines: number; rates: number }>(
-      sql,
-      payer.id,
-    );
+    const documents = books.site.register.all<
+      Record<'cents' | 'lines' | 'rates' | 'isDocument', number>
+    >(sql, payer.id);
     const [billed, right] = [
       sumCents(documents) + readLost(books, payer),
       books.model.charge(payer),
     ];
     rounding.members++;
-    if (right.minus(billed).isWithin(Math.max(1, documents.length))) continue;
+    const count = documents.filter(({ isDocument }) => isDocument).length;
+    if (right.minus(billed).isWithin(Math.max(1, count))) continue;
     // Each line is rounded before its VAT of up to 20 %, and so is the VAT of each rate.
     const tenths = documents.reduce((sum, { lines, rates }) => sum + 6 * lines + 5 * rates, 0);
     const text = `${payer.name} (${payer.id}) was charged ${billed} cents instead of ${right}`;
