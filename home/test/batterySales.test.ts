@@ -8,7 +8,6 @@ import type { MarketConfig } from '../../core/src/markets.js';
 import { DAY_MS, HOUR_MS } from '../../core/src/time.js';
 import { largestRemainder } from '../../market/src/shares.js';
 import type { Battery } from '../../client/src/agent/devices/battery.js';
-import { NeighbourDemand } from '../../client/src/agent/devices/demand.js';
 import { meterWhOf, planDevices } from '../../client/src/agent/devices/plan.js';
 import { findSaleObstacle, priceDemand } from '../../client/src/agent/devices/sales.js';
 import type { Slot } from '../../client/src/agent/devices/slot.js';
@@ -17,6 +16,8 @@ import type { SentTarget } from '../src/devices/running.js';
 import { homePaths } from '../src/folder/paths.js';
 import { askRunning } from '../src/serve/door.js';
 import { Community } from './community.js';
+import { PoolHistory } from '../../client/src/agent/pool.js';
+import { MemoryKeep } from '../../client/src/agent/keep.js';
 
 const PERIOD_MS = 900_000;
 const MARKET = {
@@ -25,21 +26,23 @@ const MARKET = {
   params: { feedIn: 80n, retail: 300n, price: 190n, netting: false },
 } as MarketConfig;
 
+const NOTHING = { soldWh: 0, boughtWh: 0, fedWh: 0, drawnWh: 0, isGuess: false };
+
 /** Returns each period's exports. Each seller gets its own bill, two periods late. */
 function runSellers(count: number, findDemandWh: (period: number) => bigint): bigint[][] {
-  const sellers = Array.from({ length: count }, () => new NeighbourDemand());
+  const sellers = Array.from({ length: count }, () => new PoolHistory(new MemoryKeep()));
   const exports: bigint[][] = [];
   for (let period = 0; period < 80; period++) {
     const settled = exports[period - 2] ?? [];
     const demandWh = findDemandWh(period - 2);
     const sold = sumOf(settled) > demandWh ? largestRemainder(demandWh, settled) : settled;
     for (const [i, soldWh] of sold.entries()) {
-      const energy = { importWh: 0n, exportWh: settled[i] ?? 0n, soldWh, boughtWh: 0n };
-      sellers[i]?.add({ startMs: (period - 2) * PERIOD_MS, ...energy });
+      const fedWh = Number((settled[i] ?? 0n) - soldWh);
+      sellers[i]?.add((period - 2) * PERIOD_MS, { ...NOTHING, soldWh: Number(soldWh), fedWh });
     }
     const startMs = period * PERIOD_MS;
     const offers = sellers.map((one) =>
-      priceDemand(one.estimate(MARKET, startMs)(startMs), MARKET),
+      priceDemand(one.estimate('sell', startMs, PERIOD_MS), MARKET),
     );
     exports.push(offers.map((offer) => offer?.wh ?? 0n));
   }
@@ -63,23 +66,17 @@ for (const count of [1, 4, 12])
   });
 
 test('a seller stops where nobody buys, and remembers that on the next day', () => {
-  const demand = new NeighbourDemand();
+  const demand = new PoolHistory(new MemoryKeep());
   const findOffer = (startMs: number) =>
-    priceDemand(demand.estimate(MARKET, startMs)(startMs), MARKET);
-  assert.deepEqual(findOffer(0), { wh: 25n, price: 190n });
-  const unsold = { startMs: 0, importWh: 0n, exportWh: 25n, soldWh: 0n, boughtWh: 0n };
-  demand.add({ isGuess: true, ...unsold });
+    priceDemand(demand.estimate('sell', startMs, PERIOD_MS), MARKET);
+  assert.deepEqual(findOffer(0), { wh: 25n, price: 168n });
+  const unsold = { ...NOTHING, fedWh: 25 };
+  demand.add(0, { ...unsold, isGuess: true });
   assert.equal(findOffer(2 * PERIOD_MS), undefined, 'nothing is shared without readings');
   assert.notEqual(findOffer(DAY_MS), undefined, 'a missing reading says nothing of the demand');
-  demand.add(unsold);
+  demand.add(0, unsold);
   assert.deepEqual([findOffer(2 * PERIOD_MS), findOffer(DAY_MS)], [undefined, undefined]);
   assert.notEqual(findOffer(DAY_MS / 2), undefined);
-});
-
-test('energy that was bought by contract and passed on does not count as a sold export', () => {
-  const demand = new NeighbourDemand();
-  demand.add({ startMs: 0, importWh: 0n, exportWh: 200n, soldWh: 240n, boughtWh: 100n });
-  assert.deepEqual(demand.estimate(MARKET, PERIOD_MS)(PERIOD_MS), { share: 0.7, wh: 140 });
 });
 
 const BATTERY: Battery = {

@@ -8,7 +8,6 @@ import { following } from '../../client/src/agent/devices/plan.js';
 import { type Forecast, type Guess, ownForecast } from '../../client/src/agent/forecast.js';
 import { type Counted, netOf } from '../../client/src/agent/past.js';
 import { equipmentOf } from '../../home/src/devices/equipment.js';
-import { sharedIn } from '../../client/src/trading/bill.js';
 import type { HomeProfile, Profiles } from '../src/demo/profiles.js';
 import { outcomeOf } from '../src/experiments/outcome.js';
 import { trade } from '../src/experiments/trade.js';
@@ -70,13 +69,6 @@ export async function runStreet(profiles: Profiles, options: StreetOptions): Pro
     forecast: forecastOnce,
     taste: { seed: 1, error: 0 },
     onSettled,
-    onBills(bills, homes, market) {
-      for (const [i, { devices }] of homes.all.entries()) {
-        const billed = present(bills[i], 'a bill for each home');
-        devices?.steward.settle(billed);
-        if (mechanism === 'metered') devices?.steward.note(sharedIn(market, billed, 0));
-      }
-    },
   });
   const exports = traded.homes.all.flatMap(({ devices }, home) =>
     traded.periods.map(({ bills }, i) => {

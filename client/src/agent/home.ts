@@ -4,7 +4,6 @@ import type { MarketConfig } from '../../../core/src/markets.js';
 import type { KeyPair } from '../../../core/src/ids.js';
 import type { Bid } from './bid.js';
 import type { ChainFacts, OpenTie, OwnAccount } from './chain.js';
-import type { SettledEnergy } from './devices/demand.js';
 import type { AgentEvent } from './events.js';
 import type { Forecast, Guess } from './forecast.js';
 import type { Keep } from './keep.js';
@@ -15,6 +14,7 @@ import type { Promises } from './promises.js';
 import type { Strategy } from './strategy.js';
 import type { Terms } from './terms.js';
 import type { Wallet } from './wallet.js';
+import type { PoolHistory } from './pool.js';
 
 export interface HomeOptions {
   readonly chain: ChainFacts;
@@ -24,6 +24,8 @@ export interface HomeOptions {
   /** What outlives a kill: of this home alone. */
   readonly keep: Keep;
   readonly past: Past;
+  /** Absent: the home does not follow its bills. */
+  readonly pool?: PoolHistory | undefined;
   readonly forecast: Forecast;
   readonly strategy: Strategy;
   /** Asked before each bid, as they are then. */
@@ -69,8 +71,6 @@ export interface HomeTies {
 export interface Devices {
   /** Before the agent bids: plans again where something has changed. */
   turn(sight: Sight, nowMs: number): void;
-  /** Takes each of the home's bills, which show when neighbours lack energy. */
-  settle(settled: SettledEnergy): void;
   /** What the meter would have counted without them: no forecast is to learn their plan. */
   house(past: readonly Counted[], periodMs: number): readonly Counted[];
   /** What the meter will count of a guess of the house. */

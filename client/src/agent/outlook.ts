@@ -21,6 +21,7 @@ import type { Place } from './meeting.js';
 import { type Promised, type Promises, RIGHT, TIE } from './promises.js';
 import { isTakenBack } from './wish.js';
 import type { Wishes } from './wishes.js';
+import { estimatePool, type PoolOutlook } from './pool.js';
 
 export interface Plan {
   readonly market: string;
@@ -103,6 +104,13 @@ export class Outlook {
   expected(startMs: number, nowMs: number): number | undefined {
     return this.#atMeter(this.#made.get(standsFor(startMs, nowMs, this.#periodMs)), startMs)
       ?.likely;
+  }
+
+  /** What the home can expect of a period without a bid; undefined: its market has no pool. */
+  estimatePool(startMs: number): PoolOutlook | undefined {
+    const { pool, chain } = this.#options.home;
+    const market = marketAt(chain.terms ?? [], this.#own, BigInt(startMs)) ?? this.#own;
+    return estimatePool(pool, market, startMs);
   }
 
   /** What is sold and bought by contract for a delivery, Wh. */

@@ -19,6 +19,7 @@ import { addTiePosition, billOf } from '../../../state/src/totals/totals.js';
 import { bondOf } from '../../../state/src/tx/locks.js';
 import type { AgentEvent } from '../agent/events.js';
 import type { Keep } from '../agent/keep.js';
+import { extractPoolResult, type PoolResult } from '../agent/pool.js';
 
 /** Money in base units, income positive; energies in Wh. */
 export interface Billed {
@@ -36,6 +37,8 @@ export interface Billed {
   readonly isUndecided?: boolean;
   /** Of a period that was corrected: by how much `money` is better than at first. */
   readonly cameBack?: bigint;
+  /** Of a bill that was just read from the chain; `PoolHistory` stores it. */
+  readonly pooled?: PoolResult;
 }
 
 const NAME = 'bill/';
@@ -60,6 +63,7 @@ export function billedIn(
   const moneyOf = (of: typeof line): bigint =>
     netOf(addTiePosition(billOf(market, of, position), tied));
   const [traded, overTies] = [sumTraded(line), computeTieAmounts(tied)];
+  const pooled = extractPoolResult(market, line);
   const isCorrected = line.quality === 'corrected';
   const first = isCorrected ? read(OLD_SETTLEMENTS, { ...key, version: 1n }) : undefined;
   const owner = read(ACCOUNTS, account);
@@ -76,6 +80,7 @@ export function billedIn(
     exportWh: line.exportWh,
     isGuess: line.quality === 'substitute',
     ...((tied?.pendingWh ?? 0n) > 0n && { isUndecided: true }),
+    ...(pooled && { pooled }),
     ...(isCorrected && { cameBack: moneyOf(line) - moneyOf(first ?? line) }),
   };
 }

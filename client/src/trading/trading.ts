@@ -35,6 +35,7 @@ import { OBJECTION, objectionTo } from './objection.js';
 import type { Outbound } from './outbound.js';
 import { nextReading } from './readings.js';
 import { KnownTies } from './ties.js';
+import { PoolHistory } from '../agent/pool.js';
 
 export interface TradingOptions {
   readonly home: HomeChain;
@@ -86,6 +87,7 @@ const AFTER_MS = 1;
 export class Trading {
   readonly #options: TradingOptions;
   readonly #bill: Bill;
+  readonly #pool: PoolHistory;
   readonly #green: GreenHomes;
   readonly #ties: KnownTies;
   #agent: Agent | undefined;
@@ -112,8 +114,7 @@ export class Trading {
   constructor(options: TradingOptions) {
     this.#options = options;
     this.#bill = new Bill(options.keep);
-    for (const billed of this.#bill.between(0, Number.POSITIVE_INFINITY))
-      options.agent.devices?.settle(billed);
+    this.#pool = new PoolHistory(options.keep);
     this.#green = new GreenHomes(options.nodes);
     this.#ties = new KnownTies(options);
   }
@@ -316,7 +317,7 @@ export class Trading {
     if (parking !== undefined) this.#bill.trackParked(parking.asked, parking.parked);
     for (const { period, billed } of bills) {
       const isNews = this.#bill.take(period, billed);
-      if (isNews) this.#options.agent.devices?.settle(billed);
+      if (isNews) this.#pool.add(billed.startMs, billed.pooled);
       if (!isNews || market?.mechanism !== 'metered') continue;
       const own = marketOf(home.chain, market.id, period) ?? market;
       this.#options.agent.tell(sharedIn(own, billed, home.clock.now()));
@@ -398,6 +399,7 @@ export class Trading {
       chain: { ...chain, startMs },
       market: market.id,
       ...{ keep, past },
+      pool: this.#pool,
       ...agent,
       account: (): OwnAccount | undefined =>
         this.#known &&

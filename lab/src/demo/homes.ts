@@ -2,7 +2,7 @@
 // counts what its profile says. They look at the chain together.
 import { largest, sumOf } from '../../../core/src/amount.js';
 import { present } from '../../../core/src/assert.js';
-import type { MarketConfig } from '../../../core/src/markets.js';
+import { type MarketConfig, pricedAt } from '../../../core/src/markets.js';
 import { supports } from '../../../core/src/rules.js';
 import { deriveSource } from '../../../core/src/sources.js';
 import { Agent } from '../../../client/src/agent/agent.js';
@@ -33,6 +33,7 @@ import {
   registersOf,
 } from './profiles.js';
 import { hasTrait } from '../../../core/src/mechanismTraits.js';
+import { extractPoolResult, PoolHistory, type PoolLine } from '../../../client/src/agent/pool.js';
 
 export interface HomesOptions {
   readonly genesis: Genesis;
@@ -70,6 +71,7 @@ export interface Home {
   readonly wallet: Wallet;
   readonly agent: Agent;
   readonly past: Past;
+  readonly pool: PoolHistory;
   terms: Terms;
   readonly devices: DemoDevices | undefined;
   /** By period: how much less it used, for having sold that. */
@@ -181,6 +183,16 @@ export class Homes {
     for (const { agent } of this.#homes) agent.see(news, nowMs);
   }
 
+  /** Shows each home its own line of a settled period. */
+  settle(period: bigint, findLine: (wallet: Wallet) => PoolLine | undefined): void {
+    const startMs = period * this.#options.market.periodMs;
+    const market = pricedAt(this.#options.market, startMs);
+    for (const { wallet, pool } of this.#homes) {
+      const line = findLine(wallet);
+      pool.add(Number(startMs), line && extractPoolResult(market, line));
+    }
+  }
+
   /** Registers at the start of `next`, the period after the one that ends there. */
   #countAt(next: bigint, nowMs: number): void {
     const ended = Number(next - this.#first);
@@ -212,7 +224,8 @@ export class Homes {
     const devices =
       equipment &&
       new DemoDevices({ equipment, profile, profiles, keep, periodMs: this.#periodMs });
-    const own = { profile, wallet, past, terms, devices, givenUpWh: [] as bigint[] };
+    const pool = new PoolHistory(keep);
+    const own = { profile, wallet, past, pool, terms, devices, givenUpWh: [] as bigint[] };
     const [imports, exports] = [registersOf(profile.importWh), registersOf(profile.exportWh)];
     const agent = this.#agentOf(own, { ...shared, keep, terms: () => home.terms }, index);
     const home: Home = {
@@ -228,7 +241,7 @@ export class Homes {
   }
 
   #agentOf(
-    { profile, wallet, past, devices, givenUpWh }: Omit<Home, 'agent' | 'registersAt'>,
+    { profile, wallet, past, pool, devices, givenUpWh }: Omit<Home, 'agent' | 'registersAt'>,
     shared: Shared & Pick<HomeOptions, 'keep' | 'terms'>,
     index: number,
   ): Agent {
@@ -254,7 +267,7 @@ export class Homes {
       ...shared,
       chain: { chainId, startMs: Number(chainStartMs), priceDecimals, markets },
       market: market.id,
-      ...{ wallet, past },
+      ...{ wallet, past, pool },
       forecast: index < (taste.unreliable ?? 0) ? boasting(forecast) : forecast,
       strategy: this.#options.strategyOf?.(profile.name) ?? ownStrategy,
       account: () => ({ ...account, ...this.#options.standingOf?.(wallet.account) }),

@@ -30,8 +30,6 @@ export interface Trial
   readonly profiles: Profiles;
   /** So many periods are settled. */
   readonly onSettled?: ((periods: number) => void) | undefined;
-  /** Gets the bills of each period, in the order of the homes, as soon as it is settled. */
-  readonly onBills?: (bills: readonly Billed[], homes: Homes, market: MarketConfig) => void;
 }
 
 export interface SettledPeriod {
@@ -121,13 +119,13 @@ export async function trade(trial: Trial): Promise<Traded> {
     const period = (first + BigInt(periods.length)) as PeriodIndex;
     if (chain.world().get(CLOSED, { market: market.id, period }) === undefined) continue;
     const world = chain.world();
-    const lines = founded.homes.flatMap(
-      ({ id }) => world.get(SETTLEMENTS, { market: market.id, period, account: id }) ?? [],
-    );
+    const findLine = ({ id }: Wallet): Settlement | undefined =>
+      world.get(SETTLEMENTS, { market: market.id, period, account: id });
+    const lines = founded.homes.flatMap((one) => findLine(one) ?? []);
     for (const one of founded.homes) if (standingIn(chain, one)?.barred) everSuspended.add(one);
     const bills = billsOf(chain, founded, period);
     periods.push({ news: await look(period), bills, lines });
-    trial.onBills?.(bills, homes, market);
+    homes.settle(period, findLine);
     trial.onSettled?.(periods.length);
   }
   const credits = founded.homes.map(

@@ -8,7 +8,6 @@ import { standsFor } from '../farAhead.js';
 import { habitOf } from '../habits.js';
 import type { Sight } from '../home.js';
 import { BID, computeFirmWh } from '../promises.js';
-import type { Demand } from './demand.js';
 import type { Gain } from './gains.js';
 import { priceDemand } from './sales.js';
 import { energyOf, type Range, type Slot, scaledUp } from './slot.js';
@@ -48,8 +47,8 @@ export interface Span {
   readonly gainAt: (startMs: number) => Gain;
   /** The cost of a generator, which must not export for a price that the plan only hopes for. */
   readonly sellsUpTo?: bigint | undefined;
-  /** Absent: the battery does not sell to neighbours. */
-  readonly demandAt?: ((startMs: number) => Demand) | undefined;
+  /** The battery sells to neighbours without bids. */
+  readonly isSelling: boolean;
 }
 
 export class Horizon {
@@ -57,7 +56,7 @@ export class Horizon {
   readonly #needs = new Map<number, bigint>();
   #newestMs: number | undefined;
 
-  slots(sight: Sight, { fromMs, toMs, gainAt, sellsUpTo, demandAt }: Span): readonly Slot[] {
+  slots(sight: Sight, { fromMs, toMs, gainAt, sellsUpTo, isSelling }: Span): readonly Slot[] {
     const { home, market } = sight;
     const periodMs = Number(market.periodMs);
     const firstMs = fromMs - (fromMs % periodMs);
@@ -76,9 +75,10 @@ export class Horizon {
       const isClosed = habitOf(market) !== undefined && (i === 0 || promised.has(startMs));
       const gain = isClosed || paused ? NO_GAIN : gainAt(startMs);
       const terms = findMarketAt(sight, startMs);
-      const sale = demandAt && priceDemand(demandAt(startMs), terms);
+      const demand = isSelling ? home.pool?.estimate('sell', startMs, periodMs) : undefined;
+      const sale = demand && priceDemand(demand, terms);
       // The gain of past sales holds for their quantity only, which `sale` alone knows.
-      const prices = pricesAt(terms, { gain: demandAt ? { ...gain, sell: 0n } : gain, sellsUpTo });
+      const prices = pricesAt(terms, { gain: isSelling ? { ...gain, sell: 0n } : gain, sellsUpTo });
       return {
         ...{ startMs: Math.max(startMs, fromMs), lengthMs, ...prices },
         houseWh: partOf(this.#needIn(sight, standsFor(startMs, firstMs, periodMs))) ?? 0n,

@@ -5,8 +5,8 @@ import type { MarketConfig } from '../../../../core/src/markets.js';
 import { hasPool } from '../../../../core/src/mechanismTraits.js';
 import type { Terms } from '../terms.js';
 import { type Battery, storedOf } from './battery.js';
-import type { Demand } from './demand.js';
 import { energyOf, type Sale, type Slot, within } from './slot.js';
+import type { PoolEstimate } from '../pool.js';
 
 /** Why a battery sells nothing to neighbours although its owner allows it. */
 export type SaleObstacle = 'modes' | 'market' | 'limit' | 'paused';
@@ -26,7 +26,10 @@ export function findSaleObstacle(
 const MIN_SHARE = 0.6;
 
 /** What neighbours do not take goes to the grid, so the expected price lies between the two. */
-export function priceDemand({ share, wh }: Demand, { params }: MarketConfig): Sale | undefined {
+export function priceDemand(
+  { share, wh }: PoolEstimate,
+  { params }: MarketConfig,
+): Sale | undefined {
   if (share < MIN_SHARE) return undefined;
   const premium = BigInt(Math.round(share * Number(params.price - params.feedIn)));
   return { wh: BigInt(Math.round(wh)), price: params.feedIn + premium };

@@ -13,7 +13,6 @@ import type { Keep } from '../keep.js';
 import { type Counted, netOf } from '../past.js';
 import { type Battery, storedOf } from './battery.js';
 import type { Stay } from './car.js';
-import { NeighbourDemand, type SettledEnergy } from './demand.js';
 import { Gains } from './gains.js';
 import { Heard, type Report } from './heard.js';
 import { findMarketAt, Horizon, periodsBidFor, promisedFrom } from './horizon.js';
@@ -68,7 +67,6 @@ export class Steward implements Devices {
   readonly #options: StewardOptions;
   readonly #gains: Gains;
   readonly #horizon = new Horizon();
-  readonly #demand = new NeighbourDemand();
   #saleObstacle: SaleObstacle | undefined;
   #plan: (DevicePlan & Planning) | undefined;
   /** All that the plan was made from, in short. */
@@ -125,10 +123,6 @@ export class Steward implements Devices {
   /** What the agent tells: it learns from it what the market pays. */
   note(event: AgentEvent): void {
     this.#gains.note(event);
-  }
-
-  settle(settled: SettledEnergy): void {
-    if (this.#options.battery?.sellsToNeighbours === true) this.#demand.add(settled);
   }
 
   house(past: readonly Counted[], periodMs: number): readonly Counted[] {
@@ -247,7 +241,7 @@ export class Steward implements Devices {
         sight.home.terms(),
       );
     const madeOf = [
-      this.#isSelling && this.#demand.revision,
+      sight.home.pool?.revision,
       ...[startMs, newest?.startMs, this.#isReleased(sight)],
       this.#device('car')?.heard.last?.charger?.runs?.map(({ toMs }) => toMs),
       ...standings.map((one) => one && `${Math.floor(one.atMs / partMs)} ${one.isPlugged}`),
@@ -283,7 +277,7 @@ export class Steward implements Devices {
       fromMs,
       toMs: Math.max(startMs + DAY_MS, ...[stay, appliance, heatPump].map((one) => one?.toMs ?? 0)),
       sellsUpTo: generator?.cost,
-      demandAt: this.#isSelling ? this.#demand.estimate(sight.market, startMs) : undefined,
+      isSelling: this.#isSelling,
       gainAt: this.#gains.expected(sight.home.past.of(periodMs), fromMs),
     });
     const storedWh = this.#at('battery', fromMs)?.storedWh;
