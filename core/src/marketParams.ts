@@ -261,6 +261,10 @@ export const MARKET_PARAMS = {
     // A silent meter is billed its highest recent import, or its mean (meters-and-grid "Missing").
     estimate: param('word', 'estimate', 'peak', { words: ['peak', 'usual'] }),
   }),
+  ...assignVersion(8, {
+    // A bond follows the bid instead of the connection (settlement 2.7).
+    bondByBid: param('flag', 'bondByBid', false, { of: ['call', 'neighbourhood', 'reputation'] }),
+  }),
 } as const satisfies Record<string, Param>;
 
 export type ParamName = keyof typeof MARKET_PARAMS;

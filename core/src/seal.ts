@@ -36,11 +36,36 @@ export const sealedBidHash = (bid: SealedBid): Hash =>
     ]),
   );
 
-/** What the chain sees of a bid: only the call market declares its side and energy openly. */
-export function sealBody(mechanism: Mechanism, bid: SealedBid): BodyOf<'sealBid'> {
-  const { market, period, biddingRound, side, energyWh } = bid;
-  const shown = hasTrait(mechanism, 'declaresSide')
-    ? { side, energyWh }
-    : { side: undefined, energyWh: undefined };
-  return { market, period, biddingRound, hash: sealedBidHash(bid), ...shown };
+/** All smaller bids declare this limit, and so look alike. */
+const LEAST_LIMIT_WH = 16n;
+
+export interface BondTerms {
+  readonly bondByBid?: boolean;
+}
+
+/**
+ * What a sealed bid makes public. Outside `call` that is nothing or, for a smaller bond, its side
+ * and the next power of two of its energy (settlement 2.7a).
+ */
+export function declareBid(
+  mechanism: Mechanism,
+  { side, energyWh }: { readonly side: Side; readonly energyWh: bigint },
+  { bondByBid }: BondTerms,
+): Pick<SealedBid, 'side' | 'energyWh'> | undefined {
+  if (hasTrait(mechanism, 'declaresSide')) return { side, energyWh: energyWh as WattHour };
+  if (bondByBid !== true) return undefined;
+  let limitWh = LEAST_LIMIT_WH;
+  while (limitWh < energyWh) limitWh *= 2n;
+  return { side, energyWh: limitWh as WattHour };
+}
+
+/** What the chain sees of a bid. */
+export function sealBody(
+  mechanism: Mechanism,
+  bid: SealedBid,
+  terms: BondTerms = {},
+): BodyOf<'sealBid'> {
+  const { market, period, biddingRound } = bid;
+  const { side, energyWh } = declareBid(mechanism, bid, terms) ?? {};
+  return { market, period, biddingRound, hash: sealedBidHash(bid), side, energyWh };
 }

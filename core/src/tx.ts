@@ -115,7 +115,7 @@ const TRADE_BODIES = records({
     period,
     biddingRound: u32,
     hash,
-    /** Public from the start in a `call` market (conventions "Sealed bid"); otherwise nil. */
+    /** Exact in `call`; elsewhere nil, or with `bondByBid` a limit (settlement 2.7a). */
     side: optional(side),
     energyWh: optional(energyWh),
   },

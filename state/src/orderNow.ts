@@ -120,7 +120,8 @@ function quotedOrder({ market, period }: OrderKey, quote: Quote): OrderNow {
   const { id, side, bond, lock, price, restWh: energyWh, seals } = quote;
   const common = { market, period, id, bond, lock };
   if (side !== undefined) return { ...common, state: 'revealed', side, energyWh, price };
-  return { ...common, state: seals > 0 ? 'sealed' : 'forfeited' };
+  if (seals > 0) return { ...common, state: 'sealed' };
+  return { ...common, state: quote.unrevealed?.forfeited === 0n ? 'void' : 'forfeited' };
 }
 
 /** The live bid of an account in a neighbourhood; undefined: there is none. */

@@ -31,7 +31,7 @@ import {
 } from '../src/schema.js';
 import { NOTED } from '../src/totals/tables.js';
 import type { Built } from '../src/transition.js';
-import { bondOf } from '../src/tx/locks.js';
+import { findForfeited } from '../src/markets/bonds.js';
 import { findPeriodVersion } from '../src/versions/versions.js';
 import { readerOf } from '../src/world.js';
 import { type AuditedChain, TestChain } from './harness.js';
@@ -136,8 +136,7 @@ export class TotalsAudit {
     );
     // After an outage, what a bond of an earlier period has lost may come with a later one.
     const [owner, position] = [read(ACCOUNTS, account), read(POSITIONS, key)];
-    const isLost = owner !== undefined && position?.outcome === 'NOT_REVEALED';
-    const lost = isLost ? bondOf(owner, market, position.side) : 0n;
+    const lost = findForfeited(market, owner, position);
     assert.equal(netOf(came) + came.forfeited - lost, billed.money);
     // Totals before version 6 do not net what the grid alone would have billed.
     const isGross =

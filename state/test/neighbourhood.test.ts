@@ -8,7 +8,7 @@ import { readGenesis } from '../src/genesis/genesis.js';
 import type { Built } from '../src/transition.js';
 import { auctionHash, termsOf } from '../src/markets/neighbourhood/contracts.js';
 import { tokensOf } from '../src/markets/neighbourhood/conduct.js';
-import { sealedBondOf } from '../src/tx/locks.js';
+import { computeBond } from '../src/markets/bonds.js';
 import { CONDUCT, REQUESTS } from '../src/markets/neighbourhood/tables.js';
 import { ACCOUNTS, CLOSED, PERIODS, POSITIONS, SETTLEMENTS, TRADES } from '../src/schema.js';
 import { assertRestores } from './audit.js';
@@ -196,7 +196,7 @@ test('the bond is that of the larger side of the connection', () => {
   const account = s.chain.world().get(ACCOUNTS, s.chain.id(person('N1')));
   assert.ok(market && account);
   const of = (pMaxImportW: bigint, pMaxExportW: bigint): bigint =>
-    sealedBondOf({ ...account, pMaxImportW, pMaxExportW }, market);
+    computeBond(market, { ...account, pMaxImportW, pMaxExportW });
   assert.deepEqual([of(1200n, 120n), of(120n, 1200n)], [100n * 400n, 100n * 400n]);
 });
 

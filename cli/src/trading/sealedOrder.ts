@@ -7,8 +7,8 @@ import { printMinimal } from '../../../core/src/decimal.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { printAccount } from '../../../core/src/ids.js';
 import type { Mechanism } from '../../../core/src/markets.js';
-import { sealBody, type SealedBid } from '../../../core/src/seal.js';
-import { bondOf, sealedBondOf } from '../../../state/src/tx/locks.js';
+import { declareBid, sealBody, type SealedBid } from '../../../core/src/seal.js';
+import { computeBond } from '../../../state/src/markets/bonds.js';
 import { bidFileOf, keepBid, openingOf, type StoredBid } from './bidFile.js';
 import { checkBid, connectionOf } from './bidCheck.js';
 import { configOf } from '../../../client/src/marketConfig.js';
@@ -21,7 +21,6 @@ import {
   type SubmitOptions,
 } from '../../../operator/src/signing/submit.js';
 import { timeOfDay } from '../../../operator/src/chainTime.js';
-import { hasTrait } from '../../../core/src/mechanismTraits.js';
 
 export interface SealedOptions extends SubmitOptions {
   readonly market: string;
@@ -87,7 +86,7 @@ export async function sealOrder(
   const period = bid.period.toString();
   const earlier = earlierBid(view, bid, options);
   await checkBid(actor, bid, { view, earlier, isSealed: true });
-  const body = sealBody(view.mechanism as Mechanism, bid);
+  const body = sealBody(view.mechanism as Mechanism, bid, configOf(view.parameters).params);
   keepBid(pathOf(options), {
     chainId: toHex(chainId),
     account: printAccount(account),
@@ -103,14 +102,14 @@ export async function sealOrder(
   // Without the file nobody can open it.
   const about = { bids: pathOf(options) };
   await submitAndPrint(actor, { kind: 'sealBid', body, about }, options);
-  const text = await openingText(actor, { view, side: bid.side }, options);
+  const text = await openingText(actor, { view, ...order }, options);
   if (text !== undefined) printDiagnostic(text);
 }
 
 /** When and how the bid has to be opened, and what is lost otherwise. */
 async function openingText(
   actor: Actor,
-  { view, side }: Pick<NewBid, 'view' | 'side'>,
+  { view, ...bid }: NewBid,
   options: SealedOptions,
 ): Promise<string | undefined> {
   const biddingRound = roundOf(options);
@@ -118,12 +117,13 @@ async function openingText(
   const bidder = await connectionOf(actor);
   if (window === undefined || bidder === undefined) return undefined;
   const market = configOf(view.parameters);
-  const bond = hasTrait(market.mechanism, 'declaresSide')
-    ? bondOf(bidder, market, side)
-    : sealedBondOf(bidder, market);
+  const bond = computeBond(market, bidder, declareBid(market.mechanism, bid, market.params));
   // Only the first bid of a period has a bond.
   const isLater = view.reputation?.seals.some((seal) => Number(seal.biddingRound) < biddingRound);
   const money = `${printMinimal(bond, actor.scale.money)} ${actor.parameters.money.currency}`;
+  const loss = market.params.bondByBid
+    ? `it can lose up to its bond of ${money}`
+    : `its bond of ${money} is lost`;
   const more = [
     ...(options.period === undefined ? [] : [`--period ${options.period}`]),
     ...(biddingRound === 1 ? [] : [`--round ${biddingRound}`]),
@@ -133,7 +133,7 @@ async function openingText(
   return (
     `reveal the bid between ${from} and ${to} UTC in chain time, which is now ${now} UTC ` +
     `(${command}); otherwise ` +
-    `${isLater === true ? 'it does not count' : `its bond of ${money} is lost`}`
+    `${isLater === true ? 'it does not count' : loss}`
   );
 }
 

@@ -10,10 +10,12 @@ import {
 } from '../../../core/src/amount.js';
 import type { ErrorCode } from '../../../core/src/errors.js';
 import { type MarketConfig, wheelingOf } from '../../../core/src/markets.js';
+import { declareBid } from '../../../core/src/seal.js';
 import { HOUR_MS } from '../../../core/src/time.js';
 import { refuseTerms } from '../../../state/src/tx/bids.js';
 import { windowOf } from '../../../state/src/boundary/timing.js';
-import { bondOf, limitOf, sealedBondOf } from '../../../state/src/tx/locks.js';
+import { computeBond } from '../../../state/src/markets/bonds.js';
+import { limitOf } from '../../../state/src/tx/locks.js';
 import { checkLock } from '../../../state/src/tx/standing.js';
 import { NO_ROUNDS } from '../../../state/src/tx/terms.js';
 import type { Bid } from './bid.js';
@@ -125,8 +127,8 @@ export function lockOf(market: MarketConfig, account: OwnAccount, { side, energy
   if (hasTrait(market.mechanism, 'negotiatesContracts') || pricing === 'internal')
     return energyWh * (retail + wheelingOf(market)) + handlingFee;
   if (windowOf(market, 0n as PeriodIndex, 'declare') === undefined) return 0n;
-  const isOpenlySided = hasTrait(market.mechanism, 'declaresSide');
-  return isOpenlySided ? bondOf(account, market, side) : sealedBondOf(account, market);
+  const declared = declareBid(market.mechanism, { side, energyWh }, market.params);
+  return computeBond(market, account, declared);
 }
 
 /** Markets in which a buyer says whose energy it takes. */

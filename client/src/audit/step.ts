@@ -18,7 +18,7 @@ import { GAP_CORRECTIONS } from '../../../state/src/meters/tables.js';
 import { PARKED } from '../../../state/src/parking/tables.js';
 import { ACCOUNTS, BALANCES, CURSOR, type PeriodKey, PERIODS } from '../../../state/src/schema.js';
 import { NOTED } from '../../../state/src/totals/tables.js';
-import { sealedBondOf } from '../../../state/src/tx/locks.js';
+import { computeBond } from '../../../state/src/markets/bonds.js';
 import { findPeriodVersion } from '../../../state/src/versions/versions.js';
 import { type Books, formatKey, NOTES_MS, type PeriodEntry, type Sums } from './books.js';
 import {
@@ -117,7 +117,7 @@ function bookGaps(context: Context, books: Draft): Partial<Report> {
 function checkCharges({ leaves, account }: Context, market: MarketConfig, entry: PeriodEntry) {
   const owner = leaves.read(ACCOUNTS, account);
   const isSealed = owner !== undefined && hasTrait(market.mechanism, 'sealsBids');
-  const bond = isSealed ? sealedBondOf(owner, market) : 0n;
+  const bond = isSealed ? computeBond(market, owner) : 0n;
   return compareWithLimit('forfeited', bond, entry.forfeited).map((one) => ({
     ...one,
     startMs: entry.period * market.periodMs,

@@ -76,7 +76,11 @@ export function signTx<K extends TxKind>(draft: Draft<K>, signer: Signer): Signe
 
 /**
  * Body of `sealBid` for a bid, which stays secret until it is revealed: `revealBid` takes the same
- * values and the nonce (16 random bytes). The market's mechanism is in `market_list`.
+ * values and the nonce (16 random bytes). The market's mechanism is in `market_list`. If the market
+ * has `bondByBid`, say so in `terms`: the bond then follows the bid instead of the connection.
  */
-export const sealedBid = (mechanism: string, bid: Plain<SealedBid>): Plain<BodyOf<'sealBid'>> =>
-  sealBody(mechanism as never, bid as unknown as SealedBid);
+export const sealedBid = (
+  mechanism: string,
+  bid: Plain<SealedBid>,
+  terms?: { readonly bondByBid?: boolean },
+): Plain<BodyOf<'sealBid'>> => sealBody(mechanism as never, bid as unknown as SealedBid, terms);

@@ -16,7 +16,7 @@ import { PARKED } from '../../../state/src/parking/tables.js';
 import { TIE_POSITIONS } from '../../../state/src/ties/tables.js';
 import { computeTieAmounts } from '../../../state/src/totals/ties.js';
 import { addTiePosition, billOf } from '../../../state/src/totals/totals.js';
-import { bondOf } from '../../../state/src/tx/locks.js';
+import { findForfeited } from '../../../state/src/markets/bonds.js';
 import type { AgentEvent } from '../agent/events.js';
 import type { Keep } from '../agent/keep.js';
 import { extractPoolResult, type PoolResult } from '../agent/pool.js';
@@ -66,10 +66,7 @@ export function billedIn(
   const pooled = extractPoolResult(market, line);
   const isCorrected = line.quality === 'corrected';
   const first = isCorrected ? read(OLD_SETTLEMENTS, { ...key, version: 1n }) : undefined;
-  const owner = read(ACCOUNTS, account);
-  // The position says that a bid was not opened, not what its bond was.
-  const isForfeited = owner !== undefined && position?.outcome === 'NOT_REVEALED';
-  const bond = isForfeited ? bondOf(owner, market, position.side) : 0n;
+  const bond = findForfeited(market, read(ACCOUNTS, account), position);
   return {
     startMs: Number(period * market.periodMs),
     money: moneyOf(line) - bond,

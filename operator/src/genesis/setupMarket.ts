@@ -53,6 +53,8 @@ export const listSetupParams = (mechanism: Mechanism, version: number): object =
   ...listNewMarketParams(mechanism, version),
   ...(hasParam(mechanism, 'estimate') &&
     version >= MARKET_PARAMS.estimate.broughtBy && { estimate: 'usual' }),
+  ...(hasParam(mechanism, 'bondByBid') &&
+    version >= MARKET_PARAMS.bondByBid.broughtBy && { bondByBid: true }),
   ...(hasResidualSharing(mechanism, version) && {
     residualSharing: true,
     creditWindowMs: DAY_MS,

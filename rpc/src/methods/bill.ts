@@ -12,7 +12,7 @@ import { firstPeriodFrom } from '../../../state/src/boundary/timing.js';
 import { ACCOUNTS, POSITIONS, SETTLEMENTS } from '../../../state/src/schema.js';
 import { TIE_POSITIONS } from '../../../state/src/ties/tables.js';
 import { addTiePosition, billOf } from '../../../state/src/totals/totals.js';
-import { bondOf } from '../../../state/src/tx/locks.js';
+import { findForfeited } from '../../../state/src/markets/bonds.js';
 import type { ReadLeaf } from '../../../state/src/world.js';
 import { account, integer, stated } from './forms.js';
 import { refused } from './hide.js';
@@ -84,13 +84,10 @@ function withPeriod(sum: Bill, read: ReadLeaf, { market, period, account: of }: 
   const line = read(SETTLEMENTS, key);
   if (line === undefined) return sum;
   const position = read(POSITIONS, key);
-  const owner = read(ACCOUNTS, of);
-  // The position says that a bid was not opened, not what its bond was.
-  const isForfeited = owner !== undefined && position?.outcome === 'NOT_REVEALED';
   const inMarket: Amounts = {
     ...billOf(market, line, position),
     ...sumTraded(line),
-    forfeited: isForfeited ? bondOf(owner, market, position.side) : 0n,
+    forfeited: findForfeited(market, read(ACCOUNTS, of), position),
   };
   const more = addTiePosition(inMarket, read(TIE_POSITIONS, key));
   const until = (period + 1n) * market.periodMs;

@@ -5,13 +5,19 @@ import { account, chainMs, energyWh, market, money, period } from '../../../core
 import { SHARES } from '../markets/metered/tables.js';
 import { type KeyOf, keyOf, table } from '../table.js';
 import { DELIVERIES, periodGroup, SETTLEMENTS, TRADES } from '../tables/periods.js';
+import { extendRecord } from '../../../core/src/codec/extend.js';
 
 /** Items in one batch. */
 export const BATCH_SIZE = 512;
 
 const batchKey = keyOf({ market, period, index: u64 });
 
-const bidderField = record('bidder', { account, tradedWh: energyWh, amount: money });
+const BIDDER_FIELDS = { account, tradedWh: energyWh, amount: money };
+const bidderField = extendRecord(
+  record('bidder', BIDDER_FIELDS),
+  record('bidder', { ...BIDDER_FIELDS, forfeit: money }),
+  'forfeit',
+);
 /** An account with orders, and the energy and money of the trades that they made. */
 export type Bidder = ValueOf<typeof bidderField>;
 

@@ -53,6 +53,7 @@ const CHANGING: readonly ParamName[] = [
   'residualSharing',
   'creditWindowMs',
   'estimate',
+  'bondByBid',
   'compensationPeriods',
   'deductionMax',
   'suspendBelow',
@@ -150,6 +151,7 @@ export const terms: ChangeRule<'terms'> = {
       return 'PARAM_RANGE';
     if (config.params.residualSharing && !hasParam(config.mechanism, 'residualSharing'))
       return 'PARAM_RANGE';
+    if (config.params.bondByBid && !hasParam(config.mechanism, 'bondByBid')) return 'PARAM_RANGE';
     // Bids that were made anonymously stay in the blocks.
     if (before.params.anonymous && !config.params.anonymous) return 'NOT_SUPPORTED';
     if (!isSound(context, config)) return 'PARAM_RANGE';

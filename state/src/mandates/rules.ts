@@ -21,6 +21,7 @@ import {
 import { checkFunds } from '../tx/standing.js';
 import { readerOf } from '../world.js';
 import { findMandate, MANDATED_SEALS, MANDATES } from './tables.js';
+import { collateralOf } from '../tx/locks.js';
 
 /** Other markets need a household's answers after the bid, or take no bids at all. */
 export const takesMandates = (market: MarketConfig): boolean =>
@@ -94,8 +95,10 @@ export const orderFor: TxRule<'orderFor'> = (context, tx) => {
 function checkCover(context: CheckContext, { body }: NewBid, limit: Price): ErrorCode | undefined {
   const market = marketOf(context.chain, body.market, body.period);
   if (market === undefined) return 'UNKNOWN_MARKET';
-  // A seller's lock is never more than its bond.
-  const lock = body.side === 'buy' ? body.energyWh * least(limit, market.params.retail) : 0n;
+  const lock =
+    body.side === 'buy'
+      ? body.energyWh * least(limit, market.params.retail)
+      : collateralOf(market, body.energyWh);
   return checkFunds(context.world, body.account, { lock });
 }
 

@@ -1,6 +1,13 @@
 // A clearing of `call` or of an open book: matching decides everything at once, and then its trades
 // and bidders are booked, in parts where they are many (consensus 5a.7).
-import { addMoney, cost, NO_ENERGY, NO_MONEY, type WattHour } from '../../../core/src/amount.js';
+import {
+  addMoney,
+  cost,
+  type Money,
+  NO_ENERGY,
+  NO_MONEY,
+  type WattHour,
+} from '../../../core/src/amount.js';
 import { present } from '../../../core/src/assert.js';
 import type { AccountId } from '../../../core/src/ids.js';
 import {
@@ -34,6 +41,8 @@ export interface Matching {
   /** In the order of matching. Their parties are the very objects of `accounts`. */
   readonly trades: readonly Trade[];
   readonly isVoid: boolean;
+  /** What unrevealed bids forfeit with `bondByBid`, by the very objects of `accounts`. */
+  readonly forfeits?: ReadonlyMap<AccountId, Money>;
 }
 
 export interface Clearing {
@@ -73,7 +82,7 @@ export function runClearing(step: MarketStep, clearing: Clearing): StepResult {
   return done(matching.orders);
 }
 
-function sumTrades({ accounts, trades }: Matching): readonly Bidder[] {
+function sumTrades({ accounts, trades, forfeits }: Matching): readonly Bidder[] {
   const bidders = accounts.map((account) => ({ account, tradedWh: NO_ENERGY, amount: NO_MONEY }));
   const byAccount = new Map(bidders.map((bidder) => [bidder.account, bidder]));
   const add = (account: AccountId, { energyWh, price }: Trade): void => {
@@ -85,7 +94,10 @@ function sumTrades({ accounts, trades }: Matching): readonly Bidder[] {
     add(trade.seller, trade);
     add(trade.buyer, trade);
   }
-  return bidders;
+  return bidders.map((bidder) => {
+    const forfeit = forfeits?.get(bidder.account);
+    return forfeit === undefined ? bidder : { forfeit, ...bidder };
+  });
 }
 
 function createBatches(

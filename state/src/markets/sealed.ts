@@ -21,7 +21,7 @@ import { available, locked } from '../ledger/ledger.js';
 import { type OrderKey, PERIODS, POSITIONS, TRADES } from '../schema.js';
 import { orderKey } from '../settlement/homes.js';
 import { note } from '../totals/totals.js';
-import { releaseLock } from '../tx/locks.js';
+import { releaseLock, returnBond } from '../tx/locks.js';
 import { findPeriodVersion } from '../versions/versions.js';
 import { saleLines } from './deals.js';
 
@@ -63,6 +63,21 @@ export function forfeit(step: MarketStep, account: AccountId, amount: Money): vo
   const fields = [due.market, due.period, 'NOT_REVEALED', amount];
   ledger.line({ kind: 'refused', account, fields, before });
   note(ledger, orderKey(step, account), { forfeited: amount });
+}
+
+/** Forfeits that part of a bond and returns the rest (settlement 2.7b). */
+export function splitBond(
+  step: MarketStep,
+  account: AccountId,
+  { bond, forfeited }: { readonly bond: Money; readonly forfeited: Money },
+): void {
+  if (forfeited > 0n || !step.market.params.bondByBid) forfeit(step, account, forfeited);
+  if (bond > forfeited) returnBond(step.ledger, account, subMoney(bond, forfeited));
+}
+
+/** With `bondByBid`, a bid that stayed sealed is void unless it has cost something. */
+export function keepUnrevealed(step: MarketStep, bid: Omit<Bid, 'lock'>, forfeited: Money): void {
+  keepBid(step, bid, forfeited > 0n ? { outcome: 'NOT_REVEALED', forfeited } : { outcome: 'VOID' });
 }
 
 /** A bid with the side, energy and lock that it has. */
@@ -142,22 +157,17 @@ export function returnBids(step: MarketStep, bids: readonly Bid[]): void {
 /** What the position of an account tells of its bid. */
 export function keepBid(
   { world }: MarketStep,
-  { key, id, side, energyWh }: Bid,
+  { key, id, side, energyWh }: Omit<Bid, 'lock'>,
   rest: {
     readonly outcome: string;
     readonly lock?: Money;
     readonly tradedWh?: WattHour;
     readonly amount?: Money;
+    readonly forfeited?: Money;
   },
 ): void {
   const { outcome, tradedWh = NO_ENERGY, amount = NO_MONEY, lock = NO_MONEY } = rest;
-  world.set(POSITIONS, key, {
-    side,
-    order: id,
-    declaredWh: energyWh,
-    tradedWh,
-    amount,
-    lock,
-    outcome,
-  });
+  const position = { side, order: id, declaredWh: energyWh, tradedWh, amount, lock, outcome };
+  const { forfeited } = rest;
+  world.set(POSITIONS, key, forfeited === undefined ? position : { forfeited, ...position });
 }

@@ -61,6 +61,10 @@ export const hasSubstance = (p: PeriodRecord): boolean =>
 export type PeriodKey = KeyOf<typeof PERIODS>;
 export const periodGroup = (k: PeriodKey): string => `${k.market}/${k.period}`;
 
+export const declarationField = record('declaration', { side, energyWh });
+/** The public side of a sealed bid, and the most energy that it may reveal. */
+export type Declaration = ValueOf<typeof declarationField>;
+
 export const ORDERS = table({
   kind: 16,
   broughtBy: 1,
@@ -101,21 +105,31 @@ export const TRADES = table({
 export type Trade = ValueOf<typeof TRADES.value>;
 export type TradeKey = KeyOf<typeof TRADES>;
 
+const POSITION_FIELDS = {
+  side,
+  order: hash,
+  declaredWh: energyWh,
+  tradedWh: energyWh,
+  /** Sum of q x price of its trades. */
+  amount: money,
+  /** Money still locked for this period. */
+  lock: money,
+  outcome: str(32),
+};
+
 export const POSITIONS = table({
   kind: 18,
   broughtBy: 1,
   key: accountKey,
-  value: record('position', {
-    side,
-    order: hash,
-    declaredWh: energyWh,
-    tradedWh: energyWh,
-    /** Sum of q x price of its trades. */
-    amount: money,
-    /** Money still locked for this period. */
-    lock: money,
-    outcome: str(32),
-  }),
+  value: extendRecord(
+    record('position', POSITION_FIELDS),
+    record('position', {
+      ...POSITION_FIELDS,
+      /** With `bondByBid`: what an unrevealed bid has cost. */
+      forfeited: money,
+    }),
+    'forfeited',
+  ),
   group: periodGroup,
   about: 'key: market, period, account. The result of an order, and its lock.',
 });

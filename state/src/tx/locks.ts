@@ -1,12 +1,6 @@
 // What bids and orders lock (settlement 2): the limit of a connection, bonds of what is sealed,
 // locks of what is open, and how one becomes the other. Only differences move.
-import {
-  largest,
-  MAX_AMOUNT,
-  type Money,
-  subMoney,
-  type WattHour,
-} from '../../../core/src/amount.js';
+import { MAX_AMOUNT, type Money, subMoney, type WattHour } from '../../../core/src/amount.js';
 import type { Hash } from '../../../core/src/hash.js';
 import type { AccountId } from '../../../core/src/ids.js';
 import { everyPrice, type MarketConfig, wheelingOf } from '../../../core/src/markets.js';
@@ -36,14 +30,6 @@ export const connectionFits = (markets: readonly MarketConfig[], watts: bigint):
   markets
     .flatMap(everyPrice)
     .every((m) => mostWh(watts, m.periodMs) * m.params.retail <= MAX_AMOUNT / 4n);
-
-/** Bond of a sealed bid: pMaxWh x (retail - feedIn) (settlement 2). */
-export const bondOf = (connection: Connection, market: MarketConfig, side: Side): Money =>
-  (limitOf(connection, market, side) * (market.params.retail - market.params.feedIn)) as Money;
-
-/** Of a bid whose side is sealed too: the larger bond of both (settlement 2.1). */
-export const sealedBondOf = (connection: Connection, market: MarketConfig): Money =>
-  largest(bondOf(connection, market, 'buy'), bondOf(connection, market, 'sell'));
 
 /** A seller's collateral for energy: energy x (retail - feedIn). */
 export const collateralOf = (market: MarketConfig, energyWh: bigint): Money =>

@@ -25,7 +25,9 @@ function sealBid(scene: Scene, slot: Slot, home: Home): Draft<'sealBid'> {
   const bid = { ...key, biddingRound, side, energyWh, price, nonce: random.bytes(16) };
   scene.memory.bids.set(nameBid(slot, home), [home.id, { ...bid, activate: random.chance(0.5) }]);
   const sealed = { ...bid, chainId: chain.chainId, account: home.id } as SealedBid;
-  return [home.id, sealBody(config.mechanism, sealed)];
+  // Programs written for earlier releases declare nothing.
+  const bondByBid = config.params.bondByBid && random.chance(0.8);
+  return [home.id, sealBody(config.mechanism, sealed, { bondByBid })];
 }
 
 const revealBid: Generator<'revealBid'> = {

@@ -27,6 +27,7 @@ import { BoundsCheck } from './checkBounds.js';
 import { ContractTermsCheck } from './checkContractTerms.js';
 import { CentreCheck } from './checkCentres.js';
 import { IndexCheck } from './checkIndexes.js';
+import { BondCheck } from './checkBonds.js';
 import { SealCheck } from './checkSeals.js';
 import { ElectionCheck } from './checkElection.js';
 import { GrantCheck } from './checkGrants.js';
@@ -83,6 +84,7 @@ export class Run {
       new BoundsCheck(),
       new ElectionCheck(),
       new SealCheck(),
+      new BondCheck(),
       new IndexCheck(),
       new MandateCheck(this.coverage),
       new DutyCheck(),

@@ -47,7 +47,7 @@ export function quoteAgain(work: PeriodWork, bidding: Bidding): void {
   const { home, market } = work;
   const opening = createOpening(work, { ...bid, price: BigInt(price) }, biddingRound);
   const whole = { ...opening, chainId: home.chain.chainId, account: home.wallet.id };
-  const tx = { kind: 'sealBid' as const, body: sealBody(market.mechanism, whole) };
+  const tx = { kind: 'sealBid' as const, body: sealBody(market.mechanism, whole, market.params) };
   work.send({ kind: 'seal', tx: { ...tx, name: `round/${biddingRound}` }, within });
 }
 

@@ -23,7 +23,7 @@ function sealOf(work: PeriodWork, bid: Bid, version: number) {
   const { home, market } = work;
   const opening = openingOf(work, bid, version);
   const whole = { chainId: home.chain.chainId, account: home.wallet.id, ...opening };
-  return { kind: 'sealBid' as const, body: sealBody(market.mechanism, whole) };
+  return { kind: 'sealBid' as const, body: sealBody(market.mechanism, whole, market.params) };
 }
 
 /**

@@ -1,7 +1,8 @@
 // clear: forfeits the bonds of what was not revealed, runs the call auction, and turns locks of
 // orders into locks of trades (settlement 2, market-call 6-11). A void period gives all back.
-import { addMoney } from '../../../../core/src/amount.js';
+import { addMoney, type Money } from '../../../../core/src/amount.js';
 import { present } from '../../../../core/src/assert.js';
+import type { AccountId } from '../../../../core/src/ids.js';
 import { clearCall } from '../../../../market/src/call/clear.js';
 import { type MarketStep, periodKey, type StepResult } from '../../boundary/step.js';
 import type { Bidder } from '../../boundary/tables.js';
@@ -20,7 +21,15 @@ import { findGreenRole, isInGreenClass, selectPeriod } from '../../sources/lookU
 import type { Entry } from '../../table.js';
 import { collateralOf, releaseLock, returnBond } from '../../tx/locks.js';
 import { type Clearing, type Matching, runClearing } from '../clearing.js';
-import { forfeit, isRevealMissed, keepBid, keepLock } from '../sealed.js';
+import {
+  forfeit,
+  isRevealMissed,
+  keepBid,
+  keepLock,
+  keepUnrevealed,
+  splitBond,
+} from '../sealed.js';
+import { computeForfeit, measureTurnout } from '../bonds.js';
 
 const CALL: Clearing = {
   match,
@@ -39,7 +48,18 @@ function match(step: MarketStep): Matching {
   const isVoid = period.void || isLate || isRevealMissed(step, period);
   const opened = isVoid ? [] : orders.filter(({ value }) => value.revealed);
   const accounts = orders.map(({ key }) => key.account);
-  return { accounts, orders: orders.length, trades: runAuction(step, opened), isVoid };
+  const forfeits = new Map<AccountId, Money>();
+  if (market.params.bondByBid && !isVoid) {
+    const turnout = measureTurnout(
+      period,
+      opened.map(({ value }) => value),
+    );
+    for (const { key, value } of orders.filter((order) => !order.value.revealed)) {
+      const bid = { bond: value.bond, declared: value };
+      forfeits.set(key.account, computeForfeit(market, bid, turnout));
+    }
+  }
+  return { accounts, orders: orders.length, trades: runAuction(step, opened), isVoid, forfeits };
 }
 
 /** The auction over the opened orders, in the order of time. */
@@ -77,7 +97,10 @@ function bookBidder(step: MarketStep, bidder: Bidder, isVoid: boolean): void {
     keepBid(step, bid, { outcome: 'VOID' });
   } else if (revealed)
     keepLock(step, bid, { wh: tradedWh, amount, sellerLock: collateralOf(market, tradedWh) });
-  else {
+  else if (bidder.forfeit !== undefined) {
+    splitBond(step, account, { bond, forfeited: bidder.forfeit });
+    keepUnrevealed(step, bid, bidder.forfeit);
+  } else {
     forfeit(step, account, bond);
     keepBid(step, bid, { outcome: 'NOT_REVEALED' });
   }

@@ -4,7 +4,7 @@
 import { NO_MONEY, type Price } from '../../../../core/src/amount.js';
 import { equalBytes } from '../../../../core/src/bytes.js';
 import { ORDERS } from '../../schema.js';
-import { bondOf, moveBond, returnBond } from '../../tx/locks.js';
+import { moveBond, returnBond } from '../../tx/locks.js';
 import { countLive, refusePhase } from '../../tx/orders.js';
 import {
   checkDebts,
@@ -14,6 +14,7 @@ import {
   checkRoom,
 } from '../../tx/standing.js';
 import type { MarketRule } from '../mechanism.js';
+import { computeBond } from '../bonds.js';
 
 export const seal: MarketRule<'sealBid'> = (context, market, { id, body, sender }) => {
   const { world, timeMs } = context;
@@ -22,7 +23,7 @@ export const seal: MarketRule<'sealBid'> = (context, market, { id, body, sender 
   if (biddingRound !== 1 || side === undefined || energyWh === undefined) return 'BAD_ENCODING';
   const key = { market: body.market, period, account: sender };
   const old = world.get(ORDERS, key);
-  const bond = bondOf(context.sender, market, side);
+  const bond = computeBond(market, context.sender, { side, energyWh });
   const refusal =
     refusePhase(market, { period, timeMs }, 'declare') ??
     checkEnrolled(context, market, body) ??

@@ -1,7 +1,13 @@
 // clear of a neighbourhood market (market-neighbourhood 1.3, 1.7): forfeits what was not opened,
 // runs all rounds of the distributed auction or the internal-price game, and turns locks into those
 // of contracts at their price. A void interval gives all back (consensus 5a.6d).
-import { type Money, NO_ENERGY, type Price, type WattHour } from '../../../../core/src/amount.js';
+import {
+  type Money,
+  NO_ENERGY,
+  NO_MONEY,
+  type Price,
+  type WattHour,
+} from '../../../../core/src/amount.js';
 import { present } from '../../../../core/src/assert.js';
 import { keyText } from '../../../../core/src/bytes.js';
 import type { AccountId } from '../../../../core/src/ids.js';
@@ -15,12 +21,21 @@ import { findGreenRole, selectPeriod } from '../../sources/lookUp.js';
 import { payArrears } from '../../ledger/arrears.js';
 import { ACCOUNTS, type OrderKey, periodGroup, PERIODS } from '../../schema.js';
 import { returnBond, sellerLockOf } from '../../tx/locks.js';
-import { type Bid, forfeit, isRevealMissed, keepLocks, returnBids, storeDeals } from '../sealed.js';
+import {
+  type Bid,
+  isRevealMissed,
+  keepLocks,
+  keepUnrevealed,
+  returnBids,
+  splitBond,
+  storeDeals,
+} from '../sealed.js';
 import { runAuctions } from './auctions.js';
 import { type AuctionDeal, contractId } from './contracts.js';
 import { sellerPerWh } from './flex.js';
 import { linesOf, sayLineLimits } from './lines.js';
 import { type Flex, FLEXES, REQUESTS, type SealedRequest, TERMS } from './tables.js';
+import { computeForfeit, measureTurnout } from '../bonds.js';
 
 /** Executed in the last quarter of the activation or later: the interval is void. */
 function isLate({ market, due, timeMs }: MarketStep): boolean {
@@ -51,11 +66,18 @@ function clearRequests(step: MarketStep, isVoid: boolean): Cleared {
   const { world, ledger } = step;
   const requests = world.entries(REQUESTS, periodGroup(periodKey(step)));
   const bids: (Bid & SealedRequest)[] = [];
+  const opened = requests.map(({ value }) => value).filter(({ revealed }) => revealed);
+  const turnout = measureTurnout({ sealed: requests.length, revealed: opened.length }, opened);
   for (const { key, value } of requests) {
-    const { side } = value;
+    const { id, side, bond, declared } = value;
     if (side !== undefined) bids.push({ key, ...value, side });
-    else if (isVoid) returnBond(ledger, key.account, value.bond);
-    else forfeit(step, key.account, value.bond);
+    else {
+      const forfeited = isVoid ? NO_MONEY : computeForfeit(step.market, value, turnout);
+      if (isVoid) returnBond(ledger, key.account, bond);
+      else splitBond(step, key.account, { bond, forfeited });
+      if (declared !== undefined)
+        keepUnrevealed(step, { key, id, side: declared.side, energyWh: NO_ENERGY }, forfeited);
+    }
     world.delete(REQUESTS, key);
   }
   if (isVoid) {

@@ -1,11 +1,11 @@
 // sealBid and revealBid in a neighbourhood market (market-neighbourhood 1.1, settlement 2.2): the
-// hash alone with the bond of the larger side, then bond back and lock taken in one step.
+// hash with its bond, then bond back and lock taken in one step.
 import { NO_ENERGY, NO_MONEY, type Price } from '../../../../core/src/amount.js';
 import type { ErrorCode } from '../../../../core/src/errors.js';
 import type { MarketConfig } from '../../../../core/src/markets.js';
 import type { OrderKey } from '../../schema.js';
 import type { CheckContext } from '../../tx/context.js';
-import { moveBond, openBond, sealedBondOf } from '../../tx/locks.js';
+import { moveBond, openBond } from '../../tx/locks.js';
 import { countLive, countRevealed, openedBy, refusePhase } from '../../tx/orders.js';
 import {
   checkDebts,
@@ -23,6 +23,7 @@ import { checkNode } from '../reputation/network.js';
 import { isSuspectNow, spend, tokensOf } from './conduct.js';
 import { lockOf } from './contracts.js';
 import { REQUESTS } from './tables.js';
+import { computeBond, fitsDeclaration, readDeclaration } from '../bonds.js';
 
 /** Who may take part: a prosumer whose meter is enrolled for the period. */
 export const checkHome = (
@@ -45,9 +46,9 @@ export function checkStanding(
 
 export const seal: MarketRule<'sealBid'> = (context, market, { id, body, sender }) => {
   const { world, timeMs } = context;
-  // Sealed are side and energy too (conventions "Sealed bid").
-  const isSealed = body.side === undefined && body.energyWh === undefined;
-  if (body.biddingRound !== 1 || !isSealed) return 'BAD_ENCODING';
+  if (body.biddingRound !== 1) return 'BAD_ENCODING';
+  const declared = readDeclaration(market, body);
+  if (typeof declared === 'string') return declared;
   const key = { market: body.market, period: body.period, account: sender };
   const old = world.get(REQUESTS, key);
   const refusal =
@@ -57,7 +58,7 @@ export const seal: MarketRule<'sealBid'> = (context, market, { id, body, sender 
     checkStanding(context, market, { key, isNew: old === undefined });
   if (refusal !== undefined) return refusal;
   if (tokensOf(world, market, { ...key, timeMs }) === 0) return 'NO_TOKEN';
-  const bond = sealedBondOf(context.sender, market);
+  const bond = computeBond(market, context.sender, declared);
   const unfunded = checkFunds(world, sender, { freed: old?.bond, lock: bond });
   if (unfunded !== undefined) return unfunded;
   return ({ ledger, place }) => {
@@ -73,6 +74,7 @@ export const seal: MarketRule<'sealBid'> = (context, market, { id, body, sender 
       price: 0n as Price,
       lock: NO_MONEY,
       activate: false,
+      ...(declared && { declared }),
     });
     spend(world, market, { ...key, timeMs });
     if (old === undefined) countLive(world, market, { key, change: 1 });
@@ -90,6 +92,7 @@ export const reveal: MarketRule<'revealBid'> = (context, market, tx) => {
   const key = { market: body.market, period: body.period, account: sender };
   const request = openedBy(context, market, { tx, bid: world.get(REQUESTS, key) });
   if (typeof request === 'string') return request;
+  if (!fitsDeclaration(body, request.declared)) return 'COMMITMENT_MISMATCH';
   const free = freeOf(world, sender) + request.bond;
   const refusal = terms(market, body, { connection: context.sender, free, ...NO_ROUNDS });
   if (refusal !== undefined) return refusal;

@@ -37,6 +37,7 @@ function record(step: MarketStep, account: AccountId): void {
 /** What was opened, with its sign; nothing where no bid was. */
 function declaredBy(step: MarketStep, account: AccountId): bigint | undefined {
   const position = step.world.get(POSITIONS, orderKey(step, account));
-  if (position === undefined || position.outcome === 'VOID') return undefined;
+  if (position === undefined || ['VOID', 'NOT_REVEALED'].includes(position.outcome))
+    return undefined;
   return position.side === 'buy' ? position.declaredWh : -position.declaredWh;
 }

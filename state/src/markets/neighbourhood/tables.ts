@@ -21,32 +21,43 @@ import {
   price,
   side,
 } from '../../../../core/src/fields.js';
-import { periodGroup } from '../../tables/periods.js';
+import { declarationField, periodGroup } from '../../tables/periods.js';
 import { type KeyOf, keyOf, table } from '../../table.js';
+import { extendRecord } from '../../../../core/src/codec/extend.js';
 
 /** Forecasts of an account that wait for their delivery to be settled. */
 export const MAX_FORECASTS = 8;
+
+const REQUEST_FIELDS = {
+  /** Of the transaction that sealed it. */
+  id: hash,
+  hash,
+  /** Place in the chain of its last version. */
+  place: u64,
+  bond: money,
+  revealed: bool,
+  /** nil, and zeros below, until it is opened. */
+  side: optional(side),
+  energyWh,
+  price,
+  lock: money,
+  /** All contracts of the interval are activated with the reveal. */
+  activate: bool,
+};
 
 export const REQUESTS = table({
   kind: 60,
   broughtBy: 1,
   key: keyOf({ market, period, account }),
-  value: record('request', {
-    /** Of the transaction that sealed it. */
-    id: hash,
-    hash,
-    /** Place in the chain of its last version. */
-    place: u64,
-    bond: money,
-    revealed: bool,
-    /** nil, and zeros below, until it is opened. */
-    side: optional(side),
-    energyWh,
-    price,
-    lock: money,
-    /** All contracts of the interval are activated with the reveal. */
-    activate: bool,
-  }),
+  value: extendRecord(
+    record('request', REQUEST_FIELDS),
+    record('request', {
+      ...REQUEST_FIELDS,
+      /** With `bondByBid`: the side and the energy limit, if the bidder gave them. */
+      declared: declarationField,
+    }),
+    'declared',
+  ),
   group: periodGroup,
   about: 'key: market, period, account. A sealed or revealed bid, until it is cleared.',
 });

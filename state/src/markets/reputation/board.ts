@@ -1,7 +1,7 @@
 // closeOrders, markReveal and board of a bidding round (market-reputation 1.3, 1.6, 1.9): what was
 // not opened is void, the first bid of the period forfeits its bond; then grades, ranges, flagged
 // lines and congestion fees. A bidding round that an outage hit is void by itself (consensus 5a.6).
-import { least, MAX_AMOUNT, NO_MONEY } from '../../../../core/src/amount.js';
+import { addMoney, least, MAX_AMOUNT, NO_MONEY, subMoney } from '../../../../core/src/amount.js';
 import { present } from '../../../../core/src/assert.js';
 import type { AccountId } from '../../../../core/src/ids.js';
 import {
@@ -30,9 +30,11 @@ import {
   type Quote,
   QUOTES,
   type RoundKey,
+  type SealedQuote,
   sealGroup,
   SEALS,
 } from './tables.js';
+import { computeForfeit, measureTurnout, type Turnout } from '../bonds.js';
 
 const roundKey = (step: MarketStep): RoundKey => ({
   ...periodKey(step),
@@ -67,9 +69,13 @@ export function board(step: MarketStep): StepResult {
   if (due.biddingRound === 1 && isRevealMissed(step, { sealed: seals.length, revealed }))
     voidRound(step);
   const isVoid = biddingOf(step).void;
+  const standing = quotesOf(world, due).flatMap(({ quote }) =>
+    stands(quote) ? { side: quote.side, energyWh: quote.restWh } : [],
+  );
+  const turnout = measureTurnout({ sealed: seals.length, revealed }, standing);
   for (const { key, value } of seals) {
     world.delete(SEALS, key);
-    if (!value.revealed) endUnopened(step, key.account, isVoid);
+    if (!value.revealed) endUnopened(step, key.account, { isVoid, turnout, seal: value });
   }
   const entries = quotesOf(world, due);
   for (const entry of entries) endChoice(step, entry, isVoid);
@@ -78,13 +84,31 @@ export function board(step: MarketStep): StepResult {
   return done(seals.length + entries.length);
 }
 
+interface Unopened {
+  readonly isVoid: boolean;
+  readonly turnout: Turnout;
+  readonly seal: SealedQuote;
+}
+
 /** The first bid of the period loses its bond; later ones are void without a forfeit. */
-function endUnopened(step: MarketStep, account: AccountId, isVoid: boolean): void {
-  const { world, due } = step;
+function endUnopened(step: MarketStep, account: AccountId, unopened: Unopened): void {
+  const { world, market, due } = step;
+  const { isVoid, turnout, seal } = unopened;
   const key = orderKey(step, account);
   const quote = present(world.get(QUOTES, key), 'a seal has its quote');
   const next: Quote = { ...quote, seals: quote.seals - 1 };
   const isFirst = quote.bondRound === due.biddingRound;
+  if (isFirst && market.params.bondByBid) {
+    const bid = { bond: quote.bond, declared: seal.declared };
+    const lost = isVoid ? NO_MONEY : computeForfeit(market, bid, turnout);
+    if (lost > 0n) forfeit(step, account, lost);
+    const forfeited = addMoney(lost, quote.unrevealed?.forfeited ?? NO_MONEY);
+    const unrevealed = { side: seal.declared?.side ?? quote.unrevealed?.side, forfeited };
+    // The account's next bid still needs a bond: this one may have cost nothing.
+    const rest = { ...next, bond: subMoney(quote.bond, lost), unrevealed };
+    world.set(QUOTES, key, giveBondBack(step, key, rest));
+    return;
+  }
   if (isVoid) {
     world.set(QUOTES, key, isFirst ? giveBondBack(step, key, next) : next);
     return;

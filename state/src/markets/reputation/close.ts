@@ -31,6 +31,7 @@ import { dropQuote, type QuoteEntry, quotesOf, stands } from './quotes.js';
 import { recordNeededRounds } from './rounds.js';
 import { type Contract, type Prices, PRICES } from './tables.js';
 import { enterWindow } from './window.js';
+import { keepUnrevealed } from '../sealed.js';
 
 export function close(step: MarketStep): StepResult {
   const { world, due } = step;
@@ -121,7 +122,12 @@ function priceDeals(
 function endQuote(step: MarketStep, entry: QuoteEntry, own: readonly Contract[]): void {
   const { key, quote } = entry;
   dropQuote(step, entry, { choice: undefined });
-  if (quote.side === undefined) return;
+  const { side: declaredSide, forfeited = NO_MONEY } = quote.unrevealed ?? {};
+  if (quote.side === undefined) {
+    if (declaredSide !== undefined)
+      keepUnrevealed(step, { key, id: quote.id, side: declaredSide, energyWh: NO_WH }, forfeited);
+    return;
+  }
   let [tradedWh, amount] = [NO_WH, NO_MONEY as Money];
   for (const { energyWh, priceSum } of own) {
     tradedWh = (tradedWh + energyWh) as typeof tradedWh;
@@ -130,6 +136,14 @@ function endQuote(step: MarketStep, entry: QuoteEntry, own: readonly Contract[])
   const { side, id, declaredWh } = quote;
   const isWhole = tradedWh === declaredWh;
   const outcome = tradedWh === 0n ? 'UNMATCHED' : isWhole ? 'TRADED' : 'PARTLY';
-  const position = { side, order: id, declaredWh, tradedWh, amount, lock: NO_MONEY, outcome };
-  step.world.set(POSITIONS, key, position satisfies Position);
+  const position: Position = {
+    side,
+    order: id,
+    declaredWh,
+    tradedWh,
+    amount,
+    lock: NO_MONEY,
+    outcome,
+  };
+  step.world.set(POSITIONS, key, forfeited > 0n ? { forfeited, ...position } : position);
 }

@@ -27,6 +27,7 @@ import type { MarketRule } from '../mechanism.js';
 import { wheelingOf } from './network.js';
 import { quoteLockOf } from './quotes.js';
 import { PRICES, type Quote, QUOTES, type SealedQuote, SEALS } from './tables.js';
+import { fitsDeclaration } from '../bonds.js';
 
 type Body = TxOf<'revealBid'>['body'];
 
@@ -41,7 +42,8 @@ export const reveal: MarketRule<'revealBid'> = (context, market, tx) => {
   const seal = world.get(SEALS, { ...key, biddingRound });
   if (seal === undefined) return 'NO_ORDER';
   if (seal.revealed) return 'ALREADY_REVEALED';
-  if (!isOpening(chain, tx, seal.hash)) return 'COMMITMENT_MISMATCH';
+  if (!isOpening(chain, tx, seal.hash) || !fitsDeclaration(body, seal.declared))
+    return 'COMMITMENT_MISMATCH';
   const quote = present(world.get(QUOTES, key), 'a seal has its quote');
   const bidder = bidderOf(context, market, { tx, quote });
   return (

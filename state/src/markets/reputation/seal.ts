@@ -1,11 +1,11 @@
 // sealBid and cancel in a market of reputation (settlement 2.2): a hash per bidding round, with the
 // bond at the first bid of the period. Bids of all rounds may come from the start of the period.
-import { NO_MONEY } from '../../../../core/src/amount.js';
+import { largest, type Money, NO_MONEY } from '../../../../core/src/amount.js';
 import { present } from '../../../../core/src/assert.js';
 import { equalBytes } from '../../../../core/src/bytes.js';
 import type { MarketConfig } from '../../../../core/src/markets.js';
 import type { OrderKey } from '../../schema.js';
-import { moveBond, returnBond, sealedBondOf } from '../../tx/locks.js';
+import { moveBond, returnBond } from '../../tx/locks.js';
 import { countLive, refusePhase } from '../../tx/orders.js';
 import { checkDebts, checkEnrolled, checkFunds, checkRoom } from '../../tx/standing.js';
 import { readerOf, type World } from '../../world.js';
@@ -15,14 +15,15 @@ import { checkNode } from './network.js';
 import { newQuote, sealsOf } from './quotes.js';
 import { findRounds } from './rounds.js';
 import { DELIVERY_PERIODS, PERIOD_ROUNDS, type Quote, QUOTES, SEALS } from './tables.js';
+import { computeBond, readDeclaration } from '../bonds.js';
 
 export const seal: MarketRule<'sealBid'> = (context, market, { id, body, sender }) => {
   const { world, timeMs } = context;
   const { period, biddingRound, hash } = body;
   if (context.sender.role !== 'prosumer') return 'NOT_ALLOWED';
-  const isSealed = body.side === undefined && body.energyWh === undefined;
-  if (!isSealed || biddingRound < 1 || biddingRound > market.params.biddingRounds)
-    return 'BAD_ENCODING';
+  if (biddingRound < 1 || biddingRound > market.params.biddingRounds) return 'BAD_ENCODING';
+  const declared = readDeclaration(market, body);
+  if (typeof declared === 'string') return declared;
   const unfit =
     refusePhase(market, { period, biddingRound, timeMs }, 'declare') ??
     checkEnrolled(context, market, body) ??
@@ -32,22 +33,30 @@ export const seal: MarketRule<'sealBid'> = (context, market, { id, body, sender 
   const key = { market: body.market, period, account: sender };
   const before = world.get(QUOTES, key);
   if (before?.out === true) return 'NO_ORDER';
-  const due = isBondDue(before) ? sealedBondOf(context.sender, market) : NO_MONEY;
+  const held = before?.bond ?? NO_MONEY;
+  const needed = computeBond(market, context.sender, declared);
+  let bond: Money = isBondDue(before) ? needed : held;
+  // One bond secures whichever bid is revealed first, so it covers the largest of them.
+  if (market.params.bondByBid && before?.bonded === false)
+    bond = sealsOf(world, market, key)
+      .filter((other) => other.key.biddingRound !== biddingRound)
+      .map((other) => computeBond(market, context.sender, other.seal.declared))
+      .reduce(largest, needed);
   const refusal =
     checkRoom(world, market, { key, isNew: before === undefined }) ??
     checkDebts(context, sender) ??
-    checkFunds(world, sender, { lock: due });
+    checkFunds(world, sender, { freed: held, lock: bond });
   if (refusal !== undefined) return refusal;
   return ({ ledger, place }) => {
     const quote = before ?? newQuote(id, context.sender.node);
     const old = world.get(SEALS, { ...key, biddingRound });
-    world.set(SEALS, { ...key, biddingRound }, { id, hash, place, revealed: false });
-    let { bond, bondRound } = quote;
-    if (isBondDue(before)) {
-      bond = due;
-      moveBond(ledger, sender, { from: NO_MONEY, to: bond });
-      bondRound = biddingRound;
-    }
+    world.set(
+      SEALS,
+      { ...key, biddingRound },
+      { id, hash, place, revealed: false, ...(declared && { declared }) },
+    );
+    if (bond !== held) moveBond(ledger, sender, { from: held, to: bond });
+    let bondRound = isBondDue(before) ? biddingRound : quote.bondRound;
     // The bond is at stake with the earliest bidding round that is sealed.
     if (bondRound !== 0 && biddingRound < bondRound) bondRound = biddingRound;
     const seals = quote.seals + (old === undefined ? 1 : 0);
@@ -92,7 +101,8 @@ export const cancel: MarketRule<'cancel'> = ({ world, timeMs }, market, { body, 
       return;
     }
     returnBond(ledger, sender, quote.bond);
-    if (quote.bonded) world.set(QUOTES, key, { ...quote, seals, bond: NO_MONEY, bondRound: 0 });
+    if (quote.bonded || quote.unrevealed !== undefined)
+      world.set(QUOTES, key, { ...quote, seals, bond: NO_MONEY, bondRound: 0 });
     else {
       world.delete(QUOTES, key);
       countBidder(world, market, { key, change: -1 });

@@ -26,8 +26,9 @@ import {
 import { feederLineField } from '../../../../core/src/changes.js';
 import { MAX_FEEDER_LINES, MAX_PARTNERS } from '../../../../core/src/limits.js';
 import { RECENT_DURATIONS } from '../../../../market/src/reputation/duration.js';
-import { periodGroup } from '../../tables/periods.js';
+import { declarationField, periodGroup } from '../../tables/periods.js';
 import { keyIs, type KeyOf, keyOf, keyWith, single, table } from '../../table.js';
+import { extendRecord } from '../../../../core/src/codec/extend.js';
 
 /** Most periods that a window holds, and most deals that CEP looks at. */
 const MAX_WINDOW = 128;
@@ -35,68 +36,88 @@ const MAX_WINDOW = 128;
 /** Seals are walked by bidding round. */
 export const sealGroup = (k: RoundKey): string => `${periodGroup(k)}/${k.biddingRound}`;
 
+const SEAL_FIELDS = {
+  /** Of the transaction. */
+  id: hash,
+  hash,
+  place: u64,
+  revealed: bool,
+};
+
 export const SEALS = table({
   kind: 40,
   broughtBy: 1,
   key: keyOf({ market, period, biddingRound: u32, account }),
-  value: record('sealed quote', {
-    /** Of the transaction. */
-    id: hash,
-    hash,
-    place: u64,
-    revealed: bool,
-  }),
+  value: extendRecord(
+    record('sealed quote', SEAL_FIELDS),
+    record('sealed quote', {
+      ...SEAL_FIELDS,
+      /** With `bondByBid`: the side and the energy limit, if the bidder gave them. */
+      declared: declarationField,
+    }),
+    'declared',
+  ),
   group: sealGroup,
   about: 'key: market, period, bidding round, account. A sealed quote in a reputation market.',
 });
 export type SealedQuote = ValueOf<typeof SEALS.value>;
 export type SealKey = KeyOf<typeof SEALS>;
 
+const QUOTE_FIELDS = {
+  /** Of the transaction that sealed what stands; before that, of the first bid. */
+  id: hash,
+  /** Where it stands in the grid; as it was with the first bid. */
+  node: str(32),
+  /** Money at stake until the bid of `bondRound` is opened. */
+  bond: money,
+  bondRound: u32,
+  /** The first bid was opened or forfeited: later ones need no bond (settlement 2.2). */
+  bonded: bool,
+  /** Sealed and not yet opened. */
+  seals: u32,
+  /** nil: nothing was opened yet. */
+  side: optional(side),
+  /** What was first opened of it. */
+  declaredWh: energyWh,
+  /** What still stands. */
+  restWh: energyWh,
+  price,
+  lock: money,
+  /** Last bidding round in which a quote was opened. */
+  revealedIn: u32,
+  /** Last bidding round whose choice declined. */
+  declinedIn: u32,
+  hasDeclined: bool,
+  /** Left the period, or is out for not signing. */
+  out: bool,
+  /** Percent, frozen at the first board; 0 before. */
+  grade: u32,
+  /** Partners it may have in this bidding round. */
+  range: u32,
+  /** Of the bidding round under way. */
+  choice: optional(
+    record('choice', { energyWh: optional(energyWh), partners: list(account, MAX_PARTNERS) }),
+  ),
+  /** Bidding rounds in which it stood. */
+  stood: u32,
+  /** Contracts not signed, or not confirmed. */
+  unsigned: u32,
+  notConfirmed: bool,
+};
+
 export const QUOTES = table({
   kind: 41,
   broughtBy: 1,
   key: keyOf({ market, period, account }),
-  value: record('quote', {
-    /** Of the transaction that sealed what stands; before that, of the first bid. */
-    id: hash,
-    /** Where it stands in the grid; as it was with the first bid. */
-    node: str(32),
-    /** Money at stake until the bid of `bondRound` is opened. */
-    bond: money,
-    bondRound: u32,
-    /** The first bid was opened or forfeited: later ones need no bond (settlement 2.2). */
-    bonded: bool,
-    /** Sealed and not yet opened. */
-    seals: u32,
-    /** nil: nothing was opened yet. */
-    side: optional(side),
-    /** What was first opened of it. */
-    declaredWh: energyWh,
-    /** What still stands. */
-    restWh: energyWh,
-    price,
-    lock: money,
-    /** Last bidding round in which a quote was opened. */
-    revealedIn: u32,
-    /** Last bidding round whose choice declined. */
-    declinedIn: u32,
-    hasDeclined: bool,
-    /** Left the period, or is out for not signing. */
-    out: bool,
-    /** Percent, frozen at the first board; 0 before. */
-    grade: u32,
-    /** Partners it may have in this bidding round. */
-    range: u32,
-    /** Of the bidding round under way. */
-    choice: optional(
-      record('choice', { energyWh: optional(energyWh), partners: list(account, MAX_PARTNERS) }),
-    ),
-    /** Bidding rounds in which it stood. */
-    stood: u32,
-    /** Contracts not signed, or not confirmed. */
-    unsigned: u32,
-    notConfirmed: bool,
-  }),
+  value: extendRecord(
+    record('quote', QUOTE_FIELDS),
+    record('quote', {
+      ...QUOTE_FIELDS,
+      /** With `bondByBid`: the declared side of a bid that stayed sealed, and its cost. */
+      unrevealed: record('unrevealed bid', { side: optional(side), forfeited: money }),
+    }),
+    'unrevealed',
+  ),
   group: periodGroup,
   about:
     "key: market, period, account. The account's open quote in a reputation market, and its " +
