@@ -85,6 +85,11 @@ test('without a node the status and a payout say so in one line', async (t) => {
   assert.equal(await todayAt('0.04'), '0.04 better off than with the grid alone');
   assert.equal(await todayAt('-0.04'), '0.04 worse off than with the grid alone');
   assert.equal(await todayAt('0.00'), 'the same as with the grid alone');
+  Object.assign(status.today, {
+    earned: '-0.22',
+    losses: [{ cause: 'forfeited', amount: '0.31' }],
+  });
+  assert.match((await run('status', '--dir', dir)).out, /grid alone; 0\.31 forfeited by bids/);
 });
 
 test('BUSBAR_PASSWORD_FILE opens the keys of a home, unless it keeps its own', async (t) => {

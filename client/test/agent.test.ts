@@ -178,8 +178,8 @@ test('what an agent did is said in a sentence', () => {
   const traded = { what: 'traded', side: 'sell', energyWh: 840n, price: 160n } as const;
   assert.equal(
     sentenceOf({ ...at, ...traded, gain: 67_200n, restWh: 60n }, writing),
-    'For 12:15 UTC: the home sold 0.84 kWh at 0.160 EUR per kWh, 0.067 EUR more than the grid ' +
-      'pays; the other 0.06 kWh are traded with the grid.',
+    'For 12:15 UTC: filled: the home sold 0.84 kWh at 0.160 EUR per kWh, 0.067 EUR more than ' +
+      'the grid pays; the other 0.06 kWh are traded with the grid.',
   );
   const shared = { what: 'shared', side: 'buy', energyWh: 675n, price: 190n } as const;
   assert.equal(
@@ -191,7 +191,7 @@ test('what an agent did is said in a sentence', () => {
   const sayLoss = (
     event: typeof shared | (Omit<typeof traded, 'side'> & { side: 'buy' | 'sell' }),
   ) => sentenceOf({ ...at, ...event, ...loss }, writing);
-  assert.match(sayLoss(shared), /, 0\.020 EUR worse than with the grid alone\.$/);
+  assert.match(sayLoss(shared), /, 0\.020 EUR worse than with the grid alone, because a reading/);
   assert.match(sayLoss(traded), /, 0\.020 EUR less than the grid pays\.$/);
   assert.match(sayLoss({ ...traded, side: 'buy' }), /, 0\.020 EUR more than the grid charges\.$/);
   assert.equal(

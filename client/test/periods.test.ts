@@ -11,6 +11,7 @@ import { MeterPast } from '../src/agent/past.js';
 import { Bill, billedIn } from '../src/trading/bill.js';
 import { nextReading } from '../src/trading/readings.js';
 import { Trading, type TradingOptions } from '../src/trading/trading.js';
+import { explainLoss } from '../src/my/loss.js';
 
 const PERIOD_MS = 900_000;
 const DAY_MS = 96 * PERIOD_MS;
@@ -55,6 +56,16 @@ test('settlement 2.2: a bond that the chain took is in the bill of its period', 
   const { feedIn, retail } = market.params;
   assert.ok(billed && retail > feedIn);
   assert.equal(billed.gridOnly - billed.money, 2500n * (retail - feedIn));
+  const keep = new MemoryKeep();
+  new Bill(keep).take(1n, billed);
+  const stored = new Bill(keep).between(0, Number.POSITIVE_INFINITY);
+  assert.equal(stored[0]?.cameBack, undefined);
+  const amount = billed.gridOnly - billed.money;
+  assert.deepEqual(explainLoss(-1n, stored), [{ cause: 'forfeited', amount }]);
+  assert.deepEqual(explainLoss(-amount - 5n, [...stored, { penalties: '2' }]).slice(1), [
+    { cause: 'trades', amount: 3n },
+    { cause: 'penalties', amount: 2n },
+  ]);
 });
 
 test('a reading that is wrong or refused does not keep back those after it', () => {

@@ -88,7 +88,7 @@ for (const [name, { terms, period = 1 }] of Object.entries(MECHANISMS))
     const [local = '', ...across] = listSentences('sun', period).toSorted(
       (a, b) => Number(a.includes('region')) - Number(b.includes('region')),
     );
-    assert.match(local, /^the home sold 0\.2 kWh at [^;]*$/);
+    assert.match(local, /^filled: the home sold 0\.2 kWh at [^;]*$/);
     assert.deepEqual(across, [
       'in other regions, the home offers 0.7 kWh at 0.102 CNY per kWh or more.',
       'the home sold 0.5 kWh to another region at 0.185 CNY per kWh, 0.053 CNY more than the ' +

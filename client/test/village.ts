@@ -23,7 +23,8 @@ import { Agent } from '../src/agent/agent.js';
 import type { AgentEvent } from '../src/agent/events.js';
 import type { HomeOptions } from '../src/agent/home.js';
 import type { Keep } from '../src/agent/keep.js';
-import { MemoryMeeting } from '../src/agent/meeting.js';
+import { MemoryMeeting, type Place } from '../src/agent/meeting.js';
+import { addMissedBid } from '../src/agent/missedBid.js';
 import { type Caller, fetchPeriod } from '../src/agent/news.js';
 import { Outbox, type Parcel, type Submitted } from '../src/agent/outbox.js';
 import { MeterPast } from '../src/agent/past.js';
@@ -88,6 +89,8 @@ export class Village {
   readonly told: (AgentEvent & { readonly home: string })[] = [];
   /** Everything that was handed over to be sent. */
   readonly sent: Parcel[] = [];
+  /** Whether a home's transaction is lost on its way. */
+  isLost: (home: string, parcel: Parcel) => boolean = () => false;
   kills = 0;
   nowMs = 0;
   readonly #villagers: readonly Villager[];
@@ -198,7 +201,12 @@ export class Village {
       const market = knownMarket(this.view, at.market);
       const own = { period: at.period, account: this.walletOf(villager.name).id };
       const { order } = periodOf(leavesAt(this.view), market, own).news;
-      agent.see({ ...(await fetchPeriod(client, { ...at, account })), order }, nowMs);
+      const news = { ...(await fetchPeriod(client, { ...at, account })), order };
+      const view = agent.inspect(at as Place);
+      agent.see(
+        await addMissedBid(news, { ask: (query) => query(client), account, market, view }),
+        nowMs,
+      );
     }
     for (const period of agent.listAwaitedOffers(nowMs)) {
       const key = { market: villager.market ?? 'spot', account: this.walletOf(villager.name).id };
@@ -225,7 +233,7 @@ export class Village {
     const send = (parcel: Parcel): void => {
       if (fuse('send')) throw new Killed();
       this.sent.push(parcel);
-      outbox.add(parcel);
+      if (!this.isLost(name, parcel)) outbox.add(parcel);
     };
     const wallet = this.walletOf(name);
     const meeting = new NodeMeeting({

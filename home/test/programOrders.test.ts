@@ -3,10 +3,11 @@ import assert from 'node:assert/strict';
 import { type TestContext, test } from 'node:test';
 import { MY_MAX_CHANGES } from '../../core/src/limits.js';
 import { TRADING_MECHANISMS } from '../../core/src/mechanisms.js';
-import { testGenesis } from '../../state/test/harness.js';
+import { person, testGenesis } from '../../state/test/harness.js';
 import { type MyOrder, PROGRAM_METHODS } from '../../client/src/my/programMethods.js';
 import { type Call, createMarket, ProgramHome } from './programHome.js';
 import { Village } from '../../client/test/village.js';
+import { sentenceOf } from '../../client/src/agent/sentences.js';
 
 const LIMIT = 5_000_000n;
 const SALE = { side: 'sell', energyWh: '600', price: '120' } as const;
@@ -55,11 +56,13 @@ for (const mechanism of TRADING_MECHANISMS.filter((one) => one !== 'metered'))
     assert.deepEqual(await seller.call('my_order', { ...SALE, key: 'first' }), { order });
     const filled = await waitFor(seller.call, order.id);
     assert.equal(summarise(filled), 'filled 400');
+    assert.equal(filled.outcome, 'filled');
     assert.ok(Number(filled.filledPrice) >= 120 && Number(filled.filledPrice) <= 280);
     const spent = await seller.call('my_program', {});
     assert.ok(Number(spent.program?.spentToday) >= 400 * 300, spent.program?.spentToday);
     const lonely = (await seller.call('my_order', SALE)).order;
     assert.equal(summarise(await waitFor(seller.call, lonely.id)), 'unmatched 0');
+    assert.equal((await waitFor(seller.call, lonely.id)).outcome, 'unmatched');
     assert.deepEqual(await seller.call('my_program', {}), spent);
     const { events } = await seller.call('my_events', { cursor });
     PROGRAM_METHODS.my_events.result.parse({ events, cursor });
@@ -70,6 +73,47 @@ for (const mechanism of TRADING_MECHANISMS.filter((one) => one !== 'metered'))
     const isSealed = ['call', 'neighbourhood', 'reputation'].includes(mechanism);
     assert.deepEqual([states[0], states[1]], ['placed', isSealed ? 'revealed' : 'filled']);
   });
+
+for (const mechanism of ['call', 'neighbourhood', 'reputation'] as const)
+  for (const bondByBid of [true, false])
+    test(`${mechanism}, bondByBid ${bondByBid}: order and log agree on each outcome`, async (t) => {
+      const market = createMarket(mechanism) as { params: { bondByBid?: boolean } };
+      if (!bondByBid) delete market.params.bondByBid;
+      const { village, ann, seller, buyer, waitFor } = await openMarket(t, market);
+      const trade = async (word: string, interrupt?: (order: MyOrder) => Promise<void>) => {
+        const { order } = await seller.call('my_order', SALE);
+        await buyer.call('my_order', PURCHASE);
+        await interrupt?.(order);
+        const ended = await waitFor(seller.call, order.id);
+        const event = village.told.findLast(
+          (one) => one.home === 'ann' && `${one.startMs}` === order.start,
+        );
+        const line = sentenceOf(event ?? assert.fail(word), { currency: 'EUR', priceDecimals: 3 });
+        assert.match(line, new RegExp(`UTC: ${word}: `));
+        return { ...ended, line, summary: `${ended.outcome} ${summarise(ended)}` };
+      };
+      const readMoney = (): bigint => village.view.test.balance(person('ann')).available;
+      const before = readMoney();
+
+      village.isLost = (home, { kind }) => home === 'ann' && kind === 'seal';
+      assert.equal((await trade('not sent')).summary, 'notSent refused 0 EXPIRED');
+
+      village.isLost = () => false;
+      const outage = await trade('void', async ({ start }) => {
+        while (readMoney() === before) await village.step(village.nowMs + 20_000);
+        ann.restart();
+        await village.step(Number(start) + 1000);
+      });
+      assert.deepEqual([outage.summary, outage.gain], ['void refused 0 ORDER_VOID', '0']);
+      assert.equal(readMoney(), before);
+
+      village.isLost = (home, { kind }) => home === 'ann' && kind === 'reveal';
+      const late = await trade('forfeited');
+      const lost = before - readMoney();
+      assert.equal(late.summary, 'forfeited refused 0 NOT_REVEALED');
+      assert.deepEqual([late.forfeited, late.gain], [`${lost}`, `-${lost}`]);
+      assert.ok(late.line.endsWith(`that cost ${(Number(lost) / 1e6).toFixed(3)} EUR.`), late.line);
+    });
 
 test('a market without orders names the alternative', async (t) => {
   const metered = await openMarket(t, createMarket('metered'), 500);

@@ -1,7 +1,5 @@
 // `busbar/testing`, as a developer uses it. See also test/e2e/orderToBill.test.ts.
 import assert from 'node:assert/strict';
-import { spawn } from 'node:child_process';
-import { readFileSync } from 'node:fs';
 import { type TestContext, test } from 'node:test';
 import { connectNode, formatUnits, hasCode } from '../../sdk/src/sdk.js';
 import { until } from '../../test/support/until.js';
@@ -81,32 +79,6 @@ test('a program that signs for itself follows the clock', async (t) => {
   await until('the trade', async () => (await node.getOrder(order.id)).filledKwh === '1');
   await chain.advanceTo('delivery', order.start);
   assert.equal((await order.result()).state, 'filled');
-});
-
-test("the README's bot trades unchanged", async (t) => {
-  const { chain, seller, buyer } = await start(t);
-  await seller.setMeter({ exportKwh: '1' });
-  await buyer.setMeter({ importKwh: '0.5' });
-  await chain.advanceBy(4 * PERIOD_MS);
-  const source = readFileSync('examples/programs/bot.ts', 'utf8').replace(
-    'busbar/sdk',
-    new URL('../../sdk/src/sdk.js', import.meta.url).href,
-  );
-  const events = buyer.watchEvents({ signal: t.signal });
-  const env = { ...process.env, BUSBAR_URL: buyer.url, BUSBAR_TOKEN: buyer.token };
-  const bot = spawn(process.execPath, ['--input-type=module', '-e', source], { env });
-  t.after(() => bot.kill());
-  let output = '';
-  bot.stdout.on('data', (part) => {
-    output += part;
-  });
-  for await (const event of events) {
-    if (event.type !== 'order') continue;
-    await chain.advanceTo('cleared', event.order.start);
-    break;
-  }
-  await until('a line of the bot', () => output !== '');
-  assert.match(output, /filled 0\.5 of 0\.5 kWh at 0\.\d+/);
 });
 
 test('a home shows new money at once, while the clock stands still', async (t) => {

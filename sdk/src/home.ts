@@ -12,7 +12,8 @@ import type {
 } from '../../rpc/src/client/typedClient.js';
 import { toJson } from '../../rpc/src/protocol/encode.js';
 import { type Amount, createUnits, type Units } from './amounts.js';
-import { type ErrorCode, hasCode, ProtocolError } from './errors.js';
+import { hasCode, ProtocolError } from './errors.js';
+import { formatFate } from './fate.js';
 import { listOrders, listTrades } from './history.js';
 import { type MarketNow, MarketReader } from './markets.js';
 import { chooseKey, createUnknownOutcome, parseOrder, parseTransfer } from './requests.js';
@@ -32,9 +33,23 @@ import type {
 import { createVerifyEvent } from './verifying.js';
 import { endOnAbort, isTransient, retry, sleep, startEarly } from './waiting.js';
 
+/** What a home expects of sharing in a period, from its own bills. Prices are per kWh. */
+export interface Pool {
+  /** The price of shared energy. */
+  readonly price: Amount;
+  /** The parts of the home's need and of its surplus that will be shared, from 0 to 1. */
+  readonly buyShare: number;
+  readonly sellShare: number;
+  /** What energy costs and earns without a bid: that share at `price`, the rest at the grid's. */
+  readonly buyPrice: Amount;
+  readonly sellPrice: Amount;
+}
+
 export interface HomePeriod extends Period {
   /** What the home expects its meter to count; null: it cannot tell yet. */
   readonly forecast: { readonly importKwh: Amount; readonly exportKwh: Amount } | null;
+  /** Absent without a forecast, and in a market that does not share. */
+  readonly pool?: Pool;
 }
 
 interface Stamp {
@@ -85,7 +100,8 @@ const UNSENT = /^(ECONNREFUSED|ENOTFOUND|EAI_AGAIN|UND_ERR_CONNECT_TIMEOUT)$|CER
 const computeWait = ({ timeoutMs }: Connection): string =>
   String(Math.floor(Math.min(MY_MAX_WAIT_MS, timeoutMs / 2)));
 
-function formatOrder(order: MyOrder, { kwh, price }: Units): Order {
+function formatOrder(order: MyOrder, units: Units): Order {
+  const { kwh, price } = units;
   return {
     id: order.id,
     market: order.market,
@@ -93,11 +109,7 @@ function formatOrder(order: MyOrder, { kwh, price }: Units): Order {
     side: order.side,
     kwh: kwh.format(order.energyWh),
     price: price.format(order.price),
-    state: order.state,
-    isFinal: order.isFinal,
-    filledKwh: kwh.format(order.filledWh),
-    filledPrice: order.filledPrice === null ? null : price.format(order.filledPrice),
-    code: order.code as ErrorCode | null,
+    ...formatFate(order, units),
   };
 }
 
@@ -243,6 +255,13 @@ async function fetchMarket(call: HomeCall, id: string | undefined, options: Call
   return { id: market, mechanism, periodMs, nowMs, nextMs, deadlineMs } satisfies MarketNow;
 }
 
+const formatPool = (pool: Pool, { price }: Units): Pool => ({
+  ...pool,
+  price: price.format(pool.price),
+  buyPrice: price.format(pool.buyPrice),
+  sellPrice: price.format(pool.sellPrice),
+});
+
 async function addForecasts(
   { call, units }: Connection,
   periods: readonly Period[],
@@ -255,12 +274,15 @@ async function addForecasts(
   const forecasts = new Map(
     known.periods
       .filter(({ state }) => state === 'planned')
-      .map(({ start, importWh, exportWh }) => [
+      .map(({ start, importWh, exportWh, pool }) => [
         Number(start),
-        { importKwh: format(importWh), exportKwh: format(exportWh) },
+        {
+          forecast: { importKwh: format(importWh), exportKwh: format(exportWh) },
+          ...(pool && { pool: formatPool(pool, units) }),
+        },
       ]),
   );
-  return periods.map((one) => ({ ...one, forecast: forecasts.get(one.start.getTime()) ?? null }));
+  return periods.map((one) => ({ ...one, forecast: null, ...forecasts.get(one.start.getTime()) }));
 }
 
 /** `url` is the address of the member's page. Throws RPC_UNREACHABLE, RPC_TOKEN or USAGE. */

@@ -9,7 +9,13 @@ export {
 } from './console.js';
 export type { ConsoleMethods, FileLink } from './consoleMethods.generated.js';
 export { type ErrorCode, hasCode, ProtocolError } from './errors.js';
-export { connectHome, type HomeClient, type HomeEvent, type HomePeriod } from './home.js';
+export {
+  connectHome,
+  type HomeClient,
+  type HomeEvent,
+  type HomePeriod,
+  type Pool,
+} from './home.js';
 export { openKeyFile } from './keyFile.js';
 export { connectNode } from './node.js';
 export type { NodeClient, NodeOptions, NodeReader } from './node/types.js';

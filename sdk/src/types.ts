@@ -94,6 +94,18 @@ export interface Order {
   readonly filledPrice: Amount | null;
   /** Why it was refused. */
   readonly code: ErrorCode | null;
+  /**
+   * How a final order ended; absent if it was cancelled or replaced, or if that is unknown. Only
+   * `unmatched` and `filled` say anything about its price.
+   */
+  readonly outcome?: 'notSent' | 'void' | 'unmatched' | 'filled' | 'forfeited';
+  /** What the chain took of a forfeited order's bond. */
+  readonly forfeited?: Amount;
+  /**
+   * How much better off the member is than was expected without a bid; negative: worse off. In a
+   * market with residual sharing, only a home can tell that of a filled order.
+   */
+  readonly gain?: Amount;
 }
 
 /** The fields show the order when it was placed or looked up. */

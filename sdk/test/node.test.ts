@@ -211,6 +211,7 @@ add('an order that never reached the chain is refused, not unmatched', async (t)
   });
   const result = await (await bob.placeOrder(BUY)).result();
   assert.deepEqual(summarise(result), { state: 'refused', filledKwh: '0', code: 'EXPIRED' });
+  assert.deepEqual([result.outcome, result.gain], ['notSent', '0']);
 });
 
 add('a transfer whose responses are lost is paid once', async (t) => {

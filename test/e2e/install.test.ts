@@ -245,7 +245,7 @@ test(
       },
     );
     const [, start, kwh, price = ''] = await bot.waitFor(
-      /^(\S+) filled (\S+) of \2 kWh at (\S+)$/m,
+      /^(\S+) filled (\S+) kWh at (\S+), gain \S+$/m,
     );
     assert.ok(Number(price) >= 0.1 && Number(price) <= 0.3, price);
     const [, trade] = await feed.waitFor(new RegExp(`^[0-9]+ ${start} (.*)\n`, 'm'));

@@ -219,9 +219,18 @@ function describeCorrection(of: NonNullable<HomeStatus['correction']>, currency:
   );
 }
 
-function todayText({ earned, sold, bought }: HomeStatus['today'], currency: string): string {
+const LOSS_CAUSES = {
+  forfeited: 'forfeited by bids that were not revealed in time',
+  penalties: 'in penalties, because the meter differed from the bids',
+  trades: "lost on trades, by their prices and fees or the meter's difference from them",
+} as const;
+
+function todayText(today: HomeStatus['today'], currency: string): string {
+  const { earned, sold, bought, losses = [] } = today;
+  const why = losses.map(({ cause, amount }) => `; ${amount}${currency} ${LOSS_CAUSES[cause]}`);
   const than = 'than with the grid alone';
-  if (earned.startsWith('-')) return `${earned.slice(1)}${currency} worse off ${than}`;
+  if (earned.startsWith('-'))
+    return `${earned.slice(1)}${currency} worse off ${than}${why.join('')}`;
   if (earned !== '0.00') return `${earned}${currency} better off ${than}`;
   const isNothing = sold === '0' && bought === '0';
   return isNothing ? 'no trade is settled yet' : 'the same as with the grid alone';

@@ -6,7 +6,8 @@ import { present } from '../../../core/src/assert.js';
 import { type MarketConfig, wheelingOf } from '../../../core/src/markets.js';
 import { marketAt } from '../../../core/src/marketTerms.js';
 import { hasPool, hasTrait } from '../../../core/src/mechanismTraits.js';
-import type { Bid } from './bid.js';
+import type { Bid, BidResult } from './bid.js';
+import { decideResult } from './bidResult.js';
 import { addFlexibility } from './devices/flexibility.js';
 import { PeriodWork } from './periodWork.js';
 import { statePreference } from './green.js';
@@ -18,7 +19,7 @@ import { Subsidies } from './markets/gridPrices.js';
 import { StandingLimits } from './markets/metered.js';
 import type { LastPrices, PeriodNews } from './news.js';
 import { Outlook } from './outlook.js';
-import { gainOf, isCleared, type Traded, tradedOf, tradesFor } from './outcome.js';
+import { computeBidGain, gainOf, isCleared, type Traded, tradedOf, tradesFor } from './outcome.js';
 import type { Registers } from './past.js';
 import type { Place } from './meeting.js';
 import { BID, computeFirmWh, type Promised, Promises, RIGHT, TIE } from './promises.js';
@@ -43,7 +44,7 @@ export interface PeriodView extends Pick<PeriodWork, 'quiet' | 'order'> {
 interface Ended {
   readonly promised: Promised;
   readonly traded: Traded;
-  readonly news: PeriodNews;
+  readonly result: BidResult;
   /** What the home offers on ties of the energy that is left. */
   readonly offer: Bid | undefined;
 }
@@ -342,7 +343,7 @@ export class Agent {
   #close(work: PeriodWork, news: PeriodNews): void {
     const { account } = this.#home.wallet;
     const ofPeriod = this.#promises.listAt(work.startMs);
-    const ended: { readonly promised: Promised; readonly traded: Traded }[] = [];
+    const ended: Omit<Ended, 'offer'>[] = [];
     for (const promised of ofPeriod) {
       if (promised.name === TIE) continue;
       const isRight = promised.name.startsWith(RIGHT);
@@ -352,32 +353,39 @@ export class Agent {
       const traded = tradedOf(account, trades);
       const { energyWh, money } = traded;
       const price = energyWh === 0n ? promised.price : money / energyWh;
-      this.#promises.end(promised, { energyWh, price });
-      if (!isRight) ended.push({ promised, traded });
+      const isOrder = promised.name === BID && promised.market === news.market;
+      const result = decideResult(work, news, { side: promised.side, tradedWh: energyWh, isOrder });
+      this.#promises.end(promised, { energyWh, price, ...result });
+      if (!isRight) ended.push({ promised, traded, result });
     }
     // The owner is told what goes to the grid, which depends on the offer.
     const offer = ended.length > 0 ? decideTieOffer(work) : undefined;
-    for (const one of ended) this.#tellOf(work, { ...one, news, offer });
+    for (const one of ended) this.#tellOf(work, { ...one, offer });
     if (offer !== undefined) offerAcross(work);
   }
 
-  #tellOf(work: PeriodWork, { promised, traded, news, offer }: Ended): void {
+  #tellOf(work: PeriodWork, { promised, traded, result, offer }: Ended): void {
     const { side, energyWh: wanted } = promised;
     const { energyWh, money } = traded;
-    if (wanted === 0n) return;
+    const { outcome, forfeited, priceWithoutBid } = result;
+    // A withdrawn bid can still forfeit, if its cancellation did not arrive.
+    if (wanted === 0n && outcome !== 'forfeited') return;
     // Flexible energy that was not traded does not flow, so none of it goes to the grid.
     const offeredWh = promised.name === BID ? (offer?.energyWh ?? 0n) : 0n;
     const firmWh = computeFirmWh(promised) - offeredWh;
-    if (news.isVoid) work.tell({ what: 'void' });
-    else if (news.unopened.includes(this.#home.wallet.account))
-      work.tell({ what: 'forfeited', wasSent: work.has('reveal') });
-    else if (energyWh === 0n) {
+    if (outcome === 'void') work.tell({ what: 'void' });
+    else if (outcome === 'notSent') work.tell({ what: 'notSent', side, energyWh: wanted });
+    else if (outcome === 'forfeited')
+      work.tell({ what: 'forfeited', wasSent: work.has('reveal'), amount: forfeited });
+    else if (outcome === 'unmatched') {
       if (firmWh > 0n) work.tell({ what: 'untraded', side, energyWh: firmWh });
     } else {
       const { feedIn, retail } = work.market.params;
       const gain = gainOf(side, traded, { feedIn, retail: retail - wheelingOf(work.market) });
       const restWh = largest(0n, firmWh - energyWh);
-      work.tell({ what: 'traded', side, energyWh, price: money / energyWh, gain, restWh });
+      const bidGain =
+        priceWithoutBid === undefined ? undefined : computeBidGain(side, traded, priceWithoutBid);
+      work.tell({ what: 'traded', side, energyWh, price: money / energyWh, gain, bidGain, restWh });
     }
   }
 }

@@ -12,3 +12,15 @@ export interface Bid {
   /** Of a withdrawn bid: all that the account had traded in the period by then. */
   readonly traded?: { readonly energyWh: bigint; readonly money: bigint } | undefined;
 }
+
+/** How a bid ends. Log, page and SDK use these words (docs/households/trading.md). */
+export const OUTCOMES = ['notSent', 'void', 'unmatched', 'filled', 'forfeited'] as const;
+export type Outcome = (typeof OUTCOMES)[number];
+
+export interface BidResult {
+  readonly outcome: Outcome;
+  /** What the chain took of a forfeited bid's bond; undefined: not known. */
+  readonly forfeited?: bigint | undefined;
+  /** What the home expected to pay or get per kWh without the bid; undefined: it cannot tell. */
+  readonly priceWithoutBid?: bigint | undefined;
+}

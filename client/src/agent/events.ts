@@ -56,10 +56,14 @@ export type Happening =
       readonly price: bigint;
       /** More than with the grid alone. */
       readonly gain: bigint;
+      /** More than the home expected without a bid, from the pool and the grid. */
+      readonly bidGain?: bigint | undefined;
       /** What of the bid found nobody, and is not offered to other regions. */
       readonly restWh: bigint;
     }
   | { readonly what: 'untraded'; readonly side: Side; readonly energyWh: bigint }
+  /** The bid never reached the market. */
+  | { readonly what: 'notSent'; readonly side: Side; readonly energyWh: bigint }
   /** Where nobody bids: what came of a settled period. 0 Wh: nothing was shared. */
   | {
       readonly what: 'shared';
@@ -107,6 +111,8 @@ export type Happening =
       readonly what: 'forfeited';
       /** This program sent the opening: it was on, and no block had it in time. */
       readonly wasSent: boolean;
+      /** What the chain took of its bond; undefined: not known. */
+      readonly amount?: bigint | undefined;
     }
   /** The chain shows a sealed bid whose opening is not on this disk. */
   | { readonly what: 'lostOpening' }

@@ -7,13 +7,16 @@ import { DAY_MS } from '../../../core/src/time.js';
 import { windowOf } from '../../../state/src/boundary/timing.js';
 import type { MyOrder } from '../my/programMethods.js';
 import type { PeriodView } from './agent.js';
-import type { Bid } from './bid.js';
+import type { Bid, Outcome } from './bid.js';
 import type { QuietReason } from './events.js';
 import { habitOf } from './habits.js';
-import type { Traded } from './outcome.js';
+import { computeBidGain, type Traded } from './outcome.js';
 import { BID, DEAL, type Promised } from './promises.js';
 
-export type Fate = Pick<MyOrder, 'state' | 'isFinal' | 'filledWh' | 'filledPrice' | 'code'>;
+export type Fate = Pick<
+  MyOrder,
+  'state' | 'isFinal' | 'filledWh' | 'filledPrice' | 'code' | 'outcome' | 'forfeited' | 'gain'
+>;
 
 export interface FateQuery {
   readonly order: Fate & Pick<MyOrder, 'id' | 'start'>;
@@ -46,35 +49,69 @@ const createFate = (state: Fate['state'], isFinal: boolean, code?: string): Fate
   code: code ?? null,
 });
 
+/** Released programs know these outcomes as the state `refused`, with a code. */
+const MISSED: Partial<Record<Outcome, ErrorCode>> = {
+  notSent: 'EXPIRED',
+  void: 'ORDER_VOID',
+  forfeited: 'NOT_REVEALED',
+};
+
+/** The end of an order that has traded nothing. */
+function createEmptyFate(result: Pick<Promised, 'outcome' | 'forfeited'>, refusal?: string): Fate {
+  // If the chain refused a replacement, the bid that stood in the auction was an earlier one.
+  const otherwise = refusal === undefined ? 'unmatched' : 'notSent';
+  const outcome = result.outcome && MISSED[result.outcome] ? result.outcome : otherwise;
+  const code = outcome === 'void' ? MISSED.void : (refusal ?? MISSED[outcome]);
+  const fate = { ...createFate(code === undefined ? 'unmatched' : 'refused', true, code), outcome };
+  if (outcome !== 'forfeited') return { ...fate, gain: '0' };
+  const { forfeited } = result;
+  if (forfeited === undefined) return fate;
+  return { ...fate, forfeited: String(forfeited), gain: String(-forfeited) };
+}
+
+function createFilledFate(filled: Traded, own: readonly Promised[], isFinal: boolean): Fate {
+  const fate = {
+    ...createFate('filled', isFinal),
+    filledWh: String(filled.energyWh),
+    filledPrice: String(filled.money / filled.energyWh),
+  };
+  if (!isFinal) return fate;
+  const ended = own.find(({ outcome }) => outcome === 'filled');
+  if (ended?.priceWithoutBid === undefined) return { ...fate, outcome: 'filled' };
+  const gain = String(computeBidGain(ended.side, filled, ended.priceWithoutBid));
+  return { ...fate, outcome: 'filled', gain };
+}
+
 export function findFate(query: FateQuery): Fate {
   const { order, view, findRefusal } = query;
   const bid = view.promises.find(({ name }) => name === BID);
   const versions = bid === undefined ? [] : listVersions(bid);
   const index = versions.findLastIndex((one) => one.order === order.id);
-  if (index < 0) return findUnsentFate(query);
+  if (bid === undefined || index < 0) return findUnsentFate(query);
   const own = view.promises.filter(({ name }) => name === BID || name.startsWith(DEAL));
   const isFinal = own.every(({ isOver }) => isOver);
   // The home has left the market, or the period was never cleared.
   if (!isFinal && query.nowMs > Number(order.start) + 2 * DAY_MS)
     return createFate('refused', true, 'OUTCOME_UNKNOWN');
   // After a restart, the agent has yet to see what is traded so far.
-  if (!isFinal && view.order === undefined && order.state === 'filled') return order;
+  if (!isFinal && view.order === undefined && order.state === 'filled')
+    return {
+      ...createFate('filled', false),
+      filledWh: order.filledWh,
+      filledPrice: order.filledPrice,
+    };
   const total = isFinal ? sumTrades(own) : (view.order?.traded ?? NOTHING);
   const filled = allocate(versions, total, (one) => findRefusal(one.order) !== undefined)[index];
-  if (filled !== undefined && filled.energyWh > 0n) {
-    const [filledWh, filledPrice] = [filled.energyWh, filled.money / filled.energyWh];
-    const fate = createFate('filled', isFinal);
-    return { ...fate, filledWh: String(filledWh), filledPrice: String(filledPrice) };
-  }
-  if (index < versions.length - 1) return createFate(findWithdrawal(query), isFinal);
+  if (filled !== undefined && filled.energyWh > 0n) return createFilledFate(filled, own, isFinal);
+  // A cancellation that did not arrive leaves the bid sealed.
+  const hasForfeited =
+    bid.outcome === 'forfeited' && index === versions.findLastIndex((one) => one.energyWh > 0n);
+  if (index < versions.length - 1 && !hasForfeited)
+    return createFate(findWithdrawal(query), isFinal);
+  if (isFinal) return createEmptyFate(bid, findRefusal(order.id));
   const seen = view.order?.state;
-  // An offer in a bilateral market is no order on the chain.
-  const isLost = isFinal && seen === 'none' && !view.isSaidOnce;
-  const code =
-    findRefusal(order.id) ??
-    (seen === 'forfeited' ? 'NOT_REVEALED' : isLost ? 'EXPIRED' : undefined);
-  if (code !== undefined) return createFate('refused', isFinal, code);
-  if (isFinal) return createFate('unmatched', true);
+  const code = findRefusal(order.id) ?? (seen === 'forfeited' ? MISSED.forfeited : undefined);
+  if (code !== undefined) return createFate('refused', false, code);
   const isRevealed = seen === 'revealed' || order.state === 'revealed';
   return createFate(isRevealed ? 'revealed' : 'placed', false);
 }
@@ -97,8 +134,8 @@ function findUnsentFate(query: FateQuery): Fate {
   if (!stands && (view.wished !== undefined || !isClosed))
     return createFate(findWithdrawal(query), true);
   const code = findRefusal(order.id) ?? (view.quiet && NOT_SENT[view.quiet]) ?? order.code;
-  if (code === null && !isClosed) return createFate('placed', false);
-  return createFate('refused', isClosed, code ?? 'EXPIRED');
+  if (isClosed) return createEmptyFate({ outcome: 'notSent' }, code ?? undefined);
+  return code === null ? createFate('placed', false) : createFate('refused', false, code);
 }
 
 /** Every form that the bid has had, oldest first, with the energy that it asked for. */

@@ -4,7 +4,7 @@ import type { ResultOf, RpcClient } from '../../../rpc/src/client/typedClient.js
 import { type AuctionNews, fetchAuctions } from './auctionNews.js';
 import type { EnergySource } from '../../../core/src/sources.js';
 import type { OrderState } from '../../../state/src/orderNow.js';
-import type { Bid } from './bid.js';
+import type { Bid, BidResult } from './bid.js';
 import type { Pair } from './meeting.js';
 
 export interface Trade extends Pair {
@@ -86,6 +86,10 @@ export interface PeriodNews {
   readonly isSealed?: boolean;
   /** Its commitment, hex; of the first bidding round. */
   readonly sealedHash?: string | undefined;
+  /** The bond that is locked for that sealed bid. */
+  readonly bond?: bigint | undefined;
+  /** Why the account's bid took no part in the auction (missedBid.ts). */
+  readonly missed?: BidResult;
   /** Between the rounds of two-round. */
   readonly references?: {
     readonly askMax: bigint | undefined;

@@ -68,3 +68,7 @@ export const gainOf = (
   { energyWh, money }: Traded,
   { feedIn, retail }: { readonly feedIn: bigint; readonly retail: bigint },
 ): bigint => (side === 'sell' ? money - energyWh * feedIn : energyWh * retail - money);
+
+/** Money more than with the same energy at the price that was expected without a bid. */
+export const computeBidGain = (side: Side, traded: Traded, priceWithoutBid: bigint): bigint =>
+  gainOf(side, traded, { feedIn: priceWithoutBid, retail: priceWithoutBid });

@@ -23,7 +23,7 @@ import { isTakenBack } from './wish.js';
 import type { Wishes } from './wishes.js';
 import { estimatePool, type PoolOutlook } from './pool.js';
 
-export interface Plan {
+export interface Plan extends Pick<Promised, 'outcome' | 'forfeited'> {
   readonly market: string;
   readonly startMs: number;
   /** Until when its owner can change it, chain ms. */
@@ -234,7 +234,9 @@ export class Outlook {
 }
 
 /** What stands, or what came of it; undefined: nothing was promised. */
-function promisedPlan(all: readonly Promised[]): Pick<Plan, 'state' | 'bid'> | undefined {
+function promisedPlan(
+  all: readonly Promised[],
+): Pick<Plan, 'state' | 'bid' | 'outcome' | 'forfeited'> | undefined {
   const [first] = all;
   // What was taken back is nothing.
   if (first === undefined || all.every(isTakenBack)) return undefined;
@@ -248,7 +250,10 @@ function promisedPlan(all: readonly Promised[]): Pick<Plan, 'state' | 'bid'> | u
   const energyWh = sumOf((one) => one.energyWh);
   if (energyWh === 0n) {
     const wantedWh = sumOf((one) => one.wantedWh ?? 0n);
-    return { state: 'untraded', bid: { side: first.side, energyWh: wantedWh, price: first.price } };
+    const { side, price, forfeited } = first;
+    // A bid that its owner withdrew is missing from the chain on purpose.
+    const outcome = wantedWh === 0n && first.outcome === 'notSent' ? undefined : first.outcome;
+    return { state: 'untraded', bid: { side, energyWh: wantedWh, price }, outcome, forfeited };
   }
   const price = sumOf((one) => one.energyWh * one.price) / energyWh;
   const state = open.length > 0 ? 'sent' : 'traded';

@@ -2,10 +2,10 @@
 // anything that makes it leaves, and what follows from it is made of it byte by byte: so after a
 // kill the same transactions go out again, and no watt-hour is sold a second time.
 import type { Side } from '../../../core/src/tx.js';
-import type { Bid } from './bid.js';
+import type { Bid, BidResult } from './bid.js';
 import type { Keep } from './keep.js';
 
-export interface Promised extends Bid {
+export interface Promised extends Bid, Partial<BidResult> {
   readonly market: string;
   readonly period: bigint;
   /** Start of delivery, chain ms. */
@@ -73,13 +73,23 @@ const keyOf = ({ market, period, name }: Pick<Promised, 'market' | 'period' | 'n
 
 function read(key: string, text: string): Promised {
   const [, market = '', period = '0', ...name] = key.split('/');
-  const { earlier, side, energyWh, price, flexibleWh, wantedWh, ...rest } = JSON.parse(
-    text,
-  ) as Omit<Written, 'traded'> & {
+  const {
+    earlier,
+    side,
+    energyWh,
+    price,
+    flexibleWh,
+    wantedWh,
+    forfeited,
+    priceWithoutBid,
+    ...rest
+  } = JSON.parse(text) as Omit<Written, 'traded'> & {
     readonly startMs: number;
     readonly note?: string;
     readonly earlier?: readonly Written[];
     readonly wantedWh?: string;
+    readonly forfeited?: string;
+    readonly priceWithoutBid?: string;
     readonly isWish?: boolean;
     readonly isOver: boolean;
   };
@@ -87,6 +97,8 @@ function read(key: string, text: string): Promised {
     ...rest,
     ...(earlier && { earlier: earlier.map(readBid) }),
     ...(wantedWh !== undefined && { wantedWh: BigInt(wantedWh) }),
+    ...(forfeited !== undefined && { forfeited: BigInt(forfeited) }),
+    ...(priceWithoutBid !== undefined && { priceWithoutBid: BigInt(priceWithoutBid) }),
     ...{ market, period: BigInt(period), name: name.join('/') },
     ...readBid({ side, energyWh, price, flexibleWh }),
   };
@@ -102,6 +114,9 @@ const write = (promised: Promised): string =>
     laterPrices: promised.laterPrices,
     earlier: promised.earlier?.map(written),
     wantedWh: promised.wantedWh?.toString(),
+    outcome: promised.outcome,
+    forfeited: promised.forfeited?.toString(),
+    priceWithoutBid: promised.priceWithoutBid?.toString(),
   });
 
 /** Settled and corrected by then, or of no use any more. */
@@ -181,7 +196,7 @@ export class Promises {
   }
 
   /** So much of it was traded; the rest may be promised again. */
-  end(promised: Promised, traded: Pick<Promised, 'energyWh' | 'price'>): void {
+  end(promised: Promised, traded: Pick<Promised, 'energyWh' | 'price' | keyof BidResult>): void {
     this.make({ ...promised, wantedWh: promised.energyWh, ...traded, isOver: true });
   }
 

@@ -32,7 +32,7 @@ const REASONS: { readonly [W in QuietReason]: string } = {
 };
 
 const LOST_OPENING =
-  'the home program cannot reveal a sealed bid of this account, so its bond will be forfeited: ' +
+  'the home program cannot reveal a sealed bid of this account, so its bond is at risk: ' +
   'check whether another program trades with the same key or a file is missing';
 
 /** Explains refusals that a bug in the network's program causes, and not the home. */
@@ -51,10 +51,20 @@ export const describeRefusal = (kind: string, code: string): string =>
 
 export const QUIET_REASONS = Object.keys(REASONS) as readonly QuietReason[];
 
+/** The word for each outcome of a bid. The events keep the names that programs know. */
+const OUTCOME_WORDS: Partial<Record<AgentEvent['what'], string>> = {
+  notSent: 'not sent',
+  void: 'void',
+  untraded: 'unmatched',
+  traded: 'filled',
+  forfeited: 'forfeited',
+};
+
 export function sentenceOf(event: AgentEvent, writing: Writing): string {
   if ('program' in event) return describeProgram(event, writing);
   const time = new Date(event.startMs).toISOString().slice(11, 16);
-  return `For ${time} UTC: ${said(event, writing)}.`;
+  const word = OUTCOME_WORDS[event.what];
+  return `For ${time} UTC: ${word === undefined ? '' : `${word}: `}${said(event, writing)}.`;
 }
 
 type ProgramEvent = Extract<AgentEvent, { program: string }>;
@@ -82,6 +92,29 @@ function describeTradeGain({ side, gain }: TradeEvent, writing: Writing): string
   return `${amount} ${direction} than the grid ${isSale ? 'pays' : 'charges'}`;
 }
 
+/** Without a pool, the comparison with the grid already is that with not bidding. */
+function describeBidGain(event: TradeEvent, writing: Writing): string {
+  if (event.what !== 'traded' || event.bidGain === undefined || !event.isResidualShared) return '';
+  const { bidGain } = event;
+  if (bidGain === 0n) return ' and the same as expected without a bid';
+  const amount = moneyText(bidGain < 0n ? -bidGain : bidGain, writing);
+  return bidGain > 0n
+    ? ` and ${amount} better than expected without a bid`
+    : ` but ${amount} worse than expected without a bid, because sharing has a better price`;
+}
+
+function describeForfeit(
+  { wasSent, amount }: Extract<AgentEvent, { what: 'forfeited' }>,
+  writing: Writing,
+): string {
+  const cause = wasSent
+    ? 'the network or this computer was too slow'
+    : 'the home program was not running or could not reach a node';
+  const text = `the sealed bid was not revealed in time, because ${cause}`;
+  if (amount === undefined) return `${text}; the bill shows what that cost`;
+  return `${text}; that cost ${moneyText(amount, writing)}`;
+}
+
 const SHARED_OR_GRID = 'shared with neighbours or traded with the grid';
 
 function describeTrade(event: TradeEvent, price: string, writing: Writing): string {
@@ -91,7 +124,7 @@ function describeTrade(event: TradeEvent, price: string, writing: Writing): stri
     return `no other region took the offer, so the ${kWh(restWh)} are ${fate}`;
   const [did, to] = side === 'sell' ? ['sold', 'to'] : ['bought', 'from'];
   const where = what === 'tieTraded' ? ` ${to} another region` : '';
-  const gain = describeTradeGain(event, writing);
+  const gain = describeTradeGain(event, writing) + describeBidGain(event, writing);
   const rest = restWh > 0n ? `; the other ${kWh(restWh)} are ${fate}` : '';
   return `the home ${did} ${kWh(energyWh)}${where} at ${price}, ${gain}${rest}`;
 }
@@ -137,7 +170,8 @@ function said(event: Exclude<AgentEvent, ProgramEvent>, writing: Writing): strin
       const gain = moneyText(isLoss ? -event.gain : event.gain, writing);
       return (
         `the home ${did[0]} ${kWh(event.energyWh)} ${did[1]} neighbours at ` +
-        `${price(event.price)}, ${gain} ${isLoss ? 'worse' : 'better'} than with the grid alone`
+        `${price(event.price)}, ${gain} ${isLoss ? 'worse' : 'better'} than with the grid alone` +
+        (isLoss ? ', because a reading was corrected after the energy was shared' : '')
       );
     }
     case 'limits': {
@@ -152,14 +186,11 @@ function said(event: Exclude<AgentEvent, ProgramEvent>, writing: Writing): strin
         ? `the home offers to resell ${kWh(event.energyWh)} at ${price(event.price)}`
         : `the home buys ${kWh(event.energyWh)} resold by a neighbour at ${price(event.price)}`;
     case 'void':
-      return 'the market was cancelled for this period, and the locked money was released';
+      return 'the market set the bid aside after an outage or a late reveal; that cost nothing';
+    case 'notSent':
+      return `the bid for ${kWh(event.energyWh)} never reached the market, and cost nothing`;
     case 'forfeited':
-      return (
-        'a sealed bid was not revealed in time, so its bond is forfeited: ' +
-        (event.wasSent
-          ? 'the network or this computer was too slow'
-          : 'the home program was not running or could not reach a node')
-      );
+      return describeForfeit(event, writing);
     case 'lostOpening':
       return LOST_OPENING;
     case 'auction':
@@ -178,8 +209,10 @@ function said(event: Exclude<AgentEvent, ProgramEvent>, writing: Writing): strin
 
 const kWh = (wh: bigint): string => `${printMinimal(wh, 3)} kWh`;
 
-/** To a thousandth: a period is worth a few cents. */
-function moneyText(money: bigint, { currency, priceDecimals }: Writing): string {
+/** To a thousandth, since a period is worth a few cents. Less than that is written in full. */
+export function moneyText(money: bigint, { currency, priceDecimals }: Writing): string {
   const unit = 10n ** BigInt(priceDecimals + MONEY_MORE - 3);
+  if (money > 0n && money < unit)
+    return `${printMinimal(money, priceDecimals + MONEY_MORE)} ${currency}`;
   return `${printFixed(divHalfAway(money, unit), 3)} ${currency}`;
 }

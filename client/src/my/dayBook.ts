@@ -6,6 +6,7 @@ import { PAST_DAYS } from '../agent/past.js';
 import { findBounds, listDayStarts } from '../../../bills/src/calendar.js';
 import type { MyDay, MyPeriod } from './my.js';
 import { computePeriodShares, type Shares } from './shares.js';
+import { formatCharges, sumCharges } from './loss.js';
 
 const NAME = 'day/';
 const KEPT_DAYS = 2 * 366;
@@ -50,6 +51,7 @@ export function sumDay(startMs: number, periods: readonly MyPeriod[]): MyDay | u
       grid: sum(({ stored }) => stored.grid),
     },
     saved: total(saved),
+    ...formatCharges(sumCharges(known)),
   };
 }
 

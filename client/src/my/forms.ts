@@ -1,8 +1,9 @@
 // What the home's tables of methods share.
 import { z } from 'zod';
-import { named } from '../../../rpc/src/methods/forms.js';
+import { integer, named } from '../../../rpc/src/methods/forms.js';
 import type { Scope } from '../../../rpc/src/server/access.js';
 import type { Encoded } from '../../../rpc/src/protocol/encode.js';
+import { OUTCOMES } from '../agent/bid.js';
 import type { AgentEvent } from '../agent/events.js';
 
 /** An event of the agent (agent/events.ts), as JSON. */
@@ -11,8 +12,11 @@ export type MyNews = Encoded<AgentEvent> & { readonly id: string };
 export const news = named(
   'id, atMs, startMs, market, and further fields that depend on `what`: bid, quiet, traded, ' +
     'untraded, shared, limits, right, void, forfeited, lostOpening, auction, auctionDiffers, ' +
-    'refused, ownFile, tieOffer, tieTraded, programOrder, programCancel, programTransfer',
+    'refused, ownFile, tieOffer, tieTraded, programOrder, programCancel, programTransfer, notSent',
 ) as unknown as z.ZodType<MyNews, MyNews>;
+
+export const outcome = z.enum(OUTCOMES);
+export const forfeited = integer('money that a forfeited bid lost').optional();
 
 export interface MyMethodOf<P extends z.ZodObject, R extends z.ZodType> {
   readonly scope: Scope;

@@ -17,6 +17,7 @@ import { listPricesAhead, remarksOn } from '../agent/remarks.js';
 import type { Terms } from '../agent/terms.js';
 import { createWishError, findPlace, LEAD_MS } from '../agent/wish.js';
 import type { Billed } from '../trading/bill.js';
+import type { BondRisk } from '../trading/bondRisk.js';
 import { DayBook } from './dayBook.js';
 import { addBatteryPlan, describeDevices } from './devices.js';
 import type { Flows } from './flows.js';
@@ -51,6 +52,7 @@ export interface KeeperOptions
   readonly findProgram?: (order: string) => string | undefined;
   readonly news: Pick<NewsBook, 'newest'>;
   readonly attention: () => MyHomeAnswer['attention'];
+  readonly bondRisk?: () => BondRisk | undefined;
   readonly nodes: () => MyHomeAnswer['nodes'];
   /** undefined: there is no other node. Throws NOT_FOUND, USAGE. */
   readonly blame: (node: string, code: string) => string | undefined;
@@ -78,6 +80,7 @@ export class Keeper implements MyKeeper {
   readonly my_home: MyKeeper['my_home'] = () => {
     const { keeper, name, wallet, chain, clock, market, terms, attention, nodes } = this.#options;
     const { id, mechanism, periodMs, params } = market() ?? {};
+    const risk = this.#options.bondRisk?.();
     const pool = params?.residualSharing === true && { residualSharing: true };
     return {
       ...{ keeper, name, account: wallet.account, chain },
@@ -89,6 +92,9 @@ export class Keeper implements MyKeeper {
       flow: this.#flow(),
       meterReported: this.#hasMeterReported(),
       attention: attention(),
+      ...(risk && {
+        bondAtRisk: { cause: risk.cause, amount: String(risk.amount), until: whole(risk.untilMs) },
+      }),
       nodes: nodes(),
     };
   };
@@ -192,12 +198,14 @@ export class Keeper implements MyKeeper {
   });
 
   #shownPlan(plan: Plan, nowMs: number): MyPlan {
-    const { market, startMs, untilMs, state, bid, why, isWish, order } = plan;
+    const { market, startMs, untilMs, state, bid, why, isWish, order, outcome, forfeited } = plan;
     const program = order && this.#options.findProgram?.(order);
     const lasts = bid && this.#look()?.lasts(startMs, bid.side, nowMs);
     return {
       ...{ market, state, by: isWish ? 'owner' : 'home', why: why ?? null },
       ...(program && { program }),
+      ...(outcome && { outcome }),
+      ...(forfeited !== undefined && { forfeited: String(forfeited) }),
       start: String(startMs),
       until: whole(untilMs - LEAD_MS * this.#options.clock.rate),
       side: bid?.side ?? null,

@@ -24,7 +24,7 @@ import { BATTERY_WORDS, CAR_WORDS, GENERATOR_WORDS } from '../agent/devices/word
 import { REMARKS } from '../agent/remarks.js';
 import { QUIET_REASONS } from '../agent/sentences.js';
 import { CONDITION_NAMES } from '../conditions.js';
-import { method, news, requestKey } from './forms.js';
+import { forfeited, method, news, outcome, requestKey } from './forms.js';
 
 export type { MyNews } from './forms.js';
 
@@ -94,7 +94,30 @@ const home = z.object({
       text: text('description in English; the web UI uses its own translations'),
     }),
   ).describe("problems that need a person's attention"),
+  bondAtRisk: z
+    .object({
+      cause: z
+        .enum(['noNode', 'lostOpening'])
+        .describe('no node responds; this program has no record of the bid'),
+      amount: integer('the most that the bid can forfeit'),
+      until: integer('deadline for revealing it, chain ms'),
+    })
+    .describe('present while the home cannot reveal a sealed bid')
+    .optional(),
   nodes: list(node).describe('the nodes that the home can query'),
+});
+
+const charges = {
+  forfeited: integer('money that unrevealed bids forfeited; missing: none').optional(),
+  penalties: integer('penalties and fines; missing: none').optional(),
+};
+
+const pool = z.object({
+  price: integer('price per kWh of shared energy'),
+  buyShare: z.number().describe("part of the home's need that sharing will cover, 0 to 1"),
+  sellShare: z.number().describe("part of the home's surplus that sharing will take, 0 to 1"),
+  buyPrice: integer('what a kWh will cost without a bid, from sharing and the grid'),
+  sellPrice: integer('what a kWh will earn without a bid'),
 });
 
 const period = z.object({
@@ -117,6 +140,10 @@ const period = z.object({
   ),
   money: signed('net income, negative for a cost; null: not settled').nullable(),
   gridOnly: signed('net income that trading only with the grid would have given').nullable(),
+  ...charges,
+  pool: pool
+    .describe('of a planned period: what the home expects of sharing, if its market shares')
+    .optional(),
 });
 
 const day = z.object({
@@ -142,6 +169,7 @@ const day = z.object({
     .object({ neighbours: integer('from neighbours'), grid: integer('from the grid') })
     .describe('imported energy that went into the battery, by source'),
   saved: signed('saving compared with using only the grid; null: not settled').nullable(),
+  ...charges,
 });
 
 const listKeys = <K extends string>(of: Readonly<Record<K, string>>) => Object.keys(of) as K[];
@@ -197,7 +225,9 @@ const plan = z.object({
   price: integer('price limit of the order; after a trade, the average price'),
   state: z
     .enum(['planned', 'sent', 'traded', 'untraded', 'none'])
-    .describe('in this order: not sent yet; open or sealed; traded; not matched; no order'),
+    .describe('in this order: not sent yet; open or sealed; traded; not traded; no order'),
+  outcome: outcome.describe('of the state untraded: how the order ended').optional(),
+  forfeited,
   by: z.enum(['home', 'owner']).describe('who decided on the order'),
   program: z.string().describe("name of the owner's program that placed the order").optional(),
   why: z

@@ -8,6 +8,8 @@ import type { Past, Registers } from '../agent/past.js';
 import type { Billed } from '../trading/bill.js';
 import { listDayStarts } from '../../../bills/src/calendar.js';
 import type { MyHomeAnswer, MyPeriod } from './my.js';
+import type { PoolOutlook } from '../agent/pool.js';
+import { type Charges, formatCharges, sumCharges } from './loss.js';
 
 export interface PeriodsOptions {
   /** Chain ms. */
@@ -31,7 +33,8 @@ export interface Aside {
   readonly batteryWh?: bigint | undefined;
 }
 
-interface Period extends Aside {
+interface Period extends Aside, Charges {
+  readonly pool?: PoolOutlook | undefined;
   readonly startMs: number;
   readonly state: MyPeriod['state'];
   readonly importWh: bigint;
@@ -109,7 +112,7 @@ function periodAt(options: PeriodsOptions, known: Known, startMs: number): Perio
     const netWh = outlook?.expected(startMs, nowMs);
     if (netWh === undefined) return undefined;
     const energy = { importWh: Math.max(0, -netWh), exportWh: Math.max(0, netWh) };
-    return { ...open, state: 'planned', ...wholeWh(energy) };
+    return { ...open, state: 'planned', pool: outlook?.estimatePool(startMs), ...wholeWh(energy) };
   }
   if (startMs + periodMs > nowMs)
     return { ...open, state: 'running', ...sinceStart(options, startMs) };
@@ -131,6 +134,8 @@ function settled(bill: Billed, counted: Parameters<typeof wholeWh>[0] | undefine
     state: isGuess === true ? 'substitute' : 'settled',
     importWh: bill.importWh ?? energy.importWh,
     exportWh: bill.exportWh ?? energy.exportWh,
+    forfeited: bill.forfeited,
+    penalties: bill.penalties,
   };
 }
 
@@ -184,10 +189,11 @@ function sumOf(of: readonly Period[], startMs: number, isToday: boolean): Period
     }),
     money: isSettled ? sum(({ money }) => money) : undefined,
     gridOnly: isSettled ? sum(({ gridOnly }) => gridOnly) : undefined,
+    ...sumCharges(of),
   };
 }
 
-const shown = ({ startMs, state, money, gridOnly, ...wh }: Period): MyPeriod => ({
+const shown = ({ startMs, state, money, gridOnly, pool, ...wh }: Period): MyPeriod => ({
   start: String(startMs),
   state,
   importWh: String(wh.importWh),
@@ -198,4 +204,14 @@ const shown = ({ startMs, state, money, gridOnly, ...wh }: Period): MyPeriod => 
   boughtWh: String(wh.boughtWh),
   money: money === undefined ? null : String(money),
   gridOnly: gridOnly === undefined ? null : String(gridOnly),
+  ...formatCharges(wh),
+  ...(pool && {
+    pool: {
+      price: pool.price.toFixed(),
+      buyShare: pool.buyShare,
+      sellShare: pool.sellShare,
+      buyPrice: pool.buyPrice.toFixed(),
+      sellPrice: pool.sellPrice.toFixed(),
+    },
+  }),
 });

@@ -17,7 +17,7 @@ import {
   signed,
   text,
 } from '../../../rpc/src/methods/forms.js';
-import { method, news, requestKey } from './forms.js';
+import { forfeited, method, news, outcome, requestKey } from './forms.js';
 
 const order = z.object({
   id: text('id of the order'),
@@ -35,6 +35,9 @@ const order = z.object({
   filledWh: integer('energy traded; 0 until the order is filled'),
   filledPrice: integer('average price of its trades; null: not filled').nullable(),
   code: text('error code of a refused order; otherwise null').nullable(),
+  outcome: outcome.describe('how a final order ended, unless it was withdrawn').optional(),
+  forfeited,
+  gain: signed('with an outcome: money more than was expected without a bid').optional(),
 });
 
 const program = z.object({

@@ -20,9 +20,10 @@ import { findForfeited } from '../../../state/src/markets/bonds.js';
 import type { AgentEvent } from '../agent/events.js';
 import type { Keep } from '../agent/keep.js';
 import { extractPoolResult, type PoolResult } from '../agent/pool.js';
+import { type Charges, sumCharges } from '../my/loss.js';
 
 /** Money in base units, income positive; energies in Wh. */
-export interface Billed {
+export interface Billed extends Charges {
   readonly startMs: number;
   readonly money: bigint;
   readonly gridOnly: bigint;
@@ -75,6 +76,7 @@ export function billedIn(
     boughtWh: traded.boughtWh + overTies.boughtWh,
     importWh: line.importWh,
     exportWh: line.exportWh,
+    ...sumCharges([{ forfeited: bond, penalties: line.penalty + largest(0n, -line.reward) }]),
     isGuess: line.quality === 'substitute',
     ...((tied?.pendingWh ?? 0n) > 0n && { isUndecided: true }),
     ...(pooled && { pooled }),
@@ -113,21 +115,25 @@ const UNDECIDED = 2n;
 const mayChange = (billed: Billed | undefined): boolean =>
   billed === undefined || (billed.isGuess ?? true) || billed.isUndecided === true;
 
-/** Numbers in this order; a later release may add some. */
+/** Numbers in this order, with an empty text for an absent one; a later release may add some. */
 const write = ({ importWh, exportWh, isGuess, isUndecided, cameBack, ...of }: Billed) =>
   [
     ...[of.money, of.gridOnly, of.soldWh, of.boughtWh],
     ...(importWh === undefined
       ? []
       : [importWh, exportWh ?? 0n, isGuess ? 1n : isUndecided ? UNDECIDED : 0n]),
-    ...(cameBack === undefined ? [] : [cameBack]),
-  ].join(' ');
+    cameBack,
+    of.forfeited,
+    of.penalties,
+  ]
+    .join(' ')
+    .trimEnd();
 
 function read(startMs: number, text: string): Billed {
   const [money = 0n, gridOnly = 0n, soldWh = 0n, boughtWh = 0n, ...later] = text
     .split(' ')
-    .map(BigInt);
-  const [importWh, exportWh, guess, cameBack] = later;
+    .map((part) => (part === '' ? undefined : BigInt(part)));
+  const [importWh, exportWh, guess, cameBack, forfeited, penalties] = later;
   const sums = { startMs, money, gridOnly, soldWh, boughtWh };
   if (importWh === undefined || exportWh === undefined) return sums;
   return {
@@ -137,6 +143,7 @@ function read(startMs: number, text: string): Billed {
     isGuess: guess === 1n,
     ...(guess === UNDECIDED && { isUndecided: true }),
     ...(cameBack !== undefined && { cameBack }),
+    ...sumCharges([{ forfeited, penalties }]),
   };
 }
 

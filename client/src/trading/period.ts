@@ -75,6 +75,7 @@ export function periodOf(
       unopened: order.state === 'forfeited' ? [own] : [],
       ...(order.state === 'sealed' && {
         isSealed: true,
+        bond: order.bond,
         sealedHash: sealedIn(read, { ...key, account }, order),
       }),
       ...(references && { references }),

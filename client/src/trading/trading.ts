@@ -8,7 +8,6 @@ import { ProtocolError } from '../../../core/src/errors.js';
 import type { MarketConfig } from '../../../core/src/markets.js';
 import { type MarketTerms, withTerms } from '../../../core/src/marketTerms.js';
 import { supports } from '../../../core/src/rules.js';
-import { windowOf } from '../../../state/src/boundary/timing.js';
 import { type Chain, marketOf } from '../../../state/src/chain.js';
 import { differencesOf, heldBefore } from '../../../state/src/changes/differences.js';
 import { Agent } from '../agent/agent.js';
@@ -19,6 +18,7 @@ import { mustAvoidOthers } from '../agent/green.js';
 import { habitOf } from '../agent/habits.js';
 import type { HomeOptions, HomeTies } from '../agent/home.js';
 import type { Keep } from '../agent/keep.js';
+import { addMissedBid } from '../agent/missedBid.js';
 import type { Parcel } from '../agent/outbox.js';
 import type { Past } from '../agent/past.js';
 import type { ProvenState } from '../verify/state.js';
@@ -28,6 +28,7 @@ import { type HomeEvents, timeText } from '../events.js';
 import { NodeMeeting } from './meeting.js';
 import type { Nodes } from '../nodes.js';
 import { Bill, sharedIn } from './bill.js';
+import { type BondRisk, describeBondRisk, findBondRisk } from './bondRisk.js';
 import { lookAt, ownAccount, type Seen } from './look.js';
 import { detailed } from './details.js';
 import { GreenHomes } from './green.js';
@@ -106,7 +107,7 @@ export class Trading {
   #hasFallen = false;
   #refusedMs = 0;
   #sealed: readonly ProvenPeriod['news'][] = [];
-  #isAtRisk = false;
+  #bondRisk: BondRisk | undefined;
   /** Chain ms: a computer that slept, or whose clock was set, is late by its own count. */
   #dueMs = Number.POSITIVE_INFINITY;
   #trouble: { readonly text: string; readonly untilMs: number } | undefined;
@@ -140,6 +141,10 @@ export class Trading {
   /** undefined: it is not known yet in which market the home trades. */
   get agent(): Agent | undefined {
     return this.#agent;
+  }
+
+  get bondRisk(): BondRisk | undefined {
+    return this.#bondRisk;
   }
 
   get bill(): Pick<Bill, 'sum' | 'between'> {
@@ -186,6 +191,7 @@ export class Trading {
     const nowMs = home.clock.now();
     this.#bestOf(() => this.#agent?.turn(nowMs));
     this.#read(nowMs);
+    this.#warnOfBond();
     const sent = outbound.flush(readSendingMs(home.clock));
     // What was just taken by a node is soon in a block.
     if (outbound.isAwaited && !this.#wasAwaited)
@@ -226,8 +232,6 @@ export class Trading {
       });
       this.#isBlind = false;
       events.condition('noNode', false);
-      if (this.#isAtRisk) events.condition('bondAtRisk', false);
-      this.#isAtRisk = false;
       this.#sealed = seen.periods.filter(({ news }) => news.isSealed).map(({ news }) => news);
       this.#take(seen);
       this.#verify(seen);
@@ -249,9 +253,9 @@ export class Trading {
         !events.standing.has('shorterChain'),
         `the home cannot verify the current state of the chain: ${message}`,
       );
-      for (const news of this.#sealed) this.#warnOfBond(news);
     } finally {
       this.#isLooking = false;
+      this.#warnOfBond();
     }
   }
 
@@ -263,21 +267,13 @@ export class Trading {
     if (habitOf(market) !== undefined) await this.#ties.refresh(market, home.clock.now());
   }
 
-  /** What was sealed when the home last knew has to be opened, and no node takes that. */
-  #warnOfBond({ market: id, period }: ProvenPeriod['news']): void {
+  #warnOfBond(): void {
+    if (this.#sealed.length === 0 && this.#bondRisk === undefined) return;
     const { home, events } = this.#options;
-    const market = marketOf(home.chain, id);
-    const window = market && windowOf(market, period as PeriodIndex, 'reveal');
-    if (window === undefined) return;
-    const [startMs, endMs] = [Number(window.startMs), Number(window.endMs)];
-    const nowMs = home.clock.now();
-    // Most breaks are shorter.
-    if (nowMs < startMs + (endMs - startMs) * RISK_PART || nowMs >= endMs) return;
-    const time = timeText(home.clock.wallAt(endMs));
-    this.#isAtRisk = true;
-    const advice = 'check your internet connection';
-    const text = `a sealed bid must be revealed before ${time} or its bond is forfeited`;
-    events.condition('bondAtRisk', true, `${text}, but no node responds: ${advice}`);
+    const [agent, hasNode] = [this.#agent, !events.standing.has('noNode')];
+    const risk = agent && findBondRisk(this.#sealed, { home, agent, hasNode });
+    this.#bondRisk = risk;
+    events.condition('bondAtRisk', risk !== undefined, risk && describeBondRisk(risk, home));
   }
 
   async #see(): Promise<Seen> {
@@ -364,9 +360,17 @@ export class Trading {
   async #show(news: ProvenPeriod['news']): Promise<void> {
     const { home, nodes, agent } = this.#options;
     const market = marketOf(home.chain, news.market);
-    if (market === undefined) return;
+    const view = this.#agent?.inspect({ market: news.market, period: news.period as PeriodIndex });
+    if (market === undefined || view === undefined) return;
     const proven = { ...news, height: this.#known?.height ?? 0n };
-    const whole = await detailed(nodes, market, { proven, account: agent.wallet.account });
+    const { account } = agent.wallet;
+    const told = await detailed(nodes, market, { proven, account });
+    const whole = await addMissedBid(told, {
+      ask: (query) => nodes.ask(query),
+      account,
+      market,
+      view,
+    });
     await this.#learnGreen((whole.sellers ?? []).map(({ account }) => account));
     await this.#learnGreen((whole.contracts ?? []).map(({ seller }) => seller));
     this.#bestOf(() => this.#agent?.see(whole, home.clock.now()));
@@ -462,8 +466,6 @@ const isUnderWay = ({ news: { phase } }: ProvenPeriod): boolean =>
   phase === 'closing' || phase === 'clearing';
 
 const TROUBLE_MS = 3_600_000;
-/** Part of the time for opening after which a person is called. */
-const RISK_PART = 0.25;
 
 /** Periods of one look. */
 const MOST_WATCHED = 8;

@@ -59,6 +59,10 @@ export const INPUT_CODES = {
   ),
   NOT_REVEALED: code('A sealed bid was not revealed in time; its bond is forfeited.', 'sender'),
   WRONG_PERIOD: code('This delivery period is not accepting orders at the moment.', 'sender'),
+  ORDER_VOID: code(
+    'The market set the order aside after an outage or a late reveal. That cost nothing.',
+    'sender',
+  ),
   WRONG_PHASE: code(
     'The transaction came too early or too late for this phase of the delivery period.',
     'sender',

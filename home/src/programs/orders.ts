@@ -294,7 +294,7 @@ export class Orders {
 
 /** Only traded energy stays counted, unless a bond was lost or the result is unknown. */
 function computeFinalCost(market: MarketConfig, stored: Stored, order: MyOrder): string {
-  if (order.code === 'NOT_REVEALED' || order.code === 'OUTCOME_UNKNOWN') return stored.cost;
+  if (order.outcome === 'forfeited' || order.code === 'OUTCOME_UNKNOWN') return stored.cost;
   const price = largest(BigInt(order.price), BigInt(order.filledPrice ?? 0));
   return String(computeCost(market, { energyWh: BigInt(order.filledWh), price }));
 }

@@ -49,7 +49,6 @@ interface Connections {
   readonly note: (event: AgentEvent) => void;
 }
 
-const COSTS_BOND: ReadonlySet<AgentEvent['what']> = new Set(['forfeited', 'lostOpening']);
 /** How long a node has for what it took, as a part of a period and at least, wall ms. */
 const PATIENCE_PARTS = 60;
 const LEAST_PATIENCE_MS = 3000;
@@ -64,9 +63,6 @@ export function logEvent(
 ): void {
   const { currency, chain } = home;
   const text = sentenceOf(event, { currency, priceDecimals: chain.priceDecimals });
-  if (COSTS_BOND.has(event.what)) events.condition('bondAtRisk', true, text);
-  else if (['traded', 'untraded', 'tieOffer'].includes(event.what))
-    events.condition('bondAtRisk', false);
   const weight = needsPerson(event) ? 'warning' : isDetail(event) ? 'detail' : 'news';
   events.tell(weight, 'market', text);
 }

@@ -66,6 +66,7 @@ export function keeperOf(options: OwnerOptions): Keeper {
       read: () => termsIn(readTerms(dir), priceDecimals),
       change: (changes) => void changeTerms(dir, written(changes, priceDecimals)),
     },
+    bondRisk: () => trading.bondRisk,
     attention: () => [...events.standing].map(([about, text]) => ({ about, text })),
     nodes: () => nodes.standing.map(shownNode),
     blame: (node, code) => nodes.blame(node, code),

@@ -261,11 +261,11 @@ class Parts {
 
   get status(): HomeStatus {
     const { settings, home, dir, events } = this.#loaded;
-    const { known, bill } = this.#trading;
+    const { known, bill, bondRisk } = this.#trading;
     return statusOf({
       ...{ name: settings.name, account: this.account, home, events, url: this.url },
       isPaused: readTerms(dir).paused,
-      trading: { known, bill, market: this.#market },
+      trading: { known, bill, bondRisk, market: this.#market },
       audit: this.#auditing.status,
       confirmation: this.#auditing.checks.confirmation,
       meter: this.#gauge,

@@ -13,13 +13,14 @@ import type { Counter } from '../meters/counter.js';
 import type { NodeStanding } from '../../../client/src/nodes.js';
 import type { Known, Trading } from '../../../client/src/trading/trading.js';
 import { isRealTime, readWallMs } from '../../../client/src/agent/clock.js';
+import { explainLoss, type LossReason } from '../../../client/src/my/loss.js';
 
 export interface StatusOptions {
   readonly name: string;
   readonly account: string;
   readonly home: HomeChain;
   readonly isPaused: boolean;
-  readonly trading: Pick<Trading, 'known' | 'market' | 'bill'>;
+  readonly trading: Pick<Trading, 'bondRisk' | 'known' | 'market' | 'bill'>;
   readonly meter: {
     readonly about: string;
     readonly counter: Pick<Counter, 'newest' | 'heardAt'>;
@@ -58,6 +59,8 @@ export interface HomeStatus {
   readonly today: {
     /** More than with the grid alone. */
     readonly earned: string;
+    /** Present if `earned` is negative: what caused that. */
+    readonly losses?: readonly LossReason<string>[];
     readonly sold: string;
     readonly bought: string;
   };
@@ -105,7 +108,10 @@ export function statusOf(options: StatusOptions): HomeStatus {
   return {
     ...{ name, account, chain: home.name, isPaused },
     attention: [
-      ...events.standing.values(),
+      // The warning about the bond already says that no node responds.
+      ...[...events.standing].flatMap(([name, text]) =>
+        name === trading.bondRisk?.cause ? [] : text,
+      ),
       ...[meter.wrong, meter.stalled].filter((text) => text !== undefined),
       ...(devices?.attention ?? []),
       ...(options.sources?.attention ?? []),
@@ -154,9 +160,16 @@ const cents = (value: bigint, priceDecimals: number): bigint =>
 
 function todayOf({ home, trading }: StatusOptions): HomeStatus['today'] {
   // Not a day long: twice a year days have other lengths.
-  const { money, gridOnly, soldWh, boughtWh } = trading.bill.sum(todayMs(home), home.clock.now());
+  const span = [todayMs(home), home.clock.now()] as const;
+  const { money, gridOnly, soldWh, boughtWh } = trading.bill.sum(...span);
+  const print = (value: bigint): string => printFixed(cents(value, home.chain.priceDecimals), 2);
+  const earned = print(money - gridOnly);
+  const losses = explainLoss(money - gridOnly, trading.bill.between(...span)).map(
+    ({ cause, amount }) => ({ cause, amount: print(amount) }),
+  );
   return {
-    earned: printFixed(cents(money - gridOnly, home.chain.priceDecimals), 2),
+    earned,
+    ...(earned.startsWith('-') && { losses }),
     sold: printMinimal(soldWh, 3),
     bought: printMinimal(boughtWh, 3),
   };

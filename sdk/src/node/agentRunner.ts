@@ -1,5 +1,6 @@
 // Runs the home program's agent in this process, for manual orders only. It knows how each market
 // seals, reveals, signs and confirms. Its transactions get their signature on the way out.
+import { present } from '../../../core/src/assert.js';
 import { type PublicKey, printAccount } from '../../../core/src/ids.js';
 import { type ListingTerms, listingBytes } from '../../../core/src/listing.js';
 import type { MarketConfig } from '../../../core/src/markets.js';
@@ -9,6 +10,7 @@ import { readSendingMs } from '../../../client/src/agent/clock.js';
 import { CARRIERS } from '../../../client/src/agent/fate.js';
 import { type Keep, MemoryKeep } from '../../../client/src/agent/keep.js';
 import type { Place } from '../../../client/src/agent/meeting.js';
+import { addMissedBid, type Bidder } from '../../../client/src/agent/missedBid.js';
 import { type Caller, fetchPeriod } from '../../../client/src/agent/news.js';
 import { isOver, Outbox, type Parcel, type Submitted } from '../../../client/src/agent/outbox.js';
 import { tradedOf } from '../../../client/src/agent/outcome.js';
@@ -195,7 +197,13 @@ export class AgentRunner {
     for (const at of this.#agent.watched(clock.now())) {
       const news = await fetchPeriod(this.#client, { ...at, account });
       const order = news.order && { ...news.order, traded: tradedOf(account, news.trades) };
-      this.#agent.see({ ...news, order }, clock.now());
+      const market = present(
+        this.markets.find((one) => one.id === at.market),
+        'a watched market',
+      );
+      const view = this.inspect(at as Place);
+      const bidder: Bidder = { ask: (query) => query(this.#client), account, market, view };
+      this.#agent.see(await addMissedBid({ ...news, order }, bidder), clock.now());
     }
   }
 

@@ -5,12 +5,13 @@ import { present } from '../../../core/src/assert.js';
 import { printAccount } from '../../../core/src/ids.js';
 import { hasTrait } from '../../../core/src/mechanismTraits.js';
 import { DAY_MS } from '../../../core/src/time.js';
-import { findFate } from '../../../client/src/agent/fate.js';
+import { type Fate, findFate } from '../../../client/src/agent/fate.js';
 import { MemoryKeep } from '../../../client/src/agent/keep.js';
 import type { Place } from '../../../client/src/agent/meeting.js';
 import { findPlace } from '../../../client/src/agent/wish.js';
 import { bytesOf } from '../../../client/src/sending/transactions.js';
 import { type ErrorCode, ProtocolError } from '../errors.js';
+import { formatFate } from '../fate.js';
 import { chooseKey, createRandomHex, parseOrder, refuse } from '../requests.js';
 import type { CallOptions } from '../transport.js';
 import type { Order, OrderRequest, PlacedOrder, WriteOptions } from '../types.js';
@@ -20,7 +21,7 @@ import type { Unsigned } from './sender.js';
 import { findNextPeriod, Queue, refreshClock, type Session } from './session.js';
 
 /** Integers are decimal strings in base units. */
-interface StoredOrder {
+interface StoredOrder extends Fate {
   readonly key: string;
   /** The request, to refuse another one under the same key. */
   readonly intent: string;
@@ -30,11 +31,6 @@ interface StoredOrder {
   readonly side: Order['side'];
   readonly energyWh: string;
   readonly price: string;
-  state: Order['state'];
-  isFinal: boolean;
-  filledWh: string;
-  filledPrice: string | null;
-  code: ErrorCode | null;
   /** The code with which the chain refused it. */
   refusal?: ErrorCode;
 }
@@ -226,11 +222,7 @@ export class Orders {
       side: order.side,
       kwh: kwh.format(order.energyWh),
       price: price.format(order.price),
-      state: order.state,
-      isFinal: order.isFinal,
-      filledKwh: kwh.format(order.filledWh),
-      filledPrice: order.filledPrice === null ? null : price.format(order.filledPrice),
-      code: order.code,
+      ...formatFate(order, this.#session.units),
     };
   }
 
@@ -274,9 +266,7 @@ export class Orders {
       );
       const order = { ...stored, id: stored.key, start: String(stored.startMs) };
       const view = runner.inspect(locate(stored));
-      const fate = findFate({ order, view, nowMs, market, findRefusal });
-      const { state, isFinal, filledWh, filledPrice, code } = fate;
-      Object.assign(stored, { state, isFinal, filledWh, filledPrice, code });
+      Object.assign(stored, findFate({ order, view, nowMs, market, findRefusal }));
     }
   }
 

@@ -1,7 +1,10 @@
 // What needs a person, once and on every view: what it is, and what to do.
+import type { JSX } from 'preact';
 import type { MyHomeAnswer } from '../../../client/src/my/my.js';
 import { homeNotesPart } from '../../../messages/generated/homeNotes.js';
 import { selectWords } from '../show/language.js';
+import { clock } from '../show/numbers.js';
+import { formatSmallMoney } from '../show/smallMoney.js';
 import { useMy, useTold } from '../source/live.js';
 import { hrefOf } from '../source/route.js';
 import { maySetUp } from '../source/who.js';
@@ -38,12 +41,27 @@ const SUBJECTS: Readonly<Record<string, 'meter' | 'trust'>> = {
   missingSignatures: 'trust',
 };
 
+const bondWords = selectWords(homeNotesPart, 'bondAtRisk');
+
+function Bond({ cause, amount, until }: NonNullable<MyHomeAnswer['bondAtRisk']>): JSX.Element {
+  const { title, text } = bondWords()[cause];
+  return (
+    <p class="note alarm">
+      <b>{title}</b> {text({ amount: formatSmallMoney(amount), time: clock(until) })}
+    </p>
+  );
+}
+
 export function Attention() {
   const home = useMy('my_home', {}).value;
   return (
     <>
       {home?.attention.map(({ about }) => {
         if (about === 'balanceLow') return <Money key={about} home={home} />;
+        if (about === 'bondAtRisk')
+          return home.bondAtRisk && <Bond key={about} {...home.bondAtRisk} />;
+        // The bond's banner already says that no node responds.
+        if (about === home.bondAtRisk?.cause) return null;
         // Today says that it has never reported.
         if (about === 'meterSilent' && !home.meterReported) return null;
         const { title, text } = words()[about];

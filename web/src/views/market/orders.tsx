@@ -1,12 +1,15 @@
 // Own orders with what became of them, each in a sentence; of those that found nobody also what
 // would have helped.
+import type { ComponentChildren, JSX } from 'preact';
 import { useMemo, useState } from 'preact/hooks';
+import type { MyNews } from '../../../../client/src/my/my.js';
 import { DAY_MS } from '../../../../core/src/time.js';
 import { marketPart } from '../../../../messages/generated/market.js';
 import { Seal } from '../../kit/seal.js';
 import { Section } from '../../kit/section.js';
 import { refusalOf } from '../../kit/refusal.js';
 import { selectWords } from '../../show/language.js';
+import { describeMiss, isMiss } from '../../show/missedBids.js';
 import { clock, dayStart, energy, price, shortDay, unit } from '../../show/numbers.js';
 import { poolWords } from '../../show/withPool.js';
 import { useMy, useTold } from '../../source/live.js';
@@ -37,10 +40,8 @@ function textOf(order: Order): string {
       return say.partly({ sell: isSell, kWh: traded, all, at });
     case 'unmatched':
       return say.unmatched({ sell: isSell, kWh: all });
-    case 'forfeited':
-      return say.forfeited;
     default:
-      return order.state === 'void' ? say.void : say.cancelled;
+      return isMiss(order.state) ? describeMiss(order.state) : say.cancelled;
   }
 }
 
@@ -53,24 +54,67 @@ interface OrdersProps {
 
 const FEW = 5;
 
-export function Orders({ market, account, nowMs }: OrdersProps) {
+export function Orders(props: OrdersProps): JSX.Element {
+  return who.value?.home === undefined ? <List {...props} news={[]} /> : <HomeList {...props} />;
+}
+
+/** About a day of bids and results. */
+const NEWS = { limit: '200' };
+
+function HomeList(props: OrdersProps): JSX.Element {
+  const { news = [] } = useMy('my_news', NEWS).value ?? {};
+  return <List {...props} news={news.filter(({ market }) => market === props.market.id)} />;
+}
+
+interface ListProps extends OrdersProps {
+  readonly news: readonly MyNews[];
+}
+
+interface Row {
+  readonly key: string;
+  readonly period: number;
+  readonly content: ComponentChildren;
+}
+
+/** The chain has no order for a bid that was not sent, so the home's news complete its list. */
+function listRows(orders: readonly Order[], { news, market, account }: ListProps): readonly Row[] {
+  const missed = news.flatMap((one): Row[] => {
+    if (!isMiss(one.what)) return [];
+    const content = describeMiss(one.what, one.what === 'forfeited' ? one.amount : undefined);
+    return [{ key: one.id, period: Number(one.startMs) / Number(market.periodMs), content }];
+  });
+  const booked = orders
+    .filter(
+      (order) => !isMiss(order.state) || !missed.some(({ period }) => `${period}` === order.period),
+    )
+    .map((order) => ({
+      key: `${order.period}${order.id}`,
+      period: Number(order.period),
+      content: <Result order={order} market={market} account={account} />,
+    }));
+  return [...missed, ...booked].sort((a, b) => b.period - a.period);
+}
+
+function List(props: ListProps) {
+  const { market, account, nowMs } = props;
   const [shown, show] = useState(FEW);
   const told = useTold('account_orders', { account }).value;
   const orders = (told?.value.orders ?? []).filter((order) => order.market === market.id);
+  const rows = listRows(orders, props);
   const { title, none, more } = words();
   // Agreements have a list of their own.
   const isElsewhere = hasTrait(market.mechanism, 'negotiatesContracts') && orders.length === 0;
   if (told === undefined || isElsewhere) return null;
   return (
     <Section title={title} aside={<Seal seal={told.seal} />}>
-      {orders.length === 0 && <p class="quiet">{none}</p>}
-      {who.value?.home !== undefined && <Refusals {...{ market, nowMs }} />}
+      {rows.length === 0 && <p class="quiet">{none}</p>}
+      <Refusals {...props} />
       <ul class="rows">
-        {orders.slice(0, shown).map((order) => (
-          <Line key={`${order.period}${order.id}`} {...{ order, market, account, nowMs }} />
+        {rows.slice(0, shown).map((row) => (
+          <Line key={row.key} row={row} market={market} nowMs={nowMs} />
         ))}
       </ul>
-      {orders.length > shown && (
+      {rows.length > shown && (
         <button class="soft" onClick={() => show(shown + 4 * FEW)}>
           {more}
         </button>
@@ -80,12 +124,9 @@ export function Orders({ market, account, nowMs }: OrdersProps) {
 }
 
 /** What the chain did not take at all stands only in the diary of the home. */
-function Refusals({ market, nowMs }: Omit<OrdersProps, 'account'>) {
-  const { news = [] } = useMy('my_news', { limit: '100' }).value ?? {};
+function Refusals({ news, nowMs }: ListProps) {
   const refused = news.flatMap((one) => (one.what === 'refused' ? [one] : []));
-  const recent = refused.filter(
-    (one) => one.market === market.id && Number(one.atMs) > nowMs - DAY_MS,
-  );
+  const recent = refused.filter((one) => Number(one.atMs) > nowMs - DAY_MS);
   return (
     <>
       {recent.slice(0, FEW).map(({ id, startMs, code }) => (
@@ -97,37 +138,42 @@ function Refusals({ market, nowMs }: Omit<OrdersProps, 'account'>) {
   );
 }
 
-interface LineProps extends OrdersProps {
-  readonly order: Order;
-}
-
-function Line({ order, market, account, nowMs }: LineProps) {
-  const startMs = Number(order.period) * Number(market.periodMs);
-  const isShort = order.state === 'unmatched' || order.state === 'partly';
+function Line({ row, market, nowMs }: Omit<OrdersProps, 'account'> & { readonly row: Row }) {
+  const startMs = row.period * Number(market.periodMs);
   return (
     <li>
       <span class="when">
-        <a href={hrefOf('trade', [market.id, order.period])}>
+        <a href={hrefOf('trade', [market.id, String(row.period)])}>
           <b>{clock(startMs)}</b>
         </a>
         {startMs < dayStart(nowMs) && <span class="small quiet why">{shortDay(startMs)}</span>}
       </span>
-      <span class="what">
-        {textOf(order)}
-        {isShort && (
-          <span class="small quiet why">
-            {market.params.residualSharing === true
-              ? poolWords().rest
-              : words().grid({
-                  sell: order.side === 'sell',
-                  isAll: order.state === 'unmatched',
-                })}{' '}
-            {market.mechanism === 'call' && <Helped {...{ order, market, account }} />}
-          </span>
-        )}
-        {order.state === 'forfeited' && <span class="small quiet why">{words().bond}</span>}
-      </span>
+      <span class="what">{row.content}</span>
     </li>
+  );
+}
+
+interface ResultProps extends Omit<OrdersProps, 'nowMs'> {
+  readonly order: Order;
+}
+
+function Result({ order, market, account }: ResultProps): JSX.Element {
+  const isShort = order.state === 'unmatched' || order.state === 'partly';
+  return (
+    <>
+      {textOf(order)}
+      {isShort && (
+        <span class="small quiet why">
+          {market.params.residualSharing === true
+            ? poolWords().rest
+            : words().grid({
+                sell: order.side === 'sell',
+                isAll: order.state === 'unmatched',
+              })}{' '}
+          {market.mechanism === 'call' && <Helped {...{ order, market, account }} />}
+        </span>
+      )}
+    </>
   );
 }
 
@@ -141,7 +187,7 @@ function roundUp(change: bigint): bigint {
  * Held again in the page, by the orders of all: what would have filled this one. Other markets than
  * call clear by other rules.
  */
-function Helped({ order, market, account }: Omit<LineProps, 'nowMs'>) {
+function Helped({ order, market, account }: ResultProps) {
   const asked = { market: market.id, period: order.period, account };
   const quotes = useTold('market_quotes', asked, 0).value?.value.quotes;
   const tick = BigInt(String(market.params.tick));

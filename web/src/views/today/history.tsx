@@ -17,6 +17,7 @@ import { useMy } from '../../source/live.js';
 import { hrefOf } from '../../source/route.js';
 import { storyOf } from '../trade/story.js';
 import { computeFigures, convertDays, convertPeriod, type Figures } from './figures.js';
+import { describeLoss } from './loss.js';
 
 const words = selectWords(todayPart, 'history');
 
@@ -113,7 +114,8 @@ interface TotalsProps {
 
 function Totals({ days, earlier, before }: TotalsProps) {
   if (days.length === 0) return null;
-  const now = printFigures(computeFigures(days));
+  const figures = computeFigures(days);
+  const now = printFigures(figures);
   const then = earlier.length === 0 ? undefined : printFigures(computeFigures(earlier));
   const names = (Object.keys(now) as (keyof typeof now)[]).filter((name) => now[name]);
   return (
@@ -123,6 +125,9 @@ function Totals({ days, earlier, before }: TotalsProps) {
           <dt>{words()[name]}</dt>
           <dd>
             {now[name]}
+            {name === 'worse' && (
+              <small>{describeLoss({ saved: figures.saved, bills: days })}</small>
+            )}
             {then?.[name] && (
               <small>
                 {describeSpan(before, true)}: {then[name]}

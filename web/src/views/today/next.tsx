@@ -3,6 +3,7 @@ import { useEffect, useState } from 'preact/hooks';
 import type { MyPlan, MyTerms } from '../../../../client/src/my/my.js';
 import { defer } from '../../kit/deferred.js';
 import { Section } from '../../kit/section.js';
+import { describeMiss, isMiss } from '../../show/missedBids.js';
 import { clock, energy, price } from '../../show/numbers.js';
 import { describeUnmatched } from '../../show/withPool.js';
 import { isMetered } from '../../show/withoutTrading.js';
@@ -32,6 +33,7 @@ function reasonOf({ by, program, side, lasts }: MyPlan): string {
 }
 
 function quietOf(plan: MyPlan): string | undefined {
+  if (isMiss(plan.outcome)) return describeMiss(plan.outcome, plan.forfeited);
   if (plan.state === 'untraded')
     return hasResidualSharing() ? describeUnmatched() : nextWords().untraded;
   return plan.side === null ? describeQuiet(plan) : undefined;

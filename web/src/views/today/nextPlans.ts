@@ -9,6 +9,8 @@ export const selectNextPlans = (plans: readonly MyPlan[]): readonly MyPlan[] =>
     .filter(({ side, why, by }, i) => {
       const before = plans[i - 1];
       if (by === 'owner' && side !== null) return true;
+      // An order that traded nothing does not stand for the plans after it.
+      if (before?.outcome !== undefined) return true;
       return side !== before?.side || why !== before.why || by !== before.by;
     })
     .slice(0, MAX_LINES);

@@ -5,5 +5,6 @@ export { Devices } from './devices.js';
 export { FirstDay } from './firstDay.js';
 export { Flow } from './flow.js';
 export { History } from './history.js';
+export { Loss } from './loss.js';
 export { Next } from './next.js';
 export { Spare } from './spare.js';

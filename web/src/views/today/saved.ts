@@ -21,5 +21,9 @@ interface MonthOf {
   readonly todayMs: number;
 }
 
-export const savedInMonth = ({ days, today, todayMs }: MonthOf): bigint | undefined =>
-  savedIn([...days.filter(({ start }) => Number(start) < todayMs), ...today]);
+export const listMonth = ({ days, today, todayMs }: MonthOf): readonly MyPeriod[] => [
+  ...days.filter(({ start }) => Number(start) < todayMs),
+  ...today,
+];
+
+export const savedInMonth = (month: MonthOf): bigint | undefined => savedIn(listMonth(month));

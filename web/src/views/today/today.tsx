@@ -12,7 +12,7 @@ import { isMetered } from '../../show/withoutTrading.js';
 import { useMy, useTold } from '../../source/live.js';
 import { hrefOf } from '../../source/route.js';
 import { hasResidualSharing, maySetUp, who } from '../../source/who.js';
-import { savedIn, savedInMonth } from './saved.js';
+import { listMonth, savedIn, savedInMonth } from './saved.js';
 import { todayWords } from './words.js';
 
 const loadParts = () => import('./parts.js');
@@ -20,6 +20,7 @@ const Devices = defer(async () => (await loadParts()).Devices);
 const FirstDay = defer(async () => (await loadParts()).FirstDay);
 const Flow = defer(async () => (await loadParts()).Flow);
 const History = defer(async () => (await loadParts()).History);
+const Loss = defer(async () => (await loadParts()).Loss);
 const Next = defer(async () => (await loadParts()).Next);
 const PriceChanges = defer(async () => (await loadParts()).PriceChanges);
 const SharingNote = defer(async () => (await loadParts()).SharingNote);
@@ -82,7 +83,8 @@ function OwnDay({ first }: { readonly first: MyHomeAnswer }) {
   const before = { from: String(monthStart(nowMs)), to: String(fromMs), by: 'day' } as const;
   const { periods: days = [] } = useMy('my_periods', before, MONTH_EVERY_MS).value ?? {};
   const { periods = [] } = day.value ?? {};
-  const savedThisMonth = savedInMonth({ days, today: periods, todayMs: fromMs });
+  const month = { days, today: periods, todayMs: fromMs };
+  const [savedToday, savedThisMonth] = [savedIn(periods), savedInMonth(month)];
   const history = market && meterReported && (
     <History nowMs={nowMs} periodMs={Number(market.periodMs)} />
   );
@@ -91,9 +93,11 @@ function OwnDay({ first }: { readonly first: MyHomeAnswer }) {
       <div class={flow === null && meterReported ? undefined : 'half'}>
         <Trouble of={day.trouble} />
         {day.value !== undefined && (isPrepaid || !meterReported) && (
-          <Sentence saved={savedIn(periods)} hasMeter={meterReported} />
+          <Sentence saved={savedToday} hasMeter={meterReported} />
         )}
+        <Loss saved={savedToday} bills={periods} />
         {savedThisMonth !== undefined && <p class="quiet">{describeMonth(savedThisMonth)}</p>}
+        {savedThisMonth !== savedToday && <Loss saved={savedThisMonth} bills={listMonth(month)} />}
         {isPrepaid ? <Account account={home.account} /> : <SharingNote />}
         {!meterReported && maySetUp() && (
           <a class="button field" href={hrefOf('settings', ['meter'])}>
