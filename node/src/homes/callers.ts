@@ -41,7 +41,7 @@ export class Callers {
 
   #open(account: string): Session {
     const [reads, vital] = [new Budget(this.#share), new Budget(this.#share)];
-    return { ...sessionOf([account]), reads, vital };
+    return { ...sessionOf([account]), reads, vital, reveals: new Budget(this.#share) };
   }
 
   /** Of somebody with an invitation: all of them have one part. */

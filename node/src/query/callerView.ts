@@ -16,7 +16,7 @@ function createCallerView(view: NodeView, { archive, resume, pace }: Call): Node
   /** Runs in the client's turn, and charges for what the caller does with the result. */
   const wait = <T>(query: (inTurn: Pace) => Promise<T> | T): Promise<T> =>
     pace.run(async () => {
-      const inTurn: Pace = { run: UNPACED.run, spend: (ms) => pace.spend(ms) };
+      const inTurn: Pace = { run: UNPACED.run, spend: (...times) => pace.spend(...times) };
       await beginSlice(pace);
       const result = await resume(() => query(inTurn));
       await beginSlice(pace);

@@ -2,7 +2,7 @@
 // (decision 0018). A query that meets a packed part of the archive is abandoned, and runs again
 // once that part is unpacked. So it must change nothing before it has read.
 import { setImmediate as pause } from 'node:timers/promises';
-import type { Pace } from '../../../rpc/src/server/budget.js';
+import { type Pace, startStopwatch } from '../../../rpc/src/server/budget.js';
 import type { BlockParts, Bundle } from './parts.js';
 
 /** A slice ends after the first block that ends later than this, wall ms. */
@@ -17,8 +17,8 @@ export const UNPACED: Pace = { run: (work) => work(), spend: () => undefined };
  */
 export async function beginSlice(pace: Pace): Promise<void> {
   await pause();
-  const startedMs = performance.now();
-  process.nextTick(() => pace.spend(performance.now() - startedMs));
+  const stopwatch = startStopwatch();
+  process.nextTick(() => pace.spend(...stopwatch()));
 }
 
 interface Wanted {

@@ -90,6 +90,7 @@ export const accountMethods = {
   }),
   account_find: method({
     scope: 'read',
+    precedesReveal: () => true,
     household: true,
     summary:
       "Returns the account that a key signs for. An account id derives from the account's " +

@@ -75,6 +75,7 @@ const validator = z.object({
 export const chainMethods = {
   chain_parameters: method({
     scope: 'read',
+    precedesReveal: () => true,
     household: true,
     summary: 'Returns the chain parameters in force.',
     params: none,

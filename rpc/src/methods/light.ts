@@ -46,6 +46,7 @@ const ancestor = z.object({
 export const lightMethods = {
   light_path: method({
     scope: 'read',
+    precedesReveal: ({ toHeight, ancestorHeight }) => (toHeight ?? ancestorHeight) === undefined,
     household: true,
     summary:
       `Returns at most ${MAX_LIGHT_HOPS} headers that take a light client from a trusted ` +
@@ -87,6 +88,7 @@ export const lightMethods = {
   }),
   light_leaves: method({
     scope: 'read',
+    precedesReveal: () => true,
     household: true,
     summary: 'Returns state leaves, each proved present or absent under one header.',
     params: z.strictObject({

@@ -99,6 +99,7 @@ export const mandateMethods = {
 
   aggregator_mandates: method({
     scope: 'read',
+    precedesReveal: () => true,
     household: true,
     summary: 'Lists the households that an aggregator may bid for, or has a bid to reveal for.',
     params: z.strictObject({

@@ -6,7 +6,7 @@ import type { Sight } from './sight.js';
 import type { NodeView } from './view.js';
 
 export interface MethodOf<P extends z.ZodObject, R extends z.ZodType>
-  extends Pick<Method, 'scope' | 'isVital' | 'quick' | 'print'> {
+  extends Pick<Method, 'scope' | 'isVital' | 'precedesReveal' | 'quick' | 'print'> {
   /** A home may ask this over its link to a node, where its key is its token. */
   readonly household?: true;
   readonly summary: string;

@@ -113,6 +113,7 @@ type Question = z.output<typeof question>;
 export const periodMethods = {
   market_period: method({
     scope: 'read',
+    precedesReveal: () => true,
     household: true,
     summary: "Returns a market's delivery period; by default the one that is accepting orders.",
     params: question,

@@ -75,13 +75,13 @@ const guard = (method: Method, meters: Meters): Method => ({
 });
 
 function bound(method: AnyMethod, view: NodeView, meters: Meters): Method {
-  const { scope, params, isVital, quick, print, forHomes } = method;
+  const { scope, params, isVital, precedesReveal, quick, print, forHomes } = method;
   // Vital methods read no old blocks, and some change the node.
   const run: AnyMethod['run'] = (_, asked, caller) =>
     isVital || view.runCall === undefined
       ? method.run(view, asked, caller)
-      : view.runCall((own) => method.run(own, asked, caller), caller.session.reads);
-  const common = { scope, params, isVital, quick, print };
+      : view.runCall((own) => method.run(own, asked, caller), caller.budget ?? caller.session.reads);
+  const common = { scope, params, isVital, precedesReveal, quick, print };
   if (forHomes === 'same') return { ...common, call: (caller, asked) => run(view, asked, caller) };
   return {
     ...common,

@@ -64,6 +64,7 @@ export const txMethods = {
   }),
   tx_get: method({
     scope: 'read',
+    precedesReveal: () => true,
     household: true,
     summary:
       'Returns the status of a transaction. One that this node accepted ends as final, or as ' +

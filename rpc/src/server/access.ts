@@ -30,6 +30,8 @@ export interface Session {
   readonly reads: Budget;
   /** Of its own, so that status and transactions go on where reads of the token wait. */
   readonly vital: Budget;
+  /** For the reads that precede a reveal; absent: the session reveals no bids. */
+  readonly reveals?: Budget;
   /** Its open WebSockets, or streams of a home. */
   readonly sockets: Set<Unread>;
 }
@@ -68,6 +70,7 @@ export function createAccess(tokens: readonly TokenEntry[], share = new Share())
       accounts: new Set(entry.accounts ?? []),
       reads: new Budget(share, entry.isExempt),
       vital: new Budget(share, entry.isExempt),
+      reveals: new Budget(share, entry.isExempt),
       sockets: new Set<Unread>(),
     },
   }));

@@ -16,12 +16,35 @@ import { type Fault, refusal } from '../protocol/envelope.js';
 export interface Timing {
   now(): number;
   sleep(ms: number): Promise<void>;
+  /** The processor time that the process has used; absent: as much as has passed. */
+  cpuMs?(): number;
+}
+
+function readProcessCpuMs(): number {
+  const { user, system } = process.cpuUsage();
+  return (user + system) / 1000;
 }
 
 const realTiming: Timing = {
   now: () => performance.now(),
   sleep: (ms) => new Promise((resolve) => setTimeout(resolve, ms)),
+  // Windows counts processor time in ticks that are longer than most requests.
+  ...(process.platform !== 'win32' && { cpuMs: readProcessCpuMs }),
 };
+
+type Stopwatch = () => [workedMs: number, stalledMs: number];
+
+/** Separates work from the time in which the process waited for a processor or a disk. */
+export function startStopwatch(timing: Timing = realTiming): Stopwatch {
+  const readCpuMs = (): number => timing.cpuMs?.() ?? timing.now();
+  const [startMs, startCpuMs] = [timing.now(), readCpuMs()];
+  return () => {
+    const passedMs = timing.now() - startMs;
+    // The processor time includes other threads.
+    const workedMs = Math.min(passedMs, readCpuMs() - startCpuMs);
+    return [workedMs, passedMs - workedMs];
+  };
+}
 
 /** Work for a client hands the loop back at least this often. */
 const SLICE_MS = 8;
@@ -34,8 +57,8 @@ const nextTurn = (): Promise<void> => new Promise((resolve) => setImmediate(reso
 export interface Pace {
   /** Runs one piece of work at a time, each once the client has time left. Throws RPC_LIMIT. */
   run<T>(work: () => Promise<T>): Promise<T>;
-  /** Charges for time of the event loop, wall ms. */
-  spend(ms: number): void;
+  /** Charges for work. The time for which it stalled is neither charged nor shared out. */
+  spend(ms: number, stalledMs?: number): void;
 }
 
 const USED_UP = "this client has used up its share of the node's processing time";
@@ -56,9 +79,9 @@ export class Share {
   }
 
   /** The time since the last call pays for what was used: an equal part each, the modest first. */
-  pay(): void {
+  pay(stalledMs = 0): void {
     const now = this.timing.now();
-    let leftMs = ((now - this.#paidAt) * this.percent) / 100;
+    let leftMs = (Math.max(0, now - this.#paidAt - stalledMs) * this.percent) / 100;
     this.#paidAt = now;
     const users = [...this.users].sort((a, b) => a.usedMs - b.usedMs);
     for (const [i, user] of users.entries()) {
@@ -81,7 +104,7 @@ export class Budget implements Pace {
   #lastWork: Promise<unknown> = Promise.resolve();
   readonly withoutRefusal: Pace = {
     run: (work) => this.run(work, Number.POSITIVE_INFINITY),
-    spend: (ms) => this.spend(ms),
+    spend: (ms, stalledMs) => this.spend(ms, stalledMs),
   };
 
   /** An exempt budget is charged nothing, and so never waits. Its work still goes in slices. */
@@ -94,9 +117,13 @@ export class Budget implements Pace {
     return this.#share.timing.now();
   }
 
-  spend(ms: number): void {
+  startStopwatch(): Stopwatch {
+    return startStopwatch(this.#share.timing);
+  }
+
+  spend(ms: number, stalledMs = 0): void {
     if (this.#isExempt) return;
-    this.#share.pay();
+    this.#share.pay(stalledMs);
     this.usedMs += ms;
     this.#share.users.add(this);
   }
@@ -171,14 +198,20 @@ export class Slices {
   readonly #budget: Budget;
   /** Paid for in another way: hands the loop back, and need not wait for a turn. */
   readonly #isPaid: boolean;
-  #since: number;
+  #since = 0;
+  #stopwatch: Stopwatch | undefined;
   /** Of the slices that have ended. */
   spentMs = 0;
 
   constructor(budget: Budget, isPaid = false) {
     this.#budget = budget;
     this.#isPaid = isPaid;
-    this.#since = budget.now();
+    this.#begin();
+  }
+
+  #begin(): void {
+    this.#since = this.#budget.now();
+    if (!this.#isPaid) this.#stopwatch = this.#budget.startStopwatch();
   }
 
   /** Whether it may begin without waiting. */
@@ -200,14 +233,13 @@ export class Slices {
   async without<T>(wait: Promise<T>): Promise<T> {
     this.end();
     const result = await wait;
-    this.#since = this.#budget.now();
+    this.#begin();
     return result;
   }
 
   end(): void {
-    const now = this.#budget.now();
-    this.spentMs += now - this.#since;
-    if (!this.#isPaid) this.#budget.spend(now - this.#since);
-    this.#since = now;
+    this.spentMs += this.#budget.now() - this.#since;
+    if (this.#stopwatch !== undefined) this.#budget.spend(...this.#stopwatch());
+    this.#begin();
   }
 }

@@ -68,7 +68,7 @@ export function createDispatch(options: DispatchOptions): Dispatch {
   const table: Table = { methods: new Map(Object.entries(options.methods)), options };
   const { vitalUs = RPC_VITAL_US } = options;
   return async (text, context) => {
-    const { reads, vital } = context.session;
+    const { reads, vital, reveals = reads } = context.session;
     const untilMs = vital.now() + RPC_PATIENCE_MS;
     vital.spend(text.length / READ_PER_MS);
     // Before anything is read: a megabyte of nonsense is work too.
@@ -85,8 +85,10 @@ export function createDispatch(options: DispatchOptions): Dispatch {
     }
     const isVital = requests.every((one) => methodOf(table, one)?.isVital === true);
     if (isVital) vital.spend((requests.length * vitalUs) / 1000);
-    const slices = new Slices(reads, isVital);
-    const started = await startAll({ table, context, slices, untilMs }, requests);
+    const budget = requests.every((one) => precedesReveal(table, one)) ? reveals : reads;
+    const slices = new Slices(budget, isVital);
+    const work = { table, context: { budget, ...context }, slices, untilMs };
+    const started = await startAll(work, requests);
     if (!Array.isArray(json)) return started[0];
     const answers = (await Promise.all(started)).filter((answer) => answer !== undefined);
     return answers.length === 0 ? undefined : `[${answers.join(',')}]`;
@@ -129,7 +131,7 @@ function keepIds(requests: readonly unknown[], text: string): void {
 
 interface Work {
   readonly table: Table;
-  readonly context: CallContext;
+  readonly context: Required<CallContext>;
   readonly slices: Slices;
   /** When calls are refused whose turn has not come. */
   readonly untilMs: number;
@@ -156,7 +158,7 @@ async function startAll(
       ? size > maxReplyBytes
         ? refuse(table, request, tooMuch(maxReplyBytes))
         : performCall(table, request, context)
-      : refuse(table, request, context.session.reads.refusal());
+      : refuse(table, request, context.budget.refusal());
     if (typeof answer === 'string') size += answer.length;
     const isLate = answer instanceof Promise && methodOf(table, request)?.isVital !== true;
     started.push(isLate ? answer.then((text) => countLate(request, text)) : answer);
@@ -172,6 +174,13 @@ const tooMuch = (limit: number): Fault =>
 
 const methodOf = ({ methods }: Table, request: unknown): Method | undefined =>
   isObject(request) ? methods.get(request.method as string) : undefined;
+
+function precedesReveal(table: Table, request: unknown): boolean {
+  const method = methodOf(table, request);
+  if (method?.precedesReveal === undefined) return method?.isVital === true;
+  const { params } = request as JsonObject;
+  return method.precedesReveal(isObject(params) ? params : {});
+}
 
 function refuse(table: Table, request: unknown, why: Fault): Answer {
   const name = methodOf(table, request) ? String((request as JsonObject).method) : '';

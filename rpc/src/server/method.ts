@@ -31,6 +31,8 @@ export interface CallContext {
   readonly session: Session;
   /** undefined over plain HTTP. */
   readonly subscriber: Subscriber | undefined;
+  /** What the call is charged to; absent: the session's `reads`. */
+  readonly budget?: Session['reads'];
 }
 
 type Named = Readonly<Record<string, unknown>>;
@@ -40,6 +42,8 @@ export interface Method {
   readonly params: z.ZodObject;
   /** Cheap, and needed most when a node is busy: does not wait for reads of the same token. */
   readonly isVital?: boolean | undefined;
+  /** Whether a bidder makes this call before it reveals. The parameters are not checked yet. */
+  readonly precedesReveal?: ((params: Named) => boolean) | undefined;
   /** A check by hand in place of the schema, where speed matters; undefined: ask the schema. */
   readonly quick?: ((params: Named) => Named | undefined) | undefined;
   /** JSON of the result by hand, likewise; undefined: encode it. */

@@ -230,9 +230,9 @@ function addRoutes(app: FastifyInstance, shared: Shared): void {
     const session = sessionOf(shared, request);
     if (session === undefined || !hasScope(session.scopes, 'read'))
       return refuse(reply, 401, 'no token');
-    const startedMs = session.vital.now();
+    const stopwatch = session.vital.startStopwatch();
     const text = await port.metrics();
-    session.vital.spend(session.vital.now() - startedMs);
+    session.vital.spend(...stopwatch());
     return reply.type('text/plain; version=0.0.4; charset=utf-8').send(text);
   });
   for (const path of ['/', '/:file'])

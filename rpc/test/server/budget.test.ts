@@ -4,20 +4,25 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { z } from 'zod';
 import { RPC_BURST_MS, RPC_PATIENCE_MS, RPC_SHARE_PERCENT } from '../../../core/src/limits.js';
-import { Budget, Share, type Timing } from '../../src/server/budget.js';
+import { Budget, Share, startStopwatch, type Timing } from '../../src/server/budget.js';
 import { createClient } from '../../src/client/typedClient.js';
 import { createDispatch } from '../../src/server/dispatch.js';
 import { type CallContext, type Method } from '../../src/server/method.js';
-import { fixture } from './fixture.js';
+import { fixture, stillTiming } from './fixture.js';
 
 /** Time that passes by what is done and by what is waited for. */
 class Clock implements Timing {
   nowMs = 0;
+  stalledMs = 0;
   readonly #sleepers: { readonly atMs: number; readonly wake: () => void }[] = [];
 
   now(): number {
     return this.nowMs;
   }
+
+  cpuMs(): number {
+ return this.nowMs - this.stalledMs;
+}
 
   sleep(ms: number): Promise<void> {
     return new Promise((wake) => {
@@ -60,11 +65,17 @@ function desk(vitalUs?: number) {
       clock.nowMs += 40;
       return 'read';
     }),
+    stalled: define(() => {
+      clock.nowMs += 1000;
+      clock.stalledMs += 990;
+      return 'read';
+    }),
+    phase: { ...define(() => { clock.nowMs += 40; return 'reveal'; }), precedesReveal: () => true },
     status: define(() => 'up', true),
   };
   const dispatch = createDispatch({ methods, ...(vitalUs && { vitalUs }) });
   const token = () => {
-    const budgets = { reads: new Budget(share), vital: new Budget(share) };
+    const budgets = { reads: new Budget(share), vital: new Budget(share), reveals: new Budget(share) };
     const session = { scopes: new Set(['read']), accounts: new Set(), ...budgets };
     const context = { session } as unknown as CallContext;
     return async (name: string, count?: number): Promise<readonly Answered[]> => {
@@ -153,6 +164,49 @@ test('status answers while reads of the same token wait', async () => {
   assert.equal(slowestMs, 0);
 });
 
+test('a client is charged for its work, but not for the time in which the node stalled', async () => {
+  const at = desk();
+  const ask = at.token();
+  const reads = loop(at, () => ask('stalled'), 10_000);
+  await at.clock.runUntil(10_000);
+  assert.deepEqual(reads, { served: 10, refused: [] });
+  const budget = new Budget(new Share(at.clock));
+  for (let i = 0; i < 20; i++) {
+    at.clock.nowMs += 1000;
+    budget.spend(10, 990);
+  }
+  assert.ok(!budget.isFree(), 'stalled time has paid for the work');
+});
+
+test('the reads before a reveal get no more than the share', async () => {
+  const at = desk();
+  const ask = at.token();
+  const loops = ['read', 'phase', 'phase'].map((name) => loop(at, () => ask(name), 10_000));
+  await at.clock.runUntil(10_000);
+  const served = loops.reduce((sum, one) => sum + one.served, 0);
+  assert.ok(served <= fair(10_000) + RPC_BURST_MS / 40 + 3, `${served}`);
+});
+
+test('the reads before a reveal are served when a token has used up its share', async (t) => {
+  const timing = stillTiming();
+  const { server, view } = await fixture({ timing });
+  t.after(() => server.close());
+  const client = createClient({ url: await server.listen(), token: 'reader' });
+  const tip = view.tip.bind(view);
+  view.tip = () => {
+    timing.nowMs += 60_000;
+    return tip();
+  };
+  await client.call('chain_supply', {});
+  view.tip = tip;
+  const isRefused = (method: string, params = {}): Promise<boolean> =>
+    client.callAny(method, params).then(() => false, ({ code }) => code === 'RPC_LIMIT');
+  for (const method of ['tx_get', 'light_path', 'light_leaves', 'market_period', 'tx_submit'])
+    assert.equal(await isRefused(method), false, method);
+  assert.ok(await isRefused('chain_supply'));
+  assert.ok(await isRefused('light_path', { ancestorHeight: '1' }));
+});
+
 test('another token does not wait for a greedy one, and both in a hurry get the same', async () => {
   const at = desk();
   const [greedy, modest, hurried] = [at.token(), at.token(), at.token()];
@@ -178,9 +232,9 @@ test('fifty clients of a server leave it most of its time', async () => {
   let longestMs = 0;
   // chain_supply reads the tip: here it takes 20 ms.
   view.tip = () => {
-    const startedMs = performance.now();
-    while (performance.now() - startedMs < 20);
-    const tookMs = performance.now() - startedMs;
+    const stopwatch = startStopwatch();
+    while (stopwatch()[0] < 20);
+    const [tookMs] = stopwatch();
     usedMs += tookMs;
     longestMs = Math.max(longestMs, tookMs);
     return tip();
