@@ -43,6 +43,7 @@ const createView = (): NodeView =>
 function countWork(): void {
   const startMs = Math.ceil(performance.now());
   mock.method(performance, 'now', () => startMs + work.blocks);
+  mock.method(process, 'cpuUsage', () => ({ user: work.blocks * 1000, system: 0 }));
   const [{ findStep }, { unpack }] = [ColumnBundle.prototype, RowReader.prototype];
   ColumnBundle.prototype.findStep = function (...asked) {
     const step = findStep.apply(this, asked);

@@ -195,7 +195,7 @@ for (const mechanism of ['neighbourhood', 'reputation'] as const) {
     ]);
   });
 
-  test(`settlement 2.7a, ${mechanism}: an undeclared bid counts as the largest of either side`, () => {
+  test(`settlement 2.7a, ${mechanism}: an undeclared bid counts for either side`, () => {
     const market = new Market(mechanism);
     market.seal([CARL]);
     market.seal([BOB], { side: undefined, energyWh: undefined });

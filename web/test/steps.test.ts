@@ -22,6 +22,8 @@ test('a deposit that comes back tells of a bid taken back, or of one that was op
   const back = { type: 'bond-return', locked: '-5' };
   assert.deepEqual(namesOf(line('2:1:0', '99', back), sealed), ['sealed', 'withdrawn']);
   assert.deepEqual(namesOf(line('3:1:0', '100', back), sealed), ['sealed', 'opened']);
+  assert.deepEqual(namesOf(line('3:1:0', '100', { type: 'lock' }), sealed), ['sealed', 'opened']);
+  assert.deepEqual(namesOf(line('4:0:0', '200', back), sealed), ['sealed', 'returned']);
 });
 
 test('lines of one receipt are one step, told by the line that says most', () => {

@@ -57,7 +57,8 @@ const SUBMIT_HELP = `
 In two-round, uniform and continuous markets an order is public immediately. In the other markets it
 is sealed (in call markets, only its price): the chain sees only a hash until you reveal the order.
 The data needed to reveal it is kept in FILE.bids.json beside your key file. Reveal the order in the
-same period, or you lose its bond.
+same period, or you can lose its bond. Where the bond follows the bid (bondByBid), the side and a
+rounded limit of the energy are public.
 
 Examples:
   $ busbar order submit --market spot --side sell --energy 1.5 --price 0.15 \\

@@ -235,7 +235,10 @@ export class Trading {
       this.#sealed = seen.periods.filter(({ news }) => news.isSealed).map(({ news }) => news);
       this.#take(seen);
       this.#verify(seen);
-      for (const { news } of seen.periods) await this.#show(news);
+      // A busy node may refuse the details of another period, which must not hold up a reveal.
+      const rank = ({ news }: ProvenPeriod): number => (news.phase === 'reveal' ? 0 : 1);
+      const periods = [...seen.periods].sort((a, b) => rank(a) - rank(b));
+      for (const { news } of periods) await this.#show(news);
       await this.#meeting?.turn(this.#options.home.clock.now());
       await this.#followTies(seen);
       // What the agent has promised, and has to see to, is known from now on.

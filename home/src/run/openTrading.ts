@@ -127,7 +127,9 @@ export function openTrading(
         ),
       tell: (event) => {
         const market = home.chain.markets.find(({ id }) => id === event.market);
-        if (event.what === 'forfeited' && event.wasSent && market) findPace(market)?.lost();
+        // Sitting periods out would cost more than a bond that follows the bid.
+        if (event.what === 'forfeited' && event.wasSent && market?.params.bondByBid === false)
+          findPace(market)?.lost();
         note(event);
         logEvent(folder, event);
         devices?.steward.note(event);

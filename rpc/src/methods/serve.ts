@@ -80,7 +80,10 @@ function bound(method: AnyMethod, view: NodeView, meters: Meters): Method {
   const run: AnyMethod['run'] = (_, asked, caller) =>
     isVital || view.runCall === undefined
       ? method.run(view, asked, caller)
-      : view.runCall((own) => method.run(own, asked, caller), caller.budget ?? caller.session.reads);
+      : view.runCall(
+          (own) => method.run(own, asked, caller),
+          caller.budget ?? caller.session.reads,
+        );
   const common = { scope, params, isVital, precedesReveal, quick, print };
   if (forHomes === 'same') return { ...common, call: (caller, asked) => run(view, asked, caller) };
   return {

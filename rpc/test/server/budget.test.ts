@@ -21,8 +21,8 @@ class Clock implements Timing {
   }
 
   cpuMs(): number {
- return this.nowMs - this.stalledMs;
-}
+    return this.nowMs - this.stalledMs;
+  }
 
   sleep(ms: number): Promise<void> {
     return new Promise((wake) => {
@@ -70,12 +70,22 @@ function desk(vitalUs?: number) {
       clock.stalledMs += 990;
       return 'read';
     }),
-    phase: { ...define(() => { clock.nowMs += 40; return 'reveal'; }), precedesReveal: () => true },
+    phase: {
+      ...define(() => {
+        clock.nowMs += 40;
+        return 'reveal';
+      }),
+      precedesReveal: () => true,
+    },
     status: define(() => 'up', true),
   };
   const dispatch = createDispatch({ methods, ...(vitalUs && { vitalUs }) });
   const token = () => {
-    const budgets = { reads: new Budget(share), vital: new Budget(share), reveals: new Budget(share) };
+    const budgets = {
+      reads: new Budget(share),
+      vital: new Budget(share),
+      reveals: new Budget(share),
+    };
     const session = { scopes: new Set(['read']), accounts: new Set(), ...budgets };
     const context = { session } as unknown as CallContext;
     return async (name: string, count?: number): Promise<readonly Answered[]> => {
@@ -164,7 +174,7 @@ test('status answers while reads of the same token wait', async () => {
   assert.equal(slowestMs, 0);
 });
 
-test('a client is charged for its work, but not for the time in which the node stalled', async () => {
+test('a client is charged for its work, but not while the node stalls', async () => {
   const at = desk();
   const ask = at.token();
   const reads = loop(at, () => ask('stalled'), 10_000);
@@ -200,7 +210,10 @@ test('the reads before a reveal are served when a token has used up its share', 
   await client.call('chain_supply', {});
   view.tip = tip;
   const isRefused = (method: string, params = {}): Promise<boolean> =>
-    client.callAny(method, params).then(() => false, ({ code }) => code === 'RPC_LIMIT');
+    client.callAny(method, params).then(
+      () => false,
+      ({ code }) => code === 'RPC_LIMIT',
+    );
   for (const method of ['tx_get', 'light_path', 'light_leaves', 'market_period', 'tx_submit'])
     assert.equal(await isRefused(method), false, method);
   assert.ok(await isRefused('chain_supply'));

@@ -17,6 +17,7 @@ export type StepName =
   | 'tieRefunded'
   | 'refused'
   | 'lost'
+  | 'returned'
   | 'read'
   | 'paid'
   | 'settled'
@@ -60,7 +61,7 @@ export function findShared(steps: readonly Step[], settlement: Entry) {
 /** The first rule that fits names the step; with the line that tells it. */
 const RULES: readonly {
   readonly name: StepName;
-  readonly tells: (line: Entry, isSealing: boolean) => boolean;
+  readonly tells: (line: Entry, stage: Stage) => boolean;
 }[] = [
   {
     name: 'corrected',
@@ -79,9 +80,14 @@ const RULES: readonly {
     name: 'paid',
     tells: ({ fields }) => fields.type === 'energy' || fields.type === 'shared-energy',
   },
-  // Both give the deposit back, or what of it no lock needs.
-  { name: 'withdrawn', tells: ({ fields }, isSealing) => isSealing && isBack(fields.type) },
-  { name: 'opened', tells: ({ fields }) => isBack(fields.type) },
+  { name: 'withdrawn', tells: ({ fields }, stage) => stage === 'sealing' && isBack(fields.type) },
+  { name: 'returned', tells: ({ fields }, stage) => stage === 'over' && isBack(fields.type) },
+  // A reveal moves the difference between bond and lock, which can go either way.
+  {
+    name: 'opened',
+    tells: ({ fields }, stage) =>
+      isBack(fields.type) || (stage === 'revealing' && fields.type === 'lock'),
+  },
   { name: 'sealed', tells: ({ fields }) => fields.type === 'bond' },
   { name: 'ordered', tells: ({ fields }) => fields.type === 'lock' },
   { name: 'notTraded', tells: ({ fields }) => fields.type === 'unlock' },
@@ -96,17 +102,22 @@ interface Phase {
   readonly end: string;
 }
 
-/** Whether no bid could be revealed then, so that a returned bond means a cancelled bid. */
-function isSealing(phases: readonly Phase[], time: string): boolean {
+type Stage = 'sealing' | 'revealing' | 'over' | undefined;
+
+/** The same journal entry means different things before, during and after a reveal phase. */
+function findStage(phases: readonly Phase[], time: string): Stage {
   const names = phases
     .filter(({ start, end }) => Number(start) <= Number(time) && Number(time) < Number(end))
     .map(({ name }) => name);
-  return names.includes('declare') && !names.includes('reveal');
+  if (names.includes('reveal')) return 'revealing';
+  if (phases.some(({ name, end }) => name === 'reveal' && Number(end) <= Number(time)))
+    return 'over';
+  return names.includes('declare') ? 'sealing' : undefined;
 }
 
 function stepOf(lines: readonly Entry[], phases: readonly Phase[]): Step | undefined {
   for (const { name, tells } of RULES) {
-    const line = lines.find((one) => tells(one, isSealing(phases, one.time)));
+    const line = lines.find((one) => tells(one, findStage(phases, one.time)));
     if (line !== undefined) return { name, tells: line, lines };
   }
   return undefined;
