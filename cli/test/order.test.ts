@@ -90,3 +90,15 @@ test('uniform: the order is open at once, is lowered and taken back', async (t) 
   await node.json('order', 'cancel', ...ann);
   assert.equal(await node.refused('order', 'cancel', ...ann), 'NO_ORDER');
 });
+
+test('with bondByBid, a sealed order locks and names the bond of its rounded energy', async (t) => {
+  const params = { feedIn: '0.08', retail: '0.30', residualSharing: true, bondByBid: true };
+  const markets = [{ id: 'spot', mechanism: 'neighbourhood', params }];
+  const node = await nodeOf(t, testGenesis(['ann'], { markets }));
+  const key = ['--key', node.file('ann.json')];
+  const bid = ['--market', 'spot', '--side', 'buy', '--energy', '0.1', '--price', '0.25'];
+  const { said } = await node.run(['order', 'submit', ...bid, ...key, '--dir', node.dir]);
+  assert.match(said, /up to its bond of 0\.01408 /);
+  const { orders } = await node.json('order', 'list', ...key);
+  assert.equal((orders as { bond: string }[])[0]?.bond, '14080');
+});
