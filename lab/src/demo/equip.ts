@@ -1,7 +1,11 @@
 // Which homes of a demo have which devices, and what kind.
+import { z } from 'zod';
 import { ProtocolError } from '../../../core/src/errors.js';
 import type { Described } from '../../../home/src/devices/equipment.js';
 import type { Profiles } from './profiles.js';
+import { DEVICE_NAMES } from '../../../client/src/agent/devices/names.js';
+import { devicesForm } from '../../../home/src/devices/settings.js';
+import type { Settings } from '../../../operator/src/genesis/genesisMarket.js';
 
 const BATTERY: Described['battery'] = {
   ...{ capacityKwh: 10, mostKw: 5, lossPercent: 10 },
@@ -38,6 +42,46 @@ export interface Counts {
   readonly generators?: number | undefined;
 }
 
+/** Replaces settings of the simulated devices, in the form that "devices" has in home.json. */
+export const deviceChangesForm = z.strictObject({
+  battery: z.looseObject({}).optional(),
+  car: z.looseObject({}).optional(),
+  heatPump: z.looseObject({}).optional(),
+  appliance: z.looseObject({}).optional(),
+  generator: z.looseObject({}).optional(),
+  flexible: z.boolean().optional(),
+});
+export type DeviceChanges = z.output<typeof deviceChangesForm>;
+
+/** Throws USAGE. */
+function checkForm<Form extends z.ZodType>(form: Form, value: unknown): z.output<Form> {
+  const { data, error } = form.safeParse(value);
+  if (error === undefined) return data;
+  const { path = [], message } = error.issues[0] ?? {};
+  const advice = 'docs/households/battery-and-car.md lists the settings';
+  throw new ProtocolError('USAGE', `${['devices', ...path].join('.')}: ${message}; ${advice}`);
+}
+
+/** Reads settings such as battery.capacityKwh=5. Throws USAGE. */
+export function parseDeviceChanges(settings: Settings = []): DeviceChanges {
+  const changes = new Map<string, unknown>();
+  for (const [name, text] of settings) {
+    const [device = '', key] = name.split(/\.(.*)/);
+    const isText = name.endsWith('PerKwh') || !/^(true|false|(0|[1-9]\d*)(\.\d+)?)$/.test(text);
+    const value: unknown = isText ? text : JSON.parse(text);
+    changes.set(device, key ? { ...(changes.get(device) as object), [key]: value } : value);
+  }
+  return checkForm(deviceChangesForm, Object.fromEntries(changes));
+}
+
+function applyChanges(devices: Described, changes: DeviceChanges): Described {
+  const changed = DEVICE_NAMES.map((name) => [
+    name,
+    devices[name] && { ...devices[name], ...changes[name] },
+  ]);
+  return checkForm(devicesForm, { ...changes, ...Object.fromEntries(changed) });
+}
+
 const OPTIONS: Readonly<Record<keyof Counts, string>> = {
   batteries: '--batteries',
   cars: '--cars',
@@ -50,7 +94,7 @@ const OPTIONS: Readonly<Record<keyof Counts, string>> = {
  * Batteries go to the first homes with roofs, cars and appliances to the last. Heat pumps go to the
  * first homes without a roof, generators to the last. Throws USAGE.
  */
-export function equip(profiles: Profiles, counts: Counts): Profiles {
+export function equip(profiles: Profiles, counts: Counts, changes: DeviceChanges = {}): Profiles {
   const { homes } = profiles;
   for (const [key, option] of Object.entries(OPTIONS))
     if ((counts[key as keyof Counts] ?? 0) > homes.length)
@@ -64,19 +108,24 @@ export function equip(profiles: Profiles, counts: Counts): Profiles {
   const washes = [...roofs.toReversed(), ...others].slice(0, counts.appliances ?? 0);
   const heats = [...others, ...roofs].slice(0, counts.heatPumps ?? 0);
   const generates = [...others.toReversed(), ...roofs].slice(0, counts.generators ?? 0);
-  return {
-    ...profiles,
-    homes: homes.map((home) => {
-      const battery = stores.includes(home) ? BATTERY : undefined;
-      const car = drives.includes(home) ? CARS[drives.indexOf(home) % CARS.length] : undefined;
-      const devices: Described = {
-        battery,
-        car,
-        heatPump: heats.includes(home) ? HEAT_PUMP : undefined,
-        appliance: washes.includes(home) ? APPLIANCE : undefined,
-        generator: generates.includes(home) ? GENERATOR : undefined,
-      };
-      return Object.values(devices).some((one) => one !== undefined) ? { ...home, devices } : home;
-    }),
-  };
+  const equipped = homes.map((home) => {
+    const battery = stores.includes(home) ? BATTERY : undefined;
+    const car = drives.includes(home) ? CARS[drives.indexOf(home) % CARS.length] : undefined;
+    const devices: Described = {
+      battery,
+      car,
+      heatPump: heats.includes(home) ? HEAT_PUMP : undefined,
+      appliance: washes.includes(home) ? APPLIANCE : undefined,
+      generator: generates.includes(home) ? GENERATOR : undefined,
+    };
+    return Object.values(devices).some((one) => one !== undefined)
+      ? { ...home, devices: applyChanges(devices, changes) }
+      : home;
+  });
+  const absent = DEVICE_NAMES.find(
+    (name) => changes[name] && !equipped.some(({ devices }) => devices?.[name]),
+  );
+  if (absent !== undefined)
+    throw new ProtocolError('USAGE', `devices.${absent}: no home has one; also give their number`);
+  return { ...profiles, homes: equipped };
 }

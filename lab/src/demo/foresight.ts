@@ -24,11 +24,11 @@ const BOAST = 3;
 
 /** Of a home that takes itself for larger than it is. */
 export const boasting =
-  (forecast: Forecast): Forecast =>
+  (forecast: Forecast, factor = BOAST): Forecast =>
   (asked) => {
     const guess = forecast(asked);
     if (guess === undefined) return undefined;
-    const wh = BOAST * guess.likely;
+    const wh = factor * guess.likely;
     return { low: wh, likely: wh, high: wh };
   };
 

@@ -6,11 +6,14 @@ import { CHANNEL_TITLES, CHANNELS } from '../demo/energySplit.js';
 import { describeForesight } from '../demo/foresight.js';
 import { dayTime } from '../demo/show.js';
 import { type Chart, type Result, type ResultTable, tableOf } from '../results/result.js';
-import type { HomeOutcome, Outcome, PeriodOutcome } from './outcome.js';
+import { type HomeOutcome, type Outcome, type PeriodOutcome } from './outcome.js';
+import type { Peaks, Peak } from '../demo/peaks.js';
 
 export interface NamedOutcome extends Outcome {
   readonly name: string;
   readonly market: string;
+  /** The name of the home that cheats. */
+  readonly cheat?: string | undefined;
   /** The largest error of homes that know their future; undefined: they use a forecast. */
   readonly foresightError: number | undefined;
 }
@@ -30,6 +33,11 @@ const STORED =
   '"Stored" is the energy left in batteries at the end, beyond their first charge. The bills ' +
   'include its cost but not its use, which matters less the more days a run has.';
 
+const STREET =
+  '"Cost" is the bills with wear and fuel, less the stored energy at the feed-in price: compare ' +
+  'runs with devices by it. "Alone" is the peak without a market, where batteries and generators ' +
+  'serve their own home and loads run as soon as they may.';
+
 export function comparisonOf(runs: Runs, about: Pick<Result, 'title' | 'notes'>): Result {
   const notes = [
     ...about.notes,
@@ -37,11 +45,19 @@ export function comparisonOf(runs: Runs, about: Pick<Result, 'title' | 'notes'>)
       'meter readings, in the periods of each market. "Saved" compares with the grid alone, for ' +
       'the same readings, and "gain %" is its share, without rewards, of what all possible ' +
       'trades would save.',
+    STREET,
     ...runs.flatMap(noteForesight),
     ...(hasAny(runs, 'storedWh') ? [STORED] : []),
     ...runs.flatMap(troubleOf),
   ];
-  const tables = [runsTable(runs), homesTable(runs), periodsTable(runs), createBoughtTable(runs)];
+  const tables = [
+    runsTable(runs),
+    homesTable(runs),
+    periodsTable(runs),
+    createBoughtTable(runs),
+    createStreetTable(runs),
+    ...listCheatTables(runs),
+  ];
   return { title: about.title, notes, tables, charts: chartsOf(runs) };
 }
 
@@ -113,6 +129,56 @@ const createBoughtTable = (runs: Runs): ResultTable =>
       of: ({ periods }: Outcome) => kWh(sumOf(periods.map(({ split }) => split[channel].boughtWh))),
     })),
   ]);
+
+function createStreetTable(runs: Runs): ResultTable {
+  const createColumn = (name: string, title: string, [when, way]: [keyof Peaks, keyof Peak]) => ({
+    name,
+    title,
+    decimals: 1,
+    of: ({ peaks }: Outcome) => Number(peaks[when][way]) / 1000,
+  });
+  return tableOf({ name: 'street', title: "The street's cost and peaks" }, runs, [
+    { name: 'run', title: 'run', of: ({ name }) => name },
+    {
+      name: 'cost',
+      title: 'cost',
+      decimals: 2,
+      of: (run) => moneyIn(run, sumOf(run.homes.map(({ cost }) => cost))),
+    },
+    createColumn('peakImportKw', 'peak import kW', ['withMarket', 'importW']),
+    createColumn('peakImportAloneKw', 'import alone', ['withoutMarket', 'importW']),
+    createColumn('peakExportKw', 'peak export kW', ['withMarket', 'exportW']),
+    createColumn('peakExportAloneKw', 'export alone', ['withoutMarket', 'exportW']),
+  ]);
+}
+
+/** Shows each home that cheats in every run, so that its honest runs stand beside the others. */
+function listCheatTables(runs: Runs): readonly ResultTable[] {
+  const rows = [...new Set(runs.map(({ cheat }) => cheat))].flatMap((cheat) =>
+    runs.flatMap((run) =>
+      run.homes.filter(({ name }) => name === cheat).map((home) => ({ run, home })),
+    ),
+  );
+  if (rows.length === 0) return [];
+  return [
+    tableOf({ name: 'cheats', title: 'Homes that cheat' }, rows, [
+      { name: 'home', title: 'home', of: ({ home }) => home.name },
+      { name: 'run', title: 'run', of: ({ run }) => run.name },
+      {
+        name: 'cheats',
+        title: 'cheats',
+        of: ({ run, home }) => (run.cheat === home.name ? 'yes' : 'no'),
+      },
+      {
+        name: 'saved',
+        title: 'saved',
+        decimals: 2,
+        of: ({ run, home }) => moneyIn(run, savedBy(home)),
+      },
+      { name: 'credit', title: 'credit', of: ({ home }) => home.credit },
+    ]),
+  ];
+}
 
 function meanPrice(run: Outcome): number | null {
   const tradedWh = sumOf(run.periods.map((one) => one.tradedWh));

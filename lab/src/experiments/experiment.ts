@@ -16,6 +16,7 @@ import { functionIn } from '../../../home/src/own.js';
 import { columnsOption, unitOption, zoneOption } from '../../../formats/src/portal/options.js';
 import { readToml } from '../../../formats/src/files/tomlFile.js';
 import { hasTrait } from '../../../core/src/mechanismTraits.js';
+import { deviceChangesForm } from '../demo/equip.js';
 
 /** A text that an option of `busbar demo` reads. */
 const optionBy = <T>(read: (text: string) => T) =>
@@ -60,6 +61,17 @@ const data = z
     'has options for reading a file, but no path',
   );
 
+const cheat = z
+  .strictObject({
+    home: z.string(),
+    factor: z.number().min(0).max(100).optional(),
+    withholds: z.enum(['all', 'missed']).optional(),
+  })
+  .refine(
+    ({ factor, withholds }) => factor !== undefined || withholds !== undefined,
+    'expected factor or withholds',
+  );
+
 const run = z.strictObject({
   name: z.string().min(1).max(40).optional(),
   market: z.enum(TRADING_MECHANISMS),
@@ -77,6 +89,12 @@ const run = z.strictObject({
   heatPumps: devices,
   appliances: devices,
   generators: devices,
+  devices: deviceChangesForm.optional(),
+  /** Of every home, as terms.json has them. */
+  terms: z.looseObject({}).optional(),
+  lostReveals: z.number().min(0).max(1).optional(),
+  outages: z.int().min(0).max(MAX_EXPERIMENT_HOME_DAYS).optional(),
+  cheat: cheat.optional(),
 });
 
 const form = z.strictObject({
@@ -121,8 +139,8 @@ export async function readExperiment(file: string): Promise<Experiment> {
         forecast !== 'known' &&
         'forecastError applies only to forecast "known"') ||
       (hasTrait(one.market, 'sharesByMeter') &&
-        strategy !== undefined &&
-        'a metered market has no bids, so it takes no strategy');
+        (strategy ?? one.cheat) !== undefined &&
+        'a metered market has no bids, so it takes no strategy and no cheat');
     if (refusal)
       throw new ProtocolError('FILE_FORMAT', `${file}: run ${own}: ${refusal}`, { file });
     runs.push({

@@ -4,12 +4,13 @@ import { applyNetting, extractGridTerms, type GridTerms } from '../../../core/sr
 import { pricedAt } from '../../../core/src/markets.js';
 import { hasTrait } from '../../../core/src/mechanismTraits.js';
 import { allocate } from '../../../market/src/settle/allocate.js';
-import { deviceLinesOf } from '../demo/deviceLines.js';
+import { deviceLinesOf, computeDeviceCost } from '../demo/deviceLines.js';
 import { type EnergySplit, splitEnergy, sumSplits } from '../demo/energySplit.js';
 import { computePossibleGain, type Gain, summariseGain } from '../demo/gain.js';
 import { balanceOf } from '../demo/profiles.js';
 import { soldIn } from '../demo/sold.js';
 import type { SettledPeriod, Traded } from './trade.js';
+import { computePeaks, type Peaks } from '../demo/peaks.js';
 
 export interface PeriodOutcome {
   readonly startMs: number;
@@ -42,11 +43,14 @@ export interface HomeOutcome {
   readonly fuel: bigint;
   /** What its battery holds at the end beyond what it began with: paid for, but not used yet. */
   readonly storedWh: bigint;
+  /** The bill with wear and fuel, less the stored energy at the feed-in price. */
+  readonly cost: bigint;
 }
 
 export interface Outcome extends Pick<Traded, 'priceDecimals' | 'suspended' | 'counts'> {
   readonly periodMs: number;
   readonly gain: Gain;
+  readonly peaks: Peaks;
   readonly hasDevices: boolean;
   readonly periods: readonly PeriodOutcome[];
   readonly homes: readonly HomeOutcome[];
@@ -67,6 +71,7 @@ export function outcomeOf(traded: Traded): Outcome {
   );
   return {
     ...{ priceDecimals, suspended, counts, periodMs: Number(market.periodMs) },
+    peaks: computePeaks(homes, market),
     hasDevices: devices.length > 0,
     gain: summariseGain(savings, possible, rewards),
     periods: periods.map((period, i) => {
@@ -88,11 +93,13 @@ export function outcomeOf(traded: Traded): Outcome {
     homes: homes.all.map(({ profile: { name } }, i) => {
       const sum = (what: 'soldWh' | 'boughtWh' | 'money' | 'gridOnly'): bigint =>
         sumOf(periods.map(({ bills }) => bills[i]?.[what] ?? 0n));
-      const { battery, generator } = devices.find(({ home }) => home === name) ?? {};
+      const line = devices.find(({ home }) => home === name);
+      const { battery, generator } = line ?? {};
       return {
         ...{ name, soldWh: sum('soldWh'), boughtWh: sum('boughtWh') },
         ...{ bill: -sum('money'), gridOnly: -sum('gridOnly') },
         credit: traded.credits[i] ?? 0,
+        cost: computeDeviceCost(line, market.params.feedIn) - sum('money'),
         wear: battery?.wear ?? 0n,
         fuel: generator?.fuel ?? 0n,
         storedWh: battery === undefined ? 0n : battery.lastWh - battery.firstWh,

@@ -12,6 +12,8 @@ import type { Experiment, Run } from './experiment.js';
 import { findPlainVersion, found } from './founding.js';
 import { outcomeOf } from './outcome.js';
 import { trade, type Trial } from './trade.js';
+import { findCheat } from './faults.js';
+import { parseTerms } from '../../../client/src/agent/terms.js';
 
 const GIVES = {
   strategy: 'It must return { side: "sell" or "buy", energyWh, price }, or undefined',
@@ -37,7 +39,10 @@ export async function tradeRuns(
   );
   for (const run of runs) {
     const { profiles, market } = trialOf(experiment, run, days);
-    within(experiment, run, () => found(profiles, market, seed));
+    within(experiment, run, () => {
+      parseTerms(run.terms ?? {}, found(profiles, market, seed).genesis.priceDecimals);
+      if (run.cheat !== undefined) findCheat(profiles, run.cheat.home);
+    });
   }
   const outcomes: NamedOutcome[] = [];
   let about = '';
@@ -59,7 +64,14 @@ export async function tradeRuns(
       },
     });
     const foresightError = run.forecast === undefined ? run.forecastError : undefined;
-    outcomes.push({ name: run.name, market: run.market, foresightError, ...outcomeOf(traded) });
+    const cheat = run.cheat && findCheat(trial.profiles, run.cheat.home).name;
+    outcomes.push({
+      name: run.name,
+      market: run.market,
+      cheat,
+      foresightError,
+      ...outcomeOf(traded),
+    });
   }
   return { outcomes, notes: [about, ...days.notes] };
 }
@@ -76,7 +88,11 @@ function trialOf(experiment: Experiment, run: Run, days: Days): Trial {
   const homes = plain.homes.map((home) => (forecast ? home : { ...home, before: undefined }));
   return {
     market: { mechanism, retail, feedIn, params, modules, preset, format },
-    profiles: within(experiment, run, () => equip({ ...plain, homes }, run)),
+    profiles: within(experiment, run, () => equip({ ...plain, homes }, run, run.devices)),
+    terms: run.terms,
+    lostReveals: run.lostReveals,
+    outages: run.outages,
+    cheat: run.cheat,
     ...{ taste: { seed, error: run.forecastError }, forecast },
     strategyOf: (home) => (followers?.includes(home) === false ? ownStrategy : strategy),
   };

@@ -6,7 +6,7 @@ import { present } from '../../../core/src/assert.js';
 import type { AgentEvent } from '../../../client/src/agent/events.js';
 import { MemoryKeep } from '../../../client/src/agent/keep.js';
 import { fetchPeriod, type PeriodNews } from '../../../client/src/agent/news.js';
-import { Outbox, type OutboxCounts } from '../../../client/src/agent/outbox.js';
+import { Outbox, type OutboxCounts, type Parcel } from '../../../client/src/agent/outbox.js';
 import type { Wallet } from '../../../client/src/agent/wallet.js';
 import { type Billed, billedIn } from '../../../client/src/trading/bill.js';
 import { GridProgram } from '../../../operator/src/grid/program.js';
@@ -22,12 +22,17 @@ import { LoneChain } from './chain.js';
 import { found, type Founded, type MarketSetting } from './founding.js';
 import { momentsOf } from './moments.js';
 import { hasTrait } from '../../../core/src/mechanismTraits.js';
+import { type FaultPlan, Faults } from './faults.js';
+import { parseTerms } from '../../../client/src/agent/terms.js';
 
 export interface Trial
-  extends Pick<HomesOptions, 'taste' | 'forecast' | 'wrapForecast' | 'strategyOf' | 'tell'> {
+  extends FaultPlan,
+    Pick<HomesOptions, 'taste' | 'forecast' | 'wrapForecast' | 'strategyOf' | 'tell'> {
   readonly market: MarketSetting;
   /** In periods of the market. */
   readonly profiles: Profiles;
+  /** Of every home, as terms.json has them. */
+  readonly terms?: object | undefined;
   /** So many periods are settled. */
   readonly onSettled?: ((periods: number) => void) | undefined;
 }
@@ -55,6 +60,8 @@ export interface Traded {
 
 /** Chain ms from a transaction to its block. */
 const BLOCK_MS = 100;
+/** A substitute that no reading has corrected after so many periods was right. */
+const CORRECTION_PERIODS = 8;
 
 /**
  * Nobody verifies this chain, so it needs its state tree only to store settled periods compactly.
@@ -67,72 +74,158 @@ const nameOf = (event: AgentEvent): string =>
 
 /** Throws GENESIS for parameters that no chain takes. */
 export async function trade(trial: Trial): Promise<Traded> {
-  const { profiles, taste } = trial;
-  const founded = found(profiles, trial.market, taste.seed);
-  const { genesis } = founded;
-  const market = present(genesis.markets[0], 'a market');
-  const keptPeriods = Math.min(profiles.periods, Number(keepMs(market) / market.periodMs));
-  const skipsRoots = profiles.homes.length * keptPeriods <= MAX_UNPACKED_HOME_PERIODS;
-  const chain = new LoneChain(genesis, { skipsRoots });
-  let nowMs = Number(genesis.chainStartMs);
-  const outbox = new Outbox({
-    now: () => nowMs,
-    submit: async (all) => all.map((bytes) => chain.submit(bytes, nowMs + 1)),
-  });
-  const events: Record<string, number> = {};
-  const wallets = new Map(founded.homes.map((one) => [one.account, one]));
-  const homes = new Homes({
-    ...{ ...trial, genesis, market, wallets: founded.homes },
-    hasFixedTerms: true,
-    keepOf: () => new MemoryKeep(),
-    standingOf: (account) => standingIn(chain, present(wallets.get(account), 'a home')),
-    send: (parcel) => outbox.add(parcel),
-    tell(event, home) {
-      events[nameOf(event)] = (events[nameOf(event)] ?? 0) + 1;
-      trial.tell?.(event, home);
-    },
-  });
-  const grid = new GridProgram({
-    market,
-    wallet: founded.grid,
-    send: (parcel) => outbox.add(parcel),
-  });
-  const account = hasTrait(market.mechanism, 'signsContracts') ? grid.account : undefined;
-  const look = (period: bigint) =>
-    fetchPeriod(chain.client, { market: market.id, period, account });
-  const [periods, first] = [[] as SettledPeriod[], BigInt(profiles.startMs) / market.periodMs];
-  const everSuspended = new Set<Wallet>();
-  const nextAfter = momentsOf(market);
-  while (periods.length < profiles.periods) {
-    const final = chain.block(nowMs + 1);
-    nowMs += 1;
-    for (const id of final) outbox.onFinal(id);
+  const street = new Street(trial);
+  while (!street.isSettled) await street.advance();
+  return street.result;
+}
+
+class Street {
+  readonly #trial: Trial;
+  readonly #founded: Founded;
+  readonly #market: MarketConfig;
+  readonly #chain: LoneChain;
+  readonly #faults: Faults;
+  readonly #outbox: Outbox;
+  readonly #homes: Homes;
+  readonly #grid: GridProgram;
+  readonly #findNextMs: (afterMs: number) => number;
+  readonly #events: Record<string, number> = {};
+  readonly #periods: SettledPeriod[] = [];
+  readonly #everSuspended = new Set<Wallet>();
+  /** What homes have sent while they could not reach the centre. */
+  readonly #held: Parcel[] = [];
+  /** Indexes of periods with a substitute, which a later reading will correct. */
+  readonly #estimated = new Set<number>();
+  #nowMs: number;
+
+  constructor(trial: Trial) {
+    const { profiles, taste } = trial;
+    const founded = found(profiles, trial.market, taste.seed);
+    const { genesis } = founded;
+    const market = present(genesis.markets[0], 'a market');
+    const keptPeriods = Math.min(profiles.periods, Number(keepMs(market) / market.periodMs));
+    const skipsRoots = profiles.homes.length * keptPeriods <= MAX_UNPACKED_HOME_PERIODS;
+    const chain = new LoneChain(genesis, { skipsRoots });
+    const faults = new Faults({ ...trial, periodMs: Number(market.periodMs), seed: taste.seed });
+    this.#trial = trial;
+    this.#founded = founded;
+    this.#market = market;
+    this.#chain = chain;
+    this.#faults = faults;
+    this.#nowMs = Number(genesis.chainStartMs);
+    this.#findNextMs = momentsOf(market);
+    this.#outbox = new Outbox({
+      now: () => this.#nowMs,
+      submit: async (all) => all.map((bytes) => chain.submit(bytes, this.#nowMs + 1)),
+    });
+    const wallets = new Map(founded.homes.map((one) => [one.account, one]));
+    const terms = parseTerms(trial.terms ?? {}, genesis.priceDecimals);
+    this.#homes = new Homes({
+      ...trial,
+      genesis,
+      market,
+      wallets: founded.homes,
+      hasFixedTerms: true,
+      termsOf: () => terms,
+      keepOf: () => new MemoryKeep(),
+      standingOf: (account) => standingIn(chain, present(wallets.get(account), 'a home')),
+      wrapForecast: (forecast, home) =>
+        faults.inflateForecast(trial.wrapForecast?.(forecast, home) ?? forecast, home),
+      send: (parcel, home) => this.#send(parcel, home),
+      tell: (event, home) => {
+        this.#events[nameOf(event)] = (this.#events[nameOf(event)] ?? 0) + 1;
+        faults.noteEvent(event, home);
+        trial.tell?.(event, home);
+      },
+    });
+    this.#grid = new GridProgram({
+      market,
+      wallet: founded.grid,
+      send: (parcel) => this.#outbox.add(parcel),
+    });
+  }
+
+  get isSettled(): boolean {
+    return this.#periods.length >= this.#trial.profiles.periods;
+  }
+
+  get result(): Traded {
+    const world = this.#chain.world();
+    return {
+      market: this.#market,
+      priceDecimals: this.#founded.genesis.priceDecimals,
+      homes: this.#homes,
+      periods: this.#periods,
+      suspended: this.#everSuspended.size,
+      credits: this.#founded.homes.map(
+        ({ id }) => present(world.get(ACCOUNTS, id), 'a home').credit,
+      ),
+      counts: this.#outbox.counts,
+      events: this.#events,
+    };
+  }
+
+  /** Makes a block, lets the homes answer it, and moves the clock to the next event. */
+  async advance(): Promise<void> {
+    const [chain, homes, outbox] = [this.#chain, this.#homes, this.#outbox];
+    const nowMs = ++this.#nowMs;
+    const outage = this.#faults.findOutage(nowMs);
+    const nextMs = Math.min(this.#findNextMs(nowMs), this.#faults.findRecoveryMs(nowMs));
+    if (outage === 'off') {
+      homes.turn(nowMs);
+      this.#nowMs = nextMs;
+      return;
+    }
+    if (outage === undefined) for (const parcel of this.#held.splice(0)) outbox.add(parcel);
+    for (const id of chain.block(nowMs)) outbox.onFinal(id);
     homes.turn(nowMs);
     for (const period of homes.watched(nowMs)) {
-      const news = await look(period);
+      const news = await this.#fetchNews(period);
       homes.see(news, nowMs);
-      grid.see(news);
+      this.#grid.see(news);
     }
     await outbox.flush(nowMs + 1);
-    if (hasTrait(market.mechanism, 'negotiatesContracts')) review(chain, founded, nowMs);
-    nowMs = chain.hasPending ? nowMs + BLOCK_MS : nextAfter(nowMs);
-    const period = (first + BigInt(periods.length)) as PeriodIndex;
-    if (chain.world().get(CLOSED, { market: market.id, period }) === undefined) continue;
-    const world = chain.world();
-    const findLine = ({ id }: Wallet): Settlement | undefined =>
-      world.get(SETTLEMENTS, { market: market.id, period, account: id });
-    const lines = founded.homes.flatMap((one) => findLine(one) ?? []);
-    for (const one of founded.homes) if (standingIn(chain, one)?.barred) everSuspended.add(one);
-    const bills = billsOf(chain, founded, period);
-    periods.push({ news: await look(period), bills, lines });
-    homes.settle(period, findLine);
-    trial.onSettled?.(periods.length);
+    if (hasTrait(this.#market.mechanism, 'negotiatesContracts'))
+      review(chain, this.#founded, nowMs);
+    this.#nowMs = chain.hasPending ? nowMs + BLOCK_MS : nextMs;
+    await this.#collect();
   }
-  const credits = founded.homes.map(
-    ({ id }) => present(chain.world().get(ACCOUNTS, id), 'a home').credit,
-  );
-  const [{ priceDecimals }, { counts }, suspended] = [genesis, outbox, everSuspended.size];
-  return { market, priceDecimals, homes, periods, suspended, credits, counts, events };
+
+  #send(parcel: Parcel, home: string): void {
+    if (this.#faults.isDropped(parcel, home)) return;
+    const isCutOff =
+      this.#faults.findOutage(this.#nowMs) !== undefined && home !== this.#founded.homes[0]?.name;
+    if (isCutOff) this.#held.push(parcel);
+    else this.#outbox.add(parcel);
+  }
+
+  #fetchNews(period: bigint): Promise<PeriodNews> {
+    const { id: market, mechanism } = this.#market;
+    const account = hasTrait(mechanism, 'signsContracts') ? this.#grid.account : undefined;
+    return fetchPeriod(this.#chain.client, { market, period, account });
+  }
+
+  /** Records the next period once it is settled, and reads earlier estimates again. */
+  async #collect(): Promise<void> {
+    const [chain, { id: market, periodMs }, { homes }] = [this.#chain, this.#market, this.#founded];
+    const first = BigInt(this.#trial.profiles.startMs) / periodMs;
+    const next = this.#periods.length;
+    const world = chain.world();
+    if (!world.get(CLOSED, { market, period: (first + BigInt(next)) as PeriodIndex })) return;
+    for (const one of homes) if (standingIn(chain, one)?.barred) this.#everSuspended.add(one);
+    for (const index of this.#estimated.add(next)) {
+      const period = (first + BigInt(index)) as PeriodIndex;
+      const findLine = ({ id: account }: Wallet): Settlement | undefined =>
+        world.get(SETTLEMENTS, { market, period, account });
+      const lines = homes.flatMap((one) => findLine(one) ?? []);
+      const bills = billsOf(chain, this.#founded, period);
+      this.#periods[index] = { news: await this.#fetchNews(period), bills, lines };
+      this.#homes.settle(period, findLine);
+      const mayChange = bills.some(({ isGuess }) => isGuess) && next - index < CORRECTION_PERIODS;
+      if (!mayChange) this.#estimated.delete(index);
+    }
+    this.#trial.onSettled?.(this.#periods.length);
+  }
 }
 
 function standingIn(chain: LoneChain, { id }: Wallet): Standing | undefined {

@@ -33,7 +33,7 @@ export class ForecastCache {
     this.#savedCount = this.#guesses.size;
   }
 
-  /** Only for homes without devices, whose readings are the same in every market. */
+  /** `home` names a past that is the same in every market; that of devices is not a part of it. */
   wrap(forecast: Forecast, home: string): Forecast {
     return (asked) => {
       const { periodMs, startMs, past } = asked;
