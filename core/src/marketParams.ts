@@ -264,6 +264,8 @@ export const MARKET_PARAMS = {
   ...assignVersion(8, {
     // A bond follows the bid instead of the connection (settlement 2.7).
     bondByBid: param('flag', 'bondByBid', false, { of: ['call', 'neighbourhood', 'reputation'] }),
+    // A missing kWh costs at least this part of retail less feed-in (market-bilateral G13).
+    minPenaltyPpm: param('ratio', 'minPenalty', 0n, { max: PPM, of: DELIVERED }),
   }),
 } as const satisfies Record<string, Param>;
 

@@ -42,7 +42,7 @@ function runSellers(count: number, findDemandWh: (period: number) => bigint): bi
     }
     const startMs = period * PERIOD_MS;
     const offers = sellers.map((one) =>
-      priceDemand(one.estimate('sell', startMs, PERIOD_MS), MARKET),
+      priceDemand(one.estimate('sell', { startMs, periodMs: PERIOD_MS }), MARKET),
     );
     exports.push(offers.map((offer) => offer?.wh ?? 0n));
   }
@@ -68,7 +68,7 @@ for (const count of [1, 4, 12])
 test('a seller stops where nobody buys, and remembers that on the next day', () => {
   const demand = new PoolHistory(new MemoryKeep());
   const findOffer = (startMs: number) =>
-    priceDemand(demand.estimate('sell', startMs, PERIOD_MS), MARKET);
+    priceDemand(demand.estimate('sell', { startMs, periodMs: PERIOD_MS }), MARKET);
   assert.deepEqual(findOffer(0), { wh: 25n, price: 168n });
   const unsold = { ...NOTHING, fedWh: 25 };
   demand.add(0, { ...unsold, isGuess: true });

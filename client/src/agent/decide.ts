@@ -25,13 +25,15 @@ import type { QuietReason } from './events.js';
 import { type Guess, middleOf, ownForecast } from './forecast.js';
 import { mustAvoidOthers } from './green.js';
 import type { HomeOptions } from './home.js';
-import { limitsOf } from './limits.js';
+import { limitsOf, type Limits } from './limits.js';
 import { passOnSubsidy } from './markets/gridPrices.js';
 import { type ForecastQuery, netOf } from './past.js';
 import { describePrices, ownStrategy, type Situation, type Wish } from './strategy.js';
 import type { Terms } from './terms.js';
 import type { Wished } from './wishes.js';
 import { hasTrait } from '../../../core/src/mechanismTraits.js';
+import { estimatePool } from './pool.js';
+import { computePriceRange } from './poolPrices.js';
 
 export type Decision =
   | { readonly bid: Bid }
@@ -189,7 +191,7 @@ function wished(work: Deciding, known: Pick<Situation, 'guess' | 'credit'>): Wis
     mechanism: market.mechanism,
     startMs,
     periodMs: Number(market.periodMs),
-    ...describePrices(market, home.chain.priceDecimals),
+    ...describePrices(market, home.chain.priceDecimals, estimatePool(home.pool, market, startMs)),
     cep: lastPrices && Number(lastPrices.cep) / unit,
     floorPrice: lastPrices?.floor === undefined ? undefined : Number(lastPrices.floor) / 2 / unit,
     luck: home.luck?.(startMs) ?? luckOf(home, startMs),
@@ -201,6 +203,24 @@ function wished(work: Deciding, known: Pick<Situation, 'guess' | 'credit'>): Wis
     isGood: ({ side, energyWh, price }) =>
       (side === 'sell' || side === 'buy') && energyWh >= 0 && price >= 0,
   });
+}
+
+/** How far a home concedes after its first bid: a contract must not be worse than the pool. */
+export function computeConcessionLimits(work: Deciding): Limits {
+  const { home, market, startMs } = work;
+  const limits = limitsOf(market, home.terms());
+  const pool = estimatePool(home.pool, market, startMs);
+  if (pool === undefined) return limits;
+  const { tick, retail, feedIn } = market.params;
+  const exposure = { pool, span: Number(retail - feedIn), guess: guessOf(work) };
+  const findLimit = (side: Bid['side']): bigint => {
+    const { limit } = computePriceRange(side, exposure);
+    return tick * BigInt(Math.round(limit / Number(tick)));
+  };
+  return {
+    sellFrom: largest(limits.sellFrom, findLimit('sell')),
+    buyUpTo: least(limits.buyUpTo, findLimit('buy')),
+  };
 }
 
 /** Of a secret of the home: from its account others could tell what it bids. */

@@ -38,13 +38,12 @@ export function extractPoolResult(market: MarketConfig, line: PoolLine): PoolRes
   // At a price of 0 the grid's money shows no energy, but the balance of the meter does.
   const restWh = Number(line.importWh - line.exportWh - traded.boughtWh + traded.soldWh);
   const drawnWh = retail === 0n ? Math.max(0, restWh) : Number(line.gridCharge / retail);
-  return {
-    soldWh: Number(shared?.soldWh ?? 0n),
-    boughtWh: Number(shared?.boughtWh ?? 0n),
-    fedWh: feedIn === 0n ? Math.max(0, drawnWh - restWh) : Number(line.gridCredit / feedIn),
-    drawnWh,
-    isGuess: line.quality === 'substitute',
-  };
+  const fedWh = feedIn === 0n ? Math.max(0, drawnWh - restWh) : Number(line.gridCredit / feedIn);
+  const [soldWh, boughtWh] = [Number(shared?.soldWh ?? 0n), Number(shared?.boughtWh ?? 0n)];
+  // A generator delivers exactly its contracts. They show that neighbours lacked energy.
+  const isExact = soldWh + boughtWh + fedWh + drawnWh < MIN_OBSERVED_WH;
+  const isGuess = line.quality === 'substitute';
+  return { soldWh: isExact ? Number(traded.soldWh) : soldWh, boughtWh, fedWh, drawnWh, isGuess };
 }
 
 export interface PoolEstimate {
@@ -54,10 +53,18 @@ export interface PoolEstimate {
   readonly wh: number;
 }
 
+export interface PoolQuery {
+  readonly startMs: number;
+  readonly periodMs: number;
+  /** Expects nothing of an hour that no bill shows. */
+  readonly isCautious?: boolean;
+}
+
 /** A bill of the other side shows whether the pool was short, but not by how much. */
 type Observation = Pick<PoolEstimate, 'share'> & Partial<PoolEstimate>;
 
 const NAME = 'pool/';
+const MAX_CACHED = 2000;
 const HISTORY_DAYS = 7;
 /** The weight of a day, relative to the day after it. */
 const DAY_FADING = 0.8;
@@ -68,7 +75,7 @@ const PRIOR_WEIGHT = 0.25;
 const STEP_W = 100;
 const GROWTH = 1.25;
 /** The newest bill counts while it is this recent, and its weight fades each quarter hour. */
-const RECENT_MS = 75 * MINUTE_MS;
+const RECENT_MS = 4 * HOUR_MS;
 const RECENT_FADING = 0.85;
 const QUARTER_MS = 15 * MINUTE_MS;
 /** The share of less energy than this is mostly rounding. */
@@ -92,6 +99,8 @@ function observe(result: PoolResult, side: Side, periodMs: number): Observation 
 export class PoolHistory {
   readonly #keep: Keep;
   readonly #results = new Map<number, PoolResult>();
+  /** Devices plan a whole day several times between two bills. */
+  readonly #estimates = new Map<string, PoolEstimate>();
   #revision = 0;
   #newestMs = Number.NEGATIVE_INFINITY;
 
@@ -122,15 +131,25 @@ export class PoolHistory {
     }
   }
 
-  /** What was usual at that time of day, moved towards the newest bill for the coming hours. */
-  estimate(side: Side, startMs: number, periodMs: number): PoolEstimate {
+  estimate(side: Side, query: PoolQuery): PoolEstimate {
+    const key = `${side} ${query.startMs / query.periodMs} ${query.isCautious === true}`;
+    const estimate = this.#estimates.get(key) ?? this.#computeEstimate(side, query);
+    if (this.#estimates.size >= MAX_CACHED) this.#estimates.clear();
+    this.#estimates.set(key, estimate);
+    return estimate;
+  }
+
+  /** What was usual at that time of day, moved for the coming hours as the newest bill was. */
+  #computeEstimate(side: Side, query: PoolQuery): PoolEstimate {
+    const { startMs, periodMs } = query;
     const newest = this.#findNewest(side, startMs, periodMs);
     const stepWh = computeStepWh(periodMs);
-    const { share, wh = newest?.wh ?? stepWh } = this.#computeUsual(side, startMs, periodMs);
+    const { share, wh = newest?.wh ?? stepWh } = this.#computeUsual(side, query);
     if (newest === undefined) return { share, wh: Math.max(stepWh, wh) };
     const weight = RECENT_FADING ** ((startMs - newest.startMs - periodMs) / QUARTER_MS);
+    const then = this.#computeUsual(side, { ...query, startMs: newest.startMs });
     return {
-      share: share + weight * (newest.share - share),
+      share: Math.min(1, Math.max(0, share + weight * (newest.share - then.share))),
       wh: Math.max(stepWh, wh + weight * ((newest.wh ?? wh) - wh)),
     };
   }
@@ -138,6 +157,7 @@ export class PoolHistory {
   #set(startMs: number, result: PoolResult): void {
     this.#results.set(startMs, result);
     this.#newestMs = Math.max(this.#newestMs, startMs);
+    this.#estimates.clear();
     this.#revision++;
   }
 
@@ -146,6 +166,7 @@ export class PoolHistory {
     beforeMs: number,
     periodMs: number,
   ): (Observation & { readonly startMs: number }) | undefined {
+    if (beforeMs - this.#newestMs > 2 * RECENT_MS) return undefined;
     const lastMs = Math.min(this.#newestMs, beforeMs - periodMs);
     for (let ageMs = 0; ageMs < RECENT_MS; ageMs += periodMs) {
       const startMs = lastMs - ageMs;
@@ -158,8 +179,8 @@ export class PoolHistory {
   }
 
   /** The mean over that period and its two neighbours on earlier days. */
-  #computeUsual(side: Side, startMs: number, periodMs: number): Observation {
-    let [shares, shareWeights] = [PRIOR_SHARE * PRIOR_WEIGHT, PRIOR_WEIGHT];
+  #computeUsual(side: Side, { startMs, periodMs, isCautious }: PoolQuery): Observation {
+    let [shares, shareWeights] = [isCautious ? 0 : PRIOR_SHARE * PRIOR_WEIGHT, PRIOR_WEIGHT];
     let [energies, energyWeights] = [0, 0];
     for (let day = 1, weight = 1; day <= HISTORY_DAYS; day++, weight *= DAY_FADING)
       for (let offsetMs = -periodMs; offsetMs <= periodMs; offsetMs += periodMs) {
@@ -198,7 +219,7 @@ export function estimatePool(
   if (!hasPool(market)) return undefined;
   const { price, feedIn, retail, tick } = market.params;
   const findShare = (side: Side): number =>
-    history?.estimate(side, startMs, Number(market.periodMs)).share ?? PRIOR_SHARE;
+    history?.estimate(side, { startMs, periodMs: Number(market.periodMs) }).share ?? PRIOR_SHARE;
   const [buyShare, sellShare] = [findShare('buy'), findShare('sell')];
   const computeGap = (span: bigint, share: number): number =>
     Number(tick) * Math.floor((Number(span) * (1 - share)) / Number(tick) + 1e-6);

@@ -4,10 +4,9 @@
 import { largest, least, PPM, type Price, type WattHour } from '../../../core/src/amount.js';
 import { toHex } from '../../../core/src/bytes.js';
 import { contractIdOf } from '../../../core/src/listing.js';
-import { guessOf } from './decide.js';
+import { guessOf, computeConcessionLimits } from './decide.js';
 import { type PeriodWork, idOf } from './periodWork.js';
 import { middleOf } from './forecast.js';
-import { computeConcessionLimits } from './limits.js';
 import type { PeriodNews, Trade } from './news.js';
 import { soldOn, TIE } from './promises.js';
 
@@ -45,7 +44,7 @@ function isMuch({ market }: PeriodWork, wh: bigint, ofWh: bigint): boolean {
 
 function offer(work: PeriodWork, { trades = [] }: PeriodNews, extra: bigint): void {
   const { home, market, period, startMs } = work;
-  const { sellFrom } = computeConcessionLimits(market, home.terms());
+  const { sellFrom } = computeConcessionLimits(work);
   let leftWh = extra;
   for (const { buyer, index, energyWh, price: paid } of trades) {
     const wh = least(leftWh, energyWh);
@@ -69,7 +68,7 @@ function offer(work: PeriodWork, { trades = [] }: PeriodNews, extra: bigint): vo
 function take(work: PeriodWork, { rights = [], trades = [] }: PeriodNews, missing: bigint): void {
   const { home, market, period } = work;
   const { account } = home.wallet;
-  const { buyUpTo } = computeConcessionLimits(market, home.terms());
+  const { buyUpTo } = computeConcessionLimits(work);
   const own = trades.filter(({ seller }) => seller === account);
   // Whoever sold too much may only take back what is its own.
   const fits = rights.filter(

@@ -4,7 +4,8 @@
 import { FULL_CREDIT } from '../../../core/src/draw.js';
 import type { MarketConfig, Mechanism } from '../../../core/src/markets.js';
 import { type Guess, middleOf } from './forecast.js';
-import { POOL_MARGIN_PERCENT } from './limits.js';
+import { estimatePool, type PoolOutlook } from './pool.js';
+import { computePriceRange } from './poolPrices.js';
 
 /** Energies are Wh, prices currency per kWh. */
 export interface Situation {
@@ -19,6 +20,8 @@ export interface Situation {
   readonly retail: number;
   /** With residual sharing: the price at which neighbours share what no contract covers. */
   readonly poolPrice?: number | undefined;
+  /** With residual sharing: what the home can expect of the pool without a bid. */
+  readonly pool?: PoolOutlook | undefined;
   /** Prices are multiples of it. */
   readonly tick: number;
   /** Performance credit, 0 to 100: missing energy costs some. undefined: there is none. */
@@ -50,9 +53,9 @@ const BOLD = 0.2;
 
 /**
  * Offers the average, or what it will as likely have as not where missing energy costs credit; the
- * more of that it has lost, the less it offers. Sellers ask in the lower half between the tariffs
- * and buyers bid in the upper, so that they find each other; where exactly differs, so that not all
- * stand at one price.
+ * more of that it has lost, the less it offers. With a pool, its price is what a contract is worth
+ * beside that (poolPrices.ts). Otherwise sellers ask in the lower half between the tariffs and
+ * buyers bid in the upper, so that they find each other.
  */
 export const ownStrategy: Strategy = (situation) => {
   const { sell, buy } = amountsOf(situation);
@@ -74,19 +77,28 @@ function amountsOf({ guess, credit }: Situation): { readonly sell: number; reado
 
 type Prices = Pick<
   Situation,
-  'feedIn' | 'retail' | 'poolPrice' | 'tick' | 'luck' | 'cep' | 'floorPrice' | 'hasInternalPrice'
->;
+  'feedIn' | 'retail' | 'pool' | 'tick' | 'luck' | 'cep' | 'floorPrice' | 'hasInternalPrice'
+> &
+  Partial<Pick<Situation, 'guess'>>;
 
 /** The market's prices as a strategy gets them. */
 export function describePrices(
-  { params }: MarketConfig,
+  market: MarketConfig,
   priceDecimals: number,
-): Pick<Situation, 'feedIn' | 'retail' | 'poolPrice' | 'tick'> {
+  pool: PoolOutlook | undefined = estimatePool(undefined, market, 0),
+): Pick<Situation, 'feedIn' | 'retail' | 'poolPrice' | 'pool' | 'tick'> {
+  const { params } = market;
   const unit = 10 ** priceDecimals;
   return {
     feedIn: Number(params.feedIn) / unit,
     retail: Number(params.retail) / unit,
     poolPrice: params.residualSharing ? Number(params.price) / unit : undefined,
+    pool: pool && {
+      ...pool,
+      price: pool.price / unit,
+      buyPrice: pool.buyPrice / unit,
+      sellPrice: pool.sellPrice / unit,
+    },
     tick: Number(params.tick) / unit,
   };
 }
@@ -106,19 +118,17 @@ function startFromCep(side: Wish['side'], cep: number, prices: Prices): number {
 }
 
 export function priceOf(side: Wish['side'], prices: Prices): number {
-  const { feedIn, retail, poolPrice, tick, cep } = prices;
-  // Without a contract a home gets the grid's price, or with residual sharing nearly the pool's.
-  const margin = ((retail - feedIn) * POOL_MARGIN_PERCENT) / 100;
-  const reach = tick * Math.floor(margin / tick + 1e-6);
-  const low = poolPrice === undefined ? feedIn : Math.max(feedIn, poolPrice - reach);
-  const high = poolPrice === undefined ? retail : Math.min(retail, poolPrice + reach);
-  if (cep !== undefined) {
-    const price = startFromCep(side, cep, prices);
-    return poolPrice === undefined ? price : Math.min(high, Math.max(low, price));
-  }
+  const { feedIn, retail, pool, tick, cep, guess } = prices;
   // The game would pass over the dearer of two sellers even where supply is short: all ask alike.
   const luck = prices.hasInternalPrice === true ? 0.5 : prices.luck;
-  const steps = Math.floor((high - low) / tick + 1e-6);
+  const fromCep = cep === undefined ? undefined : startFromCep(side, cep, prices);
+  if (pool !== undefined) {
+    const { limit, best } = computePriceRange(side, { pool, span: retail - feedIn, guess });
+    const wanted = fromCep ?? limit + luck * (best - limit);
+    const price = side === 'sell' ? Math.max(limit, wanted) : Math.min(limit, wanted);
+    return Math.min(retail, Math.max(feedIn, tick * Math.round(price / tick)));
+  }
+  const steps = Math.floor((retail - feedIn) / tick + 1e-6);
   const pick = Math.floor(luck * (Math.floor(steps / 2) + 1));
-  return low + tick * (side === 'sell' ? pick : steps - pick);
+  return fromCep ?? feedIn + tick * (side === 'sell' ? pick : steps - pick);
 }

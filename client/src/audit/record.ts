@@ -10,7 +10,11 @@ import { computeSharedAmounts } from '../../../core/src/shared.js';
 import { splitTraded } from '../../../core/src/traded.js';
 import { accuracy, rewardOf } from '../../../market/src/call/reward.js';
 import { restWithGrid } from '../../../market/src/metered/share.js';
-import { penaltyOf, penaltyRatio } from '../../../market/src/settle/penalty.js';
+import {
+  penaltyOf,
+  penaltyRatio,
+  computeMinPenaltyPrice,
+} from '../../../market/src/settle/penalty.js';
 import { halfCost } from '../../../market/src/settle/rules.js';
 import { computeRest } from '../../../state/src/markets/call/settle.js';
 import type { Position, Settlement } from '../../../state/src/schema.js';
@@ -147,7 +151,10 @@ function checkPenalty({ market, record, first, contracts }: SettledPeriod): Diff
     findMissing('buy', record.importWh) +
     sumContracts(contracts, (one) => (one.isReplacement ? one.energyWh : 0n));
   const priceTwice = contracts.reduce((most, one) => largest(most, one.priceTwice), 0n);
-  const limit = penaltyOf(penaltyRatio(record.credit, 0, params), priceTwice, record.shortfallWh);
+  const limit = largest(
+    penaltyOf(penaltyRatio(record.credit, 0, params), priceTwice, record.shortfallWh),
+    computeMinPenaltyPrice(params) * record.shortfallWh,
+  );
   return [
     ...compareWithLimit('shortfallWh', missingWh, record.shortfallWh),
     ...compareWithLimit('penalty', limit, record.penalty),

@@ -1,7 +1,7 @@
 // The penalty price (market-bilateral 3, formulas 6-9) in the normative integers of that section:
 // every value unsigned, every division a floor, the square root floored. Who pays at all, and who
 // gets it: defaults are found in period.ts, shares in sharing.ts.
-import { isqrt } from '../../../core/src/amount.js';
+import { isqrt, largest, least } from '../../../core/src/amount.js';
 import { assert, present } from '../../../core/src/assert.js';
 import type { PenaltyPriceRules } from './rules.js';
 import { SIGMOID_END, SIGMOID_SQUARED } from './sigmoid.js';
@@ -36,6 +36,19 @@ export function penaltyRatio(credit: number, n: number, rules: PenaltyPriceRules
   const y = ((FULL - BigInt(credit)) * w) / FULL;
   return isqrt(y * (2n * TRILLION - y));
 }
+
+/** The least penalty per kWh (G13). */
+export const computeMinPenaltyPrice = (params: {
+  readonly minPenaltyPpm: bigint;
+  readonly retail: bigint;
+  readonly feedIn: bigint;
+}): bigint => ((params.retail - params.feedIn) * params.minPenaltyPpm) / MILLION;
+
+/** Raises a ratio to that of the least penalty, but not above the contract's price (G8, G13). */
+export const raiseRatio = (ratio: bigint, priceTwice: bigint, minPrice: bigint): bigint =>
+  priceTwice === 0n
+    ? ratio
+    : largest(ratio, least(TRILLION, (2n * minPrice * TRILLION) / priceTwice));
 
 /** T of formula 9 at half of `priceTwice` per kWh; at most the price of the shortfall (G8). */
 export const penaltyOf = (ratio: bigint, priceTwice: bigint, shortWh: bigint): bigint =>

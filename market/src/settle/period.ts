@@ -251,8 +251,8 @@ function creditSteps(
 /** After the step of all nodes; a free default has the ratio 0. */
 function setPenalties(contract: PeriodContract, one: Draft, pricing: Pricing): void {
   const { seller, buyer, price } = contract;
-  if (one.sellerDefaulted) one.ratioSeller = pricing.ratioOf(seller);
-  if (one.buyerDefaulted) one.ratioBuyer = pricing.ratioOf(buyer);
+  if (one.sellerDefaulted) one.ratioSeller = pricing.ratioOf(seller, price.sellTwice);
+  if (one.buyerDefaulted) one.ratioBuyer = pricing.ratioOf(buyer, price.buyTwice);
   one.penaltySeller = pricing.amountOf(one.ratioSeller, price.sellTwice, one.shortSellerWh);
   one.penaltyBuyer = pricing.amountOf(one.ratioBuyer, price.buyTwice, one.shortBuyerWh);
 }

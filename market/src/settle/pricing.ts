@@ -2,13 +2,13 @@
 // pays nothing, and the ratio of everybody else, computed once per credit and n.
 import { present } from '../../../core/src/assert.js';
 import type { Conduct, CreditState, CreditStep } from './credit.js';
-import { penaltyOf, penaltyRatio } from './penalty.js';
+import { penaltyOf, penaltyRatio, raiseRatio } from './penalty.js';
 import { FULL_CREDIT } from '../../../core/src/draw.js';
 import type { PenaltyRules } from './rules.js';
 
 export interface Pricing {
   /** Scale 10^12, of an account that defaulted; 0 where its default is free. */
-  readonly ratioOf: (account: number) => bigint;
+  readonly ratioOf: (account: number, priceTwice: bigint) => bigint;
   /** T at half of `priceTwice` per kWh. */
   readonly amountOf: (ratio: bigint, priceTwice: bigint, shortWh: bigint) => bigint;
 }
@@ -34,14 +34,16 @@ export function createPricing(
     ratios.set(key, ratio);
     return ratio;
   };
+  const findCreditRatio = (account: number): bigint => {
+    const { credit: before, windowConduct } = present(accounts[account], 'a party of the list');
+    // With credit windows, a shortfall costs only after a window has failed (G11).
+    if (windowConduct !== undefined && before.i === 0) return 0n;
+    if (rules.freeAtFullCredit && before.C === FULL_CREDIT) return 0n;
+    return ratioAt(steps[account]?.after ?? before);
+  };
   return {
-    ratioOf: (account) => {
-      const { credit: before, windowConduct } = present(accounts[account], 'a party of the list');
-      // With credit windows, a shortfall costs only after a window has failed (G11).
-      if (windowConduct !== undefined && before.i === 0) return 0n;
-      if (rules.freeAtFullCredit && before.C === FULL_CREDIT) return 0n;
-      return ratioAt(steps[account]?.after ?? before);
-    },
+    ratioOf: (account, priceTwice) =>
+      raiseRatio(findCreditRatio(account), priceTwice, rules.minPrice ?? 0n),
     amountOf: penaltyOf,
   };
 }

@@ -30,6 +30,8 @@ export interface PenaltyRules extends PenaltyPriceRules {
   readonly muPpm: bigint;
   /** D8: whoever defaults at C = 100 pays nothing. */
   readonly freeAtFullCredit: boolean;
+  /** What a missing kWh costs at any credit (market-bilateral G13); absent: nothing. */
+  readonly minPrice?: bigint;
   readonly sharing: SharingRule;
 }
 

@@ -36,6 +36,9 @@ const MIN_PRICE_DECIMALS = 4;
 /** So many good days in a row earn a point of credit back, and end the penalties. */
 const WINDOWS_PER_CREDIT_POINT = 3;
 
+/** A missing kWh costs a little more than a delivered one usually gains over the pool. */
+const MIN_PENALTY = '0.3';
+
 /**
  * With the defaults of `neighbourhood`, an error of 20 Wh counts towards a ban from bidding. Credit
  * windows judge the bids instead, so only an error above the whole bid and 0.5 kWh is flagged.
@@ -60,6 +63,8 @@ export const listSetupParams = (mechanism: Mechanism, version: number): object =
     creditWindowMs: DAY_MS,
     c: WINDOWS_PER_CREDIT_POINT,
     ...(hasParam(mechanism, 'creditOnly') && { creditOnly: true }),
+    ...(hasParam(mechanism, 'minPenaltyPpm') &&
+      version >= MARKET_PARAMS.minPenaltyPpm.broughtBy && { minPenalty: MIN_PENALTY }),
     ...(hasParam(mechanism, 'mismatchAtPpm') && FORECAST_TOLERANCE),
   }),
 });

@@ -39,6 +39,7 @@ import type { MeteredAccount, Results } from '../boundary/tables.js';
 import { billGrid, type GridEnergy } from '../ties/gridBill.js';
 import type { Pair } from '../../../market/src/metered/share.js';
 import type { Conduct } from '../../../market/src/settle/credit.js';
+import { computeMinPenaltyPrice } from '../../../market/src/settle/penalty.js';
 
 /** A contract that the period is judged by. */
 export interface Judged {
@@ -186,6 +187,7 @@ export function periodRules(step: MarketStep): PeriodRules {
         gPpm: p.gPpm,
         muPpm: p.muPpm,
         freeAtFullCredit: p.freeAtFullCredit,
+        minPrice: computeMinPenaltyPrice(p),
         sharing: 'per-penalty' as const,
       },
     }),

@@ -3,15 +3,7 @@
 // empty the cheapest offers so far are taken, where it would run over the dearest are dropped.
 // Costs only ever rise with the amount, so this finds the best of all plans (decision 0042).
 import { largest, least } from '../../../../core/src/amount.js';
-import {
-  ascending,
-  energyOf,
-  type Range,
-  type Slot,
-  type Stretch,
-  stretchesOf,
-  within,
-} from './slot.js';
+import { energyOf, type Range, type Slot, type Stretch, stretchesOf, within } from './slot.js';
 
 /**
  * `normal` keeps the meter at 0, `hold` does so without discharging and `holdcharge` without
@@ -133,11 +125,14 @@ export function planBattery(
   const costs = new Costs(battery, slots.length);
   // It begins with giving all that it can; each offer that is taken is a step back from that.
   const changes = slots.map((slot) => -computeGivableWh(battery, slot));
-  let offers: Offer[] = [];
+  // The cheapest come first.
+  const offers: Offer[] = [];
+  let offeredWh = 0n;
   let lowestWh = storedWh;
   let floorWh = least(battery.reserveWh, storedWh);
   const take = (offer: Offer, wh: bigint): void => {
     offer.leftWh -= wh;
+    offeredWh -= wh;
     changes[offer.slot] = (changes[offer.slot] as bigint) + wh;
     lowestWh += wh;
   };
@@ -150,18 +145,36 @@ export function planBattery(
       0n,
     );
     floorWh = least(battery.reserveWh, floorWh + largest(0n, harmless + (changes[i] as bigint)));
-    offers = [...offers, ...own].sort((a, b) => ascending(a.cost, b.cost));
-    for (const offer of offers) take(offer, within(floorWh - lowestWh, upTo(offer.leftWh)));
-    let roomWh = largest(battery.capacityWh, storedWh) - lowestWh;
-    for (const offer of offers) {
-      offer.leftWh = least(offer.leftWh, roomWh);
-      roomWh -= offer.leftWh;
+    for (const offer of own) {
+      offers.splice(findDearer(offers, offer.cost), 0, offer);
+      offeredWh += offer.leftWh;
     }
-    offers = offers.filter(({ leftWh }) => leftWh > 0n);
+    for (let first = offers[0]; first && lowestWh < floorWh; first = offers[0]) {
+      take(first, least(floorWh - lowestWh, first.leftWh));
+      if (first.leftWh === 0n) offers.shift();
+    }
+    const roomWh = largest(battery.capacityWh, storedWh) - lowestWh;
+    for (let last = offers.at(-1); last && offeredWh > roomWh; last = offers.at(-1)) {
+      const droppedWh = least(offeredWh - roomWh, last.leftWh);
+      last.leftWh -= droppedWh;
+      offeredWh -= droppedWh;
+      if (last.leftWh === 0n) offers.pop();
+    }
   }
   const worth = costs.ofStored(worthAtEnd(battery, slots));
   for (const offer of offers) if (offer.cost < worth) take(offer, offer.leftWh);
   return slots.map((slot, i) => takenIn(slot, battery, changes[i] as bigint));
+}
+
+/** The index of the first of the sorted offers that costs more. */
+function findDearer(offers: readonly Offer[], cost: bigint): number {
+  let [from, to] = [0, offers.length];
+  while (from < to) {
+    const middle = (from + to) >> 1;
+    if ((offers[middle] as Offer).cost <= cost) from = middle + 1;
+    else to = middle;
+  }
+  return from;
 }
 
 const upTo = (mostWh: bigint): Range => ({ leastWh: 0n, mostWh });

@@ -13,8 +13,8 @@ import { decideInTime } from '../inTime.js';
 import type { PeriodWork } from '../periodWork.js';
 import { BID, computeFirmWh, type Promised } from '../promises.js';
 
-/** The prices that are tried, in quarters of the way from the grid's price to the other tariff. */
-const QUARTERS = [1n, 2n, 3n];
+/** With a pool, a device's cost is found to within one of so many steps above the sharing price. */
+const PRICE_STEPS = 32;
 
 /** A home whose credit has fallen below this stops: its devices may not follow the meter. */
 const LEAST_CREDIT = 90;
@@ -34,9 +34,8 @@ export function addFlexibility(work: PeriodWork, decision: Decision): Decision {
   const isBlind = (side: Side): boolean => side === 'buy' && market.params.pricing === 'internal';
   for (const side of chooseSides(firm, last)) {
     if (isBlind(side) && !wasServed(last, side)) continue;
-    // A price beyond the middle would put at risk the energy that flows anyway.
-    const quarters = firm !== undefined || isBlind(side) ? QUARTERS.slice(0, 2) : QUARTERS;
-    const offer = findOffer(work, devices, { side, quarters });
+    const prices = listPrices(work, side, firm !== undefined || isBlind(side));
+    const offer = findOffer(work, devices, { side, prices });
     if (offer === undefined || (isBlind(side) && last !== undefined && last.price > offer.price))
       continue;
     const widened = decideInTime(assumeOffer(work, offer), undefined);
@@ -72,29 +71,42 @@ function chooseSides(firm: Bid | undefined, last: Promised | undefined): readonl
   return buysFirst ? ['buy', 'sell'] : ['sell', 'buy'];
 }
 
+/**
+ * Lists the prices that are tried, the home's best first. Without a pool they are quarters of the
+ * span between the grid's prices, and one beyond the middle would put firm energy at risk.
+ */
+function listPrices({ market }: PeriodWork, side: Side, hasFirm: boolean): readonly bigint[] {
+  const { feedIn, retail, residualSharing, price } = market.params;
+  if (!residualSharing)
+    return (hasFirm ? [2n, 1n] : [3n, 2n, 1n]).map((quarter) => {
+      const margin = ((retail - feedIn) * quarter) / 4n;
+      return side === 'sell' ? feedIn + margin : retail - margin;
+    });
+  const rising = Array.from(
+    { length: PRICE_STEPS },
+    (_, step) => price + ((retail - price) * BigInt(step)) / BigInt(PRICE_STEPS),
+  );
+  return side === 'sell' ? rising.toReversed() : rising;
+}
+
 /** The price most attractive to neighbours at which the devices would move energy, and how much. */
 function findOffer(
   { home, market, startMs, guessed }: PeriodWork,
   devices: Devices,
-  { side, quarters }: { readonly side: Side; readonly quarters: readonly bigint[] },
+  { side, prices }: { readonly side: Side; readonly prices: readonly bigint[] },
 ): Bid | undefined {
   const house = guessed?.guess;
   if (house === undefined) return undefined;
   const { feedIn, retail, minOrderWh } = market.params;
   const { sellFrom = feedIn, buyUpTo = retail } = home.terms();
-  const tryAt = (quarter: bigint): Bid | undefined => {
-    const margin = ((retail - feedIn) * quarter) / 4n;
-    const price =
-      side === 'sell' ? largest(sellFrom, feedIn + margin) : least(buyUpTo, retail - margin);
-    const energyWh = devices.findFlexibleWh(startMs, { side, price }, house);
-    return energyWh >= largest(1n, minOrderWh) ? { side, energyWh, price } : undefined;
-  };
-  // Each try is a plan, so the home's best price goes first: it often ends the search.
+  // Each try is a plan. The home's best price goes first, since it often ends the bisection.
   let offer: Bid | undefined;
-  for (const quarter of quarters.toReversed()) {
-    const found = tryAt(quarter);
-    if (found === undefined) break;
-    offer = found;
+  for (let [from, to, at] = [0, prices.length, 0]; from < to; at = Math.floor((from + to) / 2)) {
+    const tried = prices[at] as bigint;
+    const price = side === 'sell' ? largest(sellFrom, tried) : least(buyUpTo, tried);
+    const energyWh = devices.findFlexibleWh(startMs, { side, price }, house);
+    if (energyWh < largest(1n, minOrderWh)) to = at;
+    else [offer, from] = [{ side, energyWh, price }, at + 1];
   }
   return offer;
 }

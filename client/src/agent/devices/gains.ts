@@ -1,5 +1,6 @@
 // What the market has lately been worth to a home: by how much a kWh that it fed in or drew at an
 // hour of the day did better than with the grid alone, whether a neighbour took it or not.
+// In a market with a pool, plans go by ../pool.ts instead.
 import { ProtocolError } from '../../../../core/src/errors.js';
 import { DAY_MS, HOUR_MS } from '../../../../core/src/time.js';
 import type { Side } from '../../../../core/src/tx.js';
@@ -38,10 +39,11 @@ export class Gains {
 
   note(event: AgentEvent): void {
     if (!('gain' in event) || event.gain <= 0n) return;
+    if (event.what === 'shared' || event.isResidualShared === true) return;
     const { startMs, side, gain } = event;
     const name = `${NAME}${startMs}/${side}`;
-    // A period may have several trades; one that is settled again tells of all its sharing.
-    const before = event.what === 'shared' ? 0n : (this.#all.get(name)?.money ?? 0n);
+    // A period may have several trades.
+    const before = this.#all.get(name)?.money ?? 0n;
     this.#all.set(name, { startMs, side, money: before + gain });
     const old = [...this.#all].filter(([, one]) => one.startMs < startMs - KEPT_MS);
     for (const [oldName] of old) this.#all.delete(oldName);

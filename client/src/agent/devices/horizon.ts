@@ -2,7 +2,7 @@
 // energy will probably cost, and what the home has traded.
 import { largest, least } from '../../../../core/src/amount.js';
 import { marketAt } from '../../../../core/src/marketTerms.js';
-import { type MarketConfig, pricedAt } from '../../../../core/src/markets.js';
+import { type MarketConfig, pricedAt, wheelingOf } from '../../../../core/src/markets.js';
 import { houseGuessOf } from '../decide.js';
 import { standsFor } from '../farAhead.js';
 import { habitOf } from '../habits.js';
@@ -11,7 +11,8 @@ import { BID, computeFirmWh } from '../promises.js';
 import type { Gain } from './gains.js';
 import { priceDemand } from './sales.js';
 import { energyOf, type Range, type Slot, scaledUp } from './slot.js';
-import { hasTrait } from '../../../../core/src/mechanismTraits.js';
+import { hasTrait, hasPool } from '../../../../core/src/mechanismTraits.js';
+import type { PoolEstimate } from '../pool.js';
 
 /** What the meter has to show in the periods from one on, by their start; absent: no bid yet. */
 export function promisedFrom({ promises, market }: Sight, fromMs: number): Map<number, Range> {
@@ -73,15 +74,34 @@ export class Horizon {
       const { leastWh, mostWh } = promised.get(startMs) ?? {};
       // Once bids are made, whatever else flows does so to or from the grid.
       const isClosed = habitOf(market) !== undefined && (i === 0 || promised.has(startMs));
-      const gain = isClosed || paused ? NO_GAIN : gainAt(startMs);
       const terms = findMarketAt(sight, startMs);
-      const demand = isSelling ? home.pool?.estimate('sell', startMs, periodMs) : undefined;
-      const sale = demand && priceDemand(demand, terms);
-      // The gain of past sales holds for their quantity only, which `sale` alone knows.
-      const prices = pricesAt(terms, { gain: isSelling ? { ...gain, sell: 0n } : gain, sellsUpTo });
+      const pool = hasPool(terms) && !paused ? home.pool : undefined;
+      const houseWh = partOf(this.#needIn(sight, standsFor(startMs, firstMs, periodMs))) ?? 0n;
+      // A running generator hides the pool from its home, so it stops now and then to look.
+      const isCautious = sellsUpTo === undefined || i > 1;
+      const supply = pool?.estimate('buy', { startMs, periodMs, isCautious });
+      const demand = pool?.estimate('sell', { startMs, periodMs, isCautious: houseWh < 0n });
+      const sale = isSelling && demand ? priceDemand(demand, terms) : undefined;
+      const gain =
+        supply && demand
+          ? computePoolGain(terms, supply, demand)
+          : isClosed || paused
+            ? NO_GAIN
+            : gainAt(startMs);
+      const { buy, sell } = pricesAt(terms, { gain, sellsUpTo });
       return {
-        ...{ startMs: Math.max(startMs, fromMs), lengthMs, ...prices },
-        houseWh: partOf(this.#needIn(sight, standsFor(startMs, firstMs, periodMs))) ?? 0n,
+        startMs: Math.max(startMs, fromMs),
+        lengthMs,
+        buy,
+        sell,
+        houseWh,
+        // Devices that all counted on an endless pool would make a new peak together.
+        beyondPool: supply && {
+          leastWh: least(0n, houseWh),
+          mostWh: largest(houseWh, partOf(BigInt(Math.round(supply.wh))) ?? 0n),
+          buy: terms.params.retail,
+          sell: terms.params.feedIn,
+        },
         sale: sale && { wh: partOf(sale.wh) ?? 0n, price: sale.price },
         promised: { leastWh: partOf(leastWh), mostWh: partOf(mostWh) },
         connection: {
@@ -106,6 +126,22 @@ export class Horizon {
 }
 
 const NO_GAIN: Gain = { sell: 0n, buy: 0n };
+
+/**
+ * A plan counts on the pool only from this share on. Below it, shifted energy mostly takes the
+ * neighbours' part, and a battery would risk much by a wrong forecast to gain little.
+ */
+const MIN_PLANNED_SHARE = 0.79;
+
+function computePoolGain(market: MarketConfig, supply: PoolEstimate, demand: PoolEstimate): Gain {
+  const { price, retail, feedIn } = market.params;
+  const scale = (span: bigint, { share }: PoolEstimate): bigint =>
+    share < MIN_PLANNED_SHARE ? 0n : largest(0n, span);
+  return {
+    buy: scale(retail - wheelingOf(market) - price, supply),
+    sell: scale(price - feedIn, demand),
+  };
+}
 
 interface Hope extends Pick<Span, 'sellsUpTo'> {
   readonly gain: Gain;

@@ -277,8 +277,10 @@ function holdOf(battery: Battery, slot: Slot, wh: bigint): Range {
     return isAtEnd ? { leastWh: meterWh, mostWh: meterWh } : promised;
   }
   // Sun that nobody expected is stored and such a need is covered, where that pays.
+  // The pool pays nothing for more than the planned export, which would add to the street's peak.
+  const stores = wh !== 0n || storingPays(battery, slot);
   return {
-    leastWh: meterWh >= 0n && (wh !== 0n || storingPays(battery, slot)) ? 0n : undefined,
+    leastWh: stores && (meterWh >= 0n || slot.beyondPool) ? least(0n, meterWh) : undefined,
     mostWh: meterWh <= 0n && (wh !== 0n || buy > battery.wear) ? 0n : undefined,
   };
 }

@@ -24,6 +24,8 @@ export interface Slot {
   /** What a kWh will probably cost, and bring; base units. It never brings more than it costs. */
   readonly buy: bigint;
   readonly sell: bigint;
+  /** The pool supports those prices only within this range; beyond it the grid's apply. */
+  readonly beyondPool?: (Range & Pick<Slot, 'buy' | 'sell'>) | undefined;
   /** What the home has traded comes before any price. */
   readonly promised: Range;
   /** And what its connection carries before that. */
@@ -52,28 +54,32 @@ export interface Stretch {
 export const BREAKS_PROMISE = 1;
 export const OVERLOADS = 2;
 
-/** Of the watt-hour that the meter counts after `wh`. */
-function strainAt({ promised, connection }: Slot, wh: bigint): number {
-  const outside = ({ leastWh, mostWh }: Range): number => {
-    if (mostWh !== undefined && wh >= mostWh) return 1;
-    return leastWh !== undefined && wh < leastWh ? -1 : 0;
-  };
-  return OVERLOADS * outside(connection) || BREAKS_PROMISE * outside(promised);
+/** Where the watt-hour lies that the meter counts after `wh`: below, within or above the range. */
+function findSideOfRange({ leastWh, mostWh }: Range, wh: bigint): number {
+  if (mostWh !== undefined && wh >= mostWh) return 1;
+  return leastWh !== undefined && wh < leastWh ? -1 : 0;
 }
+
+const strainAt = ({ promised, connection }: Slot, wh: bigint): number =>
+  OVERLOADS * findSideOfRange(connection, wh) || BREAKS_PROMISE * findSideOfRange(promised, wh);
 
 /** From the least that the meter may show to the most: each is dearer than the one before. */
 function listMeterStretches(slot: Slot, fromWh: bigint, toWh: bigint): readonly Stretch[] {
-  const { promised, connection, buy, sell, peakWh } = slot;
+  const { promised, connection, beyondPool, peakWh } = slot;
   const limits = [promised.leastWh, promised.mostWh, connection.leastWh, connection.mostWh];
-  const corners = [0n, peakWh, ...limits];
-  const inside = corners.filter((wh): wh is bigint => wh !== undefined && wh > fromWh && wh < toWh);
-  const ends = [...new Set([fromWh, ...inside, toWh])].sort(ascending);
-  return ends.slice(1).map((end, i) => {
-    const begin = ends[i] as bigint;
+  const corners = [0n, peakWh, beyondPool?.leastWh, beyondPool?.mostWh, ...limits];
+  const stretches: Stretch[] = [];
+  for (let begin = fromWh; begin < toWh; ) {
+    let end = toWh;
+    for (const wh of corners) if (wh !== undefined && wh > begin && wh < end) end = wh;
+    const { buy, sell } =
+      beyondPool && findSideOfRange(beyondPool, begin) !== 0 ? beyondPool : slot;
     const price = begin < 0n ? sell : buy;
     const isPeak = peakWh !== undefined && begin < peakWh;
-    return { fromWh: begin, toWh: end, price, strain: strainAt(slot, begin), isPeak };
-  });
+    stretches.push({ fromWh: begin, toWh: end, price, strain: strainAt(slot, begin), isPeak });
+    begin = end;
+  }
+  return stretches;
 }
 
 /** More than any connection carries in a period. */

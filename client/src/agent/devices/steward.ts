@@ -15,7 +15,7 @@ import { type Battery, storedOf } from './battery.js';
 import type { Stay } from './car.js';
 import { Gains } from './gains.js';
 import { Heard, type Report } from './heard.js';
-import { findMarketAt, Horizon, periodsBidFor, promisedFrom } from './horizon.js';
+import { findMarketAt, Horizon, periodsBidFor, promisedFrom, type Span } from './horizon.js';
 import { DEVICE_NAMES, type DeviceName, type LoadName } from './names.js';
 import {
   type DevicePlan,
@@ -161,9 +161,12 @@ export class Steward implements Devices {
       const offWh = meterWhOf(step) - (step.battery?.wh ?? 0n) - restWh;
       return within(wh + offWh, { leastWh: -energyOf(generator.mostW, periodMs), mostWh: 0n }) - wh;
     };
-    // A sale to neighbours needs no bid, and a contract would take away the choice to stop it.
+    // What a battery trades with the pool needs no bid, and a contract would make that final.
+    const why = step?.battery?.why;
+    const isPooled =
+      why === 'neighbours' || (why === 'cheap' && step?.slot.beyondPool !== undefined);
     const batteryStep =
-      step?.battery?.why === 'neighbours'
+      step?.battery && isPooled
         ? { ...step.battery, hold: { leastWh: 0n, mostWh: 0n } }
         : step?.battery;
     const withDevices = (overWh: number): number => {
@@ -194,19 +197,34 @@ export class Steward implements Devices {
     // Plans go on from a device's reports, but neighbours must not rely on one that fails.
     if (this.devices.some(({ targets }) => startMs - targets.astrayMs <= FLEXIBILITY_PAUSE_MS))
       return 0n;
-    if (side === 'sell' && this.#isSelling && plan.generator === undefined) return 0n;
+    // Beside a pool, a battery buys there alone: a contract's price leaves too little for a wrong
+    // forecast. One that sells to neighbours does that there, too.
+    const isBatteryFixed = side === 'sell' ? this.#isSelling : step.slot.beyondPool !== undefined;
+    const battery = isBatteryFixed ? undefined : plan.battery;
+    if (!battery && !plan.generator && !plan.stay && !plan.heatPump) return 0n;
     const { buy, sell } = step.slot;
     const prices =
       side === 'sell'
         ? { buy: largest(buy, price), sell: price }
         : { buy: price, sell: least(sell, price) };
-    const slots = plan.slots.with(index, { ...step.slot, ...prices, isForSale: side === 'sell' });
+    const slots = plan.slots.with(index, {
+      ...step.slot,
+      ...prices,
+      beyondPool: undefined,
+      isForSale: side === 'sell',
+    });
     // An appliance cannot run on a part of its bid, so it stays where it was planned.
     const withAppliance = slots.map((slot, i) => ({
       ...slot,
-      houseWh: slot.houseWh + (plan.steps[i]?.appliance?.wh ?? 0n),
+      houseWh:
+        slot.houseWh +
+        (plan.steps[i]?.appliance?.wh ?? 0n) +
+        (battery ? 0n : (plan.steps[i]?.battery?.wh ?? 0n)),
     }));
-    const meterWh = planMeterWh({ ...plan, slots: withAppliance, appliance: undefined }, index);
+    const meterWh = planMeterWh(
+      { ...plan, battery, slots: withAppliance, appliance: undefined },
+      index,
+    );
     const plannedWh = meterWhOf(step);
     // Only what crosses the meter in the bid's direction can be traded.
     const moreWh =
@@ -273,12 +291,16 @@ export class Steward implements Devices {
     const heardGenerator = this.#at('generator', fromMs) && this.#options.generator;
     const isForHouseOnly = sellsAsGreen(sight.home.account());
     const generator = heardGenerator && { isForHouseOnly, ...heardGenerator };
+    let gainAt: Span['gainAt'] | undefined;
     const slots = this.#horizon.slots(sight, {
       fromMs,
       toMs: Math.max(startMs + DAY_MS, ...[stay, appliance, heatPump].map((one) => one?.toMs ?? 0)),
       sellsUpTo: generator?.cost,
       isSelling: this.#isSelling,
-      gainAt: this.#gains.expected(sight.home.past.of(periodMs), fromMs),
+      gainAt: (atMs) => {
+        gainAt ??= this.#gains.expected(sight.home.past.of(periodMs), fromMs);
+        return gainAt(atMs);
+      },
     });
     const storedWh = this.#at('battery', fromMs)?.storedWh;
     const modes = this.#isReleased(sight) ? (['normal'] as const) : battery?.modes;

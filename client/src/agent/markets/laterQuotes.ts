@@ -4,12 +4,12 @@ import { largest, least, type Price, type WattHour } from '../../../../core/src/
 import { sealBody } from '../../../../core/src/seal.js';
 import { adviceOf } from '../../../../market/src/reputation/cep.js';
 import type { Window } from '../../../../state/src/boundary/schedule.js';
-import { computeConcessionLimits } from '../limits.js';
 import type { PeriodNews, QuoteNews } from '../news.js';
 import type { PeriodWork } from '../periodWork.js';
 import type { Promised } from '../promises.js';
 import { ownStrategy } from '../strategy.js';
 import { passOnSubsidy } from './gridPrices.js';
+import { computeConcessionLimits } from '../decide.js';
 
 export interface Board {
   /** The home's quote, while some of its energy is unmatched. */
@@ -82,14 +82,14 @@ function choosePrice(
   { bid, news, own, partners }: Bidding & { readonly own: QuoteNews },
   biddingRound: number,
 ): bigint | undefined {
-  const { home, market } = work;
+  const { home } = work;
   const [terms, account] = [home.terms(), home.account()];
   // A price that the owner set, by hand or with a strategy of their own, is a limit.
   if (bid.isWish === true || home.strategy !== ownStrategy || partners.length === 0)
     return undefined;
   if (terms.paused || account === undefined || account.barred !== undefined) return undefined;
   const { side } = bid;
-  const { sellFrom, buyUpTo } = computeConcessionLimits(market, terms);
+  const { sellFrom, buyUpTo } = computeConcessionLimits(work);
   const limit = side === 'sell' ? passOnSubsidy(work, sellFrom) : buyUpTo;
   const hasTime = biddingRound === 2 && biddingRound !== news.biddingRounds;
   const cep = hasTime ? work.lastPrices?.cep : undefined;

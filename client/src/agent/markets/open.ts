@@ -7,12 +7,12 @@ import { tradesAtOnce } from '../../../../state/src/markets/openBook/schedule.js
 import type { Bid } from '../bid.js';
 import type { PeriodWork } from '../periodWork.js';
 import type { Habit } from '../habit.js';
-import { computeConcessionLimits } from '../limits.js';
 import { tradeRights } from '../rights.js';
 import { tradedOf } from '../outcome.js';
 import type { PeriodNews } from '../news.js';
 import type { Promised } from '../promises.js';
 import { saying } from './said.js';
+import { computeConcessionLimits } from '../decide.js';
 
 const orderOf = ({ market, period }: PeriodWork, { side, energyWh, price }: Bid) => ({
   kind: 'order' as const,
@@ -51,14 +51,15 @@ export const twoRound: Habit = {
 
 /** undefined: nobody of the own side has traded, so there is nothing to go towards. */
 function quotesOf(
-  { home, market }: PeriodWork,
+  work: PeriodWork,
   { side, price }: Promised,
   { askMax, bidMin }: NonNullable<PeriodNews['references']>,
 ): readonly bigint[] | undefined {
+  const { home, market } = work;
   const reference = side === 'sell' ? askMax : bidMin;
   if (reference === undefined) return undefined;
   const perPrice = quotesPerPrice(home.chain.priceDecimals);
-  const { sellFrom, buyUpTo } = computeConcessionLimits(market, home.terms());
+  const { sellFrom, buyUpTo } = computeConcessionLimits(work);
   const { betaPpm, maxSteps, mode } = market.params;
   const rule = { side, quote: price * perPrice, reference: reference * perPrice, betaPpm };
   const reserve = (side === 'sell' ? sellFrom : buyUpTo) * perPrice;
