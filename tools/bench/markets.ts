@@ -28,6 +28,7 @@ import { marketJson, type Settings, setting } from '../../operator/src/genesis/g
 import { ForecastCache } from './support/forecastCache.js';
 import { type Cheat, type FaultPlan, findCheat } from '../../lab/src/experiments/faults.js';
 import { parseChoice } from './support/options.js';
+import { hasTrait } from '../../core/src/mechanismTraits.js';
 
 const DATA_SETS: Readonly<Record<string, string>> = {
   gsy: 'gsy-rebase-20/community20_30days_15min.csv',
@@ -156,8 +157,7 @@ const formatMoney = ({ priceDecimals }: Pick<Outcome, 'priceDecimals'>, units: b
 const formatPercent = (part: bigint, whole: bigint): string =>
   whole === 0n ? '-' : ((100 * Number(part)) / Math.abs(Number(whole))).toFixed(1);
 
-const isSealed = (mechanism: Mechanism): boolean =>
-  ['call', 'neighbourhood', 'reputation'].includes(mechanism);
+const isSealed = (mechanism: Mechanism): boolean => hasTrait(mechanism, 'sealsBids');
 
 async function printGains(street: Street, faults?: FaultPlan): Promise<void> {
   printRow([

@@ -10,7 +10,7 @@ import { profilesOfDay, profilesSince } from '../../../lab/src/data/day.js';
 import { readData } from '../../../formats/src/intervals/folder.js';
 import type { DataOptions } from '../../../formats/src/portal/options.js';
 import { understoodLines, understoodOf } from '../../../formats/src/portal/understood.js';
-import { equip } from '../../../lab/src/demo/equip.js';
+import { equip, parseDeviceChanges } from '../../../lab/src/demo/equip.js';
 import { withReversed } from '../../../lab/src/demo/feederMeter.js';
 import { FEEDER_HELP, layoutOf } from '../../../lab/src/demo/feederOption.js';
 import { GENERATED_DAYS_BEFORE, generateProfiles } from '../../../lab/src/demo/generate.js';
@@ -56,6 +56,7 @@ import { wholeOption } from '../../../operator/src/arguments.js';
 import { timeOfDay } from '../../../operator/src/chainTime.js';
 import { runSharingDemo, SHARING_OPTIONS } from '../../../lab/src/demo/sharingMonth/run.js';
 import { hasTrait } from '../../../core/src/mechanismTraits.js';
+import { addDeviceOptions, countOf, type DeviceOptions } from '../options/devices.js';
 
 const EXAMPLES = `
 Without --dir the demo starts from scratch in demo-data; with --dir it continues that network.
@@ -87,7 +88,7 @@ Examples:
   $ busbar demo --market bilateral --from 45 --periods 3
   $ busbar demo --data profiles/ --season summer --day 7 --json`;
 
-interface Options extends DataOptions {
+interface Options extends DataOptions, DeviceOptions {
   readonly dir?: string;
   readonly data?: string;
   readonly season?: string;
@@ -105,11 +106,6 @@ interface Options extends DataOptions {
   readonly forecastError?: number | undefined;
   readonly ownForecasts?: boolean;
   readonly unreliable: number;
-  readonly batteries: number;
-  readonly cars: number;
-  readonly heatPumps: number;
-  readonly appliances: number;
-  readonly generators: number;
   readonly retail: string;
   readonly feedIn: string;
   readonly oneProcess?: boolean;
@@ -179,15 +175,10 @@ export function register(program: Command): void {
       countOf('--unreliable'),
       0,
     )
-    .option('--batteries <n>', 'number of homes with a 10 kWh battery', countOf('--batteries'), 0)
-    .option('--cars <n>', 'number of homes with an EV (10 kWh a day)', countOf('--cars'), 0)
-    .option('--heat-pumps <n>', 'number of homes with a heat pump', countOf('--heat-pumps'), 0)
-    .option('--appliances <n>', 'number of homes with a dishwasher', countOf('--appliances'), 0)
-    .option('--generators <n>', 'number of homes with a generator', countOf('--generators'), 0)
     .option('--retail <price>', 'price per kWh that the grid charges', '0.30')
     .option('--feed-in <price>', 'price per kWh that the grid pays', '0.08')
     .option('--cheat', 'a sole validator falsifies one period, and the homes catch it');
-  addDataOptions(addProcessOptions(command))
+  addDataOptions(addProcessOptions(addDeviceOptions(command)))
     .option('--tables', 'also print the tables of bills, energy, validators and checks')
     .option('--json', 'print the summary as one JSON document')
     .addHelpText('after', EXAMPLES)
@@ -220,8 +211,6 @@ function addSpanOptions(command: Command): Command {
       wholeOption('--periods', { min: 1, max: MAX_PERIODS }),
     );
 }
-
-const countOf = (option: string) => wholeOption(option, { min: 0, max: 1000 });
 
 function errorOption(text: string): number {
   const value = Number(text);
@@ -445,7 +434,12 @@ function profilesOf(options: Options, say: Note): Profiles {
         'fault',
     );
   const periodMs = periodMsOf(options.market);
-  const day = withReversed(equip(dayOf(options, periodMs, say), options), options.reversedMeter);
+  const equipped = equip(
+    dayOf(options, periodMs, say),
+    options,
+    parseDeviceChanges(options.device),
+  );
+  const day = withReversed(equipped, options.reversedMeter);
   return selectPeriods(day, options, periodMs);
 }
 

@@ -33,7 +33,7 @@ import type { Terms } from './terms.js';
 import type { Wished } from './wishes.js';
 import { hasTrait } from '../../../core/src/mechanismTraits.js';
 import { estimatePool } from './pool.js';
-import { computePriceRange } from './poolPrices.js';
+import { computePriceRange, isCoveredByPool } from './poolPrices.js';
 
 export type Decision =
   | { readonly bid: Bid }
@@ -58,6 +58,9 @@ export function decide(deciding: Deciding): Decision {
   const credit = isJudged(home) ? account.credit : undefined;
   const wish = wished(deciding, { guess, credit });
   if (wish === undefined) return { why: 'nothing' };
+  const pool = estimatePool(home.pool, market, deciding.startMs);
+  if (home.strategy === ownStrategy && wish.side === 'buy' && isCoveredByPool(pool, guess))
+    return { why: 'pool' };
   const bid = bidOf(deciding, wish, { terms, account });
   if (typeof bid === 'string') return { why: bid };
   if (bid.side === 'buy' && wasTooDear(deciding, terms)) return { why: 'terms' };

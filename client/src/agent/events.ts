@@ -22,6 +22,8 @@ export type QuietReason =
   | 'terms'
   /** Its bid would not be above the lowest price of the period before. */
   | 'floor'
+  /** Shared energy will probably cover the home's need. */
+  | 'pool'
   /** The market does not let it choose green sellers. */
   | 'green'
   /** Too little free money for what it would lock. */

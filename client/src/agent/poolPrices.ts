@@ -47,3 +47,16 @@ export function computePriceRange(side: Side, { pool, span, guess }: Exposure): 
     ? { limit: buyPrice - risk, best: buyPrice - risk - spread }
     : { limit: price + risk, best: price + risk + spread };
 }
+
+const COVERED_SHARE = 0.8;
+/** A forecast whose range is within this part of it carries no risk. */
+const STEADY_PART = 0.02;
+
+/**
+ * Whether a buyer leaves its need to the pool. A contract would add the risk of its forecast and
+ * save next to nothing, and it would give scarce demand to whichever seller declares most.
+ */
+export const isCoveredByPool = (pool: PoolOutlook | undefined, guess: Guess): boolean =>
+  pool !== undefined &&
+  pool.buyShare > COVERED_SHARE &&
+  guess.high - guess.low > STEADY_PART * Math.abs(guess.likely);

@@ -23,6 +23,7 @@ const REASONS: { readonly [W in QuietReason]: string } = {
   nothing: 'the expected surplus or demand is too small',
   terms:
     'nobody would trade within your price limits: the grid offers the neighbours a better price',
+  pool: 'shared energy will probably cover its need',
   floor:
     "the market's floor price excludes it: a bid must be above the last period's lowest price, " +
     'so raise your maximum buying price to take part',

@@ -201,7 +201,7 @@ async function sumJournal(
 }
 
 /** Lines of a settled period, none where nothing was at stake; undefined: not settled yet. */
-async function linesOf(
+export async function linesOf(
   client: RpcClient,
   market: string,
   period: bigint,

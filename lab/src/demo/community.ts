@@ -42,7 +42,9 @@ import { Standings } from './standings.js';
 import { TieWatch } from './tieWatch.js';
 import { Verifiers } from './verifiers.js';
 import { type BlockNews, Watch } from './watch.js';
-import { hasTrait } from '../../../core/src/mechanismTraits.js';
+import { hasTrait, hasPool } from '../../../core/src/mechanismTraits.js';
+import { linesOf } from './collect.js';
+import { ProtocolError } from '../../../core/src/errors.js';
 
 export interface CommunityOptions {
   readonly network: Network;
@@ -153,6 +155,7 @@ export class Community {
   /** When periods that do not hurry are looked at again, monotonic ms. */
   #backAt = 0;
   /** Period in which the chain was asked how homes stand. */
+  #shownPeriod: bigint | undefined;
   #stoodIn: bigint | undefined;
   /** When the chain was asked last, monotonic ms. */
   #askedAt = 0;
@@ -285,6 +288,7 @@ export class Community {
     await this.#verifiers.answer(watch.timeMs);
     await this.signers?.turn(watch.timeMs);
     await this.#askStandings();
+    await this.#showSettlement();
     await this.#ties?.look(this.pool.reader(), homes, { nowMs, timeMs: watch.timeMs });
     return true;
   }
@@ -346,12 +350,30 @@ export class Community {
     void this.signers?.turn(this.watch.timeMs);
     void this.outbox.flush(clock.now());
     await this.#askStandings();
+    await this.#showSettlement();
     if (monotonic() < this.#backAt) return;
     this.#backAt = monotonic() + LOOK_BACK_MS;
     void this.feeder?.look(clock.now());
     for (const period of others) await this.#lookAt(period);
     const times = { nowMs: clock.now(), timeMs: this.watch.timeMs };
     await this.#ties?.look(this.pool.reader(), homes, times);
+  }
+
+  /** Homes that forecast, or plan devices, learn from each settled period what the pool does. */
+  async #showSettlement(): Promise<void> {
+    const { homes, market, watch } = this;
+    const period = (watch.timeMs - market.params.readingDeadlineMs) / market.periodMs - 1n;
+    const isNeeded = this.#isWatched || homes.all.some(({ devices }) => devices !== undefined);
+    if (!isNeeded || !hasPool(market) || period === this.#shownPeriod) return;
+    if (homes.indexOf(period) === undefined) return;
+    const lines = await linesOf(this.pool.reader(), market.id, period).catch((error: unknown) => {
+      if (!(error instanceof ProtocolError)) throw error;
+      return undefined;
+    });
+    if (lines === undefined) return;
+    const byAccount = new Map(lines.map((line) => [line.account, line]));
+    homes.settle(period, ({ account }) => byAccount.get(account));
+    this.#shownPeriod = period;
   }
 
   /** Once a period. */

@@ -43,7 +43,9 @@ export function describeLead(summary: Summary): Lead {
   if (alarms > 0)
     return { figure: counted(alarms, 'home'), text: 'caught the centre cheating', isLoss: true };
   const than = `than with the grid alone, for ${counted(summary.homes.length, 'home')} together`;
-  return describeSaving(summary.gain.saved, summary, than);
+  // Without neighbours, a generator would not have burnt the fuel for its exports.
+  const hasFuel = summary.devices.some(({ generator }) => generator !== undefined);
+  return describeSaving(summary.gain.saved, summary, hasFuel ? `${than}, before fuel` : than);
 }
 
 export const describeFailure = ({ name, detail }: Check): string =>
@@ -141,6 +143,24 @@ function listDeviceFacts({ devices }: Summary): readonly Fact[] {
   return parts.length === 0 ? [] : [['Devices', parts.join(', ')]];
 }
 
+function listMarketFacts(summary: Summary): readonly Fact[] {
+  if (summary.beyondSharing === undefined) return [];
+  const than = 'than with sharing alone, after fuel and wear';
+  const { figure, text } = describeSaving(summary.beyondSharing, summary, than);
+  return [['Bidding', `${figure} ${text}`]];
+}
+
+/** Only devices can move a peak. */
+function listPeakFacts({ peaks, devices }: Summary): readonly Fact[] {
+  if (peaks === undefined || devices.length === 0) return [];
+  const format = (powerW: bigint): string => (Number(powerW) / 1000).toFixed(1);
+  const { withMarket: now, withoutMarket: alone } = peaks;
+  const without = `without a market ${format(alone.importW)} and ${format(alone.exportW)}`;
+  return [
+    ['Peaks', `import ${format(now.importW)} kW, export ${format(now.exportW)} kW; ${without}`],
+  ];
+}
+
 export function describeChain({ roots, blocks, txs, wallSeconds, duties }: Summary): string {
   const lost = duties.flatMap(({ lostMs }) => lostMs ?? []);
   const describeLoss = (): string =>
@@ -180,6 +200,7 @@ export function listHeadline(summary: Summary): readonly Fact[] {
   const refused = summary.lostBids.filter(({ cause }) => cause === 'refused').length;
   const refusals = refused === 0 ? '' : `; ${counted(refused, 'bid')} refused`;
   const money: readonly Fact[] = [
+    ...listMarketFacts(summary),
     ['Bills', describeBills(summary)],
     ['Gain', describeGain(summary)],
     ['Homes', `${gain.worseOff} of ${homes.length} worse off, ${suspended} suspended${refusals}`],
@@ -188,6 +209,7 @@ export function listHeadline(summary: Summary): readonly Fact[] {
     ...(areBillsKnown(summary) ? money : []),
     ['Energy', describeEnergy(summary)],
     ...listDeviceFacts(summary),
+    ...listPeakFacts(summary),
     ...listFeederFacts(summary),
     ...listAuctionFacts(summary),
     ['Forecast', describeForecast(summary)],

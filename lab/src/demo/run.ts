@@ -26,6 +26,9 @@ import { createMoneyFormat, dayTime, kWh } from './show.js';
 import { soldIn } from './sold.js';
 import { type OfPlaces, type Summary, summarise } from './summary.js';
 import { collectVerification } from './verifiers.js';
+import { computePeaks } from './peaks.js';
+import { computeBeyondSharing, isComparable } from './beyondSharing.js';
+import { ownForecast } from '../../../client/src/agent/forecast.js';
 
 export interface DemoOptions
   extends Omit<CommunityOptions, 'clock' | 'termsOf' | 'say' | 'onBlock' | 'onNews'> {
@@ -90,7 +93,10 @@ export async function runDemo(options: DemoOptions): Promise<void> {
     isShown = false;
     await confirmDay(community, options);
     progress.end();
-    if (!stop.aborted) options.onSummary(await finish({ options, community, record }, beganMs));
+    if (!stop.aborted)
+      options.onSummary(
+        await compare(await finish({ options, community, record }, beganMs), options),
+      );
     isOver = true;
     if (options.goesOn && !stop.aborted) {
       profiles.repeats = true;
@@ -101,6 +107,19 @@ export async function runDemo(options: DemoOptions): Promise<void> {
     // Otherwise its subscription reconnects for ever, and a failed demo never exits.
     community.stop();
   }
+}
+
+/** A clock with a rate would run on during the comparison, and the homes would miss their bids. */
+async function compare(summary: Summary, options: DemoOptions): Promise<Summary> {
+  const { stepper, progress, profiles, seed, forecastError } = options;
+  if (stepper === undefined || !isComparable(summary)) return summary;
+  progress.say('For comparison, the homes now repeat these hours with sharing alone');
+  const taste = { seed, error: forecastError ?? 0 };
+  const forecast = forecastError === undefined ? ownForecast : undefined;
+  return {
+    ...summary,
+    beyondSharing: await computeBeyondSharing(summary, { profiles, taste, forecast }),
+  };
 }
 
 /** Goes on to the checkpoint after the last settlement, and until the homes' signatures are in. */
@@ -227,6 +246,7 @@ async function finish(run: Run, beganMs: number): Promise<Summary> {
     ...{ profiles: homes.metered, duties, devices },
     verification: await collectVerification(pool.reader(), { genesis, market: MARKET_ID, periods }),
     confirmation: run.community.signers?.confirmation,
+    peaks: computePeaks(homes, market),
     lived: withReversed(homes.metered, options.reversed),
     ...(await placesIn(run, collected.periods)),
     periods,

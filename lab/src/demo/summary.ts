@@ -23,6 +23,7 @@ import { createMoneyFormat, describePeriods } from './show.js';
 import { energyOf, soldIn, turnoverOf } from './sold.js';
 import { type ByCoefficients, shareDay } from './sharing.js';
 import { hasTrait } from '../../../core/src/mechanismTraits.js';
+import type { Peaks } from './peaks.js';
 
 export interface PeriodLine {
   readonly period: bigint;
@@ -97,6 +98,7 @@ interface Setting extends OfPlaces {
   readonly wallSeconds: number;
   readonly verification?: Verification | undefined;
   readonly confirmation?: DemoConfirmation | undefined;
+  readonly peaks?: Peaks | undefined;
 }
 
 export interface Summary extends Setting {
@@ -107,6 +109,8 @@ export interface Summary extends Setting {
   readonly historyDays: number;
   /** Trade over ties can lift it above what is possible between neighbours. */
   readonly gain: Gain;
+  /** How much less the homes and their devices cost than in `metered`; absent: not compared. */
+  readonly beyondSharing?: bigint;
   /** How much higher the bills would be without trade over ties. */
   readonly savedByTies: bigint;
   /** The number of homes that were suspended at any time. */
@@ -216,6 +220,7 @@ export function summarise(input: SummaryInput): Summary {
     duties: input.duties,
     verification: input.verification,
     confirmation: input.confirmation,
+    peaks: input.peaks,
     devices: input.devices ?? [],
     feeder: input.feeder,
     auctioneers: input.auctioneers,

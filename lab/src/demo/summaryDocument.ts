@@ -9,6 +9,7 @@ import type { LostBid } from './lostBids.js';
 import { kWhMinimal, moneyWords, percent } from './show.js';
 import type { ByCoefficients } from './sharing.js';
 import { areBillsKnown, type HomeLine, type PeriodLine, type Summary } from './summary.js';
+import type { Peak } from './peaks.js';
 
 export interface Totals {
   readonly boundWh: bigint;
@@ -55,6 +56,11 @@ const sharedBills = ({ moneyMinimal }: Words, bills: ByCoefficients) => ({
   dynamic: moneyMinimal(bills.dynamic),
 });
 
+const printPeak = ({ importW, exportW }: Peak): Record<'importKw' | 'exportKw', string> => ({
+  importKw: kWhMinimal(importW),
+  exportKw: kWhMinimal(exportW),
+});
+
 /** The JSON fields that say what the homes knew. `forecastError` applies only to `known`. */
 export const createForecastFields = ({ foresightError }: Summary) => ({
   forecast: foresightError === undefined ? 'own' : 'known',
@@ -67,7 +73,7 @@ export function summaryDocument(summary: Summary, report: string) {
   const totals = totalsOf(summary);
   const words = moneyWords(summary.priceDecimals);
   const { moneyMinimal } = words;
-  const { gain } = summary;
+  const { gain, beyondSharing, peaks } = summary;
   const isKnown = areBillsKnown(summary);
   const savingOf = (gridOnly: bigint, bill: bigint): string | null =>
     isKnown ? moneyMinimal(gridOnly - bill) : null;
@@ -97,6 +103,11 @@ export function summaryDocument(summary: Summary, report: string) {
       possible: moneyMinimal(gain.possible),
       percent: (isKnown ? gain.percent?.toFixed(1) : undefined) ?? null,
       worseOff: isKnown ? gain.worseOff : null,
+      beyondSharing: beyondSharing === undefined ? null : moneyMinimal(beyondSharing),
+    },
+    peaks: peaks && {
+      withMarket: printPeak(peaks.withMarket),
+      withoutMarket: printPeak(peaks.withoutMarket),
     },
     suspended: summary.suspended,
     chain: {

@@ -1,5 +1,6 @@
 // The homes of a demo trade on a chain in this process, on a clock of its own: the agents and the
 // rules that ship, and nothing that depends on the machine.
+import { setImmediate } from 'node:timers/promises';
 import type { ChainMs, PeriodIndex } from '../../../core/src/amount.js';
 import { type MarketConfig, pricedAt } from '../../../core/src/markets.js';
 import { present } from '../../../core/src/assert.js';
@@ -225,6 +226,8 @@ class Street {
       if (!mayChange) this.#estimated.delete(index);
     }
     this.#trial.onSettled?.(this.#periods.length);
+    // A demo goes on serving its pages meanwhile.
+    await setImmediate();
   }
 }
 

@@ -139,6 +139,7 @@ function drawValue(style: MarketStyle, { params }: MarketConfig, name: ParamName
     return random.pick([1, 600_000, 1_800_000, 3_600_000]);
   if (name === 'creditWindowWh' && !random.chance(style.extremes)) return random.pick(['0', '0.2']);
   if (name === 'branchLossPpm') return random.pick(['0.000001', '0.012', '0.05', '0.1']);
+  if (name === 'minPenaltyPpm') return random.pick(['0.000001', '0.3', '1']);
   if (param.kind === 'flag') return !params[name];
   if (param.kind === 'word') return random.pick(param.words ?? FREE_WORDS[name] ?? ['']);
   if (param.kind === 'tariffs') return drawTariffs(style);
@@ -193,7 +194,7 @@ export function drawMarket(style: MarketStyle, mechanism: Mechanism, id: string)
     // Switches and lists change which code runs, so they are varied more often than numbers.
     const isNumber = /bigint|number/.test(typeof (defaultOf(mechanism, name, version) ?? 0n));
     const isWindow = name === 'creditWindowMs' || name === 'creditWindowWh';
-    const isSwitch = !isNumber || name === 'branchLossPpm';
+    const isSwitch = !isNumber || name === 'branchLossPpm' || name === 'minPenaltyPpm';
     const isWanted = isSwitch || isWindow || MARKET_PARAMS[name].kind === 'money';
     return (
       hasParam(mechanism, name) && random.chance(isWanted ? Math.min(0.5, 3 * variety) : variety)

@@ -3,7 +3,15 @@
 // empty the cheapest offers so far are taken, where it would run over the dearest are dropped.
 // Costs only ever rise with the amount, so this finds the best of all plans (decision 0042).
 import { largest, least } from '../../../../core/src/amount.js';
-import { energyOf, type Range, type Slot, type Stretch, stretchesOf, within } from './slot.js';
+import {
+  energyOf,
+  type Range,
+  type Slot,
+  type Stretch,
+  stretchesOf,
+  within,
+  listLoadStretches,
+} from './slot.js';
 
 /**
  * `normal` keeps the meter at 0, `hold` does so without discharging and `holdcharge` without
@@ -89,11 +97,12 @@ class Costs {
   constructor(battery: Battery, slots: number) {
     this.#battery = battery;
     this.#slots = slots;
-    this.#digits = BigInt(3 * slots + 2);
+    this.#digits = BigInt(4 * slots + 2);
   }
 
-  ofCharging(price: bigint, slot: number, isPeak: boolean): bigint {
-    return price * PERCENT * this.#digits + BigInt(slot + 1 + (isPeak ? 0 : this.#slots));
+  ofCharging({ price, isPeak }: Stretch, slot: number, isFast: boolean): bigint {
+    const rank = isPeak ? 0 : isFast ? 2 : 1;
+    return price * PERCENT * this.#digits + BigInt(slot + 1 + rank * this.#slots);
   }
 
   ofNotGiving(price: bigint, slot: number): bigint {
@@ -195,25 +204,30 @@ function listDischargeStretches(slot: Slot, fromWh: bigint): readonly Stretch[] 
   ];
 }
 
+/** Beside a pool, a battery imports at this fraction of its power where that costs no more. */
+const GENTLE_PART = 4n;
+
 function offersIn(
   slot: Slot,
   index: number,
   { battery, costs }: { readonly battery: Battery; readonly costs: Costs },
 ): readonly Offer[] {
-  const { houseWh, lengthMs } = slot;
-  const mostWh = energyOf(battery.mostW, lengthMs);
-  return [
-    ...listDischargeStretches(slot, houseWh - computeGivableWh(battery, slot)),
-    ...stretchesOf(slot, houseWh, houseWh + mostWh),
-  ].map(({ fromWh, toWh, price, strain, isPeak }) => {
-    const cost =
-      fromWh < houseWh ? costs.ofNotGiving(price, index) : costs.ofCharging(price, index, isPeak);
-    return {
-      slot: index,
-      cost: cost + BigInt(strain) * STRAIN,
-      leftWh: storedOf(battery, toWh - houseWh) - storedOf(battery, fromWh - houseWh),
-    };
+  const { houseWh, beyondPool } = slot;
+  const { mostW, modes } = battery;
+  const gentleW = beyondPool === undefined || modes !== undefined ? mostW : mostW / GENTLE_PART;
+  const createOffer = ({ fromWh, toWh, strain }: Stretch, cost: bigint): Offer => ({
+    slot: index,
+    cost: strain === 0 ? cost : cost + BigInt(strain) * STRAIN,
+    leftWh: storedOf(battery, toWh - houseWh) - storedOf(battery, fromWh - houseWh),
   });
+  return [
+    ...listDischargeStretches(slot, houseWh - computeGivableWh(battery, slot)).map((one) =>
+      createOffer(one, costs.ofNotGiving(one.price, index)),
+    ),
+    ...listLoadStretches(slot, { mostW, gentleW }).map((one) =>
+      createOffer(one, costs.ofCharging(one, index, one.isFast)),
+    ),
+  ];
 }
 
 /** Where it stores all that is over, it takes all: no watt-hour is left by rounding. */

@@ -11,7 +11,10 @@ import { energyOf, type Slot, stretchesOf } from './slot.js';
  * as it can: until then it bids for cheaper energy from neighbours (flexibility.ts).
  */
 export const planHeatPump = (stay: Stay, slots: readonly Slot[]): readonly bigint[] =>
-  planCheapest(stay, slots, ({ index, isPeak }) => (isPeak ? index - 2 * slots.length : -index));
+  planCheapest(stay, slots, {
+    rank: ({ index, isPeak }) => (isPeak ? index - 2 * slots.length : -index),
+    leastW: 0n,
+  });
 
 /** Above the cost of any run, so that trades and the connection's limit come before prices. */
 const STRAIN = 1n << 80n;

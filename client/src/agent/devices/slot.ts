@@ -119,6 +119,20 @@ export function stretchesOf(slot: Slot, fromWh: bigint, toWh: bigint): readonly 
   return [...listMeterStretches(slot, fromWh, onWh), ...(onWh < fullWh ? [own] : []), ...beyond];
 }
 
+/** What a device can add to the house. Imports at more than `gentleW` are marked as fast. */
+export function listLoadStretches(
+  slot: Slot,
+  { mostW, gentleW }: { readonly mostW: bigint; readonly gentleW: bigint },
+): readonly (Stretch & { readonly isFast: boolean })[] {
+  const { houseWh, lengthMs } = slot;
+  const fullWh = houseWh + energyOf(mostW, lengthMs);
+  const gentleWh = least(fullWh, largest(0n, houseWh + energyOf(gentleW, lengthMs)));
+  return [
+    ...stretchesOf(slot, houseWh, gentleWh).map((one) => ({ isFast: false, ...one })),
+    ...stretchesOf(slot, gentleWh, fullWh).map((one) => ({ isFast: true, ...one })),
+  ];
+}
+
 export const ascending = (a: bigint, b: bigint): number => (a === b ? 0 : a < b ? -1 : 1);
 
 export const within = (wh: bigint, { leastWh = wh, mostWh }: Range): bigint =>
