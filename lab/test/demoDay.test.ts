@@ -31,7 +31,6 @@ import { Outbox } from '../../client/src/agent/outbox.js';
 import { walletOf } from '../../client/src/agent/wallet.js';
 import { type BlockNews, Watch } from '../src/demo/watch.js';
 import type { NodeEndpoint } from '../src/network/client.js';
-import { connectionWh } from '../src/network/genesis.js';
 import { newHomes } from '../src/network/keys.js';
 import { assertReadable, print } from './demoOutput.js';
 
@@ -246,7 +245,6 @@ async function runDay(t: TestContext, setting: Setting): Promise<Summary> {
     mechanism: setting.mechanism ?? 'call',
     feedIn: 80n,
     startBalances: accounts.map(() => 100_000_000n),
-    bonds: accounts.map(() => connectionWh(900_000) * 220n),
     rate: 1,
     priceDecimals: 3,
     wallSeconds: 10,

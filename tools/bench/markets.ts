@@ -39,7 +39,8 @@ const DATA_SETS: Readonly<Record<string, string>> = {
 const PRICES = { retail: '0.30', feedIn: '0.08' };
 const FAULTS: FaultPlan = { lostReveals: 0.02, outages: 3 };
 const OVERSTATING: readonly Omit<Cheat, 'home'>[] = [{ factor: 1.5 }, { factor: 3 }];
-const WITHHOLDING: readonly Omit<Cheat, 'home'>[] = [{ withholds: 'all' }, { withholds: 'missed' }];
+/** The cheat knows which bids it will miss, which is more than any real one does. */
+const WITHHOLDING: Omit<Cheat, 'home'> = { withholds: 'missed' };
 /** A cheat's gain is also shown for the first days alone. */
 const SHORT_DAYS = 4;
 
@@ -71,6 +72,8 @@ interface Street {
   readonly title: string;
   readonly profilesIn: (periodMs: number) => Profiles;
   readonly cache: ForecastCache;
+  /** Runs without faults and devices, which two studies need. */
+  readonly honest: Map<Mechanism, Traded>;
 }
 
 function selectDays(count: number): readonly [first: number, last: number] {
@@ -98,6 +101,7 @@ function readStreet(name: string): Street {
   const read = new Map<number, Profiles>();
   return {
     title: `${name}, days ${day} to ${last}`,
+    honest: new Map(),
     cache: new ForecastCache(file),
     profilesIn(periodMs) {
       const profiles =
@@ -123,11 +127,13 @@ interface Variant extends FaultPlan {
   readonly addDevices?: (profiles: Profiles) => Profiles;
 }
 
-async function run(street: Street, mechanism: Mechanism, variant: Variant = {}): Promise<Traded> {
+async function run(street: Street, mechanism: Mechanism, variant?: Variant): Promise<Traded> {
+  const known = variant === undefined && street.honest.get(mechanism);
+  if (known) return known;
   const [param, module] = [readSettings('param', mechanism), readSettings('module', mechanism)];
   const overrides = marketJson('spot', { mechanism, ...PRICES, param, module });
   const plain = street.profilesIn(periodMsOf(mechanism));
-  const profiles = variant.addDevices?.(plain) ?? plain;
+  const profiles = variant?.addDevices?.(plain) ?? plain;
   const traded = await trade({
     ...variant,
     market: { mechanism, preset: 'setup', ...PRICES, ...overrides },
@@ -142,6 +148,7 @@ async function run(street: Street, mechanism: Mechanism, variant: Variant = {}):
   });
   working.end();
   street.cache.save();
+  if (variant === undefined) street.honest.set(mechanism, traded);
   return traded;
 }
 
@@ -201,8 +208,8 @@ async function printCheats(street: Street): Promise<void> {
     'saved, honest',
     '1.5 times',
     '3 times',
-    'reveals none',
-    'hides misses',
+
+    'withholds',
   ]);
   for (const mechanism of mechanisms.filter((one) => hasParam(one, 'minOrderWh'))) {
     const honest = await run(street, mechanism);
@@ -211,7 +218,7 @@ async function printCheats(street: Street): Promise<void> {
       const index = profiles.homes.indexOf(home);
       const before = computeSavings(honest, index);
       const amounts = [before];
-      for (const way of isSealed(mechanism) ? [...OVERSTATING, ...WITHHOLDING] : OVERSTATING) {
+      for (const way of isSealed(mechanism) ? [...OVERSTATING, WITHHOLDING] : OVERSTATING) {
         const cheated = await run(street, mechanism, { cheat: { home: home.name, ...way } });
         const [early, all] = computeSavings(cheated, index);
         amounts.push([early - before[0], all - before[1]]);
@@ -260,17 +267,6 @@ async function printDevices(street: Street): Promise<void> {
       findLeast(false),
       ...peaks,
     ]);
-    if (process.env.DBG)
-      console.log(
-        gains
-          .map(
-            (g, i) =>
-              `${homes[i]?.devices?.battery ? 'B' : homes[i]?.devices ? 'G' : ''}${formatMoney(outcome, g)}`,
-          )
-          .join(' '),
-        Math.min(...outcome.homes.map((h) => h.credit)),
-        Number(sumOf(outcome.homes.map((h) => h.fuel))) / 22e5,
-      );
   };
   console.log(
     'The least gain of an owner and of another home; peaks in kW with and without a market',

@@ -51,7 +51,7 @@ export interface Collected {
   readonly balances: ReadonlyMap<string, bigint>;
   /** Grants by account. They are part of the balance, but of no bill. */
   readonly earned?: ReadonlyMap<string, bigint>;
-  /** Bonds that were forfeited by account, where the journal says so and not the clearing. */
+  /** Bonds that were forfeited by account. */
   readonly forfeits?: ReadonlyMap<string, bigint>;
   readonly supply: Supply;
   readonly roots: readonly NodeRoot[];
@@ -104,8 +104,9 @@ export async function collect(options: CollectOptions): Promise<Collected> {
     arrears: BigInt(arrears),
   };
   const forfeits = new Map<string, bigint>();
-  if (signer !== undefined)
-    for (const account of accounts)
+  const unopened = new Set([...periods.values()].flatMap((news) => news.unopened));
+  for (const account of accounts)
+    if (signer !== undefined || unopened.has(account))
       forfeits.set(
         account,
         -(await untilDone(options, (one) => sumJournal(one, account, 'forfeit'))),

@@ -11,7 +11,8 @@ export interface ProgressState {
   readonly of: number;
   readonly startMs: number;
   readonly news: PeriodNews;
-  readonly boundWh: bigint;
+  /** The most that can be traded; undefined: that depends on devices. */
+  readonly boundWh: bigint | undefined;
   readonly height: bigint;
   readonly finalityMs: number;
   readonly priceDecimals: number;
@@ -30,7 +31,8 @@ function textOf(state: ProgressState): string {
   const { news, boundWh, height, finalityMs } = state;
   const { energyWh, price } = soldIn(news);
   const at = price === undefined ? '' : ` at ${createMoneyFormat(state).price(price)}`;
-  const result = news.isVoid ? 'VOID' : `${kWh(energyWh)} of ${kWh(boundWh)} kWh${at}`;
+  const bound = boundWh === undefined ? '' : ` of ${kWh(boundWh)}`;
+  const result = news.isVoid ? 'VOID' : `${kWh(energyWh)}${bound} kWh${at}`;
   const bids = news.shared === undefined ? `${news.sealed} bids  ` : '';
   return (
     `delivery ${timeOfDay(state.startMs)}  ${result}  ` +

@@ -6,7 +6,6 @@ import type { PeriodNews } from '../../../client/src/agent/news.js';
 import { quantile } from '../../../client/src/agent/quantile.js';
 import type { Writing } from '../../../client/src/agent/sentences.js';
 import { hasNetting } from '../../../core/src/gridOnly.js';
-import { mostWh } from '../../../state/src/boundary/timing.js';
 import { MARKET_ID } from '../network/genesis.js';
 import { defaultRateOf } from '../network/plan.js';
 import type { Stepper } from '../stepping/stepper.js';
@@ -156,7 +155,9 @@ function showCleared(run: Run, news: PeriodNews): void {
     of: profiles.periods,
     startMs,
     news,
-    boundWh: balanceOf(profiles, index).boundWh,
+    boundWh: homes.all.some(({ devices }) => devices)
+      ? undefined
+      : balanceOf(profiles, index).boundWh,
     height: watch.height,
     priceDecimals,
     currency,
@@ -264,9 +265,6 @@ async function finish(run: Run, beganMs: number): Promise<Summary> {
     mechanism: market.mechanism,
     isNetted: hasNetting(market),
     startBalances: genesis.accounts.map(({ balance }) => balance),
-    bonds: genesis.accounts.map(
-      ({ pMaxImportW }) => mostWh(pMaxImportW, market.periodMs) * (retail - feedIn),
-    ),
     rate: Math.round(chainMs / wallMs),
     priceDecimals: genesis.priceDecimals,
     wallSeconds: wallMs / 1000,

@@ -161,8 +161,6 @@ export interface SummaryInput extends Setting {
   readonly isNetted?: boolean;
   /** What each home had at the start, base units of money. */
   readonly startBalances: readonly bigint[];
-  /** Bond of a bid of either side, of each home. */
-  readonly bonds: readonly bigint[];
   /** undefined: the homes forecast from their meter readings. */
   readonly forecastError: number | undefined;
   readonly suspended: number;
@@ -341,9 +339,7 @@ function homeLine(
     of.filter((line) => line.account === account),
   );
   const reward = sumOf(lines.map((line) => line.reward));
-  const unopened = input.periods.filter((p) => newsOf(input, p)?.unopened.includes(account));
-  const forfeited =
-    collected.forfeits?.get(account) ?? (input.bonds[index] ?? 0n) * BigInt(unopened.length);
+  const forfeited = collected.forfeits?.get(account) ?? 0n;
   const conduct = sumOf(lines.map((line) => line.conduct));
   const prepaid = input.payment === 'contract' ? turnoverOf(bought) - turnoverOf(sold) : 0n;
   const energyBill = prepaid - sumOf(lines.map((line) => line.energyMoney));

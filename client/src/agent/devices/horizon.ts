@@ -12,7 +12,6 @@ import type { Gain } from './gains.js';
 import { priceDemand } from './sales.js';
 import { energyOf, type Range, type Slot, scaledUp } from './slot.js';
 import { hasTrait, hasPool } from '../../../../core/src/mechanismTraits.js';
-import type { PoolEstimate } from '../pool.js';
 
 /** What the meter has to show in the periods from one on, by their start; absent: no bid yet. */
 export function promisedFrom({ promises, market }: Sight, fromMs: number): Map<number, Range> {
@@ -52,9 +51,14 @@ export interface Span {
   readonly isSelling: boolean;
 }
 
+type Need = Required<Pick<Slot, 'houseWh' | 'doubtWh'>>;
+
+/** A whole night is rarely as bad as one period: this part of the way to its worst decile. */
+const DOUBT_PART = 0.5;
+
 export class Horizon {
   /** Forecasts take milliseconds each: they stand until the meter has counted another period. */
-  readonly #needs = new Map<number, bigint>();
+  readonly #needs = new Map<number, Need>();
   #newestMs: number | undefined;
 
   slots(sight: Sight, { fromMs, toMs, gainAt, sellsUpTo, isSelling }: Span): readonly Slot[] {
@@ -76,7 +80,8 @@ export class Horizon {
       const isClosed = habitOf(market) !== undefined && (i === 0 || promised.has(startMs));
       const terms = findMarketAt(sight, startMs);
       const pool = hasPool(terms) && !paused ? home.pool : undefined;
-      const houseWh = partOf(this.#needIn(sight, standsFor(startMs, firstMs, periodMs))) ?? 0n;
+      const need = this.#needIn(sight, standsFor(startMs, firstMs, periodMs));
+      const houseWh = partOf(need.houseWh) ?? 0n;
       // A running generator hides the pool from its home, so it stops now and then to look.
       const isCautious = sellsUpTo === undefined || i > 1;
       const supply = pool?.estimate('buy', { startMs, periodMs, isCautious });
@@ -84,7 +89,7 @@ export class Horizon {
       const sale = isSelling && demand ? priceDemand(demand, terms) : undefined;
       const gain =
         supply && demand
-          ? computePoolGain(terms, supply, demand)
+          ? computePoolGain(terms, { buy: supply.share, sell: houseWh < 0n ? demand.share : 0 })
           : isClosed || paused
             ? NO_GAIN
             : gainAt(startMs);
@@ -95,6 +100,7 @@ export class Horizon {
         buy,
         sell,
         houseWh,
+        doubtWh: partOf(need.doubtWh) ?? 0n,
         // Devices that all counted on an endless pool would make a new peak together.
         beyondPool: supply && {
           leastWh: least(0n, houseWh),
@@ -113,16 +119,29 @@ export class Horizon {
   }
 
   /** Where nobody can tell, nothing: the battery then follows the meter. */
-  #needIn({ home, promises, market }: Sight, startMs: number): bigint {
+  #needIn({ home, promises, market }: Sight, startMs: number): Need {
     const known = this.#needs.get(startMs);
     if (known !== undefined) return known;
     // The bid of a period tells the owner of a file that fails.
     const unheard = { once: () => false, tell: () => undefined, guessed: undefined };
     const guess = houseGuessOf({ home, promises, market, startMs, ...unheard });
-    const wh = -BigInt(Math.round(guess?.likely ?? 0));
-    this.#needs.set(startMs, wh);
-    return wh;
+    const need = {
+      houseWh: -BigInt(Math.round(guess?.likely ?? 0)),
+      doubtWh: BigInt(
+        Math.round(guess ? (guess.likely - guess.low) * DOUBT_PART : findHighestNeed(home, market)),
+      ),
+    };
+    this.#needs.set(startMs, need);
+    return need;
   }
+}
+
+/** On its first day a home has no forecast for the night, and must not take that for no need. */
+function findHighestNeed(home: Sight['home'], market: MarketConfig): number {
+  const periodMs = Number(market.periodMs);
+  const counted = home.past.of(periodMs);
+  const past = home.devices?.house(counted, periodMs) ?? counted;
+  return past.reduce((most, { importWh }) => Math.max(most, importWh), 0);
 }
 
 const NO_GAIN: Gain = { sell: 0n, buy: 0n };
@@ -131,15 +150,15 @@ const NO_GAIN: Gain = { sell: 0n, buy: 0n };
  * A plan counts on the pool only from this share on. Below it, shifted energy mostly takes the
  * neighbours' part, and a battery would risk much by a wrong forecast to gain little.
  */
-const MIN_PLANNED_SHARE = 0.79;
+const MIN_PLANNED_SHARE = 0.75;
 
-function computePoolGain(market: MarketConfig, supply: PoolEstimate, demand: PoolEstimate): Gain {
+function computePoolGain(market: MarketConfig, shares: Record<keyof Gain, number>): Gain {
   const { price, retail, feedIn } = market.params;
-  const scale = (span: bigint, { share }: PoolEstimate): bigint =>
+  const scale = (span: bigint, share: number): bigint =>
     share < MIN_PLANNED_SHARE ? 0n : largest(0n, span);
   return {
-    buy: scale(retail - wheelingOf(market) - price, supply),
-    sell: scale(price - feedIn, demand),
+    buy: scale(retail - wheelingOf(market) - price, shares.buy),
+    sell: scale(price - feedIn, shares.sell),
   };
 }
 

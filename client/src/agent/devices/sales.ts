@@ -1,6 +1,6 @@
 // Whether, how much and at what price a battery may sell to neighbours without a bid (decision
 // 0054). The plan (battery.ts) then decides whether such a sale pays.
-import { largest, least } from '../../../../core/src/amount.js';
+import { largest, least, magnitude } from '../../../../core/src/amount.js';
 import type { MarketConfig } from '../../../../core/src/markets.js';
 import { hasPool } from '../../../../core/src/mechanismTraits.js';
 import type { Terms } from '../terms.js';
@@ -35,7 +35,7 @@ export function priceDemand(
   return { wh: BigInt(Math.round(wh)), price: params.feedIn + premium };
 }
 
-/** The home's needs are assumed to be higher, and its surplus lower, by this much. */
+/** The home's needs are assumed to be higher, and its surplus lower, by at least this much. */
 const CAUTION_PERCENT = 30n;
 
 /**
@@ -55,7 +55,10 @@ export function limitSales(
   let neededWh = battery.reserveWh;
   const neededAfter = slots.toReversed().map((slot) => {
     const afterWh = neededWh;
-    const marginWh = (largest(slot.houseWh, -slot.houseWh) * CAUTION_PERCENT) / 100n;
+    const marginWh = largest(
+      slot.doubtWh ?? 0n,
+      (magnitude(slot.houseWh) * CAUTION_PERCENT) / 100n,
+    );
     neededWh = within(neededWh - computeChangeWh(slot, slot.houseWh + marginWh), usable);
     return afterWh;
   });
