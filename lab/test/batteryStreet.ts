@@ -56,19 +56,12 @@ export interface StreetResult {
   readonly spilledWh: bigint;
 }
 
-export interface StreetOptions {
-  readonly mechanism: 'metered' | 'call';
-  readonly onSettled?: (periods: number) => void;
-}
-
-export async function runStreet(profiles: Profiles, options: StreetOptions): Promise<StreetResult> {
-  const { mechanism, onSettled } = options;
+export async function runStreet(profiles: Profiles, mechanism: string): Promise<StreetResult> {
   const traded = await trade({
     market: { mechanism, preset: 'setup', retail: '0.30', feedIn: '0.08' },
     profiles,
     forecast: forecastOnce,
     taste: { seed: 1, error: 0 },
-    onSettled,
   });
   const exports = traded.homes.all.flatMap(({ devices }, home) =>
     traded.periods.map(({ bills }, i) => {
@@ -79,16 +72,13 @@ export async function runStreet(profiles: Profiles, options: StreetOptions): Pro
   );
   const moneyUnit = 1000 * 10 ** traded.priceDecimals;
   return {
-    incomes: outcomeOf(traded).homes.map(
-      ({ bill, wear, storedWh }) =>
-        Number(storedWh * traded.market.params.feedIn - bill - wear) / moneyUnit,
-    ),
+    incomes: outcomeOf(traded).homes.map(({ cost }) => -Number(cost) / moneyUnit),
     exportedWh: sumOf(exports.map(({ wh }) => wh)),
     spilledWh: sumOf(exports.map(({ spilledWh }) => spilledWh)),
   };
 }
 
-/** A home's net import in each period while its battery, if it has one, holds the meter at 0. */
+/** A home's income while its battery, if it has one, holds the meter at 0. */
 function consumeOwn({ importWh, exportWh, devices }: HomeProfile, ms: number) {
   const battery = devices && equipmentOf(devices, PRICE_DECIMALS).battery;
   let [storedWh, wear] = [0n, 0n];
@@ -102,22 +92,9 @@ function consumeOwn({ importWh, exportWh, devices }: HomeProfile, ms: number) {
     return restWh + wh;
   });
   const bill = sumOf(meterWh.map((wh) => wh * (wh > 0n ? RETAIL : FEED_IN)));
-  return { meterWh, income: storedWh * FEED_IN - bill - wear };
+  return storedWh * FEED_IN - bill - wear;
 }
 
-/** With plain self-consumption: all homes' income with the grid alone, and what sharing adds. */
-export function computeSelfConsumption(
-  profiles: Profiles,
-  periodMs: number,
-): { readonly gridOnly: number; readonly sharingGain: number } {
-  const homes = profiles.homes.map((home) => consumeOwn(home, periodMs));
-  const sharedWh = Array.from({ length: profiles.periods }, (_, i) => {
-    const sumSide = (sign: bigint): bigint =>
-      sumOf(homes.map(({ meterWh }) => largest(0n, sign * (meterWh[i] ?? 0n))));
-    return least(sumSide(1n), sumSide(-1n));
-  });
-  return {
-    gridOnly: Number(sumOf(homes.map(({ income }) => income))) / MONEY_UNIT,
-    sharingGain: Number(sumOf(sharedWh) * (RETAIL - FEED_IN)) / MONEY_UNIT,
-  };
-}
+/** All homes' income with plain self-consumption and the grid alone. */
+export const computeGridOnly = ({ homes }: Profiles, periodMs: number): number =>
+  Number(sumOf(homes.map((home) => consumeOwn(home, periodMs)))) / MONEY_UNIT;

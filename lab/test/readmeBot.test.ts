@@ -70,7 +70,10 @@ async function compare(t: TestContext, { sunKwh, asks }: Street) {
 
 test("by day, the README's bot leaves its member no worse off", async (t) => {
   const { savings, pool, output } = await compare(t, { sunKwh: '1', asks: [null, null] });
-  assert.ok(savings.every((saved) => saved >= 0n), output);
+  assert.ok(
+    savings.every((saved) => saved >= 0n),
+    output,
+  );
   assert.ok(pool?.price === '0.19' && pool.buyShare > 0.8, JSON.stringify(pool));
   assert.match(output, /^started for bb1.*Z bid 0\.5 kWh at 0\.19\n.* gain 0/s);
 });

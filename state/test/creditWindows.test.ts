@@ -96,3 +96,16 @@ for (const mechanism of ['uniform', 'call'] as const) {
     assert.ok(window && window.fromMs > (street.period - 3n) * PERIOD && window.contractWh === 0n);
   });
 }
+
+test('market-bilateral G13: a missing kWh costs the least penalty at full credit', () => {
+  const findPenalty = (minPenalty: string, deliveredWh: number): number => {
+    const street = new Street(HOMES, { mechanism: 'uniform', params: { ...WINDOW, minPenalty } });
+    street.trade(BIDS, { sun: deliveredWh, shade: -1500 });
+    assert.equal(street.account('sun').credit, 100);
+    return Number(street.settlement('sun').penalty);
+  };
+  // The ratio to the contract's price is rounded down.
+  assert.ok([65_999, 66_000].includes(findPenalty('0.3', 500)));
+  assert.deepEqual([findPenalty('0', 500), findPenalty('0.3', 1490)], [0, 0]);
+  assert.ok(findPenalty('1', 500) < 220_000, "at most the contract's price");
+});

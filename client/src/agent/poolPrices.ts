@@ -17,7 +17,7 @@ function estimateMissedPart(side: Side, guess: Guess | undefined): number {
   return Math.min(0.5, (MEAN_SHORTFALL * widthWh) / Math.max(1, Math.abs(middle)));
 }
 
-/** Homes differ by this part of what the pool leaves them to gain, so that their bids do not tie. */
+/** Homes differ by this part of what the pool leaves them to gain, so that bids do not tie. */
 const SPREAD = 0.05;
 
 export interface PriceRange {

@@ -9,7 +9,7 @@ import type { LostBid } from './lostBids.js';
 import { kWhMinimal, moneyWords, percent } from './show.js';
 import type { ByCoefficients } from './sharing.js';
 import { areBillsKnown, type HomeLine, type PeriodLine, type Summary } from './summary.js';
-import type { Peak } from './peaks.js';
+import type { Peak, Peaks } from './peaks.js';
 
 export interface Totals {
   readonly boundWh: bigint;
@@ -61,6 +61,11 @@ const printPeak = ({ importW, exportW }: Peak): Record<'importKw' | 'exportKw', 
   exportKw: kWhMinimal(exportW),
 });
 
+const printPeaks = ({ withMarket, withoutMarket }: Peaks): Record<keyof Peaks, object> => ({
+  withMarket: printPeak(withMarket),
+  withoutMarket: printPeak(withoutMarket),
+});
+
 /** The JSON fields that say what the homes knew. `forecastError` applies only to `known`. */
 export const createForecastFields = ({ foresightError }: Summary) => ({
   forecast: foresightError === undefined ? 'own' : 'known',
@@ -105,10 +110,7 @@ export function summaryDocument(summary: Summary, report: string) {
       worseOff: isKnown ? gain.worseOff : null,
       beyondSharing: beyondSharing === undefined ? null : moneyMinimal(beyondSharing),
     },
-    peaks: peaks && {
-      withMarket: printPeak(peaks.withMarket),
-      withoutMarket: printPeak(peaks.withoutMarket),
-    },
+    peaks: peaks && printPeaks(peaks),
     suspended: summary.suspended,
     chain: {
       height: String(summary.height),

@@ -61,8 +61,8 @@ interface LoadRules {
 }
 
 /**
- * Takes the cheapest watt-hours of a stay, and of equal ones those that `rank` puts lowest. Beside a
- * pool all homes see the same cheap hours, so each spreads its import over them (papers/003, 2.1).
+ * Takes the cheapest watt-hours of a stay, and of equal ones those that `rank` puts lowest. Beside
+ * a pool all homes have the same cheap hours, so each spreads its import out (papers/003, 2.1).
  */
 export function planCheapest(
   stay: Stay,

@@ -213,11 +213,14 @@ export class Steward implements Devices {
       beyondPool: undefined,
       isForSale: side === 'sell',
     });
+    // A battery offers only what the home could spare on a bad day.
+    const isCautious = battery !== undefined && step.slot.beyondPool !== undefined;
     // An appliance cannot run on a part of its bid, so it stays where it was planned.
     const withAppliance = slots.map((slot, i) => ({
       ...slot,
       houseWh:
         slot.houseWh +
+        (isCautious && i > index ? (slot.doubtWh ?? 0n) : 0n) +
         (plan.steps[i]?.appliance?.wh ?? 0n) +
         (battery ? 0n : (plan.steps[i]?.battery?.wh ?? 0n)),
     }));
