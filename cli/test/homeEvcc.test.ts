@@ -7,6 +7,8 @@ import { setImmediate } from 'node:timers/promises';
 import { openMeter } from '../../home/src/meters/open.js';
 import { toHex } from '../../core/src/bytes.js';
 import { HOUR_MS, MINUTE_MS } from '../../core/src/time.js';
+import { EvccApi } from '../../home/src/devices/evcc/api.js';
+import { type CarAtPoint, createCarReport } from '../../home/src/devices/evcc/car.js';
 import type { ShownPlan } from '../../home/src/devices/running.js';
 import { homePaths } from '../../home/src/folder/paths.js';
 import { changeSettings, readSettings } from '../../home/src/folder/settings.js';
@@ -200,8 +202,11 @@ test("the owner's settings in evcc come first, and the home says so", async (t) 
   await passTurns();
   Object.assign(evcc.point, { connected: true, mode: 'off', vehicleName: '', limitEnergy: 8 });
   await waitForNote(/switched off in evcc/);
-  evcc.point.mode = 'pv';
+  evcc.point.mode = 'eco';
+  await waitForNote(/does not know evcc's charging mode "eco"/);
   await waitFor('a plan', () => listPlans().length > 0);
+  evcc.point.mode = 'smart';
+  await waitFor('no warning', () => !/charging mode/.test(program.status.attention.join()));
   assert.match(listPlans().join(), /^POST loadpoints\/1\/plan\/energy\/8\//);
 
   evcc.battery.controllable = false;
@@ -265,4 +270,23 @@ test('a sharing home asks for no money, and says why its signal fails', async (t
   assert.match((await run('plan')).out, /^A home in a sharing community makes no plan/);
   t.mock.getter(RunningSignal.prototype, 'attention', () => ['unknown tariff group']);
   assert.match((await run('status')).out, /^! {2}unknown tariff group$/m);
+});
+
+test('a car that charges without a pause is recognised in both forms of the API', async (t) => {
+  const evcc = await MockEvcc.start();
+  t.after(() => evcc.close());
+  const api = new EvccApi('.', { url: evcc.url });
+  for (const [mode, alwaysCharge, expected] of [
+    ['minpv', undefined, true],
+    ['pv', undefined, false],
+    ['smart', 'on', true],
+    ['smart', 'once', true],
+    ['smart', 'off', false],
+    ['off', 'on', false],
+  ] as const) {
+    Object.assign(evcc.point, { connected: true, mode, alwaysCharge });
+    const [point] = (await api.readState()).loadpoints;
+    const report = createCarReport({ car: { needsWh: 12_000n }, point } as CarAtPoint, (ms) => ms);
+    assert.equal(report?.charger?.isAlwaysOn, expected, `${mode}, ${alwaysCharge}`);
+  }
 });

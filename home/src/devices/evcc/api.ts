@@ -19,6 +19,8 @@ const percent = z.number().min(0).max(100).nullish();
 const loadpointForm = z.object({
   title: text,
   mode: text,
+  /** `off`, `on` or `once`. Older versions have the mode `minpv` instead. */
+  alwaysCharge: text,
   connected: flag,
   /** Wh since the car was plugged in. */
   chargedEnergy: number,

@@ -8,6 +8,15 @@ import { computePowers, type Loadpoint, type Vehicle } from './api.js';
 /** The share of the charged energy that evcc expects to reach a car's battery. */
 const EFFICIENCY = 0.85;
 
+/** Older versions have `pv` and `minpv` in place of `smart`. */
+const MODES: ReadonlySet<string> = new Set(['off', 'now', 'smart', 'pv', 'minpv']);
+
+export const hasUnknownMode = ({ mode }: Loadpoint): boolean => !!mode && !MODES.has(mode);
+
+/** evcc keeps `alwaysCharge` when the mode changes, but follows it only in the mode `smart`. */
+const isAlwaysOn = ({ mode, alwaysCharge }: Loadpoint): boolean =>
+  mode === 'minpv' || (mode === 'smart' && (alwaysCharge === 'on' || alwaysCharge === 'once'));
+
 export interface CarAtPoint {
   readonly car: Car;
   readonly point: Loadpoint;
@@ -59,7 +68,7 @@ export function createCarReport(
     takenWh: BigInt(Math.round(point.chargedEnergy ?? 0)),
     givenWh: 0n,
     needsWh: point.connected ? BigInt(Math.round(computeNeedsWh(at))) : undefined,
-    charger: { ...powers, isAlwaysOn: point.mode === 'minpv', runs: listRuns(point, findChainMs) },
+    charger: { ...powers, isAlwaysOn: isAlwaysOn(point), runs: listRuns(point, findChainMs) },
   };
 }
 

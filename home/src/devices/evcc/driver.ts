@@ -13,7 +13,13 @@ import { readTerms } from '../../folder/terms.js';
 import type { EvccSettings } from '../settings.js';
 import type { Showing } from '../shown.js';
 import { EvccApi, type EvccState, findVehicle, isForCars } from './api.js';
-import { type CarAtPoint, createCarReport, findGoal, isChargeUnknown } from './car.js';
+import {
+  type CarAtPoint,
+  createCarReport,
+  findGoal,
+  hasUnknownMode,
+  isChargeUnknown,
+} from './car.js';
 
 export interface EvccOptions extends Showing {
   readonly dir: string;
@@ -202,6 +208,10 @@ export class EvccDriver {
         'CONFIG',
         `there is no charging point ${loadpoint} for a car: run busbar home connect evcc again`,
       );
+    const warning =
+      `the home does not know evcc's charging mode "${point.mode}", and plans as for "smart": ` +
+      'update Busbar, or choose another mode in evcc';
+    this.#troubles.set('evcc mode', hasUnknownMode(point) ? warning : undefined);
     const at = { car, point, vehicle: findVehicle(state, point) };
     const { clock } = home;
     const report = createCarReport(at, (ms) => Math.round((ms - clock.wallAt(0)) * clock.rate));
