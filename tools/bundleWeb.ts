@@ -40,6 +40,27 @@ const LEAN_TABLES: Plugin = {
   },
 };
 
+const ICON_INDEX = fileURLToPath(import.meta.resolve('lucide-preact'));
+const ICON_IMPORT = /^import \{(.*)\} from 'lucide-preact';$/m;
+
+/** Through the library's index, the first view would load the icons of every other view too. */
+const SINGLE_ICONS: Plugin = {
+  name: 'single icons',
+  setup({ onLoad }) {
+    const index = readFileSync(ICON_INDEX, 'utf8');
+    const formatImport = (name: string): string => {
+      const file = new RegExp(`default as ${name}\\b.* from '(.+)'`).exec(index)?.[1];
+      const path = resolve(ICON_INDEX, '..', present(file, `${name} is an icon`));
+      return `import ${name} from ${JSON.stringify(path)};`;
+    };
+    onLoad({ filter: /[/\\]web[/\\]src[/\\].*\.js$/ }, ({ path }) => ({
+      contents: readFileSync(path, 'utf8').replace(ICON_IMPORT, (_, names: string) =>
+        (names.match(/\w+/g) ?? []).map(formatImport).join(''),
+      ),
+    }));
+  },
+};
+
 export const FOR_BROWSERS = {
   bundle: true,
   minify: true,
@@ -112,7 +133,7 @@ export async function bundleDesk(main: string, out: string): Promise<Metafile> {
   const bundleInParts = async (entryPoints: Record<string, string>): Promise<Metafile> => {
     const built = await build({
       ...FOR_BROWSERS,
-      plugins: [LEAN_TABLES, bills.link],
+      plugins: [LEAN_TABLES, SINGLE_ICONS, bills.link],
       entryPoints,
       alias: { msgpackr: READER },
       entryNames: '[name]-[hash]',
