@@ -114,10 +114,32 @@ test('another user needs a code, and can be signed out', { skip }, async () => {
   assert.deepEqual([faults, assistant.strays], [[], []]);
 });
 
+test("the meter is chosen from Home Assistant's sensors, without a token", { skip }, async () => {
+  assistant.states.set('sensor.day', '200 kWh', { friendly_name: 'Day tariff' });
+  assistant.states.set('sensor.night', '34501 Wh');
+  owner = await openPanel('owner');
+  await owner.getByRole('link', { name: 'Set up the meter' }).first().click();
+  await owner.getByLabel('energy drawn').selectOption({ label: 'Day tariff (200.0\u00A0kWh)' });
+  await owner.getByLabel('another tariff').selectOption('sensor.day');
+  await press(owner, 'Test');
+  await owner.getByText('Name each sensor only once').waitFor();
+  await owner.getByLabel('another tariff').first().selectOption('sensor.night');
+  await press(owner, 'Test');
+  await owner.getByText('234.501 kWh').waitFor();
+  await press(owner, 'Use these settings');
+  await owner.getByText('Saved.').waitFor();
+});
+
 test('a household that has turned MQTT off keeps it off', { skip }, async () => {
   assert.equal(await addOn.stop(), 0);
   changeSettings(`${addOn.dir}/home`, { alerts: undefined });
+  assistant.states.token = 'second-token';
+  assistant.states.set('sensor.night', '34502 Wh');
   await startAddOn();
   await addOn.waitForStatus('running');
   assert.equal(readSettings(`${addOn.dir}/home`).alerts, undefined);
 });
+
+test("the sensors are read with the Supervisor's new token after that restart", { skip }, () =>
+  owner.getByText('234.502 kWh').waitFor(),
+);

@@ -1,15 +1,15 @@
 // What an add-on sees of Home Assistant: the ingress of its core and Supervisor as one proxy, a
-// page with the add-on in a frame, and the Supervisor's MQTT service.
+// page with the add-on in a frame, and the Supervisor's MQTT service and proxy of the REST API.
 import { once } from 'node:events';
 import { createServer, type IncomingMessage, request, type ServerResponse } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { createGunzip } from 'node:zlib';
+import { MockStates } from '../../home/test/homeAssistantStates.js';
 
 /** Not localhost, so that browsers give the page no secure context. Map it to 127.0.0.1. */
 export const HOME_ASSISTANT_HOST = 'homeassistant.test';
 export const INGRESS_PATH = '/api/hassio_ingress/Zk3vT9qLx0';
 const GATEWAY = '127.0.0.9';
-const SUPERVISOR_TOKEN = 'supervisor-token';
 
 interface Broker {
   readonly host: string;
@@ -22,6 +22,7 @@ export class MockHomeAssistant {
   /** The add-on's `ingress_port`. */
   addOnPort = 0;
   broker: Broker | undefined;
+  readonly states = new MockStates();
   /** The paths outside the ingress that a page has asked for. */
   readonly strays: string[] = [];
   readonly #server = createServer((incoming, response) => this.#serve(incoming, response));
@@ -33,7 +34,7 @@ export class MockHomeAssistant {
   /** For the add-on's process. */
   get env(): NodeJS.ProcessEnv {
     return {
-      SUPERVISOR_TOKEN,
+      SUPERVISOR_TOKEN: this.states.token,
       BUSBAR_SUPERVISOR_URL: `http://127.0.0.1:${this.port}`,
       BUSBAR_INGRESS_GATEWAY: GATEWAY,
     };
@@ -63,8 +64,10 @@ export class MockHomeAssistant {
       response.end(
         `<iframe title="Busbar" style="${style}" src="${INGRESS_PATH}/start/"></iframe>`,
       );
+    } else if (url.startsWith('/core/api/')) {
+      this.states.serve(incoming, response, '/core');
     } else if (url === '/services/mqtt') {
-      const isOffered = headers.authorization === `Bearer ${SUPERVISOR_TOKEN}` && this.broker;
+      const isOffered = headers.authorization === `Bearer ${this.states.token}` && this.broker;
       const data = { ...this.broker, ssl: false, protocol: '3.1.1', addon: 'core_mosquitto' };
       const body = isOffered ? { result: 'ok', data } : { result: 'error' };
       response.writeHead(isOffered ? 200 : 400).end(JSON.stringify(body));

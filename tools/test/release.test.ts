@@ -135,6 +135,7 @@ const CONFIG = z.strictObject({
   panel_icon: z.string().startsWith('mdi:'),
   panel_admin: z.boolean(),
   services: z.array(z.string().regex(/^(mqtt|mysql):(provide|want|need)$/)),
+  homeassistant_api: z.literal(true),
   uart: z.boolean(),
   ports: z.record(portName, port.nullable()),
   map: z.array(z.strictObject({ type: z.enum(['share', 'media']), read_only: z.boolean() })),

@@ -6,6 +6,7 @@ import { z } from 'zod';
 import { writeSecret } from '../../../home/src/alerts/settings.js';
 import { writeDurably } from '../../../home/src/folder/durable.js';
 import { changeSettings, readSettings } from '../../../home/src/folder/settings.js';
+import { findSupervisor } from '../../../home/src/meters/http/supervisor.js';
 import { textOf } from '../../../home/src/serve/listener.js';
 import type { OfferedBroker } from '../../../home/src/setup/setup.js';
 import type { Folders } from './folders.js';
@@ -26,7 +27,7 @@ const serviceForm = z.object({
 
 /** Returns undefined if there is none, or the Supervisor does not answer. */
 export async function findBroker(log: Log): Promise<OfferedBroker | undefined> {
-  const { SUPERVISOR_TOKEN: token, BUSBAR_SUPERVISOR_URL: url = 'http://supervisor' } = process.env;
+  const { token, url } = findSupervisor() ?? {};
   if (token === undefined) return undefined;
   const headers = { authorization: `Bearer ${token}` };
   try {

@@ -11,6 +11,8 @@ export async function openMeter(
       return (await import('./posted.js')).openPosted(settings, context);
     case 'poll':
       return (await import('./polled.js')).openPolled(settings, context);
+    case 'homeAssistant':
+      return (await import('./homeAssistant.js')).openHomeAssistant(settings, context);
     case 'simulated':
       return (await import('./simulated.js')).openSimulated(settings, context);
     case 'dlt645':

@@ -1,5 +1,5 @@
 // A meter that is asked: devices and programs that show their registers as JSON over HTTP
-// (vzlogger, Home Assistant, Tasmota, evcc, many inverters). home.json says where in it the
+// (vzlogger, Tasmota, evcc, many inverters). home.json says where in it the
 // numbers stand.
 import { ExplainedError } from '../../../messages/src/explainedError.js';
 import { explain } from '../../../messages/src/explanation.js';
@@ -49,7 +49,6 @@ export function openPolled(settings: PollSettings, context: MeterContext): Meter
   const [imports, exports] = [listRegisters(settings.import), listRegisters(settings.export)];
   const urls = [...new Set([...imports, ...exports].map(({ url }) => url))];
   const client = new JsonClient(settings, context.dir, urls);
-  let isAsking = false;
   const ask = async (): Promise<void> => {
     const answers = new Map<string, unknown>();
     let atMs: number | undefined;
@@ -65,6 +64,19 @@ export function openPolled(settings: PollSettings, context: MeterContext): Meter
       exportWh: sumWh(exports),
     });
   };
+  return {
+    about: `polled at ${shownUrl(urls[0] ?? '')}`,
+    ...startPolling(ask, settings.everySeconds, context),
+  };
+}
+
+/** Calls `ask` now and then regularly, but never while it is still running. */
+export function startPolling(
+  ask: () => Promise<void>,
+  everySeconds: number,
+  context: MeterContext,
+): Pick<Meter, 'readAgain' | 'close'> {
+  let isAsking = false;
   const turn = (): void => {
     if (isAsking) return;
     isAsking = true;
@@ -74,10 +86,9 @@ export function openPolled(settings: PollSettings, context: MeterContext): Meter
         isAsking = false;
       });
   };
-  const timer = setInterval(turn, settings.everySeconds * 1000);
+  const timer = setInterval(turn, everySeconds * 1000);
   turn();
   return {
-    about: `polled at ${shownUrl(urls[0] ?? '')}`,
     readAgain: turn,
     close: () => clearInterval(timer),
   };

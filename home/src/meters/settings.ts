@@ -30,7 +30,7 @@ function allowList<T>(register: z.ZodType<T>) {
   });
 }
 
-export const listRegisters = <T extends object>(given: T | T[] | undefined): readonly T[] =>
+export const listRegisters = <T>(given: T | T[] | undefined): readonly T[] =>
   Array.isArray(given) ? given : given === undefined ? [] : [given];
 
 const access = {
@@ -61,6 +61,38 @@ const poll = z.strictObject({
   tokenFile: z.string().max(1000).optional(),
   ...access,
 });
+
+const sensors = allowList(
+  z.string().regex(/^[a-z_]{1,64}\.[a-z0-9_]{1,255}$/, 'expected an id such as sensor.grid_import'),
+);
+
+const homeAssistant = poll
+  .pick({ everySeconds: true, tokenFile: true, certificateFile: true })
+  .extend({
+    kind: z.literal('homeAssistant'),
+    /** Without it, the add-on reads the Home Assistant in which it runs. */
+    url: shown.shape.url.optional(),
+    import: sensors.optional(),
+    export: sensors.optional(),
+  })
+  .refine((one) => one.url !== undefined || (one.tokenFile ?? one.certificateFile) === undefined, {
+    path: ['url'],
+    error: 'a token or certificate needs the address of Home Assistant',
+  })
+  .refine(
+    (one) => !listRegisters(one.export).some((id) => listRegisters(one.import).includes(id)),
+    {
+      path: ['export'],
+      error: 'import and export need different sensors',
+    },
+  );
+export type HomeAssistantSettings = z.output<typeof homeAssistant>;
+
+const requireSensor = (register: 'import' | 'export'): typeof homeAssistant =>
+  homeAssistant.refine((one) => one[register] !== undefined, {
+    path: [register],
+    error: 'name a sensor',
+  });
 
 const topic = z
   .string()
@@ -230,10 +262,17 @@ export const behindForm = z.discriminatedUnion('kind', [
   post,
   poll.extend({ import: allowList(shown).optional(), export: allowList(shown) }),
   ...DEVICES,
+  requireSensor('export'),
 ]);
 export type BehindSettings = z.output<typeof behindForm>;
 
-export const meterForm = z.discriminatedUnion('kind', [post, poll, simulated, ...DEVICES]);
+export const meterForm = z.discriminatedUnion('kind', [
+  post,
+  poll,
+  simulated,
+  ...DEVICES,
+  requireSensor('import'),
+]);
 export type MeterSettings = z.output<typeof meterForm>;
 /** Of the meter of a home, or of one behind it. */
 export type PollSettings = Omit<z.output<typeof poll>, 'import'> & {

@@ -56,7 +56,9 @@ export const SETUP_METHODS = {
       secret: z
         .string()
         .regex(/^[^\r\n]{1,2000}$/)
-        .describe('password (mqtt; poll with a user), bearer token (poll) or key (dlms, p1)')
+        .describe(
+          'password (mqtt; poll with a user), bearer token (poll, homeAssistant) or key (dlms, p1)',
+        )
         .optional(),
     }),
     result: z.object({ id: text('id of the test') }),
@@ -89,6 +91,23 @@ export const SETUP_METHODS = {
       broker: text(
         'address of the MQTT broker that the installation offers; null: none',
       ).nullable(),
+      isAddOn: flag(
+        "true: the home can read Home Assistant's sensors without address and token",
+      ).optional(),
+    }),
+  },
+  my_meter_sensors: {
+    scope: 'operate',
+    summary: "In the add-on, lists Home Assistant's energy sensors. Needs the home's own token.",
+    params: none,
+    result: z.object({
+      sensors: list(
+        z.object({
+          id: text('entity id'),
+          name: text('name in Home Assistant'),
+          energyWh: integer('its value; null: it has none at the moment').nullable(),
+        }),
+      ),
     }),
   },
   my_payee: {

@@ -10,6 +10,7 @@ import { readIfThere, writeDurably } from '../folder/durable.js';
 import { changeSettings, readSettings } from '../folder/settings.js';
 import { findModbusMap, listSerialDevices } from '../meters/choices.js';
 import { readFirstValue, TrialFault } from '../meters/firstValue.js';
+import { findSupervisor } from '../meters/http/supervisor.js';
 import {
   type BehindSettings,
   behindForm,
@@ -63,7 +64,9 @@ function parseMeter(written: object, role: MeterRole, model: ModbusModel | undef
   const refuse = (field: string, why: string): ProtocolError => {
     // The data of an error holds no objects, so the explanation travels as JSON text.
     const explanation = JSON.stringify(
-      explain('errors.meter.invalidSetting', { field: field.split('.').at(-1) ?? field }),
+      explain('errors.meter.invalidSetting', {
+        field: field.split('.').findLast((name) => !/^\d+$/.test(name)) ?? field,
+      }),
     );
     return new ProtocolError('USAGE', `${field}: ${why}`, { field, explanation });
   };
@@ -97,6 +100,7 @@ interface Trial extends Tested {
 
 function findSecretField(settings: AnySettings): string | undefined {
   if (settings.kind === 'p1' || settings.kind === 'dlms') return 'keyFile';
+  if (settings.kind === 'homeAssistant') return settings.url && 'tokenFile';
   if (settings.kind === 'poll') return settings.user === undefined ? 'tokenFile' : 'passwordFile';
   return settings.kind === 'mqtt' ? 'passwordFile' : undefined;
 }
@@ -206,6 +210,11 @@ export class Setup {
   readonly my_meter_choices: SetupKeeper['my_meter_choices'] = () => ({
     serialDevices: [...listSerialDevices()],
     broker: this.#options.broker?.server ?? null,
+    isAddOn: findSupervisor() !== undefined,
+  });
+
+  readonly my_meter_sensors: SetupKeeper['my_meter_sensors'] = async () => ({
+    sensors: await (await import('../meters/homeAssistant.js')).listEnergySensors(),
   });
 
   readonly my_payee: SetupKeeper['my_payee'] = () => ({

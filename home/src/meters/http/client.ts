@@ -9,7 +9,19 @@ import { secretIn } from '../secret.js';
 import type { PollSettings } from '../settings.js';
 import { answerChallenge, type Challenge, parseChallenge } from './digest.js';
 
-export type Access = Pick<PollSettings, 'tokenFile' | 'user' | 'passwordFile' | 'certificateFile'>;
+export type Access = Pick<
+  PollSettings,
+  'tokenFile' | 'user' | 'passwordFile' | 'certificateFile'
+> & {
+  /** A bearer token that is in no file. */
+  readonly token?: string;
+};
+
+interface GetOptions {
+  readonly maxBytes?: number;
+  /** What an HTTP status means at this server. */
+  readonly statuses?: Readonly<Record<number, Explanation>>;
+}
 
 const ANSWER_MS = 10_000;
 const MAX_ANSWER_BYTES = 1 << 20;
@@ -23,20 +35,23 @@ export function shownUrl(url: string | URL): string {
 const refuse = (url: URL, why: Explanation): ProtocolError =>
   new ExplainedError('RPC_UNREACHABLE', explainAt(shownUrl(url), why));
 
-async function readJson(url: URL, response: IncomingMessage): Promise<unknown> {
+async function readJson(
+  url: URL,
+  response: IncomingMessage,
+  limit = MAX_ANSWER_BYTES,
+): Promise<unknown> {
   const parts: Buffer[] = [];
   let size = 0;
   try {
     for await (const part of response as AsyncIterable<Buffer>) {
       size += part.length;
-      if (size > MAX_ANSWER_BYTES) break;
+      if (size > limit) break;
       parts.push(part);
     }
   } catch {
     throw refuse(url, explain('errors.meter.incompleteResponse'));
   }
-  if (size > MAX_ANSWER_BYTES)
-    throw refuse(url, explain('errors.meter.largeResponse', { limit: MAX_ANSWER_BYTES }));
+  if (size > limit) throw refuse(url, explain('errors.meter.largeResponse', { limit }));
   try {
     return JSON.parse(new TextDecoder().decode(Buffer.concat(parts))) as unknown;
   } catch {
@@ -95,7 +110,7 @@ export class JsonClient {
   }
 
   /** Throws RPC_UNREACHABLE, NOT_FOUND, FILE_FORMAT. */
-  async get(address: string): Promise<unknown> {
+  async get(address: string, { maxBytes, statuses }: GetOptions = {}): Promise<unknown> {
     const url = new URL(address);
     let response = await this.#request(url);
     const challenge = parseChallenge(response.headers['www-authenticate'] ?? '');
@@ -104,11 +119,14 @@ export class JsonClient {
       this.#challenges.set(url.origin, challenge);
       response = await this.#request(url);
     }
-    if (response.statusCode === 200) return readJson(url, response);
+    if (response.statusCode === 200) return readJson(url, response, maxBytes);
     response.resume();
     // A Shelly may answer a nonce that it has forgotten with 429, and never with a new one.
     this.#challenges.delete(url.origin);
-    throw refuse(url, explainStatus(response, this.#access));
+    throw refuse(
+      url,
+      statuses?.[response.statusCode ?? 0] ?? explainStatus(response, this.#access),
+    );
   }
 
   /** A command without a body, for a device that needs no digest password. Throws as `get`. */
@@ -122,7 +140,8 @@ export class JsonClient {
 
   #authorise(url: URL): string | undefined {
     const { tokenFile, user = '', passwordFile } = this.#access;
-    const token = tokenFile === undefined ? '' : secretIn(this.#dir, tokenFile);
+    const token =
+      tokenFile === undefined ? (this.#access.token ?? '') : secretIn(this.#dir, tokenFile);
     if (token !== '') return `Bearer ${token}`;
     const challenge = this.#challenges.get(url.origin);
     if (challenge === undefined || passwordFile === undefined) return undefined;

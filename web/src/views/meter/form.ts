@@ -5,9 +5,11 @@ import { readField } from '../settings/fields.js';
 
 const WIRE = ['port', 'baud'] as const;
 const BROKER = ['server', 'user', 'password'] as const;
+const ASSISTANT = ['assistantUrl', 'assistantToken'] as const;
 
 /** `mqttTopics` is the kind `mqtt` with a topic for each register. */
 const FIELDS = {
+  homeAssistant: [...ASSISTANT, 'importSensor', 'exportSensor'],
   p1: [...WIRE, 'bits', 'key'],
   dlms: [...WIRE, 'bits', 'key', 'scaler'],
   sml: WIRE,
@@ -43,28 +45,40 @@ export const EXAMPLES: Partial<Record<Field, string>> = {
   url: 'http://192.168.1.20/cm?cmnd=Status%2010',
   importPath: 'StatusSNS.SML.Total_in',
   exportPath: 'StatusSNS.SML.Total_out',
+  assistantUrl: 'http://homeassistant.local:8123',
+  importSensor: 'sensor.energy_import',
+  exportSensor: 'sensor.energy_export',
   server: 'mqtt://192.168.1.10',
 };
 
-export const SECRET: ReadonlySet<Field> = new Set(['token', 'password', 'key']);
+export const SECRET: ReadonlySet<Field> = new Set(['token', 'assistantToken', 'password', 'key']);
 
 export const isRequired = (name: Field, role: MeterRole): boolean =>
-  ['port', 'url', 'server', 'topic', role === 'home' ? 'importTopic' : 'exportTopic'].includes(
-    name,
-  );
+  [
+    'port',
+    'url',
+    'server',
+    'topic',
+    ...ASSISTANT,
+    ...(role === 'home' ? ['importTopic', 'importSensor'] : ['exportTopic', 'exportSensor']),
+  ].includes(name);
 
 export interface Choice {
   readonly kind: Kind;
   readonly role: MeterRole;
   readonly usesBroker: boolean;
+  readonly isAddOn: boolean;
 }
 
 /** A roof takes no energy, and its meter is often built in the other way round. */
-export function listFields({ kind, role, usesBroker }: Choice): readonly Field[] {
+export function listFields({ kind, role, usesBroker, isAddOn }: Choice): readonly Field[] {
   const all: readonly Field[] = FIELDS[kind];
   const hidden: readonly Field[] = [
     ...(usesBroker && all.includes('server') ? BROKER : []),
-    ...(role === 'roof' ? (['importPath', 'importTopic', 'importField'] as const) : []),
+    ...(isAddOn ? ASSISTANT : []),
+    ...(role === 'roof'
+      ? (['importPath', 'importTopic', 'importField', 'importSensor'] as const)
+      : []),
     ...(role === 'home' ? [] : (['exportUrl'] as const)),
   ];
   const swapped = role !== 'home' && all.includes('port') ? (['swapped'] as const) : [];
@@ -75,6 +89,14 @@ type Read = (name: Field) => string | undefined;
 
 function describeRegisters({ kind, role }: Choice, read: Read): object {
   const [url, unit] = [read('url'), read('unit')];
+  if (kind === 'homeAssistant') {
+    const list = (name: Field) => read(name)?.match(/[^\s,，]+/g);
+    return {
+      url: read('assistantUrl'),
+      import: list('importSensor'),
+      export: list('exportSensor'),
+    };
+  }
   if (kind === 'mqttTopics') {
     const describe = (topic?: string, path?: string) => topic && { topic, path, unit };
     return {
@@ -116,6 +138,6 @@ export function createTrial(choice: Choice, form: FormData): Trial {
     meter,
     model: read('model') as Trial['model'],
     useBroker: (usesBroker && meter.kind === 'mqtt') || undefined,
-    secret: read(isToken ? 'token' : 'password') ?? read('key'),
+    secret: read(isToken ? 'token' : 'password') ?? read('key') ?? read('assistantToken'),
   };
 }

@@ -5,6 +5,7 @@ import type { MyMethods } from '../../../../home/src/methodTypes.js';
 import type { MeterRole } from '../../../../home/src/setup/methods.js';
 import { TextField } from '../settings/fields.js';
 import { EXAMPLES, type Field, isRequired, MODELS, SECRET } from './form.js';
+import { SensorChoice } from './sensors.js';
 import { meterWords } from './words.js';
 
 type Devices = MyMethods['my_meter_choices']['result']['serialDevices'];
@@ -13,6 +14,7 @@ interface InputProps {
   readonly name: Field;
   readonly meter: MeterRole;
   readonly devices: Devices | undefined;
+  readonly isAddOn: boolean;
 }
 
 const OPTIONS: Partial<Record<Field, Readonly<Record<string, string>>>> = {
@@ -20,12 +22,14 @@ const OPTIONS: Partial<Record<Field, Readonly<Record<string, string>>>> = {
   unit: { kWh: 'kWh', Wh: 'Wh' },
 };
 
-export function MeterInput({ name, meter: role, devices }: InputProps): JSX.Element {
+export function MeterInput({ name, meter: role, devices, isAddOn }: InputProps): JSX.Element {
   const { fields, behindFields } = meterWords();
   const behind: Partial<Record<Field, string>> = role === 'home' ? {} : behindFields;
   const label = behind[name] ?? fields[name];
   const options = OPTIONS[name];
   if (name === 'port') return <PortInput label={label} devices={devices} />;
+  if (isAddOn && name.endsWith('Sensor'))
+    return <SensorChoice name={name} label={label} isRequired={isRequired(name, role)} />;
   if (name === 'swapped' || name === 'rtuOverTcp')
     return (
       <label class="switch field">

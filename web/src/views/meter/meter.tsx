@@ -15,6 +15,7 @@ import { maySetUp } from '../../source/who.js';
 import { Problem, takeForm, useAction } from '../settings/fields.js';
 import { createTrial, KINDS, type Kind, listFields } from './form.js';
 import { MeterInput } from './inputs.js';
+import { SensorProblem } from './sensors.js';
 import { meterWords } from './words.js';
 
 const EVERY_MS = 1000;
@@ -114,11 +115,12 @@ function Registers({ of, meter }: RegistersProps) {
 type Progress = { readonly id: string } | { readonly refused: Refused } | 'saved' | undefined;
 
 function MeterForm({ trial, meter: role }: Pick<OutcomeProps, 'trial' | 'meter'>) {
-  const [kind, choose] = useState<Kind>(role === 'home' ? 'p1' : 'modbus');
+  const [chosen, choose] = useState<Kind>();
   const [progress, advance] = useState<Progress>();
   const [wantsBroker, wantBroker] = useState(true);
-  const { serialDevices, broker } = useMy('my_meter_choices', {}).value ?? {};
-  const choice = { kind, role, usesBroker: wantsBroker && typeof broker === 'string' };
+  const { serialDevices, broker, isAddOn = false } = useMy('my_meter_choices', {}).value ?? {};
+  const kind = chosen ?? (isAddOn ? 'homeAssistant' : role === 'home' ? 'p1' : 'modbus');
+  const choice = { kind, role, isAddOn, usesBroker: wantsBroker && typeof broker === 'string' };
   const say = meterWords();
   const refuse = (refused: Refused): void => advance({ refused });
   const test = (event: SubmitEvent): void => {
@@ -149,8 +151,10 @@ function MeterForm({ trial, meter: role }: Pick<OutcomeProps, 'trial' | 'meter'>
         </label>
       )}
       {listFields(choice).map((name) => (
-        <MeterInput key={name} name={name} meter={role} devices={serialDevices} />
+        <MeterInput key={name} name={name} meter={role} devices={serialDevices} isAddOn={isAddOn} />
       ))}
+      {kind === 'homeAssistant' && <p class="small quiet field">{say.sensorHint}</p>}
+      {kind === 'homeAssistant' && isAddOn && <SensorProblem />}
       <div class="actions">
         <button type="submit">{say.test}</button>
       </div>
