@@ -41,8 +41,14 @@ interface Household {
 
 const COMMUNITY = 'Oak Street';
 const HOUSEHOLDS: readonly [Household, Household] = [
-  { name: 'Number 1', meter: '1ABC0012345678', importW: 0, exportW: 9000, trade: /You gave 0\.\d/ },
-  { name: 'Number 2', meter: '4711', importW: 6000, exportW: 0, trade: /You received 0\.\d/ },
+  {
+    name: 'Number 1',
+    meter: '1ABC0012345678',
+    importW: 0,
+    exportW: 9000,
+    trade: /You gave\s*0\.\d/,
+  },
+  { name: 'Number 2', meter: '4711', importW: 6000, exportW: 0, trade: /You received\s*0\.\d/ },
 ];
 const FIRST_KWH = 1000;
 /** Two intervals and a deadline for readings pass in the best case. */
@@ -106,6 +112,8 @@ async function found(operator: Person, { centre, backupDir }: Scenario): Promise
   const { page, fill, press } = operator;
   await operator.follow('Found a community');
   await fill({ 'Name of the community': COMMUNITY, Country: 'AT' });
+  await page.getByLabel('Prepaid, with sealed bids').check();
+  await page.locator('[name=price]').waitFor({ state: 'detached' });
   await page.getByLabel('Prepaid, at a fixed price').check();
   await fill({ 'Energy from the grid': '0.30', 'Feed-in': '0.08', 'Shared energy': '0.18' });
   await operator.look('found');

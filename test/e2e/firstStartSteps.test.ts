@@ -140,6 +140,9 @@ test('unsound answers leave nothing, and sound ones can be taken back', { skip }
   await assertRefused(centre.call('found', ANSWERS), 'otherStep');
   assert.deepEqual(await centre.call('takeBack'), NO_CHOICE);
   assert.ok(!existsSync(folder));
+  const sealed = await centre.call('found', { ...ANSWERS, market: 'call', price: undefined });
+  assert.equal(sealed.review.market, 'call');
+  await centre.call('takeBack');
 });
 
 test('a community starts once its answers are confirmed, also after a restart', {

@@ -48,8 +48,18 @@ test('the log and the page show the terms of each period', { skip: noBrowser }, 
   await page.getByRole('img', { name: /Neighbours → Home [0.]*[1-9].*, Grid → Home/ }).waitFor();
   const coming = page.locator('section', { hasText: 'Coming price changes' });
   assert.match(await coming.innerText(), /Between neighbours, per kWh\s+\D*0\.290/);
+  await page.getByText('Your first day: everything is set up').waitFor();
+  assert.ok(await page.getByText('First reading').isHidden());
   await page.getByRole('link', { name: 'Prices' }).click();
-  await page.getByRole('heading', { name: /0\.240.* per kWh between neighbours/ }).waitFor();
+  await page.getByRole('heading', { name: /^Now.*0\.240.* per kWh between neighbours/ }).waitFor();
+  await page.getByRole('row', { name: /^Shared you take ≈/ }).waitFor();
+  // Once the home has a forecast, the next period shows its part too.
+  await community.advanceBy(4 * Number(PERIOD));
+  for (const name of [/^Shared you take ≈.*0\.240/, /^From the grid you take ≈.*0\.400/])
+    await page.getByRole('row', { name }).nth(1).waitFor();
+  await page.getByRole('img', { name: /hours around now/ }).hover();
+  await page.getByText(/^\d\d:\d\d–\d\d:\d\d · \D*0\.240/).waitFor();
+  await page.getByRole('button', { name: 'Day', exact: true }).click();
   assert.match(
     await page
       .getByText(/per kWh all the time/)

@@ -138,6 +138,13 @@ const period = z.object({
   boughtWh: integer(
     'energy bought from neighbours; the contracted amount until the period is settled',
   ),
+  expected: z
+    .object({
+      sharedWh: signed('energy from the pool; negative: to the pool'),
+      gridWh: signed('energy from the grid; negative: to the grid'),
+    })
+    .describe('estimate of what the contracts leave of a whole period; missing: settled or unknown')
+    .optional(),
   money: signed('net income, negative for a cost; null: not settled').nullable(),
   gridOnly: signed('net income that trading only with the grid would have given').nullable(),
   ...charges,

@@ -52,7 +52,35 @@ export function periodsOf(
 ): readonly MyPeriod[] {
   const { periodMs, by } = options;
   checkSpan(options, by === 'day' ? DAY_MS : periodMs);
-  return (by === 'day' ? daysIn(options, timeZone) : singleIn(options)).map(shown);
+  if (by === 'day') return daysIn(options, timeZone).map(shown);
+  return singleIn(options).map((period) => {
+    const expected = estimateRest(options, period);
+    return { ...shown(period), ...(expected && { expected }) };
+  });
+}
+
+/** Net import of a whole unsettled period, Wh; undefined: settled or unknown. */
+function estimateImportWh(options: PeriodsOptions, period: Period): number | undefined {
+  const { outlook, periodMs, nowMs } = options;
+  const { state, startMs } = period;
+  const netWh = Number(period.importWh - period.exportWh);
+  if (state === 'counted' || state === 'planned') return netWh;
+  if (state !== 'running') return undefined;
+  // Only coming periods have a forecast, so the next one stands in for what is not measured yet.
+  const surplusWh = outlook?.expected(startMs + periodMs, nowMs);
+  const measured = netWh === 0 ? 0 : ((options.shown?.endMs ?? nowMs) - startMs) / periodMs;
+  if (surplusWh !== undefined) return netWh - surplusWh * (1 - measured);
+  return measured > 0 ? netWh / measured : undefined;
+}
+
+/** Splits what the contracts leave between pool and grid, by the home's usual share. */
+function estimateRest(options: PeriodsOptions, period: Period): MyPeriod['expected'] {
+  const importWh = estimateImportWh(options, period);
+  if (importWh === undefined || options.outlook === undefined) return undefined;
+  const restWh = Math.round(importWh) - Number(period.boughtWh - period.soldWh);
+  const pool = options.outlook.estimatePool(period.startMs);
+  const sharedWh = Math.round(restWh * (pool?.[restWh > 0 ? 'buyShare' : 'sellShare'] ?? 0));
+  return { sharedWh: String(sharedWh), gridWh: String(restWh - sharedWh) };
 }
 
 /** Throws RPC_LIMIT: the answer would be too long. */

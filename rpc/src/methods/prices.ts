@@ -12,7 +12,7 @@ import { communityOf } from './metered.js';
 import { method } from './method.js';
 import { atTip, keptFor, knownMarket, numberIn } from './read.js';
 import type { NodeView } from './view.js';
-import { hasTrait } from '../../../core/src/mechanismTraits.js';
+import { hasPool, hasTrait } from '../../../core/src/mechanismTraits.js';
 
 /** A month of quarters of an hour has 2,976. */
 const MAX_PERIODS = 3000;
@@ -114,6 +114,21 @@ function listGridPrices(view: NodeView, { market, to, count }: Span): GridPrices
   return changes;
 }
 
+interface SharingPrice {
+  readonly from: bigint;
+  readonly price: bigint | null;
+}
+
+function listSharingPrices(view: NodeView, { market, to, count }: Span): SharingPrice[] {
+  const changes: SharingPrice[] = [];
+  for (let period = to - count; period < to; period++) {
+    const terms = knownMarket(view, market.id, period);
+    const price = hasPool(terms) ? terms.params.price : null;
+    if (changes.at(-1)?.price !== price) changes.push({ from: period, price });
+  }
+  return changes;
+}
+
 const question = z.strictObject({
   market: marketId,
   periods: count('number of periods, at most 3000; default: 96').optional(),
@@ -147,6 +162,14 @@ export const priceMethods = {
       )
         .describe('one entry for each change, oldest first; missing on nodes of 0.6.0 and earlier')
         .optional(),
+      sharingPrices: list(
+        z.object({
+          from: integer('the first returned period that has this price'),
+          price: integer('price of shared energy per kWh; null: there is no pool').nullable(),
+        }),
+      )
+        .describe('one entry for each change, oldest first; missing on nodes of 0.8.0 and earlier')
+        .optional(),
     }),
     run: pricesView,
     forHomes: 'same',
@@ -173,6 +196,7 @@ function pricesView(
     prices: priced.map(({ price }) => price ?? null),
     energies: priced.map(({ energyWh }) => energyWh),
     gridPrices: listGridPrices(view, { market, to, count: BigInt(priced.length) }),
+    sharingPrices: listSharingPrices(view, { market, to, count: BigInt(priced.length) }),
     ...(from > oldest && priced.length > 0 && { cursor: from.toString() }),
     at: atTip(view),
   };

@@ -56,6 +56,14 @@ test('market_prices gives each period its own price and grid prices', () => {
   ]);
 });
 
+test('market_prices gives the sharing price also of periods without energy', () => {
+  const { sharingPrices } = asksOf(shareFourPeriods()).market_prices({ market: 'spot' });
+  assert.deepEqual(
+    sharingPrices?.map(({ from, price }) => `${from}: ${price}`),
+    ['0: 190', '2: 170', '3: 240', '4: 150'],
+  );
+});
+
 test('account_bill compares each period with its own grid prices', () => {
   const view = shareFourPeriods();
   const account = view.test.id(person('shade'));

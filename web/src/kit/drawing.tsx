@@ -10,7 +10,7 @@ interface DrawingProps {
   readonly height: number;
   readonly draw: (width: number) => ComponentChildren;
   /** Part of the width at which somebody points, 0 to 1; undefined: nobody does any more. */
-  readonly onPoint?: (part: number | undefined) => void;
+  readonly onPoint?: (part: number | undefined, width?: number) => void;
   readonly onTap?: (part: number) => void;
 }
 
@@ -33,7 +33,8 @@ export function Drawing({ label, height, draw, onPoint, onTap }: DrawingProps) {
     const { left, width: wide } = currentTarget.getBoundingClientRect();
     return (clientX - left) / wide;
   };
-  const point = (event: TargetedMouseEvent<SVGSVGElement>): void => onPoint?.(findPart(event));
+  const point = (event: TargetedMouseEvent<SVGSVGElement>): void =>
+    onPoint?.(findPart(event), width);
   const leave = (): void => onPoint?.(undefined);
   const events = onPoint && { onPointerMove: point, onPointerDown: point, onPointerLeave: leave };
   const tap = onTap && {

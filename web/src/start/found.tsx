@@ -13,7 +13,7 @@ type Defaults = ResultOf<'foundingDefaults'>;
 type Country = Defaults['countries'][number];
 type Values = Readonly<Record<string, string>>;
 
-const KINDS = ['sharing', 'metered', 'uniform'] as const;
+const KINDS = ['sharing', 'metered', 'uniform', 'call'] as const;
 type Kind = (typeof KINDS)[number];
 
 const SHARING_MINUTES = [5, 10, 15, 30, 60];
@@ -101,7 +101,7 @@ function Prices({ kind, currency }: { readonly kind: Kind; readonly currency: st
       <div class="fields">
         {kind !== 'sharing' && renderPrice('retail', '0.30')}
         {kind !== 'sharing' && renderPrice('feedIn', '0.08')}
-        {kind !== 'uniform' && renderPrice('price', '0.12')}
+        {(kind === 'sharing' || kind === 'metered') && renderPrice('price', '0.12')}
       </div>
       <p class="small quiet field">{text.pricesHint}</p>
     </fieldset>

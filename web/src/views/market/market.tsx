@@ -12,14 +12,12 @@ import { Bilateral } from './bilateral/bilateral.js';
 import { Book } from './book.js';
 import { Clock } from './clock.js';
 import { Curve } from './curve.js';
-import { Metered } from './metered.js';
+import { LastShared } from './lastShared.js';
 import { Orders } from './orders.js';
 import { Path } from './path.js';
 import { PriceChanges } from './priceChanges.js';
-import { Prices } from './prices.js';
 import type { Market, OfMarket, OfPeriod } from './props.js';
 import { Reputed } from './reputation.js';
-import { ResidualSharing } from './residualSharing.js';
 import { useLast, useNow } from './time.js';
 import { marketWords } from './words.js';
 import { Worth } from './worth.js';
@@ -74,7 +72,6 @@ const OWN: Readonly<Record<string, readonly ComponentType<OfPeriod>[]>> = {
   reputation: [Reputed],
   neighbourhood: [Path],
   bilateral: [Bilateral],
-  metered: [Metered],
 };
 
 /** Where a period is open for long: the one that closes next; else the node knows. */
@@ -103,10 +100,9 @@ function One(of: OfMarket) {
       {account !== undefined && isBid && <Orders {...{ market, account, nowMs }} />}
       {period !== undefined &&
         OWN[market.mechanism]?.map((Part, i) => <Part key={i} {...{ ...of, period }} />)}
-      <ResidualSharing {...of} />
+      <LastShared {...of} />
       <PriceChanges market={market.id} />
       <MapLink market={market} />
-      <Prices {...of} />
     </>
   );
 }

@@ -1,4 +1,5 @@
-// Prices over a day, a week, a month, between what the grid charges and what it pays.
+// The market's chart: the hours around now, or the prices of a day, a week or a month.
+import type { ComponentChildren, JSX } from 'preact';
 import { useEffect, useMemo, useState } from 'preact/hooks';
 import { DAY_MS } from '../../../../core/src/time.js';
 import { listPricePoints, type Point, PriceHistory, priceWords } from '../../kit/priceHistory.js';
@@ -29,9 +30,19 @@ const SOON_MS = 300;
 const MAX_PERIODS = 3000;
 const EVERY_MS = { day: 5000, week: 30_000, month: 60_000 };
 
-export function Prices({ market }: { readonly market: Market }) {
-  const [span, choose] = useState<Span>('day');
+function History({ market, span }: { readonly market: Market; readonly span: Span }): JSX.Element {
   const points = usePoints(market, span);
+  return <>{points && <PriceHistory points={points} market={market} />}</>;
+}
+
+interface PricesProps {
+  readonly market: Market;
+  /** The chart of the hours around now. */
+  readonly children: ComponentChildren;
+}
+
+export function Prices({ market, children }: PricesProps) {
+  const [span, choose] = useState<Span | 'now'>('now');
   const { title, spans } = priceWords();
   return (
     <Section
@@ -39,7 +50,7 @@ export function Prices({ market }: { readonly market: Market }) {
       title={title}
       aside={
         <div class="choice" role="group" aria-label={title}>
-          {(Object.keys(SPANS) as Span[]).map((name) => (
+          {(['now', 'day', 'week', 'month'] as const).map((name) => (
             <button
               key={name}
               class="plain"
@@ -52,7 +63,7 @@ export function Prices({ market }: { readonly market: Market }) {
         </div>
       }
     >
-      {points && <PriceHistory key={span} points={points} market={market} />}
+      {span === 'now' ? children : <History key={span} market={market} span={span} />}
     </Section>
   );
 }

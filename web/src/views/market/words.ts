@@ -1,19 +1,17 @@
 // What the view of the market says.
 import type { ResultOf } from '../../../../rpc/src/client/typedClient.js';
-import type { Side } from '../../../../core/src/tx.js';
 import { marketPart } from '../../../../messages/generated/market.js';
 import { selectWords } from '../../show/language.js';
-import { withoutTrading } from '../../show/withoutTrading.js';
+import { energy } from '../../show/numbers.js';
 
 export type Phase = ResultOf<'market_period'>['phase'];
 
-const tradingWords = selectWords(marketPart, 'view');
+export const marketWords = selectWords(marketPart, 'view');
 
-export const marketWords = withoutTrading(tradingWords, selectWords(marketPart, 'viewMetered'));
+export const worthWords = selectWords(marketPart, 'worth');
 
-/** "You sell 0.4 kWh", or what is only offered yet. */
-export function partOf(side: Side, kWh: string, isAgreed: boolean): string {
-  const { sold, bought, offers, asks } = marketWords();
-  if (side === 'sell') return (isAgreed ? sold : offers)({ kWh });
-  return (isAgreed ? bought : asks)({ kWh });
+/** `wh` is positive if the home takes it. */
+export function describeFlow(wh: number, isCertain: boolean): string {
+  const kWh = `${isCertain ? '' : '≈\u00A0'}${energy(Math.abs(wh), 2)}`;
+  return worthWords()[wh > 0 ? 'takes' : 'gives']({ kWh });
 }

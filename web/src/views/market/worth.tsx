@@ -1,103 +1,144 @@
-// The one large thing of the market: the price of the running period, and of the next one, with the
-// reader's part in both.
-import { useRef } from 'preact/hooks';
+// The answer of the market's view: the price of the running period and of the next one, each with
+// the reader's part, and the chart around them.
+import type { JSX } from 'preact';
+import type { MyPeriod } from '../../../../client/src/my/my.js';
+import { hasTrait } from '../../../../core/src/mechanismTraits.js';
 import type { ResultOf } from '../../../../rpc/src/client/typedClient.js';
-import { Lead } from '../../kit/lead.js';
 import { Seal } from '../../kit/seal.js';
 import { clock, energy, price } from '../../show/numbers.js';
-import { useTold } from '../../source/live.js';
-import { type Params, useParams } from './periodParams.js';
-import type { OfMarket } from './props.js';
-import { marketWords, partOf, type Phase } from './words.js';
-import { hasTrait } from '../../../../core/src/mechanismTraits.js';
+import { my } from '../../source/call.js';
+import { useAsked, useTold } from '../../source/live.js';
+import { who } from '../../source/who.js';
+import {
+  chooseLeadingPrice,
+  listMoments,
+  type Moment,
+  type PriceName,
+  VISIBLE_WH,
+} from './moments.js';
+import { useParams } from './periodParams.js';
+import { Prices } from './prices.js';
+import type { Market, OfMarket } from './props.js';
+import { useLast } from './time.js';
+import { Timeline } from './timeline.js';
+import { describeFlow, marketWords, type Phase, worthWords } from './words.js';
 
 export type Order = ResultOf<'account_orders'>['orders'][number];
 
-const AGREED: ReadonlySet<string> = new Set(['traded', 'partly']);
-const STANDS: ReadonlySet<string> = new Set(['open', 'sealed', 'revealed']);
-
-/** "You sell 0.43 kWh": what is agreed goes before what is only offered. */
-function ownPart(orders: readonly Order[]): string | undefined {
-  const agreed = orders.find(({ state }) => AGREED.has(state));
-  const isStanding = ({ state, energyWh }: Order): boolean => STANDS.has(state) && energyWh !== '0';
-  const order = agreed ?? orders.find(isStanding);
-  if (order?.side === undefined) return undefined;
-  const wh = agreed === undefined ? order.energyWh : order.tradedWh;
-  return partOf(order.side, energy(wh ?? 0, 2), agreed !== undefined);
-}
-
-/** From then on nobody can trade it any more. */
+/** Periods before the running one, and from it on. */
+const [PAST, AHEAD] = [20, 12];
+const EVERY_MS = 2000;
+const STANDING: ReadonlySet<string> = new Set(['open', 'sealed', 'revealed']);
 const DECIDED: ReadonlySet<Phase> = new Set(['matched', 'delivery', 'readings', 'settled', 'over']);
 
-/** The first block that is known to have it decided; prices told before that one lack it. */
-function useDecided(market: string, period: number): bigint | undefined {
-  const first = useRef({ period: 0, height: 0n });
-  const told = useTold('market_period', { market, period: String(period) }).value?.value;
-  if (told !== undefined && DECIDED.has(told.phase) && first.current.period !== period)
-    first.current = { period, height: BigInt(told.at.height) };
-  return first.current.period === period ? first.current.height : undefined;
+/** Empty on a node's page, and for a market that does not settle the home's meter. */
+function useOwnPeriods({ id, periodMs }: Market, running: number): readonly MyPeriod[] | undefined {
+  const from = String(Math.max(0, running - PAST) * Number(periodMs));
+  const to = String((running + AHEAD) * Number(periodMs));
+  const isOwn = who.value?.home?.market?.id === id;
+  const ask = async () => (isOwn ? (await my('my_periods', { from, to })).periods : []);
+  const { value, trouble } = useAsked(`my_periods ${isOwn} ${from} ${to}`, ask, EVERY_MS);
+  return useLast(value) ?? (trouble && []);
 }
 
-export function Worth({ market, account, nowMs }: OfMarket) {
+export function Worth({ market, account, nowMs }: OfMarket): JSX.Element | null {
   const periodMs = Number(market.periodMs);
   const running = Math.floor(nowMs / periodMs);
-  const told = useTold('market_prices', { market: market.id }).value;
-  const decidedIn = useDecided(market.id, running + 1);
-  const { from = '0', prices = [] } = told?.value ?? {};
-  const [params, nextParams] = [useParams(market.id, running), useParams(market.id, running + 1)];
-  const isBid = !hasTrait(market.mechanism, 'sharesByMeter');
-  // Where nobody bids the price is known before.
-  const priceOf = (period: number, own: Params | undefined): string | undefined =>
-    isBid ? (prices[period - Number(from)] ?? undefined) : own?.price?.toString();
-  const isDecided = decidedIn !== undefined && BigInt(told?.value.at.height ?? 0) >= decidedIn;
-  const say = marketWords();
-  const [now, next] = [priceOf(running, params), priceOf(running + 1, nextParams)];
-  const endMs = (running + 1) * periodMs;
-  // Until then nobody knows whether somebody trades.
-  if (params === undefined || (told === undefined && isBid)) return null;
-  const grid = [params.retail, params.feedIn].map((one) => price(String(one)));
-  // Without a contract, neighbours still share at the price of the pool.
-  const pooled = params.residualSharing === true ? String(params.price) : undefined;
-  const without = pooled === undefined ? say.noTrade : say.onlyShared;
-  const unknown = !isBid ? '' : isDecided ? say.unwanted : say.undecided;
+  const span = { market: market.id, periods: String(PAST + AHEAD), to: String(running + AHEAD) };
+  const told = useLast(useTold('market_prices', span).value);
+  const params = useLast(useParams(market.id, running));
+  const periods = useOwnPeriods(market, running);
+  const phase = useTold('market_period', { market: market.id, period: String(running + 1) }).value
+    ?.value.phase;
+  if (told === undefined || params === undefined || periods === undefined) return null;
+  const hasBids = !hasTrait(market.mechanism, 'sharesByMeter');
+  const moments = listMoments({ prices: told.value, periods, periodMs, hasBids, params });
+  const say = worthWords();
+  const renderPeriod = (moment: Moment): JSX.Element => {
+    const isNow = moment.period === running;
+    const Heading = isNow ? 'h1' : 'h2';
+    const leading = chooseLeadingPrice(moment);
+    const isOpen = hasBids && !isNow && !(phase !== undefined && DECIDED.has(phase));
+    return (
+      <div key={isNow}>
+        <Heading>
+          <span class="small quiet">
+            {(isNow ? say.now : say.next)({ from: clock(moment.startMs), to: clock(moment.endMs) })}
+          </span>
+          <strong>
+            {price(moment[leading] ?? 0)}
+            <Seal seal={told.seal} />
+          </strong>
+          {say.per[leading === 'traded' ? 'shared' : leading]}
+          {isOpen && <span class="quiet"> · {say.provisional}</span>}
+        </Heading>
+        <Breakdown moment={moment} isOpen={isOpen} />
+        {hasBids && account !== undefined && (
+          <OwnOrder market={market.id} account={account} moment={moment} />
+        )}
+      </div>
+    );
+  };
   return (
     <>
       <div class="worth">
-        <div>
-          <Lead
-            text={
-              now === undefined
-                ? without
-                : ({ figure }) => say.until({ figure, time: clock(endMs) })
-            }
-          >
-            {price(now ?? pooled ?? String(params.retail))}
-            {told !== undefined && now !== undefined && <Seal seal={told.seal} />}
-          </Lead>
-          {isBid && account && <Own {...{ account, market, period: running }} isRunning />}
-        </div>
-        <div>
-          <p class="small quiet">{say.next({ from: clock(endMs), to: clock(endMs + periodMs) })}</p>
-          <p class={next === undefined ? 'quiet' : 'figure'}>
-            {next !== undefined ? price(next) : unknown}
-          </p>
-          {isBid && account && <Own {...{ account, market, period: running + 1 }} />}
-        </div>
+        {moments
+          .filter(({ period }) => period === running || period === running + 1)
+          .map(renderPeriod)}
       </div>
-      <p class="quiet">{say.grid({ buy: grid[0] ?? '', sell: grid[1] ?? '' })}</p>
+      <Prices market={market}>
+        <Timeline moments={moments} nowMs={nowMs} />
+      </Prices>
     </>
   );
 }
 
-interface OwnProps extends Pick<OfMarket, 'market'> {
-  readonly account: string;
-  readonly period: number;
-  readonly isRunning?: boolean;
+interface BreakdownProps {
+  readonly moment: Moment;
+  /** Contracts can still be made. */
+  readonly isOpen: boolean;
 }
 
-function Own({ account, market, period, isRunning = false }: OwnProps) {
+function Breakdown({ moment, isOpen }: BreakdownProps): JSX.Element {
+  const { agreedWh = 0, sharedWh = 0, gridWh = 0 } = moment.own ?? {};
+  const say = worthWords();
+  const renderRow = (name: PriceName, source: string, wh: number): JSX.Element => (
+    <tr>
+      <th scope="row">
+        <i class={`swatch ${source}`} />
+        {say.prices[name]}
+      </th>
+      <td>{Math.abs(wh) >= VISIBLE_WH && <b>{describeFlow(wh, name === 'traded')}</b>}</td>
+      <td>{moment[name] === undefined ? say.open : price(moment[name])}</td>
+    </tr>
+  );
+  return (
+    <table>
+      <tbody>
+        {(isOpen || moment.traded !== undefined) && renderRow('traded', 'neighbours', agreedWh)}
+        {moment.shared !== undefined && renderRow('shared', 'neighbours pale', sharedWh)}
+        {renderRow('retail', 'grid', Math.max(0, gridWh))}
+        {renderRow('feedIn', 'grid', Math.min(0, gridWh))}
+      </tbody>
+    </table>
+  );
+}
+
+interface OwnOrderProps {
+  readonly market: string;
+  readonly account: string;
+  readonly moment: Moment;
+}
+
+/** What the breakdown lacks: an order that still stands, or a trade that no home reports. */
+function OwnOrder({ market, account, moment }: OwnOrderProps): JSX.Element | null {
   const { orders = [] } = useTold('account_orders', { account }).value?.value ?? {};
-  const own = orders.filter((one) => one.market === market.id && Number(one.period) === period);
-  const part = ownPart(own) ?? (isRunning ? marketWords().noPart : undefined);
-  return part === undefined ? null : <p>{part}</p>;
+  const own = orders.filter((one) => one.market === market && Number(one.period) === moment.period);
+  const { sold, bought, offers, asks } = marketWords();
+  const agreed = moment.own ? undefined : own.find(({ tradedWh }) => Number(tradedWh) > 0);
+  const order = agreed ?? own.find((one) => STANDING.has(one.state) && Number(one.energyWh) > 0);
+  if (order?.side === undefined) return null;
+  const [sale, purchase] = agreed ? [sold, bought] : [offers, asks];
+  const kWh = energy((agreed ? order.tradedWh : order.energyWh) ?? 0, 2);
+  return <p class="small">{(order.side === 'sell' ? sale : purchase)({ kWh })}</p>;
 }

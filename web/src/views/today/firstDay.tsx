@@ -51,6 +51,22 @@ export function FirstDay({ nowMs, children }: FirstDayProps): JSX.Element | null
     steps.some(({ step, isDone }) => step === name && !isDone);
   const hasOrders = steps.some(({ step }) => step === 'order');
   const titles = hasOrders ? { ...say.steps, settlement: say.orderSettled } : say.steps;
+  // The bill only waits for the end of the day.
+  const isFinished = steps.every(({ step, isDone }) => isDone || step === 'bill');
+  const checklist = (
+    <ol class="steps checklist">
+      {steps.map((one) => (
+        <Step
+          key={one.step}
+          title={titles[one.step]}
+          isDone={one.isDone}
+          when={describeTime(one, nowMs)}
+        >
+          {!one.isDone && <p class="quiet">{describeStep(one)}</p>}
+        </Step>
+      ))}
+    </ol>
+  );
   return (
     <>
       {isMovedOut && (
@@ -58,20 +74,15 @@ export function FirstDay({ nowMs, children }: FirstDayProps): JSX.Element | null
           {say.movedOut} <a href={hrefOf('settings', ['moveOut'])}>{say.details}</a>
         </p>
       )}
-      {steps.length > 0 && (
+      {steps.length > 0 && isFinished && (
+        <details class="field">
+          <summary>{say.finished}</summary>
+          {checklist}
+        </details>
+      )}
+      {!isFinished && (
         <Section title={say.title}>
-          <ol class="steps checklist">
-            {steps.map((one) => (
-              <Step
-                key={one.step}
-                title={titles[one.step]}
-                isDone={one.isDone}
-                when={describeTime(one, nowMs)}
-              >
-                {!one.isDone && <p class="quiet">{describeStep(one)}</p>}
-              </Step>
-            ))}
-          </ol>
+          {checklist}
           {isOpen('meter') && <p class="small quiet field">{say.ifNow}</p>}
         </Section>
       )}

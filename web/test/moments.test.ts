@@ -1,0 +1,49 @@
+// The prices and the home's part that the market's view shows for the periods around now.
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import type { MyPeriod } from '../../client/src/my/my.js';
+import { chooseLeadingPrice, listMoments } from '../src/views/market/moments.js';
+
+const NOTHING = { importWh: '0', exportWh: '0', soldWh: '0', boughtWh: '0' };
+const createPeriod = (start: string, more: Partial<MyPeriod>): MyPeriod => ({
+  start,
+  state: 'planned',
+  money: null,
+  gridOnly: null,
+  ...NOTHING,
+  ...more,
+});
+const SOURCES = {
+  prices: { from: '1', prices: ['180', null, null, null, null] },
+  periods: [
+    createPeriod('10', { state: 'settled', exportWh: '300', soldWh: '400', money: '1' }),
+    createPeriod('20', { expected: { sharedWh: '90', gridWh: '10' } }),
+    createPeriod('30', { expected: { sharedWh: '0', gridWh: '100' } }),
+    createPeriod('40', { expected: { sharedWh: '-10', gridWh: '-90' } }),
+  ],
+  periodMs: 10,
+  hasBids: true,
+  params: { price: '190', retail: '300', feedIn: '80', residualSharing: true },
+};
+
+test("the grid's price leads while the pool does little for the home", () => {
+  const moments = listMoments(SOURCES);
+  assert.deepEqual(
+    moments.map((one) => one[chooseLeadingPrice(one)]),
+    [180, 190, 300, 80, 190],
+  );
+  assert.deepEqual(moments[0]?.own, { agreedWh: -400, sharedWh: 0, gridWh: 100, isSettled: true });
+});
+
+test('each period has its own sharing price, or none', () => {
+  const sharingPrices = [
+    { from: '1', price: '200' },
+    { from: '3', price: '0' },
+    { from: '5', price: null },
+  ];
+  const moments = listMoments({ ...SOURCES, prices: { ...SOURCES.prices, sharingPrices } });
+  assert.deepEqual(
+    moments.map(({ shared }) => shared),
+    [200, 200, 0, 0, undefined],
+  );
+});
