@@ -214,6 +214,21 @@ add('an order that never reached the chain is refused, not unmatched', async (t)
   assert.deepEqual([result.outcome, result.gain], ['notSent', '0']);
 });
 
+add('an order whose reveal never arrives names what it forfeited', async (t) => {
+  const chain = openChain(t, CALL);
+  let seal: string | undefined;
+  const bob = await chain.connect('bob', {
+    fetch(url, init) {
+      const { method, params } = JSON.parse(String(init?.body));
+      if (method === 'tx_submit') seal ??= params.bytes;
+      const isReveal = method === 'tx_submit' && params.bytes !== seal;
+      return isReveal ? Promise.reject(url) : chain.fetch(url, init);
+    },
+  });
+  const { outcome, forfeited, gain } = await (await bob.placeOrder(BUY)).result();
+  assert.deepEqual([outcome, forfeited, gain], ['forfeited', '0.935', '-0.935']);
+});
+
 add('a transfer whose responses are lost is paid once', async (t) => {
   const chain = openChain(t);
   const link = createLossyLink(chain, 'tx_');
