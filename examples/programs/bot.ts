@@ -4,7 +4,8 @@
 //   BUSBAR_URL=http://127.0.0.1:9500 BUSBAR_TOKEN=... node bot.ts
 import { compareAmounts, connectHome, hasCode } from 'busbar/sdk';
 
-const home = await connectHome({ url: process.env.BUSBAR_URL, token: process.env.BUSBAR_TOKEN });
+const { BUSBAR_URL: url, BUSBAR_TOKEN: token } = process.env;
+const home = await connectHome({ url, token });
 console.log('started for', home.account);
 
 let paid = '';
@@ -12,7 +13,7 @@ for await (const { start, deadline, retail, forecast, pool } of home.watchPeriod
   const kwh = forecast?.importKwh ?? '0';
   if (deadline && kwh === '0') continue;
   if (pool && pool.buyShare > 0.8) paid = pool.price;
-  const limit = pool?.buyPrice ?? retail; // expected without a bid
+  const limit = pool?.buyPrice ?? retail;
   const [, price = limit] = [pool?.price ?? '0', paid || limit, limit].sort(compareAmounts);
   try {
     const order = await home.placeOrder({ side: 'buy', kwh, price, start });
