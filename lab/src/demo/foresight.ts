@@ -24,11 +24,11 @@ const BOAST = 3;
 
 /** Of a home that takes itself for larger than it is. */
 export const boasting =
-  (forecast: Forecast, factor = BOAST): Forecast =>
+  (forecast: Forecast): Forecast =>
   (asked) => {
     const guess = forecast(asked);
     if (guess === undefined) return undefined;
-    const wh = factor * guess.likely;
+    const wh = BOAST * guess.likely;
     return { low: wh, likely: wh, high: wh };
   };
 

@@ -5,9 +5,8 @@ import { ProtocolError } from '../../../core/src/errors.js';
 import { MINUTE_MS } from '../../../core/src/time.js';
 import { chance } from '../../../client/src/agent/draw.js';
 import type { AgentEvent } from '../../../client/src/agent/events.js';
-import type { Forecast } from '../../../client/src/agent/forecast.js';
+import { type Forecast, middleOf } from '../../../client/src/agent/forecast.js';
 import type { Parcel } from '../../../client/src/agent/outbox.js';
-import { boasting } from '../demo/foresight.js';
 import { balanceOf, type HomeProfile, type Profiles } from '../demo/profiles.js';
 
 export interface Cheat {
@@ -94,7 +93,15 @@ export class Faults {
 
   inflateForecast(forecast: Forecast, home: string): Forecast {
     const factor = home === this.#cheat?.name ? this.#options.cheat?.factor : undefined;
-    return factor === undefined ? forecast : boasting(forecast, factor);
+    if (factor === undefined) return forecast;
+    // The whole range is scaled, so that the bid changes its energy and keeps its price.
+    return (query) => {
+      const guess = forecast(query);
+      if (guess === undefined) return undefined;
+      const { low, likely, high } = guess;
+      const middle = factor * middleOf(guess);
+      return { low: factor * low, likely: factor * likely, middle, high: factor * high };
+    };
   }
 
   noteEvent(event: AgentEvent, home: string): void {
