@@ -4,7 +4,7 @@ import { test } from 'node:test';
 import type { MarketConfig } from '../../core/src/markets.js';
 import { DAY_MS } from '../../core/src/time.js';
 import { MemoryKeep } from '../src/agent/keep.js';
-import { estimatePool, extractPoolResult, PoolHistory } from '../src/agent/pool.js';
+import { estimatePool, extractPoolResult, PoolHistory, omitWithheld } from '../src/agent/pool.js';
 import { isCoveredByPool } from '../src/agent/poolPrices.js';
 import { describePrices, priceOf } from '../src/agent/strategy.js';
 
@@ -73,4 +73,11 @@ test('contracts do not count as shared energy, also at a feed-in price of 0', ()
       isGuess: false,
     });
   }
+});
+
+test('a paused home does not take its own limits for an empty pool', () => {
+  const paused = new PoolHistory(new MemoryKeep());
+  const result = { soldWh: 0, fedWh: 0, boughtWh: 0, drawnWh: 100, isGuess: false };
+  paused.add(0, omitWithheld(result, MARKET, { preferGreen: false }));
+  assert.deepEqual(estimatePool(paused, MARKET, DAY_MS), estimatePool(undefined, MARKET, DAY_MS));
 });

@@ -270,9 +270,12 @@ export const MARKET_PARAMS = {
 } as const satisfies Record<string, Param>;
 
 export type ParamName = keyof typeof MARKET_PARAMS;
-export type MarketParams = {
+type AllParams = {
   readonly [N in ParamName]: (typeof MARKET_PARAMS)[N] extends Param<infer K> ? Value<K> : never;
 };
+/** Programs of 0.8.0 send a market without these, which then have their defaults. */
+type LaterName = 'bondByBid' | 'minPenaltyPpm';
+export type MarketParams = Omit<AllParams, LaterName> & Partial<Pick<AllParams, LaterName>>;
 /** The field of a file that a parameter stands in: itself, or an object. */
 export const topOf = (file: string): string => file.split('.')[0] as string;
 export const PARAM_NAMES = Object.keys(MARKET_PARAMS) as readonly ParamName[];

@@ -116,7 +116,7 @@ const FORMS = [...new Set(PARAM_NAMES.map(sinceOf))]
 
 const isDefault = (params: MarketParams, name: ParamName): boolean => {
   const [is, usual] = [params[name], MARKET_PARAMS[name].default];
-  return is === usual || (Array.isArray(is) && is.length === 0);
+  return is === undefined || is === usual || (Array.isArray(is) && is.length === 0);
 };
 /** The shortest form that has all that is not as it was before somebody thought of it. */
 const formOf = (params: MarketParams) =>
@@ -128,7 +128,7 @@ const formOf = (params: MarketParams) =>
  */
 const marketParamsField: Field<MarketParams> = {
   ...paramsOf(PARAM_NAMES),
-  toWire: (params) => formOf(params).field.toWire(params),
+  toWire: (params) => formOf(params).field.toWire({ ...FORMS[0]?.defaults, ...params }),
   fromWire(wire) {
     for (const form of FORMS) {
       const read = form.field.fromWire(wire);

@@ -183,7 +183,13 @@ const metrics: Read = (out, sections) => {
 
 /** Fields of canonical bytes: their order is part of them. Words of a choice may become more. */
 function fields(out: Reader, name: string, rows: readonly Row[]): void {
-  out.add(`${name}: fields`, rows.map(({ field }) => field).join(', '), 'begins');
+  // Each nested record is a list of its own in the bytes, and may grow at its end.
+  const paths = rows.map(({ field = '' }) => field);
+  const findRecord = (path: string): string => path.replace(/\.?[^.]*$/, '');
+  for (const record of new Set(['', ...paths.map(findRecord)])) {
+    const own = paths.filter((path) => findRecord(path) === record);
+    out.add(`${name}: fields${record && ` of ${record}`}`, own.join(', '), 'begins');
+  }
   for (const { field, type = '' } of rows) {
     const isChoice = type.includes('one of ');
     out.add(`${name}.${field}`, type, isChoice ? 'grows' : 'same');

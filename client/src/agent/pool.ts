@@ -8,6 +8,10 @@ import { DAY_MS, HOUR_MS, MINUTE_MS } from '../../../core/src/time.js';
 import { sumTraded, type Traded, type TradedLine } from '../../../core/src/traded.js';
 import type { Side } from '../../../core/src/tx.js';
 import type { Keep } from './keep.js';
+import type { StoredLimits } from './chain.js';
+import type { Price } from '../../../core/src/amount.js';
+import type { Terms as ShareTerms } from '../../../market/src/metered/share.js';
+import { isWithinLimits } from '../../../market/src/tally/pool.js';
 
 /** Where the energy went that a home's contracts left in one period. */
 export interface PoolResult {
@@ -45,6 +49,27 @@ export function extractPoolResult(market: MarketConfig, line: PoolLine): PoolRes
   const isGuess = line.quality === 'substitute';
   return { soldWh: isExact ? Number(traded.soldWh) : soldWh, boughtWh, fedWh, drawnWh, isGuess };
 }
+
+/** Whether a home's price limits let it share on that side; without any, they do. */
+export function allowsSharing(
+  side: Side,
+  market: MarketConfig,
+  limits: StoredLimits | undefined,
+): boolean {
+  const prices = { price: market.params.price as Price, wheeling: wheelingOf(market) as Price };
+  return limits === undefined || isWithinLimits(limits as ShareTerms, side, prices);
+}
+
+/** Energy that the home's own limits kept out says nothing about the pool. */
+export const omitWithheld = (
+  result: PoolResult,
+  market: MarketConfig,
+  limits: StoredLimits | undefined,
+): PoolResult => ({
+  ...result,
+  fedWh: allowsSharing('sell', market, limits) ? result.fedWh : 0,
+  drawnWh: allowsSharing('buy', market, limits) ? result.drawnWh : 0,
+});
 
 export interface PoolEstimate {
   /** The part of an export that the pool will take, or of an import that it will cover: 0 to 1. */

@@ -113,11 +113,13 @@ function bookGaps(context: Context, books: Draft): Partial<Report> {
   return { notices };
 }
 
-/** A forfeit is at most the bond. */
+/** A forfeit is at most the bond. With `bondByBid`, each bidding round can take a new one. */
 function checkCharges({ leaves, account }: Context, market: MarketConfig, entry: PeriodEntry) {
   const owner = leaves.read(ACCOUNTS, account);
   const isSealed = owner !== undefined && hasTrait(market.mechanism, 'sealsBids');
-  const bond = isSealed ? computeBond(market, owner) : 0n;
+  const isPerRound = market.params.bondByBid && hasTrait(market.mechanism, 'hasBiddingRounds');
+  const count = isPerRound ? BigInt(market.params.biddingRounds) : 1n;
+  const bond = isSealed ? count * computeBond(market, owner) : 0n;
   return compareWithLimit('forfeited', bond, entry.forfeited).map((one) => ({
     ...one,
     startMs: entry.period * market.periodMs,

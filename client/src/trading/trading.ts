@@ -36,7 +36,7 @@ import { OBJECTION, objectionTo } from './objection.js';
 import type { Outbound } from './outbound.js';
 import { nextReading } from './readings.js';
 import { KnownTies } from './ties.js';
-import { PoolHistory } from '../agent/pool.js';
+import { PoolHistory, omitWithheld } from '../agent/pool.js';
 
 export interface TradingOptions {
   readonly home: HomeChain;
@@ -316,9 +316,11 @@ export class Trading {
     if (parking !== undefined) this.#bill.trackParked(parking.asked, parking.parked);
     for (const { period, billed } of bills) {
       const isNews = this.#bill.take(period, billed);
-      if (isNews) this.#pool.add(billed.startMs, billed.pooled);
-      if (!isNews || market?.mechanism !== 'metered') continue;
+      if (!isNews || market === undefined) continue;
       const own = marketOf(home.chain, market.id, period) ?? market;
+      const { startMs, pooled } = billed;
+      this.#pool.add(startMs, pooled && omitWithheld(pooled, own, this.#agent?.account?.limits));
+      if (market.mechanism !== 'metered') continue;
       this.#options.agent.tell(sharedIn(own, billed, home.clock.now()));
     }
   }

@@ -57,7 +57,10 @@ export const INPUT_CODES = {
     'The order matched another order of the same account and was reduced by that energy.',
     'sender',
   ),
-  NOT_REVEALED: code('A sealed bid was not revealed in time; its bond is forfeited.', 'sender'),
+  NOT_REVEALED: code(
+    'A sealed bid was not revealed in time; it forfeits up to its bond.',
+    'sender',
+  ),
   WRONG_PERIOD: code('This delivery period is not accepting orders at the moment.', 'sender'),
   ORDER_VOID: code(
     'The market set the order aside after an outage or a late reveal. That cost nothing.',

@@ -33,7 +33,13 @@ import {
   registersOf,
 } from './profiles.js';
 import { hasTrait } from '../../../core/src/mechanismTraits.js';
-import { extractPoolResult, PoolHistory, type PoolLine } from '../../../client/src/agent/pool.js';
+import {
+  extractPoolResult,
+  PoolHistory,
+  type PoolLine,
+  omitWithheld,
+} from '../../../client/src/agent/pool.js';
+import { limitsIn } from '../../../client/src/agent/markets/metered.js';
 
 export interface HomesOptions {
   readonly genesis: Genesis;
@@ -187,9 +193,11 @@ export class Homes {
   settle(period: bigint, findLine: (wallet: Wallet) => PoolLine | undefined): void {
     const startMs = period * this.#options.market.periodMs;
     const market = pricedAt(this.#options.market, startMs);
-    for (const { wallet, pool } of this.#homes) {
+    for (const { wallet, pool, terms, agent } of this.#homes) {
       const line = findLine(wallet);
-      pool.add(Number(startMs), line && extractPoolResult(market, line));
+      const result = line && extractPoolResult(market, line);
+      const limits = limitsIn(market, terms, agent.account);
+      pool.add(Number(startMs), result && omitWithheld(result, market, limits));
     }
   }
 

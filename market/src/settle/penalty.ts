@@ -39,10 +39,10 @@ export function penaltyRatio(credit: number, n: number, rules: PenaltyPriceRules
 
 /** The least penalty per kWh (G13). */
 export const computeMinPenaltyPrice = (params: {
-  readonly minPenaltyPpm: bigint;
+  readonly minPenaltyPpm?: bigint;
   readonly retail: bigint;
   readonly feedIn: bigint;
-}): bigint => ((params.retail - params.feedIn) * params.minPenaltyPpm) / MILLION;
+}): bigint => ((params.retail - params.feedIn) * (params.minPenaltyPpm ?? 0n)) / MILLION;
 
 /** Raises a ratio to that of the least penalty, but not above the contract's price (G8, G13). */
 export const raiseRatio = (ratio: bigint, priceTwice: bigint, minPrice: bigint): bigint =>

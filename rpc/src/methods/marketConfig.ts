@@ -80,7 +80,7 @@ export function marketView(market: MarketConfig): z.output<typeof marketConfig> 
 }
 
 /** Edges as [from, to]; bands of tariffs as [season, minute, retail, feedIn, weekdays if any]. */
-function shown(value: MarketConfig['params'][ParamName]): Shown {
+function shown(value: Required<MarketConfig['params']>[ParamName]): Shown {
   if (typeof value !== 'object') return value;
   return value.map((one) =>
     typeof one === 'string' ? one : Object.values(one).map(String),

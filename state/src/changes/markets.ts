@@ -149,9 +149,8 @@ export const terms: ChangeRule<'terms'> = {
       return 'NOT_SUPPORTED';
     if (config.params.maxOrders !== before.params.maxOrders && !carriesOrders(context, config))
       return 'PARAM_RANGE';
-    if (config.params.residualSharing && !hasParam(config.mechanism, 'residualSharing'))
-      return 'PARAM_RANGE';
-    if (config.params.bondByBid && !hasParam(config.mechanism, 'bondByBid')) return 'PARAM_RANGE';
+    for (const name of ['residualSharing', 'bondByBid', 'minPenaltyPpm'] as const)
+      if (config.params[name] && !hasParam(config.mechanism, name)) return 'PARAM_RANGE';
     // Bids that were made anonymously stay in the blocks.
     if (before.params.anonymous && !config.params.anonymous) return 'NOT_SUPPORTED';
     if (!isSound(context, config)) return 'PARAM_RANGE';

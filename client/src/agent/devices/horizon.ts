@@ -12,6 +12,8 @@ import type { Gain } from './gains.js';
 import { priceDemand } from './sales.js';
 import { energyOf, type Range, type Slot, scaledUp } from './slot.js';
 import { hasTrait, hasPool } from '../../../../core/src/mechanismTraits.js';
+import { allowsSharing } from '../pool.js';
+import { limitsIn } from '../markets/metered.js';
 
 /** What the meter has to show in the periods from one on, by their start; absent: no bid yet. */
 export function promisedFrom({ promises, market }: Sight, fromMs: number): Map<number, Range> {
@@ -70,7 +72,8 @@ export class Horizon {
     this.#newestMs = newestMs;
     for (const startMs of this.#needs.keys()) if (startMs < firstMs) this.#needs.delete(startMs);
     const promised = promisedFrom(sight, firstMs);
-    const [account, { paused }] = [home.account(), home.terms()];
+    const [account, ownTerms] = [home.account(), home.terms()];
+    const { paused } = ownTerms;
     return Array.from({ length: Math.ceil((toMs - firstMs) / periodMs) }, (_, i): Slot => {
       const startMs = firstMs + i * periodMs;
       const lengthMs = Math.min(periodMs, startMs + periodMs - fromMs);
@@ -87,9 +90,13 @@ export class Horizon {
       const supply = pool?.estimate('buy', { startMs, periodMs, isCautious });
       const demand = pool?.estimate('sell', { startMs, periodMs, isCautious: houseWh < 0n });
       const sale = isSelling && demand ? priceDemand(demand, terms) : undefined;
+      const limits = limitsIn(terms, ownTerms, account);
       const gain =
         supply && demand
-          ? computePoolGain(terms, { buy: supply.share, sell: houseWh < 0n ? demand.share : 0 })
+          ? computePoolGain(terms, {
+              buy: allowsSharing('buy', terms, limits) ? supply.share : 0,
+              sell: houseWh < 0n && allowsSharing('sell', terms, limits) ? demand.share : 0,
+            })
           : isClosed || paused
             ? NO_GAIN
             : gainAt(startMs);
