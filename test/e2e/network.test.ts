@@ -228,7 +228,7 @@ test(
     const { before, sealed, revealed, cleared, paid } = matched;
     const { energyWh, ask, bid } = TERMS;
     const [retail, feedIn] = [300n, 80n];
-    const bond = ((17_000n * 900n) / 3600n) * (retail - feedIn);
+    const bond = (energyWh * (retail - feedIn)) / 2n;
     const collateral = energyWh * (retail - feedIn);
     const price = (ask + bid) / 2n;
     const amount = energyWh * price;
