@@ -40,6 +40,17 @@ const payment = z.tuple([z.string(), z.string(), amount, amount, amount]);
 /** Seller, buyer, money, height and block time. */
 type Payment = z.infer<typeof payment>;
 
+/** A pair can be paid partly from a lock, and neither part need be worth a whole number of Wh. */
+function mergePayments(payments: readonly Payment[]): Iterable<Payment> {
+  const merged = new Map<string, Payment>();
+  for (const [seller, buyer, paid, height, time] of payments) {
+    const pair = `${seller} ${buyer} ${height}`;
+    const sum = BigInt(paid) + BigInt(merged.get(pair)?.[2] ?? 0);
+    merged.set(pair, [seller, buyer, `${sum}`, height, time]);
+  }
+  return merged.values();
+}
+
 /** What later rows need of earlier events. */
 export const carriedForm = z.object({
   /** By market and account: the number of settled periods and the net totals, joined by commas. */
@@ -195,7 +206,7 @@ export class RowMaker {
     if (payments === undefined || boughtWh <= 0n || boughtMoney <= 0n) return;
     this.#payments.delete(namePeriod(settlement));
     const period = this.#describePeriod(settlement);
-    for (const [seller, buyer, paid, height, time] of payments) {
+    for (const [seller, buyer, paid, height, time] of mergePayments(payments)) {
       const money = BigInt(paid);
       const cells = [(money * boughtWh) / boughtMoney, money, money, BigInt(height), BigInt(time)];
       this.#options.emit('trades', [...period, seller, buyer, ...cells, 'shared']);
