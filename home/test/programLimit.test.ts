@@ -5,7 +5,7 @@ import { type TestContext, test } from 'node:test';
 import { equalBytes } from '../../core/src/bytes.js';
 import { DEFAULT_PERIOD_MS, type Mechanism } from '../../core/src/markets.js';
 import { DAY_MS } from '../../core/src/time.js';
-import { POSITIONS } from '../../state/src/schema.js';
+import { POSITIONS, SETTLEMENTS } from '../../state/src/schema.js';
 import { person, testGenesis } from '../../state/test/harness.js';
 import { SECOND_SEED, SEED } from '../../test/seed.js';
 import { chance } from '../../client/src/agent/draw.js';
@@ -66,6 +66,13 @@ async function run(t: TestContext, mechanism: Mechanism, seed: number) {
   const { test: chain } = village.view;
   const readMoney = (name: string): bigint =>
     chain.balance(person(name)).available + chain.balance(person(name)).locked;
+  // Dee gets the transfers, and like any bystander a share of the neighbours' penalties.
+  const readTransferred = (): bigint =>
+    village.view
+      .world()
+      .entries(SETTLEMENTS)
+      .filter(({ key }) => equalBytes(key.account, chain.id(person('dee'))))
+      .reduce((money, { value }) => money - value.penaltyShare, readMoney('dee'));
   const home = new ProgramHome(t, village, 'ann');
   await village.step(firstMs + 1000);
   const { id } = await home.addProgram('bot', LIMIT);
@@ -81,7 +88,7 @@ async function run(t: TestContext, mechanism: Mechanism, seed: number) {
       Array.from({ length: 1 + Math.floor(draw() * 2) }, () => drawRequest(village, orders, draw));
     const isActive = village.nowMs < lastMs && draw() < 0.4;
     const batches = isActive ? [createBatch(), createBatch()] : [];
-    const received = readMoney('dee');
+    const received = readTransferred();
     const replies = (await Promise.all(batches.map((one) => home.post(one, id)))) as Reply[][];
     for (const { result, error } of replies.flat()) {
       if (error?.data?.code === 'SPENDING_LIMIT') seen.refusals++;
@@ -93,7 +100,7 @@ async function run(t: TestContext, mechanism: Mechanism, seed: number) {
     if (draw() < 0.05) home.restart();
     await village.step(village.nowMs + STEP_MS);
     await home.turn();
-    committed[day] = (committed[day] ?? 0n) + readMoney('dee') - received;
+    committed[day] = (committed[day] ?? 0n) + readTransferred() - received;
   }
   let onBothDays = 0n;
   for (const { key, value } of village.view.world().entries(POSITIONS)) {

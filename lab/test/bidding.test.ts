@@ -64,7 +64,7 @@ test('lost reveals and outages cost little, unless bonds follow the connection',
   assert.ok((before?.gain.percent ?? 0) < 0);
 });
 
-test('cars and heat pumps make no new peak', async () => {
+test('with foresight, cars and heat pumps make no new peak', async () => {
   const cars = 'cars = 3\ndevices.car = { pluggedFrom = "18:00", readyBy = "06:00", mostKw = 11 }';
   const known = 'forecast = "known"';
   for (const { peaks, name } of await run(

@@ -14,7 +14,7 @@ import { ACCOUNTS, POSITIONS } from '../src/schema.js';
 import { readerOf } from '../src/world.js';
 import { Audit } from './audit.js';
 import { person, QUICK, TestChain, testGenesis } from './harness.js';
-import { readingOf } from './trade.js';
+import { readingOf, redeemFrom } from './trade.js';
 
 type Bid = readonly [home: string, side: Side, wh: bigint, price?: bigint];
 const PERIOD = 1n as PeriodIndex;
@@ -243,4 +243,22 @@ test('settlement 2.7b: after settlement, withholding is never better than reveal
     [],
   );
   assert.ok(gains.includes(0n), 'a smaller forfeit would do');
+});
+
+test("an aggregator's sale needs money for its lock, which exceeds its bond", () => {
+  const sealWith = (money: bigint): string[] => {
+    const market = new Market('call');
+    const { chain } = market;
+    const [ann, bob] = [person('ann'), person('bob')];
+    const terms = { market: 'spot', energyWh: 128n };
+    const mandate = { ...terms, aggregator: chain.id(bob), sellFrom: 80n, untilMs: 9_000_000n };
+    const bid = { ...terms, account: chain.id(ann), period: PERIOD, side: 'sell' };
+    const seal = chain.tx(bob, 'sealFor', { ...bid, hash: new Uint8Array(32) } as never);
+    assert.deepEqual(market.addBlock(1n, [chain.tx(ann, 'mandate', mandate as never)]), []);
+    const redeem = redeemFrom(chain, chain.id(ann), START_BALANCE - money);
+    assert.deepEqual(market.addBlock(3n, [redeem]), []);
+    return market.addBlock(4n, [seal]);
+  };
+  assert.deepEqual(sealWith(128n * 220n), []);
+  assert.deepEqual(sealWith(128n * 220n - 1n), ['INSUFFICIENT_FUNDS']);
 });

@@ -12,12 +12,16 @@ const SEEDS = [
   42068,
 ];
 
+/** The pinned seeds show their cases only without these parameters. */
+const LATER = ['bondByBid', 'minPenaltyPpm'] as const;
+const pin = (seed: number) => ({ omitted: seed === SECOND_SEED ? [] : LATER });
+
 test('light-clients 5.3: honest histories raise no alarm', async () => {
   const tally = new Tally();
   for (const seed of [...SEEDS, SECOND_SEED])
-    assert.deepEqual((await auditSeed(seed, tally)).falseAlarms, [], `seed ${seed}`);
+    assert.deepEqual((await auditSeed(seed, tally, pin(seed))).falseAlarms, [], `seed ${seed}`);
   for (const seed of [60001, 60017, 80016, 81046, 83156, SECOND_SEED]) {
-    const { falseAlarms } = await auditSeed(seed, tally, { countersigns: true });
+    const { falseAlarms } = await auditSeed(seed, tally, { countersigns: true, ...pin(seed) });
     assert.deepEqual(falseAlarms, [], `seed ${seed} with countersignatures`);
   }
   for (const name of [
@@ -30,7 +34,10 @@ test('light-clients 5.3: honest histories raise no alarm', async () => {
 });
 
 test('light-clients 5.2: a price without a known limit is reported as not checked', async () => {
-  assert.equal((await auditSeed(1075, new Tally(), { lie: 'trade' })).lie, 'not checked');
+  assert.equal(
+    (await auditSeed(1075, new Tally(), { lie: 'trade', omitted: LATER })).lie,
+    'not checked',
+  );
 });
 
 test('light-clients 5.2: the note of a sealed bid limits no trade without its reveal', () => {

@@ -22,7 +22,7 @@ import { ACCEPT_SIGNATURES } from '../../../state/test/whole/fastCrypto.js';
 import type { BlockInput } from '../../../state/test/whole/history.js';
 import { injectBug } from '../../../state/test/whole/parking.js';
 import { createRandom, type Random } from '../../../state/test/whole/random.js';
-import { runSeed } from '../../../state/test/whole/scenario.js';
+import { runSeed, type ScenarioOptions } from '../../../state/test/whole/scenario.js';
 import { MemoryKeep } from '../../src/agent/keep.js';
 import { Auditor } from '../../src/audit/auditor.js';
 import type { Difference } from '../../src/audit/difference.js';
@@ -217,11 +217,16 @@ export interface Verdict {
 export async function auditSeed(
   seed: number,
   tally: Tally,
-  { lie, countersigns = false }: { lie?: LieName | undefined; countersigns?: boolean } = {},
+  {
+    lie,
+    countersigns = false,
+    omitted,
+  }: { lie?: LieName | undefined } & Pick<ScenarioOptions, 'countersigns' | 'omitted'> = {},
 ): Promise<Verdict> {
   const { history, failure } = runSeed(seed, {
     injectsBugs: lie === undefined,
     countersigns,
+    omitted,
     skipsChecks: true,
   });
   if (failure !== undefined) throw failure.error;

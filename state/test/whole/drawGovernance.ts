@@ -58,7 +58,10 @@ function drawNewParameters(scene: Scene): readonly Body<'terms'>[] {
   const before = memory.markets.get(scene.pickMarket());
   if (before === undefined) return [];
   const names = PARAM_NAMES.filter(
-    (name) => mayChange(name, chain.version) && usesParam(before.config, name),
+    (name) =>
+      mayChange(name, chain.version) &&
+      usesParam(before.config, name) &&
+      !memory.setup.style.omitted?.includes(name),
   );
   const drawn = varyMarket(memory.setup.style, before, random.some(names, 0.2));
   const { config } = drawn;

@@ -115,7 +115,7 @@ function drawFeeder(style: MarketStyle): object {
 }
 
 /** Which kind of community a seed draws. */
-export interface Profile {
+export interface Profile extends Pick<MarketStyle, 'omitted'> {
   readonly isLarge: boolean;
   /** Sets the parameters that are legal only together with another, which chance rarely draws. */
   readonly hasDependentParams: boolean;
@@ -204,7 +204,7 @@ export function drawSetup(random: Random, version: Version, profile: Profile): S
   for (let attempt = 1; ; attempt++) {
     const style = drawStyle(random, version);
     const periodsMs = profile.expiresEarly ? [720 * MINUTE] : style.periodsMs;
-    const setup = drawCandidate({ ...style, periodsMs }, profile);
+    const setup = drawCandidate({ ...style, periodsMs, omitted: profile.omitted }, profile);
     try {
       readOnce(setup.genesis);
       return setup;

@@ -42,6 +42,8 @@ export interface MarketStyle {
   readonly extremes: number;
   /** Lengths of periods to choose from; empty: the default of each mechanism. */
   readonly periodsMs: readonly number[];
+  /** Parameters that keep their defaults and take no random number. */
+  readonly omitted?: readonly ParamName[] | undefined;
 }
 
 type Json = Readonly<Record<string, unknown>>;
@@ -191,6 +193,7 @@ export function drawMarket(style: MarketStyle, mechanism: Mechanism, id: string)
   const market = (scaled && readIfLegal(scaled, style)) || readIfLegal(usual, style);
   if (market === undefined) throw new Error(`The default ${mechanism} market was refused.`);
   const names = PARAM_NAMES.filter((name) => {
+    if (style.omitted?.includes(name)) return false;
     // Switches and lists change which code runs, so they are varied more often than numbers.
     const isNumber = /bigint|number/.test(typeof (defaultOf(mechanism, name, version) ?? 0n));
     const isWindow = name === 'creditWindowMs' || name === 'creditWindowWh';

@@ -23,6 +23,7 @@ import { createRandom } from './random.js';
 import { Run } from './run.js';
 import { type Memory, Scene } from './scene.js';
 import { straddlePages } from './twin.js';
+import type { ParamName } from '../../../core/src/markets.js';
 
 export interface ScenarioOptions {
   /** The version of the genesis file. Default: the newest in most seeds, else any. */
@@ -39,6 +40,8 @@ export interface ScenarioOptions {
   readonly hasTies?: boolean | undefined;
   /** Whether households countersign, from the start or after a vote. Default: in some seeds. */
   readonly countersigns?: boolean | undefined;
+  /** Leaves out newer market parameters, so that an old seed draws the history that it did. */
+  readonly omitted?: readonly ParamName[] | undefined;
   /** Only draws the history, for a test with checks of its own. */
   readonly skipsChecks?: boolean;
 }
@@ -195,6 +198,7 @@ export function runSeed(seed: number, options: ScenarioOptions = {}): Outcome {
   } = options;
   const setup = drawSetup(random, version, {
     isLarge,
+    omitted: options.omitted,
     hasDependentParams: seed % 8 === 0,
     expiresEarly: hasTwin ? [1, 2].includes(seed % 4) : seed % 5 === 3,
   });
