@@ -202,15 +202,7 @@ function computeSavings({ periods, market }: Traded, home: number): readonly [bi
 
 async function printCheats(street: Street): Promise<void> {
   console.log(`What a cheat gains over bidding honestly, in ${SHORT_DAYS} days and in all`);
-  printRow([
-    'market',
-    'home',
-    'saved, honest',
-    '1.5 times',
-    '3 times',
-
-    'withholds',
-  ]);
+  printRow(['market', 'home', 'saved, honest', '1.5 times', '3 times', 'withholds']);
   for (const mechanism of mechanisms.filter((one) => hasParam(one, 'minOrderWh'))) {
     const honest = await run(street, mechanism);
     const profiles = street.profilesIn(periodMsOf(mechanism));

@@ -49,7 +49,7 @@ const createFate = (state: Fate['state'], isFinal: boolean, code?: string): Fate
   code: code ?? null,
 });
 
-/** Released programs know these outcomes as the state `refused`, with a code. */
+/** An order with one of these outcomes has the state `refused`, and this code. */
 const MISSED: Partial<Record<Outcome, ErrorCode>> = {
   notSent: 'EXPIRED',
   void: 'ORDER_VOID',

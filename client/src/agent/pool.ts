@@ -164,7 +164,7 @@ export class PoolHistory {
     return estimate;
   }
 
-  /** What was usual at that time of day, moved for the coming hours as the newest bill was. */
+  /** The usual share at that time of day, plus a fading part of the newest bill's deviation. */
   #computeEstimate(side: Side, query: PoolQuery): PoolEstimate {
     const { startMs, periodMs } = query;
     const newest = this.#findNewest(side, startMs, periodMs);

@@ -154,8 +154,9 @@ export class Community {
   readonly #onNews: (news: PeriodNews) => void;
   /** When periods that do not hurry are looked at again, monotonic ms. */
   #backAt = 0;
-  /** Period in which the chain was asked how homes stand. */
+  /** The newest period whose settlement the homes have seen. */
   #shownPeriod: bigint | undefined;
+  /** Period in which the chain was asked how homes stand. */
   #stoodIn: bigint | undefined;
   /** When the chain was asked last, monotonic ms. */
   #askedAt = 0;

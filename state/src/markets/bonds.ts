@@ -6,8 +6,7 @@ import type { MarketConfig } from '../../../core/src/markets.js';
 import type { BodyOf, Side } from '../../../core/src/tx.js';
 import type { Declaration, Position } from '../tables/periods.js';
 import { type Connection, limitOf } from '../tx/locks.js';
-
-const SIDES: readonly Side[] = ['buy', 'sell'];
+import { SIDES } from '../../../market/src/tally/pool.js';
 
 /** The most by which one Wh outside a contract can be better than one within it. */
 function computeRate({ params }: MarketConfig, side: Side): bigint {

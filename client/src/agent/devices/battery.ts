@@ -204,7 +204,7 @@ function listDischargeStretches(slot: Slot, fromWh: bigint): readonly Stretch[] 
   ];
 }
 
-/** Beside a pool, a battery imports at this fraction of its power where that costs no more. */
+/** Beside a pool, a battery imports at its power divided by this, where that costs no more. */
 const GENTLE_PART = 4n;
 
 function offersIn(

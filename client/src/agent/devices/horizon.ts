@@ -53,10 +53,10 @@ export interface Span {
   readonly isSelling: boolean;
 }
 
-type Need = Required<Pick<Slot, 'houseWh' | 'doubtWh'>>;
+type Need = Required<Pick<Slot, 'houseWh' | 'marginWh'>>;
 
-/** A whole night is rarely as bad as one period: this part of the way to its worst decile. */
-const DOUBT_PART = 0.5;
+/** The safety margin, as a part of the distance from a forecast's mean to its worst decile. */
+const MARGIN_PART = 0.5;
 
 export class Horizon {
   /** Forecasts take milliseconds each: they stand until the meter has counted another period. */
@@ -107,7 +107,7 @@ export class Horizon {
         buy,
         sell,
         houseWh,
-        doubtWh: partOf(need.doubtWh) ?? 0n,
+        marginWh: partOf(need.marginWh) ?? 0n,
         // Devices that all counted on an endless pool would make a new peak together.
         beyondPool: supply && {
           leastWh: least(0n, houseWh),
@@ -134,8 +134,10 @@ export class Horizon {
     const guess = houseGuessOf({ home, promises, market, startMs, ...unheard });
     const need = {
       houseWh: -BigInt(Math.round(guess?.likely ?? 0)),
-      doubtWh: BigInt(
-        Math.round(guess ? (guess.likely - guess.low) * DOUBT_PART : findHighestNeed(home, market)),
+      marginWh: BigInt(
+        Math.round(
+          guess ? (guess.likely - guess.low) * MARGIN_PART : findHighestNeed(home, market),
+        ),
       ),
     };
     this.#needs.set(startMs, need);

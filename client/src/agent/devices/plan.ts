@@ -277,7 +277,7 @@ function holdOf(battery: Battery, slot: Slot, wh: bigint): Range {
     return isAtEnd ? { leastWh: meterWh, mostWh: meterWh } : promised;
   }
   // Sun that nobody expected is stored and such a need is covered, where that pays.
-  // The pool pays nothing for more than the planned export, which would add to the street's peak.
+  // Beside a pool, that includes sun beyond a planned export, which would add to the peak.
   const stores = wh !== 0n || storingPays(battery, slot);
   return {
     leastWh: stores && (meterWh >= 0n || slot.beyondPool) ? least(0n, meterWh) : undefined,

@@ -56,7 +56,7 @@ export function limitSales(
   const neededAfter = slots.toReversed().map((slot) => {
     const afterWh = neededWh;
     const marginWh = largest(
-      slot.doubtWh ?? 0n,
+      slot.marginWh ?? 0n,
       (magnitude(slot.houseWh) * CAUTION_PERCENT) / 100n,
     );
     neededWh = within(neededWh - computeChangeWh(slot, slot.houseWh + marginWh), usable);

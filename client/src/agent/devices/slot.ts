@@ -22,7 +22,7 @@ export interface Slot {
   /** Without its devices. */
   readonly houseWh: bigint;
   /** What the house may need beyond that on a bad day. */
-  readonly doubtWh?: bigint;
+  readonly marginWh?: bigint;
   /** What a kWh will probably cost, and bring; base units. It never brings more than it costs. */
   readonly buy: bigint;
   readonly sell: bigint;

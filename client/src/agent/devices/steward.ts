@@ -197,8 +197,8 @@ export class Steward implements Devices {
     // Plans go on from a device's reports, but neighbours must not rely on one that fails.
     if (this.devices.some(({ targets }) => startMs - targets.astrayMs <= FLEXIBILITY_PAUSE_MS))
       return 0n;
-    // Beside a pool, a battery buys there alone: a contract's price leaves too little for a wrong
-    // forecast. One that sells to neighbours does that there, too.
+    // A battery does not bid for what it can trade through the pool: a contract's price leaves too
+    // little margin for a wrong forecast.
     const isBatteryFixed = side === 'sell' ? this.#isSelling : step.slot.beyondPool !== undefined;
     const battery = isBatteryFixed ? undefined : plan.battery;
     if (!battery && !plan.generator && !plan.stay && !plan.heatPump) return 0n;
@@ -216,16 +216,16 @@ export class Steward implements Devices {
     // A battery offers only what the home could spare on a bad day.
     const isCautious = battery !== undefined && step.slot.beyondPool !== undefined;
     // An appliance cannot run on a part of its bid, so it stays where it was planned.
-    const withAppliance = slots.map((slot, i) => ({
+    const withFixedLoads = slots.map((slot, i) => ({
       ...slot,
       houseWh:
         slot.houseWh +
-        (isCautious && i > index ? (slot.doubtWh ?? 0n) : 0n) +
+        (isCautious && i > index ? (slot.marginWh ?? 0n) : 0n) +
         (plan.steps[i]?.appliance?.wh ?? 0n) +
         (battery ? 0n : (plan.steps[i]?.battery?.wh ?? 0n)),
     }));
     const meterWh = planMeterWh(
-      { ...plan, battery, slots: withAppliance, appliance: undefined },
+      { ...plan, battery, slots: withFixedLoads, appliance: undefined },
       index,
     );
     const plannedWh = meterWhOf(step);
