@@ -3,6 +3,7 @@
 // unit (the checks of `busbar demo`, which ends with 1 where one fails).
 import assert from 'node:assert/strict';
 import { execFile } from 'node:child_process';
+import { readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { test } from 'node:test';
 import { promisify } from 'node:util';
@@ -13,7 +14,7 @@ import { createTempFolder } from '../support/tempFolder.js';
 interface Summary {
   readonly confirmation: DemoConfirmation;
   readonly verification: { readonly homesDrawn: readonly number[]; readonly wrong: number };
-  readonly gain: { readonly percent: string };
+  readonly gain: { readonly percent: string; readonly beyondSharing: string };
   readonly validators: readonly { readonly credit: number }[];
   readonly energy: { readonly traded: string; readonly bound: string };
   readonly checks: readonly {
@@ -132,6 +133,13 @@ test('with --cheat, homes catch the centre, and busbar verify repeats their find
     const args = [PROGRAM, 'verify', file, '--dir', dirname(file)];
     await assert.rejects(promisify(execFile)(process.execPath, args), { stderr: /CHECK_FAILED/ });
   }
+});
+
+test('with the devices of `npm start`, bidding earns more than sharing', async () => {
+  const { scripts } = JSON.parse(readFileSync('package.json', 'utf8'));
+  const flags = `${scripts.start.split(' demo ')[1]} --homes 6 --validators 1`.split(' ');
+  const { gain } = await demo('call', { from: 81, periods: 6, flags });
+  assert.ok(Number(gain.beyondSharing) > 0, gain.beyondSharing);
 });
 
 // A busy machine may lose bids at a fixed rate, so this asserts only what holds at any speed.

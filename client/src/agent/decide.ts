@@ -143,6 +143,7 @@ const letsChoose = ({ mechanism }: MarketConfig): boolean =>
 /** What the home will give or take in the period, whatever it has promised. */
 export function guessOf(work: Deciding): Guess | undefined {
   const { home, market, startMs } = work;
+  if (home.isAfterEnd?.(startMs) === true) return undefined;
   const periodMs = Number(market.periodMs);
   const newestMs = home.past.of(periodMs).at(-1)?.startMs;
   const isNew = work.guessed === undefined || work.guessed.newestMs !== newestMs;

@@ -41,6 +41,8 @@ export interface HomeOptions {
   readonly meeting?: Meeting;
   /** A sealed bid would probably be opened too late. */
   readonly isLate?: () => boolean;
+  /** Whether a period lies after a simulation's end. Devices plan for it, but nothing is traded. */
+  readonly isAfterEnd?: (startMs: number) => boolean;
   /** The household is moving out, or has done so: it places no new orders. */
   readonly isMovingOut?: () => boolean;
   /** The home cannot verify the chain, so it could not follow a bid up, and makes none. */

@@ -10,7 +10,7 @@ import { RPC_MAX_BATCH } from '../../../core/src/limits.js';
 import type { MarketConfig } from '../../../core/src/markets.js';
 import { type ChainClock, chainClock } from '../../../client/src/agent/clock.js';
 import type { AgentEvent } from '../../../client/src/agent/events.js';
-import { type Forecast, ownForecast } from '../../../client/src/agent/forecast.js';
+import { ownForecast } from '../../../client/src/agent/forecast.js';
 import type { PeriodNews } from '../../../client/src/agent/news.js';
 import { Outbox, type Parcel } from '../../../client/src/agent/outbox.js';
 import { Pace } from '../../../client/src/agent/pace.js';
@@ -88,14 +88,6 @@ const RETRY_MS = 100;
 const FEEDER_TURNS = 15;
 
 const { monotonicMs: monotonic } = systemClock;
-
-/** A contract for a period after the run would move money that no bill of the run shows. */
-const forecastUntilEnd =
-  (profiles: Profiles): Forecast =>
-  (asked) => {
-    const endMs = profiles.startMs + profiles.periods * asked.periodMs;
-    return asked.startMs < endMs || profiles.repeats === true ? ownForecast(asked) : undefined;
-  };
 
 const createOutbox = (
   { pool, bids }: Pick<Community, 'pool' | 'bids'>,
@@ -184,7 +176,7 @@ export class Community {
     this.#pace = pace;
     // Homes that know their profiles miss nothing, and keep the credit that they have.
     const { unreliable = 0, forecastError } = options;
-    const forecast = forecastError === undefined ? forecastUntilEnd(profiles) : undefined;
+    const forecast = forecastError === undefined ? ownForecast : undefined;
     if (forecastError !== undefined) say(describeForesight(forecastError));
     this.#isWatched = forecast !== undefined || unreliable > 0;
     this.#standings = new Standings(wallets.map(({ account }) => account));

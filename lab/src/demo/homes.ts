@@ -293,6 +293,8 @@ export class Homes {
         this.#take(event, profile.name);
       },
       ...(isLate && { isLate }),
+      // A contract for a later period would move money that no bill of the run shows.
+      isAfterEnd: (startMs) => indexAt(startMs) >= profiles.periods && profiles.repeats !== true,
       luck: (startMs) => chance(taste.seed, profile.name, 'price', indexAt(startMs)),
     });
   }
