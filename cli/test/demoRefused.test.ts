@@ -24,6 +24,14 @@ test('a wrong price or market leaves the last demo where it is', async () => {
     assert.equal(await refused('--market', 'bazaar'), 'USAGE');
     const idle = await runCommand([demo], ['demo', '--season', 'summer']);
     assert.match(idle.message, /^--season can only be used with --data/);
+    for (const [setting, message] of [
+      ['wearPerKwh=abc', /^devices\.battery\.wearPerKwh/],
+      ['wearPerKwh=0.0400001', /^devices\.battery\.wearPerKwh/],
+      ['capacityKwh=-1', /capacityKwh.*0\.1/],
+    ] as const) {
+      const args = ['demo', '--batteries', '1', '--device', `battery.${setting}`];
+      assert.match((await runCommand([demo], args)).message, message);
+    }
     for (const [args, code, words] of [
       ['3', 'USAGE', /--regions: expected a whole number from 1 to 2/],
       ['2 --market metered', 'WRONG_MECHANISM', /^--market metered cannot be used with --regions/],

@@ -94,7 +94,10 @@ test('a wrong cheat, device or term is named before any run', async () => {
     ['cheat = { home = "H01" }', /factor or withholds/],
     ['batteries = 1\ndevices.battery.size = 3', /devices\.battery.*size/],
     ['devices.generator.mostKw = 3', /devices\.generator: no home has one/],
+    ['generators = 1\ndevices.generator.costPerKwh = "low"', /run 0: devices\.generator\.cost/],
+    ['lostReveals = 0.1', /uniform has no reveals/],
+    ['cheat = { home = "H01", withholds = "all" }', /uniform has no reveals/],
     ['terms.sellAt = "0.2"', /unknown field sellAt/],
   ] as const)
-    await assert.rejects(run(['call', settings]), { code: 'FILE_FORMAT', message });
+    await assert.rejects(run(['uniform', settings]), { code: 'FILE_FORMAT', message });
 });

@@ -10,7 +10,7 @@ import { profilesOfDay, profilesSince } from '../../../lab/src/data/day.js';
 import { readData } from '../../../formats/src/intervals/folder.js';
 import type { DataOptions } from '../../../formats/src/portal/options.js';
 import { understoodLines, understoodOf } from '../../../formats/src/portal/understood.js';
-import { equip, parseDeviceChanges } from '../../../lab/src/demo/equip.js';
+import { equip, parseDeviceChanges, checkDevicePrices } from '../../../lab/src/demo/equip.js';
 import { withReversed } from '../../../lab/src/demo/feederMeter.js';
 import { FEEDER_HELP, layoutOf } from '../../../lab/src/demo/feederOption.js';
 import { GENERATED_DAYS_BEFORE, generateProfiles } from '../../../lab/src/demo/generate.js';
@@ -242,7 +242,9 @@ async function demo(given: Options, command: Command): Promise<void> {
   const profiles = profilesOf(options, say);
   // What genesis refuses is told before the last demo is removed.
   const clock = { rate: options.rate ?? 1, wallStartMs: Date.now() };
-  await checkNetwork(wantedOf(options, profiles), { ...genesisFor(options, profiles), ...clock });
+  const fresh = { ...genesisFor(options, profiles), ...clock };
+  const { priceDecimals } = await checkNetwork(wantedOf(options, profiles), fresh);
+  checkDevicePrices(profiles, priceDecimals);
   const dir = await dirOf(options, say);
   const desk = await openDesk(profiles.homes);
   progress.say(`Web UI of a home: ${desk.url}`);

@@ -20,10 +20,14 @@ const convertLoad = (load: NonNullable<Described['heatPump']>): Car => ({
 });
 
 /** Throws AMOUNT_GRAMMAR. */
-export function equipmentOf(described: Described, priceDecimals: number): Equipment {
+export function equipmentOf(
+  described: Described,
+  priceDecimals: number,
+  place = 'devices',
+): Equipment {
   const { battery, car, heatPump, appliance, generator } = described;
   const parsePrice = (text: string, key: string): bigint =>
-    parseDecimal(text, { decimals: priceDecimals, field: `home.json: devices.${key}` });
+    parseDecimal(text, { decimals: priceDecimals, field: `${place}.${key}` });
   return {
     battery: battery && {
       capacityWh: unitsOf(battery.capacityKwh),

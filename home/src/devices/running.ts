@@ -95,7 +95,7 @@ export class RunningDevices {
   private constructor(options: DevicesOptions) {
     const { settings, home, keep } = options;
     const given = {
-      ...equipmentOf(settings, home.chain.priceDecimals),
+      ...equipmentOf(settings, home.chain.priceDecimals, 'home.json: devices'),
       withholdsFlexibility: settings.flexible !== true,
       minuteAt: minuteAtIn(home),
     };

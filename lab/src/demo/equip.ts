@@ -1,7 +1,7 @@
 // Which homes of a demo have which devices, and what kind.
 import { z } from 'zod';
 import { ProtocolError } from '../../../core/src/errors.js';
-import type { Described } from '../../../home/src/devices/equipment.js';
+import { type Described, equipmentOf } from '../../../home/src/devices/equipment.js';
 import type { Profiles } from './profiles.js';
 import { DEVICE_NAMES } from '../../../client/src/agent/devices/names.js';
 import { devicesForm } from '../../../home/src/devices/settings.js';
@@ -67,7 +67,7 @@ export function parseDeviceChanges(settings: Settings = []): DeviceChanges {
   const changes = new Map<string, unknown>();
   for (const [name, text] of settings) {
     const [device = '', key] = name.split(/\.(.*)/);
-    const isText = name.endsWith('PerKwh') || !/^(true|false|(0|[1-9]\d*)(\.\d+)?)$/.test(text);
+    const isText = name.endsWith('PerKwh') || !/^(true|false|-?(0|[1-9]\d*)(\.\d+)?)$/.test(text);
     const value: unknown = isText ? text : JSON.parse(text);
     changes.set(device, key ? { ...(changes.get(device) as object), [key]: value } : value);
   }
@@ -128,4 +128,9 @@ export function equip(profiles: Profiles, counts: Counts, changes: DeviceChanges
   if (absent !== undefined)
     throw new ProtocolError('USAGE', `devices.${absent}: no home has one; also give their number`);
   return { ...profiles, homes: equipped };
+}
+
+/** Throws AMOUNT_GRAMMAR if a device has a price that the chain cannot express. */
+export function checkDevicePrices({ homes }: Profiles, priceDecimals: number): void {
+  for (const { devices } of homes) if (devices !== undefined) equipmentOf(devices, priceDecimals);
 }

@@ -2,7 +2,7 @@
 // one begins.
 import { ProtocolError } from '../../../core/src/errors.js';
 import { ownStrategy } from '../../../client/src/agent/strategy.js';
-import { equip } from '../demo/equip.js';
+import { equip, checkDevicePrices } from '../demo/equip.js';
 import { periodMsOf } from '../network/genesis.js';
 import type { Result } from '../results/result.js';
 import type { Working } from '../results/working.js';
@@ -14,6 +14,7 @@ import { outcomeOf } from './outcome.js';
 import { trade, type Trial } from './trade.js';
 import { findCheat } from './faults.js';
 import { parseTerms } from '../../../client/src/agent/terms.js';
+import { hasTrait } from '../../../core/src/mechanismTraits.js';
 
 const GIVES = {
   strategy: 'It must return { side: "sell" or "buy", energyWh, price }, or undefined',
@@ -38,9 +39,19 @@ export async function tradeRuns(
     runs.some(({ forecast }) => forecast !== undefined),
   );
   for (const run of runs) {
+    if ((run.lostReveals || run.cheat?.withholds) && !hasTrait(run.market, 'sealsBids'))
+      throw refusal(
+        experiment,
+        run,
+        `${run.market} has no reveals: remove lostReveals and cheat.withholds`,
+      );
+    if (run.cheat !== undefined && hasTrait(run.market, 'sharesByMeter'))
+      throw refusal(experiment, run, `${run.market} has no bids: remove cheat`);
     const { profiles, market } = trialOf(experiment, run, days);
     within(experiment, run, () => {
-      parseTerms(run.terms ?? {}, found(profiles, market, seed).genesis.priceDecimals);
+      const { priceDecimals } = found(profiles, market, seed).genesis;
+      parseTerms(run.terms ?? {}, priceDecimals);
+      checkDevicePrices(profiles, priceDecimals);
       if (run.cheat !== undefined) findCheat(profiles, run.cheat.home);
     });
   }

@@ -17,6 +17,7 @@ import { deriveSecrets, type HomeKeys, newHomes, newToken } from './keys.js';
 import { type Layout, usualLayout } from './layout.js';
 import { createNetwork, type Network, type NewNetwork, openNetwork, withKeys } from './network.js';
 import { defaultRateOf, isValidator, listenAddress, type NetworkKind, newPlan } from './plan.js';
+import type { Genesis } from '../../../state/src/genesis/genesis.js';
 
 export interface LocalOptions {
   readonly kind: NetworkKind;
@@ -132,8 +133,8 @@ export const makeNetwork = async (
 ): Promise<Network> => createNetwork(dir, await newNetwork(wanted, fresh));
 
 /** Throws what `makeNetwork` would refuse, and writes nothing. */
-export async function checkNetwork(wanted: LocalOptions, fresh: NewGenesis): Promise<void> {
-  withKeys(await newNetwork(wanted, fresh));
+export async function checkNetwork(wanted: LocalOptions, fresh: NewGenesis): Promise<Genesis> {
+  return withKeys(await newNetwork(wanted, fresh)).genesis;
 }
 
 async function newNetwork(wanted: LocalOptions, fresh: NewGenesis): Promise<NewNetwork> {
