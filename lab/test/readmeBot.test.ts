@@ -59,6 +59,13 @@ async function compare(t: TestContext, { sunKwh, asks }: Street) {
     return Promise.all(starts.map(fetchIncome));
   };
   const [period] = await buyer.getPeriods();
+  const span = { from: String(Number(starts[0])), to: String(Number(starts[0]) + PERIOD_MS) };
+  const expected = (await buyer.call('my_periods', span)).periods[0]?.expected;
+  assert.equal(
+    Number(expected?.sharedWh) > 0,
+    sunKwh !== '0',
+    'the page expects sharing by day only',
+  );
   const snapshot = await chain.snapshot();
   const without = await run();
   await chain.revert(snapshot);

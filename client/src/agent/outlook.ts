@@ -113,6 +113,13 @@ export class Outlook {
     return estimatePool(pool, market, startMs);
   }
 
+  /** The part that bills give reason to expect from the pool. Bids assume more on the first day. */
+  estimateShare(side: Side, startMs: number): number {
+    if (this.estimatePool(startMs) === undefined) return 0;
+    const query = { startMs, periodMs: this.#periodMs, isCautious: true };
+    return this.#options.home.pool?.estimate(side, query).share ?? 0;
+  }
+
   /** What is sold and bought by contract for a delivery, Wh. */
   tradedFor(startMs: number): { readonly soldWh: bigint; readonly boughtWh: bigint } {
     const done = this.#promisedFor(startMs).filter(({ isOver }) => isOver);

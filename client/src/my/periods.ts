@@ -78,8 +78,8 @@ function estimateRest(options: PeriodsOptions, period: Period): MyPeriod['expect
   const importWh = estimateImportWh(options, period);
   if (importWh === undefined || options.outlook === undefined) return undefined;
   const restWh = Math.round(importWh) - Number(period.boughtWh - period.soldWh);
-  const pool = options.outlook.estimatePool(period.startMs);
-  const sharedWh = Math.round(restWh * (pool?.[restWh > 0 ? 'buyShare' : 'sellShare'] ?? 0));
+  const share = options.outlook.estimateShare(restWh > 0 ? 'buy' : 'sell', period.startMs);
+  const sharedWh = Math.round(restWh * share);
   return { sharedWh: String(sharedWh), gridWh: String(restWh - sharedWh) };
 }
 
