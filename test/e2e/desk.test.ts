@@ -79,7 +79,7 @@ const ENGLISH: Words = {
   energy: 'How much, kWh',
   buy: 'Buy',
   stands: /^Done\. Your choice for (\d\d:\d\d) is saved\.$/,
-  asks: /Asks for/,
+  asks: /Bids for/,
   bought: /Bought 0\.\d\d\skWh (of 0\.05\skWh )?at €0\.\d+/,
   settled: 'Settled',
   proved: 'Proved',

@@ -114,6 +114,7 @@ async function found(operator: Person, { centre, backupDir }: Scenario): Promise
   await fill({ 'Name of the community': COMMUNITY, Country: 'AT' });
   await page.getByLabel('Prepaid, with sealed bids').check();
   await page.locator('[name=price]').waitFor({ state: 'detached' });
+  await page.getByText('shared at a price halfway').waitFor();
   await page.getByLabel('Prepaid, at a fixed price').check();
   await fill({ 'Energy from the grid': '0.30', 'Feed-in': '0.08', 'Shared energy': '0.18' });
   await operator.look('found');

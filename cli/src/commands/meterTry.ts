@@ -22,6 +22,7 @@ const HELP = `
 Without a kind, the command finds it out: on a port it listens, then sends read requests; at a web
 address or an MQTT server it looks for registers by their names. A file can be a home.json, or
 contain only the value of its field "meter". First stop any home program that reads the same port.
+Sensors of Home Assistant need such a file: see docs/households/meter-adapters.md.
 
 Examples:
   $ busbar meter try --port /dev/ttyUSB0

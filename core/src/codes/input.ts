@@ -63,7 +63,7 @@ export const INPUT_CODES = {
   ),
   WRONG_PERIOD: code('This delivery period is not accepting orders at the moment.', 'sender'),
   ORDER_VOID: code(
-    'The market set the order aside after an outage or a late reveal. That cost nothing.',
+    'The order was set aside at no cost: after an outage, or a late reveal that forfeits nothing.',
     'sender',
   ),
   WRONG_PHASE: code(

@@ -89,6 +89,7 @@ export async function prepareNetworks(
     const began = Date.now();
     const leadMs = Math.max(LEAST_LEAD_MS, startMs + TIMED_BLOCKS * DEMO_CONSENSUS.maxIdleMs);
     const isLast = attempt === ATTEMPTS;
+    say(`Starting the nodes. The chain's clock starts in ${Math.ceil(leadMs / 1000)} s.`);
     const verdict = await start({ rate, wallStartMs: Math.ceil(began + leadMs) });
     if (verdict.ok) return { all, finalityMs: verdict.finalityMs };
     if (stop.aborted) return { all, finalityMs: undefined };

@@ -84,6 +84,7 @@ const KindChoice = (props: { readonly kind: Kind; readonly onChange: (kind: Kind
 
 function Prices({ kind, currency }: { readonly kind: Kind; readonly currency: string }) {
   const text = words().found;
+  const isAuction = kind !== 'sharing' && kind !== 'metered';
   const renderPrice = (name: 'price' | 'retail' | 'feedIn', example: string): JSX.Element => (
     <Field key={name} label={text[name]}>
       <input
@@ -101,9 +102,11 @@ function Prices({ kind, currency }: { readonly kind: Kind; readonly currency: st
       <div class="fields">
         {kind !== 'sharing' && renderPrice('retail', '0.30')}
         {kind !== 'sharing' && renderPrice('feedIn', '0.08')}
-        {(kind === 'sharing' || kind === 'metered') && renderPrice('price', '0.12')}
+        {!isAuction && renderPrice('price', '0.12')}
       </div>
-      <p class="small quiet field">{text.pricesHint}</p>
+      <p class="small quiet field">
+        {isAuction && text.auctionHint} {text.pricesHint}
+      </p>
     </fieldset>
   );
 }
