@@ -15,7 +15,7 @@ const SEEDS = 40;
  * These reach the rare cases that the first seeds miss. A change of the rules changes what each
  * seed draws; the test then searches further seeds, and prints those that belong in this list.
  */
-const RARE_SEEDS = [52, 57, 62, 94, 101, 107, 133];
+const RARE_SEEDS = [45, 50, 62, 66, 92, 139];
 const MAX_SEEDS = 500;
 const PROGRESS_EVERY = 10;
 
