@@ -113,7 +113,7 @@ export class Outlook {
     return estimatePool(pool, market, startMs);
   }
 
-  /** The part that bills give reason to expect from the pool. Bids assume more on the first day. */
+  /** The pool's share for display. Unlike `estimatePool`, it assumes none without bills. */
   estimateShare(side: Side, startMs: number): number {
     if (this.estimatePool(startMs) === undefined) return 0;
     const query = { startMs, periodMs: this.#periodMs, isCautious: true };

@@ -23,11 +23,11 @@ const convertLoad = (load: NonNullable<Described['heatPump']>): Car => ({
 export function equipmentOf(
   described: Described,
   priceDecimals: number,
-  place = 'devices',
+  fieldPrefix = 'devices',
 ): Equipment {
   const { battery, car, heatPump, appliance, generator } = described;
   const parsePrice = (text: string, key: string): bigint =>
-    parseDecimal(text, { decimals: priceDecimals, field: `${place}.${key}` });
+    parseDecimal(text, { decimals: priceDecimals, field: `${fieldPrefix}.${key}` });
   return {
     battery: battery && {
       capacityWh: unitsOf(battery.capacityKwh),

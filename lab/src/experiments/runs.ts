@@ -45,8 +45,6 @@ export async function tradeRuns(
         run,
         `${run.market} has no reveals: remove lostReveals and cheat.withholds`,
       );
-    if (run.cheat !== undefined && hasTrait(run.market, 'sharesByMeter'))
-      throw refusal(experiment, run, `${run.market} has no bids: remove cheat`);
     const { profiles, market } = trialOf(experiment, run, days);
     within(experiment, run, () => {
       const { priceDecimals } = found(profiles, market, seed).genesis;
