@@ -113,6 +113,14 @@ test('only a transfer in euros has an EPC code, and a name cannot shift its fiel
     assert.equal(createEpcPayload(createDocument(changes)), undefined);
 });
 
+test("the account's holder is the payee, and the community stays the issuer", async () => {
+  const { text } = await readBack({ community: { ...COMMUNITY, holder: 'Holder 1' } });
+  assert.ok(text.startsWith(COMMUNITY.name), text);
+  assert.match(text, /Holder 1 IBAN/);
+  const community = { ...CASES.swiss.community, holder: 'Holder 1' };
+  assert.match((await readBack({ ...CASES.swiss, community })).text, /Payment part.*Holder 1/);
+});
+
 test('a Swiss account gets a QR bill if the address and the IBAN allow one', async () => {
   const slip = /Payment part.*CHF 18\.46.*Street 1a 8000 Zürich.*Payable by Member 1/;
   assert.match((await readBack(CASES.swiss)).text, slip);

@@ -73,7 +73,11 @@ export interface BillingDocument {
   readonly to: string;
   readonly language: Language;
   readonly currency: string;
-  readonly community: Party & { readonly creditorId: string };
+  readonly community: Party & {
+    readonly creditorId: string;
+    /** Of the bank account, if the bank does not keep it under `name`. From template 3. */
+    readonly holder?: string;
+  };
   readonly member: Party & { readonly number: string; readonly vat: VatStatus };
   readonly lines: readonly DocumentLine[];
   readonly vat: readonly VatBreakdown[];
@@ -149,4 +153,10 @@ export interface Printable {
   readonly genesis?: string | undefined;
   /** The document that had cancelled this one when the PDF was made. */
   readonly cancellation?: Pick<Printable, 'document' | 'footer' | 'logo' | 'seal'> | undefined;
+}
+
+/** For payment details and codes: the payer's bank compares their name with the holder's. */
+export function addressToHolder(request: PaymentRequest): PaymentRequest {
+  const { community } = request;
+  return { ...request, community: { ...community, name: community.holder || community.name } };
 }

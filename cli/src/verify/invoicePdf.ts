@@ -69,7 +69,7 @@ function printDocument(report: PdfReport, trust: Trust | undefined): void {
     printLine(`cancelled  by ${by} of ${date}: do not pay it`.replace(/\p{C}/gu, ' '));
   }
   if (community !== undefined && member !== undefined) {
-    const payee = [community.name, community.iban].filter(Boolean).join(', ');
+    const payee = [community.holder || community.name, community.iban].filter(Boolean).join(', ');
     printLine(`parties    from ${payee} to ${member.name}`.replace(/\p{C}/gu, ' '));
   }
   const { cancels, replaces = [] } = report.document;

@@ -3,7 +3,7 @@ import type { Register } from '../register/database.js';
 import { type EntryState, findEntry, listEntries, type Origin, saveEntry } from './entries.js';
 import { type Homes, matchEntry, matchWaitingEntries } from './match.js';
 import { mergeReports } from './mergeReports.js';
-import { applyRejection } from './orderMarks.js';
+import { applyRejection, describeMismatch, type MismatchedPayout } from './orderMarks.js';
 import { listOwnIbans, type OwnAccount, openOwnAccount } from './ownAccounts.js';
 import { postEntries } from './postEntries.js';
 import { saveStatement } from './statementChain.js';
@@ -21,7 +21,7 @@ export interface ImportOptions {
 const COUNTS = [
   ...(['booked', 'returned', 'rejected', 'topups', 'unmatched', 'unconfirmed', 'known'] as const),
   ...(['notBooked', 'otherCurrency', 'otherAccount', 'unclear'] as const),
-  ...(['unknownOrder', 'repeatedFile'] as const),
+  ...(['unknownOrder', 'repeatedFile', 'payeeMismatch'] as const),
 ];
 export type ImportCount = (typeof COUNTS)[number];
 
@@ -32,6 +32,8 @@ export interface ImportResult {
   readonly unclearLines: readonly number[];
   /** The accounts whose statements were left out. */
   readonly otherAccounts: readonly string[];
+  /** The payouts whose name does not match their account. They stay in their file. */
+  readonly mismatches: readonly MismatchedPayout[];
 }
 
 const COUNTED_AS: Partial<Record<EntryState, ImportCount>> = {
@@ -94,7 +96,11 @@ function recordReport(register: Register, report: Report, account: OwnAccount, h
  * FILE_FORMAT, TOO_LARGE, NOT_FOUND.
  */
 export function importStatement(register: Register, options: ImportOptions): ImportResult {
-  const { reports, rejections } = readBankFile(options.file, options.currency, register.now());
+  const {
+    reports,
+    rejections,
+    mismatches = [],
+  } = readBankFile(options.file, options.currency, register.now());
   const otherAccounts = new Set<string>();
   const recorded = register.transact(() => {
     const rejected = rejections.flatMap((rejection) => applyRejection(register, rejection));
@@ -111,10 +117,12 @@ export function importStatement(register: Register, options: ImportOptions): Imp
   });
   const counts = Object.fromEntries(COUNTS.map((name) => [name, 0])) as Record<ImportCount, number>;
   for (const name of recorded) counts[name]++;
+  counts.payeeMismatch = mismatches.length;
   const unclear = reports.flatMap(({ skipped }) => skipped).filter((one) => one.skip === 'unclear');
   return {
     counts,
     unclearLines: unclear.map(({ line }) => line),
     otherAccounts: [...otherAccounts],
+    mismatches: mismatches.map((mismatch) => describeMismatch(register, mismatch)),
   };
 }

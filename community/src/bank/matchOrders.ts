@@ -3,8 +3,8 @@ import { absCents, haveSameSign, sumCents } from '../../../formats/src/bank/cent
 import { findItem, readOpenCents } from '../ledger/balances.js';
 import type { Item } from '../ledger/entries.js';
 import { isStopCode } from '../mandates/reasonCodes.js';
-import { readCommunity } from '../register/community.js';
 import type { Register } from '../register/database.js';
+import { readAccountHolder } from './accountHolder.js';
 import { payItem, postAssignment } from './assignments.js';
 import { type Entry, findEntry, IS_WAITING, listEntries, type Outcome } from './entries.js';
 import { isBookedAsTransfer } from './orderPostings.js';
@@ -75,9 +75,8 @@ export function saveLostOrder(
   const [kind, endToEndId] = [
     entry.cents > 0n ? 'debit' : 'payout',
     entry.endToEndId.toUpperCase(),
-  ];
+  ] as const;
   const messageId = `lost ${kind} ${entry.day}`;
-  const { name, iban, bic, creditorId } = readCommunity(register);
   register.run(
     `INSERT OR IGNORE INTO bank_batches
        (messageId, kind, createdMs, day, community, isCancelled, isBackedUp)
@@ -87,7 +86,7 @@ export function saveLostOrder(
       kind,
       register.now(),
       entry.day,
-      JSON.stringify({ name, iban, bic, creditorId }),
+      JSON.stringify(readAccountHolder(register, kind)),
     ],
   );
   const payee = findPayee(register, item.member);

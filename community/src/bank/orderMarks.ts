@@ -3,7 +3,7 @@
 import { formatDay } from '../../../bills/src/sharing/calendar.js';
 import { ExplainedError } from '../../../messages/src/explainedError.js';
 import { explain } from '../../../messages/src/explanation.js';
-import type { Rejection } from '../../../formats/src/bank/statusReport.js';
+import type { PayeeMismatch, Rejection } from '../../../formats/src/bank/statusReport.js';
 import type { Register } from '../register/database.js';
 import { findBatchById, isUnreturned, isUnsettled } from './matchOrders.js';
 import { BY_HAND, listOrders, type Order, selectStatementDay, updateOrder } from './orders.js';
@@ -44,6 +44,16 @@ export function applyRejection(register: Register, rejection: Rejection) {
     updateOrder(register, order, { returnedBy: BY_HAND, returnCode });
     return 'rejected' as const;
   });
+}
+
+export interface MismatchedPayout extends PayeeMismatch {
+  /** As the file had it; empty for an unknown order. */
+  readonly name: string;
+}
+
+export function describeMismatch(register: Register, mismatch: PayeeMismatch): MismatchedPayout {
+  const [order] = listOrders(register, 'endToEndId = ?', mismatch.endToEndId.toUpperCase());
+  return { name: order?.name ?? '', ...mismatch };
 }
 
 export interface OrderMark {

@@ -14,6 +14,8 @@ export type BatchKind = 'debit' | 'payout';
 export interface AccountHolder extends Pick<Community, 'name' | 'iban' | 'bic' | 'creditorId'> {
   /** Only where an order of the file needs addresses. */
   readonly address?: BankAddress | undefined;
+  /** Absent from the files of release 0.8.0 and earlier. */
+  readonly senderId?: string;
 }
 
 export interface BatchHead {
@@ -153,7 +155,11 @@ export function writePain(head: BatchHead, orders: readonly Order[]): string {
       writeText('MsgId', head.messageId),
       writeText('CreDtTm', new Date(localMs).toISOString().replace(/\.\d+Z$/, '')),
       totals,
-      writeText('InitgPty/Nm', head.community.name),
+      writeElement(
+        'InitgPty',
+        writeText('Nm', head.community.name),
+        writeText('Id/OrgId/Othr/Id', head.community.senderId),
+      ),
     ),
     writePaymentBlock(head, totals, orders),
   );

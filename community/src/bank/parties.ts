@@ -1,5 +1,5 @@
 // Whose money an unassigned entry may be, and how likely each member is.
-import { toSepaText } from '../../../formats/src/bank/sepaText.js';
+import { toSepaText, transliterate } from '../../../formats/src/bank/sepaText.js';
 import { listOpenLedgerItems, type OpenLedgerItem } from '../ledger/balances.js';
 import type { Register } from '../register/database.js';
 import type { Entry } from './entries.js';
@@ -16,7 +16,7 @@ export interface Parties {
 }
 
 const splitWords = (text: string): string[] =>
-  (toSepaText(text) || text).toUpperCase().match(/[\p{L}\p{N}]+(?:-\d+)*/gu) ?? [];
+  (toSepaText(transliterate(text)) || text).toUpperCase().match(/[\p{L}\p{N}]+(?:-\d+)*/gu) ?? [];
 
 /** A shorter number would be found in every date. */
 const MIN_NUMBER_CHARS = 5;

@@ -8,17 +8,14 @@ import { findToday, readCommunity } from '../register/community.js';
 import type { Register } from '../register/database.js';
 import { findBankDay } from './bankDays.js';
 import { type BankFile, loadBankFile } from './batches.js';
-import {
-  compactIdentifier,
-  isBic,
-  isCreditorId,
-  readIban,
-} from '../../../formats/src/bank/iban.js';
+import { isCreditorId, readIban } from '../../../formats/src/bank/iban.js';
 import { listOpenItems, type OpenItem } from './openItems.js';
 import { listOrders, type OrderDetails } from './orders.js';
 import { findEarliestDebitDay, proposePayoutDay } from './fileDates.js';
 import { listBankObstacles } from './doubts.js';
 import { checkObstacles, postSetOffs } from './holds.js';
+import { readAccountHolder } from './accountHolder.js';
+import { transliterateAddress } from '../mandates/address.js';
 import { findAmendment } from './amendment.js';
 import { type Mandate, openMandates } from '../mandates/mandate.js';
 import { toSepaName, toSepaText } from '../../../formats/src/bank/sepaText.js';
@@ -135,16 +132,6 @@ function chooseDay(plan: FilePlan, date = plan.proposedDate): number {
   );
 }
 
-function readAccountHolder(register: Register): AccountHolder {
-  const { name, iban, bic, creditorId } = readCommunity(register);
-  return {
-    name: toSepaName(name, 'Energy community'),
-    iban: compactIdentifier(iban),
-    bic: isBic(bic) ? compactIdentifier(bic) : '',
-    creditorId: compactIdentifier(creditorId),
-  };
-}
-
 interface NewBatch {
   readonly id: number;
   readonly community: AccountHolder;
@@ -169,7 +156,7 @@ function addOrder(register: Register, batch: NewBatch, item: OpenItem, mandate: 
     isCentre ? 'Energy community' : `Member ${item.memberNumber}`,
   );
   const details: OrderDetails = {
-    address: mandate.address,
+    address: transliterateAddress(mandate.address),
     bic: mandate.bic || undefined,
     amendment: cents > 0n ? findAmendment(register, mandate, batch.community) : undefined,
   };
@@ -207,7 +194,10 @@ function createFile(register: Register, kind: BatchKind, options: FileOptions): 
       mandate: readMandate(findPayee(register, item.member) as Payee),
     }));
     const address = orders.find(({ mandate }) => mandate.needsAddress)?.mandate.communityAddress;
-    const community = { ...readAccountHolder(register), address };
+    const community = {
+      ...readAccountHolder(register, kind),
+      address: transliterateAddress(address),
+    };
     const { id } = register.run(
       `INSERT INTO bank_batches (messageId, kind, createdMs, day, community)
        VALUES (?, ?, ?, ?, ?)`,

@@ -15,7 +15,12 @@ import { sumCents } from '../../../formats/src/bank/cents.js';
 import { readCsvEntries } from '../../../formats/src/bank/csvEntries.js';
 import { createCurrencyTest } from '../../../formats/src/bank/currency.js';
 import { mapMessages } from '../../../formats/src/bank/isoMessages.js';
-import { type Rejection, readRejections } from '../../../formats/src/bank/statusReport.js';
+import {
+  type PayeeMismatch,
+  type Rejection,
+  readPayeeMismatches,
+  readRejections,
+} from '../../../formats/src/bank/statusReport.js';
 import { readBankTable } from '../../../formats/src/bank/table.js';
 import type { Transaction } from '../../../formats/src/bank/transaction.js';
 import { createFileError } from '../../../formats/src/files/fileError.js';
@@ -44,6 +49,7 @@ export interface Report {
 export interface BankFileContents {
   readonly reports: readonly Report[];
   readonly rejections: readonly Rejection[];
+  readonly mismatches?: readonly PayeeMismatch[];
 }
 
 /** On a weekend, a bank's balance already holds what it books on its next business day. */
@@ -128,11 +134,13 @@ export function readBankFile(path: string, currency: string, nowMs: number): Ban
   const context = { iban: '', isOwnCurrency, nowMs: nowMs + MAX_AHEAD_MS, readsBalances: true };
   const messages = mapMessages(file, bytes, (message): BankFileContents => {
     const rejections = readRejections(message);
-    if (rejections !== undefined) return { reports: [], rejections };
+    if (rejections !== undefined)
+      return { reports: [], rejections, mismatches: readPayeeMismatches(message) };
     return { reports: readStatements(message, context).map(convertStatement), rejections: [] };
   });
   return {
     reports: messages.flatMap(({ reports }) => reports),
     rejections: messages.flatMap(({ rejections }) => rejections),
+    mismatches: messages.flatMap(({ mismatches = [] }) => mismatches),
   };
 }

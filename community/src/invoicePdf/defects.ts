@@ -1,7 +1,12 @@
 // What the PDF of a document would lack, for the operator to put right before the close
 // (docs/operators/invoices.md). This file loads no PDF or XML library.
 import { isQRIBAN } from 'ibantools';
-import type { BillingDocument, Party, PaymentRequest } from '../../../bills/src/document/model.js';
+import {
+  addressToHolder,
+  type BillingDocument,
+  type Party,
+  type PaymentRequest,
+} from '../../../bills/src/document/model.js';
 import { createSwissAddress } from './address.js';
 
 /** `qrIban` and `swissAddress`: there is no Swiss QR bill. */
@@ -39,7 +44,9 @@ function isEInvoiceValid(document: BillingDocument): boolean {
 }
 
 export function listDefects(documents: readonly BillingDocument[]): PdfDefect[] {
-  const swiss = new Set(documents.flatMap((document) => findSwissDefect(document) ?? []));
+  const swiss = new Set(
+    documents.flatMap((document) => findSwissDefect(addressToHolder(document)) ?? []),
+  );
   return documents.every(isEInvoiceValid) ? [...swiss] : ['invalidEInvoice', ...swiss];
 }
 

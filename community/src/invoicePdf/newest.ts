@@ -1,10 +1,11 @@
-// A PDF in the newest template: the drawing code of template 2, with the text of the catalogues.
-// Browsers run it too, so it uses nothing of Node.js.
+// A PDF in the newest template: its own letter, mostly from parts of template 2, with
+// the text of the catalogues. Browsers run it too, so it uses nothing of Node.js.
 import type { BillingDocument, Printable } from '../../../bills/src/document/model.js';
 import { dayWritten } from '../../../bills/src/statement/dates.js';
 import { NEWEST_TEMPLATE } from '../../../bills/src/templates/versions.js';
 import { pdfMessages } from '../../../messages/generated/all/pdf.js';
-import { drawFile, type Embedded } from './v2/file.js';
+import { drawFile } from './file.js';
+import type { Embedded } from './v2/file.js';
 import type { PdfWords } from './v2/words.js';
 
 /** A cancelled document keeps its amounts, but has no payment code and asks for nothing. */

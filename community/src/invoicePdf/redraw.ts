@@ -78,8 +78,9 @@ export async function openPdf(bytes: Uint8Array): Promise<OpenedPdf | Undrawable
   if (template === 1) return proof !== undefined && text === undefined ? 'template1' : 'foreign';
   if (text === undefined) return 'foreign';
   const inputs = readInputs(text, proof);
-  // Template 2 would draw a cancelled invoice with its payment code.
-  if (template === 2 && inputs.cancellation !== undefined) return 'foreign';
+  // Template 2 would draw a cancelled invoice with its payment code, and ignore a holder.
+  if (template === 2 && (inputs.cancellation ?? inputs.document.community.holder) !== undefined)
+    return 'foreign';
   return { file, template, inputs, texts: { inputs: text, proof } };
 }
 

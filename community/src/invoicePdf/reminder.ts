@@ -3,7 +3,7 @@
 import { buffer } from 'node:stream/consumers';
 import PDFDocument from 'pdfkit';
 import { dayWritten } from '../../../bills/src/statement/dates.js';
-import type { PaymentRequest } from '../../../bills/src/document/model.js';
+import { addressToHolder, type PaymentRequest } from '../../../bills/src/document/model.js';
 import { pdfMessages } from '../../../messages/generated/all/pdf.js';
 import { drawAddress, drawLetterhead, WINDOW } from './v2/letter.js';
 import { prepareLogo } from './logo.js';
@@ -67,10 +67,10 @@ function drawReminder(sheet: Sheet, letter: ReminderLetter, logo: Uint8Array | u
   sheet.y = y + 6;
   drawParagraphs(sheet, letter.opening);
   drawItems(sheet, letter);
-  drawPayment(sheet, letter);
+  drawPayment(sheet, addressToHolder(letter));
   sheet.y += 5;
   drawParagraphs(sheet, letter.closing);
-  const swissBill = createSwissBill(letter);
+  const swissBill = createSwissBill(addressToHolder(letter));
   if (swissBill === undefined) return;
   if (sheet.y > SWISS_BILL_TOP - 5) {
     sheet.addPage();

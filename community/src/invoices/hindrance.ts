@@ -1,5 +1,5 @@
 // Why an amount cannot go into a file for the bank.
-import { isSEPACountry } from 'ibantools';
+import { isInSepa } from '../../../formats/src/bank/iban.js';
 import type { Mandate } from '../mandates/mandate.js';
 
 /** `ownAddress`: the community's address is the one that is missing. */
@@ -27,7 +27,7 @@ export function findHindrance(
   if (mandate === undefined) return 'erased';
   const { iban, state, needsAddress } = mandate;
   if (iban === '') return 'iban';
-  if (!isSEPACountry(iban.slice(0, 2))) return 'notSepa';
+  if (!isInSepa(iban)) return 'notSepa';
   if (cents > 0n && state !== 'active') return state === 'none' ? 'mandate' : state;
   if (cents < 0n && mandate.closedCode !== '') return 'closed';
   // A tie's centre has no address here, and a transfer needs only that of its sender.

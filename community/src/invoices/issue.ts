@@ -66,14 +66,14 @@ export function completeDrafts(
   drafts: readonly Draft[],
 ): BillingDocument[] {
   const { community, run, day, currency } = issuing;
-  const { name, address, country, vatId, iban, mail, creditorId } = community;
+  const { name, address, country, vatId, iban, mail, creditorId, holder } = community;
   const common = {
     run,
     currency,
     date: formatDay(day),
     dueDate: formatDay(day + community.dueDays),
     language: selectLanguage(community, member),
-    community: { name, address, country, vatId, iban, mail, creditorId },
+    community: { name, address, country, vatId, iban, mail, creditorId, ...(holder && { holder }) },
   };
   // Neighbours share their country. A document outlives an erasure, so it holds no mail address,
   // and only the bank details that its payment uses.

@@ -1,7 +1,7 @@
 // Structured postal addresses, which SEPA payments need once a bank lies outside the EEA
 // (EPC130-08, AT-P005). Within it they are optional, so they stay in the register.
 import { getCountrySpecifications } from 'ibantools';
-import { toSepaText } from '../../../formats/src/bank/sepaText.js';
+import { toSepaText, transliterate } from '../../../formats/src/bank/sepaText.js';
 import { parseAddress, splitAddress } from '../invoicePdf/address.js';
 
 export interface BankAddress {
@@ -49,9 +49,16 @@ export function findCountry(text: string): string | undefined {
   return countriesByName.get(text.trim().toLowerCase());
 }
 
-/** A town in another script would be empty in a bank file. */
+export const transliterateAddress = (address: BankAddress | undefined): BankAddress | undefined =>
+  address && {
+    ...address,
+    street: transliterate(address.street),
+    town: transliterate(address.town),
+  };
+
+/** A town in a script that is not transliterated would be empty in a bank file. */
 export const isUsableAddress = ({ town, country }: BankAddress): boolean =>
-  /[A-Za-z]/.test(toSepaText(town)) && /^[A-Z]{2}$/.test(country);
+  /[A-Za-z]/.test(toSepaText(transliterate(town))) && /^[A-Z]{2}$/.test(country);
 
 /** Reads free text. Undefined if it has no postcode and town, or ends with an unknown country. */
 export function readBankAddress(text: string, homeCountry: string): BankAddress | undefined {

@@ -91,9 +91,9 @@ export async function createPaymentCode(
   number: string,
 ): Promise<string | undefined> {
   const { document, openCents } = findOwnDocument(context, number);
-  const { name, iban } = readCommunity(context.register);
+  const { name, holder, iban } = readCommunity(context.register);
   const { createEpcPayload } = await import('../invoicePdf/v2/paymentCode.js');
-  const community = { ...document.community, name, iban };
+  const community = { ...document.community, name: holder || name, iban };
   const payment = { ...document.payment, offsetCents: document.dueCents - openCents };
   return createEpcPayload({ ...document, community, payment });
 }

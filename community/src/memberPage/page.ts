@@ -20,13 +20,14 @@ export async function readHome(context: MemberContext) {
   const { register, client, member } = context;
   const chain = await client.call('chain_parameters', {});
   const kind = await chooseKind(context);
-  const { name, zone, iban } = readCommunity(register);
+  const { name, zone, iban, holder } = readCommunity(register);
   const { currency, priceDecimals } = chain.money;
   return {
     community: {
       name: name || chain.name,
       zone,
       iban,
+      holder,
       logo: formatLogo(register),
       currency,
       priceDecimals: Number(priceDecimals),

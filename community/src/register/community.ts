@@ -16,8 +16,13 @@ export interface Community {
   readonly vatId: string;
   readonly iban: string;
   readonly bic: string;
+  /** The name under which the bank keeps the account, if it is not `name`. */
+  readonly holder: string;
   /** The SEPA creditor identifier, without which there are no direct debits. */
   readonly creditorId: string;
+  /** The identifiers by which the bank knows the sender of each kind of file. */
+  readonly debitSenderId: string;
+  readonly payoutSenderId: string;
   readonly mail: string;
   /** For members who have chosen none. */
   readonly language: Language;
@@ -36,7 +41,10 @@ const DEFAULTS: Community = {
   vatId: '',
   iban: '',
   bic: '',
+  holder: '',
   creditorId: '',
+  debitSenderId: '',
+  payoutSenderId: '',
   mail: '',
   language: 'en',
   dueDays: 14,

@@ -1,5 +1,5 @@
 // Checks of the identifiers in bank files. Each takes its text with blanks and in either case.
-import { getCountrySpecifications, isValidBIC, isValidIBAN } from 'ibantools';
+import { getCountrySpecifications, isSEPACountry, isValidBIC, isValidIBAN } from 'ibantools';
 import { validateCreditorID } from 'sepa';
 
 /** The form in which an IBAN, BIC or creditor identifier is stored. */
@@ -20,6 +20,14 @@ export function findIbans(text: string): string[] {
     return readIban(dense.slice(index, index + length)) ?? [];
   });
   return [...new Set(found)];
+}
+
+/** They joined in 2024 and 2025, and the library's list lacks them. */
+const NEW_SEPA_COUNTRIES: readonly string[] = ['AL', 'MD', 'ME', 'MK', 'RS'];
+
+export function isInSepa(iban: string): boolean {
+  const country = compactIdentifier(iban).slice(0, 2);
+  return isSEPACountry(country) || NEW_SEPA_COUNTRIES.includes(country);
 }
 
 export const isBic = (text: string): boolean => isValidBIC(compactIdentifier(text));

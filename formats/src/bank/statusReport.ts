@@ -1,4 +1,5 @@
-// Reads what a bank rejected from a payment status report (ISO 20022 pain.002, version 03 on).
+// Reads what a bank rejected, and which payees it could not match, from a payment status report
+// (ISO 20022 pain.002, version 03 on).
 import { findElement, listChildren, type XmlElement } from '../table/xml.js';
 import { type IsoMessage, readId } from './isoMessages.js';
 
@@ -51,4 +52,32 @@ export function readRejections({ root }: IsoMessage): Rejection[] | undefined {
         code: readCode(one) || code,
       }));
   });
+}
+
+/** The bank's verification of a payee found another name. That alone does not reject the payout. */
+export interface PayeeMismatch {
+  /** Empty if the report does not say which payout it means. */
+  readonly endToEndId: string;
+  /** The bank's remark, which for a close match may be the holder's name. */
+  readonly remark: string;
+}
+
+/** No match, a close match, and a file or block that was verified with mismatches. */
+const MISMATCH_STATUSES: readonly string[] = ['RVNM', 'RVMC', 'RVCM'];
+
+export function readPayeeMismatches({ root }: IsoMessage): PayeeMismatch[] {
+  const report = findElement(root, 'CstmrPmtStsRpt');
+  if (report === undefined) return [];
+  const isMismatch = (element: XmlElement): boolean =>
+    MISMATCH_STATUSES.includes(readId(element, 'TxSts', 'PmtInfSts', 'OrgnlGrpInfAndSts/GrpSts'));
+  const blocks = listChildren(report, 'OrgnlPmtInfAndSts');
+  const checked = blocks
+    .flatMap((block) => listChildren(block, 'TxInfAndSts'))
+    .filter((one) => readId(one, 'TxSts') !== '');
+  if (checked.length === 0 && [report, ...blocks].some(isMismatch))
+    return [{ endToEndId: '', remark: '' }];
+  return checked.filter(isMismatch).map((one) => ({
+    endToEndId: readId(one, 'OrgnlEndToEndId'),
+    remark: readId(one, 'StsRsnInf/AddtlInf'),
+  }));
 }

@@ -21,7 +21,7 @@ export async function checkPdf({ bytes, ...task }: PdfTask): Promise<BillVerdict
     if (typeof checked === 'string') return checked;
     const { number, member, community, grossCents, currency } = checked.document;
     const total = `${printFixed(magnitude(grossCents), 2)} ${currency}`;
-    const payee = [community.name, community.iban].filter(Boolean).join(', ');
+    const payee = [community.holder || community.name, community.iban].filter(Boolean).join(', ');
     const summary = `${number}, ${member.name}: ${total} · ${payee}`;
     return await createVerdict({ ...checked, summary, notices: checked.bill?.notices ?? [] }, task);
   } catch (error) {

@@ -45,7 +45,7 @@ function Seal({ invoice: { number }, home }: RowProps): JSX.Element {
 }
 
 interface TransferProps {
-  readonly payee: Pick<Home['community'], 'name' | 'iban'>;
+  readonly payee: Pick<Home['community'], 'name' | 'holder' | 'iban'>;
   readonly reference: string;
 }
 
@@ -53,7 +53,7 @@ const group = (text: string): string => text.replace(/\s/g, '').replace(/.{4}(?=
 
 function Transfer({ payee, reference }: TransferProps): JSX.Element {
   const rows = [
-    [words().payee, payee.name],
+    [words().payee, payee.holder || payee.name],
     ['IBAN', group(payee.iban) || words().askIban],
     [words().reference, group(reference)],
   ];

@@ -53,6 +53,11 @@ const identifier = (
       createIssue(explain('errors.office.badIdentifier', { kind })),
     );
 
+const senderId = line.refine(
+  (text) => /^[A-Za-z0-9/?:().,+-]{0,35}$/.test(text),
+  createIssue(explain('errors.office.badSenderId')),
+);
+
 const details = z.strictObject({
   name: line.refine((text) => text !== '', createIssue(explain('errors.office.nameNeeded'))),
   address: lines(MAX_FIELD_CHARS),
@@ -61,6 +66,13 @@ const details = z.strictObject({
   iban: identifier((text) => readIban(text) !== undefined, 'iban'),
   bic: identifier(isBic, 'bic'),
   creditorId: identifier(isCreditorId, 'creditorId'),
+  holder: line.describe(
+    "The holder of the account, if the bank does not use the community's name.",
+  ),
+  debitSenderId: senderId.describe(
+    'Identifies the sender of debit files, if the bank asks for it.',
+  ),
+  payoutSenderId: senderId.describe('Identifies the sender of payout files.'),
   mail: line.pipe(z.union([z.literal(''), z.email({ pattern: z.regexes.html5Email })])),
   language: z.enum(LANGUAGES),
   dueDays: z

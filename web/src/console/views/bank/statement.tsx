@@ -8,6 +8,7 @@ import { FileDrop } from '../../kit/controls.js';
 import { formatCents, formatDate } from '../../kit/format.js';
 import { useAction, useQuery } from '../../kit/hooks.js';
 import { Notice } from '../../kit/notice.js';
+import { Mismatches } from './mismatches.js';
 
 type Result = ResultOf<'bank_import'> & { readonly file: File };
 type Count = keyof Result['counts'];
@@ -38,6 +39,7 @@ function Outcome({ result, onAccept }: OutcomeProps): JSX.Element {
           </div>
         ))}
       </dl>
+      <Mismatches payouts={result.mismatches} />
       {unclearLines.length > 0 && (
         <p class="small">
           {words().lines} {unclearLines.slice(0, MAX_LINES_SHOWN).join(', ')}
