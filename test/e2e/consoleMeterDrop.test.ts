@@ -196,8 +196,8 @@ step('the questions can be turned off', async () => {
   await view.goTo('Settings');
   const billing = view.findSection('Billing');
   await billing.getByLabel('Ask before importing doubtful meter data').uncheck();
-  await press('Save', billing);
-  await see('Saved.', billing);
+  await press('Save');
+  await see('Saved.');
   await view.importReport(
     'high.csv',
     `${PLAIN}${DAY}T23:00Z,${files.namePoint(7)},consumption,900,15\n`,

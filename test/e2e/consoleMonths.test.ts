@@ -219,6 +219,8 @@ step('every view fits a phone and a wide screen, and axe finds nothing', async (
   const views = readdirSync('web/src/console/views').filter((name) => !/fees|points/.test(name));
   await checkLooks(page, [
     ...views,
+    'access',
+    'experts',
     'billing/2',
     `members/${files.MEMBERS}`,
     'explorer/block/2',

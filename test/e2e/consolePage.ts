@@ -71,8 +71,10 @@ export class ConsolePage {
     await this.page.setViewportSize({ width: 1280, height: 900 });
   };
 
-  readonly goTo = (name: string): Promise<void> =>
-    this.page.getByRole('navigation').getByRole('link', { name }).click();
+  readonly goTo = async (name: string, tab?: string): Promise<void> => {
+    await this.page.getByRole('navigation').getByRole('link', { name }).click();
+    if (tab) await this.page.locator('.place-tabs').getByRole('link', { name: tab }).click();
+  };
 
   readonly openMember = async (name: string): Promise<void> => {
     await this.goTo('Members');
@@ -124,9 +126,8 @@ export class ConsolePage {
   readonly fillForm = async (values: Texts): Promise<void> => {
     const { page } = this;
     for (const [name, value] of Object.entries(values)) await page.fill(`[name=${name}]`, value);
-    const form = page.locator('form', { has: page.locator(`[name=${Object.keys(values)[0]}]`) });
-    await this.press('Save', form);
-    await this.see('Saved.', form);
+    await this.press('Save');
+    await this.see(/^Saved\.$/);
   };
 
   /** Fills in the open dialog, checks its width, submits it and waits until it has closed. */

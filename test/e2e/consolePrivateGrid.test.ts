@@ -69,7 +69,7 @@ async function seeArrears(cents: bigint): Promise<void> {
   await ui.page.evaluate('localStorage.clear()');
   await ui.page.reload();
   await signIn();
-  await goTo('Prepaid');
+  await goTo('Bank', 'Prepaid');
   await seeFigure('Arrears', `€${(Number(cents) / 100).toFixed(2)}`);
 }
 
@@ -156,8 +156,34 @@ step('a debtor is not erased without a warning, and VAT may have a decimal comma
   assert.deepEqual(ui.faults, []);
 });
 
-step('a treasurer makes a token, sees what its script did, and revokes it', async () => {
+step('Settings asks before it drops input, and one button saves every section', async () => {
+  const { page } = ui;
+  const typed = { IBAN: 'AT00', 'Number pattern': 'RE{YYYY}{NNNN}', Server: '127.0.0.1' };
+  await fill({ ...typed, "Sender's address": 'office@example.org' });
+  const answer = (verb: 'accept' | 'dismiss', leave: () => Promise<unknown>): Promise<unknown> =>
+    Promise.all([page.waitForEvent('dialog').then((question) => question[verb]()), leave()]);
+  await answer('dismiss', () => goTo('Members'));
+  await answer('dismiss', () => page.evaluate('history.back()'));
+  await answer('dismiss', () => press('Sign out'));
+  await press('Save');
+  await see('IBAN', page.getByRole('alert'));
+  await see('not saved yet');
+  await ui.fillForm({ iban: 'AT611904300234573201' });
+
+  await fill({ 'Number pattern': 'X{NNNN}' });
+  await answer('accept', () => goTo('Members'));
+  await page.locator('.roster').waitFor();
   await goTo('Settings');
+  const read = (name: string): Promise<string> => page.inputValue(`[name=${name}]`);
+  assert.deepEqual(await Promise.all(['iban', 'numberPattern', 'host'].map(read)), [
+    'AT611904300234573201',
+    'RE{YYYY}{NNNN}',
+    '127.0.0.1',
+  ]);
+});
+
+step('a treasurer makes a token, sees what its script did, and revokes it', async () => {
+  await goTo('Settings', 'For experts');
   await press('New token');
   await fill({ Name: 'nightly backup' }, ui.findDialog());
   for (const scope of ['read', 'settings']) await ui.page.check(`dialog [name=${scope}]`);
@@ -171,10 +197,12 @@ step('a treasurer makes a token, sees what its script did, and revokes it', asyn
   const runScript = () => fetch(`${site.url}rpc`, { method: 'POST', headers, body });
   assert.deepEqual(await (await runScript()).json(), { jsonrpc: '2.0', id: 1, result: null });
   await ui.page.reload();
-  await see('with the token nightly backup', ui.findSection('Audit log'));
   await see('Read everything · Settings', ui.findSection('API tokens'));
   await checkFit('tokens');
   await press('Revoke: nightly backup');
+  await ui.page.getByRole('button', { name: 'Revoke: nightly backup' }).waitFor({ state: 'detached' });
+  await goTo('Settings', 'Access');
+  await see('with the token nightly backup', ui.findSection('Audit log'));
   await see('Revoke the API token nightly backup');
   assert.equal((await runScript()).status, 401);
   assert.deepEqual(ui.faults, []);

@@ -388,7 +388,7 @@ async function billQuarter(from: string, to: string): Promise<void> {
 
 /** The invited person then uses this browser. */
 async function invite(button: string, name: string): Promise<void> {
-  await goTo('Settings');
+  await goTo('Settings', 'Access');
   await press(button);
   const [link = ''] = /http\S+/.exec(await findDialog().innerText()) ?? [];
   await checkFit('invitation');
@@ -441,7 +441,7 @@ step('an auditor reads the energy, the reports and the journal, and changes noth
   await seeFigure('Shared', 'kWh');
   await checkFit('overview');
 
-  await goTo('Energy');
+  await goTo('Overview', 'Energy');
   for (const [label, value] of Object.entries({
     Generated: '5,840',
     Used: '5,475',
@@ -492,8 +492,11 @@ step('an auditor reads the energy, the reports and the journal, and changes noth
   assert.deepEqual(await ui.listControls(), [['Download all PDFs', 'PDF'], 1]);
   await checkFit('invoices of an auditor');
   await goTo('Settings');
+  await see('Number pattern');
+  assert.deepEqual(await ui.listControls(), [['Sign out'], 1]);
+  await goTo('Settings', 'Access');
   await see(SECOND_TREASURER, findSection('Audit log'));
   await checkFit('settings of an auditor');
-  assert.deepEqual(await ui.listControls(), [['Sign out', 'Older'], 1]);
+  assert.deepEqual(await ui.listControls(), [['Older'], 0]);
   assert.deepEqual(ui.faults, []);
 });

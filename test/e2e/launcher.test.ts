@@ -283,7 +283,7 @@ step(
   async () => {
     const page = await openPage();
     await page.addInitScript(site.signInScript);
-    await page.goto(`${centre.url}console/#/settings`);
+    await page.goto(`${centre.url}console/#/experts`);
     await page.getByRole('button', { name: 'New token' }).click();
     await page.getByRole('dialog').getByRole('textbox').fill('reader');
     await page.locator('input[name=read]').check();

@@ -143,7 +143,7 @@ async function dropBadFiles({ page, look }: Visit): Promise<void> {
     await page.locator('[role=alert], .outcomes li').first().waitFor();
     await look(`a bad file in ${hash}`);
   }
-  await open(page, 'settings');
+  await open(page, 'access');
   await look('the audit log');
 }
 
@@ -154,7 +154,7 @@ async function checkCommunity(t: TestContext): Promise<void> {
   t.after(() => site.stop());
   await billOneMonth(site);
 
-  const details = ['billing/1', 'members/1', 'explorer/block/2'];
+  const details = ['backups', 'experts', 'billing/1', 'members/1', 'explorer/block/2'];
   await t.test('the views of the console', () =>
     visitConsole(site, (one) => lookAtViews(one, details)),
   );

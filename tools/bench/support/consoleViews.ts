@@ -7,6 +7,8 @@ import type { TestConsole } from '../../../community/test/console.js';
 
 /** A view has loaded once no request was under way for this long. */
 const QUIET_MS = 700;
+/** The views that the menu does not link to. */
+const INNER_VIEWS = ['energy', 'backups', 'access', 'experts', 'neighbours', 'explorer'];
 const BANK_TABS = '.bank .section > .choice button';
 
 export interface View {
@@ -54,7 +56,7 @@ export class ConsolePage {
   /** The views of the frame, and the tabs of the bank's view. */
   async listViews(): Promise<View[]> {
     await this.open('#/bank');
-    const views: View[] = [];
+    const views: View[] = INNER_VIEWS.map((name) => ({ name, hash: `#/${name}` }));
     for (const link of await this.#page.locator('.side nav a').all()) {
       const hash = (await link.getAttribute('href')) ?? '';
       views.push({ name: (await link.textContent()) ?? '', hash });

@@ -6,7 +6,7 @@ import { call, type ParamsOf } from '../../kit/api.js';
 import { Field } from '../../kit/controls.js';
 import { useAction, useQuery } from '../../kit/hooks.js';
 import { Notice } from '../../kit/notice.js';
-import { SaveForm } from './saveForm.js';
+import { hasUnsavedInput, SaveForm } from './saveForm.js';
 import { words } from './words.js';
 
 const SUBMISSION_PORT = 587;
@@ -26,7 +26,12 @@ function TestMail(): JSX.Element {
   return (
     <>
       <div class="actions save">
-        <button type="button" class="soft" disabled={action.isBusy} onClick={send}>
+        <button
+          type="button"
+          class="soft"
+          disabled={action.isBusy || hasUnsavedInput()}
+          onClick={send}
+        >
           {words().testMail}
         </button>
         <span role="status">{address !== undefined && words().testSent({ address })}</span>

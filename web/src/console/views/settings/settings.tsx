@@ -1,9 +1,12 @@
-// The console's settings: the community's details, email, backups, operators and the audit log.
+// The four tabs of the settings: the community's details, backups, access, and tools for experts.
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
+import { Blocks, ChevronRight, Network } from 'lucide-preact';
+import { consolePart } from '../../../../../messages/generated/console.js';
+import { hrefOf } from '../../../source/route.js';
 import { Section } from '../../../kit/section.js';
 import { LANGUAGE_NAMES, type Language } from '../../../../../messages/generated/languages.js';
-import { language, speak } from '../../../show/language.js';
+import { language, selectWords, speak } from '../../../show/language.js';
 import { callServer, connection } from '../../kit/api.js';
 import { Badge, type Column, Heading, Table } from '../../kit/controls.js';
 import { formatTime } from '../../kit/format.js';
@@ -16,9 +19,12 @@ import { Details, Logo, Terms } from './details.js';
 import { MailServer } from './mail.js';
 import { Rounding } from './rounding.js';
 import { Operators } from './operators.js';
+import { confirmLeaving, SaveBar } from './saveForm.js';
 import { Schedule } from './schedule.js';
 import { Tokens } from './tokens.js';
 import { words } from './words.js';
+
+const viewNames = selectWords(consolePart, 'frame');
 
 function Reach(): JSX.Element {
   const query = useQuery('backups_reach', {});
@@ -96,6 +102,7 @@ function AuditLog(): JSX.Element {
 }
 
 async function signOut(): Promise<void> {
+  if (!confirmLeaving()) return;
   await callServer('signOut').catch(() => undefined);
   connection.token.value = '';
 }
@@ -104,7 +111,7 @@ export function SettingsView(): JSX.Element {
   const query = useQuery('settings_get', {});
   const { data } = query;
   return (
-    <>
+    <div class="settings">
       <Heading title={words().title}>
         <select
           aria-label={words().language}
@@ -129,17 +136,58 @@ export function SettingsView(): JSX.Element {
           <Schedule />
           {session.value?.isSharing === false && <Terms />}
           <MailServer />
-          <div class="columns">
-            <Backups />
-            <Logo logoUrl={data.logoUrl} />
-            <Reach />
-            {session.value?.isSharing && <Rounding />}
-            <Operators {...data} />
-          </div>
-          <Tokens />
-          <AuditLog />
+          <Logo logoUrl={data.logoUrl} />
+          <SaveBar />
         </>
       )}
-    </>
+    </div>
   );
 }
+
+export const BackupsView = (): JSX.Element => (
+  <div class="settings">
+    <Heading title={words().title} />
+    <Backups />
+  </div>
+);
+
+export function AccessView(): JSX.Element {
+  const query = useQuery('settings_get', {});
+  return (
+    <div class="settings">
+      <Heading title={words().title} />
+      <div class="columns">
+        {query.data === undefined ? <Notice of={query} /> : <Operators {...query.data} />}
+        <Reach />
+      </div>
+      <AuditLog />
+    </div>
+  );
+}
+
+const EXPERT_VIEWS = [
+  ['neighbours', Network],
+  ['explorer', Blocks],
+] as const;
+
+export const ExpertsView = (): JSX.Element => (
+  <div class="settings">
+    <Heading title={viewNames().experts} />
+    <ul class="subjects">
+      {EXPERT_VIEWS.map(([view, Icon]) => (
+        <li key={view}>
+          <a href={hrefOf(view)}>
+            <Icon aria-hidden="true" />
+            <span>
+              <b>{viewNames()[view]}</b>
+              <small class="quiet below">{words()[`${view}About`]}</small>
+            </span>
+            <ChevronRight aria-hidden="true" />
+          </a>
+        </li>
+      ))}
+    </ul>
+    <Tokens />
+    {session.value?.isSharing && <Rounding />}
+  </div>
+);
