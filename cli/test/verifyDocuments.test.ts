@@ -15,7 +15,6 @@ import { renderFile } from '../../community/src/billing/write.js';
 import { addFreeLine } from '../../community/src/fees/freeLines.js';
 import { listDocuments } from '../../community/src/invoices/documents.js';
 import { releaseHeld } from '../../community/src/invoices/held.js';
-import { setNetting } from '../../community/src/invoices/netting.js';
 import { readInvoicePdf } from '../../community/src/invoicePdf/read.js';
 import { renderPdf } from '../../community/src/invoicePdf/render.js';
 import { writeCommunity, writeLogo } from '../../community/src/register/community.js';
@@ -33,6 +32,7 @@ import { parseDay } from '../../bills/src/sharing/calendar.js';
 import { readTariffFile } from '../../formats/src/prices/tariffFile.js';
 import { listForgeries, OTHER_IBAN, OTHER_SEAL } from './forgeries.js';
 import { changeDocument, rewritePdf, SealedCommunity, TARIFF } from './sealedCommunity.js';
+import { setNetting } from '../../community/src/register/schedule.js';
 
 const community = await SealedCommunity.start();
 const { base, office } = community;

@@ -18,7 +18,6 @@ import { renderPdf } from '../src/invoicePdf/render.js';
 import { listDocuments, saveDocuments } from '../src/invoices/documents.js';
 import { releaseHeld } from '../src/invoices/held.js';
 import { completeDrafts, saveRunDocuments } from '../src/invoices/issue.js';
-import { setNetting } from '../src/invoices/netting.js';
 import { listDocumentRows, summariseRuns } from '../src/invoices/overview.js';
 import { composeLetter } from '../src/mail/letter.js';
 import { printReminders, recordPrinted, sendReminders } from '../src/mail/reminders.js';
@@ -32,6 +31,7 @@ import { listMembers, type Member } from '../src/register/members.js';
 import { addPayer, BankAccount, listTexts } from './bankAccount.js';
 import { MockBank } from './mockBank.js';
 import { createEInvoice, COMMUNITY, createDocument, createLine } from './printables.js';
+import { setNetting } from '../src/register/schedule.js';
 
 const moveTo = (bank: BankAccount, day: string): void => {
   bank.nowMs = Date.parse(`${day}T10:00:00Z`);
@@ -213,7 +213,7 @@ test('a netted prosumer has one transaction, which the documents announce', asyn
   ];
   const text = await readText(await renderPdf({ document, days: [], footer: '' }));
   assert.match(text, /You pay 5\.69 .*Set off within your account .15\.65 .*collect 5\.69 EUR/);
-  assert.match(composeLetter(documents.slice(0, 2), undefined).text, /collect 5\.69 EUR/);
+  assert.match(composeLetter(register, documents.slice(0, 2), undefined).text, /collect 5\.69 EUR/);
   assert.deepEqual(listTexts(createEInvoice(document), 'ram:DuePayableAmount'), ['5.69']);
   assert.match(createEpcPayload(transferred) ?? '', /\nEUR5\.69\n/);
 });

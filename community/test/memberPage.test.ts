@@ -166,7 +166,7 @@ test("a link opens the member's own invoices, prices and hint, and nobody else's
   const other = await site.useOffice(({ register }) => issueLink(register, 4).token);
   const { meters, range, invoices } = await site.call('member_home', {}, other);
   assert.deepEqual([meters[0]?.lastDay, range, invoices], [undefined, undefined, []]);
-  for (const name of ['member_proof', 'member_invoice', 'member_payment'])
+  for (const name of ['member_proof', 'member_invoice'])
     await assert.rejects(site.request(name, { number }, other), { code: 'NOT_FOUND' });
   await site.useOffice(({ register }) => revokeLink(register, 4));
   await assert.rejects(site.call('member_home', {}, other), { code: 'RPC_TOKEN' });

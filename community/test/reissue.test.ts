@@ -12,7 +12,7 @@ import { createJournal } from '../src/bank/journal.js';
 import { bookByHand } from '../src/bank/manual.js';
 import { auditCommunity } from '../src/billing/audit.js';
 import { openPrinter } from '../src/billing/printable.js';
-import { type ReissueWish, reissueDocuments } from '../src/billing/reissue.js';
+import { reissueDocuments } from '../src/billing/reissue.js';
 import { previewBilling } from '../src/billing/runs.js';
 import { verifyPdf } from '../src/invoicePdf/redraw.js';
 import { renderPdf } from '../src/invoicePdf/render.js';
@@ -29,6 +29,7 @@ import { publishTariff } from '../src/sharing/publishPrices.js';
 import { setUpSharing } from '../src/sharing/setUp.js';
 import { RUN_TABLES } from '../src/sharing/tables.js';
 import { startCommunity } from './billedCommunity.js';
+import type { ReissueWish } from '../src/billing/reissueCases.js';
 
 const [DAY_1, DAY_2, DAY_3, DAY_4] = ['2025-12-29', '2025-12-30', '2025-12-31', '2026-01-01'];
 const [PRODUCER, A, B] = [1, 2, 3];

@@ -102,6 +102,7 @@ export const CHARGE_STEPS: Record<string, Step> = {
     if (row === undefined) return;
     const target = random.chance(0.3) && row.run > 0 ? { run: row.run } : { number: row.number };
     if (random.chance(0.3)) await site.call('billing_previewReissue', target);
-    await site.call('billing_reissue', { ...target, reason: 'Wrong details' });
+    const wish = { ...target, reason: 'Wrong details' };
+    await site.call('billing_reissue', { ...wish, includesUnchanged: row.member % 2 === 0 });
   },
 };

@@ -1,7 +1,7 @@
 // Plays random years of the back office against a model (docs/developers/testing.md).
 //
 //   npm run sim -- books [--from 0] [--seeds 20] [--whole] [--tour] [--fault NAME|all]
-//                        [--restores] [--shrink SECONDS]
+//                        [--restores] [--shrink SECONDS] [--by-member on|off|changing]
 import { parseArgs } from 'node:util';
 import { plantFault, searchFaults } from './faults.js';
 
@@ -18,6 +18,7 @@ const { values } = parseArgs({
     tour: { type: 'boolean', default: false },
     restores: { type: 'boolean', default: false },
     shrink: { type: 'string', default: '120' },
+    'by-member': { type: 'string' },
     fault: { type: 'string' },
   },
 });
@@ -32,9 +33,10 @@ const { outcomes } = await import('./restoreSteps.js');
 const { createPlan, createRestorePlan, play, shrink } = await import('./year.js');
 
 async function runSeed(seed: number): Promise<boolean> {
-  const plan = values.restores
+  const drawn = values.restores
     ? createRestorePlan(seed)
     : createPlan(seed, { isWhole: values.whole, isTour: values.tour });
+  const plan = { ...drawn, byMember: values['by-member'] };
   const first = await play(plan);
   const outcome = first ? `FAILED: ${first.error.message}` : 'passed';
   console.log(`seed ${seed}, ${plan.kind}, ${plan.steps.length} steps: ${outcome}`);

@@ -102,6 +102,8 @@ export const RARE_STEPS: Record<string, Step> = {
       security: 'none',
       from: 'office@example.org',
     });
+    const texts = await site.call('mail_texts', { language: 'en' });
+    await site.call('mail_setTexts', { ...texts, language: 'en', closing: 'Yours, {community}' });
     await site.call('mail_test', {});
     if (row !== undefined) {
       await site.call('mail_send', { run: row.run });
@@ -120,13 +122,14 @@ export const RARE_STEPS: Record<string, Step> = {
     await site.call('members_issueLink', { id: member });
     const plain = [
       'member_home',
+      'member_payment',
       'member_spare',
       'member_evcc',
       'member_genesis',
       'member_headers',
     ] as const;
     for (const name of plain) await site.call(name, {}, member);
-    for (const name of ['member_invoice', 'member_payment', 'member_proof'] as const)
+    for (const name of ['member_invoice', 'member_proof'] as const)
       await site.call(name, { number }, member);
     await site.call('member_energy', findBilledDays(books), books.members[0]?.id);
     await site.call('member_ancestor', { height: 1n, under: 2n }, member);

@@ -68,6 +68,8 @@ const KINDS = {
 export interface Plan {
   readonly seed: number;
   readonly kind: keyof typeof KINDS;
+  /** `changing`: the treasurer turns billing by member on and off during the year. */
+  readonly byMember?: string | undefined;
   readonly steps: readonly (readonly [name: string, seed: number])[];
 }
 
@@ -199,10 +201,17 @@ export async function play(plan: Plan): Promise<Failure | undefined> {
   } as Record<string, Step>;
   let played = 0;
   try {
+    const { byMember = ['on', 'changing', 'off', 'on', 'off'][plan.seed % 5] } = plan;
+    const setBilling = (billsByMember: boolean) =>
+      books.site.call('billing_setSchedule', { billsByMember });
+    await setBilling(byMember !== 'off');
+    if (byMember === 'off') await books.site.call('bank_setNetting', { isOn: false });
     await begin(books, plan, random);
     for (const [name, seed] of plan.steps) {
       played++;
       books.site.trace.push(`- ${name}`);
+      if (byMember === 'changing' && plan.kind !== 'restores' && seed % 4 === 0)
+        await setBilling(seed % 8 === 0);
       await steps[name]?.(books, createRandom(seed));
       checkStep(books);
       if (plan.kind === 'restores') handOut(books as RestoreBooks);

@@ -27,7 +27,7 @@ test(`three years from seed ${SECOND_SEED} agree with the model`, () =>
   play('--from', `${SECOND_SEED}`, '--seeds', '3'));
 
 test('the numbers of an abandoned run are used again after it had set off a credit', () =>
-  play('--from', '342', '--seeds', '1'));
+  play('--from', '342', '--seeds', '1', '--by-member', 'off'));
 
 test('six years with restores charge each member once, and book each payment once', () =>
   play('--restores', '--seeds', '6'));
@@ -41,4 +41,4 @@ const FOUND_AFTER_RESTORES = {
   5260: 'a correction of three runs rounds each of them',
 };
 for (const [seed, title] of Object.entries(FOUND_AFTER_RESTORES))
-  test(title, () => play('--restores', '--from', seed, '--seeds', '1'));
+  test(title, () => play('--restores', '--from', seed, '--seeds', '1', '--by-member', 'off'));

@@ -11,6 +11,8 @@ import { readEnergy } from '../statement/parts.js';
 import { type BillPart, MICRO, splitBill } from './fromBill.js';
 import { type BillingDocument, computePayableCents, type DocumentLine } from './model.js';
 import { SETTLED, type Settled } from './settled.js';
+import { addFeeLines, listFeeLines, removeFeeLines } from './feeLines.js';
+import { encodeSorted } from './seal.js';
 
 type Field = 'number' | 'date' | 'period' | 'currency' | 'payee' | 'account' | 'addressee';
 type Amount = 'quantities' | 'prices' | 'lines' | 'vat' | 'total' | 'prepaid';
@@ -74,10 +76,11 @@ function comparePeriod(document: BillingDocument, span: { from: string; to: stri
 
 /** `tariffs` are those that the bill proves. */
 export function compareWithBill(
-  document: BillingDocument,
+  whole: BillingDocument,
   invoice: InvoiceData,
   tariffs: readonly SharingTariff[],
 ): Explanation[] {
+  const document = removeFeeLines(whole);
   const { number, date } = document.cancels ?? document;
   // Release 0.7.0 issued documents without unit prices, and they are printed again as they were.
   const isPriced = document.lines.some(({ unitPrice }) => unitPrice !== undefined);
@@ -154,7 +157,8 @@ export interface StatementComparison {
   readonly added: DocumentLine[];
 }
 
-export function compareWithStatement(document: BillingDocument, proved: Told): StatementComparison {
+export function compareWithStatement(whole: BillingDocument, proved: Told): StatementComparison {
+  const document = removeFeeLines(whole);
   const sign = findSign(document);
   const figures = listSettledFigures(proved, document.side);
   const added = document.lines.map((line) => ({
@@ -186,6 +190,13 @@ function hasPrice({ unitPrice, microUnits, netCents }: DocumentLine): boolean {
   return cents === magnitude(netCents);
 }
 
+/** Whether the fees have added their own VAT to the proved part, and nothing else. */
+function hasRightFees(document: BillingDocument): boolean {
+  const fees = listFeeLines(document);
+  if (fees.length === 0) return true;
+  return encodeSorted(addFeeLines(removeFeeLines(document), fees)) === encodeSorted(document);
+}
+
 /** Whether the lines give the totals, and the totals what is asked for. */
 export function addsUp(document: BillingDocument): boolean {
   const { lines, vat, netCents, grossCents, prepaidCents, dueCents, payment } = document;
@@ -198,6 +209,7 @@ export function addsUp(document: BillingDocument): boolean {
   const isCollected = payment.means === 'debit' || payment.means === 'transfer';
   return (
     hasBases &&
+    hasRightFees(document) &&
     lines.every(hasPrice) &&
     netCents === sumNet(lines) &&
     netCents === sumNet(vat) &&

@@ -39,6 +39,8 @@ export interface DocumentLine {
   readonly netCents: bigint;
   readonly vatCategory: VatCategory;
   readonly vatPpm: bigint;
+  /** `fees`: a fee or free line on an invoice for energy, whose proof does not cover it. */
+  readonly source?: 'fees';
 }
 
 /** One for each category and rate, computed on the sum of its lines (EN 16931, BR-S-08). */
@@ -48,6 +50,9 @@ export interface VatBreakdown {
   readonly netCents: bigint;
   readonly vatCents: bigint;
 }
+
+/** `debit`: by direct debit. `transfer`: the member transfers. `payout`: the community does. */
+export type PaymentMeans = 'debit' | 'transfer' | 'payout' | 'none';
 
 /** It never changes once it is issued. */
 export interface BillingDocument {
@@ -90,8 +95,7 @@ export interface BillingDocument {
   /** What the member still owed from earlier documents on `date`. It is shown and not added. */
   readonly arrearsCents: bigint;
   readonly payment: {
-    /** `debit`: by direct debit. `transfer`: the member transfers. `payout`: the community does. */
-    readonly means: 'debit' | 'transfer' | 'payout' | 'none';
+    readonly means: PaymentMeans;
     /** An ISO 11649 creditor reference, unique in the community. */
     readonly reference: string;
     readonly mandate: string;
@@ -101,6 +105,8 @@ export interface BillingDocument {
      * absent from the documents of release 0.7.0.
      */
     readonly offsetCents?: bigint;
+    /** What the member's documents of this date leave open together, if not only this one does. */
+    readonly total?: { readonly cents: bigint; readonly means: PaymentMeans };
   };
   /** Against the member's own supplier or the grid's prices. Nothing proves it. */
   readonly savingCents?: bigint | undefined;

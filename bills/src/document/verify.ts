@@ -23,6 +23,7 @@ import { splitBill } from './fromBill.js';
 import type { History } from './history.js';
 import type { BillingDocument, Printable } from './model.js';
 import { verifySeal } from './seal.js';
+import { listFeeLines } from './feeLines.js';
 
 export type Trust = KnownGenesis | KnownHeader;
 
@@ -109,6 +110,7 @@ function listAccountAmounts(inputs: DocumentInputs): Explanation[] {
   return [
     ...(arrearsCents > 0n ? [explain('errors.verify.arrears', format(arrearsCents))] : []),
     ...(isProved ? [] : [explain('errors.verify.setOff', format(offsetCents))]),
+    ...(payment.total ? [explain('errors.verify.total', format(payment.total.cents))] : []),
   ];
 }
 
@@ -193,7 +195,8 @@ export function verifyDocument(inputs: DocumentInputs, trust?: Trust): CheckedDo
   const accounts = document.dueCents > 0n ? listOtherAccounts(inputs) : [];
   const fromAccount = listAccountAmounts(inputs);
   // Only the documents of that release lack this field, and an upgrade keeps their verdict.
-  const keepsVerdict = isReleased || document.payment.offsetCents === undefined;
+  const keepsVerdict =
+    (isReleased || document.payment.offsetCents === undefined) && !document.payment.total;
   // Without the genesis file no price is proved, which the verdict says already.
   const markets = trust !== undefined && 'genesis' in trust ? statement?.unpriced : undefined;
   const unpriced = markets?.map((market) => explain('errors.verify.unpriced', { market }));
@@ -206,6 +209,9 @@ export function verifyDocument(inputs: DocumentInputs, trust?: Trust): CheckedDo
     ...accounts.map((iban) => explain('errors.verify.otherAccount', { iban })),
     ...(isReleased ? [] : missing),
     ...amounts.unchecked,
+    ...listFeeLines(document).map(({ text, netCents }) =>
+      explain('errors.verify.feeLine', { text, amount: printFixed(netCents, 2) }),
+    ),
     ...(keepsVerdict ? [] : fromAccount),
     ...cancellation.unchecked,
   ];

@@ -4,7 +4,6 @@ import { logCommand } from '../../../community/src/access/auditLog.js';
 import {
   describeReissue,
   type ReissueResult,
-  type ReissueWish,
   reissueDocuments,
 } from '../../../community/src/billing/reissue.js';
 import { printFixed } from '../../../core/src/decimal.js';
@@ -18,6 +17,7 @@ import { withKey } from '../options/signing.js';
 import { openCentre } from '../../../operator/src/signing/submit.js';
 import { backUp, FLAGS, sealIssued, useOwnRegister } from '../sharing/commands.js';
 import { createProgress, printResult } from '../sharing/printFindings.js';
+import type { ReissueWish } from '../../../community/src/billing/reissueCases.js';
 
 const HELP = `
 A member's invoice, self-billing note and corrections for the days of a run are
@@ -28,13 +28,16 @@ Examples:
   $ busbar books reissue 3-0012 --reason "Wrong address" --dir ./net
   $ busbar books reissue --run 3 --dry-run --dir ./net`;
 
-type Options = NodeOptions & JsonOption & Omit<ReissueWish, 'run'> & { readonly run?: string };
+type Options = NodeOptions &
+  JsonOption &
+  Omit<ReissueWish, 'run'> & { readonly run?: string; readonly all?: true };
 
 export function addReissue(books: Command): void {
   withKey(withNode(books.command('reissue')))
     .description('cancel a document or a whole run, and issue it again')
     .argument('[number]', 'number of the document')
-    .option('--run <n>', 'all documents for the days of this run')
+    .option('--run <n>', 'the documents for the days of this run')
+    .option('--all', 'also those of the run on which nothing changes')
     .option('--reason <text>', 'why; it is printed on the new documents')
     .option('--no-reissue', 'only cancel; for a document of fees or free lines')
     .option('--allow-gaps', 'count missing values of changed days as 0')
@@ -63,7 +66,7 @@ function printRows(rows: ReissueResult['rows']): void {
 
 async function runReissue(number: string | undefined, options: Options): Promise<void> {
   const run = options.run === undefined ? undefined : Number(wholeNumber('--run', options.run));
-  const wish = { ...options, number, run };
+  const wish = { ...options, number, run, includesUnchanged: options.all };
   const report = await useOwnRegister(options, async (register) => {
     const office = { register, client: openClient(options), onProgress: createProgress() };
     const result = await reissueDocuments(office, wish).catch(nameFlags);
@@ -75,6 +78,8 @@ async function runReissue(number: string | undefined, options: Options): Promise
   });
   printResult(report, options, () => {
     printRows(report.rows);
+    if (report.unchanged > 0)
+      printLine(`Unchanged documents stay: ${report.unchanged}. Give --all to reissue them too.`);
     for (const { kind, text } of report.findings)
       printLine(`${kind === 'gap' ? 'Missing' : 'Provisional'} values: ${text}`);
     printLine(

@@ -49,7 +49,8 @@ export function listBatches(register: Register, run?: number): Batch[] {
          ELSE ${IS_OUTDATED} END) AS outdated
      FROM bank_batches JOIN bank_orders ON batch = id
      WHERE ?1 IS NULL OR id IN
-       (SELECT batch FROM documents JOIN bank_orders ON item = number WHERE run = ?1)
+       (SELECT batch FROM documents JOIN order_parts ON order_parts.item = number
+         JOIN bank_orders ON endToEndId = "order" WHERE run = ?1)
      GROUP BY id ORDER BY id DESC`,
     run,
   );

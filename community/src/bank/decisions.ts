@@ -30,6 +30,7 @@ import { postEntries } from './postEntries.js';
 import { reviewTransit } from './transit.js';
 import { findProvisionalTwin, joinTwins } from './twins.js';
 import { reverseAssignment, withdrawEntry } from './unpost.js';
+import { HAS_ITEM } from './orderParts.js';
 
 export type Target =
   | { readonly kind: 'document'; readonly number: string }
@@ -55,7 +56,7 @@ function assignToItem(register: Register, entry: Entry, number: string): Outcome
   if (item === undefined)
     throw new ExplainedError('NOT_FOUND', explain('errors.bank.noInvoice', { number }));
   if (entry.reason === 'lost') return payLostDocument(register, entry, item);
-  const order = listOrders(register, 'item = ? AND NOT isCancelled', number).at(-1);
+  const order = listOrders(register, `${HAS_ITEM} AND NOT isCancelled`, number).at(-1);
   const isBack = entry.isReturn && order !== undefined && !haveSameSign(order.cents, entry.cents);
   return (isBack && matchOrder(register, entry, order)) || payItems(register, entry, [item]);
 }

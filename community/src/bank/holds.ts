@@ -5,13 +5,13 @@ import { formatDay } from '../../../bills/src/sharing/calendar.js';
 import { ExplainedError } from '../../../messages/src/explainedError.js';
 import { type Explanation, explain } from '../../../messages/src/explanation.js';
 import type { Hindrance } from '../invoices/hindrance.js';
-import { isNettingOn } from '../invoices/netting.js';
 import { selectOpenCents } from '../ledger/balances.js';
 import type { ItemKind } from '../ledger/entries.js';
 import { settleAccount, sumWrittenOff } from '../ledger/settle.js';
 import { findToday } from '../register/community.js';
 import type { Register } from '../register/database.js';
 import { findDoubtfulMembers } from './doubts.js';
+import { isNettingOn } from '../register/schedule.js';
 
 /** What the rules need of an open item. */
 interface Item {
@@ -33,10 +33,10 @@ export interface Holds {
 }
 
 /** SQL for a row of `bank_orders` whose item was cancelled or settled after its file was made. */
-export const IS_OUTDATED = `(
-  sign(bank_orders.cents) * ${selectOpenCents('bank_orders.item')} < abs(bank_orders.cents)
-  OR EXISTS (SELECT 1 FROM ledger_items
-    WHERE ledger_items.member = bank_orders.member AND cancels = bank_orders.item))`;
+export const IS_OUTDATED = `EXISTS (SELECT 1 FROM order_parts AS part WHERE "order" = endToEndId
+  AND (sign(part.cents) * ${selectOpenCents('part.item')} < abs(part.cents)
+    OR EXISTS (SELECT 1 FROM ledger_items
+      WHERE ledger_items.member = bank_orders.member AND cancels = part.item)))`;
 
 /** Why nothing may be collected from, paid to or asked of a member for now. */
 function findHeldMembers(register: Register): Map<number, Hindrance> {

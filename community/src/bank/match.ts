@@ -29,6 +29,7 @@ import { findListedPayout } from './pointLedger.js';
 import { listNumberedItems, listReferencedItems } from './quotedItems.js';
 import { reviewTransit } from './transit.js';
 import { isProved } from './twins.js';
+import { findDocument } from '../invoices/documents.js';
 
 /** The accounts of a prepaid market's homes, as printed, by their top-up references. */
 export type Homes = ReadonlyMap<string, string>;
@@ -55,7 +56,11 @@ function matchItem(register: Register, entry: Entry, item: Item): Outcome {
   const openCents = readOpenCents(register, item.item);
   if (entry.cents < 0n && openCents === 0n) return leaveUnmatched('paid');
   // Money received for an invoice is the member's, also if that is paid or cancelled by now.
-  const fits = entry.cents > 0n ? item.cents > 0n || openCents > 0n : entry.cents >= openCents;
+  const asksForMoney =
+    item.cents > 0n ||
+    openCents > 0n ||
+    findDocument(register, item.item)?.document.payment.total?.means === 'transfer';
+  const fits = entry.cents > 0n ? asksForMoney : entry.cents >= openCents;
   return fits ? payItems(register, entry, [item]) : leaveUnmatched('amount');
 }
 

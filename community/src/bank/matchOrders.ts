@@ -1,6 +1,6 @@
 // Matches a bank entry with the direct debits and payouts that the community itself ordered.
 import { absCents, haveSameSign, sumCents } from '../../../formats/src/bank/cents.js';
-import { findItem, readOpenCents } from '../ledger/balances.js';
+import { findItem, readOpenCents, listOpenLedgerItems } from '../ledger/balances.js';
 import type { Item } from '../ledger/entries.js';
 import { isStopCode } from '../mandates/reasonCodes.js';
 import type { Register } from '../register/database.js';
@@ -11,6 +11,8 @@ import { isBookedAsTransfer } from './orderPostings.js';
 import { BY_HAND, listOrders, type Order, updateOrder } from './orders.js';
 import { findPayee } from './payees.js';
 import { differ, MAX_SHIFT_DAYS } from './repeats.js';
+import { HAS_ITEM, type OrderPart, saveOrderParts } from './orderParts.js';
+import { sumOf } from '../../../core/src/amount.js';
 
 /** The most that a bank is believed to charge for one return. */
 const MAX_CHARGE_CENTS = 5000n;
@@ -49,6 +51,19 @@ export function findItemOfId(register: Register, { endToEndId }: Entry) {
   return findItem(register, number) ?? findItem(register, number.replace('-', ' '));
 }
 
+/** The member's items that a lost order's text lists, if they give its amount; otherwise `item`. */
+function listLostParts(
+  register: Register,
+  { text, cents }: Entry,
+  { item, member }: Pick<Item, 'item' | 'member'>,
+): OrderPart[] {
+  const listed = text.split(/[\s,]+/);
+  const parts = listOpenLedgerItems(register, { member })
+    .filter((one) => listed.includes(one.item) && haveSameSign(one.openCents, cents))
+    .map((one) => ({ item: one.item, cents: one.openCents }));
+  return parts.length > 1 && sumCents(parts) === cents ? parts : [{ item, cents }];
+}
+
 /**
  * Stores again an order that a restored register has lost, if the entry executes it. Its file
  * counts as cancelled, so the item is free if the entry is undone.
@@ -61,7 +76,10 @@ export function recoverOrder(register: Register, entry: Entry): Order | undefine
     entry.cents > 0n &&
     entry.mandate !== '' &&
     entry.mandate === findPayee(register, item.member)?.mandate;
-  const fits = isDebit || readOpenCents(register, item.item) === entry.cents;
+  const open = listLostParts(register, entry, item).map((part) =>
+    readOpenCents(register, part.item),
+  );
+  const fits = isDebit || sumOf(open) === entry.cents;
   return fits ? saveLostOrder(register, entry, item) : undefined;
 }
 
@@ -98,6 +116,7 @@ export function saveLostOrder(
     ...[endToEndId, item.item, item.member, entry.cents, payee?.iban ?? ''],
     ...[signed?.mandate ?? '', signed?.mandateDate ?? '', messageId],
   );
+  saveOrderParts(register, endToEndId, listLostParts(register, entry, item));
   return listOrders(register, 'endToEndId = ?', endToEndId)[0];
 }
 
@@ -201,7 +220,7 @@ export function matchOrder(register: Register, entry: Entry, order: Order): Outc
 
 /** For an entry that names only the item: the order that it executes or returns, if any. */
 export function matchOrderOfItem(register: Register, entry: Entry, item: string) {
-  const where = 'item = ? AND day <= ? AND NOT isCancelled';
+  const where = `${HAS_ITEM} AND day <= ? AND NOT isCancelled`;
   const order = listOrders(register, where, item, entry.day).at(-1);
   if (order === undefined) return undefined;
   if (!haveSameSign(entry.cents, order.cents))

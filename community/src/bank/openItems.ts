@@ -17,6 +17,8 @@ import { applyHolds, type Holds } from './holds.js';
 import { findHindrance, type Hindrance } from '../invoices/hindrance.js';
 import { isPending, listOrders, type Order } from './orders.js';
 import { findPayee } from './payees.js';
+import type { PaymentMeans } from '../../../bills/src/document/model.js';
+import { listOrderParts } from './orderParts.js';
 
 export interface OpenItem extends Holds {
   /** Of the document or opening item, PAYOUT and 16 characters, or CREDIT and the member's id. */
@@ -63,15 +65,22 @@ const OPEN_DOCUMENTS = `SELECT number, run, member, reference, day, dueDay, sent
     '$.side') AS texts
   FROM ${OPEN_AMOUNTS} CROSS JOIN documents ON number = item WHERE ${IS_RELEASED} ORDER BY id`;
 
+/** A cancellation asks for nothing. The total of its date says how and when its rest is paid. */
+const TOTAL = `SELECT dueDay, data ->> '$.payment.total.means' AS means FROM documents
+  WHERE member = ? AND day = ? AND means IS NOT NULL ORDER BY id DESC`;
+
 function listDocumentDebts(register: Register, members: Members): Debt[] {
   const findState = openStates(register);
   const readMandate = openMandates(register);
   return register.all<DocumentRow>(OPEN_DOCUMENTS).map((row) => {
     const { number, run, reference, sentMs } = row;
-    const [currency, means, billedNumber, billedName, side] = JSON.parse(row.texts);
-    const [cents, dueDate] = [BigInt(row.cents), formatDay(row.dueDay)];
+    const [currency, ownMeans, billedNumber, billedName, side] = JSON.parse(row.texts);
+    const own: { means: PaymentMeans; dueDay: number } = { means: ownMeans, dueDay: row.dueDay };
+    const { means, dueDay } =
+      (ownMeans === 'none' && register.get<typeof own>(TOTAL, row.member, row.day)) || own;
+    const [cents, dueDate] = [BigInt(row.cents), formatDay(dueDay)];
     const member = members.get(row.member);
-    const state = findState({ day: row.day, dueDay: row.dueDay, sentMs, openCents: cents });
+    const state = findState({ day: row.day, dueDay, sentMs, openCents: cents });
     const isTransfer = cents > 0n && means !== 'debit';
     return {
       number,
@@ -143,10 +152,12 @@ function computeOpenItems(register: Register): readonly OpenItem[] {
   const todayDay = findToday(register);
   const members = new Map(listMembers(register).map((member) => [member.id, member]));
   const debts = [...listDocumentDebts(register, members), ...listOtherDebts(register)];
-  const ofDebts = 'item IN (SELECT value FROM json_each(?)) AND NOT isCancelled';
+  const ofDebts = `NOT isCancelled AND endToEndId IN
+    (SELECT "order" FROM order_parts WHERE item IN (SELECT value FROM json_each(?)))`;
   const byItem = new Map<string, Order[]>(debts.map(({ number }) => [number, []]));
   for (const order of listOrders(register, ofDebts, JSON.stringify([...byItem.keys()])))
-    byItem.get(order.item)?.push(order);
+    for (const { item } of listOrderParts(register, order.endToEndId))
+      byItem.get(item)?.push(order);
   const items = debts.map((debt): Omit<OpenItem, keyof Holds> => {
     const orders = byItem.get(debt.number) ?? [];
     const last = orders.at(-1);

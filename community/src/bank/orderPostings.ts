@@ -8,10 +8,10 @@ import { findToday } from '../register/community.js';
 import type { Register } from '../register/database.js';
 import { chooseBookingDay, findEntry } from './entries.js';
 import { isCentreId } from './payees.js';
+import { listOrderParts } from './orderParts.js';
 
 export interface PostedOrder {
   readonly endToEndId: string;
-  readonly item: string;
   readonly member: number;
   /** Positive for a direct debit. */
   readonly cents: bigint;
@@ -44,16 +44,21 @@ export function postStep(
   order: PostedOrder,
   kind: 'order' | 'return',
 ): boolean {
-  const { endToEndId, item, member, settledBy } = order;
+  const { endToEndId, member, settledBy } = order;
   const [by, cents] =
     kind === 'order' ? [settledBy, order.cents] : [order.returnedBy, -order.cents];
   const entry = by === undefined ? undefined : findEntry(register, by);
   const from: Account = entry === undefined ? 'transit' : 'unassigned';
-  const to: Line =
+  const to: Line[] =
     settledBy === undefined && !(kind === 'return' && isBookedAsTransfer(register, order))
-      ? { account: 'transit', cents: -cents }
-      : { account: memberAccount(member), item, cents: -cents };
-  const lines = by === undefined || from === to.account ? [] : [to, { account: from, cents }];
+      ? [{ account: 'transit', cents: -cents }]
+      : listOrderParts(register, endToEndId).map((part) => ({
+          account: memberAccount(member),
+          item: part.item,
+          cents: kind === 'order' ? -part.cents : part.cents,
+        }));
+  const lines =
+    by === undefined || from === to[0]?.account ? [] : [...to, { account: from, cents }];
   const source = `${kind} ${endToEndId}`;
   const live = listLiveEntries(register, source);
   if (joinAccounts(live.flatMap((one) => one.lines)) === joinAccounts(lines)) return false;

@@ -23,7 +23,7 @@ export interface OrderDetails {
 export interface Order {
   readonly endToEndId: string;
   readonly batch: number;
-  /** The number of a document or of a requested payout. */
+  /** The document or requested payout after which it is named. It may settle more (orderParts.ts). */
   readonly item: string;
   readonly member: number;
   /** Positive for a direct debit. */

@@ -22,6 +22,8 @@ import { toSepaName, toSepaText } from '../../../formats/src/bank/sepaText.js';
 import type { AccountHolder, BatchKind } from './pain.js';
 import { findPayee, isCentreId, type Payee } from './payees.js';
 import { areFilesHeld } from '../register/restoreHold.js';
+import { groupOrders, saveOrderParts } from './orderParts.js';
+import { sumCents } from '../../../formats/src/bank/cents.js';
 
 export interface FileOptions {
   /** Only the documents of this run; otherwise everything that is open. */
@@ -58,6 +60,7 @@ export interface FilePlan {
 const MAX_DAYS_AHEAD = 366;
 /** The SEPA schemes' largest amount. */
 const MAX_CENTS = 99_999_999_999n;
+const MAX_TEXT_CHARS = 140;
 
 const isInScope = ({ run, item }: FileOptions, open: OpenItem): boolean =>
   open.state !== 'inFile' &&
@@ -146,11 +149,18 @@ const findLastAttempt = (register: Register, item: string): number =>
     ),
   );
 
-function addOrder(register: Register, batch: NewBatch, item: OpenItem, mandate: Mandate): void {
-  const { number, reference, cents, member } = item;
+function addOrder(
+  register: Register,
+  batch: NewBatch,
+  items: readonly OpenItem[],
+  mandate: Mandate,
+): void {
+  const [item, cents] = [items[0] as OpenItem, sumCents(items)];
+  const { number, reference, member } = item;
   // The other centre would take a payment that quotes a payout's number for a returned one.
   const isCentre = isCentreId(member);
-  const attempt = findLastAttempt(register, number) + 1;
+  const endToEndId = `${number.replace(' ', '-')}.${findLastAttempt(register, number) + 1}`;
+  const numbers = items.map((one) => one.number).join(' ');
   const name = toSepaName(
     mandate.holder,
     isCentre ? 'Energy community' : `Member ${item.memberNumber}`,
@@ -164,10 +174,17 @@ function addOrder(register: Register, batch: NewBatch, item: OpenItem, mandate: 
     `INSERT INTO bank_orders
        (endToEndId, batch, item, member, cents, name, iban, mandate, mandateDate, text, details)
      VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)`,
-    ...[`${number.replace(' ', '-')}.${attempt}`, batch.id, number, member, cents],
+    ...[endToEndId, batch.id, number, member, cents],
     ...[name, mandate.iban, ...(cents > 0n ? [mandate.reference, mandate.signed] : ['', ''])],
-    toSepaText(reference === number || isCentre ? reference : `${reference} / ${number}`),
+    toSepaText(reference === number || isCentre ? reference : `${reference} / ${numbers}`)
+      .slice(0, MAX_TEXT_CHARS)
+      .trim(),
     JSON.stringify(details),
+  );
+  saveOrderParts(
+    register,
+    endToEndId,
+    items.map((one) => ({ item: one.number, cents: one.cents })),
   );
 }
 
@@ -189,9 +206,9 @@ function createFile(register: Register, kind: BatchKind, options: FileOptions): 
     const random = randomBytes(4).toString('hex').toUpperCase();
     const messageId = `BB${formatDay(findToday(register)).replaceAll('-', '')}${random}`;
     const readMandate = openMandates(register);
-    const orders = plan.items.map((item) => ({
-      item,
-      mandate: readMandate(findPayee(register, item.member) as Payee),
+    const orders = groupOrders(register, plan.items).map((items) => ({
+      items,
+      mandate: readMandate(findPayee(register, (items[0] as OpenItem).member) as Payee),
     }));
     const address = orders.find(({ mandate }) => mandate.needsAddress)?.mandate.communityAddress;
     const community = {
@@ -203,7 +220,7 @@ function createFile(register: Register, kind: BatchKind, options: FileOptions): 
        VALUES (?, ?, ?, ?, ?)`,
       ...[messageId, kind, register.now(), day, JSON.stringify(community)],
     );
-    for (const { item, mandate } of orders) addOrder(register, { id, community }, item, mandate);
+    for (const { items, mandate } of orders) addOrder(register, { id, community }, items, mandate);
     return { ...loadBankFile(register, id), leftOut: plan.leftOut };
   });
 }

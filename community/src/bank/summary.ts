@@ -6,6 +6,7 @@ import { IS_WAITING } from './entries.js';
 import { listOpenItems, type OpenItem } from './openItems.js';
 import { isCentreId } from './payees.js';
 import { areFilesHeld } from '../register/restoreHold.js';
+import { listOwed } from '../ledger/balances.js';
 
 export interface Tally {
   readonly count: number;
@@ -50,9 +51,10 @@ export function summariseBank(register: Register, run?: number): BankSummary {
     `SELECT count(*) AS unmatched, (SELECT max(day) FROM bank_entries) AS day
      FROM bank_entries WHERE ${IS_WAITING}`,
   );
+  const owed = listOwed(register, items);
   return {
-    receivable: count(({ cents }) => cents > 0n),
-    payable: count(({ cents, member }) => cents < 0n && !isCentreId(member)),
+    receivable: tally(owed.filter(({ cents }) => cents > 0n)),
+    payable: tally(owed.filter(({ cents, member }) => cents < 0n && !isCentreId(member))),
     toCollect: tally(ready.filter(({ cents }) => cents > 0n)),
     toPayOut: tally(ready.filter(({ cents }) => cents < 0n)),
     byTransfer: count((item) => !isReady(item) && item.state !== 'inFile'),

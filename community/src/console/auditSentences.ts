@@ -63,6 +63,7 @@ const DETAILS: Readonly<Record<Exclude<Action, 'unknown'>, RegExp>> = {
   ledger_removeOpening: /^(?<number>.+)$/,
   ledger_setCash: /^(?<cents>\d+)$/,
   mail_setSettings: /^(?<server>.*)$/,
+  mail_setTexts: /^$/,
   mail_test: /^$/,
   mail_send: /^run (?<run>\d+)(?:, (?<again>again))?$/,
   mail_resend: /^(?<number>.+)$/,

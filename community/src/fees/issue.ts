@@ -1,5 +1,5 @@
 // Issues what is due of the fee list, less what was issued, and the waiting free lines. They go on
-// documents of their own, because no proof covers them (docs/operators/tariffs.md).
+// the invoice for energy, or on a document of their own (docs/operators/tariffs.md).
 import { formatDay } from '../../../bills/src/sharing/calendar.js';
 import { countDays, type DaySpan } from '../../../market/src/fees.js';
 import { invoiceMessages } from '../../../messages/generated/all/invoice.js';
@@ -30,8 +30,12 @@ import {
 import { type FreeLine, listFreeLines, markLineBilled, markLinesLost } from './freeLines.js';
 import { type Fee, listFees } from './list.js';
 import { keepFirstDay, type MemberDays, readMemberDays, recordMembers } from './memberDays.js';
+import type { BillingDocument } from '../../../bills/src/document/model.js';
+import { addFeeLines } from '../../../bills/src/document/feeLines.js';
+import { readSchedule } from '../register/schedule.js';
 
 export interface FeeDocuments {
+  /** Those for energy that were given, with their fees, and then the documents of fees alone. */
   readonly issued: readonly Issued[];
   /** Records what the documents bill. Call it in the transaction that stores them. */
   record(): void;
@@ -114,12 +118,21 @@ interface Billing extends Pending {
   readonly closedDay: number;
   /** A run shows them on the member's first document only. */
   readonly showsArrears: boolean;
+  /** The member's new documents for energy, without corrections. */
+  readonly energy?: Issued | undefined;
 }
 
-/** At most two: one for new charges and free lines, and a correction. */
+/** The invoice that takes a member's fees, if there is one. */
+function findInvoice(register: Register, energy: Issued | undefined): BillingDocument | undefined {
+  if (!readSchedule(register).billsByMember) return undefined;
+  return energy?.documents.find(({ side, source }) => side === 'charges' && source === undefined);
+}
+
+/** New charges and free lines go on one document, and changed fees on a correction. */
 function draftMember(issuing: Issuing, billing: Billing): FeeDocuments {
   const { register, community, currency, run } = issuing;
-  const { member, charges, changes, lines } = billing;
+  const { member, charges, changes, lines, energy } = billing;
+  const invoice = findInvoice(register, energy);
   const locale = { language: selectLanguage(community, member), currency };
   const parts = [
     {
@@ -127,17 +140,29 @@ function draftMember(issuing: Issuing, billing: Billing): FeeDocuments {
       free: lines,
       dated: [...wordCharges(charges, locale), ...lines.map(wordFreeLine)],
       isCorrection: false,
+      invoice,
     },
     {
       items: changes,
       free: [],
       dated: changes.map((change) => wordChange(change, locale, billing.closedDay)),
       isCorrection: true,
+      invoice: undefined,
     },
   ]
     .filter(({ dated }) => dated.length > 0)
-    .map((part) => ({ ...part, number: billing.takeNumber() }));
-  const issued = parts.map(({ dated, isCorrection, number }): Issued => {
+    .map((part) => ({ ...part, number: part.invoice?.number ?? billing.takeNumber() }));
+  const addFees = (document: BillingDocument): BillingDocument[] => {
+    const fees = parts
+      .find((part) => part.invoice === document)
+      ?.dated.map(({ span: _, ...line }) => line);
+    return fees && energy
+      ? completeDrafts(issuing, energy, [addFeeLines(document, fees)])
+      : [document];
+  };
+  const extended = energy ? [{ ...energy, documents: energy.documents.flatMap(addFees) }] : [];
+  const alone = parts.filter((part) => part.invoice === undefined);
+  const issued = alone.map(({ dated, isCorrection, number }): Issued => {
     const corrects = isCorrection ? listCorrected(register, changes) : [];
     const remarks = isCorrection ? [invoiceMessages[locale.language].feesChanged] : [];
     const draft = createDraft(dated, { community, member }, { number, corrects, remarks });
@@ -153,7 +178,7 @@ function draftMember(issuing: Issuing, billing: Billing): FeeDocuments {
       for (const { id } of free) markLineBilled(register, id, { run, number });
     }
   };
-  return { issued, record };
+  return { issued: [...extended, ...issued], record };
 }
 
 /** The last run that the register closed itself, and the last lost one after it. */
@@ -190,7 +215,7 @@ export interface RunFees extends FeeDocuments {
   readonly assumed: readonly Issued[];
 }
 
-/** The fee documents of a run that is not stored yet. It only reads the register. */
+/** Adds the fees to a run that is not stored yet. It only reads the register. */
 export function draftFees(issuing: Issuing, run: FeeRun): RunFees {
   const { register } = issuing;
   const { lastDay, takeNumber, takesLine = () => true } = run;
@@ -198,6 +223,10 @@ export function draftFees(issuing: Issuing, run: FeeRun): RunFees {
   const horizons = { firstDay, lastDay, closedDay: run.firstDay - 1, lostDay: lost?.lastDay };
   const source = { register, fees: listFees(register) };
   const billed = new Map(run.earlier.map(({ member }) => [member.id, member]));
+  const originals = new Map(
+    run.earlier.flatMap((one) => (one.isCorrection ? [] : [[one.member.id, one]])),
+  );
+  const extended = new Map<Issued, Issued>();
   const all = listMembers(register).map((stored) => {
     // A prepaid run gives a member without a name the one that the chain has.
     const member = billed.get(stored.id) ?? stored;
@@ -218,13 +247,19 @@ export function draftFees(issuing: Issuing, run: FeeRun): RunFees {
       closedDay: horizons.closedDay,
       showsArrears: !billed.has(member.id),
     };
-    const documents = draftMember(issuing, billing);
+    const energy = originals.get(member.id);
+    const { issued, record } = draftMember(issuing, { ...billing, energy });
+    if (energy) extended.set(energy, issued[0] as Issued);
+    const documents = { issued: issued.slice(energy ? 1 : 0), record };
     return { member, days, billing, documents, isCharged: pending.charges.length > 0 };
   });
   const isPosted = lost !== undefined && findAdoption(register, lost.run)?.isPosted;
   return {
     assumed: isPosted ? all.flatMap(({ billing }) => draftAssumed(issuing, billing)) : [],
-    issued: all.flatMap(({ documents }) => documents.issued),
+    issued: [
+      ...run.earlier.map((one) => extended.get(one) ?? one),
+      ...all.flatMap(({ documents }) => documents.issued),
+    ],
     record(): void {
       recordMembers(register, run.firstDay);
       for (const { member, days, documents, isCharged } of all) {
@@ -254,12 +289,12 @@ export function assumeFeesBilled(
 const NO_FEES: Pending = { changes: [], charges: [], assumed: [] };
 
 /**
- * What replaces a cancelled fee document, whose cancellation is stored: its free lines, and the
+ * What replaces the fees of a document whose cancellation is stored: its free lines, and the
  * member's fees that are due for the closed days.
  */
 export function redraftFees(
   issuing: Issuing,
-  { member, number }: { readonly member: Member; readonly number: string },
+  { member, number, energy }: Pick<Billing, 'member' | 'energy'> & { readonly number: string },
   takeNumber: () => string,
 ): FeeDocuments {
   const { register } = issuing;
@@ -271,6 +306,7 @@ export function redraftFees(
   return draftMember(issuing, {
     ...listPending(source, { member: member.id, days }, horizons),
     member,
+    energy,
     lines: listFreeLines(register, { document: number }),
     takeNumber,
     closedDay,

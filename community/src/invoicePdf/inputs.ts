@@ -41,14 +41,17 @@ const line = z.object({
   netCents: integer,
   vatCategory: category,
   vatPpm: rate,
+  source: z.literal('fees').exactOptional(),
 } satisfies Fields<DocumentLine>);
 
+const means = z.enum(['debit', 'transfer', 'payout', 'none']);
 const payment = z.object({
-  means: z.enum(['debit', 'transfer', 'payout', 'none']),
+  means,
   reference: text,
   mandate: text,
   mandateDate: text,
   offsetCents: integer.exactOptional(),
+  total: z.object({ cents: integer, means }).exactOptional(),
 } satisfies Fields<BillingDocument['payment']>);
 
 const document = z.object({

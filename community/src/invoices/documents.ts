@@ -5,9 +5,10 @@ import { selectOpenCents } from '../ledger/balances.js';
 import { appendDocument, type DocumentPosting } from '../ledger/document.js';
 import { settleAccount } from '../ledger/settle.js';
 import { IS_RELEASED } from './held.js';
-import { announceOffset, isNettingOn } from './netting.js';
+import { announceOffset, announceTotal } from './netting.js';
 import type { Register } from '../register/database.js';
 import type { BillingDocument } from '../../../bills/src/document/model.js';
+import { isNettingOn, readSchedule } from '../register/schedule.js';
 
 export interface StoredDocument {
   readonly document: BillingDocument;
@@ -32,6 +33,11 @@ function insertDocument(register: Register, member: number, document: BillingDoc
     register.run('INSERT INTO document_corrections VALUES (?, ?)', corrected.number, number);
 }
 
+const isBlank = ({ lines, grossCents, payment }: BillingDocument): boolean =>
+  grossCents === 0n &&
+  lines.every(({ netCents }) => netCents === 0n) &&
+  payment.total === undefined;
+
 /**
  * Posts new documents, uses their members' credit, nets them if that is set, and stores each with
  * what is left to pay. Inside the caller's transaction. A cancellation names its original in
@@ -42,8 +48,16 @@ export function saveDocuments(register: Register, postings: readonly DocumentPos
   for (const member of new Set(postings.map((one) => one.member))) settleAccount(register, member);
   const netted = isNettingOn(register) ? postings.map(({ member }) => member) : [];
   for (const member of new Set(netted)) settleAccount(register, member, { nets: true });
-  for (const { member, document } of postings)
-    insertDocument(register, member, announceOffset(register, member, document));
+  const { billsByMember } = readSchedule(register);
+  const last = new Map(postings.map(({ member, document }) => [member, document]));
+  for (const { member, document, cancels } of postings) {
+    const isJoined = billsByMember && cancels === undefined;
+    let issued = announceOffset(register, member, document);
+    if (isJoined && last.get(member) === document) issued = announceTotal(register, member, issued);
+    insertDocument(register, member, issued);
+    if (isJoined && isBlank(issued))
+      register.run("INSERT INTO document_mails VALUES (?, 'needless', '')", issued.number);
+  }
 }
 
 /** For a document that comes alone. */

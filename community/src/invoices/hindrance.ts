@@ -1,6 +1,10 @@
 // Why an amount cannot go into a file for the bank.
 import { isInSepa } from '../../../formats/src/bank/iban.js';
-import type { Mandate } from '../mandates/mandate.js';
+import { type Mandate, openMandates } from '../mandates/mandate.js';
+import type { Member } from '../register/members.js';
+import type { PaymentMeans } from '../../../bills/src/document/model.js';
+import type { Register } from '../register/database.js';
+import { readCommunity } from '../register/community.js';
 
 /** `ownAddress`: the community's address is the one that is missing. */
 type AccountHindrance =
@@ -34,4 +38,17 @@ export function findHindrance(
   if (needsAddress && mandate.address === undefined && mandate.member > 0) return 'address';
   if (needsAddress && cents < 0n && mandate.communityAddress === undefined) return 'ownAddress';
   return undefined;
+}
+
+/** A debit is announced only if a debit file can take it. */
+export function selectMeans(
+  register: Register,
+  member: Member,
+  amount: { readonly cents: bigint; readonly currency: string },
+): PaymentMeans {
+  if (amount.cents <= 0n) return amount.cents === 0n ? 'none' : 'payout';
+  const hindrance = findHindrance(amount, openMandates(register)(member));
+  return hindrance === undefined && readCommunity(register).creditorId !== ''
+    ? 'debit'
+    : 'transfer';
 }

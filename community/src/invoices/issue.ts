@@ -3,9 +3,8 @@ import { largest, sumOf } from '../../../core/src/amount.js';
 import { formatDay } from '../../../bills/src/sharing/calendar.js';
 import type { Language } from '../../../bills/src/statement/words.js';
 import type { DocumentPosting } from '../ledger/document.js';
-import { findHindrance } from './hindrance.js';
+import { selectMeans } from './hindrance.js';
 import { createReference } from '../../../formats/src/bank/reference.js';
-import { openMandates } from '../mandates/mandate.js';
 import { listOpenBalances } from '../ledger/balances.js';
 import { renewHold } from '../register/restoreHold.js';
 import { type Community, readCommunity } from '../register/community.js';
@@ -52,13 +51,6 @@ function computeArrears({ register, run }: Issuing, member: Member): bigint {
   return largest(billed + sumOf(others), 0n);
 }
 
-/** A debit is announced only if a debit file can take it. */
-function selectMeans({ register, community, currency }: Issuing, member: Member, dueCents: bigint) {
-  if (dueCents <= 0n) return dueCents === 0n ? 'none' : 'payout';
-  const hindrance = findHindrance({ cents: dueCents, currency }, openMandates(register)(member));
-  return hindrance === undefined && community.creditorId !== '' ? 'debit' : 'transfer';
-}
-
 /** Arrears appear on the first document only, and not on a correction. */
 export function completeDrafts(
   issuing: Issuing,
@@ -88,7 +80,7 @@ export function completeDrafts(
   };
   return drafts.map((draft, place): BillingDocument => {
     const dueCents = draft.grossCents - draft.prepaidCents;
-    const means = selectMeans(issuing, member, dueCents);
+    const means = selectMeans(issuing.register, member, { cents: dueCents, currency });
     const { mandate = '', mandateDate = '' } = means === 'debit' ? member : {};
     const payment = {
       means,

@@ -1,17 +1,14 @@
 // What a new document says about the part of it that the member's account settles at once: by
 // credit, or by netting an invoice with a self-billing note (docs/operators/bank.md).
 import type { BillingDocument } from '../../../bills/src/document/model.js';
-import { readOpenCents } from '../ledger/balances.js';
+import { readOpenCents, listOpenLedgerItems } from '../ledger/balances.js';
 import { selectItemsInFile } from '../ledger/inFile.js';
 import type { Register } from '../register/database.js';
-
-const META = 'netsDocuments';
-
-export const isNettingOn = (register: Register): boolean =>
-  register.readMeta<boolean>(META) === true;
-
-export const setNetting = (register: Register, isOn: boolean): void =>
-  register.transact(() => register.writeMeta(META, isOn));
+import { findMember } from '../register/members.js';
+import { haveSameSign } from '../../../formats/src/bank/cents.js';
+import { parseDay } from '../../../bills/src/sharing/calendar.js';
+import { selectMeans } from './hindrance.js';
+import { sumOf } from '../../../core/src/amount.js';
 
 /** Its cancellation is credit only if the bank executes the file, which may still be withdrawn. */
 function hasCancelledInFile(register: Register, member: number): boolean {
@@ -37,4 +34,30 @@ export function announceOffset(
     member: { ...member, iban: '' },
     payment: { ...payment, means: 'none', mandate: '', mandateDate: '', offsetCents },
   };
+}
+
+/** For a member's last new document: one bank transaction will settle all of that date. */
+export function announceTotal(
+  register: Register,
+  id: number,
+  document: BillingDocument,
+): BillingDocument {
+  const { number, date, currency, payment } = document;
+  const ofDate = listOpenLedgerItems(register, { member: id }).filter(
+    ({ day, kind }) => day === parseDay(date) && (kind === 'invoice' || kind === 'selfBilling'),
+  );
+  if (ofDate.every(({ item }) => item === number)) return document;
+  const [member, cents] = [findMember(register, id), sumOf(ofDate.map((one) => one.openCents))];
+  // A single open invoice or note states the amount itself, but a cancellation asks for nothing.
+  const isNeeded = ofDate.length > 1 || ofDate[0]?.cancels !== undefined;
+  const isOneTransaction =
+    ofDate.every(({ openCents }) => haveSameSign(openCents, cents)) &&
+    selectItemsInFile(
+      register,
+      ofDate.map(({ item }) => item),
+    ).size === 0 &&
+    !hasCancelledInFile(register, id);
+  if (member === undefined || !isNeeded || !isOneTransaction) return document;
+  const total = { cents, means: selectMeans(register, member, { cents, currency }) };
+  return { ...document, payment: { ...payment, total } };
 }

@@ -16,7 +16,7 @@ import type { Explanation } from '../../../messages/src/explanation.js';
 /**
  * `waiting`: still to be mailed. `print`: the member has no mail address. `failed`: the server
  * refused it, and the next sending tries again. `uncertain`: it may have left. `needless`: it was
- * cancelled before it left, or cancels such a document and leaves nothing open.
+ * cancelled before it left, cancels such a document and leaves nothing open, or bills nothing.
  */
 export const MAIL_STATES = [
   'waiting',

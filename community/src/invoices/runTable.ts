@@ -55,7 +55,8 @@ export function markMailsUncertain(register: Register, fromRun = 0): void {
   register.run(
     `INSERT OR REPLACE INTO document_mails SELECT documents.number, 'uncertain', 'restored'
      FROM documents JOIN members ON members.id = member
-     WHERE sentMs IS NULL AND mail != '' AND run >= ?`,
+     WHERE sentMs IS NULL AND mail != '' AND run >= ?
+       AND documents.number NOT IN (SELECT document FROM document_mails WHERE state = 'needless')`,
     fromRun,
   );
 }

@@ -2,6 +2,7 @@
 import type { Register } from '../register/database.js';
 import type { Account } from './accounts.js';
 import type { Item } from './entries.js';
+import { readSchedule } from '../register/schedule.js';
 
 export interface OpenLedgerItem extends Item {
   /** Positive where the member pays. */
@@ -76,4 +77,17 @@ export function readMemberBalances(register: Register): Map<number, bigint> {
      WHERE account GLOB 'member:*' GROUP BY account`,
   );
   return new Map(rows.map(({ member, cents }) => [member, BigInt(cents)]));
+}
+
+interface Owed {
+  readonly member: number;
+  readonly cents: bigint;
+}
+
+/** What views add up as owed by and to members: with `billsByMember` their balances, else the items. */
+export function listOwed(register: Register, items: readonly Owed[]): readonly Owed[] {
+  if (!readSchedule(register).billsByMember) return items;
+  const sums = new Map<number, bigint>();
+  for (const { member, cents } of items) sums.set(member, (sums.get(member) ?? 0n) + cents);
+  return [...sums].map(([member, cents]) => ({ member, cents }));
 }

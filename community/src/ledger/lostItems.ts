@@ -6,6 +6,7 @@ import { appendDocument, type DocumentPosting } from './document.js';
 import { hasLiveEntry, type Item } from './entries.js';
 import { reverseUnreleased } from './post.js';
 import { settleAccount } from './settle.js';
+import { isNettingOn, readSchedule } from '../register/schedule.js';
 
 /** LOST, the run, the member's id, and a count of the member's documents. */
 const NAME = /^LOST(\d+)-\d+-\d+$/;
@@ -19,7 +20,8 @@ export function postLostDocuments(register: Register, postings: readonly Documen
     const number = `LOST${document.run}-${member}-${counts.get(member)}`;
     appendDocument(register, { member, document: { ...document, number }, isLost: true });
   }
-  for (const member of counts.keys()) settleAccount(register, member);
+  const nets = readSchedule(register).billsByMember && isNettingOn(register);
+  for (const member of counts.keys()) settleAccount(register, member, { nets });
 }
 
 /** Payments for them stay on the members' accounts, and meet the next adoption. */

@@ -7,50 +7,76 @@ import type { Language } from '../../../messages/generated/languages.js';
 import { fillMessage } from '../../../messages/src/lookup.js';
 import { formatMoney } from '../invoices/words.js';
 import type { Mail } from './smtp.js';
+import type { Register } from '../register/database.js';
+import { fillMailTexts } from './texts.js';
 
 type Letter = Pick<Mail, 'subject' | 'text'>;
 
-function describeDocument(document: BillingDocument): string {
-  const { language, currency, payment, community } = document;
-  const { offsetCents = 0n } = payment;
+const formatAmount = ({ language, currency }: BillingDocument, cents: bigint): string =>
+  formatMoney(language, magnitude(cents), currency);
+
+function nameDocument({ language, number, corrects, side }: BillingDocument): string {
+  return `${mailMessages[language][corrects.length > 0 ? 'correction' : side]} ${number}`;
+}
+
+/** What is paid of one document, or of the `total` that it states. */
+function describePayment(
+  document: BillingDocument,
+  total?: BillingDocument['payment']['total'],
+): string {
+  const { language, payment, community } = document;
+  const { cents, means } = total ?? { cents: computePayableCents(document), means: payment.means };
   const words = mailMessages[language];
-  if (document.cancels !== undefined)
-    return words.cancels({ number: document.number, original: document.cancels.number });
-  const title = words[document.corrects.length > 0 ? 'correction' : document.side];
-  const format = (cents: bigint): string => formatMoney(language, magnitude(cents), currency);
-  const amount = format(computePayableCents(document));
-  const day = dayWritten(language, document.dueDate);
-  const what = fillMessage(words[payment.means], { amount, day });
-  const lines = [`${title} ${document.number}: ${what}`];
-  if (offsetCents !== 0n) lines.push(words.offset({ amount: format(offsetCents) }));
-  if (payment.means === 'transfer' && community.iban !== '') lines.push(`IBAN: ${community.iban}`);
-  if (payment.means === 'transfer') lines.push(`${words.reference}: ${payment.reference}`);
+  const values = {
+    amount: formatAmount(document, cents),
+    day: dayWritten(language, document.dueDate),
+  };
+  const lines = [
+    `${total ? words.total : nameDocument(document)}: ${fillMessage(words[means], values)}`,
+  ];
+  if (!total && payment.offsetCents)
+    lines.push(words.offset({ amount: formatAmount(document, payment.offsetCents) }));
+  if (means === 'transfer' && community.iban !== '') lines.push(`IBAN: ${community.iban}`);
+  if (means === 'transfer') lines.push(`${words.reference}: ${payment.reference}`);
   return lines.join('\n');
+}
+
+/** The documents that a total covers are only listed, so that the mail asks for one amount. */
+function describeDocuments(documents: readonly BillingDocument[]): string[] {
+  return documents.flatMap((document) => {
+    const { number, cancels, language, date } = document;
+    if (cancels !== undefined)
+      return mailMessages[language].cancels({ number, original: cancels.number });
+    const last = documents.findLast((other) => other.date === date);
+    if (last?.payment.total === undefined) return describePayment(document);
+    const amount = formatMoney(language, document.dueCents, document.currency);
+    const line = `${nameDocument(document)}: ${amount}`;
+    return last === document ? [line, describePayment(last, last.payment.total)] : line;
+  });
 }
 
 /** `documents` are one member's of one run, and there is at least one. */
 export function composeLetter(
+  register: Register,
   documents: readonly BillingDocument[],
   link: string | undefined,
 ): Letter {
   const first = documents[0] as BillingDocument;
-  const { language, community, member, arrearsCents, currency } = first;
+  const { language, community, member, arrearsCents } = first;
   const words = mailMessages[language];
-  const days = spanWritten(language, first.from, first.to);
+  const { subject, opening, closing } = fillMailTexts(register, language, {
+    name: member.name,
+    community: community.name,
+    period: spanWritten(language, first.from, first.to),
+  });
   const paragraphs = [
-    words.greeting({ name: member.name }),
-    words.attached({ days }),
-    ...documents.map(describeDocument),
-    ...(arrearsCents > 0n
-      ? [words.arrears({ amount: formatMoney(language, arrearsCents, currency) })]
-      : []),
+    opening,
+    ...describeDocuments(documents),
+    ...(arrearsCents > 0n ? [words.arrears({ amount: formatAmount(first, arrearsCents) })] : []),
     ...(link === undefined ? [] : [`${words.link}\n${link}`]),
-    `${words.closing}\n${community.name}`,
+    closing,
   ];
-  return {
-    subject: words.subject({ community: community.name, days }),
-    text: `${paragraphs.join('\n\n')}\n`,
-  };
+  return { subject, text: `${paragraphs.join('\n\n')}\n` };
 }
 
 export function composeTest(language: Language, community: string): Letter {

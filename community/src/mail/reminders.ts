@@ -21,15 +21,17 @@ import type { Office } from '../register/office.js';
 import { type SendReport, sendEach } from './send.js';
 import { readMailSettings } from './settings.js';
 import type { Delivery, Mail, Mailer } from './smtp.js';
+import { fillMailTexts } from './texts.js';
 
 /** It has today's address and account, also when it is printed again. */
 function wordReminder(register: Register, reminder: Reminder, member: Member): ReminderLetter {
   const { level, date, dueDate, currency, reference, items } = reminder;
   const community = readCommunity(register);
   const language = selectLanguage(community, member);
-  const { greeting, closing, reminder: words } = mailMessages[language];
+  const { greeting, reminder: words } = mailMessages[language];
   const { number, name, address, vat } = member;
   const { country } = community;
+  const texts = fillMailTexts(register, language, { name, community: community.name, period: '' });
   return {
     number: items[0]?.label ?? '',
     language,
@@ -46,7 +48,7 @@ function wordReminder(register: Register, reminder: Reminder, member: Member): R
       words.opening({ level: String(level) }),
       ...(reminder.hasReturn ? [words.returned] : []),
     ],
-    closing: [words.crossed, `${closing}\n${community.name}`],
+    closing: [words.crossed, texts.reminder, texts.closing].filter(Boolean),
     items,
   };
 }

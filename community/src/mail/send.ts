@@ -72,6 +72,7 @@ async function mailMember(sending: Sending, documents: readonly StoredDocument[]
   if (claim === undefined) return undefined;
   const { member, link } = claim;
   const letter = composeLetter(
+    register,
     documents.map(({ document }) => document),
     link && formatLink(publicUrl, link, sending.chainId),
   );

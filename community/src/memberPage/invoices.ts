@@ -1,8 +1,7 @@
-// A member's own invoices: their list, and the proof, PDF and payment code of one of them.
+// A member's own invoices: their list, and the proof and PDF of one of them.
 import { MINUTE_MS } from '../../../core/src/time.js';
 import { ExplainedError } from '../../../messages/src/explainedError.js';
 import { explain } from '../../../messages/src/explanation.js';
-import { IS_LIVE } from '../ledger/entries.js';
 import type { MemberContext } from '../register/office.js';
 import { findCancellation } from '../invoices/cancellations.js';
 import { listDocuments, type StoredDocument } from '../invoices/documents.js';
@@ -11,8 +10,8 @@ import { parseDay } from '../../../bills/src/sharing/calendar.js';
 import type { BillingDocument, Printable } from '../../../bills/src/document/model.js';
 import { openPrinter } from '../billing/printable.js';
 import { readSealVersion } from '../invoices/sealTables.js';
-import { readCommunity } from '../register/community.js';
 import { Cache } from '../register/cache.js';
+import { sumFeeLines } from '../../../bills/src/document/feeLines.js';
 
 export interface InvoiceRow
   extends Pick<BillingDocument, 'number' | 'date' | 'dueDate' | 'from' | 'to'>,
@@ -21,14 +20,11 @@ export interface InvoiceRow
   readonly isCorrection: boolean;
   readonly isCancellation: boolean;
   readonly isCancelled: boolean;
+  /** The part of `grossCents` that comes from lines which its proof does not cover. */
+  readonly feeCents: bigint;
   readonly openCents: bigint;
-  /** Its direct debit came back, so nothing is collected by itself. */
-  readonly isReturned: boolean;
   readonly state: 'open' | 'overdue' | 'paid';
 }
-
-const RETURNED = `SELECT 1 FROM ledger_lines JOIN ledger_entries ON id = entry
-  WHERE item = ? AND cents > 0 AND kind IN ('return', 'bank') AND ${IS_LIVE}`;
 
 /** The newest first. `listDocuments` leaves out the runs that are not yet backed up. */
 export function listOwnInvoices({ register, member }: MemberContext): InvoiceRow[] {
@@ -49,13 +45,13 @@ export function listOwnInvoices({ register, member }: MemberContext): InvoiceRow
       side,
       grossCents,
       prepaidCents,
+      feeCents: sumFeeLines(document),
       openCents,
       means: payment.means,
       reference: payment.reference,
       isCorrection: corrects.length > 0,
       isCancellation: document.cancels !== undefined,
       isCancelled: findCancellation(register, number) !== undefined,
-      isReturned: payment.means === 'debit' && register.get(RETURNED, number) !== undefined,
       state: state === 'paid' ? state : isLate ? 'overdue' : 'open',
     };
   });
@@ -83,17 +79,4 @@ export async function loadOwnInvoice(context: MemberContext, number: string): Pr
   const version = `${Math.floor(register.now() / PRINTER_LIFE_MS)} ${readSealVersion(register)}`;
   const open = () => openPrinter({ register, client }, run);
   return (await printers.share(register, { key: run, version }, open)).load(stored);
-}
-
-/** The EPC QR code for what is still open; undefined outside the euro's bank transfers. */
-export async function createPaymentCode(
-  context: MemberContext,
-  number: string,
-): Promise<string | undefined> {
-  const { document, openCents } = findOwnDocument(context, number);
-  const { name, holder, iban } = readCommunity(context.register);
-  const { createEpcPayload } = await import('../invoicePdf/v2/paymentCode.js');
-  const community = { ...document.community, name: holder || name, iban };
-  const payment = { ...document.payment, offsetCents: document.dueCents - openCents };
-  return createEpcPayload({ ...document, community, payment });
 }

@@ -8,6 +8,7 @@ import { findLogo, readCommunity } from '../register/community.js';
 import type { Register } from '../register/database.js';
 import type { MemberContext } from '../register/office.js';
 import { listOwnInvoices } from './invoices.js';
+import { readOwnBalance } from './balance.js';
 
 function formatLogo(register: Register): string | undefined {
   const logo = findLogo(register);
@@ -35,6 +36,7 @@ export async function readHome(context: MemberContext) {
     member: { id: member.id, number: member.number, name: member.name },
     isSharing: kind.isSharing,
     invoices: listOwnInvoices(context),
+    owed: readOwnBalance(context),
     ...(await kind.readMemberOverview(context, chain)),
   };
 }

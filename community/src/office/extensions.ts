@@ -16,6 +16,8 @@ import type { RegisterExtension } from '../register/extension.js';
 import { IMPORT_TABLES } from '../register/importTables.js';
 import { METER_TABLES } from '../register/meterTables.js';
 import { REGISTER_TABLES } from '../register/schema.js';
+import { ORDER_PARTS } from '../bank/orderParts.js';
+import { POINT_NAMES } from '../register/pointNames.js';
 
 export const EXTENSIONS: readonly RegisterExtension[] = [
   REGISTER_TABLES,
@@ -24,7 +26,9 @@ export const EXTENSIONS: readonly RegisterExtension[] = [
   LEDGER_TABLES,
   DOCUMENT_TABLES,
   BANK_TABLES,
+  ORDER_PARTS,
   MANDATE_TABLES,
+  POINT_NAMES,
   FEE_TABLES,
   REMINDER_TABLES,
   POINT_TABLES,

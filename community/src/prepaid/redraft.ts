@@ -21,6 +21,7 @@ import { findUnconfirmed } from './confirmation.js';
 import { draftDocuments } from './documents.js';
 import { readMemberships } from './membership.js';
 import { readTerms, type Terms } from './terms.js';
+import { removeFeeLines } from '../../../bills/src/document/feeLines.js';
 
 const PERCENT_DECIMALS = 4;
 
@@ -53,8 +54,8 @@ function redraftOldFees(
 ): Draft[] {
   const lines = cancelled.flatMap((document) => {
     const span = { firstDay: parseDay(document.from), lastDay: parseDay(document.to) };
-    return document.lines
-      .filter(({ unit, netCents }) => (unit === 'month' || unit === 'day') && netCents !== 0n)
+    return removeFeeLines(document)
+      .lines.filter(({ unit, netCents }) => (unit === 'month' || unit === 'day') && netCents !== 0n)
       .map(({ vatCategory: _, ...line }) => ({ ...line, span }));
   });
   if (lines.length === 0) return [];

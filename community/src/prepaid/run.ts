@@ -140,7 +140,7 @@ function issueRun(register: Register, collected: Collected, day: number): Rehear
   }
   const fees = draftFees(issuing, { ...collected, takeNumber, earlier: issued });
   fees.record();
-  return { ...collected, currency, issued: [...issued, ...fees.issued], findings, newMembers };
+  return { ...collected, currency, issued: fees.issued, findings, newMembers };
 }
 
 /** Stores nothing. Throws USAGE, NOT_SUPPORTED. */

@@ -17,6 +17,7 @@ import {
 } from './memberFields.js';
 import { findMember, type Member, type MemberDetails } from './members.js';
 import { changeHold, listMemberPoints, type Point, savePoint } from './points.js';
+import { savePointName } from './pointNames.js';
 
 /** Like the metering points, these decide what a member pays, or where money and invoices go. */
 export const PAYMENT_DETAILS = [
@@ -35,6 +36,8 @@ export interface PointForm {
   readonly factor: string;
   readonly fraction: string;
   readonly rank: string;
+  /** Left out, it stays as it is. */
+  readonly name?: string | undefined;
 }
 
 export interface MemberForm {
@@ -107,6 +110,7 @@ export function saveMemberForm(register: Register, form: MemberForm): Member {
           'CONFLICT',
           explain('errors.register.pointRenamed', { id: hold.id }),
         );
+      if (given.name !== undefined) savePointName(register, point, given.name);
       if (hold === undefined) savePoint(register, point);
       else if (form.since) changeHold(register, hold, { ...hold, ...point }, readDay(form.since));
       else editHolds(register, [hold], point);

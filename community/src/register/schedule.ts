@@ -12,6 +12,8 @@ export interface Schedule {
   readonly numberPattern: string;
   /** The least count of the numbers that begin with each text, as set by the treasurer. */
   readonly firstCounts: Readonly<Record<string, number>>;
+  /** Whether a member gets one invoice and one bank transaction for a run. `setup` sets it. */
+  readonly billsByMember: boolean;
   /** Whether a command stops at a missing address or an unusual price. `busbar setup` sets it. */
   readonly asksBeforeClose: boolean;
   /** Whether an import stops at a guess or an implausible value. `setup` sets it. */
@@ -31,6 +33,7 @@ const DEFAULTS: Schedule = {
   months: 1,
   numberPattern: '',
   firstCounts: {},
+  billsByMember: false,
   asksBeforeClose: false,
   asksBeforeImport: false,
   delaysErasure: false,
@@ -47,4 +50,18 @@ export const readSchedule = (register: Register): Schedule => ({
 /** The caller has checked the values. */
 export function writeSchedule(register: Register, changes: Partial<Schedule>): void {
   register.transact(() => register.writeMeta(META, { ...readSchedule(register), ...changes }));
+}
+
+const NETTING_META = 'netsDocuments';
+
+export const isNettingOn = (register: Register): boolean =>
+  register.readMeta<boolean>(NETTING_META) === true;
+
+export const setNetting = (register: Register, isOn: boolean): void =>
+  register.transact(() => register.writeMeta(NETTING_META, isOn));
+
+/** Turning it on turns netting on too, which gives a prosumer one bank transaction. */
+export function setBillingByMember(register: Register, billsByMember: boolean): void {
+  if (billsByMember && !readSchedule(register).billsByMember) setNetting(register, true);
+  writeSchedule(register, { billsByMember });
 }

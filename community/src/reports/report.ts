@@ -2,7 +2,7 @@
 // the annual report (docs/operators/reports.md).
 import { sumOf } from '../../../core/src/amount.js';
 import { formatDay } from '../../../market/src/sharing/dates.js';
-import { listOpenLedgerItems } from '../ledger/balances.js';
+import { listOpenLedgerItems, listOwed } from '../ledger/balances.js';
 import {
   type LedgerSummary,
   listBalances,
@@ -135,7 +135,8 @@ function readBalances(register: Register, lastDay: number, items: readonly OpenI
   const all = listBalances(register, lastDay);
   const add = (kinds: RegExp): bigint =>
     sumOf(all.map(({ account, cents }) => (kinds.test(account) ? cents : 0n)));
-  const open = items.map(({ openCents }) => openCents);
+  const owed = items.map(({ member, openCents: cents }) => ({ member, cents }));
+  const open = listOwed(register, owed).map(({ cents }) => cents);
   return {
     bank: add(/^(bank:|transit$)/),
     cash: add(/^cash$/),

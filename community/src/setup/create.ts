@@ -24,7 +24,7 @@ import { createSetupGenesis } from '../../../operator/src/genesis/setupMarket.js
 import { formatAddress } from '../neighbours/invitations.js';
 import { requestFirstCode } from '../recovery/code.js';
 import { readCommunity, writeCommunity } from '../register/community.js';
-import { writeSchedule } from '../register/schedule.js';
+import { writeSchedule, setBillingByMember } from '../register/schedule.js';
 import { useRegister } from '../office/openRegister.js';
 import { findSettings } from '../register/settings.js';
 import { publishTariff } from '../sharing/publishPrices.js';
@@ -234,6 +234,7 @@ export async function createCommunity(given: NewCommunity): Promise<CreatedCommu
           awaitsRecoveryCopy: true,
           asksBeforeTopup: true,
         });
+        setBillingByMember(register, true);
         requestFirstCode(register);
         if (retail === undefined) register.writeMeta(FIRST_TARIFF_META, { fromDay, price });
       }),

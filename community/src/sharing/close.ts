@@ -58,6 +58,7 @@ import {
   mayBeSent,
   refuseMissingRun,
 } from './chainRuns.js';
+import { listFeeLines, sumFeeLines } from '../../../bills/src/document/feeLines.js';
 
 /** Without `month` and `to`, only an interrupted run is finished. */
 export interface CloseOptions extends SpanWish, CloseConsent {
@@ -316,13 +317,13 @@ async function freezeNext(books: Books, actor: Actor, options: CloseOptions, las
 
 function reportFees(documents: readonly BillingDocument[]): Pick<RunReport, 'fees'> {
   const fees = documents
-    .filter(({ source }) => source === 'fees')
-    .map(({ number, corrects, member, grossCents }) => ({
-      number,
-      kind: corrects.length > 0 ? 'correction of fees' : 'fees',
-      member: member.number,
-      name: member.name,
-      totalCents: grossCents,
+    .filter((document) => document.source === 'fees' || listFeeLines(document).length > 0)
+    .map((document) => ({
+      number: document.number,
+      kind: document.corrects.length > 0 ? 'correction of fees' : 'fees',
+      member: document.member.number,
+      name: document.member.name,
+      totalCents: document.source === 'fees' ? document.grossCents : sumFeeLines(document),
     }));
   return fees.length > 0 ? { fees } : {};
 }

@@ -27,8 +27,13 @@ import { findSupplier } from './invoices.js';
 import { explainMarketErrors } from './marketErrors.js';
 import { listRunDoubts } from './priceDoubts.js';
 import { recordDeferral } from './revisions.js';
+import { type PointNames, openPointNames } from '../register/pointNames.js';
 
-export function wordLines(lines: readonly PartLine[], language: Language): DocumentLine[] {
+export function wordLines(
+  lines: readonly PartLine[],
+  language: Language,
+  pointNames: PointNames,
+): DocumentLine[] {
   const words = invoiceMessages[language];
   const titles: Readonly<Record<string, string>> = sharingBillMessages[language].lines;
   const hasPriceChange = new Set(lines.map(({ tariffFrom }) => tariffFrom)).size > 1;
@@ -37,7 +42,8 @@ export function wordLines(lines: readonly PartLine[], language: Language): Docum
       kind === 'fee' || name === '' ? '' : words.point({ id: name }),
       hasPriceChange ? words.tariffFrom({ day: dayWritten(language, tariffFrom) }) : '',
     ];
-    const text = (kind === 'fee' && name) || (titles[kind] as string);
+    const title = [titles[kind], pointNames(name)].filter(Boolean).join(' · ');
+    const text = (kind === 'fee' && name) || title;
     return { text, detail: details.filter(Boolean).join(' · '), ...amounts };
   });
 }
@@ -103,7 +109,7 @@ export function freezeWithDocuments(
     const drafts = splitBill(data, plan.prices.tariffs).map(
       (part, place): Draft => ({
         ...part,
-        lines: wordLines(part.lines, language),
+        lines: wordLines(part.lines, language, openPointNames(register, member.id)),
         prepaidCents: 0n,
         ...(isCorrection
           ? describeCorrection(bill, part, language)
@@ -124,5 +130,5 @@ export function freezeWithDocuments(
     recordDeferral(register, plan.run, plan.skipsCorrections === true);
     accept();
   };
-  return { issued: [...issued, ...fees.issued], assumed: fees.assumed, doubts, record, ...found };
+  return { issued: fees.issued, assumed: fees.assumed, doubts, record, ...found };
 }

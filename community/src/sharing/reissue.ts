@@ -45,6 +45,7 @@ import { listInvoices, saveInvoice } from './invoices.js';
 import { explainMarketErrors } from './marketErrors.js';
 import { countTariffsInForce } from './memberCorrections.js';
 import { readBilledState, saveRevision } from './revisions.js';
+import { openPointNames } from '../register/pointNames.js';
 
 /** The runs whose days a document bills. Those of a correction are earlier than its own. */
 export function listBilledRuns(register: Register, { document, member }: StoredDocument): number[] {
@@ -169,7 +170,7 @@ function createRedraft(
     const drafts = splitBill(data, prices.tariffs.slice(0, Number(state.tariffs))).map(
       (part): Draft => ({
         ...part,
-        lines: wordLines(part.lines, language),
+        lines: wordLines(part.lines, language, openPointNames(register, member.id)),
         prepaidCents: 0n,
         corrects: [],
         from: dates[0] as string,

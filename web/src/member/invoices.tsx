@@ -12,6 +12,7 @@ import { Sheet } from '../kit/sheet.js';
 import { money } from '../show/numbers.js';
 import { type Home, type Invoice, report } from './books.js';
 import { words } from './invoiceWords.js';
+import { magnitude } from '../../../core/src/amount.js';
 
 const QrCode = defer(async () => (await import('../kit/qrCode.js')).QrCode);
 
@@ -69,24 +70,39 @@ function Transfer({ payee, reference }: TransferProps): JSX.Element {
   );
 }
 
-function Payment({ invoice, home }: RowProps): JSX.Element | null {
+/** One balance, with one button for all that the member must transfer. */
+function Payment({ home }: { readonly home: Home }): JSX.Element | null {
   const [isOpen, open] = useState(false);
-  const { number, openCents, means, dueDate } = invoice;
-  const code = useQuery('member_payment', isOpen ? { number } : undefined).data?.code;
-  if (openCents === 0n) return null;
-  const [amount, due] = [formatCents(openCents < 0n ? -openCents : openCents), formatDate(dueDate)];
-  if (openCents < 0n) return <p class="small quiet">{words().payout({ amount })}</p>;
-  if (invoice.isReturned) return <p class="small alarm">{words().returned({ amount })}</p>;
-  if (means === 'debit') return <p class="small quiet">{words().debit({ amount })}</p>;
+  const code = useQuery('member_payment', isOpen ? {} : undefined).data?.code;
+  const { cents, transfer, ...parts } = home.owed;
+  const ways = (['debit', 'returned', 'payout'] as const).filter(
+    (way) => parts[`${way}Cents`] > 0n,
+  );
+  if (cents === 0n && transfer === undefined && ways.length === 0) return null;
+  const pay = words().pay({ amount: formatCents(transfer?.cents ?? 0n) });
   return (
-    <div class="pay">
-      <button type="button" onClick={() => open(true)}>
-        {words().pay({ amount })}
-      </button>
-      <span class="small quiet">{words().due({ date: due })}</span>
-      {isOpen && (
-        <Sheet title={`${words().pay({ amount })} · ${number}`} onClose={() => open(false)}>
-          <Transfer payee={home.community} reference={invoice.reference} />
+    <div>
+      <p>
+        <b>
+          {words()[cents < 0n ? 'youGet' : 'youOwe']({ amount: formatCents(magnitude(cents)) })}
+        </b>
+      </p>
+      {ways.map((way) => (
+        <p key={way} class={`small ${way === 'returned' ? 'alarm' : 'quiet'}`}>
+          {words()[way]({ amount: formatCents(parts[`${way}Cents`]) })}
+        </p>
+      ))}
+      {transfer && (
+        <div class="pay">
+          <button type="button" onClick={() => open(true)}>
+            {pay}
+          </button>
+          <span class="small quiet">{words().due({ date: formatDate(transfer.dueDate) })}</span>
+        </div>
+      )}
+      {transfer && isOpen && (
+        <Sheet title={pay} onClose={() => open(false)}>
+          <Transfer payee={home.community} reference={transfer.reference} />
           {code && <QrCode text={code} label={words().scan} />}
           {code && <p class="small quiet">{words().scan}</p>}
         </Sheet>
@@ -145,7 +161,9 @@ function Row({ invoice, home }: RowProps): JSX.Element {
         <FileDown />
       </button>
       <div class="more">
-        <Payment invoice={invoice} home={home} />
+        {invoice.feeCents !== 0n && !isCancellation && (
+          <p class="small quiet">{words().fees({ amount: formatCents(invoice.feeCents) })}</p>
+        )}
         <Notice of={action} />
       </div>
     </li>
@@ -154,15 +172,17 @@ function Row({ invoice, home }: RowProps): JSX.Element {
 
 export function Invoices({ home }: { readonly home: Home }): JSX.Element {
   const [showsAll, showAll] = useState(false);
-  const shown = home.invoices.filter(
-    ({ openCents }, i) => showsAll || i < FIRST_ROWS || openCents !== 0n,
-  );
+  const recent = home.invoices
+    .filter(({ isCancelled, isCancellation }) => !isCancelled && !isCancellation)
+    .filter(({ openCents }, i) => i < FIRST_ROWS || openCents !== 0n);
+  const shown = showsAll ? home.invoices : recent;
   return (
     <section class="section invoices">
       <header>
         <h2>{words().title}</h2>
       </header>
-      {shown.length === 0 && <p class="quiet">{words().none}</p>}
+      <Payment home={home} />
+      {home.invoices.length === 0 && <p class="quiet">{words().none}</p>}
       <ul>
         {shown.map((invoice) => (
           <Row key={invoice.number} invoice={invoice} home={home} />

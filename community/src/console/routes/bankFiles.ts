@@ -4,10 +4,11 @@ import { cancelBatch, confirmBatch, listBatches } from '../../bank/batches.js';
 import { createDebitFile, createPayoutFile, planFile } from '../../bank/sepa.js';
 import { tally } from '../../bank/summary.js';
 import { handOutBankFile } from '../../billing/handOut.js';
-import { isNettingOn, setNetting } from '../../invoices/netting.js';
 import { checkDate } from '../../register/trustedDate.js';
 import { Download, defineAction, defineQuery } from '../route.js';
 import { acceptsObstacles, runFilter } from './fields.js';
+import { isNettingOn, setNetting } from '../../register/schedule.js';
+import { groupOrders } from '../../bank/orderParts.js';
 
 const id = z.int().min(0).describe('The `id` of a bank file.');
 const day = z.iso.date();
@@ -34,7 +35,7 @@ export const bankFileRoutes = {
     run({ register }, { kind, ...options }) {
       const { items, ...plan } = planFile(register, kind, options);
       const retries = items.filter(({ state }) => state === 'returned').length;
-      return { ...plan, ...tally(items), retries };
+      return { ...plan, ...tally(items), count: groupOrders(register, items).length, retries };
     },
   }),
   bank_netting: defineQuery({

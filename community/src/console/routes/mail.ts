@@ -4,10 +4,13 @@ import { resendDocument, sendRun, sendTestMail } from '../../mail/send.js';
 import { SECURITIES, showMailSettings, writeMailSettings } from '../../mail/settings.js';
 import { defineAction, defineQuery } from '../route.js';
 import { documentNumber } from './billing.js';
+import { LANGUAGES } from '../../../../messages/generated/languages.js';
+import { MAX_MAIL_TEXT_CHARS, readMailTexts, writeMailTexts } from '../../mail/texts.js';
 
 const MAX_CHARS = 254;
 const MAX_PORT = 65_535;
 
+const text = z.string().max(MAX_MAIL_TEXT_CHARS).default('');
 const address = z.email({ pattern: z.regexes.html5Email }).max(MAX_CHARS);
 
 export const mailRoutes = {
@@ -44,6 +47,26 @@ export const mailRoutes = {
       writeMailSettings(register, settings);
       return { settings: showMailSettings(register) };
     },
+  }),
+  mail_texts: defineQuery({
+    summary: 'Returns the wording of mails in one language.',
+    scope: 'settings',
+    params: z.strictObject({ language: z.enum(LANGUAGES) }),
+    run: ({ register }, { language }) => readMailTexts(register, language),
+  }),
+  mail_setTexts: defineAction({
+    summary: 'Changes the wording of mails in one language. An empty text restores the default.',
+    scope: 'settings',
+    params: z.strictObject({
+      language: z.enum(LANGUAGES),
+      subject: text,
+      opening: text,
+      reminder: text,
+      closing: text,
+    }),
+    needsPassword: true,
+    describe: () => '',
+    run: ({ register }, { language, ...texts }) => writeMailTexts(register, language, texts),
   }),
   mail_test: defineAction({
     summary: "Sends a test mail to the community's own address.",

@@ -8,11 +8,12 @@ import { formatEvccSettings } from '../../../../home/src/signal/evcc.js';
 import { nameEnding } from '../../billing/write.js';
 import { renderPdf } from '../../invoicePdf/render.js';
 import { fetchAncestor, fetchHops } from '../../memberPage/headers.js';
-import { createPaymentCode, loadOwnInvoice } from '../../memberPage/invoices.js';
+import { loadOwnInvoice } from '../../memberPage/invoices.js';
 import { findHint, readEnergy, readHome } from '../../memberPage/page.js';
 import { findSupplier } from '../../sharing/invoices.js';
 import { derivePriceToken } from '../../access/links.js';
 import { defineMemberQuery, Download } from '../route.js';
+import { createPaymentCode } from '../../memberPage/balance.js';
 
 const MAX_SPAN_DAYS = 366;
 
@@ -60,8 +61,8 @@ export const memberRoutes = {
     },
   }),
   member_payment: defineMemberQuery({
-    params: INVOICE,
-    run: async (context, { number }) => ({ code: await createPaymentCode(context, number) }),
+    params: NOTHING,
+    run: async (context) => ({ code: await createPaymentCode(context) }),
   }),
   member_proof: defineMemberQuery({
     params: INVOICE,

@@ -58,6 +58,7 @@ import {
   uploadId,
 } from './fields.js';
 import type { Office } from '../../register/office.js';
+import { MAX_POINT_NAME_CHARS, openPointNames } from '../../register/pointNames.js';
 
 /** Metering points in one form, and columns of one list. */
 const MAX_FORM_ROWS = 1000;
@@ -74,6 +75,11 @@ const pointForm = z.strictObject({
     .describe('The `row` from `members_get`, to change a point. Left out, it adds one.'),
   id: text.describe('The metering point, as printed.'),
   direction: z.enum(DIRECTIONS),
+  name: z
+    .string()
+    .max(MAX_POINT_NAME_CHARS)
+    .optional()
+    .describe('Invoices show it beside the number.'),
   from: text.describe('The first day, such as 2026-04-01; empty for no limit.'),
   to: text.describe('The last day; empty for no limit.'),
   factor: text.describe('The percentage of the energy that takes part; empty for 100.'),
@@ -97,6 +103,7 @@ async function describePage(office: Office, memberId: number) {
   const member = requireMember(register, memberId);
   const { points, ...details } = describeMember(register, member);
   const rows = listMemberPoints(register, memberId).map(({ row }) => row);
+  const findName = openPointNames(register, memberId);
   const lastClosedDay = findLastClosedDay(register);
   return {
     id: memberId,
@@ -104,7 +111,11 @@ async function describePage(office: Office, memberId: number) {
     entry,
     facts: describeFacts(register, memberId),
     supplier: findSupplier(register, memberId),
-    points: points.map((point, i) => ({ ...point, row: rows[i] as number })),
+    points: points.map((point, i) => ({
+      ...point,
+      row: rows[i] as number,
+      name: findName(point.id),
+    })),
     hasExcessFractions: checkRegister(register).warnings.length > 0,
     linkExpiresMs: findLink(register, memberId)?.expiresMs,
     closedUntil: lastClosedDay === undefined ? undefined : formatDay(lastClosedDay),

@@ -8,6 +8,10 @@ import { documentNumber } from './billing.js';
 const target = z.strictObject({
   number: documentNumber.optional().describe('A document. Give this or `run`.'),
   run: z.int().positive().optional(),
+  includesUnchanged: z
+    .boolean()
+    .optional()
+    .describe('Also the documents of the run on which nothing changes.'),
 });
 
 export const reissueRoutes = {

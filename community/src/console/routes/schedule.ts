@@ -8,7 +8,12 @@ import { listDocumentRuns } from '../../invoices/runTable.js';
 import { findMonthEnd, findPeriodEnd } from '../../invoices/span.js';
 import { findToday } from '../../register/community.js';
 import type { Register } from '../../register/database.js';
-import { PERIOD_MONTHS, readSchedule, writeSchedule } from '../../register/schedule.js';
+import {
+  PERIOD_MONTHS,
+  readSchedule,
+  writeSchedule,
+  setBillingByMember,
+} from '../../register/schedule.js';
 import { type DaySummary, summariseData } from '../../sharing/completeness.js';
 import { findFirstOpenDay } from '../../sharing/tables.js';
 import { defineAction, defineQuery } from '../route.js';
@@ -28,16 +33,22 @@ const changes = z.strictObject({
     .max(MAX_COUNT)
     .optional()
     .describe("The counter in the next document's number."),
+  billsByMember: z
+    .boolean()
+    .optional()
+    .describe('One invoice and one bank transaction for each member. It turns netting on.'),
   asksBeforeImport: z.boolean().optional(),
 });
 
 function describeSchedule(register: Register) {
-  const { months, firstDay, numberPattern, asksBeforeImport } = readSchedule(register);
+  const { months, firstDay, numberPattern, asksBeforeImport, billsByMember } =
+    readSchedule(register);
   const run = (listDocumentRuns(register).at(-1)?.run ?? 0) + 1;
   return {
     months,
     numberPattern,
     asksBeforeImport,
+    billsByMember,
     firstDay: firstDay === undefined ? '' : formatDay(firstDay),
     hasRuns: run > 1,
     nextNumber: openNumbering(register, { run, day: findToday(register) })(),
@@ -47,9 +58,10 @@ function describeSchedule(register: Register) {
 /** Throws USAGE, CONFLICT. */
 function saveSchedule(register: Register, given: z.output<typeof changes>): void {
   const { months, firstDay, numberPattern = readSchedule(register).numberPattern } = given;
-  const { asksBeforeImport } = given;
+  const { asksBeforeImport, billsByMember } = given;
   register.transact(() => {
     if (asksBeforeImport !== undefined) writeSchedule(register, { asksBeforeImport });
+    if (billsByMember !== undefined) setBillingByMember(register, billsByMember);
     if (months !== undefined) writeSchedule(register, { months });
     setNumberPattern(register, numberPattern, given.nextCount);
     if (firstDay === undefined) return;

@@ -38,7 +38,7 @@ export interface Report {
   readonly seals: Readonly<Record<string, SealKind>>;
 }
 
-const FACTS = ['date', 'from', 'to', 'side', 'grossCents', 'prepaidCents'] as const;
+const FACTS = ['date', 'from', 'to', 'side', 'grossCents', 'feeCents', 'prepaidCents'] as const;
 
 const isSame = (a: InvoiceFacts, b: InvoiceFacts): boolean =>
   a.number === b.number && FACTS.every((name) => a[name] === b[name]);

@@ -32,7 +32,7 @@ function checkBill(
   // A correction names the days that it corrects, which lie before those of its run.
   const isInRun = invoice.kind === 'correction' || facts.from >= invoice.from;
   const fits =
-    String(part?.grossCents) === facts.grossCents &&
+    part?.grossCents === BigInt(facts.grossCents) - BigInt(facts.feeCents ?? 0) &&
     facts.date === invoice.date &&
     isInRun &&
     facts.to <= invoice.to;

@@ -17,6 +17,8 @@ export interface InvoiceFacts {
   readonly to: string;
   readonly side: 'charges' | 'credits';
   readonly grossCents: string;
+  /** What fees have added to it, if anything. No proof covers that, and the page says so. */
+  readonly feeCents?: string;
   /** What a prepaid market has settled of it. */
   readonly prepaidCents: string;
 }
@@ -24,9 +26,17 @@ export interface InvoiceFacts {
 export function describeInvoice(
   invoice: ResultOf<'member_home'>['invoices'][number],
 ): InvoiceFacts {
-  const { number, date, from, to, side, grossCents, prepaidCents } = invoice;
+  const { number, date, from, to, side, grossCents, prepaidCents, feeCents } = invoice;
   const cents = { grossCents: String(grossCents), prepaidCents: String(prepaidCents) };
-  return { number, date, from, to, side, ...cents };
+  return {
+    number,
+    date,
+    from,
+    to,
+    side,
+    ...cents,
+    ...(feeCents ? { feeCents: String(feeCents) } : {}),
+  };
 }
 
 export interface KnownInvoice extends InvoiceFacts {

@@ -13,36 +13,46 @@ import { session } from '../../kit/session.js';
 import { WaitingFiles } from './files.js';
 import { Obstacles, useAcceptance } from './obstacles.js';
 import { hindranceWords } from './reasons.js';
+import { groupByMember } from '../../kit/byMember.js';
+import { magnitude, sumOf } from '../../../../../core/src/amount.js';
 
 const words = selectWords(consolePart, 'bankCollect');
 
 type Kind = 'debit' | 'payout';
 type Plan = ResultOf<'bank_plan'>;
 
-const LeftOut = ({ kind, plan }: { readonly kind: Kind; readonly plan: Plan }): JSX.Element => (
-  <details
-    open={plan.leftOut.some(
-      ({ hindrance }) => hindrance === 'unassigned' || hindrance === 'unsent',
-    )}
-  >
-    <summary>
-      {words().leftOut[kind]}: {plan.leftOut.length}
-    </summary>
-    <ul class="rows small">
-      {plan.leftOut.map(({ number, member, name, cents, hindrance }) => (
-        <li key={number}>
-          <span>
-            <a href={member > 0 ? hrefOf('members', [String(member)]) : hrefOf('ties')}>
-              <bdi>{name}</bdi>
-            </a>{' '}
-            <span class="quiet">{hindrance && hindranceWords()[hindrance]}</span>
-          </span>
-          <span class="figure">{formatCents(cents < 0n ? -cents : cents)}</span>
-        </li>
-      ))}
-    </ul>
-  </details>
-);
+function LeftOut({ kind, plan }: { readonly kind: Kind; readonly plan: Plan }): JSX.Element | null {
+  const groups = groupByMember(plan.leftOut.filter(({ hindrance }) => hindrance !== 'unsent'));
+  if (groups.length === 0) return null;
+  return (
+    <details open={plan.leftOut.some(({ hindrance }) => hindrance === 'unassigned')}>
+      <summary>
+        {words().leftOut[kind]}: {groups.length}
+      </summary>
+      <ul class="rows small">
+        {groups.map((items) => {
+          const [{ member, name }] = items;
+          const reasons = new Set(
+            items.map(({ hindrance }) => hindrance && hindranceWords()[hindrance]),
+          );
+          return (
+            <li key={member}>
+              <span>
+                <a href={member > 0 ? hrefOf('members', [String(member)]) : hrefOf('ties')}>
+                  <bdi>{name}</bdi>
+                </a>{' '}
+                <span class="quiet">{[...reasons].join('; ')}</span>
+              </span>
+              <span class="figure">
+                {formatCents(magnitude(sumOf(items.map(({ cents }) => cents))))}
+              </span>
+            </li>
+          );
+        })}
+      </ul>
+    </details>
+  );
+}
 
 const Missing = ({ plan }: { readonly plan: Plan }): JSX.Element => (
   <p class="note">
@@ -108,7 +118,10 @@ function NewFile({ kind, run }: RunProps & { readonly kind: Kind }): JSX.Element
       {plan.count > 0 && plan.missing.length === 0 && !plan.isHeld && (
         <CreateForm key={plan.proposedDate} plan={plan} params={params} action={action} />
       )}
-      {plan.leftOut.length > 0 && <LeftOut kind={kind} plan={plan} />}
+      {plan.leftOut.some(({ hindrance }) => hindrance === 'unsent') && (
+        <p class="note">{hindranceWords().unsent}</p>
+      )}
+      <LeftOut kind={kind} plan={plan} />
       {kind === 'debit' &&
         (includesTransfers || plan.leftOut.some(({ hindrance }) => hindrance === 'transfer')) && (
           <label class="switch small">

@@ -4,7 +4,7 @@ import { useState } from 'preact/hooks';
 import { consolePart } from '../../../../../messages/generated/console.js';
 import { selectWords } from '../../../show/language.js';
 import { call, type ParamsOf, type ResultOf } from '../../kit/api.js';
-import { Badge, type Column, Table } from '../../kit/controls.js';
+import { Badge, type Column, Table, Field } from '../../kit/controls.js';
 import { formatCents, formatDate } from '../../kit/format.js';
 import { useQuery } from '../../kit/hooks.js';
 import { Notice } from '../../kit/notice.js';
@@ -12,27 +12,20 @@ import { Reminded } from './reminded.js';
 import { describeReturn, hindranceWords } from './reasons.js';
 import { FormSheet, Input, Select, type Values } from '../../kit/formSheet.js';
 import { readCents, writeCents } from '../../kit/signed.js';
+import { groupByMember } from '../../kit/byMember.js';
+import { magnitude, sumOf } from '../../../../../core/src/amount.js';
 
 const words = selectWords(consolePart, 'bankOpenItems');
 
 type Item = ResultOf<'bank_items'>[number];
-/** The first row of a member has the sum of all their items, if there are several. */
-type Row = Item & { readonly isFirst: boolean; readonly totalCents: bigint | undefined };
+/** The open items of one member. */
+type Row = readonly [Item, ...Item[]];
 
 const needsAttention = ({ state }: Item): boolean => state === 'returned' || state === 'overdue';
 
-function groupByMember(items: readonly Item[]): Row[] {
-  const groups = new Map<number, Item[]>();
-  for (const item of items) groups.set(item.member, [...(groups.get(item.member) ?? []), item]);
-  const { compare } = new Intl.Collator(undefined, { numeric: true });
-  const rank = (group: readonly Item[]): number => (group.some(needsAttention) ? 0 : 1);
-  return [...groups.values()]
-    .sort((a, b) => rank(a) - rank(b) || compare(a[0]?.name ?? '', b[0]?.name ?? ''))
-    .flatMap((group) => {
-      const totalCents = group[1] && group.reduce((sum, { cents }) => sum + cents, 0n);
-      return group.map((item, place) => ({ ...item, isFirst: place === 0, totalCents }));
-    });
-}
+/** The item that speaks for a member's row. */
+const selectMain = (items: Row): Item =>
+  items.find(needsAttention) ?? items.find(({ state }) => state !== 'inFile') ?? items[0];
 
 type Kind = ParamsOf<'bank_settle'>['kind'];
 
@@ -47,12 +40,20 @@ function listKinds({ kind, hindrance }: Item): Kind[] {
 const nameItem = ({ kind, label, number }: Item): string =>
   kind === 'credit' ? words().credit : label || number;
 
-function Settle({ item, onClose }: { readonly item: Item; readonly onClose: () => void }) {
+function Settle({
+  items,
+  onClose,
+}: {
+  readonly items: Row;
+  readonly onClose: () => void;
+}): JSX.Element {
   const w = words();
+  const free = items.filter(({ state }) => state !== 'inFile');
+  const [item, choose] = useState(selectMain(items));
   const book = ({ kind, amount }: Values) =>
     call('bank_settle', { number: item.number, kind: kind as Kind, cents: readCents(amount) });
   const kinds = Object.fromEntries(listKinds(item).map((kind) => [kind, w[kind]]));
-  const open = writeCents(item.cents < 0n ? -item.cents : item.cents);
+  const open = writeCents(magnitude(item.cents));
   return (
     <FormSheet
       title={`${item.name} · ${nameItem(item)}`}
@@ -60,8 +61,23 @@ function Settle({ item, onClose }: { readonly item: Item; readonly onClose: () =
       onSubmit={book}
       onClose={onClose}
     >
-      <Select label={w.how} name="kind" options={kinds} />
-      <Input label={w.sum} hint={w.undo} name="amount" type="decimal" value={open} isRequired />
+      {free.length > 1 && (
+        <Field label={w.number}>
+          <select
+            onChange={({ currentTarget }) => choose(free[currentTarget.selectedIndex] ?? item)}
+          >
+            {free.map((one) => (
+              <option key={one.number} selected={one === item}>
+                {nameItem(one)}: {formatCents(one.cents)}
+              </option>
+            ))}
+          </select>
+        </Field>
+      )}
+      <div key={item.number}>
+        <Select label={w.how} name="kind" options={kinds} />
+        <Input label={w.sum} hint={w.undo} name="amount" type="decimal" value={open} isRequired />
+      </div>
     </FormSheet>
   );
 }
@@ -82,30 +98,38 @@ function State(item: Item): JSX.Element {
   );
 }
 
-const Name = ({ name, isFirst, totalCents }: Row): JSX.Element => (
-  <span class={isFirst ? '' : 'sr'}>
-    <bdi>{name}</bdi>
-    {isFirst && totalCents !== undefined && (
-      <small class="quiet bank-why"> {`${formatCents(totalCents)} ${words().total}`}</small>
-    )}
-  </span>
-);
+function Numbers(items: Row): JSX.Element | string {
+  if (items.length === 1) return nameItem(items[0]);
+  return (
+    <details>
+      <summary>{words().several({ n: items.length })}</summary>
+      {items.map((item) => (
+        <div key={item.number}>
+          {nameItem(item)}: {formatCents(item.cents)} <State {...item} />
+        </div>
+      ))}
+    </details>
+  );
+}
 
-function listColumns(onSettle: (item: Item) => void): Column<Row>[] {
+function listColumns(onSettle: (items: Row) => void): Column<Row>[] {
   const w = words();
-  const offerSettling = (item: Row): JSX.Element | false =>
-    item.state !== 'inFile' && (
-      <button type="button" class="soft" onClick={() => onSettle(item)}>
+  const offerSettling = (items: Row): JSX.Element | false =>
+    selectMain(items).state !== 'inFile' && (
+      <button type="button" class="soft" onClick={() => onSettle(items)}>
         {w.settle}
       </button>
     );
   return [
-    { title: w.member, render: Name },
-    { title: w.number, render: nameItem, isMinor: true, isCaption: true },
-    { title: w.due, render: ({ dueDate }) => formatDate(dueDate), isMinor: true },
-    { title: w.age, render: ({ ageDays }) => w.days({ n: Math.max(0, ageDays) }), isMinor: true },
-    { title: w.state, render: State },
-    { title: w.amount, render: ({ cents }) => formatCents(cents), isNumber: true },
+    { title: w.member, render: ([{ name }]) => <bdi>{name}</bdi> },
+    { title: w.number, render: Numbers, isMinor: true, isCaption: true },
+    { title: w.due, render: (items) => formatDate(selectMain(items).dueDate), isMinor: true },
+    { title: w.state, render: (items) => <State {...selectMain(items)} /> },
+    {
+      title: w.amount,
+      render: (items) => formatCents(sumOf(items.map(({ cents }) => cents))),
+      isNumber: true,
+    },
     { title: w.byHand, render: offerSettling, isNumber: true },
   ];
 }
@@ -116,14 +140,16 @@ export function OpenItems(): JSX.Element {
   const query = useQuery('bank_items', {});
   const [search, setSearch] = useState('');
   const [limit, setLimit] = useState(FIRST_ROWS);
-  const [settling, setSettling] = useState<Item>();
+  const [settling, setSettling] = useState<Row>();
   if (query.data === undefined) return <Notice of={query} />;
   if (query.data.length === 0) return <p class="quiet">{words().empty}</p>;
   const isFound = ({ name, number, label, memberNumber, reference }: Item): boolean =>
     `${name} ${number} ${label} ${memberNumber} ${reference}`
       .toLowerCase()
       .includes(search.trim().toLowerCase());
-  const rows = groupByMember(query.data.filter(isFound));
+  const rows = groupByMember(query.data)
+    .filter((items) => items.some(isFound))
+    .sort((a, b) => Number(b.some(needsAttention)) - Number(a.some(needsAttention)));
   return (
     <>
       <input
@@ -136,7 +162,7 @@ export function OpenItems(): JSX.Element {
         label={words().items}
         rows={rows.slice(0, limit)}
         columns={listColumns(setSettling)}
-        findKey={({ number }) => number}
+        findKey={([{ member }]) => member}
         empty={words().none}
       />
       {rows.length > limit && (
@@ -144,7 +170,7 @@ export function OpenItems(): JSX.Element {
           {words().all} ({rows.length})
         </button>
       )}
-      {settling && <Settle item={settling} onClose={() => setSettling(undefined)} />}
+      {settling && <Settle items={settling} onClose={() => setSettling(undefined)} />}
     </>
   );
 }

@@ -19,12 +19,13 @@ import {
   selectCurrentRun,
   useSteps,
 } from './checklist.js';
-import { Documents, SendPart } from './documents.js';
+import { Documents } from './documents.js';
 import { HeldDocuments } from './heldDocuments.js';
 import { type Preview, PreviewPart } from './preview.js';
 import { words } from './words.js';
 import { type Explanation, explain } from '../../../../../messages/src/explanation.js';
 import { AbandonPart, AdoptedRun, RunsOnChain } from './runsOnChain.js';
+import { SendPart } from './send.js';
 
 const OPEN = 'open';
 

@@ -7,6 +7,7 @@ import { formatCents, formatDate, formatMonth, formatSpan } from '../../kit/form
 import { useQuery } from '../../kit/hooks.js';
 import { session } from '../../kit/session.js';
 import { words } from './words.js';
+import { type DocumentRow, listLetters } from './letters.js';
 
 export type Status = ResultOf<'billing_runs'>;
 export type Run = Status['runs'][number];
@@ -46,7 +47,26 @@ export function nameMonth(status: Status, run: Run | undefined): string {
   return isOneMonth ? formatMonth(span.to) : formatSpan(span);
 }
 
-function describeRun(run: Run, bank: ResultOf<'bank_summary'> | undefined): Steps {
+/** A reissue adds documents to a run on a later day. */
+function describeIssues(rows: readonly DocumentRow[]): string {
+  const counts = new Map<string, number>();
+  for (const { date } of rows) counts.set(date, (counts.get(date) ?? 0) + 1);
+  return [...counts]
+    .map(([date, count]) => words().closed({ count, date: formatDate(date) }))
+    .join(' ');
+}
+
+function describeSending(rows: readonly DocumentRow[]): string {
+  const letters = listLetters(rows).filter(({ mail }) => mail !== 'needless');
+  const done = letters.filter(({ mail }) => mail === 'mailed' || mail === 'handedOver').length;
+  return rows.length === 0 ? '' : words().sent({ done, all: letters.length });
+}
+
+function describeRun(
+  run: Run,
+  rows: readonly DocumentRow[],
+  bank: ResultOf<'bank_summary'> | undefined,
+): Steps {
   const totals = words().totals({
     charges: formatCents(run.chargesCents),
     credits: formatCents(-run.creditsCents),
@@ -58,11 +78,8 @@ function describeRun(run: Run, bank: ResultOf<'bank_summary'> | undefined): Step
   }
   const unsent = countUnsent(run);
   const after = {
-    close: createStep(true, words().closed({ count: run.documents, date: formatDate(run.date) })),
-    send: createStep(
-      unsent === 0,
-      words().sent({ done: countSent(run), all: countSent(run) + unsent }),
-    ),
+    close: createStep(true, describeIssues(rows)),
+    send: createStep(unsent === 0, describeSending(rows)),
   };
   if (bank === undefined) return { ...before, ...after, collect: LATER, match: LATER };
   const { toCollect, toPayOut, receivable, payable } = bank;
@@ -104,7 +121,8 @@ function useDataStep({ next }: Status, isWanted: boolean): Step {
 export function useSteps(status: Status, run: Run | undefined): Steps {
   const bank = useQuery('bank_summary', run && { run: run.run });
   const data = useDataStep(status, run === undefined);
-  if (run !== undefined) return describeRun(run, bank.data);
+  const rows = useQuery('billing_documents', run && { run: run.run }).data ?? [];
+  if (run !== undefined) return describeRun(run, rows, bank.data);
   const { next } = status;
   const isWaiting = next !== undefined && !next.isOver;
   return {

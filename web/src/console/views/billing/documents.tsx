@@ -1,4 +1,4 @@
-// The documents of a closed month, and sending them.
+// The documents of a closed month: a row for each member, which opens their history.
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import { Section } from '../../../kit/section.js';
@@ -6,105 +6,18 @@ import { hrefOf } from '../../../source/route.js';
 import { call, download, type ResultOf } from '../../kit/api.js';
 import { Badge, type Column, Table, type Tone } from '../../kit/controls.js';
 import { Explained } from '../../kit/explained.js';
-import { formatCents } from '../../kit/format.js';
+import { formatCents, formatDate } from '../../kit/format.js';
 import { type Action, useAction, useQuery } from '../../kit/hooks.js';
 import { Notice } from '../../kit/notice.js';
 import { Reminded } from '../bank/reminded.js';
-import type { Run } from './checklist.js';
 import { ReissueSheet, type ReissueTarget, reissueWords } from './reissue.js';
 import { useSearch } from './search.js';
 import { words } from './words.js';
+import { type DocumentRow, type Letter, isStanding, listLetters } from './letters.js';
+import { SendReport } from './send.js';
+import { Sheet } from '../../../kit/sheet.js';
 
-type Row = ResultOf<'billing_documents'>[number];
-type Report = ResultOf<'mail_send'>;
-
-function SendReport({ report }: { readonly report: Report | undefined }): JSX.Element | null {
-  if (report === undefined) return null;
-  const missed = report.failed + report.uncertain + report.left;
-  return (
-    <p class={missed > 0 ? 'note alarm' : 'note'} role="status">
-      {words().mailed({ count: report.mailed })}{' '}
-      {missed > 0 && `${words().notMailed({ count: missed })} ${report.error}`}
-    </p>
-  );
-}
-
-async function markRest(run: number): Promise<void> {
-  const unsent = (await call('billing_documents', { run })).filter(
-    (row) => !row.sentMs && row.mail !== 'needless',
-  );
-  if (unsent.length > 0)
-    await call('billing_markSent', { numbers: unsent.map((row) => row.number) });
-}
-
-export function SendPart({ run: { run, mails } }: { readonly run: Run }): JSX.Element {
-  const action = useAction();
-  const [report, setReport] = useState<Report>();
-  const server = useQuery('mail_settings', {}).data;
-  const canMail = server?.settings !== undefined;
-  const toMail = mails.waiting + mails.failed;
-  const send: (includesUncertain: boolean) => Parameters<Action['run']>[0] =
-    (includesUncertain) => async (onProgress) =>
-      setReport(await call('mail_send', { run, includesUncertain }, onProgress));
-  const renderButton = (
-    text: string,
-    work: Parameters<Action['run']>[0],
-    kind?: 'main' | 'download',
-  ) => (
-    <button
-      type="button"
-      class={kind === 'main' ? undefined : 'soft'}
-      data-reads={kind === 'download' || undefined}
-      disabled={action.isBusy}
-      onClick={() => action.run(work)}
-    >
-      {text}
-    </button>
-  );
-  return (
-    <>
-      <div class="actions">
-        {canMail &&
-          toMail > 0 &&
-          renderButton(words().sendMails({ count: toMail }), send(false), 'main')}
-        {canMail &&
-          mails.uncertain > 0 &&
-          renderButton(words().sendUncertain({ count: mails.uncertain }), send(true))}
-        {renderButton(
-          words().downloadAll,
-          (report) => download('billing_zip', { run }, report),
-          'download',
-        )}
-        {canMail &&
-          mails.print > 0 &&
-          renderButton(
-            words().downloadPrint({ count: mails.print }),
-            (onProgress) => download('billing_zip', { run, toPrint: true }, onProgress),
-            'download',
-          )}
-        {mails.print + mails.uncertain + toMail > 0 &&
-          (!canMail || mails.waiting === 0) &&
-          renderButton(words().markAll, () => markRest(run))}
-      </div>
-      <p class="small quiet field">
-        {words().verifierHint}{' '}
-        <a href="../busbar-verify.html" download>
-          {words().verifier}
-        </a>
-      </p>
-      {mails.uncertain > 0 && <p class="note">{words().uncertainHint}</p>}
-      {server && !canMail && toMail > 0 && (
-        <p class="note">
-          {words().noMailServer} <a href={hrefOf('settings')}>{words().toSettings}</a>
-        </p>
-      )}
-      <Notice of={action} />
-      <SendReport report={report} />
-    </>
-  );
-}
-
-const TONES: Partial<Readonly<Record<Row['state'] | Row['mail'], Tone>>> = {
+const TONES: Partial<Readonly<Record<DocumentRow['state'] | DocumentRow['mail'], Tone>>> = {
   paid: 'good',
   mailed: 'good',
   handedOver: 'good',
@@ -113,15 +26,16 @@ const TONES: Partial<Readonly<Record<Row['state'] | Row['mail'], Tone>>> = {
   uncertain: 'alarm',
 };
 
-function describeKind({ side, corrects, cancels, replaces }: Row): string {
+function describeKind({ side, corrects, cancels, replaces }: DocumentRow): string {
   if (cancels !== undefined) return reissueWords().cancels({ number: cancels });
-  if (replaces.length > 0) return reissueWords().replaces({ numbers: replaces.join(', ') });
+  if (replaces.length > 0)
+    return `${words().kinds[side]} · ${reissueWords().replaces({ numbers: replaces.join(', ') })}`;
   return corrects.length > 0
     ? words().corrects({ numbers: corrects.join(', ') })
     : words().kinds[side];
 }
 
-function StateBadge({ state, cancels, cancelledBy }: Row): JSX.Element {
+function StateBadge({ state, cancels, cancelledBy }: DocumentRow): JSX.Element {
   if ((cancels ?? cancelledBy) === undefined)
     return <Badge tone={TONES[state] ?? 'open'}>{words().states[state]}</Badge>;
   return (
@@ -139,103 +53,165 @@ function ReissueReport({ result }: { readonly result: ResultOf<'billing_reissue'
   );
 }
 
-const listColumns = (): Column<Row>[] => [
-  { title: words().number, render: ({ number }) => number, isMinor: true, isCaption: true },
+function PdfButton({
+  number,
+  action,
+}: {
+  readonly number: string;
+  readonly action: Action;
+}): JSX.Element {
+  return (
+    <button
+      type="button"
+      class="plain"
+      aria-label={`${words().pdf} ${number}`}
+      disabled={action.isBusy}
+      data-reads
+      onClick={() => action.run(() => download('billing_pdf', { number }))}
+    >
+      {number}.pdf
+    </button>
+  );
+}
+
+const MailBadge = ({ mail }: Pick<Letter, 'mail'>): JSX.Element => (
+  <Badge tone={TONES[mail] ?? 'open'}>{words().mails[mail]}</Badge>
+);
+
+/** One member's documents, the newest first. Cancelled ones and their cancellations are folded. */
+export function DocumentList({ rows }: { readonly rows: readonly DocumentRow[] }): JSX.Element {
+  const action = useAction();
+  const [report, setReport] = useState<ResultOf<'mail_send'>>();
+  const resend = (number: string): void =>
+    void action.run(async () => setReport(await call('mail_resend', { number })));
+  const [reissue, reissuing] = useReissue();
+  const renderRow = (row: DocumentRow): JSX.Element => (
+    <li key={row.number}>
+      <div>
+        {describeKind(row)} <span class="quiet small">{formatDate(row.date)}</span>
+        <div class="document-links">
+          <PdfButton number={row.number} action={action} />
+          {!['waiting', 'print', 'handedOver'].includes(row.mail) &&
+            row.cancelledBy === undefined && (
+              <button
+                type="button"
+                class="plain"
+                disabled={action.isBusy}
+                onClick={() => resend(row.number)}
+              >
+                {row.mail === 'needless' ? words().sendAnyway : words().again}
+              </button>
+            )}
+          {isStanding(row) && (
+            <button
+              type="button"
+              class="plain"
+              aria-label={`${reissueWords().verb} ${row.number}`}
+              onClick={() => reissue({ number: row.number })}
+            >
+              {reissueWords().short}
+            </button>
+          )}
+        </div>
+        <StateBadge {...row} /> <MailBadge {...row} /> <Reminded level={row.reminderLevel} />
+      </div>
+      <span class="figure">{formatCents(row.grossCents)}</span>
+    </li>
+  );
+  const history = rows.filter((row) => !isStanding(row)).reverse();
+  return (
+    <>
+      <Notice of={action} />
+      <SendReport report={report} />
+      {reissuing}
+      <ul class="rows documents">{rows.filter(isStanding).reverse().map(renderRow)}</ul>
+      {history.length > 0 && (
+        <details>
+          <summary>{words().history({ count: history.length })}</summary>
+          <ul class="rows documents">{history.map(renderRow)}</ul>
+        </details>
+      )}
+    </>
+  );
+}
+
+/** Returns a function that opens the dialog, and the dialog or its result. */
+function useReissue(): [(target: ReissueTarget) => void, JSX.Element | undefined] {
+  const [target, setTarget] = useState<ReissueTarget>();
+  const [result, setResult] = useState<ResultOf<'billing_reissue'>>();
+  const close = (): void => setTarget(undefined);
+  const sheet = target && <ReissueSheet target={target} onDone={setResult} onClose={close} />;
+  return [setTarget, sheet ?? (result && <ReissueReport result={result} />)];
+}
+
+const listColumns = (action: Action, open: (member: number) => void): Column<Letter>[] => [
   {
     title: words().member,
     render: ({ member, name }) => (
-      <a href={hrefOf('members', [String(member)])}>
+      <button type="button" class="plain document-member" data-reads onClick={() => open(member)}>
         <bdi>{name}</bdi>
-      </a>
+      </button>
     ),
   },
   {
-    title: words().kind,
+    title: words().documents,
     isMinor: true,
-    isCaption: true,
-    render: describeKind,
+    render: ({ documents }) => (
+      <div class="document-links">
+        {documents.filter(isStanding).map(({ number }) => (
+          <PdfButton key={number} number={number} action={action} />
+        ))}
+      </div>
+    ),
   },
   { title: words().total, render: (row) => formatCents(row.grossCents), isNumber: true },
   {
     title: words().state,
-    render: (row) => (
+    render: ({ state, reminderLevel }) => (
       <>
-        <StateBadge {...row} /> <Reminded level={row.reminderLevel} />
+        <Badge tone={TONES[state] ?? 'open'}>{words().states[state]}</Badge>{' '}
+        <Reminded level={reminderLevel} />
       </>
     ),
   },
-  {
-    title: words().delivery,
-    isMinor: true,
-    render: ({ mail }) => <Badge tone={TONES[mail] ?? 'open'}>{words().mails[mail]}</Badge>,
-  },
+  { title: words().delivery, isMinor: true, render: MailBadge },
 ];
 
 export function Documents({ run }: { readonly run: number }): JSX.Element {
   const query = useQuery('billing_documents', { run });
   const action = useAction();
-  const [report, setReport] = useState<Report>();
-  const [target, setTarget] = useState<ReissueTarget>();
-  const [reissued, setReissued] = useState<ResultOf<'billing_reissue'>>();
-  const [rows, search] = useSearch(query.data ?? [], (row) => `${row.name} ${row.number}`);
-  const resend = async (number: string) => setReport(await call('mail_resend', { number }));
-  const renderButtons = ({ number, mail, cancels, cancelledBy }: Row): JSX.Element => (
-    <div class="document-actions">
-      <button
-        type="button"
-        class="soft"
-        aria-label={`${words().pdf} ${number}`}
-        disabled={action.isBusy}
-        data-reads
-        onClick={() => action.run(() => download('billing_pdf', { number }))}
-      >
-        {words().pdf}
-      </button>
-      {['mailed', 'failed', 'uncertain'].includes(mail) && (
-        <button
-          type="button"
-          class="soft"
-          disabled={action.isBusy}
-          onClick={() => action.run(() => resend(number))}
-        >
-          {words().again}
-        </button>
-      )}
-      {(cancels ?? cancelledBy) === undefined && (
-        <button
-          type="button"
-          class="soft"
-          aria-label={`${reissueWords().verb} ${number}`}
-          onClick={() => setTarget({ number })}
-        >
-          {reissueWords().short}
-        </button>
-      )}
-    </div>
+  const [member, open] = useState<number>();
+  const [reissue, reissuing] = useReissue();
+  const all = listLetters(query.data ?? []);
+  const [rows, search] = useSearch(all, ({ name, documents }) =>
+    [name, ...documents.map(({ number }) => number)].join(' '),
   );
+  const opened = all.find((letter) => letter.member === member);
   return (
     <Section title={words().documents} aside={search}>
       <Notice of={query.data === undefined ? query : action} />
-      <SendReport report={report} />
-      {reissued && <ReissueReport result={reissued} />}
+      {reissuing}
       {query.data && (
         <Table
           label={words().documents}
           rows={rows}
-          columns={[...listColumns(), { title: words().pdf, render: renderButtons }]}
-          findKey={({ number }) => number}
+          columns={listColumns(action, open)}
+          findKey={(row) => row.member}
           empty={words().nobody}
         />
       )}
       {rows.length > 0 && (
         <div class="actions">
-          <button type="button" class="soft" onClick={() => setTarget({ run })}>
+          <button type="button" class="soft" onClick={() => reissue({ run })}>
             {reissueWords().ofRun}
           </button>
         </div>
       )}
-      {target && (
-        <ReissueSheet target={target} onDone={setReissued} onClose={() => setTarget(undefined)} />
+      {opened && (
+        <Sheet title={opened.name} onClose={() => open(undefined)}>
+          <DocumentList rows={opened.documents} />
+          <a href={hrefOf('members', [String(opened.member)])}>{words().toMember}</a>
+        </Sheet>
       )}
     </Section>
   );

@@ -66,8 +66,10 @@ interface ReissueProps {
   readonly onClose: () => void;
 }
 
-export function ReissueSheet({ target, onDone, onClose }: ReissueProps): JSX.Element {
+export function ReissueSheet({ target: given, onDone, onClose }: ReissueProps): JSX.Element {
   const words = reissueWords();
+  const [includesUnchanged, include] = useState(false);
+  const target = { ...given, includesUnchanged };
   const query = useQuery('billing_previewReissue', target);
   const { data } = query;
   const [onlyCancels, setOnlyCancels] = useState(false);
@@ -89,7 +91,7 @@ export function ReissueSheet({ target, onDone, onClose }: ReissueProps): JSX.Ele
     <FormSheet
       title={title}
       verb={onlyCancels ? words.cancelOnly : words.verb}
-      isDisabled={data === undefined}
+      isDisabled={!data?.rows.length}
       onSubmit={submit}
       onClose={onClose}
     >
@@ -109,13 +111,23 @@ export function ReissueSheet({ target, onDone, onClose }: ReissueProps): JSX.Ele
               {words.only}
             </label>
           )}
+          {(includesUnchanged || data.unchanged > 0) && (
+            <label class="switch field">
+              <input
+                type="checkbox"
+                checked={includesUnchanged}
+                onChange={() => include(!includesUnchanged)}
+              />
+              {words.unchanged}
+            </label>
+          )}
           <div class="long-table reissue-amounts">
             <Table
               label={words.amounts}
               rows={onlyCancels ? data.rows.map((row) => ({ ...row, newCents: 0n })) : data.rows}
               columns={listColumns()}
               findKey={({ member }) => String(member)}
-              empty=""
+              empty={words.nothingChanges}
             />
           </div>
         </>

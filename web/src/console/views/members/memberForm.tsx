@@ -22,6 +22,7 @@ type Draft = PointForm & { readonly slot: number };
 
 export const NEW_POINT: PointForm = {
   id: '',
+  name: '',
   direction: 'consumption',
   from: '',
   to: '',
@@ -35,6 +36,7 @@ const createDraft = (point: Page['points'][number], slot: number): Draft => ({
   slot,
   row: point.row,
   id: point.id,
+  name: point.name,
   direction: point.direction,
   from: point.from ?? '',
   to: point.to ?? '',
@@ -63,6 +65,7 @@ function PointFields({ draft, onRemove }: { draft: Draft; onRemove: () => void }
       <div class="fields">
         {draft.row === undefined && <Input {...bind('id')} />}
         {draft.row === undefined && <Select {...bind('direction')} options={directions} />}
+        <Input {...bind('name')} label={words().pointName} />
         <Input {...bind('from')} type="date" />
         <Input {...bind('to')} type="date" />
       </div>

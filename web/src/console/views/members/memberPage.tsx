@@ -101,8 +101,16 @@ function Details({ page, open }: PartProps): JSX.Element {
 
 function Points({ points }: Pick<Page, 'points'>): JSX.Element {
   const { fields, directions } = memberWords();
-  const describe = ({ direction, from, to, factor, fraction }: Page['points'][number]): string =>
+  const describe = ({
+    name,
+    direction,
+    from,
+    to,
+    factor,
+    fraction,
+  }: Page['points'][number]): string =>
     [
+      name,
       directions[direction],
       from && `${fields.from} ${formatDate(from)}`,
       to && `${fields.to} ${formatDate(to)}`,
