@@ -87,7 +87,11 @@ async function start(t: TestContext, hasFee = true) {
   });
   const member = (id: number) => findMember(register, id) ?? assert.fail();
   return {
-    ...{ community, register, office, edit, call },
+    community,
+    register,
+    office,
+    edit,
+    call,
     close(day = '2025-01-01') {
       community.import(
         ...MEMBERS.flat().map((point) => ({ day, point, kwh: { 12: KWH[point] ?? '100' } })),
@@ -121,7 +125,19 @@ test('ten members with a yearly fee get ten mails, and one bank transaction each
   const [point] = listMemberPoints(register, 1);
   await call('members_save', {
     id: 1,
-    points: [{ row: point?.row, id: '1C', direction: 'consumption', from: '', to: '', factor: '', fraction: '', rank: '', name: 'Heat pump' }],
+    points: [
+      {
+        row: point?.row,
+        id: '1C',
+        direction: 'consumption',
+        from: '',
+        to: '',
+        factor: '',
+        fraction: '',
+        rank: '',
+        name: 'Heat pump',
+      },
+    ],
   });
   await call('mail_setTexts', { language: 'en', opening: 'Hello {name}!' });
   await assert.rejects(call('mail_setTexts', { language: 'en', subject: '{Name}' }), {

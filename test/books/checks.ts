@@ -89,8 +89,8 @@ export async function checkAccounts(books: Books): Promise<void> {
     assert.equal(readSum(books, 'ledger_lines WHERE account = ?', account), 0n, account);
   const items = await books.site.call('bank_items', {});
   if ((await books.site.call('billing_schedule', {})).billsByMember) {
-    const balances =
-      "(SELECT sum(cents) AS cents FROM ledger_lines WHERE account GLOB 'member:*' GROUP BY account)";
+    const balances = `(SELECT sum(cents) AS cents FROM ledger_lines
+      WHERE account GLOB 'member:*' GROUP BY account)`;
     const { receivable } = await books.site.call('bank_summary', {});
     assert.equal(
       receivable.cents,

@@ -23,7 +23,7 @@ export interface OrderDetails {
 export interface Order {
   readonly endToEndId: string;
   readonly batch: number;
-  /** The document or requested payout after which it is named. It may settle more (orderParts.ts). */
+  /** The item after which it is named. It may settle more (orderParts.ts). */
   readonly item: string;
   readonly member: number;
   /** Positive for a direct debit. */

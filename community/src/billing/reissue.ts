@@ -13,7 +13,7 @@ import { listDocumentRuns, selectDocumentRun } from '../invoices/runTable.js';
 import { chooseKindOfRun } from '../kinds/choose.js';
 import type { PreparedReissue, Reader } from '../kinds/kind.js';
 import { findToday, readCommunity } from '../register/community.js';
-import { type Member } from '../register/members.js';
+import type { Member } from '../register/members.js';
 import { checkDate } from '../register/trustedDate.js';
 import { explainFinding } from '../sharing/days.js';
 import { holdBooks } from '../sharing/lock.js';
@@ -141,7 +141,7 @@ const createRow = (
   newCents: sumOf(reissued.map(({ grossCents }) => grossCents)),
 });
 
-/** Leaves out the energy, and each document of fees, that would come out the same. In a rehearsal. */
+/** Leaves out what would come out the same. The caller rolls the trial back. */
 function dropUnchanged(trial: Reissuing, one: Case): Case {
   const isChanged = (part: Case): boolean => {
     const { originals, reissued } = reissueCase(trial, part);

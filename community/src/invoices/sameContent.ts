@@ -3,7 +3,7 @@ import { isDeepStrictEqual } from 'node:util';
 import type { BillingDocument } from '../../../bills/src/document/model.js';
 import { encodeSorted } from '../../../bills/src/document/seal.js';
 
-/** The parties, and the sum of each kind of line and VAT, so that a correction counts with its invoice. */
+/** The parties, and sums of like lines and VAT, so that a correction counts with its invoice. */
 function summarise(documents: readonly BillingDocument[]): Map<string, bigint> {
   const sums = new Map<string, bigint>();
   const add = (amount: bigint, ...facts: unknown[]): void => {

@@ -84,7 +84,7 @@ interface Owed {
   readonly cents: bigint;
 }
 
-/** What views add up as owed by and to members: with `billsByMember` their balances, else the items. */
+/** What views add up as owed: with `billsByMember` the members' balances, else the items. */
 export function listOwed(register: Register, items: readonly Owed[]): readonly Owed[] {
   if (!readSchedule(register).billsByMember) return items;
   const sums = new Map<number, bigint>();

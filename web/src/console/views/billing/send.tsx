@@ -35,6 +35,15 @@ async function markRest(run: number): Promise<void> {
     await call('billing_markSent', { numbers: unsent.map((row) => row.number) });
 }
 
+const VerifierLink = (): JSX.Element => (
+  <p class="small quiet field">
+    {words().verifierHint}{' '}
+    <a href="../busbar-verify.html" download>
+      {words().verifier}
+    </a>
+  </p>
+);
+
 export function SendPart({ run: { run, mails } }: { readonly run: Run }): JSX.Element {
   const action = useAction();
   const [report, setReport] = useState<Report>();
@@ -89,12 +98,7 @@ export function SendPart({ run: { run, mails } }: { readonly run: Run }): JSX.El
           renderButton(words().markAll, () => markRest(run))}
         {canMail && <MailTexts />}
       </div>
-      <p class="small quiet field">
-        {words().verifierHint}{' '}
-        <a href="../busbar-verify.html" download>
-          {words().verifier}
-        </a>
-      </p>
+      <VerifierLink />
       {mails.uncertain > 0 && <p class="note">{words().uncertainHint}</p>}
       {server && !canMail && toMail > 0 && (
         <p class="note">

@@ -17,14 +17,23 @@ export function Schedule(): JSX.Element | null {
   if (data === undefined) return null;
   const text = words().schedule;
   const isSharing = session.value?.isSharing === true;
-  const save = ({ period, firstDay, numberPattern, nextCount, asks }: Values): Promise<void> => {
+  const save = ({
+    period,
+    firstDay,
+    numberPattern,
+    nextCount,
+    asks,
+    byMember,
+  }: Values): Promise<void> => {
     const asksBeforeImport = asks !== undefined;
+    const billsByMember = byMember !== undefined;
     const months = PERIODS[period as Period];
     return call('billing_setSchedule', {
       ...(months !== data.months && { months }),
       ...(firstDay !== undefined && firstDay !== data.firstDay && { firstDay }),
       ...(numberPattern !== data.numberPattern && { numberPattern }),
       ...(isSharing && asksBeforeImport !== data.asksBeforeImport && { asksBeforeImport }),
+      ...(billsByMember !== data.billsByMember && { billsByMember }),
       ...(nextCount && { nextCount: Number(nextCount) }),
     });
   };
@@ -52,6 +61,10 @@ export function Schedule(): JSX.Element | null {
         <Field label={text.nextCount} hint={text.nextCountHint}>
           <input key={data.nextNumber} name="nextCount" type="number" min={1} />
         </Field>
+        <label class="switch field">
+          <input type="checkbox" name="byMember" defaultChecked={data.billsByMember} />
+          {text.billsByMember}
+        </label>
         {isSharing && (
           <label class="switch field">
             <input type="checkbox" name="asks" defaultChecked={data.asksBeforeImport} />
