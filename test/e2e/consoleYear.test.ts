@@ -233,20 +233,22 @@ step('April: a missing address is questioned, and the first quarter is billed', 
   await showPreview();
   await fill({ 'Date of the invoices': '2025-04-01' });
   await closeRun();
-  await see(/^12 documents issued on (1 Apr|Apr 1,) 2025/);
+  await see(/^7 documents issued on (1 Apr|Apr 1,) 2025/);
   await see(nameMember(1), findRow('RE20250118'));
   await handOver();
   await checkFit('closed run');
-  await ui.seeOnPhone(/^RE20250118$/);
-  await ui.seeOnPhone(/^Self-billing note$/);
+  await press(nameMember(1));
+  await see(/^Self-billing note/, findDialog());
+  await checkFit('documents of a member');
+  await ui.page.keyboard.press('Escape');
 
   // 90 days at 0.26 or 0.20, the year's fee of 36.50, and 3.65 for each point.
   const usual = 23_40n + 40_15n;
-  const cents = { 1: usual + 3_65n, 2: usual, 3: usual, 4: 18_00n + 40_15n, 5: usual };
+  const cents = { 2: usual, 3: usual, 4: 18_00n + 40_15n, 5: usual };
   const { orders } = await sendFile('debit', cents);
-  await sendFile('payout', { 1: -72_00n });
+  await sendFile('payout', { 1: usual + 3_65n - 72_00n });
   await dropAtBank('status.xml', bank.reject(orders.filter(isOf(4)), 'MS03'));
-  await seeFigure('Rejected, so open again', '2');
+  await seeFigure('Rejected, so open again', '1');
   await press('Orders');
   await see('rejected', findRow(nameMember(4)));
   await checkFit('orders');
@@ -254,7 +256,7 @@ step('April: a missing address is questioned, and the first quarter is billed', 
 
 step('a return suspends a mandate until there is a new IBAN; a debtor is reminded', async () => {
   await comeBackOn('2025-04-30');
-  const order = bank.executed.filter(isOf(3)).find(({ cents }) => cents === 23_40n);
+  const order = bank.executed.find(isOf(3));
   bank.sendBack(order ?? assert.fail('no debit'), 'AC04', { chargeCents: 3_00n, hasId: false });
   await readStatement();
   await press('Reminders');
@@ -272,7 +274,7 @@ step('a return suspends a mandate until there is a new IBAN; a debtor is reminde
   await checkFit('member with a return');
   await editMember(3, { IBAN: NEW_IBAN });
   await seeFigure('Direct debits', 'active');
-  const { xml, orders } = await sendFile('debit', { 3: 23_40n, 4: 58_15n });
+  const { xml, orders } = await sendFile('debit', { 3: 63_55n, 4: 58_15n });
   assert.equal(orders.find(isOf(3))?.iban, NEW_IBAN);
   assert.match(xml, /<AmdmntInd>true<.*SMNDA/s);
 });
@@ -283,7 +285,7 @@ step('June: a skipped statement is noticed, and a transfer is split by hand', as
   bank.book({ cents: 50_00n, name: 'A relative', iban: createIban(50), text: 'For both' });
   await dropAtBank('third.xml', bank.writeStatement());
   await see('A statement is missing between');
-  await see('It changed the balance by €81.55.');
+  await see('It changed the balance by €121.70.');
   await checkFit('skipped statement');
   await dropAtBank('second.xml', skipped);
   await seeAgreement();
@@ -310,7 +312,7 @@ step('June: a skipped statement is noticed, and a transfer is split by hand', as
   await seeFigure('Members owe', '€16.50');
 });
 
-step('a member moves and cannot be erased yet; VAT, a free line and netting', async () => {
+step('a member moves and cannot be erased yet; VAT and a free line', async () => {
   await openMember(nameMember(5));
   await press('Moves out');
   const successor = { 'Who takes over': 'new', 'Name of the new member': nameMember(7) };
@@ -333,7 +335,6 @@ step('a member moves and cannot be erased yet; VAT, a free line and netting', as
 
   await goTo('Bank');
   await press('Files');
-  await ui.page.getByLabel('Net invoices and self-billing notes').click();
   await ui.page.locator('.bank-netting :checked:enabled').waitFor();
   await checkFit('files');
 });
@@ -354,7 +355,7 @@ step('July: a price in cents is questioned, and a wrong one cancelled and reissu
   await correctPrice('0.17');
   await showPreview();
   await closeRun();
-  await see('€25.48', findRow(nameMember(2)));
+  await see('€37.48', findRow(nameMember(2)));
   await handOver();
 
   await correctPrice('0.16');
@@ -364,8 +365,11 @@ step('July: a price in cents is questioned, and a wrong one cancelled and reissu
   await press('Cancel and reissue the run');
   await see('€36.57', findRow(nameMember(2), findDialog()));
   await submit('Cancel and reissue', { Reason: 'The price is 0.16' });
-  await see(/^replaces RE2025/, findRow(nameMember(2)).filter({ hasText: '€24.57' }));
-  await see('Cancelled', findRow(nameMember(2)).filter({ hasText: '€25.48' }));
+  await see('€36.57', findRow(nameMember(2)));
+  await press(nameMember(2));
+  await see(/^Invoice · replaces RE2025/, findDialog());
+  await see('Cancelled documents and cancellations (2)');
+  await ui.page.keyboard.press('Escape');
   await handOver();
   await checkFit('reissued run');
 
@@ -489,7 +493,9 @@ step('an auditor reads the energy, the reports and the journal, and changes noth
   await goTo('Invoices');
   await fill({ Month: '4' });
   await see('RE20260001');
-  assert.deepEqual(await ui.listControls(), [['Download all PDFs', 'PDF'], 1]);
+  const [offered, inputs] = await ui.listControls();
+  const actions = offered.filter((text) => !/(\.pdf|\d)$/.test(text));
+  assert.deepEqual([actions, inputs], [['Download all PDFs'], 1]);
   await checkFit('invoices of an auditor');
   await goTo('Settings');
   await see('Number pattern');
