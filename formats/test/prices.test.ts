@@ -225,9 +225,38 @@ test('the operator chooses among columns, areas and orders of dates', () => {
   const slashes = createTable('start;EUR/kWh').replaceAll('2026-06-15', '06/07/2026');
   assert.throws(() => read(slashes), /--dates dmy/);
   assert.equal(findStart(read(slashes, { dates: 'mdy' })), '2026-06-07T10:00:00Z');
-  assert.throws(() => read(createTable('Interval end;EUR/kWh')), /expected the start time/);
   assert.throws(
     () => read('start;EUR/kWh\nnoon;1\n2026-06-15 13:00;2'),
     /:2: "noon" is not a time/,
+  );
+});
+
+test('times are ends where whole days, a title or the operator say so', () => {
+  const createDay = (day: string, hours: readonly number[]): string =>
+    `time;ct/kWh\n${hours.map((hour, i) => `${day} ${hour}:00;${i + 1}\n`).join('')}`;
+  const hours = Array.from({ length: 24 }, (_, i) => i + 1);
+  for (const [day, ends, start] of [
+    ['2026-06-15', hours, '2026-06-14T22:00:00Z'],
+    ['2026-06-15', hours.with(23, 0), '2026-06-14T22:00:00Z'],
+    ['2026-03-29', hours.toSpliced(1, 1), '2026-03-28T23:00:00Z'],
+    ['2026-03-29', hours.toSpliced(2, 1), '2026-03-28T23:00:00Z'],
+    ['2026-10-25', hours.toSpliced(2, 0, 2), '2026-10-24T22:00:00Z'],
+    ['2026-10-25', hours.toSpliced(2, 0, 3), '2026-10-24T22:00:00Z'],
+  ] as const) {
+    const series = read(createDay(day, ends));
+    assert.deepEqual([findStart(series), series.parts.length], [start, 1]);
+    assert.deepEqual(
+      listPrices(series),
+      ends.map((_, i) => String((i + 1) / 100)),
+    );
+  }
+  assert.equal(findStart(read(createTable('Hour ending;ct/kWh'))), '2026-06-15T09:00:00Z');
+  assert.equal(
+    findStart(read(createTable('time;ct/kWh'), { stamps: 'end' })),
+    '2026-06-15T09:00:00Z',
+  );
+  assert.equal(
+    findStart(read(createDay('2026-06-15', hours), { stamps: 'start' })),
+    '2026-06-14T23:00:00Z',
   );
 });

@@ -75,7 +75,12 @@ for (const [titles, cells, doubts, answer] of [
     ['quantity!'],
     { columns: columnsOption('load=Restverbrauch (kWh)') },
   ],
-  ['load kWh;Oddane', '1;0,5', ['column?'], { columns: columnsOption('load=load kWh') }],
+  [
+    'load kWh;Nachts kWh',
+    '1;0,5',
+    ['column?'],
+    { columns: columnsOption('load=load kWh+Nachts kWh') },
+  ],
   ['load kWh;Customer number;Temperature', '1;4711;20', [], {}],
 ] as const)
   test(`"${titles}" leaves open: ${doubts.join() || 'nothing'}`, () => {
@@ -259,14 +264,14 @@ test('a long file name is no reason to refuse a table', () => {
 });
 
 test('two unknown titles become one household once they have opposite directions', () => {
-  const bytes = Buffer.from(createTable('Pobrane (kWh);Oddane (kWh)', '1;2'));
+  const bytes = Buffer.from(createTable('Rein (kWh);Raus (kWh)', '1;2'));
   const { mapping } = inspectTable('a.csv', bytes);
   const listPoints = (options: DataOptions) =>
     inspectTable('a.csv', bytes, { mapping, ...options }).totals.map(({ point }) => point);
-  assert.deepEqual(listPoints({}), ['Pobrane', 'Oddane']);
+  assert.deepEqual(listPoints({}), ['Rein', 'Raus']);
   Object.assign(mapping.columns[2] ?? {}, { holds: 'generation' });
   assert.deepEqual(listPoints({}), ['a', 'a']);
-  assert.deepEqual(listPoints({ findDirection: () => 'consumption' }), ['Pobrane', 'Oddane']);
+  assert.deepEqual(listPoints({ findDirection: () => 'consumption' }), ['Rein', 'Raus']);
 });
 
 test('the first interval of summer time may start at 02:00, unless another has its place', () => {

@@ -96,6 +96,9 @@ step('an unknown file is mapped once, and another of its layout follows', async 
 
   await see('Consumption 9.600 kWh', find('may.zip/first.csv'));
   await see('Consumption 19.200 kWh', find('second.csv'));
+  assert.deepEqual(await listImported(), ['may.zip/first.csv']);
+  await inspect('preview');
+  await press('Import the file');
   await see('Town <portal> · Values: 96 new', find('second.csv'));
   assert.deepEqual(await listImported(), ['second.csv', 'may.zip/first.csv']);
 });
@@ -103,6 +106,7 @@ step('an unknown file is mapped once, and another of its layout follows', async 
 step('a later file of that layout needs no answer, and can be read differently', async () => {
   await drop({ 'third.csv': formatPortal(8, 50) });
   await see('Consumption 4.800 kWh', find('third.csv'));
+  await press('Import the file');
   await see('Imported', find('third.csv'));
   const dialog = await MappingDialog.open(view.page, 'third.csv');
   await dialog.set({ 'Multiply the numbers by': '2,5' });
@@ -190,6 +194,24 @@ step('an import is withdrawn, and a profile downloaded and deleted', async () =>
   await press('Delete: Town <portal>');
   await view.submit('Delete');
   assert.deepEqual(await site.call('data_profiles', {}), []);
+});
+
+step('a member list is sent to its view, imported there and withdrawn', async () => {
+  const list = { 'list.csv': 'Name;Town;Mail\nMember 99;Linz;member99@example.org\n' };
+  const count = async (): Promise<number> => (await site.call('members_list', {})).length;
+  await drop(list);
+  await see('This file looks like a member list.', find('list.csv'));
+  await find('list.csv').getByRole('link').click();
+  await see('Import a member list');
+  await drop(list);
+  await press('Import');
+  await view.page.getByRole('link', { name: 'Member 99' }).waitFor();
+  await view.page.goBack();
+  await see('1 new, 0 changed');
+  await inspect('last list');
+  await press('Withdraw the list');
+  await view.submit('Withdraw the list');
+  assert.equal(await count(), files.MEMBERS);
 });
 
 step('the questions can be turned off', async () => {

@@ -104,6 +104,7 @@ export class ConsolePage {
   readonly importReport = async (name: string, text: string): Promise<void> => {
     await this.goTo('Meter data');
     await this.drop(/grid operator’s files/, name, text);
+    await this.press('Import the file');
     await this.see('Imported', this.page.getByRole('listitem').filter({ hasText: name }));
   };
 

@@ -44,7 +44,7 @@ test('a German console explains tariff and price files', { skip: noBrowser }, as
 
   const weekly = 'buy = "0.12"\nfees = [{ name = "Membership", per = "week", amount = "20" }]';
   await page
-    .locator('details input[type=file]')
+    .locator('input[type=file]')
     .setInputFiles(createFile('weekly.toml', createTariff(weekly)));
   assert.equal(
     await page.getByText(/Verwenden Sie einen dieser Werte/).innerText(),

@@ -118,7 +118,7 @@ function runBills(path: string, options: BillsOptions): void {
 }
 
 function run(path: string, { season, json, ...options }: Options): void {
-  const data = readData(path, season, options);
+  const data = readData(path, season, { ...options, guesses: 'layout' });
   const understood = understoodOf(data);
   const files = data.files.map(describeFile);
   if (json === true) return printJson({ ...understood, files });

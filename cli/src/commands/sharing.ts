@@ -42,6 +42,9 @@ function addIndexOptions(command: Command): void {
     .option('--unit <unit>', "the file's unit, such as EUR/MWh or ct/kWh")
     .option('--timezone <zone>', 'zone of times without an offset, such as UTC')
     .addOption(dates.choices(['dmy', 'mdy']))
+    .addOption(
+      new Option('--stamps <mark>', 'what the time of a row marks').choices(['start', 'end']),
+    )
     .option('--rate <rate>', "what 1 of the file's currency is worth in the community's")
     .option('--correct', 'replace published prices of days that are not closed')
     .option('--allow-unusual-prices', 'publish although the preview has doubts')

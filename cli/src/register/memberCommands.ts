@@ -30,11 +30,8 @@ import {
   locateBackupErasures,
 } from '../../../community/src/register/erasureList.js';
 import { describeMember, exportMember } from '../../../community/src/office/exportMember.js';
-import {
-  checkRegister,
-  type MemberImport,
-  mergeMembers,
-} from '../../../community/src/register/importMembers.js';
+import { checkRegister, type MemberImport } from '../../../community/src/register/importMembers.js';
+import { applyList } from '../../../community/src/office/memberLists.js';
 import { saveMapping } from '../../../community/src/register/listColumns.js';
 import {
   type ListOptions,
@@ -99,13 +96,13 @@ export async function runMemberImport(file: string, options: ImportOptions): Pro
   const merge = (register: Register) =>
     register.transact(() => {
       const { asksBeforeImport } = readSchedule(register);
-      const preview = register.rehearse(() => mergeMembers(register, list));
+      const preview = register.rehearse(() => applyList(register, list));
       const passed = asksBeforeImport ? 0 : list.doubts.length;
       const isAccepted = preview.warnings.length === passed || options.yes === true;
       const imported = preview.errors.length === 0 && isAccepted && options.dryRun !== true;
       const isChosen = options.column !== undefined && (asksBeforeImport || list.isRemembered);
       if (imported && (options.remember ?? isChosen)) saveMapping(register, list);
-      return { imported, ...(imported ? mergeMembers(register, list) : preview) };
+      return { imported, ...(imported ? applyList(register, list) : preview) };
     });
   const result = await useRegister(options.dir, merge, { create: true });
   if (options.json === true)

@@ -72,6 +72,7 @@ const DETAILS: Readonly<Record<Exclude<Action, 'unknown'>, RegExp>> = {
   mandate_resume: /^member (?<member>\d+)$/,
   members_save: /^member (?:new|(?<member>\d+)): (?<fields>(?:\w+, )*)(?<points>\d+) points$/,
   members_moveOut: /^member (?<member>\d+) until (?<day>.+)$/,
+  members_withdrawList: /^$/,
   members_importList: /^(?<payment>with|without) payment details$/,
   members_setSupplier: /^member (?<member>\d+)$/,
   members_issueLink: /^member (?<member>\d+)$/,

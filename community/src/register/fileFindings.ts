@@ -4,7 +4,7 @@ import { readClock } from '../../../bills/src/calendar.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { MINUTE_MS } from '../../../core/src/time.js';
 import type { IntervalFile, IntervalSeries } from '../../../formats/src/intervals/series.js';
-import { findPointFault } from '../../../formats/src/table/pointNumber.js';
+import { findPointFault, hasSeveralPoints } from '../../../formats/src/table/pointNumber.js';
 import { type Explanation, explain } from '../../../messages/src/explanation.js';
 import { readCommunity } from './community.js';
 import type { Register } from './database.js';
@@ -105,6 +105,10 @@ export function listPointFindings(
       const why = explain('errors.meterImport.whoseFile', { name: point, naming, isContested });
       const asks = isContested ? 'always' : 'bySetting';
       return [{ kind: 'point', why, options: ['--point NUMBER'], asks }];
+    }
+    if (isUnheld && keepUnknown && hasSeveralPoints(point)) {
+      const why = explain('errors.meterImport.severalPoints', { point });
+      return [{ kind: 'point', why, options: ['--point NUMBER'], asks: 'always' }];
     }
     const why = findPointFault(point, country);
     const asks = isUnheld && keepUnknown ? 'bySetting' : 'never';

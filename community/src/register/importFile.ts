@@ -81,7 +81,7 @@ export interface FileImportOptions extends ImportAnswers {
   /** What else the file was read with. */
   readonly choices?: Pick<
     SourceReading,
-    'point' | 'sheet' | 'profile' | 'isConfirmed' | 'asReleased'
+    'point' | 'sheet' | 'profile' | 'isConfirmed' | 'asReleased' | 'readsLongCodes'
   >;
   /** The operator has said how to read the file, so other values than before are no surprise. */
   readonly isDirected?: boolean;

@@ -47,6 +47,7 @@ export interface MemberImport extends Findings {
 interface Person {
   readonly line: number;
   details: Partial<MemberDetails>;
+  holder?: string | undefined;
   /** Of the row that gave the address. */
   addressCells: ListEntry['addressCells'];
   readonly points: (ListedPoint & { readonly line: number })[];
@@ -120,6 +121,11 @@ function groupRows(
       people.push(person);
     }
     if (!person.details.address) person.addressCells = addressCells;
+    person.holder ??= entry.holder;
+    if (entry.holder && normaliseName(entry.holder) !== normaliseName(person.holder))
+      warnings.push(
+        explainInLine(line, explain('errors.members.otherHolder', { name: person.holder ?? '' })),
+      );
     person.details = { ...person.details, ...details };
     person.points.push(...points.map((point) => ({ ...point, line })));
   }
@@ -231,8 +237,12 @@ export function checkRegister(register: Register): Findings {
   };
 }
 
-/** Call it inside `rehearse`, or inside `transact` and throw if there are errors. */
-export function mergeMembers(register: Register, list: MemberList): MemberImport {
+/** The register's part of `applyList`. `changeHolder` returns whether the holder was another. */
+export function mergeMembers(
+  register: Register,
+  list: MemberList,
+  changeHolder: (member: Member, name: string) => boolean = () => false,
+): MemberImport {
   const [warnings, errors] = [[...list.warnings, ...list.doubts], [...list.errors]];
   const omissions = new Omissions();
   const people = groupRows(list.entries, { warnings, errors }, omissions);
@@ -265,7 +275,8 @@ export function mergeMembers(register: Register, list: MemberList): MemberImport
     if (fields.length > 0) updateMember(register, member);
     const points = planPoints(register, person, member.id);
     for (const plan of points) plans.push(plan);
-    const changes = old && points.length > 0 ? [...fields, 'points'] : fields;
+    const changes: string[] = old && points.length > 0 ? [...fields, 'points'] : fields;
+    if (person.holder && changeHolder(member, person.holder) && old) changes.push('holder');
     const status = old === undefined ? 'new' : changes.length > 0 ? 'changed' : 'unchanged';
     return { number: member.number, name: member.name, status, changes };
   };

@@ -2,6 +2,7 @@
 import type { Register } from './database.js';
 import { addErasedLayouts } from './erasedLayouts.js';
 import type { RegisterExtension } from './extension.js';
+import { findLastClosedDay } from './memberFacts.js';
 import type { Member } from './members.js';
 import { listMemberPoints, normalisePoint } from './points.js';
 import {
@@ -31,6 +32,9 @@ CREATE TABLE night_generation (
 ) STRICT;
 CREATE TABLE revised_days (day INTEGER PRIMARY KEY, run INTEGER NOT NULL) STRICT;
 `;
+
+/** Holds members' details from before and after the last list, so that it can be withdrawn. */
+export const LAST_LIST_META = 'lastMemberList';
 
 /** A shorter part of a name, such as "van", would match titles by chance. */
 const MIN_NAME_PART_CHARS = 4;
@@ -93,6 +97,7 @@ function eraseProfiles(register: Register, mentions: (value: object) => boolean)
 function eraseMember(register: Register, member: Member): string[] {
   const mentions = createMentionTest(register, member);
   eraseProfiles(register, mentions);
+  register.run('DELETE FROM meta WHERE name = ?', LAST_LIST_META);
   for (const source of listSources(register)) {
     const { profile, mapping, point, sheet } = parseReading(source);
     const forgetProfile = "UPDATE sources SET reading = json_remove(reading, '$.profile')";
@@ -118,6 +123,11 @@ export const IMPORT_TABLES: RegisterExtension = {
   migrations: [FIRST_SCHEMA],
   eraseMember,
   applyRetention(register, { valuesBeforeDay }) {
+    register.run(
+      "DELETE FROM meta WHERE name = ? AND coalesce(value ->> 'closedDay', -1) < ?",
+      LAST_LIST_META,
+      findLastClosedDay(register),
+    );
     dropWithdrawn(register, 'firstDay < ?', valuesBeforeDay);
     register.run('DELETE FROM revised_days WHERE day < ?', valuesBeforeDay);
     register.run(

@@ -23,7 +23,7 @@ import {
   hashFile,
   importFile,
 } from './importFile.js';
-import type { ImportAnswers, QuestionedFile } from './importQuestions.js';
+import { type ImportAnswers, isDoubt, type QuestionedFile, shouldAsk } from './importQuestions.js';
 import { listHolders, normalisePoint } from './points.js';
 import { listSavedProfiles, parseProfileName } from './savedProfiles.js';
 import { readSettings, type Settings } from './settings.js';
@@ -183,12 +183,17 @@ export class Importer {
     given: ImportOptions,
     sharesPoint: boolean,
   ): FileImport | QuestionedFile {
-    const options = this.#completeOptions(given);
-    const { keepUnknown = false, isWatched = false, only, mapping, point, sheet, future } = options;
+    const isNamed = !given.isWatched && (this.#paths.has(name) || given.only !== undefined);
+    // An answer that is given in advance for a whole folder must not let a guess into the register.
+    const mayGuess = shouldAsk(this.#register, given) && (isNamed || !given.accept?.some(isDoubt));
+    const options = this.#completeOptions<ImportOptions>({
+      ...given,
+      guesses: mayGuess ? 'all' : undefined,
+    });
+    const { keepUnknown = false, isWatched = false, mapping, point, sheet, future } = options;
     const readerOptions = formatReaderOptions(options);
     const isDirected = (mapping ?? point ?? sheet ?? future) !== undefined;
     const hasOptions = readerOptions !== this.#plainOptions;
-    const isNamed = !isWatched && (this.#paths.has(name) || only !== undefined);
     const keepsReading = isWatched || !(isNamed || hasOptions);
     const hash = hashFile(bytes);
     const storing = { ...options, calendar: this.#calendar, keepUnknown, readerOptions, hash };
@@ -214,7 +219,8 @@ export class Importer {
   #store({ name, bytes, options, storing }: Attempt, file: IntervalFile) {
     const { mapping, point, sheet, profiles = [] } = options;
     const isSaved = profiles.some((profile) => profile.name === file.reading?.profile);
-    const choices = { point, sheet, isConfirmed: mapping !== undefined || isSaved };
+    const readsLongCodes = file.format === 'MSCONS' || undefined;
+    const choices = { point, sheet, isConfirmed: mapping !== undefined || isSaved, readsLongCodes };
     return importFile(this.#register, file, {
       choices,
       isMapped: mapping !== undefined,
@@ -231,8 +237,8 @@ export class Importer {
     const untouched = (): FileImport =>
       describeUntouched(attempt.name, known, explain('errors.meterImport.keepsReading'));
     if (known.name === '') return untouched();
-    const { point, sheet, profile, isConfirmed, asReleased } = parseReading(known);
-    const choices = { point, sheet, profile, isConfirmed, asReleased };
+    const { point, sheet, profile, isConfirmed, asReleased, readsLongCodes } = parseReading(known);
+    const choices = { point, sheet, profile, isConfirmed, asReleased, readsLongCodes };
     const storing = { ...attempt.storing, choices, keepsReading: true, readAsBefore: untouched };
     return this.#readAnew({ ...attempt, options: restoreReaderOptions(known), storing });
   }

@@ -8,6 +8,7 @@ import { type Explanation, explain } from '../../../messages/src/explanation.js'
 import { parseDay } from '../../../bills/src/sharing/calendar.js';
 import { readIban } from '../../../formats/src/bank/iban.js';
 import { MAX_NUMBER_CHARS, splitPlainNumber } from '../../../formats/src/table/number.js';
+import { hasSeveralPoints } from '../../../formats/src/table/pointNumber.js';
 import { words } from '../../../formats/src/table/wordList.js';
 import { MAX_FIELD_CHARS, MAX_RANK } from './limits.js';
 import { VAT_STATUSES, type VatStatus } from './members.js';
@@ -30,9 +31,12 @@ const COLUMN_NAMES = {
   country: 'country, land, pays, país',
   mail: 'mail, email, e mail, email address, e mail adresse, courriel, correo, 邮箱',
   iban: 'iban',
+  holder: `account holder, account owner, kontoinhaber, kontoinhaberin, abweichender kontoinhaber,
+    titulaire du compte, rekeninghouder, titular de la cuenta, 账户持有人, 开户名`,
   mandate:
     'mandate, mandate reference, mandat, mandatsreferenz, sepa mandat, mandaat, rum, 扣款授权',
-  mandateDate: 'mandate date, mandatsdatum, date du mandat, mandaatdatum, 授权日期',
+  mandateDate: `mandate date, mandatsdatum, mandat datum, datum des mandats, mandat vom,
+    date du mandat, mandaatdatum, 授权日期`,
   vat: 'vat, vat status, ust, umsatzsteuer, mwst, tva, btw, iva, 增值税身份',
   vatId: 'vat id, vat number, uid, uid nummer, ust id, ust idnr, umsatzsteuernr, btw nummer, 税号',
   group: 'group, tariff group, tariff, tarif, tarifgruppe, gruppe, groupe, tarief, tarifa, 电价组',
@@ -187,6 +191,7 @@ export const POINT: FieldReader<string> = {
   read(cell) {
     const text = cell.normalize('NFKC').replace(/^'/, '');
     const isRounded = /^\d([.,]\d+)?e\+?\d{1,2}$/i.test(text) || /^\d{15}0{3,}$/.test(text);
+    if (TEXT.read(text) && hasSeveralPoints(text)) return undefined;
     return isRounded || /[\n;]/.test(text) || !/[\p{L}\p{N}]/u.test(text) || !TEXT.read(text)
       ? undefined
       : text;

@@ -52,6 +52,8 @@ export type ListedPoint = Omit<NewPoint, 'member' | 'row'>;
 export interface ListEntry {
   readonly line: number;
   readonly details: Partial<MemberDetails>;
+  /** Of the bank account. */
+  readonly holder?: string | undefined;
   readonly points: readonly ListedPoint[];
   /** The filled cells of which the address is made. */
   readonly addressCells: ReadonlyMap<ListColumn, string>;
@@ -180,7 +182,8 @@ class RowReader implements Findings {
         return cell === '' ? [] : [[this.#findColumn(field), cell] as const];
       }),
     );
-    return { line: row.line, details, points: this.#readPoints(row), addressCells };
+    const holder = text('holder')?.replace(/\s+/g, ' ');
+    return { line: row.line, details, holder, points: this.#readPoints(row), addressCells };
   }
 
   #readPoints(row: Row): ListedPoint[] {

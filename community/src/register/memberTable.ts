@@ -134,6 +134,15 @@ function readRows({ table, header }: HeadedTable): Row[] {
   return rows;
 }
 
+/** Excel writes Windows-1252 in Western Europe. German letters are the same in Windows-1250. */
+function isUsualEncoding({ notes }: Table, rows: readonly Row[], hint?: EncodingHint): boolean {
+  if (notes.some(({ values }) => values.page !== 'windows-1252')) return false;
+  const isWestern = /^(AT|BE|CH|DE|DK|ES|FI|FR|GB|IE|IT|LI|LU|NL|NO|PT|SE)$/.test(
+    hint?.country ?? '',
+  );
+  return isWestern || rows.every(({ cells }) => /^[\p{ASCII}äöüÄÖÜßé€]*$/u.test(cells.join()));
+}
+
 function explainSkipped({ line }: Row, skipped: readonly Row[]): Explanation[] {
   const named = skipped.slice(0, MAX_NAMED_LINES).map((row) => row.line);
   const lines = named.join(', ') + (skipped.length > named.length ? ', …' : '');
@@ -185,7 +194,10 @@ export function openMemberTable<Own extends string = never>(
     hasNames: mapping.columns.some(holdsNames),
     head,
     rows: all.filter((row) => !skipped.has(row)),
-    warnings: [...table.notes, ...sheets.filter((one) => !isHarmless(one)).map(explainSheet)],
+    warnings: [
+      ...(isUsualEncoding(table, all, rules.hint) ? [] : table.notes),
+      ...sheets.filter((one) => !isHarmless(one)).map(explainSheet),
+    ],
     notes: [...explainSkipped(head, [...skipped]), ...sheets.filter(isHarmless).map(explainSheet)],
     findColumn: (field) => byField.get(field),
     getCell,

@@ -1,4 +1,5 @@
 // Imports the meter data that an operator drops on the console, and says what became of each file.
+import { listCauses } from '../../../formats/src/files/fileError.js';
 import { explainFormat } from '../../../formats/src/intervals/formatNames.js';
 import type { Inspection } from '../../../formats/src/intervals/inspect.js';
 import type { Direction } from '../../../market/src/sharing/model.js';
@@ -53,14 +54,6 @@ export interface DroppedFile {
   readonly hasChoice: boolean;
 }
 
-/** An explanation and all that are nested in it. */
-const listParts = (explanation: Explanation): Explanation[] => [
-  explanation,
-  ...Object.values(explanation.values).flatMap((value) =>
-    typeof value === 'object' ? [value].flat().flatMap(listParts) : [],
-  ),
-];
-
 /** The page shows the file's name above the cause. */
 const omitFile = (upload: Upload, explanation: Explanation): Explanation =>
   hideFolder(
@@ -95,7 +88,7 @@ function describeUpload(
     ...refused.map(({ name, error, isTable }) => {
       const why = explainError(error);
       const hasChoice =
-        isTable || listParts(why).some(({ reason }) => SETTLED_BY_CHOICE.includes(reason));
+        isTable || listCauses(why).some(({ reason }) => SETTLED_BY_CHOICE.includes(reason));
       return describe(name, { notes: [why], isRefused: true, isTable, hasChoice });
     }),
     ...questioned.map(({ name, format, profile, isTable, questions, totals }) =>

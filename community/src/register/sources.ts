@@ -39,6 +39,8 @@ export interface SourceReading {
   readonly isConfirmed?: boolean | undefined;
   /** The file is read as release 0.7.0 did, without a mapping. */
   readonly asReleased?: boolean | undefined;
+  /** An MSCONS file was read with its codes that end in `*255`, which release 0.8.0 left out. */
+  readonly readsLongCodes?: boolean | undefined;
   readonly spreads?: boolean | undefined;
   /** Values from this time on were left out, because it had not come yet. */
   readonly untilMs?: number | undefined;
@@ -63,8 +65,9 @@ function parseReaderOptions(json: string): DataOptions {
 /** The options that read a source as it was imported, whatever profiles exist by now. */
 export function restoreReaderOptions(source: Source): DataOptions {
   const options = parseReaderOptions(source.options);
-  const { mapping, point, sheet, asReleased } = parseReading(source);
-  if (asReleased === true) return { ...options, asReleased };
+  const { mapping, point, sheet, asReleased, readsLongCodes } = parseReading(source);
+  if (asReleased === true || (source.format === 'MSCONS' && readsLongCodes !== true))
+    return { ...options, asReleased: true };
   return {
     ...options,
     ...(mapping && { mapping }),

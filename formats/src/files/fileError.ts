@@ -1,5 +1,5 @@
 // Says where in a file a refusal or a note applies.
-import type { ErrorCode } from '../../../core/src/errors.js';
+import { type ErrorCode, ProtocolError } from '../../../core/src/errors.js';
 import { ExplainedError } from '../../../messages/src/explainedError.js';
 import { type Explanation, explain } from '../../../messages/src/explanation.js';
 
@@ -18,3 +18,21 @@ export const createFileError = (
   why: Explanation,
   code: ErrorCode = 'FILE_FORMAT',
 ): ExplainedError => new ExplainedError(code, explainInFile(place, why), place);
+
+/** Returns a FILE_FORMAT error in place of throwing it. */
+export function attempt<T>(read: () => T): T | ProtocolError {
+  try {
+    return read();
+  } catch (error) {
+    if (error instanceof ProtocolError && error.code === 'FILE_FORMAT') return error;
+    throw error;
+  }
+}
+
+/** An explanation and all that are nested in it. */
+export const listCauses = (explanation: Explanation): Explanation[] => [
+  explanation,
+  ...Object.values(explanation.values).flatMap((value) =>
+    typeof value === 'object' ? [value].flat().flatMap(listCauses) : [],
+  ),
+];

@@ -1,5 +1,6 @@
 // The homes in a file, an archive or a folder, for `data check`, `data bills`, the demo and
 // experiments. The reader of interval data lists, unpacks and recognises the files.
+import { existsSync, statSync } from 'node:fs';
 import { basename, relative } from 'node:path';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { readIntervalFiles } from './read.js';
@@ -58,7 +59,10 @@ function readFiles(path: string, season: string | undefined, options: DataOption
     skipped.push(error);
     if (/\.(csv|tsv|xlsx)$/i.test(name)) cause ??= error;
   };
-  for (const file of readIntervalFiles([path], { ...options, onSkipped })) {
+  // In a folder, a table that is not understood may hold anything, such as the weather.
+  const isFolder = (existsSync(path) && statSync(path).isDirectory()) || /\.zip$/i.test(path);
+  const guesses = isFolder ? undefined : options.guesses;
+  for (const file of readIntervalFiles([path], { ...options, guesses, onSkipped })) {
     const { bytes: _, ...content } = file;
     const { name } = file;
     if (!isWanted(name)) continue;

@@ -2,16 +2,18 @@
 import { ProtocolError } from '../../../core/src/errors.js';
 import { DAY_MS, MINUTE_MS } from '../../../core/src/time.js';
 import { explainError } from '../../../messages/src/explainedError.js';
-import { type Explanation, explain } from '../../../messages/src/explanation.js';
+import type { Explanation } from '../../../messages/src/explanation.js';
+import { attempt } from '../files/fileError.js';
 import type { Doubt } from '../portal/doubts.js';
-import { chooseHeader, guessMapping } from '../portal/guess.js';
+import { guessMapping } from '../portal/guess.js';
+import { chooseHeader } from '../portal/guessTimes.js';
+import { GUESSED } from '../portal/questions.js';
 import { isEnergyRole, type Label, type MappedColumn, type Mapping } from '../portal/mapping.js';
 import { listAbove, listBelow, type Match } from '../portal/match.js';
 import { readName } from '../portal/names.js';
 import type { DataOptions } from '../portal/options.js';
 import { proposeMapping } from '../portal/propose.js';
 import {
-  attempt,
   completeMapping,
   matchMapping,
   recogniseProfile,
@@ -78,14 +80,6 @@ interface Trial {
   /** Only for a mapping that the reader would not take by itself. */
   readonly doubts?: readonly Doubt[] | undefined;
 }
-
-const GUESSED: Doubt = {
-  topic: 'column',
-  why: explain('errors.portal.doubtGuess'),
-  options: [],
-  positions: [],
-  isGrave: true,
-};
 
 const SHOWN_ROWS = 8;
 const SHOWN_CHARS = 120;
@@ -163,20 +157,20 @@ function findTrial(
       match: chosen,
       content: attempt(() => readTableSeries(file, all, { ...options, mapping: given })),
     };
-  const free = { ...options, mapping: undefined };
+  const free: DataOptions = { ...options, mapping: undefined, guesses: 'all' };
   const content = attempt(() => readTableSeries(file, all, free));
   if (!(content instanceof ProtocolError)) {
     const match = matchMapping(tables, content.reading?.mapping as Mapping);
     if (match.header.line === (headerLine ?? match.header.line)) return { match, content };
   }
   const headed = chooseHeader(tables, headerLine);
-  const proposal = attempt(() => proposeMapping([headed.table], free).match);
-  const trials = [
-    recogniseProfile(tables, free)?.matches[0],
-    proposal instanceof ProtocolError ? undefined : proposal,
-  ]
+  const proposal = attempt(() => proposeMapping([headed.table], free));
+  const guess = guessMapping(headed, free);
+  const isTitled =
+    !(proposal instanceof ProtocolError) && proposal.undirected.length <= guess.undirected.length;
+  const trials = [recogniseProfile(tables, free)?.matches[0], isTitled ? proposal.match : undefined]
     .flatMap((match) => (match?.header.line === (headerLine ?? headed.header.line) ? match : []))
-    .concat(guessMapping(headed))
+    .concat(guess.match)
     .map(tryMatch);
   const trial =
     trials.find((one) => !(one.content instanceof ProtocolError)) ??

@@ -31,9 +31,14 @@ const QUARTER_MS = 15 * MINUTE_MS;
 /** A meter's clock is expected to be right again within a day. */
 const MAX_RUN = 96;
 
+/** The last group of an OBIS code is 255 where it is not used. */
+const dropBillingPeriod = (segment: Segment): Segment =>
+  segment.map((parts) => parts.map((part) => part.replace(/[*.]255$/, '')));
+
 export const isEdifact = (text: string): boolean => /^\s*(UNA[^\w\s]{2}|UN[BH]\+)/.test(text);
 
-export function readMscons(into: Collector, text: string): void {
+/** `asReleased` leaves out the codes that end in `*255`, as releases up to 0.8.0 did. */
+export function readMscons(into: Collector, text: string, asReleased = false): void {
   const zone = into.useZone('Europe/Berlin');
   let message: Message | undefined;
   let isInterchangeOpen = false;
@@ -49,7 +54,7 @@ export function readMscons(into: Collector, text: string): void {
     }
     if (message === undefined && tag === 'QTY')
       into.refuse(explain('errors.intervals.quantityOutsideMessage'));
-    message?.read(segment);
+    message?.read(tag === 'PIA' && !asReleased ? dropBillingPeriod(segment) : segment);
     if (tag === 'UNT') message = undefined;
   }
   if (message !== undefined || isInterchangeOpen)

@@ -137,7 +137,7 @@ function readMarkup(into: Collector, text: OpenText, options: DataOptions): stri
   if (/^\s*(\{\s*["}]|\[\s*[{\]])/.test(text.start))
     return readJson(into, text.decodeAll(), options);
   if (!isEdifact(text.start)) return undefined;
-  readMscons(into, text.decodeAll());
+  readMscons(into, text.decodeAll(), options.asReleased);
   return 'MSCONS';
 }
 

@@ -1,6 +1,7 @@
 // Puts the blocks of one home on one sorted list of intervals, and adds their tariffs.
 import { HOUR_MS, MINUTE_MS } from '../../../core/src/time.js';
 import { explain } from '../../../messages/src/explanation.js';
+import { AS_WRITTEN } from '../table/calendar.js';
 import type { Block, Channel, ColumnQuantity, Home } from './blocks.js';
 import type { Unit } from './names.js';
 import type { DataOptions, Kind } from './options.js';
@@ -15,6 +16,8 @@ export interface Context {
   readonly times: Times;
   readonly options: DataOptions;
   readonly home: Home;
+  /** Collects the lines that only repeat another. */
+  readonly repeatedLines: Set<number>;
 }
 
 export interface Column {
@@ -90,6 +93,18 @@ function chooseTwin(
   if (isTwin && channels.every(({ values }) => values[a] === undefined)) return b;
   if (isTwin && channels.every(({ values }) => !values[b] || values[b] === values[a])) return a;
   if (isTwin && channels.every(({ values }) => !values[a])) return b;
+  // Without a zone, a repeated row may be the hour in which the clocks go back.
+  const isCopy =
+    (context.options.mapping !== undefined || context.options.guesses === 'all') &&
+    context.times.calendar !== AS_WRITTEN &&
+    times[a] === times[b] &&
+    channels.every(
+      ({ values, estimates }) => values[a] === values[b] && estimates.get(a) === estimates.get(b),
+    );
+  if (isCopy) {
+    context.repeatedLines.add(lines[b] ?? 1);
+    return a;
+  }
   return refuseRepeated(context, times[b] as number, [lines[a] ?? 1, lines[b] ?? 1]);
 }
 

@@ -5,11 +5,12 @@ import { type Explanation, explain } from '../../../messages/src/explanation.js'
 import { isNothing, isNumber, RAW_DECIMALS } from '../table/quantity.js';
 import { isDated } from '../table/stamp.js';
 import { askDirection } from './energies.js';
+import { suggestDirection, suggestPart, suggestsRatio } from './hints.js';
 import type { MappedColumn } from './mapping.js';
 import { listAbove, listBelow, type Match } from './match.js';
 import { plain, readName } from './names.js';
 import type { DataOptions } from './options.js';
-import type { Proposal } from './propose.js';
+import { findCodeAbove, type Proposal, ROLES } from './propose.js';
 import type { MappedHome, MappedTable } from './series.js';
 import { listMentionedDirections } from './vocabulary.js';
 
@@ -24,6 +25,13 @@ export interface Doubt {
   readonly isGrave: boolean;
 }
 
+export interface ReadTable {
+  readonly read: MappedTable;
+  readonly profile: string | undefined;
+  readonly doubts: readonly Doubt[];
+  readonly notes: readonly Explanation[];
+}
+
 /** Words for a part of a point's energy, before or after sharing. */
 const PARTIAL_ENERGY = [
   /\brest(verbr|netz|bezug|ubers|einsp|strom|menge)|\bresidual/,
@@ -31,6 +39,8 @@ const PARTIAL_ENERGY = [
 ];
 const IDENTIFIER =
   /(\b(id|no|nr|ean|code|year|jahr|week|woche|month|monat|version|serial)|nummer|number|numero)\b/;
+/** A counter rises at least so often before it starts again. */
+const COUNTER_RISES = 7;
 const MAX_NAMED = 5;
 /** 20 kWh. */
 const MIN_READING = 20n * 10n ** BigInt(RAW_DECIMALS);
@@ -57,7 +67,9 @@ export function doubtDirection(
   const [first] = indexes;
   if (first === undefined) return [];
   const options =
-    indexes.length > 1 ? [] : ['load', 'pv'].map((kind) => nameColumn(match, kind, first));
+    indexes.length > 1 && match.mapping.rows !== 'day'
+      ? []
+      : ['load', 'pv'].map((kind) => nameColumn(match, kind, first));
   const why = explain('errors.portal.doubtDirection', { columns: listTitles(match, indexes) });
   return [{ topic: 'direction', why, options, positions: indexes.map((i) => i + 1), isGrave }];
 }
@@ -76,10 +88,22 @@ function doubtUnit({ plan, unitless }: MappedTable): Doubt[] {
   ];
 }
 
+/** Whether a known title is a direction, or a tariff of one, that the reading lacks. */
+function isLacking({ entries, header }: Match, title: string): boolean {
+  const { role, part } = readName(title);
+  if (role !== 'load' && role !== 'pv' && (role !== 'value' || part === undefined)) return false;
+  const holds = [ROLES[role === 'pv' ? 'pv' : 'load'], 'net', 'energy'];
+  const taken = header.cells.filter((_, index) => holds.includes(entries[index]?.holds ?? ''));
+  return taken.every(
+    (other) => part !== undefined && other !== title && suggestPart(other) === part,
+  );
+}
+
 /** Whether a column that is left out may hold energies, or a factor for them. */
-function mayMatter(match: Match, index: number): boolean {
+export function mayMatter(match: Match, index: number): boolean {
   const title = match.header.cells[index] ?? '';
-  if (readName(title).role !== undefined || IDENTIFIER.test(plain(title))) return false;
+  const isExplained = readName(title).role !== undefined && !isLacking(match, title);
+  if (isExplained || IDENTIFIER.test(plain(title))) return false;
   const cells = listBelow(match)
     .map((row) => row.cells[index] ?? '')
     .filter((cell) => !isNothing(cell));
@@ -90,17 +114,36 @@ function mayMatter(match: Match, index: number): boolean {
   return 2 * numbers.length > cells.length && !(isCounter && numbers.length > 1);
 }
 
-/** `indexes` are columns that are left out without anybody having said so. */
-export function doubtColumns(match: Match, indexes: readonly number[]): Doubt[] {
-  const open = indexes.filter((index) => mayMatter(match, index));
+/** Asks about columns that are left out. Its options keep the columns that were named. */
+export function doubtLeftOut(
+  match: Match,
+  open: readonly number[],
+  { columns }: DataOptions = {},
+): Doubt[] {
   const [first] = open;
   if (first === undefined) return [];
   const why = explain('errors.portal.doubtColumns', { columns: listTitles(match, open) });
-  const options = [nameColumn(match, 'pv', first)];
+  const { text } = readName(match.header.cells[first] ?? '');
+  const kind = suggestDirection(text) ?? (suggestPart(text) ? 'load' : 'pv');
+  const named = new Map(columns).set(kind, [columns?.get(kind) ?? [], text].flat().join('+'));
+  const option = `--columns ${quoteWord([...named].map((pair) => pair.join('=')).join())}`;
+  const options = text === '' || suggestsRatio(text) ? [] : [option];
   return [{ topic: 'column', why, options, positions: open.map((i) => i + 1), isGrave: false }];
 }
 
-function doubtQuantity({ plan }: MappedTable): Doubt[] {
+/** `indexes` are columns that are left out without anybody having said so. */
+export const doubtColumns = (
+  match: Match,
+  indexes: readonly number[],
+  options?: DataOptions,
+): Doubt[] =>
+  doubtLeftOut(
+    match,
+    indexes.filter((index) => mayMatter(match, index)),
+    options,
+  );
+
+export function doubtQuantity({ plan }: MappedTable): Doubt[] {
   const partial = plan.energies.find(({ title }) =>
     PARTIAL_ENERGY.some((words) => words.test(plain(title))),
   );
@@ -123,14 +166,15 @@ function doubtStamps({ notes, plan }: MappedTable): Doubt[] {
     if (note.reason === 'errors.portal.assumedStart') return [{ ...doubt, isGrave: false }];
     if (note.reason === 'errors.portal.shiftedDays')
       return [{ ...doubt, why: note, isGrave: true }];
-    return note.reason === 'errors.portal.otherSpacing'
+    return note.reason === 'errors.portal.otherSpacing' ||
+      note.reason === 'errors.portal.repeatedRows'
       ? [{ ...doubt, why: note, options: [], isGrave: true }]
       : [];
   });
 }
 
 /** Rows that are far apart for a while may be gaps rather than longer intervals. */
-const doubtLengths = ({ notes }: MappedTable): Doubt[] =>
+export const doubtLengths = ({ notes }: MappedTable): Doubt[] =>
   notes
     .filter(({ reason }) => reason === 'errors.portal.intervalChanges')
     .map((why) => ({ topic: 'stamps', why, options: [], positions: [], isGrave: true }));
@@ -174,6 +218,38 @@ function doubtRegisters({ homes }: MappedTable): Doubt[] {
   return [{ topic: 'unit', why, options: ['--registers'], positions: [], isGrave: true }];
 }
 
+/** An inverter's counter starts from zero, and may do so again each day. */
+export function doubtCounters({ plan, homes }: MappedTable): Doubt[] {
+  if (plan.energies.some(({ unit }) => unit?.endsWith('W'))) return [];
+  const isCounter = (all: readonly (bigint | undefined)[], days: number): boolean => {
+    let [rises, falls, last] = [0, 0, 0n];
+    for (const value of all) {
+      if (value === undefined) continue;
+      if (value < last && (4n * value > last || ++falls > days)) return false;
+      rises += Number(value > last);
+      last = value;
+    }
+    return rises >= COUNTER_RISES * Math.max(3, falls);
+  };
+  const home = homes.find(({ quantities }) => {
+    const { startsMs = [], load = [], pv = [] } = quantities.get('metered') ?? {};
+    const days = Math.ceil(((startsMs.at(-1) ?? 0) - (startsMs[0] ?? 0)) / DAY_MS);
+    return isCounter(load, days) || isCounter(pv, days);
+  });
+  if (home === undefined) return [];
+  const why = explain('errors.portal.doubtCounter', { home: home.name });
+  return [{ topic: 'unit', why, options: ['--registers'], positions: [], isGrave: false }];
+}
+
+/** A title may contradict the OBIS code above it. */
+export function doubtCodes({ plan }: MappedTable): Doubt[] {
+  const [only, second] = plan.energies;
+  const coded = only?.holds && second === undefined ? findCodeAbove(plan, only.index) : undefined;
+  const isFixed = plan.indexes('label').length === 0 && only?.holds !== 'net';
+  if (!only || !coded || !isFixed || ROLES[coded] === only.holds) return [];
+  return doubtDirection(plan, [only.index], true);
+}
+
 /** What even a profile may leave open. */
 export const listOpenPoints = (read: MappedTable, options: DataOptions): Doubt[] => [
   ...((options.registers ?? read.plan.mapping.registers) === undefined ? doubtRegisters(read) : []),
@@ -200,6 +276,27 @@ export function findHeldDirection(
   return held.size === 1 ? [...held][0] : undefined;
 }
 
+/** Directs the columns of points that the register has in one direction only. */
+export function applyRegister(
+  proposal: Proposal,
+  read: MappedTable,
+  options: DataOptions,
+): Proposal {
+  const { match, undirected } = proposal;
+  const entries = [...match.entries];
+  const open = undirected.filter((index) => {
+    const entry = entries[index] as MappedColumn;
+    // An unknown title may be a word for a direction, unless it names the point.
+    if (entry.home !== undefined && read.naming === 'option') return true;
+    const homes = read.homes.filter(({ name }) => name === (entry.home ?? name));
+    const holds = findHeldDirection(homes, options);
+    if (holds !== undefined && holds !== entry.holds) entries[index] = { ...entry, holds };
+    return holds === undefined;
+  });
+  const isSame = entries.every((entry, index) => entry === match.entries[index]);
+  return { ...proposal, match: isSame ? match : { ...match, entries }, undirected: open };
+}
+
 export function listProposalDoubts(
   read: MappedTable,
   { undirected }: Proposal,
@@ -212,8 +309,10 @@ export function listProposalDoubts(
     ...(quantity.length > 0 ? quantity : doubtDirection(plan, undirected, false)),
     ...listOpenPoints(read, options),
     ...doubtLengths(read),
+    ...doubtCounters(read),
     ...(isSaid ? [] : doubtPower(read)),
-    ...(isSaid ? [] : doubtColumns(plan, plan.indexes('ignored'))),
+    ...doubtColumns(plan, plan.indexes('ignored'), options),
+    ...(isSaid ? [] : doubtCodes(read)),
   ];
 }
 

@@ -32,6 +32,11 @@ export interface DataOptions {
   readonly findDirection?: (point: string) => 'consumption' | 'generation' | undefined;
   /** Read a table as release 0.7.0 did, which stored no mapping with its imports. */
   readonly asReleased?: boolean;
+  /**
+   * For callers that show the doubts. With `layout`, a table whose titles are not understood is
+   * read by a guess. With `all`, so is one that an option such as `dates` would settle.
+   */
+  readonly guesses?: 'layout' | 'all' | undefined;
   /** Refuse a value that starts later. */
   readonly latestMs?: number;
 }

@@ -3,9 +3,10 @@ import { type Explanation, explain } from '../../../messages/src/explanation.js'
 import type { Table } from '../table/open.js';
 import { hasClock, isClock, isDated } from '../table/stamp.js';
 import type { Energies } from './energies.js';
+import { findObisDirection, suggestsQuality, suggestsRatio } from './hints.js';
 import { describeLayout, findLayout, type Layout, UNIT_NAME } from './layout.js';
 import type { MappedColumn, Mapping } from './mapping.js';
-import type { Match } from './match.js';
+import { listAbove, listBelow, type Match } from './match.js';
 import { plain, readName, type Unit, unitOf } from './names.js';
 import type { DataOptions } from './options.js';
 import { readPlace } from './plan.js';
@@ -91,6 +92,13 @@ function addStatedColumns(columns: MappedColumn[], layout: Layout, options: Data
   const title = plain(names[clock]?.text ?? '');
   if (!isPerRow && ENDING.test(title) && !BEGINNING.test(title)) assign(clock, 'end');
   for (const index of free) {
+    const text = names[index]?.text ?? '';
+    const lacks = (role: string): boolean => columns.every(({ holds }) => holds !== role);
+    // A meter's readings never include the transformer ratio; an energy may.
+    if (options.registers && suggestsRatio(text) && lacks('multiplier'))
+      assign(index, 'multiplier');
+    if (suggestsQuality(text) && lacks('quality') && allCells(index, (cell) => /^\D+$/.test(cell)))
+      assign(index, 'quality');
     const isUnitless = layout.unit === undefined && layout.energies.every(({ unit }) => !unit);
     const isUnit = allCells(index, (cell) => /^[km]?wh?$/i.test(cell) && cell.length > 1);
     if (isUnitless && isUnit && !columns.some(({ holds }) => holds === 'unit'))
@@ -122,6 +130,44 @@ function findDirectionRow({ head, energies }: Layout): number | undefined {
   return row < 0 ? undefined : head.titles.length - row;
 }
 
+/** The direction of the OBIS codes above the header; if they differ, of those above a column. */
+export function findCodeAbove(
+  headed: Pick<Match, 'table' | 'header'>,
+  index = -1,
+): 'load' | 'pv' | undefined {
+  const above = listAbove(headed);
+  return (
+    findObisDirection(above.map(({ cells }) => cells.join(' '))) ??
+    findObisDirection(above.map(({ cells }) => cells[index] ?? ''))
+  );
+}
+
+/** Where the marks are the letters for a true (W) or an actual (A) value, others are estimates. */
+export function proposeMarks(
+  headed: Pick<Match, 'table' | 'header'>,
+  columns: readonly MappedColumn[],
+): Mapping['qualities'] {
+  const index = columns.findIndex(({ holds }) => holds === 'quality');
+  const marks = listBelow(headed).map(({ cells }) => cells[index] ?? '');
+  if (marks.includes('W')) return { measured: 'W', substitute: 'E' };
+  return marks.includes('A') ? { measured: 'A', substitute: ['S', 'F'] } : undefined;
+}
+
+/** Directs the columns whose own titles state no direction, and returns their indexes. */
+function addCodes(columns: MappedColumn[], { head, energies, direction }: Layout): number[] {
+  return energies.flatMap(({ index, name }) => {
+    const kind = findObisDirection([name]) ?? findCodeAbove(head, index);
+    const isOpen = direction === undefined && (head.names[index]?.role ?? 'value') === 'value';
+    // One code says nothing about further columns, which may hold anything.
+    const own = [name, ...head.titles.map(({ cells }) => cells[index] ?? '')];
+    if (!kind || !isOpen || (energies.length > 1 && !findObisDirection(own))) return [];
+    const column = columns[index] as MappedColumn;
+    column.holds = ROLES[kind];
+    if (isObis(column.home ?? '') && energies.length <= 2) column.home = undefined;
+    return [index];
+  });
+}
+
 /** What release 0.7.0 overlooked, although the file states it. */
 function addStatements(
   columns: MappedColumn[],
@@ -143,7 +189,8 @@ function addStatements(
     if (energies.length === 1 && isWord && !/^[\d ]*$|\d{6}/.test(home ?? ''))
       column.home = undefined;
   }
-  return rowsUp === undefined ? {} : { from: { label: { rowsUp } } };
+  const qualities = proposeMarks(head, columns);
+  return rowsUp === undefined ? { qualities } : { qualities, from: { label: { rowsUp } } };
 }
 
 /** `tables` are one sheet, or one text with each separator. Throws FILE_FORMAT. */
@@ -155,6 +202,7 @@ export function proposeMapping(tables: readonly Table[], options: DataOptions): 
   const atGrid = mayHavePairs ? findLayout([table], { ...options, prefersGrid: true }) : layout;
   const gridNotes = addGridColumns(columns, layout, atGrid);
   const stated = options.asReleased === true ? {} : addStatements(columns, layout, options);
+  const coded = options.asReleased === true ? [] : addCodes(columns, layout);
   const mapping: Mapping = { columns, ...stated, ...(layout.isUtc && { offset: '+00:00' }) };
   const hasLabels = columns.some(
     ({ holds }, index) =>
@@ -162,14 +210,18 @@ export function proposeMapping(tables: readonly Table[], options: DataOptions): 
   );
   const isDirected = hasLabels || layout.direction !== undefined || stated.from !== undefined;
   const notes = describeLayout(layout, {
-    labels: [...columns.keys()].filter((index) =>
-      /^(label|unit)$/.test(columns[index]?.holds ?? ''),
+    labels: [...columns.keys()].filter(
+      (index) =>
+        index !== layout.quality &&
+        /^(label|unit|multiplier|quality)$/.test(columns[index]?.holds ?? ''),
     ),
-    isDirectedElsewhere: isDirected,
+    isDirectedElsewhere: isDirected || coded.length > 0,
   });
   return {
     match: { table, header, mapping, entries: columns },
-    undirected: layout.energies.flatMap((one) => (isDirected || one.isDirected ? [] : one.index)),
+    undirected: layout.energies.flatMap((one) =>
+      isDirected || one.isDirected || coded.includes(one.index) ? [] : one.index,
+    ),
     notes: [...notes, ...gridNotes],
   };
 }

@@ -2,9 +2,10 @@
 import { ProtocolError } from '../../../core/src/errors.js';
 import { explainError } from '../../../messages/src/explainedError.js';
 import { type Explanation, explain } from '../../../messages/src/explanation.js';
-import { createFileError } from '../files/fileError.js';
+import { attempt, createFileError } from '../files/fileError.js';
 import type { Table } from '../table/open.js';
 import {
+  applyRegister,
   checkDirection,
   type Doubt,
   doubtColumns,
@@ -14,6 +15,7 @@ import {
   listOpenPoints,
   listProposalDoubts,
   quoteWord,
+  type ReadTable,
 } from './doubts.js';
 import { isEnergyRole, type MappedColumn, type Mapping, type Profile } from './mapping.js';
 import {
@@ -28,9 +30,11 @@ import {
 import { readName } from './names.js';
 import type { DataOptions } from './options.js';
 import { listMeterProfiles, toMapping } from './profile.js';
-import { type Proposal, proposeMapping, ROLES } from './propose.js';
-import { type MappedTable, type Naming, readMapped } from './series.js';
+import { findCodeAbove, proposeMapping, ROLES } from './propose.js';
+import { readWithGuesses } from './questions.js';
+import { type Naming, readMapped } from './series.js';
 import { doubtPreamble, listContradictions } from './statements.js';
+import { transposeDays } from './transpose.js';
 
 /** How a table was read. */
 export interface Reading {
@@ -40,13 +44,6 @@ export interface Reading {
   readonly doubts: readonly Doubt[];
   readonly naming: Naming;
   readonly marksEnd: boolean;
-}
-
-export interface ReadTable {
-  readonly read: MappedTable;
-  readonly profile: string | undefined;
-  readonly doubts: readonly Doubt[];
-  readonly notes: readonly Explanation[];
 }
 
 export interface Recognised {
@@ -149,7 +146,8 @@ function readByProfile({ profile, matches, isExact }: Recognised, options: DataO
   if (found.mapping.direction === 'point' && given === undefined && !read.isLabelled) {
     // Such sources call a producer's download "consumption" too, so only the other word counts.
     const named = findMentionedDirection(found) === 'pv' ? 'generation' : undefined;
-    const direction = findHeldDirection(read.homes, options) ?? named;
+    const coded = findCodeAbove(found);
+    const direction = coded ? ROLES[coded] : (findHeldDirection(read.homes, options) ?? named);
     if (direction !== undefined && direction !== read.plan.energies[0]?.holds)
       read = readMapped(redirect(found, direction), options);
     if (direction === undefined) {
@@ -179,23 +177,6 @@ function readByProfile({ profile, matches, isExact }: Recognised, options: DataO
     });
   }
   return { read, profile: profile.name, doubts, notes: [...describeExtras(found), ...read.notes] };
-}
-
-/** Directs the columns of points that the register has in one direction only. */
-function applyRegister(proposal: Proposal, read: MappedTable, options: DataOptions): Proposal {
-  const { match, undirected } = proposal;
-  const entries = [...match.entries];
-  const open = undirected.filter((index) => {
-    const entry = entries[index] as MappedColumn;
-    // An unknown title may be a word for a direction, unless it names the point.
-    if (entry.home !== undefined && read.naming === 'option') return true;
-    const homes = read.homes.filter(({ name }) => name === (entry.home ?? name));
-    const holds = findHeldDirection(homes, options);
-    if (holds !== undefined && holds !== entry.holds) entries[index] = { ...entry, holds };
-    return holds === undefined;
-  });
-  const isSame = entries.every((entry, index) => entry === match.entries[index]);
-  return { ...proposal, match: isSame ? match : { ...match, entries }, undirected: open };
 }
 
 function readByTitles(tables: readonly Table[], options: DataOptions): ReadTable {
@@ -277,6 +258,15 @@ function proposeInstead(
   return { ...proposed, doubts: [doubt, ...proposed.doubts] };
 }
 
+function agreesWithColumns({ matches }: Recognised, { columns }: DataOptions): boolean {
+  const { header, entries } = matches[0] as Match;
+  return [...(columns ?? [])].every(([kind, name]) => {
+    const entry = entries[header.cells.findIndex((cell) => readName(cell).text === name)];
+    const role = { time: 'time', home: 'point', ...ROLES }[kind];
+    return entry?.holds === role && entry.quantity === undefined;
+  });
+}
+
 function readUnmapped(tables: readonly Table[], options: DataOptions): ReadTable {
   const known = options.asReleased === true ? undefined : recogniseProfile(tables, options);
   const isFree = options.columns === undefined;
@@ -288,10 +278,15 @@ function readUnmapped(tables: readonly Table[], options: DataOptions): ReadTable
     const read = attempt(() => readByProfile(known, options));
     return read instanceof ProtocolError ? proposeInstead(known.profile, read, propose) : read;
   }
-  if (known === undefined || !isFree) return propose();
+  if (known === undefined || !(isFree || (known.isExact && agreesWithColumns(known, options))))
+    return propose();
   // A profile that lacks some columns is a better guess than the titles, unless they say it all.
   const proposed = attempt(propose);
   if (!(proposed instanceof ProtocolError) && proposed.doubts.length === 0) return proposed;
+  // Beside named columns, the profile only explains the others.
+  const isWhole = (read: ReadTable): boolean =>
+    read.doubts.every(({ topic }) => topic !== 'column');
+  if (!isFree && !(proposed instanceof ProtocolError) && isWhole(proposed)) return proposed;
   const near = attempt(() => readByProfile(known, options));
   const isUsable = !(near instanceof ProtocolError);
   if (isUsable && (proposed instanceof ProtocolError || !isSameEnergy(proposed, near))) return near;
@@ -310,27 +305,18 @@ function isSameEnergy(a: ReadTable, b: ReadTable): boolean {
   return describe(a) === describe(b);
 }
 
-export function attempt<T>(read: () => T): T | ProtocolError {
-  try {
-    return read();
-  } catch (error) {
-    if (error instanceof ProtocolError && error.code === 'FILE_FORMAT') return error;
-    throw error;
-  }
-}
-
 /** The tables that are not empty, or the sheet that the options name. Throws FILE_FORMAT. */
 export function selectTables(
   file: string,
   all: readonly Table[],
   { sheet }: DataOptions,
 ): readonly Table[] {
-  if (all[0] !== undefined && all[0].sheet === undefined) return all;
+  if (all[0] !== undefined && all[0].sheet === undefined) return all.map(transposeDays);
   const filled = all.filter(({ head }) => head.length > 0);
   if (filled.length === 0)
     throw createFileError({ file }, explain('errors.intervals.emptyWorkbook'));
   const named = filled.filter((table) => table.sheet === (sheet ?? table.sheet));
-  if (named.length > 0) return named;
+  if (named.length > 0) return named.map(transposeDays);
   const sheets = filled.map((table) => table.sheet).join(', ');
   throw createFileError(
     { file },
@@ -353,7 +339,12 @@ export function matchMapping(tables: readonly Table[], mapping: Mapping): Match 
 
 /** Throws FILE_FORMAT with the line and the remedy, TOO_LARGE, and USAGE for an unknown zone. */
 export function readTable(tables: readonly Table[], options: DataOptions): ReadTable {
-  if (options.mapping === undefined) return readUnmapped(tables, options);
+  if (options.mapping === undefined) {
+    const read = (): ReadTable => readUnmapped(tables, options);
+    return options.guesses === undefined || options.asReleased === true
+      ? read()
+      : readWithGuesses(tables, options, attempt(read));
+  }
   const match = matchMapping(tables, options.mapping);
   const { name, direction } = options.mapping as Partial<Profile>;
   if (name !== undefined && direction === 'point') {

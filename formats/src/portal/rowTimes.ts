@@ -5,6 +5,7 @@ import { isClock, isDated, isHour } from '../table/stamp.js';
 import type { Row } from '../table/table.js';
 import { type Plan, refuse } from './plan.js';
 import { unwrapText } from './points.js';
+import { respellClock, respellDayNumber, respellStamp } from './timeSpellings.js';
 
 export interface RowTime {
   /** A date and time, "START - END", or only a date beside a period. */
@@ -24,7 +25,7 @@ export type Slot =
 
 const CLOCKS =
   /\d{1,2}:\d\d(?::\d\d)?(?: ?[ap]m)?(?: ?[-\u2013] ?\d{1,2}:\d\d(?::\d\d)?(?: ?[ap]m)?)?/i;
-const MINUTES_BY_COLUMNS = new Map([
+export const MINUTES_BY_COLUMNS = new Map([
   [24, 60],
   [25, 60],
   [48, 30],
@@ -73,6 +74,13 @@ function joinDate(date: string, time: string): string {
   if (date === '' || time === '') return date || time;
   if (!/^\d{1,2}[:.h]\d\d(?![./-]\d{4})/.test(time) && isDated(time)) return time;
   return `${date.replace(/[ T]0?0:00(:00)?$/, '')} ${time}`;
+}
+
+/** A text that is no time in any spelling stays as it is, for the message that quotes it. */
+function respell(text: string): string {
+  const isTime = (one: string): boolean => isDated(one) || isClock(one) || !!splitSpan(one);
+  if (isTime(text)) return text;
+  return [respellStamp(text), respellClock(text), respellDayNumber(text)].find(isTime) ?? text;
 }
 
 export class RowTimes {
@@ -124,8 +132,8 @@ export class RowTimes {
     const read = (role: 'date' | 'time' | 'end' | 'period' | 'length'): string[] =>
       this.#plan.indexes(role).map((index) => unwrapText(cells[index] ?? ''));
     const [date, times, ends] = [read('date').join('-'), read('time'), read('end')];
-    const text = joinDate(date, joinParts(times.length === 0 ? ends : times));
-    const end = times.length === 0 || ends.length === 0 ? undefined : joinParts(ends);
+    const text = respell(joinDate(date, joinParts(times.length === 0 ? ends : times)));
+    const end = times.length === 0 || ends.length === 0 ? undefined : respell(joinParts(ends));
     const time = { text, end, period: read('period')[0], length: read('length')[0], line };
     if (slot === undefined) return time;
     return 'clock' in slot ? { ...time, text: joinDate(text, slot.clock) } : { ...time, ...slot };

@@ -17,6 +17,7 @@ import { isSum } from '../table/cell.js';
 import { matchesTitle } from '../table/titles.js';
 import type { Row } from '../table/table.js';
 import { type Block, type Channel, clearPartialSums, createBlock, type Home } from './blocks.js';
+import { suggestsSummary } from './hints.js';
 import type { Unit } from './names.js';
 import { type EnergyColumn, type Plan, refuse } from './plan.js';
 import { findPoint, unwrapText } from './points.js';
@@ -160,10 +161,12 @@ class RowReader {
     const { energies, header } = this.#plan;
     const hasNumbers = energies.some(({ index }) => isNumber(row.cells[index] ?? ''));
     const hasBegun = this.#times.all.length > 0;
+    const isSummary = suggestsSummary(this.#times.readFirstCell(row));
     if (this.#section !== undefined && !hasNumbers)
       this.#section = row.cells[energies[0]?.index ?? 0] || this.#section;
     else if (isTotal) this.#totals += Number(hasNumbers || hasBegun);
     else if (row.cells.join() === header.cells.join()) return;
+    else if (hasNumbers && isSummary) this.#totals++;
     else if (hasNumbers && (hasBegun || header.line > 0)) this.#refuseTime(row);
     else if (hasBegun && DATE_START.test(this.#times.readFirstCell(row))) this.#refuseTime(row);
     else if (hasBegun) this.#text ??= row;

@@ -104,8 +104,9 @@ export function readMapped(match: Match, options: DataOptions): MappedTable {
   const rows = readRows(plan, options.unit);
   const times = readTimes(rows, options);
   const onlyPoint = findOnlyPoint(rows, options.point);
+  const repeatedLines = new Set<number>();
   const homes = rows.homes.map((home): MappedHome => {
-    const context = { rows, times, options, home };
+    const context = { rows, times, options, home, repeatedLines };
     const quantities = new Map(
       [...alignHome(context)].map(([quantity, aligned]) => [
         quantity,
@@ -122,6 +123,9 @@ export function readMapped(match: Match, options: DataOptions): MappedTable {
     plan.energies.every(({ isLabelled }) => isLabelled);
   const unitless = options.unit ? undefined : channels.find(({ unit }) => unit === undefined)?.name;
   const notes = [...rows.notes, ...times.notes];
+  const [line] = repeatedLines;
+  if (line !== undefined)
+    notes.push(explain('errors.portal.repeatedRows', { count: repeatedLines.size, line }));
   const lengths = homes.flatMap(({ quantities }) =>
     [...quantities.values()].map((flows) => flows.lengthsMs),
   );

@@ -13,6 +13,8 @@ export interface RowStamp extends Stamp {
   readonly lengthMs: number | undefined;
   /** Of a numbered interval: from midnight, which `localMs` then is, to its end. */
   readonly elapsedMs: number | undefined;
+  /** The row names the last minute or second of its interval, and `localMs` is the end. */
+  readonly isLastMoment?: boolean;
 }
 
 export const dividesHour = (ms: number): boolean =>
@@ -96,6 +98,19 @@ function moveMidnights(stamps: RowStamp[]): void {
   }
 }
 
+const GRID_MS = 5 * MINUTE_MS;
+const MAX_DRIFT_MS = 30_000;
+
+/** Moves 00:59 to the end of its hour, and a logger's 00:15:02 to its quarter of an hour. */
+function snapToGrid(stamps: RowStamp[]): RowStamp[] {
+  const snap = (ms: number): number => Math.round(ms / GRID_MS) * GRID_MS;
+  const drifts = stamps.map(({ localMs }) => localMs - snap(localMs));
+  const isLastMoment = [-1000, -MINUTE_MS].some((last) => drifts.every((ms) => ms === last));
+  const isDrifting = drifts.some(Boolean) && drifts.every((ms) => Math.abs(ms) < MAX_DRIFT_MS);
+  if (!(isLastMoment || isDrifting) || stamps[0]?.lengthMs === MINUTE_MS) return stamps;
+  return stamps.map((stamp) => ({ isLastMoment, ...stamp, localMs: snap(stamp.localMs) }));
+}
+
 /** One for each of the table's times. Throws FILE_FORMAT with the line. */
 export function parseStamps(rows: TableRows, options: DataOptions): readonly RowStamp[] {
   const { plan } = rows;
@@ -105,6 +120,8 @@ export function parseStamps(rows: TableRows, options: DataOptions): readonly Row
   const periods = times.flatMap(({ period }) => period ?? []);
   const usualMs = minutes === undefined ? undefined : minutes * MINUTE_MS;
   const periodMs = usualMs ?? inferPeriodMs(periods);
+  // Hours from 0 are times of day, so only shorter intervals are counted from 0.
+  const shift = Number(periodMs < HOUR_MS && periods.includes('0'));
   const stamps = times.map(({ text, end, period, length, line }): RowStamp => {
     const refuseText = (wrong: string): never =>
       refuse(plan, line, explain('errors.portal.notTime', { text: wrong.slice(0, 40) }));
@@ -113,11 +130,13 @@ export function parseStamps(rows: TableRows, options: DataOptions): readonly Row
     if (end) lengthMs = measureLength({ localMs, offsetMs }, end, order) ?? refuseText(end);
     if (period === undefined) return { localMs, offsetMs, lengthMs, elapsedMs: undefined };
     lengthMs ??= periodMs;
-    const elapsedMs = /^\d+$/.test(period) ? Number(period) * lengthMs : parseLength(period);
+    const elapsedMs = /^\d+$/.test(period)
+      ? (Number(period) + shift) * lengthMs
+      : parseLength(period);
     if (!elapsedMs || localMs % DAY_MS !== 0) refuseText(`${text} ${period}`);
     return { localMs, offsetMs, lengthMs, elapsedMs };
   });
   const mayEnd = periods.length === 0 && !times[0]?.end && (options.stamps ?? marks) !== 'start';
   if (mayEnd && options.asReleased !== true && stamps.length > 2) moveMidnights(stamps);
-  return stamps;
+  return options.asReleased === true || times[0]?.end ? stamps : snapToGrid(stamps);
 }

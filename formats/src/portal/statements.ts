@@ -1,7 +1,13 @@
 // Compares a reading with what the file says outside its columns. One layout may serve for both
 // directions, for several units, or for gas, and tell which only above or below its titles.
 import { explain } from '../../../messages/src/explanation.js';
-import { type Doubt, doubtDirection, findHeldDirection, findMentionedDirection } from './doubts.js';
+import {
+  type Doubt,
+  doubtCodes,
+  doubtDirection,
+  findHeldDirection,
+  findMentionedDirection,
+} from './doubts.js';
 import { isUnits } from './head.js';
 import { listAbove, listBelow } from './match.js';
 import { plain, type Unit, unitOf } from './names.js';
@@ -79,7 +85,10 @@ function doubtStatedUnit(plan: Plan): Doubt[] {
   return [];
 }
 
-function doubtStatedDirection({ plan, homes }: MappedTable, options: DataOptions): Doubt[] {
+function doubtStatedDirection(read: MappedTable, options: DataOptions): Doubt[] {
+  const { plan, homes } = read;
+  const coded = doubtCodes(read);
+  if (coded.length > 0) return coded;
   const { energies, mapping, indexes } = plan;
   const [only, second] = energies;
   const isFixed = mapping.from?.label === undefined && indexes('label').length === 0;

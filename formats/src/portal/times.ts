@@ -118,6 +118,7 @@ function findStatedEnd(
   if (stamps[0]?.elapsedMs !== undefined) return true;
   // A register is read at a moment, and what flows until the next reading begins there.
   if (options.registers ?? mapping.registers) return false;
+  if (stamps[0]?.isLastMoment) return true;
   const hasLength = times[0]?.length !== undefined || mapping.minutes !== undefined;
   if (times[0]?.end || (stamps[0]?.lengthMs !== undefined && !hasLength)) return false;
   const marks = options.stamps ?? mapping.stamps;

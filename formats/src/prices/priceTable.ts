@@ -34,8 +34,11 @@ import { createPriceParser, namesEnergy, parseUnit, splitWords } from './units.j
 const AREA_TITLES = ['area', 'price area', 'bidding zone', 'gebotszone', 'country', 'map code'];
 const CURRENCY_TITLES = ['currency', 'währung', 'valuta', 'devise'];
 const ZONE_TITLES = ['time zone*', 'tz', 'zeitzone*'];
-const END_TITLE = /^(ende?|until|to|bis)(?![a-z])/i;
+const END_TITLE = /^(ende?|until|to|bis|结束|截止)(?![a-z])/i;
 const END_WORDS = ['end', 'ende', 'ending', 'until', 'bis'];
+
+const namesEnd = (title = ''): boolean =>
+  END_TITLE.test(title) || splitWords(title).some((word) => END_WORDS.includes(word));
 
 /** Columns count from 0, and -1 is none. */
 interface Layout extends HeadedTable {
@@ -80,7 +83,7 @@ function scoreHeader(header: Row, table: Table): number {
 const listColumns = (titles: readonly string[], fits: (title: string, i: number) => boolean) =>
   titles.flatMap((title, i) => (fits(title, i) ? i : []));
 
-function createLayout(reading: Reading, headed: HeadedTable): Layout {
+function createLayout(headed: HeadedTable): Layout {
   const { table, header } = headed;
   const titles = header.cells;
   const profile = findProfile(titles);
@@ -103,13 +106,11 @@ function createLayout(reading: Reading, headed: HeadedTable): Layout {
     };
   }
   const cells = first?.cells ?? [];
-  const namesEnd = (title = ''): boolean =>
-    END_TITLE.test(title) || splitWords(title).some((word) => END_WORDS.includes(word));
   const timed = cells.findIndex((cell, i) => isTime(cell) && !namesEnd(titles[i]));
-  const start = Math.max(0, timed);
-  if (namesEnd(titles[start])) refuse(reading, explain('errors.prices.expectedColumns'));
+  const start = Math.max(0, timed < 0 ? cells.findIndex(isTime) : timed);
   const isClockAt = (i: number): boolean => isClock(splitRange(cells[i] ?? '')[0] ?? '');
-  const hasOwnClock = hasClock(cells[start] ?? '') || namesEnd(titles[start + 1]);
+  const clocks = hasClock(cells[start] ?? '') ? [] : [start + 1, start + 2].filter(isClockAt);
+  const clock = clocks.find((i) => !namesEnd(titles[i])) ?? clocks[0] ?? -1;
   const named = listColumns(titles, namesEnergy);
   const hasNumbers = (i: number): boolean =>
     i !== start && below.some((row) => isNumber(row.cells[i] ?? ''));
@@ -117,8 +118,8 @@ function createLayout(reading: Reading, headed: HeadedTable): Layout {
   return {
     ...common,
     start,
-    clock: !hasOwnClock && isClockAt(start + 1) ? start + 1 : -1,
-    end: titles.findIndex((title, i) => END_TITLE.test(title) && !isClockAt(i)),
+    clock,
+    end: titles.findIndex((title, i) => i !== start && END_TITLE.test(title) && !isClockAt(i)),
     prices: named.length > 0 ? named : listColumns(titles, (_, i) => hasNumbers(i)),
     findUnit: (i) =>
       (named.length === 0 && unitsAbove.length === 1 ? unitsAbove[0] : titles[i]) ?? '',
@@ -210,6 +211,17 @@ function findClock(reading: Reading, { header, profile, above, start, clock }: L
   return { dates, zone };
 }
 
+function findStamps({ options }: Reading, layout: Layout): Clock['stamps'] {
+  const { header, profile, start, clock } = layout;
+  const title = header.cells[clock < 0 ? start : clock] ?? '';
+  const isRange = splitRange(listBelow(layout)[0]?.cells[clock] ?? '').length > 1;
+  if (isRange) return 'start';
+  if (options.stamps !== undefined) return options.stamps;
+  if (profile !== undefined || /start|begin|^(from|von|ab)\b|开始|起始/i.test(title))
+    return 'start';
+  return namesEnd(title) ? 'end' : undefined;
+}
+
 const QUARTERS = 4;
 
 /** Lets the price of an hour's first quarter hold for the hour, if the other three have none. */
@@ -250,7 +262,7 @@ export function readPriceTable(reading: Reading, tables: readonly Table[]): Slot
   const headed =
     findHeader(selectSheet(reading, tables), scoreHeader) ??
     refuse(reading, explain('errors.prices.expectedColumns'));
-  const layout = createLayout(reading, headed);
+  const layout = createLayout(headed);
   const { profile, table } = layout;
   reading.found.format = profile?.name ?? (table.sheet === undefined ? 'CSV' : 'XLSX');
   const column = selectColumn(reading, layout);
@@ -263,7 +275,10 @@ export function readPriceTable(reading: Reading, tables: readonly Table[]): Slot
       explain('errors.prices.severalCurrencies', { currencies: shorten(currencies.join(', ')) }),
     );
   const parser = createPriceParser(reading, layout.findUnit(column), currencies[0]);
-  const spans = listSpans(reading, rows, findClock(reading, layout));
+  const spans = listSpans(reading, rows, {
+    stamps: findStamps(reading, layout),
+    ...findClock(reading, layout),
+  });
   const slots: Slot[] = [];
   for (const { row, startMs, endMs } of profile?.sparseHours ? widenHours(spans) : spans)
     if (row.price === undefined) reading.notes.add(NOTES.emptyRows);

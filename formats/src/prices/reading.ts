@@ -17,6 +17,8 @@ export interface PriceChoices {
   /** Of times without an offset. */
   readonly timezone?: string | undefined;
   readonly dates?: DateOrder | undefined;
+  /** What the time of a row marks, where it has only one. */
+  readonly stamps?: 'start' | 'end' | undefined;
   /** The value of one unit of the file's currency in the community's. */
   readonly rate?: string | undefined;
 }
@@ -64,6 +66,7 @@ export interface Reading {
 
 /** Each is one object, so that the set of notes holds it once. */
 export const NOTES = {
+  endTimes: explain('errors.portal.timesMarkEnd'),
   rounded: explain('errors.prices.rounded'),
   emptyRows: explain('errors.prices.emptyRows'),
   otherAuctions: explain('errors.prices.otherAuctions'),

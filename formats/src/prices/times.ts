@@ -5,7 +5,7 @@ import { DAY_MS, HOUR_MS, MINUTE_MS } from '../../../core/src/time.js';
 import { explain } from '../../../messages/src/explanation.js';
 import { type Calendar, zoneOf } from '../table/calendar.js';
 import { type DateOrder, isDated, orderIn, readStamp, type Stamp } from '../table/stamp.js';
-import { type Reading, refuse, shorten } from './reading.js';
+import { NOTES, type Reading, refuse, shorten } from './reading.js';
 import { splitWords } from './units.js';
 
 /** Senders write CET for the whole year, so each of these names means the zone with its summer. */
@@ -95,6 +95,8 @@ interface Time extends Stamp {
 export interface Clock {
   readonly zone: Calendar | undefined;
   readonly dates: DateOrder | undefined;
+  /** Undefined where only the times themselves can show it. */
+  readonly stamps?: 'start' | 'end' | undefined;
 }
 
 function findDateOrder(reading: Reading, rows: readonly TimedRow[]): DateOrder {
@@ -118,9 +120,9 @@ function createTimeParser(reading: Reading, { zone: usual }: Clock, order: DateO
   };
   const refuseAs = (reason: 'notTime' | 'needsOffset', text: string, { line }: TimedRow): never =>
     refuse({ ...reading, line }, explain(`errors.prices.${reason}`, { text: shorten(text) }));
-  return (text: string, row: TimedRow): Time => {
-    const { localMs, offsetMs } =
-      readStamp(stripLetter(text), order) ?? refuseAs('notTime', text, row);
+  return (text: string, row: TimedRow, shiftMs = 0): Time => {
+    const stamp = readStamp(stripLetter(text), order) ?? refuseAs('notTime', text, row);
+    const [localMs, offsetMs] = [stamp.localMs + shiftMs, stamp.offsetMs];
     if (offsetMs !== undefined)
       return { localMs, offsetMs, text, zone: undefined, moments: [localMs - offsetMs] };
     const zone = findZone(row.zone) ?? refuseAs('needsOffset', text, row);
@@ -172,6 +174,51 @@ function inferEnds(reading: Reading, startsMs: readonly number[]): (startMs: num
   return (startMs) => startMs + (hourly.has(startMs) ? HOUR_MS : shortest);
 }
 
+/** No interval starts at 24:00, and whole days of end times run from one step to midnight. */
+function hasEndTimes(times: readonly Time[]): boolean {
+  const [first, second, last] = [times[0], times[1], times.at(-1)];
+  if (first === undefined || second === undefined || last === undefined) return false;
+  if (times.some(({ text }) => /[ T]24:00/.test(text))) return true;
+  const stepMs = second.localMs - first.localMs;
+  // In UTC, the whole days of another zone may look like that too.
+  const isLocal = first.offsetMs !== 0 && first.zone?.name !== 'UTC';
+  return isLocal && stepMs > 0 && first.localMs % DAY_MS === stepMs && last.localMs % DAY_MS === 0;
+}
+
+/** For rows that have only the end of their interval, oldest first. */
+function listEndedSpans<Row extends TimedRow & { readonly price: string | undefined }>(
+  reading: Reading,
+  timed: readonly { row: Row; start: Time }[],
+  parse: ReturnType<typeof createTimeParser>,
+): Span<Row>[] {
+  reading.notes.add(NOTES.endTimes);
+  const ended: { row: Row; endMs: number }[] = [];
+  for (const [i, { row, start: time }] of timed.entries()) {
+    // The midnight that ends a day may bear that day's date.
+    const backMs = (timed[i - 1]?.start.localMs ?? 0) - time.localMs;
+    const isLate = time.localMs % DAY_MS === 0 && backMs >= DAY_MS - HOUR_MS && backMs < DAY_MS;
+    const shiftMs = isLate ? DAY_MS : 0;
+    // An end at a change of the clocks may be written by the old clock or the new one.
+    const moments = [0, 1]
+      .flatMap((ms) => parse(row.start, row, shiftMs - ms).moments.map((moment) => moment + ms))
+      .sort((a, b) => a - b);
+    const endMs = moments.find((ms) => ms > (ended.at(-1)?.endMs ?? 0)) ?? moments[0];
+    if (endMs !== undefined) ended.push({ row, endMs });
+    else if (row.price !== undefined) refuseSkipped(reading, row, time);
+  }
+  // With time reversed, the start follows from the end as an end does from its start.
+  const findStart = inferEnds(
+    reading,
+    ended.map(({ endMs }) => -endMs),
+  );
+  return ended.map(({ row, endMs }) => ({ row, startMs: -findStart(-endMs), endMs }));
+}
+
+function refuseSkipped(reading: Reading, { line }: TimedRow, { text, zone }: Time): never {
+  const why = explain('errors.prices.skippedTime', { text, zone: zone?.name ?? '' });
+  return refuse({ ...reading, line }, why);
+}
+
 export interface Span<Row> {
   readonly row: Row;
   readonly startMs: number;
@@ -186,15 +233,17 @@ export function listSpans<Row extends TimedRow & { readonly price: string | unde
 ): Span<Row>[] {
   const parse = createTimeParser(reading, clock, clock.dates ?? findDateOrder(reading, rows));
   const timed = rows.map((row) => ({ row, start: parse(row.start, row) }));
-  if ((timed[0]?.start.localMs ?? 0) > (timed.at(-1)?.start.localMs ?? 0)) timed.reverse();
+  const listTimes = (): Time[] => timed.map(({ start }) => start);
+  const isFalling = (timed[0]?.start.localMs ?? 0) > (timed.at(-1)?.start.localMs ?? 0);
+  // One day from 00:15 to 00:00 of the same date only seems to run backwards.
+  const isOneDay = (timed[0]?.start.localMs ?? 0) < (timed.at(-2)?.start.localMs ?? 0);
+  if (isFalling && !isOneDay) timed.reverse();
+  const isEnded = clock.stamps === undefined ? hasEndTimes(listTimes()) : clock.stamps === 'end';
+  if (isEnded && rows.every(({ end }) => end === undefined))
+    return listEndedSpans(reading, timed, parse);
   const repeats = new Map<number, Time[]>();
   for (const { start } of timed.filter((one) => one.start.moments.length > 1))
     repeats.set(start.localMs, [...(repeats.get(start.localMs) ?? []), start].slice(0, 3));
-  const refuseSkipped = ({ line }: Row, { text, zone }: Time): never =>
-    refuse(
-      { ...reading, line },
-      explain('errors.prices.skippedTime', { text, zone: zone?.name ?? '' }),
-    );
   const spans: { row: Row; startMs: number; endMs: number }[] = [];
   for (const { row, start } of timed) {
     const { moments } = start;
@@ -203,12 +252,13 @@ export function listSpans<Row extends TimedRow & { readonly price: string | unde
     const previousMs = spans.at(-1)?.startMs ?? Number.NEGATIVE_INFINITY;
     const next = moments.find((ms) => ms > previousMs) ?? moments[0];
     const startMs =
-      (twins?.length === 2 ? moments[twins.indexOf(start)] : next) ?? refuseSkipped(row, start);
+      (twins?.length === 2 ? moments[twins.indexOf(start)] : next) ??
+      refuseSkipped(reading, row, start);
     let endMs = startMs;
     if (row.end !== undefined) {
       const end = parse(row.end, row);
       const ends = [...findEndAtChange(start, startMs, end), ...end.moments].sort((a, b) => a - b);
-      endMs = ends.find((ms) => ms > startMs) ?? ends[0] ?? refuseSkipped(row, end);
+      endMs = ends.find((ms) => ms > startMs) ?? ends[0] ?? refuseSkipped(reading, row, end);
     }
     spans.push({ row, startMs, endMs });
   }

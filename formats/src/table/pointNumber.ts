@@ -85,6 +85,19 @@ export function hasPointForm(id: string): boolean {
   return FORMS.some(({ pattern }) => pattern.test(number));
 }
 
+/** Whether a cell lists several numbers. One number may be written in groups. */
+export function hasSeveralPoints(cell: string): boolean {
+  if (hasPointForm(cell)) return false;
+  const text = cell.normalize('NFKC');
+  const countNumbers = (separator: RegExp, digits: number): number =>
+    text.split(separator).filter((part) => part.replace(/\D/g, '').length >= digits).length;
+  return (
+    countNumbers(/[,;/|&+、和\n]|\s\p{Ll}+\.?\s/u, 6) > 1 ||
+    countNumbers(/[\s-]/, 10) > 1 ||
+    /([A-Z]{2}\d{11}.{7,}){2}|^(\d{18}){2,}$/.test(compact(text))
+  );
+}
+
 export const hasFixedPointForm = (country: string | undefined): boolean =>
   FORMS.some(({ countries }) => countries.includes(country ?? ''));
 

@@ -5,6 +5,8 @@ import { createMappingSchema } from '../../../../formats/src/portal/mapping.js';
 import { zoneOption } from '../../../../formats/src/portal/options.js';
 import { formatProfile } from '../../../../formats/src/portal/profile.js';
 import { listMeterStates } from '../../meterChecks/silent.js';
+import { recogniseFile } from '../../register/fileKind.js';
+import { readUpload } from '../../register/uploads.js';
 import { QUESTION_KINDS } from '../../register/importQuestions.js';
 import { MAX_FIELD_CHARS, MAX_PROFILE_NAME_CHARS } from '../../register/limits.js';
 import { dropEmpty } from '../../register/memberList.js';
@@ -111,6 +113,24 @@ export const dataRoutes = {
       const isHeld = files.every(({ isRefused, questions }) => isRefused || questions.length > 0);
       return isHeld ? 'CHECK_FAILED' : undefined;
     },
+  }),
+  data_preview: defineQuery({
+    summary: 'Shows the format, totals and questions of files of meter data, and stores nothing.',
+    scope: 'data',
+    params: z.strictObject({ uploads: z.array(uploadId).min(1).max(MAX_INTERVAL_FILES) }),
+    isLong: true,
+    run: (context, { uploads }) =>
+      importUploads(context, uploads.map(context.findUpload), {
+        isPreview: true,
+        alwaysAsks: context.isScript,
+      }),
+  }),
+  data_recognise: defineQuery({
+    summary: 'Says whether a file looks like meter data, members, prices or a bank statement.',
+    scope: 'data',
+    params: z.strictObject({ upload: uploadId }),
+    isLong: true,
+    run: ({ findUpload }, { upload }) => ({ kind: readUpload(findUpload(upload), recogniseFile) }),
   }),
   data_inspect: defineQuery({
     summary: 'Shows how a table of meter data would be read, and what is in doubt.',

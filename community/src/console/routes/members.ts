@@ -41,7 +41,8 @@ import { dropEmpty } from '../../register/memberList.js';
 import { DETAIL_NAMES, listMembers, normaliseName } from '../../register/members.js';
 import { listMemberPoints } from '../../register/points.js';
 import { findSettings } from '../../register/settings.js';
-import { createExampleList, importList, previewList } from '../../register/uploads.js';
+import { createExampleList, importList, previewList } from '../../office/listUploads.js';
+import { describeLastList, withdrawList } from '../../office/memberLists.js';
 import { findSupplier, saveSupplier } from '../../sharing/invoices.js';
 import { pricePerKwh } from '../../../../formats/src/prices/numberFields.js';
 import { findLink, formatLink, issueLink, revokeLink } from '../../access/links.js';
@@ -241,6 +242,22 @@ const registerRoutes = {
     // The page has shown the warnings in its preview.
     run: ({ register, findUpload, isScript }, { allowWarnings = !isScript, ...choices }) =>
       importList(register, findUpload(choices.upload), { allowWarnings, ...choices }),
+  }),
+  members_lastList: defineQuery({
+    summary: 'Says what the last member list has changed, while it can be withdrawn.',
+    scope: 'members',
+    params: z.strictObject({}),
+    run: ({ register }) => ({ last: describeLastList(register) }),
+  }),
+  members_withdrawList: defineAction({
+    summary: 'Takes back what the last member list has added and changed.',
+    scope: 'members',
+    params: z.strictObject({ importedMs: z.int().describe('From `members_lastList`.') }),
+    isLong: true,
+    changesValues: true,
+    needsPassword: true,
+    describe: () => '',
+    run: ({ register }, { importedMs }) => withdrawList(register, importedMs),
   }),
   members_setSupplier: defineAction({
     summary: "Sets the prices of a member's own supplier, from which the saving is computed.",

@@ -76,6 +76,7 @@ const indexSource = z.strictObject({
   unit: choice.describe("The file's unit, such as EUR/MWh or ct/kWh."),
   timezone: choice.describe('Of times without an offset.'),
   dates: z.enum(['dmy', 'mdy']).optional(),
+  stamps: z.enum(['start', 'end']).optional().describe('What the time of a row marks.'),
   rate: choice.describe("What 1 of the file's currency is worth in the community's."),
 });
 

@@ -152,9 +152,9 @@ export const MeterDataView = (): JSX.Element =>
   session.value?.isSharing ? (
     <>
       <Heading title={words().title} />
-      <Month />
+      <DataDrop />
       <div class="section">
-        <DataDrop />
+        <Month />
       </div>
       <Imports />
       <SavedProfiles />

@@ -1,4 +1,4 @@
-// Imports dropped files of meter data, and says what became of each.
+// Previews and imports dropped files of meter data, and says what became of each.
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import { consolePart } from '../../../../../messages/generated/console.js';
@@ -8,12 +8,14 @@ import { whole } from '../../../show/numbers.js';
 import { Badge, FileDrop } from '../../kit/controls.js';
 import { Explained, useExplain } from '../../kit/explained.js';
 import { useAction } from '../../kit/hooks.js';
+import { formatTime } from '../../kit/format.js';
+import { Misplaced } from '../../kit/misplaced.js';
 import { Notice } from '../../kit/notice.js';
 import { memberWords } from '../members/words.js';
 import { AssignSheet, FormatSheet, PointSheet } from './fixes.js';
 import { MappingSheet } from './mappingSheet.js';
-import { grade, importAgain, importDropped, isWaiting, type Outcome } from './outcomes.js';
-import { outcomes, type Reading } from './outcomes.js';
+import { grade, importAgain, importReady, isWaiting, type Outcome } from './outcomes.js';
+import { findUpload, listReady, outcomes, previewDropped, type Reading } from './outcomes.js';
 import { formatKwh } from './totals.js';
 
 const words = selectWords(consolePart, 'dataDrop');
@@ -21,7 +23,7 @@ const words = selectWords(consolePart, 'dataDrop');
 const MAX_SHOWN = 5;
 const COUNTS = ['new', 'replaced', 'unchanged', 'outdated'] as const;
 
-const TONES = { imported: 'good', questioned: 'open' } as const;
+const TONES = { imported: 'good', questioned: 'open', ready: 'open' } as const;
 
 function UnknownPoints({ outcome }: { readonly outcome: Outcome }): JSX.Element {
   const action = useAction();
@@ -133,6 +135,14 @@ function describeTotals({ totals }: Outcome): string[] {
   });
 }
 
+function describeExtent({ totals }: Outcome): string {
+  return words().extent({
+    count: new Set(totals.map(({ point }) => point)).size,
+    from: formatTime(Math.min(...totals.map(({ fromMs }) => fromMs))),
+    to: formatTime(Math.max(...totals.map(({ toMs }) => toMs))),
+  });
+}
+
 function Summary({ outcome }: { readonly outcome: Outcome }): JSX.Element {
   const toText = useExplain();
   const { name, format, profile, savedProfile, values, reading } = outcome;
@@ -152,6 +162,9 @@ function Summary({ outcome }: { readonly outcome: Outcome }): JSX.Element {
           .filter(Boolean)
           .join(' · ')}
       </small>
+      {kind === 'ready' && outcome.totals.length > 0 && (
+        <small class="quiet below">{describeExtent(outcome)}</small>
+      )}
       {savedProfile && <small class="quiet below">{words().saved({ name: savedProfile })}</small>}
     </>
   );
@@ -162,11 +175,14 @@ function FileOutcome({ outcome }: { readonly outcome: Outcome }): JSX.Element {
   const { isRefused, isTable, questions, unknown, isUnnamed } = outcome;
   const hasFix = (isRefused && outcome.hasChoice) || questions.some(({ isDoubt }) => isDoubt);
   const ReadingSheet = isTable ? MappingSheet : FormatSheet;
+  const isUnknown = isRefused || (isTable && outcome.isPreview && outcome.profile === undefined);
+  const upload = isUnknown && !outcome.name.includes('/') && findUpload(outcome);
   const close = (): void => setOpen(undefined);
   return (
     <li>
       <div>
         <Summary outcome={outcome} />
+        {upload && <Misplaced upload={upload} expected="meters" />}
         <Sentences of={outcome.notes} isQuiet={!isRefused} />
         {isRefused && !hasFix && (
           <Sentences of={[explain('errors.meterImport.dropAgain')]} isQuiet />
@@ -196,9 +212,16 @@ export function DataDrop(): JSX.Element {
   const action = useAction();
   const [isWhole, setWhole] = useState(false);
   const all = outcomes.value;
+  const count = listReady().length;
+  const discard = (): void => {
+    outcomes.value = all.filter((one) => !isWaiting(one));
+  };
   const shown = all.filter(
     (one, i) =>
-      isWhole || i < MAX_SHOWN || grade(one) !== 'imported' || Object.keys(one.reading).length > 0,
+      isWhole ||
+      i < MAX_SHOWN ||
+      !['imported', 'ready'].includes(grade(one)) ||
+      Object.keys(one.reading).length > 0,
   );
   return (
     <>
@@ -206,7 +229,7 @@ export function DataDrop(): JSX.Element {
         label={words().drop}
         isMultiple
         isDisabled={action.isBusy}
-        onFiles={(files) => action.run((onProgress) => importDropped(files, onProgress))}
+        onFiles={(files) => action.run((onProgress) => previewDropped(files, onProgress))}
       />
       <Notice of={action} />
       <ul class="rows outcomes" aria-live="polite">
@@ -214,6 +237,16 @@ export function DataDrop(): JSX.Element {
           <FileOutcome key={outcome.key} outcome={outcome} />
         ))}
       </ul>
+      {count > 0 && (
+        <div class="actions">
+          <button type="button" disabled={action.isBusy} onClick={() => action.run(importReady)}>
+            {words().importReady({ count })}
+          </button>
+          <button type="button" class="soft" disabled={action.isBusy} onClick={discard}>
+            {words().discard}
+          </button>
+        </div>
+      )}
       {shown.length < all.length && (
         <button type="button" class="soft" onClick={() => setWhole(true)}>
           {words().all({ count: all.length })}

@@ -9,6 +9,8 @@ export type Outcome = ResultOf<'data_import'>[number] & {
   readonly key: number;
   readonly file: File;
   readonly reading: Reading;
+  /** The file has only been read, and not imported. */
+  readonly isPreview?: boolean;
 };
 
 /** It outlives the view, so that the operator can add a member and come back. */
@@ -17,6 +19,8 @@ export const outcomes = signal<readonly Outcome[]>([]);
 type OnProgress = (progress: Progress) => void;
 
 const uploads = new WeakMap<File, string>();
+
+export const findUpload = ({ file }: Outcome): string | undefined => uploads.get(file);
 
 /** Sends each file once, and again when its upload has expired. */
 export async function callWithUploads<Result>(
@@ -45,51 +49,74 @@ export async function callWithUploads<Result>(
 export const findMember = ({ name }: Outcome): string | undefined =>
   name.includes('/') ? name : undefined;
 
-export const isWaiting = ({ isRefused, questions }: Outcome): boolean =>
-  isRefused || questions.length > 0;
+export const isWaiting = ({ isRefused, isPreview, questions }: Outcome): boolean =>
+  isRefused || isPreview === true || questions.length > 0;
 
 let count = 0;
 
-async function importFiles(files: readonly File[], onProgress?: OnProgress): Promise<Outcome[]> {
-  const request = (ids: string[]) => call('data_import', { uploads: ids }, onProgress);
+async function sendFiles(
+  method: 'data_preview' | 'data_import',
+  files: readonly File[],
+  onProgress?: OnProgress,
+): Promise<Outcome[]> {
+  const request = (ids: string[]) => call(method, { uploads: ids }, onProgress);
   const results = await callWithUploads(files, request, onProgress);
   return results.map((one) => ({
     key: ++count,
     file: files[one.upload] as File,
     reading: {},
+    isPreview: method === 'data_preview' && one.source === undefined,
     ...one,
   }));
 }
 
-export async function importDropped(files: readonly File[], onProgress: OnProgress): Promise<void> {
+export async function previewDropped(
+  files: readonly File[],
+  onProgress: OnProgress,
+): Promise<void> {
   outcomes.value = [];
-  const all = await importFiles(files, onProgress);
+  const all = await sendFiles('data_preview', files, onProgress);
   // The order then stays, so that no file moves away while its questions are answered.
-  const isDone = (one: Outcome): number => Number(grade(one) === 'imported');
+  const isDone = (one: Outcome): number => Number(grade(one) === 'ready');
   outcomes.value = all.sort((a, b) => isDone(a) - isDone(b));
 }
 
-export function grade({ isRefused, questions, unknown, days }: Outcome) {
+export function grade({ isRefused, isPreview, questions, unknown, days }: Outcome) {
   if (isRefused) return 'refused';
   if (questions.length > 0) return 'questioned';
+  if (isPreview) return 'ready';
   if (unknown.length > 0) return 'partly';
   return days === 0 ? 'empty' : 'imported';
 }
 
-/** Tries the waiting tables again, in one request as far as the operator has not answered any. */
+/** Sends files again in one request, and replaces their outcomes. */
+async function resend(
+  method: 'data_preview' | 'data_import',
+  some: readonly Outcome[],
+  onProgress?: OnProgress,
+): Promise<void> {
+  const files = [...new Set(some.map(({ file }) => file))];
+  const results = files.length > 0 ? await sendFiles(method, files, onProgress) : [];
+  outcomes.value = outcomes.value.map((old) => {
+    const isSame = ({ file, name }: Outcome): boolean => file === old.file && name === old.name;
+    const result = some.includes(old) ? results.find(isSame) : undefined;
+    return result ? { ...result, key: old.key } : old;
+  });
+}
+
+export const listReady = (): Outcome[] => outcomes.value.filter((one) => grade(one) === 'ready');
+
+export const importReady = (onProgress: OnProgress): Promise<void> =>
+  resend('data_import', listReady(), onProgress);
+
+/** Previews the waiting tables again, and imports those about which the operator has answered. */
 async function applyNewProfile(): Promise<void> {
   const waiting = outcomes.value.filter(
     (one) => isWaiting(one) && one.isTable && one.reading.mapping === undefined,
   );
-  const untouched = new Set(waiting.filter(({ reading }) => Object.keys(reading).length === 0));
-  const files = [...new Set([...untouched].map(({ file }) => file))];
-  const results = files.length > 0 ? await importFiles(files) : [];
-  outcomes.value = outcomes.value.map((old) => {
-    const isSame = ({ file, name }: Outcome): boolean => file === old.file && name === old.name;
-    const result = untouched.has(old) ? results.find(isSame) : undefined;
-    return result ? { ...result, key: old.key } : old;
-  });
-  for (const one of waiting) if (!untouched.has(one)) await importAgain(one, one.reading);
+  const untouched = waiting.filter(({ reading }) => Object.keys(reading).length === 0);
+  await resend('data_preview', untouched);
+  for (const one of waiting) if (!untouched.includes(one)) await importAgain(one, one.reading);
 }
 
 export async function importAgain(old: Outcome, given: Reading, file = old.file): Promise<void> {

@@ -11,7 +11,9 @@ import { call, download, type ParamsOf, type ResultOf, uploadFile } from '../../
 import { Badge, Field, FileDrop, Heading, Table } from '../../kit/controls.js';
 import { useExplain, useSentence } from '../../kit/explained.js';
 import { useAction } from '../../kit/hooks.js';
+import { Misplaced } from '../../kit/misplaced.js';
 import { Notice } from '../../kit/notice.js';
+import { LastList } from './lastList.js';
 import { memberWords } from './words.js';
 
 const words = selectWords(consolePart, 'membersListImport');
@@ -201,12 +203,17 @@ export function ListImport(): JSX.Element {
   const [shown, setShown] = useState<{ preview: Preview; choices: Choices }>();
   const show = async (choices: Choices): Promise<void> =>
     setShown({ choices, preview: await call('members_previewList', choices) });
+  const [upload, setUpload] = useState<string>();
   const file = dropped.value;
   useEffect(() => {
     if (file === undefined) return;
     dropped.value = undefined;
     setShown(undefined);
-    void action.run(async () => show({ upload: await uploadFile(file), columns: [] }));
+    void action.run(async () => {
+      const id = await uploadFile(file);
+      setUpload(id);
+      await show({ upload: id, columns: [] });
+    });
   }, [file]);
   const confirm = async ({ preview, choices }: NonNullable<typeof shown>): Promise<void> => {
     await call('members_importList', { ...choices, mayChangePayment: preview.changesPayment });
@@ -230,7 +237,9 @@ export function ListImport(): JSX.Element {
         )}
       </Heading>
       <ListDrop />
+      {upload && <Misplaced key={upload} upload={upload} expected="members" />}
       <Notice of={action} />
+      {!shown && !action.isBusy && <LastList />}
       {shown && (
         <>
           <dl class="figures">

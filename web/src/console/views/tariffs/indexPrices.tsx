@@ -13,11 +13,12 @@ import { formatTime } from '../../kit/format.js';
 import { FormSheet } from '../../kit/formSheet.js';
 import { useAction } from '../../kit/hooks.js';
 import { Notice } from '../../kit/notice.js';
-import { tariffWords } from './newTariff.js';
+import { Misplaced } from '../../kit/misplaced.js';
 import { formatRate } from './tariffTable.js';
 import { Doubts } from './warnings.js';
 
 const words = selectWords(consolePart, 'tariffsIndex');
+const tariffWords = selectWords(consolePart, 'newTariff');
 
 type Index = NonNullable<ResultOf<'tariffs_list'>['sharing']>['indexes'][number];
 type Source = ParamsOf<'tariffs_previewIndex'>;
@@ -110,6 +111,7 @@ function Summary({ found, preview }: Pick<Inspection, 'found'> & { preview: Prev
         <p class="small quiet">{words().comparedWith({ span: formatSpan(compared) })}</p>
       )}
       <p>{words().counts(counts)}</p>
+      <p class="small quiet">{words().replaceable}</p>
       {notes.length > 0 && <p class="note">{notes.map(formatSentence).join(' ')}</p>}
       {correctable > 0 && (
         <label class="switch">
@@ -163,7 +165,7 @@ function Choices({ source, inspection, onChange }: ChoicesProps): JSX.Element {
     (sheets.length > 1 && !found.sheet) ||
     (columns.length > 1 && !found.column) ||
     (areas.length > 1 && !found.area);
-  const isAdvanced = source.unit ?? source.timezone ?? source.dates;
+  const isAdvanced = source.unit ?? source.timezone ?? source.dates ?? source.stamps;
   const needsRate = currency !== undefined && source.rate === undefined;
   return (
     <>
@@ -179,6 +181,10 @@ function Choices({ source, inspection, onChange }: ChoicesProps): JSX.Element {
         {renderSelect('dates', source.dates, [
           ['dmy', words().dmy],
           ['mdy', words().mdy],
+        ])}
+        {renderSelect('stamps', source.stamps, [
+          ['start', words().start],
+          ['end', words().end],
         ])}
       </details>
     </>
@@ -197,16 +203,16 @@ const inspect = async (source: Source): Promise<Shown> => ({
 
 interface DialogProps {
   readonly first: Shown;
-  readonly title: string;
+  readonly indexes: readonly string[];
   readonly onClose: () => void;
 }
 
-function FileDialog({ first, title, onClose }: DialogProps): JSX.Element {
+function FileDialog({ first, indexes, onClose }: DialogProps): JSX.Element {
   const formatSentence = useSentence();
   const action = useAction();
   const [wanted] = useState({ source: first.source });
   const [{ source, inspection }, setShown] = useState(first);
-  const change = (name: Choice, value: string): void => {
+  const change = (name: Choice | 'name', value: string): void => {
     wanted.source = { ...wanted.source, [name]: value || undefined };
     void action.run(async () => {
       const next = await inspect(wanted.source);
@@ -218,12 +224,23 @@ function FileDialog({ first, title, onClose }: DialogProps): JSX.Element {
   const operation = correctable + final > 0 ? 'tariffs_correctIndex' : 'tariffs_publishIndex';
   return (
     <FormSheet
-      title={title}
+      title={words().title({ name: source.name })}
       verb={correctable > 0 ? words().correct : tariffWords().publish}
       isDisabled={fresh + correctable === 0 || source !== wanted.source}
       onSubmit={() => call(operation, source)}
       onClose={onClose}
     >
+      <Misplaced upload={source.upload} expected="prices" />
+      {indexes.length > 1 && (
+        <Field label={words().index}>
+          <select required onChange={(e) => change('name', e.currentTarget.value || source.name)}>
+            <option value="">–</option>
+            {indexes.map((name) => (
+              <option key={name}>{name}</option>
+            ))}
+          </select>
+        </Field>
+      )}
       {error && (
         <p class="note alarm" role="alert">
           {formatSentence(error)}
@@ -236,25 +253,50 @@ function FileDialog({ first, title, onClose }: DialogProps): JSX.Element {
   );
 }
 
-export function IndexPrices({ name, untilMs, corrections = [] }: Index): JSX.Element {
+interface PriceDropProps {
+  /** The names of the indexes that the tariffs follow. */
+  readonly indexes: readonly string[];
+  readonly onTariff: (upload: string) => void;
+}
+
+/** The view's one drop area, for a tariff file and for the prices of any index. */
+export function PriceDrop({ indexes, onTariff }: PriceDropProps): JSX.Element {
   const action = useAction();
   const [shown, setShown] = useState<Shown>();
-  const open = async (file: File): Promise<void> =>
-    setShown(await inspect({ name, upload: await uploadFile(file) }));
-  const title = words().title({ name });
+  const [unusable, setUnusable] = useState<string>();
+  const open = async (file: File): Promise<void> => {
+    setUnusable(undefined);
+    const upload = await uploadFile(file);
+    const isTariff =
+      /\.toml$/i.test(file.name) || /^\w+ *= /m.test(await file.slice(0, 4096).text());
+    if (isTariff) onTariff(upload);
+    else if (indexes[0] === undefined) setUnusable(upload);
+    else setShown(await inspect({ name: indexes[0], upload }));
+  };
   return (
-    <Section title={title}>
+    <div class="field">
+      <FileDrop label={words().drop} onFiles={([file]) => action.run(() => open(file as File))} />
+      <Notice of={action} />
+      {unusable && (
+        <p class="note alarm" role="alert">
+          {words().noIndex}
+        </p>
+      )}
+      {unusable && <Misplaced upload={unusable} expected="prices" />}
+      {shown && <FileDialog first={shown} indexes={indexes} onClose={() => setShown(undefined)} />}
+    </div>
+  );
+}
+
+export function IndexPrices({ name, untilMs, corrections = [] }: Index): JSX.Element {
+  return (
+    <Section title={words().title({ name })}>
       <p class="quiet">{untilMs ? words().until({ time: formatTime(untilMs) }) : words().none}</p>
       {corrections.map((one) => (
         <p key={one.atMs} class="small quiet">
           {words().corrected({ span: formatSpan(one), time: formatTime(one.atMs) })}
         </p>
       ))}
-      <div class="field">
-        <FileDrop label={words().drop} onFiles={([file]) => action.run(() => open(file as File))} />
-      </div>
-      <Notice of={action} />
-      {shown && <FileDialog first={shown} title={title} onClose={() => setShown(undefined)} />}
     </Section>
   );
 }

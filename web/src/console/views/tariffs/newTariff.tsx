@@ -5,8 +5,8 @@ import type { SharingTariff } from '../../../../../core/src/sharingTariff.js';
 import { consolePart } from '../../../../../messages/generated/console.js';
 import { Section } from '../../../kit/section.js';
 import { selectWords } from '../../../show/language.js';
-import { call, type ParamsOf, type ResultOf, uploadFile } from '../../kit/api.js';
-import { FileDrop, Form } from '../../kit/controls.js';
+import { call, type ParamsOf, type ResultOf } from '../../kit/api.js';
+import { Form } from '../../kit/controls.js';
 import { formatDate } from '../../kit/format.js';
 import { FormSheet } from '../../kit/formSheet.js';
 import { useAction } from '../../kit/hooks.js';
@@ -14,6 +14,7 @@ import { Notice } from '../../kit/notice.js';
 import { session } from '../../kit/session.js';
 import { describeFee, feeWords } from '../fees/words.js';
 import { Effect } from './effect.js';
+import { PriceDrop } from './indexPrices.js';
 import { GroupsEditor } from './groupEditor.js';
 import { bindFields, TextField } from './priceEditor.js';
 import { createTariffDraft, readTariffDraft } from './tariffDraft.js';
@@ -65,9 +66,10 @@ interface NewTariffProps extends Pick<PreviewProps, 'correctsClosedDays'> {
   /** The form begins with its values. */
   readonly old: SharingTariff | undefined;
   readonly from: string;
+  readonly indexes: readonly string[];
 }
 
-export function NewTariff({ old, from, correctsClosedDays }: NewTariffProps): JSX.Element {
+export function NewTariff({ old, from, indexes, correctsClosedDays }: NewTariffProps): JSX.Element {
   const words = tariffWords();
   const action = useAction();
   const [draft, setDraft] = useState(() => createTariffDraft(old, from));
@@ -78,7 +80,6 @@ export function NewTariff({ old, from, correctsClosedDays }: NewTariffProps): JS
       setShown({ source, preview: await call('tariffs_preview', source, onProgress) });
     });
   const bind = bindFields({ value: draft, onChange: setDraft });
-  const upload = async ([file]: readonly File[]) => ({ upload: await uploadFile(file as File) });
   return (
     <Section title={words.title}>
       <p class="quiet">{words.net}</p>
@@ -96,10 +97,7 @@ export function NewTariff({ old, from, correctsClosedDays }: NewTariffProps): JS
           </button>
         </div>
       </Form>
-      <details class="field">
-        <summary>{words.file}</summary>
-        <FileDrop label={words.drop} onFiles={(files) => show(() => upload(files))} />
-      </details>
+      <PriceDrop indexes={indexes} onTariff={(upload) => show(() => ({ upload }))} />
       {shown && (
         <PreviewSheet
           {...shown}

@@ -140,6 +140,7 @@ export function SharingPrices({ sharing }: { readonly sharing: Sharing }): JSX.E
           key={`${old?.number} ${from}`}
           old={old}
           from={from}
+          indexes={sharing.indexes.map(({ name }) => name)}
           correctsClosedDays={sharing.correctsClosedDays}
         />
       </div>

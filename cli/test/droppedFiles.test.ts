@@ -1,0 +1,135 @@
+// What happens to a file between dropping and withdrawing it: guesses, holders, and old imports.
+import assert from 'node:assert/strict';
+import { readdirSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { type TestContext, test } from 'node:test';
+import { findMandate } from '../../community/src/mandates/mandate.js';
+import { eraseMember } from '../../community/src/office/erase.js';
+import { importList, previewList } from '../../community/src/office/listUploads.js';
+import { describeLastList, withdrawList } from '../../community/src/office/memberLists.js';
+import { recogniseFile } from '../../community/src/register/fileKind.js';
+import { importData } from '../../community/src/register/importData.js';
+import {
+  findMemberByNumber,
+  listMembers,
+  updateMember,
+} from '../../community/src/register/members.js';
+import { listPoints } from '../../community/src/register/points.js';
+import { listSources } from '../../community/src/register/sources.js';
+import { findSourceFault } from '../../community/src/sharing/auditSources.js';
+import { locateProfiles } from '../../formats/src/table/profiles.js';
+import { createCommunity } from './importCommunity.js';
+import { searchFiles } from './registerFolder.js';
+
+const [A, B] = ['AT0099990000000000000000000000001', 'AT0099990000000000000000000000002'];
+
+function openLists(t: TestContext) {
+  const community = createCommunity(t);
+  const { register, write } = community;
+  const upload = (rows: string) => {
+    const path = write('list.csv', '');
+    writeFileSync(
+      path,
+      `Mitglieds_Nr;Name;Kontoinhaber;Bezugszählpunkt;Mandat_Datum\n${rows}\n`,
+      'latin1',
+    );
+    return { name: 'list.csv', path };
+  };
+  return {
+    ...community,
+    preview: (rows: string) => previewList(register, upload(rows), { columns: [] }),
+    apply: (rows: string) =>
+      importList(register, upload(rows), { columns: [], mayChangePayment: true }),
+    withdraw: () => withdrawList(register, describeLastList(register)?.importedMs ?? 0),
+    find: (number: string) => findMemberByNumber(register, number) ?? assert.fail(number),
+  };
+}
+
+test('a German Excel list names the account holder, without a warning', (t) => {
+  const { register, apply, preview, find } = openLists(t);
+  const { warnings } = apply(`71;Haus Süd;Verwaltung;${A};11.01.2026\n72;Haus Ost;Ost Haus;;`);
+  assert.deepEqual(warnings, []);
+  const holders = ['71', '72'].map((number) => findMandate(register, find(number).id)?.holder);
+  assert.deepEqual([...holders, find('71').mandateDate], ['Verwaltung', 'Haus Ost', '2026-01-11']);
+  assert.equal(preview('71;Haus Süd;Verwaltung;;').changesPayment, false);
+  assert.equal(preview('71;Haus Süd;Verein;;').changesPayment, true);
+});
+
+test('a cell with two metering points is never stored as one', (t) => {
+  const { preview, importText } = openLists(t);
+  for (const mark of [', ', ' ', '/', ' und ', ' - ', '']) {
+    assert.equal(preview(`71;Haus;;${A}${mark}${B};`).errors.length, 1, mark);
+    const text = `ts;point;direction;kwh\n2026-06-15T10:00Z;${A}${mark}${B};import;1\n`;
+    assert.equal(importText(text, { keepUnknown: true, accept: ['pointNumber'] }).values.new, 0);
+  }
+  assert.deepEqual(preview('71;Haus;;AT 00999900000 00000000000000000001;').errors, []);
+});
+
+test('a withdrawn list leaves the register as it was, and can be imported again', (t) => {
+  const { register, apply, withdraw, find } = openLists(t);
+  apply(`71;Haus Süd;Verwaltung;${A};`);
+  const describe = () => [
+    listMembers(register),
+    listPoints(register),
+    findMandate(register, find('71').id)?.holder,
+  ];
+  const before = describe();
+  for (const _ of ['first', 'again']) {
+    apply(`71;Haus West;Verein;${B};\n72;Haus Ost;;P9;`);
+    assert.deepEqual(describeLastList(register)?.added, ['Haus Ost']);
+    withdraw();
+    assert.deepEqual(describe(), before);
+  }
+  assert.throws(withdraw, { code: 'NOT_FOUND' });
+});
+
+test('a list stays once something builds on it, and an erasure forgets it', (t) => {
+  const { dir, register, apply, withdraw, find, importText } = openLists(t);
+  apply(`71;Haus Nordwest;;${A};`);
+  importText(`ts;point;direction;kwh\n2026-06-15T10:00Z;${A};import;1\n`);
+  assert.throws(withdraw, /withdraw those imports first/);
+  updateMember(register, { ...find('71'), mail: 'a@example.org' });
+  assert.throws(withdraw, /has been edited/);
+  eraseMember(register, find('71'), true);
+  assert.deepEqual(searchFiles(join(dir, 'register'), 'Nordwest'), []);
+});
+
+test('a guess is stored only if it is accepted for that file, and then passes the audit', (t) => {
+  const { register, write } = createCommunity(t);
+  const titles = Array.from({ length: 96 }, (_, i) => `p${i + 1}`);
+  const path = write('inbox/days.csv', `户号,日期,${titles}\nP1,2026-06-15${',0.1'.repeat(96)}\n`);
+  assert.equal(importData(register, [path]).questioned[0]?.questions[0]?.kind, 'unit');
+  const accept = ['unit', 'direction', 'column'] as const;
+  assert.equal(importData(register, [join(path, '..')], { accept }).values.new, 0);
+  const older = createCommunity(t, { isAsking: false }).register;
+  assert.equal(importData(older, [path], { accept }).refused[0]?.code, 'FILE_FORMAT');
+  assert.equal(importData(register, [path], { accept }).values.new, 96);
+  assert.deepEqual(
+    listSources(register).map((one) => findSourceFault(register, one)),
+    [undefined],
+  );
+});
+
+test('MSCONS codes may end in *255, and an import that left them out passes the audit', (t) => {
+  const { register, importText } = createCommunity(t);
+  const format = (point: string, code: string): string =>
+    `LOC+172+${point}'PIA+5+1-1?:${code}:SRW'QTY+220:1:KWH'` +
+    "DTM+163:202606151000?+00:303'DTM+164:202606151015?+00:303'";
+  const body = format('P1', '1.29.0') + format('P2', '1.29.0*255');
+  assert.equal(importText(`UNH+1+MSCONS:D:04B'${body}UNT+12+1'`).values.new, 2);
+  const audit = () => findSourceFault(register, listSources(register)[0] ?? assert.fail());
+  assert.equal(audit(), undefined);
+  register.run("DELETE FROM deliveries WHERE point = 'P2'");
+  assert.match(audit() ?? '', /lacks its values/);
+  register.run("UPDATE sources SET reading = json_remove(reading, '$.readsLongCodes')");
+  assert.equal(audit(), undefined);
+});
+
+test('the sample of each profile is taken for its own kind of file', () => {
+  const mistaken = (['meters', 'members', 'prices'] as const).flatMap((kind) =>
+    readdirSync(locateProfiles(kind)).filter(
+      (name) => !name.endsWith('.toml') && recogniseFile(join(locateProfiles(kind), name)) !== kind,
+    ),
+  );
+  assert.deepEqual(mistaken, []);
+});

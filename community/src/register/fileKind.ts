@@ -1,0 +1,64 @@
+// Tells what a dropped file looks like, so that a view can point to the one where it belongs.
+// It only advises: no import depends on it.
+import { ProtocolError } from '../../../core/src/errors.js';
+import { MAX_INTERVAL_FILE_BYTES } from '../../../core/src/limits.js';
+import { attempt } from '../../../formats/src/files/fileError.js';
+import { readBytes } from '../../../formats/src/files/read.js';
+import { isEdaReport } from '../../../formats/src/intervals/edaReport.js';
+import { isNem12 } from '../../../formats/src/intervals/nem12.js';
+import { chooseHeader, guessTimes, listSamples } from '../../../formats/src/portal/guessTimes.js';
+import { suggestDirection, suggestUnit } from '../../../formats/src/portal/hints.js';
+import { recogniseProfile } from '../../../formats/src/portal/reading.js';
+import { listTables, openText, type Table } from '../../../formats/src/table/open.js';
+import { isZip } from '../../../formats/src/table/zip.js';
+import { findField } from './memberFields.js';
+
+export type FileKind = 'meters' | 'members' | 'prices' | 'bank';
+
+const MARKS: readonly (readonly [FileKind, RegExp])[] = [
+  ['bank', /BkToCstmr|CstmrPmtStsRpt|^:60F:/m],
+  ['prices', /Publication_MarketDocument|"marketprice"/],
+  ['meters', /MSCONS:|ConsumptionRecord|ValidatedMeteredData|IntervalBlock|"interval_reading"/],
+];
+const PRICE = /\/ ?[kM]Wh|price|preis|prix|prijs|价/i;
+const AMOUNT = /betrag|amount|umsatz\b|montant|bedrag|import[eo]\b|haben|credit|金额|发生额|收入/i;
+const BOOKING =
+  /buchung|valuta|verwendungszweck|booking|transaction|balance|saldo|libell|交易|余额/i;
+
+function listsMembers(titles: readonly string[]): boolean {
+  const fields = new Set(titles.flatMap((title) => findField(title) ?? []));
+  const marks = (['number', 'mail', 'address', 'point', 'mandate'] as const).some((one) =>
+    fields.has(one),
+  );
+  return fields.has('name') && marks && fields.size > 2 && !titles.some(suggestUnit);
+}
+
+function recogniseTables(tables: readonly Table[]): FileKind | undefined {
+  if (tables.length === 0) return undefined;
+  if (tables.some((table) => isEdaReport(table) || isNem12(table))) return 'meters';
+  if (recogniseProfile(tables, {})?.isExact) return 'meters';
+  const headed = chooseHeader(tables);
+  const samples = listSamples(headed);
+  const hasDays = guessTimes(samples).length > 0;
+  const isTimed = samples.some(({ role }) => role === 'time' || role === 'end');
+  const others = headed.header.cells.filter((title) => !PRICE.test(title));
+  if (isTimed && others.some(suggestUnit)) return 'meters';
+  const rows = tables.flatMap(({ head }) => head.map(({ cells }) => cells));
+  if (rows.some((cells) => [AMOUNT, BOOKING].every((words) => words.test(cells.join()))))
+    return 'bank';
+  if (!isTimed && !hasDays && rows.some(listsMembers)) return 'members';
+  if (isTimed && others.some(suggestDirection)) return 'meters';
+  if (others.length < headed.header.cells.length) return 'prices';
+  return hasDays ? 'meters' : undefined;
+}
+
+/** Undefined if the file resembles nothing. Throws NOT_FOUND, TOO_LARGE. */
+export function recogniseFile(path: string): FileKind | undefined {
+  const kind = attempt(() => {
+    const bytes = readBytes(path, MAX_INTERVAL_FILE_BYTES);
+    const text = isZip(bytes) ? undefined : openText(path, bytes);
+    const marked = MARKS.find(([, mark]) => mark.test(text?.start ?? ''));
+    return marked?.[0] ?? recogniseTables(text?.listTables() ?? listTables(path, bytes));
+  });
+  return kind instanceof ProtocolError ? undefined : kind;
+}

@@ -1,0 +1,251 @@
+// Reads a table by a guess in place of refusing it, and lists what the operator must confirm.
+// The import and the mapping dialog both get their proposal here.
+import { ProtocolError } from '../../../core/src/errors.js';
+import { explainError } from '../../../messages/src/explainedError.js';
+import { type Explanation, explain } from '../../../messages/src/explanation.js';
+import { attempt, listCauses } from '../files/fileError.js';
+import type { Table } from '../table/open.js';
+import {
+  applyRegister,
+  type Doubt,
+  doubtCodes,
+  doubtCounters,
+  doubtDirection,
+  doubtLeftOut,
+  doubtLengths,
+  doubtQuantity,
+  listOpenPoints,
+  mayMatter,
+  type ReadTable,
+} from './doubts.js';
+import { type Guess, guessMapping } from './guess.js';
+import { chooseHeader, isSummaryRow } from './guessTimes.js';
+import { isEnergyRole, type MappedColumn, type Mapping } from './mapping.js';
+import { listBelow, type Match } from './match.js';
+import { readName } from './names.js';
+import type { DataOptions } from './options.js';
+import { proposeMapping } from './propose.js';
+import { type MappedTable, readMapped } from './series.js';
+import { doubtPreamble } from './statements.js';
+
+const ask = (topic: Doubt['topic'], why: Explanation, ...options: string[]): Doubt => ({
+  topic,
+  why,
+  options,
+  positions: [],
+  isGrave: true,
+});
+
+export const GUESSED: Doubt = ask('column', explain('errors.portal.doubtGuess'));
+
+const hasCause = (error: ProtocolError, ...names: string[]): boolean =>
+  listCauses(explainError(error)).some(({ reason }) =>
+    names.some((name) => reason === `errors.portal.${name}`),
+  );
+
+/** The refusals that mean that the titles were not understood, and not that a value is wrong. */
+const LAYOUT_FAULTS = [
+  'noHead',
+  'noTimeColumn',
+  'noLoadFound',
+  'onlyGeneration',
+  'homeTooLong',
+  'oddInterval',
+  'oneTime',
+];
+
+const amend = (match: Match, change: Partial<Mapping>): Match => ({
+  ...match,
+  mapping: { ...match.mapping, ...change },
+  entries: change.columns ?? match.entries,
+});
+
+/** One direction with both signs is a balance. Beside another, a negative column is negated. */
+function amendSigns(match: Match): Match {
+  const columns = match.entries as readonly MappedColumn[];
+  const roles = new Set(columns.map(({ holds }) => holds).filter(isEnergyRole));
+  const isNegative = (index: number): boolean =>
+    listBelow(match).some(({ cells }) => /^-.*[1-9]/.test(cells[index] ?? ''));
+  const amended = columns.map((column, index): MappedColumn => {
+    if (column.holds !== 'consumption' && column.holds !== 'generation') return column;
+    if (roles.size > 1) return isNegative(index) ? { ...column, negated: true } : column;
+    return { ...column, holds: 'net', negated: column.holds === 'generation' };
+  });
+  return amend(match, { columns: amended });
+}
+
+const sumFlow = ({ homes }: MappedTable, flow: 'load' | 'pv'): bigint =>
+  homes
+    .flatMap(({ quantities }) => quantities.get('metered')?.[flow] ?? [])
+    .reduce((total: bigint, value) => total + (value ?? 0n), 0n);
+
+/** Whether the generation is negative only by the little that an inverter takes at night. */
+function isStandby(read: MappedTable): boolean {
+  const isNegatedNet = read.plan.energies.every(({ holds, negated }) => holds === 'net' && negated);
+  return isNegatedNet && 20n * sumFlow(read, 'load') < sumFlow(read, 'pv');
+}
+
+/** The title of an energy without a unit whose numbers are large as a rule, and not by a slip. */
+function findLargeUnitless(match: Match): string | undefined {
+  if (match.entries.some((entry) => entry?.unit || entry?.holds === 'unit')) return undefined;
+  const index = match.entries.findIndex((entry) => entry && isEnergyRole(entry.holds));
+  const rows = listBelow(match);
+  const large = rows.filter(({ cells }) => /^[1-9]\d/.test(cells[index] ?? ''));
+  return 4 * large.length > rows.length ? match.header.cells[index] : undefined;
+}
+
+interface Amended {
+  readonly read: MappedTable;
+  readonly doubts: readonly Doubt[];
+}
+
+function measureSpan({ read }: Amended): number {
+  const startsMs = read.homes[0]?.quantities.get('metered')?.startsMs ?? [];
+  return (startsMs.at(-1) ?? 0) - (startsMs[0] ?? 0);
+}
+
+/** Where one choice settles a refusal, makes that choice and asks about it. Throws FILE_FORMAT. */
+function readAmended(match: Match, options: DataOptions, doubts: readonly Doubt[] = []): Amended {
+  const read = attempt(() => readMapped(match, options));
+  if (!(read instanceof ProtocolError))
+    return {
+      read,
+      doubts: doubts.filter(({ topic }) => topic !== 'direction' || !isStandby(read)),
+    };
+  const retry = (amended: Match, doubt: Doubt): Amended[] => {
+    if (doubts.some(({ topic }) => topic === doubt.topic)) return [];
+    const result = attempt(() => readAmended(amended, options, [...doubts, doubt]));
+    return result instanceof ProtocolError ? [] : [result];
+  };
+  const results: Amended[] = [];
+  if (hasCause(read, 'ambiguousDate'))
+    for (const dates of ['dmy', 'mdy'] as const) {
+      const why = explain('errors.portal.doubtDates', { dates });
+      const doubt = ask('stamps', why, '--dates dmy', '--dates mdy');
+      results.push(...retry(amend(match, { dates }), doubt));
+    }
+  if (hasCause(read, 'onlyIncreases', 'tooMuchEnergy')) {
+    const doubt = ask('unit', explain('errors.portal.doubtReadings'), '--registers');
+    results.push(
+      ...retry(amend(match, { registers: true }), doubt).filter(
+        ({ read }) => sumFlow(read, 'load') + sumFlow(read, 'pv') > 0n,
+      ),
+    );
+  }
+  const unitless = findLargeUnitless(match);
+  if (hasCause(read, 'tooMuchEnergy') && unitless !== undefined && results.length === 0) {
+    const why = explain('errors.portal.doubtLarge', { column: unitless });
+    results.push(...retry(amend(match, { unit: 'Wh' }), ask('unit', why, '--unit Wh', '--unit W')));
+  }
+  if (hasCause(read, 'negative'))
+    results.push(
+      ...retry(amendSigns(match), ask('direction', explain('errors.portal.doubtSigns'))),
+    );
+  // Of two orders of a date, the one that makes the days follow each other is more likely.
+  const [best] = results.sort((a, b) => measureSpan(a) - measureSpan(b));
+  if (best === undefined) throw read;
+  return best;
+}
+
+function readGuess(guess: Guess, options: DataOptions): ReadTable {
+  const first = readAmended(guess.match, options);
+  const { match, undirected } = applyRegister(guess, first.read, options);
+  const { read, doubts: assumed } = match === guess.match ? first : readAmended(match, options);
+  const { plan } = read;
+  const doubts = [
+    ...assumed,
+    ...doubtDirection(plan, undirected, true),
+    ...listOpenPoints(read, options),
+    ...(options.columns ? [] : doubtCodes(read)),
+    ...doubtCounters(read),
+    ...doubtQuantity(read),
+    ...doubtLengths(read),
+    ...doubtLeftOut(plan, guess.leftOut, options),
+    ...doubtPreamble(read),
+  ].map((doubt) => ({ ...doubt, isGrave: true }));
+  // A guess is never stored unseen: an option counts as the answer to an earlier question.
+  const isAnswered = options.unit ?? options.columns ?? options.dates ?? options.registers;
+  const isBlind = plan.header.line === 0 || plan.mapping.labels !== undefined;
+  if (isBlind || (doubts.length === 0 && !isAnswered)) doubts.push(GUESSED);
+  const ratios = plan
+    .indexes('multiplier')
+    .map((index) =>
+      explain('errors.portal.multiplied', { column: plan.header.cells[index] ?? '' }),
+    );
+  return { read, profile: undefined, doubts, notes: [...ratios, ...read.notes] };
+}
+
+function readByCells(
+  tables: readonly Table[],
+  options: DataOptions,
+  error?: ProtocolError,
+): ReadTable | undefined {
+  const guess = guessMapping(chooseHeader(tables), options);
+  const { table, header, mapping } = guess.match;
+  const titles = header.cells.map((cell) => readName(cell).text);
+  const isKnown = (name: string): boolean =>
+    titles.includes(name) || name.split('+').every((term) => titles.includes(term.trim()));
+  if (![...(options.columns?.values() ?? [])].every(isKnown)) return undefined;
+  const read = attempt(() => readGuess(guess, options));
+  if (read instanceof ProtocolError) {
+    // The titles' refusal would call rows of days an odd interval.
+    if (error !== undefined && mapping.rows === 'day') throw read;
+    return undefined;
+  }
+  const others = tables.flatMap(({ sheet = '' }) => (sheet === (table.sheet ?? '') ? [] : sheet));
+  if (others.length === 0) return read;
+  const why = explain('errors.portal.doubtSheet', {
+    chosen: table.sheet ?? '',
+    others: others.join(', '),
+  });
+  return { ...read, doubts: [...read.doubts, ask('sheet', why, '--sheet NAME')] };
+}
+
+const isDirected = ({ doubts }: ReadTable): boolean =>
+  doubts.every(({ why }) => why.reason !== 'errors.portal.doubtDirection');
+
+/** Whether the guess explains columns that the titles took for households or left out. */
+function isBetter(guessed: ReadTable, titled: ReadTable): boolean {
+  if (guessed.doubts.some(({ why }) => why.reason === 'errors.portal.doubtColumns')) return false;
+  const [count, before] = [guessed.read.plan.energies.length, titled.read.plan.energies.length];
+  if (isDirected(titled)) return isDirected(guessed) && count > before;
+  return isDirected(guessed) || guessed.read.homes.length < titled.read.homes.length;
+}
+
+function improve(tables: readonly Table[], options: DataOptions, titled: ReadTable): ReadTable {
+  const { plan } = titled.read;
+  const isMisheaded = isSummaryRow(plan.header);
+  const isOpen = titled.doubts.some(({ topic }) => topic === 'direction' || topic === 'column');
+  const hasPoints = plan.energies.some(({ home }) => home && options.findDirection?.(home));
+  if (titled.profile !== undefined || hasPoints || !(isOpen || isMisheaded)) return titled;
+  const guessed = readByCells(tables, options);
+  if (guessed?.read.plan.table !== plan.table) return titled;
+  const hasTitles = isMisheaded && guessed.read.plan.header.line < plan.header.line;
+  return hasTitles || (options.guesses === 'all' && isBetter(guessed, titled)) ? guessed : titled;
+}
+
+/** `titled` is what profiles and titles made of the table. Throws FILE_FORMAT. */
+export function readWithGuesses(
+  tables: readonly Table[],
+  options: DataOptions,
+  titled: ReadTable | ProtocolError,
+): ReadTable {
+  if (!(titled instanceof ProtocolError)) return improve(tables, options, titled);
+  const mayAmend = options.guesses === 'all';
+  if (mayAmend && hasCause(titled, 'ambiguousDate', 'onlyIncreases', 'tooMuchEnergy', 'negative')) {
+    const amended = attempt(() => {
+      const proposal = proposeMapping([chooseHeader(tables).table], options);
+      const leftOut = proposal.match.entries.flatMap((entry, index) =>
+        entry?.holds === 'ignored' && mayMatter(proposal.match, index) ? index : [],
+      );
+      return readGuess({ ...proposal, leftOut }, options);
+    });
+    if (!(amended instanceof ProtocolError)) return improve(tables, options, amended);
+  }
+  const guessed = readByCells(tables, options, titled);
+  if (guessed === undefined) throw titled;
+  if (guessed.read.plan.mapping.rows === 'day' || hasCause(titled, ...LAYOUT_FAULTS))
+    return guessed;
+  if (!mayAmend) throw titled;
+  return { ...guessed, doubts: [...new Set([...guessed.doubts, GUESSED])] };
+}

@@ -1,0 +1,48 @@
+// Rewrites the rarer spellings of a time into those of table/stamp.ts. They are too loose to tell
+// times from other cells everywhere, so only the columns of meter data's times use them.
+import { DAY_MS } from '../../../core/src/time.js';
+
+const OFFSETS: Readonly<Record<string, string>> = {
+  PST: '-08',
+  PDT: '-07',
+  MST: '-07',
+  MDT: '-06',
+  EST: '-05',
+  EDT: '-04',
+  JST: '+09',
+  KST: '+09',
+  AEST: '+10',
+  AEDT: '+11',
+  NZST: '+12',
+  NZDT: '+13',
+};
+const EXCEL_DAYS_TO_1970 = 25_569;
+
+/** "1 PM", "13时", "13h" and "13-14" become times of day with minutes. */
+export const respellClock = (text: string): string =>
+  text
+    .replace(/^(\d\d?)[时時点시] ?(\d\d)[分분]?$/, '$1:$2')
+    .replace(/^(\d\d?) ?(?:[时時点시h]|Uhr)$/, '$1:00')
+    .replace(/^(\d\d?) ?([ap]m)$/i, '$1:00 $2')
+    .replace(/^(\d\d?) ?[-\u2013] ?(\d\d?)$/, '$1:00 - $2:00')
+    .replace(/ ?[～〜] ?/, ' - ');
+
+export const respellStamp = (text: string): string =>
+  text
+    .replace(
+      /^(\d{1,4}[-./]\d\d?[-./]\d{2,4}|\d{8}|\d\d[A-Za-z]{3}\d{2,4})[-:/](?=\d\d?\D?\d\d)/,
+      '$1 ',
+    )
+    .replace(/日(?=\d)/, '日 ')
+    .replace(/^(\S{8,})[ T_](\d\d)-(\d\d)-(\d\d)$/, '$1 $2:$3:$4')
+    .replace(/^(\S{8,})[ T](\d\d)(\d\d)$/, '$1 $2:$3')
+    .replace(/^(\S{8,})[ T](\d\d?)$/, '$1 $2:00')
+    .replace(/(?<=^\S{8,} ).+/, respellClock)
+    .replace(/[A-Z]{3,4}$/, (name) => OFFSETS[name] ?? name);
+
+/** A spreadsheet's number of days, from 1982 to 2064, to the nearest minute. */
+export function respellDayNumber(text: string): string {
+  if (!/^[345]\d{4}([.,]\d+)?$/.test(text)) return text;
+  const ms = (Number(text.replace(',', '.')) - EXCEL_DAYS_TO_1970) * DAY_MS;
+  return new Date(ms + 30_000).toISOString().slice(0, 16);
+}
