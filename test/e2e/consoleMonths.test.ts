@@ -122,6 +122,12 @@ step('the first month: from the one-time link to invoices and a debit file', asy
   const port = String((smtp.server.address() as AddressInfo).port);
   await fillForm({ host: '127.0.0.1', port, from: 'office@example.org' });
 
+  // These months keep debits and payouts apart; consoleYear.test.ts nets them.
+  await goTo('Bank');
+  await press('Files');
+  await page.getByLabel('Net invoices and self-billing notes').click();
+  await page.locator('.bank-netting input:not(:checked):enabled').waitFor();
+
   await goTo('Members');
   await drop(/member list/, 'members.csv', files.formatMemberList());
   await press('Import');
@@ -159,7 +165,7 @@ step('a statement pays the invoices once, and a returned debit reopens one', asy
   ]);
   await drop(/bank statement/, 'statement.xml', statement);
   await see('Returned, so open again');
-  await see('Documents not yet paid: 1.');
+  await see('Payments still open: 1.');
   await drop(/bank statement/, 'again.xml', statement);
   await see('Read before');
   await see('open', findRow(RETURNED));
@@ -185,7 +191,9 @@ step('the second month: a late correction, and a member who moves out', async ()
   const added = files.computeCents(CORRECTED, 31) - files.computeCents(CORRECTED, 30);
   assert.equal(sumCents(debit, CORRECTED), files.computeCents(CORRECTED, 31) + added);
   assert.equal(sumCents(debit, LEAVER), files.computeCents(LEAVER, 10));
-  await see(/corrects 1-\d+/, findRow(CORRECTED));
+  await press(files.nameMember(CORRECTED));
+  await see(/corrects 1-\d+/, ui.findDialog());
+  await page.keyboard.press('Escape');
   const successor = page.getByRole('row').filter({ hasText: 'Member 21' });
   await see(`€${(files.computeCents(LEAVER, 21) / 100).toFixed(2)}`, successor);
 

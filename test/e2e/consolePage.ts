@@ -65,12 +65,6 @@ export class ConsolePage {
   readonly see = (text: string | RegExp, within: Page | Locator = this.page): Promise<void> =>
     within.getByText(text).first().waitFor();
 
-  readonly seeOnPhone = async (text: RegExp): Promise<void> => {
-    await this.page.setViewportSize({ width: 390, height: 900 });
-    await this.page.getByText(text).and(this.page.locator(':visible')).first().waitFor();
-    await this.page.setViewportSize({ width: 1280, height: 900 });
-  };
-
   readonly goTo = async (name: string, tab?: string): Promise<void> => {
     await this.page.getByRole('navigation').getByRole('link', { name }).click();
     if (tab) await this.page.locator('.place-tabs').getByRole('link', { name: tab }).click();

@@ -495,7 +495,7 @@ step('an auditor reads the energy, the reports and the journal, and changes noth
   await see('RE20260001');
   const [offered, inputs] = await ui.listControls();
   const actions = offered.filter((text) => !/(\.pdf|\d)$/.test(text));
-  assert.deepEqual([actions, inputs], [['Download all PDFs'], 1]);
+  assert.deepEqual([actions, inputs], [['Download all PDFs', 'PDF'], 1]);
   await checkFit('invoices of an auditor');
   await goTo('Settings');
   await see('Number pattern');

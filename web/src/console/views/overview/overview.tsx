@@ -130,14 +130,13 @@ function Figures(): JSX.Element {
   const members = session.value?.members;
   const isPrepaid = session.value?.isSharing === false;
   const points = useQuery('points_balances', isPrepaid ? {} : undefined).data;
-  const arrearsCents = isPrepaid ? points?.arrearsCents : 0n;
   const figures = [
     [words().members, members !== undefined && whole(members)],
-    [
-      words().receivable,
-      bank && arrearsCents !== undefined && formatCents(bank.receivable.cents + arrearsCents),
-    ],
+    [words().receivable, bank && formatCents(bank.receivable.cents)],
     ...(isPrepaid ? [[words().prepaid, points && formatCents(points.heldCents)] as const] : []),
+    ...(points?.arrearsCents
+      ? [[words().shortfall, formatCents(points.arrearsCents)] as const]
+      : []),
     [words().payable, bank && formatCents(bank.payable.cents)],
     [
       words().backup,
