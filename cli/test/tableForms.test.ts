@@ -7,7 +7,8 @@ import { type TestContext, test } from 'node:test';
 import iconv from 'iconv-lite';
 import Papa from 'papaparse';
 import writeXlsxFile from 'write-excel-file/node';
-import { readBankFile } from '../../community/src/bank/statementFile.js';
+import { readCsvEntries } from '../../formats/src/bank/csvEntries.js';
+import { openExport } from '../../formats/src/bank/openExport.js';
 import { previewOpeningList } from '../../community/src/ledger/openingList.js';
 import { readMembers } from '../../community/src/members/memberFile.js';
 import { readCompanyFile } from '../../community/src/meterChecks/companyFile.js';
@@ -167,12 +168,13 @@ const KINDS = {
       [DAY, NAME, 1234.5, 'Strom; Jänner, 5 €'],
       [DAY, 'Bank', -0.07, ''],
     ],
-    read: (file) =>
-      readBankFile(file, 'EUR', Date.UTC(2026, 1)).reports[0]?.entries.map(({ whole }) => [
-        whole.day,
-        whole.name,
-        whole.cents,
-      ]),
+    read(file) {
+      const table = openExport(file, readFileSync(file), {});
+      const context = { currency: 'EUR', nowMs: Date.UTC(2026, 1), ibans: [] };
+      return readCsvEntries(table, table.mapping, context).transactions.map(
+        ({ day, name, cents }) => [day, name, cents],
+      );
+    },
     expected: [
       [20_093, NAME, 123_450n],
       [20_093, 'Bank', -7n],

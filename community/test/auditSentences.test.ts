@@ -42,6 +42,8 @@ const VARIANTS: Record<string, object[]> = {
     { entries: [1], target: { kind: 'order', endToEndId: '2026-1.1' } },
   ],
   bank_import: [{}, { isOwnAccount: true }],
+  bank_withdraw: [{ id: 1 }],
+  bank_setQuestions: [{ isOn: true }],
   bank_gap_accept: [{ statement: 1, isAccepted: true }],
   bank_split: [{ entry: 1 }],
   bank_order_mark: [{ endToEndId: '2026-1.1', isReturned: false }],

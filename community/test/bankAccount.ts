@@ -6,6 +6,7 @@ import type { TestContext } from 'node:test';
 import { composeIBAN } from 'ibantools';
 import { importStatement } from '../src/bank/importStatement.js';
 import type { Homes } from '../src/bank/match.js';
+import type { MappingDraft } from '../../formats/src/bank/mapping.js';
 import { createReference } from '../../formats/src/bank/reference.js';
 import { findDocument, saveDocument } from '../src/invoices/documents.js';
 import type { BillingDocument } from '../../bills/src/document/model.js';
@@ -140,11 +141,16 @@ export class BankAccount {
   }
 
   /** Returns the counts that are not zero. Statements are read in June. */
-  readFile(content: string | Uint8Array): Record<string, number> {
+  readFile(content: string | Uint8Array, mapping?: MappingDraft): Record<string, number> {
     this.nowMs = Math.max(this.nowMs, Date.parse('2025-06-20T10:00:00Z'));
     const file = join(this.register.dir, 'statement');
     writeFileSync(file, content);
-    const { counts } = importStatement(this.register, { file, currency: 'EUR', homes: this.homes });
+    const { counts } = importStatement(this.register, {
+      file,
+      mapping,
+      currency: 'EUR',
+      homes: this.homes,
+    });
     return Object.fromEntries(Object.entries(counts).filter(([, count]) => count > 0));
   }
 

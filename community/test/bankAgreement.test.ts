@@ -17,6 +17,9 @@ import { assignEntries, splitEntry, undoEntry } from '../src/bank/decisions.js';
 import { findDoubtfulMembers, listBankObstacles } from '../src/bank/doubts.js';
 import { listEntries } from '../src/bank/entries.js';
 import { importStatement } from '../src/bank/importStatement.js';
+import { listImports } from '../src/bank/imports.js';
+import { withdrawImport } from '../src/bank/withdrawImport.js';
+import { writeSchedule } from '../src/register/schedule.js';
 import { matchWaitingEntries } from '../src/bank/match.js';
 import { countMissingOrders, markOrder, searchOrders } from '../src/bank/orderMarks.js';
 import { listOwnIbans } from '../src/bank/ownAccounts.js';
@@ -428,19 +431,41 @@ function playDays({ bank, orders, bills, wait }: ReturnType<typeof openBooks>, r
 }
 
 for (const { seed, count } of listRuns(24))
-  test(`files in any order, and read twice, give the bank's balance (seed ${seed})`, (t) => {
+  test(`files in any order, read twice or withdrawn, give the balance (seed ${seed})`, (t) => {
     for (let run = 0; run < count; run++) {
       const random = createPrng(seed * 1000 + run);
       const amounts = [1000n, 1000n, 2000n];
       const books = openBooks(t, amounts);
       const { files, paid } = playDays(books, random);
       const again = files.filter(() => random.chance(0.3));
-      for (const file of random.shuffle([...files, ...again])) books.read(file);
+      const { register } = books;
       const label = `run ${run}`;
+      register.transact(() => writeSchedule(register, { asksBeforeBooking: run % 2 === 0 }));
+      const [queue, imported] = [random.shuffle([...files, ...again]), new Map<number, string>()];
+      for (const file of queue) {
+        books.books.readFile(file, {});
+        const all = listImports(register);
+        if (all[0] && !imported.has(all[0].id)) imported.set(all[0].id, file);
+        if (all[0] === undefined || !random.chance(run % 3 === 0 ? 0 : 0.3)) continue;
+        const { id } = random.pick([all[0], random.pick(all)]);
+        try {
+          withdrawImport(register, id, new Map());
+          queue.push(imported.get(id) ?? '');
+        } catch (error) {
+          assert.match(String(error), /withdraw it first/, label);
+        }
+      }
       books.assertAgreement(label);
       const owed = amounts.map((cents, place) => cents - (paid[place] ?? 0n));
       assert.deepEqual(books.listOwed(), owed, label);
       const left = listUnmatched(books.register).filter(({ name }) => name !== 'Bank');
       assert.deepEqual([left, books.readAccount('transit')], [[], 0n], label);
+      for (const { id } of listImports(register)) withdrawImport(register, id, new Map());
+      const accounts = ['bank:1', 'unassigned', 'transit', 'opening', 'bankCharges'] as const;
+      assert.deepEqual(
+        [books.listOwed(), listEntries(register, '1'), accounts.filter(books.readAccount)],
+        [amounts, [], []],
+        label,
+      );
     }
   });

@@ -58,7 +58,11 @@ function writeStatement(amount: string, text: string): string {
 }
 
 const readStatement = async (file: string) =>
-  importStatement(site.office.register, { file, ...(await readChainFacts(site.office.client)) });
+  importStatement(site.office.register, {
+    file,
+    mapping: {},
+    ...(await readChainFacts(site.office.client)),
+  });
 
 test('books-two-totals: a top-up in cash is one payment of the journal', async () => {
   const topUp = { id: ann, amount: '50', reference: 'ab'.repeat(16) };
@@ -236,6 +240,27 @@ for (const isByCommand of [false, true])
     await site.call('bank_topups_issue', {});
     assert.deepEqual([readCents('points'), await listPending()], [points - cents, pending]);
   });
+
+test('a withdrawn top-up is not issued again, even with another day', async () => {
+  const file = join(site.dir, '..', 'withdrawn.csv');
+  writeFileSync(
+    file,
+    `Date;Amount;Text\n02/01/2026;23.00;${referenceOf(parseAccount(findAccount(ann)))}\n`,
+  );
+  const [points, pending] = [readCents('points'), await listPending()];
+  const facts = await readChainFacts(site.office.client);
+  for (const [round, dateOrder] of (['dmy', 'dmy', 'mdy'] as const).entries()) {
+    const id = (await site.call('bank_imports', {})).imports[0]?.id ?? 0;
+    if (round > 0) assert.equal((await site.call('bank_withdraw', { id })).issuedCents, 2300n);
+    importStatement(site.office.register, { file, mapping: { dateOrder }, ...facts });
+    await site.call('bank_topups_issue', {});
+    assert.equal(readCents('points'), points - 2300n);
+  }
+  const [held = assert.fail()] = await site.call('bank_unmatched', {});
+  assert.equal(held.reason, 'issued');
+  await site.call('bank_assign', { entries: [held.id], target: { kind: 'points', member: ann } });
+  assert.deepEqual(await listPending(), pending);
+});
 
 test('the command holds a payment that another file has dated otherwise', async () => {
   const [file, before] = [join(site.dir, '..', 'statement'), readCents('points')];

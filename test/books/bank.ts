@@ -21,8 +21,25 @@ export const BLOCKING_CODES = ['AC04', 'MD01', 'MD07'];
 export const findPayer = ({ byIban }: Books, { iban }: MockOrder): Payer =>
   byIban.get(iban) ?? assert.fail(`an order names the account ${iban}, which is nobody's`);
 
-export const drop = ({ site }: Books, text: string, name = 'statement.xml') =>
-  site.call('bank_import', { upload: site.upload(name, text) });
+export async function drop({ site }: Books, text: string, name = 'statement.xml') {
+  const upload = site.upload(name, text);
+  if (!name.endsWith('.csv')) return site.call('bank_import', { upload });
+  const { table, result } = await site.call('bank_preview', { upload });
+  const mapping = table?.source === 'remembered' ? undefined : table?.mapping;
+  const imported = await site.call('bank_import', { upload, mapping });
+  assert.deepEqual(imported.counts, result?.counts, 'the import does what its preview said');
+  return imported;
+}
+
+/** Withdraws the files that were imported after this one. */
+export async function withdrawAfter({ site }: Books, lastId: number): Promise<void> {
+  for (const { id } of (await site.call('bank_imports', {})).imports.filter(
+    (one) => one.id > lastId,
+  )) {
+    const { removed } = await site.call('bank_previewWithdrawal', { id });
+    assert.equal((await site.call('bank_withdraw', { id })).removed, removed);
+  }
+}
 
 export function bookPayment(books: Books, payment: MockPayment, purpose: Purpose): MockBooking {
   books.purposes.set(payment, purpose);

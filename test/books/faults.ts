@@ -32,9 +32,10 @@ export const FAULTS: Readonly<Record<string, Fault>> = {
   ...RESTORE_FAULTS,
   'transfer-beside-debit': [
     'bank/mergeReports',
-    /merger.mergePairs\(SURE, /,
-    `if (isRecord(first)) merger.mergePairs({ tests: BY_DAY.slice(2, 3), mayPair: () => true });
-    merger.mergePairs(SURE, `,
+    /merger.mergePairs\(BY_ID, /,
+    `if (isRecord(first)) merger.mergePairs({
+      isSame: (a, b) => a.day === b.day && agree(a.iban, b.iban), takesFirst: true });
+    merger.mergePairs(BY_ID, `,
   ],
   'skipped-statement': ['bank/agreement', /listGaps\(register, id, chain\)/, '[]'],
   'return-without-id': ['bank/matchOrders', /if \(mandate \+ iban === ''\)/, 'if (true)'],

@@ -18,6 +18,7 @@ import {
   sendBack,
   submitFile,
   submitFiles,
+  withdrawAfter,
   writeStatement,
 } from './bank.js';
 import { type Books, formatCents, type Payer, type Step } from './books.js';
@@ -302,6 +303,21 @@ export const RARE_MONEY_STEPS: Record<string, Step> = {
   async withdrawLine({ site, members }) {
     const line = { member: members[0]?.id ?? 0, text: 'Not meant', amount: '1.00' };
     await site.call('fees_withdrawLine', { id: (await site.call('fees_addLine', line)).id });
+  },
+  async withdrawStatement(books, random) {
+    const { site } = books;
+    await site.call('bank_setQuestions', { isOn: random.chance(0.7) });
+    await BANK_STEPS.transfer?.(books, random);
+    for (const earlier of books.unread) await readStatement(books, earlier);
+    const lastId = (await site.call('bank_imports', {})).imports[0]?.id ?? 0;
+    const statement = writeStatement(books, random);
+    await site.call('bank_preview', { upload: site.upload('page.xml', statement.pages[0] ?? '') });
+    await readStatement(books, statement);
+    if (random.chance(0.5)) await assignAll(books, random);
+    if (random.chance(0.5)) await site.call('bank_topups_issue', {});
+    await withdrawAfter(books, lastId);
+    await readStatement(books, statement);
+    await assignAll(books, random);
   },
   async readForeignAccount(books) {
     const foreign = new MockBank(createIban(900), books.bank.today, 500n);

@@ -115,6 +115,8 @@ export function createPlan(seed: number, { isWhole, isTour }: PlanOptions): Plan
     for (let run = 0; run < RUNS; run++)
       for (const name of Object.keys(IMPORT_STEPS))
         steps.splice(random.below(steps.length), 0, [name, random.next()]);
+  for (let run = 0; run < (seed % 3 === 0 ? 0 : RUNS); run++)
+    steps.splice(random.below(steps.length), 0, ['withdrawStatement', random.next()]);
   return { seed, kind, steps };
 }
 

@@ -164,9 +164,13 @@ step('a statement pays the invoices once, and a returned debit reopens one', asy
     ...returned.map((one) => ({ ...one, kind: 'return' as const })),
   ]);
   await drop(/bank statement/, 'statement.xml', statement);
+  await press(/^Import$/);
+  await see('statement.xml', page.getByRole('status'));
   await see('Returned, so open again');
   await see('Payments still open: 1.');
   await drop(/bank statement/, 'again.xml', statement);
+  await press(/^Import$/);
+  await see('again.xml', page.getByRole('status'));
   await see('Read before');
   await see('open', findRow(RETURNED));
   await see('paid', findRow(CORRECTED));

@@ -15,6 +15,7 @@ import { COMMUNITY, createIban, nameMember } from '../../community/test/monthFil
 import { HOUR_MS } from '../../core/src/time.js';
 import { noBrowser, openBrowser } from '../browser.js';
 import { SharedClock } from '../support/sharedClock.js';
+import { tryBankTables } from './bankTables.js';
 import { ConsolePage } from './consolePage.js';
 
 const POINTS = ['P1', 'P2', 'P3', 'P4', 'P5', 'P1G'];
@@ -118,7 +119,8 @@ async function dropAtBank(name: string, xml: string): Promise<void> {
   await goTo('Bank');
   await findSection('From the bank').waitFor();
   await drop(/bank statement/, name, xml);
-  await see(name);
+  await press(/^Import$/);
+  await see(name, ui.page.getByRole('status'));
 }
 
 async function seeAgreement(): Promise<void> {
@@ -183,6 +185,7 @@ step('January: the community switches from another program', async () => {
   await submit('Book', { Amount: '50' });
   await seeFigure('Members owe', '€30.00');
   await checkFit('opening balances');
+  await tryBankTables(ui);
 });
 
 step('groups, time bands and fees are entered in forms', async () => {

@@ -1,4 +1,5 @@
 // The table of the sources that Busbar knows, from the shipped profiles.
+import { listBankProfiles } from '../../formats/src/bank/mapping.js';
 import { listMemberProfiles } from '../../formats/src/members/profile.js';
 import { listMeterProfiles } from '../../formats/src/portal/profile.js';
 import { listPriceProfiles } from '../../formats/src/prices/profile.js';
@@ -41,5 +42,6 @@ export const createSourcesPage = (): Page => ({
     '',
     ...listSources('Prices', listPriceProfiles()),
     ...listSources('Member lists', listMemberProfiles()),
+    ...listSources('Bank exports', listBankProfiles()),
   ],
 });

@@ -10,7 +10,7 @@ import type { Skip } from '../../../formats/src/bank/checks.js';
 import { createCurrencyTest } from '../../../formats/src/bank/currency.js';
 import { compactIdentifier } from '../../../formats/src/bank/iban.js';
 import { hasPayoutReference } from '../../../formats/src/bank/payoutReference.js';
-import { findRepeats } from '../../../community/src/bank/repeats.js';
+import { ANY_REPEAT, findRepeats } from '../../../community/src/bank/repeats.js';
 import type {
   Payment,
   SkippedRow,
@@ -65,7 +65,7 @@ export async function readCamtTopups(
   let received: CamtTransaction[] = [];
   for (const all of statements) {
     const statement = all.filter((one) => findSkip(one) === undefined);
-    const pairs = findRepeats(statement, received);
+    const pairs = findRepeats(statement, received, ANY_REPEAT);
     // Of two reports of one payment, the one with a reference counts.
     const fresh = statement.filter((one) => !pairs.has(one) || referencesIn(one.text).length > 0);
     const replaced = new Set(fresh.map((one) => pairs.get(one)));

@@ -5,6 +5,7 @@ import { type Explanation, explain } from '../../../messages/src/explanation.js'
 import type { Register } from '../register/database.js';
 import { listAccountBalances } from './agreement.js';
 import { type Entry, IS_WAITING, listEntries } from './entries.js';
+import { listWithdrawalObstacles } from './imports.js';
 import { createPartyFinder, type Parties } from './parties.js';
 
 function listMembersOf({ scores, quoted, onlyEqual }: Parties, { member }: Entry): number[] {
@@ -36,5 +37,9 @@ export function listBankObstacles(register: Register): Explanation[] {
   const unnamed = mapDoubts(register, "(isReturn OR reason = 'gap')")
     .filter(([, members]) => members.length === 0)
     .map(([{ day, cents }]) => ({ day: formatDay(day), amount: printFixed(cents, 2) }));
-  return [...ofAccounts, ...unnamed.map((values) => explain('errors.bank.unnamedEntry', values))];
+  return [
+    ...ofAccounts,
+    ...listWithdrawalObstacles(register),
+    ...unnamed.map((values) => explain('errors.bank.unnamedEntry', values)),
+  ];
 }

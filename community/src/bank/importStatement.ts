@@ -1,16 +1,39 @@
 // Reads a file from the bank into the register: each payment once, matched where it can be.
+import type { LeftOutRow } from '../../../formats/src/bank/csvEntries.js';
+import { createFileError } from '../../../formats/src/files/fileError.js';
+import { ExplainedError } from '../../../messages/src/explainedError.js';
+import { explain } from '../../../messages/src/explanation.js';
+import { isOpeningHeader, namesMembers } from '../ledger/openingList.js';
 import type { Register } from '../register/database.js';
-import { type EntryState, findEntry, listEntries, type Origin, saveEntry } from './entries.js';
+import { readSchedule } from '../register/schedule.js';
+import {
+  type Entry,
+  type EntryState,
+  findEntry,
+  listEntries,
+  type Origin,
+  type Outcome,
+  saveEntry,
+  saveOutcome,
+} from './entries.js';
+import { readLastId, type StoredImport, saveImport, takeWithdrawn } from './imports.js';
 import { type Homes, matchEntry, matchWaitingEntries } from './match.js';
 import { mergeReports } from './mergeReports.js';
 import { applyRejection, describeMismatch, type MismatchedPayout } from './orderMarks.js';
+import { BY_HAND, listOrders } from './orders.js';
 import { listOwnIbans, type OwnAccount, openOwnAccount } from './ownAccounts.js';
 import { postEntries } from './postEntries.js';
 import { saveStatement } from './statementChain.js';
-import { type Report, readBankFile } from './statementFile.js';
+import {
+  type BankFileContents,
+  type FileOptions,
+  isProposed,
+  openBankFile,
+  type Report,
+  readBankFile,
+} from './statementFile.js';
 
-export interface ImportOptions {
-  readonly file: string;
+export interface ImportOptions extends FileOptions {
   /** Of the chain. */
   readonly currency: string;
   readonly homes: Homes;
@@ -32,9 +55,15 @@ export interface ImportResult {
   readonly unclearLines: readonly number[];
   /** The accounts whose statements were left out. */
   readonly otherAccounts: readonly string[];
+  /** The first 1,000 rows that were not booked. */
+  readonly leftOut: readonly LeftOutRow[];
+  /** The lines of a table whose balance does not follow from the amounts. */
+  readonly unbalancedLines: readonly number[];
   /** The payouts whose name does not match their account. They stay in their file. */
   readonly mismatches: readonly MismatchedPayout[];
 }
+
+const MAX_LEFT_OUT = 1000;
 
 const COUNTED_AS: Partial<Record<EntryState, ImportCount>> = {
   booked: 'booked',
@@ -74,6 +103,20 @@ function storeReport(register: Register, { head, entries }: Report, account: Own
   });
 }
 
+/**
+ * A withdrawn payment was reversed on a later day than its own, so it is assigned as of today.
+ * If it matches nothing, no bank file holds the items of the member whose it was.
+ */
+function matchNewEntry(register: Register, entry: Entry, homes: Homes): Outcome {
+  const withdrawn = takeWithdrawn(register, entry);
+  if (withdrawn === undefined) return matchEntry(register, entry, homes);
+  saveOutcome(register, entry.id, { state: 'unmatched' });
+  const outcome = matchEntry(register, { ...entry, state: 'unmatched' }, homes);
+  return outcome.state === 'unmatched'
+    ? { ...outcome, member: withdrawn.member || undefined }
+    : outcome;
+}
+
 function recordReport(register: Register, report: Report, account: OwnAccount, homes: Homes) {
   const lastId = register.get<{ id?: number }>('SELECT max(id) AS id FROM bank_entries')?.id ?? 0;
   const payments = storeReport(register, report, account);
@@ -81,7 +124,7 @@ function recordReport(register: Register, report: Report, account: OwnAccount, h
   const changed = new Set<number>();
   postEntries(register, (entry) => {
     changed.add(entry.id);
-    return matchEntry(register, entry, homes);
+    return matchNewEntry(register, entry, homes);
   });
   for (const id of matchWaitingEntries(register, homes)) changed.add(id);
   return payments.map((added): ImportCount => {
@@ -91,38 +134,108 @@ function recordReport(register: Register, report: Report, account: OwnAccount, h
   });
 }
 
-/**
- * Books all of the file or nothing. The points for top-ups follow in `issueDueTopups`. Throws
- * FILE_FORMAT, TOO_LARGE, NOT_FOUND.
- */
-export function importStatement(register: Register, options: ImportOptions): ImportResult {
-  const {
-    reports,
-    rejections,
-    mismatches = [],
-  } = readBankFile(options.file, options.currency, register.now());
+function countLeftOut({ reason }: LeftOutRow): ImportCount[] {
+  if (reason === 'noPayment' || reason === 'chosen') return [];
+  return [reason === 'notBooked' || reason === 'otherCurrency' ? reason : 'unclear'];
+}
+
+const listMarked = (register: Register): string[] =>
+  listOrders(register, 'returnedBy = ?', BY_HAND).map(({ endToEndId }) => endToEndId);
+
+interface Additions extends Pick<StoredImport, 'afterEntry' | 'afterStatement'> {
+  readonly marks: readonly string[];
+}
+
+/** A file that stands already is listed again only if it adds something. Throws CONFLICT. */
+function noteImport(register: Register, contents: BankFileContents, additions: Additions): void {
+  const { name, kind, digest, reports, table } = contents;
+  const { afterEntry, afterStatement, marks } = additions;
+  const lastEntry = readLastId(register, 'bank_entries');
+  const lastStatement = readLastId(register, 'bank_statements');
+  const payments = reports.flatMap(({ entries }) => entries.map(({ whole }) => whole));
+  const count = payments.length + marks.length;
+  const added = listEntries(register, 'id > ?', afterEntry).length;
+  const sql = 'SELECT * FROM bank_imports WHERE digest = ? ORDER BY id DESC';
+  const earlier = register.get<StoredImport>(sql, digest);
+  const isConfirmed = table?.source === 'given' || table?.source === 'remembered';
+  // Another mapping can give the same rows other days or amounts, which no comparison would pair.
+  if (isConfirmed && earlier !== undefined && added > Math.max(0, count - earlier.count))
+    throw new ExplainedError('CONFLICT', explain('errors.bankFile.readOtherwise', { name }));
+  const layout = table?.layout;
+  const mapping = isConfirmed
+    ? JSON.stringify({ ...table.mapping, skipLines: undefined })
+    : undefined;
+  const isIdle = added + marks.length === 0 && lastStatement === afterStatement;
+  if (isIdle && lastEntry === afterEntry) return;
+  register.run('UPDATE bank_withdrawn SET isBack = 1 WHERE digest = ?', digest);
+  if (isIdle && earlier !== undefined) {
+    const update = 'UPDATE bank_imports SET layout = ?1, mapping = ?2 WHERE id = ?3 OR layout = ?1';
+    if (table?.source === 'given') register.run(update, layout, mapping, earlier.id);
+    return;
+  }
+  const ends = reports.flatMap(({ head }) => head?.lastDay ?? []);
+  const days = [...payments.map(({ day }) => day), ...ends].sort((a, b) => a - b);
+  const span = days[0] !== undefined && { firstDay: days[0], lastDay: days.at(-1) ?? days[0] };
+  const ids = {
+    afterEntry,
+    lastEntry,
+    afterStatement,
+    lastStatement,
+    marks: JSON.stringify(marks),
+  };
+  saveImport(register, { name, kind, digest, count, layout, mapping, ...ids, ...span });
+}
+
+/** Inside the caller's transaction. Throws CONFLICT. */
+export function recordFile(
+  register: Register,
+  contents: BankFileContents,
+  options: ImportOptions,
+): ImportResult {
+  const { reports, rejections, unbalancedLines, mismatches = [] } = contents;
+  const afterEntry = readLastId(register, 'bank_entries');
+  const afterStatement = readLastId(register, 'bank_statements');
+  const marked = new Set(listMarked(register));
+  const rejected = rejections.flatMap((rejection) => applyRejection(register, rejection));
+  const marks = listMarked(register).filter((id) => !marked.has(id));
+  if (rejected.length > 0) matchWaitingEntries(register, options.homes);
   const otherAccounts = new Set<string>();
-  const recorded = register.transact(() => {
-    const rejected = rejections.flatMap((rejection) => applyRejection(register, rejection));
-    if (rejected.length > 0) matchWaitingEntries(register, options.homes);
-    const read = reports.flatMap((report): ImportCount[] => {
-      const account = findAccount(register, report, options.isOwnAccount === true);
-      const skips = report.skipped.map(({ skip }) => skip);
-      if (account !== undefined)
-        return [...recordReport(register, report, account, options.homes), ...skips];
-      otherAccounts.add(report.accounts[0] ?? '');
-      return [...report.entries, ...skips].map(() => 'otherAccount');
-    });
-    return [...rejected, ...read];
+  const read = reports.flatMap((report): ImportCount[] => {
+    const account = findAccount(register, report, options.isOwnAccount === true);
+    const skips = report.leftOut.flatMap(countLeftOut);
+    if (account !== undefined)
+      return [...recordReport(register, report, account, options.homes), ...skips];
+    otherAccounts.add(report.accounts[0] ?? '');
+    return [...report.entries, ...skips].map(() => 'otherAccount');
   });
+  noteImport(register, contents, { afterEntry, afterStatement, marks });
   const counts = Object.fromEntries(COUNTS.map((name) => [name, 0])) as Record<ImportCount, number>;
-  for (const name of recorded) counts[name]++;
+  for (const name of [...rejected, ...read]) counts[name]++;
   counts.payeeMismatch = mismatches.length;
-  const unclear = reports.flatMap(({ skipped }) => skipped).filter((one) => one.skip === 'unclear');
+  const leftOut = reports.flatMap((report) => report.leftOut);
   return {
     counts,
-    unclearLines: unclear.map(({ line }) => line),
+    unclearLines: leftOut.flatMap((row) => (countLeftOut(row)[0] === 'unclear' ? row.line : [])),
     otherAccounts: [...otherAccounts],
+    leftOut: leftOut.slice(0, MAX_LEFT_OUT),
+    unbalancedLines,
     mismatches: mismatches.map((mismatch) => describeMismatch(register, mismatch)),
   };
+}
+
+/**
+ * Books all of the file or nothing. The points for top-ups follow in `issueDueTopups`. Throws
+ * FILE_FORMAT, TOO_LARGE, NOT_FOUND, CONFLICT.
+ */
+export function importStatement(register: Register, options: ImportOptions): ImportResult {
+  const opened = openBankFile(register, options);
+  const { table } = opened;
+  if (table !== undefined && isProposed(table)) {
+    if (isOpeningHeader(table.header) && namesMembers(table.header))
+      throw createFileError(table, explain('errors.bankFile.openings'));
+    if (table.source === 'guess' || readSchedule(register).asksBeforeBooking)
+      throw createFileError(table, explain('errors.bankFile.unconfirmed'));
+  }
+  const contents = readBankFile(register, opened, options.currency);
+  return register.transact(() => recordFile(register, contents, options));
 }

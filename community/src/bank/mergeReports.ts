@@ -3,6 +3,7 @@
 // entry or as its parts; it never stands for a second one. What may be a repeat gets a twin.
 import { sumCents } from '../../../formats/src/bank/cents.js';
 import type { Register } from '../register/database.js';
+import { readSchedule } from '../register/schedule.js';
 import {
   deleteEntry,
   type Entry,
@@ -17,10 +18,9 @@ import { findBatch, findOrderById } from './matchOrders.js';
 import { findOverlap, saveRepeat } from './overlaps.js';
 import {
   agree,
-  BY_DAY,
-  BY_ID,
   differ,
   findRepeats,
+  fitsDay,
   hasId,
   haveLikeDetails,
   isBare,
@@ -28,6 +28,8 @@ import {
   MAX_SHIFT_DAYS,
   mayBeSame,
   type Pairing,
+  shareBankId,
+  sharePayersId,
   shareReference,
   type Test,
 } from './repeats.js';
@@ -58,48 +60,44 @@ function isTransferBeside(order: Report, other: Report): boolean {
 const isOtherSum = (part: Report, other: Report): boolean =>
   isPart(part) && isBare(other) && part.totalCents !== other.totalCents;
 
-const SURE: Pairing<Report> = {
-  tests: [
-    ...BY_ID,
-    (a, b) => agree(a.order, b.order) && a.day === b.day,
-    (a, b) =>
-      agree(a.order, b.order) && a.format !== b.format && Math.abs(a.day - b.day) <= MAX_SHIFT_DAYS,
-  ],
-  // A statement shows all of its day, so it has a known payment even if it gives it another id.
-  mayPair: (a, b) =>
-    (isRecord(a) || a.parent !== undefined ? haveLikeDetails(a, b) : mayBeSame(a, b)) &&
-    !differ(a.order, b.order),
+/** A statement shows all of its day, so it has a known payment even if it gives it another id. */
+const isCompatible: Test<Report> = (a, b) =>
+  (isRecord(a) || a.parent !== undefined ? haveLikeDetails(a, b) : mayBeSame(a, b)) &&
+  !differ(a.order, b.order);
+
+const shareOrder: Test<Report> = (a, b) =>
+  agree(a.order, b.order) &&
+  Math.abs(a.day - b.day) <= (a.format === b.format ? 0 : MAX_SHIFT_DAYS);
+
+const BY_ID: Pairing<Report> = {
+  isSame: (a, b) => (shareBankId(a, b) || shareOrder(a, b)) && isCompatible(a, b),
+  takesFirst: true,
 };
 
 const mayBeOne: Test<Report> = (a, b) =>
-  SURE.mayPair(a, b) &&
+  isCompatible(a, b) &&
   (a.batch ?? b.batch) === (b.batch ?? a.batch) &&
   ![isTransferBeside, isOtherSum].some((test) => test(a, b) || test(b, a));
 
 /** A statement's balance checks a pair. Without one, more than day and amount must agree. */
-function isSupported(a: Report, b: Report): boolean {
+function isSupported(a: Report, b: Report, asks: boolean): boolean {
   if (!(isLoose(a) && isLoose(b)) || (a.batch !== undefined && a.batch === b.batch)) return true;
   // An erasure has left nothing else to compare.
   if (b.reason === 'erased') return true;
   const showsWholeDay = [a, b].some(({ format }) => format !== '054');
-  return BY_DAY.slice(0, showsWholeDay ? -1 : -2).some((test) => test(a, b));
+  const isOnePayer = agree(a.iban, b.iban) || (!asks && agree(a.name, b.name));
+  return sharePayersId(a, b) || (showsWholeDay && isOnePayer);
 }
 
-const LIKELY: Pairing<Report> = {
-  tests: BY_DAY,
-  mayPair: (a, b) => mayBeOne(a, b) && isSupported(a, b),
-};
+function mayRepeat(a: Report, b: Report): boolean {
+  if (isLoose(a) && isLoose(b) && fitsDay(a, b)) return true;
+  return isDatedOtherwise(a, b) && a.order + b.order === '' && !(isRecord(a) && isRecord(b));
+}
 
+/** The operator is asked about these. */
 const DOUBTFUL: Pairing<Report> = {
-  tests: [
-    ...BY_DAY.map(
-      (test): Test<Report> =>
-        (a, b) =>
-          isLoose(a) && isLoose(b) && test(a, b),
-    ),
-    (a, b) => isDatedOtherwise(a, b) && a.order + b.order === '' && !(isRecord(a) && isRecord(b)),
-  ],
-  mayPair: (a, b) => a.bankAccount === b.bankAccount && mayBeOne(a, b),
+  isSame: (a, b) => a.bankAccount === b.bankAccount && mayRepeat(a, b) && mayBeOne(a, b),
+  takesFirst: true,
 };
 
 /** Single payments that may make up one booking: by the bank's entry, by file, or by day alone. */
@@ -277,9 +275,11 @@ export function mergeReports(
   const ids = new Set(added.map(({ id }) => id));
   const merger = new Merger(register, ids, [days[0] ?? 0, days.at(-1) ?? 0]);
   if (isRecord(first)) merger.mergeRecords(first.bankAccount);
-  merger.mergePairs(SURE, isRecord(first));
+  merger.mergePairs(BY_ID, isRecord(first));
   merger.mergeGroups(false);
-  merger.mergePairs(LIKELY, isRecord(first));
+  const asks = readSchedule(register).asksBeforeBooking;
+  const isSame: Test<Report> = (a, b) => fitsDay(a, b) && mayBeOne(a, b) && isSupported(a, b, asks);
+  merger.mergePairs({ isSame, takesFirst: !asks }, isRecord(first));
   merger.mergeGroups(true);
   merger.findTwins();
   return merger.repeated;

@@ -2,15 +2,7 @@
 // that continue each other share none. Others overlap where they begin a day with the same balance.
 import type { Register } from '../register/database.js';
 import type { Entry } from './entries.js';
-import {
-  agree,
-  BY_DAY,
-  differ,
-  findRepeats,
-  isAlike,
-  MIN_LASTING_ID_CHARS,
-  type Test,
-} from './repeats.js';
+import { agree, differ, findRepeats, isAlike, MIN_LASTING_ID_CHARS, type Test } from './repeats.js';
 import { continues, listStatements, type StoredStatement } from './statementChain.js';
 
 /** An entry on the day that its statement gives it. */
@@ -48,7 +40,8 @@ function createPlacer(all: readonly StoredStatement[]): (entry: Entry) => Placed
     const [own, day] = [byId.get(entry.statement ?? 0), entry.recordDay ?? entry.day];
     const inherited = own?.firstDay === day ? findStart(own) : undefined;
     const place = own?.number ? `${own.number} ${own.page}` : '';
-    return { ...entry, day, entry, place, startCents: Number(inherited ?? entry.dayOpeningCents) };
+    const startCents = Number(inherited ?? entry.dayOpeningCents);
+    return { ...entry, entryId: entry.recordId ?? '', day, entry, place, startCents };
   };
 }
 
@@ -58,15 +51,6 @@ const hasOtherId: Test<Placed> = ({ recordId = '' }, b) => differ(recordId, b.re
 const isOtherPayment: Test<Placed> = (a, b) =>
   differ(a.iban, b.iban) || differ(a.endToEndId, b.endToEndId);
 const isAtSameBalance: Test<Placed> = (a, b) => isSameDay(a, b) && a.priorCents === b.priorCents;
-
-const TESTS: readonly Test<Placed>[] = [
-  (a, b) => hasSameId(a, b) && isSameDay(a, b) && isAlike(a, b),
-  (a, b) => hasSameId(a, b) && isSameDay(a, b),
-  (a, b) => isAtSameBalance(a, b) && isAlike(a, b),
-  ...BY_DAY.slice(0, -1),
-  isAtSameBalance,
-  isSameDay,
-];
 
 /**
  * A statement that follows another begins with the same balance if the entries between add up to 0.
@@ -112,12 +96,18 @@ export function findOverlap(
     statement === head.id || !(taken.has(id) || linked.includes(statement));
   const place = createPlacer(all);
   const [placed, known] = [own.map(place), others.filter(isFree).map(place)];
-  const repeats = findRepeats(placed, known, { tests: TESTS, mayPair: createOverlapTest(all) });
+  const overlaps = createOverlapTest(all);
+  // The balances show that these entries are repeats, whichever is paired with which.
+  const isSame: Test<Placed> = (a, b) => isSameDay(a, b) && overlaps(a, b);
+  const repeats = findRepeats(placed, known, { isSame, takesFirst: true });
   const repeated = new Set(repeats.values());
   const twins = findRepeats(
     placed.filter((one) => !repeats.has(one)),
     known.filter((one) => !repeated.has(one)),
-    { tests: [(a, b) => isAlike(a, b) || b.format !== '053'], mayPair: mayBeTwin },
+    {
+      isSame: (a, b) => mayBeTwin(a, b) && (isAlike(a, b) || b.format !== '053'),
+      takesFirst: true,
+    },
   );
   const listPairs = (pairs: ReadonlyMap<Placed, Placed>) =>
     [...pairs].map(([a, b]) => [a.entry, b.entry] as const);

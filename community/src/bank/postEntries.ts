@@ -55,7 +55,7 @@ function withdrawRefuted(register: Register, account: number, chain: Chain): voi
       reopenGap(register, one);
 }
 
-const formatOpeningSource = (account: number): string => `bankOpening ${account}`;
+export const formatOpeningSource = (account: number): string => `bankOpening ${account}`;
 
 /** The first statement's opening balance, less what the register has booked before it. */
 function postOpening(register: Register, account: OwnAccount, { first, breaks }: Chain): void {

@@ -14,6 +14,7 @@ import { listMembers } from '../register/members.js';
 import { type Actor, bytesOf } from '../../../operator/src/signing/submit.js';
 import { type Entry, listEntries, saveOutcome } from './entries.js';
 import { isIssuedNearby } from './identity.js';
+import { hasWithdrawnPayment } from './imports.js';
 import type { ImportOptions } from './importStatement.js';
 import { formatPayoutReference } from '../../../formats/src/bank/payoutReference.js';
 import { openPayout } from './payees.js';
@@ -50,7 +51,9 @@ function markIssued({ register }: Office, { id }: Entry): void {
 function holdTopup(register: Register, { id, member, cents }: Entry): boolean {
   return register.transact(() => {
     const unpaid = listPointsDue(register).find((one) => one.member === (member ?? 0));
-    if ((unpaid?.cents ?? 0n) < cents) return false;
+    // A withdrawn file may have been read with another amount.
+    const leastCents = hasWithdrawnPayment(register, member) ? 1n : cents;
+    if ((unpaid?.cents ?? 0n) < leastCents) return false;
     reverseAssignment(register, id);
     saveOutcome(register, id, { state: 'unmatched', reason: 'issued', member });
     return true;
@@ -76,10 +79,12 @@ export async function markIssuedTopups(office: Office) {
   const issued = plan.found.filter(({ issuedAs }) => issuedAs !== undefined);
   for (const { payment } of issued) markIssued(office, payment.entry);
   const open = plan.found.filter(({ issuedAs }) => issuedAs === undefined);
-  // A command may have issued one from a file that gave it another day.
+  // A command's file, or a withdrawn one, may have given it another day.
   const doubtful = open.filter(
     ({ payment }) =>
-      payment.entry.reason !== 'chosen' && isIssuedNearby(payment, plan.audit, MAX_SHIFT_DAYS),
+      payment.entry.reason !== 'chosen' &&
+      (isIssuedNearby(payment, plan.audit, MAX_SHIFT_DAYS) ||
+        hasWithdrawnPayment(office.register, payment.entry.member)),
   );
   // Whoever issued them may have had no register, or was interrupted.
   if (issued.length + doubtful.length > 0)

@@ -1,6 +1,7 @@
-// Which transactions were reported before, where no balance says so: by a notification or CSV
-// export, or by a statement without balances. Ids may be missing, reused, or differ by format.
-// So each known transaction stands for at most one new one, and the surest pairs are formed first.
+// Which transactions were reported before. Two reports are one payment if they share an id of the
+// bank's, or on one day what identifies the payer's order, or if a statement's balance leaves no
+// room for both. Each known transaction stands for at most one new one, and where that leaves a
+// choice that matters, none is made.
 import { findReferences } from '../../../formats/src/bank/reference.js';
 import type { Transaction } from '../../../formats/src/bank/transaction.js';
 
@@ -46,7 +47,7 @@ export const hasId = (field: 'entryId' | 'detailId', a: Transaction, b: Transact
 export const isAlike: Test = (a, b) => a.text === b.text && a.name === b.name;
 
 /** An entry also has the day that its statement gave it. */
-const isSameDay: Test<Transaction & { readonly recordDay?: number | undefined }> = (a, b) =>
+export const isSameDay: Test<Transaction & { readonly recordDay?: number | undefined }> = (a, b) =>
   a.day === b.day || a.day === b.recordDay;
 
 const isDescribed = ({ name, iban, text }: Transaction): boolean => name + iban + text !== '';
@@ -55,19 +56,28 @@ const isDescribed = ({ name, iban, text }: Transaction): boolean => name + iban 
 export const isBare = (one: Transaction): boolean =>
   one.endToEndId + one.iban + one.mandate === '' && getReferences(one).length === 0;
 
-export const BY_ID: readonly Test[] = [
-  (a, b) => hasId('detailId', a, b),
-  (a, b) => hasId('entryId', a, b) && isAlike(a, b),
-  (a, b) => hasId('entryId', a, b),
-];
+export const shareBankId: Test = (a, b) => hasId('detailId', a, b) || hasId('entryId', a, b);
 
-/** The last two prove little: they need a report that shows all payments of its day. */
-export const BY_DAY: readonly Test[] = [
-  (a, b) => isSameDay(a, b) && isAlike(a, b),
-  (a, b) => isSameDay(a, b) && (shareReference(a, b) || agree(a.endToEndId, b.endToEndId)),
-  (a, b) => isSameDay(a, b) && (agree(a.iban, b.iban) || agree(a.name, b.name)),
-  (a, b) => isSameDay(a, b) && !(differ(a.entryId, b.entryId) && isDescribed(a) && isDescribed(b)),
-];
+/** The text of a CSV row is its cells, of which another report may have only some. */
+const isQuotedIn: Test = (a, b) =>
+  b.format === 'csv' &&
+  a.text !== '' &&
+  (a.format === 'csv' || !differ(a.name, b.name)) &&
+  a.text.split(' / ').every((cell) => ` ${b.text} `.includes(` ${cell} `));
+
+export const shareWording: Test = (a, b) => isAlike(a, b) || isQuotedIn(a, b) || isQuotedIn(b, a);
+
+export const sharePayersId: Test = (a, b) =>
+  shareWording(a, b) || shareReference(a, b) || agree(a.endToEndId, b.endToEndId);
+
+/** All that can be said of a pair without ids. It needs a balance, or the operator's word. */
+export const fitsDay: Test = (a, b) =>
+  isSameDay(a, b) &&
+  (sharePayersId(a, b) ||
+    sharePayer(a, b) ||
+    !(differ(a.entryId, b.entryId) && isDescribed(a) && isDescribed(b)));
+
+export const sharePayer: Test = (a, b) => agree(a.iban, b.iban) || agree(a.name, b.name);
 
 /** A CSV export may give the value date, or the day of the payer's order, for the booking day. */
 export const isDatedOtherwise: Test = (a, b) =>
@@ -75,29 +85,87 @@ export const isDatedOtherwise: Test = (a, b) =>
   a.day !== b.day &&
   Math.abs(a.day - b.day) <= MAX_SHIFT_DAYS &&
   haveLikeDetails(a, b) &&
-  (shareReference(a, b) || agree(a.iban, b.iban) || agree(a.name, b.name));
+  (shareReference(a, b) || sharePayer(a, b));
 
 export interface Pairing<Row> {
-  /** The surest first. */
-  readonly tests: readonly Test<Row>[];
-  /** What every pair must pass. */
-  readonly mayPair: Test<Row>;
+  readonly isSame: Test<Row>;
+  /** Where a choice is left, the order of the files decides it. */
+  readonly takesFirst?: boolean;
+}
+
+const areInterchangeable = (rows: readonly Transaction[]): boolean =>
+  rows.every((one) => isAlike(one, rows[0] ?? one) && one.iban === rows[0]?.iban);
+
+/** Whether every way to pair them gives the same books. */
+function isSettled(a: readonly Transaction[], b: readonly Transaction[]): boolean {
+  return (
+    (areInterchangeable(a) && a.length >= b.length) ||
+    (areInterchangeable(b) && b.length >= a.length)
+  );
+}
+
+/** What two reports have in common. */
+const MARKS: readonly Test[] = [
+  (a, b) => hasId('detailId', a, b),
+  (a, b) => hasId('entryId', a, b),
+  (a, b) => agree(a.endToEndId, b.endToEndId),
+  (a, b) => agree(a.iban, b.iban),
+  (a, b) => agree(a.name, b.name),
+  isSameDay,
+  isAlike,
+  shareWording,
+  shareReference,
+];
+
+/** Leaves out a row if another has all that it has in common with `one`, and more. */
+function keepClosest<Row extends Transaction>(one: Row, rows: readonly Row[]): readonly Row[] {
+  if (rows.length < 2) return rows;
+  const sets = rows.map((row) => MARKS.reduce((bits, has) => 2 * bits + Number(has(one, row)), 0));
+  const distinct = [...new Set(sets)];
+  const isExceeded = (own = 0): boolean =>
+    distinct.some((bits) => bits !== own && (bits & own) === own);
+  return rows.filter((_, index) => !isExceeded(sets[index]));
 }
 
 /** Maps reported transactions to the known ones of the same amount that they repeat. */
 export function findRepeats<Row extends Transaction>(
   reported: readonly Row[],
   known: readonly Row[],
-  { tests, mayPair }: Pairing<Row> = { tests: [...BY_ID, ...BY_DAY], mayPair: mayBeSame },
+  { isSame, takesFirst }: Pairing<Row>,
 ): Map<Row, Row> {
-  const free = new Map<bigint, Row[]>();
-  for (const one of known) free.get(one.cents)?.push(one) ?? free.set(one.cents, [one]);
+  const groups = new Map(
+    reported.map(({ cents }) => [cents, [new Set<Row>(), new Set<Row>()] as const]),
+  );
+  for (const one of reported) groups.get(one.cents)?.[0].add(one);
+  for (const one of known) groups.get(one.cents)?.[1].add(one);
   const pairs = new Map<Row, Row>();
-  for (const test of tests)
-    for (const one of reported.filter((other) => !pairs.has(other))) {
-      const candidates = free.get(one.cents) ?? [];
-      const index = candidates.findIndex((other) => test(one, other) && mayPair(one, other));
-      if (index >= 0) pairs.set(one, candidates.splice(index, 1)[0] as Row);
-    }
+  for (const [open, free] of groups.values()) {
+    const pair = (one: Row, isForced: boolean): boolean => {
+      const candidates = keepClosest(
+        one,
+        [...free].filter((other) => isSame(one, other)),
+      );
+      const [first] = candidates;
+      if (first === undefined) return open.delete(one);
+      const rivals = keepClosest(
+        first,
+        [...open].filter((other) => isSame(other, first)),
+      );
+      if (!rivals.includes(one) || !(isForced || isSettled(rivals, candidates))) return false;
+      pairs.set(one, first);
+      free.delete(first);
+      return open.delete(one);
+    };
+    // Each pair may leave another row with a single candidate.
+    const pairAll = (isForced: boolean): boolean =>
+      [...open].filter((one) => pair(one, isForced)).length > 0;
+    while (pairAll(false) || (takesFirst && pairAll(true)));
+  }
   return pairs;
 }
+
+/** For `points topups`, where a doubtful pair is safe: it only skips a row. */
+export const ANY_REPEAT: Pairing<Transaction> = {
+  isSame: (a, b) => mayBeSame(a, b) && (shareBankId(a, b) || fitsDay(a, b)),
+  takesFirst: true,
+};

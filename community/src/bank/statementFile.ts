@@ -1,4 +1,5 @@
 // Reads a file from the bank into what the register stores of it, whatever its format.
+import { createHash } from 'node:crypto';
 import { basename } from 'node:path';
 import { printFixed } from '../../../core/src/decimal.js';
 import { MAX_BANK_STATEMENT_BYTES } from '../../../core/src/limits.js';
@@ -7,12 +8,15 @@ import { explain } from '../../../messages/src/explanation.js';
 import {
   type CamtEntry,
   type CamtStatement,
-  type Exclusion,
   isCamt,
   readStatements,
 } from '../../../formats/src/bank/camt.js';
 import { sumCents } from '../../../formats/src/bank/cents.js';
-import { readCsvEntries } from '../../../formats/src/bank/csvEntries.js';
+import {
+  type LeftOutRow,
+  MAX_QUOTED_CHARS,
+  readCsvEntries,
+} from '../../../formats/src/bank/csvEntries.js';
 import { createCurrencyTest } from '../../../formats/src/bank/currency.js';
 import { mapMessages } from '../../../formats/src/bank/isoMessages.js';
 import {
@@ -21,10 +25,14 @@ import {
   readPayeeMismatches,
   readRejections,
 } from '../../../formats/src/bank/statusReport.js';
-import { readBankTable } from '../../../formats/src/bank/table.js';
+import { isComplete, type MappingDraft } from '../../../formats/src/bank/mapping.js';
+import { type BankExport, openExport } from '../../../formats/src/bank/openExport.js';
 import type { Transaction } from '../../../formats/src/bank/transaction.js';
 import { createFileError } from '../../../formats/src/files/fileError.js';
 import { readBytes } from '../../../formats/src/files/read.js';
+import type { Register } from '../register/database.js';
+import { type FileKind, listMappings } from './imports.js';
+import { listOwnIbans } from './ownAccounts.js';
 import type { StatementHead } from './statementChain.js';
 
 export interface ReportedEntry {
@@ -32,8 +40,6 @@ export interface ReportedEntry {
   /** Empty for a single payment. */
   readonly parts: readonly Transaction[];
 }
-
-export type Skip = Exclude<Exclusion, 'otherAccount'> | 'unclear';
 
 /** One statement, notification or export. */
 export interface Report {
@@ -43,10 +49,26 @@ export interface Report {
   /** Only for a camt.053 with balances. Its entries are in the order of `balances`. */
   readonly head: StatementHead | undefined;
   readonly entries: readonly ReportedEntry[];
-  readonly skipped: readonly { readonly skip: Skip; readonly line: number }[];
+  readonly leftOut: readonly LeftOutRow[];
 }
 
-export interface BankFileContents {
+export interface FileOptions {
+  readonly file: string;
+  /** How to read a table. Giving one confirms it, and what it leaves to the proposal. */
+  readonly mapping?: MappingDraft | undefined;
+}
+
+export interface OpenedFile {
+  readonly name: string;
+  readonly bytes: Uint8Array;
+  readonly digest: string;
+  /** Undefined for XML. */
+  readonly table: BankExport | undefined;
+}
+
+export interface BankFileContents extends OpenedFile {
+  readonly kind: FileKind;
+  readonly unbalancedLines: readonly number[];
   readonly reports: readonly Report[];
   readonly rejections: readonly Rejection[];
   readonly mismatches?: readonly PayeeMismatch[];
@@ -54,23 +76,6 @@ export interface BankFileContents {
 
 /** On a weekend, a bank's balance already holds what it books on its next business day. */
 const MAX_AHEAD_MS = 5 * DAY_MS;
-
-const CSV_SKIPS: Readonly<Record<string, Skip>> = {
-  'not booked': 'notBooked',
-  'other currency': 'otherCurrency',
-};
-
-function readCsv(file: string, bytes: Uint8Array, currency: string, nowMs: number): Report {
-  const table = readBankTable(file, {}, bytes);
-  const { ownIbans, transactions, skipped } = readCsvEntries(table, currency, nowMs);
-  return {
-    accounts: [...ownIbans],
-    isCsv: true,
-    head: undefined,
-    entries: transactions.map((whole) => ({ whole, parts: [] })),
-    skipped: skipped.map(({ state, line }) => ({ skip: CSV_SKIPS[state] ?? 'unclear', line })),
-  };
-}
 
 /** Some banks repeat the balances of the whole statement on each page. Throws FILE_FORMAT. */
 function findOpening(statement: CamtStatement, cents: bigint): bigint | undefined {
@@ -117,30 +122,67 @@ function convertStatement(statement: CamtStatement): Report {
     isCsv: false,
     head,
     entries: booked.flatMap((entry) => listStored(entry, head !== undefined)),
-    skipped: statement.entries
+    leftOut: statement.entries
       .flatMap(({ parts }) => parts)
-      .flatMap(({ exclusion: skip, line }) =>
-        skip === undefined || skip === 'otherAccount' ? [] : { skip, line },
-      ),
+      .flatMap(({ exclusion: reason, line, cents, name }) => {
+        const text = `${printFixed(cents, 2)} ${name}`.slice(0, MAX_QUOTED_CHARS);
+        return reason === undefined || reason === 'otherAccount' ? [] : { reason, line, text };
+      }),
   };
 }
 
-/** `currency` is that of the chain. Throws FILE_FORMAT, TOO_LARGE, NOT_FOUND. */
-export function readBankFile(path: string, currency: string, nowMs: number): BankFileContents {
-  const [file, bytes] = [basename(path), readBytes(path, MAX_BANK_STATEMENT_BYTES)];
-  if (!isCamt(file, bytes))
-    return { reports: [readCsv(file, bytes, currency, nowMs)], rejections: [] };
+export const isProposed = ({ source }: BankExport): boolean =>
+  source === 'titles' || source === 'guess';
+
+/** Throws FILE_FORMAT, TOO_LARGE, NOT_FOUND. */
+export function openBankFile(register: Register, { file, mapping }: FileOptions): OpenedFile {
+  const [name, bytes] = [basename(file), readBytes(file, MAX_BANK_STATEMENT_BYTES)];
+  const table = isCamt(name, bytes)
+    ? undefined
+    : openExport(name, bytes, { mapping, remembered: listMappings(register) });
+  const hash = createHash('sha256').update(bytes).update(table?.mapping.sheet ?? '');
+  return { name, bytes, table, digest: hash.digest('hex') };
+}
+
+/** `currency` is that of the chain. Throws FILE_FORMAT, TOO_LARGE. */
+export function readBankFile(
+  register: Register,
+  opened: OpenedFile,
+  currency: string,
+): BankFileContents {
+  const [{ name, bytes, table }, nowMs] = [opened, register.now()];
+  if (table !== undefined) {
+    if (!isComplete(table.mapping))
+      throw createFileError(table, explain('errors.bankFile.incomplete'));
+    const read = readCsvEntries(table, table.mapping, {
+      currency,
+      nowMs,
+      ibans: listOwnIbans(register),
+    });
+    const { ownIbans: accounts, leftOut, unbalancedLines } = read;
+    const entries = read.transactions.map((whole) => ({ whole, parts: [] }));
+    const reports = [{ accounts, isCsv: true, head: undefined, entries, leftOut }];
+    return { ...opened, kind: 'table', reports, rejections: [], unbalancedLines };
+  }
   const isOwnCurrency = createCurrencyTest(currency);
   const context = { iban: '', isOwnCurrency, nowMs: nowMs + MAX_AHEAD_MS, readsBalances: true };
-  const messages = mapMessages(file, bytes, (message): BankFileContents => {
+  const messages = mapMessages(name, bytes, (message) => {
     const rejections = readRejections(message);
-    if (rejections !== undefined)
-      return { reports: [], rejections, mismatches: readPayeeMismatches(message) };
-    return { reports: readStatements(message, context).map(convertStatement), rejections: [] };
+    const mismatches = rejections ? readPayeeMismatches(message) : [];
+    return {
+      rejections,
+      mismatches,
+      statements: rejections ? [] : readStatements(message, context),
+    };
   });
+  const statements = messages.flatMap((message) => message.statements);
+  const kind = statements.some(({ format }) => format === '053') ? 'statement' : 'notification';
   return {
-    reports: messages.flatMap(({ reports }) => reports),
-    rejections: messages.flatMap(({ rejections }) => rejections),
-    mismatches: messages.flatMap(({ mismatches = [] }) => mismatches),
+    ...opened,
+    kind: messages.every(({ rejections }) => rejections) ? 'statusReport' : kind,
+    reports: statements.map(convertStatement),
+    rejections: messages.flatMap(({ rejections }) => rejections ?? []),
+    mismatches: messages.flatMap(({ mismatches }) => mismatches),
+    unbalancedLines: [],
   };
 }

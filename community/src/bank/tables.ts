@@ -85,6 +85,22 @@ CREATE INDEX bank_orders_by_iban ON bank_orders (iban);
 CREATE INDEX bank_orders_by_mandate ON bank_orders (mandate);
 `;
 
+// `bank_withdrawn` has the assigned payments of withdrawn files.
+const IMPORT_SCHEMA = `
+CREATE TABLE bank_imports (
+  id INTEGER PRIMARY KEY AUTOINCREMENT, name TEXT NOT NULL, kind TEXT NOT NULL,
+  digest TEXT NOT NULL DEFAULT '', importedMs INTEGER NOT NULL, firstDay INTEGER NOT NULL,
+  lastDay INTEGER NOT NULL, count INTEGER NOT NULL, afterEntry INTEGER NOT NULL DEFAULT 0,
+  lastEntry INTEGER NOT NULL DEFAULT 0, afterStatement INTEGER NOT NULL DEFAULT 0,
+  lastStatement INTEGER NOT NULL DEFAULT 0, marks TEXT NOT NULL, layout TEXT, mapping TEXT
+) STRICT;
+CREATE TABLE bank_withdrawn (
+  id INTEGER PRIMARY KEY, digest TEXT NOT NULL, day INTEGER NOT NULL, cents INTEGER NOT NULL,
+  member INTEGER NOT NULL, withdrawnDay INTEGER NOT NULL, isBack INTEGER NOT NULL DEFAULT 0
+) STRICT;
+CREATE INDEX bank_withdrawn_by_day ON bank_withdrawn (day, cents);
+`;
+
 /** SQL for a row of `bank_payouts`. */
 export const IS_UNPAID_PAYOUT = `(NOT isRedeemed OR ${selectOpenCents('number')} != 0)`;
 
@@ -126,6 +142,8 @@ function eraseMember(register: Register, { id, iban, name }: Member): string[] {
   const blanks = "name = '', iban = '', mandate = '', mandateDate = ''";
   const orders = register.run(`UPDATE bank_orders SET ${blanks} WHERE member = ?`, id).changes;
   register.run('DELETE FROM bank_payouts WHERE member = ?', id);
+  // A file may be named after the member.
+  register.run("UPDATE bank_imports SET name = ''");
   return entries + orders === 0
     ? []
     : ['the days and amounts of bank payments, without name, IBAN or text'];
@@ -170,7 +188,7 @@ function expireStatements(register: Register, beforeDay: number): void {
 
 export const BANK_TABLES: RegisterExtension = {
   name: 'bank',
-  migrations: [FIRST_SCHEMA, replayRelease, STATEMENT_SCHEMA],
+  migrations: [FIRST_SCHEMA, replayRelease, STATEMENT_SCHEMA, IMPORT_SCHEMA],
   listObstacles,
   eraseMember,
   exportMember,
@@ -179,6 +197,8 @@ export const BANK_TABLES: RegisterExtension = {
       if (table === 'bank_entries') expireStatements(register, invoicesBeforeDay);
       register.run(`DELETE FROM ${table} WHERE day < ? AND NOT (${isOpen})`, invoicesBeforeDay);
     }
+    register.run('DELETE FROM bank_imports WHERE firstDay < ?', invoicesBeforeDay);
+    register.run('DELETE FROM bank_withdrawn WHERE withdrawnDay < ?', invoicesBeforeDay);
     // Ignored entries concern other people than members, and no invoice needs them.
     const isStale = "state IN ('ignored', 'duplicate') AND reason != 'erased' AND day < ?";
     register.run(`${FORGET_PAYER} WHERE ${isStale}`, valuesBeforeDay);

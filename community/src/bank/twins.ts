@@ -18,7 +18,8 @@ import { isBare } from './repeats.js';
 import { type Chain, isRefuted } from './statementChain.js';
 import { reverseMoney } from './unpost.js';
 
-const isPosted = ({ state }: Entry): boolean => state !== 'unconfirmed' && state !== 'duplicate';
+export const isPosted = ({ state }: Entry): boolean =>
+  state !== 'unconfirmed' && state !== 'duplicate';
 
 export const isFree = ({ state, reason }: Entry): boolean =>
   ['unconfirmed', 'unmatched', 'ignored'].includes(state) && reason !== 'erased';

@@ -48,8 +48,12 @@ function findColumn({ cells }: Row, column: Column): number | undefined {
   return places.find((place) => place >= 0);
 }
 
-const isHead = (row: Row): boolean =>
+export const isOpeningHeader = (row: Row): boolean =>
   (Object.keys(TITLES) as Column[]).every((column) => findColumn(row, column) !== undefined);
+
+/** A bank's export may have a number, a name, an amount and a date too, but no members. */
+export const namesMembers = (header: Row): boolean =>
+  /^(member|mitglied|成员)/i.test(header.cells[findColumn(header, 'member') ?? -1] ?? '');
 
 /** By number, also without the leading zeros that a spreadsheet drops, or else by name. */
 function createMemberFinder(register: Register): (text: string) => number[] {
@@ -123,7 +127,7 @@ export interface OpeningImport {
 
 function addRows(register: Register, file: string): OpeningImport {
   const found = readTable(file, readBytes(file, MAX_MEMBER_FILE_BYTES), {
-    scoreHeader: (row) => (isHead(row) ? 1 : 0),
+    scoreHeader: (row) => (isOpeningHeader(row) ? 1 : 0),
     units: /^(EUR|€)$/,
     takesFirstSheet: true,
   });

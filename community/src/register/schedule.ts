@@ -18,6 +18,8 @@ export interface Schedule {
   readonly asksBeforeClose: boolean;
   /** Whether an import stops at a guess or an implausible value. `setup` sets it. */
   readonly asksBeforeImport: boolean;
+  /** A bank's table needs a profile or a confirmed mapping, and no repeat is guessed. */
+  readonly asksBeforeBooking: boolean;
   /** Whether `members erase` waits for corrections and the refund period. `setup` sets it. */
   readonly delaysErasure: boolean;
   /** Whether a close waits up to a day for the households' confirmation. `setup` sets it. */
@@ -36,6 +38,7 @@ const DEFAULTS: Schedule = {
   billsByMember: false,
   asksBeforeClose: false,
   asksBeforeImport: false,
+  asksBeforeBooking: false,
   delaysErasure: false,
   awaitsConfirmation: false,
   awaitsRecoveryCopy: false,

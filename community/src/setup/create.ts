@@ -229,6 +229,7 @@ export async function createCommunity(given: NewCommunity): Promise<CreatedCommu
         writeSchedule(register, {
           asksBeforeClose: true,
           asksBeforeImport: true,
+          asksBeforeBooking: true,
           delaysErasure: true,
           awaitsConfirmation: true,
           awaitsRecoveryCopy: true,

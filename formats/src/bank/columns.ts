@@ -113,7 +113,11 @@ function keepCurrenciesOfAmount(table: BankTable, found: readonly number[]): rea
   return found.filter((index) => !FOREIGN_COLUMN.test(readName(index)));
 }
 
-function findFileCurrency({ header, amountIndex, preamble }: BankTable): string | undefined {
+export function findFileCurrency({
+  header,
+  amountIndex,
+  preamble,
+}: Pick<BankTable, 'header' | 'amountIndex' | 'preamble'>): string | undefined {
   const inName = findCurrencyInName(header.cells[amountIndex] ?? '');
   if (inName !== undefined) return inName;
   for (const { cells } of preamble) {

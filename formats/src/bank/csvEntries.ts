@@ -1,100 +1,229 @@
-// The rows of a bank's CSV export as transactions in both directions. statement.ts reads the money
-// received; this adds what it leaves aside for top-ups: outgoing payments and returns.
+// Reads the rows of a bank's export by a mapping. Each row becomes a payment, or is named with the
+// reason for leaving it out. Cells that a payer can write are only passed on.
 import { DAY_MS } from '../../../core/src/time.js';
-import { checkBooked, checkExcluded, checkReversed, type Layout, type Skip } from './checks.js';
-import { classifyColumns } from './columns.js';
-import { parseDay } from './date.js';
-import { readIban } from './iban.js';
-import { findOwnIbans } from './payers.js';
+import { explain } from '../../../messages/src/explanation.js';
+import { createFileError } from '../files/fileError.js';
+import { splitAmount } from '../table/amount.js';
+import { isSum, unwrapCell } from '../table/cell.js';
+import { createDateReader, type DateOrder } from '../table/date.js';
+import type { Row } from '../table/table.js';
+import { matchesTitle } from '../table/titles.js';
+import { findFileCurrency } from './columns.js';
+import { createCurrencyTest } from './currency.js';
+import { MAX_ZONE_OFFSET_MS, parseDay } from './date.js';
+import { findIbans, readIban } from './iban.js';
 import {
-  createPaymentReader,
-  type Payment,
-  readStatement,
-  type SkippedRow,
-  type StatementContext,
-} from './statement.js';
-import { type BankTable, findColumn } from './table.js';
+  AMOUNT_ROLES,
+  type BankMapping,
+  type BankRows,
+  listValues,
+  type Role,
+  selectCells,
+} from './mapping.js';
+import { hasPayoutReference } from './payoutReference.js';
+import {
+  type AmountFault,
+  createRowAmountReader,
+  findUnbalanced,
+  hasMoney,
+  type RowAmounts,
+} from './rowAmounts.js';
 import { cleanText, createTransaction, type Transaction } from './transaction.js';
-import { NOT_BOOKED, normalise, PAYER_IBAN_COLUMNS, PAYER_NAME_COLUMNS } from './vocabulary.js';
+import { normalise } from './vocabulary.js';
+
+/** Why a row is left out. All but the first four mean that it is not understood. */
+export type Omission =
+  | ('noPayment' | 'chosen' | 'notBooked' | 'otherCurrency')
+  | ('date' | 'dateOrder' | 'status' | 'width' | 'repeated' | 'aboveHeader')
+  | AmountFault;
+
+export interface LeftOutRow {
+  readonly line: number;
+  readonly reason: Omission;
+  /** The beginning of the row. */
+  readonly text: string;
+}
 
 export interface CsvEntries {
-  /** The IBANs that the file names outside the column of the other party. */
-  readonly ownIbans: ReadonlySet<string>;
-  /** In the order of the file. */
-  readonly transactions: readonly Transaction[];
-  readonly skipped: readonly { readonly state: Skip['state']; readonly line: number }[];
+  /** The IBANs that the file names for its own account. */
+  readonly ownIbans: readonly string[];
+  /** In the order of the file. A fee follows its payment. */
+  readonly transactions: readonly (Transaction & Pick<Row, 'line'>)[];
+  readonly leftOut: readonly LeftOutRow[];
+  readonly unbalancedLines: readonly number[];
 }
 
-/** Normalised words with which banks describe a returned payment. */
-const RETURN_WORDS =
-  /\b(rue?ck(last|ue?berw|gabe|buch|belast)|retour|return|unpaid|terugboek|rejet)/;
+export interface CsvContext {
+  /** Of the chain. */
+  readonly currency: string;
+  /** Tells booked rows from announced ones. */
+  readonly nowMs: number;
+  /** The community's. */
+  readonly ibans: readonly string[];
+}
+
+interface PaymentRow extends Row, RowAmounts {
+  readonly day: number;
+}
+
+export const MAX_QUOTED_CHARS = 120;
+/** A shorter id may be the number of the row in this export. */
+const MIN_ID_CHARS = 8;
+/** A return is booked like any row, but is never taken for a member's own payment. */
+const RETURN_TYPE =
+  /\b(rue?ck(last|ue?berw|gabe|buch|belast|ruf)|retour|return|unpaid|terugboek|rejet)/;
+const REVERSAL_TYPE = /storn|\b(revers|refund|recall|cancel|chargeback|annul|widerruf|zurue?ck)/;
+const RETURN_PREFIX = /^(sepa )?(rue?ck(last|ue?berw|buch)|(storno|retoure?|return(ed)?)\b)/;
 /** The same four characters begin some IBANs. */
 const RETURN_CODE = /\b(A[CGM]|BE|FF|M[DS]|R[CR]|SL)\d\d\b(?! \d{4} )/;
+const NOT_IN_TEXT: readonly Role[] = [
+  ...AMOUNT_ROLES,
+  ...(['date', 'iban', 'payerIban', 'payeeIban', 'ignore'] as const),
+];
 
-const isCalledReturn = ({ columns }: Layout, cells: readonly string[]): boolean =>
-  columns.remarks.some((index) => RETURN_WORDS.test(normalise(cells[index] ?? '')));
+/** A date of six or eight digits can be divided once its order is known. */
+function separateDigits(cell: string, order: DateOrder | undefined): string {
+  const digits = order === 'ymd' ? /^(\d\d)(\d\d)(\d\d)$/ : /^(\d\d?)(\d\d)(20\d\d|\d\d)$/;
+  return order === undefined ? cell : unwrapCell(cell).replace(digits, '$1/$2/$3');
+}
 
-type Reader = (row: SkippedRow) => Payment | Skip;
+/** Returns every day that a row can have. */
+export function createDayReader(
+  { columns, dateOrder }: BankMapping,
+  rows: readonly Row[],
+): (row: Row) => readonly string[] {
+  const index = columns.indexOf('date');
+  const getCell = ({ cells }: Row): string => separateDigits(cells[index] ?? '', dateOrder);
+  const readDate = createDateReader(rows.map(getCell), dateOrder);
+  return (row) => readDate(getCell(row));
+}
 
-/** Outgoing amounts come back negative. */
-function createSkippedReader(layout: Layout, context: StatementContext): Reader {
-  const { table, columns } = layout;
-  const readers = new Map(
-    [table.amountIndex, ...columns.debit].map((amountIndex) => [
-      amountIndex,
-      createPaymentReader({ columns, table: { ...table, amountIndex } }, {}, context),
-    ]),
-  );
-  const readAt = (row: SkippedRow, index = table.amountIndex): Payment | Skip =>
-    readers.get(index)?.({ line: row.line, cells: row.cells, references: [] }) ?? row;
+function createRowReader(
+  { header, preamble, rows }: BankRows,
+  mapping: BankMapping,
+  context: CsvContext,
+): (row: Row) => PaymentRow | Omission {
+  const { columns, booked = [], pending = [], skipLines = [] } = mapping;
+  const readDays = createDayReader(mapping, rows);
+  const dated = rows.filter((row) => readDays(row).length > 0 && !skipLines.includes(row.line));
+  const readAmounts = createRowAmountReader(mapping, dated);
+  const isOwnCurrency = createCurrencyTest(context.currency);
+  const amountIndex = AMOUNT_ROLES.map((role) => columns.indexOf(role)).find((at) => at >= 0) ?? 0;
+  const fileCurrency = findFileCurrency({ header, preamble, amountIndex });
+  // Some banks end every row but the header with a separator.
+  const shortest = dated.reduce((min, { cells }) => Math.min(min, cells.length), Infinity);
+  const isWide = ({ cells }: Row): boolean =>
+    cells.length > Math.max(columns.length + 1, shortest) ||
+    cells.slice(columns.length).some(Boolean);
+  const seen = new Set<string>();
   return (row) => {
-    const { cells, state, reason } = row;
-    if (row.line < table.header.line) return row;
-    if (state === 'returned payout') return readAt(row);
-    if (state !== 'outgoing') {
-      const isReversal = checkReversed(layout, row)?.reason === reason;
-      const isReturn = isReversal && !checkExcluded(layout, row) && isCalledReturn(layout, cells);
-      return isReturn ? readAt(row) : row;
+    const select = (...roles: Role[]): string[] => selectCells(columns, row, ...roles);
+    const [day, otherDay] = readDays(row);
+    const money = select(...AMOUNT_ROLES, 'fee').filter(hasMoney);
+    if (skipLines.includes(row.line)) return 'chosen';
+    if (row.line < header.line) return day && money.some(splitAmount) ? 'aboveHeader' : 'noPayment';
+    if (isWide(row)) return 'width';
+    // A dated row with an empty amount may have its money in a column that the mapping lacks.
+    const isZero = select(...AMOUNT_ROLES).some(splitAmount);
+    if (money.length === 0) return day === undefined || isZero ? 'noPayment' : 'amount';
+    const marks = [...select('status'), ...select('type', 'date').filter(Boolean)];
+    if (marks.some((cell) => matchesTitle(pending, cell))) return 'notBooked';
+    if (day === undefined) {
+      const isFooter = row.line > (dated.at(-1)?.line ?? Infinity);
+      const isLabel = /^\D+$/.test(select('date').join()) || isSum(row.cells[0] ?? '');
+      return isFooter && isLabel ? 'noPayment' : 'date';
     }
-    if (cells.some((cell) => NOT_BOOKED.has(normalise(cell))))
-      return { state: 'not booked', reason };
-    const debit = columns.debit.find((index) => /[1-9]/.test(cells[index] ?? ''));
-    const read = checkBooked(layout, row) ?? readAt(row, debit);
-    return 'state' in read ? read : { ...read, amount: -read.amount };
+    if (!select('status').every((cell) => matchesTitle(booked, cell))) return 'status';
+    const amounts = readAmounts(row);
+    if (amounts === 'amount') return amounts;
+    const stated = [fileCurrency, ...select('currency')];
+    for (const cell of money) stated.push(splitAmount(cell)?.currency);
+    if (stated.some((text) => text && text !== mapping.currency && !isOwnCurrency(text)))
+      return 'otherCurrency';
+    if (typeof amounts === 'string') return amounts;
+    if (amounts.cents === 0n && amounts.feeCents === 0n) return 'amount';
+    if (otherDay !== undefined) return 'dateOrder';
+    if (parseDay(day) > context.nowMs + MAX_ZONE_OFFSET_MS) return 'notBooked';
+    const key = JSON.stringify(row.cells);
+    if (seen.has(key)) return 'repeated';
+    if (select('id').some(Boolean)) seen.add(key);
+    return { ...row, ...amounts, day: parseDay(day) / DAY_MS };
   };
 }
 
-/** `currency` is that of the chain, and `nowMs` tells booked rows from announced ones. */
-export function readCsvEntries(table: BankTable, currency: string, nowMs: number): CsvEntries {
-  const context = { currency, decimals: 2, nowMs };
-  const layout = { table, columns: classifyColumns(table, []) };
-  const received = readStatement(table, {}, context);
-  const readSkipped = createSkippedReader(layout, context);
-  const others = received.skipped.map((row) => ({ ...readSkipped(row), line: row.line }));
-  const nameIndex = findColumn(table.names, PAYER_NAME_COLUMNS);
-  const ibanIndex = table.names.findIndex((name) => PAYER_IBAN_COLUMNS.has(name));
-  const used = [table.amountIndex, table.dateIndex, ibanIndex, ...layout.columns.debit];
-  const convert = ({ cells, day, amount }: Payment, mayBeReturn: boolean): Transaction => {
-    const text = cleanText(cells.filter((cell, at) => cell && !used.includes(at)).join(' / '));
-    const code = mayBeReturn ? RETURN_CODE.exec(text)?.[0] : undefined;
-    return {
-      ...createTransaction('csv', parseDay(day) / DAY_MS, amount),
-      name: cleanText(cells[nameIndex] ?? ''),
-      iban: readIban(cells[ibanIndex] ?? '') ?? '',
-      text,
-      isReturn: mayBeReturn && (amount > 0n || isCalledReturn(layout, cells)),
-      returnCode: code ?? '',
-    };
-  };
-  const rows = [
-    ...received.payments.map((row) => ({ line: row.line, transaction: convert(row, false) })),
-    ...others.flatMap((row) =>
-      'amount' in row ? { line: row.line, transaction: convert(row, true) } : [],
-    ),
-  ];
+function convertRow(
+  row: PaymentRow,
+  columns: readonly Role[],
+  own: readonly string[],
+): Transaction {
+  const { day, cents, cells } = row;
+  const select = (...roles: Role[]): string[] => selectCells(columns, row, ...roles);
+  const findIban = (...roles: Role[]): string =>
+    select(...roles).flatMap((cell) => readIban(unwrapCell(cell)) ?? [])[0] ?? '';
+  // Some banks call the creditor of a direct debit its sender.
+  const isPayer = cents > 0n !== own.includes(findIban(cents > 0n ? 'payerIban' : 'payeeIban'));
+  const side = isPayer ? 'payer' : 'payee';
+  const kept = cells.filter((cell, at) => cell && !NOT_IN_TEXT.includes(columns[at] ?? 'text'));
+  const text = cleanText(kept.join(' / '));
+  const says = (words: RegExp, ...roles: Role[]): boolean =>
+    select(...roles).some((cell) => words.test(normalise(cell)));
+  const isReturn =
+    says(RETURN_TYPE, 'type', 'direction') ||
+    says(cents < 0n ? RETURN_TYPE : RETURN_PREFIX, 'description') ||
+    (cents > 0n && (says(REVERSAL_TYPE, 'type', 'direction') || hasPayoutReference(text)));
   return {
-    ownIbans: findOwnIbans(table, ibanIndex),
-    transactions: rows.sort((a, b) => a.line - b.line).map(({ transaction }) => transaction),
-    skipped: others.flatMap((row) => ('amount' in row ? [] : { state: row.state, line: row.line })),
+    ...createTransaction('csv', day, cents),
+    entryId: cleanText(select('id').find((id) => id.length >= MIN_ID_CHARS) ?? ''),
+    name: cleanText(select('name', `${side}Name`).find(Boolean) ?? ''),
+    iban: findIban('iban', `${side}Iban`),
+    text,
+    isReturn,
+    returnCode: ((isReturn || cents < 0n) && RETURN_CODE.exec(text)?.[0]) || '',
   };
+}
+
+/** Two exports in one file may overlap, and a payment in both would count as two payments. */
+function refuseSecondHeader({ file, header, rows }: BankRows, mapping: BankMapping): void {
+  const [date] = selectCells(mapping.columns, header, 'date');
+  const [amount = ''] = selectCells(mapping.columns, header, ...AMOUNT_ROLES);
+  for (const row of date ? rows : []) {
+    const isHeader = selectCells(mapping.columns, row, 'date')[0] === date;
+    if (isHeader && row.cells.includes(amount) && !mapping.skipLines?.includes(row.line))
+      throw createFileError({ file, line: row.line }, explain('errors.bankFile.secondHeader'));
+  }
+}
+
+/** The mapping is complete. Throws FILE_FORMAT. */
+export function readCsvEntries(
+  table: BankRows,
+  mapping: BankMapping,
+  context: CsvContext,
+): CsvEntries {
+  if (table.rivals) throw createFileError(table, explain('errors.table.severalSheets', table.rivals));
+  refuseSecondHeader(table, mapping);
+  const { columns } = mapping;
+  const readRow = createRowReader(table, mapping, context);
+  const payments: PaymentRow[] = [];
+  const leftOut: LeftOutRow[] = [];
+  for (const row of [...table.preamble, ...table.rows]) {
+    const read = readRow(row);
+    if (typeof read !== 'string') payments.push(read);
+    else if (row.line > table.header.line || read !== 'noPayment') {
+      const text = cleanText(row.cells.filter(Boolean).join(' / ')).slice(0, MAX_QUOTED_CHARS);
+      leftOut.push({ line: row.line, reason: read, text });
+    }
+  }
+  const above = table.preamble.flatMap(({ cells }) => cells);
+  const named = [...above, ...listValues(columns, payments, 'account')];
+  const ownIbans = [...new Set(named.flatMap((cell) => findIbans(cleanText(cell))))];
+  const text = cleanText(selectCells(columns, table.header, 'fee').join(' '));
+  const hasIds = listValues(columns, payments, 'id').length === payments.length;
+  const roles = columns.map((role) => (role === 'id' && !hasIds ? 'text' : role));
+  const transactions = payments
+    .flatMap((row) => [
+      { ...convertRow(row, roles, context.ibans), line: row.line },
+      { ...createTransaction('csv', row.day, row.feeCents), text, line: row.line },
+    ])
+    .filter(({ cents }) => cents !== 0n);
+  return { ownIbans, transactions, leftOut, unbalancedLines: findUnbalanced(payments) };
 }

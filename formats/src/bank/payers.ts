@@ -32,11 +32,7 @@ function findIbans(text: string): readonly string[] {
 }
 
 /** The IBANs that the file gives for its own account. Throws USAGE for an invalid `option`. */
-export function findOwnIbans(
-  table: BankTable,
-  payerIndex: number,
-  option?: string,
-): ReadonlySet<string> {
+function findOwnIbans(table: BankTable, payerIndex: number, option?: string): ReadonlySet<string> {
   const own = new Set(readIban(option));
   if (option !== undefined && own.size === 0)
     throw new ProtocolError('USAGE', '--own-iban: not a valid IBAN; check it for typing errors');

@@ -126,7 +126,7 @@ function createReceivedCheck(layout: Layout): (row: Row) => Skip | undefined {
 }
 
 /** Reads day and amount, without its sign. */
-export function createPaymentReader(
+function createPaymentReader(
   layout: Layout,
   options: StatementOptions,
   context: StatementContext,

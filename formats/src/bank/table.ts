@@ -29,7 +29,7 @@ export interface BankTable extends Header {
   readonly rows: readonly Row[];
 }
 
-function toColumnName(cell: string): string {
+export function toColumnName(cell: string): string {
   const name = normalise(cell);
   const currency = normalise(findCurrencyInName(cell.slice(0, 100)) ?? '');
   const parts = name.split(' ').filter((part) => part !== currency);
@@ -50,7 +50,7 @@ export function findColumn(names: readonly string[], wanted: readonly string[]):
   return found === undefined ? -1 : names.indexOf(found);
 }
 
-function readHeader(header: Row, options: ColumnOptions): Header | undefined {
+export function readHeader(header: Row, options: ColumnOptions): Header | undefined {
   const names = header.cells.map(toColumnName);
   const find = (option: string | undefined, wanted: readonly string[]): number =>
     option === undefined ? findColumn(names, wanted) : findNamedColumn(header, option);
@@ -59,15 +59,20 @@ function readHeader(header: Row, options: ColumnOptions): Header | undefined {
   return amountIndex < 0 || dateIndex < 0 ? undefined : { header, names, amountIndex, dateIndex };
 }
 
+/** Throws FILE_FORMAT. */
+export function refuseOtherFormats(file: string, bytes: Uint8Array): void {
+  const start = Buffer.from(bytes.subarray(0, 200)).toString('latin1').replaceAll('\0', '');
+  if (/^[\s\xEF\xBB\xBF\xFE\xFF]*(<|OFXHEADER|:20:|\{1:)/.test(start))
+    throw createFileError({ file }, explain('errors.bankFile.notCsv'));
+}
+
 /** A pipe can be read only once, hence `bytes`. Throws NOT_FOUND, TOO_LARGE, FILE_FORMAT. */
 export function readBankTable(
   file: string,
   options: ColumnOptions,
   bytes = readBytes(file, MAX_BANK_STATEMENT_BYTES),
 ): BankTable {
-  const start = Buffer.from(bytes.subarray(0, 200)).toString('latin1').replaceAll('\0', '');
-  if (/^[\s\xEF\xBB\xBF\xFE\xFF]*(<|OFXHEADER|:20:|\{1:)/.test(start))
-    throw createFileError({ file }, explain('errors.bankFile.notCsv'));
+  refuseOtherFormats(file, bytes);
   const scoreHeader = (row: Row): number => (readHeader(row, options) === undefined ? 0 : 1);
   const found = readTable(file, bytes, { scoreHeader });
   const header = found && readHeader(found.header, options);

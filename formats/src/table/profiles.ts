@@ -6,7 +6,7 @@ import { fileURLToPath } from 'node:url';
 import { z } from 'zod';
 import { readToml } from '../files/tomlFile.js';
 
-export type Subject = 'meters' | 'prices' | 'members';
+export type Subject = 'meters' | 'prices' | 'members' | 'banks';
 
 export const MAX_PROFILE_BYTES = 256 * 1024;
 const MAX_TEXT_CHARS = 500;

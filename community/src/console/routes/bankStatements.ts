@@ -1,7 +1,9 @@
 // The Bank view: files from the bank, its balance, and what the operator decides about an entry.
 import { z } from 'zod';
+import { createMappingSchema } from '../../../../formats/src/bank/mapping.js';
 import { listAccountBalances } from '../../bank/agreement.js';
 import { assignEntries, splitEntry, undoEntry } from '../../bank/decisions.js';
+import { listImports } from '../../bank/imports.js';
 import { importStatement } from '../../bank/importStatement.js';
 import { undoByHand } from '../../bank/manual.js';
 import { matchWaitingEntries } from '../../bank/match.js';
@@ -9,6 +11,10 @@ import { markOrder, searchOrders } from '../../bank/orderMarks.js';
 import { acceptGap, removeAccount } from '../../bank/postEntries.js';
 import { markIssuedTopups, readChainFacts } from '../../bank/prepaid.js';
 import { listUnmatched, searchTargets } from '../../bank/suggestions.js';
+import { previewFile } from '../../bank/previewFile.js';
+import { withdrawImport } from '../../bank/withdrawImport.js';
+import { readSchedule, writeSchedule } from '../../register/schedule.js';
+import { readUpload } from '../../register/uploads.js';
 import { defineAction, defineQuery } from '../route.js';
 import { uploadId } from './fields.js';
 
@@ -31,30 +37,89 @@ const source = z
   .string()
   .regex(/^\w+ [\da-f-]{36}$/)
   .max(50);
+const ofFile = z.strictObject({
+  upload: uploadId,
+  isOwnAccount: z
+    .boolean()
+    .optional()
+    .describe("Confirms that an unknown account in the file is the community's."),
+  mapping: createMappingSchema()
+    .optional()
+    .describe('How to read a table; it is remembered. `{}` confirms the proposal.'),
+});
+const ofImport = z.strictObject({ id: id.describe('The `id` from `bank_imports`.') });
 
 export const bankStatementRoutes = {
+  bank_preview: defineQuery({
+    summary: 'Says what a file is taken for, and what importing it would book.',
+    scope: 'bank',
+    params: ofFile.extend({
+      isOpenings: z.boolean().optional().describe('Whether a table lists opening balances.'),
+    }),
+    isLong: true,
+    async run({ register, client, findUpload }, { upload, isOpenings, ...given }) {
+      const options = { ...given, ...(await readChainFacts(client)) };
+      return readUpload(findUpload(upload), (file) =>
+        previewFile(register, { ...options, file }, isOpenings),
+      );
+    },
+  }),
   bank_import: defineAction({
     summary: 'Reads a bank statement and books its payments, each only once.',
     scope: 'bank',
     isStable: true,
-    params: z.strictObject({
-      upload: uploadId,
-      isOwnAccount: z
-        .boolean()
-        .optional()
-        .describe("Confirms that an unknown account in the file is the community's."),
-    }),
+    params: ofFile,
     describe: ({ isOwnAccount }) => (isOwnAccount ? 'new account' : ''),
     isLong: true,
-    async run({ register, client, findUpload }, { upload, isOwnAccount }) {
+    async run({ register, client, findUpload }, { upload, ...given }) {
       const file = findUpload(upload).path;
-      return importStatement(register, { file, isOwnAccount, ...(await readChainFacts(client)) });
+      return importStatement(register, { file, ...given, ...(await readChainFacts(client)) });
     },
     findRefusal: ({ counts }) => {
       const total = Object.values(counts).reduce((sum, count) => sum + count);
       const refused = counts.otherAccount + counts.otherCurrency + counts.unclear;
       return total > 0 && refused === total ? 'FILE_FORMAT' : undefined;
     },
+  }),
+  bank_imports: defineQuery({
+    summary: 'Lists the imported files, newest first.',
+    scope: 'bank',
+    params: noParams,
+    run: ({ register }) => ({
+      imports: listImports(register),
+      asksBeforeBooking: readSchedule(register).asksBeforeBooking,
+    }),
+  }),
+  bank_previewWithdrawal: defineQuery({
+    summary: 'Says what withdrawing an imported file would take back.',
+    scope: 'bank',
+    params: ofImport,
+    isLong: true,
+    run: ({ register }, params) =>
+      register.rehearse(() => withdrawImport(register, params.id, new Map())),
+  }),
+  bank_withdraw: defineAction({
+    summary: 'Takes back all that an imported file added.',
+    scope: 'bank',
+    params: ofImport,
+    describe: (params) => `import ${params.id}`,
+    needsPassword: true,
+    isLong: true,
+    async run(office, params) {
+      const { homes } = await readChainFacts(office.client);
+      await markIssuedTopups(office);
+      return withdrawImport(office.register, params.id, homes);
+    },
+  }),
+  bank_setQuestions: defineAction({
+    summary:
+      'Sets `asksBeforeBooking`: whether unknown tables and doubtful repeats need an answer.',
+    scope: 'bank',
+    params: z.strictObject({ isOn: z.boolean() }),
+    describe: ({ isOn }) => (isOn ? 'on' : 'off'),
+    needsPassword: true,
+    run: ({ register }, { isOn }) =>
+      register.transact(() => writeSchedule(register, { asksBeforeBooking: isOn })),
   }),
   bank_balances: defineQuery({
     summary: "Compares each bank account's balance in the ledger with its last statement.",

@@ -12,6 +12,7 @@ import {
   removeOpeningItem,
   setOpeningCash,
 } from '../../ledger/opening.js';
+import { saveImport } from '../../bank/imports.js';
 import { importOpeningList, previewOpeningList } from '../../ledger/openingList.js';
 import { listBalances } from '../../ledger/report.js';
 import { listAccountLines } from '../../ledger/statement.js';
@@ -99,9 +100,17 @@ export const ledgerRoutes = {
     isLong: true,
     async run(office, { upload }) {
       await noteCurrency(office);
-      return readUpload(office.findUpload(upload), (file) =>
-        importOpeningList(office.register, file),
-      );
+      const { register } = office;
+      const found = office.findUpload(upload);
+      return register.transact(() => {
+        const listNumbers = (): string[] => listOpenings(register).items.map(({ number }) => number);
+        const known = new Set(listNumbers());
+        const result = readUpload(found, (file) => importOpeningList(register, file));
+        const { count } = result;
+const marks = JSON.stringify(listNumbers().filter((number) => !known.has(number)));
+        if (count > 0) saveImport(register, { name: found.name, kind: 'openings', count, marks });
+        return result;
+      });
     },
   }),
   ledger_removeOpening: defineAction({

@@ -12,6 +12,7 @@ import { BalanceFigure, Balances } from './balances.js';
 import { Bookings } from './bookings.js';
 import { Collect } from './collect.js';
 import { Files } from './files.js';
+import { Imports } from './imports.js';
 import { Journal } from './journal.js';
 import { OpeningBalances } from './openings.js';
 import { OpenItems } from './openItems.js';
@@ -28,6 +29,7 @@ const TABS = {
   files: Files,
   orders: Orders,
   bookings: Bookings,
+  imports: Imports,
   journal: Journal,
   openings: OpeningBalances,
 };
@@ -58,31 +60,33 @@ export function BankView(): JSX.Element {
     <div class="bank">
       <Heading title={words().title} />
       <Figures />
-      <div class="columns">
-        <Section title={words().out}>
-          <Collect />
-        </Section>
-        <Section title={words().in}>
-          <Statement />
+      <div class="bank-desk">
+        <div>
+          <Section title={words().in}>
+            <Statement />
+          </Section>
+          <Unmatched />
+          <Section title={words().out}>
+            <Collect />
+          </Section>
           <Balances />
-        </Section>
-      </div>
-      <Unmatched />
-      <section class="section">
-        <div class="choice">
-          {(Object.keys(TABS) as Tab[]).map((name) => (
-            <button
-              key={name}
-              type="button"
-              aria-pressed={name === tab}
-              onClick={() => setTab(name)}
-            >
-              {words()[name]}
-            </button>
-          ))}
         </div>
-        <Part />
-      </section>
+        <section class="section">
+          <div class="choice">
+            {(Object.keys(TABS) as Tab[]).map((name) => (
+              <button
+                key={name}
+                type="button"
+                aria-pressed={name === tab}
+                onClick={() => setTab(name)}
+              >
+                {words()[name]}
+              </button>
+            ))}
+          </div>
+          <Part />
+        </section>
+      </div>
     </div>
   );
 }

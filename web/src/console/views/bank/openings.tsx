@@ -1,11 +1,10 @@
-// Opening balances for a community that comes from other books: the list, a form, and an import.
+// Opening balances for a community that comes from other books: the list and its forms.
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import { consolePart } from '../../../../../messages/generated/console.js';
 import { selectWords } from '../../../show/language.js';
-import { call, type ResultOf, uploadFile } from '../../kit/api.js';
-import { type Column, FileDrop, Table } from '../../kit/controls.js';
-import { Explained } from '../../kit/explained.js';
+import { call, type ResultOf } from '../../kit/api.js';
+import { type Column, Table } from '../../kit/controls.js';
 import { formatCents, formatDate } from '../../kit/format.js';
 import { FormSheet, Input, Select, type Values } from '../../kit/formSheet.js';
 import { useAction, useQuery } from '../../kit/hooks.js';
@@ -68,51 +67,6 @@ function SetCash({ cash, onClose }: SheetProps): JSX.Element {
         isRequired
       />
     </FormSheet>
-  );
-}
-
-function ListImport(): JSX.Element {
-  const action = useAction();
-  const [found, setFound] = useState<ResultOf<'ledger_previewOpenings'> & { upload: string }>();
-  const preview = ([file]: readonly File[]): void =>
-    void action.run(async () => {
-      setFound(undefined);
-      const upload = await uploadFile(file as File);
-      setFound({ ...(await call('ledger_previewOpenings', { upload })), upload });
-    });
-  const save = (upload: string): void =>
-    void action.run(async () => {
-      await call('ledger_importOpenings', { upload });
-      setFound(undefined);
-    });
-  const w = words();
-  return (
-    <>
-      <FileDrop label={w.drop} isDisabled={action.isBusy} onFiles={preview} />
-      <p class="bank-hint" data-changes>
-        {w.formats}
-      </p>
-      <Notice of={action} />
-      {found?.errors.map((error) => (
-        <p key={JSON.stringify(error)} class="note alarm">
-          <Explained text={error} />
-        </p>
-      ))}
-      {found?.errors.length === 0 && (
-        <div class="note" role="status">
-          {w.found({ n: found.count, amount: formatCents(found.cents), known: found.known })}
-          <div class="actions">
-            <button
-              type="button"
-              disabled={action.isBusy || found.count === 0}
-              onClick={() => save(found.upload)}
-            >
-              {w.import}
-            </button>
-          </div>
-        </div>
-      )}
-    </>
   );
 }
 
@@ -182,7 +136,9 @@ export function OpeningBalances(): JSX.Element {
           </button>
         ))}
       </div>
-      <ListImport />
+      <p class="bank-hint" data-changes>
+        {w.formats}
+      </p>
       {Dialog && <Dialog cash={cash} onClose={() => open(undefined)} />}
     </div>
   );

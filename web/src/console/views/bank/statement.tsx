@@ -1,77 +1,75 @@
-// Dropping bank statements, what came of them, and the points for top-ups.
+// The Bank view's one drop area, what came of its files, and the points for top-ups.
+import { signal } from '@preact/signals';
 import type { JSX } from 'preact';
-import { useState } from 'preact/hooks';
+import { useEffect, useState } from 'preact/hooks';
 import { consolePart } from '../../../../../messages/generated/console.js';
 import { selectWords } from '../../../show/language.js';
-import { call, type ResultOf, uploadFile } from '../../kit/api.js';
+import { call, type ResultOf } from '../../kit/api.js';
 import { FileDrop } from '../../kit/controls.js';
 import { formatCents, formatDate } from '../../kit/format.js';
 import { useAction, useQuery } from '../../kit/hooks.js';
 import { Notice } from '../../kit/notice.js';
-import { Mismatches } from './mismatches.js';
-
-type Result = ResultOf<'bank_import'> & { readonly file: File };
-type Count = keyof Result['counts'];
+import { callWithUploads } from '../data/outcomes.js';
+import {
+  Counts,
+  type Dropped,
+  describeOpenings,
+  isUnconfirmed,
+  PreviewSheet,
+  previewFile,
+} from './filePreview.js';
 
 const words = selectWords(consolePart, 'bankStatement');
 
-const CALM: readonly Count[] = ['booked', 'topups', 'unmatched', 'known', 'notBooked'];
-const MAX_LINES_SHOWN = 20;
+/** Rises when a file is withdrawn, which outdates the shown outcomes. */
+export const withdrawals = signal(0);
 
-interface OutcomeProps {
-  readonly result: Result;
-  /** Reads the file again as one of the community's accounts. */
-  readonly onAccept: () => void;
+interface Outcome {
+  readonly name: string;
+  readonly result: ResultOf<'bank_import'> | ResultOf<'ledger_importOpenings'>;
 }
 
-function Outcome({ result, onAccept }: OutcomeProps): JSX.Element {
-  const { file, counts, unclearLines, otherAccounts } = result;
-  const found = (Object.keys(counts) as Count[]).filter((kind) => counts[kind] > 0);
-  return (
-    <div class="note">
-      <b>{file.name}</b>
-      {found.length + otherAccounts.length === 0 && <p>{words().empty}</p>}
-      <dl class="bank-counts">
-        {found.map((kind) => (
-          <div key={kind} class={CALM.includes(kind) ? '' : 'alarm'}>
-            <dt>{words().counts[kind]}</dt>
-            <dd>{counts[kind]}</dd>
-          </div>
-        ))}
-      </dl>
-      <Mismatches payouts={result.mismatches} />
-      {unclearLines.length > 0 && (
-        <p class="small">
-          {words().lines} {unclearLines.slice(0, MAX_LINES_SHOWN).join(', ')}
-        </p>
-      )}
-      {otherAccounts.length > 0 && (
-        <>
-          <p class="small">{words().otherAccount({ iban: otherAccounts.join(', ') })}</p>
-          <div class="actions">
-            <button type="button" class="soft" onClick={onAccept}>
-              {words().ownAccount}
-            </button>
-          </div>
-        </>
-      )}
-    </div>
+function importFile(dropped: Dropped): Promise<Outcome['result']> {
+  const { file, kind, table, choices } = dropped;
+  const mapping = isUnconfirmed(dropped) ? table?.mapping : undefined;
+  return callWithUploads<Outcome['result']>([file], ([upload = '']) =>
+    kind === 'openings'
+      ? call('ledger_importOpenings', { upload })
+      : call('bank_import', { upload, mapping, isOwnAccount: choices.isOwnAccount }),
   );
 }
 
+const OutcomeNote = ({ name, result }: Outcome): JSX.Element => (
+  <div class="note">
+    <b class="bank-file">{name}</b>
+    {'counts' in result ? <Counts result={result} /> : <p>{describeOpenings(result)}</p>}
+  </div>
+);
+
 export function Statement(): JSX.Element {
-  const [results, setResults] = useState<readonly Result[]>([]);
+  const [dropped, setDropped] = useState<readonly Dropped[]>();
+  const [outcomes, setOutcomes] = useState<readonly Outcome[]>([]);
+  useEffect(() => setOutcomes([]), [withdrawals.value]);
   const { data } = useQuery('bank_summary', {});
   const action = useAction();
-  const read = (files: readonly File[], isOwnAccount?: true): void =>
+  const read = (files: readonly File[]): void =>
     void action.run(async (show) => {
-      setResults((all) => (isOwnAccount ? all.filter(({ file }) => !files.includes(file)) : []));
-      let hasTopups = false;
+      setOutcomes([]);
+      const previews: Dropped[] = [];
       for (const [done, file] of files.entries()) {
         show({ step: 'read', done, total: files.length });
-        const result = await call('bank_import', { upload: await uploadFile(file), isOwnAccount });
-        setResults((earlier) => [...earlier, { ...result, file }]);
-        hasTopups ||= result.counts.topups > 0;
+        previews.push(await previewFile(file));
+      }
+      setDropped(previews);
+    });
+  const importAll = (files: readonly Dropped[]): void =>
+    void action.run(async (show) => {
+      let hasTopups = false;
+      for (const [done, one] of files.entries()) {
+        show({ step: 'read', done, total: files.length });
+        const result = await importFile(one);
+        setOutcomes((earlier) => [...earlier, { name: one.file.name, result }]);
+        hasTopups ||= 'counts' in result && result.counts.topups > 0;
       }
       if (hasTopups) await call('bank_topups_issue', {}, show);
     });
@@ -85,14 +83,13 @@ export function Statement(): JSX.Element {
       </p>
       <Notice of={action} />
       <div role="status">
-        {results.map((result) => (
-          <Outcome
-            key={result.file.name}
-            result={result}
-            onAccept={() => read([result.file], true)}
-          />
+        {outcomes.map((outcome) => (
+          <OutcomeNote key={outcome.name} {...outcome} />
         ))}
       </div>
+      {dropped && (
+        <PreviewSheet files={dropped} onImport={importAll} onClose={() => setDropped(undefined)} />
+      )}
       {data !== undefined && data.toIssue.count > 0 && !action.isBusy && (
         <div class="note">
           <b>{formatCents(data.toIssue.cents)}</b> {words().due({ n: data.toIssue.count })}

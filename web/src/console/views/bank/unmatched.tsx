@@ -45,6 +45,9 @@ function Row({ entry }: { readonly entry: Entry }): JSX.Element {
         </div>
       ) : (
         <div class="bank-choices">
+          {reason === 'repeat' &&
+            entry.mayBeRepeat &&
+            offer(words().duplicate, () => assign({ kind: 'duplicate' }))}
           <Choices choices={entry.suggestions} isRanked {...choosing} />
           {offer(words().other, () => setDialog('search'))}
           {offer(words().split, () => setDialog('split'))}

@@ -1,0 +1,27 @@
+// Tables that are dropped on the Bank view are previewed, mapped and withdrawn.
+import type { ConsolePage } from './consolePage.js';
+
+/** The Bank view is open, there is a member 3, and members owe 30.00. It leaves the books so. */
+export async function tryBankTables(ui: ConsolePage): Promise<void> {
+  const { checkFit, drop, fill, findDialog, press, see, seeFigure, submit } = ui;
+  const list = 'Rechnungsnummer;Mitglied;Betrag;Datum\nRE20240117;3;35,00;31.12.2024\n';
+  await drop(/bank statement/, 'open.csv', list);
+  await see('List of opening balances', findDialog());
+  await press(/^Import$/);
+  await seeFigure('Members owe', '€65.00');
+  await drop(/bank statement/, 'bank.csv', 'When,Way,Sum,Who\n03/12/2024,X,5.00,Shop\n');
+  await see('Line 2: say whether it goes in or out');
+  await fill({ 'Direction “X”': 'Money out', 'Order of a date': 'Day, month, year' }, findDialog());
+  await see('1 entry: €0.00 in, €5.00 out');
+  await checkFit('mapping of a bank table');
+  await press(/^Import$/);
+  await see('Payments to assign');
+  await press('Imports');
+  for (const name of ['open.csv', 'bank.csv']) {
+    await press(`Withdraw: ${name}`);
+    await see('Entries that leave the books: 1.');
+    await submit('Withdraw', {});
+  }
+  await see('No file has been imported.');
+  await seeFigure('Members owe', '€30.00');
+}
