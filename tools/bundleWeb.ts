@@ -143,7 +143,7 @@ export async function bundleDesk(main: string, out: string): Promise<Metafile> {
     });
     return built.metafile;
   };
-  const metafile = await bundleInParts({ desk: main, style: `${ROOT}web/src/kit/style.css` });
+  const metafile = await bundleInParts({ desk: main, style: `${ROOT}web/src/style.css` });
   // Built with the page, the worker would be cut into many small files, which compress badly.
   const worker = await bundleInParts({ belief: `${ROOM}belief/main.js` });
   // Whoever signs writes bytes, too.

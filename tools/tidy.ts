@@ -9,6 +9,7 @@ import { print } from './tidy/finding.js';
 import { findSpreadLiterals } from './tidy/literals.js';
 import { machinePaths } from './tidy/prose.js';
 import { readSource } from './tidy/source.js';
+import { findUnscopedStyles } from './tidy/styles.js';
 
 const tracked = execFileSync(
   'git',
@@ -28,6 +29,9 @@ const texts = tracked
     (path) => /\.(md|json|toml|yml|sh)$/.test(path) && !/(^|\/)vectors\/|package-lock/.test(path),
   )
   .map((path) => ({ path, text: readFileSync(path, 'utf8') }));
+const webFiles = tracked
+  .filter((path) => /^web\/src\/.*\.(css|tsx)$/.test(path))
+  .map((path) => ({ path, text: readFileSync(path, 'utf8') }));
 const pages = texts.filter(({ path }) => path.endsWith('.md'));
 const spec = readSpecification(pages);
 
@@ -35,6 +39,7 @@ const exempt = new Set(parseExemptions(readFileSync(LIST_PATH, 'utf8')).map((one
 
 const findings = [
   ...sources.filter(({ path }) => !exempt.has(path)).flatMap(findSpreadLiterals),
+  ...findUnscopedStyles(webFiles),
   ...check(sources),
   ...texts.flatMap(({ path, text }) => machinePaths(path, text)),
   ...sources.flatMap((source) => citations(source, spec)),

@@ -78,10 +78,9 @@ const sumCents = (transfers: readonly files.Transfer[], n: number): number =>
     .filter(({ iban }) => iban === files.createIban(n))
     .reduce((sum, { amount }) => sum + Math.round(Number(amount) * 100), 0);
 
-/** Each view must fit the window and pass axe. */
+/** Each view must fit the window and pass axe. screens.test.ts checks the fit in German. */
 async function checkLooks(on: Page, hashes: readonly string[]): Promise<void> {
   for (const [language, width] of [
-    ['de', 390],
     ['zh', 390],
     ['en', 1280],
   ] as const) {
@@ -94,7 +93,7 @@ async function checkLooks(on: Page, hashes: readonly string[]): Promise<void> {
       const where = `${hash}, ${language}`;
       assert.equal(await on.evaluate('document.documentElement.scrollWidth'), width, where);
       assert.equal(await on.locator('b:text-is(\'&"Member 20"\')').count(), 0, where);
-      if (language !== 'zh') await findBarriers(on, where);
+      await findBarriers(on, where);
     }
   }
 }

@@ -133,3 +133,10 @@ test('groups, time bands, fees and free lines need no file', { skip: noBrowser }
   assert.equal(grossCents, -500n);
   assert.equal((await site.download('billing_pdf', { number })).toString('latin1', 0, 4), '%PDF');
 });
+
+test('a question about a price has decimal commas in German', { skip: noBrowser }, async () => {
+  const page = await openPrices('de');
+  await page.getByLabel('Erzeuger erhalten (EUR/kWh)').first().fill('12,5');
+  await page.locator('.tariff-form').getByRole('button', { name: 'Vorschau', exact: true }).click();
+  assert.match(await page.locator('.doubts').innerText(), /12,50 EUR/);
+});

@@ -156,7 +156,7 @@ step('a debtor is not erased without a warning, and VAT may have a decimal comma
   assert.deepEqual(ui.faults, []);
 });
 
-step('Settings asks before it drops input, and one button saves every section', async () => {
+step('Settings asks before it drops input, and saves with one button', async () => {
   const { page } = ui;
   const typed = { IBAN: 'AT00', 'Number pattern': 'RE{YYYY}{NNNN}', Server: '127.0.0.1' };
   await fill({ ...typed, "Sender's address": 'office@example.org' });
@@ -200,7 +200,7 @@ step('a treasurer makes a token, sees what its script did, and revokes it', asyn
   await see('Read everything · Settings', ui.findSection('API tokens'));
   await checkFit('tokens');
   await press('Revoke: nightly backup');
-  await ui.page.getByRole('button', { name: 'Revoke: nightly backup' }).waitFor({ state: 'detached' });
+  await ui.page.getByLabel('Revoke: nightly backup').waitFor({ state: 'detached' });
   await goTo('Settings', 'Access');
   await see('with the token nightly backup', ui.findSection('Audit log'));
   await see('Revoke the API token nightly backup');

@@ -46,6 +46,13 @@ test("the console bills the DSO's shares, or asks", { skip: noBrowser }, async (
   await page.goto(`${site.url}console/#/billing`);
   await page.getByRole('button', { name: 'Show the preview' }).click();
   await page.getByRole('row', { name: /Member 1.*9\.600.kWh.4\.800.kWh/ }).waitFor();
+  assert.ok(booked.findings.some(({ kind }) => kind === 'exposed'));
+  const warnings = page.locator('.decisions > li');
+  assert.deepEqual(await warnings.getByRole('link').allInnerTexts(), [
+    'Go to the settings',
+    'Complete the details',
+  ]);
+  assert.equal(await warnings.count(), 2, 'each warning has a button, and none is about the sums');
   await findBarriers(page, 'the differences');
   await page.getByLabel(/^Bill these amounts although/).check();
   await page.getByRole('button', { name: `Close April ${YEAR}` }).click();

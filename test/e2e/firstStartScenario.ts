@@ -112,6 +112,7 @@ async function found(operator: Person, { centre, backupDir }: Scenario): Promise
   const { page, fill, press } = operator;
   await operator.follow('Found a community');
   await fill({ 'Name of the community': COMMUNITY, Country: 'AT' });
+  assert.equal(await page.getByLabel('Address for households').count(), 0);
   await page.getByLabel('Prepaid, with sealed bids').check();
   await page.locator('[name=price]').waitFor({ state: 'detached' });
   await page.getByText('shared at a price halfway').waitFor();

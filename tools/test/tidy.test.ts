@@ -6,6 +6,7 @@ import { citations, citationsOfText, readSpecification } from '../tidy/citations
 import { functionsOf } from '../tidy/functions.js';
 import { machinePaths } from '../tidy/prose.js';
 import { readSource } from '../tidy/source.js';
+import { findUnscopedStyles } from '../tidy/styles.js';
 
 /** Rules with their lines that a file breaks; that it is imported is taken for granted. */
 function findings(path: string, text: string): readonly string[] {
@@ -298,4 +299,18 @@ test('circles: also of types, through other files and by a later import; two way
   assert.deepEqual(found('export const c = 1;'), []);
   assert.deepEqual(found("import type { A } from './a.js';"), circle);
   assert.deepEqual(found("export const c = () => import('./a.js');"), circle);
+});
+
+test("a view's selector needs a class that only its folder uses and styles", () => {
+  const listLines = (text: string): number[] =>
+    findUnscopedStyles([
+      { path: 'web/src/console/views/a/a.css', text },
+      { path: 'web/src/console/views/a/a.tsx', text: '<p class="own hint checklist" />' },
+      { path: 'web/src/console/views/b/b.tsx', text: "<p class={isOn ? 'hint' : ''} />" },
+      { path: 'web/src/kit/style.css', text: '.checklist > li { margin: 0; }' },
+      { path: 'web/src/member/page.tsx', text: '<p class="own" />' },
+    ]).map(({ line }) => line);
+  assert.deepEqual(listLines('.own .hint, .own :is(a, b), dialog:has(.own) { top: 0; }'), []);
+  for (const selector of ['.checklist > li', '.hint', '.own, p', 'p:not(.own)', ':is(.own, p)'])
+    assert.deepEqual(listLines(`/* .own */\n@media print { ${selector} { top: 0; } }`), [2]);
 });

@@ -178,9 +178,13 @@ function Questions({ defaults }: { readonly defaults: Defaults }): JSX.Element {
       </div>
       <KindChoice kind={kind} onChange={setKind} />
       <Prices kind={kind} currency={currency} />
-      <Field label={text.homesHost} hint={text.homesHostHint}>
-        <input name="homesHost" required defaultValue={defaults.homesHost} autocomplete="off" />
-      </Field>
+      {kind === 'sharing' ? (
+        <input type="hidden" name="homesHost" value={defaults.homesHost} />
+      ) : (
+        <Field label={text.homesHost} hint={text.homesHostHint}>
+          <input name="homesHost" required defaultValue={defaults.homesHost} autocomplete="off" />
+        </Field>
+      )}
       <Field label={text.backups} hint={text.backupsHint}>
         <input name="backups" autocomplete="off" spellcheck={false} />
       </Field>
@@ -251,7 +255,7 @@ export function Review({ review }: { readonly review: NonNullable<Progress['revi
     }),
     [found.zone, review.zone],
     [found.interval, found.minutes({ count: review.intervalMinutes })],
-    [found.homesHost, review.homesAddress],
+    ...(kind === 'sharing' ? [] : [[found.homesHost, review.homesAddress]]),
   ];
   const change = () =>
     action.run(async () => {

@@ -137,7 +137,9 @@ function OpenMonth({ status }: { readonly status: Status }): JSX.Element {
     close: { ...steps.close, state: next?.isOver ? 'now' : 'later' },
   } as const;
   const parts = {
-    data: steps.data.state === 'now' && <a href={hrefOf('data')}>{words().toData}</a>,
+    data: steps.data.state === 'now' && !preview?.findings.some(({ kind }) => kind === 'gap') && (
+      <a href={hrefOf('data')}>{words().toData}</a>
+    ),
     preview:
       next && preview ? (
         <PreviewPart preview={preview} to={next.to} />

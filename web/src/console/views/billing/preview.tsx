@@ -26,34 +26,74 @@ export function joinNames(names: readonly string[], count = names.length): strin
   return `${names.slice(0, MAX_NAMED).join(', ')} ${words().more({ count: count - MAX_NAMED })}`;
 }
 
-function Remarks({ preview }: { readonly preview: Preview }): JSX.Element | null {
-  const { findings, rows, communityWarnings, defects } = preview;
-  const byText = new Map<string, Set<string>>();
-  const add = (text: string, name: string): unknown =>
-    byText.set(text, (byText.get(text) ?? new Set()).add(name));
-  for (const { kind, name } of findings) add(words().findings[kind], name);
-  for (const { warnings, name, number } of rows)
-    for (const kind of warnings) add(words().warnings[kind], name || number);
-  if (byText.size + communityWarnings.length + defects.length === 0) return null;
-  const lacking = joinWords(communityWarnings.map((kind) => words().lacks[kind]));
+interface Remark {
+  readonly text: string;
+  readonly names: readonly string[];
+  /** Where the treasurer puts it right. A remark without one needs no decision. */
+  readonly view: 'settings' | 'data' | 'members' | undefined;
+  readonly member?: number | undefined;
+}
+
+/** The findings about the privacy of sums are explained where others are given access to them. */
+function listRemarks({ findings, rows, communityWarnings, defects }: Preview): Remark[] {
+  const text = words();
+  const ofData = [...new Set(findings.map(({ kind }) => kind))].flatMap((kind): Remark[] => {
+    if (kind === 'exposed' || kind === 'finer') return [];
+    const names = findings.filter((one) => one.kind === kind).map(({ name }) => name);
+    const view = kind === 'unreconciled' || kind === 'recomputed' ? undefined : 'data';
+    return [{ text: text.findings[kind], names: [...new Set(names)].filter(Boolean), view }];
+  });
+  const ofMembers = [...new Set(rows.flatMap(({ warnings }) => warnings))].map((kind): Remark => {
+    const found = rows.filter(({ warnings }) => warnings.includes(kind));
+    const only = found.length === 1 ? found[0] : undefined;
+    return {
+      text: text.warnings[kind],
+      names: found.map(({ name, number }) => name || number),
+      view: kind === 'notRegistered' ? undefined : 'members',
+      member: only?.warnings.includes('notRegistered') ? undefined : only?.member,
+    };
+  });
+  const what = joinWords(communityWarnings.map((kind) => text.lacks[kind]));
+  const sentences = [
+    what && text.communityLacks({ what }),
+    ...defects.map((kind) => text.defects[kind]),
+  ];
+  const own: Remark = { text: sentences.join(' ').trim(), names: [], view: 'settings' };
+  return [...(own.text ? [own] : []), ...ofData, ...ofMembers];
+}
+
+const BUTTONS = { settings: 'toSettings', data: 'toData', members: 'toMembers' } as const;
+
+const renderRemark = ({ text, names, view, member }: Remark): JSX.Element => (
+  <li key={text}>
+    <span>
+      {text}
+      <small class="quiet below">{joinNames(names)}</small>
+    </span>
+    {view && (
+      <a class="button soft" href={hrefOf(view, member === undefined ? [] : [String(member)])}>
+        {words()[BUTTONS[view]]}
+      </a>
+    )}
+  </li>
+);
+
+function Remarks({ preview }: { readonly preview: Preview }): JSX.Element {
+  const remarks = listRemarks(preview);
+  const decisions = remarks.filter(({ view }) => view !== undefined);
+  const notes = remarks.filter(({ view }) => view === undefined);
   return (
-    <ul class="note remarks">
-      {communityWarnings.length > 0 && (
-        <li>
-          {words().communityLacks({ what: lacking })}{' '}
-          <a href={hrefOf('settings')}>{words().toSettings}</a>
-        </li>
+    <>
+      {decisions.length > 0 && (
+        <ul class="note rows attention decisions">{decisions.map(renderRemark)}</ul>
       )}
-      {defects.map((kind) => (
-        <li key={kind}>{words().defects[kind]}</li>
-      ))}
-      {[...byText].map(([text, names]) => (
-        <li key={text}>
-          {text}
-          <small class="quiet below">{joinNames([...names].filter(Boolean))}</small>
-        </li>
-      ))}
-    </ul>
+      {notes.length > 0 && (
+        <details>
+          <summary>{words().noDecision}</summary>
+          <ul class="remarks">{notes.map(renderRemark)}</ul>
+        </details>
+      )}
+    </>
   );
 }
 

@@ -52,6 +52,7 @@ export function InviteSheet({ address, onClose }: InviteProps): JSX.Element {
   return (
     <Sheet title={text.invite} onClose={onClose} staysOpen>
       <p>{session.value?.isSharing ? text.seesSums : text.seesAll}</p>
+      {session.value?.isSharing && <p class="note small">{text.sumsPrivacy}</p>}
       <Form onSubmit={submit}>
         <Field label={text.machineName} hint={text.machineHint}>
           <input name="name" required maxLength={64} />

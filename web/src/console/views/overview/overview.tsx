@@ -1,7 +1,6 @@
 // The console's first view: the community's energy and markets, what needs the operator,
 // and where this month stands.
 import type { JSX } from 'preact';
-import { ArrowDown } from 'lucide-preact';
 import type { AttentionKind } from '../../../../../community/src/console/attention.js';
 import { fillMessage } from '../../../../../messages/src/lookup.js';
 import { defer } from '../../../kit/deferred.js';
@@ -73,27 +72,6 @@ const URGENT: readonly AttentionKind[] = [
 ];
 
 type Attention = Query<ResultOf<'attention'>>;
-
-/** On a narrow screen the list stands below the charts, and this leads to it. */
-function AttentionLink({
-  query: { data = [] },
-}: {
-  readonly query: Attention;
-}): JSX.Element | null {
-  if (data.length === 0) return null;
-  const isUrgent = data.some(({ kind }) => URGENT.includes(kind));
-  return (
-    <button
-      type="button"
-      class={`soft needs-you ${isUrgent ? 'urgent' : ''}`}
-      data-reads
-      onClick={() => document.getElementById('tasks')?.scrollIntoView()}
-    >
-      {words().needs({ count: data.length })}
-      <ArrowDown aria-hidden="true" />
-    </button>
-  );
-}
 
 function AttentionList({ query }: { readonly query: Attention }): JSX.Element {
   const { data } = query;
@@ -185,17 +163,16 @@ export function OverviewView(): JSX.Element {
       <ClockNotice />
       <Heading title={words().title} />
       <RestoreReport />
-      <AttentionLink query={attention} />
       <div class="opening">
+        <div>
+          <AttentionList query={attention} />
+          {query.data === undefined ? <Notice of={query} /> : <Month status={query.data} />}
+        </div>
         <div>
           {session.value?.isSharing === false && <Markets />}
           <RecentEnergy />
           <Figures />
-          <ConfirmedLine />
-        </div>
-        <div id="tasks">
-          <AttentionList query={attention} />
-          {query.data === undefined ? <Notice of={query} /> : <Month status={query.data} />}
+          {session.value?.isSharing === false && <ConfirmedLine />}
         </div>
       </div>
     </>

@@ -14,6 +14,7 @@ import { useQuery } from '../../kit/hooks.js';
 import { useExplain } from '../../kit/explained.js';
 import { describeCode, Notice } from '../../kit/notice.js';
 import { session } from '../../kit/session.js';
+import { words as neighbourWords } from '../neighbours/words.js';
 import { Backups } from './backups.js';
 import { Details, Logo, Terms } from './details.js';
 import { MailServer } from './mail.js';
@@ -37,6 +38,9 @@ function Reach(): JSX.Element {
           {words().reach[kind]} {kind !== 'local' && <code>{url}</code>} {reason && `(${reason})`}
         </p>
       )}
+      {kind && kind !== 'local' && session.value?.isSharing && (
+        <p class="note small">{neighbourWords().sumsPrivacy}</p>
+      )}
     </Section>
   );
 }
@@ -48,9 +52,16 @@ function AuditLog(): JSX.Element {
   const titles = words().auditColumns;
   const outcomes: Readonly<Record<string, string>> = words().outcomes;
   const columns: Column<(typeof rows)[number]>[] = [
-    { title: titles.time, render: ({ timeMs }) => formatTime(timeMs) },
+    {
+      title: titles.time,
+      render: ({ timeMs }) => formatTime(timeMs),
+      isMinor: true,
+      isCaption: true,
+    },
     {
       title: titles.operator,
+      isMinor: true,
+      isCaption: true,
       render: ({ operator, token }) => (
         <>
           <bdi>{operator || words().byCommand}</bdi>
@@ -60,7 +71,7 @@ function AuditLog(): JSX.Element {
     },
     {
       title: titles.action,
-      render: ({ sentence }) => format(sentence),
+      render: ({ sentence }) => <span class="wraps">{format(sentence)}</span>,
     },
     {
       title: titles.outcome,
@@ -70,7 +81,7 @@ function AuditLog(): JSX.Element {
         return (
           <>
             <Badge tone="alarm">{words().failed}</Badge>{' '}
-            <span class="quiet">{describeCode(outcome)}</span>
+            <span class="quiet wraps">{describeCode(outcome)}</span>
           </>
         );
       },
@@ -89,14 +100,12 @@ function AuditLog(): JSX.Element {
   );
   return (
     <Section title={words().audit} aside={turn}>
-      <div class="long-table">
-        <Table
-          label={words().audit}
-          {...{ rows, columns }}
-          findKey={({ id }) => id}
-          empty={words().nothing}
-        />
-      </div>
+      <Table
+        label={words().audit}
+        {...{ rows, columns }}
+        findKey={({ id }) => id}
+        empty={words().nothing}
+      />
     </Section>
   );
 }
