@@ -50,6 +50,8 @@ const CROWD_RATE = 60;
 export interface NewGenesis {
   /** Of the chain; absent: the kind of the network. */
   readonly name?: string;
+  /** Its keys follow from its name. By default, only those of a stepped demo do. */
+  readonly isRepeatable?: boolean;
   readonly names: readonly string[];
   /** Green by index. */
   readonly green: (index: number) => boolean;
@@ -143,7 +145,7 @@ async function newNetwork(wanted: LocalOptions, fresh: NewGenesis): Promise<NewN
   const clock = isStepped ? { rate: 1, wallStartMs: fresh.chainStartMs } : { rate: fresh.rate };
   // Markets break ties by ids, which depend on the chain's id. That id covers all keys and ports in
   // the genesis file, so a demo repeats its result only with fixed keys and without ports there.
-  const isRepeatable = kind === 'demo' && isStepped === true;
+  const { isRepeatable = kind === 'demo' && isStepped === true } = fresh;
   const drawSecret = isRepeatable ? deriveSecrets(fresh.name ?? kind) : undefined;
   const homes = newHomes(fresh.names, drawSecret);
   const plan = await newPlan({

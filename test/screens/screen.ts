@@ -1,0 +1,203 @@
+// A browser window that draws the same on every machine, and the checks of one view in it.
+import assert from 'node:assert/strict';
+import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { createRequire } from 'node:module';
+import { setTimeout as sleep } from 'node:timers/promises';
+import type { Browser, Page, Request } from 'playwright-core';
+import { PNG } from 'pngjs';
+import { GENEROUS_MS } from '../support/until.js';
+import { describeDifference, encodePicture } from './picture.js';
+
+const IS_UPDATE = process.argv.includes('--update');
+const STORED = 'test/screens/pictures';
+const DRAWN = '.cache/screens';
+const HEIGHT = 800;
+const MANUAL_HEIGHT = 920;
+/** So much of a view's list or next step must be on the first screen. */
+const LEAST_VISIBLE_PX = 40;
+/** A picture that differs is taken again after a longer rest, because the machine may be busy. */
+const RESTS_MS = IS_UPDATE ? [50, 1000] : [50, 500, 5000];
+
+/** These override the machine's settings for text and colours. */
+export const BROWSER_FLAGS = [
+  '--font-render-hinting=none',
+  '--disable-lcd-text',
+  '--force-color-profile=srgb',
+];
+
+const readFont = (name: string): string =>
+  readFileSync(
+    createRequire(import.meta.url).resolve(`@expo-google-fonts/arimo/${name}/Arimo_${name}.ttf`),
+    'base64',
+  );
+
+/** Gives all text, also that of a canvas, a font from the package's own dependencies. */
+const USE_FIXED_FONT = `{
+  const fonts = { 400: '${readFont('400Regular')}', 700: '${readFont('700Bold')}' };
+  for (const [weight, data] of Object.entries(fonts)) {
+    const bytes = Uint8Array.from(atob(data), (char) => char.charCodeAt(0));
+    document.fonts.add(new FontFace('Fixed', bytes, { weight }));
+  }
+  const sheet = new CSSStyleSheet();
+  sheet.replaceSync('* { font-family: Fixed !important; text-rendering: geometricPrecision; }' +
+    // The browser draws these itself, by its version and the language of the machine.
+    '::-webkit-datetime-edit, ::-webkit-calendar-picker-indicator { visibility: hidden; }' +
+    '::-webkit-datetime-edit { width: 80px; } * { caret-color: transparent; }' +
+    'textarea { resize: none !important; }');
+  document.adoptedStyleSheets = [sheet];
+  const canvas = CanvasRenderingContext2D.prototype;
+  const { get, set } = Object.getOwnPropertyDescriptor(canvas, 'font');
+  Object.defineProperty(canvas, 'font', {
+    get, set(font) { set.call(this, font.replace(/px .*/, 'px Fixed')); },
+  });
+}`;
+
+/** Text that differs from run to run, and what the picture shows instead. */
+export type Substitute = readonly [pattern: RegExp, text: string];
+
+/** Versions of the browser's locale data put different spaces into dates and ranges. */
+const SPACES: Substitute = [/[\u2009\u202f]/g, ' '];
+
+const formatSubstitution = (substitutes: readonly Substitute[]): string => `{
+  const walker = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT);
+  for (let node; (node = walker.nextNode()); ) {
+    const text = node.data${substitutes.map(([from, to]) => `.replace(${from}, '${to}')`).join('')};
+    if (text !== node.data) node.data = text;
+  }
+}`;
+
+/** The page and its tables, if they scroll sideways. */
+const LIST_OVERFLOWS = `[...document.querySelectorAll('html, .scroll, nav span')]
+  .filter((one) => one.checkVisibility() && one.scrollWidth > one.clientWidth)
+  .map((one) => (one.ariaLabel ?? one.tagName) + ': ' + (one.scrollWidth - one.clientWidth))`;
+
+export interface View {
+  readonly name: string;
+  /** What follows the # of the address. */
+  readonly hash?: string;
+  readonly prepare?: (page: Page) => Promise<unknown>;
+  /** Selects the view's list or its next step, which a wide window shows without scrolling. */
+  readonly opensWith: string;
+  /** Selects a part that appears late. */
+  readonly waitsFor?: string;
+  readonly substitutes?: readonly Substitute[];
+  /** Its rows depend on the machine's speed, so only its layout is checked. */
+  readonly hasNoPicture?: true;
+  /** The manual's file that shows the wide picture. */
+  readonly manual?: string;
+}
+
+export interface Site {
+  readonly url: string;
+  readonly nowMs: number;
+  /** Runs before the page's own scripts. */
+  readonly script?: string;
+}
+
+export class Screen {
+  readonly page: Page;
+  readonly #width: number;
+  readonly #pending = new Set<Request>();
+  readonly #faults: string[] = [];
+
+  private constructor(page: Page, width: number) {
+    this.page = page;
+    this.#width = width;
+    page.on('request', (one) => one.resourceType() !== 'other' && this.#pending.add(one));
+    page.on('requestfinished', (one) => this.#pending.delete(one));
+    page.on('requestfailed', (one) => this.#pending.delete(one));
+    page.on('pageerror', (error) => this.#faults.push(String(error)));
+  }
+
+  /** The phone is in German, which has the longest words. */
+  static async open(browser: Browser, site: Site, width: 390 | 1280): Promise<Screen> {
+    const page = await browser.newPage({
+      viewport: { width, height: HEIGHT },
+      locale: width === 390 ? 'de' : 'en',
+      timezoneId: 'Europe/Vienna',
+      reducedMotion: 'reduce',
+      ignoreHTTPSErrors: true,
+    });
+    const screen = new Screen(page, width);
+    await page.addInitScript(`${USE_FIXED_FONT} Date.now = () => ${site.nowMs}; ${site.script}`);
+    await page.goto(site.url);
+    await page.locator('h1').first().waitFor();
+    return screen;
+  }
+
+  async check(view: View): Promise<void> {
+    const { page } = this;
+    const file = `${view.name}-${this.#width}.png`;
+    if (view.hash !== undefined) await page.evaluate(`location.hash = '${view.hash}'`);
+    await view.prepare?.(page);
+    const opening = page.locator(view.opensWith).filter({ visible: true }).first();
+    await opening.waitFor();
+    if (view.waitsFor) await page.locator(view.waitsFor).first().waitFor();
+    if (view.hasNoPicture) await this.#waitForRest(50);
+    const difference = view.hasNoPicture ? undefined : await this.#compare(view, file);
+    assert.deepEqual(this.#faults.splice(0), []);
+    assert.deepEqual(await page.evaluate(LIST_OVERFLOWS), [], `${file} is too wide by so many px`);
+    const top = (await opening.boundingBox())?.y ?? HEIGHT;
+    const isInSight = this.#width === 390 || top + LEAST_VISIBLE_PX <= HEIGHT;
+    assert.ok(isInSight, `${file}: ${view.opensWith} begins ${top} px down`);
+    assert.ok(
+      IS_UPDATE || difference === undefined,
+      `${DRAWN}/${file}: ${difference}. If that is intended, run \`npm run screenshots\`.`,
+    );
+  }
+
+  /** An update keeps a stored picture that still matches, so that git stores no new one. */
+  async #compare(view: View, file: string): Promise<string | undefined> {
+    const path = `${STORED}/${file}`;
+    const stored = existsSync(path) && PNG.sync.read(readFileSync(path));
+    for (let attempt = 1; ; attempt++) {
+      const drawn = await this.#draw(view, RESTS_MS[attempt - 1] ?? 0);
+      const difference = stored ? describeDifference(stored, drawn) : 'it is new';
+      if (difference !== undefined && attempt < RESTS_MS.length) continue;
+      if (difference !== undefined) {
+        const folder = IS_UPDATE ? STORED : DRAWN;
+        mkdirSync(folder, { recursive: true });
+        writeFileSync(`${folder}/${file}`, encodePicture(drawn));
+      }
+      if (IS_UPDATE && view.manual && this.#width === 1280) {
+        const kept = PNG.sync.read(readFileSync(path));
+        writeFileSync(view.manual, encodePicture(kept, Math.min(kept.height, MANUAL_HEIGHT)));
+      }
+      return difference;
+    }
+  }
+
+  async #draw({ substitutes = [] }: View, restMs: number): Promise<PNG> {
+    const { page } = this;
+    const width = this.#width;
+    await page.setViewportSize({ width, height: HEIGHT });
+    await this.#waitForRest(restMs);
+    const height = await page.evaluate<number>(
+      `${formatSubstitution([SPACES, ...substitutes])} document.documentElement.scrollHeight`,
+    );
+    // In a window as high as the view, a bar at the bottom covers nothing.
+    await page.setViewportSize({ width, height });
+    // Playwright's own screenshot spends most of its time on compression.
+    const session = await page.context().newCDPSession(page);
+    const { data } = await session.send('Page.captureScreenshot', { optimizeForSpeed: true });
+    return PNG.sync.read(Buffer.from(data, 'base64'));
+  }
+
+  /** Some pages never stop polling, so this waits until a round of responses changes nothing. */
+  async #waitForRest(restMs: number): Promise<void> {
+    const endMs = performance.now() + GENEROUS_MS;
+    const pause = (ms: number): Promise<void> => {
+      assert.ok(performance.now() < endMs, `${this.page.url()} keeps loading or changing`);
+      return sleep(ms);
+    };
+    for (let last = ''; ; await pause(restMs)) {
+      const awaited = [...this.#pending];
+      while (awaited.some((one) => this.#pending.has(one))) await pause(10);
+      const html = await this.page.evaluate<string>(
+        'new Promise(requestAnimationFrame).then(() => document.body.innerHTML)',
+      );
+      if (html === last) return;
+      last = html;
+    }
+  }
+}

@@ -1,0 +1,81 @@
+// The views of which screens.test.ts takes pictures.
+import type { Substitute, View } from './screen.js';
+
+const FINGERPRINT: Substitute = [
+  /\b[0-9a-f]{4}( [0-9a-f]{4}){7}\b/i,
+  '0123 4567 89ab cdef 0123 4567 89ab cdef',
+];
+const VERSION: Substitute = [/Busbar \d[\w.-]+/, 'Busbar 1.0.0'];
+
+const describeConsole = (path: string, opensWith: string, more: Partial<View> = {}): View => ({
+  name: `console-${path}`,
+  hash: `/${path}`,
+  opensWith: `main :is(${opensWith})`,
+  ...more,
+});
+
+export const OPEN_MONTH: readonly View[] = [
+  describeConsole('data', '.calendar'),
+  describeConsole('billing', '.checklist .list', {
+    name: 'console-preview',
+    prepare: (page) => page.locator('[data-step=preview] button').dispatchEvent('click'),
+  }),
+];
+
+export const CLOSED_MONTH: readonly View[] = [
+  describeConsole('overview', '.checklist .button', { manual: 'docs/operators/console.png' }),
+  describeConsole('energy', '.energy-view .drawing'),
+  describeConsole('members', '.roster'),
+  describeConsole('members/1', '.facts', { name: 'console-member' }),
+  describeConsole('tariffs', '.tariffs .section'),
+  describeConsole('billing', '.checklist > .now .actions'),
+  describeConsole('bank', '.bank .list'),
+  describeConsole('settings', '[name=iban]'),
+  describeConsole('backups', '.section .actions', { hasNoPicture: true }),
+  describeConsole('access', '.attention'),
+  describeConsole('experts', '.subjects'),
+  describeConsole('neighbours', '.machine-name', { substitutes: [[/^\d+$/, '16']] }),
+  describeConsole('explorer', '.list .chain-text', { hasNoPicture: true }),
+];
+
+export const PREPAID: readonly View[] = [
+  describeConsole('points', '.columns .rows', { name: 'prepaid-points' }),
+];
+
+export const MEMBER: readonly View[] = [
+  {
+    name: 'member',
+    opensWith: '.invoice',
+    waitsFor: '.checks[data-state=done]',
+  },
+];
+
+export const describeVerifier = (buffer: Buffer): View => ({
+  name: 'verifier',
+  prepare: (page) =>
+    page.setInputFiles('[type=file]', { name: 'invoice.pdf', mimeType: '', buffer }),
+  opensWith: '.verdict',
+  substitutes: [FINGERPRINT, VERSION],
+});
+
+export const FIRST_START: readonly View[] = [
+  { name: 'start-choice', opensWith: '.card' },
+  { name: 'start-found', hash: 'found', opensWith: '[name=country]' },
+];
+
+export const HOUSEHOLD: readonly View[] = [
+  {
+    name: 'household-today',
+    opensWith: '.energy-chart',
+    waitsFor: '.seal.proved',
+    manual: 'docs/households/today.png',
+  },
+  { name: 'household-market', hash: '/market', opensWith: '.worth', waitsFor: '.seal.proved' },
+  { name: 'household-bill', hash: '/bill', opensWith: '.lead', waitsFor: '.seal.proved' },
+  {
+    name: 'household-community',
+    hash: '/community',
+    opensWith: '.drawing',
+    substitutes: [[/^\d+ (checks|Prüfungen)/, '11 $1']],
+  },
+];
