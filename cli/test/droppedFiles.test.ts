@@ -101,6 +101,7 @@ test('a guess is stored only if it is accepted for that file, and then passes th
   assert.equal(importData(register, [path]).questioned[0]?.questions[0]?.kind, 'unit');
   const accept = ['unit', 'direction', 'column'] as const;
   assert.equal(importData(register, [join(path, '..')], { accept }).values.new, 0);
+  assert.equal(importData(register, [join(path, '..')], { unit: 'kW' }).values.new, 0);
   const older = createCommunity(t, { isAsking: false }).register;
   assert.equal(importData(older, [path], { accept }).refused[0]?.code, 'FILE_FORMAT');
   assert.equal(importData(register, [path], { accept }).values.new, 96);

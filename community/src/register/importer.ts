@@ -185,7 +185,9 @@ export class Importer {
   ): FileImport | QuestionedFile {
     const isNamed = !given.isWatched && (this.#paths.has(name) || given.only !== undefined);
     // An answer that is given in advance for a whole folder must not let a guess into the register.
-    const mayGuess = shouldAsk(this.#register, given) && (isNamed || !given.accept?.some(isDoubt));
+    const { accept, unit, columns, dates, registers } = given;
+    const isAnswered = accept?.some(isDoubt) || (unit ?? columns ?? dates ?? registers);
+    const mayGuess = shouldAsk(this.#register, given) && (isNamed || !isAnswered);
     const options = this.#completeOptions<ImportOptions>({
       ...given,
       guesses: mayGuess ? 'all' : undefined,
