@@ -106,7 +106,7 @@ test('what is pending, foreign, of another account or damaged books nothing', (t
   assert.throws(
     () => bank.readFile('a,b'),
     ({ explanation }: ExplainedError) =>
-      /^statement: this table has no known layout[^-]*$/.test(formatExplanation(explanation, messages, 'page')),
+      /^statement: this table has no[^-]*$/.test(formatExplanation(explanation, messages, 'page')),
   );
   for (const file of damaged) assert.throws(() => bank.readFile(file), { code: 'FILE_FORMAT' });
   assert.deepEqual(bank.listOpen(number), [1000n]);

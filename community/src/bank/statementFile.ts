@@ -140,7 +140,9 @@ export function openBankFile(register: Register, { file, mapping }: FileOptions)
   const table = isCamt(name, bytes)
     ? undefined
     : openExport(name, bytes, { mapping, remembered: listMappings(register) });
-  const hash = createHash('sha256').update(bytes).update(table?.mapping.sheet ?? '');
+  const hash = createHash('sha256')
+    .update(bytes)
+    .update(table?.mapping.sheet ?? '');
   return { name, bytes, table, digest: hash.digest('hex') };
 }
 

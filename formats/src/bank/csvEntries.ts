@@ -199,7 +199,8 @@ export function readCsvEntries(
   mapping: BankMapping,
   context: CsvContext,
 ): CsvEntries {
-  if (table.rivals) throw createFileError(table, explain('errors.table.severalSheets', table.rivals));
+  if (table.rivals)
+    throw createFileError(table, explain('errors.table.severalSheets', table.rivals));
   refuseSecondHeader(table, mapping);
   const { columns } = mapping;
   const readRow = createRowReader(table, mapping, context);

@@ -58,7 +58,8 @@ function guessDirection(cell: string): 'in' | 'out' | undefined {
 
 const isBooked = (cell: string): boolean =>
   known.BOOKED.has(known.normalise(cell.normalize('NFKC').replace(/\((?=\p{L})/gu, ' ')));
-const isPending = (cell: string): boolean => PENDING.test(cell) || known.NOT_BOOKED.has(known.normalise(cell));
+const isPending = (cell: string): boolean =>
+  PENDING.test(cell) || known.NOT_BOOKED.has(known.normalise(cell));
 
 interface Column {
   readonly index: number;

@@ -103,11 +103,12 @@ export const ledgerRoutes = {
       const { register } = office;
       const found = office.findUpload(upload);
       return register.transact(() => {
-        const listNumbers = (): string[] => listOpenings(register).items.map(({ number }) => number);
+        const listNumbers = (): string[] =>
+          listOpenings(register).items.map(({ number }) => number);
         const known = new Set(listNumbers());
         const result = readUpload(found, (file) => importOpeningList(register, file));
         const { count } = result;
-const marks = JSON.stringify(listNumbers().filter((number) => !known.has(number)));
+        const marks = JSON.stringify(listNumbers().filter((number) => !known.has(number)));
         if (count > 0) saveImport(register, { name: found.name, kind: 'openings', count, marks });
         return result;
       });

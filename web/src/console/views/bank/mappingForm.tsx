@@ -112,7 +112,8 @@ function Notation({ table: { mapping, sheets }, reasons, onChange }: FormProps):
       {sheets.length > 1 && (
         <Choice
           label={w.sheet}
-          value={sheet} unset="–"
+          value={sheet}
+          unset="–"
           options={listAsIs(sheets)}
           onChange={(name) => onChange({ sheet: name })}
         />
