@@ -97,7 +97,7 @@ step("a gateway's meter is bound, and its home runs into arrears", async () => {
   await see('The books agree with the chain.');
   await checkFit('prepaid');
   await goTo('Overview');
-  await seeFigure('Members owe', '€2.00');
+  await seeFigure('Prepaid accounts overdrawn', '€2.00');
   await see('Members whose prepaid money has run out: 1');
   await checkFit('overview of a private grid');
 });
