@@ -27,7 +27,7 @@ test('a year is billed, cancelled and reissued, and the points still agree', asy
       .map(({ grossCents }) => grossCents)
       .sort((a, b) => Number(a - b));
   // Each of 70 hours has 4 kWh between neighbours at 0.18, and 6 kWh from the grid at 0.30.
-  assert.deepEqual(await listTotals(flat), [600n, 17_640n]);
+  assert.deepEqual(await listTotals(flat), [17_640n + 600n]);
   assert.deepEqual(await listTotals(roof), [-5040n, 600n]);
   const closed = await site.call('points_compare', {});
   assert.deepEqual(closed.differences, [{ kind: 'unbilled', cents: 360n }]);
@@ -42,9 +42,10 @@ test('a year is billed, cancelled and reissued, and the points still agree', asy
 
   // Release 0.7.0 had the monthly fee on the invoice for energy, and a reissue must not lose it.
   const { register } = site.office;
-  const [energy, fees] = listDocuments(register, { member: flat }).map(({ document }) => document);
-  assert.ok(energy && fees);
-  const cancelled = [{ ...energy, lines: [...energy.lines, ...fees.lines] }];
+  const [invoice = assert.fail()] = listDocuments(register, { member: flat }).map(
+    ({ document }) => document,
+  );
+  const cancelled = [{ ...invoice, lines: invoice.lines.map(({ source: _, ...line }) => line) }];
   const redraft = await prepareRedraft(site.office, selectDocumentRun(register, 1));
   const { drafts } = register.transact(() =>
     redraft(requireMember(register, flat), {
