@@ -138,5 +138,5 @@ test('a question about a price has decimal commas in German', { skip: noBrowser 
   const page = await openPrices('de');
   await page.getByLabel('Erzeuger erhalten (EUR/kWh)').first().fill('12,5');
   await page.locator('.tariff-form').getByRole('button', { name: 'Vorschau', exact: true }).click();
-  assert.match(await page.locator('.doubts').innerText(), /12,50 EUR/);
+  assert.match(await page.locator('.doubts', { hasText: 'EUR' }).innerText(), /12,50 EUR/);
 });
