@@ -70,6 +70,7 @@ test('books-two-totals: a top-up in cash is one payment of the journal', async (
   assert.deepEqual(await site.call('members_topUp', topUp), { isRepeated: true });
   const days = { from: '2026-01-01', to: '2026-12-31' };
   const journal: Download = await site.call('bank_journal', {
+    hasCaveats: false,
     ...days,
     format: 'csv',
     language: 'en',

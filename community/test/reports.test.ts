@@ -2,7 +2,8 @@
 // erasure, retention and the upgrade of its register; the PDFs; the exported member list; and a
 // prepaid community's market and typical day.
 import assert from 'node:assert/strict';
-import { readFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { type TestContext, test } from 'node:test';
 import { unzipSync } from 'fflate';
 import { extractText, getDocumentProxy } from 'unpdf';
@@ -10,6 +11,11 @@ import { sumOf } from '../../core/src/amount.js';
 import { createFlatPrice } from '../../core/src/sharingTariff.js';
 import { parseDay } from '../../bills/src/sharing/calendar.js';
 import { LANGUAGES } from '../../messages/generated/languages.js';
+import { importStatement } from '../src/bank/importStatement.js';
+import { listCaveats } from '../src/billing/caveats.js';
+import { bankRoutes } from '../src/console/routes/bank.js';
+import { findToday } from '../src/register/community.js';
+import { writeSchedule } from '../src/register/schedule.js';
 import { reissueDocuments } from '../src/billing/reissue.js';
 import type { OperatorContext } from '../src/console/route.js';
 import { reportsRoutes } from '../src/console/routes/reports.js';
@@ -28,6 +34,8 @@ import { listMonths } from '../src/reports/energy.js';
 import { createReport, type Report } from '../src/reports/report.js';
 import { findSupplier, saveSupplier } from '../src/sharing/invoices.js';
 import { createDay, MARKUP, startCommunity } from './billedCommunity.js';
+import { MockBank } from './mockBank.js';
+import { COMMUNITY } from './printables.js';
 import { PrepaidSite } from './prepaidSite.js';
 
 const YEAR = { from: '2025-01-01', to: '2025-12-31' };
@@ -168,7 +176,9 @@ test('a report has the sums of the documents, whatever happens to them', async (
 });
 
 test('the open items are those of the last day', async (t) => {
-  const { register } = await startBilled(t);
+  const { dir } = (await startBilled(t)).register;
+  const register = openRegister(dir, { now: () => Date.parse('2026-01-21') });
+  t.after(() => register.close());
   const { number: item, dueCents: cents } =
     listDocuments(register, { member: FLAT })[0]?.document ?? assert.fail();
   const day = parseDay('2026-01-20');
@@ -252,6 +262,50 @@ test("the annual report names nobody; a statement is in its member's language", 
     async () => reportsRoutes.reports_statements.run(context as never, backwards),
     { code: 'USAGE' },
   );
+});
+
+test('every report and export names a missing bank statement, until it is read', async (t) => {
+  const { office } = await startBilled(t);
+  const { register } = office;
+  const bank = new MockBank(COMMUNITY.iban, '2025-04-01', 29_479n);
+  const [first = '', second = '', third = ''] = [100n, 1200n, 100n].map((cents, i) => {
+    bank.today = `2025-04-0${i + 1}`;
+    bank.book({ cents });
+    return bank.writeStatement();
+  });
+  const read = (xml: string): void => {
+    const file = join(register.dir, 'statement.xml');
+    writeFileSync(file, xml);
+    importStatement(register, { file, currency: 'EUR', homes: new Map(), isOwnAccount: true });
+  };
+  for (const xml of [first, third]) read(xml);
+  const wish = { ...YEAR, by: 'delivery', language: 'en', member: FLAT, format: 'csv' } as const;
+  const print = async (name: 'reports_annual' | 'reports_statement', acceptsObstacles = false) =>
+    readPdf((await reportsRoutes[name].run(office as never, { ...wish, acceptsObstacles })).bytes);
+  const exportJournal = async (): Promise<string> =>
+    String((await bankRoutes.bank_journal.run(office as never, wish)).bytes);
+  const gap = /is missing between 1 April 2025 and 3 April 2025/;
+  const balances = /308\.79.*296\.79.*12\.00/s;
+  assert.match(await print('reports_annual'), gap);
+  assert.doesNotMatch(await exportJournal(), gap);
+
+  writeSchedule(register, { asksBeforeReport: true });
+  await assert.rejects(print('reports_annual'), { code: 'NOT_READY' });
+  const { caveats } = await reportsRoutes.reports_get.run(office as never, wish);
+  for (const text of [await print('reports_annual', true), await exportJournal(), caveats.join()])
+    for (const pattern of [gap, balances, /after 2 April 2025 are not billed/])
+      assert.match(text, pattern);
+  const letter = await print('reports_statement', true);
+  assert.match(letter, gap);
+  assert.doesNotMatch(letter, /308\.79/);
+  const march = { firstDay: parseDay('2025-03-01'), lastDay: parseDay('2025-03-31') };
+  assert.deepEqual(await listCaveats(office, march), []);
+
+  read(second);
+  assert.doesNotMatch(await print('reports_annual'), gap);
+  const today = findToday(register);
+  const { balanceDate } = createReport(register, { ...march, lastDay: today + 9, by: 'booking' });
+  assert.equal(parseDay(balanceDate), today);
 });
 
 test('the exported member list is imported again without a change or a loss', async (t) => {

@@ -198,8 +198,10 @@ export const RARE_STEPS: Record<string, Step> = {
     await site.call('reports_catchUp', {});
     await site.call('reports_get', days);
     await site.call('reports_member', { member });
-    await site.call('reports_annual', { ...days, language: 'de' });
-    await site.call('reports_statement', { ...days, member });
-    if (books.model.lastDay >= books.model.firstDay) await site.call('reports_statements', days);
+    const { needsConsent } = await site.call('reports_caveats', { ...days, language: 'zh' });
+    const asked = { ...days, acceptsObstacles: needsConsent };
+    await site.call('reports_annual', { ...asked, language: 'de' });
+    await site.call('reports_statement', { ...asked, member });
+    if (books.model.lastDay >= books.model.firstDay) await site.call('reports_statements', asked);
   },
 };

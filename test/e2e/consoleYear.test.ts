@@ -290,6 +290,11 @@ step('June: a skipped statement is noticed, and a transfer is split by hand', as
   await see('A statement is missing between');
   await see('It changed the balance by €121.70.');
   await checkFit('skipped statement');
+  await goTo('Overview', 'Energy');
+  await press('Annual report');
+  await see(/a difference of .121\.70/, findDialog());
+  await checkFit('incomplete report');
+  assert.match(String(await save('Create it with these notes')), /^%PDF/);
   await dropAtBank('second.xml', skipped);
   await seeAgreement();
 

@@ -15,6 +15,7 @@ import { readCommunity } from '../../community/src/register/community.js';
 import type { Register } from '../../community/src/register/database.js';
 import { addMember, type Member } from '../../community/src/register/members.js';
 import * as store from '../../community/src/reports/energyStore.js';
+import { createReport } from '../../community/src/reports/report.js';
 
 const LAST_YEAR = 2025;
 const { values } = parseArgs({
@@ -75,7 +76,7 @@ try {
   });
   const context = { register } as never;
   const report = (from: string, to: string) => () =>
-    reportsRoutes.reports_get.run(context, { from, to, by: 'delivery' });
+    createReport(register, { firstDay: parseDay(from), lastDay: parseDay(to), by: 'delivery' });
   const queries = {
     overview: () => reportsRoutes.reports_overview.run(context, {}),
     'one year': report(`${LAST_YEAR}-01-01`, `${LAST_YEAR}-12-31`),

@@ -33,6 +33,8 @@ export interface JournalOptions {
   readonly language: Language;
   /** Of entries that belong to no document. */
   readonly currency: string;
+  /** What the books lack. Each sentence gets a last row without an amount. */
+  readonly caveats?: readonly string[];
 }
 
 export type JournalRows = readonly (readonly Cell[])[];
@@ -228,7 +230,10 @@ export function createJournal(register: Register, options: JournalOptions): Jour
       cells[at] as Cell[],
       ...(rows[at + 1]?.entry.day === day ? [] : closeDay(day)),
     ]);
-    return [titles, ...body];
+    const caveats = (options.caveats ?? []).map((text) =>
+      titles.map((title) => (title === words.firstColumns.kind ? text : '')),
+    );
+    return [titles, ...body, ...caveats];
   });
 }
 

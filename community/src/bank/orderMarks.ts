@@ -96,7 +96,7 @@ const COVERED_FILES = `SELECT id FROM bank_batches
   WHERE day BETWEEN ${selectStatementDay('min(firstDay)')}
     AND ${selectStatementDay('max(lastDay)')} - ${MAX_SHIFT_DAYS}`;
 
-const ORDERS = `SELECT endToEndId, item, cents, returnCode, day, batch,
+const ORDERS = `SELECT endToEndId, item, cents, returnCode, day, batch, member,
     coalesce(members.name, bank_orders.name) AS name,
     CASE WHEN returnedBy > 0 THEN 'returned'
       WHEN returnedBy IS NOT NULL THEN iif(settledBy IS NULL, 'rejected', 'marked')
@@ -125,8 +125,11 @@ export function searchOrders(register: Register, search: string): OrderRow[] {
 }
 
 /** The orders that the bank has left out of a file that it executed. */
-export const countMissingOrders = (register: Register): number =>
-  register.get<{ count: number }>(
-    `SELECT count(*) AS count FROM (${ORDERS} AND (settledBy IS NULL OR settledBy = ${BY_HAND}))
+export const listMissingOrders = (register: Register): Pick<Order, 'member' | 'day'>[] =>
+  register.all(
+    `SELECT member, day FROM (${ORDERS} AND (settledBy IS NULL OR settledBy = ${BY_HAND}))
      WHERE state = 'missing'`,
-  )?.count ?? 0;
+  );
+
+export const countMissingOrders = (register: Register): number =>
+  listMissingOrders(register).length;

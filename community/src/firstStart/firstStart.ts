@@ -1,6 +1,7 @@
 // The steps of the first start in the browser (docs/first-start.md). A choice is written to the
 // draft, its work runs as a job, and the draft goes once the user has seen the result.
 import { existsSync, readdirSync, renameSync, rmSync } from 'node:fs';
+import { join } from 'node:path';
 import { z } from 'zod';
 import { createRecoveryFile } from '../../../home/src/recovery/save.js';
 import { ExplainedError } from '../../../messages/src/explainedError.js';
@@ -151,6 +152,8 @@ function checkEmpty({ folders: { community: folder } }: Launcher): void {
 }
 
 const none = z.strictObject({});
+/** `today` confirms the machine's date after the restore of an old backup. */
+const ending = z.strictObject({ today: z.iso.date().optional() });
 const confirmation = z.strictObject({ isSure: z.boolean().refine((isSure) => isSure) });
 
 const defineStep = <Form extends z.ZodType, Result>(step: Step<Form, Result>): Step<Form, Result> =>
@@ -280,8 +283,13 @@ const steps = {
       return createRecoveryFile(context.folders.home, context.password);
     },
   }),
-  finish: defineFollowUp(none, (context) => {
+  finish: defineFollowUp(ending, async (context, draft, { today }) => {
     if (findSession(context).job?.status.isDone !== true) refuseStep();
+    if (today !== undefined) {
+      if (draft.task !== 'restoreCommunity') refuseStep();
+      const { confirmDate } = await import('../register/trustedDate.js');
+      confirmDate(join(context.folders.community, 'node.toml'), today, Date.now());
+    }
     clearSession(context);
   }),
 };

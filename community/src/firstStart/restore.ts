@@ -2,12 +2,14 @@
 import { existsSync, rmSync } from 'node:fs';
 import { isAbsolute, join } from 'node:path';
 import type { z } from 'zod';
+import { formatDay } from '../../../bills/src/sharing/calendar.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { ExplainedError } from '../../../messages/src/explainedError.js';
 import { explain } from '../../../messages/src/explanation.js';
 import { createDirectories, replaceFile } from '../../../platform/src/directory.js';
 import type { StepContext } from '../launcher/steps.js';
 import { readOptionalCode } from '../recovery/code.js';
+import { findToday } from '../register/community.js';
 import { parseErasures } from '../register/erasureList.js';
 import {
   finishRestore,
@@ -122,11 +124,11 @@ export async function restoreAndStart(
     if (!(await finishRestore(dir, withoutNeighbours, { acceptsLoss, report, signal })))
       job.note(explain('errors.firstStart.otherValidators'));
   }
-  await startCommunity(job, async ({ client }) => {
+  await startCommunity(job, async ({ client, register }) => {
     const obstacles = await listFinalityObstacles(client);
     for (const { detail } of obstacles) job.launcher.log(`No block can become final: ${detail}`);
     if (obstacles[0]?.code === 'CLOCK_UNCONFIRMED')
-      job.note(explain('errors.firstStart.confirmDate'));
+      job.note(explain('errors.firstStart.confirmDate', { day: formatDay(findToday(register)) }));
     else if (obstacles.length > 0) job.note(explain('errors.firstStart.blocked'));
   });
 }

@@ -151,6 +151,12 @@ export async function runLauncher(options: LauncherOptions): Promise<number> {
     loadFirstStart,
     allowedHosts,
     readCertificate: () => identity.cert,
+    describeAddress() {
+      const address = locate()?.address;
+      if (address === undefined) return 'none';
+      const isNamed = usedAddress !== undefined || allowedHosts.length > 0 || isAddOn;
+      return isNamed || !isInContainer() ? encodeURI(address) : 'unknown';
+    },
     onSignedIn({ host: used, hostName, isIngress, isLocal }) {
       if (isLocal || !isKnownHost(hostName, allowedHosts)) return;
       usedAddress = `https://${isIngress ? `${hostName}:${port}` : used}`;

@@ -19,6 +19,8 @@ import {
 
 export interface RouterParts extends Parts {
   readonly readCertificate: () => string;
+  /** Where other devices reach the launcher: an origin, `unknown` in a container, or `none`. */
+  readonly describeAddress: () => string;
   /** Learns by which name the owner reaches this machine, which a container cannot know. */
   readonly onSignedIn: (caller: Caller) => void;
 }
@@ -69,8 +71,9 @@ async function route(exchange: Exchange, parts: RouterParts): Promise<void> {
     return sendText(response, 'application/x-pem-file', parts.readCertificate());
   if (isReading && path === '/' && parts.launcher.findRole() === 'neighbour')
     return redirect(response, 'start/');
-  // The role's sign-in pages then lead to /start/, instead of naming a command.
-  if (path === '/api/ping') response.setHeader('busbar-launcher', '1');
+  // The role's sign-in pages then lead to /start/, instead of naming a command, and the
+  // console can show an address that works on other devices.
+  if (path === '/api/ping') response.setHeader('busbar-launcher', parts.describeAddress());
   if (runner.running !== undefined) return runner.running.serve(exchange, isSignedIn);
   if (!isReading || !/^\/(\w+\/)?$/.test(path))
     throw new ExplainedError('NOT_READY', explain('errors.launcher.notRunning'));

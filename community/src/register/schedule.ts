@@ -20,6 +20,8 @@ export interface Schedule {
   readonly asksBeforeImport: boolean;
   /** A bank's table needs a profile or a confirmed mapping, and no repeat is guessed. */
   readonly asksBeforeBooking: boolean;
+  /** Whether a report stops at a missing statement, and a journal has caveats. `setup` sets it. */
+  readonly asksBeforeReport: boolean;
   /** Whether `members erase` waits for corrections and the refund period. `setup` sets it. */
   readonly delaysErasure: boolean;
   /** Whether a close waits up to a day for the households' confirmation. `setup` sets it. */
@@ -39,6 +41,7 @@ const DEFAULTS: Schedule = {
   asksBeforeClose: false,
   asksBeforeImport: false,
   asksBeforeBooking: false,
+  asksBeforeReport: false,
   delaysErasure: false,
   awaitsConfirmation: false,
   awaitsRecoveryCopy: false,

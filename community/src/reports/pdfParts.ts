@@ -20,6 +20,7 @@ import {
   type TextStyle,
 } from '../invoicePdf/v2/sheet.js';
 import type { Community } from '../register/community.js';
+import { type Caveat, formatCaveats } from './caveats.js';
 import type { DatedEnergy } from './energy.js';
 import type { Energy } from './energyStore.js';
 
@@ -30,6 +31,7 @@ export interface Printing {
   readonly currency: string;
   /** Today, written as 2026-04-30. */
   readonly date: string;
+  readonly caveats: readonly Caveat[];
 }
 
 const FINE: TextStyle = { ...SMALL, size: 7 };
@@ -101,8 +103,15 @@ export function drawNote(sheet: Sheet, text: string): void {
   sheet.writeParagraph(text, SMALL);
 }
 
+export function drawCaveats(sheet: Sheet, language: Language, caveats: readonly Caveat[]): void {
+  if (caveats.length === 0) return;
+  drawHeading(sheet, reportsMessages[language].pdf.caveats);
+  for (const text of formatCaveats(caveats, language)) sheet.writeParagraph(text, BODY);
+}
+
 /** A tinted row of large figures, each below its label. */
 export function drawFigures(sheet: Sheet, figures: readonly (readonly [string, string])[]): void {
+  sheet.reserve(23);
   const [y, pitch] = [sheet.y + 5, (PAGE.width - 6) / figures.length];
   sheet.fill({ x: PAGE.left, y, width: PAGE.width, height: 18 }, COLOURS.tint, 2);
   for (const [i, [label, value]] of figures.entries()) {

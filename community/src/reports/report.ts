@@ -9,6 +9,7 @@ import {
   type ReportSpan,
   summariseLedger,
 } from '../ledger/report.js';
+import { findToday } from '../register/community.js';
 import type { Register } from '../register/database.js';
 import { listMembers } from '../register/members.js';
 import {
@@ -67,7 +68,9 @@ export interface Report {
   readonly members: readonly MemberRow[];
   /** The margin is sales less purchases; the result adds all other income and expenses. */
   readonly money: LedgerSummary & Readonly<Record<'marginCents' | 'resultCents', bigint>>;
-  /** At the end of the last day. What is owed to members, and their points, is positive too. */
+  /** The day of the balances and open items: the last of the span, or today if that is earlier. */
+  readonly balanceDate: string;
+  /** At the end of that day. What is owed to members, and their points, is positive too. */
   readonly balances: Readonly<
     Record<'bank' | 'cash' | 'receivable' | 'payable' | 'points' | 'unassigned', bigint>
   >;
@@ -155,7 +158,8 @@ export function createReport(register: Register, span: ReportSpan): Report {
     const costs = ledger.writeOffCents + ledger.bankChargesCents;
     const resultCents = marginCents + ledger.feesCents + ledger.otherCents - costs;
     const names = new Map(listMembers(register).map(({ id, name }) => [id, name]));
-    const openItems = listOpenLedgerItems(register, { lastDay: span.lastDay }).map(
+    const lastDay = Math.min(span.lastDay, findToday(register));
+    const openItems = listOpenLedgerItems(register, { lastDay }).map(
       ({ item, label, kind, member, day, openCents }): OpenItemRow => ({
         item,
         label: kind === 'credit' ? '' : label || item,
@@ -171,7 +175,8 @@ export function createReport(register: Register, span: ReportSpan): Report {
       typicalDay: computeTypicalDay(register, span),
       members,
       money: { ...ledger, marginCents, resultCents },
-      balances: readBalances(register, span.lastDay, openItems),
+      balanceDate: formatDay(lastDay),
+      balances: readBalances(register, lastDay, openItems),
       openItems,
     };
   });

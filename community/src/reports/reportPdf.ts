@@ -7,9 +7,11 @@ import { drawLetterhead } from '../invoicePdf/v2/letter.js';
 import { prepareLogo } from '../invoicePdf/logo.js';
 import { formatCents, formatMoney } from '../invoicePdf/v2/presentation.js';
 import { PAGE, type Sheet } from '../invoicePdf/v2/sheet.js';
+import { formatCaveats, isDiscrepancy } from './caveats.js';
 import { NOBODY } from './energyStore.js';
 import {
   createPdf,
+  drawCaveats,
   drawCharts,
   drawFigures,
   drawHeading,
@@ -109,12 +111,12 @@ function drawMoney(sheet: Sheet, printing: Printing, { money, by }: Report): voi
 function drawBalances(sheet: Sheet, printing: Printing, report: Report): void {
   const { language, currency } = printing;
   const words = reportsMessages[language].balances;
-  const { balances, openItems, energy } = report;
+  const { balances, openItems, balanceDate } = report;
   const counts: Readonly<Record<string, number>> = {
     receivable: openItems.filter(({ openCents }) => openCents > 0n).length,
     payable: openItems.filter(({ openCents }) => openCents < 0n).length,
   };
-  drawHeading(sheet, words.title({ day: dayWritten(language, energy.to) }), 40);
+  drawHeading(sheet, words.title({ day: dayWritten(language, balanceDate) }), 40);
   drawTable(sheet, {
     widths: [30, 35],
     head: ['', words.items, currency],
@@ -128,6 +130,8 @@ function drawBalances(sheet: Sheet, printing: Printing, report: Report): void {
         ],
       })),
   });
+  for (const text of formatCaveats(printing.caveats.filter(isDiscrepancy), language))
+    drawNote(sheet, text);
 }
 
 function drawMembers(sheet: Sheet, printing: Printing, { members, energy }: Report): void {
@@ -168,6 +172,7 @@ export function createReportPdf(printing: Printing, report: Report): Promise<Uin
     sheet.y = LETTERHEAD_BOTTOM;
     const dates = { days: spanWritten(language, from, to), date: dayWritten(language, date) };
     drawTitle(sheet, title, words.subtitle(dates));
+    drawCaveats(sheet, language, printing.caveats);
     drawEnergy(sheet, printing, report);
     drawMoney(sheet, printing, report);
     drawBalances(sheet, printing, report);

@@ -2,6 +2,7 @@
 import { formatDay } from '../../../market/src/sharing/dates.js';
 import { type AccountLine, listAccountLines } from '../ledger/statement.js';
 import { memberAccount } from '../ledger/accounts.js';
+import { findToday } from '../register/community.js';
 import type { Register } from '../register/database.js';
 import { listMembers, type Member } from '../register/members.js';
 import { type DatedEnergy, listMonths, sumByMember, sumEnergy } from './energy.js';
@@ -30,6 +31,8 @@ export interface AnnualStatement extends MemberEnergy {
   /** Positive where the member owes. */
   readonly openingCents: bigint;
   readonly closingCents: bigint;
+  /** The last day of the span, or today if that is earlier. */
+  readonly closingDate: string;
   readonly lines: readonly AccountLine[];
 }
 
@@ -64,13 +67,15 @@ function listDocuments(register: Register, member: number, { from, to }: MemberE
 export function createStatement(register: Register, member: Member, span: Days): AnnualStatement {
   return register.read(() => {
     const energy = readMemberEnergy(register, member.id, span);
-    const all = listAccountLines(register, member.id).filter(({ date }) => date <= energy.to);
+    const closingDate = formatDay(Math.min(span.lastDay, findToday(register)));
+    const all = listAccountLines(register, member.id).filter(({ date }) => date <= closingDate);
     return {
       ...energy,
       member,
       documents: listDocuments(register, member.id, energy),
       openingCents: all.findLast(({ date }) => date < energy.from)?.balanceCents ?? 0n,
       closingCents: all.at(-1)?.balanceCents ?? 0n,
+      closingDate,
       lines: all.filter(({ date }) => date >= energy.from),
     };
   });

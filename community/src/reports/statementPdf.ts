@@ -11,6 +11,7 @@ import { PAGE, type Sheet } from '../invoicePdf/v2/sheet.js';
 import { creditItem } from '../ledger/accounts.js';
 import {
   createPdf,
+  drawCaveats,
   drawCharts,
   drawFigures,
   drawHeading,
@@ -80,7 +81,7 @@ function drawAccount(sheet: Sheet, printing: Printing, statement: AnnualStatemen
   const { language, currency } = printing;
   const words = reportsMessages[language].pdf;
   const { kinds } = tablesMessages[language].journal;
-  const { from, to, openingCents, closingCents, lines } = statement;
+  const { from, closingDate, openingCents, closingCents, lines } = statement;
   if (lines.length === 0 && openingCents === 0n) return;
   const createBalance = (day: string, label: string, cents: bigint) => ({
     cells: [dayWritten(language, day), label, '', '', formatCents(printing, cents)],
@@ -103,7 +104,7 @@ function drawAccount(sheet: Sheet, printing: Printing, statement: AnnualStatemen
           formatCents(printing, line.balanceCents),
         ],
       })),
-      createBalance(to, words.closing, closingCents),
+      createBalance(closingDate, words.closing, closingCents),
     ],
   });
   drawNote(sheet, words.accountHint);
@@ -128,6 +129,8 @@ export function createStatementPdf(
     sheet.writeLines(facts, { x: PAGE.right, y: WINDOW.top }, { size: 9, align: 'right' });
     sheet.y = Math.max(WINDOW.top + WINDOW.height, addressEnd);
     drawTitle(sheet, title, `${spanWritten(language, from, to)} · ${words.noInvoice}`);
+    const own = printing.caveats.filter(({ members }) => members?.includes(member.id) ?? true);
+    drawCaveats(sheet, language, own);
     drawEnergy(sheet, printing, statement);
     drawDocuments(sheet, printing, statement);
     drawAccount(sheet, printing, statement);

@@ -230,6 +230,7 @@ export async function createCommunity(given: NewCommunity): Promise<CreatedCommu
           asksBeforeClose: true,
           asksBeforeImport: true,
           asksBeforeBooking: true,
+          asksBeforeReport: true,
           delaysErasure: true,
           awaitsConfirmation: true,
           awaitsRecoveryCopy: true,

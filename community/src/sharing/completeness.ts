@@ -227,6 +227,9 @@ function summariseCorrections(survey: Survey): DataSummary['corrections'] {
   return [...byMember.values()];
 }
 
+export const listPendingCorrections = (register: Register): DataSummary['corrections'] =>
+  summariseCorrections(openSurvey(register));
+
 function countGaps(gaps: Map<number, DataSummary['gaps'][number]>, points: readonly PointGrade[]) {
   const counted = new Set<number>();
   for (const { member, number, name, grade } of points) {

@@ -4,6 +4,7 @@ import type { JSX } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import { Form } from '../console/kit/controls.js';
 import { Explained } from '../console/kit/explained.js';
+import { formatDate } from '../console/kit/format.js';
 import { type Action, useAction } from '../console/kit/hooks.js';
 import { saveFile } from '../source/save.js';
 import { callStep, type Progress, takeStep } from './api.js';
@@ -156,6 +157,8 @@ function Done({ progress: { task }, status: { notes } }: Props): JSX.Element {
   const [needsFile, setNeedsFile] = useState(task === 'join');
   const text = words().done;
   const finish = () => action.run(() => takeStep('finish', {}));
+  const today = notes.find(({ reason }) => reason === 'errors.firstStart.confirmDate')?.values.day;
+  const hasOpenStep = needsFile || today !== undefined;
   const save = () =>
     action.run(async () => {
       const file = await callStep('recoveryFile', {});
@@ -170,6 +173,15 @@ function Done({ progress: { task }, status: { notes } }: Props): JSX.Element {
       <Notes notes={notes} />
       <Outcome of={action} />
       <div class="actions">
+        {typeof today === 'string' && (
+          <button
+            type="button"
+            disabled={action.isBusy}
+            onClick={() => action.run(() => takeStep('finish', { today }))}
+          >
+            {text.confirmDate({ today: formatDate(today) })}
+          </button>
+        )}
         {task === 'join' && (
           <button type="button" class={needsFile ? '' : 'soft'} onClick={save}>
             {text.saveFile}
@@ -177,11 +189,11 @@ function Done({ progress: { task }, status: { notes } }: Props): JSX.Element {
         )}
         <button
           type="button"
-          class={needsFile ? 'soft' : ''}
+          class={hasOpenStep ? 'soft' : ''}
           disabled={action.isBusy}
           onClick={finish}
         >
-          {needsFile ? text.later : words().common.continue}
+          {hasOpenStep ? text.later : words().common.continue}
         </button>
       </div>
     </Screen>

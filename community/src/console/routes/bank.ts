@@ -5,6 +5,10 @@ import { backUpCommunity } from '../../backups/backUp.js';
 import { listBookings } from '../../bank/bookings.js';
 import { bookByHand, MANUAL_KINDS } from '../../bank/manual.js';
 import { createJournal, writeJournalCsv, writeJournalXlsx } from '../../bank/journal.js';
+import { parseDay } from '../../../../bills/src/sharing/calendar.js';
+import { listCaveats } from '../../billing/caveats.js';
+import { readSchedule } from '../../register/schedule.js';
+import { formatCaveats } from '../../reports/caveats.js';
 import { listOpenItems } from '../../bank/openItems.js';
 import { acceptPayoutRequests, countPayoutRequests, issueDueTopups } from '../../bank/prepaid.js';
 import { liftHold } from '../../register/restoreHold.js';
@@ -92,14 +96,24 @@ export const bankRoutes = {
     params: z.strictObject({
       ...dayRange,
       format: z.enum(['csv', 'xlsx']),
+      hasCaveats: z
+        .boolean()
+        .optional()
+        .describe('Ends with rows that say what the books lack; default: `asksBeforeReport`.'),
       language: z.enum(LANGUAGES),
     }),
     describe: ({ from, to }) => `${from} to ${to}`,
     isLong: true,
     isExport: true,
-    async run({ register, client }, { format, ...options }) {
+    async run(office, { format, hasCaveats, ...options }) {
+      const { register, client } = office;
       const { currency } = (await client.call('chain_parameters', {})).money;
-      const rows = createJournal(register, { ...options, currency });
+      const span = { firstDay: parseDay(options.from), lastDay: parseDay(options.to) };
+      const caveats =
+        (hasCaveats ?? readSchedule(register).asksBeforeReport)
+          ? formatCaveats(await listCaveats(office, span), options.language)
+          : [];
+      const rows = createJournal(register, { ...options, currency, caveats });
       const name = `journal-${options.from}-${options.to}.${format}`;
       return format === 'csv'
         ? new Download(name, 'text/csv', writeJournalCsv(rows, options.language))

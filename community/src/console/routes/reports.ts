@@ -5,6 +5,7 @@ import { pricePerKwh } from '../../../../formats/src/prices/numberFields.js';
 import { LANGUAGES } from '../../../../messages/generated/languages.js';
 import { ExplainedError } from '../../../../messages/src/explainedError.js';
 import { explain } from '../../../../messages/src/explanation.js';
+import { listCaveats } from '../../billing/caveats.js';
 import { writeZip } from '../../billing/zip.js';
 import { selectLanguage } from '../../invoices/issue.js';
 import { listUnrecordedRuns, recordEarlierRuns } from '../../prepaid/energySums.js';
@@ -14,6 +15,8 @@ import type { Register } from '../../register/database.js';
 import { exportMemberList } from '../../register/exportList.js';
 import { findMember, type Member } from '../../register/members.js';
 import type { Office } from '../../register/office.js';
+import { readSchedule } from '../../register/schedule.js';
+import { type Caveat, formatCaveats, isDiscrepancy } from '../../reports/caveats.js';
 import { findBilledDays } from '../../reports/energy.js';
 import { type Days, findMonth } from '../../reports/energyStore.js';
 import type { Printing } from '../../reports/pdfParts.js';
@@ -39,7 +42,12 @@ const span = days.extend({
     .describe('Whether money counts on the days that were billed, or when it was booked.'),
 });
 const language = z.enum(LANGUAGES);
+const acceptsObstacles = z
+  .boolean()
+  .optional()
+  .describe('Goes on although a bank statement is missing or the balance differs.');
 type Dates = z.output<typeof days>;
+type PrintRequest = Dates & { readonly acceptsObstacles?: boolean | undefined };
 
 const describeDays = ({ from, to }: Dates): string => `${from} to ${to}`;
 
@@ -60,7 +68,18 @@ function findRecentDays(register: Register): Days | undefined {
   return { firstDay: Math.max(firstDay, billed.firstDay), lastDay: billed.lastDay };
 }
 
-async function openPrinting({ register, client }: Office): Promise<Omit<Printing, 'language'>> {
+const needsConsent = (register: Register, caveats: readonly Caveat[]): boolean =>
+  readSchedule(register).asksBeforeReport && caveats.some(isDiscrepancy);
+
+/** Throws NOT_READY. */
+async function openPrinting(
+  office: Office,
+  request: PrintRequest,
+): Promise<Omit<Printing, 'language'>> {
+  const { register, client } = office;
+  const caveats = await listCaveats(office, parseDays(request));
+  if (needsConsent(register, caveats) && !request.acceptsObstacles)
+    throw new ExplainedError('NOT_READY', explain('errors.reports.incomplete'));
   const { money, name } = await client.call('chain_parameters', {});
   const own = readCommunity(register);
   return {
@@ -68,12 +87,13 @@ async function openPrinting({ register, client }: Office): Promise<Omit<Printing
     logo: findLogo(register),
     currency: money.currency,
     date: formatDay(findToday(register)),
+    caveats,
   };
 }
 
 /** The libraries and fonts are loaded only by a thread that prints. */
-async function openStatements(office: Office, dates: Dates) {
-  const printing = await openPrinting(office);
+async function openStatements(office: Office, dates: PrintRequest) {
+  const printing = await openPrinting(office, dates);
   const { createStatementPdf } = await import('../../reports/statementPdf.js');
   return async (member: Member) => {
     const statement = createStatement(office.register, member, parseDays(dates));
@@ -87,7 +107,7 @@ async function openStatements(office: Office, dates: Dates) {
   };
 }
 
-async function* printStatements(office: Office, dates: Dates, members: readonly Member[]) {
+async function* printStatements(office: Office, dates: PrintRequest, members: readonly Member[]) {
   const print = await openStatements(office, dates);
   for (const [i, member] of members.entries()) {
     yield await print(member);
@@ -124,8 +144,23 @@ export const reportsRoutes = {
       receivable: CENTS,
       unassigned: CENTS,
     },
-    params: span,
-    run: ({ register }, wish) => createReport(register, { ...parseDays(wish), by: wish.by }),
+    params: span.extend({ language: language.default('en').describe('Of the caveats.') }),
+    run: async (office, wish) => ({
+      ...createReport(office.register, { ...parseDays(wish), by: wish.by }),
+      caveats: formatCaveats(await listCaveats(office, parseDays(wish)), wish.language),
+    }),
+  }),
+  reports_caveats: defineQuery({
+    summary: 'Says what the books lack for a span of days, and whether a report would stop at it.',
+    scope: 'read',
+    params: days.extend({ language }),
+    async run(office, wish) {
+      const caveats = await listCaveats(office, parseDays(wish));
+      return {
+        caveats: formatCaveats(caveats, wish.language),
+        needsConsent: needsConsent(office.register, caveats),
+      };
+    },
   }),
   reports_member: defineQuery({
     summary: "Reports a member's billed energy of one year, by month.",
@@ -154,14 +189,14 @@ export const reportsRoutes = {
     summary: "Returns the community's report for a span of days as a PDF.",
     scope: 'billing',
     isStable: true,
-    params: span.extend({ language }),
+    params: span.extend({ language, acceptsObstacles }),
     isLong: true,
     isExport: true,
     describe: describeDays,
     async run(office, wish) {
       const report = createReport(office.register, { ...parseDays(wish), by: wish.by });
       const { createReportPdf } = await import('../../reports/reportPdf.js');
-      const printing = { ...(await openPrinting(office)), language: wish.language };
+      const printing = { ...(await openPrinting(office, wish)), language: wish.language };
       return new Download(
         `report-${wish.from}-${wish.to}.pdf`,
         PDF,
@@ -173,7 +208,7 @@ export const reportsRoutes = {
     summary: "Returns every member's statement for a span of days, as a ZIP archive.",
     scope: 'billing',
     isStable: true,
-    params: days,
+    params: days.extend({ acceptsObstacles }),
     isLong: true,
     isExport: true,
     describe: describeDays,
@@ -189,7 +224,7 @@ export const reportsRoutes = {
     summary: "Returns one member's statement for a span of days as a PDF.",
     scope: 'billing',
     isStable: true,
-    params: days.extend({ member: memberId }),
+    params: days.extend({ member: memberId, acceptsObstacles }),
     isLong: true,
     isExport: true,
     describe: (wish) => `member ${wish.member}, ${describeDays(wish)}`,

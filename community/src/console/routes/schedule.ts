@@ -27,6 +27,7 @@ const changes = z.strictObject({
     .optional()
     .describe('Of the first run; empty for the first day with values.'),
   numberPattern: z.string().max(40).trim().toUpperCase().optional(),
+  asksBeforeReport: z.boolean().optional(),
   nextCount: z
     .int()
     .min(1)
@@ -63,6 +64,8 @@ function saveSchedule(register: Register, given: z.output<typeof changes>): void
     if (asksBeforeImport !== undefined) writeSchedule(register, { asksBeforeImport });
     if (billsByMember !== undefined) setBillingByMember(register, billsByMember);
     if (months !== undefined) writeSchedule(register, { months });
+    const { asksBeforeReport } = given;
+    if (asksBeforeReport !== undefined) writeSchedule(register, { asksBeforeReport });
     setNumberPattern(register, numberPattern, given.nextCount);
     if (firstDay === undefined) return;
     if (listDocumentRuns(register).length > 0)

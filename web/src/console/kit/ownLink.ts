@@ -1,11 +1,32 @@
 // Links to the console's server that also work for other devices in the operator's network.
+import { connection } from './api.js';
 
-/**
- * Without a public address, the server names its loopback port. An operator who came through
- * `busbar run` over TLS has a better address: that of this page.
- */
-export function rebaseLink(link: string): string {
+/** An operator who came through `busbar run` over TLS has such an address: that of this page. */
+const findPageOrigin = (): string | undefined =>
+  location.protocol === 'https:' && location.pathname === '/console/' ? location.origin : undefined;
+
+/** Without a public address, the server names its loopback port. */
+export function rebaseLink(link: string, origin: string | undefined = findPageOrigin()): string {
   const { hostname, pathname, hash } = new URL(link);
-  const isShared = location.protocol === 'https:' && location.pathname === '/console/';
-  return hostname === '127.0.0.1' && isShared ? location.origin + pathname + hash : link;
+  return hostname === '127.0.0.1' && origin !== undefined ? origin + pathname + hash : link;
+}
+
+export interface OwnAddress {
+  /** `container`: other devices can connect, but only the operator knows to which address. */
+  readonly kind: 'network' | 'container' | 'local';
+  readonly origin: string | undefined;
+}
+
+/** Asks `busbar run`, because an operator at its own machine uses an address that others cannot. */
+export async function fetchOwnAddress(): Promise<OwnAddress> {
+  const origin = findPageOrigin();
+  const isLoopback = /^(localhost|127\.0\.0\.1|\[::1\])$/.test(location.hostname);
+  if (origin !== undefined && !isLoopback) return { kind: 'network', origin };
+  const response = await fetch(`${connection.base}ping`);
+  // A response that nobody reads keeps its request open.
+  await response.text();
+  const address = response.headers.get('busbar-launcher');
+  if (address?.startsWith('https:')) return { kind: 'network', origin: decodeURI(address) };
+  if (address === 'unknown') return { kind: 'container', origin: location.origin };
+  return { kind: 'local', origin };
 }

@@ -62,7 +62,7 @@ function JournalForm(): JSX.Element {
   const today = session.value?.today ?? '';
   const save = ({ from = '', to = '', format }: Readonly<Record<string, string>>): void => {
     const params = { from, to, format: format as 'csv' | 'xlsx', language: language.value };
-    void action.run((show) => download('bank_journal', params, show));
+    void action.run((show) => download('bank_journal', { ...params, hasCaveats: true }, show));
   };
   return (
     <Form onSubmit={save} isReading>

@@ -13,6 +13,7 @@ import { FormSheet, Input, readDecimal, type Values } from '../../kit/formSheet.
 import { useAction, useQuery } from '../../kit/hooks.js';
 import { Notice } from '../../kit/notice.js';
 import { session } from '../../kit/session.js';
+import { Caveats, PrintButton } from './caveats.js';
 import { EnergyFigures, type Report, SpanChart, TypicalDayChart } from './charts.js';
 import { Balances, Income, Members, Months, OpenItems, Vat } from './tables.js';
 import { words } from './words.js';
@@ -169,6 +170,7 @@ function Figures({ report, wish }: { report: Report; wish: Wish }): JSX.Element 
           <Months {...report} />
         </>
       )}
+      <Caveats texts={report.caveats} />
       <Money report={report} wish={wish} />
       <Members {...report} />
       <OpenItems {...report} />
@@ -178,33 +180,34 @@ function Figures({ report, wish }: { report: Report; wish: Wish }): JSX.Element 
 
 function Content({ overview }: { readonly overview: Overview }): JSX.Element {
   const wish = readWish(overview);
-  const query = useQuery('reports_get', wish);
+  const query = useQuery('reports_get', { ...wish, language: language.value });
   const action = useAction();
   const [last, keep] = useState<Report>();
   if (query.data !== undefined && query.data !== last) keep(query.data);
   const report = query.failure ? undefined : (query.data ?? last);
   const texts = words().view;
   const { from, to } = wish;
-  const saveReport = () =>
-    action.run(() => download('reports_annual', { ...wish, language: language.value }));
-  const saveStatements = () =>
-    action.run((onProgress) => download('reports_statements', { from, to }, onProgress));
   const catchUp = () => action.run((onProgress) => call('reports_catchUp', {}, onProgress));
   return (
     <div class="energy-view">
       <Heading title={texts.title}>
-        <button
-          type="button"
-          class="soft"
-          disabled={action.isBusy}
-          data-reads
-          onClick={saveStatements}
-        >
-          {texts.statements}
-        </button>
-        <button type="button" disabled={action.isBusy} data-reads onClick={saveReport}>
-          {texts.report}
-        </button>
+        <PrintButton
+          label={texts.statements}
+          days={{ from, to }}
+          action={action}
+          print={(acceptsObstacles, show) =>
+            download('reports_statements', { from, to, acceptsObstacles }, show)
+          }
+        />
+        <PrintButton
+          label={texts.report}
+          days={{ from, to }}
+          action={action}
+          isPrimary
+          print={(acceptsObstacles) =>
+            download('reports_annual', { ...wish, language: language.value, acceptsObstacles })
+          }
+        />
       </Heading>
       <Notice of={action} />
       {overview.unrecordedRuns > 0 && (

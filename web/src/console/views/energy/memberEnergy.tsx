@@ -7,6 +7,7 @@ import { formatCents } from '../../kit/format.js';
 import { useAction, useQuery } from '../../kit/hooks.js';
 import { Notice } from '../../kit/notice.js';
 import { type Figure, FigureList, formatEnergy, formatShare, SpanChart } from './charts.js';
+import { PrintButton } from './caveats.js';
 import { words } from './words.js';
 
 export function MemberEnergy({ member }: { readonly member: number }): JSX.Element | null {
@@ -38,15 +39,14 @@ export function MemberEnergy({ member }: { readonly member: number }): JSX.Eleme
           <option key={one}>{one}</option>
         ))}
       </select>
-      <button
-        type="button"
-        class="soft"
-        disabled={action.isBusy}
-        data-reads
-        onClick={() => action.run(() => download('reports_statement', { member, from, to }))}
-      >
-        {view.statement}
-      </button>
+      <PrintButton
+        label={view.statement}
+        days={{ from, to }}
+        action={action}
+        print={(acceptsObstacles) =>
+          download('reports_statement', { member, from, to, acceptsObstacles })
+        }
+      />
     </div>
   );
   return (

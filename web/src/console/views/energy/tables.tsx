@@ -164,21 +164,21 @@ export function Vat({ money: { vat } }: Report): JSX.Element {
   );
 }
 
-export function Balances({ balances, energy }: Report): JSX.Element {
+export function Balances({ balances, balanceDate }: Report): JSX.Element {
   const texts = words().balances;
   const rows = (Object.keys(balances) as (keyof Report['balances'])[])
     .filter((name) => ['bank', 'receivable', 'payable'].includes(name) || balances[name] !== 0n)
     .map((name): Amount => [texts.accounts[name], balances[name]]);
   return (
-    <Section title={texts.title({ day: formatDate(energy.to) })}>
+    <Section title={texts.title({ day: formatDate(balanceDate) })}>
       <Amounts rows={rows} />
     </Section>
   );
 }
 
-export function OpenItems({ openItems, energy }: Report): JSX.Element {
+export function OpenItems({ openItems, balanceDate }: Report): JSX.Element {
   const texts = words().balances;
-  const title = texts.openItems({ day: formatDate(energy.to) });
+  const title = texts.openItems({ day: formatDate(balanceDate) });
   const columns: Column<(typeof openItems)[number]>[] = [
     {
       title: words().energy.member,

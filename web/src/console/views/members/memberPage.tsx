@@ -12,7 +12,7 @@ import { call, download } from '../../kit/api.js';
 import { Heading } from '../../kit/controls.js';
 import { formatDate, formatTime } from '../../kit/format.js';
 import { useAction, useQuery } from '../../kit/hooks.js';
-import { rebaseLink } from '../../kit/ownLink.js';
+import { fetchOwnAddress, rebaseLink } from '../../kit/ownLink.js';
 import { Notice } from '../../kit/notice.js';
 import { session } from '../../kit/session.js';
 import { FreeLines } from '../fees/freeLines.js';
@@ -144,7 +144,10 @@ function PersonalLink({ page: { id, linkExpiresMs } }: Pick<PartProps, 'page'>):
     setUrl(next);
     setCopied(false);
   };
-  const issue = async () => show(rebaseLink((await call('members_issueLink', { id })).url));
+  const issue = async () => {
+    const { origin } = await fetchOwnAddress();
+    show(rebaseLink((await call('members_issueLink', { id })).url, origin));
+  };
   const revoke = () => call('members_revokeLink', { id }).then(() => show(''));
   const copy = () => navigator.clipboard.writeText(url).then(() => setCopied(true));
   const hasLink = linkExpiresMs !== undefined;

@@ -14,7 +14,7 @@ import { PERCENT_DECIMALS } from '../tariffs/tariffTable.js';
 type Settings = ResultOf<'settings_get'>;
 
 export function Details({ details }: Pick<Settings, 'details'>): JSX.Element {
-  const { fields, optional, creditorHint } = words();
+  const { fields, optional, creditorHint, holderHint, senderHint } = words();
   const renderInput = (name: keyof typeof fields, hint?: string, type = 'text'): JSX.Element => (
     <Field label={fields[name]} hint={hint}>
       <input name={name} type={type as 'text'} defaultValue={String(details[name])} />
@@ -34,8 +34,11 @@ export function Details({ details }: Pick<Settings, 'details'>): JSX.Element {
         {renderInput('mail', undefined, 'email')}
         {renderInput('vatId', optional)}
         {renderInput('iban')}
+        {renderInput('holder', holderHint)}
         {renderInput('creditorId', creditorHint)}
         {renderInput('bic', optional)}
+        {renderInput('debitSenderId', senderHint)}
+        {renderInput('payoutSenderId', senderHint)}
         {renderInput('country')}
         <Field label={fields.language}>
           <select name="language">

@@ -47,7 +47,9 @@ export function MailServer(): JSX.Element | null {
   const [{ settings }, fields] = [data, words().mailFields];
   return (
     <Section title={words().mailServer}>
-      <p class="quiet">{words().mailHint}</p>
+      <p class="quiet">
+        {words().mailHint} {words().microsoftHint}
+      </p>
       <SaveForm save={save}>
         <Field label={fields.host}>
           <input name="host" required defaultValue={settings?.host} />

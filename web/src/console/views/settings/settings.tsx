@@ -14,10 +14,10 @@ import { useQuery } from '../../kit/hooks.js';
 import { useExplain } from '../../kit/explained.js';
 import { describeCode, Notice } from '../../kit/notice.js';
 import { session } from '../../kit/session.js';
-import { words as neighbourWords } from '../neighbours/words.js';
 import { Backups } from './backups.js';
 import { Details, Logo, Terms } from './details.js';
 import { MailServer } from './mail.js';
+import { Reach } from './reach.js';
 import { Rounding } from './rounding.js';
 import { Operators } from './operators.js';
 import { confirmLeaving, SaveBar } from './saveForm.js';
@@ -26,24 +26,6 @@ import { Tokens } from './tokens.js';
 import { words } from './words.js';
 
 const viewNames = selectWords(consolePart, 'frame');
-
-function Reach(): JSX.Element {
-  const query = useQuery('backups_reach', {});
-  const { kind, url, reason } = query.data ?? {};
-  return (
-    <Section title={words().pages}>
-      <Notice of={query} />
-      {kind && (
-        <p class={kind === 'local' || kind === 'reachable' ? undefined : 'note alarm'}>
-          {words().reach[kind]} {kind !== 'local' && <code>{url}</code>} {reason && `(${reason})`}
-        </p>
-      )}
-      {kind && kind !== 'local' && session.value?.isSharing && (
-        <p class="note small">{neighbourWords().sumsPrivacy}</p>
-      )}
-    </Section>
-  );
-}
 
 function AuditLog(): JSX.Element {
   const [beforeId, setBeforeId] = useState<number>();

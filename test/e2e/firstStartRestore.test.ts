@@ -1,0 +1,101 @@
+// A community without a terminal: it downloads a backup, restores it ten months later in German,
+// goes on with its invoice numbers, and shows where members find their pages.
+import assert from 'node:assert/strict';
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { after } from 'node:test';
+import type { Browser } from 'playwright-core';
+import { openNumbering, setNumberPattern } from '../../community/src/invoices/numbering.js';
+import { useRegister } from '../../community/src/office/openRegister.js';
+import { findToday } from '../../community/src/register/community.js';
+import { OPERATOR } from '../../community/test/console.js';
+import { folder, readStatus, setClock } from '../../community/test/wrongClock.js';
+import { openBrowser } from '../browser.js';
+import { DAY_MS } from '../../core/src/time.js';
+import { GENEROUS_MS, until } from '../support/until.js';
+import { ConsolePage } from './consolePage.js';
+import { TestLauncher } from './launcher.js';
+
+const [old, next] = [new TestLauncher(join(folder, 'old')), new TestLauncher(join(folder, 'next'))];
+const operator = new ConsolePage(() => old.log + next.log);
+const { step, press, see, fill } = operator;
+const path = join(folder, 'saved.backup');
+let browser: Browser;
+let recoveryCode = '';
+
+after(() => Promise.all([browser?.close(), old.stop('SIGKILL'), next.stop('SIGKILL')]));
+
+/** Signs in a browser on the launcher's own machine, and takes the first step through the API. */
+async function begin(launcher: TestLauncher, name: string, answers: object): Promise<void> {
+  await launcher.start(['--allow-host', 'busbar.example']);
+  const local = { from: '127.0.0.1', isPlain: true };
+  launcher.token = (await launcher.call('claim', { code: await launcher.readCode() }, local)).token;
+  await launcher.call(name, answers, local);
+  const { code } = await launcher.call('newCode', {}, local);
+  await operator.page.goto(`http://localhost:${launcher.port}/start/`);
+  await operator.page.getByRole('textbox').fill(code);
+  await operator.page.keyboard.press('Enter');
+}
+
+step('the settings show the address for other devices, and download a backup', async () => {
+  browser = await openBrowser();
+  operator.page = await operator.open(browser, 'about:blank');
+  const { page } = operator;
+  const place = { country: 'AT', zone: 'Europe/Vienna' };
+  await begin(old, 'found', { name: 'Oak Street', market: 'sharing', price: '0.18', ...place });
+  recoveryCode = await page.locator('.secret').innerText();
+  await page.getByLabel('I have saved the code').check();
+  await press('Start the community');
+  await operator.signIn(undefined, 'Continue');
+  await useRegister(join(old.dir, 'community'), (register) =>
+    setNumberPattern(register, 'RE{NNNN}'),
+  );
+  await operator.goTo('Settings');
+  await operator.fillForm({ holder: 'Oak Street Association', payoutSenderId: 'P1' });
+  await see('Microsoft 365');
+  await operator.checkFit('settings');
+  await operator.goTo('Settings', 'Access');
+  await see(`own network can open the pages at: https://busbar.example:${old.port}/`);
+  await operator.checkFit('access');
+  await operator.goTo('Settings', 'Backups');
+  await press('Encrypt with the recovery code');
+  await operator.submit('Encrypt with the recovery code', { 'Recovery code': recoveryCode });
+  writeFileSync(path, await operator.save('Download a backup'));
+  await operator.checkFit('backups');
+  await old.stop();
+});
+
+step('a late restore asks for the date and the last number, and then goes on', async () => {
+  setClock(300);
+  operator.page = await browser.newPage({ locale: 'de' });
+  operator.page.setDefaultTimeout(GENEROUS_MS);
+  await begin(next, 'restoreCommunity', { path, recoveryCode, isOldMachineOff: true });
+  await operator.page.getByLabel('Es ist nie ein Nachbarrechner').check();
+  await press('Ohne sie fortfahren');
+  await see('Die Gemeinschaft ist wiederhergestellt');
+  await see('Die Sicherung ist alt');
+  assert.doesNotMatch(await operator.page.locator('body').innerText(), /block|validator/i);
+  await operator.checkFit('restored');
+  await press(/^Ja, heute ist der/);
+  await fill({ 'Ihr Name': OPERATOR.name, Passwort: OPERATOR.password });
+  await press('Anmelden');
+  const dir = join(next.dir, 'community');
+  await until(
+    'a block of today',
+    async () => Number((await readStatus(dir)).time) > Date.now() - DAY_MS,
+  );
+  await fill({ 'Zuletzt vergebene Nummer': 'RE0041' });
+  await operator.checkFit('last number');
+  await press('Bestätigen');
+  await operator.page.locator('[name=last]').waitFor({ state: 'detached' });
+  const number = await useRegister(dir, (register) =>
+    openNumbering(register, { run: 1, day: findToday(register) })(),
+  );
+  assert.equal(number, 'RE0042');
+  await operator.goTo('Übersicht', 'Energie');
+  await see('Die Bücher wurden aus einer Sicherung wiederhergestellt');
+  await operator.checkFit('restored energy');
+  await operator.goTo('Einstellungen', 'Sicherungen');
+  await see('Die Sicherungen sind');
+  await operator.checkFit('restored backups');
+});
