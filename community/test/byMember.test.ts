@@ -198,7 +198,7 @@ test('fees add their own VAT to an invoice, and can hide no other amount', async
     }
 });
 
-test('an invoice over 0.00 is sent only on request, also after a restore', async (t) => {
+test('an invoice for 0.00 is sent only on request, also after a restore', async (t) => {
   const { register, office, close, send } = await start(t, false);
   await close();
   assert.equal((await send()).has(6), false);
@@ -251,4 +251,16 @@ test('after a reissue each member has one balance, announced and collected as on
   assert.deepEqual([before.length, order.cents, other, listOpen()], [2, 4620n, undefined, []]);
   markOrder(register, { endToEndId: order.endToEndId, isReturned: true, code: 'AM04' });
   assert.deepEqual([listOpen(), readBalance(7).returnedCents], [before, 4620n]);
+});
+
+test('a total covers neither another run of that day nor what was sent before', async (t) => {
+  const { register, call, close, send } = await start(t);
+  await close();
+  await send();
+  await call('fees_addLine', { member: 3, text: 'Key', amount: '5.00', isImmediate: true });
+  await close('2025-01-02');
+  const totals = listDocuments(register, { member: 3 }).map(
+    ({ document }) => document.payment.total,
+  );
+  assert.deepEqual(totals, [undefined, undefined, undefined]);
 });

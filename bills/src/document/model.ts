@@ -105,8 +105,12 @@ export interface BillingDocument {
      * absent from the documents of release 0.7.0.
      */
     readonly offsetCents?: bigint;
-    /** What the member's documents of this date leave open together, if not only this one does. */
-    readonly total?: { readonly cents: bigint; readonly means: PaymentMeans };
+    /** What the member's unsent documents of this run and date leave open together. */
+    readonly total?: {
+      readonly cents: bigint;
+      readonly means: PaymentMeans;
+      readonly mandate: string;
+    };
   };
   /** Against the member's own supplier or the grid's prices. Nothing proves it. */
   readonly savingCents?: bigint | undefined;

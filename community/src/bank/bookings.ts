@@ -21,14 +21,17 @@ export interface Booking {
 
 const MAX_BOOKINGS = 200;
 
+const ORDERED = `SELECT group_concat(part.item, ', ')
+  FROM bank_orders CROSS JOIN order_parts AS part ON "order" = endToEndId`;
+
 const FROM_STATEMENTS = `SELECT entries.id, day, cents,
     coalesce(members.name, entries.name) AS name,
     iif(reason IN ('batch', 'charges', 'points'), reason, state) AS state,
     iif(reason = 'batch', '', coalesce(
       (SELECT group_concat(item, ', ') FROM ledger_entries CROSS JOIN ledger_lines ON entry = id
         WHERE source = 'assign ' || entries.id AND ${IS_LIVE}),
-      (SELECT item FROM bank_orders WHERE settledBy = entries.id),
-      (SELECT item FROM bank_orders WHERE returnedBy = entries.id), '')) AS numbers
+      (${ORDERED} WHERE settledBy = entries.id),
+      (${ORDERED} WHERE returnedBy = entries.id), '')) AS numbers
   FROM bank_entries AS entries LEFT JOIN members ON members.id = member
   WHERE state NOT IN ('unmatched', 'unconfirmed') AND (state != 'split' OR EXISTS
     (SELECT 1 FROM bank_entries AS part WHERE part.parent = entries.id AND part.isSplitOff))`;

@@ -13,6 +13,7 @@ import { findPayee } from './payees.js';
 import { differ, MAX_SHIFT_DAYS } from './repeats.js';
 import { HAS_ITEM, type OrderPart, saveOrderParts } from './orderParts.js';
 import { sumOf } from '../../../core/src/amount.js';
+import { createNumberSearch } from './quotedItems.js';
 
 /** The most that a bank is believed to charge for one return. */
 const MAX_CHARGE_CENTS = 5000n;
@@ -57,9 +58,9 @@ function listLostParts(
   { text, cents }: Entry,
   { item, member }: Pick<Item, 'item' | 'member'>,
 ): OrderPart[] {
-  const listed = text.split(/[\s,]+/);
+  const search = createNumberSearch(text);
   const parts = listOpenLedgerItems(register, { member })
-    .filter((one) => listed.includes(one.item) && haveSameSign(one.openCents, cents))
+    .filter((one) => search(one.item) >= 0 && haveSameSign(one.openCents, cents))
     .map((one) => ({ item: one.item, cents: one.openCents }));
   return parts.length > 1 && sumCents(parts) === cents ? parts : [{ item, cents }];
 }

@@ -67,7 +67,7 @@ const OPEN_DOCUMENTS = `SELECT number, run, member, reference, day, dueDay, sent
 
 /** A cancellation asks for nothing. The total of its date says how and when its rest is paid. */
 const TOTAL = `SELECT dueDay, data ->> '$.payment.total.means' AS means FROM documents
-  WHERE member = ? AND day = ? AND means IS NOT NULL ORDER BY id DESC`;
+  WHERE member = ? AND +run = ? AND day = ? AND means IS NOT NULL ORDER BY id DESC`;
 
 function listDocumentDebts(register: Register, members: Members): Debt[] {
   const findState = openStates(register);
@@ -77,7 +77,7 @@ function listDocumentDebts(register: Register, members: Members): Debt[] {
     const [currency, ownMeans, billedNumber, billedName, side] = JSON.parse(row.texts);
     const own: { means: PaymentMeans; dueDay: number } = { means: ownMeans, dueDay: row.dueDay };
     const { means, dueDay } =
-      (ownMeans === 'none' && register.get<typeof own>(TOTAL, row.member, row.day)) || own;
+      (ownMeans === 'none' && register.get<typeof own>(TOTAL, row.member, run, row.day)) || own;
     const [cents, dueDate] = [BigInt(row.cents), formatDay(dueDay)];
     const member = members.get(row.member);
     const state = findState({ day: row.day, dueDay, sentMs, openCents: cents });

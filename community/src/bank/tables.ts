@@ -109,7 +109,8 @@ const OPEN_ROWS = {
   bank_payouts: IS_UNPAID_PAYOUT,
   bank_batches: `id IN (SELECT batch FROM bank_orders
     WHERE (NOT isCancelled AND settledBy IS NULL AND returnedBy IS NULL)
-      OR item IN (SELECT number FROM documents UNION SELECT number FROM bank_payouts))`,
+      OR endToEndId IN (SELECT "order" FROM order_parts
+        WHERE item IN (SELECT number FROM documents UNION SELECT number FROM bank_payouts)))`,
   bank_entries: `state IN ('unmatched', 'due')
     OR EXISTS (SELECT 1 FROM bank_orders WHERE settledBy = id OR returnedBy = id)`,
 };

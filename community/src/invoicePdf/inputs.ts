@@ -51,7 +51,7 @@ const payment = z.object({
   mandate: text,
   mandateDate: text,
   offsetCents: integer.exactOptional(),
-  total: z.object({ cents: integer, means }).exactOptional(),
+  total: z.object({ cents: integer, means, mandate: text }).exactOptional(),
 } satisfies Fields<BillingDocument['payment']>);
 
 const document = z.object({

@@ -29,6 +29,7 @@ import {
   type TextStyle,
 } from './v2/sheet.js';
 import { drawLines, drawTotals } from './v2/table.js';
+import { pdfMessages } from '../../../messages/generated/all/pdf.js';
 
 const FACTS_LEFT = 118;
 const FINE: TextStyle = { ...SMALL, size: 7 };
@@ -82,6 +83,23 @@ function drawTitle(sheet: Sheet, document: BillingDocument): void {
   sheet.y += 2;
 }
 
+/** For a direct debit of several documents, this is the pre-notification. */
+function drawJointPayment(sheet: Sheet, { document, cancellation }: Printable): void {
+  const { language, payment, community } = document;
+  if (payment.total === undefined || cancellation !== undefined) return;
+  const sentence = pdfMessages[language].together({
+    means: payment.total.means,
+    amount: formatMoney(document, magnitude(payment.total.cents)),
+    date: dayWritten(language, document.date),
+    due: dayWritten(language, document.dueDate),
+    mandate: payment.total.mandate,
+    creditor: community.creditorId,
+    reference: formatInGroups(payment.reference),
+  });
+  sheet.y += 3;
+  sheet.writeParagraph(sentence, STRONG);
+}
+
 function drawArrears(sheet: Sheet, document: BillingDocument): void {
   const { arrearsCents, language } = document;
   if (arrearsCents <= 0n) return;
@@ -131,6 +149,7 @@ export function drawLetter(sheet: Sheet, printable: Printable): void {
   drawLines(sheet, document);
   drawTotals(sheet, document);
   drawPayment(sheet, addressToHolder(document));
+  drawJointPayment(sheet, printable);
   drawArrears(sheet, document);
   const notes = [...document.remarks, printable.footer].join('\n');
   const notesHeight = sheet.wrap(notes, PAGE.width, SMALL).length * computeLeading(SMALL);

@@ -7,8 +7,6 @@ import { pdfMessages } from '../../../messages/generated/all/pdf.js';
 import { drawFile } from './file.js';
 import type { Embedded } from './v2/file.js';
 import type { PdfWords } from './v2/words.js';
-import { formatMoney } from './v2/presentation.js';
-import { magnitude } from '../../../core/src/amount.js';
 
 /** A cancelled document keeps its amounts, but has no payment code and asks for nothing. */
 function markCancelled(
@@ -39,30 +37,22 @@ function markCancelled(
   };
 }
 
-/** Marks the lines that no proof covers, and states the total unless the document is cancelled. */
-function annotate({ document, cancellation }: Printable): BillingDocument {
-  const { language, payment, remarks } = document;
-  const words = pdfMessages[language];
+/** Marks the lines that no proof covers. */
+function markUnproved({ document }: Printable): BillingDocument {
+  const words = pdfMessages[document.language];
   const lines = document.lines.map((line) =>
     line.source === undefined
       ? line
       : { ...line, detail: [line.detail, words.unproved].filter(Boolean).join(' · ') },
   );
-  if (payment.total === undefined || cancellation !== undefined) return { ...document, lines };
-  const total = words.together({
-    means: payment.total.means,
-    amount: formatMoney(document, magnitude(payment.total.cents)),
-    date: dayWritten(language, document.date),
-    due: dayWritten(language, document.dueDate),
-  });
-  return { ...document, lines, remarks: [total, ...remarks] };
+  return { ...document, lines };
 }
 
 /** `given.logo` is a picture from `prepareLogo`. */
 export function writePdf(given: Printable, embedded: Embedded): Promise<Uint8Array> {
   const { document, words } =
     given.cancellation === undefined
-      ? { document: annotate(given), words: pdfMessages[given.document.language] }
-      : markCancelled(annotate(given), given.cancellation.document);
+      ? { document: markUnproved(given), words: pdfMessages[given.document.language] }
+      : markCancelled(markUnproved(given), given.cancellation.document);
   return drawFile({ ...given, document }, embedded, { version: NEWEST_TEMPLATE, words });
 }

@@ -49,11 +49,14 @@ export function saveDocuments(register: Register, postings: readonly DocumentPos
   const netted = isNettingOn(register) ? postings.map(({ member }) => member) : [];
   for (const member of new Set(netted)) settleAccount(register, member, { nets: true });
   const { billsByMember } = readSchedule(register);
-  const last = new Map(postings.map(({ member, document }) => [member, document]));
+  const last = new Map(
+    postings.map(({ member, document }) => [`${member} ${document.run}`, document]),
+  );
   for (const { member, document, cancels } of postings) {
     const isJoined = billsByMember && cancels === undefined;
     let issued = announceOffset(register, member, document);
-    if (isJoined && last.get(member) === document) issued = announceTotal(register, member, issued);
+    if (isJoined && last.get(`${member} ${document.run}`) === document)
+      issued = announceTotal(register, member, issued);
     insertDocument(register, member, issued);
     if (isJoined && isBlank(issued))
       register.run("INSERT INTO document_mails VALUES (?, 'needless', '')", issued.number);

@@ -36,28 +36,27 @@ export function announceOffset(
   };
 }
 
-/** For a member's last new document: one bank transaction will settle all of that date. */
+/** For the last new document of a member and a run: one bank transaction settles the letter. */
 export function announceTotal(
   register: Register,
   id: number,
   document: BillingDocument,
 ): BillingDocument {
-  const { number, date, currency, payment } = document;
-  const ofDate = listOpenLedgerItems(register, { member: id }).filter(
-    ({ day, kind }) => day === parseDay(date) && (kind === 'invoice' || kind === 'selfBilling'),
+  const { number, run, date, currency, payment } = document;
+  const sql = 'SELECT 1 FROM documents WHERE number = ? AND run = ? AND day = ? AND sentMs IS NULL';
+  const open = listOpenLedgerItems(register, { member: id }).filter(
+    ({ item }) => item === number || register.get(sql, item, run, parseDay(date)),
   );
-  if (ofDate.every(({ item }) => item === number)) return document;
-  const [member, cents] = [findMember(register, id), sumOf(ofDate.map((one) => one.openCents))];
   // A single open invoice or note states the amount itself, but a cancellation asks for nothing.
-  const isNeeded = ofDate.length > 1 || ofDate[0]?.cancels !== undefined;
+  if (open.length < 2 && open[0]?.cancels === undefined) return document;
+  const [member, cents] = [findMember(register, id), sumOf(open.map((one) => one.openCents))];
+  const items = open.map(({ item }) => item);
   const isOneTransaction =
-    ofDate.every(({ openCents }) => haveSameSign(openCents, cents)) &&
-    selectItemsInFile(
-      register,
-      ofDate.map(({ item }) => item),
-    ).size === 0 &&
+    open.every(({ openCents }) => haveSameSign(openCents, cents)) &&
+    selectItemsInFile(register, items).size === 0 &&
     !hasCancelledInFile(register, id);
-  if (member === undefined || !isNeeded || !isOneTransaction) return document;
-  const total = { cents, means: selectMeans(register, member, { cents, currency }) };
+  if (member === undefined || !isOneTransaction) return document;
+  const means = selectMeans(register, member, { cents, currency });
+  const total = { cents, means, mandate: means === 'debit' ? member.mandate : '' };
   return { ...document, payment: { ...payment, total } };
 }

@@ -1,5 +1,5 @@
 // The text of the mail that carries a member's documents. It is plain text, so names stay text.
-import { magnitude } from '../../../core/src/amount.js';
+import { magnitude, sumOf } from '../../../core/src/amount.js';
 import { dayWritten, spanWritten } from '../../../bills/src/statement/dates.js';
 import { type BillingDocument, computePayableCents } from '../../../bills/src/document/model.js';
 import { mailMessages } from '../../../messages/generated/all/mail.js';
@@ -9,6 +9,8 @@ import { formatMoney } from '../invoices/words.js';
 import type { Mail } from './smtp.js';
 import type { Register } from '../register/database.js';
 import { fillMailTexts } from './texts.js';
+import { readOpenCents } from '../ledger/balances.js';
+import { readSchedule } from '../register/schedule.js';
 
 type Letter = Pick<Mail, 'subject' | 'text'>;
 
@@ -41,14 +43,16 @@ function describePayment(
   return lines.join('\n');
 }
 
-/** The documents that a total covers are only listed, so that the mail asks for one amount. */
-function describeDocuments(documents: readonly BillingDocument[]): string[] {
+/** The mail asks for one amount if its documents are those of a total, and still add up to it. */
+function describeDocuments(register: Register, documents: readonly BillingDocument[]): string[] {
   return documents.flatMap((document) => {
     const { number, cancels, language, date } = document;
     if (cancels !== undefined)
       return mailMessages[language].cancels({ number, original: cancels.number });
-    const last = documents.findLast((other) => other.date === date);
-    if (last?.payment.total === undefined) return describePayment(document);
+    const ofDate = documents.filter((other) => other.date === date);
+    const cents = sumOf(ofDate.map((other) => readOpenCents(register, other.number)));
+    const last = ofDate.at(-1);
+    if (last?.payment.total?.cents !== cents) return describePayment(document);
     const amount = formatMoney(language, document.dueCents, document.currency);
     const line = `${nameDocument(document)}: ${amount}`;
     return last === document ? [line, describePayment(last, last.payment.total)] : line;
@@ -69,10 +73,12 @@ export function composeLetter(
     community: community.name,
     period: spanWritten(language, first.from, first.to),
   });
+  const isJoined = first.payment.means === 'debit' && readSchedule(register).billsByMember;
   const paragraphs = [
     opening,
-    ...describeDocuments(documents),
+    ...describeDocuments(register, documents),
     ...(arrearsCents > 0n ? [words.arrears({ amount: formatAmount(first, arrearsCents) })] : []),
+    ...(arrearsCents > 0n && isJoined ? [words.jointDebit] : []),
     ...(link === undefined ? [] : [`${words.link}\n${link}`]),
     closing,
   ];

@@ -1,7 +1,7 @@
 // What a member owes or is owed in all, and which part of it they must transfer themselves.
 import type { MemberContext } from '../register/office.js';
 import { type OpenItem, listOpenItems } from '../bank/openItems.js';
-import type { PaymentMeans } from '../../../bills/src/document/model.js';
+import { type PaymentMeans, addressToHolder } from '../../../bills/src/document/model.js';
 import { isHeld } from '../bank/holds.js';
 import { readCommunity } from '../register/community.js';
 import { sumCents } from '../../../formats/src/bank/cents.js';
@@ -50,13 +50,14 @@ export async function createPaymentCode(context: MemberContext): Promise<string 
   if (transfer === undefined) return undefined;
   const { createEpcPayload } = await import('../invoicePdf/v2/paymentCode.js');
   const [community, { reference }] = [readCommunity(context.register), transfer];
-  return createEpcPayload({
+  const request = addressToHolder({
     ...transfer,
     number: reference,
     language: community.language,
-    community: { ...community, name: community.holder || community.name },
+    community,
     member: { ...context.member, country: community.country },
     dueCents: transfer.cents,
     payment: { means: 'transfer', reference, mandate: '', mandateDate: '' },
   });
+  return createEpcPayload(request);
 }

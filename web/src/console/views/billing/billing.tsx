@@ -200,10 +200,10 @@ function ClosedMonth({ status, run }: { readonly status: Status; readonly run: R
     match: <MatchStep />,
   };
   return (
-    <>
+    <div class="closed-run">
       <Checklist steps={steps} parts={parts} />
       <Documents run={run.run} />
-    </>
+    </div>
   );
 }
 
