@@ -17,8 +17,8 @@ import { noBrowser, openBrowser } from '../browser.js';
 import { SharedClock } from '../support/sharedClock.js';
 import { tryBankTables } from './bankTables.js';
 import { ConsolePage } from './consolePage.js';
+import { formatMemberList, POINTS } from './yearMembers.js';
 
-const POINTS = ['P1', 'P2', 'P3', 'P4', 'P5', 'P1G'];
 const NEW_IBAN = createIban(33);
 const [SECOND_TREASURER, AUDITOR] = ['operator 2', 'operator 3'];
 
@@ -42,20 +42,6 @@ after(async () => {
   await browser?.close();
   await site?.stop();
 });
-
-function formatMemberList(): string {
-  const comment = '[### Leerzeile für Importer ###],Nachname';
-  const head =
-    'MitgliedsNr,Name 1,Straße,IBAN,Mandat,Mandatsdatum,Zählpunkt,Energierichtung,registriert seit';
-  const rows = POINTS.map((point) => {
-    const n = Number(point[1]);
-    const member = [n, nameMember(n), n === 3 ? '' : `Side Road ${n}`];
-    const direction = point.endsWith('G') ? 'generation' : 'consumption';
-    const mandate = [createIban(n), `MANDATE-${n}`, '2024-12-01'];
-    return [...member, ...mandate, point, direction, '2024-12-01'].join();
-  });
-  return `${[comment, head, comment, ...rows].join('\n')}\n`;
-}
 
 /** The kWh at 03:00 comes from the grid, and the roof has 6 kWh a day to spare. */
 function importDays(from: string, to: string): Promise<void> {
