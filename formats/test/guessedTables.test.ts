@@ -184,3 +184,10 @@ test('naming one column does not settle the others', () => {
     '',
   ]);
 });
+
+test('a guess takes a unit that stands alone above its column, and never replaces it', () => {
+  const create = (unit: string, value: number): string =>
+    listHours(`;;${unit};\nbis;bis;Wert;Status`, (h) => `${DAY};${pad(h + 1)}:00;${value};W`);
+  assert.deepEqual(read(create('W', 500)), ['a consumption 12', 'direction']);
+  assert.throws(() => read(create('kW', 2000)), { code: 'FILE_FORMAT' });
+});

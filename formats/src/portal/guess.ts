@@ -27,8 +27,8 @@ import {
 } from './hints.js';
 import { UNIT_NAME, UTC_NAME } from './layout.js';
 import type { ColumnRole, Label, MappedColumn, Mapping } from './mapping.js';
-import { listBelow } from './match.js';
-import { plain, readName, unitOf } from './names.js';
+import { listAbove, listBelow } from './match.js';
+import { plain, readName, type Unit, unitOf } from './names.js';
 import type { DataOptions, Kind } from './options.js';
 import { findPoint } from './points.js';
 import { findCodeAbove, findLabelledUnit, type Proposal, proposeMarks, ROLES } from './propose.js';
@@ -169,6 +169,14 @@ function directDay(samples: readonly Sample[], day: Sample[], options: DataOptio
   return day.map((sample) => ({ sample, kind }));
 }
 
+/** A unit in a cell of its own above a column. Beside a number, it belongs to that number. */
+function findUnitAbove(headed: Headed, index: number): Unit | undefined {
+  const units = listAbove(headed).flatMap(({ cells }) =>
+    cells.some(isNumber) ? [] : (unitOf(cells[index] ?? '') ?? []),
+  );
+  return new Set(units).size === 1 ? units[0] : undefined;
+}
+
 export interface Guess extends Proposal {
   /** The columns that are left out although they may hold energies or their factor. */
   readonly leftOut: readonly number[];
@@ -203,7 +211,10 @@ export function guessMapping(headed: Headed, options: DataOptions): Guess {
     const { index, title } = sample;
     const stated = kind ?? findCodeAbove(headed, index);
     const unit =
-      suggestUnit(title) ?? suggestUnit(units[index] ?? sample.cells[0] ?? '') ?? labelled;
+      suggestUnit(title) ??
+      suggestUnit(units[index] ?? sample.cells[0] ?? '') ??
+      findUnitAbove(headed, index) ??
+      labelled;
     const holds = has('label') ? 'energy' : ROLES[stated ?? 'load'];
     columns[index] = {
       title,
