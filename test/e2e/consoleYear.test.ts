@@ -83,7 +83,7 @@ async function closeRun(): Promise<void> {
 
 async function handOver(): Promise<void> {
   await press('Mark the rest as handed over');
-  await see(/^(\d+) of \1 sent or handed over/);
+  await see(/^(\d+) of \1 letters sent or handed over/);
 }
 
 /** Takes a new file to the bank, and checks its cents by member. */

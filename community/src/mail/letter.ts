@@ -38,6 +38,7 @@ function describePayment(
   ];
   if (!total && payment.offsetCents)
     lines.push(words.offset({ amount: formatAmount(document, payment.offsetCents) }));
+  if (means === 'transfer' && community.holder) lines.push(`${words.holder}: ${community.holder}`);
   if (means === 'transfer' && community.iban !== '') lines.push(`IBAN: ${community.iban}`);
   if (means === 'transfer') lines.push(`${words.reference}: ${payment.reference}`);
   return lines.join('\n');

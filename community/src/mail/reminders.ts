@@ -55,13 +55,14 @@ function wordReminder(register: Register, reminder: Reminder, member: Member): R
 
 function composeMail(letter: ReminderLetter): Pick<Mail, 'subject' | 'text'> {
   const { language, currency, community, payment } = letter;
-  const { reference, reminder: words } = mailMessages[language];
+  const { holder, reference, reminder: words } = mailMessages[language];
   const format = (cents: bigint): string => formatMoney(language, cents, currency);
   const items = letter.items.map(({ label, dueDate, cents }) =>
     words.item({ number: label, day: dayWritten(language, dueDate), amount: format(cents) }),
   );
   const request = [
     words.transfer({ amount: format(letter.dueCents), day: dayWritten(language, letter.dueDate) }),
+    ...(community.holder ? [`${holder}: ${community.holder}`] : []),
     `IBAN: ${community.iban}`,
     `${reference}: ${payment.reference}`,
   ];

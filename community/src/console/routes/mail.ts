@@ -55,7 +55,7 @@ export const mailRoutes = {
     run: ({ register }, { language }) => readMailTexts(register, language),
   }),
   mail_setTexts: defineAction({
-    summary: 'Changes the wording of mails in one language. An empty text restores the default.',
+    summary: 'Changes the wording of mails in one language; an empty text restores the default.',
     scope: 'settings',
     params: z.strictObject({
       language: z.enum(LANGUAGES),

@@ -64,7 +64,6 @@ function PdfButton({
     <button
       type="button"
       class="plain"
-      aria-label={`${words().pdf} ${number}`}
       disabled={action.isBusy}
       data-reads
       onClick={() => action.run(() => download('billing_pdf', { number }))}
@@ -106,7 +105,7 @@ export function DocumentList({ rows }: { readonly rows: readonly DocumentRow[] }
             <button
               type="button"
               class="plain"
-              aria-label={`${reissueWords().verb} ${row.number}`}
+              aria-label={`${reissueWords().short} ${row.number}`}
               onClick={() => reissue({ number: row.number })}
             >
               {reissueWords().short}
