@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { join } from 'node:path';
 import { type TestContext, test } from 'node:test';
 import { parseDay } from '../../bills/src/sharing/calendar.js';
-import { assignEntries } from '../src/bank/decisions.js';
+import { assignEntries, splitEntry } from '../src/bank/decisions.js';
 import { findDoubtfulMembers, listBankObstacles } from '../src/bank/doubts.js';
 import { listImports } from '../src/bank/imports.js';
 import { previewFile } from '../src/bank/previewFile.js';
@@ -113,3 +113,42 @@ for (const asks of [true, false])
       asks ? 2 : 0,
     );
   });
+
+for (const dateOrder of ['dmy', 'mdy'] as const)
+  test(`a split payment that is withdrawn and read as ${dateOrder} holds all its members`, (t) => {
+    const { books, register, withdrawLast } = openBooks(t, true);
+    const members = [books.bill(1, 1000n).member.id, books.bill(2, 2000n).member.id];
+    const file = 'Date;Amount\n06/05/2025;30';
+    const split = (): number[] =>
+      splitEntry(register, listUnmatched(register)[0]?.id ?? 0, [1100n, 1900n]);
+    books.readFile(file, { dateOrder: 'dmy' });
+    for (const [at, part] of split().entries())
+      assignEntries(register, [part], { kind: 'member', member: members[at] ?? 0 });
+    withdrawLast();
+    books.readFile(file, { dateOrder });
+    assert.deepEqual(
+      [findDoubtfulMembers(register), listBankObstacles(register)],
+      [new Set(members), []],
+    );
+    split();
+    assert.deepEqual(findDoubtfulMembers(register), new Set(members));
+  });
+
+test('a withdrawn payment is awaited while a new mapping leaves it out', (t) => {
+  const { books, register, withdrawLast } = openBooks(t, true);
+  const { reference } = books.bill(1, 1000n);
+  const file = `Date;Amount;Purpose\n2025-05-06;10;${reference}\n2025-05-07;10;Gift`;
+  books.readFile(file, {});
+  withdrawLast();
+  books.readFile(file, { skipLines: [2] });
+  assert.equal(listBankObstacles(register)[0]?.reason, 'errors.bankFile.withdrawn');
+  books.readFile(file, {});
+  assert.deepEqual(listBankObstacles(register), []);
+});
+
+test("a payer's word does not make a receipt a return", (t) => {
+  const { books } = openBooks(t, true);
+  const { number, reference } = books.bill(1, 3100n, { mandate: '' });
+  const file = `Buchungstag;Buchungstext;Betrag\n02.06.2025;Storno ${number} ${reference};31,00`;
+  assert.deepEqual(books.readFile(file, {}), { booked: 1 });
+});

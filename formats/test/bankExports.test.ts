@@ -108,6 +108,20 @@ const LAYOUTS: Record<string, [text: string, mapping?: MappingDraft, leftOut?: s
     {},
     '4 direction',
   ],
+  'signs that contradict the direction': [
+    'Datum;S/H;Betrag\n08.6.2026;H;+31,00\n09.6.2026;S;-4,90\n09.6.2026;S;+500,00\n09.6.2026;H;-1',
+    {},
+    '4 contradiction,5 contradiction',
+  ],
+  'dated balances at the end': [
+    `Buchungstag;Valuta;Text;Betrag
+     08.06.2026;08.06.2026;a;31,00
+     09.06.2026;09.06.2026;Endsaldo;-4,90
+     09.06.2026;;Endsaldo;26,10`,
+    {},
+    '4 chosen',
+  ],
+  'two untitled columns and a balance': ['2026-06-08,,31.00,31.00\n2026-06-09,4.90,,26.10'],
   'the signs of a card': [
     'Date,Amount\n080626,-31.00\n090626,4.90',
     { isInverted: true, dateOrder: 'dmy' },
@@ -151,4 +165,13 @@ test('an ambiguous row is left out, and a wrong sign shows in the balance', () =
     read('Date;Amount;Balance\n2026-06-08;5;5\n2026-06-09;2;3').unbalancedLines,
     [3],
   );
+});
+
+test('neither a balance nor one of two sides is proposed as the amount', () => {
+  const propose = (text: string): string => read(text).table.mapping.columns.join();
+  assert.equal(
+    propose('2026-06-08;9.00;31.00\n2026-06-09;40.00;-4.90\n2026-06-10;35.10;1.00'),
+    'date,text,amount',
+  );
+  assert.equal(propose('2026-06-08;31.50;0\n2026-06-09;0;4'), 'date,text,text');
 });

@@ -4,6 +4,13 @@ import type { ConsolePage } from './consolePage.js';
 /** The Bank view is open, there is a member 3, and members owe 30.00. It leaves the books so. */
 export async function tryBankTables(ui: ConsolePage): Promise<void> {
   const { checkFit, drop, fill, findDialog, press, see, seeFigure, submit } = ui;
+  await drop(
+    /bank statement/,
+    'meter.csv',
+    'Time;Consumption (kWh)\n2024-12-03 00:00;0.25\n2024-12-03 00:15;0.50\n',
+  );
+  await see('This file looks like meter data.', findDialog());
+  await press('Cancel', findDialog());
   const list = 'Rechnungsnummer;Mitglied;Betrag;Datum\nRE20240117;3;35,00;31.12.2024\n';
   await drop(/bank statement/, 'open.csv', list);
   await see('List of opening balances', findDialog());

@@ -5,7 +5,7 @@ import { type Explanation, explain } from '../../../messages/src/explanation.js'
 import type { Register } from '../register/database.js';
 import { listAccountBalances } from './agreement.js';
 import { type Entry, IS_WAITING, listEntries } from './entries.js';
-import { listWithdrawalObstacles } from './imports.js';
+import { listWithdrawalObstacles, listWithdrawn } from './imports.js';
 import { createPartyFinder, type Parties } from './parties.js';
 
 function listMembersOf({ scores, quoted, onlyEqual }: Parties, { member }: Entry): number[] {
@@ -17,7 +17,10 @@ function mapDoubts(register: Register, where: string): [Entry, number[]][] {
   const entries = listEntries(register, `${IS_WAITING} AND ${where}`);
   if (entries.length === 0) return [];
   const findParties = createPartyFinder(register);
-  return entries.map((entry) => [entry, listMembersOf(findParties(entry), entry)]);
+  return entries.map((entry) => {
+    const former = listWithdrawn(register, entry).flatMap(({ member }) => member || []);
+    return [entry, [...listMembersOf(findParties(entry), entry), ...former]];
+  });
 }
 
 /** The members to or from whom unassigned money may have gone. */

@@ -16,7 +16,14 @@ import {
   saveEntry,
   saveOutcome,
 } from './entries.js';
-import { readLastId, type StoredImport, saveImport, takeWithdrawn } from './imports.js';
+import {
+  listWithdrawn,
+  readLastId,
+  type StoredImport,
+  saveImport,
+  takeRemapped,
+  takeWithdrawn,
+} from './imports.js';
 import { type Homes, matchEntry, matchWaitingEntries } from './match.js';
 import { mergeReports } from './mergeReports.js';
 import { applyRejection, describeMismatch, type MismatchedPayout } from './orderMarks.js';
@@ -103,18 +110,14 @@ function storeReport(register: Register, { head, entries }: Report, account: Own
   });
 }
 
-/**
- * A withdrawn payment was reversed on a later day than its own, so it is assigned as of today.
- * If it matches nothing, no bank file holds the items of the member whose it was.
- */
+/** A withdrawn payment was reversed on a later day than its own, so it is assigned as of today. */
 function matchNewEntry(register: Register, entry: Entry, homes: Homes): Outcome {
-  const withdrawn = takeWithdrawn(register, entry);
-  if (withdrawn === undefined) return matchEntry(register, entry, homes);
+  if (listWithdrawn(register, entry).every(({ isBack }) => isBack))
+    return matchEntry(register, entry, homes);
   saveOutcome(register, entry.id, { state: 'unmatched' });
   const outcome = matchEntry(register, { ...entry, state: 'unmatched' }, homes);
-  return outcome.state === 'unmatched'
-    ? { ...outcome, member: withdrawn.member || undefined }
-    : outcome;
+  takeWithdrawn(register, entry, outcome);
+  return outcome;
 }
 
 function recordReport(register: Register, report: Report, account: OwnAccount, homes: Homes) {
@@ -167,7 +170,11 @@ function noteImport(register: Register, contents: BankFileContents, additions: A
     : undefined;
   const isIdle = added + marks.length === 0 && lastStatement === afterStatement;
   if (isIdle && lastEntry === afterEntry) return;
-  register.run('UPDATE bank_withdrawn SET isBack = 1 WHERE digest = ?', digest);
+  // A row that is left out may be the awaited payment, and another row may have its amount.
+  const isWhole = reports.every(({ leftOut }) =>
+    leftOut.every((row) => row.reason === 'noPayment'),
+  );
+  if (isWhole) takeRemapped(register, digest, afterEntry);
   if (isIdle && earlier !== undefined) {
     const update = 'UPDATE bank_imports SET layout = ?1, mapping = ?2 WHERE id = ?3 OR layout = ?1';
     if (table?.source === 'given') register.run(update, layout, mapping, earlier.id);

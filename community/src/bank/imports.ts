@@ -5,6 +5,7 @@ import type { BankMapping } from '../../../formats/src/bank/mapping.js';
 import { type Explanation, explain } from '../../../messages/src/explanation.js';
 import { findToday } from '../register/community.js';
 import type { Register } from '../register/database.js';
+import { type Entry, listEntries, type Outcome, requireEntry } from './entries.js';
 
 export type FileKind = 'statement' | 'notification' | 'table' | 'statusReport' | 'openings';
 
@@ -81,17 +82,52 @@ export function listMappings(register: Register): Map<string, BankMapping> {
   return new Map(rows.map(({ layout, mapping }) => [layout, JSON.parse(mapping)]));
 }
 
-/** Takes a withdrawn payment off the awaited ones. Undefined: none has this day and amount. */
+/** The entry as the bank reported it, before any split by hand. */
+export const findWholePayment = (register: Register, entry: Entry): Entry =>
+  entry.isSplitOff ? findWholePayment(register, requireEntry(register, entry.parent ?? 0)) : entry;
+
+interface Withdrawn {
+  readonly payment: number;
+  readonly member: number;
+  readonly isBack: number;
+}
+
+/** The withdrawn assignments of payments with this day and amount. */
+export function listWithdrawn(register: Register, entry: Entry): Withdrawn[] {
+  const { day, cents } = findWholePayment(register, entry);
+  const sql = 'SELECT * FROM bank_withdrawn WHERE day = ? AND cents = ? ORDER BY payment';
+  return register.all<Withdrawn>(sql, day, cents);
+}
+
+/** A payment is back for the member who has it again, or for all while it is unassigned. */
 export function takeWithdrawn(
   register: Register,
-  { day, cents }: { readonly day: number; readonly cents: bigint },
-): { readonly member: number } | undefined {
-  const found = register.get<{ id: number; member: number }>(
-    'SELECT id, member FROM bank_withdrawn WHERE day = ? AND cents = ? AND NOT isBack',
-    ...[day, cents],
+  entry: Entry,
+  { state, member }: Pick<Outcome, 'state' | 'member'>,
+): void {
+  const fitting = listWithdrawn(register, entry).filter(
+    (one) => !one.isBack && (state === 'unmatched' || one.member === (member ?? 0)),
   );
-  if (found) register.run('UPDATE bank_withdrawn SET isBack = 1 WHERE id = ?', found.id);
-  return found;
+  const sql = 'UPDATE bank_withdrawn SET isBack = 1 WHERE payment = ? AND member = ?';
+  for (const one of fitting)
+    if (one.payment === fitting[0]?.payment) register.run(sql, one.payment, one.member);
+}
+
+/** Finds the payments of a withdrawn file to which a new mapping gives another day or sign. */
+export function takeRemapped(register: Register, digest: string, afterEntry: number): void {
+  const awaited = 'SELECT payment FROM bank_withdrawn WHERE digest = ?1 AND NOT isBack';
+  if (register.get(awaited, digest) === undefined) return;
+  const moved = listEntries(register, 'id > ? ORDER BY id', afterEntry).filter(
+    (entry) => listWithdrawn(register, entry).length === 0,
+  );
+  for (const entry of moved) {
+    register.run(
+      `UPDATE bank_withdrawn SET day = ?2, cents = ?3
+       WHERE payment = (${awaited} AND abs(cents) = abs(?3) ORDER BY payment)`,
+      ...[digest, entry.day, entry.cents],
+    );
+    takeWithdrawn(register, entry, entry);
+  }
 }
 
 /** 0 stands for ties. */

@@ -85,7 +85,8 @@ CREATE INDEX bank_orders_by_iban ON bank_orders (iban);
 CREATE INDEX bank_orders_by_mandate ON bank_orders (mandate);
 `;
 
-// `bank_withdrawn` has the assigned payments of withdrawn files.
+// `bank_withdrawn` has the assigned payments of withdrawn files. The parts of one that was split by
+// hand share its day, its amount and, as `payment`, its former id.
 const IMPORT_SCHEMA = `
 CREATE TABLE bank_imports (
   id INTEGER PRIMARY KEY AUTOINCREMENT, name TEXT NOT NULL, kind TEXT NOT NULL,
@@ -96,7 +97,8 @@ CREATE TABLE bank_imports (
 ) STRICT;
 CREATE TABLE bank_withdrawn (
   id INTEGER PRIMARY KEY, digest TEXT NOT NULL, day INTEGER NOT NULL, cents INTEGER NOT NULL,
-  member INTEGER NOT NULL, withdrawnDay INTEGER NOT NULL, isBack INTEGER NOT NULL DEFAULT 0
+  member INTEGER NOT NULL, withdrawnDay INTEGER NOT NULL, isBack INTEGER NOT NULL DEFAULT 0,
+  payment INTEGER NOT NULL
 ) STRICT;
 CREATE INDEX bank_withdrawn_by_day ON bank_withdrawn (day, cents);
 `;

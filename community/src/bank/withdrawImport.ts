@@ -9,7 +9,6 @@ import type { Register } from '../register/database.js';
 import {
   deleteEntry,
   type Entry,
-  findEntry,
   formatMoneySource,
   listEntries,
   listParts,
@@ -17,7 +16,7 @@ import {
   saveOutcome,
   updateEntry,
 } from './entries.js';
-import type { StoredImport } from './imports.js';
+import { findWholePayment, type StoredImport } from './imports.js';
 import { type Homes, matchEntry, matchWaitingEntries } from './match.js';
 import { postMoney } from './money.js';
 import { BY_HAND, listOrders, updateOrder } from './orders.js';
@@ -121,12 +120,12 @@ function removeEntries(register: Register, file: StoredImport): Entry[] {
   for (const entry of [...own.values()].reverse()) {
     reverseAssignment(register, entry.id);
     offsetSource(register, formatMoneySource(entry.id));
-    const { day, cents } = (entry.isSplitOff && findEntry(register, entry.parent ?? 0)) || entry;
+    const { id, day, cents } = findWholePayment(register, entry);
     if (isAssigned(entry))
       register.run(
-        `INSERT INTO bank_withdrawn (digest, day, cents, member, withdrawnDay)
-         VALUES (?, ?, ?, ?, ?)`,
-        ...[file.digest, day, cents, entry.member ?? 0, findToday(register)],
+        `INSERT INTO bank_withdrawn (digest, payment, day, cents, member, withdrawnDay)
+         VALUES (?, ?, ?, ?, ?, ?)`,
+        ...[file.digest, id, day, cents, entry.member ?? 0, findToday(register)],
       );
   }
   for (const id of own.keys()) deleteEntry(register, id);

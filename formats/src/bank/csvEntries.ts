@@ -73,7 +73,6 @@ const MIN_ID_CHARS = 8;
 const RETURN_TYPE =
   /\b(rue?ck(last|ue?berw|gabe|buch|belast|ruf)|retour|return|unpaid|terugboek|rejet)/;
 const REVERSAL_TYPE = /storn|\b(revers|refund|recall|cancel|chargeback|annul|widerruf|zurue?ck)/;
-const RETURN_PREFIX = /^(sepa )?(rue?ck(last|ue?berw|buch)|(storno|retoure?|return(ed)?)\b)/;
 /** The same four characters begin some IBANs. */
 const RETURN_CODE = /\b(A[CGM]|BE|FF|M[DS]|R[CR]|SL)\d\d\b(?! \d{4} )/;
 const NOT_IN_TEXT: readonly Role[] = [
@@ -169,7 +168,8 @@ function convertRow(
     select(...roles).some((cell) => words.test(normalise(cell)));
   const isReturn =
     says(RETURN_TYPE, 'type', 'direction') ||
-    says(cents < 0n ? RETURN_TYPE : RETURN_PREFIX, 'description') ||
+    // The description of a receipt may be the payer's own.
+    (cents < 0n && says(RETURN_TYPE, 'description')) ||
     (cents > 0n && (says(REVERSAL_TYPE, 'type', 'direction') || hasPayoutReference(text)));
   return {
     ...createTransaction('csv', day, cents),

@@ -15,7 +15,14 @@ import {
   NO_HEADER,
   type Role,
 } from './mapping.js';
-import { completeMapping, isAmountCell, isDataRow, isDateCell, proposeColumns } from './propose.js';
+import {
+  completeMapping,
+  isAmountCell,
+  isDataRow,
+  isDateCell,
+  proposeColumns,
+  proposeSkippedLines,
+} from './propose.js';
 import { readHeader, refuseOtherFormats } from './table.js';
 
 export interface BankExport extends BankRows {
@@ -154,7 +161,8 @@ export function openExport(file: string, bytes: Uint8Array, options: ExportOptio
   );
   const sheet = rival ? undefined : table.sheet;
   const place = { headerLine: header.line, separator: table.separator, sheet };
-  const mapping = { ...base, ...given, ...place, columns };
+  const skipLines = given?.columns || profile ? undefined : proposeSkippedLines(found.rows);
+  const mapping = { ...base, skipLines, ...given, ...place, columns };
   return {
     ...found,
     rivals: rival && { first: table.sheet ?? '', second: rival.sheet ?? '' },

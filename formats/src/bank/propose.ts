@@ -31,6 +31,7 @@ const DEBIT = /debit|debet|withdraw|\bout\b|addebit|uscit|cargo|支出|借方|�
 const CREDIT = /credit|kredit|deposit|entrat|abono|收入|存入|贷方|入金/;
 const AMOUNT = /amount|betrag|bedrag|montant|import|bel[oø][pb]|kwota|castka|summa|valor|金额/;
 const PENDING = /vorgemerkt|\bpending\b|(nicht |un)gebucht|not (booked|completed|executed)/i;
+const MAX_GUESSED_COLUMNS = 4;
 
 export function isDateCell(cell: string): boolean {
   const date = splitDate(cell);
@@ -71,7 +72,70 @@ interface Column {
 const holdsMostly = ({ cells }: Column, test: (cell: string) => boolean): boolean =>
   2 * cells.filter(test).length > cells.filter((cell) => /[\p{L}\p{N}]/u.test(cell)).length;
 
-function proposeAmounts(all: readonly Column[]): [number, Role][] {
+/** The rows that cannot be read with these roles, or whose balance does not follow. */
+function countFaults(columns: Role[], rows: readonly Row[]): number {
+  const amounts = rows
+    .map(createRowAmountReader({ columns }, rows))
+    .filter((one) => typeof one !== 'string');
+  const unbalanced = findUnbalanced(amounts.map((one, line) => ({ ...one, line })));
+  return rows.length - amounts.length + unbalanced.length;
+}
+
+/** Whether the column is the balance before or after most of the amounts in another. */
+function isBalanceOf(balance: number, amount: number, rows: readonly Row[]): boolean {
+  return [0, 1, -1].some((shift) => {
+    const pairs = rows.flatMap(({ line, cells }, at) => {
+      const cell = rows[at + shift]?.cells[balance];
+      return cell ? { line, cells: [cells[amount] ?? '', cell] } : [];
+    });
+    return 2 * countFaults(['amount', 'balance'], pairs) < pairs.length - 1;
+  });
+}
+
+/** Without titles. Of two columns that take turns, only a balance can show which is money in. */
+function guessAmounts(numeric: readonly Column[], rows: readonly Row[]): [number, Role][] {
+  const withCents = numeric
+    .filter(({ cells }) => cells.some((cell) => hasMoney(cell) && /[.,]\d\d?\D*$/.test(cell)))
+    .map(({ index }) => index)
+    .slice(0, MAX_GUESSED_COLUMNS);
+  const first =
+    withCents.find(
+      (one) => !withCents.some((other) => other !== one && isBalanceOf(one, other, rows)),
+    ) ?? -1;
+  const second = numeric.find(
+    ({ index, cells }) =>
+      Math.abs(index - first) === 1 &&
+      cells.some(hasMoney) &&
+      !rows.some((row) => [first, index].every((at) => hasMoney(row.cells[at] ?? ''))),
+  )?.index;
+  if (first < 0 || second === undefined) return [[first, 'amount']];
+  const places = [first, second, withCents.find((one) => one !== first && one !== second) ?? -1];
+  const cut = rows.map(({ line, cells }) => ({ line, cells: places.map((at) => cells[at] ?? '') }));
+  const orders: Role[][] = [
+    ['debit', 'credit', 'balance'],
+    ['credit', 'debit', 'balance'],
+  ];
+  const [roles = [], rival] = orders.filter((tried) => countFaults(tried, cut) === 0);
+  return rival ? [] : roles.map((role, at) => [places[at] ?? -1, role]);
+}
+
+/**
+ * Some banks end with dated balances in the amount column. A payer can imitate their label, but
+ * cannot remove the value date that every payment above them has.
+ */
+export function proposeSkippedLines(all: readonly Row[]): number[] | undefined {
+  const rows = all.filter(isDataRow);
+  const isLabel = (cell: string): boolean => BALANCE.test(known.normalise(cell));
+  const end = rows.findLastIndex(({ cells }) => cells.filter(isDateCell).length > 1) + 1;
+  const [body, footer] = [rows.slice(0, end), rows.slice(end)];
+  const isBalance = ({ cells }: Row): boolean =>
+    cells.some(isLabel) &&
+    cells.some((cell, at) => cell === '' && body.every((row) => isDateCell(row.cells[at] ?? '')));
+  const fits = end > 0 && [1, 2].includes(footer.length) && footer.every(isBalance);
+  return fits ? footer.map(({ line }) => line) : undefined;
+}
+
+function proposeAmounts(all: readonly Column[], rows: readonly Row[]): [number, Role][] {
   const names = all.map(({ name }) => name);
   const numeric = all.filter(
     (one) => !BALANCE.test(one.name) && (one.cells.length === 0 || holdsMostly(one, isAmountCell)),
@@ -98,8 +162,7 @@ function proposeAmounts(all: readonly Column[]): [number, Role][] {
       [debit, 'debit'],
       [credit, 'credit'],
     ];
-  const withCents = numeric.find(({ cells }) => cells.some((cell) => /[.,]\d\d?\D*$/.test(cell)));
-  return [[find(AMOUNT) >= 0 ? find(AMOUNT) : (withCents?.index ?? -1), 'amount']];
+  return find(AMOUNT) >= 0 ? [[find(AMOUNT), 'amount']] : guessAmounts(numeric, rows);
 }
 
 function proposeDetail({ name, cells }: Column): Role {
@@ -115,14 +178,8 @@ function proposeDetail({ name, cells }: Column): Role {
 /** A fee may be part of the amount already. It is proposed if the balances show that it is not. */
 function proposeFee(columns: Role[], index: number, rows: readonly Row[]): Role[] {
   if (index < 0) return columns;
-  const countFaults = (tried: Role[]): number => {
-    const read = createRowAmountReader({ columns: tried }, rows);
-    const amounts = rows.map(read).filter((one) => typeof one !== 'string');
-    const unbalanced = findUnbalanced(amounts.map((one, line) => ({ ...one, line })));
-    return rows.length - amounts.length + unbalanced.length;
-  };
   const withFee = columns.with(index, 'fee');
-  return countFaults(withFee) < countFaults(columns) ? withFee : columns;
+  return countFaults(withFee, rows) < countFaults(columns, rows) ? withFee : columns;
 }
 
 export function proposeColumns(table: BankRows): Role[] {
@@ -143,7 +200,7 @@ export function proposeColumns(table: BankRows): Role[] {
   const isTitled = all[titled]?.cells.some((cell) => /\d/.test(cell)) || rows.length === 0;
   const dateIndex = isTitled ? titled : all.findIndex((one) => holdsMostly(one, isDateCell));
   assign('date', dateIndex);
-  const amounts = proposeAmounts(all);
+  const amounts = proposeAmounts(all, rows);
   for (const [index, role] of amounts) assign(role, index);
   const hasIbans = ({ cells }: Column): boolean => cells.length === 0 || cells.some(readIban);
   assign(

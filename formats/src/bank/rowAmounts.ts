@@ -5,7 +5,7 @@ import { matchesTitle } from '../table/titles.js';
 import { absCents } from './cents.js';
 import { AMOUNT_ROLES, type BankMapping, listValues, type Role, selectCells } from './mapping.js';
 
-export type AmountFault = 'amount' | 'decimalMark' | 'direction' | 'debitSign';
+export type AmountFault = 'amount' | 'decimalMark' | 'direction' | 'debitSign' | 'contradiction';
 
 export interface RowAmounts {
   /** Positive: money came in. */
@@ -23,15 +23,16 @@ export const hasMoney = (cell: string): boolean => /[1-9１-９]/.test(cell);
 
 const isNegative = (cell: string): boolean => splitAmount(cell)?.direction === 'out';
 
-/** Of the `amount` column. A sign decides; without one, the direction column does. */
-function findSign(mapping: BankMapping, row: Row, cell: string): bigint | undefined {
+/** Of the `amount` column, by its sign or the direction column. They must not disagree. */
+function findSign(mapping: BankMapping, row: Row, cell: string): bigint | AmountFault {
   const { columns, isInverted, incoming = [], outgoing = [] } = mapping;
-  if (isNegative(cell)) return isInverted && !/\b(D[RB]?|S)\b/i.test(cell) ? 1n : -1n;
   const values = selectCells(columns, row, 'direction');
-  if (values.some((value) => matchesTitle(outgoing, value))) return -1n;
-  if (splitAmount(cell)?.direction === 'in') return 1n;
-  if (values.length === 0) return isInverted ? -1n : 1n;
-  return values.some((value) => matchesTitle(incoming, value)) ? 1n : undefined;
+  const says = (words: string[]): boolean => values.some((value) => matchesTitle(words, value));
+  const stated = says(outgoing) ? -1n : says(incoming) ? 1n : undefined;
+  if (splitAmount(cell)?.direction === undefined)
+    return values.length > 0 ? (stated ?? 'direction') : isInverted ? -1n : 1n;
+  const sign = isNegative(cell) && (!isInverted || /\b(D[RB]?|S)\b/i.test(cell)) ? -1n : 1n;
+  return stated === -sign ? 'contradiction' : sign;
 }
 
 /** `rows` are those with a date, from which the notation follows. */
@@ -58,7 +59,7 @@ export function createRowAmountReader(
     if (typeof cents === 'string' || role === 'credit') return cents;
     if (role === 'amount') {
       const sign = findSign(mapping, row, cell);
-      return sign === undefined ? 'direction' : sign * absCents(cents);
+      return typeof sign === 'string' ? sign : sign * absCents(cents);
     }
     if (debitSign !== undefined) return debitSign === 'minus' ? cents : -cents;
     return withBothSigns.includes(role) ? 'debitSign' : -absCents(cents);

@@ -8,6 +8,7 @@ import { Explained } from '../../kit/explained.js';
 import { formatCents, formatDate } from '../../kit/format.js';
 import { FormSheet } from '../../kit/formSheet.js';
 import { useAction } from '../../kit/hooks.js';
+import { Misplaced } from '../../kit/misplaced.js';
 import { Notice } from '../../kit/notice.js';
 import { callWithUploads } from '../data/outcomes.js';
 import { MappingForm } from './mappingForm.js';
@@ -22,6 +23,7 @@ type Count = keyof Result['counts'];
 
 export interface Dropped extends ResultOf<'bank_preview'> {
   readonly file: File;
+  readonly upload: string;
   readonly choices: Choices;
 }
 
@@ -29,12 +31,11 @@ const CALM: readonly Count[] = ['booked', 'topups', 'unmatched', 'known', 'notBo
 const MAX_LINES_SHOWN = 20;
 const FIRST_PAYMENTS = 5;
 
-export async function previewFile(file: File, choices: Choices = {}): Promise<Dropped> {
-  const found = await callWithUploads([file], ([upload = '']) =>
-    call('bank_preview', { upload, ...choices }),
-  );
-  return { ...found, file, choices };
-}
+export const previewFile = (file: File, choices: Choices = {}): Promise<Dropped> =>
+  callWithUploads([file], async ([upload = '']) => {
+    const found = await call('bank_preview', { upload, ...choices });
+    return { ...found, file, upload, choices };
+  });
 
 /** Importing it confirms its mapping. */
 export const isUnconfirmed = ({ table }: Dropped): boolean =>
@@ -135,6 +136,7 @@ function FilePreview({ dropped, onChange }: FileProps): JSX.Element {
         {w.kinds[kind]}
         {table && ` · ${table.profile ?? (isUnconfirmed(dropped) ? w.unknown : w.remembered)}`}
       </p>
+      {isUnconfirmed(dropped) && <Misplaced upload={dropped.upload} expected="bank" />}
       {(error ? [error] : openings?.errors)?.map((text) => (
         <p key={JSON.stringify(text)} class="note alarm">
           <Explained text={text} />
