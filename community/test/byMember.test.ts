@@ -264,3 +264,25 @@ test('a total covers neither another run of that day nor what was sent before', 
   );
   assert.deepEqual(totals, [undefined, undefined, undefined]);
 });
+
+test('a reissue keeps the transfer that a reminder has asked for', async (t) => {
+  const { register, office, call, close, send, collect, read } = await start(t);
+  await close();
+  await send();
+  collect();
+  markOrder(register, { endToEndId: '1-0001.1', isReturned: true, code: 'AM04' });
+  await call('reminders_print', { member: 1, acceptsObstacles: true });
+  const { documents } = await reissueDocuments(office, { number: '1-0001', reason: 'Mistake' });
+  releaseHeld(register);
+  assert.equal(read(documents[1] ?? '').document.payment.means, 'transfer');
+});
+
+test('a debt that a new self-billing note settles is not shown as arrears', async (t) => {
+  const { call, close, collect, read } = await start(t);
+  await close();
+  collect();
+  await call('fees_addLine', { member: 9, text: 'Key', amount: '5.00', isImmediate: true });
+  await close('2025-01-02');
+  const { arrearsCents, payment } = read('2-0009').document;
+  assert.deepEqual([arrearsCents, payment.offsetCents], [0n, -500n]);
+});

@@ -1,8 +1,5 @@
 // A treasurer's year in a sharing community, in a browser and without a terminal
 // (docs/operators/README.md). The test moves the clock, and plays the DSO and the bank.
-//
-// Each day, each of five homes buys 1 kWh at noon and 1 kWh in the afternoon from the roof of
-// member 1. Member 4 has social prices, member 6 has no meter, and member 7 succeeds member 5.
 import assert from 'node:assert/strict';
 import { after, before } from 'node:test';
 import { unzipSync } from 'fflate';

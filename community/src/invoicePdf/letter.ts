@@ -58,7 +58,8 @@ function drawFacts(sheet: Sheet, document: BillingDocument): number {
 
 function drawTitle(sheet: Sheet, document: BillingDocument): void {
   const { language } = document;
-  const dueCents = computePayableCents(document);
+  // A document that is set off in full can still come with a debt on its cancellation.
+  const dueCents = computePayableCents(document) || (document.payment.total?.cents ?? 0n);
   const { words } = sheet;
   const y = sheet.y + 11;
   const isPreview = document.number === '';
@@ -84,9 +85,9 @@ function drawTitle(sheet: Sheet, document: BillingDocument): void {
 }
 
 /** For a direct debit of several documents, this is the pre-notification. */
-function drawJointPayment(sheet: Sheet, { document, cancellation }: Printable): void {
+function drawJointPayment(sheet: Sheet, document: BillingDocument): void {
   const { language, payment, community } = document;
-  if (payment.total === undefined || cancellation !== undefined) return;
+  if (payment.total === undefined) return;
   const sentence = pdfMessages[language].together({
     means: payment.total.means,
     amount: formatMoney(document, magnitude(payment.total.cents)),
@@ -149,7 +150,7 @@ export function drawLetter(sheet: Sheet, printable: Printable): void {
   drawLines(sheet, document);
   drawTotals(sheet, document);
   drawPayment(sheet, addressToHolder(document));
-  drawJointPayment(sheet, printable);
+  drawJointPayment(sheet, document);
   drawArrears(sheet, document);
   const notes = [...document.remarks, printable.footer].join('\n');
   const notesHeight = sheet.wrap(notes, PAGE.width, SMALL).length * computeLeading(SMALL);

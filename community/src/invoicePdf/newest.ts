@@ -20,10 +20,11 @@ function markCancelled(
   ]);
   const note = words.cancelledBy({ number, date: dayWritten(document.language, date) });
   const reason = document.reason === undefined ? [] : [words.reason({ reason: document.reason })];
+  const { total: _, ...payment } = document.payment;
   return {
     document: {
       ...document,
-      payment: { ...document.payment, means: 'none' },
+      payment: { ...payment, means: 'none' },
       // The letter prints the reason below the title, and the e-invoice has it as a note.
       reason: [...reason, note].join('\n'),
     },

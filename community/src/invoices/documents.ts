@@ -1,7 +1,7 @@
 // Issued documents in the register, with what the ledger holds open of them.
 import { readTaggedJson, writeTaggedJson } from '../../../rpc/src/protocol/taggedJson.js';
 import { parseDay } from '../../../bills/src/sharing/calendar.js';
-import { selectOpenCents } from '../ledger/balances.js';
+import { selectOpenCents, listOpenLedgerItems } from '../ledger/balances.js';
 import { appendDocument, type DocumentPosting } from '../ledger/document.js';
 import { settleAccount } from '../ledger/settle.js';
 import { IS_RELEASED } from './held.js';
@@ -9,6 +9,7 @@ import { announceOffset, announceTotal } from './netting.js';
 import type { Register } from '../register/database.js';
 import type { BillingDocument } from '../../../bills/src/document/model.js';
 import { isNettingOn, readSchedule } from '../register/schedule.js';
+import { largest, least, sumOf } from '../../../core/src/amount.js';
 
 export interface StoredDocument {
   readonly document: BillingDocument;
@@ -49,12 +50,21 @@ export function saveDocuments(register: Register, postings: readonly DocumentPos
   const netted = isNettingOn(register) ? postings.map(({ member }) => member) : [];
   for (const member of new Set(netted)) settleAccount(register, member, { nets: true });
   const { billsByMember } = readSchedule(register);
+  const numbers = new Set(postings.map(({ document }) => document.number));
   const last = new Map(
     postings.map(({ member, document }) => [`${member} ${document.run}`, document]),
   );
   for (const { member, document, cancels } of postings) {
     const isJoined = billsByMember && cancels === undefined;
     let issued = announceOffset(register, member, document);
+    if (isJoined && issued.arrearsCents > 0n) {
+      // A new self-billing note may just have settled them.
+      const earlier = listOpenLedgerItems(register, { member }).filter(
+        ({ item }) => !numbers.has(item),
+      );
+      const leftCents = largest(0n, sumOf(earlier.map(({ openCents }) => openCents)));
+      issued = { ...issued, arrearsCents: least(issued.arrearsCents, leftCents) };
+    }
     if (isJoined && last.get(`${member} ${document.run}`) === document)
       issued = announceTotal(register, member, issued);
     insertDocument(register, member, issued);

@@ -4,7 +4,8 @@ import { type Mandate, openMandates } from '../mandates/mandate.js';
 import type { Member } from '../register/members.js';
 import type { PaymentMeans } from '../../../bills/src/document/model.js';
 import type { Register } from '../register/database.js';
-import { readCommunity } from '../register/community.js';
+import { readCommunity, findToday } from '../register/community.js';
+import { readSchedule } from '../register/schedule.js';
 
 /** `ownAddress`: the community's address is the one that is missing. */
 type AccountHindrance =
@@ -40,6 +41,10 @@ export function findHindrance(
   return undefined;
 }
 
+const REISSUED_WHILE_REMINDED = `SELECT 1 FROM reminders JOIN reminder_items ON reminder = id
+  JOIN ledger_items ON cancels = reminder_items.item
+  WHERE reminders.member = ?1 AND dueDay >= ?2 AND ledger_items.day = ?2`;
+
 /** A debit is announced only if a debit file can take it. */
 export function selectMeans(
   register: Register,
@@ -47,6 +52,9 @@ export function selectMeans(
   amount: { readonly cents: bigint; readonly currency: string },
 ): PaymentMeans {
   if (amount.cents <= 0n) return amount.cents === 0n ? 'none' : 'payout';
+  // The reminder has asked for a transfer, so a debit could come on top of one.
+  const isReminded = register.get(REISSUED_WHILE_REMINDED, member.id, findToday(register));
+  if (isReminded && readSchedule(register).billsByMember) return 'transfer';
   const hindrance = findHindrance(amount, openMandates(register)(member));
   return hindrance === undefined && readCommunity(register).creditorId !== ''
     ? 'debit'

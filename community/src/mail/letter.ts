@@ -37,7 +37,12 @@ function describePayment(
     `${total ? words.total : nameDocument(document)}: ${fillMessage(words[means], values)}`,
   ];
   if (!total && payment.offsetCents)
-    lines.push(words.offset({ amount: formatAmount(document, payment.offsetCents) }));
+    lines.push(
+      words.offset({
+        amount: formatAmount(document, payment.offsetCents),
+        total: formatAmount(document, document.dueCents),
+      }),
+    );
   if (means === 'transfer' && community.holder) lines.push(`${words.holder}: ${community.holder}`);
   if (means === 'transfer' && community.iban !== '') lines.push(`IBAN: ${community.iban}`);
   if (means === 'transfer') lines.push(`${words.reference}: ${payment.reference}`);
@@ -77,6 +82,7 @@ export function composeLetter(
   const isJoined = first.payment.means === 'debit' && readSchedule(register).billsByMember;
   const paragraphs = [
     opening,
+    ...new Set(documents.flatMap(({ reason }) => (reason ? words.reason({ reason }) : []))),
     ...describeDocuments(register, documents),
     ...(arrearsCents > 0n ? [words.arrears({ amount: formatAmount(first, arrearsCents) })] : []),
     ...(arrearsCents > 0n && isJoined ? [words.jointDebit] : []),
