@@ -94,6 +94,8 @@ export const RARE_IMPORT_STEPS: Record<string, Step<SharingBooks>> = {
     const point = held.find(
       (id) => !isGeneration(id) && isHeld(books.model.holds, `${id} ${books.delivered + 1}`),
     );
+    await site.call('data_recognise', { upload });
+    await site.call('data_preview', { uploads: [upload] });
     const mapping = { ...proposal.mapping, columns };
     const reading = { mapping, point, saveProfile: 'Portal', accept: ['jump' as const] };
     const [file] = await site.call('data_import', { uploads: [upload], reading });

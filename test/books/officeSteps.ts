@@ -15,6 +15,8 @@ import { catchUp } from './bank.js';
 import type { Books, Step } from './books.js';
 import { formatDay, SharingModel } from './model.js';
 import { findToday } from './site.js';
+import { describeLastList } from '../../community/src/office/memberLists.js';
+import { listMembers } from '../../community/src/register/members.js';
 
 /** These need more than their parameters' defaults, or one kind of community. */
 const NEEDS_MORE = /^(billing_preview|tariffs_preview)/;
@@ -191,6 +193,12 @@ export const RARE_STEPS: Record<string, Step> = {
     );
     await site.call('members_previewList', { upload });
     await site.call('members_importList', { upload, mayChangePayment: true });
+    const before = listMembers(site.register);
+    const mistaken = site.upload('other.csv', 'number,name\nX99,Stranger\n');
+    await site.call('members_importList', { upload: mistaken });
+    const { importedMs } = describeLastList(site.register) ?? assert.fail();
+    await site.call('members_withdrawList', { importedMs });
+    assert.deepEqual(listMembers(site.register), before);
   },
   async report(books) {
     const { site } = books;
