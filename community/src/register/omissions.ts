@@ -3,7 +3,8 @@ import { type Explanation, explain } from '../../../messages/src/explanation.js'
 import type { Row } from '../../../formats/src/table/table.js';
 import { type ListColumn, nameColumn } from './listColumns.js';
 
-type Column = Pick<ListColumn, 'index' | 'title' | 'label'>;
+type Column = Pick<ListColumn, 'index' | 'title' | 'label'> &
+  Partial<Pick<ListColumn<string>, 'field' | 'isDecided'>>;
 
 /** These names are part of the JSON of `members import`. */
 export type OmissionReason =
