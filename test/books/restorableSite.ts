@@ -81,7 +81,11 @@ export class RestorableSite extends Site {
     const isNoted = NOTED.includes(name) && !this.isReplaying;
     if (isNoted) this.entered = this.notes.push({ name, given: given as object });
     try {
-      return await super.call(name, given, member);
+      const result = await super.call(name, given, member);
+      const isEmpty =
+        name === 'billing_reissue' && (result as { rows: readonly unknown[] }).rows.length === 0;
+      if (isNoted && isEmpty && this.notes.pop()) this.entered = this.notes.length;
+      return result;
     } catch (error) {
       if (isNoted && this.notes.pop()) this.entered = this.notes.length;
       throw error;

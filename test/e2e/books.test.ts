@@ -42,3 +42,6 @@ const FOUND_AFTER_RESTORES = {
 };
 for (const [seed, title] of Object.entries(FOUND_AFTER_RESTORES))
   test(title, () => play('--restores', '--from', seed, '--seeds', '1', '--by-member', 'off'));
+
+test('a lost order that also lists a known invoice is not booked on that invoice', () =>
+  play('--restores', '--from', '770200', '--seeds', '1', '--by-member', 'on'));

@@ -140,7 +140,7 @@ async function dropBadFiles({ page, look }: Visit): Promise<void> {
     await open(page, hash);
     const file = { name, mimeType: 'text/plain', buffer: Buffer.from(NONSENSE) };
     await page.locator('[type=file]').first().setInputFiles(file);
-    await page.locator('[role=alert], .outcomes li').first().waitFor();
+    await page.locator('[role=alert], .outcomes li, dialog').first().waitFor();
     await look(`a bad file in ${hash}`);
   }
   await open(page, 'access');

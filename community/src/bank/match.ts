@@ -30,6 +30,7 @@ import { listNumberedItems, listReferencedItems } from './quotedItems.js';
 import { reviewTransit } from './transit.js';
 import { isProved } from './twins.js';
 import { findDocument } from '../invoices/documents.js';
+import { findReferences } from '../../../formats/src/bank/reference.js';
 
 /** The accounts of a prepaid market's homes, as printed, by their top-up references. */
 export type Homes = ReadonlyMap<string, string>;
@@ -91,6 +92,13 @@ function explainBatch(register: Register, entry: Entry, batch: number): EntryRea
 function listItems(register: Register, entry: Entry, isTopup: boolean): Item[] {
   const referenced = listReferencedItems(register, entry);
   if (referenced.length > 0 || isTopup) return referenced;
+  // An order of a lost document may also list older ones, which must not get all its money.
+  if (
+    findReferences(entry.text).length > 0 &&
+    namesLostDocument(register, entry) &&
+    !findItemOfId(register, entry)
+  )
+    return [];
   const ofId = entry.isReturn ? findItemOfId(register, entry) : undefined;
   return ofId === undefined ? listNumberedItems(register, entry) : [ofId];
 }
