@@ -65,6 +65,8 @@ export class UnattendedMarket {
         stateLayout: 'sheets',
       },
       {
+        // A home's first bid depends on its key.
+        isRepeatable: true,
         names: homes.map((_, i) => `home-${i + 1}`),
         green: (i) => homes[i]?.roofKw !== 0,
         retail: '0.30',
