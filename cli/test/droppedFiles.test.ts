@@ -18,8 +18,9 @@ import { listPoints } from '../../community/src/register/points.js';
 import { listSources } from '../../community/src/register/sources.js';
 import { findSourceFault } from '../../community/src/sharing/auditSources.js';
 import { locateProfiles } from '../../formats/src/table/profiles.js';
-import { createCommunity } from './importCommunity.js';
+import { createCommunity, formatExport } from './importCommunity.js';
 import { searchFiles } from './registerFolder.js';
+import { writeSchedule } from '../../community/src/register/schedule.js';
 
 const [A, B] = ['AT0099990000000000000000000000001', 'AT0099990000000000000000000000002'];
 
@@ -109,6 +110,16 @@ test('a guess is stored only if it is accepted for that file, and then passes th
     listSources(register).map((one) => findSourceFault(register, one)),
     [undefined],
   );
+});
+
+test('a script of release 0.8.0 meets no new question until its community asks for them', (t) => {
+  const { register, importText, sumWh } = createCommunity(t);
+  const text = formatExport('Von;Verbrauch (kWh);Garage kWh', '0,5;0,25');
+  const options = { point: 'P1', columns: new Map([['load', 'Verbrauch (kWh)'] as const]) };
+  assert.equal(importText(text, options).questioned[0]?.questions[0]?.kind, 'column');
+  writeSchedule(register, { asksWhenUnsure: false });
+  assert.deepEqual(importText(text, options).questioned, []);
+  assert.deepEqual([sumWh('P1'), sumWh('P1', 'generation')], [2000, 0]);
 });
 
 test('MSCONS codes may end in *255, and an import that left them out passes the audit', (t) => {

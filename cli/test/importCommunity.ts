@@ -59,7 +59,7 @@ export function createCommunity(
 ) {
   const folder = createRegisterFolder(t, () => nowMs);
   const { register, write } = folder;
-  writeSchedule(register, { asksBeforeImport: isAsking });
+  writeSchedule(register, { asksBeforeImport: isAsking, asksWhenUnsure: isAsking });
   for (const [i, id] of points.entries()) {
     const member = addMember(register, { name: `Member ${i + 1}` }).id;
     for (const direction of ['consumption', 'generation'] as const)

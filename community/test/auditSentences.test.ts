@@ -43,7 +43,6 @@ const VARIANTS: Record<string, object[]> = {
   ],
   bank_import: [{}, { isOwnAccount: true }],
   bank_withdraw: [{ id: 1 }],
-  bank_setQuestions: [{ isOn: true }],
   bank_gap_accept: [{ statement: 1, isAccepted: true }],
   bank_split: [{ entry: 1 }],
   bank_order_mark: [{ endToEndId: '2026-1.1', isReturned: false }],

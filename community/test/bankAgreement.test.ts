@@ -440,7 +440,7 @@ for (const { seed, count } of listRuns(24))
       const again = files.filter(() => random.chance(0.3));
       const { register } = books;
       const label = `run ${run}`;
-      register.transact(() => writeSchedule(register, { asksBeforeBooking: run % 2 === 0 }));
+      register.transact(() => writeSchedule(register, { asksWhenUnsure: run % 2 === 0 }));
       const [queue, imported] = [random.shuffle([...files, ...again]), new Map<number, string>()];
       for (const file of queue) {
         books.books.readFile(file, {});

@@ -14,10 +14,10 @@ import { readBalance } from '../src/ledger/balances.js';
 import { writeSchedule } from '../src/register/schedule.js';
 import { BankAccount, createIban } from './bankAccount.js';
 
-function openBooks(t: TestContext, asksBeforeBooking: boolean) {
+function openBooks(t: TestContext, asksWhenUnsure: boolean) {
   const books = new BankAccount(t);
   const { register, homes } = books;
-  register.transact(() => writeSchedule(register, { asksBeforeBooking }));
+  register.transact(() => writeSchedule(register, { asksWhenUnsure }));
   return {
     books,
     register,

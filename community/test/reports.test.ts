@@ -37,6 +37,8 @@ import { createDay, MARKUP, startCommunity } from './billedCommunity.js';
 import { MockBank } from './mockBank.js';
 import { COMMUNITY } from './printables.js';
 import { PrepaidSite } from './prepaidSite.js';
+import { openClient } from '../../operator/src/connection/client.js';
+import { reservePort } from '../../operator/src/connection/tcpPorts.js';
 
 const YEAR = { from: '2025-01-01', to: '2025-12-31' };
 const KWH = 1_000_000;
@@ -289,7 +291,7 @@ test('every report and export names a missing bank statement, until it is read',
   assert.match(await print('reports_annual'), gap);
   assert.doesNotMatch(await exportJournal(), gap);
 
-  writeSchedule(register, { asksBeforeReport: true });
+  writeSchedule(register, { asksWhenUnsure: true });
   await assert.rejects(print('reports_annual'), { code: 'NOT_READY' });
   const { caveats } = await reportsRoutes.reports_get.run(office as never, wish);
   for (const text of [await print('reports_annual', true), await exportJournal(), caveats.join()])
@@ -306,6 +308,17 @@ test('every report and export names a missing bank statement, until it is read',
   const today = findToday(register);
   const { balanceDate } = createReport(register, { ...march, lastDay: today + 9, by: 'booking' });
   assert.equal(parseDay(balanceDate), today);
+});
+
+test('the figures of a report need no node, and say what was not checked without one', async (t) => {
+  const { register } = (await startBilled(t)).office;
+  const office = {
+    register,
+    client: openClient({ rpc: `http://127.0.0.1:${await reservePort()}` }),
+  };
+  const wish = { ...YEAR, by: 'delivery', language: 'en' } as const;
+  const { caveats } = await reportsRoutes.reports_get.run(office as never, wish);
+  assert.match(caveats.join(), /did not answer/);
 });
 
 test('the exported member list is imported again without a change or a loss', async (t) => {

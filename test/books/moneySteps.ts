@@ -306,7 +306,7 @@ export const RARE_MONEY_STEPS: Record<string, Step> = {
   },
   async withdrawStatement(books, random) {
     const { site } = books;
-    await site.call('bank_setQuestions', { isOn: random.chance(0.7) });
+    await site.call('billing_setSchedule', { asksWhenUnsure: random.chance(0.7) });
     await BANK_STEPS.transfer?.(books, random);
     for (const earlier of books.unread) await readStatement(books, earlier);
     const lastId = (await site.call('bank_imports', {})).imports[0]?.id ?? 0;

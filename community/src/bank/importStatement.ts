@@ -240,7 +240,7 @@ export function importStatement(register: Register, options: ImportOptions): Imp
   if (table !== undefined && isProposed(table)) {
     if (isOpeningHeader(table.header) && namesMembers(table.header))
       throw createFileError(table, explain('errors.bankFile.openings'));
-    if (table.source === 'guess' || readSchedule(register).asksBeforeBooking)
+    if (table.source === 'guess' || readSchedule(register).asksWhenUnsure)
       throw createFileError(table, explain('errors.bankFile.unconfirmed'));
   }
   const contents = readBankFile(register, opened, options.currency);

@@ -277,7 +277,7 @@ export function mergeReports(
   if (isRecord(first)) merger.mergeRecords(first.bankAccount);
   merger.mergePairs(BY_ID, isRecord(first));
   merger.mergeGroups(false);
-  const asks = readSchedule(register).asksBeforeBooking;
+  const asks = readSchedule(register).asksWhenUnsure;
   const isSame: Test<Report> = (a, b) => fitsDay(a, b) && mayBeOne(a, b) && isSupported(a, b, asks);
   merger.mergePairs({ isSame, takesFirst: !asks }, isRecord(first));
   merger.mergeGroups(true);

@@ -18,6 +18,7 @@ import type { Caveat } from '../reports/caveats.js';
 import type { Days } from '../reports/energyStore.js';
 import { listPendingCorrections } from '../sharing/completeness.js';
 import { listUnexplainedSeals } from '../sharing/lostSeals.js';
+import { ProtocolError } from '../../../core/src/errors.js';
 
 const formatDays = ({ firstDay, lastDay }: Days): Record<'from' | 'to', string> => ({
   from: formatDay(firstDay),
@@ -83,8 +84,13 @@ export async function listCaveats(office: Office, days: Days): Promise<Caveat[]>
     ...inspectBank(register, span),
     ...inspectBilling(register, span),
   ]);
-  if (areFilesHeld(register) || (await listUnexplainedSeals(office)).length > 0)
-    caveats.push({ kind: 'restored' });
-  if (await needsReconciling(office)) caveats.push({ kind: 'points', members: [] });
+  try {
+    if (areFilesHeld(register) || (await listUnexplainedSeals(office)).length > 0)
+      caveats.push({ kind: 'restored' });
+    if (await needsReconciling(office)) caveats.push({ kind: 'points', members: [] });
+  } catch (error) {
+    if (!(error instanceof ProtocolError) || error.code !== 'RPC_UNREACHABLE') throw error;
+    caveats.push({ kind: 'nodeSilent', members: [] });
+  }
   return caveats;
 }

@@ -28,7 +28,6 @@ const DETAILS: Readonly<Record<Exclude<Action, 'unknown'>, RegExp>> = {
   bank_hold_lift: /^$/,
   bank_import: /^(?:(?<account>new) account)?$/,
   bank_withdraw: /^import (?<id>\d+)$/,
-  bank_setQuestions: /^(?<state>on|off)$/,
   bank_gap_accept: /^statement \d+, accepted: (?<state>\w+)$/,
   bank_account_remove: /^account (?<account>\d+)$/,
   bank_split: /^entry (?<entry>\d+)$/,

@@ -17,14 +17,17 @@ import { listSavedProfiles } from './savedProfiles.js';
 import { readSettings } from './settings.js';
 import { listSources, parseReading, type Source } from './sources.js';
 import { listDeliveries, readQuality, readSlotNumber, SLOT_BYTES } from './values.js';
+import { readSchedule } from './schedule.js';
 
-export const listDoubts = ({ reading }: IntervalFile): Finding[] =>
-  (reading?.doubts ?? []).map(({ topic, why, options, isGrave }) => ({
+export function listDoubts(register: Register, { reading }: IntervalFile): Finding[] {
+  const { asksWhenUnsure } = readSchedule(register);
+  return (reading?.doubts ?? []).map(({ topic, why, options, isGrave, isStrict }) => ({
     kind: topic,
     why,
     options: [...options, '--yes'],
-    asks: isGrave ? 'always' : 'bySetting',
+    asks: isStrict && !asksWhenUnsure ? 'never' : isGrave ? 'always' : 'bySetting',
   }));
+}
 
 export function formatTime(register: Register, ms: number): string {
   const clock = new Date(readClock(readSettings(register).zone, ms));

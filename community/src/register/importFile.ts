@@ -283,7 +283,7 @@ function listFindings(
   const { contested, sharesPoint } = options;
   const { file, known, own, changed, kept, replaces } = plan;
   const findings = [
-    ...listDoubts(file),
+    ...listDoubts(register, file),
     ...listPointFindings(register, file, { contested, ...plan }),
   ];
   // A known file that changes nothing raises no question.

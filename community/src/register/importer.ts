@@ -35,6 +35,7 @@ import {
   type Source,
   sweepSourceFiles,
 } from './sources.js';
+import { readSchedule } from './schedule.js';
 
 export interface ImportOptions extends DataOptions, ImportAnswers {
   /** Also keeps values of points and days that no member holds. */
@@ -187,7 +188,10 @@ export class Importer {
     // An answer that is given in advance for a whole folder must not let a guess into the register.
     const { accept, unit, columns, dates, registers } = given;
     const isAnswered = accept?.some(isDoubt) || (unit ?? columns ?? dates ?? registers);
-    const mayGuess = shouldAsk(this.#register, given) && (isNamed || !isAnswered);
+    const mayGuess =
+      readSchedule(this.#register).asksWhenUnsure &&
+      shouldAsk(this.#register, given) &&
+      (isNamed || !isAnswered);
     const options = this.#completeOptions<ImportOptions>({
       ...given,
       guesses: mayGuess ? 'all' : undefined,

@@ -18,10 +18,8 @@ export interface Schedule {
   readonly asksBeforeClose: boolean;
   /** Whether an import stops at a guess or an implausible value. `setup` sets it. */
   readonly asksBeforeImport: boolean;
-  /** A bank's table needs a profile or a confirmed mapping, and no repeat is guessed. */
-  readonly asksBeforeBooking: boolean;
-  /** Whether a report stops at a missing statement, and a journal has caveats. `setup` sets it. */
-  readonly asksBeforeReport: boolean;
+  /** Whether imports and reports stop where release 0.8.0 went on (docs/operators/upgrade.md). */
+  readonly asksWhenUnsure: boolean;
   /** Whether `members erase` waits for corrections and the refund period. `setup` sets it. */
   readonly delaysErasure: boolean;
   /** Whether a close waits up to a day for the households' confirmation. `setup` sets it. */
@@ -40,8 +38,7 @@ const DEFAULTS: Schedule = {
   billsByMember: false,
   asksBeforeClose: false,
   asksBeforeImport: false,
-  asksBeforeBooking: false,
-  asksBeforeReport: false,
+  asksWhenUnsure: false,
   delaysErasure: false,
   awaitsConfirmation: false,
   awaitsRecoveryCopy: false,

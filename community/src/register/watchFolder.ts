@@ -72,8 +72,13 @@ export class FolderWatcher {
       one.firstDay,
       one.lastDay,
     ]);
-    const { asksBeforeImport } = readSchedule(register);
-    const answers = [listSavedProfiles(register), listSpreadFormats(register), asksBeforeImport];
+    const { asksBeforeImport, asksWhenUnsure } = readSchedule(register);
+    const answers = [
+      listSavedProfiles(register),
+      listSpreadFormats(register),
+      asksBeforeImport,
+      asksWhenUnsure,
+    ];
     for (const path of [...this.#withUnknown.release(points), ...this.#refused.release(answers)])
       this.#imported.delete(path);
     const stamps = stampFiles(this.#folder);

@@ -229,8 +229,7 @@ export async function createCommunity(given: NewCommunity): Promise<CreatedCommu
         writeSchedule(register, {
           asksBeforeClose: true,
           asksBeforeImport: true,
-          asksBeforeBooking: true,
-          asksBeforeReport: true,
+          asksWhenUnsure: true,
           delaysErasure: true,
           awaitsConfirmation: true,
           awaitsRecoveryCopy: true,

@@ -23,6 +23,8 @@ export interface Doubt {
   readonly positions: readonly number[];
   /** Release 0.7.0 refused or probably misread such a file, so asking breaks no script. */
   readonly isGrave: boolean;
+  /** Release 0.8.0 imported such a file without asking, and may have read it correctly. */
+  readonly isStrict?: boolean;
 }
 
 export interface ReadTable {
@@ -238,7 +240,9 @@ export function doubtCounters({ plan, homes }: MappedTable): Doubt[] {
   });
   if (home === undefined) return [];
   const why = explain('errors.portal.doubtCounter', { home: home.name });
-  return [{ topic: 'unit', why, options: ['--registers'], positions: [], isGrave: false }];
+  return [
+    { topic: 'unit', why, options: ['--registers'], positions: [], isGrave: false, isStrict: true },
+  ];
 }
 
 /** A title may contradict the OBIS code above it. */
@@ -247,7 +251,7 @@ export function doubtCodes({ plan }: MappedTable): Doubt[] {
   const coded = only?.holds && second === undefined ? findCodeAbove(plan, only.index) : undefined;
   const isFixed = plan.indexes('label').length === 0 && only?.holds !== 'net';
   if (!only || !coded || !isFixed || ROLES[coded] === only.holds) return [];
-  return doubtDirection(plan, [only.index], true);
+  return doubtDirection(plan, [only.index], true).map((doubt) => ({ ...doubt, isStrict: true }));
 }
 
 /** What even a profile may leave open. */
@@ -311,7 +315,11 @@ export function listProposalDoubts(
     ...doubtLengths(read),
     ...doubtCounters(read),
     ...(isSaid ? [] : doubtPower(read)),
-    ...doubtColumns(plan, plan.indexes('ignored'), options),
+    ...doubtColumns(plan, plan.indexes('ignored'), options).map((doubt) => ({
+      ...doubt,
+      isStrict:
+        isSaid || doubt.positions.every((at) => readName(plan.header.cells[at - 1] ?? '').role),
+    })),
     ...(isSaid ? [] : doubtCodes(read)),
   ];
 }

@@ -88,16 +88,15 @@ function doubtStatedUnit(plan: Plan): Doubt[] {
 function doubtStatedDirection(read: MappedTable, options: DataOptions): Doubt[] {
   const { plan, homes } = read;
   const coded = doubtCodes(read);
-  if (coded.length > 0) return coded;
   const { energies, mapping, indexes } = plan;
   const [only, second] = energies;
   const isFixed = mapping.from?.label === undefined && indexes('label').length === 0;
-  if (only === undefined || second !== undefined || !isFixed || only.holds === 'net') return [];
+  if (only === undefined || second !== undefined || !isFixed || only.holds === 'net') return coded;
   const kind = findMentionedDirection(plan, mapping.direction ? '' : only.title);
-  if (mapping.direction === 'point' && kind === 'load') return [];
+  if (mapping.direction === 'point' && kind === 'load') return coded;
   const stated = kind === undefined ? findHeldDirection(homes, options) : ROLES[kind];
   return stated === undefined || stated === only.holds
-    ? []
+    ? coded
     : doubtDirection(plan, [only.index], true);
 }
 

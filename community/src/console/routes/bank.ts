@@ -99,7 +99,7 @@ export const bankRoutes = {
       hasCaveats: z
         .boolean()
         .optional()
-        .describe('Ends with rows that say what the books lack; default: `asksBeforeReport`.'),
+        .describe('Ends with rows that say what the books lack; default: `asksWhenUnsure`.'),
       language: z.enum(LANGUAGES),
     }),
     describe: ({ from, to }) => `${from} to ${to}`,
@@ -110,7 +110,7 @@ export const bankRoutes = {
       const { currency } = (await client.call('chain_parameters', {})).money;
       const span = { firstDay: parseDay(options.from), lastDay: parseDay(options.to) };
       const caveats =
-        (hasCaveats ?? readSchedule(register).asksBeforeReport)
+        (hasCaveats ?? readSchedule(register).asksWhenUnsure)
           ? formatCaveats(await listCaveats(office, span), options.language)
           : [];
       const rows = createJournal(register, { ...options, currency, caveats });

@@ -13,7 +13,6 @@ import { markIssuedTopups, readChainFacts } from '../../bank/prepaid.js';
 import { listUnmatched, searchTargets } from '../../bank/suggestions.js';
 import { previewFile } from '../../bank/previewFile.js';
 import { withdrawImport } from '../../bank/withdrawImport.js';
-import { readSchedule, writeSchedule } from '../../register/schedule.js';
 import { readUpload } from '../../register/uploads.js';
 import { defineAction, defineQuery } from '../route.js';
 import { uploadId } from './fields.js';
@@ -85,10 +84,7 @@ export const bankStatementRoutes = {
     summary: 'Lists the imported files, newest first.',
     scope: 'bank',
     params: noParams,
-    run: ({ register }) => ({
-      imports: listImports(register),
-      asksBeforeBooking: readSchedule(register).asksBeforeBooking,
-    }),
+    run: ({ register }) => ({ imports: listImports(register) }),
   }),
   bank_previewWithdrawal: defineQuery({
     summary: 'Says what withdrawing an imported file would take back.',
@@ -110,16 +106,6 @@ export const bankStatementRoutes = {
       await markIssuedTopups(office);
       return withdrawImport(office.register, params.id, homes);
     },
-  }),
-  bank_setQuestions: defineAction({
-    summary:
-      'Sets `asksBeforeBooking`: whether unknown tables and doubtful repeats need an answer.',
-    scope: 'bank',
-    params: z.strictObject({ isOn: z.boolean() }),
-    describe: ({ isOn }) => (isOn ? 'on' : 'off'),
-    needsPassword: true,
-    run: ({ register }, { isOn }) =>
-      register.transact(() => writeSchedule(register, { asksBeforeBooking: isOn })),
   }),
   bank_balances: defineQuery({
     summary: "Compares each bank account's balance in the ledger with its last statement.",

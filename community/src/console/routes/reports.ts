@@ -69,7 +69,7 @@ function findRecentDays(register: Register): Days | undefined {
 }
 
 const needsConsent = (register: Register, caveats: readonly Caveat[]): boolean =>
-  readSchedule(register).asksBeforeReport && caveats.some(isDiscrepancy);
+  readSchedule(register).asksWhenUnsure && caveats.some(isDiscrepancy);
 
 /** Throws NOT_READY. */
 async function openPrinting(

@@ -27,7 +27,6 @@ const changes = z.strictObject({
     .optional()
     .describe('Of the first run; empty for the first day with values.'),
   numberPattern: z.string().max(40).trim().toUpperCase().optional(),
-  asksBeforeReport: z.boolean().optional(),
   nextCount: z
     .int()
     .min(1)
@@ -39,16 +38,18 @@ const changes = z.strictObject({
     .optional()
     .describe('One invoice and one bank transaction for each member. It turns netting on.'),
   asksBeforeImport: z.boolean().optional(),
+  asksWhenUnsure: z.boolean().optional(),
 });
 
 function describeSchedule(register: Register) {
-  const { months, firstDay, numberPattern, asksBeforeImport, billsByMember } =
+  const { months, firstDay, numberPattern, asksBeforeImport, asksWhenUnsure, billsByMember } =
     readSchedule(register);
   const run = (listDocumentRuns(register).at(-1)?.run ?? 0) + 1;
   return {
     months,
     numberPattern,
     asksBeforeImport,
+    asksWhenUnsure,
     billsByMember,
     firstDay: firstDay === undefined ? '' : formatDay(firstDay),
     hasRuns: run > 1,
@@ -59,13 +60,12 @@ function describeSchedule(register: Register) {
 /** Throws USAGE, CONFLICT. */
 function saveSchedule(register: Register, given: z.output<typeof changes>): void {
   const { months, firstDay, numberPattern = readSchedule(register).numberPattern } = given;
-  const { asksBeforeImport, billsByMember } = given;
+  const { asksBeforeImport, asksWhenUnsure, billsByMember } = given;
   register.transact(() => {
     if (asksBeforeImport !== undefined) writeSchedule(register, { asksBeforeImport });
     if (billsByMember !== undefined) setBillingByMember(register, billsByMember);
     if (months !== undefined) writeSchedule(register, { months });
-    const { asksBeforeReport } = given;
-    if (asksBeforeReport !== undefined) writeSchedule(register, { asksBeforeReport });
+    if (asksWhenUnsure !== undefined) writeSchedule(register, { asksWhenUnsure });
     setNumberPattern(register, numberPattern, given.nextCount);
     if (firstDay === undefined) return;
     if (listDocumentRuns(register).length > 0)

@@ -3,12 +3,11 @@ import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import { consolePart } from '../../../../../messages/generated/console.js';
 import { selectWords } from '../../../show/language.js';
-import { Editable } from '../../kit/access.js';
 import { call, type ResultOf } from '../../kit/api.js';
 import { type Column, Table } from '../../kit/controls.js';
 import { formatCents, formatSpan, formatTime } from '../../kit/format.js';
 import { FormSheet } from '../../kit/formSheet.js';
-import { useAction, useQuery } from '../../kit/hooks.js';
+import { useQuery } from '../../kit/hooks.js';
 import { Notice } from '../../kit/notice.js';
 import { withdrawals } from './statement.js';
 
@@ -47,10 +46,9 @@ function WithdrawSheet({ row, onClose }: { row: Row; onClose: () => void }): JSX
 
 export function Imports(): JSX.Element {
   const query = useQuery('bank_imports', {});
-  const action = useAction();
   const [chosen, choose] = useState<Row>();
   if (query.data === undefined) return <Notice of={query} />;
-  const [{ imports, asksBeforeBooking }, w] = [query.data, words()];
+  const [{ imports }, w] = [query.data, words()];
   const renderFile = (row: Row): JSX.Element => (
     <span class="bank-file">
       {nameImport(row)}
@@ -74,7 +72,6 @@ export function Imports(): JSX.Element {
     { title: w.imported, render: ({ importedMs }) => formatTime(importedMs), isMinor: true },
     { title: w.mistake, render: offerWithdrawal, isNumber: true },
   ];
-  const turnOn = (): void => void action.run(() => call('bank_setQuestions', { isOn: true }));
   return (
     <>
       <Table
@@ -84,15 +81,6 @@ export function Imports(): JSX.Element {
         findKey={({ id }) => id}
         empty={w.empty}
       />
-      {!asksBeforeBooking && (
-        <Editable>
-          <p class="bank-hint">{w.guesses}</p>
-          <button type="button" class="soft" onClick={turnOn}>
-            {w.ask}
-          </button>
-        </Editable>
-      )}
-      <Notice of={action} />
       {chosen && <WithdrawSheet row={chosen} onClose={() => choose(undefined)} />}
     </>
   );

@@ -10,6 +10,7 @@ import { SaveForm } from './saveForm.js';
 import { words } from './words.js';
 
 const PERIODS = { month: 1, quarter: 3, halfYear: 6, year: 12 } as const;
+const SWITCHES = ['billsByMember', 'asksBeforeImport', 'asksWhenUnsure'] as const;
 type Period = keyof typeof PERIODS;
 
 export function Schedule(): JSX.Element | null {
@@ -17,23 +18,16 @@ export function Schedule(): JSX.Element | null {
   if (data === undefined) return null;
   const text = words().schedule;
   const isSharing = session.value?.isSharing === true;
-  const save = ({
-    period,
-    firstDay,
-    numberPattern,
-    nextCount,
-    asks,
-    byMember,
-  }: Values): Promise<void> => {
-    const asksBeforeImport = asks !== undefined;
-    const billsByMember = byMember !== undefined;
+  const switches = SWITCHES.filter((name) => isSharing || name !== 'asksBeforeImport');
+  const save = (values: Values): Promise<void> => {
+    const { period, firstDay, numberPattern, nextCount } = values;
+    const changed = switches.filter((name) => (values[name] !== undefined) !== data[name]);
     const months = PERIODS[period as Period];
     return call('billing_setSchedule', {
       ...(months !== data.months && { months }),
       ...(firstDay !== undefined && firstDay !== data.firstDay && { firstDay }),
       ...(numberPattern !== data.numberPattern && { numberPattern }),
-      ...(isSharing && asksBeforeImport !== data.asksBeforeImport && { asksBeforeImport }),
-      ...(billsByMember !== data.billsByMember && { billsByMember }),
+      ...Object.fromEntries(changed.map((name) => [name, !data[name]])),
       ...(nextCount && { nextCount: Number(nextCount) }),
     });
   };
@@ -61,16 +55,12 @@ export function Schedule(): JSX.Element | null {
         <Field label={text.nextCount} hint={text.nextCountHint}>
           <input key={data.nextNumber} name="nextCount" type="number" min={1} />
         </Field>
-        <label class="switch field">
-          <input type="checkbox" name="byMember" defaultChecked={data.billsByMember} />
-          {text.billsByMember}
-        </label>
-        {isSharing && (
-          <label class="switch field">
-            <input type="checkbox" name="asks" defaultChecked={data.asksBeforeImport} />
-            {text.asksBeforeImport}
+        {switches.map((name) => (
+          <label key={name} class="switch field">
+            <input type="checkbox" name={name} defaultChecked={data[name]} />
+            {text[name]}
           </label>
-        )}
+        ))}
       </SaveForm>
     </Section>
   );
