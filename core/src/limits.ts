@@ -280,8 +280,10 @@ export const MAX_EXPERIMENT_BYTES = 1 * MIB;
 export const MAX_EXPERIMENT_RUNS = 100;
 /** Homes times days in one run of an experiment; all their bills are held in memory. */
 export const MAX_EXPERIMENT_HOME_DAYS = 10_000;
-/** Capacity of a member's grid connection, kW; a larger value in a file is treated as a mistake. */
+/** Capacity of a home's grid connection, kW; more in a table is refused, or an import asks. */
 export const MAX_CONNECTION_KW = 1000;
+/** Power of a plant or factory in an imported table whose unit is stated or confirmed, kW. */
+export const MAX_PLANT_KW = 100_000;
 /** Configurations that one `sim network` run simulates. */
 export const SIZING_MAX_SETTINGS = 256;
 /**

@@ -118,6 +118,9 @@ for (const [what, text, totals, doubts] of [
     'a consumption 24',
     '',
   ],
+  ['large powers', createDay('Zeit;Leistung', '50000'), 'a consumption 1200', 'unit,direction'],
+  ['megawatts', createDay('time;load (MW)', '0.5'), 'MW consumption 12000', 'unit'],
+  ['a unit inside a title', createDay('time;Wh load', '500'), 'a consumption 12', 'unit'],
   ['large numbers', createDay('time;load', '50000'), 'a consumption 1200', 'unit'],
   [
     'a running total',
@@ -190,4 +193,14 @@ test('a guess takes a unit that stands alone above its column, and never replace
     listHours(`;;${unit};\nbis;bis;Wert;Status`, (h) => `${DAY};${pad(h + 1)}:00;${value};W`);
   assert.deepEqual(read(create('W', 500)), ['a consumption 12', 'direction']);
   assert.throws(() => read(create('kW', 2000)), { code: 'FILE_FORMAT' });
+});
+
+test('the notes name a missing reading, and call no column ignored that is used', () => {
+  const listNotes = (text: string, registers: boolean): string =>
+    JSON.stringify(readIntervalBytes('a.csv', Buffer.from(text), { ...ZONE, registers }).notes);
+  const readings = listHours('time;load kWh', (h) => `${DAY} ${h}:00;${500 + h}`);
+  assert.doesNotMatch(listNotes(readings, true), /missingReadings/);
+  for (const lost of ['505', `${DAY} 5:00;505\n`])
+    assert.match(listNotes(readings.replace(lost, ''), true), /missingReadings.*"line":6/);
+  assert.doesNotMatch(listNotes(createDay('time;load kWh;Status', '1;W'), false), /Ignored/);
 });

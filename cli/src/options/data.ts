@@ -42,7 +42,7 @@ export const addDataOptions = (command: Command, profile = createProfileOption()
     )
     .option(
       '--unit <unit>',
-      'unit of the numbers: kWh, Wh, MWh, kW, W (default: from the column name, or kWh)',
+      'unit of the numbers: kWh, Wh, MWh, kW, W, MW (default: from the column name, or kWh)',
       unitOption,
     )
     .option(

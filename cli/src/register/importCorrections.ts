@@ -18,7 +18,7 @@ export const CORRECTIONS_HELP = [
   'Type yes to import the file as shown, skip to leave it out, or a correction:',
   '  3 generation    what column 3 (or 3-98) holds: consumption, generation, net, time, date,',
   '                  end, point, home, label, unit, quality or ignored',
-  '  unit Wh         kWh, Wh, MWh, kW or W       registers yes   the numbers are meter readings',
+  '  unit Wh         kWh, Wh, MWh, kW, W or MW   registers yes   the numbers are meter readings',
   '  stamps end      or start                    dates mdy       or dmy',
   '  offset +00:00   of all times, or local      point NUMBER    whose file it is',
   '  header 4        the line of the titles      sheet NAME',

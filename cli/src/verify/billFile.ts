@@ -54,7 +54,7 @@ export function compareFile(
   options: DataOptions,
 ): Comparison {
   const timezone = options.timezone ?? books.run.zone;
-  const files = [...readIntervalFiles([path], { ...options, timezone })];
+  const files = [...readIntervalFiles([path], { ...options, timezone, allowsPlants: true })];
   const series = compareBill(
     books,
     files.flatMap((file) => file.series),

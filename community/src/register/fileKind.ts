@@ -42,7 +42,8 @@ function recogniseTables(tables: readonly Table[]): FileKind | undefined {
   const hasDays = guessTimes(samples).length > 0;
   const isTimed = samples.some(({ role }) => role === 'time' || role === 'end');
   const others = headed.header.cells.filter((title) => !PRICE.test(title));
-  if (isTimed && others.some(suggestUnit)) return 'meters';
+  // Price files list a country's generation in MW.
+  if (isTimed && others.map(suggestUnit).some((unit) => unit && unit !== 'MW')) return 'meters';
   const rows = tables.flatMap(({ head }) => head.map(({ cells }) => cells));
   if (rows.some((cells) => [AMOUNT, BOOKING].every((words) => words.test(cells.join()))))
     return 'bank';

@@ -360,7 +360,8 @@ export function importFile(
       kept.values(),
       known?.id ?? NEW_SOURCE,
     );
-    const implausible = listImplausible({ register, calendar, source: known?.id }, plan.changed);
+    const checking = { register, calendar, source: known?.id, isTable: file.reading !== undefined };
+    const implausible = listImplausible(checking, plan.changed);
     const { questions, notes } = sortFindings(
       [...listFindings(register, plan, { contested, ...options }), ...implausible],
       { isAsking: shouldAsk(register, options), accept },

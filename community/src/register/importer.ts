@@ -175,6 +175,7 @@ export class Importer {
       ...options,
       profiles,
       findDirection,
+      allowsPlants: readSchedule(this.#register).asksWhenUnsure,
       timezone: options.timezone ?? this.#settings.zone,
     };
   }

@@ -1,6 +1,7 @@
 // Compares a file's values with each point's past and with the course of the sun. The past is read
 // only for a series that is suspect, so the usual file costs one short query for each series.
 import { printMinimal } from '../../../core/src/decimal.js';
+import { MAX_CONNECTION_KW } from '../../../core/src/limits.js';
 import { HOUR_MS } from '../../../core/src/time.js';
 import { formatDay } from '../../../bills/src/sharing/calendar.js';
 import { explain } from '../../../messages/src/explanation.js';
@@ -43,6 +44,8 @@ interface Checking {
   readonly calendar: Calendar;
   /** An earlier reading of the same file is no part of the past. */
   readonly source: number | undefined;
+  /** The unit of a table is less certain than that of a DSO's format. */
+  readonly isTable: boolean;
 }
 
 export interface PointFinding extends Finding {
@@ -116,6 +119,19 @@ function findJump(checking: Checking, series: Series): PointFinding | undefined 
   return { kind: 'jump', point: series.id, asks: 'bySetting', why, options: ['--yes'] };
 }
 
+/** A table with more than a home's power is asked about, until the point has such a past. */
+function findPlant(checking: Checking, series: Series): PointFinding | undefined {
+  const peaks = checking.isTable ? series.days.map(findPeak) : [];
+  const peak = peaks.reduce((most, one) => Math.max(most, one), 0);
+  const kW = Math.round(peak / convertWatts(checking.calendar, 1000));
+  const isAlike = (day: DayData): boolean => findPeak(day) * STEP_FACTOR > peak;
+  if (kW <= MAX_CONNECTION_KW || readPast(checking, series, JUMP_DAYS).some(isAlike))
+    return undefined;
+  const day = formatDay(series.days[peaks.indexOf(peak)]?.day ?? 0);
+  const why = explain('errors.meterImport.plant', { point: series.id, kW, day });
+  return { kind: 'jump', point: series.id, asks: 'always', why, options: ['--yes'] };
+}
+
 const STRAY_DAYS = 300;
 const MAX_STRAY_VALUES = 4;
 
@@ -181,7 +197,9 @@ export function listImplausible(
     if (!all.get(key)?.days.push(delivery)) all.set(key, { id, direction, days: [delivery] });
   }
   return [...all.values()].flatMap((series) =>
-    [findJump, findStrayDay, findNightGeneration].flatMap((find) => find(checking, series) ?? []),
+    [findPlant, findJump, findStrayDay, findNightGeneration].flatMap(
+      (find) => find(checking, series) ?? [],
+    ),
   );
 }
 

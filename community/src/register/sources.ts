@@ -70,6 +70,7 @@ export function restoreReaderOptions(source: Source): DataOptions {
     return { ...options, asReleased: true };
   return {
     ...options,
+    allowsPlants: true,
     ...(mapping && { mapping }),
     ...(point && { point }),
     ...(sheet && { sheet }),

@@ -2,7 +2,7 @@
 // splits a net load, and refuses with its line what no connection carries.
 import { divHalfAway } from '../../../core/src/amount.js';
 import { printMinimal } from '../../../core/src/decimal.js';
-import { MAX_CONNECTION_KW } from '../../../core/src/limits.js';
+import { MAX_CONNECTION_KW, MAX_PLANT_KW } from '../../../core/src/limits.js';
 import { HOUR_MS, MINUTE_MS } from '../../../core/src/time.js';
 import { explain } from '../../../messages/src/explanation.js';
 import { RAW_DECIMALS } from '../table/quantity.js';
@@ -37,11 +37,14 @@ const STANDBY = KWH / 100n;
 /** So many values that never fall and often rise are the readings of a register. */
 const REGISTER_ROWS = 24;
 const REGISTER_RISES = 8;
+/** So many values of a plant reach a tenth of its peak; fewer are slips. */
+const PLANT_VALUES = 3;
 
 function convert(values: Values, unit: Unit, lengthsMs: readonly number[]): Values {
   if (unit === 'kWh') return values;
   if (unit === 'MWh') return values.map((value) => value && value * 1000n);
   if (unit === 'Wh') return values.map((value) => value && divHalfAway(value, 1000n));
+  if (unit === 'MW') return convert(convert(values, 'MWh', lengthsMs), 'kW', lengthsMs);
   const divisor = unit === 'kW' ? HOUR : 1000n * HOUR;
   return values.map((value, i) => value && divHalfAway(value * BigInt(lengthsMs[i] ?? 0), divisor));
 }
@@ -73,25 +76,29 @@ function isRegister(values: Values): boolean {
   return count >= REGISTER_ROWS && rises >= REGISTER_RISES;
 }
 
-function checkSizes({ rows, home, lines, lengthsMs }: HomeContext, { name, values }: Column): void {
+/** Whether large values are neither slips nor readings, which fall only when a meter is changed. */
+function isLikePlant(values: Values, mayBeReadings: boolean): boolean {
+  const sizes = values.flatMap((value) => (value ? Math.abs(Number(value)) : []));
+  const peak = sizes.reduce((most, size) => Math.max(most, size), 0);
+  const rises = sizes.filter((size, i) => size > (sizes[i - 1] ?? size)).length;
+  const falls = sizes.filter((size, i) => size < (sizes[i - 1] ?? size)).length;
+  if (mayBeReadings && falls * REGISTER_RISES <= rises) return false;
+  return sizes.filter((size) => 10 * size >= peak).length >= PLANT_VALUES;
+}
+
+/** The index of the first value above a power, or -1. */
+function findExcess({ lengthsMs }: HomeContext, { values }: Column, maxKw: number): number {
   let [lengthMs, most, least] = [0, 0n, 0n];
   for (let at = 0; at < values.length; at++) {
     const value = values[at] ?? 0n;
     if (lengthsMs[at] !== lengthMs) {
       lengthMs = lengthsMs[at] ?? 0;
-      most = (BigInt(MAX_CONNECTION_KW) * KWH * BigInt(lengthMs)) / HOUR;
+      most = (BigInt(maxKw) * KWH * BigInt(lengthMs)) / HOUR;
       least = -most;
     }
-    if (value <= most && value >= least) continue;
-    const why = explain('errors.portal.tooMuchEnergy', {
-      home: home.name,
-      name,
-      kWh: printMinimal(value, RAW_DECIMALS),
-      minutes: lengthMs / MINUTE_MS,
-      maxKw: MAX_CONNECTION_KW,
-    });
-    refuse(rows.plan, lines[at] ?? 1, why);
+    if (value > most || value < least) return at;
   }
+  return -1;
 }
 
 function readEnergies(context: HomeContext, read: Column | undefined): Column | undefined {
@@ -106,8 +113,22 @@ function readEnergies(context: HomeContext, read: Column | undefined): Column | 
     refuse(rows.plan, lines[0] ?? 1, explain('errors.portal.onlyIncreases', values));
   }
   const column = registers ? { ...read, values: takeDifferences(context, converted) } : converted;
-  checkSizes(context, column);
-  return column;
+  if (findExcess(context, column, MAX_CONNECTION_KW) < 0) return column;
+  const isPlant =
+    options.allowsPlants &&
+    (options.unit ?? read.unit) !== undefined &&
+    isLikePlant(column.values, registers === undefined && !unit.endsWith('W'));
+  const maxKw = isPlant ? MAX_PLANT_KW : MAX_CONNECTION_KW;
+  const at = findExcess(context, column, maxKw);
+  if (at < 0) return column;
+  const why = explain('errors.portal.tooMuchEnergy', {
+    home: home.name,
+    name: read.name,
+    kWh: printMinimal(column.values[at] ?? 0n, RAW_DECIMALS),
+    minutes: (lengthsMs[at] ?? 0) / MINUTE_MS,
+    maxKw,
+  });
+  return refuse(rows.plan, lines[at] ?? 1, why);
 }
 
 function refuseNegative(

@@ -27,6 +27,7 @@ export const suggestsOtherQuantity = compileStems`rea[ckt]+[it] blind \bk?va(rh?
   [ck]apa[cz]it biern jalov volt spannung tension \bamp(s|ere)?\b frequen \bhz\b \btemp(erat|\b)
   humid power_factor \bpf\b \bcos pri[cxjs] preis precio prezzo \bcena kosten \b(eur|chf|usd|gbp)\b
   [€$£%°元] co2 \bgas\b \bm3\b 无功 电压 电流 因数 温度 电价 电费 价格`;
+export const suggestsPower = compileStems`leistung puissance vermogen poten[czt] \bpower$ 功率`;
 export const suggestsRatio = compileStems`倍率 变比 乗率 wandler multipl[iy] \b[cpv]t_ratio
   ^(ratio|fa[ck]tor)$ meter_constant`;
 export const suggestsQuality = compileStems`qualit kvalit kwalit calidad gute$ status \bflag 质量`;
@@ -74,8 +75,8 @@ export function suggestUnit(title: string): Unit | undefined {
     .normalize('NFKC')
     .replace(/kW[·.* ]h\b|千瓦时|\(度\)|кВт[·.* ]?(ч|год)/i, ' kWh ')
     .replace(/千瓦|кВт/, ' kW ');
-  // A lone small w is a word in Polish.
+  // A lone small w is a word in Polish, and mW is a milliwatt.
   return UNITS.find((unit) =>
-    new RegExp(`(?<![a-zA-Z])${unit}(?![a-zA-Z])`, unit === 'W' ? '' : 'i').test(text),
+    new RegExp(`(?<![a-zA-Z])${unit}(?![a-zA-Z])`, /^M?W$/.test(unit) ? '' : 'i').test(text),
   );
 }

@@ -19,8 +19,8 @@ export type Role =
   | 'unclear'
   | 'other';
 
-export type Unit = 'kWh' | 'Wh' | 'MWh' | 'kW' | 'W';
-export const UNITS: readonly Unit[] = ['kWh', 'Wh', 'MWh', 'kW', 'W'];
+export type Unit = 'kWh' | 'Wh' | 'MWh' | 'kW' | 'W' | 'MW';
+export const UNITS: readonly Unit[] = ['kWh', 'Wh', 'MWh', 'kW', 'W', 'MW'];
 
 export interface ColumnName {
   /** As the file has it, trimmed. */
@@ -98,8 +98,11 @@ export const plain = (text: string): string =>
     .replace(/[\s_\-./:()[\]]+/g, ' ')
     .trim();
 
+/** MW is left out, because the audit must read old imports as their release did. */
 export const unitOf = (text: string): Unit | undefined =>
-  UNITS.find((unit) => unit.toLowerCase() === text.replace(/\s/g, '').toLowerCase());
+  UNITS.find(
+    (unit) => unit !== 'MW' && unit.toLowerCase() === text.replace(/\s/g, '').toLowerCase(),
+  );
 
 const OF_HOMES: ReadonlySet<Role> = new Set(['load', 'pv', 'net']);
 

@@ -37,6 +37,8 @@ export interface DataOptions {
    * read by a guess. With `all`, so is one that an option such as `dates` would settle.
    */
   readonly guesses?: 'layout' | 'all' | undefined;
+  /** Columns with a known unit may reach MAX_PLANT_KW in place of MAX_CONNECTION_KW. */
+  readonly allowsPlants?: boolean;
   /** Refuse a value that starts later. */
   readonly latestMs?: number;
 }
@@ -68,7 +70,7 @@ export const oneOf =
 export const zoneOption = (name: string): string => zoneOf(name).name;
 
 export function unitOption(text: string): Unit {
-  const unit = unitOf(text);
+  const unit = text === 'MW' ? text : unitOf(text);
   if (unit !== undefined) return unit;
   throw new ProtocolError('USAGE', `--unit: expected one of ${UNITS.join(', ')}`);
 }

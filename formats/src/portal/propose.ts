@@ -210,10 +210,8 @@ export function proposeMapping(tables: readonly Table[], options: DataOptions): 
   );
   const isDirected = hasLabels || layout.direction !== undefined || stated.from !== undefined;
   const notes = describeLayout(layout, {
-    labels: [...columns.keys()].filter(
-      (index) =>
-        index !== layout.quality &&
-        /^(label|unit|multiplier|quality)$/.test(columns[index]?.holds ?? ''),
+    labels: [...columns.keys()].filter((index) =>
+      /^(label|unit|multiplier|quality|end)$/.test(columns[index]?.holds ?? ''),
     ),
     isDirectedElsewhere: isDirected || coded.length > 0,
   });

@@ -20,9 +20,10 @@ import {
 } from './doubts.js';
 import { type Guess, guessMapping } from './guess.js';
 import { chooseHeader, isSummaryRow } from './guessTimes.js';
+import { suggestsPower, suggestUnit } from './hints.js';
 import { isEnergyRole, type MappedColumn, type Mapping } from './mapping.js';
 import { listBelow, type Match } from './match.js';
-import { readName } from './names.js';
+import { readName, type Unit } from './names.js';
 import type { DataOptions } from './options.js';
 import { proposeMapping } from './propose.js';
 import { type MappedTable, readMapped } from './series.js';
@@ -37,6 +38,13 @@ const ask = (topic: Doubt['topic'], why: Explanation, ...options: string[]): Dou
 });
 
 export const GUESSED: Doubt = ask('column', explain('errors.portal.doubtGuess'));
+
+const askUnit = (column: string, unit: Unit): Doubt =>
+  ask(
+    'unit',
+    explain('errors.portal.doubtProposedUnit', { column, unit }),
+    ...[...new Set([unit, 'kWh', 'Wh', 'kW', 'W'])].map((one) => `--unit ${one}`),
+  );
 
 const hasCause = (error: ProtocolError, ...names: string[]): boolean =>
   listCauses(explainError(error)).some(({ reason }) =>
@@ -134,8 +142,8 @@ function readAmended(match: Match, options: DataOptions, doubts: readonly Doubt[
   }
   const unitless = findLargeUnitless(match);
   if (hasCause(read, 'tooMuchEnergy') && unitless !== undefined && results.length === 0) {
-    const why = explain('errors.portal.doubtLarge', { column: unitless });
-    results.push(...retry(amend(match, { unit: 'Wh' }), ask('unit', why, '--unit Wh', '--unit W')));
+    const unit = suggestUnit(unitless) ?? (suggestsPower(unitless) ? 'W' : 'Wh');
+    results.push(...retry(amend(match, { unit }), askUnit(unitless, unit)));
   }
   if (hasCause(read, 'negative'))
     results.push(
@@ -222,6 +230,30 @@ function improve(tables: readonly Table[], options: DataOptions, titled: ReadTab
   if (guessed?.read.plan.table !== plan.table) return titled;
   const hasTitles = isMisheaded && guessed.read.plan.header.line < plan.header.line;
   return hasTitles || (options.guesses === 'all' && isBetter(guessed, titled)) ? guessed : titled;
+}
+
+/** Replaces the assumed kWh by what the title suggests. "PV 5 kW" may be a rating, so it asks. */
+export function proposeUnit(table: ReadTable, options: DataOptions): ReadTable {
+  const { unitless = '', plan } = table.read;
+  const unit = suggestUnit(unitless) ?? (suggestsPower(unitless) ? 'kW' : 'kWh');
+  if (options.guesses !== 'all' || unit === 'kWh') return table;
+  const columns = plan.entries.map((entry, index): MappedColumn => {
+    const title = plan.header.cells[index] ?? '';
+    const isOpen = plan.energies.some((one) => one.index === index && !(one.unit ?? one.titleUnit));
+    return {
+      title,
+      holds: 'ignored',
+      ...entry,
+      ...(isOpen && { unit: suggestUnit(title) ?? unit }),
+    };
+  });
+  const read = attempt(() => readMapped(amend(plan, { columns }), options));
+  if (read instanceof ProtocolError) return table;
+  const doubts = table.doubts.map((doubt) =>
+    doubt.why.reason === 'errors.portal.doubtUnit' ? askUnit(unitless, unit) : doubt,
+  );
+  const notes = table.notes.filter(({ reason }) => reason !== 'errors.portal.assumedKwh');
+  return { ...table, read, doubts, notes };
 }
 
 /** `titled` is what profiles and titles made of the table. Throws FILE_FORMAT. */

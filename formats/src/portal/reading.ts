@@ -31,7 +31,7 @@ import { readName } from './names.js';
 import type { DataOptions } from './options.js';
 import { listMeterProfiles, toMapping } from './profile.js';
 import { findCodeAbove, proposeMapping, ROLES } from './propose.js';
-import { readWithGuesses } from './questions.js';
+import { proposeUnit, readWithGuesses } from './questions.js';
 import { type Naming, readMapped } from './series.js';
 import { doubtPreamble, listContradictions } from './statements.js';
 import { transposeDays } from './transpose.js';
@@ -343,7 +343,7 @@ export function readTable(tables: readonly Table[], options: DataOptions): ReadT
     const read = (): ReadTable => readUnmapped(tables, options);
     return options.guesses === undefined || options.asReleased === true
       ? read()
-      : readWithGuesses(tables, options, attempt(read));
+      : proposeUnit(readWithGuesses(tables, options, attempt(read)), options);
   }
   const match = matchMapping(tables, options.mapping);
   const { name, direction } = options.mapping as Partial<Profile>;

@@ -98,6 +98,17 @@ function findTitleName({ plan, homes }: TableRows, point: string | undefined): s
   return isNamed && rest.includes(point) ? rest : undefined;
 }
 
+/** The energy across a missing reading belongs to no interval, so the totals lack it. */
+function describeMissingReadings(homes: readonly MappedHome[]): Explanation[] {
+  const lines = homes
+    .flatMap(({ quantities }) => [...quantities.values()])
+    .flatMap(({ load, pv, lines }) =>
+      load.flatMap((value, i) => (value === undefined || pv[i] === undefined ? [lines[i]] : [])),
+    );
+  const [line] = lines;
+  return line === undefined ? [] : [explain('errors.portal.missingReadings', { line })];
+}
+
 /** Throws FILE_FORMAT with the line, TOO_LARGE, and USAGE for an unknown zone. */
 export function readMapped(match: Match, options: DataOptions): MappedTable {
   const plan = createPlan(match);
@@ -123,6 +134,7 @@ export function readMapped(match: Match, options: DataOptions): MappedTable {
     plan.energies.every(({ isLabelled }) => isLabelled);
   const unitless = options.unit ? undefined : channels.find(({ unit }) => unit === undefined)?.name;
   const notes = [...rows.notes, ...times.notes];
+  if (options.registers ?? plan.mapping.registers) notes.push(...describeMissingReadings(homes));
   const [line] = repeatedLines;
   if (line !== undefined)
     notes.push(explain('errors.portal.repeatedRows', { count: repeatedLines.size, line }));

@@ -16,7 +16,7 @@ export interface MappingProps {
 const MAX_SHOWN_COLUMNS = 210;
 const MAX_SHOWN_ROWS = 5;
 const STEPS = [1, 2, 3, 4];
-const UNITS = ['kWh', 'Wh', 'MWh', 'kW', 'W'];
+const UNITS = ['kWh', 'Wh', 'MWh', 'kW', 'W', 'MW'];
 
 function describeDetails({ unit, quantity, part, negated, home }: MappedColumn): string {
   const { quantities, parts, reversed } = words();
