@@ -9,7 +9,7 @@ import { createBlankHeader, listBelow, type Match } from './match.js';
 import { readName, unitOf } from './names.js';
 import { unwrapText } from './points.js';
 import { MINUTES_BY_COLUMNS, splitSpan } from './rowTimes.js';
-import { respellClock, respellStamp } from './timeSpellings.js';
+import { MIDNIGHT, respellClock, respellStamp } from './timeSpellings.js';
 
 export type Headed = Pick<Match, 'table' | 'header'>;
 
@@ -151,7 +151,7 @@ export function guessTimes(samples: readonly Sample[]): Sample[] {
   );
   for (const sample of timed) sample.role = 'ignored';
   const isDay = (cell: string): boolean =>
-    isStamp(cell) && (!hasClock(respellStamp(cell)) || /^\S+[ T]0?0:00(:00)?$/.test(cell));
+    isStamp(cell) && (!hasClock(respellStamp(cell)) || (MIDNIGHT.test(cell) && !splitSpan(cell)));
   const days = timed.filter((sample) => isFilledWith(sample, isDay));
   const clocks = timed.filter((sample) => !days.includes(sample) && countDistinct(sample) > 1);
   const start = clocks.find(({ title }) => !suggestsEnd(title));

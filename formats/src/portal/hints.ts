@@ -14,7 +14,7 @@ function compileStems(stems: TemplateStringsArray): (title: string) => boolean {
 const suggestsLoad = compileStems`verbrauch bezug bezogen entnahme consum consomm soutir prelev
   prelie afname verbruik offtake \bimport(ed|s)?\b usage \bload\b from_grid forbru kulutus tarbi
   paterin suvartot pobran pobor zuzyc spotreb odber fogyaszt vetelez potrosnj poraba prejet
-  tuketim потреб спожив καταναλ 正向 用电 用電 耗电 负荷 下网 购电 使用量 買電 사용량`;
+  tuketim потреб спожив καταναλ 正向 用电 用電 耗电 负荷 下网 购电 使用量 消費 買電 사용량`;
 const suggestsGeneration = compileStems`einspeis eingespeist erzeug rucklief ruckspeis feed_?in
   inje[ck]?[tc] inyec terug opwek genera[tc] produ[ckz] \bexport(ed|s)?\b to_grid \bpv\b solar yield
   immess immiss vertid excedent tuotanto tootmi oddan vyrob dodavk betapl visszatapl termel proizvod
@@ -26,7 +26,7 @@ const suggestsPhase = compileStems`\bl[1-3]\b (ph|f)ase [abc]相`;
 export const suggestsOtherQuantity = compileStems`rea[ckt]+[it] blind \bk?va(rh?|h)?\b indu[ck]t
   [ck]apa[cz]it biern jalov volt spannung tension \bamp(s|ere)?\b frequen \bhz\b \btemp(erat|\b)
   humid power_factor \bpf\b \bcos pri[cxjs] preis precio prezzo \bcena kosten \b(eur|chf|usd|gbp)\b
-  [€$£%°元] co2 \bgas\b \bm3\b 无功 电压 电流 因数 温度 电价 电费 价格`;
+  [€$£%°元] \bspot\b co2 \bgas\b \bm3\b 无功 电压 电流 因数 温度 电价 电费 价格`;
 export const suggestsPower = compileStems`leistung puissance vermogen poten[czt] \bpower$ 功率`;
 export const suggestsRatio = compileStems`倍率 变比 乗率 wandler multipl[iy] \b[cpv]t_ratio
   ^(ratio|fa[ck]tor)$ meter_constant`;

@@ -5,7 +5,7 @@ import { isClock, isDated, isHour } from '../table/stamp.js';
 import type { Row } from '../table/table.js';
 import { type Plan, refuse } from './plan.js';
 import { unwrapText } from './points.js';
-import { respellClock, respellDayNumber, respellStamp } from './timeSpellings.js';
+import { MIDNIGHT, respellClock, respellDayNumber, respellStamp } from './timeSpellings.js';
 
 export interface RowTime {
   /** A date and time, "START - END", or only a date beside a period. */
@@ -73,7 +73,7 @@ function joinParts(parts: readonly string[]): string {
 function joinDate(date: string, time: string): string {
   if (date === '' || time === '') return date || time;
   if (!/^\d{1,2}[:.h]\d\d(?![./-]\d{4})/.test(time) && isDated(time)) return time;
-  return `${date.replace(/[ T]0?0:00(:00)?$/, '')} ${time}`;
+  return `${date.replace(MIDNIGHT, '')} ${time}`;
 }
 
 /** A text that is no time in any spelling stays as it is, for the message that quotes it. */

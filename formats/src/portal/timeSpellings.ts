@@ -18,6 +18,9 @@ const OFFSETS: Readonly<Record<string, string>> = {
 };
 const EXCEL_DAYS_TO_1970 = 25_569;
 
+/** What a spreadsheet or a database adds to a date. */
+export const MIDNIGHT = /[ T](0?0:00(:00)?|12:00(:00)? ?AM)$/;
+
 /** "1 PM", "13时", "13h" and "13-14" become times of day with minutes. */
 export const respellClock = (text: string): string =>
   text
@@ -33,6 +36,7 @@ export const respellStamp = (text: string): string =>
       /^(\d{1,4}[-./]\d\d?[-./]\d{2,4}|\d{8}|\d\d[A-Za-z]{3}\d{2,4})[-:/](?=\d\d?\D?\d\d)/,
       '$1 ',
     )
+    .replace(/^(\d\d) (\d\d) (\d{4})(?= \d\d?:\d\d)/, '$1/$2/$3')
     .replace(/日(?=\d)/, '日 ')
     .replace(/^(\S{8,})[ T_](\d\d)-(\d\d)-(\d\d)$/, '$1 $2:$3:$4')
     .replace(/^(\S{8,})[ T](\d\d)(\d\d)$/, '$1 $2:$3')
