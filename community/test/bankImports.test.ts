@@ -13,6 +13,8 @@ import { memberAccount } from '../src/ledger/accounts.js';
 import { readBalance } from '../src/ledger/balances.js';
 import { writeSchedule } from '../src/register/schedule.js';
 import { BankAccount, createIban } from './bankAccount.js';
+import { findRepeats } from '../src/bank/repeats.js';
+import { createTransaction } from '../../formats/src/bank/transaction.js';
 
 function openBooks(t: TestContext, asksWhenUnsure: boolean) {
   const books = new BankAccount(t);
@@ -151,4 +153,16 @@ test("a payer's word does not make a receipt a return", (t) => {
   const { number, reference } = books.bill(1, 3100n, { mandate: '' });
   const file = `Buchungstag;Buchungstext;Betrag\n02.06.2025;Storno ${number} ${reference};31,00`;
   assert.deepEqual(books.readFile(file, {}), { booked: 1 });
+});
+
+test('a statement of equal fees is read again with one comparison for each', () => {
+  const listFees = () =>
+    Array.from({ length: 200 }, (_, i) => ({
+      ...createTransaction('053', 5, 1200n),
+      name: `Member ${i}`,
+    }));
+  let comparisons = 0;
+  const pairs = findRepeats(listFees(), listFees().reverse(), { isSame: () => ++comparisons > 0 });
+  assert.equal([...pairs].filter(([a, b]) => a.name === b.name).length, 200);
+  assert.equal(comparisons, 200);
 });

@@ -127,6 +127,36 @@ function keepClosest<Row extends Transaction>(one: Row, rows: readonly Row[]): r
   return rows.filter((_, index) => !isExceeded(sets[index]));
 }
 
+const formatKey = (one: Transaction): string =>
+  JSON.stringify([
+    one.format,
+    one.day,
+    String(one.cents),
+    one.entryId,
+    one.detailId,
+    one.endToEndId,
+    one.iban,
+    one.name,
+    one.text,
+  ]);
+
+/** No row is closer than an exact copy, so a file that is read again needs no search. */
+function pairCopies<Row extends Transaction>(
+  reported: readonly Row[],
+  known: readonly Row[],
+  isSame: Test<Row>,
+): Map<Row, Row> {
+  const copies = new Map<string, Row[]>(reported.map((one) => [formatKey(one), []]));
+  for (const one of known) copies.get(formatKey(one))?.push(one);
+  const pairs = new Map<Row, Row>();
+  for (const one of reported) {
+    const rows = copies.get(formatKey(one)) ?? [];
+    const index = rows.findIndex((other) => isSame(one, other));
+    if (index >= 0) pairs.set(one, rows.splice(index, 1)[0] as Row);
+  }
+  return pairs;
+}
+
 /** Maps reported transactions to the known ones of the same amount that they repeat. */
 export function findRepeats<Row extends Transaction>(
   reported: readonly Row[],
@@ -136,9 +166,10 @@ export function findRepeats<Row extends Transaction>(
   const groups = new Map(
     reported.map(({ cents }) => [cents, [new Set<Row>(), new Set<Row>()] as const]),
   );
-  for (const one of reported) groups.get(one.cents)?.[0].add(one);
-  for (const one of known) groups.get(one.cents)?.[1].add(one);
-  const pairs = new Map<Row, Row>();
+  const pairs = pairCopies(reported, known, isSame);
+  const taken = new Set(pairs.values());
+  for (const one of reported) if (!pairs.has(one)) groups.get(one.cents)?.[0].add(one);
+  for (const one of known) if (!taken.has(one)) groups.get(one.cents)?.[1].add(one);
   for (const [open, free] of groups.values()) {
     const pair = (one: Row, isForced: boolean): boolean => {
       const candidates = keepClosest(
