@@ -310,7 +310,7 @@ test('every report and export names a missing bank statement, until it is read',
   assert.equal(parseDay(balanceDate), today);
 });
 
-test('the figures of a report need no node, and say what was not checked without one', async (t) => {
+test('the figures of a report need no node, and say what was not checked', async (t) => {
   const { register } = (await startBilled(t)).office;
   const office = {
     register,
