@@ -14,7 +14,10 @@ import { findMandate } from '../src/mandates/mandate.js';
 import { eraseMember } from '../src/office/erase.js';
 import { writeCommunity } from '../src/register/community.js';
 import { editMember } from '../src/register/editMember.js';
-import { addPayer, BankAccount, createIban, listTexts } from './bankAccount.js';
+import { listUnmatched } from '../src/bank/suggestions.js';
+import { listAccountLines } from '../src/ledger/statement.js';
+import { setBillingByMember } from '../src/register/schedule.js';
+import { addDocument, addPayer, BankAccount, createIban, listTexts } from './bankAccount.js';
 import { MockBank } from './mockBank.js';
 import { COMMUNITY } from './printables.js';
 
@@ -69,6 +72,50 @@ test('the return of a larger payment is not taken for that of a debit, with a ch
   const reversal = { amount: '-45.00', iban: createIban(1), isReversal: true, date: '2025-05-21' };
   assert.deepEqual(books.read([reversal], '054'), { unmatched: 1 });
   assert.deepEqual(books.listOpen('1-0001'), [0n]);
+});
+
+/** One debit of 50.00 for the documents 1-0001 and 2-0001. */
+function orderJointly(t: TestContext) {
+  const books = new BankAccount(t);
+  const { register } = books;
+  setBillingByMember(register, true);
+  const { member } = books.bill(1, 3000n);
+  addDocument(register, member, { number: '2-0001', cents: 2000n });
+  const { date } = createDebitFile(register);
+  const assignFirst = (): void => {
+    const [entry = assert.fail()] = listUnmatched(register);
+    assignEntries(register, [entry.id], entry.suggestions[0]?.target ?? assert.fail());
+  };
+  return { books, register, member, date, assignFirst };
+}
+
+test('an unmarked return of an order is listed as one, whichever documents it names', (t) => {
+  for (const numbers of [['1-0001'], ['2-0001', '1-0001']])
+    for (const isCollected of [false, true]) {
+      const { books, register, date } = orderJointly(t);
+      const text = numbers.map(createReference).join(' / ');
+      const collection = isCollected ? [{ amount: '50.00', date, endToEndId: '2-0001.1' }] : [];
+      books.read([...collection, { amount: '-50.00', date, text }]);
+      assert.equal(listUnmatched(register)[0]?.reason, 'reversal');
+    }
+});
+
+test("a member's account has the bank's day of a debit that was assigned later", (t) => {
+  const { books, register, member, date, assignFirst } = orderJointly(t);
+  books.read([{ amount: '50.00', date }]);
+  assignFirst();
+  const line = listAccountLines(register, member.id).at(-1);
+  assert.deepEqual([line?.bankDate, line?.date], [date, '2025-06-20']);
+});
+
+test('the journal names every document of a returned order, also beside its charge', (t) => {
+  const { books, register, date } = orderJointly(t);
+  books.read([{ amount: '-53.00', date, endToEndId: '2-0001.1', returnCode: 'AM04' }]);
+  const rows = createJournal(register, { from: date, to: date, language: 'en', currency: 'EUR' });
+  assert.deepEqual(
+    rows.slice(-2).map((row) => row[2]),
+    ['1-0001 2-0001', '1-0001 2-0001'],
+  );
 });
 
 test('a debit that was booked as a transfer is owed again when it returns', (t) => {

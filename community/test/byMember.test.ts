@@ -34,6 +34,7 @@ import { resendDocument, sendRun } from '../src/mail/send.js';
 import { sealDocuments } from '../src/billing/seals.js';
 import { summariseBank } from '../src/bank/summary.js';
 import { verifyPdf } from '../src/invoicePdf/redraw.js';
+import { readSharingCoverage } from '../src/memberData/sharingEnergy.js';
 import { setUpSharing } from '../src/sharing/setUp.js';
 
 const writeTariff = (buy: string, sell: string) =>
@@ -139,12 +140,15 @@ test('ten members with a yearly fee get ten mails, and one bank transaction each
       },
     ],
   });
+  assert.equal(readSharingCoverage(register, 1).meters[0]?.name, 'Heat pump');
   await call('mail_setTexts', { language: 'en', opening: 'Hello {name}!' });
   await assert.rejects(call('mail_setTexts', { language: 'en', subject: '{Name}' }), {
     code: 'USAGE',
   });
   await close();
   assert.equal(listDocuments(register).length, 13);
+  releaseHeld(register);
+  assert.equal(listUnsent(register).length, 10);
   const mails = await send();
   assert.equal(mails.size, 10);
   assert.match(mails.get(1) ?? '', /Hello Member 1!\s+Invoice 1-0001: we will collect 37\.20/);

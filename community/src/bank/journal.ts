@@ -13,6 +13,7 @@ import { type LedgerEntry, type Line, listLedgerEntries } from '../ledger/entrie
 import { type Balance, isVatAccount, parseTax } from '../ledger/report.js';
 import type { Register } from '../register/database.js';
 import { listMembers } from '../register/members.js';
+import { listOrderParts } from './orderParts.js';
 import { findPayee, isCentreId } from './payees.js';
 import { findChangeMember } from './pointLedger.js';
 
@@ -100,8 +101,16 @@ const DOCUMENT_PARTY = `SELECT number AS item, data ->> '$.member.number' AS num
       WHERE document = documents.number) AS corrects
   FROM documents WHERE documents.number = ?`;
 
-const ENTRY_PARTY = `SELECT member, name,
-  (SELECT item FROM bank_orders WHERE returnedBy = id) AS item FROM bank_entries WHERE id = ?`;
+const ENTRY_PARTY = `SELECT name,
+  (SELECT endToEndId FROM bank_orders WHERE returnedBy = id) AS returned
+  FROM bank_entries WHERE id = ?`;
+
+/** A return's charge, and a return whose collection no statement has shown, have no item. */
+function listRowItems(register: Register, { item, entry }: Row, returned?: string): string[] {
+  if (item !== undefined) return [item];
+  const order = entry.kind === 'charge' ? returned : /^return (.+)/.exec(entry.source)?.[1];
+  return order === undefined ? [] : listOrderParts(register, order).map((part) => part.item);
+}
 
 /** Names are not in the ledger: they come from the document, the member or the bank entry. */
 function createPartyFinder(register: Register): (row: Row) => Party {
@@ -109,19 +118,24 @@ function createPartyFinder(register: Register): (row: Row) => Party {
   const documents = new Map<string, Party | undefined>();
   return (row) => {
     const id = /^(?:bank|assign) (\d+)$/.exec(row.entry.source)?.[1];
-    const bank = id && register.get<Party & { member?: number }>(ENTRY_PARTY, Number(id));
-    const item = row.item ?? (bank && row.entry.kind === 'charge' ? bank.item : undefined);
+    const bank = id && register.get<Party & { returned?: string }>(ENTRY_PARTY, Number(id));
+    const items = listRowItems(register, row, bank ? bank.returned : undefined);
+    const [item] = items;
     if (item !== undefined && !documents.has(item))
       documents.set(item, register.get<Party>(DOCUMENT_PARTY, item));
     const document = documents.get(item ?? '');
-    if (document !== undefined) return document;
+    if (document !== undefined) return { ...document, item: items.join(' ') };
     // A statement's row stays as it is, whoever its money is assigned to later.
     if (bank && row.entry.kind === 'statement') return { name: bank.name };
     const own = row.lines.map(({ account }) => splitAccount(account));
     const holder = own.find(({ kind, id }) => (kind === 'member' || kind === 'pointsDue') && id);
     const payee = holder?.id ?? findChangeMember(register, row.entry.source);
     const member = isCentreId(payee) ? findPayee(register, payee) : members.get(payee);
-    return { item, number: member?.number, name: member?.name ?? (bank ? bank.name : '') };
+    return {
+      item: items.join(' '),
+      number: member?.number,
+      name: member?.name ?? (bank ? bank.name : ''),
+    };
   };
 }
 

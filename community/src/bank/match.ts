@@ -22,6 +22,7 @@ import {
   matchBatch,
   matchOrder,
   matchOrderOfItem,
+  mayReturnItem,
   recoverOrder,
 } from './matchOrders.js';
 import { listOrders, type Order } from './orders.js';
@@ -121,7 +122,11 @@ export function matchEntry(register: Register, entry: Entry, homes: Homes): Outc
   const [item, ...more] = listItems(register, entry, account !== undefined);
   if (other !== undefined || (account !== undefined && item !== undefined && entry.cents > 0n))
     return leaveUnmatched('several');
-  if (item !== undefined) return matchItems(register, entry, [item, ...more]);
+  if (item !== undefined) {
+    const outcome = matchItems(register, entry, [item, ...more]);
+    const mayBeReturn = outcome.state === 'unmatched' && mayReturnItem(register, entry, item.item);
+    return mayBeReturn ? leaveUnmatched('reversal') : outcome;
+  }
   const payee = entry.cents < 0n ? findListedPayout(register, entry.text) : undefined;
   if (payee !== undefined) return bookEarlierPoints(register, entry, payee);
   if (

@@ -219,6 +219,12 @@ export function matchOrder(register: Register, entry: Entry, order: Order): Outc
   return { state: 'returned', member };
 }
 
+/** Whether the amount fits a return of one of the item's orders. Many CSV exports mark none. */
+export const mayReturnItem = (register: Register, { day, cents }: Entry, item: string): boolean =>
+  listOrders(register, `${HAS_ITEM} AND day <= ? AND NOT isCancelled`, item, day).some(
+    (order) => isUnreturned(order) && isReturnOf(cents, order.cents),
+  );
+
 /** For an entry that names only the item: the order that it executes or returns, if any. */
 export function matchOrderOfItem(register: Register, entry: Entry, item: string) {
   const where = `${HAS_ITEM} AND day <= ? AND NOT isCancelled`;

@@ -8,7 +8,7 @@ import { summariseBank } from '../bank/summary.js';
 import { listOpenVotes } from './votes.js';
 import { countTroubledMails } from '../invoices/overview.js';
 import { listDocumentRuns } from '../invoices/runTable.js';
-import { listUnsent, type UnsentDocument } from '../mail/unsent.js';
+import { listUnsent, type UnsentLetter } from '../mail/unsent.js';
 import { listSuspended } from '../mandates/mandate.js';
 import { listJoinRequests } from '../members/invitations.js';
 import { listSilentMeters } from '../meterChecks/silent.js';
@@ -81,7 +81,7 @@ async function inspectChain(office: Office): Promise<Findings> {
   };
 }
 
-function inspectRegister(office: Office, unsent: readonly UnsentDocument[]): Findings {
+function inspectRegister(office: Office, unsent: readonly UnsentLetter[]): Findings {
   const { register } = office;
   const { address, iban } = readCommunity(register);
   const hasMembers = countMembers(register) > 0;

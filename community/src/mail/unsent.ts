@@ -1,9 +1,10 @@
-// The issued documents that no member has got yet, of whichever run.
+// The letters that members have not got yet. A letter is a member's documents of one run.
 import { IS_NEEDLESS } from '../invoices/cancellations.js';
 import { IS_RELEASED } from '../invoices/held.js';
 import type { Register } from '../register/database.js';
 
-export interface UnsentDocument {
+export interface UnsentLetter {
+  /** Of its first document. */
   readonly number: string;
   readonly run: number;
   /** Of the member. */
@@ -11,11 +12,11 @@ export interface UnsentDocument {
 }
 
 /** Oldest first. A mail that failed or may have arrived is reported on its own. */
-export const listUnsent = (register: Register): UnsentDocument[] =>
-  register.all<UnsentDocument>(
+export const listUnsent = (register: Register): UnsentLetter[] =>
+  register.all<UnsentLetter>(
     `SELECT documents.number, run, name FROM documents JOIN members ON members.id = member
-     WHERE sentMs IS NULL AND ${IS_RELEASED}
+     WHERE documents.id IN (SELECT min(id) FROM documents WHERE sentMs IS NULL AND ${IS_RELEASED}
        AND documents.number NOT IN (SELECT document FROM document_mails)
-       AND NOT ${IS_NEEDLESS}
+       AND NOT ${IS_NEEDLESS} GROUP BY +run, +member)
      ORDER BY documents.id`,
   );

@@ -30,6 +30,8 @@ export interface SpanEnergy {
 
 export interface Meter {
   readonly number: string;
+  /** What the member calls it. */
+  readonly name?: string;
   readonly direction?: Direction;
   /** The last day with a value; undefined if it never reported. */
   readonly lastDay: string | undefined;

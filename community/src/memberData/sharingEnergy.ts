@@ -7,6 +7,7 @@ import { findLocalDay, formatDay } from '../../../bills/src/sharing/calendar.js'
 import { findDayStart } from '../../../bills/src/calendar.js';
 import type { Register } from '../register/database.js';
 import { coversDay, listMemberPoints, normalisePoint, type Point } from '../register/points.js';
+import { openPointNames } from '../register/pointNames.js';
 import { readSettings } from '../register/settings.js';
 import { readDayValues } from '../register/values.js';
 import { listDays, listRuns, readMemberPoints } from '../sharing/frozen.js';
@@ -123,12 +124,14 @@ export function readSharingCoverage(register: Register, member: number): Coverag
     point,
     ...findValueDays(register, point),
   }));
+  const findName = openPointNames(register, member);
   const byMeter = new Map<string, Coverage['meters'][number]>();
   for (const { point, lastDay } of all) {
     const { id: number, direction } = point;
     const name = `${direction} ${normalisePoint(number)}`;
     const last = lastDay === undefined ? byMeter.get(name)?.lastDay : formatDay(lastDay);
-    byMeter.set(name, { number, direction, lastDay: last });
+    const own = findName(number);
+    byMeter.set(name, { number, direction, lastDay: last, ...(own && { name: own }) });
   }
   const days = all.flatMap(({ firstDay, lastDay }) => [firstDay ?? [], lastDay ?? []].flat());
   const meters = [...byMeter.values()];

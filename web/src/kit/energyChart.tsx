@@ -248,7 +248,7 @@ function Key({ span, bars, line, nowMs = Infinity }: PartProps & { line: readonl
       {line.length > 0 && (
         <span>
           <i class="before" />
-          {change === undefined
+          {change === undefined || Math.abs(change) < 0.005
             ? `${words().used}:`
             : words().change({ part: percent(Math.abs(change)), isMore: change > 0 })}{' '}
           {describeSpan(findPreviousSpan(span))}

@@ -24,10 +24,12 @@ const ICONS = {
 };
 const FIRST_ROWS = 6;
 
-function Seal({ invoice: { number }, home }: RowProps): JSX.Element {
+function Seal({ invoice: { number, isCancellation }, home }: RowProps): JSX.Element | null {
   const [isOpen, open] = useState(false);
   const { seals, state } = report.value;
   const kind = seals[number] ?? (state === 'running' ? 'waiting' : 'unproved');
+  // A cancellation has no proof of its own, but the browser notices if it changes.
+  if (isCancellation && kind !== 'broken') return null;
   const Icon = ICONS[kind];
   const { title, text } = words().seals[kind];
   return (

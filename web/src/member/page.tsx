@@ -51,9 +51,12 @@ function Meters({ home }: { readonly home: Home }): JSX.Element {
       </header>
       {home.meters.length === 0 && <p class="quiet">{words().noMeter}</p>}
       <ul class="rows">
-        {home.meters.map(({ number, direction, lastDay }) => (
+        {home.meters.map(({ number, name, direction, lastDay }) => (
           <li key={`${number} ${direction}`}>
-            <span>{words()[direction ?? 'meter']}</span>
+            <span>
+              {name && `${name} · `}
+              {words()[direction ?? 'meter']}
+            </span>
             <small class="quiet">
               {lastDay === undefined ? words().never : words().until({ date: formatDate(lastDay) })}
             </small>

@@ -44,7 +44,13 @@ export const isUnconfirmed = ({ table }: Dropped): boolean =>
 const isReady = ({ table, result, openings }: Dropped): boolean =>
   openings ? openings.errors.length === 0 : table === undefined || (result?.count ?? 0) > 0;
 
-export function Counts({ result }: { readonly result: Result }): JSX.Element {
+export function Counts({
+  result,
+  omitted,
+}: {
+  readonly result: Result;
+  readonly omitted?: Count;
+}): JSX.Element {
   const { counts, leftOut, unbalancedLines } = result;
   const found = (Object.keys(counts) as Count[]).filter((kind) => counts[kind] > 0);
   const w = words();
@@ -52,12 +58,14 @@ export function Counts({ result }: { readonly result: Result }): JSX.Element {
     <>
       {found.length + result.otherAccounts.length === 0 && <p>{w.empty}</p>}
       <dl class="bank-counts">
-        {found.map((kind) => (
-          <div key={kind} class={CALM.includes(kind) ? '' : 'alarm'}>
-            <dt>{w.counts[kind]}</dt>
-            <dd>{counts[kind]}</dd>
-          </div>
-        ))}
+        {found
+          .filter((kind) => kind !== omitted)
+          .map((kind) => (
+            <div key={kind} class={CALM.includes(kind) ? '' : 'alarm'}>
+              <dt>{w.counts[kind]}</dt>
+              <dd>{counts[kind]}</dd>
+            </div>
+          ))}
       </dl>
       <Mismatches payouts={result.mismatches} />
       {unbalancedLines.length > 0 && (

@@ -39,10 +39,15 @@ function importFile(dropped: Dropped): Promise<Outcome['result']> {
   );
 }
 
+/** The list below it shows what is still to assign. */
 const OutcomeNote = ({ name, result }: Outcome): JSX.Element => (
   <div class="note">
-    <b class="bank-file">{name}</b>
-    {'counts' in result ? <Counts result={result} /> : <p>{describeOpenings(result)}</p>}
+    <b class="bank-file">{words().wasRead({ name })}</b>
+    {'counts' in result ? (
+      <Counts result={result} omitted="unmatched" />
+    ) : (
+      <p>{describeOpenings(result)}</p>
+    )}
   </div>
 );
 

@@ -1,6 +1,7 @@
 // The documents of a closed month: a row for each member, which opens their history.
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
+import { magnitude } from '../../../../../core/src/amount.js';
 import { Section } from '../../../kit/section.js';
 import { hrefOf } from '../../../source/route.js';
 import { call, download, type ResultOf } from '../../kit/api.js';
@@ -35,9 +36,22 @@ function describeKind({ side, corrects, cancels, replaces }: DocumentRow): strin
     : words().kinds[side];
 }
 
-function StateBadge({ state, cancels, cancelledBy }: DocumentRow): JSX.Element {
-  if ((cancels ?? cancelledBy) === undefined)
-    return <Badge tone={TONES[state] ?? 'open'}>{words().states[state]}</Badge>;
+type Payment = Pick<Letter, 'state' | 'openCents' | 'grossCents'>;
+
+/** After a reissue or a set-off, what is open differs from the total, even in its sign. */
+const PaymentBadge = ({ state, openCents, grossCents }: Payment): JSX.Element => (
+  <>
+    <Badge tone={TONES[state] ?? 'open'}>
+      {words().states[openCents < 0n ? 'toPayOut' : state]}
+    </Badge>{' '}
+    {openCents !== 0n && openCents !== grossCents && (
+      <small class="quiet">{formatCents(magnitude(openCents))}</small>
+    )}
+  </>
+);
+
+function StateBadge({ cancels, cancelledBy, ...payment }: DocumentRow): JSX.Element {
+  if ((cancels ?? cancelledBy) === undefined) return <PaymentBadge {...payment} />;
   return (
     <Badge tone="open">{cancels ? reissueWords().cancellation : reissueWords().cancelled}</Badge>
   );
@@ -166,10 +180,9 @@ const listColumns = (action: Action, open: (member: number) => void): Column<Let
   { title: words().total, render: (row) => formatCents(row.grossCents), isNumber: true },
   {
     title: words().state,
-    render: ({ state, reminderLevel }) => (
+    render: ({ reminderLevel, ...payment }) => (
       <>
-        <Badge tone={TONES[state] ?? 'open'}>{words().states[state]}</Badge>{' '}
-        <Reminded level={reminderLevel} />
+        <PaymentBadge {...payment} /> <Reminded level={reminderLevel} />
       </>
     ),
   },

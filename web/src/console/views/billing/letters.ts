@@ -6,7 +6,10 @@ import { sumOf } from '../../../../../core/src/amount.js';
 export type DocumentRow = ResultOf<'billing_documents'>[number];
 
 export interface Letter
-  extends Pick<DocumentRow, 'member' | 'name' | 'grossCents' | 'state' | 'mail' | 'reminderLevel'> {
+  extends Pick<
+    DocumentRow,
+    'member' | 'name' | 'grossCents' | 'openCents' | 'state' | 'mail' | 'reminderLevel'
+  > {
   readonly documents: readonly DocumentRow[];
 }
 
@@ -26,6 +29,7 @@ export const listLetters = (rows: readonly DocumentRow[]): Letter[] =>
     ...(documents.at(-1) as DocumentRow),
     documents,
     grossCents: sumOf(documents.map(({ grossCents }) => grossCents)),
+    openCents: sumOf(documents.map(({ openCents }) => openCents)),
     state: STATES.find((state) => documents.map(readState).includes(state)) ?? 'paid',
     mail: MAILS.find((state) => documents.some(({ mail }) => mail === state)) ?? 'needless',
     reminderLevel: Math.max(...documents.map(({ reminderLevel }) => reminderLevel)),

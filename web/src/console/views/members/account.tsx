@@ -14,10 +14,13 @@ const words = selectWords(consolePart, 'membersAccount');
 
 const FIRST_ROWS = 8;
 
-const Entry = ({ text, date, item }: ResultOf<'ledger_account'>[number]): JSX.Element => (
+const Entry = ({ text, date, bankDate, item }: ResultOf<'ledger_account'>[number]): JSX.Element => (
   <>
     {text}
-    <small class="quiet below">{[formatDate(date), item].filter(Boolean).join(' · ')}</small>
+    <small class="quiet below">
+      {[formatDate(bankDate ?? date), item].filter(Boolean).join(' · ')}
+    </small>
+    {bankDate && <small class="quiet below">{words().assigned({ date: formatDate(date) })}</small>}
   </>
 );
 
