@@ -108,6 +108,13 @@ test("a member's account has the bank's day of a debit that was assigned later",
   assert.deepEqual([line?.bankDate, line?.date], [date, '2025-06-20']);
 });
 
+test("a transfer of all that a member owes is proposed for the member's account", (t) => {
+  const { books, register, member } = orderJointly(t);
+  books.read([{ amount: '50.00', iban: createIban(1) }]);
+  const target = listUnmatched(register)[0]?.suggestions[0]?.target;
+  assert.deepEqual(target, { kind: 'member', member: member.id });
+});
+
 test('the journal names every document of a returned order, also beside its charge', (t) => {
   const { books, register, date } = orderJointly(t);
   books.read([{ amount: '-53.00', date, endToEndId: '2-0001.1', returnCode: 'AM04' }]);

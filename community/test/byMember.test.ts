@@ -255,6 +255,7 @@ test('after a reissue each member has one balance, announced and collected as on
   assert.deepEqual([before.length, order.cents, other, listOpen()], [2, 4620n, undefined, []]);
   markOrder(register, { endToEndId: order.endToEndId, isReturned: true, code: 'AM04' });
   assert.deepEqual([listOpen(), readBalance(7).returnedCents], [before, 4620n]);
+  assert.deepEqual(summariseBank(register).returned, { count: 1, cents: 4620n });
 });
 
 test('a total covers neither another run of that day nor what was sent before', async (t) => {

@@ -1,5 +1,6 @@
 // The entries that wait for the operator, each with its likeliest targets, and a search for others.
 import { formatDay } from '../../../bills/src/sharing/calendar.js';
+import { sumOf } from '../../../core/src/amount.js';
 import { absCents, haveSameSign } from '../../../formats/src/bank/cents.js';
 import { listOpenLedgerItems, type OpenLedgerItem } from '../ledger/balances.js';
 import type { Register } from '../register/database.js';
@@ -60,6 +61,12 @@ function rateItems(entry: Entry, items: readonly OpenLedgerItem[], parties: Part
     const target = { kind: 'document', number } as const;
     return { target, number: open.label || number, cents, member, score: fits ? score : 0 };
   });
+}
+
+/** Whether the entry is the sum of the member's several open items. */
+function paysBalance(entry: Entry, items: readonly OpenLedgerItem[], member: number): boolean {
+  const open = items.filter((one) => one.member === member).map(({ openCents }) => openCents);
+  return open.length > 1 && !entry.isReturn && sumOf(open) === entry.cents;
 }
 
 /** The entry is older than the order, or names another one, which a restore may have lost. */
@@ -131,7 +138,9 @@ function createRanking(register: Register) {
         return { target: { kind: 'points', member }, member: member || undefined, score };
       });
     const accounts = found.flatMap(({ id: member, account }): Candidate[] => {
-      const score = parties.scores.has(member) ? 1 : 0;
+      const known = parties.scores.get(member) ?? 0;
+      const isWhole = known > 0 && account === '' && paysBalance(entry, items, member);
+      const score = isWhole ? known + 2 : Math.min(known, 1);
       const kinds = [
         ...(account !== '' && entry.cents > 0n ? (['topup'] as const) : []),
         'member' as const,

@@ -4,6 +4,7 @@ import type { Register } from '../register/database.js';
 import { absCents, sumCents } from '../../../formats/src/bank/cents.js';
 import { IS_WAITING } from './entries.js';
 import { listOpenItems, type OpenItem } from './openItems.js';
+import { groupOrders } from './orderParts.js';
 import { isCentreId } from './payees.js';
 import { areFilesHeld } from '../register/restoreHold.js';
 import { listOwed } from '../ledger/balances.js';
@@ -51,6 +52,7 @@ export function summariseBank(register: Register, run?: number): BankSummary {
     `SELECT count(*) AS unmatched, (SELECT max(day) FROM bank_entries) AS day
      FROM bank_entries WHERE ${IS_WAITING}`,
   );
+  const returned = items.filter(({ state }) => state === 'returned');
   const owed = listOwed(register, items);
   return {
     receivable: tally(owed.filter(({ cents }) => cents > 0n)),
@@ -59,7 +61,7 @@ export function summariseBank(register: Register, run?: number): BankSummary {
     toPayOut: tally(ready.filter(({ cents }) => cents < 0n)),
     byTransfer: count((item) => !isReady(item) && item.state !== 'inFile'),
     inFile: count(({ state }) => state === 'inFile'),
-    returned: count(({ state }) => state === 'returned'),
+    returned: { ...tally(returned), count: groupOrders(register, returned).length },
     overdue: count(({ state }) => state === 'overdue'),
     unmatched: entries?.unmatched ?? 0,
     toIssue: tally(register.all("SELECT cents FROM bank_entries WHERE state = 'due'")),

@@ -126,7 +126,8 @@ interface RowProps {
 }
 
 function Row({ invoice, home }: RowProps): JSX.Element {
-  const { number, grossCents, isCorrection, isCancellation, isCancelled, state } = invoice;
+  const { number, grossCents, openCents, isCorrection, isCancellation, isCancelled, state } =
+    invoice;
   const action = useAction();
   const isCredit = grossCents < 0n;
   const kind = isCorrection ? 'correction' : isCredit ? 'credit' : 'invoice';
@@ -151,6 +152,11 @@ function Row({ invoice, home }: RowProps): JSX.Element {
             <span class={`state ${state}`}>{words().states[state]}</span>
           )}
         </small>
+        {openCents !== 0n && openCents !== grossCents && (
+          <small class="quiet below">
+            {formatCents(magnitude(openCents))} {openCents < 0n && words().forYou}
+          </small>
+        )}
       </div>
       <button
         type="button"

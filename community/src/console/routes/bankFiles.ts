@@ -34,8 +34,9 @@ export const bankFileRoutes = {
     params: ofFile,
     run({ register }, { kind, ...options }) {
       const { items, ...plan } = planFile(register, kind, options);
-      const retries = items.filter(({ state }) => state === 'returned').length;
-      return { ...plan, ...tally(items), count: groupOrders(register, items).length, retries };
+      const orders = groupOrders(register, items);
+      const retries = orders.filter((own) => own.some(({ state }) => state === 'returned')).length;
+      return { ...plan, ...tally(items), count: orders.length, retries };
     },
   }),
   bank_netting: defineQuery({
