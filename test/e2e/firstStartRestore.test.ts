@@ -85,6 +85,8 @@ step('a late restore asks for the date and the last number, and then goes on', a
     async () => Number((await readStatus(dir)).time) > Date.now() - DAY_MS,
   );
   await fill({ 'Zuletzt vergebene Nummer': 'RE0041' });
+  await see('Die Aufzeichnungen sind bis');
+  assert.doesNotMatch(await operator.page.locator('main').innerText(), /bl[oö]ck|kette/i);
   await operator.checkFit('last number');
   await press('Bestätigen');
   await operator.page.locator('[name=last]').waitFor({ state: 'detached' });
