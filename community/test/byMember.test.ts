@@ -291,3 +291,15 @@ test('a debt that a new self-billing note settles is not shown as arrears', asyn
   const { arrearsCents, payment } = read('2-0009').document;
   assert.deepEqual([arrearsCents, payment.offsetCents], [0n, -500n]);
 });
+
+test('a mail names the sum that one debit can take with the invoices of other runs', async (t) => {
+  const { office, close, send, collect, correctPrices } = await start(t, false);
+  await close();
+  assert.doesNotMatch((await send()).get(1) ?? '', /at most/);
+  await close('2025-01-02');
+  await correctPrices('0.10', '0.21');
+  await reissueDocuments(office, WRONG_PRICE);
+  assert.match((await send()).get(1) ?? '', /collect 12\.00.*at most 37\.20/s);
+  await sendRun(office, { run: 2 });
+  assert.equal(collect().find(({ member }) => member === 1)?.cents, 3720n);
+});

@@ -9,8 +9,9 @@ import { formatMoney } from '../invoices/words.js';
 import type { Mail } from './smtp.js';
 import type { Register } from '../register/database.js';
 import { fillMailTexts } from './texts.js';
-import { readOpenCents } from '../ledger/balances.js';
+import { readOpenCents, findItem, listOpenLedgerItems } from '../ledger/balances.js';
 import { readSchedule } from '../register/schedule.js';
+import { selectItemsInFile } from '../ledger/inFile.js';
 
 type Letter = Pick<Mail, 'subject' | 'text'>;
 
@@ -65,6 +66,22 @@ function describeDocuments(register: Register, documents: readonly BillingDocume
   });
 }
 
+/** A debit file over all runs also takes the member's other open items, earlier or later. */
+function describeJointDebit(register: Register, documents: readonly BillingDocument[]): string[] {
+  const debited = documents.find(({ payment }) => (payment.total ?? payment).means === 'debit');
+  const member = debited && findItem(register, debited.number)?.member;
+  if (!debited || member === undefined || !readSchedule(register).billsByMember) return [];
+  const open = listOpenLedgerItems(register, { member }).filter(({ openCents }) => openCents > 0n);
+  const inFile = selectItemsInFile(
+    register,
+    open.map(({ item }) => item),
+  );
+  const free = open.filter(({ item }) => !inFile.has(item));
+  if (free.every(({ item }) => documents.some(({ number }) => number === item))) return [];
+  const amount = formatAmount(debited, sumOf(free.map(({ openCents }) => openCents)));
+  return [mailMessages[debited.language].jointDebit({ amount })];
+}
+
 /** `documents` are one member's of one run, and there is at least one. */
 export function composeLetter(
   register: Register,
@@ -79,13 +96,12 @@ export function composeLetter(
     community: community.name,
     period: spanWritten(language, first.from, first.to),
   });
-  const isJoined = first.payment.means === 'debit' && readSchedule(register).billsByMember;
   const paragraphs = [
     opening,
     ...new Set(documents.flatMap(({ reason }) => (reason ? words.reason({ reason }) : []))),
     ...describeDocuments(register, documents),
     ...(arrearsCents > 0n ? [words.arrears({ amount: formatAmount(first, arrearsCents) })] : []),
-    ...(arrearsCents > 0n && isJoined ? [words.jointDebit] : []),
+    ...describeJointDebit(register, documents),
     ...(link === undefined ? [] : [`${words.link}\n${link}`]),
     closing,
   ];
