@@ -35,17 +35,6 @@ const withPublicSdk: Plugin = {
     ),
 };
 
-/** Since Node.js 22, importing node:http loads all of `fetch`, while requiring it does not. */
-const withRequiredHttp: Plugin = {
-  name: 'required-http',
-  setup({ onResolve, onLoad }) {
-    onResolve({ filter: /^node:http$/ }, ({ path }) => ({ path, namespace: 'required' }));
-    onLoad({ filter: /./, namespace: 'required' }, () => ({
-      contents: "module.exports = process.getBuiltinModule('node:http');",
-    }));
-  },
-};
-
 rmSync(`${DIST}bundle`, { recursive: true, force: true });
 mkdirSync(`${DIST}bundle`);
 const program = build({
@@ -67,7 +56,7 @@ const program = build({
   platform: 'node',
   target: 'node20.19',
   external: NATIVE_LIBRARIES,
-  plugins: [withoutZodLocales, withPublicSdk, withRequiredHttp],
+  plugins: [withoutZodLocales, withPublicSdk],
   banner: { js: REQUIRE },
   sourcemap: true,
   metafile: true,
