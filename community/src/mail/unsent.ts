@@ -1,7 +1,9 @@
-// The letters that members have not got yet. A letter is a member's documents of one run.
+// The letters that members have not got yet. With `billsByMember`, a member's documents of one run
+// count as one letter; otherwise each document does.
 import { IS_NEEDLESS } from '../invoices/cancellations.js';
 import { IS_RELEASED } from '../invoices/held.js';
 import type { Register } from '../register/database.js';
+import { readSchedule } from '../register/schedule.js';
 
 export interface UnsentLetter {
   /** Of its first document. */
@@ -17,6 +19,7 @@ export const listUnsent = (register: Register): UnsentLetter[] =>
     `SELECT documents.number, run, name FROM documents JOIN members ON members.id = member
      WHERE documents.id IN (SELECT min(id) FROM documents WHERE sentMs IS NULL AND ${IS_RELEASED}
        AND documents.number NOT IN (SELECT document FROM document_mails)
-       AND NOT ${IS_NEEDLESS} GROUP BY +run, +member)
+       AND NOT ${IS_NEEDLESS} GROUP BY +run, iif(?, member, id))
      ORDER BY documents.id`,
+    Number(readSchedule(register).billsByMember),
   );
