@@ -37,7 +37,7 @@ const STANDBY = KWH / 100n;
 /** So many values that never fall and often rise are the readings of a register. */
 const REGISTER_ROWS = 24;
 const REGISTER_RISES = 8;
-/** So many values of a plant reach a tenth of its peak; fewer are slips. */
+/** A plant has at least this many values above a tenth of its peak; fewer are outliers. */
 const PLANT_VALUES = 3;
 
 function convert(values: Values, unit: Unit, lengthsMs: readonly number[]): Values {
@@ -76,7 +76,7 @@ function isRegister(values: Values): boolean {
   return count >= REGISTER_ROWS && rises >= REGISTER_RISES;
 }
 
-/** Whether large values are neither slips nor readings, which fall only when a meter is changed. */
+/** Whether large values are neither outliers nor meter readings, which hardly ever fall. */
 function isLikePlant(values: Values, mayBeReadings: boolean): boolean {
   const sizes = values.flatMap((value) => (value ? Math.abs(Number(value)) : []));
   const peak = sizes.reduce((most, size) => Math.max(most, size), 0);
