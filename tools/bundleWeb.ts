@@ -16,6 +16,9 @@ const ABOUT = /^ +about: (?:['"].*['"] \+\n +)*['"].*['"],?$/gm;
 /** The last argument of `single`, which the compiler writes on one line. */
 const ABOUT_SINGLE = /^(export const \w+ = single\(.*, )(?:'[^']*'|"[^"]*")\);$/gm;
 
+/** Who may read a table, which only a node decides. */
+const POLICY = /\b(?:visibility|ownedBy|isAbsencePublic): [\w.']+,?/g;
+
 /** esbuild takes the spreads in this list for side effects, and would keep every table for them. */
 const ALL_TABLES = /^(export const TABLES = )(\[[^;]*\]);$/m;
 
@@ -33,6 +36,7 @@ const LEAN_TABLES: Plugin = {
     onLoad({ filter: /[/\\]state[/\\]src[/\\].*\.js$/ }, ({ path }) => ({
       contents: readFileSync(path, 'utf8')
         .replace(ABOUT, '')
+        .replace(POLICY, '')
         .replace(ABOUT_SINGLE, "$1'');")
         .replace(ONE_TABLE, '$1/* @__PURE__ */ (() => $2)();')
         .replace(ALL_TABLES, '$1/* @__PURE__ */ (() => $2)();'),

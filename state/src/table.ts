@@ -10,12 +10,30 @@ export interface Entry<K, V> {
   readonly value: V;
 }
 
+/**
+ * Who may read a leaf, besides tokens with the scope `operate` or `oversee` (decision 0021).
+ * - `public`: everybody.
+ * - `trading`: everybody while no market is anonymous; then as `home`, and the DSO and regulator.
+ * - `home`: the leaf's owners, and tokens that name no account.
+ * - `meter`: the leaf's owners.
+ * - `operator`: nobody.
+ */
+export type Visibility = 'public' | 'trading' | 'home' | 'meter' | 'operator';
+
 /** One kind of leaf. */
 export interface Table<K, V> {
   /** Number in the path of the leaf; once used it keeps its meaning. */
   readonly kind: number;
   /** The first rules version whose blocks may write the table. */
   readonly broughtBy: Version;
+  readonly visibility: Visibility;
+  /**
+   * A leaf's owners are the households whose account or meter is in its key or value. With `key`,
+   * the value does not count. With `trade`, the parties of the trade with the same key count too.
+   */
+  readonly ownedBy?: 'key' | 'trade' | undefined;
+  /** The keys name nobody, so everybody may learn that one has no leaf. */
+  readonly isAbsencePublic?: boolean | undefined;
   readonly name: string;
   readonly keyBytes: (key: K) => Uint8Array;
   /** `keyText` of those bytes, without making them. */
@@ -49,6 +67,9 @@ interface Described<K, V> extends Omit<Table<K, V>, 'name' | keyof Key<K, V>> {
 export const table = <K, V>({ key, ...of }: Described<K, V>): Table<K, V> => ({
   kind: of.kind,
   broughtBy: of.broughtBy,
+  visibility: of.visibility,
+  ownedBy: of.ownedBy,
+  isAbsencePublic: of.isAbsencePublic,
   name: of.name ?? of.value.name,
   keyBytes: key.keyBytes,
   keyText: key.keyText ?? ((of) => keyText(key.keyBytes(of))),
@@ -63,11 +84,11 @@ export const table = <K, V>({ key, ...of }: Described<K, V>): Table<K, V> => ({
 
 /** A kind of which there is one leaf, or none: it has no key. */
 export const single = <V>(
-  { kind, broughtBy }: Pick<AnyTable, 'kind' | 'broughtBy'>,
+  declared: Pick<AnyTable, 'kind' | 'broughtBy' | 'visibility'>,
   name: string,
   value: Field<V>,
   about: string,
-): Table<'', V> => table({ kind, broughtBy, name, key: NO_KEY, value, about });
+): Table<'', V> => table({ name, key: NO_KEY, value, about, ...declared });
 
 const NO_BYTES = new Uint8Array(0);
 const NO_KEY: Key<''> = { keyBytes: () => NO_BYTES, keyText: () => '', readKey: () => '' };

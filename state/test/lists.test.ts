@@ -14,6 +14,7 @@ import { World } from '../src/world.js';
 let asked = 0;
 const THINGS = table({
   ...{ kind: 250, broughtBy: 1, name: 'thing', about: '' },
+  visibility: 'public',
   key: keyWith({ id: u32 }, { owner: u32 }),
   value: record('thing', { owner: u32 }),
   group({ owner }) {

@@ -18,8 +18,23 @@ import { TABLES } from '../../state/src/schema.js';
 import { headings, recordDocs } from './docstrings.js';
 import { fieldRows } from './fields.js';
 import { code, type Page, table } from './markdown.js';
+import type { Visibility } from '../../state/src/table.js';
 
 const SCHEMA = 'state/src/schema.ts';
+
+const READERS: Readonly<Record<Visibility, string>> = {
+  public: 'everybody',
+  trading:
+    'everybody; if a market is anonymous, only its owners, the DSO, the regulator and tokens ' +
+    'that name no account',
+  home: 'its owners, and tokens that name no account',
+  meter: 'its owners',
+  operator: 'the operator alone',
+};
+const OWNERS = {
+  key: ' Only the household in the key owns it.',
+  trade: ' The parties of the trade own it.',
+} as const;
 
 export function state(): Page {
   const body = [
@@ -27,12 +42,18 @@ export function state(): Page {
       '2.1). In a',
     'key, text is preceded by its length and a number takes 8 bytes. A kind is never reused.',
     '',
-    ...TABLES.flatMap(({ kind, name, about, value }) => {
+    'A node gives every leaf to a token with the scope `operate` or `oversee`. Each table says',
+    "who else gets one. A leaf's *owners* are the households whose account or meter it names.",
+    '',
+    ...TABLES.flatMap(({ kind, name, about, value, visibility, ownedBy, isAbsencePublic }) => {
       const field = value as Field<unknown>;
       return [
         `## ${kind} ${name}`,
         '',
         about,
+        '',
+        `Visible to ${READERS[visibility]}.${ownedBy ? OWNERS[ownedBy] : ''}` +
+          (isAbsencePublic ? ' Everybody may see that a key is absent.' : ''),
         '',
         ...table(['field', 'type', 'what'], fieldRows(field, recordDocs(SCHEMA, field.name))),
       ];

@@ -6,9 +6,11 @@ import type { LineKind } from '../../../core/src/receipt.js';
 import { type AccountId, accountIn, printAccount } from '../../../core/src/ids.js';
 import type { TxKind } from '../../../core/src/tx.js';
 import type { Session } from '../server/access.js';
+import { TABLES } from '../../../state/src/schema.js';
+import type { AnyTable, Visibility } from '../../../state/src/table.js';
 
 /** How close a thing is to the home it tells of. */
-type Closeness = 'public' | 'home' | 'meter' | 'operator';
+type Closeness = Exclude<Visibility, 'trading'>;
 
 /** Lines of receipts carry balances: none is public. */
 const LINES: Readonly<Record<LineKind, Closeness>> = {
@@ -143,71 +145,8 @@ const BODIES: Readonly<Record<TxKind, Closeness>> = {
   signAudit: 'public',
 };
 
-/**
- * Leaves of the state by their kinds, whose numbers keep their meaning (docs/reference/state.md).
- * What is not named here is as close as a meter.
- */
-const PUBLIC_LEAVES: ReadonlySet<number> = new Set([
-  // Names that homes chose for their neighbours.
-  ...[30, 31],
-  // Keys that are announced.
-  33,
-  // Energy sources, of households and of listings.
-  155,
-  230,
-  // The chain, its rules and its markets; keys, credit.
-  ...[3, 4, 5, 6, 7, 8, 15, 20, 22, 23, 26, 85, 97, 98, 99, 100, 101, 102],
-  // What markets publish: trades, open books, references, boards, prices, standings, feeder.
-  ...[17, 24, 25, 43, 44, 45, 46, 47, 48],
-  // Published offers, listings, rights; who verifies; certificates; grants; offers of points.
-  ...[50, 51, 54, 55, 75, 78, 80, 82, 83, 84],
-  // Former centres, and those for which others stand in; who signed twice, who had a vote.
-  ...[107, 108, 109, 110, 111],
-  // Heralds and their keys; terms of markets; who verifies deliveries.
-  ...[105, 106, 112, 113],
-  // Line losses of contracts, whose ids name nobody.
-  231,
-  // Numbers of bidding rounds.
-  ...[165, 166],
-  // The result of the election.
-  170,
-  // Until when households vote on deliveries.
-  142,
-  // Checkpoints, rosters, countersignatures, tallies without their items; lent credit.
-  ...[143, 144, 145, 146, 147, 153, 154],
-  // Parked and unwound periods.
-  ...[120, 121],
-  // The books of `sharing` markets.
-  ...[130, 131, 132, 133, 134, 135, 136, 137, 138, 139],
-  // Ties, their light clients, contracts and flows, which name no household.
-  ...[190, 191, 192, 193, 198],
-  // Seals of documents, and signed audits.
-  ...[235, 236, 237],
-]);
-/** Accounts, balances, orders, positions, arrears, deliveries, contracts. */
-const HOME_LEAVES: ReadonlySet<number> = new Set([
-  ...[1, 2, 16, 18, 21, 27, 40, 41, 42, 49, 52, 53, 60, 61, 62, 63, 77, 81, 114],
-  // Whether a household verifies. Its duties (141) tell of other meters, and are its own alone.
-  140,
-  // Green preferences.
-  156,
-]);
-
-/** Public only while no market is anonymous: trades, books, standings, offers, listings, rights. */
-const TRADING_LEAVES: ReadonlySet<number> = new Set([17, 24, 45, 50, 51, 54, 82]);
-/** Those of them whose keys name nobody. A party proves its contract by the absence of others. */
-const NAMELESS_TRADING: ReadonlySet<number> = new Set([17, 51, 54]);
-
-/** Deliveries, disputes, what a contract is beside a trade: they have its key, and name nobody. */
-const OF_TRADES: ReadonlySet<number> = new Set([27, 52, 114]);
-/** By ids that name nobody: that there is none tells nothing of a home. */
-const NAMELESS: ReadonlySet<number> = new Set([42]);
-
-/** Batches of a divided step, and what a tally is made of: each tells of many other homes. */
-const OPERATOR_LEAVES: ReadonlySet<number> = new Set([240, 241, 242, 148, 149]);
-
-const closenessOf = (leaf: number): Closeness =>
-  PUBLIC_LEAVES.has(leaf) ? 'public' : HOME_LEAVES.has(leaf) ? 'home' : 'meter';
+type Policy = Pick<AnyTable, 'visibility' | 'ownedBy' | 'isAbsencePublic'>;
+const POLICIES = new Map<number, Policy>(TABLES.map((table) => [table.kind, table]));
 
 export interface Leaf {
   readonly kind: number;
@@ -283,14 +222,17 @@ export class Sight {
 
   /** A leaf of the state; its own ones name it in key or value. */
   leaf({ kind, key, value }: Leaf): boolean {
-    if (OPERATOR_LEAVES.has(kind)) return false;
-    const isWithheld = TRADING_LEAVES.has(kind) && !this.trader(undefined);
-    if (isWithheld && value === null && NAMELESS_TRADING.has(kind)) return true;
-    const closeness = isWithheld ? 'home' : closenessOf(kind);
-    if (closeness === 'public' || (closeness === 'home' && !this.#isOfHome)) return true;
-    if (value === null && NAMELESS.has(kind)) return true;
-    const trade = OF_TRADES.has(kind) ? this.#meters.tradeAt?.(key) : undefined;
-    const parts = [key, value, trade].filter((part) => part instanceof Uint8Array);
+    const policy = POLICIES.get(kind);
+    // A path takes only the lowest byte of a kind, so an unknown kind can lead to a real leaf.
+    if (policy === undefined || policy.visibility === 'operator') return false;
+    const { visibility, ownedBy, isAbsencePublic } = policy;
+    if (visibility === 'public' || (value === null && isAbsencePublic)) return true;
+    if (visibility === 'trading' && this.trader(undefined)) return true;
+    if (visibility === 'home' && !this.#isOfHome) return true;
+    const trade = ownedBy === 'trade' ? this.#meters.tradeAt?.(key) : undefined;
+    const parts = (ownedBy === 'key' ? [key] : [key, value, trade]).filter(
+      (part) => part instanceof Uint8Array,
+    );
     return this.#ids.some((id) => parts.some((part) => holds(part, id)));
   }
 

@@ -26,6 +26,8 @@ import { assertFits } from './fits.js';
 import { type Fixture, fixture } from '../server/fixture.js';
 import { asksOf } from './asks.js';
 import { callsOf, eventsOf } from './calls.js';
+import { LABELS, ORIGINS } from '../../../state/src/certificates/tables.js';
+import { READING_BATCHES } from '../../../state/src/boundary/tables.js';
 
 const OPTIONS = {
   modules: { points: true },
@@ -146,6 +148,16 @@ test('a household sees nothing of its neighbours in any answer or event', async 
     assert.ok(all.includes(known), `${known} of ${all.join(', ')}`);
   assert.deepEqual(leaks(await walk('home'), { ...METER, ...HOME }), []);
   assert.deepEqual(leaks(await walk('program'), METER), []);
+});
+
+test('a leaf about many households is not given to each household that it names', async () => {
+  const own = (await started()).run.id('coal');
+  const sight = new Sight(new Set([printAccount(own)]), { meterOf: () => undefined });
+  const key = new Uint8Array(8);
+  // The last kind has the same path in the state tree as the one before it.
+  for (const kind of [LABELS.kind, ORIGINS.kind, READING_BATCHES.kind, READING_BATCHES.kind + 256])
+    assert.equal(sight.leaf({ kind, key, value: own }), false, `kind ${kind}`);
+  assert.ok(sight.leaf({ kind: LABELS.kind, key: own, value: null }));
 });
 
 test('a household proves its own contracts with what was delivered, and no others', async () => {

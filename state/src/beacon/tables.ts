@@ -17,7 +17,7 @@ const heraldField = record('herald', {
 export type Herald = ValueOf<typeof heraldField>;
 
 export const HERALD = single(
-  { kind: 105, broughtBy: 5 },
+  { kind: 105, broughtBy: 5, visibility: 'public' },
   'herald',
   heraldField,
   'The beacon contributor of the newest height that had one; the next block may carry its value.',
@@ -26,6 +26,7 @@ export const HERALD = single(
 export const NEXT_KEYS = table({
   kind: 106,
   broughtBy: 5,
+  visibility: 'public',
   key: keyIs(account),
   value: record('next beacon key', {
     beaconKey,

@@ -24,6 +24,7 @@ export type Bidder = ValueOf<typeof bidderField>;
 export const CLEARING_BATCHES = table({
   kind: 240,
   broughtBy: 7,
+  visibility: 'operator',
   key: batchKey,
   value: record('batch of a clearing', {
     /** Index of the clearing's first trade, in whichever batch that is. */
@@ -52,6 +53,7 @@ export type MeteredAccount = ValueOf<typeof meteredField>;
 export const READING_BATCHES = table({
   kind: 241,
   broughtBy: 7,
+  visibility: 'operator',
   key: batchKey,
   value: record('batch of readings', {
     /** Time of the block that fixed them. */
@@ -65,6 +67,7 @@ export const READING_BATCHES = table({
 export const RESULT_BATCHES = table({
   kind: 242,
   broughtBy: 7,
+  visibility: 'operator',
   key: batchKey,
   value: record('batch of results', {
     deliveries: list(

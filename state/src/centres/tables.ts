@@ -13,7 +13,7 @@ const missedField = record('missed turns', {
 
 /** There while the first centre misses turns. */
 export const MISSED = single(
-  { kind: 108, broughtBy: 5 },
+  { kind: 108, broughtBy: 5, visibility: 'public' },
   'missed turns',
   missedField,
   'The centre that should have proposed first, and the number of consecutive heights it missed.',
@@ -22,6 +22,7 @@ export const MISSED = single(
 export const STOOD_IN = table({
   kind: 109,
   broughtBy: 5,
+  visibility: 'public',
   key: keyIs(publicKey),
   value: record('centre that others stand in for', {
     /** none: it is back. */
@@ -39,6 +40,7 @@ export type StandIn = ValueOf<typeof STOOD_IN.value>;
 export const OFFENCES = table({
   kind: 110,
   broughtBy: 5,
+  visibility: 'public',
   key: keyIs(account),
   value: record('offences', {
     count: u32,
@@ -55,6 +57,7 @@ export type Offences = ValueOf<typeof OFFENCES.value>;
 export const SEATS = table({
   kind: 111,
   broughtBy: 5,
+  visibility: 'public',
   key: keyIs(publicKey),
   value: record('seat', {
     /** Who answers for it: after a change of keys the new one. */
@@ -71,6 +74,7 @@ export const SEATS = table({
 export const FORMER_CENTRES = table({
   kind: 107,
   broughtBy: 7,
+  visibility: 'public',
   key: keyIs(account),
   value: record('former centre', {
     successor: account,

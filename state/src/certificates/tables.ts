@@ -34,6 +34,7 @@ export type QueueName = ValueOf<typeof queue>;
 export const LABEL_METERS = table({
   kind: 70,
   broughtBy: 1,
+  visibility: 'meter',
   key: keyIs(account),
   value: record('labels of a meter', { openWh: i64, minted: u64 }),
   about:
@@ -43,6 +44,7 @@ export const LABEL_METERS = table({
 export const QUEUES = table({
   kind: 71,
   broughtBy: 1,
+  visibility: 'meter',
   key: keyOf({ account, queue }),
   value: record('queue of labels', {
     first: u64,
@@ -59,6 +61,8 @@ export type QueueKey = KeyOf<typeof QUEUES>;
 export const LABELS = table({
   kind: 72,
   broughtBy: 1,
+  visibility: 'meter',
+  ownedBy: 'key',
   key: keyOf({ account, queue, index: u64 }),
   value: record('labels', { ranges: list(rangeField, LABEL_RANGES_PER_LEAF) }),
   about:
@@ -69,6 +73,7 @@ export type LabelKey = KeyOf<typeof LABELS>;
 export const OWED = table({
   kind: 73,
   broughtBy: 1,
+  visibility: 'meter',
   key: keyOf({ seller: account, index: u64 }),
   value: record('labels owed', { buyer: account, count: u64 }),
   group: (k) => keyText(k.seller),
@@ -79,6 +84,7 @@ export const OWED = table({
 export const CLEAN_PAIRS = table({
   kind: 74,
   broughtBy: 1,
+  visibility: 'meter',
   key: keyOf({ market, seller: account, buyer: account }),
   value: record('clean energy of a pair', { openWh: i64 }),
   about: 'key: market, seller, buyer. Delivered clean Wh below one whole kWh; absent: 0.',
@@ -86,6 +92,7 @@ export const CLEAN_PAIRS = table({
 export const CERTIFICATES = table({
   kind: 75,
   broughtBy: 1,
+  visibility: 'public',
   name: 'green certificate',
   key: keyIs(u64),
   value: record('certificate', {
@@ -102,6 +109,7 @@ export type Certificate = ValueOf<typeof CERTIFICATES.value>;
 export const ORIGINS = table({
   kind: 76,
   broughtBy: 1,
+  visibility: 'operator',
   name: 'origin of a certificate',
   key: keyIs(u64),
   value: record('origin', { ranges: list(rangeField, LABELS_PER_CERTIFICATE) }),
@@ -111,6 +119,7 @@ export const ORIGINS = table({
 export const HOLDINGS = table({
   kind: 77,
   broughtBy: 1,
+  visibility: 'home',
   name: 'certificate of an account',
   key: keyOf({ owner: account, serial: u64 }),
   value: record('holding', { retired: bool }),
@@ -118,7 +127,7 @@ export const HOLDINGS = table({
   about: 'key: account id, serial. The certificates that the account holds or has retired.',
 });
 export const CERTIFIED = single(
-  { kind: 78, broughtBy: 1 },
+  { kind: 78, broughtBy: 1, visibility: 'public' },
   'certificates',
   record('certificates', { made: u64, retired: u64 }),
   'The numbers of certificates issued (the newest serial) and retired.',

@@ -10,6 +10,7 @@ const setField = record('validators', { validators: list(validatorField, MAX_VAL
 export const COMING = table({
   kind: 100,
   broughtBy: 5,
+  visibility: 'public',
   name: 'coming validators',
   key: keyIs(u64),
   value: setField,
@@ -27,14 +28,14 @@ const todayField = record('changes of validators', {
 });
 export type Today = ValueOf<typeof todayField>;
 export const TODAY = single(
-  { kind: 101, broughtBy: 5 },
+  { kind: 101, broughtBy: 5, visibility: 'public' },
   'changes of validators',
   todayField,
   'The number of validators that joined and left on the last day on which the set changed.',
 );
 
 export const BEFORE = single(
-  { kind: 102, broughtBy: 5 },
+  { kind: 102, broughtBy: 5, visibility: 'public' },
   'validators before',
   setField,
   'The validators that signed the last block, if the next block has a different set.',
@@ -45,6 +46,7 @@ export const SET_TABLES = [COMING, TODAY, BEFORE] as const;
 export const LENT_CREDITS = table({
   kind: 154,
   broughtBy: 8,
+  visibility: 'public',
   key: keyIs(account),
   value: record('lent credit', { household: account }),
   about: "key: a machine's account id. The household whose credit it will use as a validator.",

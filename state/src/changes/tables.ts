@@ -27,6 +27,7 @@ export const endOf = ({ proposedMs }: { readonly proposedMs: ChainMs }): ChainMs
 export const CHANGES = table({
   kind: 98,
   broughtBy: 5,
+  visibility: 'public',
   key: keyWith({ id: hash }, { proposedMs: chainMs }),
   value: record('change', {
     /** Kind of the transaction that proposed it, and its body. */
@@ -47,14 +48,14 @@ export type Change = ValueOf<typeof CHANGES.value>;
 export type ChangeKey = KeyOf<typeof CHANGES>;
 
 export const PLANNED = single(
-  { kind: 99, broughtBy: 5 },
+  { kind: 99, broughtBy: 5, visibility: 'public' },
   'planned upgrade',
   record('planned upgrade', { version: u32, height: u64 }),
   'The last rules upgrade that the validators approved by transactions.',
 );
 
 export const MARKET_TERMS = single(
-  { kind: MARKET_TERMS_LEAF.kind, broughtBy: 5 },
+  { kind: MARKET_TERMS_LEAF.kind, broughtBy: 5, visibility: 'public' },
   'terms of markets',
   allTermsField,
   'Changed market parameters and when they take effect; absent if none have changed.',

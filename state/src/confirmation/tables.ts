@@ -45,7 +45,7 @@ const rosterId = record('roster id', { number: u64, hash });
 export type RosterId = ValueOf<typeof rosterId>;
 
 export const COUNTERSIGNING = single(
-  { kind: 143, broughtBy: 8 },
+  { kind: 143, broughtBy: 8, visibility: 'public' },
   'countersigning',
   record('countersigning', {
     /** Between two checkpoints; 0: households do not countersign any more. */
@@ -64,6 +64,7 @@ export type Countersigning = ValueOf<typeof COUNTERSIGNING.value>;
 export const ROSTERS = table({
   kind: 144,
   broughtBy: 8,
+  visibility: 'public',
   key: keyIs(u64),
   value: rosterField,
   about: 'key: number. The households that can be drawn on one day, with their keys and weights.',
@@ -74,6 +75,7 @@ const MAX_SIGNED_BYTES = 256;
 export const COUNTERSIGNATURES = table({
   kind: 145,
   broughtBy: 8,
+  visibility: 'public',
   key: keyIs(account),
   value: record('countersignature', {
     checkpoint: checkpointField,
@@ -89,6 +91,7 @@ const rosterIndexes = list(u32, MAX_VERIFIERS_PER_PERIOD);
 export const TALLIES = table({
   kind: 146,
   broughtBy: 8,
+  visibility: 'public',
   key: keyOf({ market, period }),
   value: record('tally', {
     /** Absent until the period is settled. */
@@ -122,6 +125,7 @@ export type Tally = ValueOf<typeof TALLIES.value>;
 export const TALLY_NUMBERS = table({
   kind: 147,
   broughtBy: 8,
+  visibility: 'public',
   key: keyIs(u64),
   value: record('period of a tally', { market, period }),
   about: 'key: number. The periods in the order of their settlement, which homes follow.',
@@ -130,6 +134,7 @@ export const TALLY_NUMBERS = table({
 export const TALLY_ROWS = table({
   kind: 148,
   broughtBy: 8,
+  visibility: 'operator',
   key: keyOf({ market, period, index: u64 }),
   value: record('row of a tally', {
     /** Of the part. It would reveal whose items these are. */
@@ -143,6 +148,7 @@ export const TALLY_ROWS = table({
 export const ARRIVALS = table({
   kind: 149,
   broughtBy: 8,
+  visibility: 'operator',
   key: keyOf({ market, period, place: u64 }),
   value: record('arrival', { account, order: tallyOrderField }),
   group: (k) => `${k.market}/${k.period}`,
@@ -154,6 +160,7 @@ export const ARRIVALS = table({
 export const CONFIRMED_DAYS = table({
   kind: 153,
   broughtBy: 8,
+  visibility: 'public',
   key: keyIs(u64),
   value: record('confirmed periods', { settled: u32, confirmed: u32 }),
   about:

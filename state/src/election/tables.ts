@@ -26,7 +26,7 @@ const candidateField = record('candidate', {
 export type ElectionCandidate = ValueOf<typeof candidateField>;
 
 export const ELECTION = single(
-  { kind: 170, broughtBy: 6 },
+  { kind: 170, broughtBy: 6, visibility: 'public' },
   'election',
   record('election', {
     /** Length of a term; 0: a vote has ended the elections. */
@@ -44,6 +44,7 @@ export type Election = ValueOf<typeof ELECTION.value>;
 export const TERM_COUNTS = table({
   kind: 171,
   broughtBy: 6,
+  visibility: 'meter',
   key: keyIs(account),
   value: record('counts of a term', {
     /** Running totals when the term began. */

@@ -16,6 +16,7 @@ import type { ReadLeaf } from '../world.js';
 export const MANDATES = table({
   kind: 175,
   broughtBy: 6,
+  visibility: 'meter',
   key: keyIs(account),
   value: record('mandate', {
     aggregator: account,
@@ -42,6 +43,7 @@ export function findMandate(
 export const MANDATED_SEALS = table({
   kind: 176,
   broughtBy: 6,
+  visibility: 'meter',
   key: keyIs(account),
   value: record('sealed bid of an aggregator', {
     aggregator: account,

@@ -21,6 +21,7 @@ import { keyIs, table } from '../table.js';
 export const METER_FACTS = table({
   kind: 32,
   broughtBy: 5,
+  visibility: 'meter',
   key: keyIs(account),
   value: record('facts of a meter', {
     keyHolder,
@@ -66,6 +67,7 @@ export type Enrolment = ValueOf<typeof enrolment>;
 export const ENROLMENTS = table({
   kind: 34,
   broughtBy: 6,
+  visibility: 'meter',
   key: keyIs(account),
   value: record('enrolments of a meter', { spans: list(enrolment, MAX_ENROLMENTS) }),
   about:
@@ -76,6 +78,7 @@ export const ENROLMENTS = table({
 export const GATEWAYS = table({
   kind: 35,
   broughtBy: 6,
+  visibility: 'meter',
   key: keyIs(account),
   value: record('gateway of a meter', { gatewayKey: publicKey }),
   about: "key: the meter's account. The key that may sign its readings besides its own.",
@@ -95,6 +98,7 @@ export type UsualUse = ValueOf<typeof usualUse>;
 export const PEAKS = table({
   kind: 184,
   broughtBy: 6,
+  visibility: 'meter',
   key: keyIs(account),
   value: extendRecord(
     record('import peaks', PEAK_FIELDS),
@@ -130,6 +134,7 @@ export const mapEstimated = <T>(compute: (name: EstimatedName) => T): Record<Est
 export const ESTIMATES = table({
   kind: 36,
   broughtBy: 7,
+  visibility: 'meter',
   key: keyIs(account),
   value: record('estimates of a meter', {
     fromMs: chainMs,
@@ -150,6 +155,7 @@ export const MAX_GAP_CORRECTIONS = 64;
 export const GAP_CORRECTIONS = table({
   kind: 37,
   broughtBy: 7,
+  visibility: 'meter',
   key: keyIs(account),
   value: record('gap corrections', {
     corrections: list(
@@ -170,6 +176,7 @@ export const GAP_CORRECTIONS = table({
 export const PERIOD_STARTS = table({
   kind: 38,
   broughtBy: 7,
+  visibility: 'meter',
   key: keyIs(account),
   value: record('start of an unread period', {
     startMs: chainMs,

@@ -8,6 +8,7 @@ import { periodGroup } from '../tables/periods.js';
 export const UPHELD = table({
   kind: 150,
   broughtBy: 6,
+  visibility: 'meter',
   key: keyOf({ market, period, index: u64 }),
   value: record('upheld settlement', { atMs: chainMs }),
   group: periodGroup,
@@ -17,6 +18,7 @@ export const UPHELD = table({
 export const DEDUCTIONS = table({
   kind: 151,
   broughtBy: 6,
+  visibility: 'meter',
   key: keyOf({ market, period, account }),
   value: record('deduction of credit', {
     credit: u32,
@@ -30,6 +32,7 @@ export const DEDUCTIONS = table({
 export const EQUILIBRIA = table({
   kind: 152,
   broughtBy: 6,
+  visibility: 'meter',
   key: keyOf({ market, period }),
   value: record('equilibrium of a period', { cep: price, isAlarm: bool }),
   group: periodGroup,

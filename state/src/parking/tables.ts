@@ -6,6 +6,7 @@ import { keyOf, table } from '../table.js';
 export const PARKED = table({
   kind: 120,
   broughtBy: 6,
+  visibility: 'public',
   key: keyOf({ market, period }),
   value: record('parked period', {
     /** parked: waits for a vote. retry, unwind: what the validators have approved. */
@@ -33,6 +34,7 @@ export type Parked = ValueOf<typeof PARKED.value>;
 export const UNWOUND = table({
   kind: 121,
   broughtBy: 6,
+  visibility: 'public',
   key: keyOf({ market, period }),
   value: record('unwound period', { height: u64 }),
   about: 'key: market, delivery period. A period that was unwound; it is corrected at grid prices.',

@@ -14,7 +14,7 @@ const grantedField = record('grants', {
 export type Granted = ValueOf<typeof grantedField>;
 export type GrantCause = keyof Granted;
 export const GRANTED = single(
-  { kind: 80, broughtBy: 1 },
+  { kind: 80, broughtBy: 1, visibility: 'public' },
   'grants',
   grantedField,
   'For each cause, what pool:grants has paid, and what was due but not covered by the pool.',
@@ -22,6 +22,7 @@ export const GRANTED = single(
 export const PACKED = table({
   kind: 81,
   broughtBy: 1,
+  visibility: 'home',
   key: keyIs(account),
   value: record('blocks packed', { blocks: u64 }),
   about: "key: proposer. The proposer's final blocks whose grant is paid at the next settlement.",
@@ -29,6 +30,7 @@ export const PACKED = table({
 export const VERIFIED = table({
   kind: 82,
   broughtBy: 1,
+  visibility: 'trading',
   key: keyOf({ market, period, biddingRound: u64, node: str(32) }),
   value: record('verified auction', { by: account }),
   group: (k) => `${k.market}/${k.period}`,
@@ -42,6 +44,7 @@ export type TaskKey = KeyOf<typeof VERIFIED>;
 export const POINT_OFFERS = table({
   kind: 83,
   broughtBy: 1,
+  visibility: 'public',
   key: keyWith({ id: hash }, { seller: account }),
   value: record('points on offer', {
     seller: account,
@@ -65,6 +68,7 @@ const ENDS_EVERY_MS = 900_000n;
 export const OFFER_ENDS = table({
   kind: 84,
   broughtBy: 1,
+  visibility: 'public',
   name: 'end of an offer of points',
   key: keyOf({ endMs: chainMs, id: hash }),
   value: record('end of an offer', { seller: account }),

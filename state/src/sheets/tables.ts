@@ -5,7 +5,7 @@ import { NUMBER_KIND, numberField, SHEET_KIND, sheetField } from '../../../core/
 import { keyIs, single, table } from '../table.js';
 
 export const LAYOUT = single(
-  { kind: 180, broughtBy: 6 },
+  { kind: 180, broughtBy: 6, visibility: 'operator' },
   'layout',
   record('layout', {
     /** The next number of each kind. */
@@ -22,6 +22,7 @@ export const LAYOUT = single(
 export const NUMBERS = table({
   kind: NUMBER_KIND,
   broughtBy: 6,
+  visibility: 'meter',
   key: keyIs(account),
   value: numberField,
   about: 'key: account id. The row of a household or meter in every sheet.',
@@ -30,6 +31,7 @@ export const NUMBERS = table({
 export const SHEETS = table({
   kind: SHEET_KIND,
   broughtBy: 6,
+  visibility: 'operator',
   key: { keyBytes: (key: Uint8Array) => key, readKey: (bytes) => bytes },
   value: sheetField,
   about:
@@ -38,7 +40,7 @@ export const SHEETS = table({
 });
 
 export const SHEET_SEED = single(
-  { kind: 183, broughtBy: 6 },
+  { kind: 183, broughtBy: 6, visibility: 'operator' },
   'seed of sheets',
   record('seed of sheets', { secret: hash, nextSerial: u32 }),
   'The secret from which rows are salted, and the serial of the next sheet.',

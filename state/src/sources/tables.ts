@@ -18,6 +18,7 @@ const defineHistory = <T>(name: string, value: Field<T>) =>
 export const SOURCES = table({
   kind: 155,
   broughtBy: 6,
+  visibility: 'public',
   key: keyIs(account),
   value: defineHistory('energy source', energySource),
   about: "key: account id. The source of the household's energy, with its latest changes.",
@@ -26,6 +27,7 @@ export const SOURCES = table({
 export const GREEN_CHOICES = table({
   kind: 156,
   broughtBy: 6,
+  visibility: 'home',
   key: keyIs(account),
   value: defineHistory('green preference', optional(greenPreference)),
   about:

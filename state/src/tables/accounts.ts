@@ -32,6 +32,7 @@ import { extendRecord } from '../../../core/src/codec/extend.js';
 export const ACCOUNTS = table({
   kind: 1,
   broughtBy: 1,
+  visibility: 'home',
   key: keyIs(account),
   value: record('account', {
     publicKey,
@@ -57,6 +58,7 @@ export type Account = ValueOf<typeof ACCOUNTS.value>;
 export const BALANCES = table({
   kind: 2,
   broughtBy: 1,
+  visibility: 'home',
   key: keyIs(account),
   value: record('balance', { available: i64, locked: u64, arrears: u64 }),
   about: 'key: account id. Available balance, locked balance and total arrears, in money units.',
@@ -65,7 +67,7 @@ export type Balance = ValueOf<typeof BALANCES.value>;
 
 const supply = record('supply', { issued: u64, redeemed: u64, nextArrear: u64 });
 export const SUPPLY = single(
-  { kind: 3, broughtBy: 1 },
+  { kind: 3, broughtBy: 1, visibility: 'public' },
   'supply',
   supply,
   'Points issued and redeemed.',
@@ -74,6 +76,7 @@ export const SUPPLY = single(
 export const KEYS = table({
   kind: 7,
   broughtBy: 1,
+  visibility: 'public',
   name: 'key',
   key: keyIs(publicKey),
   value: record('key owner', { account }),
@@ -83,6 +86,7 @@ export const KEYS = table({
 export const KEY_CHANGES = table({
   kind: 33,
   broughtBy: 5,
+  visibility: 'public',
   key: keyIs(account),
   value: record('announced key', {
     publicKey,
@@ -98,6 +102,7 @@ export type KeyChange = ValueOf<typeof KEY_CHANGES.value>;
 export const METERS = table({
   kind: 10,
   broughtBy: 1,
+  visibility: 'meter',
   key: keyIs(account),
   value: record('meter', {
     participant: account,
@@ -120,6 +125,7 @@ export type Meter = ValueOf<typeof METERS.value>;
 export const METER_NUMBERS = table({
   kind: 11,
   broughtBy: 1,
+  visibility: 'meter',
   name: 'meter number',
   key: keyIs(str(12)),
   value: record('meter of number', { account }),
@@ -129,6 +135,7 @@ export const METER_NUMBERS = table({
 export const REGISTERS = table({
   kind: 12,
   broughtBy: 1,
+  visibility: 'meter',
   key: keyOf({ meter: account, endMs: chainMs }),
   value: record('registers', {
     importWh: energyWh,
@@ -147,6 +154,7 @@ export type Registers = ValueOf<typeof REGISTERS.value>;
 export const RECENT = table({
   kind: 13,
   broughtBy: 1,
+  visibility: 'meter',
   key: keyIs(account),
   value: record('recent imports', { importsWh: list(energyWh, 96) }),
   about:
@@ -158,6 +166,7 @@ export const arrearGroup = (debtor: AccountId): string => keyText(debtor);
 export const ARREARS = table({
   kind: 21,
   broughtBy: 1,
+  visibility: 'home',
   key: keyOf({ debtor: account, number: u64 }),
   value: record('arrear', { debtor: account, creditor: account, amount: money, market, period }),
   group: (k) => arrearGroup(k.debtor),
@@ -167,6 +176,7 @@ export const ARREARS = table({
 export const ENROLLED = table({
   kind: 23,
   broughtBy: 1,
+  visibility: 'public',
   name: 'enrolled meters',
   key: keyIs(market),
   value: record('enrolled', { meters: u32 }),
@@ -195,6 +205,7 @@ export type CreditWindows = ValueOf<typeof windowsField>;
 export const CREDITS = table({
   kind: 26,
   broughtBy: 1,
+  visibility: 'public',
   key: keyIs(account),
   value: extendRecord(
     record('credit counters', CREDIT_COUNTERS),
@@ -211,6 +222,7 @@ const nickname = label(MAX_NICKNAME_BYTES);
 export const NICKNAMES = table({
   kind: 30,
   broughtBy: 4,
+  visibility: 'public',
   key: keyIs(account),
   value: record('nickname', { name: nickname }),
   about: 'key: account id. The name under which neighbours see the household.',
@@ -218,6 +230,7 @@ export const NICKNAMES = table({
 export const NICKNAMED = table({
   kind: 31,
   broughtBy: 4,
+  visibility: 'public',
   name: 'home of a nickname',
   key: { keyBytes: utf8ToBytes, readKey: (_, { name }) => name },
   value: record('home of nickname', { account, name: nickname }),

@@ -22,7 +22,7 @@ const cursor = record('cursor', {
 });
 export type CursorRecord = ValueOf<typeof cursor>;
 export const CURSOR = single(
-  { kind: 4, broughtBy: 1 },
+  { kind: 4, broughtBy: 1, visibility: 'public' },
   'cursor',
   cursor,
   'The last boundary step that was executed.',
@@ -30,7 +30,7 @@ export const CURSOR = single(
 
 const history = record('history', { count: u64, peaks: list(hash, 64) });
 export const HISTORY = single(
-  { kind: 5, broughtBy: 1 },
+  { kind: 5, broughtBy: 1, visibility: 'public' },
   'history',
   history,
   'The peaks of the Merkle tree over the header hashes 1..h-1.',
@@ -51,7 +51,7 @@ const network = record('network', {
 });
 export type Network = ValueOf<typeof network>;
 export const NETWORK = single(
-  { kind: 6, broughtBy: 1 },
+  { kind: 6, broughtBy: 1, visibility: 'public' },
   'network',
   network,
   'The centres in their order, and the validators ordered by id.',
@@ -60,6 +60,7 @@ export const NETWORK = single(
 export const MARKETS = table({
   kind: 8,
   broughtBy: 1,
+  visibility: 'public',
   name: 'market',
   key: keyIs(market),
   value: marketField,
@@ -70,6 +71,7 @@ export const MARKETS = table({
 export const REPLAY = table({
   kind: 85,
   broughtBy: 1,
+  visibility: 'public',
   name: 'transaction ids',
   key: keyWith({ height: u64 }, { lastMs: chainMs }),
   value: record('ids of a block', {

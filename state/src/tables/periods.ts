@@ -37,6 +37,7 @@ const tradeKey = keyOf({ market, period, index: u64 });
 export const PERIODS = table({
   kind: 15,
   broughtBy: 1,
+  visibility: 'public',
   key: periodKey,
   value: record('period', {
     sealed: u32,
@@ -68,6 +69,7 @@ export type Declaration = ValueOf<typeof declarationField>;
 export const ORDERS = table({
   kind: 16,
   broughtBy: 1,
+  visibility: 'home',
   key: accountKey,
   value: record('order', {
     id: hash,
@@ -90,6 +92,8 @@ export type OrderKey = KeyOf<typeof ORDERS>;
 export const TRADES = table({
   kind: 17,
   broughtBy: 1,
+  visibility: 'trading',
+  isAbsencePublic: true,
   key: tradeKey,
   value: record('trade', {
     seller: account,
@@ -120,6 +124,7 @@ const POSITION_FIELDS = {
 export const POSITIONS = table({
   kind: 18,
   broughtBy: 1,
+  visibility: 'home',
   key: accountKey,
   value: extendRecord(
     record('position', POSITION_FIELDS),
@@ -192,6 +197,7 @@ const settlementField = extendRecord(
 export const SETTLEMENTS = table({
   kind: 19,
   broughtBy: 1,
+  visibility: 'meter',
   key: accountKey,
   value: settlementField,
   group: periodGroup,
@@ -205,6 +211,7 @@ export type Settlement = ValueOf<typeof SETTLEMENTS.value>;
 export const SETTLING = table({
   kind: 20,
   broughtBy: 1,
+  visibility: 'public',
   key: periodKey,
   value: record('settling', {
     barrier: u32,
@@ -224,6 +231,7 @@ export type Settling = ValueOf<typeof SETTLING.value>;
 export const CLOSED = table({
   kind: 22,
   broughtBy: 1,
+  visibility: 'public',
   name: 'closed period',
   key: periodKey,
   value: PERIODS.value,
@@ -254,6 +262,7 @@ export type OpenOrder = ValueOf<typeof openOrderField>;
 export const BOOK = table({
   kind: 24,
   broughtBy: 1,
+  visibility: 'trading',
   key: accountKey,
   value: record('open orders', { orders: list(openOrderField, MAX_ORDERS_OF_ACCOUNT) }),
   group: periodGroup,
@@ -264,6 +273,7 @@ export const BOOK = table({
 export const REFERENCES = table({
   kind: 25,
   broughtBy: 1,
+  visibility: 'public',
   key: keyOf({ market, period, type: str(32) }),
   value: record('references', { askMax: optional(u64), bidMin: optional(u64) }),
   group: periodGroup,
@@ -273,6 +283,8 @@ export const REFERENCES = table({
 export const DELIVERIES = table({
   kind: 27,
   broughtBy: 1,
+  visibility: 'home',
+  ownedBy: 'trade',
   key: tradeKey,
   value: record('delivery', {
     deliveredWh: energyWh,
@@ -294,6 +306,7 @@ export type Delivery = ValueOf<typeof DELIVERIES.value>;
 export const CORRECTIONS = table({
   kind: 28,
   broughtBy: 1,
+  visibility: 'meter',
   key: keyOf({ market, period, meter: account }),
   value: record('correction', { reason: label(64) }),
   about: 'key: market, period, meter. A settled period that waits to be settled again.',
@@ -303,6 +316,7 @@ export type CorrectionKey = KeyOf<typeof CORRECTIONS>;
 export const OLD_SETTLEMENTS = table({
   kind: 29,
   broughtBy: 1,
+  visibility: 'meter',
   name: 'settlement before a correction',
   key: keyOf({ market, period, version: u64, account }),
   value: SETTLEMENTS.value,

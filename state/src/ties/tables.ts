@@ -31,6 +31,7 @@ import { periodGroup } from '../tables/periods.js';
 export const TIES = table({
   kind: 190,
   broughtBy: 6,
+  visibility: 'public',
   key: keyIs(account),
   value: record('tie', {
     tie: tieName,
@@ -68,6 +69,7 @@ export type PeerHeader = ValueOf<typeof peerHeader>;
 export const TIE_CLIENTS = table({
   kind: 191,
   broughtBy: 6,
+  visibility: 'public',
   key: keyIs(account),
   value: record('light client of a tie', {
     /** Oldest first; the last is the trusted header. */
@@ -89,6 +91,7 @@ const contractKey = keyOf({ tie: account, contract: hash });
 export const TIE_LOCKS = table({
   kind: 192,
   broughtBy: 6,
+  visibility: 'public',
   name: 'lock of a tie',
   key: contractKey,
   value: contractField,
@@ -99,6 +102,7 @@ export const TIE_LOCKS = table({
 export const TIE_SALES = table({
   kind: 193,
   broughtBy: 6,
+  visibility: 'public',
   name: 'acceptance of a tie',
   key: contractKey,
   value: contractField,
@@ -109,6 +113,7 @@ export const TIE_SALES = table({
 export const TIE_BUYERS = table({
   kind: 194,
   broughtBy: 6,
+  visibility: 'meter',
   key: contractKey,
   value: record('buyer of a lock', { account, lock: money }),
   about: "key: the tie's account, contract id. Whose money is locked, and how much with the fee.",
@@ -119,6 +124,7 @@ const byStart = (key: { readonly startMs: bigint }): string => key.startMs.toStr
 export const TIE_OFFERS = table({
   kind: 195,
   broughtBy: 6,
+  visibility: 'meter',
   key: keyOf({ startMs: chainMs, tie: account, key: publicKey }),
   value: record('offer on a tie', {
     account,
@@ -136,6 +142,7 @@ export type TieOffer = ValueOf<typeof TIE_OFFERS.value>;
 export const TIE_KEYS = table({
   kind: 196,
   broughtBy: 6,
+  visibility: 'meter',
   key: keyOf({ startMs: chainMs, tie: account, account }),
   value: record('key of an offer', { key: publicKey }),
   group: byStart,
@@ -145,6 +152,7 @@ export const TIE_KEYS = table({
 export const TIE_POSITIONS = table({
   kind: 197,
   broughtBy: 6,
+  visibility: 'meter',
   key: keyOf({ market, period, account }),
   value: record('position on ties', {
     side,
@@ -170,6 +178,7 @@ export type TiePosition = ValueOf<typeof TIE_POSITIONS.value>;
 export const TIE_FLOWS = table({
   kind: 198,
   broughtBy: 6,
+  visibility: 'public',
   key: keyOf({ startMs: chainMs, tie: account }),
   value: record('flow of a tie', {
     exportWh: energyWh,

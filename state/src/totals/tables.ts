@@ -46,6 +46,7 @@ const sharedTotals = record('shared totals', {
 export const TOTALS = table({
   kind: 95,
   broughtBy: 4,
+  visibility: 'meter',
   key: keyOf({ market, account }),
   value: extendRecord(
     record('totals', TOTALS_FIELDS),
@@ -62,6 +63,7 @@ export type TotalsKey = KeyOf<typeof TOTALS>;
 export const NOTED = table({
   kind: 96,
   broughtBy: 4,
+  visibility: 'meter',
   name: 'noted for totals',
   key: keyOf({ market, account, period }),
   value: amounts('noted', i64),
@@ -79,6 +81,7 @@ const tieAmounts = record(
 export const TIE_TOTALS = table({
   kind: 210,
   broughtBy: 6,
+  visibility: 'meter',
   key: keyOf({ market, account }),
   value: record('totals by tie', {
     ties: list(record('tie total', { tie: tieName, since: u64, amounts: tieAmounts }), MAX_TIES),
@@ -89,6 +92,7 @@ export const TIE_TOTALS = table({
 export const TIE_NOTED = table({
   kind: 211,
   broughtBy: 6,
+  visibility: 'meter',
   key: keyOf({ market, account, period }),
   value: record('noted by tie', {
     ties: list(record('tie note', { tie: tieName, amounts: tieAmounts }), MAX_TIES),

@@ -27,6 +27,7 @@ import { keyIs, keyOf, table } from '../table.js';
 export const VERIFIERS = table({
   kind: 140,
   broughtBy: 6,
+  visibility: 'home',
   key: keyIs(account),
   value: record('verifier', {
     isWilling: bool,
@@ -71,6 +72,7 @@ export type StoredCheck = ValueOf<typeof check>;
 export const VERIFIER_DUTIES = table({
   kind: 141,
   broughtBy: 6,
+  visibility: 'meter',
   key: keyOf({ market, period, account }),
   value: record('duty of a verifier', {
     checks: list(check, MAX_CHECKS_PER_VERIFIER),
@@ -87,6 +89,7 @@ export type VerifierDuty = ValueOf<typeof VERIFIER_DUTIES.value>;
 export const BALLOT_DEADLINES = table({
   kind: 142,
   broughtBy: 6,
+  visibility: 'public',
   key: keyOf({ market, period }),
   value: record('deadline of ballots', { endMs: chainMs }),
   about: 'key: market, period. A period whose verifiers are voting, and until when.',

@@ -9,6 +9,7 @@ const ballot = record('ballot on deliveries', { validator: account, right: bool 
 export const VERIFYING = table({
   kind: 113,
   broughtBy: 5,
+  visibility: 'public',
   key: keyOf({ market, period }),
   value: record('deliveries under verification', {
     /** Of all deliveries as they were settled. */
@@ -25,6 +26,8 @@ export const VERIFYING = table({
 export const DISPUTES = table({
   kind: 114,
   broughtBy: 5,
+  visibility: 'home',
+  ownedBy: 'trade',
   key: keyOf({ market, period, index: u64 }),
   value: record('dispute', { by: account, atMs: chainMs }),
   group: (k) => `${k.market}/${k.period}`,

@@ -4,7 +4,7 @@ import { UPGRADES_LEAF, upgradesField } from '../../../core/src/upgrades.js';
 import { single } from '../table.js';
 
 export const UPGRADES = single(
-  { kind: UPGRADES_LEAF.kind, broughtBy: 2 },
+  { kind: UPGRADES_LEAF.kind, broughtBy: 2, visibility: 'public' },
   'upgrades',
   upgradesField,
   'When the rules version changed, and from which to which; absent if it never did.',

@@ -33,6 +33,7 @@ export const offerGroup = (owner: AccountId): string => keyText(owner);
 export const OFFERS = table({
   kind: 50,
   broughtBy: 1,
+  visibility: 'trading',
   key: keyOf({ account, id: hash }),
   value: record('offer', {
     market,
@@ -56,6 +57,8 @@ const ballotField = record('ballot', {
 export const LISTINGS = table({
   kind: 51,
   broughtBy: 1,
+  visibility: 'trading',
+  isAbsencePublic: true,
   key: keyWith({ id: hash }, { startMs: u64 }),
   value: record('listing', {
     ...listingFields,
@@ -83,6 +86,7 @@ export type Listing = ValueOf<typeof LISTINGS.value>;
 export const LISTING_SOURCES = table({
   kind: 230,
   broughtBy: 7,
+  visibility: 'public',
   key: keyOf({ id: hash }),
   value: record('source of a listing', { source: contractSource }),
   about: "key: transaction id. The energy source in a listing's signed terms.",
@@ -91,6 +95,8 @@ export const LISTING_SOURCES = table({
 export const CONTRACTS = table({
   kind: 52,
   broughtBy: 1,
+  visibility: 'home',
+  ownedBy: 'trade',
   key: keyOf({ market, period, index: u64 }),
   value: record('contract', {
     /** Which contracts are served before which (settlement 5.2). */
@@ -111,6 +117,7 @@ export type ContractOrigin = ValueOf<typeof CONTRACTS.value>;
 export const LISTED = table({
   kind: 53,
   broughtBy: 1,
+  visibility: 'home',
   key: keyIs(account),
   value: record('open listings', { listings: u32 }),
   about: "key: account id. The number of the account's listings that are still open.",
@@ -120,6 +127,8 @@ export const rightGroup = (k: TradeKey): string => `${periodGroup(k)}/${k.index}
 export const RIGHTS = table({
   kind: 54,
   broughtBy: 1,
+  visibility: 'trading',
+  isAbsencePublic: true,
   key: keyWith({ id: hash }, { market, period, index: u64 }),
   value: record('right on offer', {
     market,
@@ -138,6 +147,7 @@ export type Right = ValueOf<typeof RIGHTS.value>;
 export const DUTIES = table({
   kind: 55,
   broughtBy: 1,
+  visibility: 'public',
   key: keyIs(market),
   value: record('order of validators', {
     period,

@@ -26,6 +26,7 @@ export type DatedTerms = ValueOf<typeof termsField>;
 export const LIMITS = table({
   kind: 90,
   broughtBy: 3,
+  visibility: 'meter',
   key: keyOf({ market, account }),
   value: record('limits', {
     /** Oldest first; the last ones hold until they are replaced. */
@@ -40,6 +41,7 @@ export type LimitsKey = KeyOf<typeof LIMITS>;
 export const SHARES = table({
   kind: 91,
   broughtBy: 3,
+  visibility: 'meter',
   name: 'shared energy',
   key: keyOf({ market, period, index: u64 }),
   value: record('share', { seller: account, buyer: account, energyWh }),

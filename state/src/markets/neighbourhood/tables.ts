@@ -48,6 +48,7 @@ const REQUEST_FIELDS = {
 export const REQUESTS = table({
   kind: 60,
   broughtBy: 1,
+  visibility: 'home',
   key: keyOf({ market, period, account }),
   value: extendRecord(
     record('request', REQUEST_FIELDS),
@@ -66,6 +67,7 @@ export type SealedRequest = ValueOf<typeof REQUESTS.value>;
 export const FLEXES = table({
   kind: 61,
   broughtBy: 1,
+  visibility: 'home',
   key: keyOf({ market, period, account }),
   value: record('flexible energy', {
     id: hash,
@@ -90,6 +92,7 @@ export type Flex = ValueOf<typeof FLEXES.value>;
 export const TERMS = table({
   kind: 62,
   broughtBy: 1,
+  visibility: 'home',
   key: keyOf({ market, period, id: hash }),
   value: record('interval contract', {
     /** Place in the order of matching: the index of its trade. */
@@ -116,6 +119,7 @@ export type TermsKey = KeyOf<typeof TERMS>;
 export const CONDUCT = table({
   kind: 63,
   broughtBy: 1,
+  visibility: 'home',
   key: keyOf({ market, account }),
   value: record('conduct', {
     /** UTC day of the information tokens that were spent. */

@@ -47,6 +47,7 @@ const SEAL_FIELDS = {
 export const SEALS = table({
   kind: 40,
   broughtBy: 1,
+  visibility: 'home',
   key: keyOf({ market, period, biddingRound: u32, account }),
   value: extendRecord(
     record('sealed quote', SEAL_FIELDS),
@@ -108,6 +109,7 @@ const QUOTE_FIELDS = {
 export const QUOTES = table({
   kind: 41,
   broughtBy: 1,
+  visibility: 'home',
   key: keyOf({ market, period, account }),
   value: extendRecord(
     record('quote', QUOTE_FIELDS),
@@ -138,6 +140,8 @@ const CONTRACT_STATES = [
 export const CONTRACTS = table({
   kind: 42,
   broughtBy: 1,
+  visibility: 'home',
+  isAbsencePublic: true,
   key: keyWith({ id: hash }, { market, period }),
   value: record('contract of reputation', {
     market,
@@ -183,6 +187,7 @@ export type ContractKey = KeyOf<typeof CONTRACTS>;
 export const BIDDINGS = table({
   kind: 43,
   broughtBy: 1,
+  visibility: 'public',
   key: keyOf({ market, period, biddingRound: u32 }),
   value: record('bidding round', {
     void: bool,
@@ -202,6 +207,7 @@ export type RoundKey = KeyOf<typeof BIDDINGS>;
 export const DELIVERY_PERIODS = table({
   kind: 44,
   broughtBy: 1,
+  visibility: 'public',
   key: keyOf({ market, period }),
   value: record('period of contracts', {
     /** Contracts so far. */
@@ -228,6 +234,7 @@ export type DeliveryPeriod = ValueOf<typeof DELIVERY_PERIODS.value>;
 export const STANDINGS = table({
   kind: 45,
   broughtBy: 1,
+  visibility: 'trading',
   key: keyOf({ market, account }),
   value: record('standing', {
     /** Ppm. */
@@ -254,6 +261,7 @@ export type Standing = ValueOf<typeof STANDINGS.value>;
 export const PRICES = table({
   kind: 46,
   broughtBy: 1,
+  visibility: 'public',
   key: keyIs(market),
   value: record('prices of reputation', {
     /** Lowest deal of the last closed period, as a sum of two quotes. */
@@ -272,6 +280,7 @@ export type Prices = ValueOf<typeof PRICES.value>;
 export const GRID_DATA = table({
   kind: 47,
   broughtBy: 1,
+  visibility: 'public',
   key: keyOf({ market, period }),
   value: record('grid data', {
     baseWh: list(i64, MAX_FEEDER_LINES),
@@ -292,7 +301,7 @@ export type GridData = ValueOf<typeof GRID_DATA.value>;
 
 export type FeederLine = ValueOf<typeof feederLineField>;
 export const FEEDER = single(
-  { kind: 48, broughtBy: 1 },
+  { kind: 48, broughtBy: 1, visibility: 'public' },
   'feeder',
   record('feeder', { lines: list(feederLineField, MAX_FEEDER_LINES) }),
   "The feeder's branches, as the genesis file or a governance proposal defines them.",
@@ -301,6 +310,7 @@ export const FEEDER = single(
 export const REGISTERED = table({
   kind: 49,
   broughtBy: 1,
+  visibility: 'home',
   key: keyIs(account),
   value: record('registration', { place: u64 }),
   about: "key: account id. The account's registration time, if a reputation market ranks by it.",
@@ -309,6 +319,7 @@ export const REGISTERED = table({
 export const RECENT_ROUNDS = table({
   kind: 165,
   broughtBy: 6,
+  visibility: 'public',
   key: keyIs(market),
   value: record('recent rounds', { needed: list(u32, RECENT_DURATIONS) }),
   about: 'key: market. With `adaptiveRounds`: the bidding rounds that recent periods needed.',
@@ -317,6 +328,7 @@ export const RECENT_ROUNDS = table({
 export const PERIOD_ROUNDS = table({
   kind: 166,
   broughtBy: 6,
+  visibility: 'public',
   key: keyOf({ market, period }),
   value: record('rounds of a period', { rounds: u32 }),
   about: "key: market, period. With `adaptiveRounds`: the period's number of bidding rounds.",
@@ -325,6 +337,7 @@ export const PERIOD_ROUNDS = table({
 export const LOSSES = table({
   kind: 231,
   broughtBy: 7,
+  visibility: 'public',
   key: keyWith({ id: hash }, { market, period }),
   value: record('losses of a contract', { market, period, lossPpm: u64, fee: price }),
   group: periodGroup,

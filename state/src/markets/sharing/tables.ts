@@ -25,6 +25,7 @@ import { keyIs, keyOf, single, table } from '../../table.js';
 export const SHARING_BOOKS = table({
   kind: 130,
   broughtBy: 6,
+  visibility: 'public',
   key: keyIs(market),
   value: record('sharing books', {
     /** How many runs are closed. The open run has the next number. */
@@ -44,6 +45,7 @@ export const EMPTY_BOOKS: SharingBooks = { runs: 0, tariffs: 0, open: undefined 
 export const SHARING_TARIFFS = table({
   kind: 131,
   broughtBy: 6,
+  visibility: 'public',
   key: keyOf({ market, number: u32 }),
   value: record('sharing tariff', { tariff: sharingTariff, publishedMs: chainMs }),
   about: 'key: market, number. One version of the tariffs, and when it was published.',
@@ -55,6 +57,7 @@ export const formatIndexGroup = (key: { readonly market: string; readonly name: 
 export const SHARING_INDEXES = table({
   kind: 132,
   broughtBy: 6,
+  visibility: 'public',
   key: keyOf({ market, name: indexName, startMs: u64 }),
   value: record('sharing index', { ...INDEX_FIELDS, publishedMs: chainMs }),
   group: formatIndexGroup,
@@ -64,6 +67,7 @@ export const SHARING_INDEXES = table({
 export const CORRECTED_INDEXES = table({
   kind: 139,
   broughtBy: 7,
+  visibility: 'public',
   key: keyOf({ market, name: indexName, startMs: u64 }),
   value: record('corrected index', { ...INDEX_FIELDS, publishedMs: chainMs }),
   group: formatIndexGroup,
@@ -79,6 +83,7 @@ export const formatPointGroup = (key: { readonly market: string; readonly day: n
 export const SHARING_POINTS = table({
   kind: 133,
   broughtBy: 6,
+  visibility: 'public',
   key: keyOf({ market, day: u32, direction, part: u32 }),
   value: record('sharing points', {
     run: u32,
@@ -94,6 +99,7 @@ export const SHARING_POINTS = table({
 export const SHARING_DAYS = table({
   kind: 134,
   broughtBy: 6,
+  visibility: 'public',
   key: keyOf({ market, day: u32 }),
   value: record('sharing day', { run: u32, ...DAY_FIELDS }),
   about: "key: market, day. An accepted day: its key and the community's sums for each interval.",
@@ -106,6 +112,7 @@ export const formatRunGroup = (key: { readonly market: string; readonly run: num
 export const SHARING_INVOICES = table({
   kind: 135,
   broughtBy: 6,
+  visibility: 'public',
   key: keyOf({ market, run: u32, part: u32 }),
   value: record('sharing invoices', {
     entries: list(invoiceEntry, SHARING_PART_ITEMS),
@@ -121,6 +128,7 @@ export const SHARING_INVOICES = table({
 export const SHARING_SOURCES = table({
   kind: 136,
   broughtBy: 6,
+  visibility: 'public',
   key: keyOf({ market, run: u32, part: u32 }),
   value: record('sharing sources', { hashes: list(hash, SHARING_PART_ITEMS) }),
   group: formatRunGroup,
@@ -130,6 +138,7 @@ export const SHARING_SOURCES = table({
 export const SHARING_RUNS = table({
   kind: 137,
   broughtBy: 6,
+  visibility: 'public',
   key: keyOf({ market, run: u32 }),
   value: record('sharing run', {
     ...RUN_FIELDS,
@@ -142,7 +151,7 @@ export const SHARING_RUNS = table({
 export type SharingRun = ValueOf<typeof SHARING_RUNS.value>;
 
 export const SHARING_WORK = single(
-  { kind: 138, broughtBy: 6 },
+  { kind: 138, broughtBy: 6, visibility: 'public' },
   'sharing work',
   record('sharing work', { timeMs: chainMs, work: u32 }),
   'The group operations of the last block that had any, by its time (market-sharing 5).',
