@@ -61,6 +61,7 @@ const COMMANDS = {
   appoint: () => import('./commands/appoint.js'),
   regulator: () => import('./commands/regulator.js'),
   reinstate: () => import('./commands/reinstate.js'),
+  retention: () => import('./commands/retention.js'),
   prune: () => import('./commands/prune.js'),
   recover: () => import('./commands/recover.js'),
   restore: () => import('./commands/restore.js'),

@@ -157,6 +157,8 @@ export const CHANGE_BODIES = records({
   },
   /** A neighbour's machine validates with its household's credit (consensus 8.5p). */
   lendCredit: { market, machine: account, household: account },
+  /** Nodes delete transactions and events after so many days; 0: never (retention 1). */
+  retention: { market, centreDays: u32, nodeDays: u32 },
   /** The community's feeder, until a market uses it (consensus 8.5k). */
   feeder: { market, lines: list(feederLineField, MAX_FEEDER_LINES) },
   /** The chain holds its households' data as rows of sheets, for good (consensus 8.5l). */
@@ -191,5 +193,6 @@ export const CHANGE_KINDS = [
   'handOver',
   'countersigning',
   'lendCredit',
+  'retention',
 ] as const;
 export type ChangeKind = (typeof CHANGE_KINDS)[number];

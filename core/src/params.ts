@@ -68,6 +68,8 @@ export const CONSENSUS_RANGES = {
   }),
   ...assignVersion(8, {
     checkpointMinutes: range('chain minutes; 0: households do not countersign', 0, 0, 1440),
+    centreRetentionDays: range('days that a centre keeps blocks; 0: for good', 0, 0, 36_500),
+    nodeRetentionDays: range('days that other nodes keep blocks; 0: for good', 0, 0, 36_500),
   }),
 } as const satisfies Record<string, Range>;
 

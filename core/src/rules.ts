@@ -152,7 +152,9 @@ const FEATURES = {
       'changesMaxOrders',
     ],
   },
-  8: { kinds: ['countersign', 'review', 'countersigning', 'lendCredit'] },
+  8: {
+    kinds: ['countersign', 'review', 'countersigning', 'lendCredit', 'retention', 'markInvoiced'],
+  },
 } as const satisfies Record<Version, Features<string>>;
 
 interface Features<Name> {

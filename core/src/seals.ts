@@ -1,6 +1,6 @@
 // The transactions that tie issued documents and their audit to the chain (settlement 13). They
 // name no member: a seal is the Merkle root of salted hashes.
-import { records, u32 } from './codec/codec.js';
+import { records, u32, u64 } from './codec/codec.js';
 import { hash, market } from './fields.js';
 
 /** What an auditor has checked, and with which result. */
@@ -19,4 +19,6 @@ export const AUDIT_FIELDS = {
 export const SEAL_BODIES = records({
   sealDocuments: { market, root: hash, count: u32 },
   signAudit: AUDIT_FIELDS,
+  /** The books need no block from before this chain time any more (retention 2). */
+  markInvoiced: { market, untilMs: u64 },
 });

@@ -66,6 +66,7 @@ import { tieCommit, tieLock, tieRefund } from './ties/buyer.js';
 import { tieHeader } from './ties/client.js';
 import { tieOffer } from './ties/offers.js';
 import { tieAccept, tieReceipt } from './ties/seller.js';
+import { markInvoiced } from './retention/rules.js';
 
 type Rules = { readonly [K in TxKind]: TxRule<K> };
 
@@ -175,6 +176,8 @@ const RULES: Rules = {
   tieReceipt,
   sealDocuments,
   signAudit,
+  markInvoiced,
+  retention: proposing('retention'),
 };
 
 const ruleOf = (kind: TxKind): TxRule<TxKind> => RULES[kind] as unknown as TxRule<TxKind>;

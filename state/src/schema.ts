@@ -30,6 +30,7 @@ import { UPGRADES } from './versions/tables.js';
 import { PARKING_TABLES } from './parking/tables.js';
 import { BATCH_TABLES } from './boundary/tables.js';
 import { TIE_TABLES } from './ties/tables.js';
+import { RETENTION } from './retention/tables.js';
 
 export * from './tables/accounts.js';
 export * from './tables/chain.js';
@@ -98,5 +99,6 @@ export const TABLES = [
   ...SEAL_TABLES,
   ...BATCH_TABLES,
   ...CONFIRMATION_TABLES,
+  RETENTION,
   LENT_CREDITS,
 ] as const;

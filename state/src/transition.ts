@@ -63,6 +63,7 @@ import {
   Supervisor,
 } from './containment/supervisor.js';
 import { performTx } from './tx/perform.js';
+import { noteJump } from './retention/rules.js';
 
 // Here, so that only programs that execute blocks load the generated codecs.
 installCodecs();
@@ -167,7 +168,10 @@ type OpenRequest = Pick<BuildRequest, 'round' | 'timeMs' | 'proposer'> &
 function open(at: StateAt, request: OpenRequest, supervision: Supervision): Opening {
   const { round, timeMs, proposer, given, triesMarked } = request;
   const supervisor = new Supervisor(at, supervision);
-  const historyRoot = supervisor.run(OPEN, () => beginBlock(supervisor.world, at, proposer));
+  const historyRoot = supervisor.run(OPEN, () => {
+    if (at.parent.height > 0n) noteJump(supervisor.world, at.chain, at.parent.timeMs, timeMs);
+    return beginBlock(supervisor.world, at, proposer);
+  });
   const limits = limitsOf(at.chain, round).boundary;
   const { timeMs: parentMs, beacon } = at.parent;
   const span = { parentMs, beacon, timeMs, limits, given, triesMarked };

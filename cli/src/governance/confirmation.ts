@@ -11,8 +11,9 @@ import { hasKind } from '../../../operator/src/connection/rulesOfChain.js';
 import { CHECKPOINT_MINUTES } from '../../../operator/src/genesis/setupMarket.js';
 import { openNode, propose } from '../../../operator/src/governance/proposal.js';
 import { printJson, printLine, printTable } from '../../../operator/src/print.js';
-import type { SubmitOptions } from '../../../operator/src/signing/submit.js';
+import type { SubmitOptions, Actor } from '../../../operator/src/signing/submit.js';
 import type { ResultOf } from '../../../rpc/src/client/typedClient.js';
+import type { TxKind } from '../../../core/src/tx.js';
 
 type Draw = ResultOf<'chain_confirmation'>['periods'][number];
 
@@ -66,7 +67,8 @@ export async function showVerifiers(options: NodeOptions & { json?: boolean }): 
   ]);
 }
 
-async function openActor(options: SubmitOptions, kind: 'countersigning' | 'lendCredit') {
+/** Opens the node's key to send a kind of rules version 8. Throws NOT_SUPPORTED. */
+export async function openNodeFor(options: SubmitOptions, kind: TxKind): Promise<Actor> {
   const actor = await openNode(options);
   if (hasKind(actor.parameters, kind)) return actor;
   throw new ProtocolError(
@@ -84,7 +86,7 @@ export async function proposeCountersigning(text: string, options: SubmitOptions
       'USAGE',
       `give on, off, or the minutes between two checkpoints, up to ${max}`,
     );
-  const actor = await openActor(options, 'countersigning');
+  const actor = await openNodeFor(options, 'countersigning');
   // A resting home looks at the chain once a period, and would miss shorter checkpoints.
   const periodsMs = actor.parameters.markets.map(({ periodMs }) => Number(periodMs));
   const min = Math.ceil(Math.max(...periodsMs) / MINUTE_MS);
@@ -106,7 +108,7 @@ export async function proposeCredit(
   household: string,
   options: SubmitOptions,
 ): Promise<void> {
-  const actor = await openActor(options, 'lendCredit');
+  const actor = await openNodeFor(options, 'lendCredit');
   const { validators } = await actor.client.call('chain_validators', {});
   const machine =
     validators.find((one) => one.name === name)?.id ??

@@ -61,6 +61,7 @@ export const TOPICS: readonly HelpTopic[] = [
       'recover',
       'recovery-code',
       'snapshot',
+      'retention',
       'prune',
       'parked',
       'committee',

@@ -50,6 +50,7 @@ export const SUMMARIES: ReadonlyMap<string, string> = new Map(
     page: "open a node's web UI in a browser",
     parked: 'list, replay, retry or unwind delivery periods that a bug has parked',
     points: 'issue, redeem and transfer points, the money on the chain',
+    retention: "show or change how long nodes keep households' data",
     prune: "delete the transactions of a node's old blocks to save disk space",
     readmit: "lift an account's suspension, or remove the expiry of its admission (centre only)",
     recover: "bring back a lost centre's register and billing from a neighbour's copy",

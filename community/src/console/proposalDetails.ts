@@ -135,6 +135,7 @@ const EXPLAINERS: Readonly<Record<ChangeKind, Explainer | undefined>> = {
     }),
   feeder: explainFeeder,
   layout: undefined,
+  retention: undefined,
   terms({ body }) {
     const { mechanism } = body.config as unknown as { readonly mechanism: string };
     return explain('errors.proposal.terms', { mechanism });

@@ -32,6 +32,7 @@ import { createDroppedError } from '../store/retention.js';
 import { Snapshots } from '../snapshot/snapshots.js';
 import { findSnapshotSync } from '../health/snapshotSync.js';
 import { whyView } from '../health/whyView.js';
+import { largest } from '../../../core/src/amount.js';
 
 export interface ViewOptions {
   readonly name: string;
@@ -88,6 +89,7 @@ export function viewOf(parts: NodeParts, options: ViewOptions): NodeView {
     certificateBytes: (height) => store.certificate(height),
     committeeCertificateBytes: (height) => store.committeeCertificate(height),
     receiptsOf: (height) => receiptsOf(parts, height),
+    findFirstEvents: () => largest(store.retention.findFirst('events'), store.tip()?.base ?? 1n),
     readArchived: (query, pace) => store.archive.read(query, pace),
     runCall: (run, pace) => runCall(run, { view, archive: store.archive, pace }),
     heightOf: (hash) => store.heightOf(hash),

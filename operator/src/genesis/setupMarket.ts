@@ -14,6 +14,7 @@ import { DAY_MS } from '../../../core/src/time.js';
 import type { GenesisJson } from './genesisFile.js';
 import { createMarketJson, listNewMarketParams } from './genesisMarket.js';
 import { priceDecimalsFor } from './prices.js';
+import { SETUP_RETENTION } from '../../../core/src/retention.js';
 
 /** Prices are decimal texts per kWh. */
 export interface SetupMarket {
@@ -136,7 +137,13 @@ export function createSetupGenesis(chain: SetupChain): GenesisJson {
     name,
     time: 0,
     money: { currency, priceDecimals: findSetupPriceDecimals(market) },
-    consensus: { maxIdleMs: MAX_IDLE_MS, checkpointMinutes: CHECKPOINT_MINUTES, ...consensus },
+    consensus: {
+      maxIdleMs: MAX_IDLE_MS,
+      checkpointMinutes: CHECKPOINT_MINUTES,
+      centreRetentionDays: SETUP_RETENTION.centreDays,
+      nodeRetentionDays: SETUP_RETENTION.nodeDays,
+      ...consensus,
+    },
     centres: [{ name: 'centre', publicKey: centre }],
     validators: [{ name: 'centre', organisation: 'centre', publicKey: centre }],
     grid: { publicKey: grid },

@@ -14,6 +14,8 @@ import { type Chain, marketOf } from '../../../state/src/chain.js';
 import type { World } from '../../../state/src/world.js';
 
 import { differencesOf, heldBefore } from '../../../state/src/changes/differences.js';
+import type { RetentionPeriods } from '../../../core/src/retention.js';
+import { RETENTION_VOTE_DAYS } from '../../../core/src/limits.js';
 
 /** Of a validator or centre; undefined: it is neither. */
 export type NameOf = (id: AccountId) => string | undefined;
@@ -48,6 +50,17 @@ interface About<K extends ChangeKind> {
   readonly chain: Chain;
   /** Terms that were approved only after this change had ended. */
   readonly laterTerms: readonly BodyOf<'terms'>[];
+}
+
+export function describeRetention({ centreDays, nodeDays }: RetentionPeriods): string {
+  if (nodeDays === 0) return 'all nodes keep the blocks that they still have for good';
+  const centres = centreDays === 0 ? 'centres keep them' : `centres after ${centreDays} days`;
+  return (
+    'nodes permanently delete old transactions and events (readings, orders, trades, payments ' +
+    `and the bills of each period) after ${nodeDays} days, and ${centres}; this includes the ` +
+    `blocks so far, and begins ${RETENTION_VOTE_DAYS} days after the approval; headers, ` +
+    'balances, invoices and periods that are open or not invoiced stay'
+  );
 }
 
 const NAMED_BRANCHES = 8;
@@ -95,6 +108,7 @@ const WORDS: { readonly [K in ChangeKind]: (about: About<K>) => string } = {
     equalBytes(machine, household)
       ? `${name(machine)} validates with its own credit`
       : `${name(machine)} validates with the credit of the household ${printAccount(household)}`,
+  retention: ({ body }) => describeRetention(body),
   feeder({ body: { lines } }) {
     const named = lines
       .slice(0, NAMED_BRANCHES)

@@ -143,6 +143,8 @@ const BODIES: Readonly<Record<TxKind, Closeness>> = {
   tieReceipt: 'public',
   sealDocuments: 'public',
   signAudit: 'public',
+  markInvoiced: 'public',
+  retention: 'public',
 };
 
 type Policy = Pick<AnyTable, 'visibility' | 'ownedBy' | 'isAbsencePublic'>;

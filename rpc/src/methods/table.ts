@@ -55,6 +55,7 @@ import { totalsMethods } from './totals.js';
 import { tradeMethods } from './trades.js';
 import { txMethods } from './tx.js';
 import { tieMethods } from './ties.js';
+import { retentionMethods } from './retention.js';
 
 const called = {
   ...sessionMethods,
@@ -84,6 +85,7 @@ const called = {
   ...regulatorMethods,
   ...dutyMethods,
   ...confirmationMethods,
+  ...retentionMethods,
   ...tallyMethods,
   ...marketMethods,
   ...congestionMethods,

@@ -194,6 +194,8 @@ export interface NodeView {
   certificateBytes(height: bigint): Uint8Array | undefined;
   committeeCertificateBytes(height: bigint): Uint8Array | undefined;
   receiptsOf(height: bigint): readonly Receipt[] | undefined;
+  /** The height from which the node has all events; absent: 1. */
+  findFirstEvents?(): bigint;
   heightOf(hash: Hash): bigint | undefined;
   /** From a header to the historyRoot over the first `count` of them. Throws HISTORY_PRUNED. */
   historyPath(height: bigint, count: bigint, pace?: Pace): Promise<readonly Hash[]>;

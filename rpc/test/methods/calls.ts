@@ -66,6 +66,7 @@ export function callsOf(view: NodeView, meterNumber: string): Readonly<Record<Me
     chain_election: [{}],
     chain_seals: [{}],
     chain_confirmation: [{ periods: '8' }],
+    chain_retention: [{}],
     chain_countersignatures: accounts,
     tally_get: accounts.map((one) => ({ ...one, number: '0' })),
     tally_items: accounts.map((one) => ({ ...one, number: '0', part: 'book', page: '0' })),

@@ -33,6 +33,7 @@ import { closeMarket, terms } from './markets.js';
 import { upgrade } from './upgrade.js';
 import { retry, unwind } from '../parking/votes.js';
 import { closeTie, tie, writeOffTie } from '../ties/votes.js';
+import { retention } from '../retention/rules.js';
 
 const RULES: { readonly [K in ChangeKind]: ChangeRule<K> } = {
   upgrade,
@@ -56,6 +57,7 @@ const RULES: { readonly [K in ChangeKind]: ChangeRule<K> } = {
   writeOffTie,
   countersigning,
   lendCredit,
+  retention,
 };
 
 const ruleOf = (kind: string): ChangeRule<ChangeKind> =>

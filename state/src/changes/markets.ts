@@ -41,6 +41,8 @@ import { callOff } from './rivals.js';
 import type { ChangeRule } from './rule.js';
 import { MARKET_TERMS } from './tables.js';
 import { hasTrait } from '../../../core/src/mechanismTraits.js';
+import { readRetention } from '../retention/expiry.js';
+import { isRetentionValid } from '../../../core/src/retention.js';
 
 const CHANGING_KINDS: readonly string[] = ['price', 'money', 'ratio', 'energy', 'tariffs'];
 /** Counts and words that a period reads when it is traded and settled, and nothing else does. */
@@ -141,6 +143,7 @@ export const terms: ChangeRule<'terms'> = {
       const noFeeder = checkFeederFor(context, config);
       if (noFeeder !== undefined) return noFeeder;
       if (!isWritable(config, chain.version) || !isSound(context, config)) return 'PARAM_RANGE';
+      if (!isRetentionValid(readRetention(context), [config])) return 'PARAM_RANGE';
       const fromMs = period * config.periodMs;
       if (fromMs <= timeMs || isFar(fromMs, timeMs)) return 'WRONG_PERIOD';
       return refuseRoom(context, termsFrom(period, config));

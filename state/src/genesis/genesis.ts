@@ -57,6 +57,7 @@ import { checkBaseFlows, checkNodes, readFeeder } from './feeder.js';
 import { Fields } from './fields.js';
 import { FormatRules } from './formatRules.js';
 import { readMarket } from './markets.js';
+import { isRetentionValid, RETENTION_RULE } from '../../../core/src/retention.js';
 
 const accountField = record('genesis account', {
   publicKey,
@@ -352,6 +353,9 @@ function checkGenesis(top: Fields, g: Parts): void {
       );
   });
   checkBeside(g.markets);
+  const { centreRetentionDays: centreDays, nodeRetentionDays: nodeDays } = g.consensus;
+  if (!isRetentionValid({ centreDays, nodeDays }, g.markets))
+    top.refuse('consensus.nodeRetentionDays', RETENTION_RULE);
   if (new Set(g.markets.map((m) => m.id)).size !== g.markets.length)
     top.refuse('markets', 'duplicate market id');
   for (const market of g.markets)

@@ -28,6 +28,7 @@ import { PARKING_GENERATORS } from './parking.js';
 import type { Random } from './random.js';
 import type { Draft, Generators, Scene } from './scene.js';
 import { TIE_GENERATORS } from './drawTies.js';
+import { RETENTION_GENERATORS } from './drawRetention.js';
 
 const GENERATORS: Generators<TxKind> = {
   ...ACCOUNT_GENERATORS,
@@ -45,6 +46,7 @@ const GENERATORS: Generators<TxKind> = {
   ...TIE_GENERATORS,
   ...SEAL_GENERATORS,
   ...CONFIRMATION_GENERATORS,
+  ...RETENTION_GENERATORS,
 };
 
 /** How often one seed sends each kind, and how often it distorts a transaction. */
@@ -55,7 +57,8 @@ export interface Mix {
 
 /** Each seed leaves out some rare kinds and favours others, which finds more than an even mix. */
 export function drawMix(random: Random, countersigns = false): Mix {
-  const kinds = TX_KINDS.filter((kind) => countersigns || !(kind in CONFIRMATION_GENERATORS));
+  const newest = { ...CONFIRMATION_GENERATORS, ...RETENTION_GENERATORS };
+  const kinds = TX_KINDS.filter((kind) => countersigns || !(kind in newest));
   const rates = kinds.map((kind): [TxKind, number] => {
     const { rate } = GENERATORS[kind];
     return [kind, rate >= 0.5 ? rate : rate * random.pick([0, 1, 1, 1, 4])];

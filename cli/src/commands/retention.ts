@@ -1,0 +1,109 @@
+// `busbar retention`: shows how long nodes keep households' data, and proposes other periods.
+import type { Command } from 'commander';
+import { ProtocolError } from '../../../core/src/errors.js';
+import { RETENTION_RULE, SETUP_RETENTION } from '../../../core/src/retention.js';
+import { DAY_MS } from '../../../core/src/time.js';
+import { type NodeOptions, openClient } from '../../../operator/src/connection/client.js';
+import { confirmProposal, propose } from '../../../operator/src/governance/proposal.js';
+import { printJson, printLine } from '../../../operator/src/print.js';
+import { type SubmitOptions, submitAndPrint } from '../../../operator/src/signing/submit.js';
+import { describeRetention } from '../../../rpc/src/methods/changeWords.js';
+import { openNodeFor } from '../governance/confirmation.js';
+import { withNode } from '../options/node.js';
+import { withSubmit } from '../options/signing.js';
+import { formatDay, parseDay } from '../../../bills/src/sharing/calendar.js';
+
+interface ProposeFlags extends SubmitOptions {
+  readonly centreDays: string;
+  readonly nodeDays: string;
+  readonly yes?: boolean;
+}
+
+const INVOICED_HELP = `
+No node deletes a day that is not invoiced. A community with a console reports its invoiced days by
+itself. Use this command only if you bill in another way.
+
+Example:
+  $ busbar retention invoiced 2027-03-31 --config node.toml`;
+
+export function register(program: Command): void {
+  const retention = program.command('retention');
+  withNode(retention.command('show', { isDefault: true }))
+    .description("show the retention periods, and where this node's history begins")
+    .option('--json', 'one JSON document on stdout')
+    .addHelpText('after', '\nExample:\n  $ busbar retention show --config node.toml')
+    .action(showRetention);
+  withSubmit(retention.command('propose'))
+    .description('propose after how many days nodes delete transactions and events')
+    .option('--centre-days <n>', 'on a centre; 0: never', `${SETUP_RETENTION.centreDays}`)
+    .option('--node-days <n>', 'on other nodes; 0: never', `${SETUP_RETENTION.nodeDays}`)
+    .option('--yes', 'do not ask for confirmation')
+    .addHelpText(
+      'after',
+      '\nExample:\n  $ busbar retention propose --centre-days 400 --node-days 45',
+    )
+    .action(proposeRetention);
+  withSubmit(retention.command('invoiced'))
+    .description('tell all nodes up to which day everything is invoiced')
+    .argument('<day>', 'YYYY-MM-DD in UTC; a far future day if no invoice needs the blocks')
+    .addHelpText('after', INVOICED_HELP)
+    .action(markInvoiced);
+}
+
+const HOLDS = {
+  invoices: 'are not invoiced: close them, or see busbar retention invoiced --help',
+  parked: 'have a parked period: see busbar parked',
+  disputed: 'have a disputed period, which the regulator has to decide',
+  open: 'have periods that can still be settled or corrected',
+  vote: 'stay for a week after the vote',
+} as const;
+
+const formatDate = (ms: number): string => formatDay(Math.floor(ms / DAY_MS));
+const describeDays = (days: string): string => (days === '0' ? 'for good' : `for ${days} days`);
+
+async function showRetention(options: NodeOptions & { readonly json?: boolean }): Promise<void> {
+  const found = await openClient(options).call('chain_retention', {});
+  if (options.json === true) return printJson(found);
+  const { centreDays, nodeDays, firstHeight, firstTime, hold, due } = found;
+  printLine(
+    `The centre keeps transactions and events ${describeDays(centreDays)}, and other nodes ` +
+      `${describeDays(nodeDays)}.`,
+  );
+  printLine(`This node has them from ${formatDate(Number(firstTime))} (block ${firstHeight}) on.`);
+  const sinceMs = Math.max(Number(hold.since), Number(firstTime));
+  if (sinceMs < Number(due))
+    printLine(
+      `Deletion waits, because the days from ${formatDate(sinceMs)} ${HOLDS[hold.reason]}.`,
+    );
+  if (nodeDays === '0') printLine('To let them expire: busbar retention propose');
+}
+
+function parseDays(flag: string, text: string): number {
+  if (/^\d{1,5}$/.test(text)) return Number(text);
+  throw new ProtocolError('USAGE', `${flag}: give a number of days, or 0 to delete nothing`);
+}
+
+async function proposeRetention(options: ProposeFlags): Promise<void> {
+  const centreDays = parseDays('--centre-days', options.centreDays);
+  const nodeDays = parseDays('--node-days', options.nodeDays);
+  const actor = await openNodeFor(options, 'retention');
+  const body = { market: '', centreDays, nodeDays };
+  const { time } = await actor.client.call('node_status', {});
+  const dates = Object.entries({ 'the centre': centreDays, 'other nodes': nodeDays })
+    .filter(([, days]) => days > 0)
+    .map(
+      ([who, days]) => `On ${who}, all before ${formatDate(Number(time) - days * DAY_MS)} goes.`,
+    );
+  await confirmProposal([`Proposal: ${describeRetention(body)}.`, ...dates].join('\n'), options);
+  const about = { centreDays: `${centreDays}`, nodeDays: `${nodeDays}` };
+  await propose(actor, { kind: 'retention', body, about }, options).catch((error: unknown) => {
+    if (!(error instanceof ProtocolError) || error.code !== 'PARAM_RANGE') throw error;
+    throw new ProtocolError('PARAM_RANGE', `give other days: retention ${RETENTION_RULE}`);
+  });
+}
+
+async function markInvoiced(day: string, options: SubmitOptions): Promise<void> {
+  const body = { market: '', untilMs: BigInt((parseDay(day) + 1) * DAY_MS) };
+  const actor = await openNodeFor(options, 'markInvoiced');
+  await submitAndPrint(actor, { kind: 'markInvoiced', body, about: { day } }, options);
+}
