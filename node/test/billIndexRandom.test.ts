@@ -38,8 +38,10 @@ import { archiveSome } from '../src/store/archiving.js';
 import { rangeOf, SPACE } from '../src/store/keys.js';
 import type { Kv } from '../src/store/kv.js';
 import { openLevel } from '../src/store/level.js';
-import { dropSome, pruneSome } from '../src/store/prune.js';
+import { dropSome, pruneSome, timeOf } from '../src/store/prune.js';
 import { BlockStore } from '../src/store/store.js';
+import { expireBundle, findExpiryEnd, findFirstKept } from '../src/store/expiry.js';
+import { TOTALS } from '../../state/src/totals/tables.js';
 
 const FIXED_SEEDS = [6, 9];
 const BILL_SPACES = Object.values(SPACE).filter((space) => space >= 0x40 && space <= 0x47);
@@ -267,6 +269,32 @@ async function age({ store, at }: Site, random: Random, retains: boolean): Promi
   await dropSome(store, random.pick([{ events: 0 }, { events: 0 }, { bills: 0 }]));
 }
 
+/** Totals and proofs from the first kept block on are the same before and after an expiry. */
+async function expire(site: Site, random: Random): Promise<void> {
+  const { store, at } = site;
+  const end = BigInt(random.between(Number(findFirstKept(store)), Number(at.parent.height)));
+  const fromMs = timeOf(store, end);
+  assert.equal(await findExpiryEnd(store, at.chain, fromMs), end);
+  const readAll = async () => {
+    const [asks, answers] = [site.createAsks(at.chain, true), [] as unknown[]];
+    for (const { key } of new World(at.base).entries(TOTALS)) {
+      const times = [fromMs, (fromMs + at.parent.timeMs) / 2n, at.parent.timeMs];
+      const found = await attempt(() => asks.account_totals({ ...key, at: times }));
+      const first = typeof found === 'string' ? undefined : found.lines[0];
+      if (first && first.height < findFirstKept(store)) reached.add('last totals');
+      for (const { place } of first ? [first, first.shared ?? first, ...(first.ties ?? [])] : [])
+        answers.push(await attempt(() => asks.event_proof({ place })));
+      answers.push(found);
+    }
+    return answers;
+  };
+  const before = await readAll();
+  while (await expireBundle(store, at.chain, end)) reached.add('expired');
+  site.restart();
+  await site.index();
+  assert.deepEqual(await readAll(), before);
+}
+
 async function play(seed: number, kv: Kv): Promise<void> {
   const { history } = runSeed(seed);
   const [genesis, random] = [readOnce(history.genesis), createRandom(seed)];
@@ -287,6 +315,7 @@ async function play(seed: number, kv: Kv): Promise<void> {
   await compare(site, random, genesis.time);
   assert.equal(site.store.bills.damage, undefined);
   assert.ok(!reached.delete('rebuilt'), 'an undamaged index is never built again');
+  if (!retains) for (let i = 0; i < 3; i++) await expire(site, random);
   await site.damageIndex();
   if (random.chance(0.5)) site.restart();
   await site.index();
@@ -309,7 +338,15 @@ async function playInFolder(seed: number): Promise<void> {
 
 test('consensus 8.2k: the index changes no answer in random histories', async () => {
   for (const seed of FIXED_SEEDS) await playInFolder(seed);
-  const wanted = [...READS, 'crash', 'damage', 'neighbours', 'total', 'HISTORY_PRUNED'];
+  const wanted = [
+    ...READS,
+    'crash',
+    'damage',
+    'last totals',
+    'neighbours',
+    'total',
+    'HISTORY_PRUNED',
+  ];
   assert.deepEqual(
     wanted.filter((name) => !reached.has(name)),
     [],

@@ -33,3 +33,15 @@ export async function countAccounts(records: Pick<BillRecords, 'read' | 'list'>)
     assert(findAccountNumber(records, payload) === count++, 'the index has its accounts');
   return count;
 }
+
+/** Replaces an account by a placeholder, because the numbers must not get a gap. */
+export function listAccountErasure(records: Records, account: Uint8Array): readonly KvWrite[] {
+  const number = findAccountNumber(records, account);
+  if (number === undefined) return [];
+  const placeholder = new Uint8Array(account.length).fill(0xff);
+  placeholder.set(u32be(number));
+  return [
+    { key: keyIn(SPACE.billAccountNumber, account) },
+    ...createAccountRecords(placeholder, number),
+  ];
+}

@@ -23,7 +23,7 @@ export interface Covered {
   readonly last: bigint;
 }
 
-type Store = Pick<BlockStore, 'bills' | 'tip' | 'heightOf'>;
+type Store = Pick<BlockStore, 'bills' | 'tip' | 'heightOf' | 'lastTotals' | 'retention'>;
 
 export class BillIndex implements BillIndexView {
   readonly #store: Store;
@@ -128,11 +128,22 @@ export class BillIndex implements BillIndexView {
   }
 
   readBillLines(account: AccountId, height: bigint): readonly PlacedLine[] | undefined {
-    return this.#guard(() => this.#findExcerpts(height)?.readBillLines(account, height));
+    const kept = this.#store.lastTotals.list(account).filter((one) => one.height === height);
+    if (kept.length === 0 || !this.#store.retention.mayLack(height))
+      return this.#guard(() => this.#findExcerpts(height)?.readBillLines(account, height));
+    return kept.flatMap(({ receipt, lines }) =>
+      lines.map((line) => {
+        const proof = present(this.proveLine(height, receipt, line), 'last totals have proofs');
+        return { receipt, line, bytes: proof.line };
+      }),
+    );
   }
 
   proveLine(height: bigint, receipt: number, line: number): BlockEventProof | undefined {
-    return this.#guard(() => this.#findExcerpts(height)?.proveLine(height, receipt, line));
+    return (
+      this.#guard(() => this.#findExcerpts(height)?.proveLine(height, receipt, line)) ??
+      this.#store.lastTotals.readProof(height, receipt, line)
+    );
   }
 
   #findExcerpts(height: bigint): Excerpts | undefined {

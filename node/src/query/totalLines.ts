@@ -55,6 +55,8 @@ const createBlocksPrefix = (market: string, period: bigint): Uint8Array =>
 type Asked = TotalsKey & { readonly pace?: Pace | undefined };
 
 type Place = Omit<TotalLineAt, 'isClosed'>;
+/** The error: the search has met a block without receipts. */
+type Outcome = Place | ProtocolError | undefined;
 
 function placeIn(value: Uint8Array): Place {
   const view = new DataView(value.buffer, value.byteOffset, 16);
@@ -62,7 +64,7 @@ function placeIn(value: Uint8Array): Place {
 }
 
 type Store = Pick<BlockStore, 'scanIndex' | 'tip' | 'receipts'> &
-  Partial<Pick<BlockStore, 'archive'>>;
+  Partial<Pick<BlockStore, 'archive' | 'lastTotals'>>;
 
 /** Reads only the start of a total line, [22, account, n, market, period: every home has one. */
 function readStart(bytes: Uint8Array): { account: string; market: string; period: number } {
@@ -153,7 +155,7 @@ export class TotalLines {
     // What is later comes first: a line that is stored meanwhile must not close an older one.
     const after = concatBytes(prefix, u64be(period));
     const [later] = (await this.#store.scanIndex({ prefix, after, limit: 1 })).items;
-    const isClosed = later !== undefined || (await this.#findIn(of, period + 1n)) !== undefined;
+    const isClosed = later !== undefined || (await this.hasLine(of, period + 1n));
     const next = concatBytes(prefix, u64be(period + 1n));
     const { items } = await this.#store.scanIndex({ prefix, after: next, limit: 1, reverse: true });
     const [found] = items;
@@ -169,18 +171,27 @@ export class TotalLines {
   async #findLast(of: Asked, first: bigint, period: bigint): Promise<Place | undefined> {
     const length = BigInt(STREAK_PERIODS);
     let [low, high] = [first, least(period, first - (first % length) + length - 1n)];
-    let found: Place | undefined;
+    let found: Outcome;
     // Nearly always the first attempt finds it. A streak has no gaps, so bisection finds its end.
     for (let at = high; low <= high; at = (low + high) / 2n) {
       const place = await this.#findIn(of, at);
       if (place === undefined) high = at - 1n;
       else [found, low] = [place, at + 1n];
     }
-    return found;
+    if (!(found instanceof ProtocolError)) return found;
+    const last = this.#store.lastTotals?.list(of.account).find((one) => one.market === of.market);
+    if (last === undefined || last.period < first || last.period > period) throw found;
+    return { height: last.height, receipt: last.receipt, line: last.lines[0] as number };
+  }
+
+  /** Whether a line of exactly this period is known. Rules before version 6 noted none. */
+  async hasLine(of: TotalsKey, period: bigint): Promise<boolean> {
+    const found = await this.#findIn(of, period);
+    return found !== undefined && !(found instanceof ProtocolError);
   }
 
   /** The newest line of exactly one period, in the blocks that are noted for it. */
-  async #findIn({ account, market, pace }: Asked, period: bigint): Promise<Place | undefined> {
+  async #findIn({ account, market, pace }: Asked, period: bigint): Promise<Outcome> {
     const prefix = createBlocksPrefix(market, period);
     const { items } = await this.#store.scanIndex({ prefix, limit: MAX_BLOCKS, reverse: true });
     for (const { key } of items) {
@@ -188,7 +199,11 @@ export class TotalLines {
       const indexed = this.#bills?.findTotal({ account, market }, period, height);
       if (indexed) return { height, ...indexed };
       if (indexed === null) continue;
-      const places = await this.#readPlaces(height, pace);
+      const places = await this.#readPlaces(height, pace).catch((error: unknown) => {
+        if (error instanceof ProtocolError && error.code === 'HISTORY_PRUNED') return error;
+        throw error;
+      });
+      if (places instanceof ProtocolError) return places;
       const place = places.get(`${keyText(account)}${period}/${market}`);
       if (place !== undefined) return place;
     }

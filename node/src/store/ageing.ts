@@ -1,5 +1,6 @@
 // What a running node does with blocks as they get old, a little at a time and one thing after the
-// other: it prunes them, where its operator wants that, and puts them into the archive.
+// other: it deletes those that have expired, prunes others where its operator wants that, and puts
+// them into the archive.
 import type { Hash } from '../../../core/src/hash.js';
 import type { Log, Timers } from '../ports.js';
 import { archiveSome } from './archiving.js';
@@ -8,6 +9,12 @@ import { findAnnulment } from '../../../core/src/annulment.js';
 import type { Genesis } from '../../../state/src/genesis/genesis.js';
 import type { RetentionDays } from './retention.js';
 import type { BlockStore } from './store.js';
+import { expireBundle, findExpiryEnd, findFirstKept, sweepAccounts } from './expiry.js';
+import { findExpiry, readRetention } from '../../../state/src/retention/expiry.js';
+import { chooseRetentionDays } from '../../../core/src/retention.js';
+import { ACCOUNTS } from '../../../state/src/schema.js';
+import type { World } from '../../../state/src/world.js';
+import type { Chain } from '../../../state/src/chain.js';
 
 /** So often it looks for blocks that have become old, wall ms. */
 const LOOK_MS = 1000;
@@ -15,11 +22,22 @@ const LOOK_MS = 1000;
 const RESTS = 60;
 /** After so many blocks their space is given back to the disk. */
 const COMPACT_EVERY = 10_000;
+/** Rewriting the files costs as much as the whole state, so it waits for up to so many days. */
+const REWRITE_DAYS = 7;
+
+interface AgeingState {
+  readonly world: World;
+  readonly chain: Chain;
+  readonly timeMs: bigint;
+  readonly roles: readonly string[];
+}
 
 export interface AgeingNeeds {
   readonly store: BlockStore;
   readonly timers: Timers;
-  readonly log: Pick<Log, 'error'>;
+  readonly log: Pick<Log, 'info' | 'error'>;
+  /** The newest state, and the node's roles in it. Without it, nothing expires. */
+  readonly readState?: () => AgeingState;
   readonly chainId: Hash;
   readonly genesis?: Pick<Genesis, 'annulled'>;
   /** undefined: all blocks stay. */
@@ -33,6 +51,9 @@ export class Ageing {
   #work: Promise<void> | undefined;
   #sinceCompact = 0;
   #rests = 0;
+  /** The time of the newest block at the last look, and the day and limit of the last expiry. */
+  #lookedMs = 0n;
+  #expired = '';
   #isStopped = false;
 
   constructor(needs: AgeingNeeds) {
@@ -56,17 +77,50 @@ export class Ageing {
     const { store, chainId, pruneAfterDays: days, retentionDays = {} } = this.#needs;
     // Ages are counted from the newest block.
     if (findAnnulment(this.#needs.genesis ?? {}, store.tip()?.height ?? 0n)) return;
+    const isDaily = await this.#expire();
     if (days !== undefined)
       this.#sinceCompact += await pruneSome(store, { chainId, keepMs: BigInt(days) * DAY_MS });
     if (this.#rests > 0) this.#rests -= 1;
     else {
-      const blocks = (await archiveSome(store)) + (await dropSome(store, retentionDays));
+      const blocks =
+        (await archiveSome(store, { isDaily })) + (await dropSome(store, retentionDays));
       this.#sinceCompact += blocks;
       if (blocks === 0) this.#rests = RESTS;
     }
     if (this.#sinceCompact < COMPACT_EVERY || this.#isStopped) return;
     this.#sinceCompact = 0;
     await store.compact();
+  }
+
+  /** Returns whether this node's blocks expire. */
+  async #expire(): Promise<boolean> {
+    const { store, readState, log } = this.#needs;
+    if (readState === undefined || store.tip() === undefined) return false;
+    const state = readState();
+    const { chain, timeMs } = state;
+    const days = chooseRetentionDays(readRetention(state), state.roles);
+    if (days === 0 || timeMs === this.#lookedMs) return days > 0;
+    this.#lookedMs = timeMs;
+    const { beforeMs } = findExpiry(state, timeMs, days);
+    const wanted = `${timeMs / DAY_MS} ${beforeMs}`;
+    if (wanted === this.#expired) return true;
+    const end = await findExpiryEnd(store, chain, beforeMs);
+    while (!this.#isStopped && (await expireBundle(store, chain, end)))
+      log.info({ height: `${findFirstKept(store)}` }, 'deleted the contents of expired blocks');
+    if (this.#isStopped) return true;
+    await sweepAccounts(store, (account) => readState().world.get(ACCOUNTS, account) !== undefined);
+    this.#expired = wanted;
+    const sinceMs = timeMs - store.scrubber.readRewrittenMs();
+    const isDue = sinceMs < 0n || sinceMs >= BigInt(Math.min(days, REWRITE_DAYS)) * DAY_MS;
+    if (isDue && store.retention.findFirst('bills') > 0n) await this.#scrub(timeMs);
+    return true;
+  }
+
+  async #scrub(nowMs: bigint): Promise<void> {
+    const { store } = this.#needs;
+    // This makes a new state checkpoint due, also on a quiet chain.
+    if (store.changes.count !== undefined) store.changes.count = Number.POSITIVE_INFINITY;
+    await store.scrubber.rewriteFiles(findFirstKept(store), nowMs);
   }
 
   /** When it resolves the store may be closed. */

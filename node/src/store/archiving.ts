@@ -30,6 +30,8 @@ export interface ArchiveOptions {
   readonly least?: bigint;
   /** A bundle gets no more blocks than this. */
   readonly most?: number;
+  /** Ends a bundle after a day, because a bundle can only expire as a whole. */
+  readonly isDaily?: boolean;
 }
 
 const partsAt = (store: BlockStore, height: bigint): BlockParts => ({
@@ -43,7 +45,12 @@ const partsAt = (store: BlockStore, height: bigint): BlockParts => ({
 /** Makes one bundle, and gives how many blocks it has; 0: too few are old enough. */
 export async function archiveSome(
   store: BlockStore,
-  { keepMs = 7n * DAY_MS, least = PRUNE_LEAST_BLOCKS, most = COLUMN_BLOCKS }: ArchiveOptions = {},
+  {
+    keepMs = 7n * DAY_MS,
+    least = PRUNE_LEAST_BLOCKS,
+    most = COLUMN_BLOCKS,
+    isDaily,
+  }: ArchiveOptions = {},
 ): Promise<number> {
   const { archive } = store;
   const { height: tip = 0n, base = 0n } = store.tip() ?? {};
@@ -61,6 +68,7 @@ export async function archiveSome(
   const blocks: BlockParts[] = [];
   let bytes = 0;
   for (let height = first; height <= last; height++) {
+    if (isDaily && timeOf(store, height) >= timeOf(store, first) + DAY_MS) break;
     const parts = partsAt(store, height);
     for (const name of PART_NAMES) bytes += parts[name]?.length ?? 0;
     if (height > first && bytes > limits.bytes) break;

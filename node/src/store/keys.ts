@@ -50,6 +50,12 @@ export const SPACE = {
   billAccountNumber: 0x44,
   billAccount: 0x45,
   billTrimmed: 0x46,
+  /** What outlasts expired blocks: by account, and by place (lastTotals.ts). */
+  lastTotals: 0x50,
+  lastProof: 0x51,
+  /** Since when the state lacks an account; when the files were last rewritten (scrubber.ts). */
+  goneAccount: 0x52,
+  scrubbed: 0x53,
 } as const;
 export type Space = (typeof SPACE)[keyof typeof SPACE];
 

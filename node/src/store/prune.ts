@@ -18,6 +18,8 @@ export interface PruneOptions {
   readonly keepMs: bigint;
   /** So many stay, whatever their age. */
   readonly least?: bigint;
+  /** In place of `least`: the first height that stays. */
+  readonly end?: bigint;
 }
 
 /** One write takes no more of them, so that a block need not wait for it. */
@@ -38,7 +40,7 @@ export function timeOf(store: BlockStore, height: bigint): bigint {
 function due(store: BlockStore, options: PruneOptions): readonly PrunedBlock[] {
   const { chainId, keepMs, least = PRUNE_LEAST_BLOCKS } = options;
   const { height: tip = 0n } = store.tip() ?? {};
-  const end = tip - least + 1n;
+  const { end = tip - least + 1n } = options;
   const tipMs = tip === 0n ? 0n : timeOf(store, tip);
   const before = tipMs - keepMs;
   const found: PrunedBlock[] = [];

@@ -30,6 +30,8 @@ import { Settling } from './settling.js';
 import { SheetStore } from './sheets.js';
 import { readTip, type Tip, tipWrite } from './tip.js';
 import { TxIndex } from './txIndex.js';
+import { LastTotals } from './lastTotals.js';
+import { Scrubber } from './scrubber.js';
 
 /** What stays of a block in `SPACE.header`, and what went with the rest. */
 export interface PrunedBlock {
@@ -82,6 +84,8 @@ export class BlockStore {
   readonly sheets: SheetStore;
   readonly retention: Retention;
   readonly refusals: Refusals;
+  readonly lastTotals: LastTotals;
+  readonly scrubber: Scrubber;
   /** Told the key of each leaf that a block is about to write. */
   readonly beforeLeafWrite = new Set<(key: Uint8Array) => void>();
   readonly #kv: DeferringKv;
@@ -111,6 +115,8 @@ export class BlockStore {
     this.archive = new Archive(kv, (...batch) => this.#write(...batch));
     this.changes = new Changes(kv, (...batch) => this.#write(...batch));
     this.refusals = new Refusals(kv, (...batch) => this.#write(...batch));
+    this.lastTotals = new LastTotals(kv, (...batch) => this.#write(...batch));
+    this.scrubber = new Scrubber(kv, (...batch) => this.#write(...batch));
     this.sheets = new SheetStore(kv, onFatal);
     this.retention = new Retention(kv, this.archive);
     this.bills = new BillRecords(kv, (...batch) => this.#write(...batch), this.retention);
