@@ -153,7 +153,10 @@ const FEATURES = {
     ],
   },
   8: {
-    kinds: ['countersign', 'review', 'countersigning', 'lendCredit', 'retention', 'markInvoiced'],
+    kinds: [
+      ...(['countersign', 'review', 'countersigning', 'lendCredit'] as const),
+      ...(['retention', 'markInvoiced', 'forget'] as const),
+    ],
   },
 } as const satisfies Record<Version, Features<string>>;
 

@@ -331,6 +331,8 @@ const TRADE_BODIES = records({
     publicKey,
   },
   keepKey: { market },
+  /** Removes an empty household from the state, with its meters and keys (forgetting 1). */
+  forget: { market, account },
   marketOrder: {
     market,
     period,

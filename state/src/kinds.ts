@@ -67,6 +67,7 @@ import { tieHeader } from './ties/client.js';
 import { tieOffer } from './ties/offers.js';
 import { tieAccept, tieReceipt } from './ties/seller.js';
 import { markInvoiced } from './retention/rules.js';
+import { forget } from './forget/forget.js';
 
 type Rules = { readonly [K in TxKind]: TxRule<K> };
 
@@ -156,6 +157,7 @@ const RULES: Rules = {
   replaceMeter,
   replaceKey,
   keepKey,
+  forget,
   sharingTariff,
   sharingIndex,
   correctIndex,

@@ -31,6 +31,7 @@ import { PARKING_TABLES } from './parking/tables.js';
 import { BATCH_TABLES } from './boundary/tables.js';
 import { TIE_TABLES } from './ties/tables.js';
 import { RETENTION } from './retention/tables.js';
+import { FORGET_TABLES } from './forget/tables.js';
 
 export * from './tables/accounts.js';
 export * from './tables/chain.js';
@@ -97,6 +98,7 @@ export const TABLES = [
   ...TIE_TABLES,
   ...GAP_TABLES,
   ...SEAL_TABLES,
+  ...FORGET_TABLES,
   ...BATCH_TABLES,
   ...CONFIRMATION_TABLES,
   RETENTION,

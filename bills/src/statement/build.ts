@@ -359,8 +359,13 @@ async function neighboursOf(
     cursor = found.cursor;
   }
   const names = new Map<string, string>();
-  for (const account of sums.keys())
-    names.set(account, (await node.call('account_get', { account })).nickname ?? '');
+  for (const account of sums.keys()) {
+    const found = await node.call('account_get', { account }).catch((error: ProtocolError) => {
+      // The chain has forgotten a neighbour who left.
+      if (error.code !== 'NOT_FOUND') throw error;
+    });
+    names.set(account, found?.nickname ?? '');
+  }
   const moneyDecimals = Number(facts.community.moneyDecimals);
   return neighbourRows(sum, { dealt: [...sums.values()], names, moneyDecimals });
 }

@@ -31,6 +31,7 @@ import {
   printLine,
 } from '../../../operator/src/print.js';
 import { withNode } from '../options/node.js';
+import { type MeterBook, readMeterBook } from '../../../community/src/members/meterBook.js';
 
 interface FeederOptions extends NodeOptions, JsonOption {
   readonly gridNode?: readonly string[];
@@ -75,8 +76,14 @@ const LOOK_MS = 250;
 const LOOKS_UNTIL_DEADLINE = 20;
 
 /** The meters behind the feeder, and the times of their markets. */
-async function behindFeeder(client: RpcClient, parameters: Parameters, nodes?: readonly string[]) {
-  const meters = (await metersOf(client)).filter(({ node }) => nodes?.includes(node) !== false);
+async function behindFeeder(
+  client: RpcClient,
+  parameters: Parameters,
+  { nodes, book }: { readonly nodes: readonly string[] | undefined; readonly book: MeterBook },
+) {
+  const meters = (await metersOf(client, book)).filter(
+    ({ node }) => nodes?.includes(node) !== false,
+  );
   const times = meters.flatMap(({ market }) => timesOf(parameters, market) ?? []);
   if (times.length === 0)
     throw new ProtocolError(
@@ -136,12 +143,13 @@ async function watchFeeder(file: string, options: FeederOptions): Promise<void> 
   const rate = Number(parameters.clock.rate);
   const chainAt = (wallMs: number) => Number(chainStartMs) + rate * (wallMs - Number(wallStartMs));
   const now = (): number => chainAt(Date.now());
-  const { periodMs, deadlineMs } = await behindFeeder(client, parameters, options.gridNode);
+  const feeder = { nodes: options.gridNode, book: readMeterBook(options) };
+  const { periodMs, deadlineMs } = await behindFeeder(client, parameters, feeder);
 
   /** As soon as all are read; slow sources send at half the deadline, so wait a little longer. */
   const readUntil = async (endMs: number): Promise<readonly NamedMeter[]> => {
     for (;;) {
-      const { meters } = await behindFeeder(client, parameters, options.gridNode);
+      const { meters } = await behindFeeder(client, parameters, feeder);
       const isRead = meters.every((one) => Number(one.endMs) >= endMs);
       if (isRead || now() > endMs + (deadlineMs * 3) / 4) return meters;
       await sleep(deadlineMs / rate / LOOKS_UNTIL_DEADLINE);

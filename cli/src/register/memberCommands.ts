@@ -50,6 +50,7 @@ import {
   readRetention,
   writeRetention,
 } from '../../../community/src/register/settings.js';
+import { forgetMember } from './forgetMember.js';
 
 interface Options {
   readonly dir: string;
@@ -208,7 +209,8 @@ function listCopies({ dir }: Register): string[] {
 }
 
 /** What an erasure does not reach, one sentence each. */
-function listRemains(register: Register, member: Member, erasure: Erasure, isDone: boolean) {
+async function listRemains(register: Register, member: Member, erasure: Erasure, isDone: boolean) {
+  const onChain = await forgetMember(register.dir, member, isDone);
   const list = locateRegister(register.dir).erasures;
   const isMarked = (backup: string): boolean =>
     !isDone || findErasures(locateBackupErasures(backup)).includes(computeErasureMark(member));
@@ -226,7 +228,7 @@ function listRemains(register: Register, member: Member, erasure: Erasure, isDon
     ...listCopies(register),
     ...listInvitations(register, member),
     ...erasure.originals.map((path) => `the imported file ${path}, until you delete it`),
-    ...(member.account === '' ? [] : [`all that the chain holds about ${member.account}`]),
+    ...onChain,
     'member lists, bills and exports that were saved outside the register',
     ...(erasure.days === 0
       ? []
@@ -241,7 +243,7 @@ export const runMemberErase = (
   who: string,
   options: Options & { readonly yes?: boolean; readonly force?: boolean },
 ): Promise<void> =>
-  useRegister(options.dir, (register) => {
+  useRegister(options.dir, async (register) => {
     const member = selectMember(register, who);
     const erased = options.yes === true;
     const obstacles = listObstacles(register, member).map(({ reason }) => formatEnglish(reason));
@@ -251,7 +253,7 @@ export const runMemberErase = (
         })
       : register.rehearse(() => deleteMember(register, member));
     const { points, days, sourceFiles, profiles } = erasure;
-    const remains = listRemains(register, member, erasure, erased);
+    const remains = await listRemains(register, member, erasure, erased);
     const { number } = member;
     if (options.json === true)
       printJson({ number, erased, points, days, sourceFiles, profiles, obstacles, remains });

@@ -10,7 +10,7 @@ import {
 import { toldBy } from '../../../bills/src/statement/known.js';
 import { pagesOf } from '../../../operator/src/connection/allPages.js';
 import { type Parameters, scaleOf } from '../../../operator/src/connection/client.js';
-import { bytesOf } from '../../../operator/src/signing/submit.js';
+import { bytesOf, accountAt } from '../../../operator/src/signing/submit.js';
 import { isLocalTie } from '../../../operator/src/ties/ends.js';
 import type { ResultOf, RpcClient } from '../../../rpc/src/client/typedClient.js';
 import { type Account, pointsDueAccount } from '../ledger/accounts.js';
@@ -19,6 +19,7 @@ import { findToday, readCommunity } from '../register/community.js';
 import type { Register } from '../register/database.js';
 import { listMembers } from '../register/members.js';
 import type { Office } from '../register/office.js';
+import { parseAccount } from '../../../core/src/ids.js';
 
 type Books = Pick<Office, 'register' | 'client'>;
 
@@ -72,8 +73,9 @@ async function createClassifier({ register, client }: Books) {
     if (tie !== undefined) return { kind: isLocalTie(tie) ? 'own' : 'tie' };
     const member = members.get(account);
     if (member !== undefined) return { kind: 'held', member };
-    const { status, roles } = await client.call('account_get', { account });
-    if (status === 'system' || roles.includes('grid')) return { kind: 'own' };
+    // Only a household's account can have been forgotten.
+    const found = await accountAt(client, parseAccount(account));
+    if (found?.status === 'system' || found?.roles.includes('grid')) return { kind: 'own' };
     const requester = await findRequester(client, change);
     if (requester === undefined) return { kind: 'held', member: 0 };
     const payout = formatPayoutReference(bytesOf(change.reference));

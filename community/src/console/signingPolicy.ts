@@ -15,7 +15,7 @@ export const MARKET_CHANGES: readonly ChangeKind[] = ['terms', 'closeMarket', 'r
 const ALWAYS_ALLOWED: ReadonlySet<TxKind> = new Set([
   ...MARKET_CHANGES,
   ...(['bindMeter', 'bindHashedMeter', 'describeMeter', 'unbindMeter', 'replaceMeter'] as const),
-  ...(['issue', 'redeem', 'correct'] as const),
+  ...(['issue', 'redeem', 'correct', 'forget'] as const),
   ...(['sharingTariff', 'sharingIndex', 'sharingPoints', 'sharingDay'] as const),
   ...(['sharingInvoices', 'sharingSources', 'sharingRun'] as const),
   'correctIndex',

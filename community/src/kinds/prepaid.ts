@@ -48,7 +48,10 @@ export const PREPAID: CommunityKind = {
   async readMemberOverview({ register, client, member: { account } }, chain) {
     if (account === '') return EMPTY_OVERVIEW;
     const [own, { zone }] = [{ client, chain, account }, readCommunity(register)];
-    return { ...(await readPrepaidAccount(own, zone)), prices: await listPrepaidPrices(own, zone) };
+    return {
+      ...(await readPrepaidAccount(own, zone, register)),
+      prices: await listPrepaidPrices(own, zone),
+    };
   },
 
   async readMemberEnergy({ register, client, member: { account } }, days) {

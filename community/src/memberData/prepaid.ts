@@ -10,6 +10,7 @@ import { toldBy } from '../../../bills/src/statement/known.js';
 import { rowsOf, type Span } from '../../../bills/src/statement/span.js';
 import { fetchFirstBlockMs } from '../../../operator/src/chainTime.js';
 import { type Bucket, type Coverage, type SpanEnergy, sumEnergy } from './model.js';
+import type { Register } from '../register/database.js';
 
 export type ChainFacts = ResultOf<'chain_parameters'>;
 type Line = ResultOf<'account_totals'>['lines'][number];
@@ -85,6 +86,7 @@ export interface Balance {
 export async function readPrepaidAccount(
   of: PrepaidAccount,
   zone: string,
+  register: Register,
 ): Promise<Coverage & { readonly balance: Balance }> {
   const { client, chain, account } = of;
   const { meter, available, locked, arrears } = await client.call('account_get', { account });
@@ -99,7 +101,10 @@ export async function readPrepaidAccount(
     ? formatDay(findLocalDay(zone, Number(meter.endMs) + aheadMs - 1))
     : undefined;
   // The chain may hold only a salted hash of the number.
-  const number = meter.number?.startsWith('~') ? '' : (meter.number ?? '');
+  const sql = 'SELECT number FROM hashed_meters WHERE stored = ?';
+  const { number = '' } = meter.number?.startsWith('~')
+    ? (register.get<{ number: string }>(sql, meter.number) ?? {})
+    : meter;
   const meters = [{ number, lastDay }];
   const ends = (await fetchLines(of, [Number(meter.endMs) + DAY_MS])).flatMap(
     ({ market, lines }) => {

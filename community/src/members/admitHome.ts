@@ -134,7 +134,7 @@ export async function admitRequest(
   const found = await requestOf(actor, number);
   const { request, plan, name } = found;
   checkNumber(found);
-  checkHashing(actor, request.number, options);
+  await checkHashing(actor, request.number, options);
   const facts = factsOf(actor, found, options);
   // The household has made the key of its meter.
   const described = factsIn(actor, options, 'home');

@@ -1,5 +1,5 @@
-// Chooses how a meter number goes on the chain: 12 digits as they are, any other number as a salted
-// hash whose opening the register keeps (meters-and-grid "Meter numbers").
+// Chooses how a meter number goes on the chain: as a salted hash whose opening the register keeps,
+// or, on a chain without a retention, 12 digits as they are (meters-and-grid "Meter numbers").
 import { randomBytes } from 'node:crypto';
 import { ProtocolError } from '../../../core/src/errors.js';
 import type { Hash } from '../../../core/src/hash.js';
@@ -82,15 +82,25 @@ export async function resolveMeter(client: RpcClient, text: string, options: Nod
   );
 }
 
+/** Whether the chain lets households' data expire. */
+export async function hasRetention(client: RpcClient): Promise<boolean> {
+  if (!hasKind(await client.call('chain_parameters', {}), 'forget')) return false;
+  return Number((await client.call('chain_retention', {})).nodeDays) > 0;
+}
+
 const listSharingMarkets = ({ parameters }: Actor): readonly string[] =>
   parameters.markets
     .filter(({ mechanism }) => hasTrait(mechanism, 'publishesBooks'))
     .map(({ id }) => id);
 
 /** Whether the number will be hashed. Throws NOT_SUPPORTED or USAGE where it cannot be. */
-export function checkHashing(actor: Actor, number: string, options: NumberOptions): boolean {
+export async function checkHashing(
+  actor: Actor,
+  number: string,
+  options: NumberOptions,
+): Promise<boolean> {
   const isAsked = options.hashNumber === true || listSharingMarkets(actor).length > 0;
-  if (isPlainNumber(number) && !isAsked) return false;
+  if (isPlainNumber(number) && !isAsked && !(await hasRetention(actor.client))) return false;
   requireHashedNumbers(actor.parameters, number);
   requireRegisterDir(options);
   return true;
@@ -106,7 +116,7 @@ export async function prepareNumber(
   options: NumberOptions,
 ): Promise<ChainNumber> {
   const { number, account } = meter;
-  const isHashed = checkHashing(actor, number, options);
+  const isHashed = await checkHashing(actor, number, options);
   const holder = await findHolder(actor.client, readMeterBook(options), number);
   // The chain itself refuses a plain number that is bound as such.
   if (

@@ -13,6 +13,7 @@ import { bytesOf } from '../../../operator/src/signing/submit.js';
 import { digitsOf, OLD_MS } from './admitHome.js';
 import { requireHashedNumbers } from './chainNumber.js';
 import type { Member as Invitee } from './memberFile.js';
+import { listMembers, normaliseName } from '../register/members.js';
 
 const SECRET_BYTES = 32;
 
@@ -102,4 +103,16 @@ export async function listJoinRequests({ client }: Pick<Office, 'client'>): Prom
       markets: plan.market === undefined ? open : [plan.market],
     };
   });
+}
+
+/** An invitation holds the name too. Those of a namesake cannot be told apart, and stay. */
+export async function withdrawInvitations(
+  { register, client }: Office,
+  name: string,
+): Promise<void> {
+  const isSame = (other: { readonly name: string }): boolean =>
+    normaliseName(other.name) === normaliseName(name);
+  if (listMembers(register).some(isSame)) return;
+  for (const { number } of (await fetchInvitations(client)).filter(isSame))
+    await client.call('home_withdraw', { number });
 }

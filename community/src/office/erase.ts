@@ -26,6 +26,7 @@ import {
   type Source,
   sweepSourceFiles,
 } from '../register/sources.js';
+import { recordErasedAccounts } from './erasedAccounts.js';
 
 export interface KnownBackup {
   readonly path: string;
@@ -119,6 +120,7 @@ export function deleteMember(register: Register, member: Member): Erasure {
   const sql = `SELECT count(DISTINCT day) AS days FROM ${OF_MEMBER}`;
   const days = register.get<{ days: number }>(sql, member.id)?.days ?? 0;
   const saved = listSavedProfiles(register).map(({ name }) => name);
+  recordErasedAccounts(register, member);
   const retained = EXTENSIONS.flatMap((one) => one.eraseMember?.(register, member) ?? []);
   const left = new Set(listSavedProfiles(register).map(({ name }) => name));
   const profiles = saved.filter((name) => !left.has(name));

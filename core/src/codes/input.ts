@@ -315,6 +315,15 @@ export const INPUT_CODES = {
     'Only the key of a home or a meter can be replaced, and not if the account is a validator.',
     'sender',
   ),
+  ACCOUNT_NOT_EMPTY: code(
+    'The account or one of its meters still has points or arrears.',
+    'centre',
+  ),
+  ACCOUNT_IN_USE: code(
+    'A period that can still be corrected, or another open record, names the account.',
+    'centre',
+  ),
+  NOT_INVOICED: code('The account has settled periods that are not marked as invoiced.', 'centre'),
   OPEN_CONTRACTS: code(
     'The meter still has open orders, trades or resale offers, or has just changed its market.',
     'sender',

@@ -220,7 +220,7 @@ export class Intake {
     return bad.size === 0 ? candidates : candidates.filter((candidate) => !bad.has(candidate));
   }
 
-  /** The costly checks, after the signature: proofs of beacon keys, and sums of commitments. */
+  /** The costly checks, after the signature: proofs of beacon keys, commitments, and searches. */
   #isProven(candidate: Candidate, world: World): boolean {
     const { beacons } = this.#needs;
     const { tx } = candidate;
@@ -228,7 +228,8 @@ export class Intake {
       this.#judge(tx, () =>
         admissionRefusal({ ...this.#times(), world, verifyBeacon: beacons.verify }, tx),
       );
-    const refusal = tx.kind in SHARING_BODIES ? check() : this.#keyProofs.refusal(tx, check);
+    const isCostly = tx.kind in SHARING_BODIES || tx.kind === 'forget';
+    const refusal = isCostly ? check() : this.#keyProofs.refusal(tx, check);
     if (refusal !== undefined) this.#refuse(candidate, refusal, tx);
     return refusal === undefined;
   }

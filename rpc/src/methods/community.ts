@@ -8,14 +8,16 @@ import { EXCESS_FIELDS, mapExcessFields } from '../../../core/src/excess.js';
 import { MAX_COMMUNITY_TOTALS } from '../../../core/src/limits.js';
 import { CHAIN_DAY_MS } from '../../../core/src/time.js';
 import { PERIODS } from '../../../state/src/schema.js';
-import { TOTALS, type TotalsKey } from '../../../state/src/totals/tables.js';
+import { TOTALS } from '../../../state/src/totals/tables.js';
 import { count, integer, list, signed, stated } from './forms.js';
-import { type HomeTotals, readHomeTotals } from './homeTotals.js';
+import { type HomeTotals, readHomeTotals, type Newest, listForgotten } from './homeTotals.js';
 import { method } from './method.js';
 import { atTip, keptFor } from './read.js';
 import { LEAST_HOMES, releaseSums, type Timeline } from './releasedTotals.js';
 import { sinceOf } from './totals.js';
 import type { NodeView } from './view.js';
+import { FORGOTTEN_TOTALS } from '../../../state/src/forget/tables.js';
+import { readFigures } from '../../../state/src/totals/figures.js';
 
 const FEW = `null: fewer than ${LEAST_HOMES} homes contribute`;
 
@@ -45,7 +47,7 @@ export const communityMethods = {
         .describe('the times to query'),
     }),
     result: stated({
-      homes: count('number of homes that have totals'),
+      homes: count('number of homes that have totals, including forgotten ones'),
       since: integer('chain ms; there are no sums for earlier times')
         .nullable()
         .describe(
@@ -56,12 +58,13 @@ export const communityMethods = {
     async run(view, { at: moments }) {
       const at = atTip(view);
       const since = sinceOf(view);
-      const { homes } = surveyHomes(view);
+      const known = keptOf(view).surveys;
+      const survey = await share({ known, limit: 1 }, view.tip().height, () => surveyHomes(view));
       const found: (Sums | null)[] = [];
       // What nobody counted is not 0.
       for (const ms of moments)
-        found.push(since !== null && ms < since ? null : await findSums(view, ms));
-      return { homes, since, sums: found, at };
+        found.push(since !== null && ms < since ? null : await findSums(view, survey, ms));
+      return { homes: survey.homes, since, sums: found, at };
     },
     forHomes: 'same',
   }),
@@ -69,16 +72,18 @@ export const communityMethods = {
 
 /** What the state says of all homes at one height. */
 interface Survey extends Omit<Timeline, 'read'> {
-  readonly height: bigint;
   readonly homes: number;
-  readonly keys: readonly TotalsKey[];
+  readonly keys: readonly Newest[];
   /** Every period that began before this time is settled for all its homes. */
   readonly settledMs: bigint;
 }
 
 /** Every home asks for the same hours, so the node adds them up once for all. */
 interface Kept {
-  survey: Survey | undefined;
+  /** By height. */
+  readonly surveys: Map<bigint, Promise<Survey>>;
+  /** By how many there are, and where the node's events begin. */
+  readonly forgotten: Map<bigint, Promise<readonly Newest[]>>;
   /** By the time in ms. A settled moment never changes. */
   readonly sums: Map<bigint, Promise<Sums | null>>;
   readonly totals: Map<bigint, Promise<HomeTotals>>;
@@ -88,20 +93,32 @@ const MAX_KEPT_SUMS = 1000;
 /** The figures of single homes that are kept, over all moments. */
 const MAX_KEPT_FIGURES = 100_000;
 
-const keptOf = keptFor((): Kept => ({ survey: undefined, sums: new Map(), totals: new Map() }));
+const keptOf = keptFor(
+  (): Kept => ({ surveys: new Map(), forgotten: new Map(), sums: new Map(), totals: new Map() }),
+);
 
 const computeGcd = (a: bigint, b: bigint): bigint => (b === 0n ? a : computeGcd(b, a % b));
 
-function surveyHomes(view: NodeView): Survey {
-  const [kept, { height }, world] = [keptOf(view), view.tip(), view.world()];
-  if (kept.survey?.height === height) return kept.survey;
-  const entries = world.entries(TOTALS);
+async function surveyHomes(view: NodeView): Promise<Survey> {
+  const kept = keptOf(view);
+  const countForgotten = (): number => view.world().entries(FORGOTTEN_TOTALS).length;
+  const stamp = ((view.findFirstEvents?.() ?? 1n) << 32n) + BigInt(countForgotten());
+  const forgotten = await share({ known: kept.forgotten, limit: 1 }, stamp, () => {
+    // They may list a forgotten home under another name.
+    kept.totals.clear();
+    return listForgotten(view);
+  });
+  if (forgotten.length !== countForgotten()) return surveyHomes(view);
+  const world = view.world();
+  const keys = [...forgotten];
+  for (const { key, value } of world.entries(TOTALS))
+    keys.push({ period: value.period, figures: readFigures(value), ...key });
   const [accounts, makers] = [new Set<string>(), new Set<string>()];
   const newest = new Map<string, PeriodIndex>();
-  for (const { key, value } of entries) {
-    accounts.add(keyText(key.account));
-    if (makers.size < LEAST_HOMES && value.added.exportWh > 0n) makers.add(keyText(key.account));
-    newest.set(key.market, largest(newest.get(key.market) ?? value.period, value.period));
+  for (const { account, market, period, figures } of keys) {
+    accounts.add(keyText(account));
+    if (makers.size < LEAST_HOMES && figures.exportWh > 0n) makers.add(keyText(account));
+    newest.set(market, largest(newest.get(market) ?? period, period));
   }
   const markets = view.chain.markets.filter(({ id }) => newest.has(id));
   const ends = markets.map(({ id: market, periodMs }) => {
@@ -110,16 +127,14 @@ function surveyHomes(view: NodeView): Survey {
     return (world.get(PERIODS, { market, period }) ? period : period + 1n) * periodMs;
   });
   const lastMs = ends.reduce(largest, 0n);
-  kept.survey = {
-    height,
+  return {
     homes: accounts.size,
-    keys: entries.map(({ key }) => key),
+    keys,
     // A market that has settled nothing for a day has no homes left.
     settledMs: ends.filter((ms) => ms + CHAIN_DAY_MS >= lastMs).reduce(least, lastMs),
     tickMs: markets.map(({ periodMs }) => periodMs).reduce(computeGcd, 0n) || 1n,
     canHideTraders: makers.size === LEAST_HOMES && accounts.size >= 2 * LEAST_HOMES,
   };
-  return kept.survey;
 }
 
 /**
@@ -147,8 +162,8 @@ function share<Value>(
   );
 }
 
-function findSums(view: NodeView, ms: bigint): Promise<Sums | null> {
-  const { keys, settledMs, tickMs, canHideTraders } = surveyHomes(view);
+function findSums(view: NodeView, survey: Survey, ms: bigint): Promise<Sums | null> {
+  const { keys, settledMs, tickMs, canHideTraders } = survey;
   const kept = keptOf(view);
   const limit = Math.max(2, Math.floor(MAX_KEPT_FIGURES / Math.max(1, keys.length)));
   const tick = (least(ms, settledMs) + tickMs - 1n) / tickMs;

@@ -3,43 +3,22 @@
 // have been read before it: it counts with the next period.
 import type { PeriodIndex } from '../../../core/src/amount.js';
 import { present } from '../../../core/src/assert.js';
-import { keyText } from '../../../core/src/bytes.js';
-import { type Excess, mapExcessFields, NO_EXCESS } from '../../../core/src/excess.js';
+import { keyText, u32be } from '../../../core/src/bytes.js';
+import { type Excess, mapExcessFields } from '../../../core/src/excess.js';
 import { type NamedLine, readLine } from '../../../core/src/line.js';
 import { isLineOf } from '../../../core/src/receipt.js';
-import {
-  type Amounts,
-  amountsBy,
-  between,
-  gridOnlyOf,
-  netOf,
-  type Totals,
-} from '../../../core/src/totals.js';
+import { between, type Totals } from '../../../core/src/totals.js';
 import { firstPeriodFrom } from '../../../state/src/boundary/timing.js';
-import { TOTALS, type TotalsKey } from '../../../state/src/totals/tables.js';
+import { type TotalsKey } from '../../../state/src/totals/tables.js';
 import { receiptsAt } from './eventProof.js';
 import { readArchived } from './read.js';
 import { ANY_ACCOUNT } from './totals.js';
 import type { NodeView, TotalLineAt } from './view.js';
-
-export interface Figures extends Excess {
-  readonly importWh: bigint;
-  readonly exportWh: bigint;
-  readonly soldWh: bigint;
-  readonly boughtWh: bigint;
-  readonly saved: bigint;
-}
-export type Figure = keyof Figures;
-
-export const mapFigures = (compute: (name: Figure) => bigint): Figures => ({
-  importWh: compute('importWh'),
-  exportWh: compute('exportWh'),
-  soldWh: compute('soldWh'),
-  boughtWh: compute('boughtWh'),
-  saved: compute('saved'),
-  excessBoughtWh: compute('excessBoughtWh'),
-  excessSoldWh: compute('excessSoldWh'),
-});
+import { type Figures, FORGOTTEN_TOTALS } from '../../../state/src/forget/tables.js';
+import { ACCOUNTS } from '../../../state/src/schema.js';
+import { ACCOUNT_ID_BYTES, type AccountId } from '../../../core/src/ids.js';
+import { ProtocolError } from '../../../core/src/errors.js';
+import { createFigures, mapFigures } from '../../../state/src/totals/figures.js';
 
 /** By account. A home that moved has totals in two markets, which are added. */
 export type HomeTotals = ReadonlyMap<string, Figures>;
@@ -48,16 +27,6 @@ export type HomeTotals = ReadonlyMap<string, Figures>;
 const SLICE_HOMES = 1000;
 
 const pause = (): Promise<unknown> => new Promise((done) => setTimeout(done));
-
-const createFigures = (own: Amounts, excess: Excess = NO_EXCESS): Figures => ({
-  importWh: own.importWh,
-  exportWh: own.exportWh,
-  soldWh: own.soldWh,
-  boughtWh: own.boughtWh,
-  saved: netOf(own) - gridOnlyOf(own),
-  excessBoughtWh: excess.excessBoughtWh,
-  excessSoldWh: excess.excessSoldWh,
-});
 
 const printTotalKey = ({ account, fields }: NamedLine): string =>
   `${fields.market}/${fields.number}/${keyText(account)}`;
@@ -97,11 +66,54 @@ async function visitTotals(
   }
 }
 
+/** The newest totals of a home in one market. */
+export interface Newest extends TotalsKey {
+  readonly period: PeriodIndex;
+  readonly figures: Figures;
+}
+
+/** In place of the account of a forgotten home of which the node has no event. */
+const createStandIn = (serial: number): AccountId => u32be(serial) as AccountId;
+
+/**
+ * The state keeps the totals of forgotten homes without their accounts. While the node has such a
+ * home's last `total` event, that tells which of the older events are its own.
+ */
+export async function listForgotten(view: NodeView): Promise<readonly Newest[]> {
+  // The latest first, so that none is mistaken for a home that had the same totals and went on.
+  const all = [...view.world().entries(FORGOTTEN_TOTALS)].sort((a, b) =>
+    Number(b.value.period - a.value.period),
+  );
+  const [accounts, taken] = [new Map<number, AccountId>(), new Set<string>()];
+  for (const { key, value } of all) {
+    const match = ({ account, fields }: NamedLine, figures: Figures): void => {
+      if (accounts.has(key.serial) || fields.market !== key.market) return;
+      const differences = mapFigures((name) => figures[name] - value.figures[name]);
+      if (Object.values(differences).some(Boolean) || taken.has(keyText(account))) return;
+      if (view.world().get(ACCOUNTS, account as AccountId) !== undefined) return;
+      accounts.set(key.serial, account as AccountId);
+      taken.add(keyText(account));
+    };
+    for (const height of await view.totalHeights(key.market, value.period))
+      await visitTotals(view, { height }, match).catch(ignorePruned);
+  }
+  return all.map(({ key: { serial, market }, value }) => ({
+    market,
+    account: accounts.get(serial) ?? createStandIn(serial),
+    ...value,
+  }));
+}
+
+export function ignorePruned(error: unknown): undefined {
+  if (error instanceof ProtocolError && error.code === 'HISTORY_PRUNED') return undefined;
+  throw error;
+}
+
 /** `keys` are those of one market. */
 async function readMarket(
   view: NodeView,
   { market, period }: { readonly market: string; readonly period: PeriodIndex },
-  keys: readonly TotalsKey[],
+  keys: readonly Newest[],
 ): Promise<HomeTotals> {
   const found = new Map<string, Figures>();
   const add = ({ account }: Pick<NamedLine, 'account'>, figures: Figures): void => {
@@ -115,13 +127,12 @@ async function readMarket(
   const places = new Map<bigint, Set<string>>();
   for (const [i, key] of keys.filter(({ account }) => !found.has(keyText(account))).entries()) {
     if ((i + 1) % SLICE_HOMES === 0) await pause();
-    const record = present(view.world().get(TOTALS, key), 'totals are never deleted');
+    const { account } = key;
     let place: TotalLineAt | undefined;
-    if (record.period > period) place = await view.totalLine({ ...key, period });
-    else {
-      const own = amountsBy((name) => record.added[name] - record.back[name]);
-      add(key, createFigures(own, record.shared?.excess));
-    }
+    if (key.period <= period) add(key, key.figures);
+    else if (account.length === ACCOUNT_ID_BYTES)
+      place = await view.totalLine({ market, account, period });
+    else throw new ProtocolError('HISTORY_PRUNED', 'this node lacks that time: query a later one');
     if (place === undefined) continue;
     const ofBlock = places.get(place.height) ?? new Set<string>();
     places.set(place.height, ofBlock.add(`${place.receipt}:${place.line}`));
@@ -137,7 +148,7 @@ async function readMarket(
 export async function readHomeTotals(
   view: NodeView,
   ms: bigint,
-  keys: readonly TotalsKey[],
+  keys: readonly Newest[],
 ): Promise<HomeTotals> {
   const all = new Map<string, Figures>();
   for (const config of view.chain.markets) {

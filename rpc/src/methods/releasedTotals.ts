@@ -2,9 +2,10 @@
 // end of a period in which at least three homes added to it. Between any two values that it takes
 // lies such a period, so no difference of two answers is that of one or two homes. What fewer homes
 // add is not lost: it appears with the next such period.
-import { ProtocolError } from '../../../core/src/errors.js';
 import { hasExcess } from '../../../core/src/excess.js';
-import { type Figure, type Figures, type HomeTotals, mapFigures } from './homeTotals.js';
+import { type HomeTotals, ignorePruned } from './homeTotals.js';
+import { type Figure, mapFigures } from '../../../state/src/totals/figures.js';
+import type { Figures } from '../../../state/src/forget/tables.js';
 
 /** Of fewer homes each could work out the other. */
 export const LEAST_HOMES = 3;
@@ -69,10 +70,13 @@ async function findCandidate(timeline: Timeline, rule: Rule, end: Cut): Promise<
     // The steps double until one goes far enough, and bisection follows.
     const tick: bigint =
       step !== undefined && high.tick > step ? high.tick - step : (low + high.tick) / 2n;
-    const totals = await timeline.read(tick, high.totals);
-    if (hasEnough(rule, totals, end.totals)) [low, step] = [tick, undefined];
+    const totals = await timeline.read(tick, high.totals).catch(ignorePruned);
+    if (totals === undefined || hasEnough(rule, totals, end.totals))
+      [low, step] = [tick, undefined];
     else [high, step] = [{ tick, totals }, step && 2n * step];
   }
+  // A step may overshoot the node's history, but the result must lie within it.
+  if (low > 0n) await timeline.read(low, high.totals);
   return high;
 }
 
@@ -87,7 +91,7 @@ async function findCut(timeline: Timeline, rule: Rule, now: Cut): Promise<Cut | 
       end = candidate;
     }
   } catch (error) {
-    if (!(error instanceof ProtocolError) || error.code !== 'HISTORY_PRUNED') throw error;
+    ignorePruned(error);
   }
   return undefined;
 }
@@ -115,7 +119,8 @@ export async function releaseSums(timeline: Timeline, tick: bigint): Promise<Rel
   if (isFew(now.totals.size) || isFew(countChanged(NOBODY, now.totals, ['importWh']))) return null;
   const findFresh = async (rule: Rule): Promise<Cut | 'stale' | undefined> => {
     const cut = await findCut(timeline, rule, now);
-    return cut && (await isStale(timeline, rule.flat(), cut, now)) ? 'stale' : cut;
+    const isOld = cut && (await isStale(timeline, rule.flat(), cut, now).catch(ignorePruned));
+    return isOld === undefined ? undefined : isOld ? 'stale' : cut;
   };
   const used = await findFresh(IMPORT);
   const hidden = timeline.canHideTraders ? await findFresh(BOTH_SIDES) : 'stale';

@@ -122,6 +122,7 @@ const BODIES: Readonly<Record<TxKind, Closeness>> = {
   // What a centre does to the key of a home, all may see.
   replaceKey: 'public',
   keepKey: 'public',
+  forget: 'public',
   sharingTariff: 'public',
   sharingIndex: 'public',
   correctIndex: 'public',

@@ -12,14 +12,15 @@ import { PERIOD, person, testGenesis } from '../../../state/test/harness.js';
 import { readingOf } from '../../../state/test/trade.js';
 import { assertProperty } from '../../../test/property.js';
 import { asksOf } from './asks.js';
+import { moveOut, payOut, sendAsCentre } from '../../../state/test/leaving.js';
 
 const DEADLINE = 600_000n;
 const END = 4n * PERIOD;
 
 /** `made`: Wh that each home feeds in a period, by its name. */
-function createCommunity(made: Readonly<Record<string, bigint>>) {
+function createCommunity(made: Readonly<Record<string, bigint>>, params: object = {}) {
   const markets = [
-    { id: 'spot', mechanism: 'metered', params: { feedIn: '0.08', retail: '0.30' } },
+    { id: 'spot', mechanism: 'metered', params: { feedIn: '0.08', retail: '0.30', ...params } },
   ];
   const view = new FakeView({ ...testGenesis(Object.keys(made)), markets });
   const settle = (end: bigint): void => {
@@ -225,4 +226,31 @@ test('a client at its limit does not fail another that waits for the same sums',
     ask.community_totals({ at }),
   ]);
   assert.deepEqual([first.status, second.status], ['rejected', 'fulfilled']);
+});
+
+test('forgetting 5: a forgotten home stays in every sum, also once its events expire', async () => {
+  const listSums = async (forgets: boolean, expires = false) => {
+    const made: Record<string, bigint> = { ann: 700n, ben: 600n, cid: 500n, dan: 700n };
+    const { view, settle, ask } = createCommunity(made, { correctionDays: 1 });
+    for (const end of [1n, 2n, 3n]) settle(end);
+    moveOut(view, 'dan');
+    payOut(view, 'dan');
+    delete made.dan;
+    settle(9n);
+    const [{ height }, read] = [view.tip(), view.receiptsOf.bind(view)];
+    for (let end = 10n; end <= 106n; end++) settle(end);
+    sendAsCentre(view, 'markInvoiced', { untilMs: view.tip().timeMs });
+    const account = view.test.id(person('dan'));
+    if (forgets) assert.equal(sendAsCentre(view, 'forget', { account }), undefined);
+    view.receiptsOf = (at) => {
+      if (expires && at < height) throw new ProtocolError('HISTORY_PRUNED', 'expired');
+      return read(at);
+    };
+    const at = [106n, 50n, ...(expires ? [] : [0n, 2n, 5n, 6n])].map((end) => end * PERIOD);
+    return (await ask.community_totals({ at })).sums;
+  };
+  const expected = await listSums(false);
+  assert.equal(expected[0]?.importWh, (3n * 106n + 3n) * 500n);
+  assert.deepEqual(await listSums(true), expected);
+  assert.deepEqual(await listSums(true, true), expected.slice(0, 2));
 });

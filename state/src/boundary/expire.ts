@@ -117,9 +117,10 @@ function* outdatedLeaves(step: StepContext): Iterable<() => void> {
   for (const group of world.oldGroups(REGISTERS, now - longest + 1n))
     if (!retention.keepsTime(group)) yield* removals(world, REGISTERS, group.toString());
   yield* listExpiredTieLeaves(world, { nowMs: now, keepMs: longest });
-  const newest = world.get(COUNTERSIGNING, '')?.roster?.number;
-  for (const { key, value } of newest === undefined ? [] : world.entries(ROSTERS))
-    if (key !== newest && value.timeMs + longest + ROSTER_GRACE_MS < now)
+  const { roster, minutes } = world.get(COUNTERSIGNING, '') ?? {};
+  const serving = minutes === 0 ? undefined : roster?.number;
+  for (const { key, value } of roster === undefined ? [] : world.entries(ROSTERS))
+    if (key !== serving && value.timeMs + longest + ROSTER_GRACE_MS < now)
       yield () => world.delete(ROSTERS, key);
 }
 

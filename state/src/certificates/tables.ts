@@ -113,8 +113,7 @@ export const ORIGINS = table({
   name: 'origin of a certificate',
   key: keyIs(u64),
   value: record('origin', { ranges: list(rangeField, LABELS_PER_CERTIFICATE) }),
-  about:
-    "key: serial. The certificate's 1,000 guarantees of origin by meter and period; never changes.",
+  about: "key: serial. The certificate's 1,000 guarantees of origin by meter and period.",
 });
 export const HOLDINGS = table({
   kind: 77,

@@ -86,8 +86,9 @@ export function drawTally(world: World, chain: Chain, key: PeriodKey): Tally {
   const tally = readTally(world, key);
   const id = world.get(COUNTERSIGNING, '')?.roster;
   const isDrawn = tally.verifiers.length > 0 && world.get(ROSTERS, tally.roster?.number ?? 0n);
-  if (isDrawn || id === undefined) return tally;
-  const roster = present(world.get(ROSTERS, id.number), 'the newest roster stays');
+  // The newest roster expires only while households do not countersign.
+  const roster = id && world.get(ROSTERS, id.number);
+  if (isDrawn || roster === undefined) return tally;
   return { ...tally, roster: id, verifiers: drawPeriodVerifiers(chain, roster, key), reviewed: [] };
 }
 

@@ -64,9 +64,20 @@ export class Numbers {
     for (let i = 0; i < ACCOUNT_ID_BYTES; i++) this.#ids[from + i] = id.charCodeAt(i);
     this.#slots[this.#findSlot(id, 0)] = number;
     this.#count += 1;
-    if (2 * this.#count <= this.#slots.length) return;
+    if (2 * this.#count > this.#slots.length) this.#rebuild(2 * this.#slots.length);
+  }
+
+  remove(id: string): void {
+    if (this.find(id, 0) === undefined) return;
+    this.#slots[this.#findSlot(id, 0)] = EMPTY;
+    this.#count -= 1;
+    // The gap would hide the ids that lie behind it.
+    this.#rebuild(this.#slots.length);
+  }
+
+  #rebuild(size: number): void {
     const numbers = this.#slots.filter((one) => one !== EMPTY);
-    this.#slots = new Int32Array(2 * this.#slots.length).fill(EMPTY);
+    this.#slots = new Int32Array(size).fill(EMPTY);
     for (const one of numbers) this.#slots[this.#findSlot(this.readId(one), 0)] = one;
   }
 }

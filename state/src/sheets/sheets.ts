@@ -99,6 +99,8 @@ export class Sheets {
       const { owner, number } = value as RowNumber;
       this.#numbers[owner].add(text, number);
       if (owner === 'home') this.residency.homes = Math.max(this.residency.homes, number + 1);
+    } else if (kind === NUMBERS.kind) {
+      for (const numbers of Object.values(this.#numbers)) numbers.remove(text);
     } else if (kind === SHEETS.kind) {
       const [known, leaf] = [this.findSheet(text), value as SheetLeaf | undefined];
       if (known !== undefined && known.leaf.serial === leaf?.serial) known.leaf = leaf;

@@ -12,6 +12,7 @@ import type { World } from '../world.js';
 import { accountOf, type CheckContext, isCentre, type TxRule } from './context.js';
 import { giveNumber } from '../sheets/layout.js';
 import { connectionFits } from './locks.js';
+import { FORGOTTEN, hashForgotten } from '../forget/tables.js';
 
 /** Opens an account with nothing on it. */
 export function openAccount(world: World, id: AccountId, account: Account): void {
@@ -22,9 +23,11 @@ export function openAccount(world: World, id: AccountId, account: Account): void
 }
 
 /** It signs for an account, or was the first key of one: the id of that is made of it. */
-export const isKeyUsed = ({ world, chain }: CheckContext, key: PublicKey): boolean =>
-  world.get(KEYS, key) !== undefined ||
-  world.get(ACCOUNTS, accountIdOf(chain.chainId, key)) !== undefined;
+export function isKeyUsed({ world, chain }: CheckContext, key: PublicKey): boolean {
+  const id = accountIdOf(chain.chainId, key);
+  const found = world.get(KEYS, key) ?? world.get(ACCOUNTS, id);
+  return (found ?? world.get(FORGOTTEN, hashForgotten(id))) !== undefined;
+}
 
 export const admit: TxRule<'admit'> = (context, { body }) => {
   const { world, chain, timeMs } = context;

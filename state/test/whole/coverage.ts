@@ -44,6 +44,7 @@ const REQUIRED: readonly string[] = [
   ...['shared in call', 'shared in uniform', 'shared, corrected', 'failed credit window'],
   'excess over the meter',
   'restart',
+  ...['household forgotten on tree', 'household forgotten on sheets'],
   ...['confirmed period', 'tally with book', 'tally with pool', 'tally with withheld'],
   ...BATCH_TABLES.flatMap(({ name }) => [`${name} between blocks`, `${name} while parked`]),
   'vote on maxOrders',

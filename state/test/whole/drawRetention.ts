@@ -3,7 +3,11 @@ import { CHAIN_DAY_MS } from '../../../core/src/time.js';
 import { pickProposer } from './drawGovernance.js';
 import type { Generators } from './scene.js';
 
-export const RETENTION_GENERATORS: Generators<'retention' | 'markInvoiced'> = {
+export const RETENTION_GENERATORS: Generators<'retention' | 'markInvoiced' | 'forget'> = {
+  forget: {
+    rate: 0.05,
+    draw: (scene) => [[scene.pickCentre(), { market: '', account: scene.pickAccount() }]],
+  },
   retention: {
     rate: 0.02,
     draw(scene) {

@@ -20,6 +20,7 @@ const { values } = parseArgs({
     sheets: { type: 'boolean' },
     ties: { type: 'boolean' },
     countersigns: { type: 'boolean' },
+    departures: { type: 'boolean' },
     first: { type: 'boolean', default: false },
     counts: { type: 'boolean', default: false },
   },
@@ -37,7 +38,7 @@ const readNumber = (name: string, text: string): number =>
 
 function readOptions(): ScenarioOptions {
   const { large: isLarge, sheets: hasTwin, ties: hasTies, countersigns } = values;
-  const common = { isLarge, hasTwin, hasTies, countersigns };
+  const common = { isLarge, hasTwin, hasTies, countersigns, hasDepartures: values.departures };
   if (values.version === undefined) return common;
   const version = readNumber('version', values.version);
   return isVersion(version)

@@ -3,13 +3,14 @@ import type { Outcome, ScenarioOptions } from './scenario.js';
 
 export function describeFailure(
   seed: number,
-  { isLarge, version, hasTwin, hasTies }: ScenarioOptions,
+  { isLarge, version, hasTwin, hasTies, hasDepartures }: ScenarioOptions,
   { failure }: Outcome,
 ): string {
   const flags = [
     isLarge && ' --large',
     hasTwin && ' --sheets',
     hasTies && ' --ties',
+    hasDepartures && ' --departures',
     version && ` --version ${version}`,
   ]
     .filter(Boolean)

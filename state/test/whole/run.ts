@@ -48,6 +48,7 @@ import { InjectedBug, injectBug } from './parking.js';
 import { checkContainment } from './checkContainment.js';
 import { PageStore } from './pageStore.js';
 import { Twin } from './twin.js';
+import { ForgetCheck } from './checkForgotten.js';
 
 /** Before version 6, a cycle of debts can write so many lines that the checks run out of memory. */
 const MAX_OLD_LINES = 200_000;
@@ -84,6 +85,7 @@ export class Run {
       new BoundsCheck(),
       new ElectionCheck(),
       new SealCheck(),
+      new ForgetCheck(this.coverage),
       new BondCheck(),
       new IndexCheck(),
       new MandateCheck(this.coverage),

@@ -24,6 +24,7 @@ import { Run } from './run.js';
 import { type Memory, Scene } from './scene.js';
 import { straddlePages } from './twin.js';
 import type { ParamName } from '../../../core/src/markets.js';
+import { drawDepartures } from './departures.js';
 
 export interface ScenarioOptions {
   /** The version of the genesis file. Default: the newest in most seeds, else any. */
@@ -40,6 +41,8 @@ export interface ScenarioOptions {
   readonly hasTies?: boolean | undefined;
   /** Whether households countersign, from the start or after a vote. Default: in some seeds. */
   readonly countersigns?: boolean | undefined;
+  /** Whether half of the households leave at the end, and are forgotten. */
+  readonly hasDepartures?: boolean | undefined;
   /** Leaves out newer market parameters, so that an old seed draws the history that it did. */
   readonly omitted?: readonly ParamName[] | undefined;
   /** Only draws the history, for a test with checks of its own. */
@@ -147,6 +150,8 @@ function drawBlocks(
       bug,
     });
   }
+  if (options.hasDepartures && supports(run.at.chain.version, 'forget'))
+    drawDepartures(run, memory, mix);
 }
 
 /** An exception's message without its ids and amounts, which change while a history shrinks. */

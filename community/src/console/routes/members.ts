@@ -17,6 +17,7 @@ import {
   fetchInvitations,
   inviteHomes,
   listJoinRequests,
+  withdrawInvitations,
 } from '../../members/invitations.js';
 import {
   correctHomesAddress,
@@ -38,7 +39,7 @@ import {
   saveMemberForm,
 } from '../../register/memberForm.js';
 import { dropEmpty } from '../../register/memberList.js';
-import { DETAIL_NAMES, listMembers, normaliseName } from '../../register/members.js';
+import { DETAIL_NAMES, listMembers } from '../../register/members.js';
 import { listMemberPoints } from '../../register/points.js';
 import { findSettings } from '../../register/settings.js';
 import { createExampleList, importList, previewList } from '../../office/listUploads.js';
@@ -60,6 +61,9 @@ import {
 } from './fields.js';
 import type { Office } from '../../register/office.js';
 import { MAX_POINT_NAME_CHARS, openPointNames } from '../../register/pointNames.js';
+import { ProtocolError } from '../../../../core/src/errors.js';
+import { forgetErased } from '../../members/forget.js';
+import { hasRetention } from '../../members/chainNumber.js';
 
 /** Metering points in one form, and columns of one list. */
 const MAX_FORM_ROWS = 1000;
@@ -121,15 +125,6 @@ async function describePage(office: Office, memberId: number) {
     linkExpiresMs: findLink(register, memberId)?.expiresMs,
     closedUntil: lastClosedDay === undefined ? undefined : formatDay(lastClosedDay),
   };
-}
-
-/** An invitation holds the name too. Those of a namesake cannot be told apart, and stay. */
-async function withdrawInvitations({ register, client }: Office, name: string): Promise<void> {
-  const isSame = (other: { readonly name: string }): boolean =>
-    normaliseName(other.name) === normaliseName(name);
-  if (listMembers(register).some(isSame)) return;
-  for (const { number } of (await fetchInvitations(client)).filter(isSame))
-    await client.call('home_withdraw', { number });
 }
 
 const registerRoutes = {
@@ -314,13 +309,14 @@ const registerRoutes = {
     scope: 'members',
     params: one,
     isLong: true,
-    run({ register, config }, params) {
+    async run({ register, config, client }, params) {
       const member = requireMember(register, params.id);
+      const forgetsAccount = member.account !== '' && (await hasRetention(client));
       const erasure = register.rehearse(() => deleteMember(register, member));
       const { points, days, sourceFiles, profiles } = erasure;
       const backups = listBackups(register).length;
       const [copies, obstacles] = [countHolders(config), listObstacles(register, member)];
-      return { points, days, sourceFiles, profiles, backups, copies, obstacles };
+      return { points, days, sourceFiles, profiles, backups, copies, obstacles, forgetsAccount };
     },
   }),
   members_erase: defineAction({
@@ -343,6 +339,10 @@ const registerRoutes = {
         // An erasure can fail after the member is gone, and cannot be repeated then.
         await withdrawInvitations(office, member.name);
       }
+      await forgetErased(office).catch((error: unknown) => {
+        // The member is erased, and the hourly upkeep tries again.
+        if (!(error instanceof ProtocolError)) throw error;
+      });
     },
   }),
 };

@@ -14,6 +14,7 @@ import {
   perform,
 } from './perform.js';
 import { runAndSeal } from './sealing.js';
+import { forgetErased } from '../../members/forget.js';
 
 const PROGRESS_EVERY_MS = 100;
 
@@ -32,6 +33,9 @@ function serveJobs(port: MessagePort, setup: ConsoleSetup): void {
     office ??= { ...openConsoleOffice(setup), onProgress };
     if (name === UPKEEP) {
       await sealDocuments({ ...office, ...office.forOperator });
+      const centre = { ...office, ...office.forOperator };
+      // A failure must not prevent the backup. The next upkeep tries again.
+      await perform(() => forgetErased(centre));
       return backUpIfDue(office);
     }
     const route = present(findRoute(name), 'the server has found this route');

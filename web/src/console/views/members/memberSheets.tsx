@@ -147,7 +147,7 @@ export function EraseSheet({ page, onClose }: SheetProps): JSX.Element {
         <p key={name}>{words.profileDeleted({ name })}</p>
       ))}
       <p class="note">
-        {words.remains}{' '}
+        {data?.forgetsAccount ? words.remainsUntilExpiry : words.remains}{' '}
         {data !== undefined && data.backups > 0 && words.backups({ count: data.backups })}{' '}
         {data !== undefined && data.copies > 0 && words.copies({ count: data.copies })}
       </p>
