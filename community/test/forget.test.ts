@@ -32,6 +32,9 @@ test('a prepaid account is forgotten once it is empty and invoiced', async (t) =
   const waiting = await find();
   assert.deepEqual([waiting?.status, waiting?.available], ['suspended', '0']);
   site.skipTo('2025-05-15');
+  // Old periods expire only on a chain that has transactions.
+  await site.addHome('Ben');
+  site.passPeriods(3, () => ({ importWh: 1n }));
   assert.deepEqual([...(await forgetErased(office))], [[account, 'NOT_INVOICED']]);
   const body = { market: '', untilMs: site.view.tip().timeMs };
   await submitTx(await openCentre({ dir: site.dir }), { kind: 'markInvoiced', body }, {});

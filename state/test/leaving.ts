@@ -23,6 +23,9 @@ export function sendAsCentre<K extends TxKind>(
 
 export function passDays(on: Blocks, days: bigint): void {
   on.block(on.test.at.parent.timeMs + days * CHAIN_DAY_MS, []);
+  // Old periods expire when the window of a transaction ends.
+  sendAsCentre(on, 'markInvoiced', { untilMs: 0n });
+  on.block(on.test.at.parent.timeMs + 8n * PERIOD, []);
 }
 
 /** Ends the meter, and settles its last periods. */

@@ -9,7 +9,7 @@ import { type NamedLine, readLine } from '../../../core/src/line.js';
 import { isLineOf } from '../../../core/src/receipt.js';
 import { between, type Totals } from '../../../core/src/totals.js';
 import { firstPeriodFrom } from '../../../state/src/boundary/timing.js';
-import { type TotalsKey } from '../../../state/src/totals/tables.js';
+import type { TotalsKey } from '../../../state/src/totals/tables.js';
 import { receiptsAt } from './eventProof.js';
 import { readArchived } from './read.js';
 import { ANY_ACCOUNT } from './totals.js';

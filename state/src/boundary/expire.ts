@@ -54,6 +54,7 @@ import { keepMs, periodTimes } from './timing.js';
 import { findRetention, isParked, type Retention } from '../parking/hold.js';
 import { UNWOUND } from '../parking/tables.js';
 import { listExpiredPositions, listExpiredTieLeaves, needsSettlement } from '../ties/retention.js';
+import { listLapsedRatings } from '../markets/reputation/window.js';
 
 /** Leaves that one part removes; each is far less work than an order. */
 const PART_LEAVES = 4096;
@@ -97,6 +98,7 @@ function* outdatedLeaves(step: StepContext): Iterable<() => void> {
     yield* listExpiredTallies(world, market, { now, retention });
     for (const { key } of world.entries(CLOSED, market.id)) {
       if (periodTimes(market, key.period).deliveryEnd + keepMs(market) > now) break;
+      if (!retention.keepsPeriod(key)) yield* listLapsedRatings(step, key);
       // A contract of it is still open, or its ratings do not count yet.
       if (world.get(DELIVERY_PERIODS, key) !== undefined || retention.keepsPeriod(key)) continue;
       // Before the record of the period: a part that ends here must find the rest again.

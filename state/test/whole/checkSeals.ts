@@ -5,6 +5,7 @@ import { ACCOUNTS } from '../../src/schema.js';
 import { AUDITS, SEALS } from '../../src/seals/tables.js';
 import { ensure } from './history.js';
 import type { Check, Observed } from './observed.js';
+import { NOBODY } from '../../src/forget/references.js';
 
 export class SealCheck implements Check {
   readonly #roots: string[] = [];
@@ -28,11 +29,15 @@ export class SealCheck implements Check {
       seals.every(({ key, value }) => this.#roots[value.number - 1] === toHex(key.root));
     ensure(isNumbered, 'seals', () => 'the seals are not numbered in the order of their arrival');
     const audits = world.get(AUDITS, '')?.audits ?? [];
+    const known = new Set(world.entries(ACCOUNTS).map(({ key }) => toHex(key)));
+    const expected = [...this.#audits].map(
+      ([id, audit]) => `${known.has(id) ? id : toHex(NOBODY)} ${audit}`,
+    );
     const isNewest =
       audits.length === this.#audits.size &&
       audits.every(
         ({ auditor, role, seals, faults }) =>
-          role !== 'centre' && this.#audits.get(toHex(auditor)) === `${seals} ${faults}`,
+          role !== 'centre' && expected.includes(`${toHex(auditor)} ${seals} ${faults}`),
       );
     ensure(isNewest, 'seals', () => "the audits are not each auditor's newest");
   }

@@ -1,13 +1,12 @@
 // Continues a history with households that move out, until they are forgotten (forgetting 2).
 import { keyText, toHex } from '../../../core/src/bytes.js';
 import { type Body, type Draft, type Home, type Memory, Scene } from './scene.js';
-import { ACCOUNTS, ARREARS, BALANCES, METERS, NETWORK } from '../../src/schema.js';
+import { ACCOUNTS, ARREARS, BALANCES, METERS, NETWORK, EXPIRE_EVERY_MS } from '../../src/schema.js';
 import { CHAIN_DAY_MS } from '../../../core/src/time.js';
 import { type ChainMs, largest } from '../../../core/src/amount.js';
-import { DELIVERY_PERIODS } from '../../src/markets/reputation/tables.js';
 import { type Mix, drawCandidates, encodeDraft } from './generators.js';
 import { OFFENCES, SEATS } from '../../src/centres/tables.js';
-import { Run } from './run.js';
+import type { Run } from './run.js';
 import type { Tx, TxKind } from '../../../core/src/tx.js';
 import { countGapPeriods } from '../../src/meters/gapWork.js';
 import { drain } from './drain.js';
@@ -40,7 +39,7 @@ function draftDeparture(scene: Scene, { id: account, meter }: Home): readonly Tx
 /** Longer gaps of meters would take too long to settle. */
 const MAX_GAP_PERIODS = 200n;
 const BLOCKS_AFTERWARDS = 12;
-/** Debts, seats of validators and open disputes do not end by themselves. */
+/** Debts and seats of validators do not end by themselves. */
 const LASTING: readonly string[] = [ARREARS, NETWORK, SEATS, OFFENCES].map(({ name }) => name);
 
 /** Half of the households leave. Each is forgotten as early as possible, and the others go on. */
@@ -64,8 +63,20 @@ export function drawDepartures(run: Run, memory: Memory, mix: Mix): void {
   const { markets } = run.at.chain;
   const periodMs = markets.map((market) => market.periodMs).reduce(largest);
   const keptMs = markets.map(keepMs).reduce(largest);
+  const shortMs = largest(periodMs, 2n * EXPIRE_EVERY_MS);
   const lateMs = keptMs + 100n * periodMs + 40n * CHAIN_DAY_MS;
-  for (const afterMs of [1n, periodMs, keptMs, periodMs, 2n * periodMs, 0n, lateMs, lateMs]) {
+  for (const afterMs of [
+    1n,
+    periodMs,
+    keptMs,
+    shortMs,
+    shortMs,
+    shortMs,
+    0n,
+    lateMs,
+    lateMs,
+    shortMs,
+  ]) {
     if (afterMs > 0n) step(afterMs, () => []);
     else
       for (let i = 0; i < BLOCKS_AFTERWARDS; i++)
@@ -74,7 +85,6 @@ export function drawDepartures(run: Run, memory: Memory, mix: Mix): void {
     step(1n, leave);
   }
   const world = run.world();
-  if (world.entries(DELIVERY_PERIODS).some(({ value }) => value.disputed > 0)) return;
   for (const { tx, code } of run.last?.built.refused ?? []) {
     if (tx.kind !== 'forget' || code !== 'ACCOUNT_IN_USE') continue;
     const { account } = tx.body;

@@ -15,7 +15,7 @@ import {
   penaltiesOf,
   reputationOf,
 } from '../../../../market/src/reputation/reputation.js';
-import type { MarketStep } from '../../boundary/step.js';
+import type { MarketStep, StepContext } from '../../boundary/step.js';
 import type { PeriodKey } from '../../schema.js';
 import { contractsByParty, contractsOf, deliveryPeriod, putDeliveryPeriod } from './contracts.js';
 import { NEW_STANDING } from './nodes.js';
@@ -30,6 +30,7 @@ import {
   type Standing,
   STANDINGS,
 } from './tables.js';
+import { supports } from '../../../../core/src/rules.js';
 
 export { ATTITUDE_PERIODS };
 
@@ -90,11 +91,22 @@ function entryOf(period: PeriodIndex, quote: Quote, own: readonly Contract[]): E
 }
 
 /** Quotes and boards of a period that has been counted; contracts stay for corrections. */
-function forget({ world }: MarketStep, key: PeriodKey): void {
+function forget({ world }: Pick<MarketStep, 'world'>, key: PeriodKey): void {
   for (const { key: at } of quotesOf(world, key)) world.delete(QUOTES, at);
   const group = `${key.market}/${key.period}`;
   for (const { key: at } of world.entries(BIDDINGS, group)) world.delete(BIDDINGS, at);
   putDeliveryPeriod(world, key, { ...deliveryPeriod(world, key), isCounted: true });
+}
+
+/**
+ * Only a later period's close counts ratings. Where nobody has bid since, they lapse with their
+ * period, which would otherwise stay in the state for good (forgetting 2).
+ */
+export function* listLapsedRatings(step: StepContext, key: PeriodKey): Iterable<() => void> {
+  if (!supports(step.chain.version, 'forget')) return;
+  const period = step.world.get(DELIVERY_PERIODS, key);
+  if (period === undefined || period.waiting + period.disputed > 0) return;
+  if (period.ratingsEndMs <= step.due.timeMs) yield () => forget(step, key);
 }
 
 function judge(
