@@ -18,6 +18,7 @@ import {
 } from './limits.js';
 import { listRoot } from './merkle.js';
 import { systemTxField } from './systemTx.js';
+import { extendRecord } from './codec/extend.js';
 
 export const blockField = record('block', {
   header: bin({ maxLength: MAX_HEADER_BYTES }),
@@ -69,12 +70,17 @@ export const fitsHeader = (block: Block): boolean =>
 
 const lines = list(bin({ maxLength: MAX_LINE_BYTES }), MAX_RECEIPT_LINES);
 
-/** Stored form of a receipt: its leaf is made of it (light-clients 4.2). */
-const receiptField = record('receipt', {
-  id: hash,
-  code: str(32),
-  lines,
-});
+const RECEIPT_FIELDS = { id: hash, code: str(32), lines };
+
+/**
+ * Stored form of a receipt: its leaf is made of it (light-clients 4.2). From rules version 8, the
+ * first receipt of a block has the secret of all its salts, which no RPC method may return.
+ */
+const receiptField = extendRecord(
+  record('receipt', RECEIPT_FIELDS),
+  record('receipt', { ...RECEIPT_FIELDS, secret: hash }),
+  'secret',
+);
 export type Receipt = ValueOf<typeof receiptField>;
 
 export const receiptsField = list(receiptField, MAX_TXS_PER_BLOCK + MAX_SYSTEM_TXS_PER_BLOCK);
@@ -83,10 +89,10 @@ export const receiptsField = list(receiptField, MAX_TXS_PER_BLOCK + MAX_SYSTEM_T
 export function encodeReceipts(receipts: readonly Receipt[]): Uint8Array {
   // No value has a head of more than five bytes.
   let maxBytes = 5;
-  const wire = receipts.map(({ id, code, lines }) => {
-    maxBytes += 5 * (4 + lines.length) + id.length + code.length;
+  const wire = receipts.map(({ id, code, lines, secret }) => {
+    maxBytes += 5 * (5 + lines.length) + id.length + code.length + (secret?.length ?? 0);
     for (const line of lines) maxBytes += line.length;
-    return [id, code, lines];
+    return secret === undefined ? [id, code, lines] : [id, code, lines, secret];
   });
   return encodeLong(wire, maxBytes);
 }
@@ -94,5 +100,9 @@ export function encodeReceipts(receipts: readonly Receipt[]): Uint8Array {
 /** Receipts of the largest block: bounded by its work. */
 export const MAX_RECEIPTS_BYTES = 256 * 1024 * 1024;
 /** With `views` the lines are parts of the bytes, not copies. */
-export const decodeReceipts = (bytes: Uint8Array, views = false): readonly Receipt[] | undefined =>
-  tryDecode(receiptsField, bytes, { maxBytes: MAX_RECEIPTS_BYTES, maxItems: 10_000_000, views });
+export function decodeReceipts(bytes: Uint8Array, views = false): readonly Receipt[] | undefined {
+  const limits = { maxBytes: MAX_RECEIPTS_BYTES, maxItems: 10_000_000, views };
+  const receipts = tryDecode(receiptsField, bytes, limits);
+  // No root would bind a second secret.
+  return receipts?.some(({ secret }, index) => secret && index > 0) ? undefined : receipts;
+}

@@ -21,11 +21,13 @@ import {
   MAX_PATH_HASHES,
 } from './limits.js';
 import { inclusionPath } from './merkle.js';
-import { receiptLeaf } from './receipt.js';
+import { hashReceipts } from './receipt.js';
+import { extendRecord } from './codec/extend.js';
+import { EVENT_SALT_BYTES } from './eventSalts.js';
 
 const path = list(hash, MAX_PATH_HASHES);
 
-export const eventProofField = record('event proof', {
+const PROOF_FIELDS = {
   line: bin({ maxLength: MAX_LINE_BYTES }),
   lineIndex: u32,
   lineCount: u32,
@@ -39,7 +41,14 @@ export const eventProofField = record('event proof', {
   /** Headers under the trusted historyRoot: trusted height - 1. */
   historyCount: u64,
   historyPath: path,
-});
+};
+
+/** The proof of a salted event ends with its salt (light-clients 4.2a). */
+export const eventProofField = extendRecord(
+  record('event proof', PROOF_FIELDS),
+  record('event proof', { ...PROOF_FIELDS, salt: bin({ length: EVENT_SALT_BYTES }) }),
+  'salt',
+);
 
 export const decodeEventProof = (bytes: Uint8Array): ValueOf<typeof eventProofField> | undefined =>
   tryDecode(eventProofField, bytes, { maxBytes: MAX_EVENT_PROOF_BYTES });
@@ -67,17 +76,20 @@ export function proveInBlock(
   const receipt = receipts[receiptIndex];
   const line = receipt?.lines[lineIndex];
   if (receipt === undefined || line === undefined) return undefined;
+  const { secret, items, leaves } = hashReceipts(receipts);
+  const own = items[receiptIndex] ?? [];
   return {
     line,
     lineIndex,
     lineCount: receipt.lines.length,
-    linePath: inclusionPath(receipt.lines, lineIndex),
+    linePath: inclusionPath(own, lineIndex),
     txId: receipt.id,
     code: receipt.code,
     receiptIndex,
     receiptCount: receipts.length,
-    receiptPath: inclusionPath(receipts.map(receiptLeaf), receiptIndex),
+    receiptPath: inclusionPath(leaves, receiptIndex),
     header,
+    ...(secret && { salt: own[lineIndex]?.slice(0, EVENT_SALT_BYTES) }),
   };
 }
 

@@ -12,6 +12,7 @@ import { SHARED_TOTAL_NAMES } from './shared.js';
 import { rankBytes, sortByRank } from './sort.js';
 import { TIE_TOTAL_NAMES } from './tieTotals.js';
 import { backOf, TOTAL_NAMES } from './totals.js';
+import { saltEvents } from './eventSalts.js';
 
 /** Kinds of lines with the names of the fields between `n` and the balances. */
 export const LINE_KINDS = {
@@ -183,25 +184,44 @@ export interface ReceiptLeafParts {
   readonly code: string;
   readonly lineCount: number;
   readonly linesRoot: Hash;
+  readonly isSalted: boolean;
 }
 
-/** Leaf of receiptRoot: [tx id, code, lineCount, linesRoot]. */
-export const receiptLeafOf = (parts: ReceiptLeafParts): Uint8Array =>
-  encodeShared([parts.id, parts.code, parts.lineCount, parts.linesRoot]);
+/** Leaf of receiptRoot. It marks salted events, so that no salt can pass as part of an event. */
+export function receiptLeafOf(parts: ReceiptLeafParts): Uint8Array {
+  const { id, code, lineCount, linesRoot, isSalted } = parts;
+  return encodeShared(
+    isSalted ? [id, code, lineCount, linesRoot, true] : [id, code, lineCount, linesRoot],
+  );
+}
 
-export const receiptLeaf = ({ id, code, lines }: Receipt): Uint8Array =>
-  receiptLeafOf({ id, code, lineCount: lines.length, linesRoot: listRoot(lines) });
+interface HashedReceipts {
+  /** Of the block's salts; undefined before rules version 8. */
+  readonly secret: Hash | undefined;
+  /** For each receipt, the items under its `linesRoot`. */
+  readonly items: readonly (readonly Uint8Array[])[];
+  /** The items under `receiptRoot`. */
+  readonly leaves: readonly Uint8Array[];
+}
 
-export function receiptRootOf(receipts: readonly Receipt[]): Hash {
-  const roots = computeListRoots(receipts.map(({ lines }) => lines));
+/** `receipts` are all those of a block. */
+export function hashReceipts(receipts: readonly Receipt[]): HashedReceipts {
+  const secret = receipts[0]?.secret;
+  const isSalted = secret !== undefined;
+  const events = receipts.map(({ lines }) => lines);
+  const items = saltEvents(events, secret);
+  const roots = computeListRoots(items);
   // One array for every root in turn: a view of each would cost more than the copy.
   const linesRoot = new Uint8Array(HASH_BYTES) as Hash;
   const leaves = receipts.map(({ id, code, lines }, index) => {
     for (let i = 0; i < HASH_BYTES; i++) linesRoot[i] = roots[index * HASH_BYTES + i] as number;
-    return receiptLeafOf({ id, code, lineCount: lines.length, linesRoot });
+    return receiptLeafOf({ id, code, lineCount: lines.length, linesRoot, isSalted });
   });
-  return listRoot(leaves);
+  return { secret, items, leaves };
 }
+
+export const receiptRootOf = (receipts: readonly Receipt[]): Hash =>
+  listRoot(hashReceipts(receipts).leaves);
 
 /** Whether a line is of an account: without decoding, [kind, account, ...] begins every line. */
 export function isLineOf(bytes: Uint8Array, kind: LineKind, account: Uint8Array): boolean {

@@ -157,6 +157,10 @@ const FEATURES = {
       ...(['countersign', 'review', 'countersigning', 'lendCredit'] as const),
       ...(['retention', 'markInvoiced', 'forget'] as const),
     ],
+    rules: [
+      // Each event is hashed with a salt (light-clients 4.2a).
+      'saltsEvents',
+    ],
   },
 } as const satisfies Record<Version, Features<string>>;
 

@@ -19,7 +19,7 @@ LEAF_FORMS = ([bytes, bytes], [type(None), bytes])
 ROW_KINDS = {
     "home": (2, 16, 18, 19, 24, 26, 40, 41, 45, 60, 61, 63, 95, 96),
     "meter": (10, 12, 184),
-    "index": (17, 27, 52, 91),
+    "index": (17, 27, 52, 91, 148),
 }
 
 
@@ -242,10 +242,10 @@ NAMES = (
 FORMS = [str, int, 32, tuple, int, tuple] + [32] * 12 + [bytes, int]
 
 
-def read_header(data):
-    head = dict(zip(NAMES, fields(data, FORMS, "BAD_HEADER")))
+def read_header(data, code="BAD_HEADER"):
+    head = dict(zip(NAMES, fields(data, FORMS, code)))
     if head["tag"] != "header" or len(head["beacon_proof"]) not in (0, 96):
-        raise Refused("BAD_HEADER")
+        raise Refused(code)
     return {**head, "hash": sha(data)}
 
 
@@ -303,13 +303,13 @@ def believe(given, trusted, now, chain, period, versions=VERSIONS):
 def read_event(trusted, proof):
     """Block and line of an event under a trusted header (4.2)."""
     form = [bytes, int, int, list, 32, str, int, int, list, bytes, tuple, list]
+    if proof[:1] == b"\x9d":  # A thirteenth field is the event's salt (4.2a).
+        form.append(16)
     line, *rest = fields(proof, form, "BAD_PROOF")
-    index, count, path, tx, code, place, receipts, up, header, headers, back = rest
-    try:
-        head = read_header(header)
-    except Refused:
-        raise Refused("BAD_PROOF")
-    receipt = write([tx, code, count, fold(sha(b"\0", line), index, count, path)])
+    index, count, path, tx, code, place, receipts, up, header, headers, back, *salt = rest
+    head = read_header(header, "BAD_PROOF")
+    lines_root = fold(sha(b"\0", *salt, line), index, count, path)
+    receipt = write([tx, code, count, lines_root] + ([True] if salt else []))
     holds = (
         head["chain"] == trusted["chain"]
         and headers == trusted["height"] - 1

@@ -61,7 +61,7 @@ function assertFound(vectors: Node, spoilt: readonly (readonly [string, string, 
 
 test('every vector file agrees with this program', () => {
   for (const [name, passed] of [
-    ['light/light.json', 220],
+    ['light/light.json', 228],
     ['draws/dpoa-draws.json', 440],
     ['call/call.json', 168],
     ['two-round/two-round.json', 233],

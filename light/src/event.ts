@@ -1,7 +1,7 @@
 // Event proofs (light-clients 4.2): a line of a receipt under a trusted header, however long ago.
 // Line -> lines of the receipt -> receipts of its block -> header of its block -> history of the
 // trusted header.
-import { equalBytes } from '../../core/src/bytes.js';
+import { equalBytes, concatBytes } from '../../core/src/bytes.js';
 import { decodeEventProof } from '../../core/src/eventProof.js';
 import type { Hash } from '../../core/src/hash.js';
 import { decodeHeader, type Header, headerHash } from '../../core/src/header.js';
@@ -30,13 +30,15 @@ export function verifyEventProof(trusted: Header, bytes: Uint8Array): ProvenEven
   const header = proof && decodeHeader(proof.header);
   if (proof === undefined || header === undefined) return REFUSED;
   if (!equalBytes(header.chainId, trusted.chainId)) return REFUSED;
+  const { salt } = proof;
+  const isSalted = salt !== undefined;
   const linesRoot = foldInclusion(
-    leafHash(proof.line),
+    leafHash(isSalted ? concatBytes(salt, proof.line) : proof.line),
     { index: proof.lineIndex, count: proof.lineCount },
     proof.linePath,
   );
   if (linesRoot === undefined) return REFUSED;
-  const leaf = receiptLeafOf({ ...proof, id: proof.txId, linesRoot });
+  const leaf = receiptLeafOf({ ...proof, id: proof.txId, linesRoot, isSalted });
   const receiptPlace = { index: proof.receiptIndex, count: proof.receiptCount };
   if (!verifyInclusion(header.receiptRoot, leaf, receiptPlace, proof.receiptPath)) return REFUSED;
   const hash = headerHash(proof.header);

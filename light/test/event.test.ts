@@ -1,12 +1,13 @@
 // Event proofs (light-clients 4.2): what is built is accepted and says what happened; any altered
 // bit, another line's path or a shorter history is refused.
 import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import fc from 'fast-check';
-import type { Receipt } from '../../core/src/block.js';
-import { equalBytes, u32be, utf8ToBytes } from '../../core/src/bytes.js';
+import { type Receipt, decodeReceipts, encodeReceipts } from '../../core/src/block.js';
+import { equalBytes, u32be, utf8ToBytes, fromHex, toHex } from '../../core/src/bytes.js';
 import { decode, encode } from '../../core/src/codec/codec.js';
-import { buildEventProof, eventProofField } from '../../core/src/eventProof.js';
+import { buildEventProof, eventProofField, decodeEventProof } from '../../core/src/eventProof.js';
 import type { Hash } from '../../core/src/hash.js';
 import { encodeHeader, type Header, headerHash } from '../../core/src/header.js';
 import { inclusionPath, listRoot } from '../../core/src/merkle.js';
@@ -21,12 +22,13 @@ interface Chain {
   readonly receipts: readonly (readonly Receipt[])[];
 }
 
-/** `length` headers; block i has i % 4 + 1 receipts, receipt r has r + 1 lines. */
+/** `length` headers; block i has i % 4 + 1 receipts, receipt r has r + 1 lines. Some are salted. */
 function chainOf(length: number): Chain {
   const [headers, history, receipts]: [Header[], Hash[], Receipt[][]] = [[], [], []];
   for (let i = 0; i < length; i++) {
     const own = Array.from({ length: (i % 4) + 1 }, (_, r) => ({
       id: hashOf(`tx ${i} ${r}`),
+      ...(r === 0 && i % 3 === 0 && { secret: hashOf(`secret ${i}`) }),
       code: r === 1 ? 'DUST' : 'ok',
       lines: Array.from({ length: r + 1 }, (__, n) => utf8ToBytes(`line ${i} ${r} ${n}`)),
     }));
@@ -126,4 +128,14 @@ test('light-clients 4.2: a line cannot be passed off as another', () => {
   assert.equal(verifyEventProof(headers[23]!, swapped).code, 'BAD_PROOF');
   assert.equal(verifyEventProof(headers[23]!, proof.subarray(1)).code, 'BAD_PROOF');
   assert.equal(verifyEventProof(headers[23]!, new Uint8Array(9000)).code, 'BAD_PROOF');
+});
+
+test('light-clients 4.2a: salts and paths are those of the test vector', () => {
+  const url = new URL('../../../test/vectors/light/light.json', import.meta.url);
+  const vector = JSON.parse(readFileSync(url, 'utf8')).eventWithSalt;
+  const proof = fromHex(vector.proof)!;
+  const stored = decodeReceipts(fromHex(vector.receipts)!)!;
+  assert.deepEqual(buildEventProof({ ...decodeEventProof(proof)!, receipts: stored }), proof);
+  assert.equal(toHex(encodeReceipts(stored)), vector.receipts);
+  assert.equal(decodeReceipts(encodeReceipts([...stored].reverse())), undefined);
 });

@@ -46,7 +46,7 @@ import { drawDuties } from './markets/bilateral/duty.js';
 import { countGapPeriods, MAX_GAP_PERIODS_PER_BLOCK, postponeDeadlines } from './meters/gapWork.js';
 import { HISTORY, KEYS } from './schema.js';
 import type { SheetsUpdate } from './sheets/change.js';
-import { mixSecret, moveAccounts } from './sheets/layout.js';
+import { moveAccounts } from './sheets/layout.js';
 import { computeStateRoot } from './sheets/prove.js';
 import { LAYOUT } from './sheets/tables.js';
 import { type TreeNode, updateOf, updateTree } from './tree/tree.js';
@@ -64,6 +64,7 @@ import {
 } from './containment/supervisor.js';
 import { performTx } from './tx/perform.js';
 import { noteJump } from './retention/rules.js';
+import { addEventSecret, beginSecret, mixSecret } from './secret.js';
 
 // Here, so that only programs that execute blocks load the generated codecs.
 installCodecs();
@@ -325,7 +326,10 @@ function finishBlock(at: StateAt, opening: Opening, s: Sealing): Executed {
     systemTxs: run.systemTxs,
     txs: s.txs.map((tx) => tx.bytes),
   };
+  const isSalted = supports(at.chain.version, 'saltsEvents') && s.receipts.length > 0;
+  if (isSalted) beginSecret(world);
   mixSecret(world, body.txs);
+  const receipts = isSalted ? addEventSecret(world, s.receipts) : s.receipts;
   const hasRoots = s.skipsRoots !== true || world.get(LAYOUT, '') !== undefined;
   if (!hasRoots) assertInvariants(world);
   const writes = hasRoots ? checkChanges(world, at.chain.version) : [];
@@ -341,7 +345,7 @@ function finishBlock(at: StateAt, opening: Opening, s: Sealing): Executed {
     parentHash: at.parent.hash,
     commitHash: commitHashOf(s.parentCertificate),
     txRoot: hasRoots ? txRootOf(body) : ZERO_HASH,
-    receiptRoot: hasRoots ? receiptRootOf(s.receipts) : ZERO_HASH,
+    receiptRoot: hasRoots ? receiptRootOf(receipts) : ZERO_HASH,
     stateRoot: hasRoots ? computeStateRoot(tree) : ZERO_HASH,
     ...(hasRoots ? setRootsOf(new World(at.base), at.chain, at.parent.timeMs) : NO_SET_ROOTS),
     paramsRoot: at.chain.paramsRoot,
@@ -350,7 +354,7 @@ function finishBlock(at: StateAt, opening: Opening, s: Sealing): Executed {
     beaconProof: s.heraldValue,
   };
   const block = encodeBlock({ ...body, header: encodeHeader(head) }, head);
-  const { receipts, txs } = s;
+  const { txs } = s;
   return {
     block,
     world,

@@ -34,15 +34,18 @@ def leaf(tree, case):
 
 asked = json.load(sys.stdin)
 vectors, found = asked["vectors"], {}
-chain, tree, event = vectors["chain"], vectors["tree"], vectors["event"]
+chain, tree = vectors["chain"], vectors["tree"]
 for case in chain["cases"]:
     found["chain " + case["name"]] = verdict(lambda: believe(case, chain, case))
 for group in ("presence", "absence", "refused"):
     for place, case in enumerate(tree[group]):
         found[f"tree {group} {place}"] = verdict(lambda: leaf(tree, case))
-head = verify.read_header(unhex(event["trustedHeader"]))
-for case in [{"why": "holds", "proof": event["proof"]}, *event["refused"]]:
-    found["event " + case["why"]] = verdict(lambda: verify.read_event(head, unhex(case["proof"])))
+for part in ("event", "eventWithSalt"):
+    event = vectors[part]
+    head = verify.read_header(unhex(event["trustedHeader"]))
+    for case in [{"why": "holds", "proof": event["proof"]}, *event["refused"]]:
+        proof = unhex(case["proof"])
+        found[f"{part} {case['why']}"] = verdict(lambda: verify.read_event(head, proof))
 for place, doc in enumerate(asked["files"]):
     found[f"file {place}"] = verdict(lambda: verify.check_file(doc, asked["genesis"]))
 json.dump(found, sys.stdout)

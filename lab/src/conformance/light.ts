@@ -45,6 +45,7 @@ export function runLight(document: unknown): Outcome {
   checkChain(tally, vectors.chain);
   checkConflict(tally, vectors.chain);
   checkEvent(tally, vectors.event);
+  if (vectors.eventWithSalt) checkEvent(tally, vectors.eventWithSalt);
   return tally.outcome();
 }
 

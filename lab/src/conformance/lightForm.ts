@@ -44,6 +44,14 @@ const chain = z.object({
   conflict: z.object({ ...given, first: signed, second: signed, expect: z.string() }),
 });
 
+const event = z.object({
+  trustedHeader: hex,
+  proof: hex,
+  line: hex,
+  height: whole,
+  refused: z.array(z.object({ why: z.string(), proof: hex })),
+});
+
 export const lightForm = z.object({
   encoding: z.array(z.object({ type: z.string(), value: z.string(), hex })),
   lists,
@@ -60,12 +68,7 @@ export const lightForm = z.object({
   ),
   ids: z.array(z.object({ publicKey, id: accountId })),
   chain,
-  event: z.object({
-    trustedHeader: hex,
-    proof: hex,
-    line: hex,
-    height: whole,
-    refused: z.array(z.object({ why: z.string(), proof: hex })),
-  }),
+  event,
+  eventWithSalt: event.optional(),
 });
 export type LightVectors = z.output<typeof lightForm>;

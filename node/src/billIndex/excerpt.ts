@@ -19,7 +19,7 @@ import { hash } from '../../../core/src/fields.js';
 import type { Hash } from '../../../core/src/hash.js';
 import { ACCOUNT_ID_BYTES, type AccountId } from '../../../core/src/ids.js';
 import { innerHash, listRoot, pathBy } from '../../../core/src/merkle.js';
-import { BILL_KINDS, isLineOf, receiptLeafOf } from '../../../core/src/receipt.js';
+import { BILL_KINDS, isLineOf, hashReceipts } from '../../../core/src/receipt.js';
 import type { PlacedLine } from '../../../rpc/src/methods/view.js';
 import type { BillRecords } from '../store/billRecords.js';
 import { Column } from '../store/columns/column.js';
@@ -27,6 +27,8 @@ import { seal } from '../store/envelope.js';
 import { keyIn, SPACE } from '../store/keys.js';
 import type { KvWrite } from '../store/kv.js';
 import { readAccount } from './accounts.js';
+import { extendRecord } from '../../../core/src/codec/extend.js';
+import { EVENT_SALT_BYTES, saltEvents } from '../../../core/src/eventSalts.js';
 
 const PAGE_LINES = 64;
 /** A page names its first and last account by this many bytes. */
@@ -51,12 +53,12 @@ const blockField = record('excerpt', {
     MOST,
   ),
 });
-const receiptField = record('path of a receipt', {
-  id: hash,
-  code: str(32),
-  lineCount: u32,
-  path: list(hash, MOST),
-});
+const RECEIPT_FIELDS = { id: hash, code: str(32), lineCount: u32, path: list(hash, MOST) };
+const receiptField = extendRecord(
+  record('path of a receipt', RECEIPT_FIELDS),
+  record('path of a receipt', { ...RECEIPT_FIELDS, secret: hash }),
+  'secret',
+);
 const pageField = record('lines of an excerpt', { outerRoots: list(hash, MOST), packed: bytes });
 
 /** The key of a block, of a receipt in it, or of a page by its receipt and first line. */
@@ -181,16 +183,14 @@ export interface StoredBlock {
 /** The record of the block comes last, because readers begin with it. */
 export function* createExcerpt(block: StoredBlock, findNumber: FindNumber): Generator<KvWrite> {
   const { height, header, nextHash } = block;
-  const all = block.receipts.map(({ id, code, lines }) => {
-    const findRoot = createTree(lines);
-    const lineCount = lines.length;
-    const leaf = receiptLeafOf({ id, code, lineCount, linesRoot: findRoot(0, lineCount) });
-    return { id, code, lines, lineCount, findRoot, leaf, pages: listPages(lines) };
-  });
-  const findReceiptsRoot = createTree(all.map(({ leaf }) => leaf));
+  const { secret, items, leaves } = hashReceipts(block.receipts);
+  const findReceiptsRoot = createTree(leaves);
   const receipts = [];
-  for (const [index, { id, code, lines, lineCount, findRoot, pages }] of all.entries()) {
+  for (const [index, { id, code, lines }] of block.receipts.entries()) {
+    const pages = listPages(lines);
     if (pages.length === 0) continue;
+    const lineCount = lines.length;
+    const findRoot = createTree(present(items[index], 'each receipt has its items'));
     for (const page of pages) {
       const outer = listOuterRanges(page, { from: 0, to: lineCount });
       const outerRoots = outer.map(({ from, to }) => findRoot(from, to));
@@ -198,12 +198,12 @@ export function* createExcerpt(block: StoredBlock, findNumber: FindNumber): Gene
       const key = createKey(height, index, page.from);
       yield seal(key, height, encode(pageField, { outerRoots, packed }));
     }
-    const path = pathBy({ index, count: all.length }, findReceiptsRoot);
-    const receipt = encode(receiptField, { id, code, lineCount, path });
+    const path = pathBy({ index, count: leaves.length }, findReceiptsRoot);
+    const receipt = encode(receiptField, { id, code, lineCount, path, secret });
     yield seal(createKey(height, index), height, receipt);
     receipts.push({ index, pages });
   }
-  const head = encode(blockField, { header, nextHash, receiptCount: all.length, receipts });
+  const head = encode(blockField, { header, nextHash, receiptCount: leaves.length, receipts });
   yield seal(createKey(height), height, head);
 }
 
@@ -245,10 +245,12 @@ export class Excerpts {
     const receipt = this.#read(receiptField, createKey(height, receiptIndex));
     const page = this.#readPage(createKey(height, receiptIndex, head.from), head);
     if (receipt === undefined || page === undefined) return undefined;
+    const { secret } = receipt;
+    const [items = []] = saltEvents([page.lines], secret, { receiptIndex, lineIndex: head.from });
     const outer = listOuterRanges(head, { from: 0, to: receipt.lineCount });
     const findRoot = createRootFinder((from, to) =>
       from >= head.from && to <= head.to
-        ? listRoot(page.lines.slice(from - head.from, to - head.from))
+        ? listRoot(items.slice(from - head.from, to - head.from))
         : page.outerRoots[outer.findIndex((range) => range.from === from && range.to === to)],
     );
     return {
@@ -262,6 +264,7 @@ export class Excerpts {
       receiptCount: block.receiptCount,
       receiptPath: receipt.path,
       header: block.header,
+      ...(secret && { salt: items[lineIndex - head.from]?.slice(0, EVENT_SALT_BYTES) }),
     };
   }
 

@@ -28,6 +28,9 @@ import { asksOf } from './asks.js';
 import { callsOf, eventsOf } from './calls.js';
 import { LABELS, ORIGINS } from '../../../state/src/certificates/tables.js';
 import { READING_BATCHES } from '../../../state/src/boundary/tables.js';
+import { SHEET_SEED } from '../../../state/src/sheets/tables.js';
+import { decodeBlock } from '../../../core/src/block.js';
+import { SIGNATURE_BYTES } from '../../../core/src/ed25519.js';
 
 const OPTIONS = {
   modules: { points: true },
@@ -133,8 +136,20 @@ const leaks = (
 ): readonly string[] =>
   [...texts].flatMap(([method, text]) => foundIn(text, planted).map((name) => `${method} ${name}`));
 
+/** What would let a household compute the salts of events (light-clients 4.2a). */
+function listSecrets(view: FakeView): Record<string, string> {
+  const all: Uint8Array[] = [present(view.world().get(SHEET_SEED, ''), 'a secret').secret];
+  for (let height = 1n; height <= view.tip().height; height++) {
+    const [first] = view.receiptsOf(height) ?? [];
+    if (first !== undefined) all.push(present(first.secret, 'events are salted'));
+    const block = present(decodeBlock(present(view.blockBytes(height), 'bytes')), 'a block');
+    all.push(...block.txs.map((tx) => tx.subarray(-SIGNATURE_BYTES)));
+  }
+  return Object.fromEntries(all.map((bytes, index) => [`secret ${index}`, toHex(bytes)]));
+}
+
 test('a household sees nothing of its neighbours in any answer or event', async () => {
-  const { calls, walk } = await started();
+  const { calls, walk, view } = await started();
   assert.deepEqual(Object.keys(calls).sort(), Object.keys(METHODS).sort(), 'say how to call it');
   const all = leaks(await walk('operator'), { ...METER, ...HOME });
   // What the operator sees shows that the walk would find it.
@@ -146,8 +161,9 @@ test('a household sees nothing of its neighbours in any answer or event', async 
     ...['certificate_list number', 'contract_get delivered', 'account_contracts delivered'],
   ])
     assert.ok(all.includes(known), `${known} of ${all.join(', ')}`);
-  assert.deepEqual(leaks(await walk('home'), { ...METER, ...HOME }), []);
-  assert.deepEqual(leaks(await walk('program'), METER), []);
+  const secrets = listSecrets(view);
+  assert.deepEqual(leaks(await walk('home'), { ...METER, ...HOME, ...secrets }), []);
+  assert.deepEqual(leaks(await walk('program'), { ...METER, ...secrets }), []);
 });
 
 test('a leaf about many households is not given to each household that it names', async () => {

@@ -1,6 +1,5 @@
 // Turns the layout `sheets` on, and gives households and meters their numbers (light-clients 2.3).
 import { compareBytes } from '../../../core/src/bytes.js';
-import { sha256Of, ZERO_HASH } from '../../../core/src/hash.js';
 import type { AccountId } from '../../../core/src/ids.js';
 import { SWITCH_ACCOUNTS_PER_BLOCK } from '../../../core/src/limits.js';
 import { type Layout, SHEET_ROWS } from '../../../core/src/sheets.js';
@@ -13,7 +12,8 @@ import { ACCOUNTS, BALANCES, CREDITS, METERS } from '../schema.js';
 import type { Table } from '../table.js';
 import { TOTALS } from '../totals/tables.js';
 import type { World } from '../world.js';
-import { LAYOUT, NUMBERS, SHEET_SEED } from './tables.js';
+import { LAYOUT, NUMBERS } from './tables.js';
+import { beginSecret } from '../secret.js';
 
 export const findLayout = (world: Pick<World, 'get'>): Layout =>
   world.get(LAYOUT, '') === undefined ? 'tree' : 'sheets';
@@ -22,7 +22,7 @@ export const findLayout = (world: Pick<World, 'get'>): Layout =>
 export function beginSheets(world: World): void {
   const isMoving = world.entries(ACCOUNTS).length > 0;
   world.set(LAYOUT, '', { home: 0, meter: 0, isMoving, movedTo: undefined });
-  world.set(SHEET_SEED, '', { secret: ZERO_HASH, nextSerial: 0 });
+  beginSecret(world);
 }
 
 /** Other roles are few, and keep their leaves in the state tree. */
@@ -73,14 +73,4 @@ export function measureSwitch(world: World): { moved: number; accounts: number }
   const accounts = world.entries(ACCOUNTS);
   const moved = accounts.filter(({ key }) => movedTo && compareBytes(key, movedTo) <= 0);
   return { moved: moved.length, accounts: accounts.length };
-}
-
-/**
- * Mixes a block's signed transactions into the secret of the salts. Every node has them, and a
- * household does not see those of its neighbours.
- */
-export function mixSecret(world: World, txs: readonly Uint8Array[]): void {
-  const seed = txs.length === 0 ? undefined : world.get(SHEET_SEED, '');
-  if (seed === undefined) return;
-  world.set(SHEET_SEED, '', { ...seed, secret: sha256Of(seed.secret, ...txs) });
 }

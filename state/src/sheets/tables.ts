@@ -43,7 +43,7 @@ export const SHEET_SEED = single(
   { kind: 183, broughtBy: 6, visibility: 'operator' },
   'seed of sheets',
   record('seed of sheets', { secret: hash, nextSerial: u32 }),
-  'The secret from which rows are salted, and the serial of the next sheet.',
+  'The secret from which rows and events are salted, and the serial of the next sheet.',
 );
 
 export const SHEET_TABLES = [LAYOUT, NUMBERS, SHEETS, SHEET_SEED] as const;

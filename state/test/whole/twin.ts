@@ -33,6 +33,7 @@ import { Abandoned, ensure } from './history.js';
 import { InjectedBug } from './parking.js';
 import { createRandom, type Random } from './random.js';
 import { Answers } from './twinAnswers.js';
+import { receiptRootOf } from '../../../core/src/receipt.js';
 
 /** The history holds hashes of headers, and so of state roots. */
 const OWN_KINDS = new Set([HISTORY, ...SHEET_TABLES].map(({ kind }) => kind));
@@ -166,7 +167,10 @@ export class Twin {
       steps: [twin.block.systemTxs, built.block.systemTxs],
       transactions: [twin.block.txs, built.block.txs],
       refusals: [twin.refused, refused].map((list) => list.map(({ code }) => code)),
-      receipts: [twin.block.head.receiptRoot, built.block.head.receiptRoot],
+      // Salting rows advances the secret, so the layouts have different salts.
+      receipts: [twin, built].map(({ receipts }) =>
+        receiptRootOf(receipts.map(({ id, code, lines }) => ({ id, code, lines }))),
+      ),
     };
     for (const [name, [a, b]] of Object.entries(parts))
       ensure(isDeepStrictEqual(a, b), 'layouts', () => `the ${name} of a block differ`);

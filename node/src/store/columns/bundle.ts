@@ -19,6 +19,7 @@ import { Column } from './column.js';
 import { ACCOUNT_BYTES } from './form.js';
 import { AccountList, RowReader, RowWriter } from './rows.js';
 import { isSealed, Seals } from './seals.js';
+import { extendRecord } from '../../../../core/src/codec/extend.js';
 
 /** The first byte. No Brotli stream, and so no bundle of the older format, begins with it. */
 export const COLUMNS_MARK = 0x11;
@@ -26,7 +27,12 @@ export const COLUMNS_MARK = 0x11;
 export const COLUMN_BLOCKS = 512;
 const [HAS_BODY, HAS_COMMITTEE, HAS_RECEIPTS] = [1, 2, 4];
 
-const receiptHead = record('receipt head', { id: hash, code: str(32) });
+const HEAD_FIELDS = { id: hash, code: str(32) };
+const receiptHead = extendRecord(
+  record('receipt head', HEAD_FIELDS),
+  record('receipt head', { ...HEAD_FIELDS, secret: hash }),
+  'secret',
+);
 
 function unpackParts(parts: BlockParts) {
   const block = parts.block && present(decodeBlock(parts.block), 'a stored block decodes');
@@ -265,10 +271,11 @@ export class ColumnBundle implements Bundle {
         for (const hole of holes.splice(0)) hole.set(id);
       }
       const bytes = table.getRow(head);
-      const { id, code } = decode(receiptHead, bytes, { maxBytes: bytes.length });
+      const { id, code, secret } = decode(receiptHead, bytes, { maxBytes: bytes.length });
       return {
         id,
         code,
+        secret,
         lines: Array.from({ length: lines }, (_, n) => table.getRow(head + 1 + n)),
       };
     });

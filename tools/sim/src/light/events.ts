@@ -11,7 +11,7 @@ import {
 import { sha256 } from '../../../../core/src/hash.js';
 import { encodeHeader } from '../../../../core/src/header.js';
 import { inclusionPath, listRoot } from '../../../../core/src/merkle.js';
-import { receiptRootOf } from '../../../../core/src/receipt.js';
+import { receiptRootOf, hashReceipts } from '../../../../core/src/receipt.js';
 import { verifyEventProof } from '../../../../light/src/event.js';
 import { type Attempt, flipped, type Scene } from './forgery.js';
 
@@ -79,10 +79,18 @@ export const FORGED_EVENTS: Readonly<Record<string, Attempt>> = {
     const { head } = chain.at(chance.between(1, TRUSTED - 1));
     const header = encodeHeader({ ...head, receiptRoot: receiptRootOf([receipt]) });
     const one = { lineIndex: 0, lineCount: 1, linePath: [], txId: receipt.id, code: 'OK' };
-    return { line, ...one, receiptIndex: 0, receiptCount: 1, receiptPath: [], header };
+    return {
+      line,
+      ...one,
+      receiptIndex: 0,
+      receiptCount: 1,
+      receiptPath: [],
+      header,
+      salt: undefined,
+    };
   }),
   'inner node for a line': changed(({ linePath }, { receipts }) => ({
-    line: listRoot(present(receipts[1], 'a receipt').lines),
+    line: listRoot(present(hashReceipts(receipts).items[1], 'a receipt')),
     linePath: linePath.slice(1),
   })),
   'shorter history': changed(({ historyCount, historyPath }) => ({

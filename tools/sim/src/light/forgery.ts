@@ -56,6 +56,7 @@ export function makeScene({ seed, validators, crypto, chance }: ScenePlan): Scen
   const tree = updateTree(EMPTY_TREE, leaves.map(updateOf));
   const receipts = Array.from({ length: 9 }, (_, i) => ({
     id: bytesOf(`transaction ${i}`),
+    ...(i === 0 && seed % 2 === 1 && { secret: bytesOf('secret') }),
     code: i % 4 === 3 ? 'DUST' : 'OK',
     lines: Array.from({ length: 1 + ((i * 5) % 7) }, (__, n) => bytesOf(`line ${i} ${n}`)),
   }));
