@@ -16,8 +16,8 @@ const ABOUT = /^ +about: (?:['"].*['"] \+\n +)*['"].*['"],?$/gm;
 /** The last argument of `single`, which the compiler writes on one line. */
 const ABOUT_SINGLE = /^(export const \w+ = single\(.*, )(?:'[^']*'|"[^"]*")\);$/gm;
 
-/** Who may read a table, which only a node decides. */
-const POLICY = /\b(?:visibility|ownedBy|isAbsencePublic): [\w.']+,?/g;
+/** Who may read a table and which version may write it, which only a node checks. */
+const POLICY = /\b(?:broughtBy|visibility|ownedBy|isAbsencePublic): [\w.']+,?/g;
 
 /** esbuild takes the spreads in this list for side effects, and would keep every table for them. */
 const ALL_TABLES = /^(export const TABLES = )(\[[^;]*\]);$/m;
