@@ -25,14 +25,17 @@ const ALL_TABLES = /^(export const TABLES = )(\[[^;]*\]);$/m;
 /** The definition of one table, which esbuild would also keep for the calls in it. */
 const ONE_TABLE = /^(export const \w+ = )(table\(\{$.*?^\}\));$/gms;
 
+/** Modules that a page needs only if it uses one of their exports. */
+const DEFINITIONS = /[/\\](state[/\\]src[/\\].*|tables|core[/\\]src[/\\]tx)\.js$/;
+
 /** Leaves out the tables and transactions that a page does not use, and their descriptions. */
 const LEAN_TABLES: Plugin = {
   name: 'lean tables',
   setup({ onLoad, onResolve }) {
-    onResolve({ filter: /^\..*\/(tables|core\/src\/tx)\.js$/ }, ({ path, resolveDir }) => ({
-      path: resolve(resolveDir, path),
-      sideEffects: false,
-    }));
+    onResolve({ filter: /^\..*\.js$/ }, ({ path, resolveDir }) => {
+      const file = resolve(resolveDir, path);
+      return DEFINITIONS.test(file) ? { path: file, sideEffects: false } : undefined;
+    });
     onLoad({ filter: /[/\\]state[/\\]src[/\\].*\.js$/ }, ({ path }) => ({
       contents: readFileSync(path, 'utf8')
         .replace(ABOUT, '')
