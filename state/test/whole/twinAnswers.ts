@@ -46,6 +46,7 @@ function createNode(genesis: Genesis): { view: NodeView; add(built: Built, at: S
   const view: Partial<NodeView> = {
     genesis,
     forgotten,
+    roles: ['centre'],
     blockBytes: (height) => find(height)?.block.bytes,
     headerBytes: (height) => find(height)?.block.header,
     receiptsOf: (height) => find(height)?.receipts,
