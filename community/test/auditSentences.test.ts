@@ -69,6 +69,7 @@ const VARIANTS: Record<string, object[]> = {
   points_unsettle: [{ source: 'pointsDue 0a-1b' }],
   points_payOut: [{ means: 'cash' }, { means: 'bank' }],
   tokens_create: [{ scopes: ['data', 'billing'] }],
+  retention_propose: [{ centreDays: 400, nodeDays: 45 }],
   tariffs_publish: [{}, { form: { from: day } }],
   tariffs_propose: [{}, { from: undefined }],
 };

@@ -43,6 +43,12 @@ export interface TestHome {
   sequence: bigint;
 }
 
+interface SiteOptions extends Partial<NewCommunity> {
+  readonly day: string;
+  /** Few days allow a short retention. */
+  readonly correctionDays?: number;
+}
+
 export class PrepaidSite {
   readonly dir: string;
   readonly view: FakeView;
@@ -54,7 +60,7 @@ export class PrepaidSite {
   #server: RpcServer | undefined;
 
   /** By default the market is `metered`, at 0.18 between 0.07 and 0.30, with hourly periods. */
-  static async start({ day, ...given }: Partial<NewCommunity> & { readonly day: string }) {
+  static async start({ day, correctionDays, consensus, ...given }: SiteOptions) {
     const dir = join(mkdtempSync(join(tmpdir(), 'busbar-prepaid-')), 'community');
     const ports = await findFreePorts(ANY_PORTS);
     await createCommunity({
@@ -72,6 +78,10 @@ export class PrepaidSite {
       host: '127.0.0.1',
       ...given,
     });
+    const genesis = JSON.parse(readFileSync(join(dir, 'genesis.json'), 'utf8'));
+    Object.assign(genesis.consensus, consensus);
+    if (correctionDays) genesis.markets[0].params.correctionDays = correctionDays;
+    writeFileSync(join(dir, 'genesis.json'), JSON.stringify(genesis));
     // No node writes continuous backups or vouches for the date.
     const config = join(dir, 'node.toml');
     const options = readFileSync(config, 'utf8');
@@ -95,6 +105,7 @@ export class PrepaidSite {
     this.view = view;
     this.#centre = { seed, key: view.genesis.centres[0]?.publicKey ?? assert.fail('no centre') };
     view.test.proposer = this.#centre.key;
+    view.signer = this.#centre;
     view.block(startMs + 1000n);
     const submit = view.submitTx.bind(view);
     view.submitTx = async (bytes) => {
@@ -210,6 +221,7 @@ export class PrepaidSite {
     const deadlineMs = view.chain.markets[0]?.params.readingDeadlineMs ?? 0n;
     for (const stepMs of [deadlineMs / 2n, deadlineMs / 2n])
       this.#addBlock(view.tip().timeMs + stepMs, []);
+    view.expire();
   }
 
   passDays(count: number, findEnergy: Parameters<PrepaidSite['passPeriods']>[1]): void {

@@ -5,7 +5,6 @@ import { decodeBlock, receiptsField } from '../../core/src/block.js';
 import { toHex } from '../../core/src/bytes.js';
 import { encode } from '../../core/src/codec/codec.js';
 import { firstBeacon } from '../../core/src/draw.js';
-import { inclusionPath } from '../../core/src/merkle.js';
 import { decodeTx, type Tx } from '../../core/src/tx.js';
 import {
   encodeCertificate,
@@ -34,6 +33,10 @@ import type {
   SubmitResult,
   TxStatus,
 } from '../../rpc/src/methods/view.js';
+import { listRoot, pathBy } from '../../core/src/merkle.js';
+import { findExpiry, readRetention } from '../../state/src/retention/expiry.js';
+import { createDroppedError } from '../src/store/retention.js';
+import type { Hash } from '../../core/src/hash.js';
 
 interface Stored {
   readonly built: Pick<Built, 'block' | 'txs' | 'receipts'>;
@@ -88,6 +91,11 @@ export class FakeView implements NodeView {
   homes: NodeView['homes'];
   /** Blocks below this are gone, as on a pruned node. */
   prunedBelow = 0n;
+  private firstEvents = 1n;
+  /** Expired blocks with the last totals of a home, which a node keeps. */
+  private readonly lastTotals = new Set<bigint>();
+  signer = person('v1');
+  private readonly roots = new Map<string, Hash>();
 
   private readonly statesKept: number;
 
@@ -124,7 +132,7 @@ export class FakeView implements NodeView {
       blockHash: hash,
     };
     const message = voteBytes(this.chain.chainId, subject);
-    const signature = this.test.signBytes(person('v1'), message);
+    const signature = this.test.signBytes(this.signer, message);
     const certificate = packCertificate(subject, 1, [{ index: 0, signature }]);
     const certificateBytes = encodeCertificate(certificate);
     const sheets = this.test.at.base.sheets.version;
@@ -140,7 +148,9 @@ export class FakeView implements NodeView {
   private forgetState(place: number): void {
     const old = this.stored[place];
     if (old === undefined) return;
-    const built = { block: old.built.block, receipts: old.built.receipts, txs: [] };
+    // A payout's redemption names its request, however old that is.
+    const txs = old.built.txs.some(({ kind }) => kind === 'transfer') ? old.built.txs : [];
+    const built = { block: old.built.block, receipts: old.built.receipts, txs };
     this.stored[place] = { built, certificateBytes: old.certificateBytes };
   }
 
@@ -190,7 +200,7 @@ export class FakeView implements NodeView {
     return this.at(height)?.state;
   }
   blockBytes(height: bigint) {
-    return this.at(height)?.built.block.bytes;
+    return height < this.firstEvents ? undefined : this.at(height)?.built.block.bytes;
   }
   headerBytes(height: bigint) {
     return this.at(height)?.built.block.header;
@@ -202,15 +212,39 @@ export class FakeView implements NodeView {
     return undefined;
   }
   receiptsOf(height: bigint) {
+    if (height < this.firstEvents && !this.lastTotals.has(height)) throw createDroppedError(height);
     return this.at(height)?.built.receipts;
   }
   async historyPath(height: bigint, count: bigint) {
-    const hashes = this.stored.slice(0, Number(count)).map(({ built }) => built.block.hash);
-    return inclusionPath(hashes, Number(height) - 1);
+    const findRoot = (from: number, to: number): Hash => {
+      const key = `${from} ${to}`;
+      const root =
+        this.roots.get(key) ??
+        listRoot(this.stored.slice(from, to).map(({ built }) => built.block.hash));
+      this.roots.set(key, root);
+      return root;
+    };
+    return pathBy({ index: Number(height) - 1, count: Number(count) }, findRoot);
+  }
+
+  /** Drops the bodies and receipts that a centre would drop by now. */
+  expire(): void {
+    const state = { world: this.world(), chain: this.chain };
+    const { beforeMs } = findExpiry(state, this.tip().timeMs, readRetention(state).centreDays);
+    while ((this.at(this.firstEvents)?.built.block.head.time ?? beforeMs) < beforeMs)
+      this.firstEvents++;
+  }
+
+  findFirstEvents() {
+    return this.firstEvents;
   }
   async totalLine(of: Parameters<NodeView['totalLine']>[0]) {
     await this.indexed;
-    return this.totalLines.newest(of);
+    const found = await this.totalLines.newest(of);
+    const endMs = (of.period + 1n) * (this.chain.markets[0]?.periodMs ?? 0n);
+    const isKept = endMs >= (this.at(this.firstEvents)?.built.block.head.time ?? 0n);
+    if (found && isKept && found.height < this.firstEvents) this.lastTotals.add(found.height);
+    return found;
   }
   async totalHeights(market: string, period: bigint) {
     await this.indexed;

@@ -172,7 +172,9 @@ export async function checkCharges(books: Books): Promise<void> {
 /** The audit finds no fault, and the report's sums are those of the documents. */
 export async function checkReports(books: Books): Promise<void> {
   const { site } = books;
-  assert.deepEqual((await auditCommunity(site.office)).faults, [], 'the audit');
+  const { faults, unchecked } = await auditCommunity(site.office);
+  assert.deepEqual(faults, [], 'the audit');
+  assert.doesNotMatch(unchecked.join(), /the node lacks/, 'every invoice keeps its proof');
   const { money } = await site.call('reports_get', {
     from: '2020-01-01',
     to: formatDay(findToday() + 400),

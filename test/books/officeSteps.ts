@@ -86,7 +86,7 @@ export const RARE_STEPS: Record<string, Step> = {
     await site.call('explorer_search', { text: '2' });
     const { accounts } = await site.office.client.call('account_list', {});
     await site.call('explorer_account', { account: accounts[0]?.account ?? '' });
-    for (let height = 1; height < 20; height++) {
+    for (const { height } of (await site.call('explorer_blocks', {})).rows) {
       const [tx] = (await site.call('explorer_block', { height: String(height) })).transactions;
       if (tx !== undefined)
         return site.call('explorer_transaction', { id: tx.id, height: String(height) });

@@ -7,11 +7,12 @@ import { parseAccount } from '../../core/src/ids.js';
 import { DAY_MS, HOUR_MS } from '../../core/src/time.js';
 import { submitTx } from '../../operator/src/signing/submit.js';
 import { createRandom, type Random } from '../../state/test/whole/random.js';
-import { bookPayment, catchUp } from './bank.js';
+import { bookPayment, catchUp, assignAll } from './bank.js';
 import { Books, formatCents, type Payer, type Step } from './books.js';
 import { addUp } from './fraction.js';
 import { formatDay, listDays, type PrepaidModel } from './model.js';
 import { findToday, Site } from './site.js';
+import { keepUp } from '../../community/src/billing/runs.js';
 
 interface Home {
   readonly payer: Payer;
@@ -97,6 +98,10 @@ export class PrepaidBooks extends Books<PrepaidModel> {
     const { site, model } = this;
     await catchUp(this, random);
     await site.call('bank_topups_issue', {});
+    // The treasurer has to confirm payments that are as old as expired blocks.
+    await assignAll(this, random);
+    await site.call('bank_topups_issue', {});
+    await keepUp(site.office);
     await site.call('points_reconcile', {});
     const { isAgreed, differences, pending } = await site.call('points_compare', {});
     assert.ok(isAgreed, differences.map(({ kind, cents }) => `${kind} ${cents}`).join());
@@ -147,6 +152,11 @@ export const PREPAID_STEPS: Record<string, Step<PrepaidBooks>> = {
         reference: drawReference(random),
       });
     books.grid.requestPayout(home.payer.id, cents);
+    // The request outlasts the retention.
+    if (random.chance(0.3)) {
+      await books.close(findToday() + 2, random);
+      await books.passDays(2);
+    }
     return books.site.call('bank_requests_accept', {});
   },
   async issueBehindTheBooks(books, random) {
@@ -237,13 +247,17 @@ export const RARE_PREPAID_STEPS: Record<string, Step<PrepaidBooks>> = {
       };
       await site.call('meters_correct', { id, endMs: findToday() * DAY_MS + HOUR_MS, ...reading });
     }
+    const { firstDay = formatDay(model.firstDay) } = await site.call('retention_get', {});
     await site.call('supplier_compare', {
-      from: formatDay(model.firstDay),
+      from: firstDay,
       to: formatDay(findToday() - 2),
       import: '100',
     });
     await site.call('reports_market', { days: 7 });
     for (const isSuspended of [true, false])
       await site.call('members_suspend', { id, isSuspended });
+    const periods = { centreDays: 4, nodeDays: 3 };
+    await site.call('retention_preview', periods);
+    await site.call('retention_propose', periods);
   },
 };

@@ -21,7 +21,7 @@ export type RestoreBooks = SharingBooks & { readonly site: RestorableSite };
 export class NamedGap extends Error {}
 
 export const outcomes = new Map<string, number>();
-const count = (outcome: string) => outcomes.set(outcome, (outcomes.get(outcome) ?? 0) + 1);
+export const count = (outcome: string) => outcomes.set(outcome, (outcomes.get(outcome) ?? 0) + 1);
 
 const listReasons = async ({ site }: RestoreBooks): Promise<string[]> =>
   (await site.call('restore_report', {})).map(({ reason }) => reason);

@@ -96,7 +96,7 @@ export async function createSharing(root: string): Promise<string> {
     country: 'AT',
     zone: 'Europe/Vienna',
     language: 'en',
-    consensus: { minBlockMs: 50 },
+    consensus: { minBlockMs: 50, centreRetentionDays: 1, nodeRetentionDays: 1 },
     market: 'sharing',
     price: '0.10',
     from: '2020-01-01',

@@ -21,6 +21,7 @@ import {
   prepareRestores,
   RESTORE_STEPS,
   type RestoreBooks,
+  count,
 } from './restoreSteps.js';
 import { RARE_SHARING_STEPS, SHARING_STEPS, SharingBooks } from './sharing.js';
 import { TROUBLE_STEPS } from './troubleSteps.js';
@@ -145,8 +146,9 @@ async function startBooks({ kind }: Plan, random: Random): Promise<Books> {
     return new SharingBooks(await RestorableSite.start(), new SharingModel(firstDay));
   if (kind === 'sharing')
     return new SharingBooks(new Site(await startSharing()), new SharingModel(firstDay));
+  const consensus = { centreRetentionDays: random.pick([3, 8]), nodeRetentionDays: 2 };
   return new PrepaidBooks(
-    await PrepaidSite.start({ day: formatDay(firstDay - 1) }),
+    await PrepaidSite.start({ day: formatDay(firstDay - 1), correctionDays: 2, consensus }),
     new PrepaidModel(firstDay),
   );
 }
@@ -177,6 +179,7 @@ async function end(books: Books, random: Random): Promise<void> {
   await checkAccounts(books);
   checkStep(books);
   await checkReports(books);
+  if ((await books.site.call('retention_get', {})).firstDay) count('years with expired blocks');
   if (!(books instanceof PrepaidBooks)) return;
   await books.checkPoints(random);
   await books.site.call('members_endMeter', { id: books.members[0]?.id ?? 0 });

@@ -2,8 +2,9 @@
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
 import { addMember } from '../../community/src/register/members.js';
-import { startTestConsole, type TestConsole } from '../../community/test/console.js';
+import { startTestConsole, type TestConsole, OPERATOR } from '../../community/test/console.js';
 import { noBrowser, openBrowser } from '../browser.js';
+import { ConsolePage } from './consolePage.js';
 
 const createTariff = (fields: string): string =>
   `from = 2026-01-01\n[[group]]\nname = "standard"\nsell = "0.09"\n${fields}\n`;
@@ -139,4 +140,20 @@ test('a question about a price has decimal commas in German', { skip: noBrowser 
   await page.getByLabel('Erzeuger erhalten (EUR/kWh)').first().fill('12,5');
   await page.locator('.tariff-form').getByRole('button', { name: 'Vorschau', exact: true }).click();
   assert.match(await page.locator('.doubts', { hasText: 'EUR' }).innerText(), /12,50 EUR/);
+});
+
+test('a phone shows in German what a new retention will delete', { skip: noBrowser }, async () => {
+  const view = new ConsolePage(() => site.log);
+  view.page = await openPrices('de');
+  await site.request('confirm', { password: OPERATOR.password });
+  await view.page.goto(`${site.url}console/#/backups`);
+  await view.see('400 Tage, die Rechner der Nachbarn 45 Tage');
+  await view.checkFit('retention');
+  await view.press('Fristen ändern');
+  await view.fill({ 'Tage auf diesem': '90' });
+  await view.checkFit('retention form');
+  await view.press('Folgen anzeigen');
+  await view.see(/alles vor dem .*, später alles nach 90 Tagen/);
+  await view.submit('Vorschlagen');
+  await view.see('90 Tage, die Rechner der Nachbarn 45 Tage');
 });

@@ -163,7 +163,7 @@ async function proveTies(node: Caller, totals: readonly TotalsOf[], under: bigin
 }
 
 /** Returns nothing unless neighbours have signed a checkpoint below the last header. */
-async function fetchCountersigned(
+export async function fetchCountersigned(
   node: Caller,
   account: string,
   hops: Hops,
@@ -182,7 +182,7 @@ async function fetchCountersigned(
   return ancestor ? { countersigned: { signatures, ...ancestor } } : {};
 }
 
-async function upgradesAt(node: Caller, height: bigint) {
+export async function upgradesAt(node: Caller, height: bigint) {
   const { kind, key } = UPGRADES_LEAF;
   const asked = { kind: String(kind), key: toHex(key), height: String(height) };
   const { value, proof } = await node.call('proof_get', asked);

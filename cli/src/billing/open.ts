@@ -7,6 +7,9 @@ import { readMeterBook } from '../../../community/src/members/meterBook.js';
 import { type JsonOption, printDiagnostic } from '../../../operator/src/print.js';
 import { spanOf, type SpanOptions } from '../../../operator/src/connection/spanOptions.js';
 import { type Books, collectBooks } from '../../../community/src/prepaid/collect.js';
+import { countForgotten } from '../../../community/src/prepaid/proofs.js';
+import { fetchHistory } from '../../../community/src/register/history.js';
+import { useAnyRegister } from '../../../community/src/office/anyRegister.js';
 
 export interface BooksOptions extends NodeOptions, SpanOptions, JsonOption {}
 
@@ -22,16 +25,18 @@ export async function openBooks(options: BooksOptions) {
     printDiagnostic(`read ${done} of ${of} homes`);
   };
   const span = spanOf(options, parameters);
-  return {
-    client,
-    parameters,
-    books: await collectBooks(client, {
-      parameters,
-      span,
-      book: readMeterBook(options),
-      onProgress,
-    }),
-  };
+  const book = readMeterBook(options);
+  const books = await collectBooks(client, { parameters, span, book, onProgress });
+  // The chain forgets only households that are invoiced.
+  if ((await fetchHistory(client)).invoicedMs > 0n) {
+    const count = await useAnyRegister(options, async (own) => own && countForgotten(own, books));
+    if (count !== 0)
+      printDiagnostic(
+        `the books lack erased households that the chain has forgotten (${count ?? 'if any'}): ` +
+          'add the amounts from their invoices',
+      );
+  }
+  return { client, parameters, books };
 }
 
 export function titleOf({ span, isClosed }: Books): string {

@@ -32,6 +32,7 @@ import {
 } from '../../../operator/src/signing/submit.js';
 import { withNode } from '../options/node.js';
 import { withSubmit } from '../options/signing.js';
+import { fetchHistory } from '../../../community/src/register/history.js';
 
 interface PointsOptions extends SubmitOptions {
   readonly memo?: string;
@@ -151,7 +152,9 @@ const REFERENCE_DIGITS = 16;
 
 async function audit(options: AuditOptions): Promise<void> {
   const client = openClient(options);
-  const { from, to, cursor } = options;
+  const { expiredMs } = await fetchHistory(client);
+  const historyFrom = expiredMs > 0n ? String(expiredMs) : undefined;
+  const { from = historyFrom, to, cursor } = options;
   const [parameters, supply, page] = await Promise.all([
     client.call('chain_parameters', {}),
     client.call('chain_supply', {}),
@@ -161,7 +164,13 @@ async function audit(options: AuditOptions): Promise<void> {
       ...(cursor !== undefined && { cursor }),
     }),
   ]);
-  if (options.json === true) return printJson({ supply, ...page, ...moneyOf(parameters) });
+  if (options.json === true)
+    return printJson({
+      supply,
+      ...page,
+      ...moneyOf(parameters),
+      ...(historyFrom && { historyFrom }),
+    });
   const money = (text: string): string =>
     `${printMinimal(BigInt(text), scaleOf(parameters).money)} ${parameters.money.currency}`;
   printLine(`issued    ${money(supply.issued)}`);
@@ -185,6 +194,11 @@ async function audit(options: AuditOptions): Promise<void> {
   printLine(
     'The issued total includes the opening balances in the genesis file, which have no entries.',
   );
+  if (expiredMs > 0n)
+    printLine(
+      `Entries before ${new Date(Number(expiredMs)).toISOString()} have expired. The totals ` +
+        'include them.',
+    );
   if (page.entries.some(({ type }) => type === 'redeem'))
     printLine(
       "Payouts are redeemed from the centre's account; busbar points payouts shows which " +

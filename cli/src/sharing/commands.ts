@@ -46,6 +46,8 @@ import { formatEnglish } from '../../../messages/src/explainedError.js';
 import { type Adoption, explainAdoption } from '../../../community/src/invoices/adoptions.js';
 import { abandonRun } from '../../../community/src/sharing/abandon.js';
 import { adoptRuns } from '../../../community/src/sharing/adopt.js';
+import { backUpCommunity } from '../../../community/src/backups/backUp.js';
+import { releaseBlocks } from '../../../community/src/billing/expiry.js';
 
 type Options = NodeOptions & JsonOption;
 
@@ -231,6 +233,17 @@ export async function sealIssued(office: Parameters<typeof sealDocuments>[0]): P
   if (failure !== undefined) printDiagnostic(formatEnglish(failure));
 }
 
+async function release(office: Parameters<typeof releaseBlocks>[0], options: Options) {
+  try {
+    await releaseBlocks(office, () =>
+      backUpCommunity({ ...office, config: findCentreConfig(options) }),
+    );
+  } catch (error) {
+    if (!(error instanceof ProtocolError)) throw error;
+    printDiagnostic(`old blocks cannot expire until the next close: ${error.message}`);
+  }
+}
+
 export async function runClose(options: SubmitOptions & CloseOptions): Promise<void> {
   loadNativeModule();
   const report = await useOwnRegister(options, async (register) => {
@@ -239,6 +252,7 @@ export async function runClose(options: SubmitOptions & CloseOptions): Promise<v
     const closed = await closeRun(register, centre, wish).catch(nameFlags);
     const sealer = { register, client: centre.client, openCentre: async () => centre };
     if (options.dryRun !== true) await sealIssued(sealer);
+    if (options.dryRun !== true) await release(sealer, options);
     if (closed.outcome === 'closed' || closed.outcome === 'resumed')
       logCommand(register, 'billing_close', describeClose(options));
     const backupError = options.dryRun === true ? undefined : await backUp(register, options);

@@ -68,7 +68,8 @@ function assignAsTopup(register: Register, entry: Entry, id: number): Outcome {
   const [reference, other] = referencesIn(entry.text);
   const isNamed = reference === referenceOf(parseAccount(account)) && other === undefined;
   const isAsReported = isNamed && !entry.isSplitOff && !entry.isReturn;
-  return { ...bookTopup(register, entry, account, isAsReported ? 0 : 1), reason: 'chosen' };
+  const reason = entry.reason === 'expired' ? 'unissued' : 'chosen';
+  return { ...bookTopup(register, entry, account, isAsReported ? 0 : 1), reason };
 }
 
 function dismissEntry(register: Register, entry: Entry): Outcome {

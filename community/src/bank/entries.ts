@@ -23,6 +23,8 @@ export type EntryReason =
   | 'lost'
   // It may repeat its twin, or pay for points that were issued under another day.
   | ('repeat' | 'issued')
+  // The blocks that would show its issue have expired; `unissued` once the operator denies one.
+  | ('expired' | 'unissued')
   // What it was booked as, if not as a member's payment. `chosen`: a top-up by the operator.
   | ('batch' | 'charges' | 'points' | 'chosen');
 

@@ -7,10 +7,14 @@ import { type Account, accountsOf, pagesOf } from '../../../operator/src/connect
 import { type Actor, bytesOf } from '../../../operator/src/signing/submit.js';
 import type { ResultOf, RpcClient } from '../../../rpc/src/client/typedClient.js';
 import { createClock, formatKey, type PointChange, readAudit } from './submitChanges.js';
+import { fetchHistory } from '../register/history.js';
+import { largest, least } from '../../../core/src/amount.js';
 
 interface PayoutRequest {
   readonly change: PointChange;
   readonly home: Account;
+  /** Chain time. */
+  readonly timeMs: bigint;
 }
 
 /** Transfers to a centre with the payout memo, oldest first. */
@@ -34,7 +38,11 @@ export async function findRequests(
       if (entry.type !== 'transfer' || amount <= 0n || home === undefined) continue;
       if (!(await isPayout(client, entry))) continue;
       const reference = entry.cause;
-      found.push({ home, change: { kind: 'redeem', account: centre, amount, reference } });
+      found.push({
+        home,
+        timeMs: BigInt(entry.time),
+        change: { kind: 'redeem', account: centre, amount, reference },
+      });
     }
   }
   return found;
@@ -59,11 +67,19 @@ export interface Payout extends PayoutRequest {
 
 /** Oldest first, with the audit trail that `submitChanges` needs to redeem them. */
 export async function listPayouts(actor: Actor, days = REQUEST_DAYS) {
+  const { invoicedMs, expiredMs } = await fetchHistory(actor.client);
   const sinceMs = (await createClock(actor))(Date.now() - days * DAY_MS);
+  // A request that delays the expiry has to be listed, however old it is.
+  const heldMs = days === REQUEST_DAYS && invoicedMs > 0n ? invoicedMs : sinceMs;
+  return listPayoutsSince(actor, largest(least(sinceMs, heldMs), expiredMs));
+}
+
+export async function listPayoutsSince(actor: Actor, sinceMs: bigint) {
   const requests = await findRequests(actor.client, sinceMs);
   const audit = await readAudit(actor.client, sinceMs);
   const payouts = requests.map(
-    ({ change, home }): Payout => ({
+    ({ change, home, timeMs }): Payout => ({
+      timeMs,
       change,
       home,
       number: formatPayoutReference(bytesOf(change.reference)),

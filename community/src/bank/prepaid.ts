@@ -18,7 +18,7 @@ import { hasWithdrawnPayment } from './imports.js';
 import type { ImportOptions } from './importStatement.js';
 import { formatPayoutReference } from '../../../formats/src/bank/payoutReference.js';
 import { openPayout } from './payees.js';
-import { listPayouts, type Payout } from './payoutRequests.js';
+import { listPayouts, type Payout, listPayoutsSince } from './payoutRequests.js';
 import { computeUnitsPerCent, postRecentChanges } from './pointLedger.js';
 import { listPointsDue } from './pointsDue.js';
 import { MAX_SHIFT_DAYS } from './repeats.js';
@@ -27,6 +27,7 @@ import { issueTopups, planTopups } from './topups.js';
 import { type Tally, tally } from './summary.js';
 import { matchWaitingEntries } from './match.js';
 import { reverseAssignment } from './unpost.js';
+import { fetchFirstWholeDay } from '../register/history.js';
 
 /** What `importStatement` needs to know of the chain. */
 export async function readChainFacts(client: RpcClient): Promise<Omit<ImportOptions, 'file'>> {
@@ -60,6 +61,17 @@ function holdTopup(register: Register, { id, member, cents }: Entry): boolean {
   });
 }
 
+/** Lists a top-up for the operator if its issue could be in a block that has expired. */
+function holdExpired(register: Register, entry: Entry, keptDay: number): boolean {
+  const { id, member, day, reason } = entry;
+  if (reason === 'unissued' || day - MAX_SHIFT_DAYS >= keptDay) return false;
+  register.transact(() => {
+    reverseAssignment(register, id);
+    saveOutcome(register, id, { state: 'unmatched', reason: 'expired', member });
+  });
+  return true;
+}
+
 /** Marks the due top-ups that the chain has already, and returns the plan for the others. */
 export async function markIssuedTopups(office: Office) {
   // A tie's limit can refuse its payment, which must not hold up those of members.
@@ -75,14 +87,19 @@ export async function markIssuedTopups(office: Office) {
     day: formatDay(entry.day),
     dateCell: '',
   }));
-  const plan = await planTopups(actor, payments);
+  const plan = await planTopups(actor, payments, { allowsExpired: true });
+  const keptDay = await fetchFirstWholeDay(actor.client, 'UTC');
   const issued = plan.found.filter(({ issuedAs }) => issuedAs !== undefined);
   for (const { payment } of issued) markIssued(office, payment.entry);
-  const open = plan.found.filter(({ issuedAs }) => issuedAs === undefined);
+  const open = plan.found.filter(
+    ({ issuedAs, payment }) =>
+      issuedAs === undefined && !holdExpired(office.register, payment.entry, keptDay),
+  );
   // A command's file, or a withdrawn one, may have given it another day.
   const doubtful = open.filter(
     ({ payment }) =>
       payment.entry.reason !== 'chosen' &&
+      payment.entry.reason !== 'unissued' &&
       (isIssuedNearby(payment, plan.audit, MAX_SHIFT_DAYS) ||
         hasWithdrawnPayment(office.register, payment.entry.member)),
   );
@@ -110,18 +127,23 @@ export async function issueDueTopups(office: Office): Promise<number> {
   return done;
 }
 
-export interface MemberPayout extends Omit<Payout, 'home'> {
+export interface MemberPayout extends Omit<Payout, 'home' | 'timeMs'> {
   readonly member: number;
   /** Negative. */
   readonly cents: bigint;
 }
 
 /** The members' requests that are not yet among the open items, nor listed by the command. */
-async function findOpenRequests({ register, openCentre }: Office) {
+export async function findOpenRequests(
+  { register, openCentre }: Pick<Office, 'register' | 'openCentre'>,
+  sinceMs?: bigint,
+) {
   const actor = await openCentre();
-  const { audit, payouts } = await listPayouts(actor);
+  const { audit, payouts } = await (sinceMs === undefined
+    ? listPayouts(actor)
+    : listPayoutsSince(actor, sinceMs));
   const members = new Map(listMembers(register).map(({ account, id }) => [account, id]));
-  const open = payouts.flatMap(({ home, ...payout }): MemberPayout[] => {
+  const open = payouts.flatMap(({ home, ...payout }) => {
     const sql = 'SELECT isRedeemed FROM bank_payouts WHERE number = ?';
     const recorded = register.get<{ isRedeemed: number }>(sql, payout.number);
     const member = members.get(home.account);

@@ -20,6 +20,8 @@ import {
 } from '../../../operator/src/signing/submit.js';
 import type { Register } from '../register/database.js';
 import { type ChainChange, fetchChanges, postRecentChanges } from './pointLedger.js';
+import { fetchFirstWholeDay } from '../register/history.js';
+import { formatDay } from '../../../bills/src/sharing/calendar.js';
 
 /** Who moves points. A command may have no register. */
 export interface Teller {
@@ -74,7 +76,12 @@ export async function createClock(actor: Actor): Promise<(wallMs: number) => big
  */
 export async function requireHistory(client: RpcClient, fromMs: bigint): Promise<void> {
   if (await hasHistory(client, fromMs)) return;
-  throw new ExplainedError('HISTORY_PRUNED', explain('errors.bank.historyPruned'));
+  const day = await fetchFirstWholeDay(client, 'UTC');
+  const why =
+    day === 0
+      ? explain('errors.bank.historyPruned')
+      : explain('errors.retention.oldPayments', { day: formatDay(day + 1) });
+  throw new ExplainedError('HISTORY_PRUNED', why);
 }
 
 interface Batch {

@@ -95,6 +95,7 @@ function isSafe(
   { target, member = 0, cents = 0n }: Candidate,
   { scores }: Parties,
 ): boolean {
+  if (entry.reason === 'expired') return target.kind === 'points';
   if (entry.reason !== 'lost') return true;
   return (
     target.kind === 'document' && scores.has(member) && absCents(cents) >= absCents(entry.cents)

@@ -24,19 +24,21 @@ import {
   submitChanges,
   type Teller,
 } from './submitChanges.js';
+import { fetchHistory, skipExpired } from '../register/history.js';
 
 /** The issues among which payments of these days can be. Throws HISTORY_PRUNED. */
 export async function readIssueHistory(
   actor: Actor,
   days: readonly string[],
+  { allowsExpired = false } = {},
 ): Promise<IssueHistory & Audit> {
   const toChainTime = await createClock(actor);
   const oldestMs = days.reduce((min, day) => Math.min(min, parseDay(day)), Date.now());
-  if (days.length > 0) await requireHistory(actor.client, toChainTime(oldestMs - DAY_MS));
-  return {
-    ...(await readAudit(actor.client, toChainTime(oldestMs - SEARCH_MARGIN_MS))),
-    toChainTime,
-  };
+  const neededMs = toChainTime(oldestMs - DAY_MS);
+  const isExcused = allowsExpired && neededMs < (await fetchHistory(actor.client)).expiredMs;
+  if (days.length > 0 && !isExcused) await requireHistory(actor.client, neededMs);
+  const fromMs = await skipExpired(actor.client, toChainTime(oldestMs - SEARCH_MARGIN_MS));
+  return { ...(await readAudit(actor.client, fromMs)), toChainTime };
 }
 
 export interface TopupPlan<P> {
@@ -49,10 +51,12 @@ export interface TopupPlan<P> {
 export async function planTopups<P extends HomePayment>(
   actor: Actor,
   payments: readonly P[],
+  options: { readonly allowsExpired?: boolean } = {},
 ): Promise<TopupPlan<P>> {
   const audit = await readIssueHistory(
     actor,
     payments.map(({ day }) => day),
+    options,
   );
   return { audit, found: identifyPayments(payments, audit) };
 }
@@ -85,7 +89,8 @@ export async function issueTopups<P>(
 const REPEAT_WITHIN_MS = 35 * DAY_MS;
 
 export async function readRecentAudit(actor: Actor): Promise<Audit> {
-  return readAudit(actor.client, (await createClock(actor))(Date.now() - REPEAT_WITHIN_MS));
+  const fromMs = (await createClock(actor))(Date.now() - REPEAT_WITHIN_MS);
+  return readAudit(actor.client, await skipExpired(actor.client, fromMs));
 }
 
 /** Issues or redeems points for cash. `isRepeated`: an earlier attempt had done it. */

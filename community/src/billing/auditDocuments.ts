@@ -23,13 +23,17 @@ import { listRestorePoints } from '../invoices/restorePoints.js';
 import { type DocumentRun, listDocumentRuns } from '../invoices/runTable.js';
 import { listSealedDocuments, readSeal } from '../invoices/sealTables.js';
 import type { Reader } from '../kinds/kind.js';
-import { loadStatement } from '../prepaid/run.js';
 import type { Register } from '../register/database.js';
 import { readRetention } from '../register/settings.js';
 import type { AuditReport } from '../sharing/audit.js';
 import { readLeaf } from '../sharing/books.js';
 import { hasAllDays, listRuns } from '../sharing/frozen.js';
 import { listInvoices, listReissues, type StoredInvoice } from '../sharing/invoices.js';
+import { checkStatement } from '../../../bills/src/statement/check.js';
+import { bytesOf, type Statement } from '../../../bills/src/statement/form.js';
+import { ProtocolError } from '../../../core/src/errors.js';
+import { headerHash } from '../../../core/src/header.js';
+import { openStatements } from '../prepaid/proofs.js';
 
 export interface DocumentAudit extends Reader, Pick<AuditReport, 'faults' | 'unchecked'> {
   /** All published versions; none in a prepaid market. */
@@ -122,17 +126,31 @@ function auditAgainstBills(
   else for (const number of unmatched.keys()) faults.push(`document ${number} has no bill`);
 }
 
+/** The statement comes from the register under audit, and only its last header from the node. */
+function isProved(statement: Statement): boolean {
+  const header = headerHash(bytesOf(statement.proof.hops.at(-1)?.header ?? '', 'hops'));
+  try {
+    return checkStatement(statement, { header }).faults.length === 0;
+  } catch (error) {
+    if (error instanceof ProtocolError) return false;
+    throw error;
+  }
+}
+
 async function auditAgainstStatements(
   audit: DocumentAudit,
   run: DocumentRun,
   all: readonly StoredDocument[],
 ): Promise<void> {
   const members = [...new Set(all.map(({ member }) => member))];
+  const load = openStatements(audit, run);
   let unproved = 0;
   for (const [i, member] of members.entries()) {
-    const proof = await loadStatement(audit, run, member);
+    const proof = await load(member);
     for (const { document } of all.filter((stored) => stored.member === member)) {
-      if (proof?.kind !== 'statement') unproved++;
+      if (proof === undefined || proof.source === 'stored') unproved++;
+      else if (proof.source === 'renewed' && !isProved(proof.statement))
+        audit.faults.push(`document ${document.number}: its stored proof does not match the chain`);
       else report(audit, document.number, compareWithStatement(document, proof.statement).faults);
     }
     audit.onProgress?.(`auditing the documents of run ${run.run}`, i + 1, members.length);

@@ -15,10 +15,11 @@ import type { Office } from '../register/office.js';
 import { areFilesHeld } from '../register/restoreHold.js';
 import { findSettings } from '../register/settings.js';
 import type { Caveat } from '../reports/caveats.js';
-import type { Days } from '../reports/energyStore.js';
+import { type Days, findMonth } from '../reports/energyStore.js';
 import { listPendingCorrections } from '../sharing/completeness.js';
 import { listUnexplainedSeals } from '../sharing/lostSeals.js';
 import { ProtocolError } from '../../../core/src/errors.js';
+import { readFirstOwnedDay } from '../reports/tables.js';
 
 const formatDays = ({ firstDay, lastDay }: Days): Record<'from' | 'to', string> => ({
   from: formatDay(firstDay),
@@ -68,6 +69,16 @@ function* inspectBilling(register: Register, span: Days): Generator<Caveat> {
   for (const run of runs.filter(isInSpan))
     if (findAdoption(register, run.run)?.kind === 'lost')
       yield { kind: 'documentsLost', days: formatDays(run) };
+  for (const [i, run] of runs.entries()) {
+    const gap = { firstDay: run.lastDay + 1, lastDay: (runs[i + 1]?.firstDay ?? 0) - 1 };
+    if (gap.firstDay <= gap.lastDay && isInSpan(gap))
+      yield { kind: 'runsExpired', days: formatDays(gap) };
+  }
+  const ownedDay = readFirstOwnedDay(register);
+  const splitsMonth = (day: number): boolean =>
+    day > (runs[0]?.firstDay ?? day) && day < ownedDay && findMonth(day).firstDay !== day;
+  if ([span.firstDay, span.lastDay + 1].some(splitsMonth))
+    yield { kind: 'daysExpired', days: { date: formatDay(ownedDay) } };
   for (const run of listUnrecordedRuns(register).filter(isInSpan))
     yield { kind: 'energyMissing', days: formatDays(run) };
   if (findSettings(register) === undefined) return;

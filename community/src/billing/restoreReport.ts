@@ -20,6 +20,10 @@ import { readEncryption } from '../recovery/encryption.js';
 import { listMembers } from '../register/members.js';
 import { countDocuments, listUnexplainedSeals } from '../sharing/lostSeals.js';
 import { readBillingStatus } from './runs.js';
+import { fetchFirstWholeDay, skipExpired } from '../register/history.js';
+import { formatDay } from '../../../bills/src/sharing/calendar.js';
+import { listDocumentRuns } from '../invoices/runTable.js';
+import { readCommunity } from '../register/community.js';
 
 /** What is known when the backup is unpacked. Times are in ms since 1970. */
 export interface BackupFacts {
@@ -121,7 +125,8 @@ const MAX_NAMED_PAYOUTS = 20;
 async function explainMoney({ register, client }: Reader, facts: Facts): Promise<Explanation[]> {
   const { registerMs = 0, restoredMs, aheadMs, currency, moneyDecimals } = facts;
   const toChainTime = (wallMs: number): string => String(Math.max(0, wallMs - aheadMs));
-  const span = { from: toChainTime(registerMs), to: toChainTime(restoredMs) };
+  const from = String(await skipExpired(client, BigInt(toChainTime(registerMs))));
+  const span = { from, to: toChainTime(restoredMs) };
   const pages = await pagesOf((more) => client.call('points_audit', { ...span, ...more }));
   const entries = pages.flatMap((page) => page.entries);
   const formatSum = (some: typeof entries): string =>
@@ -130,6 +135,10 @@ async function explainMoney({ register, client }: Reader, facts: Facts): Promise
     entries.filter(({ type }) => type === kind),
   );
   const notes = mayLackBlocks(facts) ? [explain('errors.restore.moneyPossible')] : [];
+  const keptDay = await fetchFirstWholeDay(client, readCommunity(register).zone);
+  const openDay = (listDocumentRuns(register).at(-1)?.lastDay ?? 0) + 1;
+  if (openDay < keptDay || from !== toChainTime(registerMs))
+    notes.push(explain('errors.restore.expired', { day: formatDay(keptDay) }));
   if (issued.length > 0)
     notes.push(explain('errors.restore.topUps', { count: issued.length, sum: formatSum(issued) }));
   if (redeemed.length > 0) {

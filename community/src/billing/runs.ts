@@ -1,7 +1,7 @@
 // Previews and closes billing runs in either kind of community (docs/operators/invoices.md).
 import type { Printable } from '../../../bills/src/document/model.js';
 import { formatDay } from '../../../bills/src/sharing/calendar.js';
-import { backUpCommunity } from '../backups/backUp.js';
+import { backUpCommunity, backUpIfDue } from '../backups/backUp.js';
 import { listHeld } from '../invoices/held.js';
 import { type RunSummary, summariseRuns } from '../invoices/overview.js';
 import type { Rehearsal } from '../invoices/rehearsal.js';
@@ -18,6 +18,8 @@ import { type Explanation, explain } from '../../../messages/src/explanation.js'
 import { explainBackupFailure } from './backupFailure.js';
 import { sealDocuments } from './seals.js';
 import type { RunsOnChain } from '../sharing/chainRuns.js';
+import { releaseBlocks } from './expiry.js';
+import { forgetErased } from '../members/forget.js';
 
 export interface BillingStatus {
   /** Newest first. */
@@ -112,10 +114,25 @@ export async function backUpHeldRuns(
   }
 }
 
-/** The seals come first, so that the backup which releases the documents has them. */
+/** Seals and proofs come first, so that the backup which releases the documents has them. */
 export async function sealAndBackUp(office: Office): Promise<Explanation | undefined> {
-  await sealDocuments(office);
+  // The documents are issued whatever fails here. The console's upkeep repeats it, and logs why.
+  if ((await sealDocuments(office)) === undefined)
+    await releaseBlocks(office, () => backUpCommunity(office)).catch(() => undefined);
   return backUpHeldRuns(office, () => office.config);
+}
+
+/** The hourly work of a running console. */
+export async function keepUp(office: Office): Promise<void> {
+  await sealDocuments(office);
+  // A failure must not prevent the backup. The next upkeep tries again.
+  await forgetErased(office).catch(() => undefined);
+  try {
+    await backUpIfDue(office);
+  } finally {
+    // A restored register has to hold its blocks even while its backups fail.
+    await releaseBlocks(office, () => backUpCommunity(office));
+  }
 }
 
 /** The details of a close for the audit log. */

@@ -21,13 +21,14 @@ import { countMembers } from '../register/members.js';
 import { findSettings } from '../register/settings.js';
 import type { Office } from '../register/office.js';
 import { listTroubledTies } from './tieOverview.js';
+import { findExpiryDelay } from './retention.js';
 
 /** In the order of urgency. */
 const ATTENTION_KINDS = [
   ...(['halted', 'degraded', 'parked', 'oldBackup', 'returned', 'mails', 'offline'] as const),
   ...(['backupFailing', 'backupDamage'] as const),
   ...(['missingStatements', 'bankDifference', 'missingOrders'] as const),
-  ...(['suspended', 'unsent'] as const),
+  ...(['suspended', 'unsent', 'retention'] as const),
   ...(['arrears', 'lowBalance', 'points'] as const),
   ...(['ties', 'noDetails', 'noMembers', 'joinRequests', 'votes', 'silent', 'gaps'] as const),
   ...(['unmatched', 'toIssue', 'overdue', 'corrections', 'sameDisk'] as const),
@@ -67,6 +68,7 @@ async function inspectChain(office: Office): Promise<Findings> {
     arrears: homes.filter(({ cents }) => cents <= 0n),
     lowBalance: homes.filter(({ cents }) => cents > 0n),
     points: await needsReconciling(office),
+    retention: (await findExpiryDelay(office)) !== undefined,
     halted: status.trouble !== undefined,
     // That code only records a restore, and asks nothing of the operator.
     degraded: status.degraded

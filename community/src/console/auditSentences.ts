@@ -113,6 +113,7 @@ const DETAILS: Readonly<Record<Exclude<Action, 'unknown'>, RegExp>> = {
   reports_setSupplier: /^$/,
   reports_catchUp: /^$/,
   members_exportList: /^$/,
+  retention_propose: /^centre (?<centre>\d+), others (?<others>\d+)$/,
   rounding_set: /^(?<day>.+)$/,
   settings_save: /^(?<fields>.*)$/,
   settings_setLogo: /^(?<state>\w+)$/,

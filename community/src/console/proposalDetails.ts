@@ -6,11 +6,13 @@ import { printMinimal } from '../../../core/src/decimal.js';
 import { decodeHeader, headerHash } from '../../../core/src/header.js';
 import { type Explanation, explain } from '../../../messages/src/explanation.js';
 import type { ChangeView } from '../../../operator/src/governance/changeList.js';
+import { explainRetention } from './retention.js';
 
 interface ChainFacts {
   readonly chainId: string;
   readonly currency: string;
   readonly priceDecimals: number;
+  readonly nowMs: number;
 }
 
 /** Parts of bodies as JSON carries them: bytes in hex, and large integers as text. */
@@ -135,7 +137,11 @@ const EXPLAINERS: Readonly<Record<ChangeKind, Explainer | undefined>> = {
     }),
   feeder: explainFeeder,
   layout: undefined,
-  retention: undefined,
+  retention: ({ body }, { nowMs }) =>
+    explainRetention(
+      { centreDays: Number(body.centreDays), nodeDays: Number(body.nodeDays) },
+      nowMs,
+    ),
   terms({ body }) {
     const { mechanism } = body.config as unknown as { readonly mechanism: string };
     return explain('errors.proposal.terms', { mechanism });

@@ -30,6 +30,7 @@ import { scheduleRoutes } from './routes/schedule.js';
 import { settingsRoutes } from './routes/settings.js';
 import { tariffsRoutes } from './routes/tariffs.js';
 import { tiesRoutes } from './routes/ties.js';
+import { retentionRoutes } from './routes/retention.js';
 
 export const ROUTES = {
   ...apiTokenRoutes,
@@ -57,6 +58,7 @@ export const ROUTES = {
   ...reportsRoutes,
   ...restoreRoutes,
   ...recoveryRoutes,
+  ...retentionRoutes,
   ...roundingRoutes,
   ...scheduleRoutes,
   ...settingsRoutes,

@@ -10,7 +10,13 @@ import type { RpcClient } from '../../../rpc/src/client/typedClient.js';
 import { pagesOf } from '../../../operator/src/connection/allPages.js';
 import { accountAt } from '../../../operator/src/signing/submit.js';
 
-export const MARKET_CHANGES: readonly ChangeKind[] = ['terms', 'closeMarket', 'retry', 'unwind'];
+export const MARKET_CHANGES: readonly ChangeKind[] = [
+  'terms',
+  'closeMarket',
+  'retry',
+  'unwind',
+  'retention',
+];
 
 const ALWAYS_ALLOWED: ReadonlySet<TxKind> = new Set([
   ...MARKET_CHANGES,
@@ -20,6 +26,7 @@ const ALWAYS_ALLOWED: ReadonlySet<TxKind> = new Set([
   ...(['sharingInvoices', 'sharingSources', 'sharingRun'] as const),
   'correctIndex',
   'sealDocuments',
+  'markInvoiced',
 ]);
 
 const MEMBER_ROLES: readonly string[] = ['prosumer', 'full'];

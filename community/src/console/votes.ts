@@ -16,6 +16,7 @@ import {
 } from '../../../operator/src/governance/changeList.js';
 import { ExplainedError } from '../../../messages/src/explainedError.js';
 import { type Explanation, explain } from '../../../messages/src/explanation.js';
+import { fetchWallMs } from './retention.js';
 
 export interface OpenVote {
   readonly id: string;
@@ -68,7 +69,8 @@ export async function listOpenVotes(
   const { account, scale, parameters } = await office.openCentre();
   const { markets } = await office.client.call('market_list', {});
   const { chainId, money } = parameters;
-  const chain = { chainId, currency: money.currency, priceDecimals: scale.price };
+  const nowMs = await fetchWallMs(office.client);
+  const chain = { chainId, nowMs, currency: money.currency, priceDecimals: scale.price };
   const isOwn = (voter: ChangeView['proposer']): boolean => voter.account === printAccount(account);
   const formatName = (who: ChangeView['proposer']): string => who.name ?? who.account;
   return changes.map((change) => {

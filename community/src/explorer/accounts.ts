@@ -1,12 +1,19 @@
 // An account as the explorer shows it, with a page of its journal.
 import type { Office } from '../register/office.js';
 import { createPartyFinder } from './parties.js';
+import { fetchHistory } from '../register/history.js';
 
 /** Throws NOT_FOUND. */
 export async function describeAccount(office: Office, account: string, cursor?: string) {
   const { client } = office;
   const found = await client.call('account_get', { account });
-  const journal = await client.call('account_journal', { account, ...(cursor && { cursor }) });
+  const { expiredMs } = await fetchHistory(client);
+  const from = String(expiredMs);
+  const journal = await client.call('account_journal', {
+    account,
+    from,
+    ...(cursor && { cursor }),
+  });
   const findParty = createPartyFinder(office);
   const entries = [];
   for (const { place, height, time, type, counterparty, available, locked } of journal.entries)
@@ -32,5 +39,7 @@ export async function describeAccount(office: Office, account: string, cursor?: 
     arrears: BigInt(arrears),
     related: related === null ? null : await findParty(related),
     older: journal.cursor ?? null,
+    /** Where the journal begins, if earlier entries have expired. */
+    firstMs: expiredMs > 0n ? Number(expiredMs) : undefined,
   };
 }

@@ -6,6 +6,8 @@ import type { Office } from '../register/office.js';
 import { bytesOf } from '../../../operator/src/signing/submit.js';
 import { createPartyFinder, type FindParty } from './parties.js';
 import { summariseTransaction } from './transactions.js';
+import { explainExpired, fetchHistory } from '../register/history.js';
+import { readCommunity } from '../register/community.js';
 
 const MAX_ROWS = 15;
 /** An idle chain consists mostly of empty blocks; one page looks at so many. */
@@ -26,9 +28,10 @@ export async function listBlocks({ client }: Office, from?: bigint) {
   const tip = BigInt((await client.call('node_status', {})).height.final);
   const emptyRoot = toHex(txRootOf({ systemTxs: [], txs: [] }));
   const top = from === undefined || from > tip ? tip : from;
+  const { firstHeight, firstMs } = await fetchHistory(client);
   const rows: BlockRow[] = [];
   let height = top;
-  for (; height > 0n && top - height < MAX_HEADERS && rows.length < MAX_ROWS; height--) {
+  for (; height >= firstHeight && top - height < MAX_HEADERS && rows.length < MAX_ROWS; height--) {
     const { txRoot, time } = await client.call('chain_header', { height: String(height) });
     const row = { height, lowest: height, timeMs: Number(time), count: 0, kinds: [] };
     const last = rows.at(-1);
@@ -41,7 +44,13 @@ export async function listBlocks({ client }: Office, from?: bigint) {
     } else if (last?.count === 0) rows[rows.length - 1] = { ...last, lowest: height };
     else rows.push(row);
   }
-  return { tip, rows, older: height > 0n ? height : null };
+  return {
+    tip,
+    rows,
+    older: height >= firstHeight ? height : null,
+    /** The time of the oldest block, if earlier ones are gone. */
+    firstMs: firstHeight > 1n ? Number(firstMs) : undefined,
+  };
 }
 
 /** The validators in the order of the draw. */
@@ -73,7 +82,9 @@ async function describeDraw(
 /** With one page of its transactions. Throws NOT_FOUND. */
 export async function describeBlock(office: Office, height: bigint, from = 0) {
   const { client } = office;
-  const block = await client.call('chain_block', { height: String(height), cursor: String(from) });
+  const block = await client
+    .call('chain_block', { height: String(height), cursor: String(from) })
+    .catch((error: unknown) => explainExpired(client, readCommunity(office.register).zone, error));
   const findParty = createPartyFinder(office);
   const { account } = await client.call('account_find', { publicKey: block.header.proposer });
   const transactions = [];

@@ -7,17 +7,14 @@ import { parseSpan } from '../invoices/span.js';
 import { findAheadMs, readPrepaidAccount, readPrepaidEnergy } from '../memberData/prepaid.js';
 import { listPrepaidPrices } from '../memberData/prices.js';
 import { fetchPrepaidSpareHours } from '../memberData/spareHours.js';
-import {
-  closePrepaidRun,
-  findFirstUnbilledDay,
-  loadStatement,
-  rehearsePrepaidRun,
-} from '../prepaid/run.js';
+import { closePrepaidRun, findFirstUnbilledDay, rehearsePrepaidRun } from '../prepaid/run.js';
 import { prepareRedraft } from '../prepaid/redraft.js';
 import { readCommunity } from '../register/community.js';
 import { holdBooks } from '../sharing/lock.js';
 import { type CloseResult, type CommunityKind, EMPTY_OVERVIEW } from './kind.js';
 import { NO_RUNS_ON_CHAIN } from '../sharing/chainRuns.js';
+import { ignorePruned } from '../register/history.js';
+import { openStatements } from '../prepaid/proofs.js';
 
 export const PREPAID: CommunityKind = {
   isSharing: false,
@@ -43,7 +40,13 @@ export const PREPAID: CommunityKind = {
     return () => ({ redraft, findings: [] });
   },
 
-  openProofs: async (office, run) => (stored) => loadStatement(office, run, stored.member),
+  async openProofs(office, run) {
+    const load = openStatements(office, run);
+    return async ({ member }) => {
+      const loaded = await load(member);
+      return loaded && { kind: 'statement', statement: loaded.statement };
+    };
+  },
 
   async readMemberOverview({ register, client, member: { account } }, chain) {
     if (account === '') return EMPTY_OVERVIEW;
@@ -68,6 +71,8 @@ export const PREPAID: CommunityKind = {
     const aheadMs = findAheadMs(chain);
     const { time } = await client.call('chain_header', { height: chain.at.height });
     const yesterday = findLocalDay(zone, Number(time) + aheadMs) - 1;
-    return fetchPrepaidSpareHours({ register, client, zone, aheadMs }, yesterday);
+    return fetchPrepaidSpareHours({ register, client, zone, aheadMs }, yesterday).catch(
+      ignorePruned,
+    );
   },
 };

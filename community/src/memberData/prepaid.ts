@@ -11,6 +11,8 @@ import { rowsOf, type Span } from '../../../bills/src/statement/span.js';
 import { fetchFirstBlockMs } from '../../../operator/src/chainTime.js';
 import { type Bucket, type Coverage, type SpanEnergy, sumEnergy } from './model.js';
 import type { Register } from '../register/database.js';
+import { findDayStart } from '../../../bills/src/calendar.js';
+import { fetchFirstWholeDay } from '../register/history.js';
 
 export type ChainFacts = ResultOf<'chain_parameters'>;
 type Line = ResultOf<'account_totals'>['lines'][number];
@@ -24,6 +26,10 @@ export interface PrepaidAccount {
 
 /** How far wall clocks are ahead of chain time. */
 export const findAheadMs = (chain: ChainFacts): number => Number(toldBy(chain).community.aheadMs);
+
+/** The chain time at which a local day begins. */
+export const findChainMs = (chain: ChainFacts, zone: string, day: number): bigint =>
+  BigInt(Math.max(0, findDayStart(zone, day) - findAheadMs(chain)));
 
 /** For each market in which the account has totals, its line at each of the times. */
 async function fetchLines({ client, account }: PrepaidAccount, chainMs: readonly number[]) {
@@ -47,10 +53,11 @@ const readNet = (line: Line | undefined, field: Field): number =>
 export async function readPrepaidEnergy(of: PrepaidAccount, span: Span): Promise<SpanEnergy> {
   const rows = rowsOf(span);
   const aheadMs = findAheadMs(of.chain);
+  const keptMs = findDayStart(span.zone, await fetchFirstWholeDay(of.client, span.zone));
   const edges = [...rows.map(({ fromMs }) => fromMs), rows.at(-1)?.toMs ?? 0];
   const markets = await fetchLines(
     of,
-    edges.map((ms) => ms - aheadMs),
+    edges.map((ms) => Math.max(ms, keptMs) - aheadMs),
   );
   const buckets = rows.flatMap(({ fromMs: startMs }, i): Bucket[] => {
     const grow = (read: (line: Line | undefined) => number): number =>
@@ -106,6 +113,8 @@ export async function readPrepaidAccount(
     ? (register.get<{ number: string }>(sql, meter.number) ?? {})
     : meter;
   const meters = [{ number, lastDay }];
+  const keptMs = findDayStart(zone, await fetchFirstWholeDay(client, zone));
+  if (Number(meter.endMs) + aheadMs <= keptMs) return { meters, range: undefined, balance };
   const ends = (await fetchLines(of, [Number(meter.endMs) + DAY_MS])).flatMap(
     ({ market, lines }) => {
       const periodMs = Number(chain.markets.find(({ id }) => id === market)?.periodMs ?? 0);
@@ -113,6 +122,6 @@ export async function readPrepaidAccount(
     },
   );
   if (!hasReported || ends.length === 0) return { meters, range: undefined, balance };
-  const firstMs = (await fetchFirstBlockMs(of.client)) + aheadMs;
+  const firstMs = Math.max(keptMs, (await fetchFirstBlockMs(of.client)) + aheadMs);
   return { meters, range: { firstMs, lastMs: Math.max(...ends) + aheadMs - 1 }, balance };
 }

@@ -9,6 +9,9 @@ import type { Register } from '../register/database.js';
 import type { MemberContext } from '../register/office.js';
 import { listOwnInvoices } from './invoices.js';
 import { readOwnBalance } from './balance.js';
+import { fetchFirstWholeDay, fetchHistory } from '../register/history.js';
+import { formatDay } from '../../../bills/src/sharing/calendar.js';
+import { readRetention } from '../register/settings.js';
 
 function formatLogo(register: Register): string | undefined {
   const logo = findLogo(register);
@@ -23,6 +26,8 @@ export async function readHome(context: MemberContext) {
   const kind = await chooseKind(context);
   const { name, zone, iban, holder } = readCommunity(register);
   const { currency, priceDecimals } = chain.money;
+  const { centreDays, nodeDays } = await fetchHistory(client);
+  const keptDay = kind.isSharing ? 0 : await fetchFirstWholeDay(client, zone);
   return {
     community: {
       name: name || chain.name,
@@ -35,6 +40,9 @@ export async function readHome(context: MemberContext) {
     },
     member: { id: member.id, number: member.number, name: member.name },
     isSharing: kind.isSharing,
+    retention: { ...readRetention(register), centreDays, nodeDays },
+    /** Set once earlier values have expired. */
+    firstDay: keptDay === 0 ? undefined : formatDay(keptDay),
     invoices: listOwnInvoices(context),
     owed: readOwnBalance(context),
     ...(await kind.readMemberOverview(context, chain)),

@@ -18,6 +18,7 @@ import { METER_TABLES } from '../register/meterTables.js';
 import { REGISTER_TABLES } from '../register/schema.js';
 import { ORDER_PARTS } from '../bank/orderParts.js';
 import { POINT_NAMES } from '../register/pointNames.js';
+import { PROOF_TABLES } from '../invoices/proofTables.js';
 
 export const EXTENSIONS: readonly RegisterExtension[] = [
   REGISTER_TABLES,
@@ -38,4 +39,5 @@ export const EXTENSIONS: readonly RegisterExtension[] = [
   EARLIER_ENERGY,
   DAY_RESULTS,
   IMPORT_TABLES,
+  PROOF_TABLES,
 ];

@@ -1,7 +1,6 @@
 // Compares the ledger's points account with the balances on the chain, and explains the difference
 // (docs/operators/prepaid.md).
-import { findDayStart } from '../../../bills/src/calendar.js';
-import { largest, magnitude, sumOf } from '../../../core/src/amount.js';
+import { magnitude, sumOf } from '../../../core/src/amount.js';
 import { takesMeters } from '../../../core/src/mechanismTraits.js';
 import { ExplainedError } from '../../../messages/src/explainedError.js';
 import { explain } from '../../../messages/src/explanation.js';
@@ -13,11 +12,12 @@ import { listPointsDue, postByHand } from '../bank/pointsDue.js';
 import { hasAllChanges, sumUnpostedGrants } from '../bank/reconcilePoints.js';
 import { listDocumentRuns } from '../invoices/runTable.js';
 import { readBalance } from '../ledger/balances.js';
-import { findAheadMs } from '../memberData/prepaid.js';
+import { findChainMs } from '../memberData/prepaid.js';
 import { readCommunity } from '../register/community.js';
-import type { Register } from '../register/database.js';
 import type { Office } from '../register/office.js';
 import { computeBalance, convertToCents, fetchIncomes, mapHomes } from './balances.js';
+import type { RpcClient } from '../../../rpc/src/client/typedClient.js';
+import { fetchFirstWholeDay, isPruned } from '../register/history.js';
 
 type Reader = Pick<Office, 'register' | 'client'>;
 
@@ -45,34 +45,61 @@ export interface Agreement {
 const ROUNDING_CENTS_PER_INVOICE = 4;
 const MAX_READS = 3;
 
-/** Chain time of the beginning, of the first billed day, and of the first open one. */
-function listEdges(register: Register, parameters: Parameters): bigint[] {
-  const runs = listDocumentRuns(register);
-  const [first, last] = [runs[0], runs.at(-1)];
-  if (first === undefined || last === undefined) return [0n, 0n, 0n];
-  const { zone } = readCommunity(register);
-  const findStart = (day: number): bigint =>
-    largest(BigInt(findDayStart(zone, day) - findAheadMs(parameters)), 0n);
-  return [0n, findStart(first.firstDay), findStart(last.lastDay + 1)];
+const EARLIER_META = 'spentEarlier';
+
+/** What the households that the chain still knows have spent between two chain times. */
+async function sumSpending(
+  client: RpcClient,
+  parameters: Parameters,
+  edges: readonly bigint[],
+): Promise<bigint> {
+  const homes = (await accountsOf(client)).filter(({ role }) => role === 'prosumer');
+  const incomes = await mapHomes(homes, ({ account }) =>
+    fetchIncomes({ client, parameters }, account, edges),
+  );
+  return -sumOf(incomes.map(([income]) => income?.units ?? 0n));
+}
+
+/** What was spent before the first run. Throws HISTORY_PRUNED. */
+async function fetchEarlierSpending(
+  { register, client }: Reader,
+  parameters: Parameters,
+): Promise<bigint> {
+  const [stored, [first]] = [register.readMeta<string>(EARLIER_META), listDocumentRuns(register)];
+  if (stored !== undefined || first === undefined) return BigInt(stored ?? 0);
+  return sumSpending(client, parameters, [0n, findChainMs(parameters, first.zone, first.firstDay)]);
+}
+
+/** After the first run, and before its blocks expire. */
+export async function storeEarlierSpending(office: Reader, parameters: Parameters): Promise<void> {
+  const units = await fetchEarlierSpending(office, parameters);
+  office.register.transact(() => office.register.writeMeta(EARLIER_META, String(units)));
 }
 
 const sumBalances = (accounts: readonly Account[]): bigint =>
   sumOf(accounts.filter(({ role }) => role !== 'grid').map(computeBalance));
 
 /** Read again if a period was settled meanwhile, because balances and totals must fit. */
-async function readChain({ register, client }: Reader, parameters: Parameters) {
+async function readChain(office: Reader, parameters: Parameters) {
+  const { register, client } = office;
+  const last = listDocumentRuns(register).at(-1);
+  // What a restored register does not know of expired days shows as an unexplained difference.
+  const keptDay = await fetchFirstWholeDay(client, readCommunity(register).zone);
+  const openMs = last
+    ? findChainMs(parameters, last.zone, Math.max(last.lastDay + 1, keptDay))
+    : 0n;
+  const earlier = await fetchEarlierSpending(office, parameters).catch((error: unknown) => {
+    if (keptDay === 0 || !isPruned(error)) throw error;
+    return 0n;
+  });
   for (let reads = 1; ; reads++) {
     const accounts = await accountsOf(client);
     const homes = accounts.filter(({ role }) => role === 'prosumer');
-    const edges = [...listEdges(register, parameters), await finalTime(client)];
-    const incomes = await mapHomes(homes, ({ account }) =>
-      fetchIncomes({ client, parameters }, account, edges),
-    );
+    const unbilled = await sumSpending(client, parameters, [openMs, await finalTime(client)]);
     const supply = await client.call('chain_supply', {});
     const held = sumBalances(accounts);
     if (reads < MAX_READS && held !== sumBalances(await accountsOf(client))) continue;
-    const sumSpent = (span: number): bigint => -sumOf(incomes.map((own) => own[span]?.units ?? 0n));
-    return { held, supply, homes: homes.length, earlier: sumSpent(0), unbilled: sumSpent(2) };
+    return { held, supply, homes: homes.length, earlier, unbilled };
   }
 }
 
@@ -93,7 +120,11 @@ export async function comparePoints(office: Reader): Promise<Agreement> {
       'SELECT count(*) AS fractions FROM point_changes WHERE units % ? != 0',
       computeUnitsPerCent(parameters),
     ) ?? {};
-  const invoices = homes * listDocumentRuns(register).length;
+  // The chain may have forgotten the homes of erased members.
+  const erased = register.all(
+    'SELECT run FROM document_statements WHERE member NOT IN (SELECT id FROM members)',
+  );
+  const invoices = homes * listDocumentRuns(register).length + erased.length;
   const isRounding =
     magnitude(rest) <= invoices * ROUNDING_CENTS_PER_INVOICE + fractions + known.length;
   const isPosted = hasAllChanges(register, supply);

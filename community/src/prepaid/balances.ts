@@ -12,6 +12,7 @@ import type { RpcClient } from '../../../rpc/src/client/typedClient.js';
 import { listMembers } from '../register/members.js';
 import type { Office } from '../register/office.js';
 import { sumBetween } from './collect.js';
+import { skipExpired } from '../register/history.js';
 
 /** A household is named if its balance lasts fewer days, at the rate of its last week. */
 const WARNING_DAYS = 14;
@@ -82,11 +83,15 @@ export async function fetchIncomes(
 /** Every visit of the overview needs all of these, and they change slowly. */
 const dailyCosts = new Map<string, { readonly atMs: bigint; readonly units: bigint }>();
 
-async function fetchDailyCost(chain: Chain, account: string, nowMs: bigint): Promise<bigint> {
+async function fetchDailyCost(
+  chain: Chain,
+  account: string,
+  [fromMs, nowMs]: readonly [bigint, bigint],
+): Promise<bigint> {
   const known = dailyCosts.get(account);
   if (known !== undefined && nowMs >= known.atMs && nowMs < known.atMs + RATE_LIFE_MS)
     return known.units;
-  const [income] = await fetchIncomes(chain, account, [largest(nowMs - RECENT_MS, 0n), nowMs]);
+  const [income] = await fetchIncomes(chain, account, [fromMs, nowMs]);
   const { units: gained = 0n, settledMs = 0n } = income ?? {};
   // One evening says little about a whole day.
   const units = (-gained * BigInt(DAY_MS)) / largest(settledMs, BigInt(DAY_MS));
@@ -103,12 +108,13 @@ export async function summariseBalances({
   const accounts = parameters.markets.some(takesMeters) ? await accountsOf(client) : [];
   const homes = accounts.filter(({ role }) => role === 'prosumer');
   const nowMs = await finalTime(client);
+  const week = [await skipExpired(client, nowMs - RECENT_MS), nowMs] as const;
   const members = new Map(listMembers(register).map((member) => [member.account, member]));
   const short = await mapHomes(homes, async (home): Promise<ShortBalance[]> => {
     const { account } = home;
     const balance = computeBalance(home);
     const cents = convertToCents(parameters, balance);
-    const cost = cents < 0n ? 1n : await fetchDailyCost({ client, parameters }, account, nowMs);
+    const cost = cents < 0n ? 1n : await fetchDailyCost({ client, parameters }, account, week);
     const daysLeft = cost > 0n ? Number(largest(balance, 0n) / cost) : WARNING_DAYS;
     if (daysLeft >= WARNING_DAYS) return [];
     // A household that has moved out uses nothing more.

@@ -36,6 +36,7 @@ import type { MeterBook } from '../members/meterBook.js';
 import { gapsOf, type Quality, qualityOf } from '../meterChecks/gaps.js';
 import { ExplainedError } from '../../../messages/src/explainedError.js';
 import { explain } from '../../../messages/src/explanation.js';
+import { explainExpired } from '../register/history.js';
 
 export interface InMarket {
   readonly market: string;
@@ -168,7 +169,9 @@ export async function collectBooks(node: Caller, wish: BooksWish): Promise<Books
     onProgress?.(done, homes.length);
     const at = [String(fromMs), String(toMs)];
     const markets: InMarket[] = [];
-    const found = await totalsOf(node, account, at, parameters.markets[0]?.id ?? '');
+    const found = await totalsOf(node, account, at, parameters.markets[0]?.id ?? '').catch(
+      (error: unknown) => explainExpired(node, span.zone, error),
+    );
     for (const { market, lines } of found) {
       const [older, newer] = lines;
       if (older?.place === newer?.place) continue;

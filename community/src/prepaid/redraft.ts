@@ -1,6 +1,6 @@
 // Drafts the documents of a closed prepaid run again, with today's names, addresses and VAT
 // (docs/operators/invoices.md). The points are settled, so their amounts stay as they are.
-import { formatDay, parseDay } from '../../../bills/src/sharing/calendar.js';
+import { parseDay } from '../../../bills/src/sharing/calendar.js';
 import { sumOf } from '../../../core/src/amount.js';
 import { printMinimal } from '../../../core/src/decimal.js';
 import { ExplainedError } from '../../../messages/src/explainedError.js';
@@ -10,18 +10,18 @@ import { addFreeLine, markLineBilled } from '../fees/freeLines.js';
 import type { Redraft, Redrafting } from '../invoices/cancellations.js';
 import type { Draft, Issuing } from '../invoices/issue.js';
 import type { DocumentRun } from '../invoices/runTable.js';
-import { readMeterBook } from '../members/meterBook.js';
 import { readCommunity } from '../register/community.js';
 import type { Register } from '../register/database.js';
 import { openMemberFacts } from '../register/memberFacts.js';
 import type { Member } from '../register/members.js';
 import type { Office } from '../register/office.js';
-import { collectBooks } from './collect.js';
 import { findUnconfirmed } from './confirmation.js';
 import { draftDocuments } from './documents.js';
-import { readMemberships } from './membership.js';
 import { readTerms, type Terms } from './terms.js';
 import { removeFeeLines } from '../../../bills/src/document/feeLines.js';
+import { fetchBilledHomes, listBilledHomes } from './proofs.js';
+import { isPruned } from '../register/history.js';
+import { toldBy } from '../../../bills/src/statement/known.js';
 
 const PERCENT_DECIMALS = 4;
 
@@ -69,20 +69,16 @@ function redraftOldFees(
 
 /** The returned function throws CONFLICT where the chain no longer gives the settled amounts. */
 export async function prepareRedraft(
-  { register, client, onProgress }: Pick<Office, 'register' | 'client' | 'onProgress'>,
-  { run, firstDay, lastDay, zone }: DocumentRun,
+  office: Pick<Office, 'register' | 'client' | 'onProgress'>,
+  closed: DocumentRun,
 ): Promise<Redraft> {
-  const books = await collectBooks(client, {
-    parameters: await client.call('chain_parameters', {}),
-    span: { from: formatDay(firstDay), to: formatDay(lastDay), zone },
-    book: readMeterBook({ dir: register.dir }),
-    allowsNone: true,
-    onProgress: (done, total) => onProgress?.('reading the books', done, total),
+  const [{ register, client }, { run, firstDay, lastDay, zone }] = [office, closed];
+  const memberships = await fetchBilledHomes(office, closed).catch((error: unknown) => {
+    const stored = isPruned(error) ? listBilledHomes(register, run) : [];
+    if (stored.length === 0) throw error;
+    return stored;
   });
-  const memberships = await readMemberships(client, books, (done, total) =>
-    onProgress?.('reading days', done, total),
-  );
-  const { currency, moneyDecimals } = books.community;
+  const { currency, moneyDecimals } = toldBy(await client.call('chain_parameters', {})).community;
   const isUnconfirmed = (await findUnconfirmed(client, { firstDay, lastDay, zone })) !== undefined;
   return (member, { day, takeNumber, cancelled }) => {
     const [first] = cancelled;

@@ -1,17 +1,14 @@
 // A billing run of a prepaid market: the chain's books of some days, issued as documents.
-import { ProtocolError } from '../../../core/src/errors.js';
 import { DAY_MS } from '../../../core/src/time.js';
 import { findLocalDay, formatDay } from '../../../bills/src/sharing/calendar.js';
-import { buildStatement } from '../../../bills/src/statement/build.js';
 import { toldBy } from '../../../bills/src/statement/known.js';
 import { fetchFirstBlockMs } from '../../../operator/src/chainTime.js';
 import type { Parameters } from '../../../operator/src/connection/client.js';
 import { reconcilePoints } from '../bank/reconcilePoints.js';
 import type { Office } from '../register/office.js';
 import { completeDrafts, type Issued, saveRunDocuments } from '../invoices/issue.js';
-import type { DocumentProof } from '../../../bills/src/document/model.js';
 import type { BillingFinding, Rehearsal } from '../invoices/rehearsal.js';
-import { type DocumentRun, listDocumentRuns, takeSeries } from '../invoices/runTable.js';
+import { listDocumentRuns, takeSeries } from '../invoices/runTable.js';
 import { type CloseConsent, checkConsent } from '../invoices/closeChecks.js';
 import { openNumbering } from '../invoices/numbering.js';
 import { readSchedule } from '../register/schedule.js';
@@ -38,20 +35,26 @@ import { findDayStart, type HomeMembership, readMemberships } from './membership
 import { selectVat } from './redraft.js';
 import { ExplainedError } from '../../../messages/src/explainedError.js';
 import { explain } from '../../../messages/src/explanation.js';
+import { fetchFirstWholeDay } from '../register/history.js';
 
 type Reader = Pick<Office, 'register' | 'client' | 'onProgress'>;
 
-/** The day after the last run, or before any run the chosen day or the chain's first. */
+/**
+ * The day after the last run, or before any run the chosen day or the chain's first. Days that have
+ * expired are left out: they were invoiced, even if a restored register does not know it.
+ */
 export async function findFirstUnbilledDay(
   { register, client }: Reader,
   parameters: Parameters,
 ): Promise<number> {
   const last = listDocumentRuns(register).at(-1);
-  if (last !== undefined) return last.lastDay + 1;
+  const { zone } = readCommunity(register);
+  const keptDay = await fetchFirstWholeDay(client, zone);
+  if (last !== undefined) return Math.max(last.lastDay + 1, keptDay);
   const { aheadMs } = toldBy(parameters).community;
   const startMs = (await fetchFirstBlockMs(client)) + Number(aheadMs);
   const { firstDay = 0 } = readSchedule(register);
-  return Math.max(firstDay, findLocalDay(readCommunity(register).zone, startMs));
+  return Math.max(firstDay, keptDay, findLocalDay(zone, startMs));
 }
 
 interface Collected extends Pick<Rehearsal, 'firstDay' | 'lastDay' | 'isOver'> {
@@ -196,24 +199,4 @@ export async function closePrepaidRun(
   });
   await sampleHours(office, collected);
   return run;
-}
-
-/** Undefined after an erasure, or where the node no longer has those days. */
-export async function loadStatement(
-  { register, client }: Reader,
-  { run, firstDay, lastDay, zone }: DocumentRun,
-  member: number,
-): Promise<DocumentProof | undefined> {
-  const sql = 'SELECT account FROM document_accounts WHERE member = ? AND run = ?';
-  const account = register.get<{ account: string }>(sql, member, run)?.account;
-  if (account === undefined) return undefined;
-  const span = { from: formatDay(firstDay), to: formatDay(lastDay), zone };
-  try {
-    const statement = await buildStatement(client, { account, span, withNeighbours: false });
-    return { kind: 'statement', statement };
-  } catch (error) {
-    if (error instanceof ProtocolError && ['NOT_FOUND', 'HISTORY_PRUNED'].includes(error.code))
-      return undefined;
-    throw error;
-  }
 }

@@ -15,6 +15,7 @@ import {
   type TypedBill,
 } from './gridBill.js';
 import { listNettedMarkets } from './netting.js';
+import { countForgotten } from './proofs.js';
 
 export interface BillCheck {
   readonly rows: readonly Compared[];
@@ -54,7 +55,7 @@ const USUAL_TOLERANCE_PPM = 10_000n;
 export async function checkSupplierBill(
   { register, client, onProgress }: Pick<Office, 'register' | 'client' | 'onProgress'>,
   { from, to, ...typed }: TypedBill & { readonly from: string; readonly to: string },
-): Promise<BillCheck & Pick<Books, 'isClosed'>> {
+): Promise<BillCheck & Pick<Books, 'isClosed'> & { readonly forgotten: number }> {
   if (parseDay(from) > parseDay(to))
     throw new ExplainedError('USAGE', explain('errors.bank.daysReversed'));
   const parameters = await client.call('chain_parameters', {});
@@ -64,5 +65,5 @@ export async function checkSupplierBill(
     onProgress: (done, total) => onProgress?.('reading the books', done, total),
   });
   const check = await checkGridBill({ client, parameters, books }, typed, USUAL_TOLERANCE_PPM);
-  return { ...check, isClosed: books.isClosed };
+  return { ...check, isClosed: books.isClosed, forgotten: countForgotten(register, books) };
 }

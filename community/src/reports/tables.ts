@@ -41,6 +41,24 @@ function dropOwners(register: Register, table: string, where: string, value: num
   register.run(`DELETE ${rows}`, value);
 }
 
+const OWNED_META = 'firstOwnedDay';
+
+/** Before this day, the chain's retention has left only each member's months. */
+export const readFirstOwnedDay = (register: Register): number =>
+  register.readMeta<number>(OWNED_META) ?? 0;
+
+/** Removes whose energy it was in the whole months before `day`. Returns whether that is new. */
+export function expireDays(register: Register, day: number): boolean {
+  const { firstDay } = findMonth(day);
+  if (firstDay <= readFirstOwnedDay(register)) return false;
+  register.transact(() => {
+    dropOwners(register, 'energy_days', 'day < ?', firstDay);
+    register.writeMeta(OWNED_META, firstDay);
+    register.writeMeta('needsScrub', true);
+  });
+  return true;
+}
+
 const MICRO_KWH_PER_KWH = 1_000_000;
 
 /**

@@ -13,6 +13,7 @@ import { describeSpan, SpanSwitch } from '../kit/spanSwitch.js';
 import { selectWords } from '../show/language.js';
 import { energy, percent } from '../show/numbers.js';
 import type { Home } from './books.js';
+import { formatDate } from '../console/kit/format.js';
 
 const words = selectWords(memberPart, 'energy');
 
@@ -108,9 +109,10 @@ function Figures({ total }: { readonly total: Energy }): JSX.Element {
 interface EnergyProps {
   readonly zone: string;
   readonly range: NonNullable<Home['range']>;
+  readonly firstDay: Home['firstDay'];
 }
 
-export function EnergyView({ zone, range }: EnergyProps): JSX.Element {
+export function EnergyView({ zone, range, firstDay }: EnergyProps): JSX.Element {
   const [span, choose] = useState(() => findSpan('month', range.lastMs, zone));
   const query = useEnergy(span);
   const earlier = useEnergy(useMemo(() => findPreviousSpan(span), [span])).data;
@@ -135,6 +137,9 @@ export function EnergyView({ zone, range }: EnergyProps): JSX.Element {
             marksGiven
             nowMs={range.lastMs + 1}
           />
+        )}
+        {firstDay && span.fromMs < range.firstMs && (
+          <p class="note">{words().expired({ date: formatDate(firstDay) })}</p>
         )}
         {data?.isOpen && <p class="small quiet">{words().open}</p>}
       </div>

@@ -100,10 +100,11 @@ function Content({ home }: { readonly home: Home }): JSX.Element {
         </div>
         {range === undefined ? (
           <p class="lead words energy">
-            <strong>{words().empty}</strong> {words().soon}
+            <strong>{words().empty}</strong>{' '}
+            {home.firstDay ? words().expired({ date: formatDate(home.firstDay) }) : words().soon}
           </p>
         ) : (
-          <EnergyView zone={community.zone} range={range} />
+          <EnergyView zone={community.zone} range={range} firstDay={home.firstDay} />
         )}
         <div class="beside">
           <SpareHint />
@@ -118,7 +119,8 @@ function Content({ home }: { readonly home: Home }): JSX.Element {
         </div>
       </main>
       <footer class="small quiet">
-        {words().private}{' '}
+        {words()[home.isSharing ? 'keptValues' : 'keptBlocks'](home.retention)}{' '}
+        {words().keptInvoices(home.retention)} {words().private}{' '}
         <button type="button" class="plain" onClick={forgetLink}>
           {words().forget}
         </button>

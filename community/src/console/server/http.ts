@@ -114,7 +114,11 @@ async function runUpkeep(jobs: Jobs, { office, log }: Parts): Promise<void> {
   const outcome = await start().catch(describeFailure);
   if (outcome.kind !== 'failure') return;
   const fields = { code: outcome.code, error: outcome.stack ?? outcome.message };
-  log({ level: 'error', fields, message: 'the daily backup failed and will be tried again' });
+  log({
+    level: 'error',
+    fields,
+    message: 'the backup or the release of old blocks failed and will be tried again',
+  });
 }
 
 /** Throws CONFIG if the port is taken, and as `openRegister`. */

@@ -2,8 +2,6 @@
 import { type MessagePort, parentPort, workerData } from 'node:worker_threads';
 import { present } from '../../../../core/src/assert.js';
 import { openCrypto } from '../../../../platform/src/crypto/backend.js';
-import { backUpIfDue } from '../../backups/backUp.js';
-import { sealDocuments } from '../../billing/seals.js';
 import { prepareViews } from '../prepareViews.js';
 import { type ConsoleSetup, type JobMessage, type JobRequest, UPKEEP } from './messages.js';
 import {
@@ -14,7 +12,7 @@ import {
   perform,
 } from './perform.js';
 import { runAndSeal } from './sealing.js';
-import { forgetErased } from '../../members/forget.js';
+import { keepUp } from '../../billing/runs.js';
 
 const PROGRESS_EVERY_MS = 100;
 
@@ -32,11 +30,7 @@ function serveJobs(port: MessagePort, setup: ConsoleSetup): void {
     // Opened here, a locked or damaged register is the job's coded failure and not a crash.
     office ??= { ...openConsoleOffice(setup), onProgress };
     if (name === UPKEEP) {
-      await sealDocuments({ ...office, ...office.forOperator });
-      const centre = { ...office, ...office.forOperator };
-      // A failure must not prevent the backup. The next upkeep tries again.
-      await perform(() => forgetErased(centre));
-      return backUpIfDue(office);
+      return keepUp({ ...office, ...office.forOperator });
     }
     const route = present(findRoute(name), 'the server has found this route');
     return runAndSeal(route, createOperatorContext(office, request), params);

@@ -20,7 +20,7 @@ const isEnergy = (item: Row['item']): boolean => item === 'import' || item === '
 const formatFigure = ({ item }: Row, units: bigint | undefined): string =>
   units === undefined ? '–' : isEnergy(item) ? energy(units) : money(units);
 
-function Verdict({ rows, cause, netted, isClosed }: Check): JSX.Element {
+function Verdict({ rows, cause, netted, isClosed, forgotten }: Check): JSX.Element {
   const words = supplierWords();
   const renderBilled = (row: Row): JSX.Element => (
     <span class={row.differs ? 'alarm' : undefined}>
@@ -37,6 +37,7 @@ function Verdict({ rows, cause, netted, isClosed }: Check): JSX.Element {
   const sentences = [
     isCompared ? words.causes[cause] : words.nothingGiven,
     netted.length > 0 && words.netted,
+    forgotten > 0 && words.forgotten({ count: forgotten }),
     !isClosed && words.notSettled,
   ];
   return (

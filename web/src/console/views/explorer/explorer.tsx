@@ -40,7 +40,7 @@ const renderHeights = ({ height, lowest }: Row): JSX.Element => (
 function LatestBlocks(params: { readonly from?: string }): JSX.Element {
   const query = useQuery('explorer_blocks', params);
   if (query.data === undefined) return <Notice of={query} />;
-  const { rows, older } = query.data;
+  const { rows, older, firstMs } = query.data;
   const text = words();
   const renderCount = ({ count }: Row): string => (count === 0 ? '' : whole(count));
   return (
@@ -56,6 +56,7 @@ function LatestBlocks(params: { readonly from?: string }): JSX.Element {
           { title: text.transactions, render: renderCount, isNumber: true, isMinor: true },
         ]}
       />
+      {firstMs && <p class="quiet small">{text.begins({ time: formatTime(firstMs) })}</p>}
       {older !== null && (
         <div class="actions">
           <PageLink href={hrefOf('explorer', [], { from: String(older) })}>{text.older}</PageLink>

@@ -68,7 +68,7 @@ export function TransactionPage(params: ParamsOf<'explorer_transaction'>): JSX.E
 export function AccountPage(params: ParamsOf<'explorer_account'>): JSX.Element {
   const query = useQuery('explorer_account', params);
   if (query.data === undefined) return <Notice of={query} />;
-  const { party, status, related, entries, older, publicKey, ...balance } = query.data;
+  const { party, status, related, entries, older, publicKey, firstMs, ...balance } = query.data;
   const text = words();
   // In `sharing`, no money is kept on the chain.
   const hasMoney = party.role !== 'meter' && (entries.length > 0 || !session.value?.isSharing);
@@ -106,6 +106,7 @@ export function AccountPage(params: ParamsOf<'explorer_account'>): JSX.Element {
                 { title: text.amount, render: formatChange, isNumber: true },
               ]}
             />
+            {firstMs && <p class="quiet small">{text.begins({ time: formatTime(firstMs) })}</p>}
             <div class="actions">
               {olderHref && <PageLink href={olderHref}>{text.older}</PageLink>}
             </div>

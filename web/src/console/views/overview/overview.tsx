@@ -42,6 +42,7 @@ const VIEW_BY_KIND: Readonly<Record<AttentionKind, string>> = {
   backupFailing: 'backups',
   backupDamage: 'backups',
   sameDisk: 'backups',
+  retention: 'backups',
   noDetails: 'settings',
   returned: 'bank',
   unmatched: 'bank',

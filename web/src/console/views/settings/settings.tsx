@@ -24,6 +24,7 @@ import { confirmLeaving, SaveBar } from './saveForm.js';
 import { Schedule } from './schedule.js';
 import { Tokens } from './tokens.js';
 import { words } from './words.js';
+import { Retention } from './retention.js';
 
 const viewNames = selectWords(consolePart, 'frame');
 
@@ -139,6 +140,7 @@ export const BackupsView = (): JSX.Element => (
   <div class="settings">
     <Heading title={words().title} />
     <Backups />
+    <Retention />
   </div>
 );
 
