@@ -36,7 +36,7 @@ import { closeRun } from '../src/sharing/close.js';
 import { publicKeyIn } from '../../operator/src/keys/keyInfo.js';
 import { startTestConsole } from './console.js';
 import { root, startBusbar, startSetUp } from './setupRun.js';
-import { keepBackup } from './wholeBackup.js';
+import { keepBackup, expireAfter } from './wholeBackup.js';
 
 const DAY_MS = 86_400_000;
 const DAYS = ['2025-05-01', '2025-05-02'] as const;
@@ -122,6 +122,24 @@ test('a backup is due after a day with changes, or after a week', async () => {
   };
   await useRegister(site.dir, work, { now: () => nowMs });
   await site.start();
+  // Older files expire only while the newest one can be read.
+  const expire = async (register: Office['register']): Promise<void> => {
+    const list = () =>
+      listBackups({ config, register }).backups.filter((one) => one.madeMs <= nowMs);
+    const run = () => site.useOffice((office) => expireAfter({ ...office, config, register }, 400));
+    const [newest, count] = [join(root, list()[0]?.name ?? ''), list().length];
+    const bytes = readFileSync(newest);
+    writeFileSync(newest, bytes.subarray(0, -100));
+    await assert.rejects(run(), { code: 'FILE_FORMAT' });
+    assert.equal(list().length, count);
+    writeFileSync(newest, bytes);
+    await run();
+    assert.deepEqual(
+      list().map(({ madeMs }) => madeMs),
+      [nowMs],
+    );
+  };
+  await useRegister(site.dir, expire, { now: () => nowMs });
 });
 
 test('a restore on a new machine has the same books and blocks, and goes on billing', async () => {

@@ -18,7 +18,7 @@ import { present } from '../../core/src/assert.js';
 import { DAY_MS } from '../../core/src/time.js';
 import { listPointPaths } from '../../node/src/backup/findSource.js';
 import { listSegments } from '../../node/src/backup/logFile.js';
-import { findManifest, locateChunk } from '../../node/src/backup/manifest.js';
+import { findManifest, locateChunk, writeManifest } from '../../node/src/backup/manifest.js';
 import type { Recovered } from '../../node/src/backup/recover.js';
 import { listChains } from '../../node/src/backup/repository.js';
 import { restoreBackup } from '../../node/src/backup/restore.js';
@@ -36,7 +36,10 @@ import { addMember, listMembers } from '../src/register/members.js';
 import { finishRestore, restoreCommunity } from '../src/setup/restore.js';
 import { startTestConsole, TestConsole } from './console.js';
 import { root, startBusbar } from './setupRun.js';
-import { keepBackup } from './wholeBackup.js';
+import { keepBackup, expireAfter } from './wholeBackup.js';
+import { createPrefix } from '../src/backups/claim.js';
+import { expireBackups } from '../src/backups/expiry.js';
+import { formatStamp } from '../src/backups/rotation.js';
 
 const usb = join(root, 'usb');
 let site = await startTestConsole({ market: 'call', backups: usb, consensus: { minBlockMs: 50 } });
@@ -140,6 +143,32 @@ test('a payout list waits for the backup, and a restore does not give the money 
   assert.equal(available, '310000000');
   assert.deepEqual((await run('points', 'payouts', ...node, '--dir', dir)).payouts, []);
   await assert.rejects(original.useOffice(backUpCommunity), { message: /another machine/ });
+});
+
+test('old files, folders and generations follow the blocks that the node has dropped', async () => {
+  await site.useOffice(async (office) => {
+    const [repository, nowMs] = [findRepository(), office.register.now()];
+    const prefix = createPrefix(loadOptions(office.config));
+    const nameFile = (days: number): string =>
+      join(usb, `${prefix}${formatStamp(nowMs - days * DAY_MS)}.backup`);
+    const files = [nameFile(5), join(usb, 'own.backup'), nameFile(10)];
+    for (const file of files) writeFileSync(file, '');
+    const former = join(site.dir, 'backups', basename(repository));
+    const generation = join(repository, 'chain', '0'.repeat(16));
+    const manifest = { generation: '', sequence: 1, madeMs: nowMs - 100 * DAY_MS, files: [] };
+    for (const path of [join(former, 'latest'), join(generation, '1-999999.copy')]) {
+      mkdirSync(join(path, '..'), { recursive: true });
+      writeManifest(path, manifest);
+    }
+    const expire = async (days?: number): Promise<boolean[]> => {
+      await (days ? expireAfter(office, days) : expireBackups(office));
+      return [...files, former, generation].map((path) => existsSync(path));
+    };
+    assert.deepEqual(await expire(), [true, true, true, true, true]);
+    assert.deepEqual(await expire(420), [true, true, true, false, true]);
+    assert.deepEqual(await expire(400), [true, true, false, false, false]);
+  });
+  assert.deepEqual((await inspect(usb)).damaged, []);
 });
 
 test('the register follows by itself; an older point keeps new blocks and erasures', async () => {

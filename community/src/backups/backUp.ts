@@ -69,22 +69,25 @@ function listContinuous(folder: string, { dataDir }: NodeOptions, nowMs: number)
   return { folder, isOnSameDisk, backups: sortBackups(points, nowMs), continuous };
 }
 
-export function listBackups({ config, register }: BackupOffice): BackupList {
-  const options = loadOptions(config);
-  const folder = locateFolder(config, options);
-  if (isContinuous(options)) return listContinuous(folder, options, register.now());
+export function listWholeFiles(folder: string, options: NodeOptions): Backup[] {
   const form = new RegExp(`^${createPrefix(options)}([-0-9T.]{23}Z)\\.backup$`);
   const isFolder = existsSync(`${folder}/`);
-  const backups = (isFolder ? readdirSync(folder) : []).flatMap((name) => {
+  return (isFolder ? readdirSync(folder) : []).flatMap((name) => {
     const madeMs = parseStamp(form.exec(name)?.[1] ?? '');
     if (Number.isNaN(madeMs)) return [];
     const bytes = statSync(join(folder, name), { throwIfNoEntry: false })?.size;
     return bytes === undefined ? [] : [{ name, madeMs, bytes }];
   });
+}
+
+export function listBackups({ config, register }: BackupOffice): BackupList {
+  const options = loadOptions(config);
+  const folder = locateFolder(config, options);
+  if (isContinuous(options)) return listContinuous(folder, options, register.now());
   return {
     folder,
     isOnSameDisk: findDevice(folder) === findDevice(resolve(register.dir)),
-    backups: sortBackups(backups, register.now()),
+    backups: sortBackups(listWholeFiles(folder, options), register.now()),
   };
 }
 

@@ -60,7 +60,7 @@ export interface SaveWish {
 
 const CHECK_EVERY_MS = 7 * DAY_MS;
 /** The last point from before a restore stays so long, in case the wrong backup was restored. */
-const KEEP_REPLACED_MS = 90 * DAY_MS;
+export const KEEP_REPLACED_MS = 90 * DAY_MS;
 
 export const explainProblem = (folder: string, { kind }: BackupProblem): Explanation =>
   explain(`errors.backup.${kind}`, { folder });

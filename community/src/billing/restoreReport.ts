@@ -20,7 +20,7 @@ import { readEncryption } from '../recovery/encryption.js';
 import { listMembers } from '../register/members.js';
 import { countDocuments, listUnexplainedSeals } from '../sharing/lostSeals.js';
 import { readBillingStatus } from './runs.js';
-import { fetchFirstWholeDay, skipExpired } from '../register/history.js';
+import { fetchFirstWholeDay, skipExpired, fetchHistory } from '../register/history.js';
 import { formatDay } from '../../../bills/src/sharing/calendar.js';
 import { listDocumentRuns } from '../invoices/runTable.js';
 import { readCommunity } from '../register/community.js';
@@ -98,6 +98,12 @@ function explainBlocks({ blocks, aheadMs }: Facts): Explanation[] {
     : 'errors.restore.blocksUnconfirmed';
   const doubts = silent === 0 ? [] : [explain('errors.restore.silent', { silent }), trust];
   return [explain(reason, { height, time }), ...doubts];
+}
+
+async function explainHistory({ client }: Reader, { aheadMs }: Facts): Promise<Explanation[]> {
+  const { startMs } = await fetchHistory(client);
+  const time = formatTime(Number(startMs) + aheadMs);
+  return startMs === 0n ? [] : [explain('errors.restore.historyBegins', { time })];
 }
 
 async function explainRuns(office: Reader, facts: Facts, isSharing: boolean) {
@@ -210,6 +216,7 @@ export async function explainRestore(office: Reader): Promise<Explanation[]> {
       ? [explain('errors.restore.damaged', { files: damaged.join(', ') })]
       : []),
     ...explainBlocks(facts),
+    ...(await explainHistory(office, facts)),
     ...(await explainRuns(office, facts, isSharing)),
     ...(isSharing ? [] : await explainMoney(office, facts)),
     ...explainCode(office),

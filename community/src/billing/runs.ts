@@ -20,6 +20,7 @@ import { sealDocuments } from './seals.js';
 import type { RunsOnChain } from '../sharing/chainRuns.js';
 import { releaseBlocks } from './expiry.js';
 import { forgetErased } from '../members/forget.js';
+import { expireBackups } from '../backups/expiry.js';
 
 export interface BillingStatus {
   /** Newest first. */
@@ -133,6 +134,7 @@ export async function keepUp(office: Office): Promise<void> {
     // A restored register has to hold its blocks even while its backups fail.
     await releaseBlocks(office, () => backUpCommunity(office));
   }
+  await expireBackups(office);
 }
 
 /** The details of a close for the audit log. */

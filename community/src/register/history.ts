@@ -2,7 +2,6 @@
 // (docs/spec/retention.md).
 import type { RetentionPeriods } from '../../../core/src/retention.js';
 import type { Caller } from '../../../bills/src/statement/build.js';
-import { isUnknownMethod } from '../../../rpc/src/client/http.js';
 import { ExplainedError } from '../../../messages/src/explainedError.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import type { ResultOf } from '../../../rpc/src/client/typedClient.js';
@@ -10,6 +9,7 @@ import { explain } from '../../../messages/src/explanation.js';
 import { findLocalDay, formatDay } from '../../../bills/src/sharing/calendar.js';
 import { largest, least } from '../../../core/src/amount.js';
 import { toldBy } from '../../../bills/src/statement/known.js';
+import { fetchRetention } from '../../../rpc/src/client/retention.js';
 
 export interface ChainHistory extends RetentionPeriods {
   /** Chain time before which the books have given up the blocks. */
@@ -32,9 +32,7 @@ export function ignorePruned(error: unknown): undefined {
 }
 
 export async function fetchHistory(client: Caller): Promise<ChainHistory> {
-  const found = await client.call('chain_retention', {}).catch((error: unknown): undefined => {
-    if (!isUnknownMethod(error)) throw error;
-  });
+  const found = await fetchRetention(client);
   const [firstHeight, firstMs] = [BigInt(found?.firstHeight ?? 1), BigInt(found?.firstTime ?? 0)];
   const invoicedMs = BigInt(found?.invoicedUntil ?? 0);
   // A node that began from a snapshot cannot tell what came just before its oldest block.

@@ -172,6 +172,7 @@ export class BlockLog {
     if (blocks.length === 0) return false;
     if ((await measureSpace(dataDir, claim.repository)).spareBytes <= 0)
       throw new BackupError(claim.repository, { kind: 'full' });
+    writer.endSegmentBefore(this.#needs.store.firstBlock() ?? 0n);
     if (await writer.append(blocks)) {
       if (this.#problem !== undefined) this.#problem = { kind: 'behind' };
       return false;

@@ -4,7 +4,14 @@ import { decodeBlock } from '../../../core/src/block.js';
 import { concatBytes } from '../../../core/src/bytes.js';
 import type { Hash } from '../../../core/src/hash.js';
 import type { BackupKey } from './encryption.js';
-import { encodeRecord, type LoggedBlock, listSegments, locateSegment, readLog } from './logFile.js';
+import {
+  encodeRecord,
+  type LoggedBlock,
+  listSegments,
+  locateSegment,
+  readLog,
+  type Segment,
+} from './logFile.js';
 import { listStoreCopies, syncFolder } from './repository.js';
 
 /** Small, because only whole segments are deleted. */
@@ -20,7 +27,7 @@ export class LogWriter {
   /** The log once held this height. It is above `end` where the log is damaged. */
   highest = 0n;
   hasCopy = false;
-  #segment: { readonly path: string; readonly bytes: number } | undefined;
+  #segment: (Segment & { readonly bytes: number }) | undefined;
 
   private constructor(chain: string, key: BackupKey) {
     this.key = key;
@@ -51,6 +58,11 @@ export class LogWriter {
     this.#segment = undefined;
   }
 
+  /** Ends a segment with blocks that the store has dropped, so that it can be deleted too. */
+  endSegmentBefore(height: bigint): void {
+    if (this.#segment !== undefined && this.#segment.first < height) this.#segment = undefined;
+  }
+
   /** Durable when it resolves. False if somebody has changed the segment: open the log again. */
   async append(blocks: readonly LoggedBlock[]): Promise<boolean> {
     const bytes = concatBytes(...blocks.map((block) => encodeRecord(block, this.key)));
@@ -68,7 +80,7 @@ export class LogWriter {
       await handle.close();
     }
     if (isNew) await syncFolder(this.chain);
-    this.#segment = { path: segment.path, bytes: segment.bytes + bytes.length };
+    this.#segment = { ...segment, bytes: segment.bytes + bytes.length };
     this.end += BigInt(blocks.length);
     return true;
   }
@@ -77,6 +89,6 @@ export class LogWriter {
   async #prepareSegment() {
     for (const { path, first } of await listSegments(this.chain))
       if (first > this.end + 1n) await rm(path, { force: true });
-    return { path: locateSegment(this.chain, this.end + 1n), bytes: 0 };
+    return { path: locateSegment(this.chain, this.end + 1n), first: this.end + 1n, bytes: 0 };
   }
 }
