@@ -152,6 +152,10 @@ test("a year's disk space allows for the archive, but not twice", (t) => {
   const withBackups = lookAtDisk({ ...needs, backupRatio: 2 });
   assert.equal(Math.round(withBackups.yearBytes / 1000), 3);
   assert.match(diskLine(withBackups), /of it for backups/);
+  const busy = { ...needs, homes: 200, speed: { homes: { bytesPerHome: 1e6 } } as never };
+  const forecast = (keptDays: number): number => lookAtDisk({ ...busy, keptDays }).yearBytes;
+  // After a year, 35 days of growth are left at the centre, and only headers at a neighbour.
+  assert.deepEqual([0, 400, 45].map(forecast).map(Math.round), [1000, 232, 589]);
   const warnings = ['tree', 'sheets'].map((layout) => memoryFindings(500, 1e9, layout).length);
   assert.deepEqual(warnings, [1, 0]);
 });

@@ -173,6 +173,22 @@ test('a node without the first blocks names the height to start from', async (t)
   assert.equal(sum(await readTable(dir, 'trades'), 'energy_wh'), 1000n);
 });
 
+test('an export begins where the expired blocks end, and skips no later gap', async (t) => {
+  const consensus = { centreRetentionDays: 400, nodeRetentionDays: 45 };
+  const { node, settle, dir } = await startMetered(t, { consensus });
+  settle(1n, 2n, 3n, 4n);
+  node.view.firstEvents = 7n;
+  const { notes } = await node.json('export', '--parquet', dir);
+  assert.match(String(notes), /the tables begin with block 7 of 2026-/);
+  node.view.firstEvents = node.view.tip().height;
+  settle(5n);
+  await node.json('export', '--parquet', dir);
+  assert.equal((await readTable(dir, 'bills')).length, 4);
+  settle(6n, 7n);
+  node.view.firstEvents = node.view.tip().height;
+  assert.equal(await node.refused('export', '--parquet', dir), 'HISTORY_PRUNED');
+});
+
 test('rules before running totals give trades and readings, and a note', async (t) => {
   const { node, settle, dir } = await startMetered(t, chooseFormat(3));
   settle(1n, 2n);

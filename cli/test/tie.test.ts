@@ -138,6 +138,23 @@ test('the relay finishes contracts, and passes over a buyer who cannot pay', asy
   assert.deepEqual(await listBalances(town), ['150000']);
 });
 
+test('a tie opens between chains without their beginnings, and outlasts a pause', async (t) => {
+  const village = await startNode(t, createGenesis('village'));
+  const town = await startNode(t, createGenesis('town'));
+  const expireAll = (timeMs: bigint): void => {
+    for (const { view } of [village, town]) view.firstEvents = view.block(timeMs).block.head.height;
+  };
+  expireAll(HOUR);
+  await village.json(...listProposeArgs(village, town));
+  await town.json(...listProposeArgs(town, village));
+  const laterMs = 60n * 24n * HOUR;
+  expireAll(laterMs);
+  const period = laterMs / PERIOD + 1n;
+  await offer(village, 'anna', { period });
+  await offer(town, 'ben', { period, side: 'buy', price: 200n });
+  await runRelay(t, [village, town]).awaitSent('tieCommit');
+});
+
 test('a header goes ahead of a proof if both would exceed maxTxBytes', async (t) => {
   const { village, town } = await connect(t, { consensus: { maxTxBytes: 1200 } });
   await offer(village, 'anna', {});

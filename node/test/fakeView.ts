@@ -91,7 +91,8 @@ export class FakeView implements NodeView {
   homes: NodeView['homes'];
   /** Blocks below this are gone, as on a pruned node. */
   prunedBelow = 0n;
-  private firstEvents = 1n;
+  /** Blocks below this have only their headers. */
+  firstEvents = 1n;
   /** Expired blocks with the last totals of a home, which a node keeps. */
   private readonly lastTotals = new Set<bigint>();
   signer = person('v1');
@@ -236,7 +237,7 @@ export class FakeView implements NodeView {
   }
 
   findFirstEvents() {
-    return this.firstEvents;
+    return this.prunedBelow > this.firstEvents ? this.prunedBelow : this.firstEvents;
   }
   async totalLine(of: Parameters<NodeView['totalLine']>[0]) {
     await this.indexed;

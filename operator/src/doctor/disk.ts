@@ -103,13 +103,25 @@ function sizeOf(folder: string): number {
 /** Written when a node begins in this folder (node/src/process), with the id of its chain. */
 export const firstStartOf = (dataDir: string): string => join(dataDir, 'genesis-checked');
 
-/** What it took of late is better than any sum; undefined before the first day is over. */
-function grownBytes(dataDir: string, rate: number): number | undefined {
-  const note = firstStartOf(dataDir);
-  const store = join(dataDir, 'store');
+/** Headers and certificates, as a part of the archive (docs/performance.md "On the disk"). */
+const LASTING_PART = 0.15;
+
+/** By how much the store grows in the coming year. */
+function forecastBytes({ dataDir, genesis, speed, homes, keptDays }: DiskNeeds): number {
+  const { rate, consensus } = genesis;
+  const estimate = yearBytes(genesis, speed, homes);
+  const keptMs = ((keptDays ?? consensus.centreRetentionDays) * DAY_MS) / rate || Infinity;
+  // An idle block has nothing that expires.
+  const lasting = Math.max(LASTING_PART, yearBytes(genesis, speed, 0) / estimate);
+  const countYears = (ms: number): number =>
+    (ms - (1 - lasting) * Math.max(0, ms - keptMs)) / YEAR_MS;
+  const [note, store] = [firstStartOf(dataDir), join(dataDir, 'store')];
   const ageMs = existsSync(note) && existsSync(store) ? Date.now() - statSync(note).mtimeMs : 0;
-  if (ageMs < DAY_MS) return undefined;
-  return (sizeOf(store) * YEAR_MS) / ageMs / computeKeptPart(ageMs * rate);
+  // After the first day, the store's real size is better than any estimate.
+  const writtenBytes =
+    ageMs < DAY_MS ? estimate : sizeOf(store) / countYears(ageMs) / computeKeptPart(ageMs * rate);
+  const years = countYears(ageMs + YEAR_MS) - countYears(ageMs);
+  return writtenBytes * years * computeKeptPart(YEAR_MS * rate);
 }
 
 export interface DiskNeeds {
@@ -117,16 +129,17 @@ export interface DiskNeeds {
   readonly genesis: Genesis;
   readonly speed: Speed | undefined;
   readonly homes: number;
+  /** The node's retention; 0: for good. Default: that of a centre in the genesis file. */
+  readonly keptDays?: number | undefined;
   /** Bytes of backups on this disk for each byte of the store. */
   readonly backupRatio?: number | undefined;
 }
 
 export function lookAtDisk(needs: DiskNeeds): Disk {
-  const { dataDir, genesis, speed, homes, backupRatio = 0 } = needs;
+  const { dataDir, genesis, backupRatio = 0 } = needs;
   const folder = existing(dataDir);
   const { bavail, bsize } = statfsSync(folder);
-  const writtenBytes = grownBytes(dataDir, genesis.rate) ?? yearBytes(genesis, speed, homes);
-  const storeBytes = writtenBytes * computeKeptPart(YEAR_MS * genesis.rate);
+  const storeBytes = forecastBytes(needs);
   return {
     freeBytes: bavail * bsize,
     syncedWriteMs: syncedWriteMs(folder),

@@ -161,7 +161,9 @@ async function chainAndMachine(subject: Subject): Promise<Examined> {
   const { dataDir } = options ?? {};
   const backupRatio = options && computeBackupRatio(options);
   const disk =
-    dataDir === undefined ? undefined : lookAtDisk({ dataDir, genesis, speed, homes, backupRatio });
+    dataDir === undefined
+      ? undefined
+      : lookAtDisk({ dataDir, genesis, speed, homes, backupRatio, keptDays: running?.keptDays });
   const findings = [
     ...early,
     ...(disk === undefined ? [] : diskFindings(disk, consensus)),

@@ -7,6 +7,8 @@ import { addressIn, connectTo } from '../connection/client.js';
 import type { Seat } from './community.js';
 import { type Finding, fault, warning } from './finding.js';
 import { judgeNetwork, type NetworkVerdict } from './network.js';
+import { DAY_MS } from '../../../core/src/time.js';
+import { type NodeRetention, fetchRetention } from '../../../rpc/src/client/retention.js';
 
 export interface Running {
   readonly status: ResultOf<'node_status'>;
@@ -14,6 +16,8 @@ export interface Running {
   readonly seats: readonly Seat[];
   /** That have traded or used energy so far. */
   readonly homes: number;
+  /** For how long this node keeps blocks at present; 0: for good. */
+  readonly keptDays?: number;
   readonly layout?: string | undefined;
   readonly ties: ResultOf<'tie_list'>['ties'];
   /** Absent for a node of a release that cannot survey its network. */
@@ -59,7 +63,15 @@ async function ask(client: RpcClient): Promise<Running> {
   // The running node may be of a release without ties.
   const { ties } = await client.call('tie_list', {}).catch(() => ({ ties: [] }));
   const { layout } = await client.call('chain_parameters', {});
-  return { status, why, seats, homes: Number(homes), layout, ties };
+  const kept = await fetchRetention(client);
+  const keptDays = kept === undefined ? 0 : computeKeptDays(kept);
+  return { status, why, seats, homes: Number(homes), layout, ties, keptDays };
+}
+
+/** What is still needed, such as a month without invoices, prolongs the retention. */
+function computeKeptDays({ days, due, hold, firstTime }: NodeRetention): number {
+  const heldMs = Number(firstTime) < Number(due) ? Number(due) - Number(hold.since) : 0;
+  return Number(days) + Math.max(0, heldMs) / DAY_MS;
 }
 
 /** These say what the node waits for, and what is ahead: nothing is wrong with either. */

@@ -23,6 +23,8 @@ import {
 import { Part } from './part.js';
 import { EVENT_KINDS, RowMaker } from './rows.js';
 import { NEWEST_FORMAT, type TableName } from './tables.js';
+import { timeOf } from '../chainTime.js';
+import { fetchRetention } from '../../../rpc/src/client/retention.js';
 
 type Caller = Pick<RpcClient, 'call'>;
 
@@ -64,8 +66,18 @@ export async function exportParquet(client: Caller, options: ExportOptions): Pro
     try {
       const saved = readState(dir);
       if (saved !== undefined) await checkContinues(client, saved, { ...options, parameters });
-      const state = saved ?? createState(options, parameters);
-      return await copyEvents(client, state, { ...options, parameters });
+      const kept = await fetchRetention(client);
+      const first = Number(kept?.days) > 0 ? kept?.firstHeight : undefined;
+      const state =
+        saved ?? createState({ ...options, fromHeight: fromHeight ?? first }, parameters);
+      const result = await copyEvents(client, state, { ...options, parameters });
+      if (first === undefined || state.fromHeight === '1') return result;
+      const time =
+        kept?.firstHeight === state.fromHeight
+          ? ` of ${timeOf({ parameters }, kept.firstTime)}`
+          : '';
+      const note = `the tables begin with block ${state.fromHeight}${time}`;
+      return { ...result, notes: [...result.notes, note] };
     } finally {
       await unlock();
     }
@@ -230,7 +242,7 @@ function listNotes(
   const hasPool = markets.some(({ params }) => params.residualSharing === true);
   const omitted =
     `${omittedBills} settlements have no row in bills: they precede rules version 4, or are ` +
-    "a household's first after --from-height";
+    "a household's first in this folder";
   return [
     ...(omittedBills > 0 ? [omitted] : []),
     ...(hasPool && format === 1 ? [OLD_FORMAT_ADVICE] : []),
