@@ -1,0 +1,212 @@
+// Two years of a prepaid community from `busbar setup`, with its default retention and a neighbour's
+// machine. One household moves out and is erased. TEST_MARKET=metered runs it with hourly periods.
+import assert from 'node:assert/strict';
+import { type ChildProcess, spawn } from 'node:child_process';
+import { randomBytes } from 'node:crypto';
+import { once } from 'node:events';
+import { readFileSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { test } from 'node:test';
+import { unzipSync } from 'fflate';
+import { verifyDocument } from '../../bills/src/document/verify.js';
+import { readInvoicePdf } from '../../community/src/invoicePdf/read.js';
+import { findNeighbourPorts, joinCommunity, readInvitation } from '../../community/src/setup/join.js';
+import { startTestConsole, type TestConsole } from '../../community/test/console.js';
+import { COMMUNITY } from '../../community/test/monthFiles.js';
+import { runBusbar } from '../../community/test/wrongClock.js';
+import { toHex, u64be } from '../../core/src/bytes.js';
+import { accountIdOf, parseAccount, printAccount } from '../../core/src/ids.js';
+import { DAY_MS, HOUR_MS } from '../../core/src/time.js';
+import { buildTx } from '../../core/src/tx.js';
+import { openClient } from '../../operator/src/connection/client.js';
+import { PROGRAM } from '../../operator/src/installation.js';
+import { fastestBackend } from '../../platform/src/crypto/backend.js';
+import { retryWhenBusy } from '../../rpc/src/client/busy.js';
+import { type Genesis, readGenesis } from '../../state/src/genesis/genesis.js';
+import { searchFiles } from '../support/searchFiles.js';
+import { SharedClock } from '../support/sharedClock.js';
+import { until } from '../support/until.js';
+
+const market = (process.env.TEST_MARKET ?? 'call') as 'call';
+const PERIOD_MS = market === 'call' ? DAY_MS : HOUR_MS;
+const FIRST_DAY = Date.parse('2031-01-01') / DAY_MS;
+/** The invoices and books that the law keeps. */
+const KEPT_BY_LAW = / table (documents)$/;
+const clock = new SharedClock(Date.now() - FIRST_DAY * DAY_MS - HOUR_MS);
+
+const formatKwh = (wh: bigint) => (Number(wh) / 1000).toFixed(3);
+const createReference = () => randomBytes(16).toString('hex');
+const connect = (dir: string) => retryWhenBusy(openClient({ dir }));
+
+async function addHome(site: TestConsole, n: number) {
+  const details = { name: `Member ${n}`, address: 'Side Road 2\n1010 Town' };
+  const { id } = await site.call('members_save', { details });
+  const [key, number] = [fastestBackend().keyPair(randomBytes(32)), `73190448265${n}`];
+  const wh = BigInt(n * 171_234_567);
+  const display = { import: formatKwh(wh), export: formatKwh(wh) };
+  const limits = { maxImport: '17', maxExport: '17' };
+  await site.call('meters_bind', { id, publicKey: toHex(key.publicKey), number, ...display, ...limits });
+  await site.call('members_topUp', { id, amount: '3000', reference: createReference() });
+  const { account } = (await site.call('members_get', { id })).details;
+  return { id, key, number, account, importWh: wh, exportWh: wh, readings: [wh], hasRoof: n === 1 };
+}
+type Home = Awaited<ReturnType<typeof addHome>>;
+
+class Street {
+  readonly site: TestConsole;
+  readonly root: string;
+  readonly genesis: Genesis;
+  readonly centre: ReturnType<typeof connect>;
+  homes: Home[] = [];
+  #day = 0;
+  #machine: ChildProcess | undefined;
+
+  constructor(site: TestConsole) {
+    [this.site, this.root, this.centre] = [site, dirname(site.dir), connect(site.dir)];
+    this.genesis = readGenesis(JSON.parse(readFileSync(join(site.dir, 'genesis.json'), 'utf8')));
+  }
+
+  get neighbour() {
+    return connect(join(this.root, 'neighbour'));
+  }
+
+  async addNeighbour() {
+    const { address } = await this.site.call('neighbours_list', {});
+    const { text } = await this.site.call('neighbours_invite', { name: 'next door', ...address });
+    const { rpcPort } = await findNeighbourPorts(0);
+    await joinCommunity(readInvitation(text), { dir: join(this.root, 'neighbour'), rpcPort });
+    this.startNeighbour();
+  }
+
+  startNeighbour() {
+    this.#machine = spawn(process.execPath, [PROGRAM, 'start', '--dir', join(this.root, 'neighbour')]);
+    for (const stream of [this.#machine.stdout, this.#machine.stderr])
+      stream?.on('data', (text) => {
+        this.site.log += text;
+      });
+  }
+
+  async halt() {
+    if (this.#machine?.kill()) await once(this.#machine, 'exit');
+    await this.site.halt();
+    writeFileSync(join(this.root, 'log.txt'), this.site.log);
+  }
+
+  async #report(home: Home, endMs: number) {
+    home[home.hasRoof ? 'exportWh' : 'importWh'] += BigInt(9001 + this.#day);
+    const [{ chainId }, { importWh, exportWh, key }] = [this.genesis, home];
+    const sequence = BigInt(home.readings.push(importWh));
+    const draft = {
+      kind: 'reading',
+      sender: accountIdOf(chainId, key.publicKey),
+      validFrom: BigInt(Date.now() - 60_000),
+      validUntil: BigInt(Date.now() + HOUR_MS / 2),
+      salt: new Uint8Array(8),
+      body: { market: '', endMs: BigInt(endMs), importWh, exportWh, sequence },
+    };
+    const { bytes, id } = buildTx(chainId, draft as never, (signed) => key.sign(signed));
+    await this.centre.call('tx_submit', { bytes: toHex(bytes) });
+    await until('a final reading', async () => {
+      const found = await this.centre.call('tx_get', { id: toHex(id) });
+      return found.status === 'final';
+    });
+  }
+
+  /** Steps by just under two days, because a longer gap does not count as age. */
+  async liveUntil(day: number) {
+    while (this.#day < day) {
+      this.#day += 2;
+      const nowMs = (FIRST_DAY + this.#day) * DAY_MS + HOUR_MS - this.#day * 4000;
+      clock.jumpTo(nowMs);
+      await until('a block', async () => Number((await this.centre.call('node_status', {})).time) >= nowMs);
+      await Promise.all(this.homes.map((home) => this.#report(home, nowMs - (nowMs % PERIOD_MS))));
+      const date = new Date(nowMs);
+      if (this.#day < 30 || ![9, 10].includes(date.getUTCDate())) continue;
+      await this.site.signIn();
+      const month = new Date(nowMs - 15 * DAY_MS).toISOString().slice(0, 7);
+      await this.site.call('billing_close', { month });
+      await this.waitForNeighbour();
+      if (process.env.V) console.log(month, performance.now(), JSON.stringify(await this.neighbour.call('chain_retention', {})));
+    }
+    await this.site.signIn();
+  }
+
+  async waitForNeighbour() {
+    const { height } = await this.centre.call('node_status', {});
+    await until('the neighbour', async () => Number((await this.neighbour.call('node_status', {})).height) >= Number(height));
+  }
+}
+
+function listNeedles({ chainId }: Genesis, home: Home): Record<string, Buffer[]> {
+  const spell = (bytes: Uint8Array) => [Buffer.from(bytes), Buffer.from(toHex(bytes))];
+  const meter = accountIdOf(chainId, home.key.publicKey);
+  return {
+    account: [Buffer.from(home.account), ...spell(parseAccount(home.account))],
+    meter: [Buffer.from(printAccount(meter)), ...spell(meter), ...spell(home.key.publicKey)],
+    number: [Buffer.from(home.number)],
+    readings: home.readings.flatMap((wh) => [Buffer.from(u64be(wh)), Buffer.from(`${wh}`), Buffer.from(formatKwh(wh))]),
+  };
+}
+
+/** Downloads every invoice again, now that the blocks of the first months are gone. */
+async function verifyInvoices({ site, root, genesis }: Street): Promise<string[]> {
+  const files: string[] = [];
+  for (const { run } of (await site.call('billing_runs', {})).runs)
+    for (const [name, bytes] of Object.entries(unzipSync(await site.download('billing_zip', { run })))) {
+      const inputs = await readInvoicePdf(name, bytes);
+      const { faults, unchecked, statement } = verifyDocument(inputs as never, { genesis } as never);
+      assert.deepEqual([faults, unchecked, statement !== undefined], [[], [], true], name);
+      files.push(name);
+      if (run > 1) continue;
+      const file = join(root, '..', `busbar-${process.pid}.pdf`);
+      writeFileSync(file, bytes);
+      await runBusbar(site.dir, 'verify', file);
+    }
+  return files;
+}
+
+test('retention 4: after two years, no file of either machine knows an erased household', async (t) => {
+  const intervalMinutes = PERIOD_MS / 60_000;
+  const site = await startTestConsole({ market, intervalMinutes, zone: 'UTC', price: '0.19', consensus: { minBlockMs: 50 } });
+  const street = new Street(site);
+  t.after(() => street.halt().then(() => process.env.V ? console.log(street.root) : site.stop()));
+  await site.call('settings_save', COMMUNITY);
+  await street.addNeighbour();
+  for (const n of [1, 2, 3]) street.homes.push(await addHome(site, n));
+  await street.liveUntil(50);
+
+  const leaver = street.homes.pop() ?? assert.fail();
+  const { id, account } = leaver;
+  await site.call('members_endMeter', { id, import: formatKwh(leaver.importWh), export: formatKwh(leaver.exportWh) });
+  await street.halt();
+  const needles = listNeedles(street.genesis, leaver);
+  const before = searchFiles(street.root, needles);
+  for (const place of ['community/data/store', 'community/backups', 'neighbour/data/store'])
+    for (const name of ['account', 'meter', 'readings'])
+      assert.ok(before.some((find) => find.startsWith(`${name} in ${place}`)), `${name} in ${place}`);
+  assert.ok(before.some((find) => find.startsWith('number in community/') && !KEPT_BY_LAW.test(find)));
+  assert.deepEqual(before.filter((find) => /^number in .*store/.test(find)), []);
+  await site.start();
+  street.startNeighbour();
+
+  await street.liveUntil(74);
+  const { available } = await street.centre.call('account_get', { account });
+  const cents = BigInt(available) / 10n ** BigInt(street.genesis.priceDecimals + 1);
+  const amount = (Number(cents) / 100).toFixed(2);
+  await site.call('points_payOut', { id, amount, means: 'cash', reference: createReference() });
+  await site.call('members_erase', { id, force: true });
+  await street.liveUntil(740);
+
+  for (const [client, days] of [[street.centre, 400], [street.neighbour, 45]] as const)
+    await until(`a history of ${days} days`, async () => {
+      const keptDays = (Date.now() - Number((await client.call('chain_retention', {})).firstTime)) / DAY_MS;
+      assert.ok(keptDays > days - 2);
+      return keptDays < days + 3;
+    });
+  assert.ok((await verifyInvoices(street)).length >= 2 * 24 + 2);
+  const { isAgreed, differences } = await site.call('points_compare', {});
+  assert.deepEqual([isAgreed, differences], [true, []]);
+  await runBusbar(site.dir, 'audit');
+  await street.halt();
+  assert.deepEqual(searchFiles(street.root, needles).filter((find) => !KEPT_BY_LAW.test(find)), []);
+});
