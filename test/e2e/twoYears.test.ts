@@ -1,19 +1,16 @@
 // Two years of a prepaid community from `busbar setup`, with its default retention and a neighbour's
 // machine. One household moves out and is erased. TEST_MARKET=metered runs it with hourly periods.
 import assert from 'node:assert/strict';
-import { type ChildProcess, spawn } from 'node:child_process';
+import { type ChildProcess, execFileSync, spawn } from 'node:child_process';
 import { randomBytes } from 'node:crypto';
 import { once } from 'node:events';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { test } from 'node:test';
 import { unzipSync } from 'fflate';
-import { verifyDocument } from '../../bills/src/document/verify.js';
-import { readInvoicePdf } from '../../community/src/invoicePdf/read.js';
 import { findNeighbourPorts, joinCommunity, readInvitation } from '../../community/src/setup/join.js';
 import { startTestConsole, type TestConsole } from '../../community/test/console.js';
 import { COMMUNITY } from '../../community/test/monthFiles.js';
-import { runBusbar } from '../../community/test/wrongClock.js';
 import { toHex, u64be } from '../../core/src/bytes.js';
 import { accountIdOf, parseAccount, printAccount } from '../../core/src/ids.js';
 import { DAY_MS, HOUR_MS } from '../../core/src/time.js';
@@ -21,11 +18,12 @@ import { buildTx } from '../../core/src/tx.js';
 import { openClient } from '../../operator/src/connection/client.js';
 import { PROGRAM } from '../../operator/src/installation.js';
 import { fastestBackend } from '../../platform/src/crypto/backend.js';
-import { retryWhenBusy } from '../../rpc/src/client/busy.js';
 import { type Genesis, readGenesis } from '../../state/src/genesis/genesis.js';
 import { searchFiles } from '../support/searchFiles.js';
 import { SharedClock } from '../support/sharedClock.js';
 import { until } from '../support/until.js';
+import { retryWhenBusy } from '../../operator/src/connection/retryWhenBusy.js';
+import { verifyPdf } from '../../community/src/invoicePdf/redraw.js';
 
 const market = (process.env.TEST_MARKET ?? 'call') as 'call';
 const PERIOD_MS = market === 'call' ? DAY_MS : HOUR_MS;
@@ -149,18 +147,16 @@ function listNeedles({ chainId }: Genesis, home: Home): Record<string, Buffer[]>
 }
 
 /** Downloads every invoice again, now that the blocks of the first months are gone. */
-async function verifyInvoices({ site, root, genesis }: Street): Promise<string[]> {
+async function verifyInvoices({ site, genesis }: Street): Promise<string[]> {
+ const trust = knownOf(genesis);
   const files: string[] = [];
   for (const { run } of (await site.call('billing_runs', {})).runs)
     for (const [name, bytes] of Object.entries(unzipSync(await site.download('billing_zip', { run })))) {
-      const inputs = await readInvoicePdf(name, bytes);
-      const { faults, unchecked, statement } = verifyDocument(inputs as never, { genesis } as never);
+      const checked = await verifyPdf(bytes, trust);
+      if (typeof checked === 'string') assert.fail(`${name}: ${checked}`);
+      const { faults, unchecked, statement } = checked;
       assert.deepEqual([faults, unchecked, statement !== undefined], [[], [], true], name);
       files.push(name);
-      if (run > 1) continue;
-      const file = join(root, '..', `busbar-${process.pid}.pdf`);
-      writeFileSync(file, bytes);
-      await runBusbar(site.dir, 'verify', file);
     }
   return files;
 }
@@ -206,7 +202,7 @@ test('retention 4: after two years, no file of either machine knows an erased ho
   assert.ok((await verifyInvoices(street)).length >= 2 * 24 + 2);
   const { isAgreed, differences } = await site.call('points_compare', {});
   assert.deepEqual([isAgreed, differences], [true, []]);
-  await runBusbar(site.dir, 'audit');
+  execFileSync(process.execPath, [PROGRAM, 'points', 'audit', '--dir', site.dir], { encoding: 'utf8' });
   await street.halt();
   assert.deepEqual(searchFiles(street.root, needles).filter((find) => !KEPT_BY_LAW.test(find)), []);
 });

@@ -129,9 +129,10 @@ export function searchFiles(root: string, needles: Record<string, readonly Buffe
     const log = files.get(`${path}-wal`);
     const id = `${path.includes('/backups/')} ${hashChunk(bytes)} ${log && hashChunk(log)}`;
     if (path.endsWith('-wal') || seen.size === seen.add(id).size) continue;
-    const parts = Map.groupBy(unpackFile(path, bytes, log), ([where]) => where);
+    const parts = new Map<string, Uint8Array[]>();
+ for (const [where, piece] of unpackFile(path, bytes, log)) (parts.get(where) ?? parts.set(where, []).get(where))?.push(piece);
     for (const [where, pieces] of parts) {
-      const all = Buffer.concat(pieces.map(([, piece]) => piece));
+      const all = Buffer.concat(pieces);
       for (const [name, forms] of Object.entries(needles))
         if (forms.some((form) => all.includes(form)))
           found.add(`${name} in ${relative(root, path)} ${where}`);

@@ -26,6 +26,7 @@ import { parseChoice } from './support/options.js';
 import { PHASE_OPTIONS, runPhases } from './support/phases.js';
 import { chooseSetupChain } from './support/setupChain.js';
 import { DRIVEN_MECHANISMS } from './support/traders.js';
+import { expireBundle } from '../../node/src/store/expiry.js';
 
 const { values } = parseArgs({
   options: {
@@ -65,6 +66,9 @@ function archiveAll(store: BlockStore): Promise<number> {
   const most = Number((store.tip()?.height ?? 0n) - (store.archive.end || 1n));
   return most > 0 ? archiveSome(store, { most, ...ALL }) : Promise.resolve(0);
 }
+
+const expireAll = async (store: BlockStore): Promise<number> =>
+ Number(await expireBundle(store, genesis, store.tip()?.height ?? 0n));
 
 /** CPU time in all threads, ms, of what the committer does for blocks, receipts and indexes. */
 async function commitAgain(from: BlockStore, to: BlockStore): Promise<number> {
@@ -137,5 +141,5 @@ await runPhases(values, {
   archived: (dir) => weigh(dir, archiveAll),
   pruned: (dir) => weigh(dir, (store) => pruneSome(store, ALL)),
   bills: (dir) => weigh(dir, (store) => dropSome(store, { events: 0 })),
-  headers: (dir) => weigh(dir, (store) => dropSome(store, { bills: 0 })),
+  headers: (dir) => weigh(dir, expireAll),
 });

@@ -24,7 +24,8 @@ The node must be stopped. To let a running node prune a little every day, add th
 
 Balances, bills, statements and all proofs are kept; only the transactions themselves are deleted,
 permanently. With [retentionDays] in node.toml, old events and bills are deleted too. Keep at least
-two nodes in the community that have all blocks.
+two nodes in the community that have all blocks. To let data expire on all nodes, and only once they
+are invoiced, see busbar retention.
 
 Example:
   $ busbar prune --days 400 --dir /var/lib/busbar/node`;
