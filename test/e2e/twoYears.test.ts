@@ -24,6 +24,7 @@ import { SharedClock } from '../support/sharedClock.js';
 import { until } from '../support/until.js';
 import { retryWhenBusy } from '../../operator/src/connection/retryWhenBusy.js';
 import { verifyPdf } from '../../community/src/invoicePdf/redraw.js';
+import { knownGenesis } from '../../bills/src/statement/known.js';
 
 const market = (process.env.TEST_MARKET ?? 'call') as 'call';
 const PERIOD_MS = market === 'call' ? DAY_MS : HOUR_MS;
@@ -148,7 +149,7 @@ function listNeedles({ chainId }: Genesis, home: Home): Record<string, Buffer[]>
 
 /** Downloads every invoice again, now that the blocks of the first months are gone. */
 async function verifyInvoices({ site, genesis }: Street): Promise<string[]> {
- const trust = knownOf(genesis);
+ const trust = knownGenesis(genesis, BigInt(Date.now()));
   const files: string[] = [];
   for (const { run } of (await site.call('billing_runs', {})).runs)
     for (const [name, bytes] of Object.entries(unzipSync(await site.download('billing_zip', { run })))) {

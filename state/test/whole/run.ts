@@ -28,6 +28,7 @@ import { ContractTermsCheck } from './checkContractTerms.js';
 import { CentreCheck } from './checkCentres.js';
 import { IndexCheck } from './checkIndexes.js';
 import { BondCheck } from './checkBonds.js';
+import { ExpiryCheck } from './checkExpiry.js';
 import { SealCheck } from './checkSeals.js';
 import { ElectionCheck } from './checkElection.js';
 import { GrantCheck } from './checkGrants.js';
@@ -84,6 +85,7 @@ export class Run {
     this.#checks = [
       new BoundsCheck(),
       new ElectionCheck(),
+      new ExpiryCheck(),
       new SealCheck(),
       new ForgetCheck(this.coverage),
       new BondCheck(),
