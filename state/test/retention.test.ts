@@ -69,8 +69,8 @@ test('retention 3: a parked period keeps its blocks', () => {
   const chain = new Chain(SHORT);
   chain.send('centre', 'markInvoiced', { untilMs: 99n * DAY });
   chain.live(3);
-  chain.onWrite = (...written) => {
-    if (written.includes(SETTLEMENTS as never)) throw new TypeError('a bug');
+  chain.onWrite = (_, { table }) => {
+    if (table === SETTLEMENTS.name) throw new TypeError('a bug');
   };
   assert.equal(chain.live(9), '2 parked');
 });

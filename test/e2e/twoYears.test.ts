@@ -31,7 +31,7 @@ const PERIOD_MS = market === 'call' ? DAY_MS : HOUR_MS;
 const FIRST_DAY = Date.parse('2031-01-01') / DAY_MS;
 /** The invoices and books that the law keeps. */
 const KEPT_BY_LAW = / table (documents)$/;
-const clock = new SharedClock(Date.now() - FIRST_DAY * DAY_MS - HOUR_MS);
+const clock = new SharedClock(Date.now() - FIRST_DAY * DAY_MS - 20 * HOUR_MS);
 
 const formatKwh = (wh: bigint) => (Number(wh) / 1000).toFixed(3);
 const createReference = () => randomBytes(16).toString('hex');
@@ -107,7 +107,8 @@ class Street {
     await this.centre.call('tx_submit', { bytes: toHex(bytes) });
     await until('a final reading', async () => {
       const found = await this.centre.call('tx_get', { id: toHex(id) });
-      return found.status === 'final';
+      assert.notEqual(found.status, 'rejected', JSON.stringify(found));
+ return found.status === 'final';
     });
   }
 
@@ -115,8 +116,9 @@ class Street {
   async liveUntil(day: number) {
     while (this.#day < day) {
       this.#day += 2;
-      const nowMs = (FIRST_DAY + this.#day) * DAY_MS + HOUR_MS - this.#day * 4000;
+      const nowMs = (FIRST_DAY + this.#day) * DAY_MS + 20 * HOUR_MS - this.#day * 90_000;
       clock.jumpTo(nowMs);
+ if (process.env.V && this.#day < 12) console.log(this.#day, performance.now());
       await until('a block', async () => Number((await this.centre.call('node_status', {})).time) >= nowMs);
       await Promise.all(this.homes.map((home) => this.#report(home, nowMs - (nowMs % PERIOD_MS))));
       const date = new Date(nowMs);

@@ -30,6 +30,8 @@ import { isParked } from '../parking/hold.js';
 import { PARKED, UNWOUND } from '../parking/tables.js';
 import { scheduleOf } from '../schedules.js';
 import { needsSettlement } from '../ties/retention.js';
+import { readRetention } from '../retention/expiry.js';
+import { CHAIN_DAY_MS } from '../../../core/src/time.js';
 
 /** Periods back from now for which an outage moves the reading deadline (docs/decisions/0004). */
 const OUTAGE_PERIODS = 96n;
@@ -84,6 +86,9 @@ export function nextDue(
     consider(nextMark(world, { chain, market }, { cursorMs: cursor.timeMs, upTo, isAhead }));
   }
   consider(nextExpire(world, cursor.timeMs, upTo));
+  // Old periods must also leave the state when nobody sends a transaction (retention 3).
+  if (supports(chain.version, 'retention') && readRetention({ world, chain }).nodeDays > 0)
+ consider(createExpire((upTo - (upTo % CHAIN_DAY_MS)) / EXPIRE_EVERY_MS));
   consider(nextCorrection(world, parentMs));
   for (const due of verificationsDue(world)) consider(due);
   // Resumed steps come last, so that they can move the cursor without skipping another step.
@@ -243,7 +248,10 @@ function nextExpire(world: World, cursorMs: ChainMs, upTo: ChainMs): Due | undef
   );
   if (first === undefined) return undefined;
   const oldest = others.reduce((least, one) => (one < least ? one : least), first);
-  const period = largest(oldest, cursorMs / EXPIRE_EVERY_MS) + 1n;
+  return createExpire(largest(oldest, cursorMs / EXPIRE_EVERY_MS) + 1n);
+}
+
+function createExpire(period: bigint): Due {
   const timeMs = (period * EXPIRE_EVERY_MS) as ChainMs;
   const at = { market: '', period: period as PeriodIndex, timeMs };
   return { ...at, step: 'expire', biddingRound: 1, part: 0 };
