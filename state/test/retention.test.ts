@@ -5,7 +5,6 @@ import { CHAIN_DAY_MS as DAY } from '../../core/src/time.js';
 import type { BodyOf, TxKind } from '../../core/src/tx.js';
 import { findExpiry, readRetention } from '../src/retention/expiry.js';
 import { MAX_JUMPS } from '../src/retention/tables.js';
-import { SETTLEMENTS } from '../src/schema.js';
 import { HOUR, person, QUICK, TestChain, testGenesis } from './harness.js';
 
 const params = { feedIn: '0.08', retail: '0.30', correctionDays: 2 };
@@ -69,8 +68,8 @@ test('retention 3: a parked period keeps its blocks', () => {
   const chain = new Chain(SHORT);
   chain.send('centre', 'markInvoiced', { untilMs: 99n * DAY });
   chain.live(3);
-  chain.onWrite = (_, { table }) => {
-    if (table === SETTLEMENTS.name) throw new TypeError('a bug');
+  chain.onWrite = (unit) => {
+    if (unit.kind === 'step' && unit.due.step === 'settle') throw new TypeError('a bug');
   };
   assert.equal(chain.live(9), '2 parked');
 });
