@@ -7,14 +7,15 @@ import { findExpiry, readRetention } from '../src/retention/expiry.js';
 import { MAX_JUMPS } from '../src/retention/tables.js';
 import { HOUR, person, QUICK, TestChain, testGenesis } from './harness.js';
 
-const params = { feedIn: '0.08', retail: '0.30', correctionDays: 2 };
+const params = { feedIn: '0.08', retail: '0.30', correctionDays: 2, readingDeadlineMs: 600_000 };
 const markets = [{ id: 'spot', mechanism: 'call', periodMs: Number(6n * HOUR), params }];
 const SHORT = { centreRetentionDays: 9, nodeRetentionDays: 4 };
 
 class Chain extends TestChain {
   constructor(consensus = {}, homes = ['ann']) {
     super(testGenesis(homes, { markets, consensus }), QUICK);
-    this.block(HOUR);
+    // Blocks later in the period would look like an outage, in which nothing is estimated.
+    this.block(300_000n);
   }
 
   send<K extends TxKind>(sender: string, kind: K, body: Omit<BodyOf<K>, 'market'>) {
@@ -26,13 +27,21 @@ class Chain extends TestChain {
   live(days: number) {
     for (let i = 0; i < 4 * days; i++) this.block(this.at.parent.timeMs + 6n * HOUR);
     const state = { world: this.world(), chain: this.at.chain };
-    const { beforeMs, hold } = findExpiry(state, this.at.parent.timeMs, readRetention(state).nodeDays);
+    const { beforeMs, hold } = findExpiry(
+      state,
+      this.at.parent.timeMs,
+      readRetention(state).nodeDays,
+    );
     return `${beforeMs / DAY} ${hold.reason}`;
   }
 }
 
 test('retention 1: no period is below correctionDays, or longer than that of a centre', () => {
-  for (const [centreDays, nodeDays] of [[9, 1], [3, 4], [9, 0]] as const) {
+  for (const [centreDays, nodeDays] of [
+    [9, 1],
+    [3, 4],
+    [9, 0],
+  ] as const) {
     const consensus = { centreRetentionDays: centreDays, nodeRetentionDays: nodeDays };
     assert.throws(() => new Chain(consensus), /correctionDays/);
     assert.equal(new Chain().send('v1', 'retention', { centreDays, nodeDays }), 'PARAM_RANGE');

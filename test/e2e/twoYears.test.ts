@@ -8,7 +8,11 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { test } from 'node:test';
 import { unzipSync } from 'fflate';
-import { findNeighbourPorts, joinCommunity, readInvitation } from '../../community/src/setup/join.js';
+import {
+  findNeighbourPorts,
+  joinCommunity,
+  readInvitation,
+} from '../../community/src/setup/join.js';
 import { startTestConsole, type TestConsole } from '../../community/test/console.js';
 import { COMMUNITY } from '../../community/test/monthFiles.js';
 import { toHex, u64be } from '../../core/src/bytes.js';
@@ -30,7 +34,7 @@ const market = (process.env.TEST_MARKET ?? 'call') as 'call';
 const PERIOD_MS = market === 'call' ? DAY_MS : HOUR_MS;
 const FIRST_DAY = Date.parse('2031-01-01') / DAY_MS;
 /** The invoices and books that the law keeps. */
-const KEPT_BY_LAW = / table (documents)$/;
+const KEPT_BY_LAW = / table (documents|document_statements)$/;
 const clock = new SharedClock(Date.now() - FIRST_DAY * DAY_MS - 20 * HOUR_MS);
 
 const formatKwh = (wh: bigint) => (Number(wh) / 1000).toFixed(3);
@@ -44,7 +48,13 @@ async function addHome(site: TestConsole, n: number) {
   const wh = BigInt(n * 171_234_567);
   const display = { import: formatKwh(wh), export: formatKwh(wh) };
   const limits = { maxImport: '17', maxExport: '17' };
-  await site.call('meters_bind', { id, publicKey: toHex(key.publicKey), number, ...display, ...limits });
+  await site.call('meters_bind', {
+    id,
+    publicKey: toHex(key.publicKey),
+    number,
+    ...display,
+    ...limits,
+  });
   await site.call('members_topUp', { id, amount: '3000', reference: createReference() });
   const { account } = (await site.call('members_get', { id })).details;
   return { id, key, number, account, importWh: wh, exportWh: wh, readings: [wh], hasRoof: n === 1 };
@@ -78,7 +88,12 @@ class Street {
   }
 
   startNeighbour() {
-    this.#machine = spawn(process.execPath, [PROGRAM, 'start', '--dir', join(this.root, 'neighbour')]);
+    this.#machine = spawn(process.execPath, [
+      PROGRAM,
+      'start',
+      '--dir',
+      join(this.root, 'neighbour'),
+    ]);
     for (const stream of [this.#machine.stdout, this.#machine.stderr])
       stream?.on('data', (text) => {
         this.site.log += text;
@@ -108,7 +123,7 @@ class Street {
     await until('a final reading', async () => {
       const found = await this.centre.call('tx_get', { id: toHex(id) });
       assert.notEqual(found.status, 'rejected', JSON.stringify(found));
- return found.status === 'final';
+      return found.status === 'final';
     });
   }
 
@@ -118,8 +133,11 @@ class Street {
       this.#day += 2;
       const nowMs = (FIRST_DAY + this.#day) * DAY_MS + 20 * HOUR_MS - this.#day * 90_000;
       clock.jumpTo(nowMs);
- if (process.env.V && this.#day < 12) console.log(this.#day, performance.now());
-      await until('a block', async () => Number((await this.centre.call('node_status', {})).time) >= nowMs);
+      if (process.env.V && this.#day < 12) console.log(this.#day, performance.now());
+      await until(
+        'a block',
+        async () => Number((await this.centre.call('node_status', {})).time) >= nowMs,
+      );
       await Promise.all(this.homes.map((home) => this.#report(home, nowMs - (nowMs % PERIOD_MS))));
       const date = new Date(nowMs);
       if (this.#day < 30 || ![9, 10].includes(date.getUTCDate())) continue;
@@ -127,14 +145,23 @@ class Street {
       const month = new Date(nowMs - 15 * DAY_MS).toISOString().slice(0, 7);
       await this.site.call('billing_close', { month });
       await this.waitForNeighbour();
-      if (process.env.V) console.log(month, performance.now(), JSON.stringify(await this.neighbour.call('chain_retention', {})));
+      if (process.env.V)
+        console.log(
+          month,
+          performance.now(),
+          JSON.stringify(await this.neighbour.call('chain_retention', {})),
+        );
     }
     await this.site.signIn();
   }
 
   async waitForNeighbour() {
     const { height } = await this.centre.call('node_status', {});
-    await until('the neighbour', async () => Number((await this.neighbour.call('node_status', {})).height) >= Number(height));
+    await until(
+      'the neighbour',
+      async () =>
+        Number((await this.neighbour.call('node_status', {})).height.final) >= Number(height.final),
+    );
   }
 }
 
@@ -145,16 +172,22 @@ function listNeedles({ chainId }: Genesis, home: Home): Record<string, Buffer[]>
     account: [Buffer.from(home.account), ...spell(parseAccount(home.account))],
     meter: [Buffer.from(printAccount(meter)), ...spell(meter), ...spell(home.key.publicKey)],
     number: [Buffer.from(home.number)],
-    readings: home.readings.flatMap((wh) => [Buffer.from(u64be(wh)), Buffer.from(`${wh}`), Buffer.from(formatKwh(wh))]),
+    readings: home.readings.flatMap((wh) => [
+      Buffer.from(u64be(wh)),
+      Buffer.from(`${wh}`),
+      Buffer.from(formatKwh(wh)),
+    ]),
   };
 }
 
 /** Downloads every invoice again, now that the blocks of the first months are gone. */
 async function verifyInvoices({ site, genesis }: Street): Promise<string[]> {
- const trust = knownGenesis(genesis, BigInt(Date.now()));
+  const trust = knownGenesis(genesis, BigInt(Date.now()));
   const files: string[] = [];
   for (const { run } of (await site.call('billing_runs', {})).runs)
-    for (const [name, bytes] of Object.entries(unzipSync(await site.download('billing_zip', { run })))) {
+    for (const [name, bytes] of Object.entries(
+      unzipSync(await site.download('billing_zip', { run })),
+    )) {
       const checked = await verifyPdf(bytes, trust);
       if (typeof checked === 'string') assert.fail(`${name}: ${checked}`);
       const { faults, unchecked, statement } = checked;
@@ -166,9 +199,15 @@ async function verifyInvoices({ site, genesis }: Street): Promise<string[]> {
 
 test('retention 4: after two years, no file of either machine knows an erased household', async (t) => {
   const intervalMinutes = PERIOD_MS / 60_000;
-  const site = await startTestConsole({ market, intervalMinutes, zone: 'UTC', price: '0.19', consensus: { minBlockMs: 50 } });
+  const site = await startTestConsole({
+    market,
+    intervalMinutes,
+    zone: 'UTC',
+    price: '0.19',
+    consensus: { minBlockMs: 50 },
+  });
   const street = new Street(site);
-  t.after(() => street.halt().then(() => process.env.V ? console.log(street.root) : site.stop()));
+  t.after(() => street.halt().then(() => (process.env.V ? console.log(street.root) : site.stop())));
   await site.call('settings_save', COMMUNITY);
   await street.addNeighbour();
   for (const n of [1, 2, 3]) street.homes.push(await addHome(site, n));
@@ -176,19 +215,31 @@ test('retention 4: after two years, no file of either machine knows an erased ho
 
   const leaver = street.homes.pop() ?? assert.fail();
   const { id, account } = leaver;
-  await site.call('members_endMeter', { id, import: formatKwh(leaver.importWh), export: formatKwh(leaver.exportWh) });
+  await site.call('members_endMeter', {
+    id,
+    import: formatKwh(leaver.importWh),
+    export: formatKwh(leaver.exportWh),
+  });
   await street.halt();
   const needles = listNeedles(street.genesis, leaver);
   const before = searchFiles(street.root, needles);
   for (const place of ['community/data/store', 'community/backups', 'neighbour/data/store'])
     for (const name of ['account', 'meter', 'readings'])
-      assert.ok(before.some((find) => find.startsWith(`${name} in ${place}`)), `${name} in ${place}`);
-  assert.ok(before.some((find) => find.startsWith('number in community/') && !KEPT_BY_LAW.test(find)));
-  assert.deepEqual(before.filter((find) => /^number in .*store/.test(find)), []);
+      assert.ok(
+        before.some((find) => find.startsWith(`${name} in ${place}`)),
+        `${name} in ${place}`,
+      );
+  assert.ok(
+    before.some((find) => find.startsWith('number in community/') && !KEPT_BY_LAW.test(find)),
+  );
+  assert.deepEqual(
+    before.filter((find) => /^number in .*store/.test(find)),
+    [],
+  );
   await site.start();
   street.startNeighbour();
 
-  await street.liveUntil(74);
+  await street.liveUntil(102);
   const { available } = await street.centre.call('account_get', { account });
   const cents = BigInt(available) / 10n ** BigInt(street.genesis.priceDecimals + 1);
   const amount = (Number(cents) / 100).toFixed(2);
@@ -196,16 +247,25 @@ test('retention 4: after two years, no file of either machine knows an erased ho
   await site.call('members_erase', { id, force: true });
   await street.liveUntil(740);
 
-  for (const [client, days] of [[street.centre, 400], [street.neighbour, 45]] as const)
+  for (const [client, days] of [
+    [street.centre, 400],
+    [street.neighbour, 45],
+  ] as const)
     await until(`a history of ${days} days`, async () => {
-      const keptDays = (Date.now() - Number((await client.call('chain_retention', {})).firstTime)) / DAY_MS;
+      const keptDays =
+        (Date.now() - Number((await client.call('chain_retention', {})).firstTime)) / DAY_MS;
       assert.ok(keptDays > days - 2);
       return keptDays < days + 3;
     });
   assert.ok((await verifyInvoices(street)).length >= 2 * 24 + 2);
   const { isAgreed, differences } = await site.call('points_compare', {});
   assert.deepEqual([isAgreed, differences], [true, []]);
-  execFileSync(process.execPath, [PROGRAM, 'points', 'audit', '--dir', site.dir], { encoding: 'utf8' });
+  execFileSync(process.execPath, [PROGRAM, 'points', 'audit', '--dir', site.dir], {
+    encoding: 'utf8',
+  });
   await street.halt();
-  assert.deepEqual(searchFiles(street.root, needles).filter((find) => !KEPT_BY_LAW.test(find)), []);
+  assert.deepEqual(
+    searchFiles(street.root, needles).filter((find) => !KEPT_BY_LAW.test(find)),
+    [],
+  );
 });

@@ -2,7 +2,7 @@
 // LevelDB's files itself, because the database hides records that are deleted but still on the disk.
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
-import { gunzipSync } from 'node:zlib';
+import { gunzipSync, inflateSync } from 'node:zlib';
 import { DatabaseSync } from '@photostructure/sqlite';
 import { snappyUncompress } from 'hyparquet';
 import { findChunk, findManifest, hashChunk } from '../../node/src/backup/manifest.js';
@@ -77,6 +77,14 @@ function* unpackRecord([key, value]: Entry): Generator<Uint8Array | undefined> {
     for (const name of PART_NAMES) yield bundle.part(place, name);
 }
 
+function inflateCell(cell: Uint8Array): Uint8Array {
+  try {
+    return inflateSync(cell);
+  } catch {
+    return cell;
+  }
+}
+
 /** Yields each table, and then the file without its tables, which leaves what SQLite has freed. */
 function* unpackDatabase(bytes: Buffer, log: Buffer | undefined): Generator<Piece> {
   const path = join(createTempFolder('search'), 'copy');
@@ -87,7 +95,10 @@ function* unpackDatabase(bytes: Buffer, log: Buffer | undefined): Generator<Piec
   const sql = "SELECT name FROM sqlite_schema WHERE type = 'table' AND name NOT LIKE 'sqlite_%'";
   for (const { name } of database.prepare(sql).all()) {
     for (const cell of database.prepare(`SELECT * FROM ${name}`).all().flatMap(Object.values))
-      yield [`table ${name}`, cell instanceof Uint8Array ? cell : Buffer.from(String(cell))];
+      yield [
+        `table ${name}`,
+        cell instanceof Uint8Array ? inflateCell(cell) : Buffer.from(String(cell)),
+      ];
     database.exec(`DROP TABLE ${name}`);
   }
   database.close();
@@ -95,7 +106,8 @@ function* unpackDatabase(bytes: Buffer, log: Buffer | undefined): Generator<Piec
 }
 
 function* unpackFile(name: string, bytes: Buffer, log: Buffer | undefined): Generator<Piece> {
-  if (bytes.subarray(0, 15).toString() === 'SQLite format 3') return yield* unpackDatabase(bytes, log);
+  if (bytes.subarray(0, 15).toString() === 'SQLite format 3')
+    return yield* unpackDatabase(bytes, log);
   yield ['', bytes[0] === 0x1f && bytes[1] === 0x8b ? gunzipSync(bytes) : bytes];
   const isLog = /\/\d+\.log$/.test(name) && !/\/chain\/[^/]+\/[^/]+$/.test(name);
   for (const entry of name.endsWith('.ldb') ? readTable(bytes) : isLog ? readLog(bytes) : [])
@@ -130,7 +142,8 @@ export function searchFiles(root: string, needles: Record<string, readonly Buffe
     const id = `${path.includes('/backups/')} ${hashChunk(bytes)} ${log && hashChunk(log)}`;
     if (path.endsWith('-wal') || seen.size === seen.add(id).size) continue;
     const parts = new Map<string, Uint8Array[]>();
- for (const [where, piece] of unpackFile(path, bytes, log)) (parts.get(where) ?? parts.set(where, []).get(where))?.push(piece);
+    for (const [where, piece] of unpackFile(path, bytes, log))
+      (parts.get(where) ?? parts.set(where, []).get(where))?.push(piece);
     for (const [where, pieces] of parts) {
       const all = Buffer.concat(pieces);
       for (const [name, forms] of Object.entries(needles))
