@@ -1,7 +1,7 @@
 // A community of four machines loses its centre, moves the role by vote and gets back to four, on
-// real processes (consensus 8.5n, 8.5o).
+// real processes (consensus 8.5n, 8.5o). Its first blocks expire before any neighbour joins.
 import assert from 'node:assert/strict';
-import { readFileSync, writeFileSync } from 'node:fs';
+import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { request } from 'node:http';
 import { join } from 'node:path';
 import { after, before, test } from 'node:test';
@@ -24,7 +24,10 @@ import { openBooks } from '../src/sharing/books.js';
 import { closeRun } from '../src/sharing/close.js';
 import { startTestConsole, TestConsole } from './console.js';
 import { root, startBusbar } from './setupRun.js';
+import { DAY_MS } from '../../core/src/time.js';
+import { SharedClock } from '../../test/support/sharedClock.js';
 
+const clock = new SharedClock();
 const POINTS = ['P1', 'P2G'];
 const PATIENCE_MS = 180_000;
 const [HEIR, SECOND, THIRD, SPARE] = ['Oak', 'Elm', 'Ash', 'Yew'] as const;
@@ -53,6 +56,9 @@ async function addMachine(name: string): Promise<void> {
   const place = ['--dir', findDir(name), '--port', '0', '--no-service'];
   const reach = ['--address', '127.0.0.1', '--host', '127.0.0.1'];
   nodes.set(name, startBusbar(['setup', '--join', text, ...place, ...reach]));
+  await waitUntil(`${name} has all headers`, async () =>
+    connect(name).call('chain_header', { height: '1' }),
+  );
   await waitUntil(`${name} is online`, async () =>
     (await listMachines()).some((one) => one.name === name && one.isOnline),
   );
@@ -94,7 +100,12 @@ async function voteByRequest(name: string, id: string): Promise<void> {
 }
 
 before(async () => {
-  const consensus = { minBlockMs: 50, proposeTimeoutMs: 1000 };
+  const consensus = {
+    minBlockMs: 50,
+    proposeTimeoutMs: 1000,
+    centreRetentionDays: 1,
+    nodeRetentionDays: 1,
+  };
   old = await startTestConsole({ intervalMinutes: 60, consensus });
   centre = old;
   await old.useOffice(({ register }) =>
@@ -106,6 +117,12 @@ before(async () => {
     }),
   );
   await closeDay('2025-03-03');
+  for (const _ of [1, 2]) {
+    clock.jumpTo(Date.now() + 1.5 * DAY_MS);
+    await run(old.dir, 'retention', 'invoiced', '2999-01-01', '--wait');
+  }
+  await waitUntil('expiry', async () => (await run(old.dir, 'retention')).firstHeight !== '1');
+  await old.signUp();
   for (const name of [HEIR, SECOND, THIRD]) await addMachine(name);
   await run(old.dir, 'validator', 'promote', '--yes');
   for (const name of nodes.keys())
@@ -117,6 +134,21 @@ before(async () => {
 after(async () => {
   await centre.halt('SIGKILL');
   await old.stop();
+});
+
+test('a validator loses its store, and starts from a snapshot', async () => {
+  await nodes.get(SECOND)?.stop('SIGKILL');
+  rmSync(join(findDir(SECOND), 'data', 'store'), { recursive: true });
+  nodes.set(SECOND, startBusbar(['start', '--dir', findDir(SECOND)]));
+  await waitUntil('it has all headers', () =>
+    connect(SECOND).call('chain_header', { height: '1' }),
+  );
+  // Every block after the centre's loss needs its vote.
+  await waitUntil('it votes again', async () => {
+    await run(old.dir, 'retention', 'invoiced', '2999-01-01', '--wait');
+    const { degraded, peers } = await connect(SECOND).call('node_status', {});
+    return degraded.length === 0 && peers === '3';
+  });
 });
 
 test('a neighbour asks for the role of a centre that is off, and asks only once', async () => {

@@ -74,6 +74,9 @@ import { startParkingLog } from './faults/logParking.js';
 import { adviseUpgrade } from './upgrades/advice.js';
 import { createWaitingScreen } from './faults/screenWaiting.js';
 import { rolesIn } from './roles.js';
+import { createLeftoverSweep } from './repair/leftovers.js';
+import { hasRetention } from './ownRetention.js';
+import { keepBeforeJump } from './repair/jumpCopies.js';
 
 /** What a start does before it talks to anybody. */
 export async function layFoundation(options: FoundationOptions): Promise<Foundation> {
@@ -103,6 +106,8 @@ export async function layFoundation(options: FoundationOptions): Promise<Foundat
   const blockLog = openBlockLog({ dataDir, store, log: options.log });
   const ownKey = options.keyPair.publicKey;
   const gate = blockLog && new ReleaseGate({ blockLog, executor, ownKey });
+  const copyNeeds = { store, executor, ...options };
+  const beforeBlock = (timeMs: bigint) => keepBeforeJump(copyNeeds, timeMs);
   return {
     store,
     executor,
@@ -111,7 +116,16 @@ export async function layFoundation(options: FoundationOptions): Promise<Foundat
     upgrades: new Upgrades({ ...options, executor, verify }),
     mempool,
     faults: new FaultLog(options),
-    committer: new Committer({ executor, store, mempool, clock, counters, gate, ...stored }),
+    committer: new Committer({
+      executor,
+      store,
+      mempool,
+      clock,
+      counters,
+      gate,
+      beforeBlock,
+      ...stored,
+    }),
     signer: openSigner(dataDir, options.keyPair, genesis.chainId),
     machine: createMachine(),
     signatures: new SignatureMemory(verify),
@@ -294,7 +308,8 @@ export async function startNode(options: StartOptions): Promise<NodeParts> {
   const findOwnHold = () => findHold(parts, (height) => outbound.maySign(height));
   voters = new Voters({ ...base, ...options, links, findOwnHold });
   const standing = new Standing({ ...base, ...options, ...linked, peerClocks, sync, voters });
-  const firstBlocks = new FirstBlocks({ ...base, ...options, links });
+  const isExpected = () => hasRetention(base.executor);
+  const firstBlocks = new FirstBlocks({ ...base, ...options, links, isExpected });
   const looking = { peerClocks, storeWatch, standing, voters, firstBlocks };
   const shown = { ...linked, intake, loop, sync, ...looking };
   const parts: RunningParts = { ...base, ...shown };
@@ -396,6 +411,7 @@ function endingOf(
     void listeners.push(base.committer.onFinal(() => base.faults.contain('duty', undefined, duty)));
   addDuty(conductOf(parts, peerParts));
   addDuty(createWaitingScreen(base));
+  addDuty(createLeftoverSweep({ ...base, ...options }));
   addDuty(startParkingLog(base.executor, options.log));
   listeners.push(base.committer.onFinal(() => images.final()));
   if (options.review !== false) addDuty(() => review.look());

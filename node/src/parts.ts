@@ -121,8 +121,8 @@ export interface RunningParts extends Foundation {
   readonly voters: Voters;
   readonly firstBlocks: FirstBlocks;
   readonly witness: Witness;
-  /** Both exist only with `snapshotSync`. */
-  readonly snapshotStart: SnapshotStart | undefined;
+  readonly snapshotStart: SnapshotStart;
+  /** Exists only with `snapshotSync`, or on a chain with retention. */
   readonly historyCheck: HistoryCheck | undefined;
 }
 

@@ -178,6 +178,7 @@ export class Follower {
       genesis: this.#chain.genesis,
       dataDir: this.dataDir,
       backend: { verify },
+      signer: { publicKey: new Uint8Array(32) as PublicKey },
       links: {
         connected: () => peers.map((_, i) => new Uint8Array(32).fill(i) as PublicKey),
         request: async (key, bytes) => this.#answer(peers[key[0] as number], bytes),

@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { type TestContext, test } from 'node:test';
-import { follow } from '../../light/src/follow.js';
+import { follow, FAR_FUTURE } from '../../light/src/follow.js';
 import { trustedGenesis } from '../../light/src/start.js';
 import { asksOf } from '../../rpc/test/methods/asks.js';
 import { NETWORK } from '../../state/src/schema.js';
@@ -17,6 +17,11 @@ import type { NodeParts, OpenLinks } from '../src/parts.js';
 import { LAST_ROUND } from '../src/signer/signState.js';
 import { FRAMES, pulseMessage, readMessage, statusMessage } from '../src/net/wire.js';
 import { Cluster, type ClusterOptions } from './cluster.js';
+import { SnapshotReader } from '../src/snapshot/read.js';
+import type { TrustedHeader } from '../../light/src/believe.js';
+import { findDisbelief } from '../src/snapshot/trust.js';
+import { followSetChanges } from '../src/snapshot/setChanges.js';
+import { saveSnapshot } from '../src/snapshot/save.js';
 
 const NO_KEY = { beaconKey: new Uint8Array(0), beaconProof: new Uint8Array(0) };
 
@@ -207,4 +212,36 @@ test('a node that was off while all validators changed goes on, a new one too', 
   const believe = { chainId, trustingPeriodMs: 86_400_000n };
   const way = follow(genesis, hops as never, view.chainNowMs(), believe);
   assert.deepEqual(way.code === 'ok' && way.trusted.height, at.height);
+});
+
+test('consensus 8.2j: a snapshot is believed long after all validators have changed', async (t) => {
+  const town = new Town(t, 1);
+  const { cluster } = town;
+  await cluster.startAll();
+  await town.join('v2');
+  await town.leave('v1');
+  assert.ok(await cluster.reach(cluster.height('centre') + 2n));
+  const { sync, store, options } = cluster.nodes.get('centre') ?? assert.fail();
+  const { genesis, dataDir } = options;
+  const { height: to } = await saveSnapshot(store, `${dataDir}/file`);
+  const reader = new SnapshotReader(`${dataDir}/file`);
+  t.after(() => reader.close());
+  const { head, block } = reader.base(() => undefined);
+  const judge = (from: TrustedHeader) =>
+    findDisbelief({ ...head, block }, { chain: genesis, from, now: FAR_FUTURE });
+  const [{ chainId }, links] = [
+    genesis,
+    { request: (_: unknown, bytes: Uint8Array) => sync.serve(bytes) },
+  ];
+  for (const [name, code] of [
+    ['v1', undefined],
+    ['stranger', 'TRUST_EXPIRED'],
+  ] as const) {
+    const from = trustedGenesis({ chainId, time: 1n, validators: [person(name).key] });
+    assert.equal(judge(from), 'TRUST_EXPIRED');
+    assert.equal(
+      judge(await followSetChanges(links, person('centre').key, { chainId, from, to })),
+      code,
+    );
+  }
 });

@@ -10,15 +10,14 @@ import { setTimeout as pause } from 'node:timers/promises';
 import type { PeriodIndex } from '../../core/src/amount.js';
 import { present } from '../../core/src/assert.js';
 import { installBls } from '../../core/src/beaconKey.js';
-import { blockField } from '../../core/src/block.js';
-import { fromHex, keyText, readU64be } from '../../core/src/bytes.js';
+import { blockField, encodeReceipts } from '../../core/src/block.js';
+import { fromHex, readU64be } from '../../core/src/bytes.js';
 import { encode } from '../../core/src/codec/codec.js';
 import { NEWEST_VERSION } from '../../core/src/rules.js';
 import { decodeTx } from '../../core/src/tx.js';
 import { nodePaths } from '../../lab/src/network/files.js';
 import { readGenesis } from '../../state/src/genesis/genesis.js';
 import { PARKED } from '../../state/src/parking/tables.js';
-import { CLOSED } from '../../state/src/schema.js';
 import { findLayout } from '../../state/src/sheets/layout.js';
 import { TOTALS } from '../../state/src/totals/tables.js';
 import { createRandom, type Random } from '../../state/test/whole/random.js';
@@ -30,22 +29,16 @@ import { BillIndex } from '../src/billIndex/billIndex.js';
 import { BillIndexer } from '../src/billIndex/indexer.js';
 import { openCrypto } from '../../platform/src/crypto/backend.js';
 import { nativeBls } from '../src/crypto/bls.js';
-import { PastSets } from '../src/engine/pastSets.js';
+import { PastSets, encodeSet } from '../src/engine/pastSets.js';
 import type { HistoryCheck } from '../src/history/historyCheck.js';
 import { describeHistory } from '../src/history/progress.js';
 import { readGenesisFile } from '../src/process/process.js';
-import { listNotes } from '../src/query/forgotten.js';
-import { HeaderHistory } from '../src/query/history.js';
 import { TotalLines } from '../src/query/totalLines.js';
 import { loadSnapshot } from '../src/snapshot/load.js';
 import { saveSnapshot } from '../src/snapshot/save.js';
-import { linksOf } from '../src/start.js';
 import { archiveSome } from '../src/store/archiving.js';
-import { checkStore } from '../src/store/check.js';
-import { rangeOf, SPACE } from '../src/store/keys.js';
-import { listTxIds } from '../src/store/parts.js';
-import { dropSome, pruneSome, timeOf } from '../src/store/prune.js';
-import { isRetained } from '../src/store/retention.js';
+import { SPACE } from '../src/store/keys.js';
+import { dropSome, pruneSome } from '../src/store/prune.js';
 import type { BlockStore } from '../src/store/store.js';
 import {
   type CertifiedChain,
@@ -56,6 +49,23 @@ import {
   readBlock,
   serve,
 } from './certifiedChain.js';
+import {
+  type HistoryRecord,
+  fetchRecords,
+  historyAnswer,
+  serveRecords,
+} from '../src/history/records.js';
+import type { PublicKey } from '../../core/src/ids.js';
+import type { SentBlock, SourceNeeds } from '../src/history/sources.js';
+import { expireBundle } from '../src/store/expiry.js';
+import { readMessage, syncAnswer } from '../src/net/wire.js';
+import { serveTotals } from '../src/history/earlierTotals.js';
+import {
+  assertHidden,
+  assertNoPrunedTxs,
+  assertSameBlocks,
+  assertSameIndexes,
+} from './compareStores.js';
 
 openCrypto(() => undefined);
 installBls(nativeBls());
@@ -104,92 +114,6 @@ async function waitFor(check: HistoryCheck, state: string): Promise<void> {
     assert.ok(['checking', 'waiting'].includes(progress.state), describeHistory(progress));
     await pause(1);
   }
-}
-
-const tryReading = (reading: Promise<unknown>): Promise<unknown> =>
-  reading.catch(({ code }) => code);
-
-function assertHidden({ store }: Follower, chain: CertifiedChain, height: number): void {
-  const block = readBlock(present(chain.blocks[height - 1], 'a block of the chain'));
-  const [id = block.hash] = listTxIds(block.bytes);
-  const at = BigInt(height);
-  const found = [store.header(at), store.receipts(at), store.heightOf(block.hash)];
-  assert.deepEqual([...found, store.locationOf(id)], new Array(4).fill(undefined));
-}
-
-async function assertSameBlocks(late: BlockStore, whole: BlockStore, chain: CertifiedChain) {
-  assert.deepEqual(late.tip(), whole.tip());
-  await checkStore(late, { linksOf, depth: Number.POSITIVE_INFINITY });
-  const tip = present(whole.tip(), 'it has blocks').height;
-  const [events, bills] = [late.retention.findFirst('events'), late.retention.findFirst('bills')];
-  const read = async (store: BlockStore, height: bigint) => {
-    const block = readBlock(present(chain.blocks[Number(height) - 1], 'a block of the chain'));
-    const hasBody = store === late || height >= (late.firstBlock() ?? 0n);
-    const receipts = store.receipts(height);
-    const isKept =
-      store === late ||
-      height >= events ||
-      (height >= bills && receipts && isRetained(receipts, 'events'));
-    const parts = [store.header(height), store.certificate(height)];
-    parts.push(hasBody ? store.block(height) : undefined, isKept ? receipts : undefined);
-    return [
-      parts.map((bytes) => bytes && Buffer.from(bytes)),
-      store.heightOf(block.hash),
-      listTxIds(block.bytes).map((id) => (hasBody ? store.locationOf(id) : undefined)),
-      await new PastSets(store).of(height),
-      height < tip &&
-        (await new HeaderHistory(store).path(height, tip - 1n)).map((one) => Buffer.from(one)),
-    ];
-  };
-  for (let height = 1n; height <= tip; height += height < 120n ? 1n : 7n)
-    assert.deepEqual(await read(late, height), await read(whole, height), `block ${height}`);
-}
-
-async function assertSameIndexes(late: Follower, whole: Follower, random: Random): Promise<void> {
-  const { executor } = await whole.openEngine();
-  const readNotes = async ({ store }: Follower) =>
-    (await listNotes(store)).map(({ key, value }) => [keyText(key), readU64be(value)] as const);
-  const expected = new Map(await readNotes(whole));
-  // A note may name a period that was due at the snapshot, and that the state still has.
-  const isOverdue = ([name, period]: readonly [string, bigint]): boolean =>
-    name.charCodeAt(1) === CLOSED.kind &&
-    executor.world().get(CLOSED, { market: name.slice(2), period: period as PeriodIndex }) !==
-      undefined;
-  const notes = await readNotes(late);
-  for (const [name, period] of notes.filter(isOverdue))
-    if (period > (expected.get(name) ?? -1n)) expected.set(name, period);
-  assert.deepEqual(new Map(notes), expected);
-  // Without their receipts, lines cannot be searched.
-  if (late.store.retention.findFirst('bills') > 0n) return;
-  const firstMs = timeOf(whole.store, 1n);
-  const readers = [late, whole].map(({ store }) => new TotalLines(store));
-  for (const { key, value } of executor.world().entries(TOTALS).slice(0, 20)) {
-    const { periodMs } = present(
-      executor.at.chain.markets.find(({ id }) => id === key.market),
-      'a market of the chain',
-    );
-    for (let i = 0; i < 10; i++) {
-      const period = (firstMs / periodMs +
-        BigInt(
-          random.between(0, Number((executor.at.parent.timeMs - firstMs) / periodMs)),
-        )) as PeriodIndex;
-      const [found, wanted] = await Promise.all(
-        readers.map(async (lines) => [
-          await tryReading(lines.newest({ period, ...key }, value.number)),
-          await lines.listHeights(key.market, period),
-        ]),
-      );
-      assert.deepEqual(found, wanted, `the total of period ${period}`);
-    }
-  }
-}
-
-async function assertNoPrunedTxs({ kv, store }: Follower): Promise<void> {
-  const first = present(store.firstBlock(), 'it has blocks');
-  for await (const page of kv.pages(rangeOf(SPACE.shortLocation)))
-    for (const [, value] of page) assert.ok(readU64be(value) >= first);
-  for await (const page of kv.pages(rangeOf(SPACE.txPage)))
-    for (const [key] of page) assert.ok(readU64be(key, 1) > first);
 }
 
 /** 1: it archives. 2: it prunes too. 3 and 4: it drops events, and then bills. */
@@ -464,4 +388,97 @@ test('a pruning node stores no old transactions', async () => {
   assert.equal(late.store.firstBlock(), 41n, 'the newest 1,000 blocks stay whole');
   await assertSameBlocks(late.store, whole.store, chain);
   await Promise.all([late.close(), whole.close()]);
+});
+
+type Alter = (record: HistoryRecord) => HistoryRecord;
+
+/** Peers that serve a store which lacks block 1, each with its own alterations. */
+const linkTo = (store: BlockStore, peers: readonly Alter[]): SourceNeeds['links'] => ({
+  connected: () => peers.map((_, index) => new Uint8Array(32).fill(index) as PublicKey),
+  async request([index = 0], bytes) {
+    const answer = await serveRecords(store, bytes);
+    if (answer === undefined)
+      return serveTotals(store, bytes) ?? encode(syncAnswer, { blocks: [] });
+    const { records } = present(readMessage(historyAnswer, answer), 'an answer');
+    return encode(historyAnswer, { records: records.map(peers[index] as Alter) });
+  },
+});
+
+test('consensus 8.2l: an expired history is copied, despite kills and altered records', async () => {
+  const history = RELEASED.find(({ blocks }) => blocks.some(({ upgradeTo }) => upgradeTo === 6));
+  const { genesis, inputs } = readReleased(present(history, 'one changes its validators'));
+  const consensus = { ...genesis.consensus, nodeRetentionDays: 45 };
+  const chain = certify({ ...genesis, consensus }, inputs);
+  const { whole, late } = await joinAt(chain, inputs.length);
+  const end = BigInt(inputs.length - 12);
+  while (await expireBundle(whole.store, genesis, end));
+  const [block, receipts] = [whole.store.block(end + 3n), encodeReceipts([])] as [
+    Uint8Array,
+    Uint8Array,
+  ];
+  const newest = encodeSet(await new PastSets(whole.store).of(end));
+  const links = linkTo(whole.store, [
+    (one) => ({ ...one, certificate: Uint8Array.of(...one.certificate.subarray(0, -1), 1) }),
+    (one) => ({ ...one, validators: newest }),
+    (one) => ({ ...one, content: one.content && { ...one.content, block } }),
+    (one) => ({ ...one, content: one.content && { ...one.content, receipts } }),
+    (one) => one,
+  ]);
+  // Peers that lie are not known to lack anything, so they leave once they are found out.
+  const connected = () =>
+    links.connected().filter(([i]) => !late.logged.join().includes(`"peer ${i}"`));
+  for (let writes = 3; late.store.tip()?.base !== 1n; writes *= 2) {
+    const check = await late.startCheck([], { links: { ...links, connected }, ...SMALL });
+    late.killAt = { writes, isWritten: true };
+    while (!late.isKilled && check.progress()?.state !== 'done') {
+      assert.notEqual(check.progress()?.state, 'failed', late.logged.join('\n'));
+      await pause(1);
+    }
+    await late.close().then(() => late.open());
+  }
+  assert.deepEqual([connected().length, late.store.firstBlock()], [1, end]);
+  await assertSameBlocks(late.store, whole.store, chain);
+  let paused = 0;
+  for (const { key, value } of chain.world.entries(TOTALS)) {
+    const find = ({ store }: Follower, period = value.period) =>
+      new TotalLines(store).newest({ period, ...key }, value.number);
+    const { height, receipt, line } = present(await find(whole), 'it has totals');
+    assert.deepEqual(await find(late), await find(whole));
+    if (height >= end) continue;
+    const [own, wanted] = [late, whole].map(({ store }) =>
+      store.lastTotals.readProof(height, receipt, line),
+    );
+    assert.deepEqual(own, wanted ?? assert.fail());
+    if (value.number > 1n)
+      await assert.rejects(find(late, (value.period - 1n) as PeriodIndex), {
+        code: 'HISTORY_PRUNED',
+      });
+    paused++;
+  }
+  assert.ok(paused > 0);
+  await Promise.all([late.close(), whole.close()]);
+});
+
+test('consensus 8.2l: receipts that are larger than a message arrive in pieces', async () => {
+  const { store } = await new Follower(mkdtempSync(join(root, 'large-')), CHAIN).open();
+  const sent = CHAIN.blocks[0] as SentBlock;
+  const { hash, head } = readBlock(sent);
+  const receiptsBytes = Buffer.alloc(6_000_000, 'seven b');
+  const nothing = { stateWrites: [], txIds: [], indexWrites: [] };
+  await store.commitBlock({
+    hash,
+    receiptsBytes,
+    blockBytes: sent.block,
+    certificateBytes: sent.certificate,
+    ...head,
+    ...nothing,
+  });
+  const links = linkTo(store, [(one) => one]);
+  const records = await fetchRecords(links, links.connected()[0] as PublicKey, {
+    from: 1n,
+    count: 2,
+    sinceMs: 0n,
+  });
+  await store.close();
+  assert.ok(receiptsBytes.equals(records?.[0]?.content?.receipts ?? assert.fail()));
 });

@@ -95,7 +95,7 @@ export const WAYS: Readonly<Record<Room, readonly Way[]>> = {
     { to: 'platform' },
     { to: 'market', types: true },
     { to: 'state' },
-    { to: 'light', from: /^node\/src\/snapshot\// },
+    { to: 'light', from: /^node\/src\/(snapshot|history)\// },
     { to: 'consensus' },
     { to: 'rpc' },
   ],

@@ -36,6 +36,7 @@ async function status(options: StatusOptions): Promise<void> {
   if (rules !== undefined) printLine(`rules      ${rulesText(rules)}`);
   printLine(`layout     ${s.layout ?? 'tree'}`);
   printLine(`time       ${new Date(Number(s.time)).toISOString()}`);
+  await printFirstBlock(options);
   printLine(`peers      ${s.peers}${s.syncing ? '  catching up' : ''}`);
   if (s.snapshotSync !== undefined) {
     const { step, done, total, code } = s.snapshotSync;
@@ -49,6 +50,16 @@ async function status(options: StatusOptions): Promise<void> {
   if (s.degraded.length > 0) printLine(`degraded   ${s.degraded.join(', ')}${WHY}`);
 }
 
+/** Prints nothing for a node that has all events, or runs an earlier release. */
+async function printFirstBlock(options: StatusOptions): Promise<void> {
+  const kept = await openClient(options)
+    .call('chain_retention', {})
+    .catch(() => undefined);
+  if (kept === undefined || kept.firstHeight === '1') return;
+  const time = new Date(Number(kept.firstTime)).toISOString();
+  printLine(`history    from block ${kept.firstHeight}, ${time}`);
+}
+
 function rulesText({ version, next }: ResultOf<'node_status'>['rules']): string {
   const ahead = next === null ? '' : `; version ${next.version} from height ${next.height} on`;
   return `version ${version}${ahead}`;
@@ -60,6 +71,7 @@ async function why(options: StatusOptions): Promise<void> {
   const isShort = causes.some(({ code }) => code === 'missing');
   const made = `blocks are being made${isShort ? ', although some validators are missing' : ''}`;
   printLine(blocked ? 'no block is being made' : made);
+  await printFirstBlock(options);
   for (const { code, detail } of causes) printLine(`  ${code}: ${detail}`);
   for (const { detail } of rest.notes ?? []) printLine(`note: ${detail}`);
 }

@@ -26,6 +26,8 @@ export interface CommitNeeds {
   readonly counters: Pick<Counters, 'finalBlock' | 'diskWrite'>;
   /** Leaves of genesis: they go to disk with block 1, which empties the list. */
   readonly genesisWrites: LeafWrite[];
+  /** Called with a block's time before the block is stored. */
+  readonly beforeBlock?: (timeMs: bigint) => Promise<void> | undefined;
   /** Absent without continuous backups. */
   readonly gate?: ReleaseGate | undefined;
 }
@@ -93,6 +95,8 @@ export class Committer {
     const isDeferred = mayDefer && gate?.isClosed(block.head.height) !== true;
     const executed = present(executor.outcomeOf(block.hash), 'a final block was executed');
     const certificateBytes = encodeCertificate(certificate);
+    const preparing = this.#needs.beforeBlock?.(block.head.time);
+    if (preparing !== undefined) await preparing;
     // The backup reads deferred blocks from the store, and may be only one block ahead of the disk.
     if (!isDeferred && store.hasDeferred()) await store.flush();
     if (!isDeferred && gate !== undefined) await gate.release(block, certificateBytes);

@@ -4,16 +4,7 @@
 // whether an answer is right, and otherwise the refusal names the first height that has one.
 import { label } from '../../../core/src/codec/text.js';
 import { concatBytes, keyText, u64be } from '../../../core/src/bytes.js';
-import {
-  bin,
-  bool,
-  decode,
-  encode,
-  list,
-  record,
-  tryDecode,
-  u32,
-} from '../../../core/src/codec/codec.js';
+import { bin, bool, encode, list, record, tryDecode, u32 } from '../../../core/src/codec/codec.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { account, publicKey } from '../../../core/src/fields.js';
 import { decodeHeader } from '../../../core/src/header.js';
@@ -45,17 +36,22 @@ const greenField = list(
 );
 const LIMITS = { maxBytes: MAX_VALIDATORS * 512 };
 
-const bytesOf = (validators: readonly ValidatorView[]): Uint8Array =>
+export const encodeSet = (validators: readonly ValidatorView[]): Uint8Array =>
   validators.some(({ greenPpm }) => greenPpm > 0)
     ? encode(greenField, validators)
     : encode(validatorsField, validators);
 
-const read = (bytes: Uint8Array): readonly ValidatorView[] =>
+export const decodeSet = (bytes: Uint8Array): readonly ValidatorView[] | undefined =>
   tryDecode(greenField, bytes, LIMITS) ??
-  decode(validatorsField, bytes, LIMITS).map((one) => ({ ...one, greenPpm: 0 }));
+  tryDecode(validatorsField, bytes, LIMITS)?.map((one) => ({ ...one, greenPpm: 0 }));
 
 const PREFIX = Uint8Array.of(INDEX.validators);
 const keyOf = (height: bigint): Uint8Array => concatBytes(PREFIX, u64be(height));
+
+export const createSetEntry = (height: bigint, value: Uint8Array): KvWrite => ({
+  key: keyOf(height),
+  value,
+});
 
 export class PastSets {
   readonly #store: BlockStore;
@@ -69,11 +65,11 @@ export class PastSets {
   /** For the block after a state: the validators that decide it, unless they are as before. */
   writesAfter({ base, chain, parent }: StateAt): readonly KvWrite[] {
     const validators = validatorsOf(new World(base), chain, parent.timeMs);
-    const value = bytesOf(validators);
+    const value = encodeSet(validators);
     const text = keyText(value);
     if (text === this.#last) return [];
     this.#last = text;
-    return [{ key: keyOf(parent.height + 1n), value }];
+    return [createSetEntry(parent.height + 1n, value)];
   }
 
   /** Of a stored block. Throws HISTORY_PRUNED with the next height of which they are known. */
@@ -82,7 +78,7 @@ export class PastSets {
     const bytes = this.#store.header(height);
     const below = { prefix: PREFIX, after: keyOf(height + 1n), limit: 1, reverse: true };
     const [found] = (await this.#store.scanIndex(below)).items;
-    const validators = found && read(found.value);
+    const validators = found && decodeSet(found.value);
     const head = bytes && decodeHeader(bytes);
     if (validators && head && isSetOf(head, validators)) return validators;
     const above = { prefix: PREFIX, after: keyOf(height), limit: 1 };

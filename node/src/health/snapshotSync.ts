@@ -1,5 +1,6 @@
 // How far a node is with its snapshot and its history (consensus 8.2i, 8.2j), for `node_status`,
 // the survey and `why`.
+import { join } from 'node:path';
 import { ProtocolError } from '../../../core/src/errors.js';
 import type { Served } from '../../../rpc/src/methods/serve.js';
 import type { Method } from '../../../rpc/src/server/method.js';
@@ -7,6 +8,7 @@ import type { SnapshotSyncView } from '../../../rpc/src/methods/networkForm.js';
 import type { WhyView } from '../../../rpc/src/methods/view.js';
 import { describeHistory } from '../history/progress.js';
 import type { RunningParts } from '../parts.js';
+import { STORE_DIR } from '../store/storeDir.js';
 
 type Parts = Pick<RunningParts, 'snapshotStart' | 'historyCheck' | 'sync'>;
 
@@ -29,7 +31,7 @@ export function explainSnapshotSync(parts: Parts): WhyView['causes'] {
     return [{ code: 'history', detail: describeHistory(history) }];
   const { progress, failure } = parts.snapshotStart ?? {};
   if (progress !== undefined) return [{ code: 'snapshot', detail: describeSnapshot(progress) }];
-  if (failure === undefined || !parts.sync.running) return [];
+  if (failure === undefined || !parts.sync.running || parts.sync.lacking !== undefined) return [];
   const detail =
     `no snapshot could be used (${failure}), so this node syncs from the first block. That ` +
     'takes longer, and needs no action';
@@ -57,4 +59,18 @@ export function addHistoryAdvice({ methods, port }: Served, { historyCheck }: Pa
     one.isVital ? one : advise(one),
   ]);
   return { port, methods: historyCheck?.progress() ? Object.fromEntries(entries) : methods };
+}
+
+/** For a node whose next block has expired on its peers (consensus 8.2m). */
+export function explainExpired({ snapshotStart, options }: RunningParts, next: bigint): string {
+  const { failure = 'no peer has offered one' } = snapshotStart;
+  const way =
+    next === 1n || options.snapshotSync !== true
+      ? 'Check that the other nodes are running, and have free disk space'
+      : 'Connect a node that has the block. To give up the older blocks instead, stop this node, ' +
+        `delete the folder ${join(options.dataDir, STORE_DIR)} and nothing else, and start it`;
+  return (
+    `block ${next} has expired on the connected nodes, and no snapshot could be used ` +
+    `(${failure}); this node tries again every ten minutes. ${way}`
+  );
 }

@@ -23,9 +23,10 @@ import type { ClockFault } from './peerClocks.js';
 import { explainHandover } from './centreRole.js';
 import { otherRole } from '../roles.js';
 import { explainAbsentees } from './absentees.js';
-import { explainSnapshotSync } from './snapshotSync.js';
+import { explainSnapshotSync, explainExpired } from './snapshotSync.js';
 import { adviseUpgrade } from '../upgrades/advice.js';
 import type { WhyView } from '../../../rpc/src/methods/view.js';
+import { hasRetention } from '../ownRetention.js';
 
 type Cause = WhyView['causes'][number];
 
@@ -97,8 +98,12 @@ function upgradeAhead({ upgrades, executor }: NodeParts): readonly Cause[] {
 }
 
 /** consensus 8.2e: blocks that no node has any more, here or anywhere. */
-function oldBlocks({ sync, firstBlocks, executor, store }: NodeParts): readonly Cause[] {
+function oldBlocks(parts: NodeParts): readonly Cause[] {
+  const { sync, firstBlocks, executor, store, snapshotStart } = parts;
+  if (snapshotStart.progress !== undefined) return [];
   const next = executor.at.parent.height + 1n;
+  if (sync.lacking === next && hasRetention(executor))
+    return [{ code: 'HISTORY_PRUNED', detail: explainExpired(parts, next) }];
   if (sync.lacking === next)
     return [
       {

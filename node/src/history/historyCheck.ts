@@ -2,7 +2,7 @@
 // work (consensus 8.2i). This part paces the check, and decides what to do when it cannot go on.
 import { statfsSync } from 'node:fs';
 import { toHex } from '../../../core/src/bytes.js';
-import { ProtocolError } from '../../../core/src/errors.js';
+import { ProtocolError, type ErrorCode } from '../../../core/src/errors.js';
 import type { PublicKey } from '../../../core/src/ids.js';
 import { describeCause } from '../faults/faultLog.js';
 import type { PeerNames } from '../health/peerNames.js';
@@ -10,6 +10,11 @@ import type { Log, Timers } from '../ports.js';
 import { describeHistory, type HistoryProgress } from './progress.js';
 import { deleteScratch, Replay, type ReplayNeeds } from './replay.js';
 import { type SourceNeeds, Sources } from './sources.js';
+import { MAX_RECORDS } from './records.js';
+import { decodeHeader } from '../../../core/src/header.js';
+import { findOwnExpiry, hasRetention } from '../ownRetention.js';
+import { headerOf } from '../store/parts.js';
+import { isCopyBegun, HistoryCopy } from './copy.js';
 
 /** After so much work the check rests as long as it has worked, ms. */
 const SLICE_MS = 10;
@@ -38,6 +43,9 @@ export class HistoryCheck {
   readonly #sources: Sources;
   readonly #stopping = new AbortController();
   #replay: Replay | undefined;
+  /** Takes the place of the replay once the first block has expired (consensus 8.2l). */
+  #copy: HistoryCopy | undefined;
+  #firstHeader: Uint8Array | undefined;
   #work: Promise<void> | undefined;
   /** The block of the snapshot; 0 if there is nothing to check. */
   #target = 0n;
@@ -94,7 +102,8 @@ export class HistoryCheck {
     try {
       while (!this.#isDone()) await this.#check().catch((cause: unknown) => this.#recover(cause));
       await deleteScratch(dataDir);
-      log.info({ height: `${this.#target}` }, 'the history is checked, and leads to the snapshot');
+      const facts = { height: `${this.#target}`, firstBlock: `${this.#needs.store.firstBlock()}` };
+      log.info(facts, 'the history is checked, and leads to the snapshot');
     } catch (cause) {
       if (cause === this.#stopping.signal.reason) return;
       if (this.#needs.store.earlier.mark.failedAt === 0n) this.#cause = 'OWN_FAULT';
@@ -118,11 +127,14 @@ export class HistoryCheck {
   /** Ends when all is done, or when it has waited so long that it frees its memory. */
   async #check(): Promise<void> {
     try {
+      if (this.#copy || isCopyBegun(this.#needs.dataDir)) await this.#openCopy();
       for (let looks = 0; !this.#isDone(); ) {
+        await this.#lowerAim();
         const hasRoom = this.#hasRoom();
         const peer = hasRoom ? this.#sources.choose() : undefined;
         if (peer !== undefined) {
-          if (await this.#checkFrom(peer)) looks = 0;
+          if (await (this.#copy ? this.#copyFrom(peer, this.#copy) : this.#checkFrom(peer)))
+            looks = 0;
           continue;
         }
         if (++looks > PATIENT_LOOKS) return hasRoom ? await this.#replay?.save() : undefined;
@@ -136,6 +148,35 @@ export class HistoryCheck {
     }
   }
 
+  /** Gives up what has expired: on this node, or else on all its peers. */
+  async #lowerAim(): Promise<void> {
+    const { executor, store } = this.#needs;
+    if (!hasRetention(executor) || this.#copy?.acceptsLess) return;
+    if (this.#copy === undefined) {
+      this.#firstHeader ??= store.earlier.readFirstHeader();
+      const firstMs = this.#firstHeader && decodeHeader(this.#firstHeader)?.time;
+      const { beforeMs } = findOwnExpiry(this.#needs);
+      if (!this.#sources.doAllLack && (firstMs ?? beforeMs) >= beforeMs) return;
+      await this.#openCopy();
+    } else if (this.#sources.doAllLack && this.#copy.hasMissedContent) {
+      this.#copy.acceptsLess = true;
+      this.#sources.forgetLacking();
+    }
+  }
+
+  async #openCopy(): Promise<void> {
+    await this.#replay?.close();
+    this.#replay = undefined;
+    this.#copy = await HistoryCopy.open(this.#needs, this.#stopping.signal);
+    this.#height = this.#copy.height;
+    this.#sources.forgetLacking();
+    const { failedAt } = this.#needs.store.earlier.mark;
+    if (failedAt === 0n) return;
+    // A copy executes nothing, so it cannot withdraw the finding.
+    this.#height = failedAt - 1n;
+    throw new ProtocolError('HISTORY_MISMATCH', `block ${failedAt} cannot be executed again`);
+  }
+
   #hasRoom(): boolean {
     const { bavail, bsize } = statfsSync(this.#needs.dataDir);
     return bavail * bsize > RESERVE_BYTES;
@@ -143,31 +184,54 @@ export class HistoryCheck {
 
   /** One request. Returns whether it has brought the check further. */
   async #checkFrom(peer: PublicKey): Promise<boolean> {
-    const { clock, log, nameOf } = this.#needs;
     await this.#rest(0);
     const from = this.#height + 1n;
     const blocks = await this.#untilStopped(this.#sources.fetch(peer, from, this.#target));
     if (blocks.length === 0) return false;
     // Only now, so that a node whose peers have no old blocks never holds a second state.
     this.#replay ??= await Replay.open(this.#needs, this.#stopping.signal);
-    this.#height = this.#replay.height;
+    const replay = this.#replay;
+    this.#height = replay.height;
+    // After a restart, the checkpoint may be older than the stored blocks.
+    await this.#appendAll(peer, this.#height + 1n === from ? blocks : [], (one) =>
+      replay.append(one),
+    );
+    if (from === 1n && this.#height > 0n) this.#firstHeader = headerOf(blocks[0]?.block)?.slice();
+    return this.#height >= from;
+  }
+
+  async #copyFrom(peer: PublicKey, copy: HistoryCopy): Promise<boolean> {
+    await this.#rest(0);
+    const [from, sinceMs] = [copy.height + 1n, copy.findSinceMs()];
+    const count = Math.min(MAX_RECORDS, Number(this.#target - copy.height));
+    const records = await this.#untilStopped(
+      this.#sources.fetchRecords(peer, { from, count, sinceMs }),
+    );
+    await this.#appendAll(peer, records, (one) => copy.append(one, sinceMs));
+    return this.#height >= from;
+  }
+
+  async #appendAll<T>(
+    peer: PublicKey,
+    blocks: readonly T[],
+    append: (block: T) => Promise<ErrorCode | undefined>,
+  ): Promise<void> {
+    const { clock, log, nameOf } = this.#needs;
     this.#cause = undefined;
     let startedMs = clock.monotonicMs();
-    // After a restart, the checkpoint may be older than the stored blocks.
-    for (const block of this.#height + 1n === from ? blocks : []) {
-      const code = await this.#replay.append(block);
+    for (const block of blocks) {
+      const code = await append(block);
+      if (code === 'HISTORY_PRUNED') return this.#sources.noteFailure(peer, 'lacking');
       if (code !== undefined) {
         log.warn({ peer: nameOf(toHex(peer)), code }, 'sync: a peer sent an invalid block');
-        this.#sources.noteFailure(peer, 'invalid');
-        break;
+        return this.#sources.noteFailure(peer, 'invalid');
       }
-      this.#height = this.#replay.height;
+      this.#height += 1n;
       const workedMs = clock.monotonicMs() - startedMs;
       if (workedMs < SLICE_MS || this.#isDone()) continue;
       await this.#rest(workedMs);
       startedMs = clock.monotonicMs();
     }
-    return this.#height >= from;
   }
 
   /** Rests longer while the node is busy, but not so long that the check never ends. */

@@ -7,7 +7,7 @@ import { present } from '../../../core/src/assert.js';
 import { type Block, decodeBlock, fitsHeader } from '../../../core/src/block.js';
 import { equalBytes } from '../../../core/src/bytes.js';
 import { type ErrorCode, ProtocolError } from '../../../core/src/errors.js';
-import { decodeHeader, headerHash } from '../../../core/src/header.js';
+import { decodeHeader, headerHash, type Header } from '../../../core/src/header.js';
 import { PRUNE_LEAST_BLOCKS } from '../../../core/src/limits.js';
 import { decodeCertificate } from '../../../core/src/vote.js';
 import type { Genesis } from '../../../state/src/genesis/genesis.js';
@@ -25,6 +25,8 @@ import { STORE_DIR } from '../store/storeDir.js';
 import type { RunLimits } from '../store/txIndex.js';
 import { CHECKPOINT_SLICE, ScratchStore } from './scratchStore.js';
 import type { SentBlock } from './sources.js';
+import type { Signer } from '../signer/signer.js';
+import { hasRetention } from '../ownRetention.js';
 
 export interface ReplayLimits {
   /** A bundle gets no more blocks than this. */
@@ -47,7 +49,8 @@ const LIMITS: ReplayLimits = {
 export interface ReplayNeeds {
   /** The node's own store and state. */
   readonly store: BlockStore;
-  readonly executor: Pick<Executor, 'at'>;
+  readonly executor: Pick<Executor, 'at' | 'world'>;
+  readonly signer: Pick<Signer, 'publicKey'>;
   readonly genesis: Genesis;
   readonly dataDir: string;
   readonly backend: Pick<CryptoBackend, 'verify'>;
@@ -56,13 +59,19 @@ export interface ReplayNeeds {
 }
 
 /** Inside the store's folder, so that it goes where that is deleted or replaced. */
-const locateScratch = (dataDir: string): string => join(dataDir, STORE_DIR, 'history');
+export const locateScratch = (dataDir: string): string => join(dataDir, STORE_DIR, 'history');
 
 export const deleteScratch = (dataDir: string): Promise<void> =>
   rm(locateScratch(dataDir), { recursive: true, force: true });
 
 const measureBlock = (block: EarlierBlock): number =>
   block.blockBytes.length + block.certificateBytes.length + block.receiptsBytes.length;
+
+/** A bundle expires as a whole, so it ends a day after its first block. */
+export function isDayLater(first: EarlierBlock | undefined, { time }: Header): boolean {
+  const header = headerOf(first?.blockBytes);
+  return header !== undefined && (decodeHeader(header)?.time ?? time) + DAY_MS <= time;
+}
 
 const createMismatch = ({ head }: Block, why: string): ProtocolError =>
   new ProtocolError('HISTORY_MISMATCH', `block ${head.height}: ${why}`);
@@ -135,6 +144,8 @@ export class Replay {
     const verdict = await this.#engine.execute(block, certificate);
     if (!verdict.valid)
       throw verdict.fault ?? createMismatch(block, `${verdict.code}: ${verdict.detail}`);
+    if (hasRetention(this.#needs.executor) && isDayLater(this.#bundle[0], block.head))
+      await this.#storeBundle();
     if (block.head.height === this.#needs.store.tip()?.base) await this.#finish(block);
     else await this.#collect(this.#scratch.newest);
     return undefined;

@@ -6,6 +6,7 @@ import type { PublicKey } from '../../../core/src/ids.js';
 import { SYNC_MAX_BLOCKS } from '../../../core/src/limits.js';
 import { readMessage, syncAnswer, syncRequest } from '../net/wire.js';
 import type { Links, NodeClock } from '../ports.js';
+import { type HistoryRecord, type RecordSpan, fetchRecords } from './records.js';
 
 /** How long a peer is left alone after each kind of failure, ms. */
 const REST_MS = { silent: 30_000, invalid: 3_600_000, lacking: 6 * 3_600_000 } as const;
@@ -53,6 +54,19 @@ export class Sources {
   noteFailure(peer: PublicKey, why: Failure): void {
     const untilMs = this.#needs.clock.monotonicMs() + REST_MS[why];
     this.#resting.set(toHex(peer), { why, untilMs });
+  }
+
+  /** Asks the peers again that lacked a block, once the node wants less of it. */
+  forgetLacking(): void {
+    for (const [peer, { why }] of this.#resting) if (why === 'lacking') this.#resting.delete(peer);
+  }
+
+  /** Like `fetch`, for a history that is copied. */
+  async fetchRecords(peer: PublicKey, span: RecordSpan): Promise<readonly HistoryRecord[]> {
+    this.#requests += 1;
+    const records = await fetchRecords(this.#needs.links, peer, span);
+    if (!records?.length) this.noteFailure(peer, records ? 'lacking' : 'silent');
+    return records ?? [];
   }
 
   /** Some of the blocks `from` to `last`; none if the peer fails. It never rejects. */

@@ -1,4 +1,4 @@
-// A node that has verified a snapshot stops, swaps its empty store for the new one, and starts
+// A node that has verified a snapshot stops, swaps its store for the new one, and starts
 // again within its process (consensus 8.2j).
 import { ProtocolError } from '../../../core/src/errors.js';
 import { createOwnFault } from '../faults/faultLog.js';
@@ -12,24 +12,29 @@ export async function startRestartable(
   options: ServiceOptions,
   watch: (service: Service) => () => void,
 ): Promise<Pick<Service, 'close'>> {
-  const start = async (given: ServiceOptions) => {
+  let isClosed = false;
+  const start = async (given: ServiceOptions): Promise<Pick<Service, 'close'>> => {
     const service = await startService(given);
     const stopWatching = watch(service);
     const close = (): Promise<void> => {
       stopWatching();
       return service.close();
     };
-    return { service, close };
+    void service.parts.snapshotStart.staged.then((loaded) => {
+      if (isClosed) return;
+      current = close()
+        .then(() => restart(service, loaded))
+        .catch(
+          (cause) =>
+            void options.onFatal(cause instanceof ProtocolError ? cause : createOwnFault(cause)),
+        );
+    });
+    return { close };
   };
-  const first = await start(options);
-  const { parts, rpcUrl } = first.service;
-  let current: Promise<Pick<Service, 'close'> | undefined> = Promise.resolve(first);
-  let isClosed = false;
-  const restart = async ({ height }: Loaded) => {
+  const restart = ({ parts, rpcUrl }: Service, { height }: Loaded) => {
     const { dataDir, log } = options;
-    await first.close();
-    // Consensus may have brought the first block meanwhile.
-    if (parts.store.tip() !== undefined) dropStaged(dataDir);
+    // Consensus may have brought the next block meanwhile.
+    if ((parts.store.tip()?.height ?? 0n) > parts.snapshotStart.fromHeight) dropStaged(dataDir);
     else {
       installStaged(dataDir, height, { keepsBlankSignState: true });
       log.info({ height: `${height}` }, 'starting from a verified snapshot');
@@ -38,13 +43,8 @@ export async function startRestartable(
     const port = options.rpc.port || Number(new URL(rpcUrl).port);
     return start({ ...options, rpc: { ...options.rpc, port } });
   };
-  void parts.snapshotStart?.staged.then((loaded) => {
-    if (isClosed) return;
-    current = restart(loaded).catch(
-      (cause) =>
-        void options.onFatal(cause instanceof ProtocolError ? cause : createOwnFault(cause)),
-    );
-  });
+  let current: Promise<Pick<Service, 'close'> | undefined> = start(options);
+  await current;
   return {
     async close() {
       isClosed = true;

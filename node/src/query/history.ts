@@ -28,7 +28,11 @@ const keyOf = (height: bigint): Uint8Array =>
   concatBytes(Uint8Array.of(INDEX.history), u64be(height));
 
 /** Of the last 2, 4, 8, ... headers up to a height, one after the other. */
-const writesOf = (height: bigint, { count, roots }: Peaks, hash: Hash): readonly KvWrite[] => {
+export const listRootWrites = (
+  height: bigint,
+  { count, roots }: Peaks,
+  hash: Hash,
+): readonly KvWrite[] => {
   const [, ...whole] = completedBy({ count, roots }, hash);
   return whole.length === 0 ? [] : [{ key: keyOf(height), value: concatBytes(...whole) }];
 };
@@ -73,7 +77,7 @@ export class HeaderHistory {
   writesAfter({ base, parent }: Pick<StateAt, 'base' | 'parent'>): readonly KvWrite[] {
     if (parent.height === 0n) return [];
     const { count, peaks } = present(new World(base).get(HISTORY, ''), 'history is there');
-    return writesOf(parent.height, { count, roots: peaks }, parent.hash);
+    return listRootWrites(parent.height, { count, roots: peaks }, parent.hash);
   }
 
   /** From the header of a height up to the root over the first `count`. Throws HISTORY_PRUNED. */
@@ -121,7 +125,7 @@ export class HeaderHistory {
     let writes: KvWrite[] = [];
     for (let height = 1n; height < end; height++) {
       const hash = this.#hashOf(height);
-      const made = writesOf(height, peaks, hash);
+      const made = listRootWrites(height, peaks, hash);
       if (height === 2n) first = made;
       else writes.push(...made);
       peaks = appendPeak(peaks, hash);

@@ -58,13 +58,23 @@ type Place = Omit<TotalLineAt, 'isClosed'>;
 /** The error: the search has met a block without receipts. */
 type Outcome = Place | ProtocolError | undefined;
 
+export interface FirstTotal {
+  readonly period: bigint;
+  readonly number: bigint;
+}
+
+export const createTotalEntry = (of: TotalsKey, period: bigint, place: Place): KvWrite => ({
+  key: concatBytes(prefixOf(of), u64be(period)),
+  value: concatBytes(u64be(place.height), u32be(place.receipt), u32be(place.line)),
+});
+
 function placeIn(value: Uint8Array): Place {
   const view = new DataView(value.buffer, value.byteOffset, 16);
   return { height: view.getBigUint64(0), receipt: view.getUint32(8), line: view.getUint32(12) };
 }
 
 type Store = Pick<BlockStore, 'scanIndex' | 'tip' | 'receipts'> &
-  Partial<Pick<BlockStore, 'archive' | 'lastTotals'>>;
+  Partial<Pick<BlockStore, 'archive' | 'retention' | 'lastTotals'>>;
 
 /** Reads only the start of a total line, [22, account, n, market, period: every home has one. */
 function readStart(bytes: Uint8Array): { account: string; market: string; period: number } {
@@ -130,11 +140,19 @@ export class TotalLines {
         this.#newest.set(account + market, period);
         if (before === period || (before === period - 1 && period % STREAK_PERIODS !== 0)) return;
       }
-      const prefix = prefixOf({ account: Buffer.from(account, 'latin1') as never, market });
-      const key = concatBytes(prefix, u64be(BigInt(period)));
-      notes.push({ key, value: concatBytes(u64be(height), u32be(receipt), u32be(line)) });
+      const of = { account: Buffer.from(account, 'latin1') as never, market };
+      notes.push(createTotalEntry(of, BigInt(period), { height, receipt, line }));
     });
     return notes;
+  }
+
+  /** The first line of a home in this store. Its number is 0 if its block has expired. */
+  async findFirst(of: TotalsKey): Promise<FirstTotal | undefined> {
+    const prefix = prefixOf(of);
+    const [found] = (await this.#store.scanIndex({ prefix, limit: 1 })).items;
+    if (found === undefined) return undefined;
+    const number = await this.#numberAt(placeIn(found.value)).catch(() => 0n);
+    return { number, period: readU64be(found.key, prefix.length) };
   }
 
   /** The blocks with lines of a period, oldest first. Rules before version 6 noted none. */
@@ -163,7 +181,7 @@ export class TotalLines {
       const place = await this.#findLast(of, readU64be(found.key, prefix.length), period);
       return { ...(place ?? placeIn(found.value)), isClosed };
     }
-    if (base > 1n) await this.#checkFirst(later?.value, lines);
+    if (base > 1n || this.#store.retention?.isCopied) await this.#checkFirst(later?.value, lines);
     return undefined;
   }
 

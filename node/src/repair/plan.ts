@@ -9,16 +9,22 @@ import { openFileDevice } from '../signer/device.js';
 import { LockFile } from '../signer/lockFile.js';
 import { LOCK_FILE } from '../signer/signer.js';
 import type { BlockStore } from '../store/store.js';
+import { largest } from '../../../core/src/amount.js';
+import { listJumpCopies } from './jumpCopies.js';
 
 const readHeader = (store: BlockStore, height: bigint): Header =>
   present(decodeHeader(present(store.header(height), 'a stored height')), 'a stored header');
 
-export function checkHasAllBlocks(store: BlockStore): void {
-  if ((store.firstBlock() ?? 1n) <= 1n) return;
+/** The height of the copy from which a repair starts; 0 for genesis. Throws HISTORY_PRUNED. */
+export function findRepairStart(store: BlockStore, dataDir: string, firstHeight: bigint): bigint {
+  const firstBlock = store.firstBlock() ?? 1n;
+  if (firstBlock <= 1n) return 0n;
+  const copy = listJumpCopies(dataDir).findLast((height) => height < firstHeight);
+  if (copy !== undefined && copy + 1n >= firstBlock) return copy;
   throw new ProtocolError(
     'HISTORY_PRUNED',
-    'a repair executes all blocks again, but this node is pruned or began with a snapshot: ' +
-      'repair a node that has them all, let this one finish its history first (snapshotSync), ' +
+    `this node's blocks begin at ${firstBlock}, and it has no copy of its store from before the ` +
+      'wrong date: repair another node, let this one finish its history first (snapshotSync), ' +
       'or wait for the date of the newest block',
   );
 }
@@ -49,16 +55,16 @@ export function planAnnulment(store: BlockStore, given: Planning): Annulment | u
   const lastHeight = store.tip()?.height ?? 0n;
   const floor = genesis.annulled?.at(-1)?.lastHeight ?? 0n;
   if (lastHeight <= floor || readHeader(store, lastHeight).time <= nowMs) return undefined;
-  checkHasAllBlocks(store);
+  const lowest = largest(floor + 1n, store.tip()?.base ?? 1n);
   let firstHeight = lastHeight + 1n;
-  while (firstHeight > floor + 1n && readHeader(store, firstHeight - 1n).time > nowMs)
-    firstHeight--;
+  while (firstHeight > lowest && readHeader(store, firstHeight - 1n).time > nowMs) firstHeight--;
   if (firstHeight === 1n)
     throw new ProtocolError(
       'NOT_SUPPORTED',
       "even the first block is dated after this machine's clock: correct the clock or, if it " +
         'is right, set up a new community',
     );
+  findRepairStart(store, dataDir, firstHeight);
   checkNoLock(dataDir, lastHeight);
   return { firstHeight, lastHeight, timeMs: nowMs };
 }

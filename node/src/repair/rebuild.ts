@@ -1,4 +1,4 @@
-// Executes all blocks of a store again, into a new store, under a genesis file that annuls some of
+// Executes the blocks of a store again, into a new store, under a genesis file that annuls some of
 // them (consensus 5.4b). The old store is only read.
 import { findAnnulment } from '../../../core/src/annulment.js';
 import { decodeBlock } from '../../../core/src/block.js';
@@ -24,7 +24,7 @@ export interface Rebuilding {
   readonly genesis: Genesis;
   /** That of the old store. */
   readonly dataDir: string;
-  /** The folder in which the new store is made. */
+  /** The folder in which the new store is made, or has begun as a copy. */
   readonly target: string;
   readonly onProgress?: ((done: number, total: number) => void) | undefined;
 }
@@ -54,6 +54,7 @@ export function rebuildStore(old: BlockStore, given: Rebuilding): Promise<Repeat
   const { genesis, dataDir, target, onProgress } = given;
   return withStore(target, async (store) => {
     const { executor, committer, append } = await openOfflineEngine(store, genesis, { dataDir });
+    await store.dropJournal((await store.readJournal()).map(({ id }) => id));
     const repeated: RepeatedTx[] = [];
     const first = genesis.annulled?.at(-1)?.firstHeight ?? 0n;
     committer.onFinal(({ block, txs, receipts }) => {
@@ -62,7 +63,7 @@ export function rebuildStore(old: BlockStore, given: Rebuilding): Promise<Repeat
         repeated.push({ id: toHex(id), kind, code: receipts[i]?.code ?? '' });
     });
     const tip = old.tip()?.height ?? 0n;
-    for (let height = 1n; height <= tip; height++) {
+    for (let height = executor.at.parent.height + 1n; height <= tip; height++) {
       const { block, certificate } = await readFinal(old, height);
       if (findAnnulment(genesis, height)) checkSameValidators(nextHeight(executor.at));
       const refusal = await append(block, certificate);

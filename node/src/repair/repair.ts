@@ -17,8 +17,9 @@ import { timeOf } from '../store/prune.js';
 import { hasStore, withStore } from '../store/stopped.js';
 import type { BlockStore } from '../store/store.js';
 import { readTextFile } from '../../../platform/src/textFile.js';
-import { checkHasAllBlocks, planAnnulment } from './plan.js';
+import { planAnnulment, findRepairStart } from './plan.js';
 import { type Rebuilding, type RepeatedTx, rebuildStore } from './rebuild.js';
+import { restoreJumpCopy } from './jumpCopies.js';
 
 const GENESIS = 'genesis.json';
 
@@ -124,8 +125,9 @@ async function prepare(store: BlockStore, options: NodeOptions, wish: RepairWish
   }
   if (tip > last)
     throw new ProtocolError('CONFLICT', `this node has block ${tip}, which that code leaves out`);
-  checkHasAllBlocks(store);
+  const start = findRepairStart(store, dataDir, annulment.firstHeight);
   rmSync(work, { recursive: true, force: true });
+  if (start > 0n) restoreJumpCopy(dataDir, start, work);
   const { onProgress } = wish;
   const transactions = await rebuildStore(store, { genesis, dataDir, target: work, onProgress });
   const old = locateOld(options, annulment);

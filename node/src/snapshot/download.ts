@@ -39,12 +39,12 @@ function checkSpace(file: string, size: bigint): void {
     throw refuse(`the disk has too little free space for a snapshot of ${size} bytes`);
 }
 
-/** Throws PEER_REFUSED, and the errors of the disk. */
+/** Returns the height that the peer has named. Throws PEER_REFUSED, and the errors of the disk. */
 export async function downloadSnapshot(
   links: Pick<Links, 'request'>,
   peer: PublicKey,
   { file, onPiece, signal }: Download,
-): Promise<void> {
+): Promise<bigint> {
   const startedMs = performance.now();
   const out = await open(file, 'w', 0o600);
   try {
@@ -76,6 +76,7 @@ export async function downloadSnapshot(
       done += answer.piece.length;
       onPiece(done, Number(first.size));
     }
+    return first.height;
   } finally {
     await out.close();
   }

@@ -34,6 +34,11 @@ function checkEmpty(store: BlockStore): void {
 export const checkWithoutBlocks = (dataDir: string): Promise<void> =>
   withStore(dataDir, async (store) => checkEmpty(store));
 
+export const withStaged = <T>(
+  dataDir: string,
+  use: (store: BlockStore) => Promise<T>,
+): Promise<T> => withStore(join(dataDir, MAKING), use);
+
 export const dropStaged = (dataDir: string): void =>
   rmSync(join(dataDir, MAKING), { recursive: true, force: true });
 
@@ -55,7 +60,7 @@ export async function stageSnapshot(
 }
 
 /**
- * Replaces the node's empty store, which is closed. A kill leaves that store, none, or the new one.
+ * Replaces the node's store, which is closed. A kill leaves that store, none, or the new one.
  * Returns whether the sign-state was too old to keep.
  */
 export function installStaged(

@@ -80,6 +80,7 @@ export class SharedSnapshot {
   /** Who is in the middle of one gets the rest of it. */
   #isOutdated({ height, atMs, unfinishedMs }: Made): boolean {
     const nowMs = performance.now();
+    if (height < (this.store?.firstBlock() ?? 0n)) return true;
     const isBehind = height !== this.store?.tip()?.height;
     return isBehind && nowMs - atMs > OLD_MS && nowMs - unfinishedMs > DOWNLOAD_PAUSE_MS;
   }
@@ -89,6 +90,8 @@ export class SharedSnapshot {
     try {
       const { height } = await saveSnapshot(this.store, this.#file);
       const fd = openSync(this.#file, 'r');
+      // Without a name, the file is gone as soon as it is closed, also after a kill.
+      rmSync(this.#file);
       const atMs = performance.now();
       this.#made = { fd, size: fstatSync(fd).size, height, atMs, unfinishedMs: atMs };
     } catch (cause) {

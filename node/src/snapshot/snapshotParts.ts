@@ -1,9 +1,10 @@
-// The two parts that the option `snapshotSync` adds to a node.
+// The two parts with which a node starts from a snapshot, and gets the history before it.
 import { networkOf } from '../../../state/src/draw.js';
 import { peerNames } from '../health/peerNames.js';
 import { HistoryCheck } from '../history/historyCheck.js';
 import type { Foundation, RunningParts } from '../parts.js';
 import { SnapshotStart } from './snapshotStart.js';
+import { hasRetention } from '../ownRetention.js';
 
 export type SnapshotParts = Pick<RunningParts, 'snapshotStart' | 'historyCheck'>;
 
@@ -15,7 +16,6 @@ export function createSnapshotParts(
   isSyncing: () => boolean,
 ): SnapshotParts {
   const { options, base, links, pulse } = linked;
-  if (options.snapshotSync !== true) return { snapshotStart: undefined, historyCheck: undefined };
   let opened = { height: 0n, atMs: 0 };
   const isBusy = (): boolean => {
     const [{ height, step }, nowMs] = [base.machine.snapshot(), options.clock.monotonicMs()];
@@ -24,5 +24,9 @@ export function createSnapshotParts(
   };
   const nameOf = peerNames(options.genesis, () => networkOf(base.executor.world()));
   const needs = { links, pulse, nameOf, isBusy, ...base, ...options };
-  return { snapshotStart: new SnapshotStart(needs), historyCheck: new HistoryCheck(needs) };
+  const isOn = options.snapshotSync === true || hasRetention(base.executor);
+  return {
+    snapshotStart: new SnapshotStart(needs),
+    historyCheck: isOn ? new HistoryCheck(needs) : undefined,
+  };
 }

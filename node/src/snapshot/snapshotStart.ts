@@ -1,12 +1,12 @@
 // With `snapshotSync`, a running node without blocks tries its peers' snapshots before it asks for
 // the first block (consensus 8.2j). It verifies one into a second store; its process then swaps the
 // stores and starts it again. Whatever fails, the node syncs from the first block instead.
+// A node whose next block has expired on its peers does the same (consensus 8.2m).
 import { rmSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { toHex } from '../../../core/src/bytes.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import type { PublicKey } from '../../../core/src/ids.js';
-import { trustedGenesis } from '../../../light/src/start.js';
 import type { SnapshotSyncView } from '../../../rpc/src/methods/networkForm.js';
 import type { Genesis } from '../../../state/src/genesis/genesis.js';
 import type { PeerNames } from '../health/peerNames.js';
@@ -15,10 +15,18 @@ import type { Signer } from '../signer/signer.js';
 import { LAST_ROUND } from '../signer/signState.js';
 import type { Pulse } from '../sync/pulse.js';
 import { downloadSnapshot, isInterrupted, locateDownload } from './download.js';
-import { dropStaged, stageSnapshot } from './folder.js';
+import { dropStaged, stageSnapshot, withStaged } from './folder.js';
 import type { Loaded } from './load.js';
 import type { SignedBlock } from './read.js';
 import { findDisbelief } from './trust.js';
+import type { Executor } from '../engine/executor.js';
+import type { TrustedHeader } from '../../../light/src/believe.js';
+import { World } from '../../../state/src/world.js';
+import { hasRetention } from '../ownRetention.js';
+import { followSetChanges } from './setChanges.js';
+import { networkOf } from '../../../state/src/draw.js';
+import { openStoredState } from '../start.js';
+import { findExpiry, readRetention } from '../../../state/src/retention/expiry.js';
 
 export interface SnapshotStartNeeds {
   readonly genesis: Genesis;
@@ -27,6 +35,8 @@ export interface SnapshotStartNeeds {
   /** Peers of another chain count as having no blocks. */
   readonly pulse: Pick<Pulse, 'tipOf'>;
   readonly signer: Pick<Signer, 'recent'>;
+  readonly executor: Pick<Executor, 'at' | 'world'>;
+  readonly snapshotSync?: boolean | undefined;
   readonly clock: NodeClock;
   readonly log: Pick<Log, 'info' | 'warn'>;
   readonly nameOf: PeerNames;
@@ -54,6 +64,9 @@ export class SnapshotStart {
   });
   /** The verification under way, which has the second store open. */
   #staging: Promise<unknown> | undefined;
+  /** The node's own height when it began to look for a snapshot. */
+  fromHeight = 0n;
+  #leastHeight = MIN_SNAPSHOT_HEIGHT;
   #notBeforeMs = Number.NEGATIVE_INFINITY;
   #loggedMs = Number.NEGATIVE_INFINITY;
 
@@ -64,19 +77,23 @@ export class SnapshotStart {
     dropStaged(needs.dataDir);
   }
 
-  /** Resolves if the node has to sync from the first block; never once a snapshot is staged. */
-  async run(): Promise<void> {
-    const { clock, log, signer } = this.#needs;
+  /** Never resolves once a snapshot is staged. `isStuck`: the peers lack the next block. */
+  async run(isStuck = false): Promise<void> {
+    const { clock, log, signer, executor, snapshotSync } = this.#needs;
+    if (snapshotSync !== true && !(isStuck && hasRetention(executor))) return;
+    this.fromHeight = executor.at.parent.height;
+    this.#leastHeight = isStuck ? this.fromHeight + 1n : MIN_SNAPSHOT_HEIGHT;
     // A snapshot would cost a validator its sign-state (signer/olderState.ts). It would then vote
     // only after more blocks, which never come if the chain is waiting for its vote.
-    if (signer.recent.some(({ round }) => round !== LAST_ROUND)) return;
+    if (!isStuck && signer.recent.some(({ round }) => round !== LAST_ROUND)) return;
     if (clock.monotonicMs() < this.#notBeforeMs || this.#listPeers().length === 0) return;
     const loaded = await this.#tryPeers();
     if (loaded !== undefined) this.#onStaged(loaded);
     if (loaded !== undefined || this.#stopping.signal.aborted) return new Promise(() => undefined);
     this.progress = undefined;
     this.#notBeforeMs = clock.monotonicMs() + AGAIN_MS;
-    log.warn({ error: this.failure }, 'no snapshot could be used: syncing from the first block');
+    if (!isStuck)
+      log.warn({ error: this.failure }, 'no snapshot could be used: syncing from the first block');
   }
 
   /** When it resolves, the staged store is closed. It does not wait for a peer's answer. */
@@ -90,7 +107,7 @@ export class SnapshotStart {
     const { links, pulse } = this.#needs;
     return links
       .connected()
-      .filter((peer) => pulse.tipOf(peer) >= MIN_SNAPSHOT_HEIGHT)
+      .filter((peer) => pulse.tipOf(peer) >= this.#leastHeight)
       .sort((a, b) => Number(pulse.tipOf(b) - pulse.tipOf(a)));
   }
 
@@ -118,20 +135,23 @@ export class SnapshotStart {
   }
 
   async #take(peer: PublicKey): Promise<Loaded> {
-    const { genesis, dataDir, links, log, nameOf } = this.#needs;
+    const { genesis, dataDir, links, log, nameOf, executor } = this.#needs;
     const [file, { signal }] = [locateDownload(dataDir), this.#stopping];
     log.info({ peer: nameOf(toHex(peer)) }, 'asking a peer for a snapshot');
     this.#loggedMs = this.#needs.clock.monotonicMs();
     this.#report('download', 0, 0);
     try {
       const onPiece = (bytes: number, size: number): void => this.#report('download', bytes, size);
-      await downloadSnapshot(links, peer, { file, onPiece, signal });
+      const to = await downloadSnapshot(links, peer, { file, onPiece, signal });
+      const { height, hash, timeMs: time } = executor.at.parent;
+      const own = { height, hash, time, nextSet: networkOf(executor.world()).validators };
+      const from = await followSetChanges(links, peer, { chainId: genesis.chainId, from: own, to });
       this.#report('verify', 0, 0);
       const staging = stageSnapshot(dataDir, file, {
         genesis,
-        believe: (signed) => this.#checkHeader(signed),
+        believe: (signed) => this.#checkHeader(signed, from),
         onPart: (part, parts) => this.#report('verify', part, parts),
-      });
+      }).then((loaded) => this.#checkOwnExpired().then(() => loaded));
       this.#staging = staging;
       return await staging;
     } finally {
@@ -139,15 +159,28 @@ export class SnapshotStart {
     }
   }
 
-  #checkHeader(signed: SignedBlock): void {
+  /** The snapshot replaces the node's blocks, so its own state must show that they have expired. */
+  async #checkOwnExpired(): Promise<void> {
+    const { genesis, dataDir, executor, log } = this.#needs;
+    if (this.fromHeight === 0n) return;
+    const { at } = await withStaged(dataDir, (store) => openStoredState(genesis, store, { log }));
+    const state = { world: new World(at.base), chain: at.chain };
+    // A centre would keep them longer, but nothing needs them, and it has no other way forward.
+    const { beforeMs } = findExpiry(state, at.parent.timeMs, readRetention(state).nodeDays);
+    if (executor.at.parent.timeMs < beforeMs) return;
+    dropStaged(dataDir);
+    throw new ProtocolError('CONFLICT', 'it would replace blocks that this node has to keep');
+  }
+
+  #checkHeader(signed: SignedBlock, from: TrustedHeader): void {
     const { genesis, clock } = this.#needs;
     const { height } = signed.block.head;
-    const validators = genesis.validators.map(({ publicKey }) => publicKey);
-    const { chainId, time } = genesis;
-    const from = trustedGenesis({ chainId, time, validators });
     const code = findDisbelief(signed, { chain: genesis, from, now: clock.chainNowMs() });
     if (code === 'TOO_LITTLE_OVERLAP' || code === 'TRUST_EXPIRED')
-      throw new ProtocolError(code, 'the validators have changed too much since the genesis file');
+      throw new ProtocolError(
+        code,
+        'the validators have changed in a way that the peer does not prove',
+      );
     if (code !== undefined) throw new ProtocolError(code, `block ${height} is refused: ${code}`);
     // A peer that is not repaired yet has a state that no node can start on (consensus 5.4b).
     if (height <= (genesis.annulled?.at(-1)?.lastHeight ?? 0n))

@@ -38,12 +38,20 @@ export interface EarlierBlock extends Omit<BlockBatch, 'stateWrites' | 'sheetWri
   readonly txPages: readonly KvWrite[];
 }
 
+/** What stays of a block that has expired. */
+export interface EarlierHeader
+  extends Pick<BlockBatch, 'height' | 'hash' | 'certificateBytes' | 'indexWrites'> {
+  readonly header: Uint8Array;
+}
+
 /** What completes the blocks, once they have led to the block of the base. */
 export interface Joint {
   /** The index entries of that block. */
   readonly indexWrites: readonly KvWrite[];
   /** The last run of the transaction index; undefined if no earlier block is in that index. */
   readonly txRuns: ReturnType<TxIndex['close']>;
+  /** The blocks below it were stored by `addHeaders`. */
+  readonly receiptsFrom?: bigint;
   /** Replaces the index entries that the snapshot's import made up. Called in the last write. */
   readonly correctIndex: () => readonly KvWrite[];
 }
@@ -108,6 +116,26 @@ export class EarlierBlocks {
     ]);
   }
 
+  /** Stores the next blocks as one bundle. All blocks before them have expired too. */
+  async addHeaders(blocks: readonly EarlierHeader[]): Promise<void> {
+    const first = this.#mark.end;
+    const end = first + BigInt(blocks.length);
+    const gone = { block: undefined, committeeCertificate: undefined, receipts: undefined };
+    const { packed } = await packBundle(
+      blocks.map(({ header, certificateBytes: certificate }) => ({ header, certificate, ...gone })),
+    );
+    await this.#save({ end, bodiesFrom: end }, () => [
+      seal(heightKey(SPACE.bundle, first), first, packed),
+      ...blocks.map(sealHeightOfHash),
+      ...blocks.flatMap(({ height, indexWrites }) => this.#sealIndex(height, indexWrites)),
+    ]);
+  }
+
+  readFirstHeader(): Uint8Array | undefined {
+    const stored = readSealed(this.#needs.kv, heightKey(SPACE.bundle, 1n));
+    return stored && openBundle(stored.payload).part(0, 'header');
+  }
+
   /** The node's own blocks are newer, so their entries stay. */
   #sealIndex(height: bigint, entries: readonly KvWrite[]): readonly KvWrite[] {
     const base = this.#base;
@@ -158,6 +186,7 @@ export class EarlierBlocks {
         const deletions = found.map(([key]) => ({ key }));
         if (deletions.length > 0) await write(deletions, { sync: false });
       }
+      await kv.compact(range);
     };
     for (const space of [SPACE.heightOfHash, SPACE.index, SPACE.locationOfTx])
       await sweep(rangeOf(space), ([key, value]) => unseal(key, value).height);
@@ -168,7 +197,10 @@ export class EarlierBlocks {
   }
 
   /** Lowers the base to 1. All blocks below it are stored and verified. */
-  adopt({ indexWrites, txRuns, correctIndex }: Joint, signal: AbortSignal): Promise<void> {
+  adopt(
+    { indexWrites, txRuns, receiptsFrom = 1n, correctIndex }: Joint,
+    signal: AbortSignal,
+  ): Promise<void> {
     const { kv, store, txIndex, write, lowerBase } = this.#needs;
     return store.maintain(async () => {
       const base = this.#base;
@@ -178,6 +210,7 @@ export class EarlierBlocks {
       await write(() => [...pages, ...this.#sealIndex(base, indexWrites)], { sync: true });
       // In memory first, and without a wait: every later block has to store the new base.
       lowerBase(bodiesFrom);
+      const expired = receiptsFrom > 1n ? store.retention.noteExpired(receiptsFrom) : [];
       this.#mark = NO_BLOCKS;
       const archived = store.archive.extendTo(base);
       const sealRuns = txRuns && txIndex.extendTo(txRuns.since);
@@ -186,6 +219,7 @@ export class EarlierBlocks {
         return [
           tipWrite({ ...tip, base: 1n }, true),
           archived,
+          ...expired,
           { key: MARK_KEY },
           ...(bodiesFrom > 1n ? [seal(keyIn(SPACE.pruned), bodiesFrom, new Uint8Array(0))] : []),
           ...(sealRuns ? [sealRuns()] : []),

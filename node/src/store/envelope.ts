@@ -63,7 +63,7 @@ export function unseal(key: Uint8Array, value: Uint8Array): Opened {
 }
 
 /** The record of a key, if there is one. Throws STORE_DAMAGED. */
-export function readSealed(kv: Kv, key: Uint8Array): Opened | undefined {
+export function readSealed(kv: Pick<Kv, 'get'>, key: Uint8Array): Opened | undefined {
   const value = kv.get(key);
   return value && unseal(key, value);
 }

@@ -4,7 +4,7 @@ import { setImmediate as pause } from 'node:timers/promises';
 import { largest } from '../../../core/src/amount.js';
 import { keyBytes } from '../../../core/src/bytes.js';
 import { present } from '../../../core/src/assert.js';
-import { proveInBlock } from '../../../core/src/eventProof.js';
+import { proveInBlock, type BlockEventProof } from '../../../core/src/eventProof.js';
 import type { AccountId } from '../../../core/src/ids.js';
 import { BILL_KINDS, isLineOf } from '../../../core/src/receipt.js';
 import type { Chain } from '../../../state/src/chain.js';
@@ -40,7 +40,7 @@ export async function findExpiryEnd(
   return end;
 }
 
-async function readReceipts(store: BlockStore, height: bigint): Promise<readonly Receipt[]> {
+export async function readReceipts(store: BlockStore, height: bigint): Promise<readonly Receipt[]> {
   await pause();
   const bytes = await store.archive.read(() => store.receipts(height));
   return bytes ? present(decodeReceipts(bytes, true), 'stored receipts decode') : [];
@@ -55,11 +55,12 @@ interface Total {
   readonly line: number;
 }
 
-async function keepTotal(
+/** The proofs of a `total` event, and of the events that give its parts. */
+export function proveTotal(
   store: BlockStore,
   receipts: readonly Receipt[],
   total: Total,
-): Promise<void> {
+): readonly BlockEventProof[] {
   const { account, market, height, receipt: receiptIndex } = total;
   const all = present(receipts[receiptIndex], 'the receipt was read').lines;
   const { number } = showLine(all[total.line] as Uint8Array).fields;
@@ -68,10 +69,15 @@ async function keepTotal(
     return own && own.market === market && own.number === number ? [index] : [];
   });
   const header = present(store.header(height), 'a stored block has its header');
-  const proofs = lines.flatMap(
+  return lines.flatMap(
     (lineIndex) => proveInBlock({ receipts, receiptIndex, lineIndex, header }) ?? [],
   );
-  await store.lastTotals.replace(account, market, { place: { ...total, lines }, proofs });
+}
+
+function keepTotal(store: BlockStore, receipts: readonly Receipt[], total: Total): Promise<void> {
+  const proofs = proveTotal(store, receipts, total);
+  const place = { lines: proofs.map(({ lineIndex }) => lineIndex), ...total };
+  return store.lastTotals.replace(total.account, total.market, { place, proofs });
 }
 
 /** Keeps each household's last totals of these blocks, unless the next period follows them. */

@@ -42,6 +42,8 @@ export const SPACE = {
   refusal: 0x30,
   /** How far the blocks below the base are stored (earlier.ts). */
   earlier: 0x48,
+  /** Present if the first of them came without receipts (retention.ts). */
+  copied: 0x49,
   /** The bill index (billRecords.ts). */
   billSegment: 0x40,
   billPlaces: 0x41,

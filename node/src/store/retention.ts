@@ -6,7 +6,7 @@ import { isLineOf } from '../../../core/src/receipt.js';
 import type { Archive } from './archive.js';
 import { readSealed, seal } from './envelope.js';
 import { keyIn, SPACE } from './keys.js';
-import type { Kv } from './kv.js';
+import type { Kv, KvWrite } from './kv.js';
 
 /** `events`: all receipts but those that prove bills. `bills`: those too. */
 export type Kept = 'events' | 'bills';
@@ -36,12 +36,15 @@ export const isRetained = (receipts: Uint8Array, dropped: Kept): boolean =>
   dropped === 'events' && hasBills(receipts);
 
 export class Retention {
+  /** The store never had the first receipts, so its indexes lack their entries. */
+  isCopied: boolean;
   readonly #archive: Archive;
   readonly #from: Record<Kept, bigint>;
   #rewritten: Partial<Record<Kept, readonly [bigint, bigint]>> = {};
 
   constructor(kv: Kv, archive: Archive) {
     this.#archive = archive;
+    this.isCopied = kv.get(keyIn(SPACE.copied)) !== undefined;
     const read = (kept: Kept): bigint => readSealed(kv, keyIn(MARKS[kept]))?.height ?? 0n;
     this.#from = { events: read('events'), bills: read('bills') };
   }
@@ -64,6 +67,15 @@ export class Retention {
     const mark = seal(keyIn(MARKS[kept]), end, NOTHING);
     await this.#archive.dropReceipts(first, (receipts) => isRetained(receipts, kept), mark);
     this.#rewritten[kept] = [this.#rewritten[kept]?.[0] ?? first, end];
+  }
+
+  /** For a history that was copied without the receipts below `end` (earlier.ts). */
+  noteExpired(end: bigint): readonly KvWrite[] {
+    this.isCopied = true;
+    if (end > this.#from.bills) this.#from.bills = end;
+    return [MARKS.bills, SPACE.copied].map((space) =>
+      seal(keyIn(space), this.#from.bills, NOTHING),
+    );
   }
 
   /** The ranges of heights whose bundles were rewritten since the last call. */

@@ -61,7 +61,7 @@ const sealRun = (notes: readonly Note[], first: bigint, end: bigint): readonly K
   createPages(notes, first).map((page, i) => seal(pageKey(end, i), first, page));
 
 export class TxIndex {
-  readonly #kv: Kv;
+  readonly #kv: Pick<Kv, 'get'>;
   readonly #limits: RunLimits;
   /** The first height in the index, and the first that is in no run yet. */
   #heights: { readonly since: bigint; readonly open: bigint } | undefined;
@@ -69,7 +69,7 @@ export class TxIndex {
   #txs = 0;
 
   /** Throws STORE_DAMAGED. */
-  constructor(kv: Kv, tip: bigint, limits: RunLimits = RUN_LIMITS) {
+  constructor(kv: Pick<Kv, 'get'>, tip: bigint, limits: RunLimits = RUN_LIMITS) {
     this.#kv = kv;
     this.#limits = limits;
     const mark = readSealed(kv, keyIn(SPACE.txRuns));

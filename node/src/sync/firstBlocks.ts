@@ -10,6 +10,8 @@ import { readMessage, syncAnswer, syncRequest } from '../net/wire.js';
 export interface FirstBlocksNeeds {
   readonly store: Pick<BlockStore, 'firstBlock'>;
   readonly links: Pick<Links, 'connected' | 'request'>;
+  /** On a chain with retention, old blocks are meant to go. */
+  readonly isExpected?: () => boolean;
   readonly timers: Timers;
   readonly log: Pick<Log, 'warn'>;
 }
@@ -43,6 +45,7 @@ export class FirstBlocks {
     const peers = links.connected();
     this.lackedBy = undefined;
     if (own === undefined || own <= FIRST || peers.length === 0) return;
+    if (this.#needs.isExpected?.()) return;
     for (const peer of peers) if ((await this.#has(peer)) !== false) return;
     this.lackedBy = peers.length;
     log.warn({ code: 'HISTORY_PRUNED', peers: peers.length }, 'no node has the first blocks');

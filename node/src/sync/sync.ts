@@ -15,6 +15,8 @@ import type { PeerNames } from '../health/peerNames.js';
 import type { Counters, Links, Log, Timers } from '../ports.js';
 import type { BlockStore } from '../store/store.js';
 import { readMessage, syncAnswer, syncRequest } from '../net/wire.js';
+import { serveRecords } from '../history/records.js';
+import { serveTotals } from '../history/earlierTotals.js';
 
 export interface SyncNeeds {
   readonly executor: Executor;
@@ -26,8 +28,8 @@ export interface SyncNeeds {
   readonly otherChains: Pick<OtherChains, 'chainOf'>;
   readonly nameOf: PeerNames;
   readonly push: (synced: SyncedBlocks) => void;
-  /** A node without blocks awaits this before it asks for the first one. */
-  readonly snapshotStart?: { run(): Promise<void> } | undefined;
+  /** A node without blocks awaits this before it asks for the first one, and one that is stuck. */
+  readonly snapshotStart?: { run(isStuck?: boolean): Promise<void> } | undefined;
 }
 
 /** A peer that gave a bad block is not asked again for a while, ms. */
@@ -118,6 +120,7 @@ export class Sync {
     // Nodes that began with a snapshot, or prune, lack old blocks.
     const isOver = this.#nobodyHas === MAX_MISSES || this.#doMostLackIt();
     this.lacking = isOver ? this.#tip() + 1n : undefined;
+    if (isOver) await snapshotStart?.run(true);
     if (this.lacking !== undefined)
       this.#needs.log.warn(
         { code: 'HISTORY_PRUNED', height: `${this.lacking}` },
@@ -241,6 +244,8 @@ export class Sync {
   /** Answer to a peer that is behind. */
   async serve(bytes: Uint8Array): Promise<Uint8Array> {
     const { store } = this.#needs;
+    const records = serveRecords(store, bytes) ?? serveTotals(store, bytes);
+    if (records !== undefined) return records;
     const request = readMessage(syncRequest, bytes);
     const blocks: { block: Uint8Array; certificate: Uint8Array }[] = [];
     let size = 0;
