@@ -8,7 +8,7 @@ import { createRandom, type Random } from '../../state/test/whole/random.js';
 import { until } from '../support/until.js';
 import { ACCIDENTS, type Accident, drawKind } from './accidents.js';
 import type { Community } from './community.js';
-import { heal } from './health.js';
+import { heal, checkBlocksGoOn } from './health.js';
 import { Losses } from './losses.js';
 import { Office } from './office.js';
 import { PrepaidCommunity } from './prepaid.js';
@@ -24,12 +24,15 @@ export interface DrillOptions {
   readonly months: number;
   /** Periods of an hour in a prepaid market on one machine too, which take less time to settle. */
   readonly isHourly: boolean;
+  /** Retention is short, and time passes in steps that count as age. */
+  readonly expires: boolean;
   /** The kinds of accident to choose from; by default all. */
   readonly only?: readonly string[] | undefined;
   readonly report: (line: string) => void;
 }
 
 const START_MS = Date.UTC(2026, 0, 27, 9, 5);
+const STEP_MS = 47 * HOUR_MS;
 /** An accident strikes at the latest at this block of the month's work. */
 const MAX_BLOCKS = 4;
 /** It follows that block within the time in which a command learns of the block. */
@@ -83,11 +86,23 @@ async function workThrough(drill: Drill, accident: Accident, month: string): Pro
   await keepBooks();
 }
 
-async function liveMonths(drill: Drill, { months, only }: DrillOptions): Promise<void> {
+/** Makes a block every 47 hours until shortly before `ms`. */
+async function stepTowards(site: Site, ms: number): Promise<void> {
+  while (site.time.nowMs + STEP_MS < ms) {
+    site.time.pass(STEP_MS);
+    await checkBlocksGoOn(site, [site.centre]);
+  }
+}
+
+async function liveMonths(drill: Drill, { months, only, expires }: DrillOptions): Promise<void> {
   const { site, operator, community, losses, random } = drill;
   for (let index = 0; index <= months; index++) {
     const month = new Date(Date.UTC(2026, index)).toISOString().slice(0, 7);
-    await community.liveUntil(Date.UTC(2026, index + 1) + CLOSING_MS);
+    const closingMs = Date.UTC(2026, index + 1) + CLOSING_MS;
+    // A week of each month is enough for the retention of sharing, and the rest is one jump.
+    const endMs = community instanceof SharingCommunity ? site.time.nowMs + 7 * DAY_MS : closingMs;
+    if (expires) await stepTowards(site, Math.min(endMs, closingMs));
+    await community.liveUntil(closingMs);
     await heal(site, operator);
     if (index === months) {
       await community.rest();
@@ -117,11 +132,19 @@ export async function runDrill(options: DrillOptions): Promise<void> {
     await site.found([...community.answers, ...(isHourly ? ['--interval', '60'] : [])]);
     const genesis = join(root, 'genesis.json');
     copyFileSync(join(site.centre.dir, 'genesis.json'), genesis);
+    const days = market === 'sharing' ? '2' : '30';
+    const retention = ['--centre-days', days, '--node-days', days, '--yes', '--wait'];
+    if (options.expires) await site.centre.run('retention', 'propose', ...retention);
     for (let count = 1; count < machines; count++) await site.addMachine();
     if (machines > 1) await site.centre.run('validator', 'promote', '--yes');
     await community.begin();
     await losses.keepFile();
     await liveMonths({ site, operator, community, losses, random }, options);
+    for (const { name, client } of options.expires ? site.nodes : [])
+      await until(
+        `blocks expire on ${name}`,
+        async () => (await client.call('chain_retention', {})).firstHeight !== '1',
+      );
     await community.check();
     // One member's documents span all months, and so every change of the validators.
     for (const { file, memberNumber } of office.outside.documents)

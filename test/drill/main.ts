@@ -14,6 +14,7 @@ const { values } = parseArgs({
   options: {
     seeds: { type: 'string', default: '4' },
     from: { type: 'string', default: '0' },
+    jumps: { type: 'boolean', default: false },
     months: { type: 'string', default: '3' },
     only: { type: 'string' },
     fault: { type: 'string' },
@@ -37,6 +38,7 @@ async function runSeed(seed: number): Promise<boolean> {
       seed,
       root,
       report,
+      expires: !values.jumps && values.fault === undefined,
       months: Number(values.months),
       isHourly: values.hourly,
       only: values.only?.split(','),
