@@ -55,6 +55,8 @@ export class TotalsAudit {
   private readonly untold = new Set<string>();
 
   private hasOwed = false;
+  /** Who has amounts that wait for a settlement. For a forgotten household, none ever comes. */
+  private noted: readonly AccountId[] = [];
 
   /** Sales less purchases over ties. */
   private readonly tied = { energyWh: 0n, amount: 0n };
@@ -163,6 +165,8 @@ export class TotalsAudit {
 
   private isQuiet(): boolean {
     const world = this.chain.world();
+    if (this.noted.some((account) => world.get(ACCOUNTS, account) === undefined)) return false;
+    this.noted = world.entries(NOTED).map(({ key }) => key.account);
     const waits = [NOTED, CORRECTIONS, SETTLING].some(
       (table) => world.entries(table as never).length > 0,
     );

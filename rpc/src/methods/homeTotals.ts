@@ -47,23 +47,33 @@ function readExcesses(lines: readonly Uint8Array[]): ReadonlyMap<string, Excess>
   return found;
 }
 
+type Visit = (total: NamedLine, figures: Figures) => void;
+
+/** Calls `visit` with those `total` events of one receipt that `isWanted` picks. */
+function visitLines(
+  lines: readonly Uint8Array[],
+  isWanted: (line: number) => boolean,
+  visit: Visit,
+): void {
+  let excesses: ReadonlyMap<string, Excess> | undefined;
+  for (const [line, bytes] of lines.entries()) {
+    if (!isWanted(line) || !isLineOf(bytes, 'total', ANY_ACCOUNT)) continue;
+    const total = present(readLine(bytes), 'a stored line is known');
+    excesses ??= readExcesses(lines);
+    const own = between(total.fields as unknown as Totals);
+    visit(total, createFigures(own, excesses.get(printTotalKey(total))));
+  }
+}
+
 /** Calls `visit` with the `total` events of a block, or with those that `isWanted` picks. */
 async function visitTotals(
   view: NodeView,
   { height, isWanted }: { height: bigint; isWanted?: (receipt: number, line: number) => boolean },
-  visit: (total: NamedLine, figures: Figures) => void,
+  visit: Visit,
 ): Promise<void> {
   const receipts = await readArchived(view, () => receiptsAt(view, height));
-  for (const [receipt, { lines }] of receipts.entries()) {
-    let excesses: ReadonlyMap<string, Excess> | undefined;
-    for (const [line, bytes] of lines.entries()) {
-      if (isWanted?.(receipt, line) === false || !isLineOf(bytes, 'total', ANY_ACCOUNT)) continue;
-      const total = present(readLine(bytes), 'a stored line is known');
-      excesses ??= readExcesses(lines);
-      const own = between(total.fields as unknown as Totals);
-      visit(total, createFigures(own, excesses.get(printTotalKey(total))));
-    }
-  }
+  for (const [receipt, { lines }] of receipts.entries())
+    visitLines(lines, (line) => isWanted?.(receipt, line) !== false, visit);
 }
 
 /** The newest totals of a home in one market. */
@@ -134,6 +144,19 @@ async function readMarket(
       place = await view.totalLine({ market, account, period });
     else throw new ProtocolError('HISTORY_PRUNED', 'this node lacks that time: query a later one');
     if (place === undefined) continue;
+    const { height, receipt, line } = place;
+    // The last totals before a pause outlast their block.
+    const isExpired = height < (view.findFirstEvents?.() ?? 1n);
+    const kept = isExpired ? view.bills?.readBillLines(account, height) : undefined;
+    const own = kept?.filter((one) => one.receipt === receipt && one.line >= line) ?? [];
+    if (own[0]?.line === line) {
+      visitLines(
+        own.map(({ bytes }) => bytes),
+        (index) => index === 0,
+        add,
+      );
+      continue;
+    }
     const ofBlock = places.get(place.height) ?? new Set<string>();
     places.set(place.height, ofBlock.add(`${place.receipt}:${place.line}`));
   }
