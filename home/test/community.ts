@@ -30,6 +30,8 @@ export interface CommunityOptions {
   readonly homes: readonly string[];
   /** `step`: the clock stands still, and the homes rest, except in `advanceUntil`. */
   readonly rate: number | 'step';
+  /** Where a stepped chain begins. */
+  readonly startMs?: number;
   /** Of the market, chain ms. */
   readonly offsets?: object;
   /** Of the genesis file. */
@@ -70,12 +72,13 @@ export class Community {
     change = {},
     offsets = OFFSETS,
     isUnsigned,
+    startMs = Number(START_MS),
   }: CommunityOptions) {
     this.#rate = rate === 'step' ? 1 : rate;
     const clock = { wallStartMs: this.#wallStartMs, chainStartMs: Number(START_MS), rate };
     const times =
       rate === 'step'
-        ? describeSteppedChain(Number(START_MS))
+        ? describeSteppedChain(startMs)
         : { time: Number(START_MS), clock, consensus: { maxIdleMs: 1000 } };
     const params = { feedIn: '0.08', retail: '0.30', readingDeadlineMs: Number(PERIOD) };
     const markets = [{ id: 'spot', mechanism: 'call', params, offsets }];

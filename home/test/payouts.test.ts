@@ -8,16 +8,17 @@ import { writeJsonDurably } from '../src/folder/durable.js';
 import { homePaths } from '../src/folder/paths.js';
 import { type PayoutOptions, Payouts } from '../src/money/payouts.js';
 
-test('a node that began from a snapshot cannot say that a payout was not booked', async () => {
+test('a node without the old blocks cannot say that a payout was not booked', async () => {
   const dir = createTempFolder('payouts');
   mkdirSync(homePaths(dir).state, { recursive: true });
   const payout = { key: 'rent', id: 'ab', amount: '5', at: '1500', bytes: 'cd', untilMs: 2000 };
   writeJsonDurably(homePaths(dir).payouts, [{ ...payout, state: 'pending' }]);
-  let firstKept = 8;
+  let [firstKept, firstHeight] = [8, 1];
   const node = {
     async call(method: string, { height }: { height?: string }) {
       if (method === 'tx_get') return { status: 'unknown' };
       if (method === 'node_status') return { time: '9000', height: { final: '9' } };
+      if (method === 'chain_retention') return { firstHeight, firstTime: `${firstHeight}000` };
       if (Number(height) < firstKept) throw new ProtocolError('HISTORY_PRUNED', 'not kept');
       return { header: { time: `${height}000` } };
     },
@@ -29,6 +30,9 @@ test('a node that began from a snapshot cannot say that a payout was not booked'
     trading: { send() {}, hurry() {} },
   } as unknown as PayoutOptions);
   assert.equal((await payouts.list())[0]?.state, 'pending');
-  firstKept = 1;
+  // After an expiry, the headers are still there.
+  [firstKept, firstHeight] = [1, 8];
+  assert.equal((await payouts.list())[0]?.state, 'pending');
+  firstHeight = 1;
   assert.equal((await payouts.list())[0]?.state, 'failed');
 });

@@ -1,7 +1,7 @@
 // `busbar statement`: what a household used, sold and paid in a span of time, as a page to print, a
 // table or JSON, each figure with its proof.
 import type { Command } from 'commander';
-import { buildStatement } from '../../../bills/src/statement/build.js';
+import { fetchStatement } from '../../../bills/src/statement/fetch.js';
 import { checkStatement } from '../../../bills/src/statement/check.js';
 import { describeCorrection } from '../../../bills/src/statement/correctionText.js';
 import { edgesOf } from '../../../bills/src/statement/compose.js';
@@ -76,7 +76,7 @@ async function statement(given: string | undefined, options: StatementOptions): 
   const home = given === undefined && options.key === undefined ? homeOf(options) : undefined;
   const name = home && readSettings(home).name;
   const wish = { account: page.account, name, span, withNeighbours: options.neighbours };
-  const built = await buildStatement(client, wish);
+  const built = await fetchStatement(client, wish);
   const seal = sealFor(built, options);
   for (const file of out) writeStatement(file, { statement: built, language, seal });
   if (json === true) return printJson(built);

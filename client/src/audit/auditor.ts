@@ -26,6 +26,8 @@ import type { OwnPeriod } from './own.js';
 import { OwnNotes } from './ownNotes.js';
 import { Records } from './records.js';
 import { runStep, type StepInput, type StepPeriod } from './step.js';
+import { supports } from '../../../core/src/rules.js';
+import { readRetention } from '../../../state/src/retention/expiry.js';
 
 export interface AuditorOptions {
   readonly account: AccountId;
@@ -107,6 +109,8 @@ export async function fetchIndexes(node: Asked, account: string, { market, perio
   return [...indexes];
 }
 
+const isBlind = ({ report }: AuditedStep): boolean => report.omissions.includes('events');
+
 export class Auditor {
   readonly notes: OwnNotes;
   readonly #options: AuditorOptions;
@@ -115,6 +119,8 @@ export class Auditor {
   readonly #earlier: Records<PeriodEntry>;
   #books: Books | undefined;
   #resets = 0;
+  /** Since when no node has shown the blocks after the books, in chain ms. */
+  #refusedMs: bigint | undefined;
 
   constructor(options: AuditorOptions) {
     const { account, keep } = options;
@@ -146,7 +152,7 @@ export class Auditor {
     // After a repair of its clock, a chain has undone the settlements of the annulled blocks.
     if (header.time < (this.#books?.timeMs ?? 0n)) this.reset();
     const step = await nodes.ask((node) => this.#runAt(node, header));
-    const isBlind = ({ report }: AuditedStep): boolean => report.omissions.includes('events');
+    if (isBlind(step) && step.input.isCurrent) return this.#bridgeGap(step, header);
     if (step.report.differences.length === 0 && !isBlind(step)) return step;
     // One node can lack the changes of an honest chain, or list the wrong ones.
     const other = await nodes.askAnother((node) => this.#runAt(node, header));
@@ -155,8 +161,45 @@ export class Auditor {
     return isComplete && other.report.differences.length === 0 ? other : step;
   }
 
+  /** One node lacks the blocks after the books. `step` would open the books again without them. */
+  async #bridgeGap(step: AuditedStep, header: Header): Promise<AuditedStep> {
+    const { nodes, home } = this.#options;
+    try {
+      return await nodes.ask(async (node) => {
+        const other = await this.#runAt(node, header);
+        if (!isBlind(other)) return other;
+        throw new ProtocolError('HISTORY_PRUNED', `${node.name} lacks blocks that the audit needs`);
+      });
+    } catch (error) {
+      if (!(error instanceof ProtocolError)) throw error;
+    }
+    const [gap] = step.report.notices;
+    if (gap?.kind !== 'reopened' || !supports(header.version, 'retention')) return step;
+    const { centreDays, nodeDays } = await nodes.ask((node) =>
+      proven(
+        ({ read, chain }) => readRetention({ world: { get: read }, chain }),
+        { chain: home.chain, header },
+        (keys, height) => askLeaves(node, height, keys),
+      ),
+    );
+    if (nodeDays === 0) return step;
+    if (centreDays > 0 && gap.sinceMs + BigInt(centreDays) * DAY <= header.time) {
+      const notices = [{ ...gap, kind: 'expired', untilMs: header.time } as const];
+      return { ...step, report: joinReports([{ notices, omissions: ['earlier'] }]) };
+    }
+    // The centre may only be off. Waiting for good would leave all later bills unchecked too.
+    this.#refusedMs ??= header.time;
+    if (header.time < this.#refusedMs + DAY)
+      throw new ProtocolError(
+        'HISTORY_PRUNED',
+        'no node shows their blocks, which have not expired',
+      );
+    return { ...step, report: { ...step.report, notices: [{ ...gap, kind: 'withheld' }] } };
+  }
+
   commit({ books, resets }: AuditedStep): void {
     if (books === undefined || resets !== this.#resets) return;
+    this.#refusedMs = undefined;
     const wasDay = (this.#books?.timeMs ?? 0n) / DAY;
     // The books are stored with their finished periods first, so that a kill loses nothing.
     const isStored = this.#stored.put('', books);
@@ -295,7 +338,7 @@ export class Auditor {
     const old = input.books === undefined ? this.#books : undefined;
     const amount = (books?.expected.balance ?? 0n) - (old?.expected.balance ?? 0n);
     const notices =
-      old && books ? [{ kind: 'reopened', sinceMs: old.timeMs, amount } as const] : [];
+      old && books ? [{ kind: 'reopened', sinceMs: old.reconciledMs, amount } as const] : [];
     return {
       input,
       leaves,

@@ -63,8 +63,18 @@ export type Notice =
     }
   /** The balance is short by this amount, which an omission may explain. */
   | { readonly kind: 'unexplained'; readonly amount: bigint }
-  /** No node has the changes since the last step, in which the balance moved by this amount. */
-  | { readonly kind: 'reopened'; readonly sinceMs: bigint; readonly amount: bigint };
+  /**
+   * No node has the changes since the last step, in which the balance moved by this amount.
+   * `withheld`: the centre has to keep them.
+   */
+  | { readonly kind: 'reopened' | 'withheld'; readonly sinceMs: bigint; readonly amount: bigint }
+  /** The records or blocks of this time expired before the home could read them. */
+  | {
+      readonly kind: 'expired';
+      readonly sinceMs: bigint;
+      readonly untilMs: bigint;
+      readonly amount: bigint;
+    };
 
 /** Why a check could not be made. */
 export type Omission =

@@ -112,6 +112,18 @@ export function describeNotices(notices: readonly Notice[], units: Units): strin
       lines.push(
         `the correction of a long gap in the readings ${describeAmount(notice.amount, units)}`,
       );
+    else if (notice.kind === 'expired')
+      lines.push(
+        'records expired while this home was away, so the bills from ' +
+          `${formatStart(notice.sinceMs, units)} to ${formatStart(notice.untilMs, units)} ` +
+          `could not be checked: they ${describeAmount(notice.amount, units)}`,
+      );
+    else if (notice.kind === 'withheld')
+      lines.push(
+        `no node shows the blocks since ${formatStart(notice.sinceMs, units)}, although they ` +
+          'have not expired, so what they booked could not be checked: they ' +
+          `${describeAmount(notice.amount, units)}. Ask your operator why`,
+      );
     else if (notice.kind === 'reopened')
       lines.push(
         `no node has the blocks since ${formatStart(notice.sinceMs, units)} any more, so what ` +

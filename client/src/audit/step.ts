@@ -3,10 +3,10 @@
 // list of changes says which periods to read; their records and the payments outside any period
 // move the books, which must then agree with the chain. `busbar verify` repeats a step from a saved
 // file.
-import { largest, type PeriodIndex, sumOf } from '../../../core/src/amount.js';
+import { largest, type PeriodIndex, sumOf, least } from '../../../core/src/amount.js';
 import { type AccountId, parseAccount } from '../../../core/src/ids.js';
 import { type MarketConfig, wheelingOf } from '../../../core/src/markets.js';
-import { hasTrait } from '../../../core/src/mechanismTraits.js';
+import { hasTrait, takesMeters } from '../../../core/src/mechanismTraits.js';
 import { supports } from '../../../core/src/rules.js';
 import { DAY_MS } from '../../../core/src/time.js';
 import { netOf } from '../../../core/src/totals.js';
@@ -247,10 +247,23 @@ function compareSums({ expected, tolerance, prepaid }: Books, found: Sums): Diff
   ].map((one) => ({ ...one, isByOwnNotes: true }));
 }
 
+/** After a long absence, the running totals have bills whose records the state has dropped. */
+function findExpired({ leaves: { chain, timeMs } }: Context, books: Books, found: Sums) {
+  const untilMs = chain.markets
+    .filter(takesMeters)
+    .map((market) => ((goneBy(market, timeMs) ?? -1n) + 1n) * market.periodMs)
+    .reduce(largest, 0n);
+  const { reconciledMs: sinceMs, doubts, expected } = books;
+  if (sinceMs >= untilMs || !doubts.includes('earlier')) return undefined;
+  return { kind: 'expired', sinceMs, untilMs, amount: found.totals - expected.totals } as const;
+}
+
 /** Compares the books with the chain, and continues from the chain's figures. */
 function reconcile(context: Context, books: Draft, found: Sums): Partial<Report> {
   const differences = compareSums(books, found);
-  const { doubts } = books;
+  const { doubts, tolerance } = books;
+  const expired = findExpired(context, books, found);
+  const billed = least(expired?.amount ?? 0n, 0n);
   const isExact = doubts.length === 0 && books.tolerance === 0n;
   const entered = isExact ? largest(books.expected.totals - found.totals, 0n) : 0n;
   books.prepaid = largest(books.prepaid - entered, 0n);
@@ -260,8 +273,9 @@ function reconcile(context: Context, books: Draft, found: Sums): Partial<Report>
   if (doubts.length === 0) return { differences };
   const notices = differences
     .filter(({ subject }) => subject === 'balance')
-    .map((one) => ({ kind: 'unexplained', amount: one.found - one.expected }) as const);
-  return { omissions: doubts, notices };
+    .map((one) => ({ kind: 'unexplained', amount: one.found - one.expected - billed }) as const)
+    .filter(({ amount }) => amount < -tolerance);
+  return { omissions: doubts, notices: expired ? [expired, ...notices] : notices };
 }
 
 function readPrepaid({ leaves, account }: Context, notes: readonly PeriodRef[]): bigint {

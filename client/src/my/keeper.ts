@@ -25,6 +25,7 @@ import { Hand, type HandOptions } from './hand.js';
 import type { MyFlow, MyHomeAnswer, MyKeeper, MyPlan, MyTerms } from './my.js';
 import type { NewsBook } from './news.js';
 import { type Aside, checkSpan, periodsOf } from './periods.js';
+import type { SavedStatement } from '../../../bills/src/statement/fetch.js';
 
 export interface KeeperOptions
   extends HandOptions,
@@ -39,6 +40,7 @@ export interface KeeperOptions
   readonly billed: (fromMs: number, toMs: number) => readonly Billed[] | Promise<readonly Billed[]>;
   /** Absent: the keeper knows only the days of which it still has single periods. */
   readonly days?: DayBook;
+  readonly readStatement?: (month: string) => Promise<SavedStatement>;
   readonly steward?: Steward | undefined;
   /** Whether the meter ever sent a value; undefined: not known yet. */
   readonly hasReadings?: () => boolean | undefined;
@@ -123,6 +125,9 @@ export class Keeper implements MyKeeper {
     checkSpan({ fromMs, toMs }, DAY_MS);
     return { days: await this.#days.list(fromMs, toMs, this.#options.clock.now()) };
   };
+
+  readonly my_statement: MyKeeper['my_statement'] = ({ month }) =>
+    this.#options.readStatement?.(month) ?? {};
 
   readonly my_devices: MyKeeper['my_devices'] = () =>
     describeDevices(this.#options.steward, this.#options.clock.now());

@@ -276,6 +276,22 @@ export const MY_METHODS = {
     }),
     result: z.object({ days: list(day) }),
   }),
+  my_statement: method({
+    scope: 'read',
+    summary: 'Returns the statement of a finished month, which the home saves before it expires.',
+    params: z.strictObject({
+      month: z
+        .string()
+        .regex(/^\d{4}-\d\d$/)
+        .describe('such as 2026-12'),
+    }),
+    result: z.object({
+      json: z.string().describe('the file, with its proofs; absent: none is saved').optional(),
+      firstTime: integer(
+        "chain ms at which the longest history of the home's nodes begins",
+      ).optional(),
+    }),
+  }),
   my_devices: method({
     scope: 'read',
     summary:

@@ -254,7 +254,9 @@ export class Trading {
       events.condition(
         'noNode',
         !events.standing.has('shorterChain'),
-        `the home cannot verify the current state of the chain: ${message}`,
+        code === 'NOT_ADMITTED'
+          ? NO_ACCOUNT
+          : `the home cannot verify the current state of the chain: ${message}`,
       );
     } finally {
       this.#isLooking = false;
@@ -470,6 +472,9 @@ export class Trading {
 const isUnderWay = ({ news: { phase } }: ProvenPeriod): boolean =>
   phase === 'closing' || phase === 'clearing';
 
+const NO_ACCOUNT =
+  "the chain has no account with this home's key: the key was replaced, or the account was " +
+  "erased after moving out. Ask your operator. Saved statements stay in the home's folder";
 const TROUBLE_MS = 3_600_000;
 
 /** Periods of one look. */

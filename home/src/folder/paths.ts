@@ -5,6 +5,7 @@
 //   terms.json    on which terms the home trades
 //   keys/         owner.json, meter.json: encrypted; their password and accounts (keys.ts)
 //   state/        what the program keeps: believed header, openings, history of the meter
+//   statements/   the statement of each finished month, where the chain's data expire
 //   home.log[.1]  what it did, for people
 //   page.html     leads a browser to the page of the running home
 import { join } from 'node:path';
@@ -24,6 +25,7 @@ export const homePaths = (dir: string) => ({
   /** Functions of its owner (own.ts); not there: the built-in ones. */
   strategy: join(dir, 'strategy.mjs'),
   forecast: join(dir, 'forecast.mjs'),
+  statements: join(dir, 'statements'),
   log: join(dir, 'home.log'),
   page: join(dir, 'page.html'),
   state: join(dir, 'state'),

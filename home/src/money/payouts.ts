@@ -14,6 +14,7 @@ import type { Nodes } from '../../../client/src/nodes.js';
 import type { Known, Trading } from '../../../client/src/trading/trading.js';
 import type { Payout } from '../setup/householdMethods.js';
 import { createPayoutBody } from './payout.js';
+import { DAY_MS } from '../../../core/src/time.js';
 
 export interface PayoutOptions {
   readonly dir: string;
@@ -25,6 +26,8 @@ export interface PayoutOptions {
   /** Aborted when the home stops. */
   readonly signal: AbortSignal;
 }
+
+const MAX_AWAITED_MS = 30 * DAY_MS;
 
 const storedForm = z.object({
   key: z.string(),
@@ -114,7 +117,7 @@ export class Payouts {
     const { dir, home, wallet, trading } = this.#options;
     const body = createPayoutBody(readGenesis(readJsonIfThere(homePaths(dir).genesis)), amount);
     const { available, arrears } = requireKnown(trading).profile;
-    if (this.#read().some(({ state }) => state === 'pending'))
+    if (this.#isAwaiting())
       throw refuse('CONFLICT', 'an earlier payout is not confirmed yet; wait for it');
     if (arrears > 0n) throw refuse('ARREARS');
     if (available < amount) throw refuse('INSUFFICIENT_FUNDS', 'the account has less available');
@@ -144,9 +147,17 @@ export class Payouts {
     return undefined;
   }
 
+  /** Once its blocks have expired, a payout stays undecided, and must not bar all later ones. */
+  #isAwaiting(): boolean {
+    return this.#read().some(
+      ({ state, untilMs }) =>
+        state === 'pending' && this.#options.home.clock.now() < untilMs + MAX_AWAITED_MS,
+    );
+  }
+
   /** A node that prunes forgets a transaction, so the outcome must not wait for the next visit. */
   async #followUntilDecided(): Promise<void> {
-    while (this.#read().some(({ state }) => state === 'pending')) {
+    while (this.#isAwaiting()) {
       await sleep(FOLLOW_EVERY_MS, undefined, { ref: false, signal: this.#options.signal });
       await this.#followPending();
     }
@@ -154,7 +165,7 @@ export class Payouts {
 
   /** A payout has failed only once a node has all blocks of its window, and none has booked it. */
   async #followPending(): Promise<void> {
-    const pending = this.#read().find(({ state }) => state === 'pending');
+    const pending = this.#read().findLast(({ state }) => state === 'pending');
     if (pending === undefined) return;
     const { nodes, trading, home } = this.#options;
     const { key, id, bytes, at, untilMs } = pending;

@@ -114,6 +114,8 @@ export class Auditing {
   #trouble = 'the chain is still settling';
   /** The newest loss that no check could explain. It is a warning for a day. */
   #loss: { readonly atMs: number; readonly text: string } | undefined;
+  /** The time that could not be checked after an absence. The status shows it for a day. */
+  #expired: { readonly atMs: number; readonly text: string } | undefined;
   /** The alarm could not be written, so the next step finds it again. */
   #isUnsaved = false;
   /** The height at which the books were last compared with the chain. */
@@ -143,9 +145,11 @@ export class Auditing {
     const { clock } = this.#options.home;
     if (!this.#hasBills) return undefined;
     const { agreedMs, omissions } = this.checks;
+    const expired =
+      this.#expired && clock.now() - this.#expired.atMs < DAY_MS ? [this.#expired.text] : [];
     return {
       balanceAt: agreedMs === undefined ? null : timeText(clock.wallAt(agreedMs)),
-      notChecked: omissions.map((omission) => OMISSIONS[omission]),
+      notChecked: [...expired, ...omissions.map((omission) => OMISSIONS[omission])],
     };
   }
 
@@ -200,11 +204,17 @@ export class Auditing {
     const verified = await belief.newest(Number.POSITIVE_INFINITY);
     const step = await auditor.audit(verified.header);
     const { differences, notices, omissions } = step.report;
-    if (differences.length > 0) signer.taint();
+    const isWithheld = notices.some(({ kind }) => kind === 'withheld');
+    const expired = notices.filter(({ kind }) => kind === 'expired');
+    if (differences.length > 0 || isWithheld || expired.length > 0) signer.taint();
     if (differences.length > 0) await this.#raise(step, verified);
     auditor.commit(step);
     const timeMs = Number(verified.header.time);
-    const losses = notices.filter(({ kind }) => kind === 'unexplained' || kind === 'reopened');
+    const losses = notices.filter(({ kind }) =>
+      ['unexplained', 'reopened', 'withheld'].includes(kind),
+    );
+    for (const text of describeNotices(expired, this.#units))
+      this.#expired = { atMs: timeMs, text };
     for (const text of describeNotices(losses, this.#units)) {
       if (events.standing.has('uncheckedBills')) events.tell('warning', 'money', text);
       this.#loss = { atMs: timeMs, text };

@@ -1,21 +1,21 @@
-// The day book of a running home (my/dayBook.ts), which is brought up to date in the background.
+// Brings a running home's day book (my/dayBook.ts) and saved statements up to date.
 import { ProtocolError } from '../../../core/src/errors.js';
 import { HOUR_MS } from '../../../core/src/time.js';
 import type { Keep } from '../../../client/src/agent/keep.js';
 import type { Past } from '../../../client/src/agent/past.js';
-import type { HomeChain } from '../../../client/src/agent/homeChain.js';
 import { DayBook } from '../../../client/src/my/dayBook.js';
 import { periodsOf } from '../../../client/src/my/periods.js';
 import { getTimeZone } from '../../../client/src/timeZone.js';
 import type { Gauge } from './gauge.js';
 import type { Trading } from '../../../client/src/trading/trading.js';
+import { type StatementsOptions, Statements } from './statements.js';
+import { takesMeters } from '../../../core/src/mechanismTraits.js';
 
-export interface HistoryOptions {
-  readonly home: HomeChain;
+export interface HistoryOptions extends StatementsOptions {
   readonly keep: Keep;
   readonly past: Past;
   readonly gauge: Pick<Gauge, 'behind' | 'flows'>;
-  readonly trading: Pick<Trading, 'market' | 'bill'>;
+  readonly trading: Pick<Trading, 'known' | 'market' | 'bill'>;
 }
 
 /** Chain ms. */
@@ -24,6 +24,7 @@ const RECORD_EVERY_MS = 6 * HOUR_MS;
 export class History {
   readonly days: DayBook;
   readonly #options: HistoryOptions;
+  readonly #statements: Statements;
   #recordedMs = Number.NEGATIVE_INFINITY;
 
   constructor(options: HistoryOptions) {
@@ -38,6 +39,7 @@ export class History {
       return periodsOf({ ...span, ...meter, bills, outlook: undefined }, { timeZone });
     };
     this.#options = options;
+    this.#statements = new Statements(options);
     this.days = new DayBook({ keep, timeZone, listPeriods });
   }
 
@@ -45,8 +47,7 @@ export class History {
   async turn(): Promise<void> {
     const { home, trading } = this.#options;
     const nowMs = home.clock.now();
-    if (trading.market === undefined || Math.abs(nowMs - this.#recordedMs) < RECORD_EVERY_MS)
-      return;
+    if (trading.known === undefined || Math.abs(nowMs - this.#recordedMs) < RECORD_EVERY_MS) return;
     this.#recordedMs = nowMs;
     try {
       await this.days.record(nowMs);
@@ -54,5 +55,7 @@ export class History {
       // A full disk must not stop the home: the days are written down next time.
       if (!(error instanceof ProtocolError)) throw error;
     }
+    if (home.chain.markets.some(takesMeters))
+      await this.#statements.save(Number(trading.known.timeMs));
   }
 }

@@ -18,6 +18,7 @@ import type { Programs } from '../programs/programs.js';
 import { getTimeZone } from '../../../client/src/timeZone.js';
 import type { Gauge } from './gauge.js';
 import type { Trading } from '../../../client/src/trading/trading.js';
+import { readSavedStatement } from './statements.js';
 
 export interface OwnerOptions {
   readonly dir: string;
@@ -59,6 +60,7 @@ export function keeperOf(options: OwnerOptions): Keeper {
     marketTerms: () => home.chain.terms,
     aside: () => gauge.behind.aside,
     ...{ days: options.days, steward: options.steward },
+    readStatement: (month) => readSavedStatement({ dir, nodes }, month),
     hasReadings: () => gauge.counter.newest !== undefined || trading.hasReadings,
     shown: () => gauge.flows.home.newest,
     billed: (fromMs, toMs) => trading.bill.between(fromMs, toMs),

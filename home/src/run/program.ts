@@ -202,7 +202,8 @@ class Parts {
     // The page shows a battery by its meter: one that reports needs no other.
     if (loaded.devices !== undefined && settings.battery === undefined)
       loaded.devices.onBattery = (shown) => this.#gauge.behind.note('battery', shown);
-    this.#history = new History({ home, keep, past, gauge: this.#gauge, trading: this.#trading });
+    const own = { name: settings.name, account: wallet.account, gauge: this.#gauge, belief };
+    this.#history = new History({ ...loaded, ...around, ...own, trading: this.#trading });
     this.#live = createLiveSender(loaded, past, state);
     this.#phones = phonesOf(loaded, reception);
     this.#signal = new RunningSignal({

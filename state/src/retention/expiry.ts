@@ -32,7 +32,13 @@ export interface Expiry {
   readonly hold: Hold;
 }
 
-export const readRetention = ({ world, chain }: State): ChainRetention =>
+export const readRetention = ({
+  world,
+  chain,
+}: {
+  readonly world: Pick<World, 'get'>;
+  readonly chain: Chain;
+}): ChainRetention =>
   world.get(RETENTION, '') ?? {
     centreDays: chain.consensus.centreRetentionDays,
     nodeDays: chain.consensus.nodeRetentionDays,

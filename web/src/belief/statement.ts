@@ -1,7 +1,7 @@
 // Bills: made of what the node gives and checked by the genesis file, or checked as somebody's file
 // has them (light-clients 4.7). Loaded when the first one is wanted.
 import type { Asked } from '../../../rpc/src/client/given.js';
-import { buildStatement } from '../../../bills/src/statement/build.js';
+import { fetchStatement } from '../../../bills/src/statement/fetch.js';
 import { type Checked, checkStatement } from '../../../bills/src/statement/check.js';
 import type { Statement } from '../../../bills/src/statement/form.js';
 import { knownGenesis } from '../../../bills/src/statement/known.js';
@@ -78,10 +78,12 @@ async function madeBy(
   { account, name, span, withNeighbours }: Wanted,
 ): Promise<Statement | Extract<Verdict, { is: 'told' }>> {
   try {
-    return await buildStatement(node, { account, name, span, withNeighbours });
+    return await fetchStatement(node, { account, name, span, withNeighbours });
   } catch (error) {
     if (error instanceof ProtocolError && error.code === 'NOT_FOUND')
       return { is: 'told', code: error.code };
+    if (error instanceof ProtocolError && error.data.firstDay !== undefined)
+      return { is: 'told', code: error.code, value: { firstDay: String(error.data.firstDay) } };
     throw error;
   }
 }

@@ -82,7 +82,8 @@ interface ShownProps {
 
 function Shown({ billed, name, isOpen, aheadMs }: ShownProps) {
   const say = billWords();
-  const { statement, isNothing, seal } = billed;
+  const { statement, isNothing, firstDay, seal } = billed;
+  if (firstDay !== undefined) return <p>{say.expired({ day: firstDay })}</p>;
   // The page says for all views that nobody answers: the bill itself may be well.
   if (statement === undefined && isAway.value) return null;
   if (statement === undefined) return <Lead isWords>{isNothing ? say.nothing : say.unproved}</Lead>;

@@ -21,6 +21,8 @@ export interface Billed {
   /** undefined: nothing is settled, or no node can prove it. */
   readonly statement: Statement | undefined;
   readonly isNothing: boolean;
+  /** Set if the time has expired: the first day that the nodes still have. */
+  readonly firstDay?: string | undefined;
   /** undefined: nothing proves it. */
   readonly checked: Checked | undefined;
   readonly seal: Seal;
@@ -82,5 +84,6 @@ function billedOf(verdict: Verdict): Billed {
   const made = verdict.is === 'broken' ? undefined : (verdict.value as unknown as Checked);
   const isNothing = verdict.is === 'told' && verdict.code === 'NOT_FOUND';
   const checked = verdict.is === 'proved' ? made : undefined;
-  return { checked, statement: made?.statement, isNothing, seal: sealOf(verdict) };
+  const firstDay = verdict.is === 'told' ? verdict.value?.firstDay?.toString() : undefined;
+  return { checked, statement: made?.statement, isNothing, firstDay, seal: sealOf(verdict) };
 }
