@@ -105,7 +105,7 @@ export class PrepaidSite {
     this.view = view;
     this.#centre = { seed, key: view.genesis.centres[0]?.publicKey ?? assert.fail('no centre') };
     view.test.proposer = this.#centre.key;
-    view.signer = this.#centre;
+    view.signers = [this.#centre];
     view.block(startMs + 1000n);
     const submit = view.submitTx.bind(view);
     view.submitTx = async (bytes) => {

@@ -95,7 +95,8 @@ export class FakeView implements NodeView {
   firstEvents = 1n;
   /** Expired blocks with the last totals of a home, which a node keeps. */
   private readonly lastTotals = new Set<bigint>();
-  signer = person('v1');
+  /** With several, each signs while it is a validator. */
+  signers = [person('v1')];
   private readonly roots = new Map<string, Hash>();
 
   private readonly statesKept: number;
@@ -133,8 +134,14 @@ export class FakeView implements NodeView {
       blockHash: hash,
     };
     const message = voteBytes(this.chain.chainId, subject);
-    const signature = this.test.signBytes(this.signer, message);
-    const certificate = packCertificate(subject, 1, [{ index: 0, signature }]);
+    const findSigner = ({ publicKey }: ValidatorView) =>
+      this.signers.filter(({ key }) => toHex(key) === toHex(publicKey));
+    const set = this.signers.length > 1 ? this.sets.at(-1)?.flatMap(findSigner) : undefined;
+    const votes = (set ?? this.signers).map((signer, index) => ({
+      index,
+      signature: this.test.signBytes(signer, message),
+    }));
+    const certificate = packCertificate(subject, votes.length, votes);
     const certificateBytes = encodeCertificate(certificate);
     const sheets = this.test.at.base.sheets.version;
     const state = { tree: built.tree, sheets, headerBytes: header, certificateBytes };

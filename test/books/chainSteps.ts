@@ -83,6 +83,7 @@ export const RARE_CHAIN_STEPS: Record<string, Step<PrepaidBooks>> = {
   async voteWithNeighbour(books) {
     const { site } = books;
     const neighbour = person('neighbour');
+    books.grid.view.signers.push(neighbour);
     await site.admitMachine(neighbour.key);
     const centre = await site.openFreeCentre();
     const signer = { publicKey: neighbour.key, sign: sign.bind(undefined, neighbour.seed) };
