@@ -289,10 +289,17 @@ async function expire(site: Site, random: Random): Promise<void> {
     return answers;
   };
   const before = await readAll();
+  const readImport = async () => {
+    const { sums } = await site.createAsks(at.chain, true).community_totals({ at: [fromMs] });
+    return sums[0]?.importWh;
+  };
+  const importWh = await attempt(readImport);
   while (await expireBundle(store, at.chain, end)) reached.add('expired');
   site.restart();
   await site.index();
   assert.deepEqual(await readAll(), before);
+  // The sum is withheld if the last period with three homes has expired.
+  assert.equal((await attempt(readImport)) ?? importWh, importWh);
 }
 
 async function play(seed: number, kv: Kv): Promise<void> {
