@@ -404,7 +404,7 @@ const linkTo = (store: BlockStore, peers: readonly Alter[]): SourceNeeds['links'
   },
 });
 
-test('consensus 8.2l: an expired history is copied, despite kills and altered records', async () => {
+test('consensus 8.2l: expired history is copied despite kills and altered records', async () => {
   const history = RELEASED.find(({ blocks }) => blocks.some(({ upgradeTo }) => upgradeTo === 6));
   const { genesis, inputs } = readReleased(present(history, 'one changes its validators'));
   const consensus = { ...genesis.consensus, nodeRetentionDays: 45 };
