@@ -5,7 +5,7 @@ import { present } from '../../core/src/assert.js';
 import { keyText, readU64be } from '../../core/src/bytes.js';
 import { CLOSED } from '../../state/src/schema.js';
 import { TOTALS } from '../../state/src/totals/tables.js';
-import { type Random } from '../../state/test/whole/random.js';
+import type { Random } from '../../state/test/whole/random.js';
 import { PastSets } from '../src/engine/pastSets.js';
 import { listNotes } from '../src/query/forgotten.js';
 import { HeaderHistory } from '../src/query/history.js';
@@ -17,7 +17,7 @@ import { listTxIds } from '../src/store/parts.js';
 import { timeOf } from '../src/store/prune.js';
 import { isRetained } from '../src/store/retention.js';
 import type { BlockStore } from '../src/store/store.js';
-import { type CertifiedChain, Follower, readBlock } from './certifiedChain.js';
+import { type CertifiedChain, type Follower, readBlock } from './certifiedChain.js';
 
 const tryReading = (reading: Promise<unknown>): Promise<unknown> =>
   reading.catch(({ code }) => code);
