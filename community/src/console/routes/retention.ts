@@ -52,7 +52,7 @@ export const retentionRoutes = {
   }),
   retention_preview: defineQuery({
     summary: 'Says what other retention periods would delete.',
-    scope: 'page',
+    scope: 'settings',
     params: periods,
     async run(office, given) {
       await checkPeriods(office, given);
@@ -61,7 +61,7 @@ export const retentionRoutes = {
   }),
   retention_propose: defineAction({
     summary: 'Proposes other retention periods to the validators.',
-    scope: 'page',
+    scope: 'settings',
     params: periods,
     needsPassword: true,
     describe: ({ centreDays, nodeDays }) => `centre ${centreDays}, others ${nodeDays}`,
