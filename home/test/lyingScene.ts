@@ -137,6 +137,8 @@ export async function rewrite(
       built.txs.filter(({ kind }) => kind !== 'issue'),
     );
   Object.assign(view, { test: other.test, stored: inner(other).stored, sets: inner(other).sets });
+  // The cached roots are those of the old history.
+  Object.assign(view, { roots: new Map() });
   node.manner = manner;
   await community.advanceBy(periodMs);
 }
