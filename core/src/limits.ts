@@ -498,8 +498,3 @@ export const TIE_PAGE_ITEMS = 250;
 export const MAX_TIE_FLOW_PERIODS = 3000;
 /** A home whose market has no tie asks this often whether it has got one, chain ms. */
 export const NO_TIES_RECHECK_MS = 21_600_000;
-
-/** Days after a vote on retention in which no node deletes blocks, so that it can be undone. */
-export const RETENTION_VOTE_DAYS = 7;
-/** A gap of more days between two blocks does not count towards the age of earlier blocks. */
-export const RETENTION_JUMP_DAYS = 2;

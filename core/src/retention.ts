@@ -29,3 +29,8 @@ export function isRetentionValid(
 /** The days of a node with these roles. A standby keeps as much as the centre. */
 export const chooseRetentionDays = (periods: RetentionPeriods, roles: readonly string[]): number =>
   roles.includes('centre') || roles.includes('standby') ? periods.centreDays : periods.nodeDays;
+
+/** Days after a vote on retention in which no node deletes blocks, so that it can be undone. */
+export const RETENTION_VOTE_DAYS = 7;
+/** A gap of more days between two blocks does not count towards the age of earlier blocks. */
+export const RETENTION_JUMP_DAYS = 2;

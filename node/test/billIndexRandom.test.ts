@@ -43,7 +43,7 @@ import { BlockStore } from '../src/store/store.js';
 import { expireBundle, findExpiryEnd, findFirstKept } from '../src/store/expiry.js';
 import { TOTALS } from '../../state/src/totals/tables.js';
 
-const FIXED_SEEDS = [6, 9];
+const FIXED_SEEDS = [6, 7];
 const BILL_SPACES = Object.values(SPACE).filter((space) => space >= 0x40 && space <= 0x47);
 /** Bundles of columns are slow to pack, so a history ends here. */
 const MAX_BLOCKS = 400;

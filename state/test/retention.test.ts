@@ -7,15 +7,14 @@ import { findExpiry, readRetention } from '../src/retention/expiry.js';
 import { MAX_JUMPS } from '../src/retention/tables.js';
 import { HOUR, person, QUICK, TestChain, testGenesis } from './harness.js';
 
-const params = { feedIn: '0.08', retail: '0.30', correctionDays: 2, readingDeadlineMs: 600_000 };
+const params = { feedIn: '0.08', retail: '0.30', correctionDays: 2 };
 const markets = [{ id: 'spot', mechanism: 'call', periodMs: Number(6n * HOUR), params }];
 const SHORT = { centreRetentionDays: 9, nodeRetentionDays: 4 };
 
 class Chain extends TestChain {
   constructor(consensus = {}, homes = ['ann']) {
     super(testGenesis(homes, { markets, consensus }), QUICK);
-    // Blocks later in the period would look like an outage, in which nothing is estimated.
-    this.block(300_000n);
+    this.block(HOUR);
   }
 
   send<K extends TxKind>(sender: string, kind: K, body: Omit<BodyOf<K>, 'market'>) {
@@ -77,8 +76,15 @@ test('retention 3: a parked period keeps its blocks', () => {
   const chain = new Chain(SHORT);
   chain.send('centre', 'markInvoiced', { untilMs: 99n * DAY });
   chain.live(3);
+  chain.send('ann meter', 'reading', {
+    endMs: 3n * DAY,
+    importWh: 9n,
+    exportWh: 0n,
+    sequence: 1n,
+  } as never);
   chain.onWrite = (unit) => {
-    if (unit.kind === 'step' && unit.due.step === 'settle') throw new TypeError('a bug');
+    if (unit.kind === 'step' && unit.due.step === 'settle' && unit.due.period === 11n)
+      throw new TypeError('a bug');
   };
   assert.equal(chain.live(9), '2 parked');
 });

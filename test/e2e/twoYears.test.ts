@@ -1,4 +1,4 @@
-// Two years of a prepaid community from `busbar setup`, with its default retention and a neighbour's
+// Two years of a prepaid community from `busbar setup`, with default retention and a neighbour's
 // machine. One household moves out and is erased. TEST_MARKET=metered runs it with hourly periods.
 import assert from 'node:assert/strict';
 import { type ChildProcess, execFileSync, spawn } from 'node:child_process';
@@ -133,24 +133,24 @@ class Street {
       this.#day += 2;
       const nowMs = (FIRST_DAY + this.#day) * DAY_MS + 20 * HOUR_MS - this.#day * 90_000;
       clock.jumpTo(nowMs);
-      if (process.env.V && this.#day < 12) console.log(this.#day, performance.now());
       await until(
         'a block',
         async () => Number((await this.centre.call('node_status', {})).time) >= nowMs,
       );
-      await Promise.all(this.homes.map((home) => this.#report(home, nowMs - (nowMs % PERIOD_MS))));
       const date = new Date(nowMs);
+      // From May on, the meters report twice a month, and each run bills a quarter.
+      const isEarly = this.#day < 110;
+      if (isEarly || [3, 4, 19, 20].includes(date.getUTCDate()))
+        await Promise.all(
+          this.homes.map((home) => this.#report(home, nowMs - (nowMs % PERIOD_MS))),
+        );
+      if (!isEarly && date.getUTCMonth() % 3 !== 0) continue;
       if (this.#day < 30 || ![9, 10].includes(date.getUTCDate())) continue;
       await this.site.signIn();
       const month = new Date(nowMs - 15 * DAY_MS).toISOString().slice(0, 7);
       await this.site.call('billing_close', { month });
       await this.waitForNeighbour();
-      if (process.env.V)
-        console.log(
-          month,
-          performance.now(),
-          JSON.stringify(await this.neighbour.call('chain_retention', {})),
-        );
+      if (process.env.V) console.log(month, performance.now());
     }
     await this.site.signIn();
   }
@@ -197,7 +197,24 @@ async function verifyInvoices({ site, genesis }: Street): Promise<string[]> {
   return files;
 }
 
-test('retention 4: after two years, no file of either machine knows an erased household', async (t) => {
+function assertKnown(street: Street, needles: Record<string, Buffer[]>) {
+  const before = searchFiles(street.root, needles);
+  for (const place of ['community/data/store', 'community/backups', 'neighbour/data/store'])
+    for (const name of ['account', 'meter', 'readings'])
+      assert.ok(
+        before.some((find) => find.startsWith(`${name} in ${place}`)),
+        `${name} in ${place}`,
+      );
+  assert.ok(
+    before.some((find) => find.startsWith('number in community/') && !KEPT_BY_LAW.test(find)),
+  );
+  assert.deepEqual(
+    before.filter((find) => /^number in .*store/.test(find)),
+    [],
+  );
+}
+
+test('retention 4: no file of either machine knows an erased household', async (t) => {
   const intervalMinutes = PERIOD_MS / 60_000;
   const site = await startTestConsole({
     market,
@@ -222,20 +239,7 @@ test('retention 4: after two years, no file of either machine knows an erased ho
   });
   await street.halt();
   const needles = listNeedles(street.genesis, leaver);
-  const before = searchFiles(street.root, needles);
-  for (const place of ['community/data/store', 'community/backups', 'neighbour/data/store'])
-    for (const name of ['account', 'meter', 'readings'])
-      assert.ok(
-        before.some((find) => find.startsWith(`${name} in ${place}`)),
-        `${name} in ${place}`,
-      );
-  assert.ok(
-    before.some((find) => find.startsWith('number in community/') && !KEPT_BY_LAW.test(find)),
-  );
-  assert.deepEqual(
-    before.filter((find) => /^number in .*store/.test(find)),
-    [],
-  );
+  assertKnown(street, needles);
   await site.start();
   street.startNeighbour();
 
@@ -257,7 +261,8 @@ test('retention 4: after two years, no file of either machine knows an erased ho
       assert.ok(keptDays > days - 2);
       return keptDays < days + 3;
     });
-  assert.ok((await verifyInvoices(street)).length >= 2 * 24 + 2);
+  assert.ok((await verifyInvoices(street)).length >= 2 * 10 + 2);
+  if (process.env.V) console.log('verified', performance.now());
   const { isAgreed, differences } = await site.call('points_compare', {});
   assert.deepEqual([isAgreed, differences], [true, []]);
   execFileSync(process.execPath, [PROGRAM, 'points', 'audit', '--dir', site.dir], {

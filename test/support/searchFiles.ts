@@ -1,5 +1,5 @@
-// Searches every file of a stopped machine for bytes, after unpacking whatever Busbar packs. It reads
-// LevelDB's files itself, because the database hides records that are deleted but still on the disk.
+// Searches every file of a stopped machine for bytes, after unpacking it. It reads
+// LevelDB's files itself, because the database hides deleted records that are on the disk.
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { gunzipSync, inflateSync } from 'node:zlib';
@@ -142,7 +142,7 @@ export function searchFiles(root: string, needles: Record<string, readonly Buffe
     const id = `${path.includes('/backups/')} ${hashChunk(bytes)} ${log && hashChunk(log)}`;
     if (path.endsWith('-wal') || seen.size === seen.add(id).size) continue;
     const parts = new Map<string, Uint8Array[]>();
-    for (const [where, piece] of unpackFile(path, bytes, log))
+    for (const [where, piece] of unpackFile(path.replace(/@\d+$/, ''), bytes, log))
       (parts.get(where) ?? parts.set(where, []).get(where))?.push(piece);
     for (const [where, pieces] of parts) {
       const all = Buffer.concat(pieces);

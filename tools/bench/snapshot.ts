@@ -68,7 +68,7 @@ function archiveAll(store: BlockStore): Promise<number> {
 }
 
 const expireAll = async (store: BlockStore): Promise<number> =>
- Number(await expireBundle(store, genesis, store.tip()?.height ?? 0n));
+  Number(await expireBundle(store, genesis, store.tip()?.height ?? 0n));
 
 /** CPU time in all threads, ms, of what the committer does for blocks, receipts and indexes. */
 async function commitAgain(from: BlockStore, to: BlockStore): Promise<number> {

@@ -7,11 +7,12 @@ import { type NodeOptions, openClient } from '../../../operator/src/connection/c
 import { confirmProposal, propose } from '../../../operator/src/governance/proposal.js';
 import { printJson, printLine } from '../../../operator/src/print.js';
 import { type SubmitOptions, submitAndPrint } from '../../../operator/src/signing/submit.js';
-import { describeRetention } from '../../../rpc/src/methods/changeWords.js';
 import { openNodeFor } from '../governance/confirmation.js';
 import { withNode } from '../options/node.js';
 import { withSubmit } from '../options/signing.js';
 import { formatDay, parseDay } from '../../../bills/src/sharing/calendar.js';
+import { explainRetention } from '../../../community/src/console/retention.js';
+import { formatEnglish } from '../../../messages/src/explainedError.js';
 
 interface ProposeFlags extends SubmitOptions {
   readonly centreDays: string;
@@ -89,12 +90,7 @@ async function proposeRetention(options: ProposeFlags): Promise<void> {
   const actor = await openNodeFor(options, 'retention');
   const body = { market: '', centreDays, nodeDays };
   const { time } = await actor.client.call('node_status', {});
-  const dates = Object.entries({ 'the centre': centreDays, 'other nodes': nodeDays })
-    .filter(([, days]) => days > 0)
-    .map(
-      ([who, days]) => `On ${who}, all before ${formatDate(Number(time) - days * DAY_MS)} goes.`,
-    );
-  await confirmProposal([`Proposal: ${describeRetention(body)}.`, ...dates].join('\n'), options);
+  await confirmProposal(formatEnglish(explainRetention(body, Number(time))), options);
   const about = { centreDays: `${centreDays}`, nodeDays: `${nodeDays}` };
   await propose(actor, { kind: 'retention', body, about }, options).catch((error: unknown) => {
     if (!(error instanceof ProtocolError) || error.code !== 'PARAM_RANGE') throw error;

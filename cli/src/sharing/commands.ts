@@ -48,6 +48,7 @@ import { abandonRun } from '../../../community/src/sharing/abandon.js';
 import { adoptRuns } from '../../../community/src/sharing/adopt.js';
 import { backUpCommunity } from '../../../community/src/backups/backUp.js';
 import { releaseBlocks } from '../../../community/src/billing/expiry.js';
+import { forgetErased } from '../../../community/src/members/forget.js';
 
 type Options = NodeOptions & JsonOption;
 
@@ -238,6 +239,7 @@ async function release(office: Parameters<typeof releaseBlocks>[0], options: Opt
     await releaseBlocks(office, () =>
       backUpCommunity({ ...office, config: findCentreConfig(options) }),
     );
+    await forgetErased(office);
   } catch (error) {
     if (!(error instanceof ProtocolError)) throw error;
     printDiagnostic(`old blocks cannot expire until the next close: ${error.message}`);

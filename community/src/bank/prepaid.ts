@@ -133,7 +133,10 @@ export interface MemberPayout extends Omit<Payout, 'home' | 'timeMs'> {
   readonly cents: bigint;
 }
 
-/** The members' requests that are not yet among the open items, nor listed by the command. */
+/**
+ * The members' requests that are not yet among the open items, nor listed by the command. `all`
+ * also has those of erased members.
+ */
 export async function findOpenRequests(
   { register, openCentre }: Pick<Office, 'register' | 'openCentre'>,
   sinceMs?: bigint,
@@ -143,15 +146,18 @@ export async function findOpenRequests(
     ? listPayouts(actor)
     : listPayoutsSince(actor, sinceMs));
   const members = new Map(listMembers(register).map(({ account, id }) => [account, id]));
-  const open = payouts.flatMap(({ home, ...payout }) => {
+  const all = payouts.flatMap(({ home: { account }, ...payout }) => {
     const sql = 'SELECT isRedeemed FROM bank_payouts WHERE number = ?';
     const recorded = register.get<{ isRedeemed: number }>(sql, payout.number);
-    const member = members.get(home.account);
+    const member = members.get(account);
     const cents = -(payout.change.amount / computeUnitsPerCent(actor.parameters));
     const isOpen = recorded === undefined ? !payout.isRedeemed : recorded.isRedeemed === 0;
-    return isOpen && member !== undefined && cents !== 0n ? [{ ...payout, member, cents }] : [];
+    return isOpen && cents !== 0n ? [{ ...payout, account, member, cents }] : [];
   });
-  return { actor, audit, open };
+  const open = all.flatMap(({ member, ...one }) =>
+    member === undefined ? [] : [{ ...one, member }],
+  );
+  return { actor, audit, open, all };
 }
 
 export const countPayoutRequests = async (office: Office): Promise<Tally> =>

@@ -17,6 +17,7 @@ import { scrubRegister } from '../office/erase.js';
 import { submitTx } from '../../../operator/src/signing/submit.js';
 import { takesMeters } from '../../../core/src/mechanismTraits.js';
 import type { Parameters } from '../../../operator/src/connection/client.js';
+import { CHAIN_DAY_MS } from '../../../core/src/time.js';
 
 type Keeper = Pick<Office, 'register' | 'client' | 'openCentre' | 'onProgress'>;
 
@@ -59,8 +60,8 @@ async function advanceMark(office: Keeper, advance: Advance): Promise<void> {
   // The search is long, and only a redemption can change its result.
   const { redeemed } = await client.call('chain_supply', {});
   if (register.readMeta(CHECKED_META) === [invoicedMs, neededMs, redeemed].join()) return;
-  const { open } = await findOpenRequests(office, invoicedMs < firstMs ? startMs : invoicedMs);
-  const untilMs = open.map(({ timeMs }) => timeMs).reduce(least, neededMs);
+  const { all } = await findOpenRequests(office, invoicedMs < firstMs ? startMs : invoicedMs);
+  const untilMs = all.map(({ timeMs }) => timeMs).reduce(least, neededMs);
   if (untilMs > invoicedMs) {
     await reconcilePoints(office);
     await advance.backUp();
@@ -92,6 +93,8 @@ export async function releaseBlocks(office: Keeper, backUp: Advance['backUp']): 
   if (isOwnMark && neededMs < invoicedMs) await markInvoiced(office, neededMs);
   await storeProofs(office);
   const firstDay = await fetchFirstWholeDay(client, readCommunity(register).zone);
-  if (!isSharing && expireDays(register, firstDay)) scrubRegister(register);
+  // A node that still fetches its history lacks days that have not expired.
+  const dueDay = Number(history.dueMs / CHAIN_DAY_MS) + 2;
+  if (!isSharing && expireDays(register, Math.min(firstDay, dueDay))) scrubRegister(register);
   if (neededMs > invoicedMs) await advanceMark(office, { ...history, neededMs, backUp });
 }

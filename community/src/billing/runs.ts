@@ -132,9 +132,8 @@ export async function keepUp(office: Office): Promise<void> {
     await backUpIfDue(office);
   } finally {
     // A restored register has to hold its blocks even while its backups fail.
-    await releaseBlocks(office, () => backUpCommunity(office));
+    await releaseBlocks(office, () => backUpCommunity(office)).finally(() => expireBackups(office));
   }
-  await expireBackups(office);
 }
 
 /** The details of a close for the audit log. */

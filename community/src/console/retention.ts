@@ -1,6 +1,5 @@
 // What the console says about the chain's retention (docs/operators/prepaid.md).
-import { RETENTION_VOTE_DAYS } from '../../../core/src/limits.js';
-import type { RetentionPeriods } from '../../../core/src/retention.js';
+import { type RetentionPeriods, RETENTION_VOTE_DAYS } from '../../../core/src/retention.js';
 import { fetchHistory } from '../register/history.js';
 import { DAY_MS } from '../../../core/src/time.js';
 import { type Explanation, explain } from '../../../messages/src/explanation.js';

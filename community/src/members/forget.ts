@@ -23,6 +23,7 @@ import { fetchInvitations } from './invitations.js';
 import { hasRetention } from './chainNumber.js';
 import { hashAccount, listErasedHashes } from '../office/erasedAccounts.js';
 import { listMembers } from '../register/members.js';
+import { findOpenRequests } from '../bank/prepaid.js';
 
 type Centre = Pick<Office, 'register' | 'client' | 'openCentre'>;
 
@@ -83,12 +84,15 @@ export async function forgetErased(office: Centre): Promise<ReadonlyMap<string, 
       await client.call('home_withdraw', { number });
   }
   const { validators } = await client.call('chain_validators', {});
+  // A requested payout has left the account, but is still owed.
+  const owed = new Set((await findOpenRequests(office)).all.map(({ account }) => account));
   for (const account of erased) {
     // Suspending it would cost a validator its standing.
     const isNeeded = validators.some(({ id, creditOf }) => id === account || creditOf === account);
-    const code = isNeeded
-      ? 'ACCOUNT_IN_USE'
-      : await forgetAccount(office, actor, parseAccount(account));
+    const code =
+      isNeeded || owed.has(account)
+        ? 'ACCOUNT_IN_USE'
+        : await forgetAccount(office, actor, parseAccount(account));
     if (code !== undefined) waiting.set(account, code);
   }
   return waiting;

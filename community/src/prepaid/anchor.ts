@@ -1,6 +1,6 @@
 // Splits a statement's proof in two: from each event to its block, which is the household's own,
-// and from those blocks to a signed header. A run's statements share that second part, their anchor.
-// It needs only headers, so a node can renew it after the blocks have expired.
+// and from those blocks to a signed header. A run's statements share that second part, their
+// anchor. It needs only headers, so a node can renew it after the blocks have expired.
 import { decodeEventProof, encodeEventProof } from '../../../core/src/eventProof.js';
 import { upgradesAt, wayBeyond, type Caller } from '../../../bills/src/statement/build.js';
 import { bytesOf, type Statement } from '../../../bills/src/statement/form.js';

@@ -18,6 +18,8 @@ export interface ChainHistory extends RetentionPeriods {
   readonly startMs: bigint;
   /** The part of that which retention explains. For later blocks, another node has to be asked. */
   readonly expiredMs: bigint;
+  /** Earlier blocks are older than the node's retention. */
+  readonly dueMs: bigint;
   /** The height and chain time of the node's oldest block. */
   readonly firstHeight: bigint;
   readonly firstMs: bigint;
@@ -43,6 +45,7 @@ export async function fetchHistory(client: Caller): Promise<ChainHistory> {
     invoicedMs,
     startMs,
     expiredMs: least(startMs, invoicedMs),
+    dueMs: BigInt(found?.due ?? 0),
     firstHeight,
     firstMs,
     hold: found?.hold,

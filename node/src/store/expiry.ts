@@ -118,7 +118,7 @@ export async function expireBundle(
   return true;
 }
 
-/** Takes accounts out of the indexes once the state has forgotten them and their blocks are gone. */
+/** Takes forgotten accounts out of the indexes once their blocks are gone. */
 export async function sweepAccounts(
   store: BlockStore,
   isKnown: (account: AccountId) => boolean,

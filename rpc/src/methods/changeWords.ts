@@ -14,8 +14,7 @@ import { type Chain, marketOf } from '../../../state/src/chain.js';
 import type { World } from '../../../state/src/world.js';
 
 import { differencesOf, heldBefore } from '../../../state/src/changes/differences.js';
-import type { RetentionPeriods } from '../../../core/src/retention.js';
-import { RETENTION_VOTE_DAYS } from '../../../core/src/limits.js';
+import { type RetentionPeriods, RETENTION_VOTE_DAYS } from '../../../core/src/retention.js';
 
 /** Of a validator or centre; undefined: it is neither. */
 export type NameOf = (id: AccountId) => string | undefined;
@@ -52,7 +51,7 @@ interface About<K extends ChangeKind> {
   readonly laterTerms: readonly BodyOf<'terms'>[];
 }
 
-export function describeRetention({ centreDays, nodeDays }: RetentionPeriods): string {
+function describeRetention({ centreDays, nodeDays }: RetentionPeriods): string {
   if (nodeDays === 0) return 'all nodes keep the blocks that they still have for good';
   const centres = centreDays === 0 ? 'centres keep them' : `centres after ${centreDays} days`;
   return (

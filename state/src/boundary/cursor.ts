@@ -88,7 +88,7 @@ export function nextDue(
   consider(nextExpire(world, cursor.timeMs, upTo));
   // Old periods must also leave the state when nobody sends a transaction (retention 3).
   if (supports(chain.version, 'retention') && readRetention({ world, chain }).nodeDays > 0)
- consider(createExpire((upTo - (upTo % CHAIN_DAY_MS)) / EXPIRE_EVERY_MS));
+    consider(createExpire((upTo - (upTo % CHAIN_DAY_MS)) / EXPIRE_EVERY_MS));
   consider(nextCorrection(world, parentMs));
   for (const due of verificationsDue(world)) consider(due);
   // Resumed steps come last, so that they can move the cursor without skipping another step.

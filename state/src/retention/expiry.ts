@@ -1,6 +1,5 @@
 // Which blocks have expired (retention 3). No rule depends on it: each node deletes its own.
 import { largest, least } from '../../../core/src/amount.js';
-import { RETENTION_VOTE_DAYS } from '../../../core/src/limits.js';
 import { CHAIN_DAY_MS } from '../../../core/src/time.js';
 import type { Chain } from '../chain.js';
 import { DELIVERY_PERIODS } from '../markets/reputation/tables.js';
@@ -10,6 +9,7 @@ import { DISPUTES } from '../verification/tables.js';
 import type { World } from '../world.js';
 import { type ChainRetention, RETENTION } from './tables.js';
 import { periodTimes } from '../boundary/timing.js';
+import { RETENTION_VOTE_DAYS } from '../../../core/src/retention.js';
 
 interface State {
   readonly world: Pick<World, 'get' | 'entries'>;

@@ -1,6 +1,5 @@
 // The proposal `retention`, the transaction `markInvoiced`, and jumps of time (retention 1 to 3).
-import { RETENTION_JUMP_DAYS } from '../../../core/src/limits.js';
-import { isRetentionValid } from '../../../core/src/retention.js';
+import { isRetentionValid, RETENTION_JUMP_DAYS } from '../../../core/src/retention.js';
 import { CHAIN_DAY_MS } from '../../../core/src/time.js';
 import type { Chain } from '../chain.js';
 import type { ChangeRule } from '../changes/rule.js';

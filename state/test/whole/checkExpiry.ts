@@ -23,7 +23,12 @@ export class ExpiryCheck implements Check {
     }
     if (this.#hour === timeMs / CHAIN_HOUR_MS || chain.version < 8) return;
     this.#hour = timeMs / CHAIN_HOUR_MS;
-    const eager = { ...readRetention({ world, chain }), votedMs: 0n, invoicedMs: timeMs, jumps: [] };
+    const eager = {
+      ...readRetention({ world, chain }),
+      votedMs: 0n,
+      invoicedMs: timeMs,
+      jumps: [],
+    };
     const get: World['get'] = (table, key) =>
       table.kind === RETENTION.kind ? (eager as never) : world.get(table, key);
     const state = { world: { get, entries: world.entries.bind(world) }, chain };
