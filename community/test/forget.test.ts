@@ -32,9 +32,6 @@ test('a prepaid account is forgotten once it is empty and invoiced', async (t) =
   const waiting = await find();
   assert.deepEqual([waiting?.status, waiting?.available], ['suspended', '0']);
   site.skipTo('2025-05-15');
-  // Old periods expire only on a chain that has transactions.
-  await site.addHome('Ben');
-  site.passPeriods(3, () => ({ importWh: 1n }));
   assert.deepEqual([...(await forgetErased(office))], [[account, 'NOT_INVOICED']]);
   const body = { market: '', untilMs: site.view.tip().timeMs };
   await submitTx(await openCentre({ dir: site.dir }), { kind: 'markInvoiced', body }, {});
@@ -43,6 +40,23 @@ test('a prepaid account is forgotten once it is empty and invoiced', async (t) =
   // A restored register may lack the top-up of an account that no longer exists.
   const [change = assert.fail()] = await fetchChanges(office.client, 0n);
   assert.equal(await postChanges(office, [{ ...change, cause: 'cd'.repeat(32) }]), 1);
+});
+
+test('an account stays while its request for a payout is open', async (t) => {
+  const site = await PrepaidSite.start({ day: '2025-03-30' });
+  t.after(() => site.stop());
+  const id = await site.addHome('Ann');
+  await site.call('members_topUp', { id, amount: '5', reference: 'ab'.repeat(16) });
+  site.passPeriods(3, () => ({}));
+  await site.call('members_endMeter', { id, ...site.readDisplay(id) });
+  site.requestPayout(id, 500n);
+  site.homes.delete(id);
+  site.passPeriods(4, () => undefined);
+  await site.call('members_erase', { id, force: true });
+  site.skipTo('2025-05-15');
+  const body = { market: '', untilMs: site.view.tip().timeMs };
+  await submitTx(await openCentre({ dir: site.dir }), { kind: 'markInvoiced', body }, {});
+  assert.deepEqual([...(await forgetErased(site.office)).values()], ['ACCOUNT_IN_USE']);
 });
 
 test('`members erase` forgets a sharing member at once; only blocks still name it', async (t) => {

@@ -147,10 +147,10 @@ class Street {
       if (!isEarly && date.getUTCMonth() % 3 !== 0) continue;
       if (this.#day < 30 || ![9, 10].includes(date.getUTCDate())) continue;
       await this.site.signIn();
-      const month = new Date(nowMs - 15 * DAY_MS).toISOString().slice(0, 7);
-      await this.site.call('billing_close', { month });
+      const to = new Date(nowMs - date.getUTCDate() * DAY_MS).toISOString().slice(0, 10);
+      await this.site.call('billing_close', { to });
       await this.waitForNeighbour();
-      if (process.env.V) console.log(month, performance.now());
+      if (process.env.V) console.log(to, performance.now());
     }
     await this.site.signIn();
   }
