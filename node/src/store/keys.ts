@@ -3,6 +3,7 @@
 import { assert } from '../../../core/src/assert.js';
 import { u64be } from '../../../core/src/bytes.js';
 import type { KvRange } from './kv.js';
+import { sha256 } from '../../../core/src/hash.js';
 
 export const SPACE = {
   tip: 0x00,
@@ -79,6 +80,10 @@ export function keyIn(space: Space, rest: Uint8Array = new Uint8Array(0)): Uint8
 }
 
 export const heightKey = (space: Space, height: bigint): Uint8Array => keyIn(space, u64be(height));
+
+/** For the last spaces, whose keys would end a table and so stay in LevelDB's manifest. */
+export const createHashedKey = (space: Space, account: Uint8Array): Uint8Array =>
+  keyIn(space, sha256(account));
 
 export const restOf = (key: Uint8Array): Uint8Array => key.subarray(1);
 

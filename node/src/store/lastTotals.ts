@@ -18,7 +18,7 @@ import {
 } from '../../../core/src/eventProof.js';
 import { market } from '../../../core/src/fields.js';
 import { readSealed, seal } from './envelope.js';
-import { keyIn, SPACE } from './keys.js';
+import { keyIn, SPACE, createHashedKey } from './keys.js';
 import type { Kv, KvWrite, WriteInTurn } from './kv.js';
 
 const MOST = 2 ** 20;
@@ -50,7 +50,7 @@ export class LastTotals {
 
   /** At most one for each market. */
   list(account: Uint8Array): readonly LastPlace[] {
-    const found = readSealed(this.#kv, keyIn(SPACE.lastTotals, account));
+    const found = readSealed(this.#kv, createHashedKey(SPACE.lastTotals, account));
     return found ? decode(placesField, found.payload, { maxBytes: MOST }) : [];
   }
 
@@ -80,7 +80,7 @@ export class LastTotals {
       writes.push(seal(createProofKey(height, proof.receiptIndex, proof.lineIndex), height, bytes));
     }
     if (writes.length === 0) return;
-    const key = keyIn(SPACE.lastTotals, account);
+    const key = createHashedKey(SPACE.lastTotals, account);
     writes.push(places.length > 0 ? seal(key, height, encode(placesField, places)) : { key });
     await this.#write(writes, { sync: true });
   }

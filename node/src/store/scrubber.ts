@@ -3,7 +3,7 @@
 import { concatBytes, readU64be, u64be } from '../../../core/src/bytes.js';
 import { ACCOUNT_ID_BYTES, type AccountId } from '../../../core/src/ids.js';
 import { readSealed, seal } from './envelope.js';
-import { heightKey, INDEX, keyIn, rangeOf, SPACE } from './keys.js';
+import { heightKey, INDEX, keyIn, rangeOf, SPACE, createHashedKey } from './keys.js';
 import type { Kv, KvRange, KvWrite, WriteInTurn } from './kv.js';
 
 const NOTHING = new Uint8Array(0);
@@ -33,7 +33,7 @@ export class Scrubber {
 
   /** Returns the first height at which the account was seen to be gone; no later block names it. */
   async noteAccount(account: AccountId, goneAt: bigint | undefined): Promise<bigint | undefined> {
-    const key = keyIn(SPACE.goneAccount, account);
+    const key = createHashedKey(SPACE.goneAccount, account);
     const noted = readSealed(this.#kv, key)?.height;
     if ((noted === undefined) === (goneAt === undefined)) return noted;
     await this.#write([goneAt === undefined ? { key } : seal(key, goneAt, NOTHING)], {
@@ -46,7 +46,7 @@ export class Scrubber {
   async deleteAccount(account: AccountId, listOthers: () => readonly KvWrite[]): Promise<void> {
     const keys = [
       ...(await this.#listKeys(findTotalsRange(account))),
-      keyIn(SPACE.goneAccount, account),
+      createHashedKey(SPACE.goneAccount, account),
     ];
     await this.#write(() => [...keys.map((key) => ({ key })), ...listOthers()], { sync: true });
   }
