@@ -67,8 +67,14 @@ function archiveAll(store: BlockStore): Promise<number> {
   return most > 0 ? archiveSome(store, { most, ...ALL }) : Promise.resolve(0);
 }
 
-const expireAll = async (store: BlockStore): Promise<number> =>
-  Number(await expireBundle(store, genesis, store.tip()?.height ?? 0n));
+async function expireAll(store: BlockStore): Promise<number> {
+  if (await expireBundle(store, genesis, store.tip()?.height ?? 0n)) return 1;
+  // Where the chain ends, every home seems to pause. Its last totals are kept once, not daily.
+  for await (const account of store.scrubber.listAccounts())
+    for (const { market } of store.lastTotals.list(account))
+      await store.lastTotals.replace(account, market);
+  return 0;
+}
 
 /** CPU time in all threads, ms, of what the committer does for blocks, receipts and indexes. */
 async function commitAgain(from: BlockStore, to: BlockStore): Promise<number> {

@@ -1,7 +1,7 @@
 // `busbar retention`: shows how long nodes keep households' data, and proposes other periods.
 import type { Command } from 'commander';
 import { ProtocolError } from '../../../core/src/errors.js';
-import { RETENTION_RULE, SETUP_RETENTION } from '../../../core/src/retention.js';
+import { SETUP_RETENTION } from '../../../core/src/retention.js';
 import { DAY_MS } from '../../../core/src/time.js';
 import { type NodeOptions, openClient } from '../../../operator/src/connection/client.js';
 import { confirmProposal, propose } from '../../../operator/src/governance/proposal.js';
@@ -11,7 +11,7 @@ import { openNodeFor } from '../governance/confirmation.js';
 import { withNode } from '../options/node.js';
 import { withSubmit } from '../options/signing.js';
 import { formatDay, parseDay } from '../../../bills/src/sharing/calendar.js';
-import { explainRetention } from '../../../community/src/console/retention.js';
+import { explainRetention, checkPeriods } from '../../../community/src/console/retention.js';
 import { formatEnglish } from '../../../messages/src/explainedError.js';
 
 interface ProposeFlags extends SubmitOptions {
@@ -56,7 +56,6 @@ const HOLDS = {
   parked: 'have a parked period: see busbar parked',
   disputed: 'have a disputed period, which the regulator has to decide',
   open: 'have periods that can still be settled or corrected',
-  vote: 'stay for a week after the vote',
 } as const;
 
 const formatDate = (ms: number): string => formatDay(Math.floor(ms / DAY_MS));
@@ -72,7 +71,9 @@ async function showRetention(options: NodeOptions & { readonly json?: boolean })
   );
   printLine(`This node has them from ${formatDate(Number(firstTime))} (block ${firstHeight}) on.`);
   const sinceMs = Math.max(Number(hold.since), Number(firstTime));
-  if (sinceMs < Number(due))
+  if (hold.reason === 'vote')
+    printLine('Nothing is deleted in the week after a vote, so a second vote can still undo it.');
+  else if (sinceMs < Number(due))
     printLine(
       `Deletion waits, because the days from ${formatDate(sinceMs)} ${HOLDS[hold.reason]}.`,
     );
@@ -89,13 +90,11 @@ async function proposeRetention(options: ProposeFlags): Promise<void> {
   const nodeDays = parseDays('--node-days', options.nodeDays);
   const actor = await openNodeFor(options, 'retention');
   const body = { market: '', centreDays, nodeDays };
+  await checkPeriods(actor, body);
   const { time } = await actor.client.call('node_status', {});
   await confirmProposal(formatEnglish(explainRetention(body, Number(time))), options);
   const about = { centreDays: `${centreDays}`, nodeDays: `${nodeDays}` };
-  await propose(actor, { kind: 'retention', body, about }, options).catch((error: unknown) => {
-    if (!(error instanceof ProtocolError) || error.code !== 'PARAM_RANGE') throw error;
-    throw new ProtocolError('PARAM_RANGE', `give other days: retention ${RETENTION_RULE}`);
-  });
+  await propose(actor, { kind: 'retention', body, about }, options);
 }
 
 async function markInvoiced(day: string, options: SubmitOptions): Promise<void> {

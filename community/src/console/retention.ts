@@ -1,5 +1,9 @@
 // What the console says about the chain's retention (docs/operators/prepaid.md).
-import { type RetentionPeriods, RETENTION_VOTE_DAYS } from '../../../core/src/retention.js';
+import {
+  type RetentionPeriods,
+  RETENTION_VOTE_DAYS,
+  isRetentionValid,
+} from '../../../core/src/retention.js';
 import { fetchHistory } from '../register/history.js';
 import { DAY_MS } from '../../../core/src/time.js';
 import { type Explanation, explain } from '../../../messages/src/explanation.js';
@@ -13,6 +17,9 @@ import { largest } from '../../../core/src/amount.js';
 import { readCommunity } from '../register/community.js';
 import { readSchedule } from '../register/schedule.js';
 import { takesMeters } from '../../../core/src/mechanismTraits.js';
+import { supports } from '../../../core/src/rules.js';
+import { ExplainedError } from '../../../messages/src/explainedError.js';
+import { configOf } from '../../../client/src/marketConfig.js';
 
 const WARNING_DAYS = 7;
 
@@ -58,4 +65,18 @@ export function explainRetention(periods: RetentionPeriods, nowMs: number): Expl
     centre: explainPart(centreDays),
     others: explainPart(nodeDays),
   });
+}
+
+/** Throws NOT_SUPPORTED, USAGE. */
+export async function checkPeriods(
+  { client }: Pick<Office, 'client'>,
+  given: RetentionPeriods,
+): Promise<void> {
+  const { version, markets } = await client.call('chain_parameters', {});
+  if (!supports(Number(version), 'retention'))
+    throw new ExplainedError('NOT_SUPPORTED', explain('errors.retention.oldRules'));
+  if (isRetentionValid(given, markets.map(configOf))) return;
+  const limits = markets.filter(takesMeters).map(({ params }) => Number(params.correctionDays));
+  const why = explain('errors.retention.badDays', { least: Math.max(1, ...limits) });
+  throw new ExplainedError('USAGE', why);
 }

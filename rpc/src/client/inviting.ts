@@ -71,9 +71,10 @@ export const PRIVACY_NOTICE: readonly string[] = [
   'Before you join: where your data is stored depends on the market of your community.',
   '- In a sharing market, where you are invoiced afterwards, your meter number and readings go',
   '  only to the operator, who can erase them.',
-  '- In any other market, your meter number, all its readings and your bills are stored',
-  '  permanently on every node. Anyone who runs a node can read them; they cannot be deleted.',
-  '  Of a number with letters or more than 12 digits, the nodes store only a salted hash.',
+  '- In any other market, all your readings and bills are stored on every node until they',
+  '  expire, usually after 45 to 400 days. Anyone who runs a node can read them;',
+  '  they cannot be deleted on request.',
+  '  An older community may keep them, and your meter number, for good.',
 ];
 
 /** What the household gets; `busbar home join` finds the invitation in it. */

@@ -1,36 +1,18 @@
 // Shows how long the nodes keep households' data, and proposes other periods.
 import { z } from 'zod';
 import { CONSENSUS_RANGES } from '../../../../core/src/params.js';
-import { isRetentionValid, type RetentionPeriods } from '../../../../core/src/retention.js';
 import { fetchFirstWholeDay, fetchHistory } from '../../register/history.js';
-import { explainRetention, fetchWallMs, findExpiryDelay } from '../retention.js';
-import { ExplainedError } from '../../../../messages/src/explainedError.js';
-import type { Office } from '../../register/office.js';
-import { configOf } from '../../../../client/src/marketConfig.js';
+import { explainRetention, fetchWallMs, findExpiryDelay, checkPeriods } from '../retention.js';
 import { defineAction, defineQuery } from '../route.js';
-import { explain } from '../../../../messages/src/explanation.js';
 import { formatDay } from '../../../../bills/src/sharing/calendar.js';
 import { readCommunity } from '../../register/community.js';
 import { submitTx } from '../../../../operator/src/signing/submit.js';
-import { supports } from '../../../../core/src/rules.js';
-import { takesMeters } from '../../../../core/src/mechanismTraits.js';
 
 const days = z.int().min(0).max(CONSENSUS_RANGES.centreRetentionDays.max);
 const periods = z.strictObject({
   centreDays: days.describe('Days on the centre; 0: for good.'),
   nodeDays: days.describe('Days on other nodes; 0: for good.'),
 });
-
-/** Throws NOT_SUPPORTED, USAGE. */
-async function checkPeriods({ client }: Office, given: RetentionPeriods): Promise<void> {
-  const { version, markets } = await client.call('chain_parameters', {});
-  if (!supports(Number(version), 'retention'))
-    throw new ExplainedError('NOT_SUPPORTED', explain('errors.retention.oldRules'));
-  if (isRetentionValid(given, markets.map(configOf))) return;
-  const limits = markets.filter(takesMeters).map(({ params }) => Number(params.correctionDays));
-  const why = explain('errors.retention.badDays', { least: Math.max(1, ...limits) });
-  throw new ExplainedError('USAGE', why);
-}
 
 export const retentionRoutes = {
   retention_get: defineQuery({
