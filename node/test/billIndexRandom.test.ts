@@ -43,7 +43,7 @@ import { BlockStore } from '../src/store/store.js';
 import { expireBundle, findExpiryEnd, findFirstKept } from '../src/store/expiry.js';
 import { TOTALS } from '../../state/src/totals/tables.js';
 
-const FIXED_SEEDS = [6, 7];
+const FIXED_SEEDS = [6, 4, 7];
 const BILL_SPACES = Object.values(SPACE).filter((space) => space >= 0x40 && space <= 0x47);
 /** Bundles of columns are slow to pack, so a history ends here. */
 const MAX_BLOCKS = 400;
@@ -298,6 +298,14 @@ async function expire(site: Site, random: Random): Promise<void> {
   site.restart();
   await site.index();
   assert.deepEqual(await readAll(), before);
+  // The method answers for no later time than the slowest market has settled.
+  const totals = new World(at.base).entries(TOTALS);
+  const isSettled = at.chain.markets.every(({ id, periodMs }) => {
+    const own = totals.filter(({ key }) => key.market === id);
+    return own.length === 0 || own.some(({ value }) => value.period * periodMs >= fromMs);
+  });
+  if (!isSettled) return;
+  reached.add('sums');
   // The sum is withheld if the last period with three homes has expired.
   assert.equal((await attempt(readImport)) ?? importWh, importWh);
 }
@@ -350,6 +358,7 @@ test('consensus 8.2k: the index changes no answer in random histories', async ()
     'crash',
     'damage',
     'last totals',
+    'sums',
     'neighbours',
     'total',
     'HISTORY_PRUNED',

@@ -24,6 +24,7 @@ import type { Built } from '../src/transition.js';
 import { assertRestores, Audit } from './audit.js';
 import { PERIOD, person, QUICK, TestChain, testGenesis } from './harness.js';
 import { type Bid, issueTo, linesOf, readingOf, revealOf, sealOf } from './trade.js';
+import { SHEET_SEED } from '../src/sheets/tables.js';
 
 const [CLOSE, MARK, CLEAR, PAY] = [300_000n, 375_000n, 600_000n, 780_000n];
 const DAY = 86_400_000n;
@@ -266,9 +267,9 @@ test('600 homes: pay and settle in parts, to the same state whatever the blocks'
     assert.equal(world.entries(SETTLEMENTS, 'spot/1').length, 600);
     assert.ok(world.entries(POSITIONS, 'spot/1').every(({ value }) => value.lock === 0n));
     assertRestores(chain);
-    // Block hashes and ids of transactions follow the times of blocks: all the rest is compared.
+    // Block hashes, transaction ids and salts follow the times of blocks: all the rest is compared.
     const leaves = [...chain.leaves.values()].filter(
-      ({ kind }) => kind !== HISTORY.kind && kind !== REPLAY.kind,
+      ({ kind }) => ![HISTORY.kind, REPLAY.kind, SHEET_SEED.kind].includes(kind),
     );
     const rows = leaves.map(({ kind, key, value }) => `${kind}/${toHex(key)}/${toHex(value)}`);
     const rewarded = world.entries(SETTLEMENTS, 'spot/1').filter(({ value }) => value.reward > 0n);
