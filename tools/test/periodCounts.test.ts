@@ -14,11 +14,12 @@ const SMALL_RUN = '--homes 100 --warmup 3 --periods 1 --max-idle-ms 3600000 --co
 const RULES = ['--rules', `${NEWEST_VERSION}`];
 
 // In `call`, a home whose trades differ from its meter also gets a `sharedTotal` line.
+// Each line takes one hash for its salt.
 const CEILINGS = [
-  { market: 'call', layout: 'tree', leaves: 16.5, lines: 14.2, hashes: 190 },
-  { market: 'metered', layout: 'tree', leaves: 7.5, lines: 6.5, hashes: 80 },
-  { market: 'call', layout: 'sheets', leaves: 0.6, lines: 14.2, hashes: 100 },
-  { market: 'metered', layout: 'sheets', leaves: 0.3, lines: 6.5, hashes: 44 },
+  { market: 'call', layout: 'tree', leaves: 16.5, lines: 14.2, hashes: 204 },
+  { market: 'metered', layout: 'tree', leaves: 7.5, lines: 6.5, hashes: 86 },
+  { market: 'call', layout: 'sheets', leaves: 0.6, lines: 14.2, hashes: 114 },
+  { market: 'metered', layout: 'sheets', leaves: 0.3, lines: 6.5, hashes: 50 },
 ];
 
 const runBenchmark = (...args: string[]) =>
