@@ -36,3 +36,12 @@ export class FieldError extends ProtocolError {
     Object.assign(this, refusal);
   }
 }
+
+/** Whether a node refused because it lacks the old blocks in question. */
+export const isPruned = (error: unknown): error is ProtocolError =>
+  error instanceof ProtocolError && error.code === 'HISTORY_PRUNED';
+
+/** Throws every other error again. */
+export function ignorePruned(error: unknown): undefined {
+  if (!isPruned(error)) throw error;
+}

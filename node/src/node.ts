@@ -73,7 +73,6 @@ import { FaultLog } from './faults/faultLog.js';
 import { startParkingLog } from './faults/logParking.js';
 import { adviseUpgrade } from './upgrades/advice.js';
 import { createWaitingScreen } from './faults/screenWaiting.js';
-import { rolesIn } from './roles.js';
 import { createLeftoverSweep } from './repair/leftovers.js';
 import { hasRetention } from './ownRetention.js';
 import { keepBeforeJump } from './repair/jumpCopies.js';
@@ -362,19 +361,6 @@ function conductOf(parts: RunningParts, { outbound }: PeerParts): () => void {
   };
 }
 
-function createAgeing({ store, executor, signer }: Foundation, options: StartOptions): Ageing {
-  return new Ageing({
-    ...options,
-    store,
-    chainId: options.genesis.chainId,
-    readState() {
-      const [world, { chain, parent }] = [executor.world(), executor.at];
-      const roles = rolesIn(networkOf(world), signer.publicKey);
-      return { world, chain, timeMs: parent.timeMs, roles };
-    },
-  });
-}
-
 /** What listens to final blocks, and what has to end, in which order. */
 function endingOf(
   parts: RunningParts,
@@ -382,7 +368,7 @@ function endingOf(
   peerParts: PeerParts,
 ): Ending {
   const { options, links, pulse, keyUse, storeWatch, standing, firstBlocks } = parts;
-  const ageing = createAgeing(base, options);
+  const ageing = new Ageing({ ...base, ...options, chainId: options.genesis.chainId, node: base });
   ageing.start();
   const indexer = new BillIndexer({
     bills: base.committer.bills,

@@ -17,18 +17,15 @@ export function hasRetention(executor: Decided): boolean {
   return nodeDays > 0 || votedMs > 0n;
 }
 
-export function findOwnExpiry({
-  executor,
-  signer,
-}: {
+export interface OwnNode {
   readonly executor: Decided;
   readonly signer: Pick<Signer, 'publicKey'>;
-}): Expiry {
+}
+
+/** `days` is this node's retention; 0: for good. */
+export function findOwnExpiry({ executor, signer }: OwnNode): Expiry & { readonly days: number } {
   const state = { world: executor.world(), chain: executor.at.chain };
   const roles = rolesIn(networkOf(state.world), signer.publicKey);
-  return findExpiry(
-    state,
-    executor.at.parent.timeMs,
-    chooseRetentionDays(readRetention(state), roles),
-  );
+  const days = chooseRetentionDays(readRetention(state), roles);
+  return { days, ...findExpiry(state, executor.at.parent.timeMs, days) };
 }

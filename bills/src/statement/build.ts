@@ -2,7 +2,7 @@
 // has the genesis file checks what comes out (check.ts).
 import { largest, least } from '../../../core/src/amount.js';
 import { toHex } from '../../../core/src/bytes.js';
-import { ProtocolError } from '../../../core/src/errors.js';
+import { ProtocolError, isPruned } from '../../../core/src/errors.js';
 import { decodeEventProof } from '../../../core/src/eventProof.js';
 import { decodeHeader, headerHash } from '../../../core/src/header.js';
 import { type NamedLine, readLine } from '../../../core/src/line.js';
@@ -87,7 +87,7 @@ function subtractTies(sum: Sum, ties: readonly TieSum[]): Sum {
 
 /** A node that has dropped old events still proves the sums, but cannot say who traded. */
 function omitIfPruned(error: unknown): readonly Neighbour[] {
-  if (error instanceof ProtocolError && error.code === 'HISTORY_PRUNED') return [];
+  if (isPruned(error)) return [];
   throw error;
 }
 
@@ -175,8 +175,7 @@ export async function fetchCountersigned(
   if (height === undefined || BigInt(height) >= BigInt(from.fromHeight)) return {};
   const asked = { toHeight: from.fromHeight, ancestorHeight: height, ...from };
   const { ancestor } = await node.call('light_path', asked).catch((error: unknown) => {
-    if (error instanceof ProtocolError && error.code === 'HISTORY_PRUNED')
-      return { ancestor: undefined };
+    if (isPruned(error)) return { ancestor: undefined };
     throw error;
   });
   return ancestor ? { countersigned: { signatures, ...ancestor } } : {};

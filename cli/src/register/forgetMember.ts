@@ -2,9 +2,9 @@
 import { ProtocolError, type ErrorCode } from '../../../core/src/errors.js';
 import type { Member } from '../../../community/src/register/members.js';
 import { forgetErased } from '../../../community/src/members/forget.js';
-import { hasRetention } from '../../../community/src/members/chainNumber.js';
 import { openOffice } from '../../../community/src/office/open.js';
 import { withdrawInvitations } from '../../../community/src/members/invitations.js';
+import { hasRetention } from '../../../community/src/register/history.js';
 
 const CONDITIONS: Readonly<Partial<Record<ErrorCode, string>>> = {
   METER_BOUND: 'its meter has ended (busbar meter end)',

@@ -2,7 +2,7 @@
 // bid, and older rules none of its forfeit, so both are read from the account's journal. That is a
 // node's word: it decides what the owner is told, while the audit checks the money.
 import { type PeriodIndex, sumOf } from '../../../core/src/amount.js';
-import { ProtocolError } from '../../../core/src/errors.js';
+import { ignorePruned } from '../../../core/src/errors.js';
 import type { MarketConfig } from '../../../core/src/markets.js';
 import { hasTrait } from '../../../core/src/mechanismTraits.js';
 import { DAY_MS } from '../../../core/src/time.js';
@@ -61,7 +61,7 @@ async function fetchMiss(news: PeriodNews, bidder: Bidder): Promise<BidResult> {
       (await fetchForfeit(bidder, news.period, [reveal.startMs, startMs])) ??
       (await fetchForfeit(bidder, news.period, [startMs, startMs + BigInt(DAY_MS)]));
   } catch (error) {
-    if (!(error instanceof ProtocolError) || error.code !== 'HISTORY_PRUNED') throw error;
+    ignorePruned(error);
   }
   if (isAbsent && forfeited === undefined) return { outcome: 'notSent' };
   return forfeited === 0n ? { outcome: 'void' } : { outcome: 'forfeited', forfeited };

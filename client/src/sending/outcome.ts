@@ -1,5 +1,5 @@
 // Decides what became of a transaction that was sent earlier, for commands, home, console and SDK.
-import { CODES, type ErrorCode, ProtocolError } from '../../../core/src/errors.js';
+import { CODES, type ErrorCode, ignorePruned } from '../../../core/src/errors.js';
 import { isUnknownMethod } from '../../../rpc/src/client/http.js';
 import type { RpcClient } from '../../../rpc/src/client/typedClient.js';
 import { fetchRetention } from '../../../rpc/src/client/retention.js';
@@ -27,8 +27,7 @@ async function readBlockTime(client: Caller, height: bigint): Promise<bigint | u
     );
     return BigInt(header.time);
   } catch (error) {
-    if (error instanceof ProtocolError && error.code === 'HISTORY_PRUNED') return undefined;
-    throw error;
+    return ignorePruned(error);
   }
 }
 

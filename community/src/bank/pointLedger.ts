@@ -2,7 +2,7 @@
 // (docs/operators/prepaid.md). The money is posted apart from them, from a bank statement or as
 // cash. Both meet on the member's account `pointsDue`, so it does not matter which comes first.
 import { findLocalDay } from '../../../bills/src/calendar.js';
-import { ProtocolError } from '../../../core/src/errors.js';
+import { ProtocolError, ignorePruned } from '../../../core/src/errors.js';
 import {
   findPayoutReference,
   formatPayoutReference,
@@ -59,8 +59,7 @@ async function findRequester(client: RpcClient, change: ChainChange): Promise<st
     const { receipt } = await client.call('tx_get', { id: change.reference });
     return receipt?.lines.find(({ account }) => account !== change.account)?.account;
   } catch (error) {
-    if (error instanceof ProtocolError && error.code === 'HISTORY_PRUNED') return undefined;
-    throw error;
+    return ignorePruned(error);
   }
 }
 

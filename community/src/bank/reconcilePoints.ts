@@ -1,7 +1,7 @@
 // Brings the ledger up to date with what only the chain knows: issues and redemptions that were
 // sent without the register, grants, the balances of the genesis file, and what a restore has lost.
 import { sumOf } from '../../../core/src/amount.js';
-import { ProtocolError } from '../../../core/src/errors.js';
+import { ignorePruned } from '../../../core/src/errors.js';
 import { parseJson } from '../../../core/src/jsonText.js';
 import { fetchGenesisText } from '../../../operator/src/connection/genesisText.js';
 import { hasHistory } from '../../../client/src/sending/outcome.js';
@@ -78,7 +78,7 @@ async function scanChanges({ client, onProgress }: Books, from: string): Promise
       more = { cursor };
     }
   } catch (error) {
-    if (!(error instanceof ProtocolError) || error.code !== 'HISTORY_PRUNED') throw error;
+    ignorePruned(error);
   }
   return changes.reverse();
 }

@@ -2,7 +2,7 @@
 // (bills/src/document/history.ts).
 import type { Ancestors } from '../../../bills/src/document/history.js';
 import { toHex } from '../../../core/src/bytes.js';
-import { ProtocolError } from '../../../core/src/errors.js';
+import { isPruned } from '../../../core/src/errors.js';
 import { decodeHeader } from '../../../core/src/header.js';
 import type { BlockId } from '../../../light/src/history.js';
 import { fetchHistoryProof } from '../../../rpc/src/client/given.js';
@@ -16,7 +16,7 @@ async function fetchBlockTime(client: Client, height: bigint): Promise<bigint> {
   try {
     return BigInt((await client.call('chain_header', { height: String(height) })).time);
   } catch (error) {
-    if (error instanceof ProtocolError && error.code === 'HISTORY_PRUNED') return -1n;
+    if (isPruned(error)) return -1n;
     throw error;
   }
 }

@@ -1,6 +1,6 @@
 // Who checks the chain, for the explorer: the households that confirm periods, and how often each
 // validator is drawn for a block.
-import { ProtocolError } from '../../../core/src/errors.js';
+import { ignorePruned } from '../../../core/src/errors.js';
 import { COMMITTEE_FLOOR } from '../../../core/src/select.js';
 import type { Office } from '../register/office.js';
 import { createPartyFinder, type FindParty } from './parties.js';
@@ -26,10 +26,7 @@ async function countCommittees({ client }: Office, tip: bigint, findParty: FindP
   for (let height = tip; isDrawn && height > 0n && tip - height < COUNTED_BLOCKS; height--) {
     const asked = client.call('chain_committee', { height: `${height}`, round: '0' });
     // A node that began from a snapshot lacks the older sets.
-    const draw = await asked.catch((error: unknown) => {
-      if (error instanceof ProtocolError && error.code === 'HISTORY_PRUNED') return undefined;
-      throw error;
-    });
+    const draw = await asked.catch(ignorePruned);
     if (draw === undefined) break;
     draws.push(draw);
   }

@@ -13,8 +13,8 @@ import { readCommunity } from '../register/community.js';
 import { holdBooks } from '../sharing/lock.js';
 import { type CloseResult, type CommunityKind, EMPTY_OVERVIEW } from './kind.js';
 import { NO_RUNS_ON_CHAIN } from '../sharing/chainRuns.js';
-import { ignorePruned } from '../register/history.js';
 import { openStatements } from '../prepaid/proofs.js';
+import { ignorePruned } from '../../../core/src/errors.js';
 
 export const PREPAID: CommunityKind = {
   isSharing: false,

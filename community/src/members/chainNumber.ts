@@ -19,6 +19,7 @@ import type { NodeOptions, Parameters } from '../../../operator/src/connection/c
 import { hasKind } from '../../../operator/src/connection/rulesOfChain.js';
 import type { Actor, NewTx } from '../../../operator/src/signing/submit.js';
 import { type MeterBook, readMeterBook, recordMeter, requireRegisterDir } from './meterBook.js';
+import { hasRetention } from '../register/history.js';
 
 export interface NumberOptions extends NodeOptions {
   /** Hashes a number of 12 digits too. */
@@ -80,12 +81,6 @@ export async function resolveMeter(client: RpcClient, text: string, options: Nod
     `meter ${text.slice(0, 80)} was not found. A hashed number is known only to the register: ` +
       "give the centre's folder with --dir, or the household's account",
   );
-}
-
-/** Whether the chain lets households' data expire. */
-export async function hasRetention(client: RpcClient): Promise<boolean> {
-  if (!hasKind(await client.call('chain_parameters', {}), 'forget')) return false;
-  return Number((await client.call('chain_retention', {})).nodeDays) > 0;
 }
 
 const listSharingMarkets = ({ parameters }: Actor): readonly string[] =>

@@ -20,10 +20,10 @@ import type { Office } from '../register/office.js';
 import { accountsOf } from '../../../operator/src/connection/allPages.js';
 import { computeUnitsPerCent, postRecentChanges } from '../bank/pointLedger.js';
 import { fetchInvitations } from './invitations.js';
-import { hasRetention } from './chainNumber.js';
 import { hashAccount, listErasedHashes } from '../office/erasedAccounts.js';
 import { listMembers } from '../register/members.js';
 import { findOpenRequests } from '../bank/prepaid.js';
+import { hasRetention } from '../register/history.js';
 
 type Centre = Pick<Office, 'register' | 'client' | 'openCentre'>;
 

@@ -17,7 +17,8 @@ import { readCommunity } from '../register/community.js';
 import type { Office } from '../register/office.js';
 import { computeBalance, convertToCents, fetchIncomes, mapHomes } from './balances.js';
 import type { RpcClient } from '../../../rpc/src/client/typedClient.js';
-import { fetchFirstWholeDay, isPruned } from '../register/history.js';
+import { fetchFirstWholeDay } from '../register/history.js';
+import { isPruned } from '../../../core/src/errors.js';
 
 type Reader = Pick<Office, 'register' | 'client'>;
 

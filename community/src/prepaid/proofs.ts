@@ -6,7 +6,7 @@ import {
   type Caller,
 } from '../../../bills/src/statement/build.js';
 import { listPacked, pack } from '../invoices/proofTables.js';
-import { fetchHistory, ignorePruned, isPruned } from '../register/history.js';
+import { fetchHistory } from '../register/history.js';
 import { type Anchor, attachAnchor, detachAnchor, fetchAnchor, renewAnchor } from './anchor.js';
 import type { Statement } from '../../../bills/src/statement/form.js';
 import type { DocumentRun } from '../invoices/runTable.js';
@@ -25,6 +25,7 @@ import { storeEarlierSpending } from './agreement.js';
 import { compareWithStatement } from '../../../bills/src/document/compare.js';
 import { findMember } from '../register/members.js';
 import { listDocuments } from '../invoices/documents.js';
+import { isPruned, ignorePruned } from '../../../core/src/errors.js';
 
 type Reader = Pick<Office, 'register' | 'client' | 'onProgress'>;
 

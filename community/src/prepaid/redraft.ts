@@ -20,8 +20,8 @@ import { draftDocuments } from './documents.js';
 import { readTerms, type Terms } from './terms.js';
 import { removeFeeLines } from '../../../bills/src/document/feeLines.js';
 import { fetchBilledHomes, listBilledHomes } from './proofs.js';
-import { isPruned } from '../register/history.js';
 import { toldBy } from '../../../bills/src/statement/known.js';
+import { isPruned } from '../../../core/src/errors.js';
 
 const PERCENT_DECIMALS = 4;
 

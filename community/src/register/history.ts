@@ -3,7 +3,7 @@
 import type { RetentionPeriods } from '../../../core/src/retention.js';
 import type { Caller } from '../../../bills/src/statement/build.js';
 import { ExplainedError } from '../../../messages/src/explainedError.js';
-import { ProtocolError } from '../../../core/src/errors.js';
+import { isPruned } from '../../../core/src/errors.js';
 import type { ResultOf } from '../../../rpc/src/client/typedClient.js';
 import { explain } from '../../../messages/src/explanation.js';
 import { findLocalDay, formatDay } from '../../../bills/src/sharing/calendar.js';
@@ -24,13 +24,6 @@ export interface ChainHistory extends RetentionPeriods {
   readonly firstHeight: bigint;
   readonly firstMs: bigint;
   readonly hold: ResultOf<'chain_retention'>['hold'] | undefined;
-}
-
-export const isPruned = (error: unknown): boolean =>
-  error instanceof ProtocolError && error.code === 'HISTORY_PRUNED';
-
-export function ignorePruned(error: unknown): undefined {
-  if (!isPruned(error)) throw error;
 }
 
 export async function fetchHistory(client: Caller): Promise<ChainHistory> {
@@ -71,3 +64,7 @@ export async function explainExpired(client: Caller, zone: string, error: unknow
   const why = explain('errors.retention.expired', { day: formatDay(day) });
   throw new ExplainedError('HISTORY_PRUNED', why);
 }
+
+/** Whether the chain lets households' data expire. */
+export const hasRetention = async (client: Caller): Promise<boolean> =>
+  (await fetchHistory(client)).nodeDays > 0;

@@ -1,7 +1,7 @@
 // Reads from a node what the price signal rests on: the community's sums and a `sharing` market's
 // tariffs. Every household may call these methods, and none of them returns a member's values.
 import { decode } from '../../../core/src/codec/codec.js';
-import { ProtocolError } from '../../../core/src/errors.js';
+import { ignorePruned } from '../../../core/src/errors.js';
 import { computeNeighbourEnergy, subtractEnergy } from '../../../core/src/excess.js';
 import { MAX_TX_BYTES } from '../../../core/src/limits.js';
 import { type SharingTariff, sharingTariff } from '../../../core/src/sharingTariff.js';
@@ -33,10 +33,7 @@ async function fetchTotals(
   let found = { homes: 0, totals: [] as Sums };
   for (let end = moments.length; end > 0; end -= HOURS_PER_REQUEST) {
     const at = moments.slice(Math.max(0, end - HOURS_PER_REQUEST), end).map(String);
-    const answer = await node.call('community_totals', { at }).catch((error: unknown) => {
-      if (error instanceof ProtocolError && error.code === 'HISTORY_PRUNED') return undefined;
-      throw error;
-    });
+    const answer = await node.call('community_totals', { at }).catch(ignorePruned);
     if (answer === undefined) break;
     found = { homes: Number(answer.homes), totals: [...answer.sums, ...found.totals] };
   }

@@ -1,7 +1,7 @@
 // What trading made of the validators in a run: the credit of the home behind each of them, period
 // by period, and how often its lot was drawn to check a block (consensus 4).
 import { toHex } from '../../../core/src/bytes.js';
-import { ProtocolError } from '../../../core/src/errors.js';
+import { ignorePruned } from '../../../core/src/errors.js';
 import { accountIdOf, printAccount } from '../../../core/src/ids.js';
 import type { Genesis } from '../../../state/src/genesis/genesis.js';
 import type { RpcClient } from '../network/client.js';
@@ -121,7 +121,7 @@ async function lotsOf({ client, height }: DutiesOptions): Promise<readonly Reado
       lots.push(new Set(drawn.members.filter((id) => eligible.has(id))));
     } catch (error) {
       // What a node keeps of old blocks is its own choice.
-      if (!(error instanceof ProtocolError) || error.code !== 'HISTORY_PRUNED') throw error;
+      ignorePruned(error);
     }
   }
   return lots;

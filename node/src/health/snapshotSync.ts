@@ -1,7 +1,7 @@
 // How far a node is with its snapshot and its history (consensus 8.2i, 8.2j), for `node_status`,
 // the survey and `why`.
 import { join } from 'node:path';
-import { ProtocolError } from '../../../core/src/errors.js';
+import { ProtocolError, isPruned } from '../../../core/src/errors.js';
 import type { Served } from '../../../rpc/src/methods/serve.js';
 import type { Method } from '../../../rpc/src/server/method.js';
 import type { SnapshotSyncView } from '../../../rpc/src/methods/networkForm.js';
@@ -42,8 +42,7 @@ export function explainSnapshotSync(parts: Parts): WhyView['causes'] {
 export function addHistoryAdvice({ methods, port }: Served, { historyCheck }: Parts): Served {
   const rethrow = (error: unknown): never => {
     const history = historyCheck?.progress();
-    const isPruned = error instanceof ProtocolError && error.code === 'HISTORY_PRUNED';
-    if (!isPruned || history === undefined || history.state === 'done') throw error;
+    if (!isPruned(error) || history === undefined || history.state === 'done') throw error;
     throw new ProtocolError(
       error.code,
       `${error.message}; ${describeHistory(history)}`,

@@ -14,7 +14,7 @@ import {
   u64be,
   utf8ToBytes,
 } from '../../../core/src/bytes.js';
-import { ProtocolError } from '../../../core/src/errors.js';
+import { ProtocolError, isPruned } from '../../../core/src/errors.js';
 import type { Header } from '../../../core/src/header.js';
 import { ACCOUNT_ID_BYTES } from '../../../core/src/ids.js';
 import { isLineOf } from '../../../core/src/receipt.js';
@@ -218,7 +218,7 @@ export class TotalLines {
       if (indexed) return { height, ...indexed };
       if (indexed === null) continue;
       const places = await this.#readPlaces(height, pace).catch((error: unknown) => {
-        if (error instanceof ProtocolError && error.code === 'HISTORY_PRUNED') return error;
+        if (isPruned(error)) return error;
         throw error;
       });
       if (places instanceof ProtocolError) return places;

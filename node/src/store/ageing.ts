@@ -10,11 +10,8 @@ import type { Genesis } from '../../../state/src/genesis/genesis.js';
 import type { RetentionDays } from './retention.js';
 import type { BlockStore } from './store.js';
 import { expireBundle, findExpiryEnd, findFirstKept, sweepAccounts } from './expiry.js';
-import { findExpiry, readRetention } from '../../../state/src/retention/expiry.js';
-import { chooseRetentionDays } from '../../../core/src/retention.js';
 import { ACCOUNTS } from '../../../state/src/schema.js';
-import type { World } from '../../../state/src/world.js';
-import type { Chain } from '../../../state/src/chain.js';
+import { findOwnExpiry, hasRetention, type OwnNode } from '../ownRetention.js';
 
 /** So often it looks for blocks that have become old, wall ms. */
 const LOOK_MS = 1000;
@@ -25,19 +22,12 @@ const COMPACT_EVERY = 10_000;
 /** Rewriting the files costs as much as the whole state, so it waits for up to so many days. */
 const REWRITE_DAYS = 7;
 
-interface AgeingState {
-  readonly world: World;
-  readonly chain: Chain;
-  readonly timeMs: bigint;
-  readonly roles: readonly string[];
-}
-
 export interface AgeingNeeds {
   readonly store: BlockStore;
   readonly timers: Timers;
   readonly log: Pick<Log, 'info' | 'error'>;
-  /** The newest state, and the node's roles in it. Without it, nothing expires. */
-  readonly readState?: () => AgeingState;
+  /** Without it, nothing expires. */
+  readonly node?: OwnNode;
   readonly chainId: Hash;
   readonly genesis?: Pick<Genesis, 'annulled'>;
   /** undefined: all blocks stay. */
@@ -54,6 +44,7 @@ export class Ageing {
   /** The time of the newest block at the last look, and the day and limit of the last expiry. */
   #lookedMs = 0n;
   #expired = '';
+  #expires = false;
   #isStopped = false;
 
   constructor(needs: AgeingNeeds) {
@@ -74,16 +65,17 @@ export class Ageing {
   }
 
   async #step(): Promise<void> {
-    const { store, chainId, pruneAfterDays: days, retentionDays = {} } = this.#needs;
+    const { store, node, chainId, pruneAfterDays: days, retentionDays = {} } = this.#needs;
     // Ages are counted from the newest block.
     if (findAnnulment(this.#needs.genesis ?? {}, store.tip()?.height ?? 0n)) return;
-    const isDaily = await this.#expire();
+    if (node !== undefined) await this.#expire(node);
     if (days !== undefined)
       this.#sinceCompact += await pruneSome(store, { chainId, keepMs: BigInt(days) * DAY_MS });
     if (this.#rests > 0) this.#rests -= 1;
     else {
       const blocks =
-        (await archiveSome(store, { isDaily })) + (await dropSome(store, retentionDays));
+        (await archiveSome(store, { isDaily: this.#expires })) +
+        (await dropSome(store, retentionDays));
       this.#sinceCompact += blocks;
       if (blocks === 0) this.#rests = RESTS;
     }
@@ -92,28 +84,25 @@ export class Ageing {
     await store.compact();
   }
 
-  /** Returns whether this node's blocks expire. */
-  async #expire(): Promise<boolean> {
-    const { store, readState, log } = this.#needs;
-    if (readState === undefined || store.tip() === undefined) return false;
-    const state = readState();
-    const { chain, timeMs } = state;
-    const days = chooseRetentionDays(readRetention(state), state.roles);
-    if (days === 0 || timeMs === this.#lookedMs) return days > 0;
+  async #expire(node: OwnNode): Promise<void> {
+    const { store, log } = this.#needs;
+    const { executor } = node;
+    const [{ chain }, { timeMs }] = [executor.at, executor.at.parent];
+    if (store.tip() === undefined || timeMs === this.#lookedMs || !hasRetention(executor)) return;
     this.#lookedMs = timeMs;
-    const { beforeMs } = findExpiry(state, timeMs, days);
+    const { days, beforeMs } = findOwnExpiry(node);
+    this.#expires = days > 0;
     const wanted = `${timeMs / DAY_MS} ${beforeMs}`;
-    if (wanted === this.#expired) return true;
+    if (days === 0 || wanted === this.#expired) return;
     const end = await findExpiryEnd(store, chain, beforeMs);
     while (!this.#isStopped && (await expireBundle(store, chain, end)))
       log.info({ height: `${findFirstKept(store)}` }, 'deleted the contents of expired blocks');
-    if (this.#isStopped) return true;
-    await sweepAccounts(store, (account) => readState().world.get(ACCOUNTS, account) !== undefined);
+    if (this.#isStopped) return;
+    await sweepAccounts(store, (account) => executor.world().get(ACCOUNTS, account) !== undefined);
     this.#expired = wanted;
     const sinceMs = timeMs - store.scrubber.readRewrittenMs();
     const isDue = sinceMs < 0n || sinceMs >= BigInt(Math.min(days, REWRITE_DAYS)) * DAY_MS;
     if (isDue && store.retention.findFirst('bills') > 0n) await this.#scrub(timeMs);
-    return true;
   }
 
   async #scrub(nowMs: bigint): Promise<void> {

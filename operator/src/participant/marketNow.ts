@@ -1,6 +1,6 @@
 // Markets by their names in commands, and the period that takes orders unless another is named.
 import { least } from '../../../core/src/amount.js';
-import { ProtocolError } from '../../../core/src/errors.js';
+import { ProtocolError, ignorePruned } from '../../../core/src/errors.js';
 import type { MarketView } from '../../../client/src/marketConfig.js';
 import { chainNow, type Actor, pause } from '../signing/submit.js';
 
@@ -38,7 +38,7 @@ export async function fetchMarketFor(
     const asked = { market, period: String(period) };
     return (await actor.client.call('market_period', asked)).parameters;
   } catch (error) {
-    if (!(error instanceof ProtocolError) || error.code !== 'HISTORY_PRUNED') throw error;
+    ignorePruned(error);
     return marketOf(actor, market);
   }
 }

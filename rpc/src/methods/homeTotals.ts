@@ -17,7 +17,7 @@ import type { NodeView, TotalLineAt } from './view.js';
 import { type Figures, FORGOTTEN_TOTALS } from '../../../state/src/forget/tables.js';
 import { ACCOUNTS } from '../../../state/src/schema.js';
 import { ACCOUNT_ID_BYTES, type AccountId } from '../../../core/src/ids.js';
-import { ProtocolError } from '../../../core/src/errors.js';
+import { ProtocolError, ignorePruned } from '../../../core/src/errors.js';
 import { createFigures, mapFigures } from '../../../state/src/totals/figures.js';
 
 /** By account. A home that moved has totals in two markets, which are added. */
@@ -112,11 +112,6 @@ export async function listForgotten(view: NodeView): Promise<readonly Newest[]> 
     account: accounts.get(serial) ?? createStandIn(serial),
     ...value,
   }));
-}
-
-export function ignorePruned(error: unknown): undefined {
-  if (error instanceof ProtocolError && error.code === 'HISTORY_PRUNED') return undefined;
-  throw error;
 }
 
 /** `keys` are those of one market. */

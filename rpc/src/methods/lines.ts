@@ -5,7 +5,7 @@ import { largest } from '../../../core/src/amount.js';
 import { findAnnulment } from '../../../core/src/annulment.js';
 import { present } from '../../../core/src/assert.js';
 import type { Receipt } from '../../../core/src/block.js';
-import { ProtocolError } from '../../../core/src/errors.js';
+import { ProtocolError, isPruned } from '../../../core/src/errors.js';
 import { RPC_PAGE } from '../../../core/src/limits.js';
 import { type At, cursor, integer, text } from './forms.js';
 import type { NodeView } from './view.js';
@@ -129,7 +129,7 @@ export function scanLines<T extends LineAt>(
       receipts = readReceipts(view, height);
     } catch (error) {
       // The page ends where the node's receipts do; only the next one is refused.
-      const isDropped = error instanceof ProtocolError && error.code === 'HISTORY_PRUNED';
+      const isDropped = isPruned(error);
       if (isDropped && height < start.height) return { entries, cursor: height.toString(), at };
       throw error;
     }

@@ -63,7 +63,7 @@ import type { Office } from '../../register/office.js';
 import { MAX_POINT_NAME_CHARS, openPointNames } from '../../register/pointNames.js';
 import { ProtocolError } from '../../../../core/src/errors.js';
 import { forgetErased } from '../../members/forget.js';
-import { hasRetention } from '../../members/chainNumber.js';
+import { hasRetention } from '../../register/history.js';
 
 /** Metering points in one form, and columns of one list. */
 const MAX_FORM_ROWS = 1000;
