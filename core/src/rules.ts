@@ -160,6 +160,8 @@ const FEATURES = {
     rules: [
       // Each event is hashed with a salt (light-clients 4.2a).
       'saltsEvents',
+      // A meter stays in its market until its resales and fees are billed (settlement 1.5).
+      'billsBeforeMove',
     ],
   },
 } as const satisfies Record<Version, Features<string>>;

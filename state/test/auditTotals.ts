@@ -55,7 +55,7 @@ export class TotalsAudit {
   private readonly untold = new Set<string>();
 
   private hasOwed = false;
-  /** Who has amounts that wait for a settlement. For a forgotten household, none ever comes. */
+  /** Who has amounts that wait for a settlement. Older rules let such a household leave. */
   private noted: readonly AccountId[] = [];
 
   /** Sales less purchases over ties. */
@@ -165,7 +165,13 @@ export class TotalsAudit {
 
   private isQuiet(): boolean {
     const world = this.chain.world();
-    if (this.noted.some((account) => world.get(ACCOUNTS, account) === undefined)) return false;
+    if (this.noted.some((account) => world.get(ACCOUNTS, account) === undefined)) {
+      assert.ok(
+        this.chain.at.chain.upgrades.length > 0,
+        'a forgotten household was billed in full',
+      );
+      return false;
+    }
     this.noted = world.entries(NOTED).map(({ key }) => key.account);
     const waits = [NOTED, CORRECTIONS, SETTLING].some(
       (table) => world.entries(table as never).length > 0,

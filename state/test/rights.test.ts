@@ -222,3 +222,22 @@ test('a market of call sells no rights on; uniform does, until delivery begins',
   assert.equal(p.gain('b'), 10_000n * 50n);
   assert.equal(p.gain('d'), -10_000n * 650n);
 });
+
+test('settlement 1.5: a household that has resold everything stays until that is billed', () => {
+  const more = [{ id: 'spot', mechanism: 'uniform', params: TARIFF }];
+  const p = new Pairs({ homes: HOMES, more });
+  p.agree(1000n, { ...terms, period: 12n });
+  const contract = p.contractId(12n, 0n);
+  const offer = p.offerRight({ who: 'b', contract, period: 12n, kwh: 80, price: 700 });
+  p.take(30_000n, [offer]);
+  p.take(31_000n, [p.takeRight('c', offer)]);
+  const listRefusals = (timeMs: bigint) => {
+    const participant = p.chain.id(person('b'));
+    const body = { market: '', participant, importWh: 0n as WattHour, exportWh: 0n as WattHour };
+    const moves = [p.chain.tx(person('centre'), 'unbindMeter', body), enrolOf(p, 'b', 'spot')];
+    return moves.flatMap((tx) => p.refusals(timeMs, [tx]));
+  };
+  assert.deepEqual(listRefusals(32_000n), ['OPEN_CONTRACTS', 'OPEN_CONTRACTS']);
+  p.take(12n * PERIOD);
+  assert.deepEqual(listRefusals(12n * PERIOD + 1n), []);
+});

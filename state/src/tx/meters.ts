@@ -29,6 +29,7 @@ import {
   PERIODS,
   POSITIONS,
   REGISTERS,
+  type PeriodKey,
 } from '../schema.js';
 import type { World } from '../world.js';
 import {
@@ -41,6 +42,7 @@ import {
   type TxRule,
 } from './context.js';
 import { isKeyUsed, openAccount } from './admit.js';
+import { NOTED } from '../totals/tables.js';
 
 export interface Binding {
   readonly participant: AccountId;
@@ -198,10 +200,17 @@ export function isBound({ chain, world }: CheckContext, meter: Meter, moveMs: bi
   const old = marketOf(chain, meter.market);
   if (old === undefined) return false;
   const account = meter.participant;
+  // Only the household's settlement takes these amounts into its running totals.
+  const hasUnbilled = (key: PeriodKey): boolean =>
+    supports(chain.version, 'billsBeforeMove') &&
+    world.get(NOTED, { account, ...key }) !== undefined;
   return world
     .entries(PERIODS, old.id)
     .filter(({ key }) => periodTimes(old, key.period).deliveryEnd > moveMs)
-    .some(({ key }) => (world.get(POSITIONS, { ...key, account })?.tradedWh ?? 0n) > 0n);
+    .some(
+      ({ key }) =>
+        (world.get(POSITIONS, { ...key, account })?.tradedWh ?? 0n) > 0n || hasUnbilled(key),
+    );
 }
 
 /** The meter's first period in the market that it moves to. */
