@@ -84,6 +84,15 @@ test('a peer that has no block of the height it tells of is asked once', async (
   assert.equal(sync.lacking, 5n);
 });
 
+test('consensus 8.2m: every peer is asked before a block counts as lost', async () => {
+  const { asked, isOver, told } = syncWith(() => []);
+  for (const name of ['v1', 'v2']) {
+    told(name);
+    await isOver();
+  }
+  assert.deepEqual(asked, ['v1', 'v2', 'v3']);
+});
+
 for (const [what, answer] of [
   ['no answer', () => assert.fail('no answer')],
   ['a block that is none', () => [BLOCK]],

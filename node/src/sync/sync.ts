@@ -118,7 +118,8 @@ export class Sync {
       }
     }
     // Nodes that began with a snapshot, or prune, lack old blocks.
-    const isOver = this.#nobodyHas === MAX_MISSES || this.#doMostLackIt();
+    const isOver =
+      this.#nobodyHas === MAX_MISSES || (this.#doMostLackIt() && !(await this.#askOthers()));
     this.lacking = isOver ? this.#tip() + 1n : undefined;
     if (isOver) await snapshotStart?.run(true);
     if (this.lacking !== undefined)
@@ -136,6 +137,14 @@ export class Sync {
     return peers.filter((key) => this.#without.get(toHex(key)) === next).length * 2 > peers.length;
   }
 
+  /** A centre keeps blocks longer than the majority. Returns whether any peer had the next one. */
+  async #askOthers(): Promise<boolean> {
+    const next = this.#tip() + 1n;
+    for (const peer of this.#listPeers())
+      if (this.#without.get(toHex(peer)) !== next && (await this.#ask(peer)) > 0) return true;
+    return false;
+  }
+
   /** Nobody is behind for the word of a peer that has nothing to show for it. */
   #hasNone(peer: string, height: bigint): void {
     this.#nobodyHas += 1;
@@ -149,11 +158,15 @@ export class Sync {
     if (silences === MAX_SILENCES) this.#told.delete(peer);
   }
 
-  #choose(preferred: string | undefined): PublicKey | undefined {
+  #listPeers(): readonly PublicKey[] {
     const { links, otherChains } = this.#needs;
-    const peers = links
+    return links
       .connected()
       .filter((key) => !this.#shunned.has(toHex(key)) && otherChains.chainOf(key) === undefined);
+  }
+
+  #choose(preferred: string | undefined): PublicKey | undefined {
+    const peers = this.#listPeers();
     const wanted = preferred === undefined ? undefined : fromHex(preferred, 32);
     const named = wanted && peers.find((key) => toHex(key) === preferred);
     return named ?? peers[this.#next++ % Math.max(1, peers.length)];
