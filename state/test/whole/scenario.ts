@@ -55,6 +55,8 @@ const TWIN_EVERY = 9;
 const DIVIDED_EVERY = 7;
 /** These seeds have no twin, because ties between orders go by their tags only on sheets. */
 const COUNTERSIGNED_EVERY = 11;
+/** Four of so many seeds begin with the shortest retention. */
+const RETENTION_EVERY = 13;
 
 export interface Failure {
   /** The name of the check, or the message of the exception. */
@@ -214,7 +216,13 @@ export function runSeed(seed: number, options: ScenarioOptions = {}): Outcome {
   const { consensus } = setup.genesis as { readonly consensus: object };
   const isShort = batchSize !== undefined && seed % (2 * DIVIDED_EVERY) === DIVIDED_EVERY + 1;
   const signsAtOnce = countersigns && supports(version, 'countersign') && random.chance(0.8);
+  const keptDays = Math.max(1, ...setup.markets.map(({ config }) => config.params.correctionDays));
+  const hasRetention = seed % RETENTION_EVERY < 4 && supports(version, 'retention');
   const changed = {
+    ...(hasRetention && {
+      nodeRetentionDays: keptDays,
+      centreRetentionDays: (seed % 3) * keptDays,
+    }),
     ...consensus,
     ...(isShort && { maxBoundarySteps: 4 }),
     ...(signsAtOnce && { checkpointMinutes: random.pick([1, 15, 60, 360]) }),
