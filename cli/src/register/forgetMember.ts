@@ -5,6 +5,11 @@ import { forgetErased } from '../../../community/src/members/forget.js';
 import { openOffice } from '../../../community/src/office/open.js';
 import { withdrawInvitations } from '../../../community/src/members/invitations.js';
 import { hasRetention } from '../../../community/src/register/history.js';
+import type { RpcClient } from '../../../rpc/src/client/typedClient.js';
+import { accountAt } from '../../../operator/src/signing/submit.js';
+import { parseAccount } from '../../../core/src/ids.js';
+import { printMinimal } from '../../../core/src/decimal.js';
+import { scaleOf } from '../../../operator/src/connection/client.js';
 
 const CONDITIONS: Readonly<Partial<Record<ErrorCode, string>>> = {
   METER_BOUND: 'its meter has ended (busbar meter end)',
@@ -13,6 +18,15 @@ const CONDITIONS: Readonly<Partial<Record<ErrorCode, string>>> = {
   ACCOUNT_IN_USE: 'corrections are over and nothing open refers to it',
 };
 const ALL_CONDITIONS = 'it is empty and invoiced, and corrections are over';
+
+async function describeBalance(client: RpcClient, account: string): Promise<string> {
+  const { available = '0', arrears = '0' } = (await accountAt(client, parseAccount(account))) ?? {};
+  const parameters = await client.call('chain_parameters', {});
+  const format = (units: string): string =>
+    `${printMinimal(BigInt(units), scaleOf(parameters).money)} ${parameters.money.currency}`;
+  if (arrears !== '0') return `, with arrears of ${format(arrears)}`;
+  return available === '0' ? '' : `, with ${format(available)} that you have yet to pay out`;
+}
 
 /** Makes the chain forget an erased member's account, and says what remains of it there. */
 export async function forgetMember(
@@ -30,7 +44,8 @@ export async function forgetMember(
       const code = isErased ? (await forgetErased(office)).get(account) : 'NOT_READY';
       if (code === undefined) return [`${blocks}; the account itself is forgotten`];
       const when = CONDITIONS[code] ?? ALL_CONDITIONS;
-      return [`the account ${account}: the running console removes it once ${when}`, blocks];
+      const left = `the account ${account}${await describeBalance(office.client, account)}`;
+      return [`${left}: the running console removes it once ${when}`, blocks];
     });
   } catch (error) {
     if (!(error instanceof ProtocolError)) throw error;

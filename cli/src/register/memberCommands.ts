@@ -194,7 +194,9 @@ function listInvitations({ dir }: Register, { name }: Member): string[] {
     const file = INVITATIONS.safeParse(readJson(join(nodeDir, 'data', 'invitations.json')));
     return (file.data?.invitations ?? [])
       .filter((invitation) => normaliseName(invitation.name) === normaliseName(name))
-      .map(({ number }) => `an invitation: remove it with \`busbar invite --withdraw ${number}\``);
+      .map(
+        ({ number }) => `an invitation: if it stays, run \`busbar invite --withdraw ${number}\``,
+      );
   });
 }
 
