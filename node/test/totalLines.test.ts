@@ -13,6 +13,8 @@ import { assertProperty } from '../../test/property.js';
 import { TotalLines } from '../src/query/totalLines.js';
 import { BlockStore } from '../src/store/store.js';
 import { MemoryKv } from './memoryStore.js';
+import { keepLastTotals, findFirstKept } from '../src/store/expiry.js';
+import { ignorePruned } from '../../core/src/errors.js';
 
 /** Shortly before a multiple of 1,024, where every streak ends. */
 const FIRST_PERIOD = 1018n;
@@ -48,19 +50,23 @@ const block = fc.record({
   restarts: fc.constantFrom(true, false, false, false, false, false),
 });
 
+function advanceHomes(periods: bigint[], advances: readonly (bigint | undefined)[]) {
+  const lines = HOMES.flatMap((home, k) => {
+    const step = advances[k];
+    if (step === undefined) return [];
+    periods[k] = (periods[k] as bigint) + step;
+    return createLine(home, periods[k], 200 * k);
+  });
+  return [[], lines].map((own) => ({ id: ZERO_HASH, code: 'OK', lines: own }));
+}
+
 test('settlement 9: gaps, corrections, restarts and an upgrade change no answer', async () => {
   const blocks = fc.array(block, { minLength: 8, maxLength: 14 });
   const property = fc.asyncProperty(blocks, fc.nat(4), async (all, upgradeAt) => {
     const [full, streaks] = [new Indexed(), new Indexed()];
     const periods = HOMES.map(() => FIRST_PERIOD);
     for (const [i, { advances, restarts }] of all.entries()) {
-      const lines = HOMES.flatMap((home, k) => {
-        const step = advances[k];
-        if (step === undefined) return [];
-        periods[k] = (periods[k] as bigint) + step;
-        return createLine(home, periods[k], 200 * k);
-      });
-      const receipts = [[], lines].map((own) => ({ id: ZERO_HASH, code: 'OK', lines: own }));
+      const receipts = advanceHomes(periods, advances);
       if (restarts) streaks.totals = new TotalLines(streaks.store);
       await full.add(BigInt(i), 5, receipts);
       await streaks.add(BigInt(i), i < upgradeAt ? 5 : 6, receipts);
@@ -81,4 +87,30 @@ test('a home that is settled in every period has one entry', async () => {
     await indexed.add(period, 6, [{ id: ZERO_HASH, code: 'OK', lines }]);
   }
   assert.equal(indexed.entries, 2 + 10);
+});
+
+test('retention 4: after an expiry, totals are right, or refused if they are outdated', async () => {
+  const step = fc.tuple(block, fc.option(fc.bigInt(0n, 4n), { freq: 2 }));
+  const property = fc.asyncProperty(fc.array(step, { minLength: 6 }), async (all) => {
+    const [whole, expiring] = [new Indexed(), new Indexed()];
+    const [{ store }, periods] = [expiring, HOMES.map(() => FIRST_PERIOD)];
+    for (const [i, [{ advances }, age]] of all.entries()) {
+      const [height, receipts] = [BigInt(i + 1), advanceHomes(periods, advances)];
+      for (const one of [whole, expiring]) await one.add(height, 8, receipts);
+      if (age === null) continue;
+      await keepLastTotals(store, findFirstKept(store), height - age);
+      store.retention.noteExpired(height - age);
+    }
+    for (const [k, home] of HOMES.entries()) {
+      const last = periods[k] as bigint;
+      for (let period = FIRST_PERIOD; period <= last + 7n; period++) {
+        const query = { ...home, period: period as PeriodIndex };
+        const wanted = await whole.totals.newest(query);
+        const found = await expiring.totals.newest(query).catch(ignorePruned);
+        const isNeeded = period >= last || (wanted?.height ?? 0n) >= findFirstKept(store);
+        if (isNeeded || found !== undefined) assert.deepEqual(found, wanted, `period ${period}`);
+      }
+    }
+  });
+  await assertProperty(property, { numRuns: 10 });
 });

@@ -197,15 +197,39 @@ export class TotalLines {
       else [found, low] = [place, at + 1n];
     }
     if (!(found instanceof ProtocolError)) return found;
+    const place = await this.#findAmongExpired(of, first, high);
+    if (place === undefined) throw found;
+    return place;
+  }
+
+  /**
+   * For a streak that ends among periods with expired blocks, where bisection cannot tell whose
+   * lines these had. A line that came late can still be in a block that is kept.
+   */
+  async #findAmongExpired(of: Asked, first: bigint, end: bigint): Promise<Place | undefined> {
     const last = this.#store.lastTotals?.list(of.account).find((one) => one.market === of.market);
-    if (last === undefined || last.period < first || last.period > period) throw found;
-    return { height: last.height, receipt: last.receipt, line: last.lines[0] as number };
+    let place: Place | undefined;
+    if (last === undefined || last.period < first) {
+      for (let at = end; at >= first && place === undefined; at--)
+        place = await this.#findKept(of, at);
+      return place;
+    }
+    for (let at = last.period; at <= end; at++) {
+      const kept = await this.#findKept(of, at);
+      if (kept === undefined && at > last.period) break;
+      place = kept ?? { height: last.height, receipt: last.receipt, line: last.lines[0] as number };
+    }
+    return place;
   }
 
   /** Whether a line of exactly this period is known. Rules before version 6 noted none. */
   async hasLine(of: TotalsKey, period: bigint): Promise<boolean> {
+    return (await this.#findKept(of, period)) !== undefined;
+  }
+
+  async #findKept(of: Asked, period: bigint): Promise<Place | undefined> {
     const found = await this.#findIn(of, period);
-    return found !== undefined && !(found instanceof ProtocolError);
+    return found instanceof ProtocolError ? undefined : found;
   }
 
   /** The newest line of exactly one period, in the blocks that are noted for it. */
@@ -248,7 +272,8 @@ export class TotalLines {
 
   async #readReceipts(height: bigint, pace?: Pace): Promise<readonly Receipt[]> {
     const read = (): Uint8Array | undefined => this.#store.receipts(height);
-    const { archive } = this.#store;
+    const { archive, retention } = this.#store;
+    if (height < (retention?.findFirst('bills') ?? 0n)) throw createDroppedError(height);
     const bytes = await (archive === undefined ? read() : archive.read(read, pace));
     if (bytes === undefined) throw createDroppedError(height);
     return present(decodeReceipts(bytes, true), 'stored receipts decode');

@@ -81,7 +81,7 @@ function keepTotal(store: BlockStore, receipts: readonly Receipt[], total: Total
 }
 
 /** Keeps each household's last totals of these blocks, unless the next period follows them. */
-async function keepLastTotals(store: BlockStore, first: bigint, end: bigint): Promise<void> {
+export async function keepLastTotals(store: BlockStore, first: bigint, end: bigint): Promise<void> {
   const [index, seen] = [new TotalLines(store), new Set<string>()];
   for (let height = end - 1n; height >= first; height--) {
     const receipts = await readReceipts(store, height);
