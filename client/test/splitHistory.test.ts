@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
-import { test } from 'node:test';
+import { mock, test } from 'node:test';
 import { buildStatement } from '../../bills/src/statement/build.js';
 import { checkStatement } from '../../bills/src/statement/check.js';
 import { knownGenesis } from '../../bills/src/statement/known.js';
@@ -126,4 +126,19 @@ test('confirmation 9: two halves miss each other, and confirm no period twice', 
   moved.shown.view = second.view;
   second.street.passPeriod();
   assert.deepEqual([await moved.look(), moved.alarms], [[], ['checkpoint']]);
+});
+
+test('a home that was off passes over expired tallies in few steps, and checks the rest', async () => {
+  const genesis = describeStreet(NAMES, HOUR) as { markets: { params: object }[] };
+  for (const { params } of genesis.markets) Object.assign(params, { correctionDays: 1 });
+  const view = new FakeView(genesis);
+  const street = new SigningStreet(view.test, NAMES, view);
+  const { signer, look, alarms } = openHome(NAMES[0] ?? assert.fail(), view);
+  street.passPeriod();
+  await look();
+  for (let hour = 0; hour < 100; hour++) street.passPeriod();
+  const commit = mock.method(signer, 'commit');
+  await look();
+  // One turn of 32 steps has checked all but the two tallies that are about to expire.
+  assert.deepEqual([commit.mock.callCount(), alarms], [street.tallies.length - 2, []]);
 });

@@ -25,6 +25,7 @@ import {
   type Countersigning,
   type RosterId,
   TALLIES,
+  TALLY_NUMBERS,
 } from '../../../state/src/confirmation/tables.js';
 import { VERIFIERS } from '../../../state/src/verification/dutyTables.js';
 import type { Keep } from '../agent/keep.js';
@@ -39,6 +40,8 @@ import type { Nodes } from '../nodes.js';
 import { decodeRoster, findTally, type FoundTally } from './check.js';
 import { Neighbours } from './neighbours.js';
 import { type Checked, StateReader, type VerifiedBlock } from './reading.js';
+import { MAX_LIGHT_LEAVES } from '../../../core/src/limits.js';
+import type { Leaves } from '../../../rpc/src/methods/read.js';
 
 export interface CountersignerOptions {
   readonly wallet: Pick<Wallet, 'id' | 'account' | 'sign'>;
@@ -68,6 +71,14 @@ export type Missing = 'own' | { readonly missing: number; readonly known: number
 
 /** A signature or a roster can cross a change of the home's standing; three in a row cannot. */
 const LEFT_OUT_AFTER = 3;
+
+/** Passes over as many forgotten tallies as one request proves. A long absence leaves thousands. */
+function skipForgotten({ read }: Leaves, first: bigint, tallies: bigint): bigint {
+  const end = least(first + BigInt(MAX_LIGHT_LEAVES), tallies);
+  let number = first;
+  while (number < end && read(TALLY_NUMBERS, number) === undefined) number++;
+  return number;
+}
 
 export class Countersigner {
   readonly neighbours: Neighbours;
@@ -172,7 +183,8 @@ export class Countersigner {
       const found = await reader.prove((leaves) => findTally(addProvedRules(leaves), number));
       const roster = found?.tally.roster && (await this.#loadRoster(reader, found.tally.roster));
       if (found === undefined || (found.tally.roster && !roster)) {
-        this.#update({ since: largest(progress.since, number + 1n), next: number + 1n });
+        const next = await reader.prove((leaves) => skipForgotten(leaves, number + 1n, tallies));
+        this.#update({ since: largest(progress.since, next), next });
         return 'skipped';
       }
       const checked = await this.#checkTally(reader, number, { roster, ...found });
