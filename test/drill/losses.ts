@@ -127,7 +127,12 @@ export class Losses {
           one.id.startsWith(id),
         ),
       );
-      await machine.run('approve', id, '--yes', '--wait');
+      // The chain takes no transaction while it settles a month of late readings.
+      const approve = () => machine.run('approve', id, '--yes', '--wait');
+      await approve().catch((error: unknown) => {
+        if (!String(error).includes('OUTCOME_UNKNOWN')) throw error;
+        return approve();
+      });
     }
   }
 
@@ -159,9 +164,13 @@ export class Losses {
     this.#lost = undefined;
     const voters = site.neighbours;
     const { name } = await site.addMachine();
-    const run = site.centre.spawn(['validator', 'replace', lost.name, name, '--yes']);
-    await run.ended;
-    await this.#approve(run.output.all, voters);
+    // On a chain without its first blocks, the new node restarts once it has its snapshot.
+    const said = await until(`${name} is ready to validate`, async () => {
+      const run = site.centre.spawn(['validator', 'replace', lost.name, name, '--yes']);
+      await run.ended;
+      return run.output.all.includes('try again later') ? undefined : run.output.all;
+    });
+    await this.#approve(said, voters);
     site.report(`  ${name} replaces ${lost.name}`);
     await this.keepFile();
   }

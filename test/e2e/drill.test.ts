@@ -1,4 +1,5 @@
-// The short form of the drill: one community of each kind, with one accident each.
+// The short form of the drill: one community of each kind. The first has a second accident, which
+// comes after blocks have expired.
 import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';
 import { test } from 'node:test';
@@ -12,9 +13,9 @@ test('each fault that the drill can put back has its place in the bundle', () =>
   for (const name of Object.keys(FAULTS)) assert.ok(applyFault(name).text.length > 0);
 });
 
-for (const seed of [0, 1])
+for (const [seed, months] of ['2', '1'].entries())
   test(`the drill passes seed ${seed}`, { skip: noNamespaces }, () => {
-    const args = [MAIN, '--from', String(seed), '--seeds', '1', '--months', '1', '--hourly'];
+    const args = [MAIN, '--from', String(seed), '--seeds', '1', '--months', months, '--hourly'];
     const { status, stdout, stderr } = spawnSync(process.execPath, args, { encoding: 'utf8' });
     assert.equal(status, 0, stdout + stderr);
   });

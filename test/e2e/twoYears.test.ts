@@ -1,7 +1,8 @@
 // Two years of a prepaid community from `busbar setup`, with default retention and a neighbour's
-// machine. One household moves out and is erased. TEST_MARKET=metered runs it with hourly periods.
+// machine. One household moves out and is erased, and another's home program is off for all that
+// time. TEST_MARKET=metered runs it with hourly periods.
 import assert from 'node:assert/strict';
-import { type ChildProcess, execFileSync, spawn } from 'node:child_process';
+import { type ChildProcess, execFileSync, spawn, spawnSync } from 'node:child_process';
 import { randomBytes } from 'node:crypto';
 import { once } from 'node:events';
 import { readFileSync, writeFileSync } from 'node:fs';
@@ -23,12 +24,13 @@ import { openClient } from '../../operator/src/connection/client.js';
 import { PROGRAM } from '../../operator/src/installation.js';
 import { fastestBackend } from '../../platform/src/crypto/backend.js';
 import { type Genesis, readGenesis } from '../../state/src/genesis/genesis.js';
-import { searchFiles } from '../support/searchFiles.js';
+import { searchFiles, nameBillRecord } from '../support/searchFiles.js';
 import { SharedClock } from '../support/sharedClock.js';
 import { until } from '../support/until.js';
 import { retryWhenBusy } from '../../operator/src/connection/retryWhenBusy.js';
 import { verifyPdf } from '../../community/src/invoicePdf/redraw.js';
 import { knownGenesis } from '../../bills/src/statement/known.js';
+import { AbsentHome } from './absentHome.js';
 
 const market = (process.env.TEST_MARKET ?? 'call') as 'call';
 const PERIOD_MS = market === 'call' ? DAY_MS : HOUR_MS;
@@ -164,13 +166,14 @@ class Street {
   }
 }
 
-function listNeedles({ chainId }: Genesis, home: Home): Record<string, Buffer[]> {
+function listNeedles({ chainId }: Genesis, home: Home, blocks: number): Record<string, Buffer[]> {
   const spell = (bytes: Uint8Array) => [Buffer.from(bytes), Buffer.from(toHex(bytes))];
   const meter = accountIdOf(chainId, home.key.publicKey);
   return {
     account: [Buffer.from(home.account), ...spell(parseAccount(home.account))],
     meter: [Buffer.from(printAccount(meter)), ...spell(meter), ...spell(home.key.publicKey)],
     number: [Buffer.from(home.number)],
+    bills: Array.from({ length: blocks }, (_, i) => nameBillRecord(BigInt(i + 1))),
     readings: home.readings.flatMap((wh) => [
       Buffer.from(u64be(wh)),
       Buffer.from(`${wh}`),
@@ -196,10 +199,23 @@ async function verifyInvoices({ site, genesis }: Street): Promise<string[]> {
   return files;
 }
 
+/** The home says where its knowledge begins, and checks its bills again from there. */
+async function checkReturn(street: Street, home: AbsentHome) {
+  await home.start();
+  await home.waitForStatus(/bills from 2031-01\S+ to 2033-01\S+ could not be checked/);
+  await street.liveUntil(742);
+  const { attention } = await home.waitForStatus(/"balanceAt":"2033/);
+  for (const text of attention) assert.match(text, /the meter has sent no value/);
+  const show = (month: string) => home.run('statement', '--dir', 'home', '--month', month);
+  await assert.rejects(show('2031-02'), /history within reach begins on 2031-12/);
+  assert.match(await show('2032-12'), /proved +block/);
+  await home.stop();
+}
+
 function assertKnown(street: Street, needles: Record<string, Buffer[]>) {
   const before = searchFiles(street.root, needles);
   for (const place of ['community/data/store', 'community/backups', 'neighbour/data/store'])
-    for (const name of ['account', 'meter', 'readings'])
+    for (const name of ['account', 'meter', 'readings', 'bills'])
       assert.ok(
         before.some((find) => find.startsWith(`${name} in ${place}`)),
         `${name} in ${place}`,
@@ -227,6 +243,13 @@ test('retention 4: no file of either machine knows an erased household', async (
   await site.call('settings_save', COMMUNITY);
   await street.addNeighbour();
   for (const n of [1, 2, 3]) street.homes.push(await addHome(site, n));
+  const absent = new AbsentHome();
+  await absent.join(site);
+  t.after(() => absent.stop());
+  await absent.start();
+  await street.liveUntil(2);
+  await absent.waitForStatus(/"balanceAt":"2031/);
+  await absent.stop();
   await street.liveUntil(50);
 
   const leaver = street.homes.pop() ?? assert.fail();
@@ -236,8 +259,9 @@ test('retention 4: no file of either machine knows an erased household', async (
     import: formatKwh(leaver.importWh),
     export: formatKwh(leaver.exportWh),
   });
+  const { height } = await street.centre.call('node_status', {});
   await street.halt();
-  const needles = listNeedles(street.genesis, leaver);
+  const needles = listNeedles(street.genesis, leaver, Number(height.final));
   assertKnown(street, needles);
   await site.start();
   street.startNeighbour();
@@ -246,6 +270,15 @@ test('retention 4: no file of either machine knows an erased household', async (
   const { available } = await street.centre.call('account_get', { account });
   const cents = BigInt(available) / 10n ** BigInt(street.genesis.priceDecimals + 1);
   const amount = (Number(cents) / 100).toFixed(2);
+  const preview = spawnSync(process.execPath, [
+    PROGRAM,
+    'members',
+    'erase',
+    'Member 3',
+    '--dir',
+    site.dir,
+  ]);
+  assert.match(String(preview.stdout), /with 2\d{3}[.\d]* EUR that you have yet to pay out/);
   await site.call('points_payOut', { id, amount, means: 'cash', reference: createReference() });
   await site.call('members_erase', { id, force: true });
   await street.liveUntil(740);
@@ -266,6 +299,7 @@ test('retention 4: no file of either machine knows an erased household', async (
   execFileSync(process.execPath, [PROGRAM, 'points', 'audit', '--dir', site.dir], {
     encoding: 'utf8',
   });
+  await checkReturn(street, absent);
   await street.halt();
   assert.deepEqual(
     searchFiles(street.root, needles).filter((find) => !KEPT_BY_LAW.test(find)),

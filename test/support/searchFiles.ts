@@ -66,9 +66,15 @@ function* readLog(file: Buffer): Generator<Entry> {
   }
 }
 
+const BILL_SPACES: readonly unknown[] = [SPACE.billTrades, SPACE.billPlaces, SPACE.billExcerpt];
+
+/** The bill index names households only by number, so its records are found by their block. */
+export const nameBillRecord = (height: bigint): Buffer => Buffer.from(`bills of block ${height}.`);
+
 function* unpackRecord([key, value]: Entry): Generator<Uint8Array | undefined> {
   yield* [key, value];
   if (value.length === 0) return;
+  if (BILL_SPACES.includes(key[0])) yield nameBillRecord(key.readBigUInt64BE(1));
   if (key[0] === SPACE.sheetPage)
     yield decodePage(unseal(key, value).payload, key.readUInt32BE(key.length - 4))?.bytes;
   if (key[0] !== SPACE.bundle) return;
