@@ -1,68 +1,112 @@
-// What `forget` waits for, and what it leaves to others (docs/spec/forgetting.md).
+// A chain of years: what belongs to a period leaves the state when corrections no longer reach it,
+// whatever the mechanism has kept of it (settlement 3.5). Memory and starts would grow for ever.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { PERIOD, person } from './harness.js';
-import { type Blocks, CleanRun } from './clean.js';
-import { CERTIFICATES, CERTIFIED, ORIGINS } from '../src/certificates/tables.js';
-import { moveOut, passDays, payOut, sendAsCentre } from './leaving.js';
-import type { Layout } from '../../core/src/sheets.js';
-import { MAX_ANONYMISED } from '../src/forget/forget.js';
-import { TOTALS } from '../src/totals/tables.js';
-import { assertRestores } from './audit.js';
-import { keyText } from '../../core/src/bytes.js';
-import { searchState } from './whole/checkForgotten.js';
+import type { ChainMs, Money } from '../../core/src/amount.js';
+import { u64be } from '../../core/src/bytes.js';
+import { sha256 } from '../../core/src/hash.js';
+import type { Tx } from '../../core/src/tx.js';
+import type { Due } from '../src/boundary/step.js';
+import { expire } from '../src/boundary/expire.js';
+import { Ledger } from '../src/ledger/ledger.js';
+import { TERMS } from '../src/markets/neighbourhood/tables.js';
+import { CLOSED, EXPIRE_EVERY_MS, TABLES } from '../src/schema.js';
+import type { Built } from '../src/transition.js';
+import { HOUR, person, type TestChain } from './harness.js';
+import { bidOf, Run } from './reputationRun.js';
+import { settleOf, timesOf } from './reputationTrade.js';
+import { Street } from './street.js';
 
-/** `sun` has sold the energy of so many certificates to `shade`. */
-function trade(layout: Layout, certificates: bigint): Blocks {
-  const run = new CleanRun({ layout, params: { correctionDays: 1 } });
-  for (let period = 1n; period <= certificates; period++) {
-    run.trade(4n * period, [{ seller: 'sun', buyer: 'shade', wh: 1_000_000n }]);
-    run.deliver(4n * period, { sun: [0n, 1_000_000n], shade: [1_000_000n, 0n] });
-  }
-  const { chain } = run;
-  return { test: chain, block: (timeMs, txs) => chain.block(timeMs, txs) };
+const DAY = 24n * HOUR;
+
+interface Walked {
+  readonly chain: TestChain;
+  block(timeMs: bigint, txs?: readonly Tx[]): Built;
 }
 
-for (const layout of ['tree', 'sheets'] as const)
-  test(`forgetting 2, 3: each obstacle refuses, and then no byte is left on ${layout}`, () => {
-    const on = trade(layout, 1n);
-    const chain = on.test;
-    const [account, meter] = [chain.id(person('sun')), chain.id(person('sun meter'))];
-    const names = [account, meter, person('sun').key, person('sun meter').key].map(keyText);
-    const forget = (id = account) => sendAsCentre(on, 'forget', { account: id });
-    const own = chain.tx(person('sun'), 'forget', { market: '', account });
-    assert.equal(on.block(chain.at.parent.timeMs + 1n, [own]).refused[0]?.code, 'NOT_ALLOWED');
-    assert.equal(forget(meter), 'NOT_ALLOWED');
-    assert.equal(forget(), 'METER_BOUND');
-    moveOut(on, 'sun');
-    assert.equal(forget(), 'ACCOUNT_NOT_EMPTY');
-    payOut(on, 'sun');
-    assert.equal(forget(), 'ACCOUNT_IN_USE');
-    passDays(on, 2n);
-    const { period } = chain.world().get(TOTALS, { market: 'spot', account }) ?? assert.fail();
-    sendAsCentre(on, 'markInvoiced', { untilMs: period * PERIOD });
-    assert.equal(forget(), 'NOT_INVOICED');
-    sendAsCentre(on, 'markInvoiced', { untilMs: (period + 1n) * PERIOD });
-    assert.ok(searchState(chain.world(), names).includes(ORIGINS.name));
-    assert.equal(forget(), undefined);
-    assert.deepEqual(searchState(chain.world(), [...names, '000000000000']), []);
-    assert.equal(chain.world().get(CERTIFICATES, 1n)?.retired, false);
-    assert.equal(forget(), 'UNKNOWN_ACCOUNT');
-    const again = { account: chain.id(person('coal')), publicKey: person('sun').key };
-    assert.equal(sendAsCentre(on, 'replaceKey', again), 'ALREADY_ADMITTED');
-    assertRestores(chain);
-  });
+/** The tables that still hold something of a period. */
+const holding = ({ chain }: Walked, period: bigint): readonly string[] =>
+  TABLES.filter((table) =>
+    chain
+      .world()
+      .entries(table as (typeof TABLES)[0])
+      .some(({ key }) => (key as { period?: bigint }).period === period),
+  ).map(({ name }) => name);
 
-test('forgetting 4: many certificates are retired and anonymised in several transactions', () => {
-  const made = BigInt(MAX_ANONYMISED / 2 + 1);
-  const on = trade('sheets', made);
-  const account = on.test.id(person('shade'));
-  moveOut(on, 'shade');
-  payOut(on, 'shade');
-  passDays(on, 2n);
-  sendAsCentre(on, 'markInvoiced', { untilMs: on.test.at.parent.timeMs });
-  const codes = [1, 2, 3].map(() => sendAsCentre(on, 'forget', { account }));
-  assert.deepEqual(codes, [undefined, undefined, 'UNKNOWN_ACCOUNT']);
-  assert.deepEqual(searchState(on.test.world(), [keyText(account)]), []);
-  assert.deepEqual(on.test.world().get(CERTIFIED, ''), { made, retired: made });
+/** After a long silence: the state tidies up when the window of a transaction has ended. */
+function wakeUp(run: Walked, dayMs: bigint): void {
+  // After a silence the steps that are due take some blocks, and transactions wait.
+  const wake = (fromMs: bigint): void => {
+    for (let at = fromMs; run.block(at).block.systemTxs.length > 0; at++);
+  };
+  wake(dayMs);
+  const [from, to] = [person('N1'), run.chain.id(person('N3'))];
+  const body = { market: '', to, amount: 1n as Money, memo: new Uint8Array(0) };
+  run.block(dayMs + HOUR, [run.chain.tx(from, 'transfer', body)]);
+  wake(dayMs + 3n * HOUR);
+}
+
+test('nothing of an interval stays in a neighbourhood market', () => {
+  const homes = ['N1', 'N3'].map((name) => [name, name] as const);
+  const street = new Street({ homes });
+  street.trade([
+    { who: 'N1', side: 'sell', wh: 3000n, price: 450n, activate: true },
+    { who: 'N3', side: 'buy', wh: 3000n, price: 700n, activate: true },
+  ]);
+  street.block(300_001n, [street.reading('N1', 0n), street.reading('N3', 0n)]);
+  const delivered = { N1: { exp: 3000n }, N3: { imp: 3000n } };
+  street.block(
+    600_001n,
+    (['N1', 'N3'] as const).map((who) => street.reading(who, 1n, delivered[who])),
+  );
+  for (const at of [900_000n, 1_200_000n, 2_400_000n]) street.block(at);
+  assert.ok(holding(street, 1n).includes('interval contract'));
+  wakeUp(street, 32n * DAY);
+  assert.deepEqual(holding(street, 1n), []);
+});
+
+test('nor where a part of the step ends between the contracts of an interval', () => {
+  const street = new Street({ homes: ['N1', 'N3'].map((name) => [name, name] as const) });
+  street.trade([
+    { who: 'N1', side: 'sell', wh: 3000n, price: 450n, activate: true },
+    { who: 'N3', side: 'buy', wh: 3000n, price: 700n, activate: true },
+  ]);
+  for (const at of [600_001n, 900_000n, 1_200_000n, 2_400_000n]) street.block(at);
+  const { chain } = street;
+  const world = chain.world();
+  const [one] = world.entries(TERMS);
+  assert.ok(one !== undefined && world.get(CLOSED, one.key) !== undefined);
+  // More than one part takes away.
+  for (let i = 0n; i < 5000n; i++)
+    world.set(TERMS, { ...one.key, id: sha256(u64be(i)) }, one.value);
+  const due = { market: '', period: (32n * DAY) / EXPIRE_EVERY_MS } as Due;
+  const { chain: rules } = chain.at;
+  const ledger = new Ledger(world, rules, { market: '', period: 0n, id: sha256(u64be(0n)) });
+  const step = { world, chain: rules, ledger, due, timeMs: (32n * DAY) as ChainMs };
+  let parts = 1;
+  while (expire(step).unfinished) parts++;
+  assert.ok(parts > 1);
+  assert.equal(world.entries(CLOSED).length + world.entries(TERMS).length, 0);
+});
+
+test('nor in a market of reputation, once a later period has closed', () => {
+  const [seller, buyer] = [person('N1'), person('N3')];
+  const run = new Run(['N1', 'N3']);
+  const trade = (period: bigint): void => {
+    const bids = [bidOf(seller, 'sell', 1900n, 100n), bidOf(buyer, 'buy', 1900n, 150n)];
+    run.quote(bids, { period });
+    run.block(timesOf(period, 1).clear);
+    run.sign(period, [[0, [seller, buyer]]]);
+    run.block(timesOf(period, 3).signed);
+  };
+  trade(1n);
+  run.block(settleOf(1n));
+  assert.ok(holding(run, 1n).length > 3);
+  wakeUp(run, 32n * DAY);
+  // Its ratings count from the next close on; until then it is needed.
+  const later = 33n * 24n;
+  run.block(timesOf(later, 1).start);
+  trade(later);
+  wakeUp(run, 34n * DAY);
+  assert.deepEqual(holding(run, 1n), []);
 });
