@@ -11,11 +11,12 @@ import type { PublicKey } from '../../core/src/ids.js';
 import {
   type Certificate,
   decodeCertificate,
+  encodeCertificate,
   packCertificate,
   PRECOMMIT,
   signersOf,
 } from '../../core/src/vote.js';
-import { person } from '../../state/test/harness.js';
+import { person, TestChain, testGenesis } from '../../state/test/harness.js';
 import { Sync, type SyncNeeds } from '../src/sync/sync.js';
 import { syncAnswer } from '../src/net/wire.js';
 import { Cluster, quietLog } from './cluster.js';
@@ -63,6 +64,7 @@ function syncWith(answer: (peer: string) => readonly (typeof BLOCK)[]) {
     },
     timers: { after: (ms: number, action: () => void) => void (ms < 1000 && setImmediate(action)) },
     log: quietLog,
+    push: ({ done }: { done: (code: ErrorCode) => void }) => done('FROM_FUTURE'),
     otherChains: { chainOf: () => undefined },
     nameOf: () => 'v1',
   } as unknown as SyncNeeds);
@@ -84,13 +86,24 @@ test('a peer that has no block of the height it tells of is asked once', async (
   assert.equal(sync.lacking, 5n);
 });
 
-test('consensus 8.2m: every peer is asked before a block counts as lost', async () => {
-  const { asked, isOver, told } = syncWith(() => []);
-  for (const name of ['v1', 'v2']) {
-    told(name);
-    await isOver();
+test('consensus 8.2m: a block is not lost while one slow peer has it', async () => {
+  const { block } = new TestChain(testGenesis([])).block(1n);
+  const head = { height: 1n, round: 0, step: PRECOMMIT, blockHash: block.hash } as const;
+  const sent = { block: block.bytes, certificate: encodeCertificate(packCertificate(head, 1, [])) };
+  for (const [item, lacking] of [
+    [sent, undefined],
+    [BLOCK, 5n],
+  ] as const) {
+    let silences = 2;
+    const { sync, isOver, told } = syncWith((name) =>
+      name !== 'v3' ? [] : silences-- > 0 ? assert.fail('no answer') : [item as typeof BLOCK],
+    );
+    for (const name of ['v1', 'v2']) {
+      told(name);
+      await isOver();
+    }
+    assert.equal(sync.lacking, lacking);
   }
-  assert.deepEqual(asked, ['v1', 'v2', 'v3']);
 });
 
 for (const [what, answer] of [

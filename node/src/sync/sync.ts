@@ -140,8 +140,16 @@ export class Sync {
   /** A centre keeps blocks longer than the majority. Returns whether any peer had the next one. */
   async #askOthers(): Promise<boolean> {
     const next = this.#tip() + 1n;
-    for (const peer of this.#listPeers())
-      if (this.#without.get(toHex(peer)) !== next && (await this.#ask(peer)) > 0) return true;
+    for (const peer of this.#listPeers()) {
+      if (this.#without.get(toHex(peer)) === next) continue;
+      let items: readonly Item[] | undefined;
+      for (let i = 0; i < MAX_SILENCES && items === undefined; i++)
+        items = await this.#fetch(peer, next);
+      if (!items?.length) continue;
+      // A block that is only deferred counts too; an invalid one does not.
+      await this.#ask(peer);
+      if (!this.#shunned.has(toHex(peer))) return true;
+    }
     return false;
   }
 
