@@ -8,8 +8,8 @@ import { hasRetention } from '../../../community/src/register/history.js';
 import type { RpcClient } from '../../../rpc/src/client/typedClient.js';
 import { accountAt } from '../../../operator/src/signing/submit.js';
 import { parseAccount } from '../../../core/src/ids.js';
-import { printMinimal } from '../../../core/src/decimal.js';
-import { scaleOf } from '../../../operator/src/connection/client.js';
+import { printFixed } from '../../../core/src/decimal.js';
+import { computeUnitsPerCent } from '../../../community/src/bank/pointLedger.js';
 
 const CONDITIONS: Readonly<Partial<Record<ErrorCode, string>>> = {
   METER_BOUND: 'its meter has ended (busbar meter end)',
@@ -22,10 +22,13 @@ const ALL_CONDITIONS = 'it is empty and invoiced, and corrections are over';
 async function describeBalance(client: RpcClient, account: string): Promise<string> {
   const { available = '0', arrears = '0' } = (await accountAt(client, parseAccount(account))) ?? {};
   const parameters = await client.call('chain_parameters', {});
-  const format = (units: string): string =>
-    `${printMinimal(BigInt(units), scaleOf(parameters).money)} ${parameters.money.currency}`;
-  if (arrears !== '0') return `, with arrears of ${format(arrears)}`;
-  return available === '0' ? '' : `, with ${format(available)} that you have yet to pay out`;
+  // The console clears less than a cent by itself.
+  const cents = (BigInt(available) + BigInt(arrears)) / computeUnitsPerCent(parameters);
+  if (cents === 0n) return '';
+  const amount = `${printFixed(cents, 2)} ${parameters.money.currency}`;
+  return arrears === '0'
+    ? `, with ${amount} that you have yet to pay out`
+    : `, with arrears of ${amount}`;
 }
 
 /** Makes the chain forget an erased member's account, and says what remains of it there. */

@@ -119,7 +119,9 @@ export async function backUpHeldRuns(
 export async function sealAndBackUp(office: Office): Promise<Explanation | undefined> {
   // The documents are issued whatever fails here. The console's upkeep repeats it, and logs why.
   if ((await sealDocuments(office)) === undefined)
-    await releaseBlocks(office, () => backUpCommunity(office)).catch(() => undefined);
+    await releaseBlocks(office, () => backUpCommunity(office))
+      .then(() => forgetErased(office))
+      .catch(() => undefined);
   return backUpHeldRuns(office, () => office.config);
 }
 

@@ -1,5 +1,5 @@
 // Makes a chain with a retention forget the accounts of erased members
-// (docs/operators/register.md). An erasure tries it at once, and the console every hour.
+// (docs/operators/register.md). Erasures and closes try it, and the console every hour.
 import { ProtocolError, type ErrorCode } from '../../../core/src/errors.js';
 import {
   type Actor,
