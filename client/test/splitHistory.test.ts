@@ -128,7 +128,7 @@ test('confirmation 9: two halves miss each other, and confirm no period twice', 
   assert.deepEqual([await moved.look(), moved.alarms], [[], ['checkpoint']]);
 });
 
-test('a home that was off passes over expired tallies in few steps, and checks the rest', async () => {
+test('a home that was off skips expired tallies in few steps, and checks the rest', async () => {
   const genesis = describeStreet(NAMES, HOUR) as { markets: { params: object }[] };
   for (const { params } of genesis.markets) Object.assign(params, { correctionDays: 1 });
   const view = new FakeView(genesis);

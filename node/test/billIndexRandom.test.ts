@@ -305,9 +305,10 @@ async function expire(site: Site, random: Random): Promise<void> {
     return own.length === 0 || own.some(({ value }) => value.period * periodMs >= fromMs);
   });
   if (!isSettled) return;
-  reached.add('sums');
   // The sum is withheld if the last period with three homes has expired.
-  assert.equal((await attempt(readImport)) ?? importWh, importWh);
+  const afterWh = await attempt(readImport);
+  assert.equal(afterWh ?? importWh, importWh);
+  if (typeof afterWh === 'bigint') reached.add('sums');
 }
 
 async function play(seed: number, kv: Kv): Promise<void> {

@@ -89,7 +89,7 @@ test('a home that is settled in every period has one entry', async () => {
   assert.equal(indexed.entries, 2 + 10);
 });
 
-test('retention 4: after an expiry, totals are right, or refused if they are outdated', async () => {
+test('retention 4: after an expiry, totals are right, or refused if outdated', async () => {
   const step = fc.tuple(block, fc.option(fc.bigInt(0n, 4n), { freq: 2 }));
   const property = fc.asyncProperty(fc.array(step, { minLength: 6 }), async (all) => {
     const [whole, expiring] = [new Indexed(), new Indexed()];

@@ -1,6 +1,6 @@
 // Two years of a prepaid community from `busbar setup`, with default retention and a neighbour's
-// machine. One household moves out and is erased, and another's home program is off for all that
-// time. TEST_MARKET=metered runs it with hourly periods.
+// machine. Two households move out and are erased, and a third one's home program is off for all
+// that time. TEST_MARKET=metered runs it with hourly periods.
 import assert from 'node:assert/strict';
 import { type ChildProcess, execFileSync, spawn, spawnSync } from 'node:child_process';
 import { randomBytes } from 'node:crypto';
@@ -30,13 +30,14 @@ import { until } from '../support/until.js';
 import { retryWhenBusy } from '../../operator/src/connection/retryWhenBusy.js';
 import { verifyPdf } from '../../community/src/invoicePdf/redraw.js';
 import { knownGenesis } from '../../bills/src/statement/known.js';
-import { AbsentHome } from './absentHome.js';
+import { JoinedHome } from './joinedHome.js';
 
 const market = (process.env.TEST_MARKET ?? 'call') as 'call';
 const PERIOD_MS = market === 'call' ? DAY_MS : HOUR_MS;
 const FIRST_DAY = Date.parse('2031-01-01') / DAY_MS;
 /** The invoices and books that the law keeps. */
 const KEPT_BY_LAW = / table (documents|document_statements)$/;
+const FORMER_METER = '731904482659';
 const clock = new SharedClock(Date.now() - FIRST_DAY * DAY_MS - 20 * HOUR_MS);
 
 const formatKwh = (wh: bigint) => (Number(wh) / 1000).toFixed(3);
@@ -166,13 +167,18 @@ class Street {
   }
 }
 
-function listNeedles({ chainId }: Genesis, home: Home, blocks: number): Record<string, Buffer[]> {
+function listNeedles(
+  { chainId }: Genesis,
+  [home, former]: [Home, JoinedHome],
+  blocks: number,
+): Record<string, Buffer[]> {
   const spell = (bytes: Uint8Array) => [Buffer.from(bytes), Buffer.from(toHex(bytes))];
   const meter = accountIdOf(chainId, home.key.publicKey);
   return {
     account: [Buffer.from(home.account), ...spell(parseAccount(home.account))],
     meter: [Buffer.from(printAccount(meter)), ...spell(meter), ...spell(home.key.publicKey)],
-    number: [Buffer.from(home.number)],
+    home: [Buffer.from(former.account), ...spell(parseAccount(former.account))],
+    number: [Buffer.from(home.number), Buffer.from(FORMER_METER)],
     bills: Array.from({ length: blocks }, (_, i) => nameBillRecord(BigInt(i + 1))),
     readings: home.readings.flatMap((wh) => [
       Buffer.from(u64be(wh)),
@@ -199,12 +205,22 @@ async function verifyInvoices({ site, genesis }: Street): Promise<string[]> {
   return files;
 }
 
+async function erase({ site, centre, genesis }: Street, { id, account }: Home | JoinedHome) {
+  const { available } = await centre.call('account_get', { account });
+  const cents = BigInt(available) / 10n ** BigInt(genesis.priceDecimals + 1);
+  const amount = (Number(cents) / 100).toFixed(2);
+  const { name } = (await site.call('members_get', { id })).details;
+  const preview = [PROGRAM, 'members', 'erase', name, '--dir', site.dir];
+  assert.match(String(spawnSync(process.execPath, preview).stdout), RegExp(`with ${amount} EUR`));
+  await site.call('points_payOut', { id, amount, means: 'cash', reference: createReference() });
+  await site.call('members_erase', { id, force: true });
+}
+
 /** The home says where its knowledge begins, and checks its bills again from there. */
-async function checkReturn(street: Street, home: AbsentHome) {
+async function checkReturn(home: JoinedHome) {
   await home.start();
   await home.waitForStatus(/bills from 2031-01\S+ to 2033-01\S+ could not be checked/);
-  await street.liveUntil(742);
-  const { attention } = await home.waitForStatus(/"balanceAt":"2033/);
+  const { attention } = await home.waitForAudit();
   for (const text of attention) assert.match(text, /the meter has sent no value/);
   const show = (month: string) => home.run('statement', '--dir', 'home', '--month', month);
   await assert.rejects(show('2031-02'), /history within reach begins on 2031-12/);
@@ -215,7 +231,7 @@ async function checkReturn(street: Street, home: AbsentHome) {
 function assertKnown(street: Street, needles: Record<string, Buffer[]>) {
   const before = searchFiles(street.root, needles);
   for (const place of ['community/data/store', 'community/backups', 'neighbour/data/store'])
-    for (const name of ['account', 'meter', 'readings', 'bills'])
+    for (const name of ['account', 'meter', 'readings', 'bills', 'home'])
       assert.ok(
         before.some((find) => find.startsWith(`${name} in ${place}`)),
         `${name} in ${place}`,
@@ -243,17 +259,18 @@ test('retention 4: no file of either machine knows an erased household', async (
   await site.call('settings_save', COMMUNITY);
   await street.addNeighbour();
   for (const n of [1, 2, 3]) street.homes.push(await addHome(site, n));
-  const absent = new AbsentHome();
-  await absent.join(site);
-  t.after(() => absent.stop());
-  await absent.start();
+  const [absent, former] = [new JoinedHome(site), new JoinedHome(site)];
+  t.after(() => Promise.all([absent.stop(), former.stop()]));
+  await absent.join('Absent member', '10004');
+  await former.join('Former member', FORMER_METER);
+  await Promise.all([absent.start(), former.start()]);
   await street.liveUntil(2);
-  await absent.waitForStatus(/"balanceAt":"2031/);
-  await absent.stop();
+  for (const home of [absent, former]) await home.waitForAudit().then(() => home.stop());
   await street.liveUntil(50);
 
   const leaver = street.homes.pop() ?? assert.fail();
-  const { id, account } = leaver;
+  const { id } = leaver;
+  await site.call('members_endMeter', { id: former.id, import: '1000', export: '0' });
   await site.call('members_endMeter', {
     id,
     import: formatKwh(leaver.importWh),
@@ -261,26 +278,18 @@ test('retention 4: no file of either machine knows an erased household', async (
   });
   const { height } = await street.centre.call('node_status', {});
   await street.halt();
-  const needles = listNeedles(street.genesis, leaver, Number(height.final));
+  const needles = listNeedles(street.genesis, [leaver, former], Number(height.final));
   assertKnown(street, needles);
   await site.start();
   street.startNeighbour();
 
   await street.liveUntil(102);
-  const { available } = await street.centre.call('account_get', { account });
-  const cents = BigInt(available) / 10n ** BigInt(street.genesis.priceDecimals + 1);
-  const amount = (Number(cents) / 100).toFixed(2);
-  const preview = spawnSync(process.execPath, [
-    PROGRAM,
-    'members',
-    'erase',
-    'Member 3',
-    '--dir',
-    site.dir,
-  ]);
-  assert.match(String(preview.stdout), /with 2\d{3}[.\d]* EUR that you have yet to pay out/);
-  await site.call('points_payOut', { id, amount, means: 'cash', reference: createReference() });
-  await site.call('members_erase', { id, force: true });
+  for (const member of [leaver, former]) await erase(street, member);
+  await street.liveUntil(700);
+  // Only a start renews LevelDB's manifest, which can name a deleted key (retention 4).
+  await street.halt();
+  await site.start();
+  street.startNeighbour();
   await street.liveUntil(740);
 
   for (const [client, days] of [
@@ -299,7 +308,7 @@ test('retention 4: no file of either machine knows an erased household', async (
   execFileSync(process.execPath, [PROGRAM, 'points', 'audit', '--dir', site.dir], {
     encoding: 'utf8',
   });
-  await checkReturn(street, absent);
+  await checkReturn(absent);
   await street.halt();
   assert.deepEqual(
     searchFiles(street.root, needles).filter((find) => !KEPT_BY_LAW.test(find)),

@@ -96,6 +96,7 @@ function* unpackDatabase(bytes: Buffer, log: Buffer | undefined): Generator<Piec
   const path = join(createTempFolder('search'), 'copy');
   writeFileSync(path, bytes);
   if (log) writeFileSync(`${path}-wal`, log);
+  if (log) yield ['log', log];
   const database = new DatabaseSync(path, { readBigInts: true });
   database.exec('PRAGMA secure_delete = ON; PRAGMA foreign_keys = OFF; PRAGMA synchronous = OFF');
   const sql = "SELECT name FROM sqlite_schema WHERE type = 'table' AND name NOT LIKE 'sqlite_%'";

@@ -3,7 +3,7 @@
 // lies such a period, so no difference of two answers is that of one or two homes. What fewer homes
 // add is not lost: it appears with the next such period.
 import { hasExcess } from '../../../core/src/excess.js';
-import { type HomeTotals } from './homeTotals.js';
+import type { HomeTotals } from './homeTotals.js';
 import { type Figure, mapFigures } from '../../../state/src/totals/figures.js';
 import type { Figures } from '../../../state/src/forget/tables.js';
 import { ignorePruned } from '../../../core/src/errors.js';

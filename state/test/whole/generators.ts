@@ -56,8 +56,8 @@ export interface Mix {
 }
 
 /** Each seed leaves out some rare kinds and favours others, which finds more than an even mix. */
-export function drawMix(random: Random, countersigns = false): Mix {
-  const newest = { ...CONFIRMATION_GENERATORS, ...RETENTION_GENERATORS };
+export function drawMix(random: Random, countersigns = false, expires = false): Mix {
+  const newest = { ...CONFIRMATION_GENERATORS, ...(!expires && RETENTION_GENERATORS) };
   const kinds = TX_KINDS.filter((kind) => countersigns || !(kind in newest));
   const rates = kinds.map((kind): [TxKind, number] => {
     const { rate } = GENERATORS[kind];

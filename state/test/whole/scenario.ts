@@ -108,7 +108,11 @@ function drawBlocks(
     serial: 0,
     salt: 0n,
   };
-  const mix = drawMix(random, countersigns);
+  const mix = drawMix(
+    random,
+    countersigns,
+    hasTwin && run.at.chain.consensus.nodeRetentionDays > 0,
+  );
   const outageRate = random.pick([0, 0, 0.005, 0.02]);
   const length = isLarge ? random.between(25, 40) : random.between(150, 260);
   // The last blocks of a history start nothing new.
