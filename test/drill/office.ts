@@ -70,6 +70,7 @@ export class Office {
       ),
       createRemedy('compare with the bank account', /^bank_.*restored/is, async () => {
         await this.#importStatement();
+        await this.#assignLostPayments();
         await this.site.call('bank_hold_lift', {});
       }),
     ];
@@ -82,6 +83,19 @@ export class Office {
     const unsent = runs.find(({ run, mayBeSent }) => mayBeSent && !isSent(run));
     await this.site.call('billing_adopt', { unsentFrom: unsent?.run });
     this.outside.lostRuns.push(...runs.map(({ run }) => run));
+  }
+
+  /** This bank names no payer, so the operator finds the member by the lost document. */
+  async #assignLostPayments(): Promise<void> {
+    const { site, outside } = this;
+    const lost = outside.documents.filter(({ run }) => outside.lostRuns.includes(run));
+    const members = await site.call('members_list', {});
+    for (const { id, cents } of await site.call('bank_unmatched', {})) {
+      const document = lost.find(({ dueCents }) => dueCents === cents);
+      const member = members.find(({ number }) => number === document?.memberNumber)?.id;
+      if (member !== undefined)
+        await site.call('bank_assign', { entries: [id], target: { kind: 'member', member } });
+    }
   }
 
   /** Closes every month up to `lastMonth`, and hands out what members do not have yet. */
