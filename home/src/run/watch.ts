@@ -59,6 +59,7 @@ export class AccountWatch {
       onEvent: ({ data }) => this.#take(data),
       // A restored node asks the home for its newest block, and cannot wait for the next period.
       onBreak: () => onNews(),
+      onResume: onNews,
       onRefused: () => {
         this.close();
         this.#againAt = now() + REFUSED_MS;

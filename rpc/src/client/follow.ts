@@ -43,6 +43,8 @@ export interface FollowOptions {
    * anything yet.
    */
   onBreak?(isNew: boolean): void;
+  /** A node has accepted the subscription after a break. */
+  onResume?(): void;
   /** Wall ms between attempts. */
   readonly retryMs?: number;
   /** After so many wall ms without a sign of the node a new connection is made. */
@@ -149,6 +151,7 @@ class Follower {
     } else if (message.id === SUBSCRIBE) {
       this.#cursor ??= message.result?.cursor;
       this.#isTold = true;
+      if (this.#attempt > 1) this.#options.onResume?.();
     } else if (message.method === 'event' && message.params !== undefined) {
       this.#cursor = message.params.cursor;
       this.#options.onEvent(message.params);
