@@ -1,4 +1,4 @@
-// Who can open the members' pages, and at which address (docs/operators/ports.md).
+// Who can open the members' pages, and at which address (docs/operators/web-access.md).
 import type { JSX } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import { Section } from '../../../kit/section.js';
