@@ -1,5 +1,5 @@
 # A community on one machine: a centre, a standby and four validators, each in a container with an
-# address, a folder and a key of its own. docs/operators/deploy.md says how to start it.
+# address, a folder and a key of its own. docs/operators/several-machines.md says how to start it.
 name: busbar
 
 x-node: &node

@@ -1,4 +1,4 @@
-// The code that opens the neighbours' copies of the register (docs/operators/recovery.md): 128
+// The code that opens the neighbours' copies of the register (docs/operators/backup.md): 128
 // random bits and a checksum, in the alphabet of bech32m.
 import { bech32m } from '@scure/base';
 

@@ -1,5 +1,5 @@
 // The billing of a community on four machines, before its centre is lost and after a neighbour has
-// taken over with the recovery code (docs/operators/recovery.md).
+// taken over with the recovery code (docs/operators/backup.md).
 import assert from 'node:assert/strict';
 import { once } from 'node:events';
 import { rmSync } from 'node:fs';

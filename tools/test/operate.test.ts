@@ -40,7 +40,7 @@ const NAMES = /(?:object_\('\w+', |Fields\(value, path, |const [A-Z_]+ = )\[([^\
 const EMPTY = ['role', 'subsidy'];
 
 test('every field of the genesis file is on its page', () => {
-  const page = readFileSync(join('docs', 'operators', 'genesis.md'), 'utf8');
+  const page = readFileSync(join('docs', 'operators', 'several-machines.md'), 'utf8');
   const sources = readdirSync(GENESIS).map((name) => readFileSync(join(GENESIS, name), 'utf8'));
   const names = sources.flatMap((text) =>
     [...text.matchAll(NAMES)].flatMap(([, list = '']) =>
@@ -49,5 +49,5 @@ test('every field of the genesis file is on its page', () => {
   );
   assert.ok(names.includes('gridCreditLimit') && names.includes('pMaxImport'));
   const missing = names.filter((name) => !EMPTY.includes(name) && !page.includes(name));
-  assert.deepEqual(missing, [], 'docs/operators/genesis.md');
+  assert.deepEqual(missing, [], 'docs/operators/several-machines.md');
 });

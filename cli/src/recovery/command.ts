@@ -1,5 +1,5 @@
 // `busbar recover`: makes a neighbour's machine the centre, with the register from a recovery copy
-// (docs/operators/recovery.md). Every step can be repeated.
+// (docs/operators/backup.md). Every step can be repeated.
 import { existsSync, renameSync, rmSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { backUpCommunity } from '../../../community/src/backups/backUp.js';

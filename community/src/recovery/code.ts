@@ -1,4 +1,4 @@
-// The community's recovery code (docs/operators/recovery.md). The register keeps only the public
+// The community's recovery code (docs/operators/backup.md). The register keeps only the public
 // key that follows from it, so a code can be shown only when it is made.
 import { randomBytes } from 'node:crypto';
 import { toHex } from '../../../core/src/bytes.js';

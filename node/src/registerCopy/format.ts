@@ -1,4 +1,4 @@
-// The encrypted copy of the register as nodes see it (docs/operators/recovery.md): pieces that are
+// The encrypted copy of the register as nodes see it (docs/operators/backup.md): pieces that are
 // named by their SHA-256, and a manifest that lists them. The manifest is stored like a piece, and
 // its name is the copy's id.
 import { createHash } from 'node:crypto';

@@ -1,4 +1,4 @@
-// The protocol by which the register's encrypted copy travels (docs/operators/recovery.md). Each
+// The protocol by which the register's encrypted copy travels (docs/operators/backup.md). Each
 // node asks the chain's current centre for its newest copy. Any admitted peer may read the copies
 // of another, for a recovery: only the recovery code opens them.
 import { present } from '../../../core/src/assert.js';
