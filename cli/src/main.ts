@@ -105,6 +105,9 @@ const EXIT_FAILED = 1;
 const EXIT_USAGE = 2;
 const EXIT_PARTLY_VERIFIED = 3;
 
+/** Set if the command was given no folder and found none. */
+let folderAdvice: string | undefined;
+
 async function programOf(args: readonly string[]): Promise<Command> {
   const program = new Command('busbar')
     .description('A self-hosted, permissioned ledger on which neighbours trade electricity')
@@ -112,7 +115,9 @@ async function programOf(args: readonly string[]): Promise<Command> {
     .exitOverride();
   await registerCommands(program, args);
   configureHelp(program);
-  followRunFolders(program);
+  followRunFolders(program, (advice) => {
+    folderAdvice = advice;
+  });
   inheritExit(program);
   return program;
 }
@@ -132,6 +137,7 @@ function report(error: unknown, json: boolean): number {
   if (!(error instanceof ProtocolError)) throw error;
   const { code, message, data } = error;
   printDiagnostic(`busbar: ${code}: ${message}`);
+  if (folderAdvice && (code === 'USAGE' || code === 'NOT_FOUND')) printDiagnostic(folderAdvice);
   if (json && !(error instanceof ReportedFailure)) printJson({ error: { code, message, data } });
   if (code === 'PARTLY_VERIFIED') return EXIT_PARTLY_VERIFIED;
   return code === 'USAGE' ? EXIT_USAGE : EXIT_FAILED;

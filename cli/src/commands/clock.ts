@@ -2,7 +2,6 @@
 import { type Command, Option } from 'commander';
 import { findCentreConfig } from '../../../community/src/office/open.js';
 import { confirmDate } from '../../../community/src/register/trustedDate.js';
-import { findDefaultDir } from '../../../community/src/setup/defaultDir.js';
 import { type JsonOption, printJson, printLine } from '../../../operator/src/print.js';
 import { type RepairOptions, runRepair } from '../clock/repair.js';
 
@@ -26,10 +25,8 @@ Examples:
 
 type Options = JsonOption & { readonly dir?: string };
 
-const findConfig = ({ dir }: Options): string => findCentreConfig({ dir: dir ?? findDefaultDir() });
-
 function runConfirm(day: string, options: Options): void {
-  confirmDate(findConfig(options), day, Date.now());
+  confirmDate(findCentreConfig(options), day, Date.now());
   if (options.json === true) printJson({ confirmed: day });
   else {
     printLine(`Confirmed: today is ${day}. A node that was waiting continues by itself.`);
@@ -40,7 +37,7 @@ function runConfirm(day: string, options: Options): void {
 const addOptions = (command: Command): Command =>
   command
     .addOption(
-      new Option('--dir <dir>', "the node's directory; default: that of setup").env('BUSBAR_DIR'),
+      new Option('--dir <dir>', "the node's directory; default: that of run").env('BUSBAR_DIR'),
     )
     .option('--json', 'one JSON document on stdout');
 
@@ -54,5 +51,5 @@ export function register(program: Command): void {
     .option('--today <day>', "today's date, as YYYY-MM-DD; without it, nothing is changed")
     .option('--blocks <code>', "on another node: the code that the centre's repair printed")
     .addHelpText('after', REPAIR_HELP)
-    .action((options: Options & RepairOptions) => runRepair(findConfig(options), options));
+    .action((options: Options & RepairOptions) => runRepair(findCentreConfig(options), options));
 }

@@ -15,7 +15,7 @@ export function register(program: Command): void {
   program
     .command('console')
     .addOption(
-      new Option('--dir <dir>', "the centre's directory; default: that of setup").env('BUSBAR_DIR'),
+      new Option('--dir <dir>', "the centre's directory; default: that of run").env('BUSBAR_DIR'),
     )
     .option('--json', 'one JSON document on stdout')
     .option('--no-open', 'only print the link')

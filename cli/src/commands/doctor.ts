@@ -15,7 +15,6 @@ import {
   ReportedFailure,
 } from '../../../operator/src/print.js';
 import type { NodeFolders } from '../upgrade/install.js';
-import { withDefaultDir } from '../options/defaultDir.js';
 
 const HELP = `
 The command examines a node's files, its chain and this machine for about ten seconds. It changes
@@ -33,7 +32,8 @@ interface DoctorOptions extends NodeFolders {
 }
 
 export function register(program: Command): void {
-  withDefaultDir(program.command('doctor'))
+  program
+    .command('doctor')
     .argument('[genesis]', 'a genesis file, to check a chain that has no nodes yet')
     .addOption(
       new Option('--dir <dir>', 'directory of a node, a home, "run", or a dev or demo network').env(

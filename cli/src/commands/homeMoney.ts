@@ -27,11 +27,10 @@ import { moneyIn, moneyPointed } from '../../../operator/src/arguments.js';
 import { ENERGY_DECIMALS, type Scale } from '../../../operator/src/connection/client.js';
 import { accountOfHome } from '../../../operator/src/keys/keyInfo.js';
 import { findHomePassword, type KeyOptions } from '../../../operator/src/keys/keystore.js';
-import { marketOf, periodNow } from '../../../operator/src/participant/marketNow.js';
 import { printJson, printLine } from '../../../operator/src/print.js';
-import { isSealed, periodOf } from '../trading/sealedOrder.js';
-import { accountAt, type Actor, submitAndPrint } from '../../../operator/src/signing/submit.js';
+import { submitAndPrint, createHomeActor } from '../../../operator/src/signing/submit.js';
 import { withPassword } from '../options/signing.js';
+import { checkHomeSpending } from '../trading/spending.js';
 
 interface MoneyOptions extends KeyOptions {
   readonly dir: string;
@@ -159,8 +158,14 @@ async function payout(text: string, options: MoneyOptions): Promise<void> {
   const { openLinks } = await import('../../../home/src/link/link.js');
   const links = await openLinks({ seed: owner, nodes });
   try {
-    const actor = await actorOf(await answering(links.all), genesis, { owner, dir });
-    const check = () => checkBids(actor, amount);
+    // Commands use only the calls of a client.
+    const client = (await answering(links.all)) as unknown as RpcClient;
+    const actor = createHomeActor(dir, {
+      client,
+      parameters: await client.call('chain_parameters', {}),
+      signer: { publicKey: publicKeyOf(owner), sign: (message) => sign(owner, message) },
+    });
+    const check = () => checkHomeSpending(actor, amount, 'the payout was not requested');
     await submitAndPrint(actor, { ...tx, check }, { ...options, wait: true });
     if (options.json !== true) printLine('Your operator sends the money to your bank account.');
   } finally {
@@ -186,56 +191,5 @@ async function answering(all: readonly Link[]): Promise<Link> {
       `none of the ${all.length} nodes in home.json responds: check this computer's internet ` +
         'connection',
     )
-  );
-}
-
-/** Amounts and the chain are as the genesis file has them, whatever the node says. */
-async function actorOf(
-  client: Link,
-  genesis: Genesis,
-  { owner, dir }: { readonly owner: Uint8Array; readonly dir: string },
-): Promise<Actor> {
-  const { chainId } = genesis;
-  const publicKey = publicKeyOf(owner);
-  return {
-    // Commands need its calls alone.
-    client: client as unknown as RpcClient,
-    parameters: await client.call('chain_parameters', {}),
-    scale: scaleIn(genesis),
-    chainId,
-    signer: { publicKey, sign: (message) => sign(owner, message) },
-    account: accountOfHome(dir, chainId),
-    keyFolder: homePaths(dir).keys,
-  };
-}
-
-const WH_MS = 3_600_000n;
-
-/** A sealed bid needs money when it is opened; without it the home would lose its bond. */
-async function checkBids(actor: Actor, amount: bigint): Promise<void> {
-  const own = await accountAt(actor.client, actor.account);
-  const id = own?.market ?? '';
-  const free = BigInt(own?.available ?? '0');
-  const print = (money: bigint): string =>
-    `${printMinimal(money, actor.scale.money)} ${actor.parameters.money.currency}`;
-  if (free < amount)
-    throw new ProtocolError(
-      'INSUFFICIENT_FUNDS',
-      `the payout was not requested: the account has only ${print(free)} available`,
-    );
-  if (id === '') return;
-  const view = await periodOf(actor, { market: id, period: await periodNow(actor, id) });
-  const isOpen =
-    view.order?.state === 'sealed' || view.reputation?.seals.some(({ revealed }) => !revealed);
-  if (!isSealed(view) || isOpen !== true) return;
-  const { periodMs, params } = marketOf(actor, id);
-  const wh = (BigInt(own?.connection?.pMaxImportW ?? '0') * BigInt(periodMs)) / WH_MS;
-  const needed = wh * BigInt(String(params.retail ?? '0'));
-  if (free - amount >= needed) return;
-  throw new ProtocolError(
-    'INSUFFICIENT_FUNDS',
-    `the payout was not requested: up to ${print(needed)} must stay in the account for a ` +
-      'sealed bid in progress; request less, or pause trading (busbar home pause) and try again ' +
-      'after this period',
   );
 }

@@ -1,7 +1,8 @@
 // `busbar keys new|show`: key files of people, meters and nodes. `keys assert-unused`: the word of
 // an operator in place of a lost sign-state (consensus 8.4).
 import { randomBytes } from 'node:crypto';
-import type { Command } from 'commander';
+import { join } from 'node:path';
+import { type Command, Option } from 'commander';
 import { fromHex, toHex } from '../../../core/src/bytes.js';
 import { publicKeyOf } from '../../../core/src/ed25519.js';
 import { ProtocolError } from '../../../core/src/errors.js';
@@ -46,10 +47,8 @@ export function register(program: Command): void {
       'let a validator vote again after it lost its record of signatures, if `busbar why` ' +
         'advises it',
     )
-    .requiredOption(
-      '--config <file>',
-      "the node's configuration file (TOML); the node must be stopped",
-    )
+    .addOption(new Option('--dir <dir>', "the node's directory, with node.toml").env('BUSBAR_DIR'))
+    .option('--config <file>', "the node's configuration file (TOML); the node must be stopped")
     .requiredOption(
       '--height <n>',
       'height of the newest block that any validator has; the node votes only on later blocks',
@@ -75,16 +74,20 @@ validators cannot advance without it, so the operator must confirm that no other
 uses the key.
 
 Example:
-  $ busbar keys assert-unused --config v1/node.toml --height 1204`;
+  $ busbar keys assert-unused --height 1204`;
 
 interface AssertOptions {
-  readonly config: string;
+  readonly dir?: string;
+  readonly config?: string;
   readonly height: string;
   readonly yes?: boolean;
   readonly json?: boolean;
 }
 
-async function assertUnused({ config, height, yes, json }: AssertOptions): Promise<void> {
+async function assertUnused(options: AssertOptions): Promise<void> {
+  const { dir, config = dir && join(dir, 'node.toml'), height, yes, json } = options;
+  if (config === undefined)
+    throw new ProtocolError('USAGE', 'no node was named: give --dir DIR or --config FILE');
   if (!/^[0-9]{1,15}$/.test(height))
     throw new ProtocolError('USAGE', '--height: expected a whole number, as shown by `busbar why`');
   // The other commands start in a fraction of the time without the node.

@@ -9,7 +9,6 @@ import { hasStore, pruneStopped } from '../../../node/src/store/stopped.js';
 import { readGenesis } from '../../../state/src/genesis/genesis.js';
 import { readGenesisJson } from '../../../operator/src/genesis/genesisFile.js';
 import { printDiagnostic, printJson, printLine } from '../../../operator/src/print.js';
-import { withDefaultDir } from '../options/defaultDir.js';
 
 interface PruneFlags {
   readonly dir?: string;
@@ -31,7 +30,8 @@ Example:
   $ busbar prune --days 400 --dir /var/lib/busbar/node`;
 
 export function register(program: Command): void {
-  withDefaultDir(program.command('prune'))
+  program
+    .command('prune')
     .addOption(new Option('--dir <dir>', "the node's directory, with node.toml").env('BUSBAR_DIR'))
     .option('--config <file>', "the node's configuration file (TOML)")
     .option('--days <n>', 'number of days of blocks to keep; default: pruneAfterDays in node.toml')

@@ -21,7 +21,7 @@ Examples:
   $ busbar recovery-code --new`;
 
 const createDirOption = (whose: string): Option =>
-  new Option('--dir <dir>', `${whose} folder; default: ~/busbar-community`).env('BUSBAR_DIR');
+  new Option('--dir <dir>', `${whose} folder; default: that of run`).env('BUSBAR_DIR');
 
 export function register(program: Command): void {
   const code = new Option('--recovery-code <code>', 'the recovery code; default: ask for it');

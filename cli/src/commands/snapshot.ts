@@ -16,7 +16,6 @@ import {
 } from '../../../operator/src/snapshot/snapshotFile.js';
 import { withNode } from '../options/node.js';
 import { withPassword } from '../options/signing.js';
-import { withDefaultDir } from '../options/defaultDir.js';
 
 interface ExportOptions extends NodeOptions {
   readonly json?: boolean;
@@ -68,7 +67,7 @@ export function register(program: Command): void {
     .option('--json', 'one JSON document on stdout')
     .addHelpText('after', EXPORT_HELP)
     .action(save);
-  withPassword(withDefaultDir(snapshot.command('fetch')))
+  withPassword(snapshot.command('fetch'))
     .description('initialise an empty node with a snapshot downloaded from another node')
     .addOption(dirOption())
     .option('--config <file>', "the node's configuration file (TOML)")
@@ -76,7 +75,8 @@ export function register(program: Command): void {
     .option('--json', 'one JSON document on stdout')
     .addHelpText('after', FETCH_HELP)
     .action(fetchState);
-  withDefaultDir(snapshot.command('import'))
+  snapshot
+    .command('import')
     .description('initialise an empty node from a snapshot file')
     .argument('<file>', 'file written by `snapshot export`')
     .addOption(dirOption())

@@ -3,7 +3,6 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { type Command, Option } from 'commander';
 import { ProtocolError } from '../../../core/src/errors.js';
-import { findDefaultDir } from '../../../community/src/setup/defaultDir.js';
 import { holdYoungGeneration } from '../../../node/src/process/heap.js';
 import { type KeyOptions, passwordGiven } from '../../../operator/src/keys/keystore.js';
 import { withPassword } from '../options/signing.js';
@@ -11,7 +10,7 @@ import { withPassword } from '../options/signing.js';
 const EXAMPLES = `
 If you give several configuration files, their nodes run in one process, and all stop when one
 stops. Use this only to try out many nodes on one machine. Without --dir and --config, it starts the
-community that "busbar setup" made in its default folder.
+node in the default folder (see "busbar help options"), without the pages of "busbar run".
 
 The password of an encrypted key is read from the first line of --password-file, from
 BUSBAR_PASSWORD, from the file that BUSBAR_PASSWORD_FILE names, or from "password" beside node.toml.
@@ -35,10 +34,10 @@ interface StartOptions extends KeyOptions {
 /** As with other commands, --config overrides --dir. Throws USAGE, NOT_FOUND. */
 function findConfigFiles({ config, dir }: StartOptions): readonly string[] {
   if (config !== undefined) return config;
-  const path = join(dir ?? findDefaultDir(), 'node.toml');
-  if (existsSync(path)) return [path];
   if (dir === undefined)
     throw new ProtocolError('USAGE', 'name the node to start with --dir DIR or --config FILE');
+  const path = join(dir, 'node.toml');
+  if (existsSync(path)) return [path];
   throw new ProtocolError(
     'NOT_FOUND',
     `${path} does not exist: --dir must be a node's directory, as created by busbar init`,

@@ -22,6 +22,7 @@ import { targetOf } from '../upgrade/target.js';
 import { writeText } from '../../../formats/src/files/write.js';
 import { withNode } from '../options/node.js';
 import { withKey, withSubmit } from '../options/signing.js';
+import { findNodeKey } from '../../../operator/src/connection/ownNode.js';
 
 export function register(program: Command): void {
   const upgrade = program.command('upgrade');
@@ -57,6 +58,7 @@ export function register(program: Command): void {
     .description("sign an approval file with a validator's key")
     .argument('<file>', 'approval file; the signature is added to it')
     .option('--json', 'one JSON document on stdout')
+    .addOption(new Option('--dir <dir>', 'directory of the node that signs').env('BUSBAR_DIR'))
     .addHelpText(
       'after',
       '\nExample:\n  $ busbar upgrade sign upgrade.json --key v1/keys/node.json',
@@ -160,12 +162,14 @@ async function prepare(options: PrepareOptions): Promise<void> {
   printLine('Have the validators sign the file, then install it on every node before that height.');
 }
 
-interface SignOptions extends KeyOptions, JsonOption {}
+interface SignOptions extends KeyOptions, JsonOption {
+  readonly dir?: string;
+}
 
 async function sign(path: string, options: SignOptions): Promise<void> {
   const file = readAll([path]);
   // No node runs with a key in the clear but on a demo chain.
-  const signer = await openSigner(options, true);
+  const signer = await openSigner({ ...options, key: options.key ?? findNodeKey(options) }, true);
   const signature = signer.sign(upgradeBytes(asHash(file.chainId), file));
   const { publicKey } = signer;
   const isOwn = (one: { readonly publicKey: Uint8Array }): boolean =>

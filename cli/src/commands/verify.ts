@@ -1,4 +1,5 @@
 // `busbar verify FILE`: whether proofs that somebody shows hold, without any node.
+import { existsSync } from 'node:fs';
 import type { Command } from 'commander';
 import { checkEvidence, type Shown } from '../../../client/src/verify/evidence.js';
 import { supports } from '../../../core/src/rules.js';
@@ -28,6 +29,7 @@ import { printJson, printLine, ReportedFailure } from '../../../operator/src/pri
 import { type BillOptions, findBillFile, isPdfFile, reportBill } from '../verify/billFile.js';
 import { addDataOptions } from '../options/data.js';
 import { checkFile, statementIn } from '../../../operator/src/files/statementFile.js';
+import { findOwnDir } from '../options/runFolder.js';
 
 interface VerifyOptions extends GenesisPlace, BillOptions {
   readonly header?: string;
@@ -89,12 +91,15 @@ export function register(program: Command): void {
   addDataOptions(command).addHelpText('after', HELP).action(verify);
 }
 
-async function verify(file: string, options: VerifyOptions): Promise<void> {
+async function verify(file: string, typed: VerifyOptions): Promise<void> {
+  // A PDF carries a genesis file of its own, and may come from another community.
+  const isNamed = (typed.header ?? typed.dir ?? typed.config) !== undefined;
+  const hasTrust = isNamed || typed.genesis !== undefined || existsSync('genesis.json');
+  const options = hasTrust || isPdfFile(file) ? typed : { ...typed, dir: findOwnDir() };
   if (options.countersigned && (isPdfFile(file) || findBillFile(file) || !statementIn(file)))
     throw new ProtocolError('USAGE', `--countersigned works only for statements; ${file} is none`);
   if (isPdfFile(file)) {
     const { reportPdf } = await import('../verify/invoicePdf.js');
-    const isNamed = (options.header ?? options.dir ?? options.config) !== undefined;
     const trust = isNamed ? findTrust(options) : ownGenesisIfThere(options)?.statement;
     return reportPdf(file, trust, options);
   }

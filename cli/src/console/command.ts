@@ -11,14 +11,13 @@ import {
   openOffice,
 } from '../../../community/src/office/open.js';
 import { type JsonOption, printJson, printLine } from '../../../operator/src/print.js';
-import { findDefaultDir } from '../../../community/src/setup/defaultDir.js';
 import { createSignUpLink } from '../../../community/src/access/operators.js';
 import { createVotingLink } from '../../../community/src/access/votingLink.js';
 
 type Options = NodeOptions & JsonOption & { readonly open: boolean };
 
 export async function runConsole(options: Options): Promise<void> {
-  const config = findCentreConfig({ ...options, dir: options.dir ?? findDefaultDir() });
+  const config = findCentreConfig(options);
   const node = loadOptions(config);
   if (node.console === undefined && node.votes !== undefined)
     return openVotingPage(config, options);

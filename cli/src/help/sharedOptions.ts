@@ -18,7 +18,7 @@ const SHARED_OPTIONS: readonly SharedOption[] = [
     declared: 'directory of a node, a home, or a dev or demo network',
     description:
       'connect to the node, home program, or dev or demo network that runs in this directory ' +
-      '(env: BUSBAR_DIR); default: ~/busbar-community',
+      '(env: BUSBAR_DIR); default: the folder of "busbar run"',
   },
   {
     flags: '--node <name>',
@@ -44,7 +44,7 @@ const SHARED_OPTIONS: readonly SharedOption[] = [
     flags: '--key <file>',
     declared: 'key file used to sign',
     description:
-      'sign with the key in this file (env: BUSBAR_KEY); default: that of the node in --dir',
+      'sign with the key in this file (env: BUSBAR_KEY); default: that of the node or home in --dir',
   },
   {
     flags: '--password-file <file>',
@@ -83,7 +83,10 @@ export function formatSharedOptions(helper: Help): string {
   const note =
     'The help of each command names the shared options that it takes. If you name the node in ' +
     'several ways, --rpc overrides --config, which overrides --dir. If you type --dir or ' +
-    '--config, BUSBAR_RPC and BUSBAR_TOKEN are ignored.';
+    '--config, BUSBAR_RPC and BUSBAR_TOKEN are ignored. If you name none, a command uses the ' +
+    'node in ~/busbar-community, or else the folder of "busbar run": ~/busbar, /var/lib/busbar ' +
+    'for the user of the Debian package, or /data in the container. A home in ./home comes ' +
+    'before the home in that folder.';
   const wrapped = helper.boxWrap(note, helper.helpWidth ?? 80);
   return ['Shared options:', ...items, '', wrapped, ''].join('\n');
 }

@@ -1,11 +1,10 @@
 // The options that name the node or home program that a command connects to.
 import { type Command, Option } from 'commander';
 import { sayWhoTold } from '../../../operator/src/connection/ownHome.js';
-import { withDefaultDir } from './defaultDir.js';
 
 /** Adds the options by which a node is named. */
 export function withNode(command: Command): Command {
-  const named = command
+  return command
     .addOption(new Option('--rpc <url>', 'URL of the node').env('BUSBAR_RPC'))
     .addOption(new Option('--token <token>', 'access token of the node').env('BUSBAR_TOKEN'))
     .addOption(
@@ -17,7 +16,6 @@ export function withNode(command: Command): Command {
     .option('--node <name>', 'name of a node in the --dir network; default: the first')
     .hook('preAction', (_, action) => preferTyped(action))
     .hook('postAction', (_, action) => sayWhoTold(action.opts()));
-  return withDefaultDir(named);
 }
 
 /** Who types --dir or --config means it, whatever address and token the environment has. */

@@ -1,38 +1,99 @@
-// Lets every command work on the folder of `busbar run`, whose data is one level further down.
+// Decides which folder a command works on: the default if none is named, and the community or home
+// inside a folder of `busbar run` (docs/first-start.md).
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Command } from 'commander';
-import { findRunDir } from '../../../community/src/setup/defaultDir.js';
+import { findFolders, findRole } from '../../../community/src/launcher/folders.js';
+import {
+  findDefaultDir,
+  findForeignDir,
+  findInstalledDir,
+  findRunDir,
+  PACKAGE_DIR,
+} from '../../../community/src/setup/defaultDir.js';
 
-/** They take the folder as it is named, or create one. */
-const UNCHANGED: ReadonlySet<string> = new Set([
+/** These commands take the folder as it is named, or create it. */
+const AS_NAMED: ReadonlySet<string> = new Set([
   'busbar run',
   'busbar demo',
   'busbar dev',
-  'busbar init',
   'busbar restore',
   'home join',
   'home recover',
 ]);
-const MARKS = { community: 'node.toml', home: 'home.json' };
+/** These commands also work without an existing folder, and choose their own default. */
+const OWN_DEFAULT: ReadonlySet<string> = new Set(['busbar setup', 'busbar verify']);
+/** Where `home join` puts a home, and the default of the commands under `home`. */
+const JOINED_HOME = 'home';
 
-function findRoleDir(dir: string): string | undefined {
-  const holds = (...names: string[]): boolean => existsSync(join(dir, ...names));
-  if (!holds('access') || Object.values(MARKS).some((mark) => holds(mark))) return undefined;
-  const [name] = Object.entries(MARKS).find((names) => holds(...names)) ?? [];
-  return name && join(dir, name);
+/** The community or home in a folder of `busbar run`. Any other folder is returned as it is. */
+function enterRunDir(dir: string): string {
+  const folders = findFolders(dir);
+  const role = existsSync(folders.access) && folders.home !== dir ? findRole(folders) : null;
+  if (role === null) return dir;
+  return role === 'home' ? folders.home : folders.community;
 }
 
-function redirect(action: Command): void {
-  const { dir } = action.opts();
-  if (typeof dir !== 'string' || UNCHANGED.has(`${action.parent?.name()} ${action.name()}`)) return;
-  const source = action.getOptionValueSource('dir');
-  const usualHome = join(findRunDir(), 'home');
-  const isHomeElsewhere =
-    source === 'default' && dir === 'home' && !existsSync(dir) && existsSync(usualHome);
-  const found = isHomeElsewhere ? usualHome : findRoleDir(dir);
-  if (found !== undefined) action.setOptionValueWithSource('dir', found, source ?? 'cli');
+const findHolder = (file: string, dirs: readonly (string | undefined)[]): string | undefined =>
+  dirs.find((dir) => dir !== undefined && existsSync(join(dir, file)));
+
+const findNodeDir = (): string | undefined =>
+  findHolder('node.toml', [findDefaultDir(), findFolders(findInstalledDir()).community]);
+
+/** BUSBAR_DIR may be meant for a node, so it never overrides a home in one of the usual places. */
+function findHomeDir(): string | undefined {
+  const others = [process.env.BUSBAR_DIR, findInstalledDir()].flatMap((dir) =>
+    dir ? [findFolders(dir).home] : [],
+  );
+  return findHolder('home.json', [JOINED_HOME, join(findRunDir(), 'home'), ...others]);
 }
 
-export const followRunFolders = (program: Command): Command =>
-  program.hook('preAction', (_, action) => redirect(action));
+/** The node or else the home that a command uses if no option names one. */
+export function findOwnDir(): string | undefined {
+  const { BUSBAR_DIR } = process.env;
+  return BUSBAR_DIR ? enterRunDir(BUSBAR_DIR) : (findNodeDir() ?? findHomeDir());
+}
+
+const hasOption = (command: Command, flag: string): boolean =>
+  command.options.some(({ long }) => long === flag);
+
+/** Returns false if the command was given no folder and none was found. */
+function chooseFolder(action: Command): boolean {
+  const name = `${action.parent?.name()} ${action.name()}`;
+  if (AS_NAMED.has(name) || !hasOption(action, '--dir')) return true;
+  const setDefault = (dir: string | undefined): boolean => {
+    if (dir !== undefined) action.setOptionValueWithSource('dir', dir, 'default');
+    return dir !== undefined;
+  };
+  if (action.getOptionValueSource('dir') === 'default') return setDefault(findHomeDir());
+  // Commander gives an option to the outermost command that declares it, as in `offer list`.
+  for (let command: Command | null = action; command !== null; command = command.parent)
+    for (const key of ['dir', 'peerDir']) {
+      const [value, source] = [command.getOptionValue(key), command.getOptionValueSource(key)];
+      if (value !== undefined) command.setOptionValueWithSource(key, enterRunDir(value), source);
+    }
+  const { rpc, config, dir, node } = action.optsWithGlobals();
+  if ((rpc ?? config ?? dir ?? node) !== undefined || OWN_DEFAULT.has(name)) return true;
+  if (name === 'busbar doctor' && existsSync(findFolders(findInstalledDir()).access))
+    return setDefault(findNodeDir() ?? enterRunDir(findInstalledDir()));
+  return setDefault(hasOption(action, '--rpc') ? findOwnDir() : findNodeDir());
+}
+
+function describeMissingFolder(): string {
+  const foreign = findForeignDir();
+  if (foreign === PACKAGE_DIR)
+    return `${foreign} belongs to the service: put "sudo -u busbar" before the command.`;
+  if (foreign !== undefined)
+    return `${foreign} belongs to another user: run the command with "docker exec -u node".`;
+  if (findNodeDir() !== undefined)
+    return "This computer runs a community's node, and the command is for a household's computer.";
+  if (findHomeDir() !== undefined)
+    return "This computer runs a home, and the command is for the community's computer.";
+  return 'To found or join a community on this computer, start with: busbar run';
+}
+
+/** `onMissing` gets advice for the case that the command then fails for lack of a folder. */
+export const followRunFolders = (program: Command, onMissing: (advice: string) => void): Command =>
+  program.hook('preAction', (_, action) => {
+    if (!chooseFolder(action)) onMissing(describeMissingFolder());
+  });

@@ -3,7 +3,6 @@ import { openOffice } from '../../../community/src/office/open.js';
 import { formatUtcTime } from '../../../community/src/recovery/code.js';
 import { endRecoveryCode, renewRecoveryCode } from '../../../community/src/recovery/encryption.js';
 import { type Holder, readRecoveryStatus } from '../../../community/src/recovery/status.js';
-import { findDefaultDir } from '../../../community/src/setup/defaultDir.js';
 import { printJson, printLine } from '../../../operator/src/print.js';
 
 export interface CodeOptions {
@@ -45,7 +44,7 @@ function describeHolder({ name, state, madeMs, hasErased, formerCopies }: Holder
 }
 
 export const runRecoveryCode = (options: CodeOptions): Promise<void> =>
-  openOffice({ dir: options.dir ?? findDefaultDir() }, async (office) => {
+  openOffice({ dir: options.dir }, async (office) => {
     const print = (json: object, lines: readonly string[]): void => {
       if (options.json === true) printJson(json);
       else for (const line of lines) printLine(line);

@@ -21,6 +21,8 @@ import {
   type SubmitOptions,
 } from '../../../operator/src/signing/submit.js';
 import { timeOfDay } from '../../../operator/src/chainTime.js';
+import { homeOf } from '../../../operator/src/connection/client.js';
+import { findHomeKey } from '../../../operator/src/keys/keystore.js';
 
 export interface SealedOptions extends SubmitOptions {
   readonly market: string;
@@ -31,7 +33,11 @@ export interface SealedOptions extends SubmitOptions {
   readonly activate?: boolean;
 }
 
-const pathOf = ({ bids, key }: SealedOptions): string => bids ?? bidFileOf(key ?? '');
+function pathOf(options: SealedOptions): string {
+  const home = homeOf(options);
+  const key = home === undefined ? options.key : findHomeKey(home, options).key;
+  return options.bids ?? bidFileOf(key ?? '');
+}
 
 export function roundOf({ round = '1' }: SealedOptions): number {
   if (/^[1-9][0-9]?$/.test(round)) return Number(round);

@@ -6,9 +6,11 @@ import { refuseTerms } from '../../../state/src/tx/bids.js';
 import { type Bidding, bidderOf } from './bidCheck.js';
 import { bidFileOf, openingOf, type StoredBid } from './bidFile.js';
 import { configOf } from '../../../client/src/marketConfig.js';
-import { periodNow } from '../../../operator/src/participant/marketNow.js';
+import { periodNow, marketOf } from '../../../operator/src/participant/marketNow.js';
 import { isSealed, periodOf } from './sealedOrder.js';
 import { accountAt, type Actor, type SubmitOptions } from '../../../operator/src/signing/submit.js';
+import { homeOf } from '../../../operator/src/connection/client.js';
+import { printMinimal } from '../../../core/src/decimal.js';
 
 /** Those of the period that are sealed and still to be opened. */
 function unopened({ order, reputation }: Bidding['view'], file: string): readonly StoredBid[] {
@@ -21,8 +23,11 @@ function unopened({ order, reputation }: Bidding['view'], file: string): readonl
 export async function checkSpending(
   actor: Actor,
   amount: bigint,
-  { key = '' }: SubmitOptions,
+  options: SubmitOptions,
 ): Promise<void> {
+  const { key = '' } = options;
+  if (key === '' && homeOf(options) !== undefined)
+    return checkHomeSpending(actor, amount, 'the transaction was not sent');
   const id = (await accountAt(actor.client, actor.account))?.market;
   if (id === undefined || id === null || id === '') return;
   const period = await periodNow(actor, id);
@@ -43,4 +48,39 @@ export async function checkSpending(
         'the bid',
     );
   }
+}
+
+const WH_MS = 3_600_000n;
+
+/** A sealed bid needs money when it is opened; without it the home would lose its bond. */
+export async function checkHomeSpending(
+  actor: Actor,
+  amount: bigint,
+  refusal: string,
+): Promise<void> {
+  const own = await accountAt(actor.client, actor.account);
+  const id = own?.market ?? '';
+  const free = BigInt(own?.available ?? '0');
+  const print = (money: bigint): string =>
+    `${printMinimal(money, actor.scale.money)} ${actor.parameters.money.currency}`;
+  if (free < amount)
+    throw new ProtocolError(
+      'INSUFFICIENT_FUNDS',
+      `${refusal}: the account has only ${print(free)} available`,
+    );
+  if (id === '') return;
+  const view = await periodOf(actor, { market: id, period: await periodNow(actor, id) });
+  const isOpen =
+    view.order?.state === 'sealed' || view.reputation?.seals.some(({ revealed }) => !revealed);
+  if (!isSealed(view) || isOpen !== true) return;
+  const { periodMs, params } = marketOf(actor, id);
+  const wh = (BigInt(own?.connection?.pMaxImportW ?? '0') * BigInt(periodMs)) / WH_MS;
+  const needed = wh * BigInt(String(params.retail ?? '0'));
+  if (free - amount >= needed) return;
+  throw new ProtocolError(
+    'INSUFFICIENT_FUNDS',
+    `${refusal}: up to ${print(needed)} must stay in the account for a ` +
+      'sealed bid in progress; request less, or pause trading (busbar home pause) and try again ' +
+      'after this period',
+  );
 }

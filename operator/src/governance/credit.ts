@@ -1,6 +1,5 @@
 // Consent of a household that its credit counts for a validator (consensus 8.5d): one text, to be
 // carried from the computer of the household to the machine of the node.
-import { existsSync } from 'node:fs';
 import { toHex, fromHex } from '../../../core/src/bytes.js';
 import { consentBytes } from '../../../core/src/changes.js';
 import { SIGNATURE_BYTES } from '../../../core/src/ed25519.js';
@@ -11,7 +10,7 @@ import { homePaths } from '../../../home/src/folder/paths.js';
 import { readSettings } from '../../../home/src/folder/settings.js';
 import { homeOf, type NodeOptions, openClient } from '../connection/client.js';
 import { accountNamed, accountOfHome } from '../keys/keyInfo.js';
-import { type KeyOptions, openSigner } from '../keys/keystore.js';
+import { type KeyOptions, openSigner, findHomeKey } from '../keys/keystore.js';
 import { accountOfPublicKey, bytesOf } from '../signing/submit.js';
 
 export interface Consent {
@@ -48,9 +47,8 @@ export async function openHousehold(options: NodeOptions & KeyOptions): Promise<
     const account = await accountOfPublicKey({ client, parameters }, signer.publicKey);
     return { chainId: asHash(bytesOf(parameters.chainId)), signer, account };
   }
-  const { ownerKey, password } = homePaths(dir);
-  const passwordFile = options.passwordFile ?? (existsSync(password) ? password : undefined);
-  const key = { key: ownerKey, ...options, ...(passwordFile !== undefined && { passwordFile }) };
+  const { ownerKey } = homePaths(dir);
+  const key = findHomeKey(dir, options);
   const chainId = asHash(bytesOf(readSettings(dir).chainId));
   const signer = await openSigner(key, true);
   const account =

@@ -40,6 +40,16 @@ export function passwordGiven({ passwordFile }: KeyOptions): string | undefined 
 export const findHomePassword = (dir: string, options: KeyOptions): string | undefined =>
   existsSync(homePaths(dir).password) ? undefined : passwordGiven(options);
 
+/** The key of a home's owner, with the password that the home keeps for it. */
+export function findHomeKey(
+  dir: string,
+  options: KeyOptions,
+): KeyOptions & { readonly key: string } {
+  const { ownerKey, password } = homePaths(dir);
+  const { key = ownerKey, passwordFile = existsSync(password) ? password : undefined } = options;
+  return { key, passwordFile };
+}
+
 /** Reads the file `password`, which `setup` and `restore` write beside node.toml. */
 export function findKeptPassword(keyFile: string): string | undefined {
   const dir = join(dirname(keyFile), '..');

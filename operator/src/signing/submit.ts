@@ -23,14 +23,20 @@ import {
   type Parameters,
   type Scale,
   scaleOf,
+  homeOf,
+  ENERGY_DECIMALS,
 } from '../connection/client.js';
-import { type KeyOptions, openSigner } from '../keys/keystore.js';
+import { type KeyOptions, openSigner, findHomeKey } from '../keys/keystore.js';
 import { centreKeyIn, findNodeKey } from '../connection/ownNode.js';
 import { askPhase, type PhaseQuestion } from './phaseText.js';
 import { createRefusal, type Submitted } from '../../../client/src/sending/delivery.js';
 import { type Sender, sendOnce, type UnsignedTx } from './sendOnce.js';
 import { printDiagnostic, printJson, printLine } from '../print.js';
 import { hasKind } from '../connection/rulesOfChain.js';
+import { homePaths } from '../../../home/src/folder/paths.js';
+import { readGenesis } from '../../../state/src/genesis/genesis.js';
+import { readGenesisJson } from '../genesis/genesisFile.js';
+import { accountOfHome } from '../keys/keyInfo.js';
 
 export { NotAccepted, type Submitted } from '../../../client/src/sending/delivery.js';
 
@@ -69,9 +75,25 @@ export async function openActor(
   client: RpcClient = openClient(options),
 ): Promise<Actor> {
   const parameters = await client.call('chain_parameters', {});
+  const home = options.key === undefined ? homeOf(options) : undefined;
+  if (home !== undefined) {
+    const signer = await openSigner(findHomeKey(home, options), parameters.demo);
+    return createHomeActor(home, { client, parameters, signer });
+  }
   const key = options.key ?? findNodeKey(options);
   const signer = await openSigner({ ...options, key }, parameters.demo);
   return { ...(await createActor(client, parameters, signer)), keyFolder: key && dirname(key) };
+}
+
+/** The chain and the scale of amounts come from the home's genesis file, whatever a node says. */
+export function createHomeActor(
+  dir: string,
+  parts: Pick<Actor, 'client' | 'parameters' | 'signer'>,
+): Actor {
+  const { genesis, keys } = homePaths(dir);
+  const { chainId, priceDecimals } = readGenesis(readGenesisJson(genesis));
+  const scale = { price: priceDecimals, money: priceDecimals + ENERGY_DECIMALS };
+  return { ...parts, scale, chainId, account: accountOfHome(dir, chainId), keyFolder: keys };
 }
 
 export async function createActor(
