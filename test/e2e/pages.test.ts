@@ -125,7 +125,7 @@ function going(line: string): { readonly said: () => string; readonly ended: Pro
 }
 
 test('a stranger is admitted and trades, by the page alone', async () => {
-  const lines = commandsOf('docs/households/home.md', '## Try it without a community', 5);
+  const lines = commandsOf('docs/households/home.md', '## Try it without a community', 1);
   // The network is the one that runs already.
   const [, invite = '', join_ = '', admit = '', begin = '', look = ''] = lines;
   const invited = await run(invite);
