@@ -306,7 +306,8 @@ export const RARE_MONEY_STEPS: Record<string, Step> = {
   },
   async withdrawStatement(books, random) {
     const { site } = books;
-    await site.call('billing_setSchedule', { asksWhenUnsure: random.chance(0.7) });
+    const isCareful = random.chance(0.7);
+    await site.call('billing_setSchedule', { asksWhenUnsure: isCareful, hasSafeguards: isCareful });
     await BANK_STEPS.transfer?.(books, random);
     for (const earlier of books.unread) await readStatement(books, earlier);
     const lastId = (await site.call('bank_imports', {})).imports[0]?.id ?? 0;

@@ -68,3 +68,19 @@ export function setBillingByMember(register: Register, billsByMember: boolean): 
   if (billsByMember && !readSchedule(register).billsByMember) setNetting(register, true);
   writeSchedule(register, { billsByMember });
 }
+
+/** The settings that an older community turns on together, with one switch. */
+const SAFEGUARDS = [
+  'asksBeforeClose',
+  'asksBeforeTopup',
+  'awaitsConfirmation',
+  'awaitsRecoveryCopy',
+  'delaysErasure',
+] as const;
+
+export const hasSafeguards = (register: Register): boolean =>
+  SAFEGUARDS.every((name) => readSchedule(register)[name]);
+
+export function setSafeguards(register: Register, isOn: boolean): void {
+  writeSchedule(register, Object.fromEntries(SAFEGUARDS.map((name) => [name, isOn])));
+}

@@ -24,7 +24,7 @@ import { createSetupGenesis } from '../../../operator/src/genesis/setupMarket.js
 import { formatAddress } from '../neighbours/invitations.js';
 import { requestFirstCode } from '../recovery/code.js';
 import { readCommunity, writeCommunity } from '../register/community.js';
-import { writeSchedule, setBillingByMember } from '../register/schedule.js';
+import { writeSchedule, setBillingByMember, setSafeguards } from '../register/schedule.js';
 import { useRegister } from '../office/openRegister.js';
 import { findSettings } from '../register/settings.js';
 import { publishTariff } from '../sharing/publishPrices.js';
@@ -226,15 +226,8 @@ export async function createCommunity(given: NewCommunity): Promise<CreatedCommu
     (register) =>
       register.transact(() => {
         writeCommunity(register, { name, zone, country, language });
-        writeSchedule(register, {
-          asksBeforeClose: true,
-          asksBeforeImport: true,
-          asksWhenUnsure: true,
-          delaysErasure: true,
-          awaitsConfirmation: true,
-          awaitsRecoveryCopy: true,
-          asksBeforeTopup: true,
-        });
+        writeSchedule(register, { asksBeforeImport: true, asksWhenUnsure: true });
+        setSafeguards(register, true);
         setBillingByMember(register, true);
         requestFirstCode(register);
         if (retail === undefined) register.writeMeta(FIRST_TARIFF_META, { fromDay, price });

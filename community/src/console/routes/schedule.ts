@@ -9,10 +9,12 @@ import { findMonthEnd, findPeriodEnd } from '../../invoices/span.js';
 import { findToday } from '../../register/community.js';
 import type { Register } from '../../register/database.js';
 import {
+  hasSafeguards,
   PERIOD_MONTHS,
   readSchedule,
   writeSchedule,
   setBillingByMember,
+  setSafeguards,
 } from '../../register/schedule.js';
 import { type DaySummary, summariseData } from '../../sharing/completeness.js';
 import { findFirstOpenDay } from '../../sharing/tables.js';
@@ -39,6 +41,10 @@ const changes = z.strictObject({
     .describe('One invoice and one bank transaction for each member. It turns netting on.'),
   asksBeforeImport: z.boolean().optional(),
   asksWhenUnsure: z.boolean().optional(),
+  hasSafeguards: z
+    .boolean()
+    .optional()
+    .describe('A doubtful close, erasure, restore or repeated top-up stops or waits.'),
 });
 
 function describeSchedule(register: Register) {
@@ -51,6 +57,7 @@ function describeSchedule(register: Register) {
     asksBeforeImport,
     asksWhenUnsure,
     billsByMember,
+    hasSafeguards: hasSafeguards(register),
     firstDay: firstDay === undefined ? '' : formatDay(firstDay),
     hasRuns: run > 1,
     nextNumber: openNumbering(register, { run, day: findToday(register) })(),
@@ -66,6 +73,7 @@ function saveSchedule(register: Register, given: z.output<typeof changes>): void
     if (billsByMember !== undefined) setBillingByMember(register, billsByMember);
     if (months !== undefined) writeSchedule(register, { months });
     if (asksWhenUnsure !== undefined) writeSchedule(register, { asksWhenUnsure });
+    if (given.hasSafeguards !== undefined) setSafeguards(register, given.hasSafeguards);
     setNumberPattern(register, numberPattern, given.nextCount);
     if (firstDay === undefined) return;
     if (listDocumentRuns(register).length > 0)
@@ -94,7 +102,7 @@ export const scheduleRoutes = {
     run: ({ register }) => describeSchedule(register),
   }),
   billing_setSchedule: defineAction({
-    summary: 'Changes the billing period, the numbering or the questions of imports.',
+    summary: 'Changes the billing period, the numbering, or when Busbar asks first.',
     scope: 'billing',
     params: changes,
     describe: (given) => Object.keys(given).join(', '),

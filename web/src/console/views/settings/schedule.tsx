@@ -10,7 +10,7 @@ import { SaveForm } from './saveForm.js';
 import { words } from './words.js';
 
 const PERIODS = { month: 1, quarter: 3, halfYear: 6, year: 12 } as const;
-const SWITCHES = ['billsByMember', 'asksBeforeImport', 'asksWhenUnsure'] as const;
+const SWITCHES = ['billsByMember', 'asksBeforeImport', 'asksWhenUnsure', 'hasSafeguards'] as const;
 type Period = keyof typeof PERIODS;
 
 export function Schedule(): JSX.Element | null {
