@@ -12,7 +12,7 @@ import {
   writeFileSync,
 } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { dirname, join } from 'node:path';
+import { dirname, join, resolve } from 'node:path';
 import { after, test } from 'node:test';
 import { strFromU8, unzipSync } from 'fflate';
 import { z } from 'zod';
@@ -35,6 +35,21 @@ function put(path: string, content: string | Uint8Array): void {
   mkdirSync(dirname(path), { recursive: true });
   writeFileSync(path, content, { mode: 0o755 });
 }
+
+test("a tag gets its version's notes, and is refused if it is wrong or undated", () => {
+  const cwd = createFolder();
+  const env = { ...process.env, GITHUB_SERVER_URL: 'https://host', GITHUB_REPOSITORY: 'a/b' };
+  const run = (tag: string) =>
+    spawnSync(resolve('.ci/release-notes'), [tag], { cwd, env, encoding: 'utf8' });
+  cpSync('CHANGELOG.md', join(cwd, 'CHANGELOG.md'));
+  put(join(cwd, 'package.json'), '{ "version": "0.7.0" }');
+  const { stdout } = run('v0.7.0');
+  assert.match(stdout, /^\nRules version 6/);
+  assert.ok(stdout.includes('](https://host/a/b/blob/v0.7.0/docs/') && !stdout.includes('0.1.0'));
+  assert.equal(run('v0.7.1').status, 1);
+  put(join(cwd, 'CHANGELOG.md'), '## 0.7.0 (unreleased)\n\n- A change.\n');
+  assert.equal(run('v0.7.0').status, 1);
+});
 
 test('without its tools, a release stops at once and says how to get each', () => {
   const env = { PATH: createFolder() };
