@@ -5,7 +5,7 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { posix } from 'node:path';
 import { test } from 'node:test';
 import { listFiles } from '../lint/git.js';
-import { listAnchors, listLinks, type Page, readPages } from './manual/markdown.js';
+import { listAnchors, listCodeSpans, listLinks, type Page, readPages } from './manual/markdown.js';
 
 const PAGES = readPages();
 const INDEX = 'docs/README.md';
@@ -94,9 +94,15 @@ test('every page is reachable from the index', () => {
   assert.deepEqual(findUnreachablePages([...PAGES, orphan]), [orphan.path]);
 });
 
-test('the README shows the bot that the tests run', () => {
-  const bot = readFileSync('examples/programs/bot.ts', 'utf8').replace(/^(\/\/.*\n)+/, '');
-  assert.ok(readFileSync('README.md', 'utf8').includes(bot));
+test('every source path in ARCHITECTURE.md and the READMEs of packages exists', () => {
+  const paths = PAGES.filter(({ path }) => /^(ARCHITECTURE|\w+\/README)\.md$/.test(path))
+    .flatMap(({ text }) => listCodeSpans(text).map((span) => span.text))
+    .filter((text) => /^(\w+\/(src|test)|tools|test)\/[\w/.]+$/.test(text));
+  assert.ok(paths.length > 200);
+  assert.deepEqual(
+    paths.filter((path) => !existsSync(path)),
+    [],
+  );
 });
 
 test(`the README has at most ${MAX_README_WORDS} words`, () => {

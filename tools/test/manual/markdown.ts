@@ -1,6 +1,6 @@
 // Reads the manual's Markdown for the tests of its commands and links. It supports only the syntax
 // that the manual uses: fenced blocks, code spans, inline links and `#` headings.
-import { readdirSync, readFileSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
 
 export interface Page {
   /** Relative to the repository's root. */
@@ -23,10 +23,12 @@ const CODE_SPAN = /`((?:[^`\n]|\n(?!\n))+)`/g;
 const LINK_TARGET = /\]\(([^)\s]+)(?: "[^"]*")?\)/g;
 const HEADING = /^#{1,6} +(.+)$/gm;
 
-/** Reads the Markdown files at the repository's root and under docs/. */
+/** Reads the Markdown files at the repository's root and under docs/, and each package's README. */
 export function readPages(): readonly Page[] {
   const manual = readdirSync('docs', { recursive: true, encoding: 'utf8' });
-  return [...readdirSync('.'), ...manual.map((name) => `docs/${name}`)]
+  const top = readdirSync('.').filter((name) => name !== 'docs');
+  const readmes = top.map((name) => `${name}/README.md`).filter(existsSync);
+  return [...top, ...readmes, ...manual.map((name) => `docs/${name}`)]
     .filter((path) => path.endsWith('.md'))
     .sort()
     .map((path) => ({ path, text: readFileSync(path, 'utf8') }));

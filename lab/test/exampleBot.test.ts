@@ -1,4 +1,4 @@
-// The README's bot against `busbar/testing`: the same periods with it and without it.
+// The example bot against `busbar/testing`: the same periods with it and without it.
 import assert from 'node:assert/strict';
 import { spawn } from 'node:child_process';
 import { readFileSync } from 'node:fs';
@@ -9,7 +9,7 @@ import { until } from '../../test/support/until.js';
 import { startChain, type TestHome } from '../src/testing/testing.js';
 
 const PERIOD_MS = 900_000;
-const [, SOURCE = ''] = /```ts\n(.*?)```/s.exec(readFileSync('README.md', 'utf8')) ?? [];
+const SOURCE = readFileSync('examples/programs/bot.ts', 'utf8');
 
 /** Returns a reader of its output. `busbar/sdk` resolves to this package's own export. */
 function startBot(t: TestContext, { url, token }: TestHome): () => string {
@@ -75,7 +75,7 @@ async function compare(t: TestContext, { sunKwh, asks }: Street) {
   return { savings, pool: period?.pool, output: read(), log: log.join('\n') };
 }
 
-test("by day, the README's bot leaves its member no worse off", async (t) => {
+test('by day, the example bot leaves its member no worse off', async (t) => {
   const { savings, pool, output } = await compare(t, { sunKwh: '1', asks: [null, null] });
   assert.ok(
     savings.every((saved) => saved >= 0n),
@@ -85,7 +85,7 @@ test("by day, the README's bot leaves its member no worse off", async (t) => {
   assert.match(output, /^started for bb1.*Z bid 0\.5 kWh at 0\.19\n.* gain 0/s);
 });
 
-test("at night, the README's bot costs nothing, and gains from a seller at 0.22", async (t) => {
+test('at night, the example bot costs nothing, and gains from a seller at 0.22', async (t) => {
   const street = { sunKwh: '0', asks: [null, '0.22', '0.22'] };
   const { savings, pool, output, log } = await compare(t, street);
   assert.ok(savings[0] === 0n && sumOf(savings) > 0n, output);
