@@ -12,7 +12,17 @@ not at all, and importing it again changes nothing. Local times are read in the
 community's time zone unless you give --timezone.
 
 A file that raises a question is not stored until you answer. A terminal asks;
-otherwise the command prints the options that would settle the question.
+otherwise the command prints the options that would settle the question. It then
+exits with status 1, as after an unreadable file. With --json, the file is under
+"refused" (CHECK_FAILED, or FILE_FORMAT for long values) and under "questioned".
+Columns that --columns does not name are still asked about. So are overlapping
+files given to one --point, and with --keep-unknown a malformed point number.
+A table with unknown titles is refused if you answer for its whole folder.
+
+To correct how a file was read, name it again with other options or --review.
+Without options, it keeps its mapping and point, and loses --unit, --columns and
+the like. On a folder, --point, --sheet and --profile apply only to new files.
+The command needs no running node.
 
 Examples:
   $ busbar import april.xlsx --dir ./net

@@ -9,7 +9,12 @@ const IMPORT_HELP = `
 Columns are found by their titles. Each metering point has a row; rows with one
 member number, or one name, are one member. A list with warnings is only
 previewed until you add --yes. Importing twice changes nothing. Every filled
-cell that is not imported is reported.
+cell that is not imported is reported. With --json, these are under "omitted".
+
+For --column, a repeated title is called "Street (2)" and a missing one
+"column 7". After "busbar import --questions on", as in a new community,
+--remember is implied, and doubts also need --yes: a malformed point number, a
+producer's fraction, or one person with two member numbers.
 
 Examples:
   $ busbar members import members.csv --dir ./net
@@ -63,7 +68,7 @@ export function register(program: Command): void {
   add('erase', 'erase a member for good, and list what remains', formatExample('erase M1 --yes'))
     .argument('<member>', WHO)
     .option('--yes', 'erase; without it the command only shows what would happen')
-    .option('--force', 'erase even if the member has days that are not billed')
+    .option('--force', 'erase despite unbilled days, open items, corrections or a recent debit')
     .action(run.runMemberErase);
   add('retention', 'show or set how long data are kept', formatExample('retention'))
     .option(

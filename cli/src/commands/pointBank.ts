@@ -16,6 +16,15 @@ only for rows that are incoming, booked and in the chain's currency, and only on
 even if it appears in several statements. If a row with a reference is ambiguous, the command
 processes the other rows and exits with status 1.
 
+The command uses none of the console's mappings. It skips a row that is dated in the future or has
+a word for a pending, reversed or outgoing payment, and names the reason. Issue a payment without a
+reference or in another currency with "busbar points issue"; pay a returned payout again.
+
+It recognises what the console has issued, and needs all blocks since the oldest payment. In a new
+community, it holds a payment as "similar" and exits with status 1 if an equal one was issued for a
+day up to five days away. It keeps no bank ids, so two equal payments of one day must be in one file
+or ZIP file. With --json, the rows are under "payments" and "skipped".
+
 Examples:
   $ busbar points topups statement.csv --key centre.json --dir ./net
   $ busbar points topups statement.csv --date-order dmy --only Status=Done --dry-run`;
@@ -25,6 +34,11 @@ A household requests a payout with "busbar home payout", which transfers its poi
 This command redeems those points and lists the bank transfers that you must make; no payout is
 listed twice. With --out, the list is also written to a new CSV file for your bank. With
 --statement, it includes the IBAN from which each household paid in, and the account holder's name.
+
+Confirm each name, because banks check it against the IBAN; without a payer's name, the list has the
+one on the invitation. The IBAN is empty if the statement shows none, several or possibly your own.
+Quote the reference (PAYOUT...) in the transfer, so that it is never taken for a top-up. Payouts
+that the console has handled are left out. If you lose a list, --dry-run shows all requests.
 
 Example:
   $ busbar points payouts --statement statement.csv --out payouts.csv \\

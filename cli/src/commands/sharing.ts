@@ -9,7 +9,8 @@ import { withKey } from '../options/signing.js';
 
 const CLOSE_HELP = `
 A closed run never changes; facts changed later become corrections in the
-next run. After an interruption, repeat the command.
+next run. After an interruption, repeat the command. After a restore, --from
+with the day after the chain's last run also adopts the missing runs.
 
 Examples:
   $ busbar sharing close --month 2026-04 --dry-run --dir ./net
@@ -23,6 +24,19 @@ unsent runs as corrections. Until that close, the command can be repeated.`;
 const ABANDON_HELP = `
 Days that are published stay on the chain, and the next close bills them as
 corrections. If none is published, the days are open again.`;
+
+const INIT_HELP = `
+Only the settings that you name change; the zone is fixed by the first import.
+A hand-built or dev chain needs this command before its first import, and
+"busbar sharing tariff" before its first close.`;
+
+const BILLS_HELP = `
+Each PDF and page embeds its member's values, so give it to nobody else.
+run-N.csv lists the documents; a positive total is paid by the member.`;
+
+const INDEX_HELP = `
+After "busbar import --questions on", as in a new community, the command asks
+before it publishes. With --yes, --json or no terminal, a doubt then stops it.`;
 
 const WHO = 'member number, name, mail address or metering point';
 const formatExample = (line: string): string =>
@@ -50,6 +64,7 @@ function addIndexOptions(command: Command): void {
     .option('--allow-unusual-prices', 'publish although the preview has doubts')
     .option('--dry-run', 'only show the preview')
     .option('--yes', 'do not ask before publishing')
+    .addHelpText('after', INDEX_HELP)
     .action(runIndex);
 }
 
@@ -70,6 +85,7 @@ export function register(program: Command): void {
     .option('--address <text>', 'postal address on invoices')
     .option('--vat-id <text>', 'VAT number on invoices')
     .option('--iban <text>', 'bank account on invoices')
+    .addHelpText('after', INIT_HELP)
     .action(run.runInit);
   withSigning(add('tariff', 'publish a version of the tariffs', 'tariff tariff.toml'))
     .argument('<file>', 'TOML file with the first day, the groups and their prices')
@@ -81,7 +97,7 @@ export function register(program: Command): void {
   );
   withRegister(add('supplier', "enter a member's own supplier's prices", 'supplier M1 own.toml'))
     .argument('<member>', WHO)
-    .argument('<file>', 'TOML file with the prices buy and sell')
+    .argument('<file>', 'TOML file with the prices buy and sell, as in a tariff but with VAT')
     .action(run.runSupplier);
   withRegister(add('status', 'show open days, gaps and pending corrections', 'status')).action(
     run.runStatus,
@@ -116,5 +132,6 @@ export function register(program: Command): void {
     .requiredOption('--out <dir>', 'directory for the files')
     .option('--run <n>', 'number of the run; default: the last closed one')
     .option('--language <language>', `${LANGUAGES.join(', ')}; default: this machine's language`)
+    .addHelpText('after', BILLS_HELP)
     .action(run.runBills);
 }
