@@ -1,9 +1,13 @@
-// The table of the sources that Busbar knows, from the shipped profiles.
+// The reference of file formats: the text of formats.md, then tables of the shipped profiles.
+import { readFileSync } from 'node:fs';
 import { listBankProfiles } from '../../formats/src/bank/mapping.js';
 import { listMemberProfiles } from '../../formats/src/members/profile.js';
 import { listMeterProfiles } from '../../formats/src/portal/profile.js';
 import { listPriceProfiles } from '../../formats/src/prices/profile.js';
 import { code, type Page, table } from './markdown.js';
+
+/** Its links are relative to docs/reference. */
+const TEXT_FILE = 'tools/docs/formats.md';
 
 interface Source {
   readonly id: string;
@@ -22,20 +26,15 @@ function listSources(title: string, sources: readonly Source[]): string[] {
       code(id),
       tried ? 'yes' : 'no',
     ]);
-  return [`## ${title}`, '', ...table(['country', 'source', 'profile', 'tried'], rows)];
+  return [`### ${title}`, '', ...table(['country', 'source', 'profile', 'tried'], rows)];
 }
 
 export const createSourcesPage = (): Page => ({
   file: 'sources.md',
-  title: 'Known sources',
-  source: 'formats/profiles',
+  title: 'File formats and known sources',
+  source: TEXT_FILE,
   body: [
-    'Busbar recognises these downloads by their titles. "Tried" says whether the profile has read',
-    'a file that the sender wrote, in at least one of its variants. The others follow the',
-    "sender's documentation, or programs that read its files. The",
-    '[formats of DSOs](../operators/meter-data.md) need no profile, and',
-    '[Profiles](../developers/profiles.md) shows how to describe another source.',
-    '',
+    readFileSync(TEXT_FILE, 'utf8'),
     ...listSources('Meter data', listMeterProfiles()),
     '¹ The file does not state its direction. An import takes that of the metering point in the',
     'register, or asks.',

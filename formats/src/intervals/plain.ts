@@ -1,5 +1,5 @@
 // Busbar's own table: `ts,point,direction,kwh`, with the optional columns `quality`, `version`,
-// `quantity` and `minutes` (docs/operators/meter-data.md).
+// `quantity` and `minutes` (docs/reference/sources.md).
 import { MINUTE_MS } from '../../../core/src/time.js';
 import type { Direction } from '../../../market/src/sharing/model.js';
 import { AS_WRITTEN, type Calendar, zoneOf } from '../table/calendar.js';

@@ -1,4 +1,4 @@
-// The one reader of interval data (docs/operators/meter-data.md): walks files, folders and ZIP
+// The one reader of interval data (docs/reference/sources.md): walks files, folders and ZIP
 // files, and yields the series of each file in turn.
 import { readdirSync, realpathSync, type Stats, statSync } from 'node:fs';
 import { basename, join } from 'node:path';
