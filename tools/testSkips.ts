@@ -31,6 +31,7 @@ const EXPECTED_SKIPS: readonly ExpectedSkip[] = [
   expectWithout('cryptography', /^python3 -c .*cryptography/),
   expectWithout('opendss', /^no OpenDSS/),
   expectWithout('validators', /^set BUSBAR_INVOICE_PYTHON/),
+  expectWithout('ipv6', /^this machine has no IPv6/),
   // A container may deny network namespaces even to root.
   expectWithout('namespaces', /^only root on Linux can make machines/),
   { reason: /^only (root|Linux) /, isExpectedOn: ({ isLinuxRoot }) => !isLinuxRoot },

@@ -184,6 +184,13 @@ test('it names a port in use, a key for all to read, and peers that nobody can c
   assert.deepEqual(faults(said).toSorted(), ['addresses', 'key', 'ports']);
 });
 
+test('it names an IPv6 address at which the node does not listen', async () => {
+  write('genesis.json', JSON.stringify(chain()));
+  options(`address = "/ip6/::1/tcp/${p2p}"`);
+  const { findings } = await ask('--dir', dir);
+  assert.match(findings.find(({ about }) => about === 'addresses')?.what ?? '', /only on IPv4/);
+});
+
 test('it names a role that the key does not have, and a genesis file that is none', async () => {
   write('genesis.json', JSON.stringify(chain()));
   options('', 'centre');

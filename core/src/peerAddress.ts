@@ -32,3 +32,17 @@ function isIp6(host: string): boolean {
   if (halves.length > 2 || !groups.every((group) => /^[0-9a-f]{1,4}$/i.test(group))) return false;
   return halves.length === 2 ? groups.length < 8 : groups.length === 8;
 }
+
+/**
+ * The sockets of one port. libp2p binds IPv6 with `ipv6Only`, so each family needs its own, and no
+ * peer appears under an IPv4-mapped address. It starts even if only the IPv4 socket opens. Port 0
+ * gets no second socket, because the system would give that another number.
+ */
+export function listListenAddresses(listen: string | undefined, ipv6 = false): string[] {
+  if (listen === undefined || listen === NO_LISTEN) return [];
+  const [, , host, port] = FORM.exec(listen) ?? [];
+  return ipv6 && host === '0.0.0.0' ? [listen, `/ip6/::/tcp/${port}`] : [listen];
+}
+
+export const listensOnIpv6 = (listen: string | undefined, ipv6: boolean): boolean =>
+  listListenAddresses(listen, ipv6).some((address) => address.startsWith('/ip6/'));

@@ -190,6 +190,13 @@ export const optionsSchema = z.strictObject({
     })
     .default('/ip4/0.0.0.0/tcp/9000')
     .describe('Address on which the node listens for peers, or "none" if it only dials out.'),
+  ipv6: z
+    .boolean()
+    .default(false)
+    .describe(
+      'Where `listen` or `homes.listen` names 0.0.0.0 and a fixed port, listen on all IPv6 ' +
+        'addresses too, if the machine has IPv6. The first start and `busbar setup` turn it on.',
+    ),
   address: address
     .optional()
     .describe(

@@ -1,8 +1,11 @@
 // Nodes that only dial out reach each other through libp2p's relay, over sockets on loopback.
 import assert from 'node:assert/strict';
+import { once } from 'node:events';
+import { createServer } from 'node:net';
 import { test } from 'node:test';
 import { multiaddr } from '@multiformats/multiaddr';
 import { NO_LISTEN } from '../../core/src/peerAddress.js';
+import { isPortFree, reservePort } from '../../operator/src/connection/tcpPorts.js';
 import { type Ear, keyOf, makeEar, seedOf, stopAll } from '../../test/compliance/transport.js';
 import { until } from '../../test/support/until.js';
 import { createLibp2pTransport } from '../src/net/libp2p/adapter.js';
@@ -18,7 +21,7 @@ const GUEST = 9;
 const guests = { isInvited: (key: string) => key === keyOf(GUEST), answer: assert.fail };
 
 async function start(i: number, listen: string, hubs: readonly Ear[]): Promise<Ear> {
-  const options = { listen, members, guests, isRelay: () => true };
+  const options = { listen, ipv6: true, members, guests, isRelay: () => true };
   const ear = await makeEar(
     { make: (n, handlers) => createLibp2pTransport({ ...options, seed: seedOf(n), handlers }) },
     i,
@@ -77,6 +80,31 @@ test('consensus 1.4c: the relay refuses a guest, who is not admitted', async (t)
     relay.dial(findLink(a, hub) ?? assert.fail(), reserved),
     /PERMISSION_DENIED/,
   );
+});
+
+const skip = !(await isPortFree(0, '::1')) && 'this machine has no IPv6';
+
+test('consensus 1.4c: a relay links a peer on IPv4 with one on IPv6', { skip }, async (t) => {
+  const port = await reservePort();
+  const hub = await start(0, `/ip4/0.0.0.0/tcp/${port}`, []);
+  const [a, b] = [await start(1, NO_LISTEN, []), await start(2, NO_LISTEN, [])];
+  t.after(() => stopAll([hub, a, b]));
+  a.transport.setPeers([{ key: keyOf(0), address: `/ip4/127.0.0.1/tcp/${port}` }]);
+  b.transport.setPeers([{ key: keyOf(0), address: `/ip6/::1/tcp/${port}` }]);
+  await until('a relayed link', () => findLink(a, b)?.isRelayed && findLink(b, a)?.isRelayed);
+  // The hub passes these hosts on to other peers, so neither may be IPv4-mapped.
+  const hosts = [a, b].map((peer) => findLink(hub, peer)?.address.split('/')[2]);
+  assert.deepEqual(hosts, ['127.0.0.1', '::1']);
+});
+
+test('a node whose IPv6 socket cannot open serves IPv4', { skip }, async (t) => {
+  const port = await reservePort();
+  const other = createServer().listen({ port, host: '::', ipv6Only: true });
+  t.after(() => other.close());
+  await once(other, 'listening');
+  const ear = await start(0, `/ip4/0.0.0.0/tcp/${port}`, []);
+  t.after(() => stopAll([ear]));
+  await until('an answer', () => probe({ key: keyOf(0), address: `/ip4/127.0.0.1/tcp/${port}` }));
 });
 
 test('consensus 1.4d: a probe succeeds only where the expected key answers', async (t) => {

@@ -177,6 +177,8 @@ export const RARE_STEPS: Record<string, Step> = {
     ] as const;
     for (const route of plain) await site.call(route, {});
     await site.call('clock_confirm', { day: formatDay(findToday()) });
+    for (const isOn of [true, false]) await site.call('neighbours_setIpv6', { isOn });
+    await site.call('neighbours_testAddress', { purpose: 'homes', host: '0.0.0.0', port: 9 });
     await site.call('neighbours_invite', { name: `machine-${serial}`, host: '127.0.0.1', port: 9 });
     for (const { label } of (await site.call('neighbours_list', {})).invitations)
       await site.call('neighbours_withdraw', { label });

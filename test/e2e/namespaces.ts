@@ -2,6 +2,7 @@
 // They share this machine's disk. A namespace ends with the test's process, whose pipe it reads.
 import { type ChildProcess, execFileSync, spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
+import { writeFileSync } from 'node:fs';
 import { connect, createServer, type Server } from 'node:net';
 import { join } from 'node:path';
 import { PROGRAM } from '../../operator/src/installation.js';
@@ -43,6 +44,7 @@ export class Machine {
   log = '';
   readonly #folder: string;
   readonly #holder: ChildProcess;
+  #wrapper: readonly string[] = [];
   readonly #programs: ChildProcess[] = [];
   readonly #tunnels: { readonly child: ChildProcess; readonly server: Server }[] = [];
 
@@ -53,9 +55,23 @@ export class Machine {
     this.#holder = holder;
   }
 
+  /** Runs shell commands that change this machine's network. */
+  configure(script: string): void {
+    runIn(this.#holder, script);
+  }
+
+  /** Programs that start later see this text as /etc/hosts, in a mount namespace of their own. */
+  setHosts(text: string): void {
+    const file = join(this.#folder, `${this.name}.hosts`);
+    writeFileSync(file, `127.0.0.1 localhost\n${text}`);
+    const script = 'mount --bind "$0" /etc/hosts && exec "$@"';
+    this.#wrapper = ['unshare', '--mount', '--propagation', 'private', 'sh', '-c', script, file];
+  }
+
   /** Starts `busbar` here. */
   start(...args: readonly string[]): ChildProcess {
-    const child = spawn('nsenter', [...enter(this.#holder), process.execPath, PROGRAM, ...args]);
+    const command = [...this.#wrapper, process.execPath, PROGRAM, ...args];
+    const child = spawn('nsenter', [...enter(this.#holder), ...command]);
     for (const stream of [child.stdout, child.stderr])
       stream.on('data', (text) => {
         this.log += text;
@@ -76,8 +92,8 @@ export class Machine {
     return output;
   }
 
-  /** Lets the test reach a loopback port of this machine under the same number. */
-  async expose(port: number): Promise<void> {
+  /** Lets the test reach a loopback port of this machine, by default under the same number. */
+  async expose(port: number, outerPort = port): Promise<void> {
     const path = join(this.#folder, `${this.name}-${port}.sock`);
     const tunnel = [process.execPath, '-e', TUNNEL, path, String(port)];
     const child = spawn('nsenter', [...enter(this.#holder), ...tunnel]);
@@ -88,7 +104,7 @@ export class Machine {
       inner.on('error', () => outer.destroy()).pipe(outer);
     });
     this.#tunnels.push({ child, server });
-    await once(server.listen(port, '127.0.0.1'), 'listening');
+    await once(server.listen(outerPort, '127.0.0.1'), 'listening');
   }
 
   /** The cable goes first, so that, as after a power cut, no peer is told that a socket closed. */
@@ -129,14 +145,18 @@ export class Namespaces {
   }
 
   /** `name`: at most 15 characters, because it also names a network device. */
-  async add(name: string): Promise<Machine> {
+  async add(name: string, { isIpv6Only = false } = {}): Promise<Machine> {
     const holder = await holdNamespace();
-    const ip = `10.78.0.${11 + this.#machines.length}`;
+    const number = this.#machines.length + 1;
+    const ip = isIpv6Only ? `2001:db8::${number}:1` : `10.78.0.${10 + number}`;
     const machine = new Machine({ name, ip, folder: this.#folder }, holder);
     this.#machines.push(machine);
     runIn(this.#hub, `ip link add ${name} type veth peer name eth0 netns ${holder.pid}`);
     runIn(this.#hub, `ip link set ${name} master hub up`);
-    runIn(holder, `ip addr add ${ip}/24 dev eth0; ip link set eth0 up`);
+    runIn(
+      holder,
+      `ip addr add ${ip}/${isIpv6Only ? '64 nodad' : 24} dev eth0; ip link set eth0 up`,
+    );
     return machine;
   }
 

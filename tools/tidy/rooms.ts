@@ -112,7 +112,7 @@ export const WAYS: Readonly<Record<Room, readonly Way[]>> = {
     {
       to: 'node',
       from: /^home\/src\/link\//,
-      only: /^node\/src\/net\/libp2p\/(keys|muxer|polyfill)\.ts$/,
+      only: /^node\/src\/net\/libp2p\/(keys|muxer|polyfill|tcp)\.ts$/,
     },
   ],
   // Browsers run `web` and `sdk`.
@@ -161,7 +161,7 @@ export const WAYS: Readonly<Record<Room, readonly Way[]>> = {
     {
       to: 'node',
       from: /^community\/src\/(neighbours|setup)\//,
-      only: /^node\/src\/(machines\/invitations|net\/libp2p\/guest)\.ts$/,
+      only: /^node\/src\/(machines\/invitations|net\/libp2p\/(guest|probe))\.ts$/,
     },
     { to: 'node', from: /^community\/src\/(console\/server|setup)\//, only: /\/ownTokens\.ts$/ },
     { to: 'rpc', from: /^community\/src\/launcher\//, only: /\/server\/(guard|page)\.ts$/ },

@@ -33,7 +33,7 @@ export function register(program: Command): void {
     .option('--out <dir>', 'only write the register into this new folder')
     .option('--url <url>', "address at which members reach their pages; default: the old centre's")
     .option('--backups <dir>', 'folder for backups, best on another disk')
-    .option('--host <ip>', "IPv4 address on which neighbours' nodes and homes connect")
+    .option('--host <ip>', "IP address on which neighbours' nodes and homes connect")
     .option(
       '--port <port>',
       'port of the console; 0: any free ports',

@@ -50,7 +50,8 @@ export function register(program: Command): void {
     )
     .option(
       '--host <ip>',
-      "IPv4 address on which neighbours' nodes and homes connect; default: all",
+      "IP address on which neighbours' nodes and homes connect; default: :: (all of IPv4 and " +
+        'IPv6); 0.0.0.0: all of IPv4',
     )
     .option('--service', 'install and start a service of systemd or launchd')
     .option('--no-service', 'run in the foreground; the default without a terminal')

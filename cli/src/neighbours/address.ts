@@ -8,6 +8,7 @@ import {
 } from '../../../community/src/setup/address.js';
 import { findDefaultDir, quoteForShell } from '../../../community/src/setup/defaultDir.js';
 import { describeService, RESTART_ADVICE } from '../../../community/src/setup/service.js';
+import { readIpv6 } from '../../../community/src/office/nodeFile.js';
 import { present } from '../../../core/src/assert.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { printDiagnostic, printJson, printLine } from '../../../operator/src/print.js';
@@ -62,6 +63,8 @@ export async function runSetAddress(options: AddressOptions): Promise<void> {
   if (options.json === true)
     return printJson({ dir, ports: ports ?? null, isChanged, isRestarted });
   for (const line of describePorts(ports)) printLine(line);
+  if (readIpv6(config) === false)
+    printLine('These ports accept only IPv4. For IPv6 too, repeat this command with --host ::');
   if (isChanged && !isRestarted)
     printLine(`To apply this, stop the node and run: busbar start --dir ${quoteForShell(dir)}`);
 }

@@ -90,6 +90,7 @@ const DETAILS: Readonly<Record<Exclude<Action, 'unknown'>, RegExp>> = {
   meters_replace: /^member (?<member>\d+)$/,
   meters_correct: /^member (?<member>\d+)$/,
   neighbours_invite: /^$/,
+  neighbours_setIpv6: /^(?<state>on|off)$/,
   neighbours_withdraw: /^(?<label>.+)$/,
   neighbours_remove: /^(?<account>.+)$/,
   reminders_send: /^(?:all|member (?<member>\d+))$/,

@@ -16,7 +16,7 @@ import { createFirstCode } from '../recovery/code.js';
 import type { Office } from '../register/office.js';
 import * as answers from '../setup/answers.js';
 import { createCommunity, finishSetUp } from '../setup/create.js';
-import { findOwnHost } from '../office/nodeFile.js';
+import { ALL_HOSTS, ALL_IPV4, findOwnHost } from '../neighbours/hosts.js';
 import { ANY_PORTS, findFreePorts, USUAL_PORTS } from '../setup/ports.js';
 import { readOwnGenesis } from '../setup/restore.js';
 import type { DraftOf } from './draft.js';
@@ -28,8 +28,11 @@ export function findUsedHost({ hostName }: StepContext): string | undefined {
   return /^(localhost|127(\.\d+){3}|::1|)$/.test(hostName) ? undefined : hostName;
 }
 
+/** The launcher's default stands for all addresses. */
+const findListenHost = ({ host }: Launcher): string => (host === ALL_IPV4 ? ALL_HOSTS : host);
+
 export const suggestHost = (context: StepContext): string =>
-  findUsedHost(context) ?? findOwnHost(undefined, context.host).split('/')[2] ?? '';
+  findUsedHost(context) ?? findOwnHost(undefined, findListenHost(context));
 
 /** A retired code gives its successor: AN, the Netherlands Antilles, gives CW. */
 const updateCountry = (code: string): string => new Intl.Locale(`und-${code}`).region ?? code;
@@ -62,7 +65,7 @@ export async function createFolder(
   given: z.output<typeof foundingAnswers>,
 ): Promise<NonNullable<DraftOf<'found'>['review']>> {
   if (given.backups !== undefined) checkBackupFolder(given.backups);
-  const [dir, host] = [launcher.folders.community, launcher.host];
+  const [dir, host] = [launcher.folders.community, findListenHost(launcher)];
   const ports = await findFreePorts(launcher.port === 0 ? ANY_PORTS : USUAL_PORTS, host);
   const { config } = await createCommunity({ ...given, dir, host, ports }).catch(explainInterval);
   if (given.backups !== undefined) acceptFolder(config);

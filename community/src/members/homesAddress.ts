@@ -1,7 +1,7 @@
 // The address at which households reach the centre, as the console's invitations name it. The node
 // cannot know it behind a router or in a container, so the operator may correct it.
 import { loadOptions } from '../../../node/src/config.js';
-import { formatAddress } from '../neighbours/invitations.js';
+import { formatAddress } from '../neighbours/hosts.js';
 import type { Office } from '../register/office.js';
 
 export interface HomesAddress {

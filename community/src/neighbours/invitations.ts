@@ -1,14 +1,13 @@
 // Invites neighbours' machines (joining 5.1). What the operator calls a machine stays in the
 // register, because it is often a person's name; the chain knows only a label such as machine-2.
 import { randomBytes } from 'node:crypto';
-import { isIP } from 'node:net';
 import { DAY_MS } from '../../../core/src/time.js';
 import { toHex } from '../../../core/src/bytes.js';
 import { publicKeyOf } from '../../../core/src/ed25519.js';
 import { asHash } from '../../../core/src/hash.js';
 import type { PublicKey } from '../../../core/src/ids.js';
 import { MACHINE_INVITATION } from '../../../core/src/joining.js';
-import { isPeerAddress, NO_LISTEN } from '../../../core/src/peerAddress.js';
+import { NO_LISTEN } from '../../../core/src/peerAddress.js';
 import { ExplainedError } from '../../../messages/src/explainedError.js';
 import { explain } from '../../../messages/src/explanation.js';
 import { keyFileOf, loadOptions } from '../../../node/src/config.js';
@@ -19,6 +18,7 @@ import type { Office } from '../register/office.js';
 import type { Register } from '../register/database.js';
 import { readKeyInfo } from '../../../operator/src/keys/keyInfo.js';
 import { bytesOf } from '../../../operator/src/signing/submit.js';
+import { formatAddress, normaliseHost } from './hosts.js';
 
 export const INVITATION_LIFE_MS = 7 * DAY_MS;
 const MAX_OPEN_INVITATIONS = 20;
@@ -56,7 +56,7 @@ export function listOpenInvitations({ config, register }: Office) {
 /** Where other machines probably reach the centre; the operator can correct it. */
 export function suggestAddress({ config, publicUrl }: Office): { host: string; port: number } {
   const { listen, homes, console: site } = loadOptions(config);
-  const ofPages = new URL(publicUrl).hostname.replace(/^\[|\]$/g, '');
+  const ofPages = normaliseHost(new URL(publicUrl).hostname);
   const host = site?.url === undefined ? (homes.address?.split('/')[2] ?? '') : ofPages;
   return { host, port: listen === NO_LISTEN ? 0 : Number(listen.split('/').at(-1)) };
 }
@@ -66,13 +66,6 @@ export interface NewMachine {
   /** The name or IP address under which the machine reaches the centre. */
   readonly host: string;
   readonly port: number;
-}
-
-export function formatAddress({ host, port }: Pick<NewMachine, 'host' | 'port'>): string {
-  const family = isIP(host);
-  const address = `/${family === 0 ? 'dns' : `ip${family}`}/${host}/tcp/${port}`;
-  if (isPeerAddress(address) && (family !== 0 || !/^[\d.]+$/.test(host))) return address;
-  throw new ExplainedError('USAGE', explain('errors.neighbours.badHost'));
 }
 
 /** The secret is stored nowhere, so the text can be shown only once. */

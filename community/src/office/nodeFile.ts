@@ -1,27 +1,16 @@
 // The parts of a community's node.toml that depend on the machine, and may change later.
-import { isIP } from 'node:net';
-import { networkInterfaces } from 'node:os';
 import { parse, stringify } from 'smol-toml';
 import { readTextFile } from '../../../platform/src/textFile.js';
-import { checkOptions } from '../../../node/src/config.js';
+import { checkOptions, loadOptions } from '../../../node/src/config.js';
 import { replaceFile } from '../../../platform/src/directory.js';
-
-/** The host that invitations name: that of the members' pages, or this machine's in its network. */
-export function findOwnHost(url: string | undefined, host: string): string {
-  const name = url === undefined ? undefined : new URL(url).hostname;
-  if (name?.startsWith('[')) return `/ip6/${name.slice(1, -1)}`;
-  if (name !== undefined) return /^[\d.]+$/.test(name) ? `/ip4/${name}` : `/dns4/${name}`;
-  if (host !== '0.0.0.0') return `/ip4/${host}`;
-  const all = Object.values(networkInterfaces()).flatMap((addresses) => addresses ?? []);
-  const outer = all.find(({ family, internal }) => family === 'IPv4' && !internal);
-  return `/ip4/${outer?.address ?? '127.0.0.1'}`;
-}
+import { ALL_HOSTS, ALL_IPV4, findOwnHost, formatMultiaddr } from '../neighbours/hosts.js';
 
 /** As it is written, without defaults. */
 export interface NodeFile {
   role?: string;
   name?: string;
   listen?: string;
+  ipv6?: boolean;
   address?: string;
   votes?: { port?: number };
   keys?: { grid?: string };
@@ -41,12 +30,24 @@ export function editNodeFile(config: string, edit: (file: NodeFile) => void): bo
   return true;
 }
 
+/** The option `ipv6`; null where it has no effect, because no port listens on all addresses. */
+export function readIpv6(config: string): boolean | null {
+  const { listen, homes, ipv6 } = loadOptions(config);
+  return [listen, homes.listen].some((one) => one?.split('/')[2] === ALL_IPV4) ? ipv6 : null;
+}
+
+/** Takes effect when the node starts. */
+export function setIpv6(file: NodeFile, isOn: boolean): void {
+  if (isOn) file.ipv6 = true;
+  else delete file.ipv6;
+}
+
 /**
  * An IP address belongs to one machine; a host name is the operator's choice and stays. `ownHost`
  * is this machine's as others see it, and null keeps the old one.
  */
 export function renewHomesAddress(
-  { homes, console: web }: NodeFile,
+  { homes, ipv6, console: web }: NodeFile,
   ownHost?: string | null,
 ): void {
   if (homes?.listen === undefined || homes.address?.startsWith('/ip') !== true) return;
@@ -54,7 +55,7 @@ export function renewHomesAddress(
   const name = ownHost === null ? homes.address.split('/')[2] : ownHost;
   const own =
     name === undefined || web?.url !== undefined
-      ? findOwnHost(web?.url, host)
-      : `/${isIP(name) === 0 ? 'dns' : `ip${isIP(name)}`}/${name}`;
-  homes.address = `${own}/tcp/${port}`;
+      ? findOwnHost(web?.url, ipv6 && host === ALL_IPV4 ? ALL_HOSTS : host)
+      : name;
+  homes.address = formatMultiaddr({ host: own, port: Number(port) });
 }

@@ -3,15 +3,16 @@ import { toHex } from '../../../core/src/bytes.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { NO_LISTEN } from '../../../core/src/peerAddress.js';
 import { loadOptions } from '../../../node/src/config.js';
-import { findOwnKey, formatAddress } from '../neighbours/invitations.js';
+import { ALL_HOSTS, formatAddress, formatListen } from '../neighbours/hosts.js';
+import { findOwnKey } from '../neighbours/invitations.js';
 import { parseHost } from './answers.js';
-import { editNodeFile } from '../office/nodeFile.js';
+import { editNodeFile, setIpv6 } from '../office/nodeFile.js';
 import { ANY_PORTS, findFreePorts, USUAL_PORTS } from './ports.js';
 
 export interface NewAddress {
   /** The name or IP address at which others reach this machine, or `none`. */
   readonly address: string;
-  /** The IPv4 address to listen on; by default the present one, or all. */
+  /** The IP address to listen on; by default the present one, or all. */
   readonly host?: string | undefined;
   readonly anyPorts?: boolean;
 }
@@ -55,19 +56,22 @@ export async function setAddress(config: string, given: NewAddress): Promise<Add
   checkAddress(given);
   if (given.address === NO_LISTEN) return closePorts(config);
   const options = loadOptions(config);
-  const free = await findFreePorts(given.anyPorts ? ANY_PORTS : USUAL_PORTS, parseHost(given.host));
+  const newHost = parseHost(given.host);
+  const free = await findFreePorts(given.anyPorts ? ANY_PORTS : USUAL_PORTS, newHost);
   const chooseListen = (old: string | undefined, freePort: number) => {
     const [, family = 'ip4', host = '0.0.0.0', , oldPort] = old?.split('/') ?? [];
     const port = Number(oldPort) || freePort;
-    const where = given.host === undefined ? `/${family}/${host}` : `/ip4/${given.host}`;
+    const listen =
+      given.host === undefined ? `/${family}/${host}/tcp/${port}` : formatListen(newHost, port);
     const address = formatAddress({ host: given.address, port });
-    return { port, listen: `${where}/tcp/${port}`, address };
+    return { port, listen, address };
   };
   const peers = chooseListen(options.listen, free.peers);
   const homes = chooseListen(options.homes.listen, free.homes);
   const isChanged = editNodeFile(config, (file) => {
     if (file.name === FIRST_NAME) file.name += `-${toHex(findOwnKey(config)).slice(0, 6)}`;
     file.listen = peers.listen;
+    if (given.host !== undefined) setIpv6(file, newHost === ALL_HOSTS);
     file.address = peers.address;
     file.homes = { listen: homes.listen, address: homes.address };
   });

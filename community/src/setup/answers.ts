@@ -1,5 +1,5 @@
 // Checks the answers to `busbar setup`, and derives the defaults that follow from the country.
-import { isIPv4 } from 'node:net';
+import { isIP } from 'node:net';
 import countryToCurrency from 'country-to-currency';
 import { isTextOf } from '../../../core/src/codec/text.js';
 import { parseDecimal, printMinimal } from '../../../core/src/decimal.js';
@@ -9,6 +9,7 @@ import { SHARING_PRICE_DECIMALS } from '../../../core/src/sharingTariff.js';
 import { LANGUAGES, type Language } from '../../../bills/src/statement/words.js';
 import { ExplainedError } from '../../../messages/src/explainedError.js';
 import { type Explanation, explain } from '../../../messages/src/explanation.js';
+import { ALL_HOSTS, normaliseHost } from '../neighbours/hosts.js';
 
 /** The limit of a name in the genesis file. */
 const MAX_NAME_BYTES = 64;
@@ -87,8 +88,12 @@ export function parseUrl(text: string): string {
   return refuse('--url', explain('errors.setup.url'));
 }
 
-export const parseHost = (text = '0.0.0.0'): string =>
-  isIPv4(text) ? text : refuse('--host', 'expected an IPv4 address of this machine');
+export function parseHost(text: string = ALL_HOSTS): string {
+  const host = normaliseHost(text);
+  // libp2p cannot listen on a link-local IPv6 address, which needs a zone such as %eth0.
+  if (isIP(host) !== 0 && !/^fe80:|%/.test(host)) return host;
+  return refuse('--host', 'expected an IPv4 or IPv6 address of this machine, but not fe80::...');
+}
 
 export const listCountries = (): string[] => Object.keys(countryToCurrency);
 

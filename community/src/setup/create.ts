@@ -21,7 +21,13 @@ import type { Office } from '../register/office.js';
 import { makeFolder, writeText } from '../../../formats/src/files/write.js';
 import { type GenesisJson, writeGenesisJson } from '../../../operator/src/genesis/genesisFile.js';
 import { createSetupGenesis } from '../../../operator/src/genesis/setupMarket.js';
-import { formatAddress } from '../neighbours/invitations.js';
+import {
+  ALL_HOSTS,
+  findOwnHost,
+  formatAddress,
+  formatListen,
+  formatMultiaddr,
+} from '../neighbours/hosts.js';
 import { requestFirstCode } from '../recovery/code.js';
 import { readCommunity, writeCommunity } from '../register/community.js';
 import { writeSchedule, setBillingByMember, setSafeguards } from '../register/schedule.js';
@@ -30,7 +36,6 @@ import { findSettings } from '../register/settings.js';
 import { publishTariff } from '../sharing/publishPrices.js';
 import { setUpSharing } from '../sharing/setUp.js';
 import * as answers from './answers.js';
-import { findOwnHost } from '../office/nodeFile.js';
 import type { Ports } from './ports.js';
 
 /** Texts are as the user gave them; prices are per kWh, with a decimal point or comma. */
@@ -155,17 +160,18 @@ function createOptions({ ports, backups, ...given }: NewCommunity) {
     role: 'centre',
     dataDir: 'data',
     genesis: 'genesis.json',
-    listen: `/ip4/${host}/tcp/${ports.peers}`,
+    listen: formatListen(host, ports.peers),
+    ...(host === ALL_HOSTS && { ipv6: true }),
     // A community of this size has too few signatures to be worth the threads' memory.
     verifyWorkers: 0,
     maxClockJumpDays: MAX_CLOCK_JUMP_DAYS[isSharing ? 'sharing' : 'prepaid'],
     keys: { file: 'keys/node.json', ...(needsDso && { grid: 'keys/grid.json' }) },
     rpc: { host: '127.0.0.1', port: ports.rpc, tokens: 'tokens.json' },
     homes: {
-      listen: `/ip4/${host}/tcp/${ports.homes}`,
+      listen: formatListen(host, ports.homes),
       address:
         given.homesHost === undefined
-          ? `${findOwnHost(url, host)}/tcp/${ports.homes}`
+          ? formatMultiaddr({ host: findOwnHost(url, host), port: ports.homes })
           : formatAddress({ host: given.homesHost, port: ports.homes }),
     },
     console: {

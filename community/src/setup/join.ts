@@ -132,6 +132,7 @@ export async function joinCommunity(
     dataDir: 'data',
     genesis: 'genesis.json',
     listen: NO_LISTEN,
+    ipv6: true,
     verifyWorkers: 0,
     snapshotSync: true,
     maxClockJumpDays: MAX_CLOCK_JUMP_DAYS[isSharing ? 'sharing' : 'prepaid'],

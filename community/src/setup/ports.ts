@@ -1,6 +1,7 @@
 // Finds free ports for a new community.
 import { ProtocolError } from '../../../core/src/errors.js';
 import { isPortFree, reservePort } from '../../../operator/src/connection/tcpPorts.js';
+import { ALL_HOSTS, ALL_IPV4 } from '../neighbours/hosts.js';
 
 export interface Ports {
   readonly peers: number;
@@ -22,7 +23,9 @@ async function findFrom(first: number, host: string, chosen: readonly number[]):
 }
 
 /** For each purpose the first free port from the wanted one upwards; for 0 any. Throws CONFIG. */
-export async function findFreePorts(wanted: Ports, host = '127.0.0.1'): Promise<Ports> {
+export async function findFreePorts(wanted: Ports, given = '127.0.0.1'): Promise<Ports> {
+  // A socket on :: tests both families, but a system without IPv6 cannot open one.
+  const host = given === ALL_HOSTS && !(await isPortFree(0, given)) ? ALL_IPV4 : given;
   const chosen: number[] = [];
   const choose = async (preferred: number): Promise<number> => {
     const port = await (preferred === 0 ? reservePort(host) : findFrom(preferred, host, chosen));

@@ -19,7 +19,8 @@ import { type Actor, accountAt, submitTx } from '../../../operator/src/signing/s
 import { setAddress } from './address.js';
 import * as answers from './answers.js';
 import { SCRYPT_N } from './create.js';
-import { editNodeFile, findOwnHost } from '../office/nodeFile.js';
+import { findOwnHost } from '../neighbours/hosts.js';
+import { editNodeFile } from '../office/nodeFile.js';
 import { ANY_PORTS, findFreePorts, USUAL_PORTS } from './ports.js';
 import { readOwnGenesis } from './restore.js';
 
@@ -115,7 +116,7 @@ export async function becomeCentre(config: string, given: CentreSettings = {}): 
   const anyPorts = given.port === 0;
   // A machine that only dialled out must now accept neighbours and homes.
   const isClosed = listen === NO_LISTEN || homes.listen === undefined;
-  const address = findOwnHost(url, host).split('/')[2] ?? '';
+  const address = findOwnHost(url, host);
   if (isClosed) await setAddress(config, { address, host: given.host, anyPorts });
   const free = await findFreePorts(anyPorts ? ANY_PORTS : USUAL_PORTS);
   const isEdited = editNodeFile(config, (file) => {

@@ -3,7 +3,7 @@
 import '../../../node/src/net/libp2p/polyfill.js';
 import { noise } from '@chainsafe/libp2p-noise';
 import { generateKeyPairFromSeed } from '@libp2p/crypto/keys';
-import { tcp } from '@libp2p/tcp';
+import { createTcp } from '../../../node/src/net/libp2p/tcp.js';
 import { createMuxers } from '../../../node/src/net/libp2p/muxer.js';
 import { multiaddr } from '@multiformats/multiaddr';
 import { createLibp2p } from 'libp2p';
@@ -35,7 +35,7 @@ export async function createHost(seed: Uint8Array): Promise<Host> {
   const host = await createLibp2p({
     privateKey: await generateKeyPairFromSeed('Ed25519', seed),
     addresses: { listen: [] },
-    transports: [tcp()],
+    transports: [createTcp()],
     connectionEncrypters: [noise()],
     streamMuxers: [createMuxers({ maxInboundStreams: 0, maxOutboundStreams: HOME_MAX_STREAMS })],
     // libp2p refuses private addresses by default in some builds.

@@ -36,6 +36,7 @@ export interface HomesOptions {
   readonly seed: Uint8Array;
   /** Multiaddr. */
   readonly listen: string;
+  readonly ipv6?: boolean | undefined;
   /** What the node answers; a home gets the household's part. */
   readonly answers: Served;
   /** The newest final state. */
@@ -73,6 +74,7 @@ export async function openHomes(options: HomesOptions): Promise<Homes> {
   const host = await openHomeHost({
     seed: options.seed,
     listen: options.listen,
+    ipv6: options.ipv6,
     isHeard: (key) => door.isHeard(key),
     hasAccount: (key) => door.hasAccount(key),
     onConnection: (connection) => door.enter(connection),

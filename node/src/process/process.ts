@@ -211,6 +211,7 @@ async function start(
     genesis,
     seed,
     listen,
+    ipv6: options.ipv6,
     address: options.address,
     mates,
     gossip: options.gossip,

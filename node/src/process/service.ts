@@ -61,6 +61,7 @@ export async function startService(options: ServiceOptions): Promise<Service> {
     createLibp2pTransport({
       seed,
       listen,
+      ipv6: options.ipv6,
       members: [...genesis.centres, ...genesis.validators].map((m) => toHex(m.publicKey)),
       ...(gossip === 'gossipsub' ? { topic: txTopic(toHex(genesis.chainId)) } : {}),
       mates: options.mates?.keys,

@@ -20,6 +20,7 @@ export interface ServiceOptions {
   /** Ed25519 seed of the node's key. */
   readonly seed: Uint8Array;
   readonly listen: string;
+  readonly ipv6?: boolean | undefined;
   /** Where other nodes reach `listen`; they are told. */
   readonly address?: string | undefined;
   /** How transactions spread. */

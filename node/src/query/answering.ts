@@ -135,14 +135,14 @@ interface HomeParts {
 }
 
 async function serveHomes(
-  { seed, homes, log, counters }: ServiceOptions,
+  { seed, homes, ipv6, log, counters }: ServiceOptions,
   { parts, answers, port }: HomeParts,
 ): Promise<Homes> {
   const { openHomes } = await import('../homes/homes.js');
   const listen = present(homes?.listen, 'where homes are served');
   const world = () => parts.executor.world();
   return openFor('homes.listen', () =>
-    openHomes({ seed, listen, answers, port, world, log, counters }),
+    openHomes({ seed, listen, ipv6, answers, port, world, log, counters }),
   );
 }
 

@@ -90,6 +90,7 @@ async function connect<T>({ options, genesis, password }: FetchNeeds<T>) {
       create: (handlers) =>
         createLibp2pTransport({
           ...{ seed, listen: options.listen, members: members.map(toHex), handlers },
+          ipv6: options.ipv6,
         }),
     },
     {

@@ -7,7 +7,7 @@ import { dirname, join, resolve } from 'node:path';
 import { toHex } from '../../../core/src/bytes.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import type { PublicKey } from '../../../core/src/ids.js';
-import { ADDRESS_LOOKS_LIKE, isPeerAddress } from '../../../core/src/peerAddress.js';
+import { ADDRESS_LOOKS_LIKE, isPeerAddress, listensOnIpv6 } from '../../../core/src/peerAddress.js';
 import { keyFileOf, type NodeOptions } from '../../../node/src/config.js';
 import { otherRole, rolesIn } from '../../../node/src/roles.js';
 import { hasStore } from '../../../node/src/store/stopped.js';
@@ -153,6 +153,23 @@ function addressFindings({ options, genesis }: NodeFolder): readonly Finding[] {
       ),
     );
   const told = byKey.get(ownKey);
+  for (const [listen = NO_LISTEN, address = ''] of [
+    [options.listen, options.address ?? told],
+    [options.homes.listen, options.homes.address],
+  ])
+    if (
+      /^\/(ip|dns)6\//.test(address) &&
+      listen.startsWith('/ip4/') &&
+      !listensOnIpv6(listen, options.ipv6)
+    )
+      found.push(
+        warning(
+          'addresses',
+          `others expect this node at ${address}, but it listens only on IPv4`,
+          'check that your firewall covers IPv6; then listen on 0.0.0.0, and put ipv6 = true at ' +
+            'the top of node.toml',
+        ),
+      );
   if (options.listen === NO_LISTEN) return found;
   const { port } = hostAndPort(options.listen);
   if (told !== undefined && isReachable(told) && hostAndPort(told).port !== port)

@@ -1,7 +1,7 @@
 // Whether a node that starts now would get its ports. Each is opened for a moment; a running node
 // has them already and is asked instead (running.ts).
-import { createServer, type Server } from 'node:net';
-import { NO_LISTEN } from '../../../core/src/peerAddress.js';
+import { createServer, isIPv6, type Server } from 'node:net';
+import { listListenAddresses } from '../../../core/src/peerAddress.js';
 import {
   DEFAULT_RPC_PORT,
   NODE_EXPORTER_CLASH,
@@ -13,6 +13,8 @@ interface Port {
   readonly option: string;
   readonly host: string;
   readonly port: number;
+  /** The node starts without this socket on a machine that has no IPv6. */
+  readonly isOptional?: boolean;
 }
 
 /** Of /ip4/0.0.0.0/tcp/9000. */
@@ -21,22 +23,27 @@ export function hostAndPort(address: string): { readonly host: string; readonly 
   return { host, port: Number(port) };
 }
 
-function portsOf({ listen, rpc, homes }: NodeOptions): readonly Port[] {
+function portsOf({ listen, ipv6, rpc, homes }: NodeOptions): readonly Port[] {
+  const listSockets = (option: string, address: string | undefined): Port[] =>
+    listListenAddresses(address, ipv6).map((one) => ({
+      option,
+      isOptional: one !== address,
+      ...hostAndPort(one),
+    }));
   return [
-    ...(listen === NO_LISTEN ? [] : [{ option: 'listen', ...hostAndPort(listen) }]),
+    ...listSockets('listen', listen),
     { option: 'rpc', host: rpc.host, port: rpc.port },
-    ...(homes.listen === undefined
-      ? []
-      : [{ option: 'homes.listen', ...hostAndPort(homes.listen) }]),
+    ...listSockets('homes.listen', homes.listen),
   ];
 }
 
 /** Its server, or the code by which the system refuses. */
-const open = ({ host, port }: Port): Promise<Server | string> =>
+const open = ({ option, host, port }: Port): Promise<Server | string> =>
   new Promise((resolve) => {
     const server = createServer();
     server.once('error', ({ code = '' }: NodeJS.ErrnoException) => resolve(code));
-    server.listen({ host, port, exclusive: true }, () => resolve(server));
+    const ipv6Only = option !== 'rpc' && isIPv6(host);
+    server.listen({ host, port, exclusive: true, ipv6Only }, () => resolve(server));
   });
 
 function refusal({ option, host, port }: Port, code: string): Finding {
@@ -67,8 +74,8 @@ export async function portFindings(options: NodeOptions): Promise<readonly Findi
   const servers: Server[] = [];
   for (const port of portsOf(options)) {
     const opened = await open(port);
-    if (typeof opened === 'string') found.push(refusal(port, opened));
-    else servers.push(opened);
+    if (typeof opened !== 'string') servers.push(opened);
+    else if (!port.isOptional || opened === 'EADDRINUSE') found.push(refusal(port, opened));
   }
   await Promise.all(servers.map((one) => new Promise((done) => one.close(done))));
   return found;

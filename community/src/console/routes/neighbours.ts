@@ -3,11 +3,18 @@ import { dirname, resolve } from 'node:path';
 import { z } from 'zod';
 import { explain } from '../../../../messages/src/explanation.js';
 import { createIssue } from '../../../../formats/src/files/schemaIssue.js';
+import { judgeAddress, testAddress } from '../../neighbours/addressCheck.js';
 import { inviteMachine, listOpenInvitations } from '../../neighbours/invitations.js';
 import { suggestAddress, withdrawInvitation } from '../../neighbours/invitations.js';
 import { listMachines, removeMachine } from '../../neighbours/machines.js';
 import { surveyNetwork } from '../../neighbours/network.js';
+import { editNodeFile, readIpv6, setIpv6 } from '../../office/nodeFile.js';
 import { defineAction, defineQuery } from '../route.js';
+
+const endpoint = {
+  host: z.string().trim().min(1).max(100).describe('Where that machine reaches this one.'),
+  port: z.int().min(1).max(65_535),
+};
 
 export const neighboursRoutes = {
   neighbours_list: defineQuery({
@@ -18,6 +25,7 @@ export const neighboursRoutes = {
       machines: await listMachines(office),
       invitations: listOpenInvitations(office),
       address: suggestAddress(office),
+      ipv6: readIpv6(office.config),
       /** For the command that promotes the machines. */
       dir: resolve(dirname(office.config)),
     }),
@@ -42,12 +50,31 @@ export const neighboursRoutes = {
           (name) => !/\p{C}/u.test(name),
           createIssue(explain('errors.neighbours.controlCharacter')),
         ),
-      host: z.string().trim().min(1).max(100).describe('Where that machine reaches this one.'),
-      port: z.int().min(1).max(65_535),
+      ...endpoint,
     }),
     describe: () => '',
     needsPassword: true,
-    run: inviteMachine,
+    run: async (office, machine) => ({
+      ...(await inviteMachine(office, machine)),
+      warnings: judgeAddress(office.config, { purpose: 'machines', ...machine }),
+    }),
+  }),
+  neighbours_testAddress: defineQuery({
+    summary: 'Tests whether this node answers at the address for an invitation.',
+    // It connects to a host of the caller's choice, which a token for reading must not do.
+    scope: 'page',
+    params: z.strictObject({ purpose: z.enum(['machines', 'homes']), ...endpoint }),
+    run: ({ config }, address) => testAddress(config, address),
+  }),
+  neighbours_setIpv6: defineAction({
+    summary: 'Turns IPv6 on or off for the ports of machines and homes, from the next start.',
+    scope: 'settings',
+    params: z.strictObject({ isOn: z.boolean() }),
+    describe: ({ isOn }) => (isOn ? 'on' : 'off'),
+    needsPassword: true,
+    run({ config }, { isOn }) {
+      editNodeFile(config, (file) => setIpv6(file, isOn));
+    },
   }),
   neighbours_withdraw: defineAction({
     summary: 'Withdraws the invitation of a machine.',

@@ -62,6 +62,7 @@ export interface Libp2pOptions extends TransportOptions {
   readonly seed: Uint8Array;
   /** Multiaddr, for example /ip4/0.0.0.0/tcp/9000. */
   readonly listen: string;
+  readonly ipv6?: boolean | undefined;
   /** Centres and validators: they always find a place (places.ts). */
   readonly members?: Iterable<PeerKey>;
   /** `txTopic` of gossip.ts: batches go by gossipsub. Without it, over the direct streams. */
@@ -77,10 +78,10 @@ export interface Libp2pOptions extends TransportOptions {
 
 export async function createLibp2pTransport(options: Libp2pOptions): Promise<Transport> {
   const gate = new Gate();
-  const { seed, listen, topic } = options;
+  const { seed, listen, ipv6, topic } = options;
   const onOwnKey = (): void => options.note?.(OWN_KEY_SEEN, '', 'another process is using it');
   const relay = options.isRelay && new RelayParts(gate);
-  const host = await createHost({ seed, listen, gate, topic, onOwnKey, relay });
+  const host = await createHost({ seed, listen, ipv6, gate, topic, onOwnKey, relay });
   // Gossipsub would pass transactions to every connection.
   if (options.askStranger && topic === undefined) receiveStrangers(host, gate, options.askStranger);
   return new Libp2pTransport({ options, host, gate, relay });

@@ -13,6 +13,7 @@ import {
   HOME_MAX_TEXT_BYTES,
   JOIN_MAX_BYTES,
 } from '../../../../core/src/limits.js';
+import { listListenAddresses } from '../../../../core/src/peerAddress.js';
 import { HOME_PROTOCOL, TextStream } from '../../../../rpc/src/server/textStream.js';
 import { CONNECT_TIMEOUT_MS } from '../limits.js';
 import type { PeerKey } from '../transport.js';
@@ -33,6 +34,7 @@ export interface HomeHostOptions {
   /** Ed25519 seed of the node's key. */
   readonly seed: Uint8Array;
   readonly listen: string;
+  readonly ipv6?: boolean | undefined;
   /** Whether one more connection with this key is heard at all. */
   readonly isHeard: (key: PeerKey) => boolean;
   /** Whether an account of the chain has this key: all others may send little. */
@@ -90,7 +92,8 @@ const countingYamux = (limits: WeakMap<object, Allowance>) => () => {
 const PER_ADDRESS_AND_SECOND = 64;
 /**
  * Whoever finds the port can ask for a handshake, and each takes the event loop 13 ms. Homes that
- * come back at once wait for some minutes.
+ * come back at once wait for some minutes. All addresses share this limit, so the many addresses
+ * of an IPv6 network get no more handshakes than one.
  */
 const HANDSHAKES: Rates = { burst: 64, perSecond: 16 };
 /** Handshakes under way; each has CONNECT_TIMEOUT_MS. */
@@ -112,7 +115,7 @@ export async function openHomeHost(options: HomeHostOptions): Promise<HomeHost> 
   const host = await createLibp2p({
     start: false,
     privateKey: await generateKeyPairFromSeed('Ed25519', options.seed),
-    addresses: { listen: [options.listen] },
+    addresses: { listen: listListenAddresses(options.listen, options.ipv6) },
     transports: [tcp({ maxConnections: HOME_MAX_CONNECTIONS + PENDING })],
     connectionEncrypters: [noise()],
     streamMuxers: [countingYamux(limits)],

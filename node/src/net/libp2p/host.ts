@@ -3,15 +3,15 @@
 import './polyfill.js';
 import type { circuitRelayServer, circuitRelayTransport } from '@libp2p/circuit-relay-v2';
 import { generateKeyPairFromSeed } from '@libp2p/crypto/keys';
-import { tcp } from '@libp2p/tcp';
 import { createMuxers } from './muxer.js';
 import { createLibp2p } from 'libp2p';
 import { MAX_PEERS } from '../../../../core/src/limits.js';
-import { NO_LISTEN } from '../../../../core/src/peerAddress.js';
+import { listListenAddresses } from '../../../../core/src/peerAddress.js';
 import { CONNECT_TIMEOUT_MS, MAX_CONNECTIONS, MAX_LINKS } from '../limits.js';
 import type { Gate } from './gate.js';
 import { gossipOptions } from './gossip.js';
 import { watchedNoise } from './ownKey.js';
+import { createTcp } from './tcp.js';
 
 interface RelayHalves {
   readonly server: ReturnType<typeof circuitRelayServer>;
@@ -23,6 +23,7 @@ export interface HostOptions {
   readonly seed: Uint8Array;
   /** Multiaddr to listen on, or NO_LISTEN. */
   readonly listen: string;
+  readonly ipv6?: boolean | undefined;
   readonly gate: Gate;
   /** Gossip topic; without it neither gossipsub nor identify runs. */
   readonly topic: string | undefined;
@@ -85,9 +86,9 @@ export async function createHost(options: HostOptions) {
   return createLibp2p({
     start: false,
     privateKey: await generateKeyPairFromSeed('Ed25519', seed),
-    addresses: { listen: listen === NO_LISTEN ? [] : [listen] },
+    addresses: { listen: listListenAddresses(listen, options.ipv6) },
     transports: [
-      tcp({ maxConnections: MAX_CONNECTIONS }),
+      createTcp({ maxConnections: MAX_CONNECTIONS }),
       ...(relay ? [relay.createTransport] : []),
     ],
     connectionEncrypters: [watchedNoise(seed, onOwnKey)],

@@ -86,7 +86,7 @@ const FAR = 30;
 /** Of a multiaddress: its key says nothing to people. */
 const hostOf = (address: string): string => {
   const [, , host = address, , port] = address.split('/');
-  return port === undefined ? host : `${host}:${port}`;
+  return port === undefined ? host : `${host.includes(':') ? `[${host}]` : host}:${port}`;
 };
 
 function Nodes({ height }: { readonly height: number }) {

@@ -8,7 +8,7 @@ import { Sheet } from '../../../kit/sheet.js';
 import { selectWords } from '../../../show/language.js';
 import { amountText, unit, WH_DECIMALS, writeAmount } from '../../../show/numbers.js';
 import { saveFile } from '../../../source/save.js';
-import { AddressFields } from '../../kit/addressFields.js';
+import { type Address, AddressFields, AddressTest } from '../../kit/addressFields.js';
 import { call, type ResultOf } from '../../kit/api.js';
 import { formatTime } from '../../kit/format.js';
 import { FormSheet, Input, readDecimal, Select, type Values } from '../../kit/formSheet.js';
@@ -30,6 +30,7 @@ const POLL_FOR_MS = 15 * 60_000;
 export function InviteSheet(props: { name?: string; onClose: () => void }): JSX.Element {
   const { name, onClose } = props;
   const [made, setMade] = useState<ResultOf<'members_invite'>>();
+  const [used, setUsed] = useState<Address>();
   const query = useQuery('members_invitations', {});
   const address = query.data?.address;
   const invite = async (values: Values): Promise<false> => {
@@ -39,6 +40,7 @@ export function InviteSheet(props: { name?: string; onClose: () => void }): JSX.
     const given = { name: values.name ?? '', money: readDecimal(values.money, 2) };
     const { host, port } = values;
     const typed = host === undefined ? undefined : { host, port: Number(port) };
+    setUsed(typed);
     setMade(await call('members_invite', { ...given, address: typed, maxImport, maxExport }));
     return false;
   };
@@ -54,6 +56,7 @@ export function InviteSheet(props: { name?: string; onClose: () => void }): JSX.
             {words().save}
           </button>
         </div>
+        {used && <AddressTest {...used} purpose="homes" />}
       </Sheet>
     );
   return (
@@ -64,7 +67,7 @@ export function InviteSheet(props: { name?: string; onClose: () => void }): JSX.
         <Input label={words().maxExport} name="maxExport" type="decimal" />
         <Input label={`${words().money} (${unit.value.currency})`} name="money" type="decimal" />
       </div>
-      {address && <AddressFields address={address} hint={words().hostHint} />}
+      {address && <AddressFields address={address} purpose="homes" hint={words().hostHint} />}
     </FormSheet>
   );
 }

@@ -2,7 +2,7 @@
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import { Sheet } from '../../../kit/sheet.js';
-import { AddressFields } from '../../kit/addressFields.js';
+import { type Address, AddressFields, AddressTest } from '../../kit/addressFields.js';
 import { call, type ResultOf } from '../../kit/api.js';
 import { Field, Form } from '../../kit/controls.js';
 import { formatTime } from '../../kit/format.js';
@@ -32,13 +32,17 @@ interface InviteProps {
 export function InviteSheet({ address, onClose }: InviteProps): JSX.Element {
   const action = useAction();
   const [made, setMade] = useState<ResultOf<'neighbours_invite'>>();
+  const [used, setUsed] = useState<Address>(address);
   const text = words();
   const submit = async ({
     name = '',
     host = '',
     port,
-  }: Readonly<Record<string, string>>): Promise<void> =>
-    setMade(await action.run(() => call('neighbours_invite', { name, host, port: Number(port) })));
+  }: Readonly<Record<string, string>>): Promise<void> => {
+    const typed = { host, port: Number(port) };
+    setUsed(typed);
+    setMade(await action.run(() => call('neighbours_invite', { name, ...typed })));
+  };
   if (made !== undefined)
     return (
       <Sheet title={text.invite} onClose={onClose} staysOpen>
@@ -46,6 +50,7 @@ export function InviteSheet({ address, onClose }: InviteProps): JSX.Element {
         <Command text={`busbar setup --join ${made.text}`} />
         <p class="quiet small">{text.once({ time: formatTime(made.expiresMs) })}</p>
         <p class="note">{text.open({ port: address.port })}</p>
+        <AddressTest {...used} purpose="machines" />
         <p class="quiet small">{text.renewBackup}</p>
       </Sheet>
     );
@@ -57,7 +62,7 @@ export function InviteSheet({ address, onClose }: InviteProps): JSX.Element {
         <Field label={text.machineName} hint={text.machineHint}>
           <input name="name" required maxLength={64} />
         </Field>
-        <AddressFields address={address} hint={text.hostHint} />
+        <AddressFields address={address} purpose="machines" hint={text.hostHint} />
         <p class="note">{text.open({ port: address.port })}</p>
         <Notice of={action} />
         <div class="actions">

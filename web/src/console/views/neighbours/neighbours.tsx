@@ -13,6 +13,7 @@ import { useAction, useQuery } from '../../kit/hooks.js';
 import { Notice } from '../../kit/notice.js';
 import { session } from '../../kit/session.js';
 import { Command, InviteSheet } from './invite.js';
+import { Ipv6Setting } from './ipv6.js';
 import { Network } from './network.js';
 import { RecoveryCopy } from './recovery.js';
 import { words } from './words.js';
@@ -182,6 +183,7 @@ export function NeighboursView(): JSX.Element {
       {data && data.machines.length > 1 && <Network />}
       {data && <Invitations {...data} />}
       {data && <RecoveryCopy />}
+      {data && data.ipv6 !== null && <Ipv6Setting isOn={data.ipv6} />}
       {data && isInviting && (
         <InviteSheet address={data.address} onClose={() => setInviting(false)} />
       )}
