@@ -28,12 +28,13 @@ export function AddressTest({ host, port, purpose }: Tested): JSX.Element {
   }, [settled]);
   const query = useQuery('neighbours_testAddress', settled && { purpose, ...settled });
   const { data, failure } = query;
+  const isSerious = data?.warnings.some(({ reason }) => reason !== 'errors.address.ipv6Only');
   const text = words().test;
   return (
     <div class="address-test small" aria-live="polite">
       {failure ? <Notice of={query} /> : !data && <p class="quiet">{text.running}</p>}
       {data && data.warnings.length > 0 && (
-        <ul class="note remarks">
+        <ul class={`note remarks ${isSerious ? 'alarm' : ''}`}>
           {data.warnings.map((warning) => (
             <li key={warning.reason}>
               <Explained text={warning} />
