@@ -19,6 +19,7 @@ test("every operator's route is a method, except those that grant access", () =>
     'backups_download',
     'backups_setEncryption',
     'backups_setFolder',
+    'neighbours_testAddress',
     'recovery_newCode',
     'recovery_turnOff',
     'settings_invite',
