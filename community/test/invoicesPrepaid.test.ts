@@ -14,6 +14,7 @@ import { openClient } from '../../operator/src/connection/client.js';
 import type { Office } from '../src/register/office.js';
 import { listDocuments } from '../src/invoices/documents.js';
 import { listProvedDays } from '../../bills/src/document/chart.js';
+import { auditCommunity } from '../src/billing/audit.js';
 import { openPrinter } from '../src/billing/printable.js';
 import { closeBilling, previewBilling, readBillingStatus } from '../src/billing/runs.js';
 import { eraseMember } from '../src/office/erase.js';
@@ -70,6 +71,7 @@ test('a prepaid run deducts the points, and charges the fee by days', async (t) 
     lastDay: NO_END,
   });
   assert.equal((await readBillingStatus(office)).next?.month, '1970-01');
+  assert.deepEqual((await auditCommunity(office)).faults, [], 'before the first invoice');
   const early = await previewBilling(office, { month: '1970-01' });
   assert.deepEqual([early.to, early.obstacles], ['1970-01-01', ['notOver']]);
   assert.deepEqual(early.rows.find(({ name }) => name === NAMES[3])?.warnings[0], 'notRegistered');

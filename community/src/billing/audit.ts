@@ -7,7 +7,9 @@ import { formatEnglish } from '../../../messages/src/explainedError.js';
 import { type Actor, accountAt, submitTx } from '../../../operator/src/signing/submit.js';
 import { SEAL_COUNT } from '../../../state/src/seals/tables.js';
 import { listAccountBalances } from '../bank/agreement.js';
+import { chooseKind } from '../kinds/choose.js';
 import type { Reader } from '../kinds/kind.js';
+import { PREPAID } from '../kinds/prepaid.js';
 import { checkLedger } from '../ledger/check.js';
 import type { Register } from '../register/database.js';
 import { findSettings } from '../register/settings.js';
@@ -43,7 +45,8 @@ export async function auditCommunity(office: Reader): Promise<CommunityAudit> {
   const hasSeals = supports(version, 'sealDocuments');
   const seals = hasSeals ? ((await readLeaf(office, SEAL_COUNT, ''))?.seals ?? 0) : 0;
   const isPrepaid =
-    !findSettings(register) && register.get('SELECT 1 FROM documents') !== undefined;
+    (await chooseKind(office)) === PREPAID ||
+    (!findSettings(register) && register.get('SELECT 1 FROM documents') !== undefined);
   const books = isPrepaid ? undefined : await openBooks(register, client);
   const { checked, faults, unchecked } = books
     ? await auditBooks(books, onProgress)
