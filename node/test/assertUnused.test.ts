@@ -42,7 +42,7 @@ for (const lost of ['', SIGN_STATE_FILE])
       rmSync(join(dir, lost), { recursive: true });
       const view = viewFor(await cluster.start('v1'));
       const named = (): string | undefined =>
-        /assert-unused --config FILE --height (\d+)$/.exec(
+        /assert-unused --height (\d+)$/.exec(
           view.why().causes.find(({ code }) => code === 'SIGN_STATE')?.detail ?? '',
         )?.[1];
       assert.ok(await cluster.until(() => named() !== undefined));

@@ -169,6 +169,6 @@ test('a damaged log is written again, and an old copy of the folder signs nothin
   [isWatched, shown.length] = [true, 0];
   await cluster.startAll();
   await until('the stop', () => cluster.stopped.get('v1'));
-  assert.match(cluster.stopped.get('v1')?.message ?? '', /is newer than .* setup --restore/);
+  assert.match(cluster.stopped.get('v1')?.message ?? '', /is newer than .* restore the backup/);
   assert.deepEqual(shown, []);
 });

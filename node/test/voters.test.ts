@@ -42,7 +42,7 @@ test('consensus 3a.6: a connected validator without its sign-state is not counte
       ({ blocked, text, unready }) =>
         blocked && unready === 'halted' && /missing: v[14], v[14]$/m.test(text),
     );
-  await waitFor('v1', ({ text }) => /^SIGN_STATE: .*assert-unused .* --height \d+/.test(text));
+  await waitFor('v1', ({ text }) => /^SIGN_STATE: .*assert-unused --height \d+/.test(text));
   for (const name of ['v2', 'full'])
     await waitFor(name, ({ text }) => /v1: not voting .* assert-unused/.test(text));
 

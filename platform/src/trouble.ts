@@ -35,8 +35,10 @@ export const writeFailed = (path: string, cause: unknown): ProtocolError =>
 export function withWayOut(error: unknown, dataDir: string): unknown {
   if (!(error instanceof ProtocolError) || error.code !== 'STORE_DAMAGED') return error;
   const way =
-    `To repair it, stop the node, delete the folder ${join(dataDir, 'store')} and nothing else ` +
+    'If this is the only validator, delete nothing: restore its backup ' +
+    '(docs/operators/backup.md#a-damaged-store). On any other node: ' +
+    `stop the node, delete the folder ${join(dataDir, 'store')} and nothing else ` +
     '(keep keys, sign-state and lock-record), and start the node: it downloads all blocks again ' +
-    'from the other nodes. If it is the only node, delete nothing: use busbar setup --restore';
+    'from the other nodes';
   return new ProtocolError(error.code, `${error.message}. ${way}`, error.data);
 }

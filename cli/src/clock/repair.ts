@@ -12,6 +12,7 @@ import {
   printJson,
   printLine,
 } from '../../../operator/src/print.js';
+import { describeStart } from '../../../operator/src/startAdvice.js';
 
 export interface RepairOptions extends JsonOption {
   readonly today?: string;
@@ -52,8 +53,9 @@ function printRepaired({ annulment, transactions, oldFolder }: Repaired, config:
   if (failed.length > MAX_LISTED) printLine('  The explorer shows the others in those blocks.');
   if (oldFolder !== undefined) printLine(`The old store and genesis file are in ${oldFolder}.`);
   const command = loadOptions(config).console === undefined ? 'start' : 'setup';
-  const dir = quoteForShell(dirname(config));
-  printLine(`Start the node again: restart its service, or run busbar ${command} --dir ${dir}`);
+  const dir = dirname(config);
+  const own = `its service, or busbar ${command} --dir ${quoteForShell(dir)}`;
+  printLine(`Start the node again with ${describeStart(dir, own)}`);
   printLine(
     'If the community has other nodes, stop each one, and run this before it starts again:',
   );

@@ -25,6 +25,7 @@ import { untilSignal } from '../../../operator/src/signals.js';
 import { printJson, printLine } from '../../../operator/src/print.js';
 import { isAtTerminal, linkTo, showPage } from '../../../operator/src/connection/showPage.js';
 import { withPassword } from '../options/signing.js';
+import { describeStart } from '../../../operator/src/startAdvice.js';
 
 export interface HomeOptions {
   readonly dir: string;
@@ -154,7 +155,8 @@ export async function answerOf<T extends object>(dir: string, path: string): Pro
   if (found === undefined)
     throw new ProtocolError(
       'NOT_READY',
-      `the home program in ${dir} is not running: start it with busbar home start`,
+      `the home program in ${dir} is not running: start it with ` +
+        describeStart(dir, 'busbar home start'),
       {
         dir,
       },

@@ -13,6 +13,7 @@ import {
 import { type JsonOption, printJson, printLine } from '../../../operator/src/print.js';
 import { createSignUpLink } from '../../../community/src/access/operators.js';
 import { createVotingLink } from '../../../community/src/access/votingLink.js';
+import { describeStart } from '../../../operator/src/startAdvice.js';
 
 type Options = NodeOptions & JsonOption & { readonly open: boolean };
 
@@ -55,7 +56,8 @@ async function showIfRunning(
   { localUrl, config, open }: { localUrl: string; config: string; open: boolean },
 ): Promise<void> {
   if (!(await fetch(`${localUrl}api/ping`).catch(() => undefined))?.ok) {
-    printLine(`The node is not running. Start it: busbar start --dir ${dirname(config)}`);
+    const start = describeStart(dirname(config), `busbar start --dir ${dirname(config)}`);
+    printLine(`The node is not running. Start it: ${start}`);
     return printLine('If it is, its log says why the console is not, such as a port in use.');
   }
   await showPage(url, { open, file: join(dirname(config), 'console.html') });

@@ -13,6 +13,7 @@ import { present } from '../../../core/src/assert.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { printDiagnostic, printJson, printLine } from '../../../operator/src/print.js';
 import { FOUNDING, type SetUpOptions } from '../setup/command.js';
+import { describeStart } from '../../../operator/src/startAdvice.js';
 
 export type AddressOptions = SetUpOptions & { readonly address?: string };
 
@@ -65,6 +66,6 @@ export async function runSetAddress(options: AddressOptions): Promise<void> {
   for (const line of describePorts(ports)) printLine(line);
   if (readIpv6(config) === false)
     printLine('These ports accept only IPv4. For IPv6 too, repeat this command with --host ::');
-  if (isChanged && !isRestarted)
-    printLine(`To apply this, stop the node and run: busbar start --dir ${quoteForShell(dir)}`);
+  const start = describeStart(dir, `busbar start --dir ${quoteForShell(dir)}`);
+  if (isChanged && !isRestarted) printLine(`To apply this, stop the node and start it: ${start}`);
 }

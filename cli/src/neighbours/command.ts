@@ -17,6 +17,7 @@ import {
   readInvitation,
   readJoined,
 } from '../../../community/src/setup/join.js';
+import { describeStart } from '../../../operator/src/startAdvice.js';
 
 const NOTES = [
   'It checks every block itself. Once the community has four machines, the operator can make this',
@@ -55,7 +56,7 @@ export async function runJoin(text: string, options: AddressOptions): Promise<vo
     for (const line of [...NOTES, ...(hasNews ? describePorts(change?.ports) : [])])
       printLine(line);
     if (runs === 'service') printLine(`Its log: ${service.log}. To stop it: ${service.removal}`);
-    const start = `busbar start --dir ${quoteForShell(dir)}`;
+    const start = describeStart(dir, `busbar start --dir ${quoteForShell(dir)}`);
     if (runs === 'foreground')
       printLine(`It runs until you press Ctrl-C. To start it again: ${start}`);
   };
@@ -68,7 +69,7 @@ export async function runJoin(text: string, options: AddressOptions): Promise<vo
     else if (change?.isChanged) printDiagnostic('To apply --address, stop the node and start it.');
     return report(isService ? 'service' : 'elsewhere');
   }
-  if (await wantsService(service, options)) {
+  if (await wantsService(service, { ...options, dir })) {
     for (const warning of service.install()) printDiagnostic(warning);
     await waitUntilUp(isUp, service.log);
     return report('service');

@@ -42,6 +42,7 @@ import {
 } from '../../../community/src/setup/takeCopy.js';
 import { printRestoreEvent } from '../setup/restoreMessages.js';
 import { waitForHistory } from '../neighbours/history.js';
+import { belongsToRun } from '../../../operator/src/startAdvice.js';
 
 type Passed = 'dir' | 'url' | 'backups' | 'host' | 'port' | 'service' | 'open' | 'json';
 
@@ -86,7 +87,8 @@ async function checkVotePossible({ client, dir }: Recovery): Promise<boolean> {
   throw new ProtocolError(
     'NOT_READY',
     `the centre ${why}, and its key is in no recovery copy. Any backup has that key, however ` +
-      'old: restore it with busbar setup --restore FILE --recovery-code CODE, which also takes ' +
+      "old: restore it with the recovery code, on a new installation's first page or with " +
+      'busbar setup --restore FILE --recovery-code CODE, which also takes ' +
       "the neighbours' newer blocks and register. Without a backup this chain can never make " +
       'another block. Its balances stay readable on this machine and issued invoices stay valid; ' +
       `save the register with busbar recover --dir ${quoteForShell(dir)} --out DIR, and set up a ` +
@@ -109,9 +111,8 @@ async function winCentreRole(recovery: Recovery, options: RecoverOptions): Promi
   for (let shown = 0; takeover.status === 'open'; ) {
     if (takeover.missing !== shown)
       printDiagnostic(
-        `Waiting for approvals: ${takeover.missing} more. Ask each neighbour to run ` +
-          `busbar approve ${takeover.id.slice(0, SHOWN_DIGITS)}, or to vote in the page that ` +
-          'busbar console opens.',
+        `Waiting for approvals: ${takeover.missing} more. Ask each neighbour to vote in the page ` +
+          `of their machine, or to run busbar approve ${takeover.id.slice(0, SHOWN_DIGITS)}`,
       );
     shown = takeover.missing;
     await pause(VOTE_POLL_MS);
@@ -175,12 +176,20 @@ async function isConsoleUp(dir: string): Promise<boolean> {
 }
 
 /** A service is restarted. A node that somebody started by hand is theirs to stop. */
-async function restartNode(dir: string, client: RpcClient): Promise<void> {
+async function restartNode(dir: string, client: RpcClient, options: RecoverOptions): Promise<void> {
   if (!(await isNodeUp(client))) return;
   const service = describeService(dir);
   if (service.isInstalled()) {
     for (const warning of service.install()) printDiagnostic(warning);
     return waitUntilUp(() => isConsoleUp(dir), service.log);
+  }
+  if (belongsToRun(dir) && options.service === undefined) {
+    // In a container, the restart ends this command too. It has nothing left to do but report.
+    printDiagnostic(
+      'Now restart Busbar: busbar run, or its service or container. Then open its page.',
+    );
+    while (await isNodeUp(client)) await pause(POLL_MS);
+    return waitUntilUp(() => isConsoleUp(dir), "Busbar's log");
   }
   printDiagnostic('Now stop the node that runs on this machine, with Ctrl-C in its window.');
   while (await isNodeUp(client)) await pause(POLL_MS);
@@ -214,7 +223,8 @@ export async function runRecover(options: RecoverOptions): Promise<void> {
   const needsRestart = await useOwnNode(config, work, { report });
   removePieces(dir);
   if (out !== undefined) return;
-  if (needsRestart || !(await isConsoleUp(dir))) await restartNode(dir, openClient({ config }));
+  if (needsRestart || !(await isConsoleUp(dir)))
+    await restartNode(dir, openClient({ config }), options);
   const wish = { dir, open, json: json === true, ...(service !== undefined && { service }) };
   await runSetUp(wish, { isRecovered: findRestoreRecord(dir) !== undefined });
 }

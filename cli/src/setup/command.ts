@@ -39,6 +39,7 @@ import {
 import { runNodes } from '../../../community/src/setup/runNodes.js';
 import { describeService, type Service } from '../../../community/src/setup/service.js';
 import { OTHER_VALIDATORS, printRestoreEvent, readRestoreOutcome } from './restoreMessages.js';
+import { belongsToRun } from '../../../operator/src/startAdvice.js';
 
 export interface SetUpOptions
   extends GivenAnswers,
@@ -157,11 +158,13 @@ async function prepareFolder(dir: string, options: SetUpOptions): Promise<SetUpR
 
 export async function wantsService(
   service: Service,
-  { service: given }: SetUpOptions,
+  { service: given, dir }: SetUpOptions & { readonly dir: string },
 ): Promise<boolean> {
   if (given !== undefined) return given;
   if (!service.isAvailable()) return false;
   if (service.isInstalled()) return true;
+  // A second service would compete with `busbar run` for the folder.
+  if (belongsToRun(dir)) return false;
   const question = 'Install a service that keeps the community running, also after a restart?';
   return canAsk() && askYesOrNo('--service', question, 'yes');
 }
@@ -256,7 +259,7 @@ export async function runSetUp(options: SetUpOptions, { isRecovered = false } = 
   }
   if (wasUp && service.isAvailable()) service.refresh();
   if (wasUp && !hasMoved && options.service !== true) return report('service');
-  if (await wantsService(service, options)) {
+  if (await wantsService(service, { ...options, dir })) {
     for (const warning of service.install()) printDiagnostic(warning);
     printDiagnostic('Waiting for the service to start.');
     await waitUntilUp(isUp, service.log);

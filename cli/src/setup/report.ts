@@ -7,6 +7,7 @@ import type { Reach } from '../../../community/src/office/reach.js';
 import { describeNewCode } from '../recovery/code.js';
 import type { Service } from '../../../community/src/setup/service.js';
 import type { RestoreOutcome } from './restoreMessages.js';
+import { belongsToRun, describeStart } from '../../../operator/src/startAdvice.js';
 
 export interface SetUpReport {
   readonly origin: 'created' | 'restored' | 'existing';
@@ -63,7 +64,9 @@ function describeReach({ kind, url, reason }: Reach): readonly string[] {
 }
 
 /** The console's own address works only on this machine. */
-function describeRemoteAccess({ console: link, reach }: SetUpReport): readonly string[] {
+function describeRemoteAccess({ console: link, reach, dir, runs }: SetUpReport): readonly string[] {
+  if (runs !== 'foreground' && belongsToRun(dir))
+    return ["  or, from another computer, open the address in Busbar's log"];
   const { port, origin } = new URL(link);
   if (reach.kind === 'reachable')
     return [`  or, from another computer: ${link.replace(`${origin}/`, () => reach.url)}`];
@@ -75,6 +78,7 @@ function describeRemoteAccess({ console: link, reach }: SetUpReport): readonly s
 export function printReport(report: SetUpReport): void {
   const { origin, name, market, currency, zone, intervalMinutes, backups, service } = report;
   const command = formatSetUp(report.dir);
+  const start = describeStart(report.dir, command);
   const state = origin === 'existing' ? 'is running' : ORIGINS[origin];
   const { clock, restore } = report;
   const { notes = [], obstacles = clock === undefined ? [] : [clock.problem] } = restore ?? {};
@@ -107,7 +111,7 @@ export function printReport(report: SetUpReport): void {
       ...describeRemoteAccess(report),
     ],
     report.runs === 'foreground'
-      ? [`The community runs until you press Ctrl-C. To start it again: ${command}`]
+      ? [`The community runs until you press Ctrl-C. To start it again: ${start}`]
       : [],
   ];
   for (const line of paragraphs.flatMap((lines) => (lines.length > 0 ? ['', ...lines] : [])))

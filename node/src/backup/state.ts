@@ -143,7 +143,8 @@ export const needsRetry = (dataDir: string): boolean =>
   findState(dataDir, 'problem') !== undefined ||
   findState(dataDir, 'log')?.problem?.kind === 'missing';
 
-const OTHER_DISK = 'name a folder with busbar setup --backups DIR';
+const OTHER_DISK = 'choose a folder in the console under Settings, Backups';
+const RESTORE = 'restore the backup (docs/operators/backup.md#a-damaged-store)';
 
 const REMEDIES: Readonly<Record<BackupProblem['kind'], string>> = {
   missing: `is missing: connect and mount its disk, or, for a new disk, ${OTHER_DISK}`,
@@ -153,16 +154,17 @@ const REMEDIES: Readonly<Record<BackupProblem['kind'], string>> = {
   taken:
     'is used by another machine of this community: if that is a restored one, stop this machine ' +
     `for good. Otherwise ${OTHER_DISK}, which may be the same`,
+  // The node does not start, so there is no console in which to choose a folder.
   ahead:
-    "is newer than this machine's data: stop the community, and restore it into a new folder " +
-    `with busbar setup --restore. To give up what only the backup has, ${OTHER_DISK}`,
+    `is newer than this machine's data: ${RESTORE}. To give up what only the backup has, stop ` +
+    'Busbar and run busbar setup --backups DIR',
   behind: 'lacks the newest blocks, and is catching up',
   locked:
     "is encrypted with a key that this machine lacks: enter its recovery code in the console's " +
     `settings, or ${OTHER_DISK}`,
   registerDamaged:
     "is not updated, because this machine's member register is damaged: check this machine's " +
-    'disk, stop the community, and restore it into a new folder with busbar setup --restore',
+    `disk, and ${RESTORE}`,
 };
 
 export const describeBackupProblem = (folder: string, { kind, cause }: BackupProblem): string =>

@@ -57,7 +57,7 @@ function wayOut({ signer, executor, pulse, standing }: NodeParts): string | unde
   return (
     'the sign-state is lost or damaged, and the chain cannot continue without this node: stop ' +
     'the node, make sure that no other process uses its key, then run busbar keys ' +
-    `assert-unused --config FILE --height ${height}` +
+    `assert-unused --height ${height}` +
     (away.length === 0 ? '' : ` (or the last height of ${away.join(', ')}, if that is higher)`)
   );
 }
@@ -71,7 +71,7 @@ function explainBehindHub({ options, executor, standing }: NodeParts): string | 
     'the sign-state is lost or damaged, and this node reaches too few validators to resume ' +
     'voting by itself. Start the others and update their program. If that is not possible, stop ' +
     'the node, make sure that no other process uses its key, then run busbar keys assert-unused ' +
-    '--config FILE --height H, where H is the newest block of any validator'
+    '--height H, where H is the newest block of any validator'
   );
 }
 

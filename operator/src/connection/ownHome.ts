@@ -10,6 +10,7 @@ import type { MyMethods } from '../../../home/src/methodTypes.js';
 import { askRunning } from '../../../home/src/serve/door.js';
 import { METHOD_NOT_FOUND, REFUSED } from '../../../rpc/src/protocol/envelope.js';
 import { printDiagnostic } from '../print.js';
+import { describeStart } from '../startAdvice.js';
 
 /** Networks hold key files, too, and one may be called home.json. */
 export const isHome = (dir: string): boolean =>
@@ -31,7 +32,8 @@ function inJsonRpc(answer: unknown, dir: string): unknown {
   if (answer === undefined)
     return refuse(
       'NOT_READY',
-      `the home program in ${dir} is not running: start it with busbar home start --dir ${dir}`,
+      `the home program in ${dir} is not running: start it with ` +
+        describeStart(dir, `busbar home start --dir ${dir}`),
     );
   const { code, message } = (answer as Answer | null)?.error ?? {};
   if (code === METHOD_NOT_FOUND)

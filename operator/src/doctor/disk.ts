@@ -183,7 +183,7 @@ export function diskFindings(
     const what =
       `${gb(freeBytes)} are free and the chain needs ${gb(year)} a year` +
       `${describeBackups(backupYearBytes)}, so the space lasts ${left}`;
-    const next = backupYearBytes ? ', or move the backups with busbar setup --backups DIR' : '';
+    const next = backupYearBytes ? ', or move the backups under Settings, Backups' : '';
     found.push(warning('disk', what, `plan a larger disk${next}`));
   }
   if (ms !== undefined && WRITES_OF_VOTE * ms > voteTimeoutMs)

@@ -8,10 +8,12 @@ import { readSystemTime } from '../../../node/src/clockGuard/systemTime.js';
 import type { Examined } from './examine.js';
 import { type Finding, fault, warning, worstFirst } from './finding.js';
 import { programFindings } from './machine.js';
+import { describeStart } from '../startAdvice.js';
 
 function listRunningFindings(dir: string, status: HomeStatus | undefined): readonly Finding[] {
   if (status === undefined) {
-    const next = `start its service, or run busbar home start --dir ${dir}`;
+    const own = `its service, or busbar home start --dir ${dir}`;
+    const next = `start it with ${describeStart(dir, own)}`;
     return [warning('running', 'the home program is not running, so it does not trade', next)];
   }
   const next = `for details, run busbar home log --dir ${dir}`;
