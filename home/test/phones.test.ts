@@ -8,7 +8,7 @@ import { join } from 'node:path';
 import { type TestContext, test } from 'node:test';
 import { MAX_PHONES, PHONE_CODE_MS, PHONE_CODE_TRIES } from '../../core/src/limits.js';
 import { until } from '../../test/support/until.js';
-import { addressesIn, isNear } from '../src/phones/address.js';
+import { addressesIn, isInOwnNetwork, isNear } from '../src/phones/address.js';
 import { PhoneBook } from '../src/phones/book.js';
 import { identityFor } from '../src/phones/certificate.js';
 import { Phones, type PhonesOptions } from '../src/phones/phones.js';
@@ -213,6 +213,35 @@ test('phones see a new certificate after a new code, or where the old one is los
   writeFileSync(paths.phonesKey, readFileSync(paths.phonesKey, 'utf8').slice(0, -300));
   const { fingerprint: last } = await start().keeper.my_phones({});
   assert.ok(last !== null && last !== next);
+});
+
+test('a wrong date replaces the certificate, and the right one brings it back', async (t) => {
+  let offsetMs = 0;
+  const { start, pair, post, told } = homeWithPhones(t, { now: () => Date.now() + offsetMs });
+  const first = start();
+  const { address, code, fingerprint } = await first.keeper.my_phone_add({});
+  const { token = '' } = (await pair(address, code)).result ?? {};
+  await first.close();
+  offsetMs = -4000 * DAY_MS;
+  const { keeper } = start();
+  const early = await keeper.my_phones({});
+  assert.notEqual(early.fingerprint, fingerprint);
+  offsetMs = 0;
+  await until('the renewal', async () => (await keeper.my_phones({})).fingerprint === fingerprint);
+  const url = early.address?.replace('garden.local', LOCAL) ?? '';
+  assert.equal((await post(url, { token })).status, 200);
+  assert.match(told.at(-1) ?? '', new RegExp(`was replaced: .* valid from .*${fingerprint}`));
+});
+
+test("a public IPv6 address is at home only in this computer's subnet", () => {
+  const create = (address: string) => [{ address, internal: false, family: 'IPv6' }] as never;
+  const interfaces = { eth0: create('2001:db8:0:1::20'), tun0: create('2001:db8:0:9::1') };
+  const own = ['2001:db8:0:1:a:b:c:d', 'fd00::1', '192.168.1.9'];
+  const others = ['2001:db8:0:2::20', '2001:db8:0:9::2', '::ffff:192.0.2.1', '192.0.2.1', ''];
+  assert.deepEqual(
+    [...own, ...others].filter((one) => isInOwnNetwork(one, interfaces)),
+    own,
+  );
 });
 
 test('a home knows so many phones and no more; a damaged list of them stops nothing', () => {

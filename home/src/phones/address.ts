@@ -46,6 +46,27 @@ export function addressesIn(interfaces: Interfaces): readonly string[] {
 
 export const ownAddresses = (): readonly string[] => addressesIn(networkInterfaces());
 
+/** Without link-local ones, which a browser cannot open. Private ones change least, and lead. */
+export const listIpv6Addresses = (
+  interfaces: Interfaces = networkInterfaces(),
+): readonly string[] =>
+  Object.entries(interfaces)
+    .flatMap(([name, all = []]) => (MADE_UP.test(name) ? [] : all))
+    .filter(({ family, internal, scopeid }) => family === 'IPv6' && !internal && !scopeid)
+    .map(({ address }) => address)
+    .sort((a, b) => Number(isNear(b)) - Number(isNear(a)));
+
+const IPV6_SUBNET_BITS = 64;
+
+/** Devices at home have public IPv6 addresses, in a subnet that the provider may change daily. */
+export function isInOwnNetwork(address: string, interfaces?: Interfaces): boolean {
+  if (isNear(address)) return true;
+  if (!isIPv6(address)) return false;
+  const subnets = new BlockList();
+  for (const own of listIpv6Addresses(interfaces)) subnets.addSubnet(own, IPV6_SUBNET_BITS, 'ipv6');
+  return subnets.check(address, 'ipv6');
+}
+
 const AVAHI = '/run/avahi-daemon/socket';
 
 /** A name that stays when the router gives this computer another address (mDNS). */

@@ -3,7 +3,7 @@
 import { createHash, createPrivateKey, randomBytes, webcrypto, X509Certificate } from 'node:crypto';
 import { isIP } from 'node:net';
 import { present } from '../../../core/src/assert.js';
-import { DAY_MS } from '../../../core/src/time.js';
+import { DAY_MS, HOUR_MS } from '../../../core/src/time.js';
 import { readIfThere, writeDurably } from '../folder/durable.js';
 
 export interface Identity {
@@ -62,17 +62,34 @@ function identityIn(text: string): Identity | undefined {
   return start === -1 ? undefined : { key: text.slice(0, start), cert: text.slice(start) };
 }
 
+const isCurrent = ({ validFrom, validTo }: X509Certificate, nowMs: number): boolean =>
+  Date.parse(validFrom) <= nowMs && Date.parse(validTo) > nowMs + RENEW_DAYS * DAY_MS;
+
 /** Whether it lasts a while, and is for these names. */
 function isGood({ key, cert }: Identity, names: readonly string[], nowMs: number): boolean {
   try {
     const certificate = new X509Certificate(cert);
-    const isLong = Date.parse(certificate.validTo) > nowMs + RENEW_DAYS * DAY_MS;
     return (
-      isLong && holds(names, certificate) && certificate.checkPrivateKey(createPrivateKey(key))
+      isCurrent(certificate, nowMs) &&
+      holds(names, certificate) &&
+      certificate.checkPrivateKey(createPrivateKey(key))
     );
   } catch {
     // The file is damaged.
     return false;
+  }
+}
+
+/** Says how its dates conflict with the clock; undefined if they do not, or it is damaged. */
+function describeDates({ cert }: Identity, nowMs: number): string | undefined {
+  const formatDay = (time: string | number): string => new Date(time).toISOString().slice(0, 10);
+  try {
+    const certificate = new X509Certificate(cert);
+    if (isCurrent(certificate, nowMs)) return undefined;
+    const span = `from ${formatDay(certificate.validFrom)} to ${formatDay(certificate.validTo)}`;
+    return `was valid ${span}, and this machine's date is ${formatDay(nowMs)}`;
+  } catch {
+    return undefined;
   }
 }
 
@@ -84,18 +101,58 @@ export interface IdentityOptions {
   /** The names that even a known certificate must have. */
   readonly required?: readonly string[];
   readonly nowMs: number;
+  /** Gets the reason and the new fingerprint, for the log. */
+  readonly onReplaced?: (details: string) => void;
 }
 
 /** The one in the file, or a new one. Throws STORE_WRITE. */
 export async function identityFor(
   path: string,
-  { names, isKnown = false, required = [], nowMs }: IdentityOptions,
+  { names, isKnown = false, required = [], nowMs, onReplaced }: IdentityOptions,
 ): Promise<Identity> {
   const found = identityIn(readIfThere(path) ?? '');
-  if (found !== undefined && isGood(found, isKnown ? required : names, nowMs)) return found;
-  const made = await make(names, nowMs);
-  writeDurably(path, made);
-  return present(identityIn(made), 'it was just made');
+  const isUsable = (one: Identity): boolean => isGood(one, isKnown ? required : names, nowMs);
+  if (found !== undefined && isUsable(found)) return found;
+  const dates = found && describeDates(found, nowMs);
+  // A machine may boot with a wrong date every time. Once its clock is right, it returns to the
+  // certificate that browsers and programs know.
+  const previousPath = `${path}.previous`;
+  const previous = dates === undefined ? undefined : identityIn(readIfThere(previousPath) ?? '');
+  const next =
+    previous !== undefined && isUsable(previous)
+      ? previous
+      : present(identityIn(await make(names, nowMs)), 'it was just made');
+  writeDurably(path, next.key + next.cert);
+  if (found === undefined) return next;
+  if (dates !== undefined) writeDurably(previousPath, found.key + found.cert);
+  onReplaced?.(
+    `the old one ${dates ?? 'lacked a name or was damaged'}. ` +
+      `The new SHA-256 fingerprint begins with ${fingerprintOf(next)}`,
+  );
+  return next;
+}
+
+/** The clock may be corrected at any moment, and nothing announces that. */
+const CHECK_EVERY_MS = 3000;
+const RETRY_MS = HOUR_MS;
+
+interface WatchOptions {
+  readonly read: () => Identity;
+  readonly now: () => number;
+  readonly renew: () => Promise<unknown>;
+  readonly onError: (error: unknown) => void;
+}
+
+/** Calls `renew` whenever the certificate in use is not valid yet, or is near or past its end. */
+export function watchCertificate({ read, now, renew, onError }: WatchOptions): NodeJS.Timeout {
+  let pausedUntilMs = 0;
+  return setInterval(() => {
+    if (performance.now() < pausedUntilMs || describeDates(read(), now()) === undefined) return;
+    pausedUntilMs = performance.now() + RETRY_MS;
+    renew().then(() => {
+      pausedUntilMs = 0;
+    }, onError);
+  }, CHECK_EVERY_MS);
 }
 
 /** Enough that nobody finds another certificate that begins so. */

@@ -10,7 +10,7 @@ import type { HomePaths } from '../folder/paths.js';
 import { type Answer, portFor } from '../serve/listener.js';
 import { ownAddresses, ownName } from './address.js';
 import { PhoneBook } from './book.js';
-import { fingerprintOf, type Identity, identityFor } from './certificate.js';
+import { fingerprintOf, type Identity, identityFor, watchCertificate } from './certificate.js';
 import {
   createPhoneListener,
   type PairRequest,
@@ -202,6 +202,13 @@ export class Phones {
           'them again',
       );
     const opened = { server, port, identity };
+    const watch = watchCertificate({
+      read: () => opened.identity,
+      now: this.#now,
+      renew: () => this.#renew(opened, true),
+      onError: this.#sayClosed,
+    }).unref();
+    server.once('close', () => clearInterval(watch));
     this.#closeLater(DAY_MS);
     return opened;
   }
@@ -213,7 +220,10 @@ export class Phones {
   #identity(isKnown: boolean): Promise<Identity> {
     const { name, addresses } = this.#network;
     const names = [name(), addresses()[0]].filter((one) => one !== undefined);
-    return identityFor(this.#options.paths.phonesKey, { names, isKnown, nowMs: this.#now() });
+    const { paths, events } = this.#options;
+    const onReplaced = (details: string): void =>
+      void events.tell('news', 'phones', `the certificate for phones was replaced: ${details}`);
+    return identityFor(paths.phonesKey, { names, isKnown, nowMs: this.#now(), onReplaced });
   }
 
   async #renew(opened: Opened, isKnown: boolean): Promise<Identity> {
