@@ -22,6 +22,13 @@ if [ "${1:-}" = --supervise ]; then
   exit 0
 fi
 
+# Only root can read the options. The Supervisor has checked each name against config.json.
+if [ -f /data/options.json ]; then
+  for name in $(node -p "(require('/data/options.json').allow_hosts ?? []).join(' ')"); do
+    set -- "$@" --allow-host "$name"
+  done
+fi
+
 # A restored backup, or a file copied over Samba, may belong to root.
 find /data ! -user node ! -path /data/options.json -exec chown -h node: {} +
 { mkdir -p /share/busbar && find /share/busbar ! -user node -exec chown -h node: {} +; } 2>/dev/null ||

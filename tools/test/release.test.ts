@@ -109,7 +109,7 @@ test('the Debian package has its service, command and completions, and owns no d
   assert.match(unit, /^User=busbar$/m);
   assert.doesNotMatch(unit, /^(PrivateDevices|ProtectClock|DeviceAllow|DevicePolicy)=/m);
   const words = present(/^ExecStart=\/usr\/bin\/busbar (.*)/m.exec(unit)?.[1], 'a command');
-  assert.equal(parseCommand(words.split(' ')), undefined);
+  assert.equal(parseCommand(words.replace('$BUSBAR_OPTIONS', '--host ::').split(' ')), undefined);
 });
 
 test("the image's entry point gives a node's folder to start.sh, and all else to busbar", () => {
@@ -154,10 +154,17 @@ const CONFIG = z.strictObject({
   uart: z.boolean(),
   ports: z.record(portName, port.nullable()),
   map: z.array(z.strictObject({ type: z.enum(['share', 'media']), read_only: z.boolean() })),
+  options: z.strictObject({ allow_hosts: z.tuple([]) }),
+  schema: z.strictObject({ allow_hosts: z.tuple([z.string().regex(/^match\(.*\)$/)]) }),
   backup: z.enum(['hot', 'cold']),
   timeout: z.int().min(10).max(300),
 });
-const TRANSLATION = z.strictObject({ network: z.record(portName, z.string().min(1)) });
+const TRANSLATION = z.strictObject({
+  configuration: z.strictObject({
+    allow_hosts: z.strictObject({ name: z.string(), description: z.string() }),
+  }),
+  network: z.record(portName, z.string().min(1)),
+});
 
 test("the add-on's files agree with Home Assistant's schema, and wrap the one Dockerfile", () => {
   const npmPackage = join(createFolder(), NAMES.npm);
@@ -188,4 +195,17 @@ test("the add-on's files agree with Home Assistant's schema, and wrap the one Do
   const commands = [...dockerfile.matchAll(/^CMD (.*)/gm)].map(([, json = '']) => JSON.parse(json));
   assert.deepEqual(commands.map(parseCommand), [undefined, undefined]);
   assert.ok(commands.at(-1).includes('--ingress'));
+});
+
+test("the add-on's host names become options of busbar run", () => {
+  const file = join(createFolder(), 'options.json');
+  const lines = /^if \[ -f .*?^fi$/ms.exec(readFileSync('deploy/home-assistant/run.sh', 'utf8'));
+  const script = `${lines?.[0].replaceAll('/data/options.json', file)}; echo "$@"`;
+  const run = (options: object): string => {
+    put(file, JSON.stringify(options));
+    return execFileSync('sh', ['-euc', script, 'sh', 'run'], { encoding: 'utf8' }).trim();
+  };
+  assert.equal(run({}), 'run');
+  const line = run({ allow_hosts: ['a.example', 'b.example'] });
+  assert.equal(line, 'run --allow-host a.example --allow-host b.example');
 });
