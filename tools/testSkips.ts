@@ -24,6 +24,7 @@ const expectWithout = (tool: string, reason: RegExp): ExpectedSkip => ({
 const EXPECTED_SKIPS: readonly ExpectedSkip[] = [
   expectWithout('chromium', /^no browser/),
   expectWithout('caddy', /^caddy is not installed/),
+  expectWithout('nginx', /^nginx is not installed/),
   expectWithout('mosquitto', /^mosquitto is not installed/),
   expectWithout('systemd', /^systemd-analyze is not installed/),
   expectWithout('rust', /native module/),

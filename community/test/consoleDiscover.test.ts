@@ -24,6 +24,7 @@ test("every operator's route is a method, except those that grant access", () =>
     'recovery_turnOff',
     'settings_invite',
     'settings_removeOperator',
+    'settings_setPublicUrl',
     'settings_withdrawInvitations',
     'tokens_create',
     'tokens_list',

@@ -301,6 +301,7 @@ test("no token reaches members' routes, operators, tokens or the page's own API"
   assert.deepEqual(closed.sort(), [
     ...['backups_disks', 'backups_download', 'backups_setEncryption', 'backups_setFolder'],
     ...['recovery_newCode', 'recovery_turnOff', 'settings_invite', 'settings_removeOperator'],
+    'settings_setPublicUrl',
     ...['settings_withdrawInvitations', 'tokens_create', 'tokens_list', 'tokens_revoke'],
   ]);
   const ofMembers = ALL.filter(([, { access }]) => access === 'member').map(([name]) => name);

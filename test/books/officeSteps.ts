@@ -154,6 +154,8 @@ export const RARE_STEPS: Record<string, Step> = {
     for (const { number } of (await site.call('members_invitations', {})).open)
       await site.call('members_withdrawInvitation', { number });
     await site.call('settings_setLogo', {});
+    await site.call('settings_setPublicUrl', { url: 'localhost' });
+    await site.call('settings_setPublicUrl', {});
     const { link } = await site.call('settings_invite', { role: 'auditor' });
     const name = `auditor ${serial}`;
     await signUp(site.register, link.split('=')[1] ?? '', {

@@ -17,7 +17,7 @@ import { noBrowser, openBrowser } from '../browser.js';
 import { ConsolePage } from './consolePage.js';
 import { findBarriers } from './everyView.js';
 import { Installed } from './installed.js';
-import { hasCaddy, startProxy } from './tlsProxy.js';
+import { hasCaddy, startCaddy } from './tlsProxy.js';
 
 const [CORRECTED, LEAVER, RETURNED] = [7, 8, 9];
 
@@ -56,7 +56,7 @@ async function runSetUp(): Promise<string> {
   node.stdout.on('data', addToLog);
   const link = new URL(JSON.parse(String(printed)).console);
   if (!hasCaddy) return link.href;
-  processes.push(await startProxy(installed.dir, proxyPort, link.port));
+  processes.push(await startCaddy(installed.dir, url, link.origin));
   return `${url}console/${link.hash}`;
 }
 
@@ -241,6 +241,6 @@ step('every view fits a phone and a wide screen, and axe finds nothing', async (
 });
 
 const noProxy = noBrowser || (!hasCaddy && 'caddy is not installed');
-test("the steps went through the manual's TLS proxy", { skip: noProxy }, () => {
+test("the steps went through the console's TLS proxy", { skip: noProxy }, () => {
   assert.match(page.url(), /^https:\/\/localhost:\d+\/busbar\//);
 });

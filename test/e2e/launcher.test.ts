@@ -237,6 +237,8 @@ step('a home in the folder itself runs, with the signed-in browser as its owner'
     assert.equal((await askHome('my_home', given)).error.code, 'RPC_TOKEN');
   const foreign = { token, headers: { origin: 'https://other.example' } };
   assert.equal((await askHome('my_home', foreign)).result, undefined);
+  const headers = { ...foreign.headers, 'sec-fetch-site': 'same-origin' };
+  assert.equal((await askHome('my_home', { token, headers })).error.data.needsSignIn, true);
   assert.equal((await home.request('trust', { body: {}, token })).status, 401);
 });
 

@@ -1,6 +1,6 @@
 // `busbar run`: the entry point of every package.
 import { existsSync } from 'node:fs';
-import { isIPv4 } from 'node:net';
+import { isIPv4, isIPv6 } from 'node:net';
 import { join, resolve } from 'node:path';
 import { type Command, Option } from 'commander';
 import { findRunDir } from '../../../community/src/setup/defaultDir.js';
@@ -34,13 +34,15 @@ interface RunOptions extends KeyOptions {
 const PORTS = { min: 0, max: 65_535 };
 
 function parseListenAddress(text: string): string {
-  if (isIPv4(text)) return text;
-  throw new ProtocolError('USAGE', '--host: expected an IPv4 address of this machine');
+  if (isIPv4(text) || text === '::') return text;
+  throw new ProtocolError('USAGE', '--host: expected an IPv4 address of this machine, or ::');
 }
 
 function addHost(text: string, earlier: readonly string[] = []): readonly string[] {
-  if (/^[a-z0-9][a-z0-9.-]{0,252}$/i.test(text)) return [...earlier, text.toLowerCase()];
-  throw new ProtocolError('USAGE', '--allow-host: expected a host name or IPv4 address, no port');
+  const isAddress = isIPv6(text) && /^[\da-f:]+$/i.test(text);
+  if (isAddress || /^[a-z0-9][a-z0-9.-]{0,252}$/i.test(text))
+    return [...earlier, text.toLowerCase()];
+  throw new ProtocolError('USAGE', '--allow-host: expected a host name or IP address, no port');
 }
 
 async function run(options: RunOptions): Promise<void> {
@@ -72,7 +74,12 @@ export function register(program: Command): void {
     .command('run')
     .addOption(new Option('--dir <dir>', 'the data folder; default: ~/busbar').env('BUSBAR_DIR'))
     .option('--port <port>', 'port of the pages; 0: any', wholeOption('--port', PORTS), 9500)
-    .option('--host <address>', 'IPv4 address to listen on', parseListenAddress, '0.0.0.0')
+    .option(
+      '--host <address>',
+      'IPv4 address to listen on, or :: to add IPv6',
+      parseListenAddress,
+      '0.0.0.0',
+    )
     .option('--allow-host <name...>', 'further names or addresses of this machine', addHost)
     .option('--allow-public', 'also accept connections from outside private networks')
     .addOption(

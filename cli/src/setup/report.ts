@@ -37,7 +37,7 @@ export interface SetUpReport {
 
 const ORIGINS = { created: 'is set up and running', restored: 'is restored and running' } as const;
 
-const TLS_PAGE = 'docs/operators/console.md';
+const TLS_PAGE = 'docs/operators/web-access.md';
 
 const ONE_MACHINE = [
   'What one machine does not give:',

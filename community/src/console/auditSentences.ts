@@ -117,6 +117,7 @@ const DETAILS: Readonly<Record<Exclude<Action, 'unknown'>, RegExp>> = {
   retention_propose: /^centre (?<centre>\d+), others (?<others>\d+)$/,
   rounding_set: /^(?<day>.+)$/,
   settings_save: /^(?<fields>.*)$/,
+  settings_setPublicUrl: /^(?<address>.+)?$/,
   settings_setLogo: /^(?<state>\w+)$/,
   settings_invite: /^(?<role>\w+)$/,
   settings_withdrawInvitations: /^$/,

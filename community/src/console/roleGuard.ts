@@ -15,6 +15,7 @@ const ALWAYS_ALLOWED: ReadonlySet<string> = new Set([
   'recovery_turnOff',
   'restore_dismiss',
   'settings_removeOperator',
+  'settings_setPublicUrl',
   'settings_withdrawInvitations',
   'tokens_revoke',
   'votes_cast',

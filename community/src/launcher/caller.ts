@@ -1,6 +1,6 @@
 // Who sent a request to the launcher, and by which name.
 import type { IncomingMessage } from 'node:http';
-import { isIP } from 'node:net';
+import { isIP, type Socket } from 'node:net';
 import { hostname } from 'node:os';
 import { TLSSocket } from 'node:tls';
 
@@ -34,7 +34,12 @@ export const isKnownHost = (name: string, allowed: readonly string[]): boolean =
   name === hostname().toLowerCase() ||
   allowed.includes(name);
 
-export const isLoopback = (address: string | undefined): boolean => address === '127.0.0.1';
+export const isLoopback = (address: string | undefined): boolean =>
+  address === '127.0.0.1' || address === '::1';
+
+/** Without the prefix that an IPv6 socket gives to IPv4 peers, and without a zone. */
+export const readPeerAddress = ({ remoteAddress = '' }: Socket): string =>
+  remoteAddress.replace(/^::ffff:(?=\d+\.)|%.*$/g, '');
 
 function parseHostName(host: string): string {
   const isPlain = /^[\w.:[\]-]{1,260}$/.test(host) && URL.canParse(`http://${host}`);
@@ -51,7 +56,7 @@ const readList = (header: string | string[] | undefined): readonly string[] =>
 export function describeCaller(request: IncomingMessage): Caller {
   const { headers, socket } = request;
   const { host = '', origin } = headers;
-  const peer = socket.remoteAddress ?? '';
+  const peer = readPeerAddress(socket);
   const forwarded = isLoopback(peer) ? readList(headers['x-forwarded-for']).at(-1) : undefined;
   const protocol = isLoopback(peer) ? headers['x-forwarded-proto'] : undefined;
   return {

@@ -47,3 +47,14 @@ export function findRole({ community, home }: Folders): Role | null {
   if (existsSync(config)) return hasConsole(config) ? 'community' : 'neighbour';
   return existsSync(join(home, 'home.json')) ? 'home' : null;
 }
+
+/** The host name of the community's public address, which the console may change at any time. */
+export function findPublishedHost({ community }: Folders): string | undefined {
+  try {
+    const file: { console?: { url?: string } } = parse(readTextFile(join(community, 'node.toml')));
+    return new URL(file.console?.url ?? '').hostname;
+  } catch {
+    // There is no community, or it has no public address.
+    return undefined;
+  }
+}

@@ -52,6 +52,10 @@ async function serveHome(exchange: Exchange, isSignedIn: boolean, home: Home): P
   const answer = await askRole(exchange, origin);
   if (answer.statusCode === 401 && isOwnPage && request.headers.origin !== undefined)
     return refuseBrowser(exchange, home);
+  // A proxy has changed the host, so the home's own page looks foreign. /start/ names the cure.
+  const isMisproxied = caller.isForeign && request.headers['sec-fetch-site'] === 'same-origin';
+  if (isMisproxied && (answer.statusCode === 401 || answer.statusCode === 403))
+    return refuseBrowser(exchange, { ...home, phones: undefined });
   return relay(exchange, answer);
 }
 

@@ -8,3 +8,5 @@ export const SIGN_IN_CODE_MS = 15 * 60_000;
 export const SIGN_IN_TRIES_PER_MINUTE = 10;
 /** Connections that one other machine may hold to `busbar run`. */
 export const MAX_LAUNCHER_CONNECTIONS_PER_ADDRESS = 48;
+/** Anybody can cause a refusal, so the log names each cause only once in this time, ms. */
+export const REFUSAL_LOG_MS = 10 * 60_000;

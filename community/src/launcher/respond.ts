@@ -18,6 +18,8 @@ const STATUS_BY_CODE: Readonly<Record<string, number>> = {
   NOT_READY: 503,
 };
 
+export const findStatus = (code: string): number => STATUS_BY_CODE[code] ?? 400;
+
 const OWN_HEADERS = { 'cache-control': 'no-store', 'x-content-type-options': 'nosniff' };
 
 export function sendText(response: ServerResponse, type: string, text: string, status = 200): void {
@@ -49,7 +51,7 @@ export function sendProblem(response: ServerResponse, problem: Problem, data: ob
   const { code, message } = problem;
   const error = { code, message, data: { code, ...data } };
   if (response.headersSent) response.destroy();
-  else sendJson(response, { ...problem, error }, STATUS_BY_CODE[code] ?? 400);
+  else sendJson(response, { ...problem, error }, findStatus(code));
 }
 
 /** Home Assistant shows the page in a frame of its own origin. */

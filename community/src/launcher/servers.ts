@@ -7,7 +7,7 @@ import { MAX_LAUNCHER_CONNECTIONS_PER_ADDRESS } from './limits.js';
 import type { Identity } from '../../../home/src/phones/certificate.js';
 import { listening } from '../../../home/src/serve/listener.js';
 import { HEADERS_TIMEOUT_MS, MAX_CONNECTIONS } from '../console/server/limits.js';
-import { isLoopback } from './caller.js';
+import { isLoopback, readPeerAddress } from './caller.js';
 
 /** The first byte of a TLS handshake. */
 const TLS_HANDSHAKE = 0x16;
@@ -58,7 +58,7 @@ export function createMainServer({ listener, admits }: ServerOptions, identity: 
   tls.on('tlsClientError', (_, socket) => socket.destroy());
   const isWithinShare = createConnectionCounter();
   server.removeAllListeners('connection').on('connection', (socket: Socket) => {
-    const address = socket.remoteAddress ?? '';
+    const address = readPeerAddress(socket);
     const drop = (): void => void socket.destroy();
     if (!admits(address) || !isWithinShare(socket, address)) return drop();
     socket.on('error', drop).once('end', drop).setTimeout(HEADERS_TIMEOUT_MS, drop);
@@ -80,6 +80,7 @@ export async function listen(
 ): Promise<number> {
   const failure = await listening(server, { host, port });
   if (failure === undefined) return (server.address() as AddressInfo).port;
-  const advice = `choose another with ${failure === 'EADDRNOTAVAIL' ? '--host' : option}`;
+  const isHostWrong = failure === 'EADDRNOTAVAIL' || failure === 'EAFNOSUPPORT';
+  const advice = `choose another with ${isHostWrong ? '--host' : option}`;
   throw new ProtocolError('CONFIG', `cannot listen on ${host}:${port} (${failure}): ${advice}`);
 }

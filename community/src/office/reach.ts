@@ -1,6 +1,9 @@
-// Checks that members can reach their pages at the community's public address.
+// Sets the community's public address, and checks that members can reach their pages there.
+import { ExplainedError } from '../../../messages/src/explainedError.js';
+import { explain } from '../../../messages/src/explanation.js';
 import { loadOptions } from '../../../node/src/config.js';
 import type { Office } from '../register/office.js';
+import { editNodeFile } from './nodeFile.js';
 
 export interface Reach {
   /**
@@ -50,4 +53,25 @@ export async function checkReach(
   const own = await office.client.call('node_status', {});
   if (chainId !== own.chainId) return { kind: 'other', url, reason };
   return { kind: url.startsWith('https:') ? 'reachable' : 'unencrypted', url, reason };
+}
+
+const MAX_PUBLIC_URL_CHARS = 200;
+const PUBLIC_URL = /^https:\/\/([a-z\d][a-z\d.-]*|\[[\da-f:]+\])(:[1-9]\d*)?\/([\w.~-]+\/)*$/;
+
+/** A bare host name will do. Throws USAGE. */
+function parsePublicUrl(text: string): string {
+  const whole = /^https?[:/]|:\/\//i.test(text) ? text : `https://${text}`;
+  const url = URL.canParse(whole) ? new URL(whole).href.replace(/\/?$/, '/') : '';
+  // The guide would then have the operator open the port of `busbar run` to the internet.
+  if (url.includes(':9500/')) throw new ExplainedError('USAGE', explain('errors.setup.ownPort'));
+  if (url.length < MAX_PUBLIC_URL_CHARS && PUBLIC_URL.test(url)) return url;
+  throw new ExplainedError('USAGE', explain('errors.setup.url'));
+}
+
+/** Without `text`, it removes the address. Throws USAGE, CONFIG. */
+export function setPublicUrl(config: string, text: string | undefined): void {
+  editNodeFile(config, (file) => {
+    if (text === undefined) delete file.console?.url;
+    else file.console = { ...file.console, url: parsePublicUrl(text) };
+  });
 }

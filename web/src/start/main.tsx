@@ -138,7 +138,8 @@ function Page(): JSX.Element {
         <LanguageChoice label={words().common.language} />
       </header>
       <main>
-        {failure !== undefined && (
+        {failure?.code === 'NOT_ALLOWED' && <Outcome of={{ isBusy: false, failure }} />}
+        {failure !== undefined && failure.code !== 'NOT_ALLOWED' && (
           <p class="note" role="status">
             {words().common.reconnecting}
           </p>

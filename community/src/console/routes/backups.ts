@@ -1,10 +1,12 @@
 // Backups, and whether members can reach their pages. A backup holds the centre's key, so no token
 // may move, decrypt or download it.
 import { z } from 'zod';
+import { loadOptions } from '../../../../node/src/config.js';
 import { backUpCommunity, listBackups, writeDownload } from '../../backups/backUp.js';
 import { acceptFolder } from '../../backups/claim.js';
 import { checkBackupFolder, listDisks, setBackupFolder } from '../../backups/folder.js';
 import { isInFuture } from '../../backups/rotation.js';
+import { formatLocalUrl } from '../../office/open.js';
 import { checkReach } from '../../office/reach.js';
 import { readEncryption, startEncrypting, stopEncrypting } from '../../recovery/encryption.js';
 import { defineAction, defineQuery, FileDownload } from '../route.js';
@@ -95,6 +97,9 @@ export const backupsRoutes = {
     summary: "Tests whether the members' pages answer at the public address.",
     scope: 'settings',
     params: none,
-    run: checkReach,
+    run: async (office) => ({
+      ...(await checkReach(office)),
+      localUrl: formatLocalUrl(loadOptions(office.config)),
+    }),
   }),
 };

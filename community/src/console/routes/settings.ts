@@ -22,6 +22,7 @@ import {
   removeOperator,
   withdrawInvitations,
 } from '../../access/operators.js';
+import { setPublicUrl } from '../../office/reach.js';
 import { defineAction, defineQuery, type OperatorContext } from '../route.js';
 import { uploadId } from './fields.js';
 
@@ -128,6 +129,15 @@ export const settingsRoutes = {
     needsPassword: true,
     describe: ({ upload }) => (upload === undefined ? 'removed' : 'replaced'),
     run: (context, { upload }) => setLogo(context, upload),
+  }),
+  // Members' links and operators' invitations carry their secrets to this address.
+  settings_setPublicUrl: defineAction({
+    summary: "Sets the public address of the members' pages, or removes it.",
+    scope: 'page',
+    params: z.strictObject({ url: line.optional() }),
+    needsPassword: true,
+    describe: ({ url }) => url?.replace(/[^/]*@|[?#].*/g, '') ?? '',
+    run: ({ config }, { url }) => setPublicUrl(config, url),
   }),
   settings_invite: defineAction({
     summary: 'Makes a link with which another operator or an auditor signs up.',

@@ -28,7 +28,7 @@ function serveJobs(port: MessagePort, setup: ConsoleSetup): void {
   const run = async (request: JobRequest): Promise<unknown> => {
     const { name, params } = request;
     // Opened here, a locked or damaged register is the job's coded failure and not a crash.
-    office ??= { ...openConsoleOffice(setup), onProgress };
+    office ??= Object.assign(openConsoleOffice(setup), { onProgress });
     if (name === UPKEEP) {
       return keepUp({ ...office, ...office.forOperator });
     }

@@ -33,7 +33,7 @@ export interface ConsoleOffice extends Office {
 /** The caller closes its register. */
 export function openConsoleOffice(setup: ConsoleSetup, now?: () => number): ConsoleOffice {
   const { config, seed } = setup;
-  const options = loadOptions(config);
+  let options = loadOptions(config);
   const signer = { publicKey: publicKeyOf(seed), sign: (bytes: Uint8Array) => sign(seed, bytes) };
   const connect = (client: RpcClient): Connection => ({
     client,
@@ -47,7 +47,16 @@ export function openConsoleOffice(setup: ConsoleSetup, now?: () => number): Cons
     config,
     ...connect(openNodeClient(setup, 'guests')),
     forOperator: connect(openNodeClient(setup, 'operator')),
-    publicUrl: formatPublicUrl(options),
+    // An operator may change it at any time, and in another thread.
+    get publicUrl(): string {
+      try {
+        options = loadOptions(config);
+      } catch (error) {
+        // A mistake in a file that is being edited must not stop the pages.
+        if (!(error instanceof ProtocolError)) throw error;
+      }
+      return formatPublicUrl(options);
+    },
     register: openRegister(findRegisterDir({ config }) as string, { create: true, now }),
   };
 }

@@ -17,16 +17,29 @@ export interface OwnAddress {
   readonly origin: string | undefined;
 }
 
+/** Null without `busbar run`. */
+async function fetchLauncherHeader(name: string): Promise<string | null> {
+  const response = await fetch(`${connection.base}ping`);
+  // A response that nobody reads keeps its request open.
+  await response.text();
+  return response.headers.get(name);
+}
+
 /** Asks `busbar run`, because an operator at its own machine uses an address that others cannot. */
 export async function fetchOwnAddress(): Promise<OwnAddress> {
   const origin = findPageOrigin();
   const isLoopback = /^(localhost|127\.0\.0\.1|\[::1\])$/.test(location.hostname);
   if (origin !== undefined && !isLoopback) return { kind: 'network', origin };
-  const response = await fetch(`${connection.base}ping`);
-  // A response that nobody reads keeps its request open.
-  await response.text();
-  const address = response.headers.get('busbar-launcher');
+  const address = await fetchLauncherHeader('busbar-launcher');
   if (address?.startsWith('https:')) return { kind: 'network', origin: decodeURI(address) };
   if (address === 'unknown') return { kind: 'container', origin: location.origin };
   return { kind: 'local', origin };
+}
+
+/** Where a proxy probably reaches the pages; empty if only the operator can know. */
+export async function fetchUpstream(publicUrl: string, localUrl: string): Promise<string> {
+  const upstream = await fetchLauncherHeader('busbar-upstream');
+  if (upstream !== 'unknown') return upstream ?? new URL(localUrl).origin;
+  const { origin = '' } = await fetchOwnAddress();
+  return origin === new URL(publicUrl).origin ? '' : origin;
 }
