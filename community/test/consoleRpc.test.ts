@@ -300,6 +300,7 @@ test("no token reaches members' routes, operators, tokens or the page's own API"
   const closed = ofOperators.filter(([, { scope }]) => scope === 'page').map(([name]) => name);
   assert.deepEqual(closed.sort(), [
     ...['backups_disks', 'backups_download', 'backups_setEncryption', 'backups_setFolder'],
+    'neighbours_testAddress',
     ...['recovery_newCode', 'recovery_turnOff', 'settings_invite', 'settings_removeOperator'],
     'settings_setPublicUrl',
     ...['settings_withdrawInvitations', 'tokens_create', 'tokens_list', 'tokens_revoke'],
