@@ -6,12 +6,14 @@ import { writtenDirs } from '../../community/src/register/written.js';
 import { staySmall } from '../../home/src/run/small.js';
 import { COMPLETE, listCompletions } from './help/complete.js';
 import { configureHelp } from './help/programHelp.js';
-import { rejectRedirectedWord } from './help/redirects.js';
+import { REDIRECTS } from './help/redirects.js';
 import { SUMMARIES } from './help/summaries.js';
 import { followRunFolders } from './options/runFolder.js';
 import { programVersion } from '../../operator/src/installation.js';
 import { printDiagnostic, printJson, ReportedFailure } from '../../operator/src/print.js';
 import { runAsCommand } from '../../operator/src/signing/request.js';
+import { formatPath } from './help/commandHelp.js';
+import { adviseOnWord, findUnknownWord, type UnknownWord } from './help/unknownWord.js';
 
 /** By the file's main command; loaded when it is called, so that a node starts without the rest. */
 const COMMANDS = {
@@ -21,6 +23,8 @@ const COMMANDS = {
   auction: () => import('./commands/auction.js'),
   audit: () => import('./commands/audit.js'),
   backup: () => import('./commands/backup.js'),
+  balance: () => import('./commands/balance.js'),
+  block: () => import('./commands/block.js'),
   books: () => import('./commands/books.js'),
   certificate: () => import('./commands/certificate.js'),
   changes: () => import('./commands/changes.js'),
@@ -79,6 +83,7 @@ const COMMANDS = {
   validator: () => import('./commands/validator.js'),
   verifier: () => import('./commands/verifier.js'),
   verify: () => import('./commands/verify.js'),
+  version: () => import('./commands/version.js'),
   watch: () => import('./commands/watch.js'),
   withdraw: () => import('./commands/withdraw.js'),
 } as const;
@@ -87,7 +92,9 @@ const COMMANDS = {
 const REGISTERED_BY: ReadonlyMap<string, string> = new Map([
   ['readmit', 'admit'],
   ['recovery-code', 'recover'],
+  ['send', 'points'],
   ['suspend', 'admit'],
+  ['tx', 'block'],
   ['why', 'status'],
 ]);
 
@@ -105,39 +112,58 @@ const EXIT_FAILED = 1;
 const EXIT_USAGE = 2;
 const EXIT_PARTLY_VERIFIED = 3;
 
-/** Set if the command was given no folder and found none. */
-let folderAdvice: string | undefined;
+/** What to do next after an error, by its code. */
+const nextSteps = new Map<string, string>();
 
 async function programOf(args: readonly string[]): Promise<Command> {
   const program = new Command('busbar')
     .description('A self-hosted, permissioned ledger on which neighbours trade electricity')
-    .version(programVersion())
-    .exitOverride();
+    .version(programVersion());
   await registerCommands(program, args);
   configureHelp(program);
-  followRunFolders(program, (advice) => {
-    folderAdvice = advice;
+  followRunFolders(program, (advice, codes) => {
+    for (const code of codes) nextSteps.set(code, advice);
   });
-  inheritExit(program);
+  catchUsageErrors(program);
   return program;
 }
 
-/** Every command reports wrong usage here, also one that is added with addCommand. */
-function inheritExit(command: Command): void {
-  for (const child of command.commands) {
-    child.exitOverride();
-    inheritExit(child);
-  }
+/** Makes commander throw for wrong usage, and leave the message to `reportUsage`. */
+function catchUsageErrors(command: Command): void {
+  const path = command.parent === null ? '' : ` ${formatPath(command)}`;
+  command.exitOverride().configureOutput({
+    outputError: () => nextSteps.set('USAGE', `For examples and options, run: busbar help${path}`),
+  });
+  command.commands.forEach(catchUsageErrors);
+}
+
+function printError(code: string, message: string): void {
+  printDiagnostic(`busbar: ${code}: ${message}`);
+  for (const line of nextSteps.get(code)?.split('\n') ?? []) printDiagnostic(line);
+}
+
+/** Returns the exit status. Commander also throws after it has printed help or the version. */
+async function reportUsage(
+  error: CommanderError,
+  unknown: UnknownWord | undefined,
+): Promise<number> {
+  if (unknown !== undefined) {
+    const whole = new Command('busbar');
+    for (const load of Object.values(COMMANDS)) (await load()).register(whole);
+    configureHelp(whole);
+    nextSteps.set('USAGE', adviseOnWord(whole, unknown).join('\n'));
+    printError('USAGE', `unknown command '${[...unknown.path, unknown.word].join(' ')}'`);
+  } else if (error.exitCode !== 0 && error.code !== 'commander.help')
+    printError('USAGE', error.message.replace(/^error: /, '').replaceAll('\n', ' '));
+  return error.exitCode === 0 ? 0 : EXIT_USAGE;
 }
 
 /** The exit status, after telling people on stderr and programs on stdout what went wrong. */
 function report(error: unknown, json: boolean): number {
-  if (error instanceof CommanderError) return error.exitCode === 0 ? 0 : EXIT_USAGE;
   // Anything else is our own mistake: it ends the process with its stack.
   if (!(error instanceof ProtocolError)) throw error;
   const { code, message, data } = error;
-  printDiagnostic(`busbar: ${code}: ${message}`);
-  if (folderAdvice && (code === 'USAGE' || code === 'NOT_FOUND')) printDiagnostic(folderAdvice);
+  printError(code, message);
   if (json && !(error instanceof ReportedFailure)) printJson({ error: { code, message, data } });
   if (code === 'PARTLY_VERIFIED') return EXIT_PARTLY_VERIFIED;
   return code === 'USAGE' ? EXIT_USAGE : EXIT_FAILED;
@@ -154,15 +180,17 @@ async function main(args: readonly string[]): Promise<number> {
   if (args[0] === COMPLETE) return complete(args.slice(1));
   // Loading the command's modules would already grow the heap.
   if (args[0] === 'home' && args[1] === 'start') staySmall();
+  const program = await programOf(args);
+  // With --help after a synonym, commander would show the main help and succeed.
+  const line = REDIRECTS.has(args[0] ?? '') ? args.slice(0, 1) : args;
   try {
-    const program = await programOf(args);
-    rejectRedirectedWord(program, args[0] ?? '');
     await runAsCommand(
-      () => program.parseAsync(args, { from: 'user' }),
+      () => program.parseAsync(line, { from: 'user' }),
       (interruption) => report(interruption, args.includes('--json')),
     );
     return 0;
   } catch (error) {
+    if (error instanceof CommanderError) return reportUsage(error, findUnknownWord(program, args));
     return report(error, args.includes('--json'));
   } finally {
     for (const dir of [...writtenDirs]) {

@@ -2,10 +2,8 @@
 // are; each is typed as the argument or option of its name, less the unit: `importWh` is --import
 // in kWh. Commands that ask the chain or judge their input before they sign are written by hand.
 import type { Command } from 'commander';
-import { parseAccount } from '../../core/src/ids.js';
 import { BODIES, type BodyOf, type TxKind } from '../../core/src/tx.js';
 import { energyIn, idOf, moneyIn, wholeOf } from '../../operator/src/arguments.js';
-import { accountNamed } from '../../operator/src/keys/keyInfo.js';
 import {
   type Actor,
   type NewTx,
@@ -13,6 +11,7 @@ import {
   submitAndPrint,
   type SubmitOptions,
 } from '../../operator/src/signing/submit.js';
+import { resolveAccount, resolveMeterAccount } from './accounts/resolve.js';
 
 /** Arguments and options by their names. */
 export type Typed = Readonly<Record<string, string>>;
@@ -29,15 +28,15 @@ interface Sending<K extends TxKind> {
   readonly about?: (typed: Typed, body: BodyOf<K>) => Typed;
 }
 
-function byName(field: string, typed: Typed, { chainId, scale }: Actor): unknown {
+function byName(field: string, typed: Typed, { scale }: Actor): unknown {
   const name = field.replace(/(Wh|Ms)$/, '');
   // So a command without --market sends what belongs to no market.
   const text = typed[name] ?? '';
   if (field.endsWith('Wh')) return energyIn(text, name);
   if (field.endsWith('Ms') || field === 'period' || field === 'serial') return wholeOf(text, name);
   if (field === 'amount') return moneyIn(text, scale, name);
-  if (field === 'account') return accountNamed(text, chainId);
-  if (field === 'meter') return parseAccount(text);
+  if (field === 'account') return resolveAccount(text, typed);
+  if (field === 'meter') return resolveMeterAccount(text, typed);
   return field === 'offer' ? idOf(text) : text;
 }
 
@@ -52,7 +51,7 @@ export function sends<K extends TxKind>(kind: K, sending: Sending<K> = {}) {
     const actor = await open(options);
     const fields: Record<string, unknown> = {};
     for (const field of Object.keys(BODIES[kind].parts ?? {}))
-      fields[field] = read[field] ? await read[field](typed, actor) : byName(field, typed, actor);
+      fields[field] = await (read[field] ? read[field](typed, actor) : byName(field, typed, actor));
     const body = fields as BodyOf<K>;
     await submit(actor, { kind, body, about: about?.(typed, body) }, options);
   };

@@ -25,12 +25,12 @@ test("the audit finds a foreign seal, and a balance that is not the bank's", asy
     assert.match(found.unchecked.join('\n'), unchecked);
   };
   await sealOutside(1);
-  await assertFinds(/^1 of the chain's 2 seals are not in this register/, /^$/);
+  await assertFinds(/^1 of the chain's 2 seals is not in this register/, /^$/);
   recordRestore(register);
   await own.close('2025-04-03');
-  await assertFinds(/^$/, /^1 of the chain's 3 seals were lost in a restore/);
+  await assertFinds(/^$/, /^1 of the chain's 3 seals was lost in a restore/);
   await sealOutside(2);
-  await assertFinds(/^1 of the chain's 4 seals are not/, /^1 of the chain's 4 seals were lost/);
+  await assertFinds(/^1 of the chain's 4 seals is not/, /^1 of the chain's 4 seals was lost/);
 
   const bank = new MockBank(readCommunity(register).iban, '2026-01-10');
   const read = (text: string) =>

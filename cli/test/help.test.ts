@@ -14,6 +14,8 @@ import { isSharedOption } from '../src/help/sharedOptions.js';
 import { SUMMARIES } from '../src/help/summaries.js';
 import { withSubmit } from '../src/options/signing.js';
 import type { CommandModule } from './run.js';
+import { adviseOnWord, findUnknownWord } from '../src/help/unknownWord.js';
+import { METHODS } from '../../rpc/src/methods/table.js';
 
 const FOLDER = join(import.meta.dirname, '..', 'src', 'commands');
 const program = new Command('busbar');
@@ -120,30 +122,64 @@ test('"help options" describes the ten shared options as commands declare them',
   }
 });
 
-test('a guessed word fails like any unknown command and names the right one', () => {
-  const unknown = runBusbar(['nonsense', '--json']);
-  assert.deepEqual([unknown.status, unknown.stdout], [2, '']);
-  assert.equal(runBusbar(['help', 'nonsense']).status, 2);
+test('wrong usage has the style of every other error, and says where to read on', () => {
+  const cases = [
+    ['nonsense --json', /unknown command 'nonsense'\nFor a list .* busbar help all\n$/],
+    ['help topup', /unknown command 'topup'.*busbar home topup +show how to pay/s],
+    ['points', undefined],
+    ['home balance', /unknown command 'home balance'.*busbar balance .*help home\n$/s],
+    ['send M1', /missing required argument 'amount'\n.* busbar help send\n$/],
+    ['home status --jsno', /unknown option '--jsno'\n.* busbar help home status\n$/],
+  ] as const;
+  for (const [line, pattern] of cases) {
+    const { status, stdout, stderr } = runBusbar(line.split(' '));
+    assert.deepEqual([status, stdout], [2, ''], line);
+    assert.match(stderr, pattern ? /^busbar: USAGE: / : /^Usage: busbar points/);
+    if (pattern) assert.match(stderr, pattern);
+  }
+});
+
+test('an unknown word leads to what it means, and to no distant spelling', () => {
   const expected = {
-    join: 'home join',
+    join: 'run',
     bill: 'statement',
     invoice: 'console',
     health: 'doctor',
-    tariff: 'market propose',
+    tariff: 'market prices',
+    prices: 'market prices',
+    peers: 'rpc node_peers',
+    bid: 'order submit',
+    sell: 'order submit',
+    buy: 'order submit',
+    explorer: 'console',
+    transfer: 'send',
+    topup: 'home topup',
+    payout: 'home payout',
+    logs: 'home log',
+    validators: 'validator list',
+    credit: 'points issue',
+    journal: 'account journal',
+    ordre: 'order',
+    Blocks: 'block',
+    billing: 'help billing',
+    'home stauts': 'home status',
+    'points credit': 'points issue',
+    'help account send': 'send',
+    'home alerts webhok': 'home alerts webhook',
+    stop: undefined,
+    'home stop': undefined,
+    spin: undefined,
+    constructor: undefined,
   };
-  for (const [word, command] of Object.entries(expected))
-    for (const args of [
-      [word, '--json'],
-      ['help', word],
-    ]) {
-      const { status, stdout, stderr } = runBusbar(args);
-      assert.deepEqual([status, stdout], [2, '']);
-      assert.match(
-        stderr,
-        new RegExp(`^error: unknown command '${word}'.*busbar ${command} `, 's'),
-      );
-    }
-  assert.match(runBusbar(['ordre']).stderr, /Did you mean order\?/);
+  for (const [typed, command] of Object.entries(expected)) {
+    const unknown = findUnknownWord(program, typed.split(' ')) ?? assert.fail(typed);
+    const advice = adviseOnWord(program, unknown).join('\n');
+    assert.equal(/^ {2}busbar (.+?) {2}/m.exec(advice)?.[1], command, typed);
+  }
+});
+
+test('version is another name for --version', () => {
+  assert.equal(readHelp('version'), readHelp('--version'));
 });
 
 test('of commands that overlap, the main help lists one, and the others lead to it', () => {
@@ -164,6 +200,7 @@ test('every suggested command line exists', () => {
     let command: Command | undefined = program;
     for (const word of line.split(' '))
       if (word.startsWith('--')) assert.ok(command?.options.some(({ long }) => long === word));
+      else if (command?.name() === 'rpc') assert.ok(Object.hasOwn(METHODS, word), word);
       else command = command?.commands.find((child) => child.name() === word);
     assert.ok(command, line);
   }

@@ -77,8 +77,11 @@ test('home bill: what neighbours and grid had of a day, up to what is settled', 
   bill.take(0n, { ...counted, startMs: day + 49 * HOUR, cameBack: 1_500_000n });
   const { out } = await run(...at, '2024-10-06');
   assert.match(out, /grid +sold 0 kWh, bought 1.4 kWh\n/);
-  assert.match(out, /estimated +1 periods .* until it arrives, you pay 2.00 CNY for them\n/);
-  assert.match(out, /corrected +1 periods were corrected, so you get 1.50 CNY more/);
+  assert.match(
+    out,
+    /estimated +1 period has .* until it arrives, you pay 2.00 CNY for that time\n/,
+  );
+  assert.match(out, /corrected +1 period was corrected, so you get 1.50 CNY more/);
   // A seller is 1 kWh short: neighbours cover 0.7 kWh of that, and the grid the rest.
   const short = { importWh: 0n, exportWh: 1000n, soldWh: 2000n, boughtWh: 700n };
   bill.take(0n, { ...line, ...short, startMs: day + 72 * HOUR });

@@ -62,7 +62,7 @@ test('without a node the status and a payout say so in one line', async (t) => {
   writeKeys(dir, { owner: person('ann').seed, meter: person('ann meter').seed }, undefined);
   const paid = await run('payout', '5', '--dir', dir);
   assert.deepEqual([paid.code, paid.said], ['RPC_UNREACHABLE', '']);
-  assert.match(paid.message, /^none of the 2 nodes in home\.json responds/);
+  assert.match(paid.message, /^none of the nodes in home\.json responds/);
 
   const status = {
     ...{ name: 'Oak', attention: [], isPaused: false, market: null, money: null },

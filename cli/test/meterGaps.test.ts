@@ -38,7 +38,7 @@ test('a gap costs a substitute, a fine and a penalty; the reading brings them ba
   ends(2n);
   const gaps = () => desk.prints('ann', 'meter', 'gaps');
   const during = await gaps();
-  assert.match(during, /^1 periods measured, 1 substituted, 0 corrected\n/);
+  assert.match(during, /^1 period measured, 1 substituted, 0 corrected\n/);
   assert.match(during, /00:15:00Z to 1970-01-01T00:30:00Z: the meter sent no readings/);
   assert.match(
     during,
@@ -67,9 +67,6 @@ test('a gap costs a substitute, a fine and a penalty; the reading brings them ba
   });
   assert.equal(own?.cameBack, back, 'the home finds the same in its proofs');
   const day = ['statement', idOf('ann'), '--day', '1970-01-01', '--zone', 'UTC'];
-  assert.match(
-    await desk.shows(...day),
-    /readings +1 periods measured, 0 substituted, 2 corrected/,
-  );
+  assert.match(await desk.shows(...day), /readings +1 period measured, 0 substituted, 2 corrected/);
   assert.equal(await desk.refused('ann', 'meter', 'gaps', '--from', 'yesterday'), 'USAGE');
 });

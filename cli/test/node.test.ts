@@ -111,7 +111,7 @@ test('account show --proof ends in proved or in a code; verify needs no node', a
   );
   assert.equal((await show('--out', out)).code, 'NOT_FOUND');
   writeFileSync(own, JSON.stringify(testGenesis(['ann', 'bob'])));
-  const proved = /proved +block 1 of 1970-01-01T00:00:01.000Z, signed by 1 of 1 validators/;
+  const proved = /proved +block 1 of 1970-01-01T00:00:01.000Z, signed by 1 of 1 validator /;
   const shown = await show('--out', out);
   assert.match(shown.out, /available +100 CNY/);
   assert.match(shown.out, proved);

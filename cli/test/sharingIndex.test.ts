@@ -6,6 +6,8 @@ import { formatNotice } from '../../bills/src/sharing/notices.js';
 import { writeSchedule } from '../../community/src/register/schedule.js';
 import { createWorkbook } from '../../lab/test/workbooks.js';
 import { submitTx } from '../../operator/src/signing/submit.js';
+import * as market from '../src/commands/market.js';
+import { runCommand } from './run.js';
 import { FLAT_TARIFF, listAmounts, SharingCommunity } from './sharingCommunity.js';
 
 const DAYS = ['2025-03-01', '2025-03-02'] as const;
@@ -35,6 +37,10 @@ async function start(t: TestContext, more: { readonly format?: number } = {}) {
 
 test('a preview publishes nothing, and doubts stop it only under the setting', async (t) => {
   const { community, node, index } = await start(t);
+  const prices = ['market', 'prices', '--dir', node.dir];
+  assert.match((await runCommand([market], prices)).out, /CHF per shared kWh.* 1 x spot \+ 0 /s);
+  const { markets } = JSON.parse((await runCommand([market], [...prices, '--json'])).out);
+  assert.equal(markets[0].tariffs[0].groups[0].buy[0].index, 'spot');
   const rappen = index('Rappen/kWh', ['8.5', '9.5']);
   const { published, preview } = await node.json(...rappen, '--dry-run');
   const { unit, file, fresh } = preview as Record<string, Record<string, unknown>>;

@@ -2,6 +2,7 @@
 // refused by name, never rounded (conventions "Units and exactness").
 import { assert } from './assert.js';
 import { FieldError } from './errors.js';
+import { formatCount } from './plural.js';
 
 /** Money has so many decimals more than prices: a price times whole Wh is exact. */
 export const MONEY_MORE = 3;
@@ -17,11 +18,20 @@ export interface DecimalGrammar {
   readonly decimals: number;
   /** A leading '-' is allowed ("-0" never is). */
   readonly signed?: boolean;
+  /** Such as "EUR per kWh". With it, every refusal names the unit and the decimals. */
+  readonly unit?: string;
+}
+
+function describeGrammar({ unit, decimals, signed }: DecimalGrammar): string {
+  const kind = signed ? 'a number' : 'a positive number';
+  const scale = `with at most ${formatCount(decimals, 'decimal')}`;
+  return `expected ${kind} in ${unit} ${scale}, such as ${decimals > 0 ? '0.5' : '5'}`;
 }
 
 /** Integer in units of 10^-decimals. Throws ProtocolError AMOUNT_GRAMMAR. */
 export function parseDecimal(text: unknown, grammar: DecimalGrammar): bigint {
-  const refuse = (why: string): never => {
+  const refuse = (fault: string): never => {
+    const why = grammar.unit === undefined ? fault : describeGrammar(grammar);
     const shown = String(text).slice(0, MAX_DECIMAL_CHARS);
     throw new FieldError('AMOUNT_GRAMMAR', { field: grammar.field, why }, { value: shown });
   };
@@ -32,7 +42,7 @@ export function parseDecimal(text: unknown, grammar: DecimalGrammar): bigint {
   if (!PLAIN.test(digits)) return refuse('expected a plain decimal number, such as 1236.5');
   const [whole = '', fraction = ''] = digits.split('.');
   if (fraction.length > grammar.decimals)
-    return refuse(`at most ${grammar.decimals} decimals allowed`);
+    return refuse(`at most ${formatCount(grammar.decimals, 'decimal')} allowed`);
   const value = BigInt(whole + fraction.padEnd(grammar.decimals, '0'));
   if (negative && value === 0n) return refuse('-0');
   return negative ? -value : value;

@@ -8,7 +8,12 @@ import {
   type WattHour,
 } from '../../core/src/amount.js';
 import { fromHex } from '../../core/src/bytes.js';
-import { type DecimalGrammar, MAX_DECIMAL_CHARS, parseDecimal } from '../../core/src/decimal.js';
+import {
+  type DecimalGrammar,
+  MAX_DECIMAL_CHARS,
+  parseDecimal,
+  printMinimal,
+} from '../../core/src/decimal.js';
 import { ProtocolError } from '../../core/src/errors.js';
 import { asHash, type Hash, ZERO_HASH } from '../../core/src/hash.js';
 import type { Side } from '../../core/src/tx.js';
@@ -35,7 +40,8 @@ export function moneyPointed(text: string, field: string): string {
 function amountIn(text: string | undefined, grammar: DecimalGrammar): bigint {
   const value = parseDecimal(text, grammar);
   if (value <= MAX_AMOUNT && value >= -MAX_AMOUNT) return value;
-  throw new ProtocolError('AMOUNT_RANGE', `${grammar.field}: the value is too large`);
+  const most = `${printMinimal(MAX_AMOUNT, grammar.decimals)} ${grammar.unit ?? ''}`.trimEnd();
+  throw new ProtocolError('AMOUNT_RANGE', `${grammar.field}: expected at most ${most}`);
 }
 
 export function wholeNumber(option: string, text: string): bigint {
@@ -59,23 +65,27 @@ const MAX_COUNT = 0xffff_ffffn;
 export function countIn(text: string, field: string): number {
   const value = wholeOf(text, field);
   if (value > MAX_COUNT)
-    throw new ProtocolError('AMOUNT_RANGE', `${field}: the value is too large`);
+    throw new ProtocolError('AMOUNT_RANGE', `${field}: expected at most ${MAX_COUNT}`);
   return Number(value);
 }
 
-/** kWh (or kW) in Wh (or W). */
+/** kW in W. */
+export const parsePower = (text: string | undefined, field = 'power'): bigint =>
+  amountIn(text, { field, decimals: ENERGY_DECIMALS, unit: 'kW' });
+
+/** kWh in Wh. */
 export const energyIn = (text: string | undefined, field = 'energy'): WattHour =>
-  amountIn(text, { field, decimals: ENERGY_DECIMALS }) as WattHour;
+  amountIn(text, { field, decimals: ENERGY_DECIMALS, unit: 'kWh' }) as WattHour;
 
 /** kWh that may flow either way, in Wh. */
-export const flowIn = (text: string, field: string): bigint =>
-  amountIn(text, { field, decimals: ENERGY_DECIMALS, signed: true });
+export const flowIn = (text: string, field: string, unit = 'kWh'): bigint =>
+  amountIn(text, { field, decimals: ENERGY_DECIMALS, unit, signed: true });
 
 export const priceIn = (text: string | undefined, scale: Scale, field = 'price'): Price =>
-  amountIn(text, { field, decimals: scale.price }) as Price;
+  amountIn(text, { field, decimals: scale.price, unit: `${scale.currency} per kWh` }) as Price;
 
 export const moneyIn = (text: string, scale: Scale, field: string): Money =>
-  amountIn(text, { field, decimals: scale.money }) as Money;
+  amountIn(text, { field, decimals: scale.money, unit: scale.currency }) as Money;
 
 export const sideOf = (text: string | undefined): Side => {
   if (text === 'sell' || text === 'buy') return text;

@@ -26,6 +26,7 @@ import { readSettings } from '../../home/src/folder/settings.js';
 import { PROGRAM } from '../../operator/src/installation.js';
 import { GENEROUS_MS, until } from '../support/until.js';
 import { noOtherMachine as skip, TestLauncher } from './launcher.js';
+import { tryEverydayTasks } from './newcomer.js';
 
 type Progress = Exclude<Awaited<ReturnType<Steps['progress']['run']>>, { task: null }>;
 type Status = NonNullable<Progress['status']>;
@@ -237,8 +238,11 @@ test('a neighbour keeps its key when it starts over, and joins', { skip }, async
   await finish(spare, 'neighbour');
   assert.equal(readKey(), key);
   assert.match((await spare.call('enter')).url, /votes/);
-  await spare.stop();
 });
+
+test('a newcomer does the everyday tasks in a terminal', { skip }, () =>
+  tryEverydayTasks({ centre, home, neighbour: spare }).finally(() => spare.stop()),
+);
 
 test('a home that has moved out is set aside, and restored from its file', { skip }, async () => {
   await assertRefused(home.call('setAside', SURE), 'cannotSetAside');

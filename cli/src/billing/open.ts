@@ -10,6 +10,7 @@ import { type Books, collectBooks } from '../../../community/src/prepaid/collect
 import { countForgotten } from '../../../community/src/prepaid/proofs.js';
 import { fetchHistory } from '../../../community/src/register/history.js';
 import { useAnyRegister } from '../../../community/src/office/anyRegister.js';
+import { formatCount } from '../../../core/src/plural.js';
 
 export interface BooksOptions extends NodeOptions, SpanOptions, JsonOption {}
 
@@ -22,7 +23,7 @@ export async function openBooks(options: BooksOptions) {
   const onProgress = (done: number, of: number): void => {
     if (Date.now() - toldMs < PROGRESS_MS) return;
     toldMs = Date.now();
-    printDiagnostic(`read ${done} of ${of} homes`);
+    printDiagnostic(`read ${done} of ${formatCount(of, 'home')}`);
   };
   const span = spanOf(options, parameters);
   const book = readMeterBook(options);
@@ -46,4 +47,4 @@ export function titleOf({ span, isClosed }: Books): string {
 
 /** Parts of a million. Throws AMOUNT_GRAMMAR. */
 export const toleranceIn = (text: string): bigint =>
-  parseDecimal(pointed(text), { field: '--tolerance', decimals: 4 });
+  parseDecimal(pointed(text), { field: '--tolerance', decimals: 4, unit: 'percent' });

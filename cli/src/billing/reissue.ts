@@ -18,6 +18,7 @@ import { openCentre } from '../../../operator/src/signing/submit.js';
 import { backUp, FLAGS, sealIssued, useOwnRegister } from '../sharing/commands.js';
 import { createProgress, printResult } from '../sharing/printFindings.js';
 import type { ReissueWish } from '../../../community/src/billing/reissueCases.js';
+import { formatCount } from '../../../core/src/plural.js';
 
 const HELP = `
 A member's invoice, self-billing note and corrections for the days of a run are
@@ -85,7 +86,7 @@ async function runReissue(number: string | undefined, options: Options): Promise
     printLine(
       options.dryRun === true
         ? 'Nothing was stored.'
-        : `Issued ${report.documents.length} documents. Send them from the console.`,
+        : `Issued ${formatCount(report.documents.length, 'document')}. Use the console to send.`,
     );
   });
 }

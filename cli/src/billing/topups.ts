@@ -2,7 +2,6 @@
 // not have yet, and reports what became of every row.
 import { readSchedule } from '../../../community/src/register/schedule.js';
 import { toHex, utf8ToBytes } from '../../../core/src/bytes.js';
-import { printMinimal } from '../../../core/src/decimal.js';
 import { parseAccount, printAccount } from '../../../core/src/ids.js';
 import { MAX_BANK_STATEMENT_BYTES } from '../../../core/src/limits.js';
 import { byReference } from '../../../bills/src/payment/reference.js';
@@ -32,6 +31,8 @@ import {
   type StatementOptions,
 } from '../../../formats/src/bank/statement.js';
 import { type BankTable, readBankTable } from '../../../formats/src/bank/table.js';
+import { findGivenName } from '../../../operator/src/givenNames.js';
+import { formatMoney } from '../../../operator/src/connection/client.js';
 
 export interface TopupOptions extends SubmitOptions, StatementOptions {
   readonly dryRun?: boolean;
@@ -146,16 +147,18 @@ function printReportJson(topups: readonly Topup[], skipped: readonly SkippedRow[
 }
 
 function printReport(actor: Actor, topups: readonly Topup[], skipped: readonly SkippedRow[]): void {
-  const formatMoney = (units: bigint): string =>
-    `${printMinimal(units, actor.scale.money)} ${actor.parameters.money.currency}`;
   const formatState = ({ state, issuedAs }: Topup): string =>
     issuedAs === undefined ? state : `${state}, as "${issuedAs}"`;
   const referenced = topups.filter(({ state }) => state !== 'no reference');
   printFound('Payments', referenced, [
     { title: 'line', of: ({ payment }) => String(payment.line), right: true },
     { title: 'day', of: ({ payment }) => payment.day },
-    { title: 'amount', of: ({ payment }) => formatMoney(payment.amount), right: true },
-    { title: 'home', of: ({ home }) => (home === undefined ? '' : nameOfHome(home)) },
+    { title: 'amount', of: ({ payment }) => formatMoney(payment.amount, actor.scale), right: true },
+    {
+      title: 'home',
+      of: ({ home }) =>
+        home === undefined ? '' : (findGivenName(home.account) ?? nameOfHome(home)),
+    },
     { title: 'account', of: ({ home }) => home?.account ?? '' },
     { title: 'state', of: formatState },
   ]);

@@ -9,7 +9,6 @@ import { fetchProvenEvent } from '../../../client/src/verify/event.js';
 import { lastHeader } from '../../../client/src/verify/evidence.js';
 import {
   type AccountAt,
-  openAccount,
   type PageOptions,
   printMore,
 } from '../../../operator/src/participant/accountPage.js';
@@ -18,6 +17,8 @@ import {
   moneyOf,
   type Parameters,
   scaleOf,
+  type Scale,
+  formatMoney,
 } from '../../../operator/src/connection/client.js';
 import {
   askProven,
@@ -33,12 +34,14 @@ import { printDiagnostic, printFound, printJson, printLine } from '../../../oper
 import { sends } from '../sends.js';
 import { openCentre, type SubmitOptions } from '../../../operator/src/signing/submit.js';
 import { timeOf } from '../../../operator/src/chainTime.js';
-import { accountNamed, type GivenKey, givenKey } from '../../../operator/src/keys/keyInfo.js';
+import { type GivenKey, givenKey } from '../../../operator/src/keys/keyInfo.js';
 import { replacedText, replaceKey } from '../../../community/src/members/replaceKey.js';
 import { printAccount } from '../../../core/src/ids.js';
 import { toJson } from '../../../rpc/src/protocol/encode.js';
 import { withSubmit } from '../options/signing.js';
-import { withAccount, withPages } from '../options/account.js';
+import { withAccount, withPages, ACCOUNT_HELP } from '../options/account.js';
+import { findGivenName } from '../../../operator/src/givenNames.js';
+import { openNamedAccount, resolveAccount } from '../accounts/resolve.js';
 
 interface AccountOptions extends PageOptions {
   readonly proof?: boolean;
@@ -69,7 +72,7 @@ export function register(program: Command): void {
     .option('--genesis <file>', "genesis file for --proof; default: the node's own")
     .option('--out <file>', 'with --proof: write the proofs to this file, for busbar verify')
     .option('--height <n>', 'show the state at this recent height; default: the newest')
-    .addHelpText('after', '\nExample:\n  $ busbar account show --key home.json --dir ./net')
+    .addHelpText('after', '\nExample:\n  $ busbar account show "House A"')
     .action(show);
   withPages(account.command('journal'))
     .description("list an account's journal entries, newest first")
@@ -87,7 +90,8 @@ export function register(program: Command): void {
       '\nExample:\n  $ busbar account name "Mill Lane" --key home.json --dir ./net',
     )
     .action(sends('nickname'));
-  withSubmit(account.command('source <account>'))
+  withSubmit(account.command('source'))
+    .argument('<account>', ACCOUNT_HELP)
     .description('vouch for what a household generates, from the next period on (centre only)')
     .addArgument(new Argument('<source>', 'all but "other" are green').choices(ENERGY_SOURCES))
     .addHelpText(
@@ -102,7 +106,7 @@ export function register(program: Command): void {
     .action(sends('greenPreference'));
   withSubmit(account.command('replace-key'))
     .description('replace the lost key of a household or a meter (centre only)')
-    .argument('<account>', 'account of the household or the meter (bb1...)')
+    .argument('<account>', `${ACCOUNT_HELP}; a meter by its id`)
     .option('--public-key <hex>', 'the new public key')
     .option('--key-of <file>', 'key file to read the public key from, instead of --public-key')
     .addHelpText('after', REPLACE_HELP)
@@ -116,7 +120,7 @@ export function register(program: Command): void {
 async function replace(text: string, options: SubmitOptions & GivenKey): Promise<void> {
   const publicKey = givenKey(options);
   const actor = await openCentre(options);
-  const account = accountNamed(text, actor.chainId);
+  const account = await resolveAccount(text, options);
   const told = await replaceKey(actor, { account, publicKey });
   if (options.json === true) printJson({ account: printAccount(account), ...told });
   else printLine(replacedText(told));
@@ -126,7 +130,7 @@ async function show(given: string | undefined, options: AccountOptions): Promise
   const { proof, height, json, out, genesis } = options;
   if (proof !== true && (out ?? genesis) !== undefined)
     throw new ProtocolError('USAGE', '--out and --genesis can only be used with --proof');
-  const { client, parameters, page } = await openAccount(given, options);
+  const { client, parameters, page } = await openNamedAccount(given, options);
   const at = { account: page.account, ...(height !== undefined && { height }) };
   const isChecked =
     proof === true && (out !== undefined || ownGenesisIfThere(options) !== undefined);
@@ -159,15 +163,22 @@ async function showProven(
   printProved(shown, known);
 }
 
-function printAccountView(a: ResultOf<'account_get'>, parameters: Parameters): void {
-  const [scale, { currency }] = [scaleOf(parameters), parameters.money];
-  // Of other homes a household is not told everything.
+export function printBalance(account: ResultOf<'account_get'>, scale: Scale): void {
+  // A household does not see the money of other households.
   const money = (text: string | undefined): string =>
-    text === undefined ? 'not shown' : `${printMinimal(BigInt(text), scale.money)} ${currency}`;
+    text === undefined ? 'not shown' : formatMoney(text, scale);
+  printLine(`available  ${money(account.available)}`);
+  printLine(`locked     ${money(account.locked)}`);
+  if (account.arrears !== '0') printLine(`arrears    ${money(account.arrears)}`);
+}
+
+function printAccountView(a: ResultOf<'account_get'>, parameters: Parameters): void {
   printLine(`${a.account}  ${a.roles.join(', ')}  ${a.status}`);
-  printLine(`available  ${money(a.available)}`);
-  printLine(`locked     ${money(a.locked)}`);
-  if (a.arrears !== '0') printLine(`arrears    ${money(a.arrears)}`);
+  const member = findGivenName(a.account);
+  if (member !== undefined) printLine(`member     ${member}`);
+  const machine = findGivenName(a.organisation ?? '');
+  if (machine !== undefined) printLine(`machine    ${machine}`);
+  printBalance(a, scaleOf(parameters));
   if (a.nickname !== '') printLine(`name       ${a.nickname}`);
   if (a.source) printLine(`source     ${a.source}`);
   if (a.greenPreference) printLine(`buys green ${a.greenPreference}`);
@@ -183,7 +194,14 @@ function printAccountView(a: ResultOf<'account_get'>, parameters: Parameters): v
   if (a.meter?.number !== undefined) {
     const energy = (text: string): string => printMinimal(BigInt(text), ENERGY_DECIMALS);
     const { number, importWh, exportWh } = a.meter;
-    printLine(`meter      ${number}  in ${energy(importWh)} kWh, out ${energy(exportWh)} kWh`);
+    // An unbound meter keeps the end of its last period in `fromPeriod`.
+    const isEnded = a.meter.market === '' && a.meter.fromPeriod !== '0';
+    const end = isEnded
+      ? `; ended, billed until ${timeOf({ parameters }, a.meter.fromPeriod)}`
+      : '';
+    printLine(
+      `meter      ${number}  in ${energy(importWh)} kWh, out ${energy(exportWh)} kWh${end}`,
+    );
     const { keyHolder = 'unknown', resolutionWh } = a.meter;
     if (keyHolder !== 'unknown')
       printLine(`readings   signed by the ${keyHolder}, in steps of ${resolutionWh} Wh`);
@@ -195,7 +213,7 @@ function printAccountView(a: ResultOf<'account_get'>, parameters: Parameters): v
 async function journal(given: string | undefined, options: AccountOptions): Promise<void> {
   if (options.genesis !== undefined && options.out === undefined)
     throw new ProtocolError('USAGE', '--genesis can only be used with --out');
-  const { client, scale, page } = await openAccount(given, options);
+  const { client, scale, page } = await openNamedAccount(given, options);
   const { from, to } = options;
   const found = await client.call('account_journal', {
     ...page,

@@ -19,6 +19,7 @@ import {
   pointed,
   wholeOf,
   wholeOption,
+  parsePower,
 } from '../../../operator/src/arguments.js';
 import { openClient } from '../../../operator/src/connection/client.js';
 import { isUnknownBus } from '../../../operator/src/grid/feeder.js';
@@ -35,6 +36,8 @@ import {
 } from '../../../operator/src/signing/submit.js';
 import { withSubmit } from '../options/signing.js';
 import { withFacts, withHashNumber } from '../options/meter.js';
+import { resolveAccount } from '../accounts/resolve.js';
+import { ACCOUNT_HELP } from '../options/account.js';
 
 interface AdmitOptions extends SubmitOptions, FactOptions {
   readonly publicKey?: string;
@@ -104,7 +107,7 @@ export function register(program: Command): void {
     .addHelpText('after', HELP)
     .action(admit);
   withSubmit(program.command('suspend'))
-    .argument('<account>', 'account id (bb1...), or its key file')
+    .argument('<account>', ACCOUNT_HELP)
     .requiredOption('--reason <text>', 'public reason, at most 64 characters')
     .addHelpText(
       'after',
@@ -112,7 +115,7 @@ export function register(program: Command): void {
     )
     .action(sends('suspend', { open: openCentre, about: whom }));
   withSubmit(program.command('readmit'))
-    .argument('<account>', 'account id (bb1...), or its key file')
+    .argument('<account>', ACCOUNT_HELP)
     .addHelpText('after', '\nExample:\n  $ busbar readmit bb1... --key centre.json --dir ./net')
     .action(sends('readmit', { open: openCentre, about: whom }));
 }
@@ -148,8 +151,8 @@ async function admit(options: AdmitOptions, command: Command): Promise<void> {
     publicKey,
     role: roleOf(options.role),
     organisation: options.organisation,
-    pMaxImportW: energyIn(options.maxImport, 'max-import'),
-    pMaxExportW: energyIn(options.maxExport, 'max-export'),
+    pMaxImportW: parsePower(options.maxImport, 'max-import'),
+    pMaxExportW: parsePower(options.maxExport, 'max-export'),
     green: options.green === true,
     node: options.gridNode,
     expiresMs: wholeOf(options.expires, 'expires') as ChainMs,
@@ -173,7 +176,7 @@ async function admitWaiting(
     return text === undefined ? undefined : energyIn(pointed(text), name);
   };
   const actor = await openCentre(options);
-  const { account } = options;
+  const account = options.account && printAccount(await resolveAccount(options.account, options));
   if (account !== undefined) return replaceHomeKeys(actor, number, { ...options, account });
   return admitHome(actor, number, {
     ...options,

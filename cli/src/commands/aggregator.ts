@@ -17,6 +17,7 @@ import {
 } from '../../../operator/src/signing/submit.js';
 import { withNode } from '../options/node.js';
 import { withKey, withSubmit } from '../options/signing.js';
+import { resolveAccount } from '../accounts/resolve.js';
 
 const formatExample = (words: string): string =>
   `\nExample:\n  $ busbar aggregator ${words} --dir ./net`;
@@ -35,7 +36,10 @@ export function register(program: Command): void {
       const actor = await openActor(options);
       await submitAndPrint(
         actor,
-        { kind: 'mandate', body: await createMandate(actor, to, options) },
+        {
+          kind: 'mandate',
+          body: await createMandate(actor, await resolveAccount(to, options), options),
+        },
         options,
       );
     });

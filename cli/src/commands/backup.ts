@@ -30,7 +30,7 @@ it also contains the key's password, so anybody who has the backup can use the k
 
 The backup contains no blocks, because a restored node downloads them from its peers. With --state,
 the restored node starts from the saved state and downloads only later blocks. The backup of a
-community made by "busbar setup" always contains its blocks and its password.
+community with a console always contains its blocks and its password.
 
 Example:
   $ busbar backup node.backup --dir /var/lib/busbar/node \\

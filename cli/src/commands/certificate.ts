@@ -2,7 +2,7 @@
 // meters and periods that they come from.
 import type { Command } from 'commander';
 import { ProtocolError } from '../../../core/src/errors.js';
-import { parseAccount } from '../../../core/src/ids.js';
+import { printAccount } from '../../../core/src/ids.js';
 import type { ResultOf } from '../../../rpc/src/client/typedClient.js';
 import { accountOfKey } from '../../../operator/src/participant/accountPage.js';
 import { wholeOf } from '../../../operator/src/arguments.js';
@@ -11,6 +11,9 @@ import { printFound, printJson, printLine, printTable } from '../../../operator/
 import { sends } from '../sends.js';
 import { withNode } from '../options/node.js';
 import { withSubmit } from '../options/signing.js';
+import { resolveAccount } from '../accounts/resolve.js';
+import { addGivenName } from '../../../operator/src/givenNames.js';
+import { ACCOUNT_HELP } from '../options/account.js';
 
 interface ListOptions extends NodeOptions {
   readonly key?: string;
@@ -26,10 +29,7 @@ export function register(program: Command): void {
     .description(
       "list an account's certificates, and its guarantees of origin that are not yet in one",
     )
-    .argument(
-      '[account]',
-      'account id (bb1...); default: the account of --key, or of the home in --dir',
-    )
+    .argument('[account]', `${ACCOUNT_HELP}; default: that of --key, or your home's`)
     .option('--key <file>', 'key file of the account')
     .option('--all', 'list the certificates of all accounts')
     .option('--proof', 'include proofs (needs --json)')
@@ -52,15 +52,15 @@ export function register(program: Command): void {
   withSubmit(certificate.command('transfer'))
     .description('transfer a certificate to another account')
     .argument('<serial>', 'number of the certificate')
-    .argument('<account>', 'account that receives it (bb1...)')
+    .argument('<account>', `recipient: ${ACCOUNT_HELP}`)
     .addHelpText(
       'after',
       '\nExample:\n  $ busbar certificate transfer 17 bb1... --key home.json --dir ./net --wait',
     )
     .action(
       sends('transferCertificate', {
-        read: { to: ({ account = '' }) => parseAccount(account) },
-        about: ({ serial = '', account = '' }) => ({ serial, to: account }),
+        read: { to: (typed) => resolveAccount(typed.account ?? '', typed) },
+        about: ({ serial = '' }, { to }) => ({ serial, to: printAccount(to) }),
       }),
     );
   withSubmit(certificate.command('retire'))
@@ -78,7 +78,7 @@ type Listed = ResultOf<'certificate_list'>;
 async function list(given: string | undefined, options: ListOptions): Promise<void> {
   const client = openClient(options);
   const whose = async (): Promise<string> => {
-    if (given !== undefined) return given;
+    if (given !== undefined) return printAccount(await resolveAccount(given, options, 'read'));
     const parameters = await client.call('chain_parameters', {});
     return accountOfKey({ client, parameters }, options);
   };
@@ -108,7 +108,7 @@ function printList({ certificates, labels, made, retired, cursor }: Listed): voi
     { title: 'kWh', of: (c) => c.kwh, right: true },
     { title: 'made', of: (c) => new Date(Number(c.madeMs)).toISOString() },
     { title: 'meters', of: (c) => String(new Set(c.origin.map((o) => o.meter)).size), right: true },
-    { title: 'owner', of: (c) => c.owner },
+    { title: 'owner', of: (c) => addGivenName(c.owner) },
   ]);
   printLine(`certificates on the chain: ${made} created, ${retired} retired`);
   if (cursor !== undefined) printLine(`more results: --cursor ${cursor}`);

@@ -2,7 +2,7 @@
 // of it stands, or that it takes no part (market-reputation 1.3, 1.6).
 import type { Command } from 'commander';
 import { ProtocolError } from '../../../core/src/errors.js';
-import { type AccountId, parseAccount } from '../../../core/src/ids.js';
+import { type AccountId } from '../../../core/src/ids.js';
 import { MAX_PARTNERS } from '../../../core/src/limits.js';
 import { energyIn, periodIn } from '../../../operator/src/arguments.js';
 import { marketOf, periodNow } from '../../../operator/src/participant/marketNow.js';
@@ -13,6 +13,7 @@ import {
   type SubmitOptions,
 } from '../../../operator/src/signing/submit.js';
 import { withSubmit } from '../options/signing.js';
+import { resolveAccount } from '../accounts/resolve.js';
 
 interface ChooseOptions extends SubmitOptions {
   readonly market: string;
@@ -48,17 +49,18 @@ export function register(program: Command): void {
     .action(choose);
 }
 
-function partnersOf({ partners }: ChooseOptions): readonly AccountId[] {
+async function partnersOf(options: ChooseOptions): Promise<readonly AccountId[]> {
+  const { partners } = options;
   if (partners === undefined) return [];
   const texts = partners.split(',');
   if (texts.length > MAX_PARTNERS)
     throw new ProtocolError('USAGE', `--partners: at most ${MAX_PARTNERS} accounts allowed`);
-  return texts.map(parseAccount);
+  return Promise.all(texts.map((text) => resolveAccount(text, options)));
 }
 
 async function choose(options: ChooseOptions): Promise<void> {
   const { energy, decline = false } = options;
-  const [partners, biddingRound] = [partnersOf(options), roundOf(options)];
+  const [partners, biddingRound] = [await partnersOf(options), roundOf(options)];
   const energyWh = energy === undefined ? undefined : energyIn(energy);
   const actor = await openActor(options);
   const market = marketOf(actor, options.market).id;

@@ -6,6 +6,8 @@ import { wholeNumber } from '../../../operator/src/arguments.js';
 import { type NodeOptions, openClient } from '../../../operator/src/connection/client.js';
 import { printJson, printLine, printTable } from '../../../operator/src/print.js';
 import { withNode } from '../options/node.js';
+import { addGivenName } from '../../../operator/src/givenNames.js';
+import { formatCount } from '../../../core/src/plural.js';
 
 interface CommitteeOptions extends NodeOptions {
   readonly round?: string;
@@ -85,12 +87,12 @@ function print(drawn: Committee, validators: readonly Validator[]): void {
   const green = { title: 'green', of: raiseOf, right: true };
   const isRaised = validators.some((one) => raiseOf(one) !== '');
   printTable(
-    `height ${height}, round ${round}: ${size} of ${order.length} validators verify the block ` +
-      'first',
+    `height ${height}, round ${round}: ${size} of ${formatCount(order.length, 'validator')} ` +
+      `${size === '1' ? 'verifies' : 'verify'} the block first`,
     rows,
     [
       { title: 'place', of: ({ place }) => place, right: true },
-      { title: 'validator', of: ({ name, id }) => name || id },
+      { title: 'validator', of: ({ name, id }) => addGivenName(name || id) },
       { title: 'weight', of: ({ weight }) => chance(weight), right: true },
       { title: 'credit', of: ({ credit }) => String(credit), right: true },
       { title: 'right', of: ({ correct }) => String(correct), right: true },

@@ -7,15 +7,10 @@ import { equalBytes, toHex } from '../../../core/src/bytes.js';
 import { printMinimal } from '../../../core/src/decimal.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { asHash, sha256, ZERO_HASH } from '../../../core/src/hash.js';
-import { parseAccount } from '../../../core/src/ids.js';
 import { listingBytes, type ListingTerms } from '../../../core/src/listing.js';
 import { CONTRACT_SOURCES, type ContractSource } from '../../../core/src/sources.js';
 import type { ResultOf } from '../../../rpc/src/client/typedClient.js';
-import {
-  openAccount,
-  type PageOptions,
-  printMore,
-} from '../../../operator/src/participant/accountPage.js';
+import { type PageOptions, printMore } from '../../../operator/src/participant/accountPage.js';
 import { countIn, idOf, periodIn } from '../../../operator/src/arguments.js';
 import {
   ENERGY_DECIMALS,
@@ -43,7 +38,9 @@ import {
 } from '../../../operator/src/signing/submit.js';
 import { withNode } from '../options/node.js';
 import { withSubmit } from '../options/signing.js';
-import { withPages } from '../options/account.js';
+import { withPages, ACCOUNT_HELP } from '../options/account.js';
+import { openNamedAccount, resolveAccount } from '../accounts/resolve.js';
+import { addGivenName } from '../../../operator/src/givenNames.js';
 
 interface ProposeOptions extends SubmitOptions {
   readonly market: string;
@@ -81,7 +78,7 @@ export function register(program: Command): void {
     .requiredOption('--market <id>', 'a bilateral market')
     .requiredOption('--period <n>', 'first delivery period')
     .requiredOption('--side <side>', 'your side: sell or buy')
-    .requiredOption('--with <account>', 'the other party (bb1...)')
+    .requiredOption('--with <account>', `the other party: ${ACCOUNT_HELP}`)
     .option('--energy <kWh>', 'energy in each period; required unless the template has it')
     .option('--price <price>', 'currency per kWh; required without a template')
     .option('--template <name>', 'source and price rule from templates/NAME.json, or from a file')
@@ -132,7 +129,7 @@ const MAX_NOTE_BYTES = 1 << 24;
 async function termsOf(actor: Actor, o: ProposeOptions): Promise<ListingTerms> {
   if (o.side !== 'sell' && o.side !== 'buy')
     throw new ProtocolError('USAGE', '--side: expected sell or buy');
-  const [own, other] = [actor.account, parseAccount(o.with)];
+  const [own, other] = [actor.account, await resolveAccount(o.with, o)];
   const deal = {
     market: o.market,
     period: periodIn(o.period),
@@ -215,7 +212,7 @@ async function confirm(id: string, options: SubmitOptions): Promise<void> {
 }
 
 async function list(given: string | undefined, options: PageOptions): Promise<void> {
-  const { client, scale, page } = await openAccount(given, options);
+  const { client, scale, page } = await openNamedAccount(given, options);
   const found = await client.call('account_contracts', page);
   if (options.json === true) return printJson(found);
   printPage(found, scale);
@@ -272,8 +269,8 @@ function printRows(title: string, rows: readonly Row[], scale: Scale): void {
     { title: 'state', of: (c) => c.state.toLowerCase() },
     { title: 'market', of: (c) => c.market },
     { title: 'period', of: (c) => c.period, right: true },
-    { title: 'seller', of: (c) => c.seller },
-    { title: 'buyer', of: (c) => c.buyer },
+    { title: 'seller', of: (c) => addGivenName(c.seller) },
+    { title: 'buyer', of: (c) => addGivenName(c.buyer) },
     { title: 'kWh', of: (c) => printMinimal(BigInt(c.energyWh), ENERGY_DECIMALS), right: true },
     { title: 'price', of: (c) => printMinimal(BigInt(c.price), scale.price), right: true },
     ...(rows.some(({ source }) => source !== undefined)

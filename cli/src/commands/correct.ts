@@ -4,6 +4,7 @@ import type { Command } from 'commander';
 import { sends } from '../sends.js';
 import { openCentre } from '../../../operator/src/signing/submit.js';
 import { withSubmit } from '../options/signing.js';
+import { printAccount } from '../../../core/src/ids.js';
 
 const HELP = `
 Give register values as "busbar meter show" lists them: they keep counting across rollovers and
@@ -16,12 +17,17 @@ Example:
 
 export function register(program: Command): void {
   withSubmit(program.command('correct'))
-    .argument('<meter>', 'account of the meter (bb1...)')
+    .argument('<meter>', "account of the meter (bb1...), or its member's name or number")
     .requiredOption('--market <id>', 'market that settled the period')
     .requiredOption('--end <ms>', 'end of the period, in ms of chain time')
     .requiredOption('--import <kWh>', 'import register at that time')
     .requiredOption('--export <kWh>', 'export register at that time')
     .requiredOption('--reason <text>', 'public reason, at most 64 characters')
     .addHelpText('after', HELP)
-    .action(sends('correct', { open: openCentre, about: ({ meter = '' }) => ({ meter }) }));
+    .action(
+      sends('correct', {
+        open: openCentre,
+        about: (_, { meter }) => ({ meter: printAccount(meter) }),
+      }),
+    );
 }

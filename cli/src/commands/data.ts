@@ -18,6 +18,7 @@ import { printJson, printLine, printTable } from '../../../operator/src/print.js
 import { addDataOptions } from '../options/data.js';
 import { describeFile, printFiles } from './dataFiles.js';
 import { addShareCommand } from './dataShare.js';
+import { formatCount } from '../../../core/src/plural.js';
 
 const HELP = `
 Reads the same files as "busbar demo --data"; see docs/research/data.md.
@@ -77,7 +78,7 @@ function runBills(path: string, options: BillsOptions): void {
   const { season, json, retail, feedIn, ...rest } = options;
   const decimals = priceDecimalsFor({ '--retail': pointed(retail), '--feed-in': pointed(feedIn) });
   const price = (text: string, field: string): bigint =>
-    parseDecimal(pointed(text), { field, decimals });
+    parseDecimal(pointed(text), { field, decimals, unit: 'currency per kWh' });
   const tariffs = { retail: price(retail, 'retail'), feedIn: price(feedIn, 'feed-in') };
   if (tariffs.feedIn > tariffs.retail)
     throw new ProtocolError('PARAM_RANGE', 'feed-in: must not exceed retail');
@@ -103,7 +104,9 @@ function runBills(path: string, options: BillsOptions): void {
     ...{ title, right: true, of: (bills: Bills) => words.currency(bills[way]) },
   });
   printTable(
-    `Bills for ${days} days; ${leftOut} days with gaps in the data were left out`,
+    `Bills for ${formatCount(days, 'day')}; ` +
+      `${formatCount(leftOut, 'day')} with gaps in the data ` +
+      `${leftOut === 1 ? 'was' : 'were'} left out`,
     [...homes, { name: 'all', ...all }],
     [
       { title: 'home', of: (home) => home.name },

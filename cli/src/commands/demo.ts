@@ -57,6 +57,7 @@ import { timeOfDay } from '../../../operator/src/chainTime.js';
 import { runSharingDemo, SHARING_OPTIONS } from '../../../lab/src/demo/sharingMonth/run.js';
 import { hasTrait } from '../../../core/src/mechanismTraits.js';
 import { addDeviceOptions, countOf, type DeviceOptions } from '../options/devices.js';
+import { formatCount } from '../../../core/src/plural.js';
 
 const EXAMPLES = `
 Without --dir the demo starts from scratch in demo-data; with --dir it continues that network.
@@ -283,7 +284,7 @@ async function run(setting: Setting): Promise<void> {
   const { homes, source, startMs, periods } = profiles;
   const endMs = startMs + periods * periodMsOf(options.market);
   const span = `from ${timeOfDay(startMs)} to ${timeOfDay(endMs)} (all times UTC)`;
-  progress.say(`${homes.length} homes, ${source}, ${span}; files in ${dir}`);
+  progress.say(`${formatCount(homes.length, 'home')}, ${source}, ${span}; files in ${dir}`);
   const prepared = await bringUp(setting);
   // Not before: a network that starts too late is made again, as another chain.
   if (prepared.running.stepper === undefined)

@@ -3,6 +3,7 @@ import { type Command, Option } from 'commander';
 import { addressOf, connectTo, type NodeOptions } from '../../../operator/src/connection/client.js';
 import { printDiagnostic, printJson, printLine } from '../../../operator/src/print.js';
 import { withNode } from '../options/node.js';
+import { formatCount } from '../../../core/src/plural.js';
 
 interface ExportFlags extends NodeOptions {
   readonly parquet: string;
@@ -39,13 +40,16 @@ async function runExport(flags: ExportFlags): Promise<void> {
     onProgress({ height, tip, rows }) {
       if (performance.now() - printedAt < PROGRESS_MS || height >= tip) return;
       printedAt = performance.now();
-      printDiagnostic(`block ${height} of ${tip}, ${rows} rows`);
+      printDiagnostic(`block ${height} of ${tip}, ${formatCount(rows, 'row')}`);
     },
   });
   if (flags.json === true) return printJson(result);
   const { dir, height, rows, zone, currency, moneyDecimals, notes } = result;
   printLine(`exported   up to block ${height} into ${dir}, by months in ${zone}`);
-  printLine(`added      ${rows.trades} trades, ${rows.readings} readings, ${rows.bills} bills`);
+  printLine(
+    `added      ${formatCount(rows.trades, 'trade')}, ` +
+      `${formatCount(rows.readings, 'reading')}, ${formatCount(rows.bills, 'bill')}`,
+  );
   printLine(`units      energy in Wh, money in 10^-${moneyDecimals} ${currency}`);
   for (const note of notes) printLine(`note       ${note}`);
 }

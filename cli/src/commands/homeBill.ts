@@ -5,6 +5,7 @@ import { printFixed, printMinimal } from '../../../core/src/decimal.js';
 import { dayBill } from '../../../home/src/dayBill.js';
 import { ENERGY_DECIMALS } from '../../../operator/src/connection/client.js';
 import { printJson, printLine } from '../../../operator/src/print.js';
+import { formatCount } from '../../../core/src/plural.js';
 
 interface BillOptions {
   readonly dir: string;
@@ -58,12 +59,12 @@ function bill({ dir, day: given, json }: BillOptions): void {
   printLine(`grid alone  ${sum(found.gridOnly)}`);
   if (substituted.periods > 0)
     printLine(
-      `estimated   ${substituted.periods} periods have no reading yet; until it arrives, ` +
-        `${sum(found.substituted.money)} for them`,
+      `estimated   ${formatCount(substituted.periods, 'period has', 'periods have')} no reading ` +
+        `yet; until it arrives, ${sum(found.substituted.money)} for that time`,
     );
   if (corrected.periods > 0)
     printLine(
-      `corrected   ${corrected.periods} periods were corrected, so ` +
+      `corrected   ${formatCount(corrected.periods, 'period was', 'periods were')} corrected, so ` +
         `${sum(found.corrected.cameBack)} more than first billed`,
     );
   if (substituted.periods + corrected.periods > 0)

@@ -21,7 +21,7 @@ import { simulatedHome } from '../../../home/src/meters/simulated.js';
 import { formatKeyTag, formatRecoveryFile } from '../../../home/src/recovery/file.js';
 import { meterNumberIn } from '../../../community/src/members/meterBinding.js';
 import { askForMeter } from '../meters/ask.js';
-import { energyIn, pointed } from '../../../operator/src/arguments.js';
+import { energyIn, pointed, parsePower } from '../../../operator/src/arguments.js';
 import { askLine } from '../../../operator/src/keys/askLine.js';
 import {
   findHomePassword,
@@ -142,7 +142,7 @@ async function meterOf(options: JoinOptions, { number }: House): Promise<MeterSe
   // A command line that gives every answer asks nothing, also at a terminal.
   const isScripted = [options.number, options.import, options.export].every((one) => one);
   if (simulated !== true) return isScripted ? { kind: 'post' } : askForMeter();
-  const roofKw = Number(energyIn(pointed(roof), 'roof')) / 1000;
+  const roofKw = Number(parsePower(pointed(roof), 'roof')) / 1000;
   if (roofKw <= MOST_ROOF_KW) return simulatedHome(number, roofKw);
   throw new ProtocolError('USAGE', `--roof: expected at most ${MOST_ROOF_KW} kW`);
 }
@@ -195,8 +195,8 @@ async function houseOf(options: JoinOptions): Promise<Told> {
   return {
     house: {
       number,
-      maxImportW: energyIn(pointed(options.maxImport), 'max-import'),
-      maxExportW: energyIn(pointed(options.maxExport), 'max-export'),
+      maxImportW: parsePower(pointed(options.maxImport), 'max-import'),
+      maxExportW: parsePower(pointed(options.maxExport), 'max-export'),
       green: options.green === true,
     },
     reading: { importWh, exportWh, readMs: Date.now() },

@@ -24,7 +24,7 @@ import { printReference, referenceOf } from '../../../bills/src/payment/referenc
 import { parsePayee, transferCode } from '../../../bills/src/payment/transfer.js';
 import { type Genesis, readGenesis } from '../../../state/src/genesis/genesis.js';
 import { moneyIn, moneyPointed } from '../../../operator/src/arguments.js';
-import { ENERGY_DECIMALS, type Scale } from '../../../operator/src/connection/client.js';
+import { type Scale, computeScale } from '../../../operator/src/connection/client.js';
 import { accountOfHome } from '../../../operator/src/keys/keyInfo.js';
 import { findHomePassword, type KeyOptions } from '../../../operator/src/keys/keystore.js';
 import { printJson, printLine } from '../../../operator/src/print.js';
@@ -88,16 +88,11 @@ function genesisOf(dir: string): Genesis {
   );
 }
 
-const scaleIn = ({ priceDecimals }: Genesis): Scale => ({
-  price: priceDecimals,
-  money: priceDecimals + ENERGY_DECIMALS,
-});
-
 /** More than nothing. */
 function amountOf(text: string, scale: Scale, decimals: number): Money {
   const amount = moneyIn(moneyPointed(text, 'amount'), { ...scale, money: decimals }, 'amount');
   if (amount > 0n) return (amount * 10n ** BigInt(scale.money - decimals)) as Money;
-  throw new ProtocolError('AMOUNT_RANGE', 'amount: must be more than 0');
+  throw new ProtocolError('AMOUNT_RANGE', `amount: expected at least 0.01 ${scale.currency}`);
 }
 
 function topup(text: string, options: TopupOptions): void {
@@ -106,7 +101,7 @@ function topup(text: string, options: TopupOptions): void {
   const genesis = genesisOf(dir);
   requirePrepaid(readChain(homePaths(dir).genesis, readSettings(dir).chainId).chain.markets);
   const { currency, chainId } = genesis;
-  const scale = scaleIn(genesis);
+  const scale = computeScale(genesis);
   const amount = printMinimal(amountOf(text, scale, CENT_DECIMALS), scale.money);
   const account = accountOfHome(dir, chainId);
   const reference = referenceOf(account);
@@ -152,7 +147,7 @@ async function payout(text: string, options: MoneyOptions): Promise<void> {
   const { readNodes } = await import('../../../home/src/link/knownNodes.js');
   const nodes = readNodes(dir);
   const genesis = genesisOf(dir);
-  const amount = amountOf(text, scaleIn(genesis), CENT_DECIMALS);
+  const amount = amountOf(text, computeScale(genesis), CENT_DECIMALS);
   const tx = { kind: 'transfer', body: createPayoutBody(genesis, amount) } as const;
   const { owner } = readKeys(dir, findHomePassword(dir, options));
   const { openLinks } = await import('../../../home/src/link/link.js');
@@ -188,8 +183,7 @@ async function answering(all: readonly Link[]): Promise<Link> {
     refusal ??
     new ProtocolError(
       'RPC_UNREACHABLE',
-      `none of the ${all.length} nodes in home.json responds: check this computer's internet ` +
-        'connection',
+      "none of the nodes in home.json responds: check this computer's internet connection",
     )
   );
 }

@@ -20,8 +20,8 @@ type Code = MyMethods['my_phone_add']['result'];
 
 const HELP = `
 The command shows a pairing code. Scan it or type it on a phone in the same network; that phone can
-then open your home's web UI. A code works for one phone and expires after five minutes. The home
-program listens on your local network only while it has phones, and it serves no other device.
+then open your home's web UI. A code works for one phone and expires after five minutes. Under
+"busbar home start", the program listens on your local network only while it has phones.
 
 Examples:
   $ busbar home phone

@@ -201,6 +201,7 @@ function linesOf(found: HomeStatus): readonly (readonly [name: string, text: str
   const invoiced = ['money', 'your operator invoices you afterwards'] as const;
   return [
     ...(isInvoiced(market) ? [[name, where] as const, invoiced] : trading),
+    ['account', found.account],
     ['meter', meterText(found.meter)],
     ...(found.correction
       ? [['corrected', describeCorrection(found.correction, currency)] as const]

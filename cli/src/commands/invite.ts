@@ -7,7 +7,7 @@ import encodeQr from 'qr';
 import { ProtocolError } from '../../../core/src/errors.js';
 import type { ResultOf, RpcClient } from '../../../rpc/src/client/typedClient.js';
 import { type Invited, invitationFile, invitationName } from '../../../rpc/src/client/inviting.js';
-import { energyIn, moneyPointed, pointed, wholeOption } from '../../../operator/src/arguments.js';
+import { moneyPointed, pointed, wholeOption, parsePower } from '../../../operator/src/arguments.js';
 import { type NodeOptions, openClient } from '../../../operator/src/connection/client.js';
 import { checkInvitee, inviteHomes } from '../../../community/src/members/invitations.js';
 import { isName, type Member, readMembers } from '../../../community/src/members/memberFile.js';
@@ -23,8 +23,9 @@ import { makeFolder, writeText } from '../../../formats/src/files/write.js';
 import { withNode } from '../options/node.js';
 
 const HELP = `
-The household runs "busbar home join FILE", which shows six digits to read out to you. "busbar admit
---requests" lists the waiting households, and "busbar admit --request NUMBER" admits one.
+The household enters the invitation in the page of "busbar run", or runs "busbar home join FILE".
+Either shows six digits to read out to you. "busbar admit --requests" lists the waiting households,
+and "busbar admit --request NUMBER" admits one.
 
 The CSV file must have the column "name". The optional columns "max import" and "max export" (kW),
 "green", "grid node", "meter number", "market" and "money" are used when the household is admitted.
@@ -106,7 +107,9 @@ async function invite(name: string | undefined, options: InviteOptions): Promise
   if (first !== undefined && files.length === 1 && options.qr) printQr(first.text);
   for (const { number, name: whose, file } of files) printLine(`${number}  ${whose}  ${file}`);
   if (files.length > 0)
-    printLine('Give each file only to its own household, which then runs: busbar home join FILE');
+    printLine(
+      'Give each file only to its own household, which enters it in the page of busbar run.',
+    );
 }
 
 /**
@@ -143,8 +146,8 @@ function membersOf(name: string | undefined, options: InviteOptions): readonly M
   return [
     {
       name: name?.trim() ?? '',
-      ...(maxImport !== undefined && { maxImportW: energyIn(pointed(maxImport), 'max-import') }),
-      ...(maxExport !== undefined && { maxExportW: energyIn(pointed(maxExport), 'max-export') }),
+      ...(maxImport !== undefined && { maxImportW: parsePower(pointed(maxImport), 'max-import') }),
+      ...(maxExport !== undefined && { maxExportW: parsePower(pointed(maxExport), 'max-export') }),
       ...(green !== undefined && { green }),
       ...(money !== undefined && { money: moneyPointed(money, 'money') }),
     },

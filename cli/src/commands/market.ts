@@ -17,6 +17,7 @@ import { printClearing, printComparison, printSettlement } from '../printMarket.
 import { readBytes } from '../../../formats/src/files/read.js';
 import { writeText } from '../../../formats/src/files/write.js';
 import { registerTerms } from './marketTerms.js';
+import { registerPrices } from './marketPrices.js';
 
 const CLEAR_HELP = `
 Examples:
@@ -46,6 +47,7 @@ interface ClearOptions {
 
 export function register(program: Command): void {
   const market = program.command('market');
+  registerPrices(market);
   market
     .command('clear')
     .description('clear the orders in a file')

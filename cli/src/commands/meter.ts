@@ -33,6 +33,8 @@ import { registerTry } from './meterTry.js';
 import { registerGaps } from './meterGaps.js';
 import { withNode } from '../options/node.js';
 import { withSubmit } from '../options/signing.js';
+import { resolveAccount } from '../accounts/resolve.js';
+import { addGivenName } from '../../../operator/src/givenNames.js';
 
 interface ReadOptions extends SubmitOptions {
   readonly import: string;
@@ -83,7 +85,7 @@ export function register(program: Command): void {
   registerGaps(meter);
   withNode(meter.command('show'))
     .description("show a meter's readings")
-    .argument('<meter>', 'meter number as printed, or account of the meter or of its household')
+    .argument('<meter>', 'meter number as printed, or the name, number or account of its member')
     .option('--from <ms>', 'only periods that end at or after this time, in ms of chain time')
     .option('--to <ms>', 'only periods that end before this time, in ms of chain time')
     .option('--json', 'one JSON document on stdout')
@@ -150,13 +152,18 @@ async function show(meter: string, options: ShowOptions): Promise<void> {
   const { from, to } = options;
   const client = openClient(options);
   const found = await client.call('meter_readings', {
-    meter: await resolveMeter(client, meter, options),
+    meter: await resolveMeter(client, meter, options).catch(async (error: ProtocolError) => {
+      if (error.code !== 'NOT_FOUND') throw error;
+      return resolveAccount(meter, options, 'read').then(printAccount, (ofName: ProtocolError) => {
+        throw ofName.code === 'NOT_FOUND' ? error : ofName;
+      });
+    }),
     ...(from !== undefined && { from }),
     ...(to !== undefined && { to }),
   });
   if (options.json === true) return printJson(found);
   const energy = (text: string): string => printMinimal(BigInt(text), ENERGY_DECIMALS);
-  printLine(`meter ${found.meter} of ${found.participant}`);
+  printLine(`meter ${found.meter} of ${addGivenName(found.participant)}`);
   const { meter: own } = await client.call('account_get', { account: found.participant });
   const carried = [own?.carriedImportWh ?? '0', own?.carriedExportWh ?? '0'].map(energy);
   if (carried.some((kWh) => kWh !== '0'))

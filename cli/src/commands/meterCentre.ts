@@ -22,8 +22,9 @@ import { needKind } from '../../../operator/src/connection/rulesOfChain.js';
 import { submitAndPrint, type SubmitOptions } from '../../../operator/src/signing/submit.js';
 import { withSubmit } from '../options/signing.js';
 import { withFacts, withHashNumber, withMake } from '../options/meter.js';
+import { ACCOUNT_HELP } from '../options/account.js';
 
-const HOME = 'account of the household (bb1...), or its key file';
+const HOME = ACCOUNT_HELP;
 
 const BIND_HELP = `
 If you omit --key-holder, --resolution and --rolls-over, the chain records none of them; add them

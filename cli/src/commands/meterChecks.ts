@@ -38,6 +38,7 @@ import {
 } from '../../../operator/src/print.js';
 import { withNode } from '../options/node.js';
 import { withBooks, withTolerance } from '../options/billing.js';
+import { formatCount } from '../../../core/src/plural.js';
 
 interface ListOptions extends NodeOptions, JsonOption {
   readonly silent?: boolean;
@@ -103,13 +104,15 @@ async function list(options: ListOptions): Promise<void> {
   ]);
   if (stalledCount > 0)
     printLine(
-      `${stalledCount} of ${all.length} meters stood still and then jumped in the last ` +
-        `${STALL_DAYS} days (busbar meter gaps shows when): ${STALL_ADVICE}`,
+      `${stalledCount} of ${formatCount(all.length, 'meter')} stood still and then jumped in the ` +
+        `last ${STALL_DAYS} days (busbar meter gaps shows when): ${STALL_ADVICE}`,
     );
   if (silent.length > 0)
     printLine(
-      `${silent.length} of ${all.length} meters send no readings, and are billed by estimates ` +
-        'until they do. A meter that shows 0, or less than its newest reading, also counts as ' +
+      `${silent.length} of ${formatCount(all.length, 'meter')} ` +
+        `${silent.length === 1 ? 'sends' : 'send'} no readings. ` +
+        'Missing readings are estimated for billing. A meter that shows 0, or less than its ' +
+        'newest reading, also counts as ' +
         'silent: the log of its home program or gateway gives the remedy',
     );
 }
@@ -162,7 +165,10 @@ async function compare(file: string, options: CompareOptions): Promise<void> {
   if (options.json === true)
     printJson({ span: books.span, closed: books.isClosed, meters: rows, unknown });
   else {
-    printLine(`${rows.length - wrong.length} of ${rows.length} meters agree in ${titleOf(books)}`);
+    printLine(
+      `${rows.length - wrong.length} of ${formatCount(rows.length, 'meter')} ` +
+        `${rows.length - wrong.length === 1 ? 'agrees' : 'agree'} in ${titleOf(books)}`,
+    );
     printFound('Meters that do not agree (kWh)', wrong, [
       { title: 'home', of: ({ home }) => home },
       { title: 'number', of: ({ number }) => number },
@@ -178,6 +184,8 @@ async function compare(file: string, options: CompareOptions): Promise<void> {
   }
   if (wrong.length === 0) return;
   const next = 'view their readings with busbar meter show, and correct them with busbar correct';
-  const what = `${wrong.length} of ${rows.length} meters differ or are not in the file`;
+  const what =
+    `${wrong.length} of ${formatCount(rows.length, 'meter')} ` +
+    `${wrong.length === 1 ? 'differs or is' : 'differ or are'} not in the file`;
   throw new ReportedFailure('CHECK_FAILED', `${what}: ${next}`);
 }

@@ -1,6 +1,6 @@
 // `busbar meter gaps`: where the meter of a home was not read, and what that cost.
 import type { Command } from 'commander';
-import { openAccount, type PageOptions } from '../../../operator/src/participant/accountPage.js';
+import { type PageOptions } from '../../../operator/src/participant/accountPage.js';
 import { momentIn, timeOf } from '../../../operator/src/chainTime.js';
 import { moneyOf } from '../../../operator/src/connection/client.js';
 import {
@@ -12,6 +12,7 @@ import {
 } from '../../../community/src/meterChecks/gaps.js';
 import { printJson, printLine } from '../../../operator/src/print.js';
 import { withAccount } from '../options/account.js';
+import { openNamedAccount } from '../accounts/resolve.js';
 
 interface GapsOptions extends PageOptions {
   readonly from?: string;
@@ -41,7 +42,7 @@ export function registerGaps(meter: Command): void {
 }
 
 async function gaps(given: string | undefined, options: GapsOptions): Promise<void> {
-  const at = await openAccount(given, options);
+  const at = await openNamedAccount(given, options);
   const { from, to } = options;
   const span = {
     ...(from !== undefined && { from: String(momentIn(at, from, 'from')) }),

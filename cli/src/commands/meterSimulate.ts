@@ -85,7 +85,7 @@ function countingBy(options: SimulateOptions) {
   const exportWh = energyIn(options.export, 'export');
   if (importWh > MOST_REGISTER_WH || exportWh > MOST_REGISTER_WH)
     throw usage('--import and --export must not exceed 999999.99 kWh');
-  const watts = flowIn(options.power, 'power');
+  const watts = flowIn(options.power, 'power', 'kW');
   const beganMs = Date.now();
   return () => {
     const wh = mostWh(watts, BigInt(Date.now() - beganMs));

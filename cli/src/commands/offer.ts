@@ -16,6 +16,7 @@ import {
   type SubmitOptions,
 } from '../../../operator/src/signing/submit.js';
 import { withSubmit } from '../options/signing.js';
+import { addGivenName } from '../../../operator/src/givenNames.js';
 
 interface OfferOptions extends SubmitOptions {
   readonly market?: string;
@@ -73,7 +74,7 @@ async function list(options: FilterOptions & { readonly side?: string }): Promis
     { title: 'source', of: (o) => o.source ?? (o.greenRole ? `${o.greenRole} green` : '') },
     { title: 'first', of: (o) => o.firstPeriod, right: true },
     { title: 'last', of: (o) => o.lastPeriod, right: true },
-    { title: 'of', of: (o) => o.account ?? 'anonymous' },
+    { title: 'of', of: (o) => addGivenName(o.account ?? 'anonymous') },
     { title: 'id', of: (o) => o.id },
   ]);
   printMore(page);

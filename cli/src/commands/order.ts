@@ -8,11 +8,7 @@ import { asHash } from '../../../core/src/hash.js';
 import { printAccount } from '../../../core/src/ids.js';
 import { hasTrait } from '../../../core/src/mechanismTraits.js';
 import type { BodyOf } from '../../../core/src/tx.js';
-import {
-  openAccount,
-  type PageOptions,
-  printMore,
-} from '../../../operator/src/participant/accountPage.js';
+import { type PageOptions, printMore } from '../../../operator/src/participant/accountPage.js';
 import { energyIn, idOf, periodIn, priceIn, sideOf } from '../../../operator/src/arguments.js';
 import { checkBid } from '../trading/bidCheck.js';
 import { registerAdjust } from '../trading/adjustOrder.js';
@@ -41,6 +37,7 @@ import {
 import type { PeriodView } from '../../../operator/src/signing/phaseText.js';
 import { withSubmit } from '../options/signing.js';
 import { withPages } from '../options/account.js';
+import { openNamedAccount } from '../accounts/resolve.js';
 
 interface OrderOptions extends SealedOptions {
   readonly side?: string;
@@ -221,7 +218,7 @@ async function cancel(options: OrderOptions): Promise<void> {
 }
 
 async function list(given: string | undefined, options: PageOptions): Promise<void> {
-  const { client, scale, page } = await openAccount(given, options);
+  const { client, scale, page } = await openNamedAccount(given, options);
   const found = await client.call('account_orders', page);
   if (options.json === true) return printJson(found);
   const shown = (text: string | undefined, decimals: number): string =>

@@ -20,6 +20,8 @@ import {
 } from '../../../operator/src/signing/submit.js';
 import { withNode } from '../options/node.js';
 import { withSubmit } from '../options/signing.js';
+import { resolveFilter } from '../accounts/resolve.js';
+import { addGivenName } from '../../../operator/src/givenNames.js';
 
 interface OfferOptions extends SubmitOptions {
   readonly terms: string;
@@ -94,7 +96,8 @@ async function offer(amount: string, options: OfferOptions): Promise<void> {
 
 async function offers(options: OffersOptions): Promise<void> {
   const client = openClient(options);
-  const { seller, cursor } = options;
+  const { cursor } = options;
+  const seller = await resolveFilter(options.seller, options);
   const [parameters, page] = await Promise.all([
     client.call('chain_parameters', {}),
     client.call('points_offers', {
@@ -107,8 +110,8 @@ async function offers(options: OffersOptions): Promise<void> {
   printFound('Points on offer', page.offers, [
     { title: 'amount', of: (o) => printMinimal(BigInt(o.amount), money), right: true },
     { title: 'until', of: (o) => new Date(Number(o.until)).toISOString() },
-    { title: 'reserved by', of: (o) => o.taker ?? '' },
-    { title: 'seller', of: (o) => o.seller },
+    { title: 'reserved by', of: (o) => addGivenName(o.taker ?? '') },
+    { title: 'seller', of: (o) => addGivenName(o.seller) },
     { title: 'id', of: (o) => o.id },
   ]);
   if (page.cursor !== undefined) printLine(`more results: --cursor ${page.cursor}`);

@@ -4,18 +4,18 @@ import type { Command } from 'commander';
 import { fromHex, utf8ToBytes } from '../../../core/src/bytes.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { type AccountId, printAccount, systemAccountId } from '../../../core/src/ids.js';
-import { printMinimal } from '../../../core/src/decimal.js';
 import type { BodyOf } from '../../../core/src/tx.js';
 import { postRecentChanges } from '../../../community/src/bank/pointLedger.js';
 import { useAnyRegister } from '../../../community/src/office/anyRegister.js';
-import { moneyIn } from '../../../operator/src/arguments.js';
+import { moneyIn, moneyPointed } from '../../../operator/src/arguments.js';
 import {
   moneyOf,
   type NodeOptions,
   openClient,
   scaleOf,
+  formatMoney,
+  homeOf,
 } from '../../../operator/src/connection/client.js';
-import { accountNamed } from '../../../operator/src/keys/keyInfo.js';
 import { printJson, printLine, printTable } from '../../../operator/src/print.js';
 import { sends, type Typed } from '../sends.js';
 import { checkSpending } from '../trading/spending.js';
@@ -33,6 +33,9 @@ import {
 import { withNode } from '../options/node.js';
 import { withSubmit } from '../options/signing.js';
 import { fetchHistory } from '../../../community/src/register/history.js';
+import { resolveAccount } from '../accounts/resolve.js';
+import { addGivenName } from '../../../operator/src/givenNames.js';
+import { ACCOUNT_HELP } from '../options/account.js';
 
 interface PointsOptions extends SubmitOptions {
   readonly memo?: string;
@@ -42,22 +45,37 @@ const NO_MARKET = '';
 const MAX_REFERENCE_BYTES = 32;
 const MAX_MEMO_BYTES = 64;
 
+const SEND_HELP = `
+The money comes from your home's account, or from that of the node or of --key. The command waits
+until the transfer is final; only the recipient can send the money back. To credit a member who has
+paid the community, use "busbar points issue".
+
+Members' names work on the community's computer. On a household's, give the id that "busbar balance"
+shows to the recipient. A nickname is refused, because anybody can choose any.
+
+Examples:
+  $ busbar send bb1... 2.50
+  $ busbar send "House A" 2.50`;
+
+const withTransfer = (command: Command): Command =>
+  withSubmit(command)
+    .argument('<account>', `recipient: ${ACCOUNT_HELP}`)
+    .argument('<amount>', 'amount in currency, such as "12.5"')
+    .option('--memo <text>', 'text of at most 64 bytes; it stays public permanently');
+
 export function register(program: Command): void {
   const points = program.command('points');
   for (const kind of ['issue', 'redeem'] as const) {
     withSubmit(points.command(kind))
       .description(
         kind === 'issue'
-          ? 'issue points for money that was paid in (centre only)'
-          : 'redeem points for money that is paid out (centre only)',
+          ? 'credit a member: issue points for money that was paid in (centre only)'
+          : 'debit a member: redeem points for money that is paid out (centre only)',
       )
-      .argument('<account>', 'account: bb1..., a key file, pool:reward or pool:grants')
+      .argument('<account>', `${ACCOUNT_HELP}; pool:reward or pool:grants`)
       .argument('<amount>', 'amount in currency, such as "12.5"')
       .option('--reference <hex>', 'reference of the payment, at most 32 bytes in hex')
-      .addHelpText(
-        'after',
-        `\nExample:\n  $ busbar points ${kind} bb1... 100 --key centre.json --dir ./net --wait`,
-      )
+      .addHelpText('after', `\nExample:\n  $ busbar points ${kind} "House A" 100 --wait`)
       .action(
         sends(kind, {
           open: openCentre,
@@ -67,16 +85,14 @@ export function register(program: Command): void {
         }),
       );
   }
-  withSubmit(points.command('transfer'))
-    .description('transfer points to another account')
-    .argument('<account>', 'recipient: bb1..., or a key file')
-    .argument('<amount>', 'amount in currency, such as "12.5"')
-    .option('--memo <text>', 'text of at most 64 bytes; it stays public permanently')
+  withTransfer(points.command('transfer'))
+    .description('transfer points to another account; "busbar send" also waits for the block')
     .addHelpText(
       'after',
       '\nExample:\n  $ busbar points transfer bb1... 2.50 --key home.json --dir ./net --wait',
     )
     .action(transfer);
+  withTransfer(program.command('send')).addHelpText('after', SEND_HELP).action(send);
   withNode(points.command('audit'))
     .description('list all issues, redemptions and grants, newest first, with their totals')
     .option('--from <ms>', 'only entries at or after this block time, in ms of chain time')
@@ -105,9 +121,10 @@ async function submitAndPost(
 
 /** The centre funds the pools by name. */
 const POOLS = ['pool:reward', 'pool:grants'] as const;
-function funded({ account = '' }: Typed, { chainId }: Actor): AccountId {
+async function funded(typed: Typed, { chainId }: Actor): Promise<AccountId> {
+  const { account = '' } = typed;
   const pool = POOLS.find((name) => name === account);
-  return pool === undefined ? accountNamed(account, chainId) : systemAccountId(chainId, pool);
+  return pool === undefined ? resolveAccount(account, typed) : systemAccountId(chainId, pool);
 }
 
 const whom = (typed: Typed, { account }: BodyOf<'issue'>) => ({
@@ -128,7 +145,7 @@ function memoOf({ memo = '' }: PointsOptions): Uint8Array {
 
 async function transfer(account: string, amount: string, options: PointsOptions): Promise<void> {
   const actor = await openActor(options);
-  const to = accountNamed(account, actor.chainId);
+  const to = await resolveAccount(account, options);
   const body = {
     market: NO_MARKET,
     to,
@@ -138,6 +155,17 @@ async function transfer(account: string, amount: string, options: PointsOptions)
   const check = () => checkSpending(actor, body.amount, options);
   const about = { to: printAccount(to) };
   await submitAndPrint(actor, { kind: 'transfer', body, about, check }, options);
+}
+
+async function send(account: string, amount: string, options: PointsOptions): Promise<void> {
+  try {
+    await transfer(account, moneyPointed(amount, 'amount'), { ...options, wait: true });
+  } catch (error) {
+    const isShort = error instanceof ProtocolError && error.code === 'INSUFFICIENT_FUNDS';
+    if (!isShort || (options.key ?? homeOf(options)) !== undefined) throw error;
+    const advice = 'to credit a member who has paid in, run busbar points issue at the centre';
+    throw new ProtocolError(error.code, `the node's own account has too little money; ${advice}`);
+  }
 }
 
 interface AuditOptions extends NodeOptions {
@@ -171,8 +199,7 @@ async function audit(options: AuditOptions): Promise<void> {
       ...moneyOf(parameters),
       ...(historyFrom && { historyFrom }),
     });
-  const money = (text: string): string =>
-    `${printMinimal(BigInt(text), scaleOf(parameters).money)} ${parameters.money.currency}`;
+  const money = (text: string): string => formatMoney(text, scaleOf(parameters));
   printLine(`issued    ${money(supply.issued)}`);
   printLine(`redeemed  ${money(supply.redeemed)}`);
   printLine(
@@ -188,7 +215,7 @@ async function audit(options: AuditOptions): Promise<void> {
     { title: 'block', of: (e) => e.height, right: true },
     { title: 'type', of: (e) => e.type },
     { title: 'amount', of: (e) => money(e.amount), right: true },
-    { title: 'account', of: (e) => e.account },
+    { title: 'account', of: (e) => addGivenName(e.account) },
     { title: 'reference', of: (e) => e.reference.slice(0, REFERENCE_DIGITS).toUpperCase() },
   ]);
   printLine(

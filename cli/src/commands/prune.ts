@@ -9,6 +9,7 @@ import { hasStore, pruneStopped } from '../../../node/src/store/stopped.js';
 import { readGenesis } from '../../../state/src/genesis/genesis.js';
 import { readGenesisJson } from '../../../operator/src/genesis/genesisFile.js';
 import { printDiagnostic, printJson, printLine } from '../../../operator/src/print.js';
+import { formatCount } from '../../../core/src/plural.js';
 
 interface PruneFlags {
   readonly dir?: string;
@@ -69,12 +70,14 @@ async function prune({ dir, config, days, json }: PruneFlags): Promise<void> {
     onBlocks(blocks) {
       if (performance.now() - toldAt < TELL_MS) return;
       toldAt = performance.now();
-      printDiagnostic(`pruned ${blocks} blocks`);
+      printDiagnostic(`pruned ${formatCount(blocks, 'block')}`);
     },
   });
   const { blocks, firstBlock, bytesBefore, bytes } = done;
   if (json === true) return printJson({ ...done, firstBlock: `${firstBlock}` });
   const MB = (size: number): string => `${(size / 1e6).toFixed(1)} MB`;
-  printLine(`pruned     ${blocks} blocks; blocks from ${firstBlock} on are complete`);
+  printLine(
+    `pruned     ${formatCount(blocks, 'block')}; blocks from ${firstBlock} on are complete`,
+  );
   printLine(`store      ${MB(bytes)}, previously ${MB(bytesBefore)}`);
 }

@@ -2,14 +2,14 @@
 // validators approve (consensus 6.2b).
 import type { Command } from 'commander';
 import { printAccount } from '../../../core/src/ids.js';
-import { accountNamed } from '../../../operator/src/keys/keyInfo.js';
 import { openNode, propose } from '../../../operator/src/governance/proposal.js';
 import type { SubmitOptions } from '../../../operator/src/signing/submit.js';
 import { withSubmit } from '../options/signing.js';
+import { resolveAccount } from '../accounts/resolve.js';
 
 export function register(program: Command): void {
   withSubmit(program.command('reinstate'))
-    .argument('<account>', 'account id (bb1...) of the centre, or its key file')
+    .argument('<account>', 'name or account id (bb1...) of the centre, or its key file')
     .addHelpText('after', HELP)
     .action(reinstate);
 }
@@ -24,7 +24,7 @@ Example:
 
 async function reinstate(text: string, options: SubmitOptions): Promise<void> {
   const actor = await openNode(options);
-  const centre = accountNamed(text, actor.chainId);
+  const centre = await resolveAccount(text, options, 'machine');
   const about = { account: printAccount(centre) };
   await propose(actor, { kind: 'reinstate', body: { market: '', centre }, about }, options);
 }

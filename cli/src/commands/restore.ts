@@ -76,7 +76,7 @@ async function restore(file: string, options: RestoreOptions): Promise<void> {
   if (state !== undefined) printLine(`blocks     the node starts at height ${state.height}`);
   else if (hasStore(join(dir, 'data')))
     printLine(
-      'blocks     included; a community on one machine needs busbar setup --restore instead',
+      'blocks     included; a community on one machine is restored with busbar run instead',
     );
   else printLine('blocks     none: the node will download them from its peers');
   printLine('next       make sure that the old node stays off, then start the restored node');

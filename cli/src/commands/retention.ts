@@ -13,6 +13,7 @@ import { withSubmit } from '../options/signing.js';
 import { formatDay, parseDay } from '../../../bills/src/sharing/calendar.js';
 import { explainRetention, checkPeriods } from '../../../community/src/console/retention.js';
 import { formatEnglish } from '../../../messages/src/explainedError.js';
+import { formatCount } from '../../../core/src/plural.js';
 
 interface ProposeFlags extends SubmitOptions {
   readonly centreDays: string;
@@ -59,7 +60,8 @@ const HOLDS = {
 } as const;
 
 const formatDate = (ms: number): string => formatDay(Math.floor(ms / DAY_MS));
-const describeDays = (days: string): string => (days === '0' ? 'for good' : `for ${days} days`);
+const describeDays = (days: string): string =>
+  days === '0' ? 'for good' : `for ${formatCount(days, 'day')}`;
 
 async function showRetention(options: NodeOptions & { readonly json?: boolean }): Promise<void> {
   const found = await openClient(options).call('chain_retention', {});

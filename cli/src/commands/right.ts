@@ -15,6 +15,7 @@ import {
   type SubmitOptions,
 } from '../../../operator/src/signing/submit.js';
 import { withSubmit } from '../options/signing.js';
+import { addGivenName } from '../../../operator/src/givenNames.js';
 
 interface RightOptions extends SubmitOptions {
   readonly energy: string;
@@ -58,7 +59,7 @@ async function list(options: FilterOptions): Promise<void> {
     { title: 'period', of: (r) => r.period, right: true },
     { title: 'kWh', of: (r) => printMinimal(BigInt(r.energyWh), ENERGY_DECIMALS), right: true },
     { title: 'price', of: (r) => printMinimal(BigInt(r.price), scale.price), right: true },
-    { title: 'of', of: (r) => r.account ?? 'anonymous' },
+    { title: 'of', of: (r) => addGivenName(r.account ?? 'anonymous') },
     { title: 'id', of: (r) => r.id },
   ]);
   printMore(page);

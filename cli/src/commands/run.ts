@@ -9,6 +9,7 @@ import { holdYoungGeneration } from '../../../node/src/process/heap.js';
 import { wholeOption } from '../../../operator/src/arguments.js';
 import { type KeyOptions, passwordGiven } from '../../../operator/src/keys/keystore.js';
 import { printLine } from '../../../operator/src/print.js';
+import { STOP_ADVICE } from '../help/redirects.js';
 
 const HELP = `
 With an empty folder, it prints an address and a one-time code. Open the address in a browser to
@@ -17,6 +18,8 @@ what you chose, at the same address. A folder made by "setup" or "home join" is 
 
 The password of an encrypted key is read as by "busbar start", and the exit statuses are the same.
 If the community or home cannot start, the program keeps running and its page says why.
+
+${STOP_ADVICE}
 
 Examples:
   $ busbar run

@@ -15,11 +15,7 @@ import { ProtocolError } from '../../../core/src/errors.js';
 import { messages } from '../../../messages/generated/en/statement.js';
 import { LANGUAGES } from '../../../messages/generated/languages.js';
 import { readSettings } from '../../../home/src/folder/settings.js';
-import {
-  type AccountAt,
-  openAccount,
-  type PageOptions,
-} from '../../../operator/src/participant/accountPage.js';
+import { type AccountAt, type PageOptions } from '../../../operator/src/participant/accountPage.js';
 import { homeOf } from '../../../operator/src/connection/client.js';
 import { gapsOf, qualityText } from '../../../community/src/meterChecks/gaps.js';
 import { ownGenesisIfThere } from '../../../operator/src/connection/ownGenesis.js';
@@ -34,6 +30,7 @@ import {
 import { formOf, writeStatement } from '../../../operator/src/files/statementFile.js';
 import { withAccount } from '../options/account.js';
 import { withSpan } from '../options/billing.js';
+import { openNamedAccount } from '../accounts/resolve.js';
 
 interface StatementOptions extends PageOptions, SpanOptions, LanguageOption {
   readonly neighbours: boolean;
@@ -70,7 +67,7 @@ async function statement(given: string | undefined, options: StatementOptions): 
   const { out = [], json } = options;
   for (const file of out) formOf(file);
   const language = languageOf(options);
-  const account = await openAccount(given, options);
+  const account = await openNamedAccount(given, options);
   const { client, parameters, page } = account;
   const span = spanOf(options, parameters);
   const home = given === undefined && options.key === undefined ? homeOf(options) : undefined;

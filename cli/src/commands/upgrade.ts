@@ -23,6 +23,7 @@ import { writeText } from '../../../formats/src/files/write.js';
 import { withNode } from '../options/node.js';
 import { withKey, withSubmit } from '../options/signing.js';
 import { findNodeKey } from '../../../operator/src/connection/ownNode.js';
+import { formatCount } from '../../../core/src/plural.js';
 
 export function register(program: Command): void {
   const upgrade = program.command('upgrade');
@@ -157,8 +158,11 @@ async function prepare(options: PrepareOptions): Promise<void> {
   const facts = { file: out, version, height: `${upgrade.height}`, blocks: `${ahead}` };
   if (json === true) return printJson({ ...facts, hours: hours.toFixed(1) });
   printLine(`${out}: rules version ${version} from height ${upgrade.height}`);
-  const time = hours < 1 ? `${Math.ceil(hours * 60)} minutes` : `${hours.toFixed(1)} hours`;
-  printLine(`That height is ${ahead} blocks away, about ${time} at the recent block rate.`);
+  const time =
+    hours < 1 ? formatCount(Math.ceil(hours * 60), 'minute') : `${hours.toFixed(1)} hours`;
+  printLine(
+    `That height is ${formatCount(ahead, 'block')} away, about ${time} at the recent block rate.`,
+  );
   printLine('Have the validators sign the file, then install it on every node before that height.');
 }
 

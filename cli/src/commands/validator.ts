@@ -9,7 +9,6 @@ import { type NodeOptions, openClient } from '../../../operator/src/connection/c
 import { consentIn, consentText, openHousehold } from '../../../operator/src/governance/credit.js';
 import { proposeCountersigning, proposeCredit, showVerifiers } from '../governance/confirmation.js';
 import { proposeElection, showElection } from '../governance/election.js';
-import { accountNamed } from '../../../operator/src/keys/keyInfo.js';
 import { type KeyOptions, openSigner } from '../../../operator/src/keys/keystore.js';
 import { ownNode } from '../../../operator/src/connection/ownNode.js';
 import { printJson, printLine, printTable } from '../../../operator/src/print.js';
@@ -17,6 +16,9 @@ import { openNode, propose } from '../../../operator/src/governance/proposal.js'
 import { accountAt, type Actor, type SubmitOptions } from '../../../operator/src/signing/submit.js';
 import { withNode } from '../options/node.js';
 import { withKey, withSubmit } from '../options/signing.js';
+import { resolveAccount } from '../accounts/resolve.js';
+import { addGivenName } from '../../../operator/src/givenNames.js';
+import { ACCOUNT_HELP } from '../options/account.js';
 
 const APPLY_HELP = `
 Run the command on the node's machine, where --config or --dir finds the key. A trading centre must
@@ -105,7 +107,7 @@ export function register(program: Command): void {
 const UNCHECKED = 'do not check that the machine is connected to this node and up to date';
 
 const REPLACE_HELP = `
-The new machine must have joined with "busbar setup --join", and be running. A name is the one in
+The new machine must have joined with a neighbour's invitation, and be running. A name is the one in
 the console, a label such as machine-2, or an account.
 
 Example:
@@ -183,7 +185,7 @@ function registerElection(validator: Command): void {
 const COUNTERSIGN_HELP = `
 Homes then check each period's tally and countersign the history, in place of voting on deliveries.
 A home that finds a fault stops bidding until its owner accepts. Without the layout sheets, homes
-check only their own bills and the history. "busbar setup" turns this on.
+check only their own bills and the history. A new community has this on.
 
 Example:
   $ busbar validator countersign on --config node.toml`;
@@ -209,8 +211,8 @@ function registerConfirmation(validator: Command): void {
     .action(proposeCountersigning);
   withSubmit(validator.command('credit'))
     .description("propose that a neighbour's machine validates with its household's credit")
-    .argument('<machine>', 'its name on the chain, or its account')
-    .argument('<household>', "the household's account, or none")
+    .argument('<machine>', 'its name or account')
+    .argument('<household>', `${ACCOUNT_HELP}; or none`)
     .addHelpText('after', CREDIT_HELP)
     .action(proposeCredit);
 }
@@ -221,7 +223,7 @@ async function list({ json, ...options }: NodeOptions & { json?: boolean }): Pro
   const { validators } = await openClient(options).call('chain_validators', {});
   if (json === true) return printJson({ validators });
   printTable<View>('Validators', validators, [
-    { title: 'name', of: ({ name }) => name },
+    { title: 'name', of: ({ name }) => addGivenName(name) },
     { title: 'organisation', of: ({ organisation }) => organisation },
     { title: 'credit', of: ({ credit }) => credit, right: true },
     { title: 'duty', of: dutyOf },
@@ -279,7 +281,7 @@ type ConsentOptions = NodeOptions & KeyOptions & { readonly json?: boolean };
 
 async function consent(account: string, options: ConsentOptions): Promise<void> {
   const household = await openHousehold(options);
-  const validator = accountNamed(account, household.chainId);
+  const validator = await resolveAccount(account, options, 'machine');
   const credit = consentText(household, validator);
   if (options.json === true) return printJson({ validator: printAccount(validator), credit });
   printLine(credit);

@@ -30,6 +30,7 @@ import { type BillOptions, findBillFile, isPdfFile, reportBill } from '../verify
 import { addDataOptions } from '../options/data.js';
 import { checkFile, statementIn } from '../../../operator/src/files/statementFile.js';
 import { findOwnDir } from '../options/runFolder.js';
+import { formatCount } from '../../../core/src/plural.js';
 
 interface VerifyOptions extends GenesisPlace, BillOptions {
   readonly header?: string;
@@ -208,7 +209,9 @@ function verifyStatement(
       printLine(`not proved ${FROM_GENESIS}: verifying these needs the genesis file`);
   }
   if (faults.length === 0) return;
-  const message = `${faults.length} values in the file differ from what its proofs show`;
+  const message =
+    `${formatCount(faults.length, 'value in the file differs', 'values in the file differ')} ` +
+    'from what its proofs show';
   throw new (json === true ? ReportedFailure : ProtocolError)('BAD_PROOF', message);
 }
 

@@ -13,6 +13,7 @@ import {
 import { printDiagnostic, printJson } from '../../../operator/src/print.js';
 import { openSocket } from '../../../operator/src/connection/socket.js';
 import { withNode } from '../options/node.js';
+import { resolveFilter } from '../accounts/resolve.js';
 
 interface WatchOptions extends NodeOptions {
   readonly cursor?: string;
@@ -20,7 +21,7 @@ interface WatchOptions extends NodeOptions {
 }
 
 const HELP = `
-Topics: headers, blocks, market, market:ID, account, account:bb1...
+Topics: headers, blocks, market, market:ID, account, account:bb1..., account:MEMBER
 
 Examples:
   $ busbar watch headers --dir ./net
@@ -42,7 +43,11 @@ async function watch(given: readonly string[], options: WatchOptions): Promise<v
   const address = addressOf(options);
   // Following would try for ever: a wrong address or token is told of at once.
   await openClient(options).call('node_status', {});
-  const topics = given.length === 0 ? ['headers'] : given;
+  const resolveTopic = async (topic: string): Promise<string> => {
+    const name = /^account:(?!bb1)(.+)$/.exec(topic)?.[1];
+    return name === undefined ? topic : `account:${await resolveFilter(name, options)}`;
+  };
+  const topics = given.length === 0 ? ['headers'] : await Promise.all(given.map(resolveTopic));
   await follow(address, { topics, cursor: options.cursor, count });
 }
 

@@ -2,10 +2,9 @@
 // confirmed, and proposes to change how they take part (confirmation 1; consensus 8.5p).
 import { printFixed } from '../../../core/src/decimal.js';
 import { ProtocolError } from '../../../core/src/errors.js';
-import { accountIn, parseAccount } from '../../../core/src/ids.js';
+import { printAccount } from '../../../core/src/ids.js';
 import { CONSENSUS_RANGES } from '../../../core/src/params.js';
 import { MINUTE_MS } from '../../../core/src/time.js';
-import { accountsOf } from '../../../operator/src/connection/allPages.js';
 import { type NodeOptions, openClient } from '../../../operator/src/connection/client.js';
 import { hasKind } from '../../../operator/src/connection/rulesOfChain.js';
 import { CHECKPOINT_MINUTES } from '../../../operator/src/genesis/setupMarket.js';
@@ -14,6 +13,8 @@ import { printJson, printLine, printTable } from '../../../operator/src/print.js
 import type { SubmitOptions, Actor } from '../../../operator/src/signing/submit.js';
 import type { ResultOf } from '../../../rpc/src/client/typedClient.js';
 import type { TxKind } from '../../../core/src/tx.js';
+import { resolveAccount } from '../accounts/resolve.js';
+import { formatCount } from '../../../core/src/plural.js';
 
 type Draw = ResultOf<'chain_confirmation'>['periods'][number];
 
@@ -47,7 +48,8 @@ export async function showVerifiers(options: NodeOptions & { json?: boolean }): 
       'Households do not countersign. To propose it: busbar validator countersign on',
     );
   printLine(
-    `Households on today's roster: ${candidates}. They sign every ${checkpointMinutes} minutes.`,
+    `Households on today's roster: ${candidates}. They sign every ` +
+      `${formatCount(checkpointMinutes, 'minute')}.`,
   );
   printLine(`Since yesterday, ${confirmed} of ${settled} settled periods are confirmed.`);
   if (checkpoint !== null)
@@ -93,7 +95,7 @@ export async function proposeCountersigning(text: string, options: SubmitOptions
   if (minutes > 0 && minutes < min)
     throw new ProtocolError(
       'USAGE',
-      `homes sign at most once a period: give at least ${min} minutes`,
+      `homes sign at most once a period: give at least ${formatCount(min, 'minute')}`,
     );
   const tx = {
     kind: 'countersigning',
@@ -110,18 +112,10 @@ export async function proposeCredit(
 ): Promise<void> {
   const actor = await openNodeFor(options, 'lendCredit');
   const { validators } = await actor.client.call('chain_validators', {});
-  const machine =
-    validators.find((one) => one.name === name)?.id ??
-    (await accountsOf(actor.client)).find(
-      ({ role, organisation }) => role === 'full' && organisation === name,
-    )?.account ??
-    name;
-  if (accountIn(machine) === undefined)
-    throw new ProtocolError(
-      'NOT_FOUND',
-      `no machine is named ${name}: give its name on the chain, such as machine-2, or its account`,
-    );
-  const lender = household === 'none' ? machine : household;
-  const body = { market: '', machine: parseAccount(machine), household: parseAccount(lender) };
-  await propose(actor, { kind: 'lendCredit', body, about: { machine: name, household } }, options);
+  const validator = validators.find((one) => one.name === name)?.id;
+  const machine = await resolveAccount(validator ?? name, options, 'machine');
+  const lender = household === 'none' ? undefined : await resolveAccount(household, options);
+  const body = { market: '', machine, household: lender ?? machine };
+  const about = { machine: name, household: lender ? printAccount(lender) : household };
+  await propose(actor, { kind: 'lendCredit', body, about }, options);
 }

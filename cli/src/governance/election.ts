@@ -8,6 +8,7 @@ import { type NodeOptions, openClient } from '../../../operator/src/connection/c
 import { printJson, printLine, printTable } from '../../../operator/src/print.js';
 import type { SubmitOptions } from '../../../operator/src/signing/submit.js';
 import { openNode, propose } from '../../../operator/src/governance/proposal.js';
+import { addGivenName } from '../../../operator/src/givenNames.js';
 
 type Candidate = ResultOf<'chain_election'>['candidates'][number];
 
@@ -36,7 +37,7 @@ export async function showElection(options: NodeOptions & { json?: boolean }): P
   printLine(`The next election is at ${time} UTC.`);
   if (bookkeeper === null) printLine('No validator is elected, so the centre proposes first.');
   printTable<Candidate>('Candidates', candidates, [
-    { title: 'name', of: ({ name }) => name },
+    { title: 'name', of: ({ name }) => addGivenName(name) },
     {
       title: 'status',
       of: (one) => (one.account === bookkeeper ? 'proposes first' : CANDIDACY[one.candidacy]),

@@ -46,7 +46,7 @@ function splitParagraphs(text: string): readonly string[] {
     .filter((paragraph) => paragraph !== '');
 }
 
-const formatPath = (command: Command): string =>
+export const formatPath = (command: Command): string =>
   command.parent?.parent ? `${formatPath(command.parent)} ${command.name()}` : command.name();
 
 function formatCommandHelp(command: Command, helper: Help, added: readonly string[]): string {

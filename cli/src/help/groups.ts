@@ -15,24 +15,29 @@ export interface HelpTopic extends CommandGroup {
 /** The groups that `busbar --help` lists. It must fit 40 lines of 80 columns. */
 export const MAIN_GROUPS: readonly CommandGroup[] = [
   { heading: 'Get started:', commands: ['run', 'demo', 'dev'] },
-  { heading: 'Your home:', commands: ['home', 'statement', 'verify'] },
+  { heading: 'Your home:', commands: ['home', 'balance', 'send', 'statement', 'verify'] },
   {
     heading: 'Your community:',
-    commands: ['setup', 'console', 'invite', 'members', 'meter', 'import', 'sharing', 'market'],
+    commands: ['console', 'invite', 'members', 'points', 'market', 'validator'],
   },
-  { heading: 'Your node:', commands: ['doctor', 'start', 'backup'] },
-  { heading: 'Programs:', commands: ['rpc', 'completion'] },
+  { heading: 'Your node:', commands: ['doctor', 'block', 'backup'] },
+  { heading: 'Programs:', commands: ['rpc'] },
 ];
 
 export const TOPICS: readonly HelpTopic[] = [
+  {
+    name: 'billing',
+    summary: 'accounts, transactions, meters, imports and invoices',
+    heading: 'Accounts, meters and billing:',
+    commands: ['account', 'tx', 'meter', 'import', 'sharing', 'books', 'verifier'],
+  },
   {
     name: 'governance',
     summary: 'admit and suspend members, vote on proposals, upgrade',
     heading: 'Members and governance:',
     commands: [
-      ...['account', 'points', 'books', 'verifier'],
       ...['admit', 'suspend', 'readmit', 'correct', 'changes', 'approve', 'withdraw'],
-      ...['reinstate', 'appoint', 'validator', 'upgrade', 'audit', 'regulator', 'tie'],
+      ...['reinstate', 'appoint', 'upgrade', 'audit', 'regulator', 'tie'],
     ],
   },
   {
@@ -46,9 +51,12 @@ export const TOPICS: readonly HelpTopic[] = [
   },
   {
     name: 'maintenance',
-    summary: 'diagnose, restore and prune a node; keys, genesis',
+    summary: 'set up, diagnose and restore a node in the terminal',
     heading: 'Node maintenance:',
     commands: [
+      'version',
+      'setup',
+      'start',
       'status',
       'why',
       'watch',
@@ -65,6 +73,7 @@ export const TOPICS: readonly HelpTopic[] = [
       'prune',
       'parked',
       'committee',
+      'completion',
     ],
   },
   {

@@ -24,8 +24,16 @@ export const OVERLAPS: readonly Overlap[] = [
     },
   },
   {
-    lead: 'setup --restore',
-    purpose: 'bring a community back',
+    lead: 'run',
+    purpose: 'found or join a community in the browser',
+    others: {
+      setup: 'a community that is set up in the terminal',
+      'home join': 'a household that joins in the terminal',
+    },
+  },
+  {
+    lead: 'run',
+    purpose: 'restore a community from its backup',
     others: {
       restore: 'a node that "busbar init" created',
       recover: "a lost centre without a backup, on a neighbour's machine",

@@ -2,7 +2,6 @@
 import type { Command, Help } from 'commander';
 import { configureCommandHelp } from './commandHelp.js';
 import { ALL_GROUPS, type CommandGroup, MAIN_GROUPS, TOPICS } from './groups.js';
-import { rejectRedirectedWord, rejectUnknownCommand } from './redirects.js';
 import { formatSharedOptions } from './sharedOptions.js';
 
 type PageFormatter = (program: Command, helper: Help) => string;
@@ -41,10 +40,8 @@ function showHelp(program: Command, words: readonly string[]): void {
   if (first === undefined) program.help();
   const formatHelp = HELP_PAGES.get(first);
   if (formatHelp !== undefined) program.configureHelp({ formatHelp }).help();
-  rejectRedirectedWord(program, first);
   let command =
-    findSubcommand(program, first) ??
-    rejectUnknownCommand(program, first, 'Run "busbar help all" to list all commands.');
+    findSubcommand(program, first) ?? program.error(`error: unknown command '${first}'`);
   // Words that are not subcommands are the command's arguments, and do not change its help.
   for (const word of rest) command = findSubcommand(command, word) ?? command;
   command.help();

@@ -44,7 +44,7 @@ const SHARED_OPTIONS: readonly SharedOption[] = [
     flags: '--key <file>',
     declared: 'key file used to sign',
     description:
-      'sign with the key in this file (env: BUSBAR_KEY); default: that of the node or home in --dir',
+      "sign with the key in this file (env: BUSBAR_KEY); default: the node's or home's own",
   },
   {
     flags: '--password-file <file>',

@@ -1,19 +1,18 @@
 // `busbar meter bind`, which `busbar admit --role meter` runs too.
 import * as changes from '../../../community/src/members/meterChanges.js';
-import { accountNamed } from '../../../operator/src/keys/keyInfo.js';
 import {
   openCentre,
   type SubmitOptions,
   submitAndPrint,
 } from '../../../operator/src/signing/submit.js';
+import { resolveAccount } from '../accounts/resolve.js';
 
-/** `whose` is an account or its key file. */
 export async function openMeterWork(
   whose: string,
   options: SubmitOptions,
 ): Promise<changes.MeterWork> {
   const actor = await openCentre(options);
-  return { actor, participant: accountNamed(whose, actor.chainId), send: submitAndPrint };
+  return { actor, participant: await resolveAccount(whose, options), send: submitAndPrint };
 }
 
 export const bindMeter = async (whose: string, options: changes.BindOptions): Promise<void> =>

@@ -1,13 +1,11 @@
 // The names by which commands take a machine: the operator's name for it, its label on the chain,
 // or its account. Only the centre's register knows the first kind.
-import { listInvited } from '../../../community/src/neighbours/invitations.js';
 import type { Machine } from '../../../community/src/neighbours/machines.js';
-import { hasRegister, useRegister } from '../../../community/src/office/openRegister.js';
-import { findRegisterDir } from '../../../community/src/office/registerDir.js';
 import { type ErrorCode, ProtocolError } from '../../../core/src/errors.js';
 import { accountsOf } from '../../../operator/src/connection/allPages.js';
 import type { NodeOptions } from '../../../operator/src/connection/client.js';
 import type { RpcClient } from '../../../rpc/src/client/typedClient.js';
+import { readMachineNames } from '../accounts/registerNames.js';
 
 export type NamedMachine = Pick<Machine, 'account' | 'label' | 'name'>;
 
@@ -42,15 +40,8 @@ export function findNamed<Named extends NamedMachine>(
   );
 }
 
-async function readOperatorsNames(options: NodeOptions): Promise<ReadonlyMap<string, string>> {
-  const dir = findRegisterDir(options);
-  if (dir === undefined || !hasRegister(dir)) return new Map();
-  const invited = await useRegister(dir, listInvited, { skipsUpkeep: true });
-  return new Map(invited.map(({ label, name }) => [label, name]));
-}
-
-async function loadDescriber(options: NodeOptions) {
-  const names = await readOperatorsNames(options);
+function loadDescriber(options: NodeOptions) {
+  const names = readMachineNames(options);
   return (account: string, label: string): NamedMachine => ({
     account,
     label,
@@ -63,13 +54,13 @@ export async function listNamedValidators(
   client: RpcClient,
   options: NodeOptions,
 ): Promise<NamedMachine[]> {
-  const describe = await loadDescriber(options);
+  const describe = loadDescriber(options);
   const { validators } = await client.call('chain_validators', {});
   return validators.map(({ id, name }) => describe(id, name));
 }
 
 export async function listNamedMachines(client: RpcClient, options: NodeOptions) {
-  const describe = await loadDescriber(options);
+  const describe = loadDescriber(options);
   const validators = await listNamedValidators(client, options);
   const others = (await accountsOf(client))
     .filter(({ role, status }) => (role === 'full' || role === 'centre') && status === 'active')

@@ -1,6 +1,8 @@
 // The options that name the node or home program that a command connects to.
 import { type Command, Option } from 'commander';
 import { sayWhoTold } from '../../../operator/src/connection/ownHome.js';
+import { homeOf, type NodeOptions } from '../../../operator/src/connection/client.js';
+import { supplyGivenNames } from '../../../operator/src/givenNames.js';
 
 /** Adds the options by which a node is named. */
 export function withNode(command: Command): Command {
@@ -15,7 +17,16 @@ export function withNode(command: Command): Command {
     .option('--config <file>', 'node.toml of a node on this machine; contains address and token')
     .option('--node <name>', 'name of a node in the --dir network; default: the first')
     .hook('preAction', (_, action) => preferTyped(action))
+    .hook('preAction', (_, action) => prepareNames(action.optsWithGlobals()))
     .hook('postAction', (_, action) => sayWhoTold(action.opts()));
+}
+
+/** Loads the register's code only where the output can use its names. */
+async function prepareNames(options: NodeOptions & { readonly json?: boolean }): Promise<void> {
+  const isLocal = (options.dir ?? options.config) !== undefined && homeOf(options) === undefined;
+  const names =
+    isLocal && options.json !== true ? await import('../accounts/registerNames.js') : undefined;
+  supplyGivenNames(names && (() => names.readGivenNames(options)));
 }
 
 /** Who types --dir or --config means it, whatever address and token the environment has. */

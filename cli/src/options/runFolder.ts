@@ -11,6 +11,8 @@ import {
   findRunDir,
   PACKAGE_DIR,
 } from '../../../community/src/setup/defaultDir.js';
+import type { ErrorCode } from '../../../core/src/errors.js';
+import { describeStart } from '../../../operator/src/startAdvice.js';
 
 /** These commands take the folder as it is named, or create it. */
 const AS_NAMED: ReadonlySet<string> = new Set([
@@ -92,8 +94,13 @@ function describeMissingFolder(): string {
   return 'To found or join a community on this computer, start with: busbar run';
 }
 
-/** `onMissing` gets advice for the case that the command then fails for lack of a folder. */
-export const followRunFolders = (program: Command, onMissing: (advice: string) => void): Command =>
+/** Gets what to do next, should the command fail with one of `codes`. */
+type AdviceListener = (advice: string, codes: readonly ErrorCode[]) => void;
+
+export const followRunFolders = (program: Command, onAdvice: AdviceListener): Command =>
   program.hook('preAction', (_, action) => {
-    if (!chooseFolder(action)) onMissing(describeMissingFolder());
+    if (!chooseFolder(action)) return onAdvice(describeMissingFolder(), ['USAGE', 'NOT_FOUND']);
+    const { rpc, config, dir } = action.optsWithGlobals();
+    const start = (rpc ?? config) === undefined && dir && describeStart(dir, '');
+    if (start) onAdvice(`If Busbar is not running, start it with ${start}.`, ['RPC_UNREACHABLE']);
   });

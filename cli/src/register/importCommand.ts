@@ -31,6 +31,7 @@ import { quoteForShell } from '../../../community/src/setup/defaultDir.js';
 import { importAsking, needsMapping } from './importDialog.js';
 import { printTotals } from './importPreview.js';
 import { runUpkeep, UPKEEP_OPTIONS, type UpkeepOptions } from './importUpkeep.js';
+import { formatCount } from '../../../core/src/plural.js';
 
 export interface ImportCommandOptions extends ImportOptions, UpkeepOptions {
   readonly dir: string;
@@ -74,7 +75,8 @@ function printReport(report: ImportReport): void {
   ]);
   if (values.conflicting > 0)
     printLine(
-      `${values.conflicting} values disagree with another file of equal version and quality. If ` +
+      `${formatCount(values.conflicting, 'value disagrees', 'values disagree')} ` +
+        'with another file of equal version and quality. If ' +
         'they state no version, the later import holds; otherwise the larger value.',
     );
   const lacking = missing.reduce((sum, { intervals }) => sum + intervals, 0);

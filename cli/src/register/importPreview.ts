@@ -5,6 +5,7 @@ import type { Inspection } from '../../../formats/src/intervals/inspect.js';
 import { isEnergyRole, type Mapping } from '../../../formats/src/portal/mapping.js';
 import { formatEnglish } from '../../../messages/src/explainedError.js';
 import { printLine, printTable } from '../../../operator/src/print.js';
+import { formatCount } from '../../../core/src/plural.js';
 
 const MAX_ROWS = 5;
 /** Of the columns and of the series; a row for each day has a hundred columns. */
@@ -33,7 +34,10 @@ export function printTotals(totals: QuestionedFile['totals'], zone: string): voi
     { title: 'from', of: ({ fromMs }) => formatLocalTime(zone, fromMs) },
     { title: 'to', of: ({ toMs }) => formatLocalTime(zone, toMs) },
   ]);
-  if (totals.length > MAX_LISTED) printLine(`${totals.length - MAX_LISTED} more series follow.`);
+  if (totals.length > MAX_LISTED)
+    printLine(
+      `${formatCount(totals.length - MAX_LISTED, 'more series follows', 'more series follow')}.`,
+    );
 }
 
 /** One bar for each half hour, and a space where no value begins. */
@@ -80,7 +84,10 @@ export function printInspection(inspection: Inspection, zone: string): void {
     { title: 'taken for', of: (index) => describeColumn(mapping, index) },
     { title: 'first rows', of: (index) => rows.map((row) => shorten(row[index])).join(' | ') },
   ]);
-  if (indexes.length > MAX_LISTED) printLine(`${indexes.length - MAX_LISTED} more columns follow.`);
+  if (indexes.length > MAX_LISTED)
+    printLine(
+      `${formatCount(indexes.length - MAX_LISTED, 'more column follows', 'more columns follow')}.`,
+    );
   printTable(
     'Labels',
     [...labels.entries()],
@@ -100,7 +107,7 @@ export function printInspection(inspection: Inspection, zone: string): void {
   const zoneName = mapping.offset ?? inspection.timeZone ?? zone;
   const marks = inspection.marksEnd ? 'end' : 'start';
   printLine(
-    `The ${kind} are ${minutes} minutes apart. Times mark the ${marks} of ` +
+    `The ${kind} are ${formatCount(String(minutes), 'minute')} apart. Times mark the ${marks} of ` +
       `an interval, in ${zoneName} unless they say otherwise.`,
   );
   for (const note of inspection.notes) printLine(`note: ${formatEnglish(note)}`);

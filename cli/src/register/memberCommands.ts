@@ -51,6 +51,7 @@ import {
   writeRetention,
 } from '../../../community/src/register/settings.js';
 import { forgetMember } from './forgetMember.js';
+import { formatCount } from '../../../core/src/plural.js';
 
 interface Options {
   readonly dir: string;
@@ -135,7 +136,11 @@ export const runMemberList = ({ dir, json }: Options): Promise<void> =>
         title,
         of: (member: (typeof members)[number]) => member[title],
       })),
-      { title: 'points', of: ({ points }) => [...new Set(points.map(({ id }) => id))].join(', ') },
+      {
+        title: 'metering points',
+        of: ({ points }) => [...new Set(points.map(({ id }) => id))].join(', '),
+      },
+      { title: 'account', of: ({ account }) => account },
     ]);
   });
 
@@ -280,6 +285,6 @@ export const runRetention = (options: Options & Partial<Retention>): Promise<voi
     if ((options.valueMonths ?? options.invoiceYears) !== undefined)
       writeRetention(register, { valueMonths, invoiceYears });
     if (options.json === true) return printJson({ valueMonths, invoiceYears });
-    printLine(`interval values  ${valueMonths} months after the end of their month`);
-    printLine(`invoices         ${invoiceYears} years after the end of their year`);
+    printLine(`interval values  ${formatCount(valueMonths, 'month')} after the end of their month`);
+    printLine(`invoices         ${formatCount(invoiceYears, 'year')} after the end of their year`);
   });

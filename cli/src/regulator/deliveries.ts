@@ -1,18 +1,16 @@
 // `busbar contract deliveries`: what a household can dispute, in any market (settlement 10).
 import { printMinimal } from '../../../core/src/decimal.js';
-import {
-  openAccount,
-  type PageOptions,
-  printMore,
-} from '../../../operator/src/participant/accountPage.js';
+import { type PageOptions, printMore } from '../../../operator/src/participant/accountPage.js';
 import { ENERGY_DECIMALS } from '../../../operator/src/connection/client.js';
 import { printFound, printJson } from '../../../operator/src/print.js';
+import { openNamedAccount } from '../accounts/resolve.js';
+import { addGivenName } from '../../../operator/src/givenNames.js';
 
 export async function printDeliveries(
   account: string | undefined,
   options: PageOptions,
 ): Promise<void> {
-  const { client, page } = await openAccount(account, options);
+  const { client, page } = await openNamedAccount(account, options);
   const found = await client.call('account_deliveries', page);
   if (options.json === true) return printJson(found);
   printFound('Deliveries', found.deliveries, [
@@ -20,7 +18,7 @@ export async function printDeliveries(
     { title: 'market', of: ({ market }) => market },
     { title: 'period', of: ({ period }) => period, right: true },
     { title: 'side', of: ({ side }) => side },
-    { title: 'with', of: ({ counterparty }) => counterparty },
+    { title: 'with', of: ({ counterparty }) => addGivenName(counterparty) },
     { title: 'kWh', of: (row) => printMinimal(BigInt(row.energyWh), ENERGY_DECIMALS), right: true },
     { title: 'dispute', of: ({ dispute }) => dispute },
   ]);

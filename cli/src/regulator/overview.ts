@@ -19,6 +19,7 @@ import {
   printLine,
   printTable,
 } from '../../../operator/src/print.js';
+import { addGivenName } from '../../../operator/src/givenNames.js';
 
 type Overview = ResultOf<'regulator_overview'>;
 type Market = Overview['markets'][number];
@@ -41,7 +42,7 @@ const formatTime = (ms: bigint | string): string =>
 
 function printShares(title: string, { accounts, hhi, largest }: Market['sellers']): void {
   printTable(`${title}: ${accounts} in all, concentration (HHI) ${hhi} of 10000`, largest, [
-    { title: 'account', of: ({ account }) => account },
+    { title: 'account', of: ({ account }) => addGivenName(account) },
     { title: 'kWh', of: ({ energyWh }) => formatKwh(energyWh), right: true },
     { title: 'share', of: ({ sharePpm }) => formatPercent(sharePpm), right: true },
   ]);
@@ -82,7 +83,7 @@ function printDispute(dispute: Dispute): void {
   const printParty = (side: string, party: Dispute['seller']): void => {
     const { account, meter, meteredWh, isSubstitute } = party;
     const counted = `${formatKwh(meteredWh)} kWh${isSubstitute ? ' (substitute value)' : ''}`;
-    const name = `${account}${account === by ? ' (disputes)' : ''}`;
+    const name = `${addGivenName(account)}${account === by ? ' (disputes)' : ''}`;
     printLine(`  ${side} ${name}: ${counted} on meter ${meter ?? '-'}`);
   };
   const delivered = deliveredWh === null ? '' : `, ${formatKwh(deliveredWh)} kWh delivered`;

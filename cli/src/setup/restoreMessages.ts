@@ -7,6 +7,7 @@ import { printDiagnostic } from '../../../operator/src/print.js';
 import { explainRestore } from '../../../community/src/billing/restoreReport.js';
 import type { Office } from '../../../community/src/register/office.js';
 import { formatEnglish } from '../../../messages/src/explainedError.js';
+import { formatCount } from '../../../core/src/plural.js';
 
 const RECOVER_LATER =
   'If a neighbour has a newer copy of the register, take it with busbar recover.';
@@ -29,13 +30,16 @@ function describeEvent(event: RestoreEvent): string {
     case 'waiting':
       return "Waiting up to three minutes for the neighbours' nodes, which may have newer blocks.";
     case 'askingHomes':
-      return `Asking the homes, for up to ${event.seconds} seconds, which blocks they have seen.`;
+      return (
+        'Asking the homes, for up to ' +
+        `${formatCount(event.seconds, 'second')}, which blocks they have seen.`
+      );
     case 'nodeError':
       return event.logLine;
     case 'startingNode':
       return "Starting this machine's node.";
     case 'waitingForPeers':
-      return `Waiting up to ${event.seconds} seconds for the neighbours' machines.`;
+      return `Waiting up to ${formatCount(event.seconds, 'second')} for the neighbours' machines.`;
     case 'peersMissing':
       return 'Not all of them are connected. One that is off may have a newer copy.';
     case 'copyFound':
@@ -43,7 +47,7 @@ function describeEvent(event: RestoreEvent): string {
     case 'otherCopy':
       return `  Also available, with --copy: ${describeCopy(event.copy)}`;
     case 'pieces':
-      return `Fetched ${event.done} of ${event.total} pieces.`;
+      return `Fetched ${event.done} of ${formatCount(event.total, 'piece')}.`;
     case 'copyNotAsked':
       return RECOVER_LATER;
     case 'noCopy':

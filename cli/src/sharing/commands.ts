@@ -49,6 +49,7 @@ import { adoptRuns } from '../../../community/src/sharing/adopt.js';
 import { backUpCommunity } from '../../../community/src/backups/backUp.js';
 import { releaseBlocks } from '../../../community/src/billing/expiry.js';
 import { forgetErased } from '../../../community/src/members/forget.js';
+import { formatCount } from '../../../core/src/plural.js';
 
 type Options = NodeOptions & JsonOption;
 
@@ -346,7 +347,8 @@ export async function runBills(options: BillsOptions): Promise<void> {
   printResult(written, options, () => {
     const { bills, pdfs, table, withoutBill, withoutSaving } = written;
     printLine(
-      `Run ${written.run}: ${pdfs.length} PDFs and ${bills.length} bills in ${options.out}, ` +
+      `Run ${written.run}: ${formatCount(pdfs.length, 'PDF')} and ` +
+        `${formatCount(bills.length, 'bill')} in ${options.out}, ` +
         `and the table ${table}.`,
     );
     if (withoutBill.length > 0)

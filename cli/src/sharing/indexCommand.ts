@@ -25,6 +25,7 @@ import { printLine } from '../../../operator/src/print.js';
 import { openCentre, type SubmitOptions } from '../../../operator/src/signing/submit.js';
 import { useOwnRegister } from './commands.js';
 import { printResult } from './printFindings.js';
+import { formatCount } from '../../../core/src/plural.js';
 
 interface IndexOptions extends SubmitOptions, PriceChoices {
   readonly correct?: boolean;
@@ -50,7 +51,7 @@ function listLines(found: Understanding, preview: IndexPreview, settings: Settin
     );
     const span = `${formatTime(fromMs)} to ${formatTime(untilMs)} (${settings.zone})`;
     return [
-      `${title}: ${count} prices, ${span}`,
+      `${title}: ${formatCount(count, 'price')}, ${span}`,
       `  ${prices.join(', ')} ${settings.currency}/kWh`,
     ];
   };
@@ -117,7 +118,8 @@ export async function runIndex(name: string, file: string, options: IndexOptions
     if (corrected > 0) logCommand(register, 'tariffs_correctIndex', `index ${name}`);
     printResult({ ...result, notes, preview }, options, () => {
       printLine(
-        `Index ${name}, ${from} to ${to}: ${published} prices published, ${result.known} known.`,
+        `Index ${name}, ${from} to ${to}: ${formatCount(published, 'price')} ` +
+          `published, ${result.known} known.`,
       );
       if (corrected > 0) printLine(`${corrected} were corrected, and the bills will say so.`);
       if (retroactive > 0) printLine(`${retroactive} are retroactive, and the bills will say so.`);

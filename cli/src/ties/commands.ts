@@ -5,7 +5,7 @@ import { ProtocolError } from '../../../core/src/errors.js';
 import { parseAccount } from '../../../core/src/ids.js';
 import { referenceOf } from '../../../bills/src/payment/reference.js';
 import type { RpcClient } from '../../../rpc/src/client/typedClient.js';
-import { energyIn, moneyIn, priceIn } from '../../../operator/src/arguments.js';
+import { moneyIn, priceIn, parsePower } from '../../../operator/src/arguments.js';
 import { submitTiePayment } from '../../../community/src/bank/tiePayment.js';
 import { useAnyRegister } from '../../../community/src/office/anyRegister.js';
 import { timeOf } from '../../../operator/src/chainTime.js';
@@ -16,6 +16,7 @@ import {
   openClient,
   type Parameters,
   scaleOf,
+  formatMoney,
 } from '../../../operator/src/connection/client.js';
 import { needKind } from '../../../operator/src/connection/rulesOfChain.js';
 import { Faults, OUTAGES, type ServiceOptions } from '../../../operator/src/participant/service.js';
@@ -171,8 +172,8 @@ export async function proposeTie(tie: string, options: ProposeOptions): Promise<
   if (!isLocal && options.peerFee !== undefined)
     throw new ProtocolError('USAGE', "--peer-fee: the other chain's validators set their own fee");
   const [exportW, importW] = [
-    energyIn(options.export, 'export'),
-    energyIn(options.import, 'import'),
+    parsePower(options.export, 'export'),
+    parsePower(options.import, 'import'),
   ];
   const [fee, limit] = [priceIn(options.fee, scale, 'fee'), moneyIn(options.limit, scale, 'limit')];
   const terms = { tie, exportW, importW, fee, limit };
@@ -242,13 +243,14 @@ export async function squareTie(tie: string, options: SquareOptions): Promise<vo
       throw new ProtocolError(
         'INSUFFICIENT_FUNDS',
         `this region owes less than ${typed}: the tie's balance is ` +
-          formatMoney(actor.parameters, end.balance),
+          formatMoney(end.balance, scaleOf(actor.parameters)),
       );
     if (kind === 'issue' && amount > -BigInt(end.balance) && options.force !== true)
       throw new ProtocolError(
         'AMOUNT_RANGE',
         `the other region owes less than ${typed}: the tie's balance is ` +
-          `${formatMoney(actor.parameters, end.balance)}. If the bank did receive it, add --force`,
+          `${formatMoney(end.balance, scaleOf(actor.parameters))}. If the bank ` +
+          'did receive it, add --force',
       );
   };
   const { account } = end;
@@ -260,16 +262,13 @@ export async function squareTie(tie: string, options: SquareOptions): Promise<vo
     return printJson({ status: 'final', tie, account, day, reference, number, id });
   const { balance } = (await findEnds(actor.client, tie, end.market)).end;
   printLine(
-    `Booked ${formatMoney(actor.parameters, String(amount))} on the tie ${tie}; its balance is ` +
-      `${formatMoney(actor.parameters, balance)}.`,
+    `Booked ${formatMoney(String(amount), scaleOf(actor.parameters))} on the tie ${tie}; its ` +
+      `balance is ${formatMoney(balance, scaleOf(actor.parameters))}.`,
   );
   printLine(`It is payment ${number} of that amount on ${day}, in the transaction ${id}.`);
   if (kind === 'redeem' && !isLocalTie(end))
     printLine(`Transfer it to the other centre with the reference ${reference}.`);
 }
-
-const formatMoney = (parameters: Parameters, amount: string): string =>
-  `${printMinimal(BigInt(amount), scaleOf(parameters).money)} ${parameters.money.currency}`;
 
 export async function listTies(options: NodeOptions & JsonOption): Promise<void> {
   const client = openClient(options);
@@ -303,10 +302,14 @@ export async function listTies(options: NodeOptions & JsonOption): Promise<void>
     ...names,
     { title: 'sold kWh', of: (one) => kilo(one.exportedWh), right: true },
     { title: 'bought kWh', of: (one) => kilo(one.importedWh), right: true },
-    { title: 'balance', of: (one) => formatMoney(parameters, one.balance), right: true },
-    { title: 'limit', of: (one) => formatMoney(parameters, one.limit), right: true },
+    { title: 'balance', of: (one) => formatMoney(one.balance, scaleOf(parameters)), right: true },
+    { title: 'limit', of: (one) => formatMoney(one.limit, scaleOf(parameters)), right: true },
     { title: 'undecided locks', of: (one) => one.openLocks, right: true },
-    { title: 'written off', of: (one) => formatMoney(parameters, one.writtenOff), right: true },
+    {
+      title: 'written off',
+      of: (one) => formatMoney(one.writtenOff, scaleOf(parameters)),
+      right: true,
+    },
   ]);
 }
 

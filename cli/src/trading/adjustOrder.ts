@@ -16,6 +16,7 @@ import {
   submitAndPrint,
   type SubmitOptions,
 } from '../../../operator/src/signing/submit.js';
+import { type Scale } from '../../../operator/src/connection/client.js';
 
 interface AdjustOptions extends SubmitOptions {
   readonly market: string;
@@ -96,11 +97,11 @@ async function referenceOf(
 
 const MAX_STEPS = 64;
 
-function givenQuotes(text: string, decimals: number): readonly bigint[] {
+function givenQuotes(text: string, scale: Scale): readonly bigint[] {
   const texts = text.split(',');
   if (texts.length > MAX_STEPS)
     throw new ProtocolError('USAGE', `--prices: at most ${MAX_STEPS} quotes allowed`);
-  return texts.map((price) => priceIn(price, { price: decimals, money: decimals }, 'prices'));
+  return texts.map((price) => priceIn(price, scale, 'prices'));
 }
 
 async function adjust(options: AdjustOptions): Promise<void> {
@@ -113,7 +114,7 @@ async function adjust(options: AdjustOptions): Promise<void> {
   const prices =
     given === undefined
       ? await ruleQuotes({ actor, market, view }, priceIn(reserve, actor.scale, 'reserve'))
-      : givenQuotes(given, quoteDecimals(actor.scale.price));
+      : givenQuotes(given, { ...actor.scale, price: quoteDecimals(actor.scale.price) });
   const body = { market: market.id, period: BigInt(view.period) as PeriodIndex, prices };
   await submitAndPrint(actor, { kind: 'adjust', body }, options);
 }

@@ -11,10 +11,11 @@ import { refuseTerms } from '../../../state/src/tx/bids.js';
 import { type Connection, limitOf } from '../../../state/src/tx/locks.js';
 import type { Bidder, EarlierQuote, Terms } from '../../../state/src/tx/terms.js';
 import type { StoredBid } from './bidFile.js';
-import { ENERGY_DECIMALS } from '../../../operator/src/connection/client.js';
+import { ENERGY_DECIMALS, formatMoney } from '../../../operator/src/connection/client.js';
 import { configOf } from '../../../client/src/marketConfig.js';
 import type { PeriodView } from '../../../operator/src/signing/phaseText.js';
 import { accountAt, type Actor } from '../../../operator/src/signing/submit.js';
+import { formatCount } from '../../../core/src/plural.js';
 
 export interface Bidding {
   /** The period with the order of this account. */
@@ -93,10 +94,7 @@ interface Refused {
 }
 
 /** With the figures that decide; undefined: the code says it all. */
-function reasonOf(
-  { scale, parameters }: Actor,
-  { code, market, terms, bidder }: Refused,
-): string | undefined {
+function reasonOf({ scale }: Actor, { code, market, terms, bidder }: Refused): string | undefined {
   const { feedIn, retail, tick, bounds, minOrderWh } = market.params;
   const kWh = (wh: bigint): string => `${printMinimal(wh, ENERGY_DECIMALS)} kWh`;
   const price = (units: bigint): string => printMinimal(units, scale.price);
@@ -106,7 +104,10 @@ function reasonOf(
     case 'QUANTITY_LIMIT': {
       const most = kWh(limitOf(bidder.connection, market, terms.side));
       const minutes = Number(market.periodMs) / MINUTE_MS;
-      return `your grid connection can carry at most ${most} in a period of ${minutes} minutes`;
+      return (
+        `your grid connection can carry at most ${most} in a period of ` +
+        formatCount(minutes, 'minute')
+      );
     }
     case 'PRICE_BOUNDS': {
       const range = bounds ? `from ${price(feedIn)} to ${price(retail)} ` : '';
@@ -117,7 +118,7 @@ function reasonOf(
       return `prices must be ${range}in steps of ${price(tick)}${above ?? ''}`;
     }
     case 'INSUFFICIENT_FUNDS': {
-      const money = `${printMinimal(bidder.free, scale.money)} ${parameters.money.currency}`;
+      const money = formatMoney(bidder.free, scale);
       return `it needs more money than the ${money} available in the account`;
     }
     default:

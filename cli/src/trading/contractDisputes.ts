@@ -5,6 +5,7 @@ import { printJson, printLine, printTable } from '../../../operator/src/print.js
 import { printDeliveries } from '../regulator/deliveries.js';
 import { withPages } from '../options/account.js';
 import { withNode } from '../options/node.js';
+import { addGivenName } from '../../../operator/src/givenNames.js';
 
 const HELP = `
 To confirm the recorded delivery, run "busbar contract resolve ID". If a meter reading was wrong,
@@ -31,7 +32,7 @@ export function registerDisputes(contract: Command): void {
         { title: 'contract', of: ({ id }) => id },
         { title: 'market', of: ({ market }) => market },
         { title: 'period', of: ({ period }) => period, right: true },
-        { title: 'by', of: ({ by }) => by },
+        { title: 'by', of: ({ by }) => addGivenName(by) },
       ]);
     });
 }

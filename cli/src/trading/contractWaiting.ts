@@ -4,17 +4,16 @@
 import type { Command } from 'commander';
 import { printMinimal } from '../../../core/src/decimal.js';
 import { ProtocolError } from '../../../core/src/errors.js';
-import {
-  type AccountAt,
-  openAccount,
-  type PageOptions,
-} from '../../../operator/src/participant/accountPage.js';
+import { type AccountAt, type PageOptions } from '../../../operator/src/participant/accountPage.js';
 import { periodIn } from '../../../operator/src/arguments.js';
 import { ENERGY_DECIMALS } from '../../../operator/src/connection/client.js';
 import type { MarketView } from '../../../client/src/marketConfig.js';
 import { type PeriodView, timeOf } from '../../../operator/src/signing/phaseText.js';
 import { printJson, printLine, printTable } from '../../../operator/src/print.js';
 import { withNode } from '../options/node.js';
+import { openNamedAccount } from '../accounts/resolve.js';
+import { ACCOUNT_HELP } from '../options/account.js';
+import { addGivenName } from '../../../operator/src/givenNames.js';
 
 interface WaitingOptions extends PageOptions {
   readonly account?: string;
@@ -35,10 +34,7 @@ export function registerWaiting(contract: Command): void {
       '--period <n>',
       'delivery period; default: every period in which a contract can be waiting',
     )
-    .option(
-      '--account <account>',
-      'account id (bb1...); default: the account of --key, or of the home in --dir',
-    )
+    .option('--account <account>', `${ACCOUNT_HELP}; default: that of --key, or your home's`)
     .option('--key <file>', 'key file of the account')
     .option('--json', 'one JSON document on stdout')
     .addHelpText('after', HELP)
@@ -66,7 +62,7 @@ interface At extends AccountAt {
 }
 
 async function waiting(options: WaitingOptions): Promise<void> {
-  const at = await openAccount(options.account, options);
+  const at = await openNamedAccount(options.account, options);
   const market = at.parameters.markets.find(({ id }) => id === options.market);
   if (market === undefined)
     throw new ProtocolError('UNKNOWN_MARKET', `unknown market ${options.market}`);
@@ -81,7 +77,7 @@ async function waiting(options: WaitingOptions): Promise<void> {
     { title: 'period', of: (c) => c.period, right: true },
     { title: 'for', of: (c) => c.waits },
     { title: 'you', of: (c) => c.side ?? '' },
-    { title: 'with', of: (c) => c.counterparties.join(', ') },
+    { title: 'with', of: (c) => c.counterparties.map(addGivenName).join(', ') },
     { title: 'kWh', of: (c) => c.energy, right: true },
     { title: 'price', of: (c) => c.price, right: true },
     { title: 'until', of: (c) => c.deadline ?? '' },

@@ -7,9 +7,9 @@ import {
   scaleOf,
 } from '../../../operator/src/connection/client.js';
 import type { RpcClient } from '../../../rpc/src/client/typedClient.js';
-import { parseAccount } from '../../../core/src/ids.js';
 import { periodIn } from '../../../operator/src/arguments.js';
 import { withNode } from '../options/node.js';
+import { resolveFilter } from '../accounts/resolve.js';
 
 export interface FilterOptions extends NodeOptions {
   readonly market?: string;
@@ -38,8 +38,8 @@ export interface Listed {
 
 /** Throws USAGE, NOT_FOUND for what is no period or account. */
 export async function openList(options: FilterOptions): Promise<Listed> {
-  const { market, period, account, cursor } = options;
-  if (account !== undefined) parseAccount(account);
+  const { market, period, cursor } = options;
+  const account = await resolveFilter(options.account, options);
   const client = openClient(options);
   const scale = scaleOf(await client.call('chain_parameters', {}));
   const filter = {

@@ -3,7 +3,6 @@
 import { randomBytes } from 'node:crypto';
 import type { PeriodIndex, Price, WattHour } from '../../../core/src/amount.js';
 import { toHex } from '../../../core/src/bytes.js';
-import { printMinimal } from '../../../core/src/decimal.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { printAccount } from '../../../core/src/ids.js';
 import type { Mechanism } from '../../../core/src/markets.js';
@@ -21,7 +20,7 @@ import {
   type SubmitOptions,
 } from '../../../operator/src/signing/submit.js';
 import { timeOfDay } from '../../../operator/src/chainTime.js';
-import { homeOf } from '../../../operator/src/connection/client.js';
+import { homeOf, formatMoney } from '../../../operator/src/connection/client.js';
 import { findHomeKey } from '../../../operator/src/keys/keystore.js';
 
 export interface SealedOptions extends SubmitOptions {
@@ -126,7 +125,7 @@ async function openingText(
   const bond = computeBond(market, bidder, declareBid(market.mechanism, bid, market.params));
   // Only the first bid of a period has a bond.
   const isLater = view.reputation?.seals.some((seal) => Number(seal.biddingRound) < biddingRound);
-  const money = `${printMinimal(bond, actor.scale.money)} ${actor.parameters.money.currency}`;
+  const money = formatMoney(bond, actor.scale);
   const loss = market.params.bondByBid
     ? `it can lose up to its bond of ${money}`
     : `its bond of ${money} is lost`;

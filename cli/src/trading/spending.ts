@@ -9,8 +9,7 @@ import { configOf } from '../../../client/src/marketConfig.js';
 import { periodNow, marketOf } from '../../../operator/src/participant/marketNow.js';
 import { isSealed, periodOf } from './sealedOrder.js';
 import { accountAt, type Actor, type SubmitOptions } from '../../../operator/src/signing/submit.js';
-import { homeOf } from '../../../operator/src/connection/client.js';
-import { printMinimal } from '../../../core/src/decimal.js';
+import { homeOf, formatMoney } from '../../../operator/src/connection/client.js';
 
 /** Those of the period that are sealed and still to be opened. */
 function unopened({ order, reputation }: Bidding['view'], file: string): readonly StoredBid[] {
@@ -61,8 +60,7 @@ export async function checkHomeSpending(
   const own = await accountAt(actor.client, actor.account);
   const id = own?.market ?? '';
   const free = BigInt(own?.available ?? '0');
-  const print = (money: bigint): string =>
-    `${printMinimal(money, actor.scale.money)} ${actor.parameters.money.currency}`;
+  const print = (money: bigint): string => formatMoney(money, actor.scale);
   if (free < amount)
     throw new ProtocolError(
       'INSUFFICIENT_FUNDS',

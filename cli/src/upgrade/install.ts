@@ -16,6 +16,7 @@ import { readGenesis } from '../../../state/src/genesis/genesis.js';
 import { readGenesisJson } from '../../../operator/src/genesis/genesisFile.js';
 import { nodePaths } from '../../../lab/src/network/files.js';
 import { openNetwork } from '../../../lab/src/network/network.js';
+import { formatCount } from '../../../core/src/plural.js';
 
 export interface NodeFolders {
   readonly config?: string;
@@ -75,7 +76,8 @@ export function installIn(
   if (approved.length < first.quorum)
     throw new ProtocolError(
       'NO_QUORUM',
-      `the upgrade has only ${approved.length} of the ${first.quorum} approvals that it needs; ` +
+      `the upgrade has only ${approved.length} of the ` +
+        `${formatCount(first.quorum, 'approval')} that it needs; ` +
         `not signed by ${missing.join(', ')}`,
     );
   for (const { dataDir } of nodes) installUpgrade(dataDir, file);

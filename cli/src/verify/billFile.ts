@@ -28,6 +28,7 @@ import {
   printStanding,
   refuseUnlessValid,
 } from './verdict.js';
+import { formatCount } from '../../../core/src/plural.js';
 
 /** undefined: the file is something else. */
 export const findBillFile = (file: string): FoundBill | undefined =>
@@ -89,7 +90,9 @@ export function printComparison({ series, notes }: Comparison): void {
     differences,
   } of series) {
     const as = filePoint === undefined || filePoint === point ? '' : ` with "${filePoint}"`;
-    const count = `${compared} of ${intervals} intervals, of which ${differences.length} differ`;
+    const count =
+      `${compared} of ${formatCount(intervals, 'interval')}, of which ` +
+      formatCount(differences.length, 'differs', 'differ');
     const result = compared === 0 ? 'not in your file, so not compared' : count;
     printLine(`compared   ${point} (${direction}, ${quantity})${as}: ${result}`);
     printSome(

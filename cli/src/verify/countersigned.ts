@@ -11,7 +11,7 @@ import { MAX_KNOWN_NEIGHBOURS } from '../../../core/src/countersigningLimits.js'
 import { ProtocolError } from '../../../core/src/errors.js';
 import { keptIn } from '../../../home/src/folder/notebook.js';
 import { homePaths } from '../../../home/src/folder/paths.js';
-import { counted } from '../../../lab/src/demo/show.js';
+import { formatCount } from '../../../core/src/plural.js';
 
 export interface Signatures {
   readonly signers: number;
@@ -47,8 +47,8 @@ export function describeSignatures({ signers, known, height, coversAll }: Signat
   if (signers === 0) return 'no household has countersigned: only the validators have signed';
   const others = signers - (known?.signers ?? 0);
   const who = [
-    ...(known?.signers ? [`${counted(known.signers, 'household')} that this home knows`] : []),
-    ...(others > 0 ? [`${counted(others, 'key')} that this computer cannot vouch for`] : []),
+    ...(known?.signers ? [`${formatCount(known.signers, 'household')} that this home knows`] : []),
+    ...(others > 0 ? [`${formatCount(others, 'key')} that this computer cannot vouch for`] : []),
   ];
   const rest = coversAll ? '' : "; the statement's last periods are newer";
   return `countersigned up to block ${height} by ${who.join(', and ')}${rest}`;

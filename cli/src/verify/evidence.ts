@@ -20,6 +20,7 @@ import type { OwnGenesis } from '../../../operator/src/connection/ownGenesis.js'
 import { printLine } from '../../../operator/src/print.js';
 import { readText } from '../../../formats/src/files/read.js';
 import { writeText } from '../../../formats/src/files/write.js';
+import { formatCount } from '../../../core/src/plural.js';
 
 export type EvidenceJson = z.input<typeof evidence>;
 type Question = NonNullable<EvidenceJson['question']>;
@@ -114,7 +115,7 @@ export function provedAt({ signed }: Shown, { genesis, file }: OwnGenesis) {
 
 export function printProved(shown: Shown, known: OwnGenesis): void {
   const { height, time, signed, validators, genesis } = provedAt(shown, known);
-  const by = `signed by ${signed} of ${validators} validators (${genesis})`;
+  const by = `signed by ${signed} of ${formatCount(validators, 'validator')} (${genesis})`;
   printLine(`proved     block ${height} of ${time}, ${by}`);
 }
 

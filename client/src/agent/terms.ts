@@ -44,7 +44,8 @@ export function parseTerms(json: unknown, priceDecimals: number): Terms {
   const amount = (name: keyof Terms, decimals: number): bigint | undefined => {
     const value = given[name];
     if (value === undefined || value === null) return undefined;
-    if (typeof value === 'string') return parseDecimal(value, { decimals, field: name });
+    const unit = name === 'reserve' ? 'currency' : 'currency per kWh';
+    if (typeof value === 'string') return parseDecimal(value, { decimals, field: name, unit });
     return refuse(`${name}: expected an amount in quotes, such as "0.12"`);
   };
   const flag = (name: 'onlyGreen' | 'preferGreen' | 'onlyLocal' | 'paused'): boolean => {

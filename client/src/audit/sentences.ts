@@ -10,6 +10,7 @@ import {
   type Subject,
   SUBJECTS,
 } from './difference.js';
+import { formatCount } from '../../../core/src/plural.js';
 
 export interface Units extends Writing {
   /** Converts chain ms to UTC ms. */
@@ -140,5 +141,5 @@ export const describeConfirmation = ({
   confirmed,
   settled,
 }: Confirmation): string =>
-  `${signers} of ${neighbours} neighbours signed the same history` +
+  `${signers} of ${formatCount(neighbours, 'neighbour')} signed the same history` +
   (settled === 0 ? '' : `; ${confirmed} of ${settled} periods since yesterday are confirmed`);

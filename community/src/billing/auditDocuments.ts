@@ -34,6 +34,7 @@ import { bytesOf, type Statement } from '../../../bills/src/statement/form.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { headerHash } from '../../../core/src/header.js';
 import { openStatements } from '../prepaid/proofs.js';
+import { formatCount } from '../../../core/src/plural.js';
 
 export interface DocumentAudit extends Reader, Pick<AuditReport, 'faults' | 'unchecked'> {
   /** All published versions; none in a prepaid market. */
@@ -122,7 +123,9 @@ function auditAgainstBills(
   for (const reissue of reissues) auditReissue(audit, reissue);
   // Retention deletes a run's bills, and keeps those of its documents that are still open.
   if (!bills.some(({ data }) => data.kind !== 'reissue') && unmatched.size > 0)
-    audit.unchecked.push(`run ${run}: the bills behind ${unmatched.size} documents are deleted`);
+    audit.unchecked.push(
+      `run ${run}: the bills behind ${formatCount(unmatched.size, 'document')} are deleted`,
+    );
   else for (const number of unmatched.keys()) faults.push(`document ${number} has no bill`);
 }
 
@@ -157,7 +160,8 @@ async function auditAgainstStatements(
   }
   if (unproved > 0)
     audit.unchecked.push(
-      `run ${run.run}: ${unproved} documents are of erased members or of days that the node lacks`,
+      `run ${run.run}: ${formatCount(unproved, 'document is', 'documents are')} ` +
+        'of erased members or of days that the node lacks',
     );
 }
 
@@ -194,7 +198,10 @@ function findSealFaults(register: Register, id: number): string[] {
   });
   if (!equalBytes(listRoot(items), root)) faults.push(`seal ${id} of the register was changed`);
   if (sealed.length < items.length && !isPruned)
-    faults.push(`seal ${id} holds ${items.length} documents, the register only ${sealed.length}`);
+    faults.push(
+      `seal ${id} holds ${formatCount(items.length, 'document')}, the register ` +
+        `only ${sealed.length}`,
+    );
   return faults;
 }
 
@@ -231,16 +238,21 @@ export async function auditSeals(audit: DocumentAudit, published: number): Promi
   }
   const { count = 0 } =
     register.get<{ count: number }>('SELECT count(*) AS count FROM documents') ?? {};
-  if (sealed < count) unchecked.push(`${count - sealed} documents are not sealed on the chain yet`);
+  if (sealed < count)
+    unchecked.push(
+      `${formatCount(count - sealed, 'document is', 'documents are')} not sealed on the chain yet`,
+    );
   const { lost, foreign } = countMissingSeals(register, own, published);
   if (lost > 0)
     unchecked.push(
-      `${lost} of the chain's ${published} seals were lost in a restore, as the register says, ` +
+      `${lost} of the chain's ${formatCount(published, 'seal')} ` +
+        `${lost === 1 ? 'was' : 'were'} lost in a restore, as the register says, ` +
         'so their documents were not audited',
     );
   if (foreign > 0)
     faults.push(
-      `${foreign} of the chain's ${published} seals are not in this register: documents were ` +
+      `${foreign} of the chain's ${formatCount(published, 'seal')} ` +
+        `${foreign === 1 ? 'is' : 'are'} not in this register: documents were ` +
         'issued outside the books, or this copy is old. Audit a new copy',
     );
 }

@@ -9,7 +9,7 @@ import { printFixed } from '../../../core/src/decimal.js';
 import { formatPayoutReference } from '../../../formats/src/bank/payoutReference.js';
 import { ExplainedError } from '../../../messages/src/explainedError.js';
 import { explain } from '../../../messages/src/explanation.js';
-import { energyIn, moneyIn } from '../../../operator/src/arguments.js';
+import { moneyIn, parsePower } from '../../../operator/src/arguments.js';
 import { UnknownOutcome } from '../../../client/src/sending/delivery.js';
 import { computeUnitsPerCent } from '../bank/pointLedger.js';
 import { redeemForTransfer } from '../bank/prepaid.js';
@@ -133,8 +133,8 @@ async function admitWithoutKey(register: Register, actor: Actor, given: GatewayM
     publicKey: publicKeyOf(new Uint8Array(randomBytes(SEED_BYTES))),
     role: 'prosumer' as const,
     organisation: '',
-    pMaxImportW: energyIn(given.maxImport ?? '0'),
-    pMaxExportW: energyIn(given.maxExport ?? '0'),
+    pMaxImportW: parsePower(given.maxImport ?? '0'),
+    pMaxExportW: parsePower(given.maxExport ?? '0'),
     green: false,
     node: '',
     expiresMs: 0n as ChainMs,

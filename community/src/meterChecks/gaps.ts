@@ -6,6 +6,7 @@ import { printMinimal } from '../../../core/src/decimal.js';
 import type { AccountAt } from '../../../operator/src/participant/accountPage.js';
 import { timeOf } from '../../../operator/src/chainTime.js';
 import { ENERGY_DECIMALS } from '../../../operator/src/connection/client.js';
+import { formatCount } from '../../../core/src/plural.js';
 
 export type Gaps = Pick<
   ResultOf<'meter_gaps'>,
@@ -53,7 +54,10 @@ export function qualityOf({ measured, gaps, stalls }: Gaps): Quality {
 export function qualityText(gaps: Gaps): string {
   const { measured, substituted, corrected, stalled } = qualityOf(gaps);
   const more = stalled > 0 ? `, ${stalled} stalled` : '';
-  return `${measured} periods measured, ${substituted} substituted, ${corrected} corrected${more}`;
+  return (
+    `${formatCount(measured, 'period')} measured, ${substituted} ` +
+    `substituted, ${corrected} corrected${more}`
+  );
 }
 
 export const STALL_ADVICE =

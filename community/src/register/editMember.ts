@@ -58,16 +58,21 @@ const REQUIRED = ['number', 'name', 'vat', 'point', 'direction', 'factor', 'frac
 
 type Changes = ReadonlyMap<string, string>;
 
-/** By number, else by name, mail address, account or point. Throws NOT_FOUND, USAGE. */
-export function selectMember(register: Register, text: string): Member {
-  const numbered = findMemberByNumber(register, text);
-  if (numbered !== undefined) return numbered;
+/** The members with this name, mail address, account or metering point. */
+export function listMatchingMembers(register: Register, text: string): Member[] {
   const holders = new Set(listHolders(register, text).map(({ member }) => member));
-  const found = listMembers(register).filter(
+  return listMembers(register).filter(
     ({ id, name, mail, account }) =>
       holders.has(id) ||
       [name, mail, account].some((one) => one !== '' && normaliseName(one) === normaliseName(text)),
   );
+}
+
+/** By number, else by name, mail address, account or point. Throws NOT_FOUND, USAGE. */
+export function selectMember(register: Register, text: string): Member {
+  const numbered = findMemberByNumber(register, text);
+  if (numbered !== undefined) return numbered;
+  const found = listMatchingMembers(register, text);
   const [first] = found;
   if (first === undefined)
     throw new ProtocolError('NOT_FOUND', `no member "${text}": see \`busbar members list\``);

@@ -19,6 +19,7 @@ import type { RecoveryKeys } from '../../../node/src/registerCopy/sealing.js';
 import type { RpcClient } from '../../../rpc/src/client/typedClient.js';
 import { awaitUnknownPeers, useOwnNode, waitForPeers } from './ownNode.js';
 import type { Reporter } from './restoreEvents.js';
+import { formatCount } from '../../../core/src/plural.js';
 
 export interface Recovery extends Reporter {
   /** The folder of this machine's node. */
@@ -39,7 +40,10 @@ export const removePieces = (dir: string): void =>
 
 export function describeCopy({ id, madeMs, summary: { members, progress } }: FoundCopy): string {
   const runs = progress[0] ? `invoices up to run ${progress[0]}` : 'no invoices';
-  return `${id.slice(0, ID_DIGITS)}, made ${formatUtcTime(madeMs)}: ${members} members, ${runs}`;
+  return (
+    `${id.slice(0, ID_DIGITS)}, made ${formatUtcTime(madeMs)}: ` +
+    `${formatCount(members, 'member')}, ${runs}`
+  );
 }
 
 /** Throws as `findCopies`. */

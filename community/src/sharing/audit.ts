@@ -71,6 +71,7 @@ import { listErasedSpans } from './revisions.js';
 import { addVatDays } from '../../../bills/src/sharing/revision.js';
 import { hasPublishedSums } from './adopt.js';
 import { isAbandoned } from './chainRuns.js';
+import { formatCount } from '../../../core/src/plural.js';
 
 export interface AuditReport {
   /** How many of each were opened or recomputed. */
@@ -142,7 +143,7 @@ async function auditCommitments(audit: Auditing, { day, leaf, points, erased }: 
     const known = [...points, ...erased].filter((point) => point.direction === direction).length;
     if (known !== leaf[direction].count)
       audit.faults.push(
-        `${date}: the chain has ${leaf[direction].count} points of ${direction}, ` +
+        `${date}: the chain has ${formatCount(leaf[direction].count, 'point')} of ${direction}, ` +
           `the register ${known}`,
       );
   }

@@ -67,7 +67,10 @@ export const isSameValue = <V>(field: Field<V>, a: NoInfer<V>, b: NoInfer<V>): b
   equalBytes(encode(field, a), encode(field, b));
 
 /** All versions, in the order of their numbers. */
-export async function fetchTariffs({ client, market }: Books): Promise<SharingTariff[]> {
+export async function fetchTariffs({
+  client,
+  market,
+}: Pick<Books, 'client' | 'market'>): Promise<SharingTariff[]> {
   const pages = await pagesOf((more) => client.call('sharing_books', { market, ...more }));
   return pages
     .flatMap(({ tariffs }) => tariffs)

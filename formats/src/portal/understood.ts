@@ -7,6 +7,7 @@ import type { Calendar } from '../table/calendar.js';
 import { gapsOf, spanOf } from './gaps.js';
 import { RAW_DECIMALS } from '../table/quantity.js';
 import type { Series } from './series.js';
+import { formatCount } from '../../../core/src/plural.js';
 
 /** Gaps that are listed; the notes say how many there are. */
 const LISTED = 100;
@@ -40,7 +41,9 @@ export function understoodLines({ homes, gaps, notes, ...rest }: Understood): re
   const { from, to, periodMinutes, timezone } = rest;
   const count = homes.length === 1 ? '1 home' : `${homes.length} homes`;
   const lacking = gaps.length === 0 ? '' : `, gaps: ${gaps.length}`;
-  const line = `${count}, every ${periodMinutes} minutes, ${from} to ${to} (${timezone})${lacking}`;
+  const line =
+    `${count}, every ${formatCount(periodMinutes, 'minute')}, ${from} ` +
+    `to ${to} (${timezone})${lacking}`;
   return [line, ...notes.map((note) => `note: ${note}`)];
 }
 

@@ -66,7 +66,7 @@ export function readSettings(dir: string): HomeSettings {
   if (json === undefined)
     throw new ProtocolError(
       'NOT_FOUND',
-      `${path} does not exist: join a community first, with busbar home join FILE`,
+      `${path} does not exist: join a community first, with busbar run or busbar home join`,
       { path },
     );
   return parseSettings(json, path);

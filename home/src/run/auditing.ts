@@ -32,6 +32,7 @@ import {
   writeJsonDurably,
 } from '../folder/durable.js';
 import type { HomePaths } from '../folder/paths.js';
+import { formatCount } from '../../../core/src/plural.js';
 
 export interface AuditingOptions {
   readonly paths: Pick<HomePaths, 'alarm' | 'findings'>;
@@ -318,7 +319,10 @@ export class Auditing {
   #showAlarm(alarm: BillAlarm | undefined): void {
     const [first] = alarm?.differences ?? [];
     if (alarm === undefined || first === undefined) return;
-    const more = alarm.count > 1 ? `, and ${alarm.count - 1} more figures differ` : '';
+    const more =
+      alarm.count > 1
+        ? `, and ${formatCount(alarm.count - 1, 'more figure differs', 'more figures differ')}`
+        : '';
     const stop = this.#options.trading.known?.isCountersigned
       ? '. Until then, this home neither countersigns nor places new bids'
       : '';

@@ -5,7 +5,7 @@ import type { Writing } from '../../../client/src/agent/sentences.js';
 import { type FeederSummary, type LineRow, lineRows, type Load, loadOf } from './feederSummary.js';
 import { feederFacts, fullestLines, fullness, LINES_TITLE, lineColumns } from './gridWords.js';
 import { renderColumns, renderDetails, renderFacts, renderSection } from './reportParts.js';
-import { counted, createMoneyFormat, kWh, moneyWords } from './show.js';
+import { createMoneyFormat, kWh, moneyWords } from './show.js';
 import type { Summary } from './summary.js';
 import { createTable, type Table, tabulateAuctioneers } from './tables.js';
 import { type Branch, treePicture } from './treePicture.js';
@@ -19,6 +19,7 @@ import {
   NEIGHBOURS,
   renderFigure,
 } from '../results/figure.js';
+import { formatCount } from '../../../core/src/plural.js';
 
 /** A larger tree is no picture any more. */
 const MOST_DRAWN = 120;
@@ -30,7 +31,7 @@ const NEARLY_FULL = 0.8;
 const homesAt = (names: readonly string[] = []): readonly string[] =>
   names.length === 0
     ? []
-    : [names.length > MOST_NAMES ? counted(names.length, 'home') : names.join(', ')];
+    : [names.length > MOST_NAMES ? formatCount(names.length, 'home') : names.join(', ')];
 
 export function feederParts(summary: Summary): string[] {
   const { feeder } = summary;

@@ -10,8 +10,9 @@ import {
   type LineRow,
   lineRows,
 } from './feederSummary.js';
-import { counted, createMoneyFormat, kWh, kWhMinimal, moneyWords } from './show.js';
+import { createMoneyFormat, kWh, kWhMinimal, moneyWords } from './show.js';
 import { timeOfDay } from '../../../operator/src/chainTime.js';
+import { formatCount } from '../../../core/src/plural.js';
 
 const figure = <T>(title: string, of: (row: T) => string): Column<T> => ({
   title,
@@ -55,9 +56,9 @@ export function describeMeters({ findings, periods }: FeederSummary): string {
   const last = wrong.at(-1);
   const fitting = findings.filter(({ fits }) => fits === true).length;
   return last
-    ? `in ${wrong.length} of ${counted(findings.length, 'period')}, last until ` +
+    ? `in ${wrong.length} of ${formatCount(findings.length, 'period')}, last until ` +
         `${timeOfDay(Number(last.endMs))} UTC, ${findingText(last)}`
-    : `agree with the feeder's meter in ${fitting} of ${counted(periods.length, 'period')}`;
+    : `agree with the feeder's meter in ${fitting} of ${formatCount(periods.length, 'period')}`;
 }
 
 /** What was done about full lines, and what the meter of the feeder found. */
@@ -69,15 +70,15 @@ export function feederFacts(feeder: FeederSummary, writing: Writing): [string, s
   const lost = `${kWh(limitedWh)} kWh, LINE_LIMIT`;
   if (!isReputation)
     return [
-      ['limited by a line', `${counted(limited, 'bid')}; unmatched energy ${lost}`],
+      ['limited by a line', `${formatCount(limited, 'bid')}; unmatched energy ${lost}`],
       ['meters', meters],
     ];
   return [
-    ['void', `${counted(limited, 'pair')} in all bidding rounds together (${lost})`],
+    ['void', `${formatCount(limited, 'pair')} in all bidding rounds together (${lost})`],
     ['congestion fees', `${amount(fees)} on the contracts that remain valid`],
     [
       'curtailed',
-      `${kWh(cuts.curtailedWh)} kWh of ${counted(cuts.cutContracts, 'signed contract')}; ` +
+      `${kWh(cuts.curtailedWh)} kWh of ${formatCount(cuts.cutContracts, 'signed contract')}; ` +
         `${amount(cuts.refund)} was refunded to the buyers`,
     ],
     ['meters', meters],

@@ -8,9 +8,10 @@ import { timeOfDay } from '../../../operator/src/chainTime.js';
 import { congestionOf } from './feederSummary.js';
 import { describeForesight } from './foresight.js';
 import { describeMeters } from './gridWords.js';
-import { counted, createMoneyFormat, formatEnergy, moneyWords } from './show.js';
+import { createMoneyFormat, formatEnergy, moneyWords } from './show.js';
 import { areBillsKnown, type Check, type Summary } from './summary.js';
 import { totalsOf } from './summaryDocument.js';
+import { formatCount } from '../../../core/src/plural.js';
 
 export type Fact = readonly [name: string, text: string];
 
@@ -41,8 +42,13 @@ export function describeLead(summary: Summary): Lead {
   const alarms = summary.confirmation?.alarms.length ?? 0;
   if (!areBillsKnown(summary)) return UNKNOWN_SAVING;
   if (alarms > 0)
-    return { figure: counted(alarms, 'home'), text: 'caught the centre cheating', isLoss: true };
-  const than = `than with the grid alone, for ${counted(summary.homes.length, 'home')} together`;
+    return {
+      figure: formatCount(alarms, 'home'),
+      text: 'caught the centre cheating',
+      isLoss: true,
+    };
+  const homeCount = formatCount(summary.homes.length, 'home');
+  const than = `than with the grid alone, for ${homeCount} together`;
   // Without neighbours, a generator would not have burnt the fuel for its exports.
   const hasFuel = summary.devices.some(({ generator }) => generator !== undefined);
   return describeSaving(summary.gain.saved, summary, hasFuel ? `${than}, before fuel` : than);
@@ -56,7 +62,7 @@ export function describeForecast({ foresightError, historyDays }: Summary): stri
   const history =
     historyDays === 0
       ? 'with no earlier day to learn from; with --data, try a later --day'
-      : `with ${counted(historyDays, 'earlier day')} to learn from`;
+      : `with ${formatCount(historyDays, 'earlier day')} to learn from`;
   return `from each home's own readings, ${history}`;
 }
 
@@ -110,7 +116,7 @@ function listAuctionFacts({ auctioneers = [] }: Summary): readonly Fact[] {
   const count = (field: 'agreed' | 'differed'): number =>
     auctioneers.reduce((sum, one) => sum + one[field], 0);
   const results = `${count('agreed')} results agreed with the chain, ${count('differed')} differed`;
-  return [['Auctions', `${counted(auctioneers.length, 'auctioneer')}; ${results}`]];
+  return [['Auctions', `${formatCount(auctioneers.length, 'auctioneer')}; ${results}`]];
 }
 
 function listDeviceFacts({ devices }: Summary): readonly Fact[] {
@@ -164,11 +170,11 @@ function listPeakFacts({ peaks, devices }: Summary): readonly Fact[] {
 export function describeChain({ roots, blocks, txs, wallSeconds, duties }: Summary): string {
   const lost = duties.flatMap(({ lostMs }) => lostMs ?? []);
   const describeLoss = (): string =>
-    `; ${counted(lost.length, 'validator')} became ineligible ` +
+    `; ${formatCount(lost.length, 'validator')} became ineligible ` +
     `from ${timeOfDay(Math.min(...lost))} UTC`;
   return (
-    `${counted(roots.length, 'node')}, ${counted(blocks, 'block')} and ` +
-    `${counted(txs, 'transaction')} in ${wallSeconds.toFixed(0)} s` +
+    `${formatCount(roots.length, 'node')}, ${formatCount(blocks, 'block')} and ` +
+    `${formatCount(txs, 'transaction')} in ${wallSeconds.toFixed(0)} s` +
     (lost.length === 0 ? '' : describeLoss())
   );
 }
@@ -198,7 +204,7 @@ function listConfirmationFacts({ confirmation }: Summary): readonly Fact[] {
 export function listHeadline(summary: Summary): readonly Fact[] {
   const { homes, gain, suspended } = summary;
   const refused = summary.lostBids.filter(({ cause }) => cause === 'refused').length;
-  const refusals = refused === 0 ? '' : `; ${counted(refused, 'bid')} refused`;
+  const refusals = refused === 0 ? '' : `; ${formatCount(refused, 'bid')} refused`;
   const money: readonly Fact[] = [
     ...listMarketFacts(summary),
     ['Bills', describeBills(summary)],

@@ -3,9 +3,10 @@ import { magnitude } from '../../../core/src/amount.js';
 import type { MarketConfig } from '../../../core/src/markets.js';
 import type { PeriodEvent } from '../../../operator/src/grid/events.js';
 import type { PeriodLines } from './lineHistory.js';
-import { counted, createMoneyFormat, kWh } from './show.js';
+import { createMoneyFormat, kWh } from './show.js';
 import { timeOfDay } from '../../../operator/src/chainTime.js';
 import { hasTrait } from '../../../core/src/mechanismTraits.js';
+import { formatCount } from '../../../core/src/plural.js';
 
 export interface LineWordsOptions {
   readonly market: MarketConfig;
@@ -66,7 +67,7 @@ export class LineWords {
       if (isNew) yield [`flags ${n}`, `round ${n}, ${flags}`];
       const round = of.rounds.find(({ biddingRound }) => biddingRound === String(n));
       if (round === undefined || round.limited === '0') continue;
-      const made = `${counted(round.contracts, 'pair')} (${kWh(BigInt(round.contractWh))} kWh)`;
+      const made = `${formatCount(round.contracts, 'pair')} (${kWh(BigInt(round.contractWh))} kWh)`;
       const passed = round.contracts === '0' ? 'no pair' : made;
       const lost = `(${kWh(BigInt(round.limitedWh))} kWh, LINE_LIMIT)`;
       const mayEnd = market.params.adaptiveRounds && n > 1;
@@ -78,7 +79,7 @@ export class LineWords {
           ? `round ${n}, the capacity check accepts ${passed} and cancels ${round.limited} ` +
             `${lost}: their bids ${then}`
           : `the lines carry ${passed}; a full line limited ` +
-            `${counted(round.limited, 'bid')}, and the unmatched energy goes to the grid ` +
+            `${formatCount(round.limited, 'bid')}, and the unmatched energy goes to the grid ` +
             `${lost}`,
       ];
     }
@@ -87,7 +88,7 @@ export class LineWords {
     if (contracts !== '0')
       yield [
         `cut ${curtailedWh}`,
-        `${counted(contracts, 'signed contract')} cut by ${kWh(BigInt(curtailedWh))} kWh; ` +
+        `${formatCount(contracts, 'signed contract')} cut by ${kWh(BigInt(curtailedWh))} kWh; ` +
           `${back} is refunded to the buyers`,
       ];
   }

@@ -5,7 +5,8 @@ import { hasTrait } from '../../../core/src/mechanismTraits.js';
 import type { AgentEvent } from '../../../client/src/agent/events.js';
 import type { Kind, OutboxOptions, Parcel } from '../../../client/src/agent/outbox.js';
 import type { Writing } from '../../../client/src/agent/sentences.js';
-import { counted, createMoneyFormat, describePeriods } from './show.js';
+import { createMoneyFormat, describePeriods } from './show.js';
+import { formatCount } from '../../../core/src/plural.js';
 
 /** A bid with several causes, such as a late reveal in a void period, counts under the first. */
 const CAUSES = {
@@ -195,7 +196,8 @@ export function checkNothingLost({ lostBids, homes }: Losses, terms: Terms) {
     barred.some(({ home, kind }) => home === name && kind === 'reveal');
   const forfeited = sumOf(homes.flatMap((home) => (isExcused(home.name) ? [] : [home.forfeited])));
   if (lost.length === 0 && forfeited === 0n) {
-    const refused = `; the market refused ${counted(barred.length, 'bid')} of homes that it barred`;
+    const bidCount = formatCount(barred.length, 'bid');
+    const refused = `; the market refused ${bidCount} of homes that it barred`;
     return { name: NOTHING_LOST, ok: true, detail: `none${barred.length > 0 ? refused : ''}` };
   }
   const found = [
@@ -216,5 +218,5 @@ function describeLost(lost: readonly LostBid[]): string {
     return found.length === 0 ? [] : [`${found.length} ${CAUSES[cause]}${codes && ` (${codes})`}`];
   });
   const periods = describePeriods([...new Set(lost.map(({ startMs }) => startMs))]);
-  return `${counted(lost.length, 'bid')} lost in ${periods}: ${causes.join(', ')}`;
+  return `${formatCount(lost.length, 'bid')} lost in ${periods}: ${causes.join(', ')}`;
 }

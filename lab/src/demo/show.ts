@@ -36,9 +36,6 @@ export const formatEnergy = (wh: bigint): string =>
 /** Converts base units to a number for a chart. */
 export const toUnits = (value: bigint, decimals: number): number => Number(value) / 10 ** decimals;
 
-export const counted = (count: number | string, what: string): string =>
-  `${count} ${what}${Number(count) === 1 ? '' : 's'}`;
-
 const MAX_LISTED_PERIODS = 3;
 
 /** Names one or more periods by the times at which they start, which are given in order. */

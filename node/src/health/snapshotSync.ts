@@ -9,6 +9,7 @@ import type { WhyView } from '../../../rpc/src/methods/view.js';
 import { describeHistory } from '../history/progress.js';
 import type { RunningParts } from '../parts.js';
 import { STORE_DIR } from '../store/storeDir.js';
+import { formatCount } from '../../../core/src/plural.js';
 
 type Parts = Pick<RunningParts, 'snapshotStart' | 'historyCheck' | 'sync'>;
 
@@ -20,7 +21,8 @@ export function findSnapshotSync(parts: Parts): SnapshotSyncView | undefined {
 }
 
 function describeSnapshot({ step, done, total }: SnapshotSyncView): string {
-  if (step === 'verify') return `this node is verifying a snapshot: ${done} of ${total} parts`;
+  if (step === 'verify')
+    return `this node is verifying a snapshot: ${done} of ${formatCount(total, 'part')}`;
   if (total === 0n) return 'this node is waiting for a peer to prepare a snapshot';
   return `this node is downloading a snapshot: ${done} of ${total} bytes`;
 }

@@ -27,6 +27,7 @@ import { explainSnapshotSync, explainExpired } from './snapshotSync.js';
 import { adviseUpgrade } from '../upgrades/advice.js';
 import type { WhyView } from '../../../rpc/src/methods/view.js';
 import { hasRetention } from '../ownRetention.js';
+import { formatCount } from '../../../core/src/plural.js';
 
 type Cause = WhyView['causes'][number];
 
@@ -94,7 +95,7 @@ function upgradeAhead({ upgrades, executor }: NodeParts): readonly Cause[] {
   if (next === undefined || upgrades.fault !== undefined) return [];
   const blocks = next.height - executor.at.parent.height;
   const detail = `rules version ${next.version} takes effect at height ${next.height}`;
-  return [{ code: 'upgrade', detail: `${detail}, in ${blocks} blocks` }];
+  return [{ code: 'upgrade', detail: `${detail}, in ${formatCount(blocks, 'block')}` }];
 }
 
 /** consensus 8.2e: blocks that no node has any more, here or anywhere. */
@@ -116,7 +117,8 @@ function oldBlocks(parts: NodeParts): readonly Cause[] {
   // The history may have arrived since the peers were asked.
   if (firstBlocks.lackedBy === undefined || store.firstBlock() === 1n) return [];
   const detail =
-    `neither this node nor its ${firstBlocks.lackedBy} peers have the first blocks, so new ` +
+    'neither this node nor its ' +
+    `${formatCount(firstBlocks.lackedBy, 'peer has', 'peers have')} the first blocks, so new ` +
     'nodes must start from a snapshot. The transactions of those blocks are gone; bills and ' +
     'proofs are still available';
   return [{ code: 'old blocks', detail }];
@@ -242,7 +244,8 @@ function absences(parts: NodeParts, isBlocked: boolean): Cause[] {
     causes.push({
       code: 'missing',
       detail:
-        `a block needs ${quorumOf(validators.length)} of ${validators.length} validators; ` +
+        `a block needs ${quorumOf(validators.length)} of ` +
+        `${formatCount(validators.length, 'validator')}; ` +
         `missing: ${names.join(', ')}`,
     });
   if (trouble !== 'cut off') causes.push(...explainAbsentees(absent, standing.isQuorumGone()));
@@ -324,7 +327,7 @@ export function whyView(parts: NodeParts, options: WhyOptions): WhyView {
       why.waitsFor === 'work'
         ? `idle: block ${why.height} will be made once there is something to put into it`
         : `height ${why.height}, round ${why.round}, ${why.step}: ` +
-          `${why.votes} of ${why.quorum} votes`,
+          `${why.votes} of ${formatCount(why.quorum, 'vote')}`,
   });
   const advice = adviseUpgrade(executor.at.chain.version, parts.upgrades.next?.version);
   return { blocked, causes, ...(advice && { notes: [{ code: 'rules', detail: advice }] }) };

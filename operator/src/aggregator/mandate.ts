@@ -3,14 +3,14 @@ import type { ChainMs, WattHour } from '../../../core/src/amount.js';
 import { equalBytes } from '../../../core/src/bytes.js';
 import { printMinimal } from '../../../core/src/decimal.js';
 import { ProtocolError } from '../../../core/src/errors.js';
-import { printAccount } from '../../../core/src/ids.js';
+import { printAccount, type AccountId } from '../../../core/src/ids.js';
 import { DAY_MS } from '../../../core/src/time.js';
 import type { BodyOf } from '../../../core/src/tx.js';
 import type { ResultOf } from '../../../rpc/src/client/typedClient.js';
 import { energyIn, pointed, priceIn, wholeOf } from '../arguments.js';
 import { ENERGY_DECIMALS } from '../connection/client.js';
-import { accountNamed } from '../keys/keyInfo.js';
 import { type Actor, chainNow } from '../signing/submit.js';
+import { addGivenName } from '../givenNames.js';
 
 export interface GrantOptions {
   readonly energy: string;
@@ -36,7 +36,7 @@ export const fetchMandate = ({ client, account }: Actor): Promise<ResultOf<'acco
 /** Throws USAGE, AMOUNT_GRAMMAR, WRONG_MECHANISM. */
 export async function createMandate(
   actor: Actor,
-  to: string,
+  aggregator: AccountId,
   options: GrantOptions,
 ): Promise<BodyOf<'mandate'>> {
   const { sellFrom, buyUpTo } = options;
@@ -51,7 +51,7 @@ export async function createMandate(
   const readPrice = (text: string | undefined, name: string) =>
     text === undefined ? undefined : priceIn(pointed(text), actor.scale, name);
   const limits = {
-    aggregator: accountNamed(to, actor.chainId),
+    aggregator,
     energyWh: energyIn(pointed(options.energy)),
     sellFrom: readPrice(sellFrom, 'sell-from'),
     buyUpTo: readPrice(buyUpTo, 'buy-up-to'),
@@ -87,5 +87,8 @@ export function describeMandate(
   const until = new Date(Number(untilMs));
   const end = Number.isNaN(until.getTime()) ? 'revoked' : until.toISOString().slice(0, 10);
   const allowed = sides.join(' and ') || 'not trade';
-  return `${aggregator} may ${allowed} in ${market}, at most ${energy} kWh a period, until ${end}.`;
+  return (
+    `${addGivenName(aggregator)} may ${allowed} in ${market}, ` +
+    `at most ${energy} kWh a period, until ${end}.`
+  );
 }

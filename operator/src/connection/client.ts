@@ -16,6 +16,7 @@ import { clientOfHome, isHome } from './ownHome.js';
 import { retryWhenBusy } from './retryWhenBusy.js';
 import { readText } from '../../../formats/src/files/read.js';
 import { networkPaths, readJson } from './networkPaths.js';
+import { printMinimal } from '../../../core/src/decimal.js';
 
 export interface NodeOptions {
   readonly rpc?: string;
@@ -145,6 +146,7 @@ export type Parameters = ResultOf<'chain_parameters'>;
 export interface Scale {
   readonly price: number;
   readonly money: number;
+  readonly currency: string;
 }
 export const ENERGY_DECIMALS = 3;
 
@@ -154,7 +156,16 @@ export const moneyOf = (parameters: Parameters) => ({
   moneyDecimals: String(scaleOf(parameters).money),
 });
 
-export function scaleOf({ money }: Parameters): Scale {
-  const price = Number(money.priceDecimals);
-  return { price, money: price + ENERGY_DECIMALS };
+export function computeScale(chain: {
+  readonly priceDecimals: number | string;
+  readonly currency: string;
+}): Scale {
+  const price = Number(chain.priceDecimals);
+  return { price, money: price + ENERGY_DECIMALS, currency: chain.currency };
 }
+
+export const scaleOf = ({ money }: Parameters): Scale => computeScale(money);
+
+/** An amount in base units as "12.5 EUR". */
+export const formatMoney = (amount: bigint | string, { money, currency }: Scale): string =>
+  `${printMinimal(BigInt(amount), money)} ${currency}`;

@@ -20,6 +20,7 @@ import { quorumOf } from '../../../core/src/validators.js';
 import type { Genesis } from '../../../state/src/genesis/genesis.js';
 import { type Finding, fault, warning } from './finding.js';
 import type { Speed } from './limits.js';
+import { formatCount } from '../../../core/src/plural.js';
 
 export interface Disk {
   readonly freeBytes: number;
@@ -179,7 +180,7 @@ export function diskFindings(
     );
   else if (rate === 1 && freeBytes < year) {
     const months = Math.floor((12 * freeBytes) / year);
-    const left = months === 0 ? 'less than a month' : `${months} months`;
+    const left = months === 0 ? 'less than a month' : formatCount(months, 'month');
     const what =
       `${gb(freeBytes)} are free and the chain needs ${gb(year)} a year` +
       `${describeBackups(backupYearBytes)}, so the space lasts ${left}`;

@@ -17,6 +17,7 @@ import { readKeyInfo } from '../keys/keyInfo.js';
 import { firstStartOf } from './disk.js';
 import { type Finding, fault, warning } from './finding.js';
 import { hostAndPort } from './ports.js';
+import { formatCount } from '../../../core/src/plural.js';
 
 export interface NodeFolder {
   /** Its node.toml. */
@@ -72,7 +73,7 @@ function ownerFindings(folder: NodeFolder, user: number): readonly Finding[] {
       : !isOpen(path) && existsSync(path);
   const [first, ...others] = filesOf(folder).filter(isWrong);
   if (first === undefined) return [];
-  const more = others.length === 0 ? '' : `, nor ${others.length} more files`;
+  const more = others.length === 0 ? '' : `, nor ${formatCount(others.length, 'more file')}`;
   const what = `the node cannot write ${first}${more}: it belongs to another user`;
   return [fault('files', what, `as root: chown -R --reference=${own} ${own}`)];
 }

@@ -25,6 +25,7 @@ import { EVENT_KINDS, RowMaker } from './rows.js';
 import { NEWEST_FORMAT, type TableName } from './tables.js';
 import { timeOf } from '../chainTime.js';
 import { fetchRetention } from '../../../rpc/src/client/retention.js';
+import { formatCount } from '../../../core/src/plural.js';
 
 type Caller = Pick<RpcClient, 'call'>;
 
@@ -241,7 +242,8 @@ function listNotes(
 ): readonly string[] {
   const hasPool = markets.some(({ params }) => params.residualSharing === true);
   const omitted =
-    `${omittedBills} settlements have no row in bills: they precede rules version 4, or are ` +
+    `${formatCount(omittedBills, 'settlement has', 'settlements have')} no row in ` +
+    'bills: such settlements precede rules version 4, or are ' +
     "a household's first in this folder";
   return [
     ...(omittedBills > 0 ? [omitted] : []),

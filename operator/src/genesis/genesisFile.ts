@@ -9,6 +9,7 @@ import { parseJson } from '../../../core/src/jsonText.js';
 import { printJson, printLine } from '../print.js';
 import { readText } from '../../../formats/src/files/read.js';
 import { writeText } from '../../../formats/src/files/write.js';
+import { formatCount } from '../../../core/src/plural.js';
 
 const MAX_GENESIS_BYTES = 64 << 20;
 
@@ -54,6 +55,6 @@ export function say(file: string, { json }: { readonly json?: boolean }): void {
   if (json === true) printJson({ file, validators, accounts });
   else
     printLine(
-      `${file}: ${validators} validator${validators === 1 ? '' : 's'}, ${accounts} accounts`,
+      `${file}: ${formatCount(validators, 'validator')}, ${formatCount(accounts, 'account')}`,
     );
 }

@@ -5,11 +5,17 @@ import { consentBytes } from '../../../core/src/changes.js';
 import { SIGNATURE_BYTES } from '../../../core/src/ed25519.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { asHash, type Hash } from '../../../core/src/hash.js';
-import { type AccountId, accountIn, type KeyPair, printAccount } from '../../../core/src/ids.js';
+import {
+  type AccountId,
+  accountIn,
+  type KeyPair,
+  printAccount,
+  accountIdOf,
+} from '../../../core/src/ids.js';
 import { homePaths } from '../../../home/src/folder/paths.js';
 import { readSettings } from '../../../home/src/folder/settings.js';
 import { homeOf, type NodeOptions, openClient } from '../connection/client.js';
-import { accountNamed, accountOfHome } from '../keys/keyInfo.js';
+import { accountOfHome } from '../keys/keyInfo.js';
 import { type KeyOptions, openSigner, findHomeKey } from '../keys/keystore.js';
 import { accountOfPublicKey, bytesOf } from '../signing/submit.js';
 
@@ -52,7 +58,7 @@ export async function openHousehold(options: NodeOptions & KeyOptions): Promise<
   const chainId = asHash(bytesOf(readSettings(dir).chainId));
   const signer = await openSigner(key, true);
   const account =
-    key.key === ownerKey ? accountOfHome(dir, chainId) : accountNamed(key.key, chainId);
+    key.key === ownerKey ? accountOfHome(dir, chainId) : accountIdOf(chainId, signer.publicKey);
   return { chainId, signer, account };
 }
 

@@ -4,6 +4,7 @@ import { CODES, type ErrorCode } from '../../../core/src/errors.js';
 import type { SubsidyOutcome } from '../../../market/src/reputation/subsidyGame.js';
 import { printFixed } from '../../../core/src/decimal.js';
 import { ENERGY_DECIMALS, type Scale } from '../connection/client.js';
+import { formatCount } from '../../../core/src/plural.js';
 
 export interface Curtailment {
   readonly line: string;
@@ -37,8 +38,10 @@ function describePeriodEvent(event: PeriodEvent, scale: Scale): string {
         `${countContracts(event.contracts)} lapsed without the DSO's signature: check the ` +
         "connection to the node and this machine's clock"
       );
-    case 'baseFlows':
-      return `publishing the base flows of ${event.baseWh.length} branches`;
+    case 'baseFlows': {
+      const branches = formatCount(event.baseWh.length, 'branch', 'branches');
+      return `publishing the base flows of ${branches}`;
+    }
     case 'subsidy':
       return (
         `publishing a subsidy of ${printFixed(event.subsidy, scale.price)} per clean kWh, which ` +

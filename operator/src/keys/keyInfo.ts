@@ -1,6 +1,5 @@
 // What a key file says openly: kind and public key. The secret stays shut. What `busbar keys show
 // --json` printed says the same, and can be handed to others.
-import { existsSync } from 'node:fs';
 import { z } from 'zod';
 import { fromHex } from '../../../core/src/bytes.js';
 import { ProtocolError } from '../../../core/src/errors.js';
@@ -8,7 +7,6 @@ import type { Hash } from '../../../core/src/hash.js';
 import {
   type AccountId,
   accountIdOf,
-  parseAccount,
   PUBLIC_KEY_BYTES,
   type PublicKey,
 } from '../../../core/src/ids.js';
@@ -68,10 +66,6 @@ export function publicKeyIn(path: string): PublicKey {
   if (kind === 'ed25519' && publicKey.length === PUBLIC_KEY_BYTES) return publicKey as PublicKey;
   throw new ProtocolError('KEY_FILE', `${path} is not the key file of an account`, { path });
 }
-
-/** An account by its id, or by its key file. Throws NOT_FOUND, KEY_FILE. */
-export const accountNamed = (text: string, chainId: Hash): AccountId =>
-  existsSync(text) ? accountIdOf(chainId, publicKeyIn(text)) : parseAccount(text);
 
 /** Of the home in a folder; no secret is touched. Throws KEY_FILE, FILE_FORMAT. */
 export const accountOfHome = (dir: string, chainId: Hash): AccountId =>

@@ -2,7 +2,7 @@
 // its chain, and how a list goes on.
 import { ProtocolError } from '../../../core/src/errors.js';
 import { asHash } from '../../../core/src/hash.js';
-import { parseAccount, printAccount } from '../../../core/src/ids.js';
+import { printAccount } from '../../../core/src/ids.js';
 import type { RpcClient } from '../../../rpc/src/client/typedClient.js';
 import {
   homeOf,
@@ -30,14 +30,13 @@ export interface AccountAt {
   readonly page: { readonly account: string; readonly cursor?: string };
 }
 
-/** Throws NOT_FOUND for what is no account id. */
+/** `given` is an account id. */
 export async function openAccount(
   given: string | undefined,
   options: PageOptions,
 ): Promise<AccountAt> {
   const client = openClient(options);
   const parameters = await client.call('chain_parameters', {});
-  if (given !== undefined) parseAccount(given);
   const account = given ?? (await accountOfKey({ client, parameters }, options));
   const { cursor } = options;
   const page = { account, ...(cursor !== undefined && { cursor }) };
@@ -53,7 +52,10 @@ export async function accountOfKey(
     return printAccount(await accountOfPublicKey(chain, publicKeyIn(options.key)));
   const home = homeOf(options);
   if (home === undefined)
-    throw new ProtocolError('USAGE', 'no account was named: give an account id, or --key FILE');
+    throw new ProtocolError(
+      'USAGE',
+      "no account was named: give a member's name, an account id, or --key FILE",
+    );
   return printAccount(accountOfHome(home, asHash(bytesOf(chain.parameters.chainId))));
 }
 

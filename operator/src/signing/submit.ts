@@ -24,7 +24,7 @@ import {
   type Scale,
   scaleOf,
   homeOf,
-  ENERGY_DECIMALS,
+  computeScale,
 } from '../connection/client.js';
 import { type KeyOptions, openSigner, findHomeKey } from '../keys/keystore.js';
 import { centreKeyIn, findNodeKey } from '../connection/ownNode.js';
@@ -37,6 +37,7 @@ import { homePaths } from '../../../home/src/folder/paths.js';
 import { readGenesis } from '../../../state/src/genesis/genesis.js';
 import { readGenesisJson } from '../genesis/genesisFile.js';
 import { accountOfHome } from '../keys/keyInfo.js';
+import { addGivenName } from '../givenNames.js';
 
 export { NotAccepted, type Submitted } from '../../../client/src/sending/delivery.js';
 
@@ -91,8 +92,8 @@ export function createHomeActor(
   parts: Pick<Actor, 'client' | 'parameters' | 'signer'>,
 ): Actor {
   const { genesis, keys } = homePaths(dir);
-  const { chainId, priceDecimals } = readGenesis(readGenesisJson(genesis));
-  const scale = { price: priceDecimals, money: priceDecimals + ENERGY_DECIMALS };
+  const { chainId, ...money } = readGenesis(readGenesisJson(genesis));
+  const scale = computeScale(money);
   return { ...parts, scale, chainId, account: accountOfHome(dir, chainId), keyFolder: keys };
 }
 
@@ -240,7 +241,7 @@ export async function submitAndPrint<K extends TxKind>(
   if (options.json === true) printJson({ ...done, account: sender, sender, ...about });
   else {
     printLine(`${done.status}  ${done.id}${done.height ? `  in block ${done.height}` : ''}`);
-    for (const [name, value] of Object.entries(about)) printLine(`${name} ${value}`);
+    for (const [name, value] of Object.entries(about)) printLine(`${name} ${addGivenName(value)}`);
   }
   if (done.repeated)
     printDiagnostic(

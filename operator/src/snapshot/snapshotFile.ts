@@ -11,6 +11,7 @@ import { readGenesisJson } from '../genesis/genesisFile.js';
 import { ownGenesisOf } from '../connection/ownGenesis.js';
 import { type KeyOptions, passwordOf } from '../keys/keystore.js';
 import { printDiagnostic } from '../print.js';
+import { formatCount } from '../../../core/src/plural.js';
 
 export interface OwnNode {
   readonly dir?: string;
@@ -114,7 +115,7 @@ export async function importSnapshot(
     onPart(part, parts) {
       if (performance.now() - toldAt < TELL_MS) return;
       toldAt = performance.now();
-      printDiagnostic(`verified ${part} of ${parts} parts`);
+      printDiagnostic(`verified ${part} of ${formatCount(parts, 'part')}`);
     },
   });
   const { height, hash, stateRoot, doubtful } = loaded;

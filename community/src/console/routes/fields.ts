@@ -19,10 +19,10 @@ export const dayRange = {
 };
 
 const decimal = z.string().regex(/^\d{1,12}(\.\d{1,3})?$/);
-export const kwh = decimal.describe('In kWh, such as "1234.5".');
-export const kw = decimal.describe('In kW, such as "11".');
+export const kwh = decimal.describe('In kWh with at most 3 decimals, such as "1234.5".');
+export const kw = decimal.describe('In kW with at most 3 decimals, such as "11".');
 export const IN_CURRENCY = 'In the currency, not in cents, such as "12.50".';
-export const money = decimal.describe(IN_CURRENCY);
+export const money = decimal.describe(`${IN_CURRENCY} At most 3 decimals.`);
 
 export const CENTS = 'In cents.';
 export const HEIGHT = 'A block height.';

@@ -1,8 +1,9 @@
 // Checks the parameters of a request, and names the field of a form that is wrong.
-import type { z } from 'zod';
+import { z } from 'zod';
 import { explainIssueCause } from '../../../../formats/src/files/schemaIssue.js';
 import { ExplainedError } from '../../../../messages/src/explainedError.js';
 import { explain } from '../../../../messages/src/explanation.js';
+import { ProtocolError } from '../../../../core/src/errors.js';
 
 const MAX_PARAM_CHARS = 100;
 
@@ -33,6 +34,15 @@ function convertInteger(issue: z.core.$ZodIssue, value: unknown): bigint | numbe
   return isText && Number.isSafeInteger(Number(value)) ? Number(value) : undefined;
 }
 
+function findDescription(form: unknown, path: readonly PropertyKey[]): string | undefined {
+  if (!(form instanceof z.ZodType)) return undefined;
+  const [step, ...rest] = path;
+  if (step === undefined && form.description !== undefined) return form.description;
+  if ('innerType' in form.def) return findDescription(form.def.innerType, path);
+  if (form instanceof z.ZodArray) return findDescription(form.element, rest);
+  return form instanceof z.ZodObject ? findDescription(form.shape[String(step)], rest) : undefined;
+}
+
 /** For plain JSON, in which an integer is a number or a decimal string. Throws USAGE. */
 export function parsePlainParams<Form extends z.ZodType>(
   form: Form,
@@ -53,5 +63,11 @@ export function parsePlainParams<Form extends z.ZodType>(
       undoByPath.set(issue.path.join('.'), () => Object.assign(parent, { [key]: before }));
   }
   if (undoByPath.size > 0) for (const { path } of listIssues()) undoByPath.get(path.join('.'))?.();
-  return parseParams(form, given);
+  const parsed = form.safeParse(given, { reportInput: true });
+  if (parsed.success) return parsed.data;
+  const issue = parsed.error.issues[0] as z.core.$ZodIssue;
+  const error = explainParams(issue);
+  // A script sees no label beside the field, so it gets the description, with the unit and scale.
+  const about = issue.path.length === 0 ? undefined : findDescription(form, issue.path);
+  throw about ? new ProtocolError(error.code, `${error.message}. ${about}`, error.data) : error;
 }

@@ -20,6 +20,7 @@ import {
   hasUnknownMode,
   isChargeUnknown,
 } from './car.js';
+import { formatCount } from '../../../../core/src/plural.js';
 
 export interface EvccOptions extends Showing {
   readonly dir: string;
@@ -221,7 +222,10 @@ export class EvccDriver {
     if (point.mode === 'off')
       return 'the car will not charge, because its charging point is switched off in evcc';
     if (point.planOverrun)
-      return `evcc expects the car to be ready ${Math.ceil(point.planOverrun / 60)} minutes late`;
+      return (
+        'evcc expects the car to be ready ' +
+        `${formatCount(Math.ceil(point.planOverrun / 60), 'minute')} late`
+      );
     if (point.mode === 'now' || point.vehicleDetectionActive) return undefined;
     return this.#handOver(at, loadpoint);
   }
