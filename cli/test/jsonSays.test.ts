@@ -62,7 +62,7 @@ const FILES: Readonly<Record<string, string>> = {
 };
 writeFileSync(node.file('members.csv'), 'name\nMember 1\n');
 
-/** They go on until they are told to stop, or take a day of a market. */
+/** They run until stopped, take a day of a market, or wait for a block that never comes here. */
 const LONG: ReadonlySet<string> = new Set([
   'demo',
   'dev',
@@ -72,6 +72,7 @@ const LONG: ReadonlySet<string> = new Set([
   'grid run',
   'aggregator run',
   'tie relay',
+  'send',
 ]);
 /** They print a log instead of a result, so they have no --json. Here they refuse to start. */
 const LOGS: ReadonlySet<string> = new Set(['meter gateway', 'meter simulate']);
@@ -110,6 +111,7 @@ const REFUSED: ReadonlySet<string> = new Set([
   ...['meter gateway', 'meter simulate', 'meter try', 'grid feeder'],
   ...['data bills', 'statement', 'upgrade propose', 'upgrade prepare', 'upgrade install'],
   'sim opendss install',
+  'tx',
   'approve',
   'withdraw',
   ...['parked retry', 'parked unwind', 'parked export', 'parked replay'],

@@ -16,7 +16,9 @@ for (const leaf of leaves)
       ...command.registeredArguments.map((argument) => argument.name()),
       ...options.map(({ long = '' }) => long.replace(/^--/, '')),
     ];
-    for (const name of names.filter((one) => !UNREAD.has(one)))
+    // Here --dir only supplies the default of --key, which every line gives.
+    const unused = leaf.path.join(' ') === 'upgrade sign' ? 'dir' : '';
+    for (const name of names.filter((one) => !UNREAD.has(one) && one !== unused))
       for (const text of ['x', '9'].map((one) => one.repeat(300))) {
         const line = lineOf(leaf, name, text);
         const { code } = await node.run(line).catch((error: Error) => {

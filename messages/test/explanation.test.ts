@@ -8,7 +8,7 @@ import { explain, formatExplanation } from '../src/explanation.js';
 
 test('a terminal advises a command where a page advises a step of its own', () => {
   const why = explain('errors.chain.notFinal', { id: '0a' });
-  assert.match(formatEnglish(why), /busbar rpc tx_get \{"id":"0a"\}$/);
+  assert.match(formatEnglish(why), /busbar tx 0a$/);
   assert.match(formatExplanation(why, german, 'page'), /Laden Sie die Seite in einer Minute neu/);
 });
 
