@@ -53,12 +53,22 @@ export class TestLauncher {
     return `https://127.0.0.1:${this.port}/`;
   }
 
+  get pid(): number | undefined {
+    return this.#child?.pid;
+  }
+
+  get exitCode(): number | undefined {
+    return this.#child?.exitCode ?? undefined;
+  }
+
   get ingressPort(): number {
     return Number(/reaches it on port (\d+)/.exec(this.log)?.[1]);
   }
 
   async start(args: readonly string[] = [], env: NodeJS.ProcessEnv = {}): Promise<void> {
-    const line = ['run', '--dir', this.dir, '--host', '127.0.0.1', '--port', '0', ...args];
+    const isDefault = env.HOME !== undefined && this.dir === join(env.HOME, 'busbar');
+    const folder = isDefault ? [] : ['--dir', this.dir];
+    const line = ['run', ...folder, '--host', '127.0.0.1', '--port', '0', ...args];
     const child = spawn(process.execPath, [this.#program, ...line], {
       env: { ...process.env, ...env },
     });

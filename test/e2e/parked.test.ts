@@ -2,17 +2,7 @@
 // which one function throws. Operators see the alert, replay the case, update, vote and recover.
 import assert from 'node:assert/strict';
 import { execFile } from 'node:child_process';
-import {
-  cpSync,
-  existsSync,
-  mkdtempSync,
-  readdirSync,
-  readFileSync,
-  rmSync,
-  statSync,
-  symlinkSync,
-  writeFileSync,
-} from 'node:fs';
+import { mkdtempSync, readFileSync, rmSync, statSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { test } from 'node:test';
@@ -25,31 +15,13 @@ import { noBrowser, openBrowser } from '../browser.js';
 import { SharedClock } from '../support/sharedClock.js';
 import { GENEROUS_MS, until } from '../support/until.js';
 import { genesisOf } from './audit.js';
+import { BUG, installBuggyCopy } from './buggyCopy.js';
 import { chainIdOf, finalTime, moneyOf, periodOf, settle } from './desk.js';
 import { DevNetwork, reporting } from './devNetwork.js';
 import { Hand, windowFrom } from './hand.js';
 import { Phases } from './phases.js';
 
 const PERIOD_MS = 900_000n;
-const BUG = 'injected into the settlement';
-const SETTLE_HOMES = /^function settleHomes\(.*\) \{$/m;
-
-/** Installs a copy of this build in which the billing of homes throws; returns its program. */
-function installBuggyCopy(dir: string): string {
-  for (const path of ['package.json', 'bin', 'dist/bundle'])
-    cpSync(shipped(path), join(dir, path), { recursive: true });
-  for (const path of ['node_modules', 'native'].filter((name) => existsSync(shipped(name))))
-    symlinkSync(shipped(path), join(dir, path));
-  const folder = join(dir, 'dist/bundle/cli');
-  const files = readdirSync(folder)
-    .filter((name) => name.endsWith('.js'))
-    .map((name) => ({ file: join(folder, name), text: readFileSync(join(folder, name), 'utf8') }))
-    .filter(({ text }) => SETTLE_HOMES.test(text));
-  assert.ok(files.length > 0, 'the bundle has the function settleHomes');
-  for (const { file, text } of files)
-    writeFileSync(file, text.replace(SETTLE_HOMES, `$& throw new TypeError('${BUG}');`));
-  return join(dir, 'bin/busbar.js');
-}
 
 const run = (program: string, ...args: string[]) =>
   new Promise<{ status: unknown; out: string; err: string }>((resolve) => {

@@ -49,7 +49,7 @@ function parseExcerpt({ line, text }: Excerpt, isFenced: boolean): readonly Shel
 }
 
 /** Joins continuation lines. A `console` block also has output, so its commands start with `$`. */
-function listCommandLines({ line, text, language }: FencedBlock): readonly Excerpt[] {
+export function listCommandLines({ line, text, language }: FencedBlock): readonly Excerpt[] {
   if (!['sh', 'bash', 'console', ''].includes(language)) return [];
   const lines: Excerpt[] = [];
   let next = line;
