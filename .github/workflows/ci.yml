@@ -25,6 +25,8 @@ jobs:
     steps:
       - uses: actions/checkout@v7
         with:
+          # The linter reads the history of its list of exemptions.
+          fetch-depth: 0
           persist-credentials: false
       - uses: actions/setup-node@v7
         with:

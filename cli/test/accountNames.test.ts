@@ -2,7 +2,11 @@
 import assert from 'node:assert/strict';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { test } from 'node:test';
-import { useRegister } from '../../community/src/office/openRegister.js';
+import {
+  isRegisterCurrent,
+  openRegister,
+  useRegister,
+} from '../../community/src/office/openRegister.js';
 import { addMember } from '../../community/src/register/members.js';
 import { leaves, lineOf, node } from './everyCommand.js';
 
@@ -75,6 +79,19 @@ test('money goes neither to a nickname nor to a guess', async () => {
   }
   assert.equal((await node.json('balance', 'Mill Lane')).account, bob);
   assert.match((await credit('12')).message, /ambiguous.*12 \(House B.*M3/);
+});
+
+test('showing names never migrates the register under an older node', async (t) => {
+  const register = openRegister(node.dir);
+  const shift = (by: number) => register.run('UPDATE migrations SET count = count + ?', by);
+  t.after(() => {
+    shift(1);
+    register.close();
+  });
+  shift(-1);
+  const { out } = await run('balance', ann);
+  assert.ok(out.includes(ann) && !out.includes('House A'), out);
+  assert.equal(isRegisterCurrent(node.dir), false);
 });
 
 test('send, tx, block and balance show names, which the block does not hold', async () => {

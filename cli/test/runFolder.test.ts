@@ -109,9 +109,10 @@ test('the folders of setup and home join come first, and a named node has no def
   const community = createFile('busbar-community/node.toml');
   assert.equal(await choose('points transfer'), community);
   assert.equal(await choose('points transfer', '--rpc', 'http://127.0.0.1:1'), undefined);
+  await assert.rejects(choose('send'), /say who pays/);
   process.env.BUSBAR_DIR = install('other', 'home');
   assert.equal(await choose('home payout'), home);
-  createFile('home/home.json');
+  createFile('home/keys/owner.json');
   assert.equal(await choose('home payout'), 'home');
   for (const words of CREATING) assert.equal(await choose(words, '--dir', 'busbar'), 'busbar');
 });

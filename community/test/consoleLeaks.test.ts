@@ -126,7 +126,7 @@ test("neither the operator's queries nor the log hold the key; the log names nob
 test('only the listed actions work without the password', () => {
   const free = `backups_create bank_assign bank_file_cancel bank_file_confirm bank_file_download
     bank_gap_accept bank_import bank_journal bank_order_mark bank_settle bank_split bank_undo
-    billing_markSent billing_pdf billing_previewPdf billing_setSchedule billing_zip clock_confirm
+    billing_markSent billing_pdf billing_previewPdf billing_zip clock_confirm
     data_deleteProfile data_downloadProfile data_import data_withdraw
     fees_setMembership fees_withdrawLine
     mail_resend mail_send mail_test members_exportList members_invite
@@ -146,6 +146,8 @@ test('only the listed actions work without the password', () => {
     assert.ok(asks('members_save', { ...form, details: { [field]: '' } }), field);
   for (const points of [{ points: [{}] }, { removed: [1] }])
     assert.ok(asks('members_save', { ...form, ...points }));
+  for (const hasSafeguards of [true, false, undefined])
+    assert.equal(asks('billing_setSchedule', { hasSafeguards }), hasSafeguards === false);
   assert.ok(asks('members_importList', { mayChangePayment: true }));
   assert.ok(asks('bank_file_create', { kind: 'payout' }));
   for (const span of [{ month: '' }, { to: '' }]) assert.ok(asks('billing_close', span));

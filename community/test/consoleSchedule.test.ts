@@ -91,6 +91,7 @@ test('an auditor reads and downloads, and can change nothing', async () => {
   const changes = Object.entries<Route>(ROUTES).filter(([, one]) => one.describe && !one.isExport);
   for (const name of [...changes.map(([route]) => route), 'upload'])
     assert.equal((await site.post(name, {}, auditor)).status, 403, name);
+  assert.equal((await site.post('neighbours_testAddress', {}, auditor)).status, 403);
   assert.ok((await site.call('session', {}, auditor)).isReadOnly);
   const [{ number = '' } = {}] = await site.call('billing_documents', { run: 1 }, auditor);
   assert.match(String(await site.download('billing_pdf', { number }, auditor)), /^%PDF/);

@@ -64,6 +64,8 @@ export async function tryEverydayTasks(
   assert.match(await household(['block', height]), new RegExp(`^block +${height}\n`));
   assert.match(await household(['tx', id]), /^status +final.* -2\.5 EUR/s);
   assert.match(await operator(['account', 'show', 'Shed']), / full .*\nmachine +Shed/);
+  assert.match(await operator(['points', 'issue', 'Shed', '1'], 1), /not a member's name/);
+  assert.match(await household(['points', 'issue', account, '1'], 2), /only the centre/);
   assert.match(await operator(['send', 'M1', '100'], 1), /busbar points issue/);
   assert.match(await operator(['rpc', 'ledger_setCash', 'cents=1.5'], 2), /cents: .* In cents/);
   assert.match(await neighbour(['stop'], 2), /press Ctrl-C/);

@@ -1,6 +1,10 @@
 // Reads the names of members and machines from the register, on a computer that has one.
 import { listInvited } from '../../../community/src/neighbours/invitations.js';
-import { hasRegister, openRegister } from '../../../community/src/office/openRegister.js';
+import {
+  hasRegister,
+  isRegisterCurrent,
+  openRegister,
+} from '../../../community/src/office/openRegister.js';
 import { findRegisterDir } from '../../../community/src/office/registerDir.js';
 import type { Register } from '../../../community/src/register/database.js';
 import { listMatchingMembers } from '../../../community/src/register/editMember.js';
@@ -43,6 +47,9 @@ export const readMachineNames = (options: NodeOptions): GivenNames =>
 /** A register that cannot be opened costs a command only the names in its output. */
 export function readGivenNames(options: NodeOptions): GivenNames {
   try {
+    // A node of the previous release may still be running, and could not open a migrated register.
+    const dir = findRegisterDir(options);
+    if (dir === undefined || !isRegisterCurrent(dir)) return new Map();
     const members = (readRegister(options, listMembers) ?? [])
       .filter(({ account }) => account !== '')
       .map(({ account, name, number }) => [account, name || number] as const);

@@ -23,8 +23,8 @@ import {
 import { bytesOf } from '../../../operator/src/signing/submit.js';
 
 /**
- * `sign` takes only names that the operator gave. `read` also takes those that an account chose for
- * itself, such as a nickname. `machine` skips members, after whom machines are often named.
+ * Machines are often named after members, so `sign` skips machines and `machine` skips members.
+ * `read` takes both, and also a nickname, which an account chose for itself.
  */
 export type Purpose = 'sign' | 'read' | 'machine';
 
@@ -82,18 +82,12 @@ async function findOnChain(
   const fits = (name = ''): boolean => normaliseName(name) === normaliseName(text);
   const machines = (await loadRegister()).readMachineNames(options);
   const accounts = (await listAccounts(options)).filter(
-    ({ role }) => purpose !== 'machine' || MACHINE_ROLES.has(role),
+    ({ role }) => purpose === 'read' || MACHINE_ROLES.has(role) === (purpose === 'machine'),
   );
-  const given = accounts.filter(({ role, organisation }) => {
-    // A node states its own organisation when it applies to become a validator.
-    const isOwnChoice = MACHINE_ROLES.has(role) && !machines.has(organisation);
-    if (isOwnChoice && purpose === 'sign') return false;
-    return fits(organisation) || fits(machines.get(organisation));
-  });
-  const found =
-    given.length > 0
-      ? given
-      : accounts.filter(({ nickname, organisation }) => fits(nickname) || fits(organisation));
+  const given = accounts.filter(
+    ({ organisation }) => fits(organisation) || fits(machines.get(organisation)),
+  );
+  const found = given.length > 0 ? given : accounts.filter(({ nickname }) => fits(nickname));
   if (found.length > 1)
     refuseAmbiguous(
       text,

@@ -24,8 +24,6 @@ import { withSubmit } from '../options/signing.js';
 import { withFacts, withHashNumber, withMake } from '../options/meter.js';
 import { ACCOUNT_HELP } from '../options/account.js';
 
-const HOME = ACCOUNT_HELP;
-
 const BIND_HELP = `
 If you omit --key-holder, --resolution and --rolls-over, the chain records none of them; add them
 later with "busbar meter describe". For an invited household, "busbar admit --request" binds the
@@ -53,7 +51,7 @@ Example:
 export function registerOfCentre(meter: Command): void {
   withHashNumber(withFacts(withSubmit(meter.command('bind'))))
     .description('bind a meter to a household, and record who holds its key (centre only)')
-    .argument('<account>', HOME)
+    .argument('<account>', ACCOUNT_HELP)
     .requiredOption('--number <text>', 'meter number, as printed')
     .option('--public-key <hex>', "public key of the meter; default: the previous meter's key")
     .option('--key-of <file>', 'key file to read the public key from, instead of --public-key')
@@ -64,7 +62,7 @@ export function registerOfCentre(meter: Command): void {
     .action((whose: string, options: BindOptions) => bindMeter(whose, options));
   withFacts(withSubmit(meter.command('describe')), 'unchanged')
     .description("record a bound meter's key holder, resolution and rollover value (centre only)")
-    .argument('<account>', HOME)
+    .argument('<account>', ACCOUNT_HELP)
     .addHelpText(
       'after',
       '\nExample:\n  $ busbar meter describe bb1... --key-holder home --dir ./net --wait',
@@ -72,7 +70,7 @@ export function registerOfCentre(meter: Command): void {
     .action(describe);
   withHashNumber(withMake(withSubmit(meter.command('replace')), 'as for the old meter'))
     .description("record that a household's meter was replaced (centre only)")
-    .argument('<account>', HOME)
+    .argument('<account>', ACCOUNT_HELP)
     .option(
       '--at <time>',
       'time of the replacement, such as 2026-12-22T10:40+01:00, or in ms of chain time; ' +
@@ -87,7 +85,7 @@ export function registerOfCentre(meter: Command): void {
     .action(replace);
   withSubmit(meter.command('end'))
     .description("end a meter's binding to a household that has moved out (centre only)")
-    .argument('<account>', HOME)
+    .argument('<account>', ACCOUNT_HELP)
     .option('--import <kWh>', 'last import register of the meter; default: its newest reading')
     .option('--export <kWh>', 'last export register of the meter; default: its newest reading')
     .addHelpText('after', END_HELP)

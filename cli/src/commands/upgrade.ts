@@ -185,7 +185,7 @@ async function sign(path: string, options: SignOptions): Promise<void> {
   const facts = { file: path, version, height: `${height}`, publicKey: toHex(publicKey) };
   if (options.json === true) return printJson({ ...facts, signatures: approvals.length });
   printLine(`signed: rules version ${version} from height ${height}`);
-  printLine(`${path} has ${approvals.length} signature${approvals.length === 1 ? '' : 's'}`);
+  printLine(`${path} has ${formatCount(approvals.length, 'signature')}`);
 }
 
 async function install(paths: readonly string[], options: NodeFolders & JsonOption): Promise<void> {

@@ -11,7 +11,7 @@ import {
   findRunDir,
   PACKAGE_DIR,
 } from '../../../community/src/setup/defaultDir.js';
-import type { ErrorCode } from '../../../core/src/errors.js';
+import { type ErrorCode, ProtocolError } from '../../../core/src/errors.js';
 import { describeStart } from '../../../operator/src/startAdvice.js';
 
 /** These commands take the folder as it is named, or create it. */
@@ -44,6 +44,8 @@ const findNodeDir = (): string | undefined =>
 
 /** BUSBAR_DIR may be meant for a node, so it never overrides a home in one of the usual places. */
 function findHomeDir(): string | undefined {
+  // An unfinished join has keys but no settings, and must not give way to another home.
+  if (existsSync(join(JOINED_HOME, 'keys'))) return JOINED_HOME;
   const others = [process.env.BUSBAR_DIR, findInstalledDir()].flatMap((dir) =>
     dir ? [findFolders(dir).home] : [],
   );
@@ -58,6 +60,15 @@ export function findOwnDir(): string | undefined {
 
 const hasOption = (command: Command, flag: string): boolean =>
   command.options.some(({ long }) => long === flag);
+
+function refuseTwoPayers(): void {
+  const [node, home] = [findNodeDir(), findHomeDir()];
+  if (node === undefined || home === undefined) return;
+  throw new ProtocolError(
+    'USAGE',
+    `this computer has a home and a node: say who pays, with --dir ${home} or --dir ${node}`,
+  );
+}
 
 /** Returns false if the command was given no folder and none was found. */
 function chooseFolder(action: Command): boolean {
@@ -74,8 +85,9 @@ function chooseFolder(action: Command): boolean {
       const [value, source] = [command.getOptionValue(key), command.getOptionValueSource(key)];
       if (value !== undefined) command.setOptionValueWithSource(key, enterRunDir(value), source);
     }
-  const { rpc, config, dir, node } = action.optsWithGlobals();
+  const { rpc, config, dir, node, key } = action.optsWithGlobals();
   if ((rpc ?? config ?? dir ?? node) !== undefined || OWN_DEFAULT.has(name)) return true;
+  if (name === 'busbar send' && key === undefined) refuseTwoPayers();
   if (name === 'busbar doctor' && existsSync(findFolders(findInstalledDir()).access))
     return setDefault(findNodeDir() ?? enterRunDir(findInstalledDir()));
   return setDefault(hasOption(action, '--rpc') ? findOwnDir() : findNodeDir());

@@ -63,6 +63,8 @@ interface Method {
   readonly scope: RouteScope;
   /** For a query without personal data, which every valid token may call. */
   readonly needsNoScope?: true;
+  /** For a query that an auditor may not make. */
+  readonly needsTreasurer?: true;
   /** Promises that its parameters and result keep working. Otherwise a release may change them. */
   readonly isStable?: true;
   /** The units of the result's fields whose names have none, by those names. */

@@ -55,6 +55,18 @@ function listPendingMigrations(register: Register) {
   );
 }
 
+/** Whether opening it would migrate nothing. Throws FILE_FORMAT. */
+export function isRegisterCurrent(dir: string): boolean {
+  if (!hasRegister(dir)) return false;
+  const register = new Register(locateRegister(dir).database, Date.now);
+  try {
+    const isBegun = register.get("SELECT 1 FROM sqlite_master WHERE name = 'migrations'");
+    return isBegun !== undefined && listPendingMigrations(register).length === 0;
+  } finally {
+    register.close();
+  }
+}
+
 /** Throws FILE_FORMAT for the schema of a later release. */
 export function migrate(register: Register): void {
   register.exec('CREATE TABLE IF NOT EXISTS migrations (name TEXT PRIMARY KEY, count INTEGER)');

@@ -39,7 +39,7 @@ export const localText = ({ offsetAt }: Calendar, utcMs: number): string =>
 /** For people: what there is, then what is lacking or was decided. */
 export function understoodLines({ homes, gaps, notes, ...rest }: Understood): readonly string[] {
   const { from, to, periodMinutes, timezone } = rest;
-  const count = homes.length === 1 ? '1 home' : `${homes.length} homes`;
+  const count = formatCount(homes.length, 'home');
   const lacking = gaps.length === 0 ? '' : `, gaps: ${gaps.length}`;
   const line =
     `${count}, every ${formatCount(periodMinutes, 'minute')}, ${from} ` +

@@ -4,6 +4,7 @@ import { DAY_MS } from '../../../core/src/time.js';
 import { type ColumnOf, type ResultTable, tableOf } from '../results/result.js';
 import { CENTRES } from './model/chain.js';
 import type { Outcome } from './model/run.js';
+import { formatCount } from '../../../core/src/plural.js';
 
 /** One run of an experiment. */
 export interface RunGain {
@@ -96,7 +97,7 @@ function describeGains({ runs, notes }: Gains): readonly string[] {
   const days = Math.round((runs[0]?.durationMs ?? 0) / DAY_MS);
   return [
     'Gain: what the households save against the grid alone when they bid by forecasts, less ' +
-      `battery wear and fuel. It is scaled up or down from ${days} day${days === 1 ? '' : 's'} ` +
+      `battery wear and fuel. It is scaled up or down from ${formatCount(days, 'day')} ` +
       'of data, so it holds only for that season. "Break-even" assumes the same gain per ' +
       'household and the same cost in a community of another size.',
     ...notes,

@@ -5,6 +5,7 @@ import { baseCommittee, committeeQuorum } from '../../../core/src/select.js';
 import { faultyOf, quorumOf } from '../../../core/src/validators.js';
 import { type Finding, warning } from './finding.js';
 import { type Odds, oddsOfBad, oneIn } from './odds.js';
+import { formatCount } from '../../../core/src/plural.js';
 
 /** A validator, as the genesis file has it or as the chain has it by now. */
 export interface Seat extends Candidate {
@@ -57,8 +58,6 @@ export function committeeOf(seats: readonly Seat[], params: DrawParams): Committ
   return { members, odds };
 }
 
-const some = (n: number, what: string): string => `${n} ${what}${n === 1 ? '' : 's'}`;
-
 export function communityFindings(seats: readonly Seat[]): readonly Finding[] {
   const { validators, quorum, faulty, organisation } = toleranceOf(seats);
   const found: Finding[] = [];
@@ -90,7 +89,7 @@ export function communityFindings(seats: readonly Seat[]): readonly Finding[] {
 export function communityLine(seats: readonly Seat[], params: DrawParams): string {
   const { validators, quorum, faulty } = toleranceOf(seats);
   const away = faulty === 0 ? 'none' : faulty === 1 ? 'one' : `any ${faulty}`;
-  const line = `${some(validators, 'validator')}, a block needs ${quorum}: ${away} may be offline`;
+  const line = `${formatCount(validators, 'validator')}, a block needs ${quorum}: ${away} may be offline`;
   const committee = committeeOf(seats, params);
   if (committee?.odds === undefined || committee.odds.part === 0n) return line;
   const often = `${committee.odds.isExact ? '' : 'at most '}once in ${oneIn(committee.odds)} draws`;

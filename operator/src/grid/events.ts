@@ -27,7 +27,7 @@ export type GridEvent =
   | { readonly what: 'refused'; readonly kind: string; readonly code: string };
 
 const formatKwh = (wh: bigint): string => `${printFixed(magnitude(wh), ENERGY_DECIMALS)} kWh`;
-const countContracts = (count: number): string => `${count} contract${count === 1 ? '' : 's'}`;
+const countContracts = (count: number): string => formatCount(count, 'contract');
 
 function describePeriodEvent(event: PeriodEvent, scale: Scale): string {
   switch (event.what) {

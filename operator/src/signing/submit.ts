@@ -108,8 +108,13 @@ export async function createActor(
 }
 
 /** For what a centre signs: on its machine its key is found. */
-export const openCentre = (options: SubmitOptions): Promise<Actor> => {
+export const openCentre = async (options: SubmitOptions): Promise<Actor> => {
   const key = options.key ?? centreKeyIn(options);
+  if (key === undefined && homeOf(options) !== undefined)
+    throw new ProtocolError(
+      'USAGE',
+      "only the centre can sign this: run it on the centre's computer",
+    );
   return openActor({ ...options, ...(key !== undefined && { key }) }, openClient(options));
 };
 

@@ -61,8 +61,9 @@ export const neighboursRoutes = {
   }),
   neighbours_testAddress: defineQuery({
     summary: 'Tests whether this node answers at the address for an invitation.',
-    // It connects to a host of the caller's choice, which a token for reading must not do.
+    // It connects to a host of the caller's choice, which a reader must not do.
     scope: 'page',
+    needsTreasurer: true,
     params: z.strictObject({ purpose: z.enum(['machines', 'homes']), ...endpoint }),
     run: ({ config }, address) => testAddress(config, address),
   }),

@@ -105,6 +105,7 @@ export const scheduleRoutes = {
     summary: 'Changes the billing period, the numbering, or when Busbar asks first.',
     scope: 'billing',
     params: changes,
+    needsPassword: (given) => given.hasSafeguards === false,
     describe: (given) => Object.keys(given).join(', '),
     run: ({ register }, given) => saveSchedule(register, given),
   }),

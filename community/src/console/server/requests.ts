@@ -105,7 +105,7 @@ export class Requests {
         this.#await(this.#jobs.find(parseParams(POLL, params).job, session.operator));
     if (route === undefined)
       throw new ExplainedError('NOT_FOUND', explain('errors.console.unknownRequest'));
-    if (isChange(route)) this.requireTreasurer(caller);
+    if (isChange(route) || route.needsTreasurer) this.requireTreasurer(caller);
     return async (given) =>
       this.#runForOperator({ name, route, params: parseParams(route.params, given) }, session);
   }

@@ -68,11 +68,12 @@ function renderFailure({ isOnline, withoutIt }: Machine): JSX.Element {
   );
 }
 
-function describeReach({ isOnline, peerPort, homesPort }: Machine): string {
+function describeReach({ isOnline, links, peerPort, homesPort }: Machine): string {
   const text = words().network;
   if (!isOnline) return '';
   if ([peerPort, homesPort].some((port) => port?.reach === 'unreachable')) return text.unreachable;
-  if (peerPort === null) return text.dialsOut;
+  // Without a link, nothing shows whether a port that the machine does not announce is open.
+  if (peerPort === null) return links.length === 0 ? '' : text.dialsOut;
   return homesPort === null ? text.acceptsMachines : text.acceptsBoth;
 }
 
