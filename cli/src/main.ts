@@ -155,6 +155,8 @@ async function reportUsage(
     printError('USAGE', `unknown command '${[...unknown.path, unknown.word].join(' ')}'`);
   } else if (error.exitCode !== 0 && error.code !== 'commander.help')
     printError('USAGE', error.message.replace(/^error: /, '').replaceAll('\n', ' '));
+  if (unknown === undefined && error.code === 'commander.excessArguments')
+    printDiagnostic('Put a name with spaces in quotes, as in "House A".');
   return error.exitCode === 0 ? 0 : EXIT_USAGE;
 }
 

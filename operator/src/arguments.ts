@@ -32,7 +32,8 @@ export const pointed = (text: string): string => text.replace(',', '.');
 /** The same of money. Throws AMOUNT_GRAMMAR for 1,000: one to some, a thousand to others. */
 export function moneyPointed(text: string, field: string): string {
   if (!/^[1-9][0-9]{0,2},[0-9]{3}$/.test(text)) return pointed(text);
-  const why = `"${text}" is ambiguous: write ${text.replace(',', '')} or ${pointed(text)}`;
+  const small = pointed(text).replace(/\.?0+$/, '');
+  const why = `"${text}" is ambiguous: write ${text.replace(',', '')} or ${small}`;
   throw new ProtocolError('AMOUNT_GRAMMAR', `${field}: ${why}`, { value: text });
 }
 

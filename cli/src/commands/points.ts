@@ -158,6 +158,8 @@ async function transfer(account: string, amount: string, options: PointsOptions)
 }
 
 async function send(account: string, amount: string, options: PointsOptions): Promise<void> {
+  if (amount.startsWith('bb1'))
+    throw new ProtocolError('USAGE', 'the recipient comes first: busbar send ACCOUNT AMOUNT');
   try {
     await transfer(account, moneyPointed(amount, 'amount'), { ...options, wait: true });
   } catch (error) {

@@ -26,6 +26,11 @@ export function register(program: Command): void {
 }
 
 async function withdraw(id: string, options: SubmitOptions): Promise<void> {
+  if (/^(\d{1,3}|\d+[.,]\d+)$/.test(id))
+    throw new ProtocolError(
+      'USAGE',
+      `expected the id of a proposal. To have money paid out, run: busbar home payout ${id}`,
+    );
   const actor = await openNode(options);
   needKind(actor, 'withdrawProposal');
   const proposal = changeThatIs(await changesOf(actor.client, { open: true }), id);

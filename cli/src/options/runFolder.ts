@@ -103,6 +103,8 @@ function describeMissingFolder(): string {
     return "This computer runs a community's node, and the command is for a household's computer.";
   if (findHomeDir() !== undefined)
     return "This computer runs a home, and the command is for the community's computer.";
+  if (existsSync(findFolders(findInstalledDir()).access))
+    return 'Founding or joining is not finished on this computer: see the page of busbar run';
   return 'To found or join a community on this computer, start with: busbar run';
 }
 
@@ -114,5 +116,10 @@ export const followRunFolders = (program: Command, onAdvice: AdviceListener): Co
     if (!chooseFolder(action)) return onAdvice(describeMissingFolder(), ['USAGE', 'NOT_FOUND']);
     const { rpc, config, dir } = action.optsWithGlobals();
     const start = (rpc ?? config) === undefined && dir && describeStart(dir, '');
-    if (start) onAdvice(`If Busbar is not running, start it with ${start}.`, ['RPC_UNREACHABLE']);
+    if (!start) return;
+    // A home's commands connect to the community's nodes, not to the home program.
+    const advice = existsSync(join(dir, 'home.json'))
+      ? "Check your connection, and ask your operator whether the community's computer is running."
+      : `If Busbar is not running, start it with ${start}.`;
+    onAdvice(advice, ['RPC_UNREACHABLE']);
   });

@@ -89,7 +89,8 @@ export function communityFindings(seats: readonly Seat[]): readonly Finding[] {
 export function communityLine(seats: readonly Seat[], params: DrawParams): string {
   const { validators, quorum, faulty } = toleranceOf(seats);
   const away = faulty === 0 ? 'none' : faulty === 1 ? 'one' : `any ${faulty}`;
-  const line = `${formatCount(validators, 'validator')}, a block needs ${quorum}: ${away} may be offline`;
+  const count = formatCount(validators, 'validator');
+  const line = `${count}, a block needs ${quorum}: ${away} may be offline`;
   const committee = committeeOf(seats, params);
   if (committee?.odds === undefined || committee.odds.part === 0n) return line;
   const often = `${committee.odds.isExact ? '' : 'at most '}once in ${oneIn(committee.odds)} draws`;

@@ -18,6 +18,7 @@ import { BODIES, type Tx, type TxKind } from '../../../core/src/tx.js';
 import type { ResultOf, RpcClient } from '../../../rpc/src/client/typedClient.js';
 import { notOffered, payeeOf } from '../../../state/src/tx/offered.js';
 import {
+  formatMoney,
   type NodeOptions,
   openClient,
   type Parameters,
@@ -247,6 +248,8 @@ export async function submitAndPrint<K extends TxKind>(
   else {
     printLine(`${done.status}  ${done.id}${done.height ? `  in block ${done.height}` : ''}`);
     for (const [name, value] of Object.entries(about)) printLine(`${name} ${addGivenName(value)}`);
+    if (['transfer', 'issue', 'redeem'].includes(tx.kind))
+      printLine(`amount ${formatMoney((tx.body as { amount: bigint }).amount, actor.scale)}`);
   }
   if (done.repeated)
     printDiagnostic(

@@ -38,7 +38,7 @@ export function SignIn(): JSX.Element {
             {text.debian} <code>sudo journalctl -u busbar -n 20</code>
           </li>
           <li>
-            {text.container} <code>docker logs busbar</code>
+            {text.container} <code>docker logs my-busbar</code>
           </li>
           <li>{text.homeAssistant}</li>
           <li>

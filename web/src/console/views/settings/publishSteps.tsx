@@ -22,7 +22,7 @@ export function PublishSteps({ url, localUrl }: StepsProps): JSX.Element | null 
   if (upstream === undefined) return null;
   const text = words().publish;
   const { hostname, port } = new URL(url);
-  const configs = formatProxyConfigs(url, upstream.trim());
+  const configs = formatProxyConfigs(url, upstream.trim().replace(/^(?!.*:\/\/)/, 'https://'));
   return (
     <ol class="publish-steps">
       <li>{text.nameStep({ name: hostname })}</li>
