@@ -56,7 +56,7 @@ export async function tryEverydayTasks(
   assert.match(await follow(household, 'prices'), /EUR per kWh.* 0\.18 +0\.3 +0\.08 /s);
   const centre = find(/(bb1\w+)/, await follow(neighbour, 'validators'));
   const sent = await household(['send', centre, '2,50']);
-  assert.match(sent, /^amount 2\.5 EUR$/m);
+  assert.match(sent, /^sum 2\.5 EUR$/m);
   assert.match(await household(['send', '5', centre], 2), /recipient comes first/);
   assert.match(await household(['withdraw', '5'], 2), /busbar home payout/);
   const [id, height] = [find(/^final +(\w+)/, sent), find(/in block (\d+)/, sent)];

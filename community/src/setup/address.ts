@@ -3,7 +3,7 @@ import { toHex } from '../../../core/src/bytes.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { NO_LISTEN } from '../../../core/src/peerAddress.js';
 import { loadOptions } from '../../../node/src/config.js';
-import { ALL_HOSTS, formatAddress, formatListen } from '../neighbours/hosts.js';
+import { ALL_IPV4, ALL_HOSTS, formatAddress, formatListen } from '../neighbours/hosts.js';
 import { findOwnKey } from '../neighbours/invitations.js';
 import { parseHost } from './answers.js';
 import { editNodeFile, setIpv6 } from '../office/nodeFile.js';
@@ -71,7 +71,9 @@ export async function setAddress(config: string, given: NewAddress): Promise<Add
   const isChanged = editNodeFile(config, (file) => {
     if (file.name === FIRST_NAME) file.name += `-${toHex(findOwnKey(config)).slice(0, 6)}`;
     file.listen = peers.listen;
-    if (given.host !== undefined) setIpv6(file, newHost === ALL_HOSTS);
+    // The option has no effect on a single interface, so such a host leaves it as it is.
+    if (given.host !== undefined && [ALL_HOSTS, ALL_IPV4].includes(newHost))
+      setIpv6(file, newHost === ALL_HOSTS);
     file.address = peers.address;
     file.homes = { listen: homes.listen, address: homes.address };
   });

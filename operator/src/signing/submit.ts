@@ -242,14 +242,15 @@ export async function submitAndPrint<K extends TxKind>(
 ): Promise<Submitted> {
   const done = await submitTx(actor, tx, options);
   const outcome = done.status === 'final' ? await tx.fetchOutcome?.(done.id) : undefined;
-  const about = { ...placeOf(tx.body), ...tx.about, ...outcome };
+  const payment = ['transfer', 'issue', 'redeem'].includes(tx.kind) && {
+    sum: formatMoney((tx.body as { amount: bigint }).amount, actor.scale),
+  };
+  const about = { ...placeOf(tx.body), ...tx.about, ...payment, ...outcome };
   const sender = printAccount(actor.account);
   if (options.json === true) printJson({ ...done, account: sender, sender, ...about });
   else {
     printLine(`${done.status}  ${done.id}${done.height ? `  in block ${done.height}` : ''}`);
     for (const [name, value] of Object.entries(about)) printLine(`${name} ${addGivenName(value)}`);
-    if (['transfer', 'issue', 'redeem'].includes(tx.kind))
-      printLine(`amount ${formatMoney((tx.body as { amount: bigint }).amount, actor.scale)}`);
   }
   if (done.repeated)
     printDiagnostic(
