@@ -43,6 +43,7 @@ async function choose(words: string, ...more: readonly string[]): Promise<string
   return chosen;
 }
 
+const START_DIR = process.cwd();
 let root = '';
 beforeEach(() => {
   root = mkdtempSync(join(tmpdir(), 'busbar-run-folder-'));
@@ -50,7 +51,10 @@ beforeEach(() => {
   delete process.env.BUSBAR_DIR;
   process.chdir(root);
 });
-afterEach(() => rmSync(root, { recursive: true }));
+afterEach(() => {
+  process.chdir(START_DIR);
+  rmSync(root, { recursive: true });
+});
 
 /** Returns the file's folder. */
 function createFile(path: string, text = ''): string {

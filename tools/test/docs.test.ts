@@ -87,7 +87,7 @@ test('nothing of the tables is missing on the pages', () => {
 
 test('--check finds a changed and a stray page', () => {
   cpSync(join(root, 'docs/reference'), join(directory, 'docs/reference'), { recursive: true });
-  for (const name of ['dist', 'core', 'state', 'node', 'rpc', 'cli', 'package.json'])
+  for (const name of ['dist', 'core', 'state', 'node', 'rpc', 'cli', 'tools', 'package.json'])
     symlinkSync(join(root, name), join(directory, name));
   const check = () =>
     spawnSync(process.execPath, [join(root, 'dist/tools/docs.js'), '--check'], {
