@@ -8,8 +8,8 @@ import { hasRetention } from '../../../community/src/register/history.js';
 import type { RpcClient } from '../../../rpc/src/client/typedClient.js';
 import { accountAt } from '../../../operator/src/signing/submit.js';
 import { parseAccount } from '../../../core/src/ids.js';
+import { printFixed } from '../../../core/src/decimal.js';
 import { computeUnitsPerCent } from '../../../community/src/bank/pointLedger.js';
-import { formatMoney, scaleOf } from '../../../operator/src/connection/client.js';
 
 const CONDITIONS: Readonly<Partial<Record<ErrorCode, string>>> = {
   METER_BOUND: 'its meter has ended (busbar meter end)',
@@ -25,7 +25,7 @@ async function describeBalance(client: RpcClient, account: string): Promise<stri
   // The console clears less than a cent by itself.
   const cents = (BigInt(available) + BigInt(arrears)) / computeUnitsPerCent(parameters);
   if (cents === 0n) return '';
-  const amount = formatMoney(cents * computeUnitsPerCent(parameters), scaleOf(parameters));
+  const amount = `${printFixed(cents, 2)} ${parameters.money.currency}`;
   return arrears === '0'
     ? `, with ${amount} that you have yet to pay out`
     : `, with arrears of ${amount}`;
