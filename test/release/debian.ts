@@ -53,6 +53,15 @@ async function checkConfinement(machine: Container): Promise<void> {
   );
 }
 
+async function checkOptions(machine: Container): Promise<void> {
+  await machine.shell(`echo 'BUSBAR_OPTIONS="--allow-host busbar.example.org"' >/etc/default/busbar
+    systemctl restart busbar`);
+  await waitForHealth(machine, 'running');
+  const certificate = 'openssl x509 -text -in /var/lib/busbar/access/certificate.pem';
+  assert.match(await machine.shell(certificate), /DNS:busbar\.example\.org/);
+  report('/etc/default/busbar allows a further host name');
+}
+
 async function checkCommands(machine: Container): Promise<void> {
   const asService = 'runuser -u busbar -- busbar';
   assert.match(await machine.shell(`${asService} status`), /^final +\d/m);
@@ -193,6 +202,9 @@ export async function checkDebian(): Promise<void> {
     const found = await first.shell('runuser -u busbar -- busbar doctor --dir /var/lib/busbar');
     assert.match(found, / runs: /);
   });
+  assert.match(await first.shell('runuser -u busbar -- busbar balance'), /^available /m);
+  assert.match(await first.shell('busbar balance 2>&1 || true'), /sudo -u busbar/);
+  await checkOptions(first);
   await checkConfinement(first);
   await checkSideBySide(second, '');
   await checkSideBySide(centre, '--listen /ip4/0.0.0.0/tcp/9001 --homes none');
