@@ -1,16 +1,19 @@
 // What one home costs a node in one period: CPU, disk and memory.
-//   npm run bench -- period [--homes 200] [--market call] [--warmup 4] [--periods 3] [--json]
+//   taskset -c 1 npm run bench -- period [--homes 200] [--market call] [--warmup 4] [--periods 4]
 //       [--against DIR] [--rules 6] [--no-console] [--layout sheets|tree] [--gateways]
-//       [--max-idle-ms 120000] [--counts] [--countersign]
-// `--against` runs the same community with another built checkout. Each build has its own process
-// and its node's heap settings, and both begin each period together; pin them to one core with
-// `taskset`, so that they meet the same changes of its speed. With `--rules`, the chains must be
-// equal. The market is that of `busbar setup`; with either option it has the default parameters,
-// which every build knows. Settled periods expire after a day, so `--warmup 104` includes that.
-// `--countersign` compares a chain whose homes all countersign with one where none does; they sign
-// every 24 periods, so give `--periods 24`.
+//       [--max-idle-ms 120000] [--counts] [--json]
+// A build runs the chain that its own `busbar setup` creates, with its bill index and its node's
+// heap settings. `--against` adds a built checkout of release 0.8.0 or later. Both processes begin
+// each period together, so on one core they alternate every few milliseconds and meet the same
+// changes of its speed. `cpuRange` is the lowest and highest ratio of a single period.
+// With `--rules`, both run the default parameters of that version, and the chains must be equal.
+//
+// Some work is not due in every period. The bill index writes an excerpt each hour, so measure
+// whole hours. Homes countersign every six hours; a shorter run has them do so once, which
+// overstates that cost. Settled periods expire after a day, so `--warmup 104` includes that.
 import { fork } from 'node:child_process';
 import { once } from 'node:events';
+import { availableParallelism } from 'node:os';
 import { resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
@@ -19,11 +22,9 @@ import { hasParam } from '../../core/src/markets.js';
 import { NEWEST_VERSION } from '../../core/src/rules.js';
 import { LAYOUTS } from '../../core/src/sheets.js';
 import { DAY_MS } from '../../core/src/time.js';
-import { CHECKPOINT_MINUTES } from '../../operator/src/genesis/setupMarket.js';
 import { listNodeArguments } from './support/nodeHeap.js';
 import { parseChoice, parseCount } from './support/options.js';
 import type { PeriodCost, PeriodRequest, PeriodSetup } from './support/periodRun.js';
-import { chooseSetupChain } from './support/setupChain.js';
 import { DRIVEN_MECHANISMS } from './support/traders.js';
 
 const { values } = parseArgs({
@@ -31,14 +32,13 @@ const { values } = parseArgs({
     homes: { type: 'string', default: '200' },
     market: { type: 'string', default: 'call' },
     warmup: { type: 'string', default: '4' },
-    periods: { type: 'string', default: '3' },
+    periods: { type: 'string', default: '4' },
     against: { type: 'string' },
     rules: { type: 'string' },
     'no-console': { type: 'boolean', default: false },
     layout: { type: 'string', default: 'sheets' },
     gateways: { type: 'boolean', default: false },
     'max-idle-ms': { type: 'string', default: '120000' },
-    countersign: { type: 'boolean', default: false },
     counts: { type: 'boolean', default: false },
     json: { type: 'boolean', default: false },
   },
@@ -47,12 +47,10 @@ const homes = parseCount('homes', values.homes, [2, MAX_ACCOUNTS_AT_GENESIS]);
 const mechanism = parseChoice('market', values.market, DRIVEN_MECHANISMS);
 const warmup = parseCount('warmup', values.warmup, [2, 100_000]);
 const periods = parseCount('periods', values.periods, [1, 100_000]);
-const isAsSetup = values.against === undefined && values.rules === undefined;
 const community: PeriodSetup['community'] = {
-  ...(isAsSetup && chooseSetupChain(mechanism)),
   homes,
   mechanism,
-  format: parseCount('rules', values.rules ?? `${NEWEST_VERSION}`, [6, NEWEST_VERSION]),
+  ...(values.rules && { format: parseCount('rules', values.rules, [6, NEWEST_VERSION]) }),
   layout: parseChoice('layout', values.layout, LAYOUTS),
   consensus: { maxIdleMs: parseCount('max-idle-ms', values['max-idle-ms'], [1000, 3_600_000]) },
   // The time for disputes must fit into `correctionDays`.
@@ -67,13 +65,8 @@ const locate = (path: string): string => resolve(fileURLToPath(new URL(path, imp
 const round = (value: number, digits = 2): number => Number(value.toFixed(digits));
 const sum = (numbers: readonly number[]): number => numbers.reduce((a, b) => a + b, 0);
 
-async function startBuild(checkout: string, index: number) {
-  const consensus = { checkpointMinutes: CHECKPOINT_MINUTES, ...community.consensus };
-  const setup: PeriodSetup = {
-    checkout,
-    community: values.countersign && index === 0 ? { ...community, consensus } : community,
-    hasConsole: !values['no-console'],
-  };
+async function startBuild(checkout: string) {
+  const setup: PeriodSetup = { checkout, community, periods, hasConsole: !values['no-console'] };
   const execArgv = await listNodeArguments({ ...setup, homes });
   const child = fork(locate('support/periodRun.js'), [JSON.stringify(setup)], { execArgv });
   child.once('exit', (status) => {
@@ -98,17 +91,22 @@ function summariseBlocks(blocks: PeriodCost['blocks']) {
   };
 }
 
+const sumCpuMs = ({ blocks, indexed }: PeriodCost): number =>
+  sum([...blocks, ...indexed].map(({ cpuMs }) => cpuMs));
+
 function summarise(checkout: string, costs: readonly PeriodCost[]) {
   const measured = costs.slice(warmup, warmup + periods);
   const [before, last] = [costs[warmup - 1], measured.at(-1)] as [PeriodCost, PeriodCost];
   const blocks = measured.flatMap((cost) => cost.blocks);
-  const steps = [...new Set(blocks.map(({ step }) => step))].map(
-    (name) => [name, summariseBlocks(blocks.filter(({ step }) => step === name))] as const,
+  const all = [...blocks, ...measured.flatMap((cost) => cost.indexed)];
+  const steps = [...new Set(all.map(({ step }) => step))].map(
+    (name) => [name, summariseBlocks(all.filter(({ step }) => step === name))] as const,
   );
   const counts = Object.entries(costs[warmup + periods]?.counts ?? {});
   return {
     checkout,
-    ...summariseBlocks(blocks),
+    cpuUs: summariseBlocks(all).cpuUs,
+    longestBlockMs: summariseBlocks(blocks).longestBlockMs,
     peakMiB: last.peakMiB,
     storeBytes: Math.round((last.storeBytes - before.storeBytes) / (homes * periods)),
     signatureUs: Math.round(sum(measured.map((cost) => cost.signatureUs)) / periods),
@@ -118,7 +116,9 @@ function summarise(checkout: string, costs: readonly PeriodCost[]) {
   };
 }
 
-const against = values.against ?? (values.countersign ? locate('../../..') : undefined);
+const { against } = values;
+if (against !== undefined && availableParallelism() > 1)
+  console.error('The builds may run on different cores. For a steady ratio, use `taskset -c 1`.');
 const checkouts = [locate('../../..'), ...(against ? [resolve(against)] : [])];
 const builds = await Promise.all(checkouts.map(startBuild));
 let reportedAt = performance.now();
@@ -135,9 +135,14 @@ for (const { child } of builds) child.disconnect();
 
 const results = builds.map(({ checkout, costs }) => summarise(checkout, costs));
 const [own, other] = results;
+const [ownMs = [], otherMs = []] = builds.map(({ costs }) =>
+  costs.slice(warmup, warmup + periods).map(sumCpuMs),
+);
+const periodRatios = otherMs.map((ms, i) => round((ownMs[i] ?? 0) / ms));
 const ratios = own &&
   other && {
     cpu: round(own.cpuUs / other.cpuUs),
+    cpuRange: [Math.min(...periodRatios), Math.max(...periodRatios)],
     longestBlock: round(own.longestBlockMs / other.longestBlockMs),
     peakMemory: round(own.peakMiB / other.peakMiB),
     areChainsEqual: own.tip === other.tip,

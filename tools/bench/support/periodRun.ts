@@ -1,9 +1,11 @@
 // One build's side of `bench period`, in a process of its own, with the compiled code of any
-// checkout since release 0.7.0. It runs one period for each message, and answers with its cost.
+// checkout since release 0.8.0. It runs one period for each message, and answers with its cost.
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
+import { DEFAULT_PERIOD_MS } from '../../../core/src/markets.js';
+import { MINUTE_MS } from '../../../core/src/time.js';
 import type { BlockObserver, CommunityOptions } from './community.js';
 import { applyNodeHeap } from './nodeHeap.js';
 import { findCryptoFolder } from './cryptoFolder.js';
@@ -11,7 +13,10 @@ import { findCryptoFolder } from './cryptoFolder.js';
 export interface PeriodSetup {
   readonly checkout: string;
   readonly hasConsole: boolean;
+  /** Without a `format`, these options amend the chain of the checkout's `busbar setup`. */
   readonly community: CommunityOptions;
+  /** How many periods are measured. */
+  readonly periods: number;
 }
 
 export interface PeriodRequest {
@@ -23,6 +28,8 @@ export interface PeriodRequest {
 
 export interface PeriodCost {
   readonly blocks: { readonly step: string; readonly cpuMs: number }[];
+  /** What the bill index took for each block. */
+  readonly indexed: PeriodCost['blocks'];
   readonly counts: { leaves: number; lines: number; hashes: number };
   readonly storeBytes: number;
   readonly peakMiB: number;
@@ -34,7 +41,7 @@ const setup = JSON.parse(process.argv[2] ?? '') as PeriodSetup;
 const load = <T>(path: string): Promise<T> =>
   import(pathToFileURL(join(setup.checkout, 'dist', `${path}.js`)).href);
 
-const { Community, cpuMs, openUnsynced, signatureUs } = await applyNodeHeap(
+const { Community, cpuMs, genesisOf, openUnsynced, signatureUs } = await applyNodeHeap(
   { checkout: setup.checkout, hasConsole: setup.hasConsole, homes: setup.community.homes },
   () => load<typeof import('./community.js')>('tools/bench/support/community'),
 );
@@ -46,7 +53,26 @@ const { nativeSha256 } = await load<typeof import('../../../platform/src/crypto/
 const { openCrypto } = await load<typeof import('../../../platform/src/crypto/backend.js')>(
   `${findCryptoFolder(setup.checkout)}/backend`,
 );
+const { chooseSetupChain } = await load<typeof import('./setupChain.js')>(
+  'tools/bench/support/setupChain',
+);
+const { BillIndex } = await load<typeof import('../../../node/src/billIndex/billIndex.js')>(
+  'node/src/billIndex/billIndex',
+);
+const { BillIndexer } = await load<typeof import('../../../node/src/billIndex/indexer.js')>(
+  'node/src/billIndex/indexer',
+);
 openCrypto(console.error);
+
+function chooseOptions({ community, periods }: PeriodSetup): CommunityOptions {
+  const { format, mechanism = 'call' } = community;
+  if (format !== undefined) return community;
+  const chain = chooseSetupChain(mechanism);
+  const consensus: { checkpointMinutes?: number } = { ...chain.consensus, ...community.consensus };
+  const measuredMinutes = (periods * DEFAULT_PERIOD_MS[mechanism]) / MINUTE_MS;
+  consensus.checkpointMinutes &&= Math.min(consensus.checkpointMinutes, measuredMinutes);
+  return { ...chain, ...community, consensus };
+}
 
 const dir = mkdtempSync(join(tmpdir(), 'busbar-period-'));
 process.once('exit', () => rmSync(dir, { recursive: true, force: true }));
@@ -71,7 +97,26 @@ const observer: BlockObserver = {
     for (const { lines } of receipts) counts.lines += lines.length;
   },
 };
-const community = new Community(store, { ...setup.community, observer });
+const community = new Community(store, { ...chooseOptions(setup), observer });
+const indexer = new BillIndexer({
+  store,
+  bills: new BillIndex(store),
+  genesis: genesisOf(2),
+  findChain: () => community.executor.at.chain,
+  timers: { after: () => () => undefined },
+  log: console,
+  dataDir: dir,
+});
+
+async function indexBlocks(): Promise<PeriodCost['indexed']> {
+  const indexed: PeriodCost['indexed'] = [];
+  for (let isBehind = true; isBehind; ) {
+    const beforeMs = cpuMs();
+    isBehind = await indexer.indexSome(0);
+    indexed.push({ step: 'billIndex', cpuMs: cpuMs() - beforeMs });
+  }
+  return indexed;
+}
 
 function countHashes(): void {
   const { one } = nativeSha256();
@@ -87,9 +132,11 @@ async function runPeriod({ weighsStore, countsHashes }: PeriodRequest): Promise<
   [blocks, counts] = [[], { leaves: 0, lines: 0, hashes: 0 }];
   if (countsHashes) countHashes();
   await community.period();
+  const indexed = await indexBlocks();
   if (weighsStore) await store.compact(true);
   return {
     blocks,
+    indexed,
     counts,
     storeBytes: await store.rawSize(),
     peakMiB: Math.round(process.resourceUsage().maxRSS / 1024),
