@@ -48,6 +48,8 @@ export interface Monitor {
   onWrite(table: AnyTable): void;
 }
 
+type Watcher<K> = (key: K) => void;
+
 /** Entries of a list that count as one operation: lists are mostly cached. */
 const ENTRIES_PER_OPERATION = 64;
 
@@ -96,6 +98,7 @@ export class World {
   private rows: SheetsUpdate | undefined;
   /** By kind; undefined where every key goes by text. */
   private readonly tables: (TableDrafts<Write> | undefined)[] | undefined;
+  private watchers: Map<number, readonly Watcher<unknown>[]> | undefined;
   monitor: Monitor | undefined;
 
   /** `isOfBlock`: the base does not change while the world is used, so rows can go by number. */
@@ -204,8 +207,20 @@ export class World {
     this.write(table as AnyTable, key, undefined);
   }
 
+  /** Reports each key of a table that is written, or whose write is undone, before that happens. */
+  watch<K, V>({ kind }: Table<K, V>, watcher: Watcher<NoInfer<K>>): void {
+    this.watchers ??= new Map();
+    this.watchers.set(kind, [...(this.watchers.get(kind) ?? []), watcher as Watcher<unknown>]);
+  }
+
+  private notify({ kind }: AnyTable, key: unknown): void {
+    const watchers = this.watchers?.get(kind);
+    if (watchers !== undefined) for (const watcher of watchers) watcher(key);
+  }
+
   private write(table: AnyTable, key: unknown, value: unknown): void {
     this.monitor?.onWrite(table);
+    this.notify(table, key);
     const rows = this.openTable(table);
     const draft = rows?.locate(key);
     const number = rows?.number ?? 0;
@@ -367,7 +382,8 @@ export class World {
 
   private undo(journal: readonly Write[]): void {
     this.grouped = undefined;
-    for (const { table, draft, number, text, before } of journal) {
+    for (const { table, key, draft, number, text, before } of journal) {
+      this.notify(table, key);
       if (draft !== undefined) draft.writes.set(number, before);
       else if (before === undefined) this.changes.get(table.kind)?.delete(text);
       else this.changes.get(table.kind)?.set(text, before);

@@ -6,7 +6,7 @@ import type { MarketConfig, Mechanism } from '../../../core/src/markets.js';
 import { supports, type Version } from '../../../core/src/rules.js';
 import { clearCall } from '../call/clear.js';
 import { matchArrival } from '../continuous/arrival.js';
-import { listPartners } from '../continuous/partners.js';
+import { RestingOrders } from '../continuous/partners.js';
 import type { OpenTrade } from '../openBook.js';
 import { quotesPerPrice } from '../twoRound/adjust.js';
 import { clearRound1, clearRound2, type TwoRoundMode } from '../twoRound/clear.js';
@@ -60,32 +60,40 @@ const clearBothRounds: Clear = ({ book, round2: orders, priceDecimals }, params)
 };
 
 function replayArrivals(book: readonly TallyOrder[]): Fill[] {
-  const orders = book.map((order, index) => ({ index, remainingWh: 0n as WattHour, ...order }));
+  const orders = book.map((order, index) => ({
+    index,
+    place: BigInt(index),
+    remainingWh: 0n as WattHour,
+    ...order,
+  }));
   const changes = orders
     .flatMap((order) => order.changes.map((change) => ({ order, change })))
     .sort((a, b) => compareIntegers(a.change.before, b.change.before));
   const trades: Fill[] = [];
-  let [resting, applied] = [orders.slice(0, 0), 0];
+  const resting = new RestingOrders<(typeof orders)[number]>();
+  const reduce = (order: (typeof orders)[number], remainingWh: bigint): void => {
+    order.remainingWh = remainingWh as WattHour;
+    if (remainingWh === 0n) resting.remove(order);
+  };
+  let applied = 0;
   for (const order of orders) {
     for (let next = changes[applied]; next && next.change.before <= order.index; ) {
       // A change can only take energy away.
-      if (next.change.energyWh < next.order.remainingWh)
-        next.order.remainingWh = next.change.energyWh;
+      if (next.change.energyWh < next.order.remainingWh) reduce(next.order, next.change.energyWh);
       next.order.greenRole = next.change.greenRole;
       next = changes[++applied];
     }
-    resting = resting.filter(({ remainingWh }) => remainingWh > 0n);
     const { fills, remainingWh } = matchArrival(
       { owns: ({ owner }) => owner === order.owner, ...order },
-      listPartners(order, resting, ({ greenRole }) => greenRole),
+      resting.listPartners(order, ({ greenRole }) => greenRole),
     );
     for (const { resting: other, energyWh, price } of fills) {
       const [sell, buy] = order.side === 'sell' ? [order, other] : [other, order];
       trades.push({ sell: sell.index, buy: buy.index, energyWh, price });
-      other.remainingWh = (other.remainingWh - energyWh) as WattHour;
+      reduce(other, other.remainingWh - energyWh);
     }
     order.remainingWh = remainingWh;
-    resting.push(order);
+    if (remainingWh > 0n) resting.add(order);
   }
   return trades;
 }

@@ -1,11 +1,9 @@
 // The continuous market on the chain (market-uniform "continuous"): an order trades in the block
 // that contains it, with the best resting orders at their prices; what rests at the gate goes back.
 import type { WattHour } from '../../../../core/src/amount.js';
-import { supports } from '../../../../core/src/rules.js';
 import { equalBytes } from '../../../../core/src/bytes.js';
 import { present } from '../../../../core/src/assert.js';
 import { matchArrival } from '../../../../market/src/continuous/arrival.js';
-import { listPartners } from '../../../../market/src/continuous/partners.js';
 import type { GreenRole } from '../../../../market/src/green.js';
 import { contractKeyOf } from '../../../../core/src/listing.js';
 import { recordArrival, recordFill, recordRest, recordRole } from '../../confirmation/arrivals.js';
@@ -15,12 +13,10 @@ import { byTrades } from '../../settlement/trades.js';
 import { findGreenRole } from '../../sources/lookUp.js';
 import { openLockOf, releaseLock } from '../../tx/locks.js';
 import { changePeriod } from '../../tx/orders.js';
-import { findPeriodVersion } from '../../versions/versions.js';
 import { moveRight, tradeOf } from '../bilateral/rights.js';
 import {
   type BookAt,
   type BookDeal,
-  bookOf,
   type BookOrder,
   bookTrades,
   closeOrder,
@@ -28,6 +24,7 @@ import {
   putOrder,
   tradedOff,
 } from './book.js';
+import { type IndexedOrder, openIndex } from './bookIndex.js';
 import { type Clearing, runClearing } from '../clearing.js';
 import type { ChainMechanism } from '../mechanism.js';
 import { CLEARED, listOwnOrders, matchBook, openBook } from './clear.js';
@@ -46,20 +43,11 @@ function findRole(at: BookAt, { account, order }: BookOrder): GreenRole | undefi
 }
 
 /** Records the arriving order for the tally, and returns the resting orders that it may take. */
-function openArrival(at: BookAt, one: BookOrder) {
-  const version = findPeriodVersion(at.ledger.chain, at.market, at.key.period);
-  const keepsTypes = supports(version, 'continuousKeepsTypes');
-  const describe = (other: BookOrder) => {
-    const { side, price, type, energyWh: remainingWh } = other.order;
-    return { other, side, price, type: keepsTypes ? type : '', remainingWh };
-  };
+function openArrival(at: BookAt, one: BookOrder): Iterable<IndexedOrder> {
   const greenRole = findRole(at, one);
   recordArrival(at, one, greenRole);
-  return listPartners(
-    { greenRole, ...describe(one) },
-    bookOf(at.world, at.key).map(describe),
-    ({ other }) =>
-      recordRole(at, other, { greenRole: findRole(at, other), place: one.order.place }),
+  return openIndex(at).listPartners(one.order, greenRole, (other) =>
+    recordRole(at, other, { greenRole: findRole(at, other), place: one.order.place }),
   );
 }
 
@@ -72,18 +60,18 @@ export function arrive(at: BookAt, one: BookOrder): void {
       side: order.side,
       energyWh: order.energyWh,
       price: order.price,
-      owns: ({ other }) => equalBytes(other.account, account),
+      owns: (other) => equalBytes(other.account, account),
     },
     resting,
   );
   for (const { resting: met, energyWh, price } of fills) {
-    for (const party of [one, met.other]) recordFill(at, party, energyWh, price);
-    const left = tradedOff(at.market, met.other.order, energyWh);
-    putOrder(at, met.other, left.energyWh === 0n ? undefined : left);
+    for (const party of [one, met]) recordFill(at, party, energyWh, price);
+    const left = tradedOff(at.market, met.order, energyWh);
+    putOrder(at, met, left.energyWh === 0n ? undefined : left);
   }
   const deals = fills.map(({ resting: met, energyWh, price }) => ({
-    seller: order.side === 'sell' ? one : met.other,
-    buyer: order.side === 'sell' ? met.other : one,
+    seller: order.side === 'sell' ? one : met,
+    buyer: order.side === 'sell' ? met : one,
     energyWh,
     price,
     biddingRound: 1,
@@ -96,9 +84,9 @@ export function arrive(at: BookAt, one: BookOrder): void {
   for (const deal of deals) if (isRight(deal)) sellRight(at, deal, one.order.place);
   if (selfTradeWh > 0n) sayReduced(at, one, { code: 'SELF_TRADE', energyWh: selfTradeWh });
   restOrder(at, one, { remainingWh, selfTradeWh });
-  for (const { resting: met } of fills) dropOtherSide(at, met.other, order.place);
+  for (const { resting: met } of fills) dropOtherSide(at, met, order.place);
   if (fills.length > 0) dropOtherSide(at, one, order.place);
-  changePeriod(at.world, at.key, () => ({ live: bookOf(at.world, at.key).length }));
+  changePeriod(at.world, at.key, () => ({ live: openIndex(at).countOrders() }));
 }
 
 function restOrder(
