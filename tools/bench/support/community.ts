@@ -130,6 +130,7 @@ export interface CommunityOptions extends ChainChoices {
   readonly idle: boolean;
   /** Readings come in one transaction for 256 meters. */
   readonly gateways?: boolean;
+  readonly isDemanding?: boolean;
   readonly observer?: BlockObserver;
 }
 
@@ -164,7 +165,8 @@ export class Community {
       clock: { monotonicMs: () => 0 } as CommitNeeds['clock'],
       counters: { finalBlock: () => undefined, diskWrite: () => undefined },
     });
-    this.#traders = new Traders(genesis, this.#filler, { gateway: options.gateways });
+    const { gateways: gateway, isDemanding } = options;
+    this.#traders = new Traders(genesis, this.#filler, { gateway, isDemanding });
     this.#period = this.#traders.firstPeriod;
   }
 

@@ -49,6 +49,11 @@ export interface TraderOptions {
   readonly sign?: SignAs;
   /** The first home's meter carries the readings of all. */
   readonly gateway?: boolean | undefined;
+  /**
+   * All buyers send before the first seller, so that half of all orders rest in `continuous`, and
+   * meters miss the bids by up to half, so that many contracts have a penalty. For short runs only.
+   */
+  readonly isDemanding?: boolean | undefined;
 }
 
 export class Traders {
@@ -56,6 +61,9 @@ export class Traders {
   readonly #chainId: Hash;
   readonly #market: MarketConfig;
   readonly #homes: readonly Home[];
+  /** The homes in the order in which they send. */
+  readonly #senders: readonly Home[];
+  readonly #offPercent: number;
   readonly #filler: Filler;
   readonly #sign: SignAs | undefined;
   readonly #gatewayKey: PublicKey | undefined;
@@ -63,7 +71,8 @@ export class Traders {
   readonly #negotiations: Negotiations;
   readonly #checkpointMs: bigint;
 
-  constructor(genesis: Genesis, filler: Filler, { sign, gateway }: TraderOptions = {}) {
+  constructor(genesis: Genesis, filler: Filler, options: TraderOptions = {}) {
+    const { sign, gateway, isDemanding } = options;
     this.#chainId = genesis.chainId;
     this.#market = present(genesis.markets[0], 'a market');
     this.#filler = filler;
@@ -78,6 +87,10 @@ export class Traders {
       side: index % 2 === 0 ? 'sell' : 'buy',
       registerWh: 0,
     }));
+    const listSide = (side: Side): Home[] => this.#homes.filter((home) => home.side === side);
+    this.#senders = isDemanding ? [...listSide('buy'), ...listSide('sell')] : this.#homes;
+    // Where deviations cost credit, they stay within the tolerance, or homes would be suspended.
+    this.#offPercent = isDemanding ? 50 : this.#market.params.credit ? 4 : 10;
     this.#negotiations = new Negotiations(this.#market, filler, (draft) => this.#build(draft));
   }
 
@@ -121,7 +134,7 @@ export class Traders {
     return {
       name: kind,
       timeMs,
-      createTxs: (node) => this.#homes.map((home) => create(home, node)),
+      createTxs: (node) => this.#senders.map((home) => create(home, node)),
     };
   }
 
@@ -240,8 +253,7 @@ export class Traders {
   }
 
   #advanceMeter(home: Home, period: PeriodIndex): Record<'importWh' | 'exportWh', WattHour> {
-    // Where deviations cost credit, they stay within the tolerance, or homes would be suspended.
-    const offPercent = this.#market.params.credit ? 4 : 10;
+    const offPercent = this.#offPercent;
     const percent = 100 - offPercent + this.#filler.drawBelow(2 * offPercent + 1);
     home.registerWh += Math.floor((Number(this.#findBid(home, period).energyWh) * percent) / 100);
     return {
