@@ -162,6 +162,8 @@ const FEATURES = {
       'saltsEvents',
       // A meter stays in its market until its resales and fees are billed (settlement 1.5).
       'billsBeforeMove',
+      // A divided step that is parked unwinds as an undivided one does (consensus 5a.7e).
+      'unwindsUndivided',
     ],
   },
 } as const satisfies Record<Version, Features<string>>;

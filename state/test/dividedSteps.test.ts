@@ -10,6 +10,7 @@ import { BATCH_SIZE, BATCH_TABLES, CLEARING_BATCHES } from '../src/boundary/tabl
 import { periodTimes } from '../src/boundary/timing.js';
 import type { OnWrite } from '../src/containment/supervisor.js';
 import { listClearedTrades } from '../src/markets/clearing.js';
+import { PEAKS } from '../src/meters/tables.js';
 import { PARKED } from '../src/parking/tables.js';
 import { scheduleOf } from '../src/schedules.js';
 import {
@@ -27,6 +28,7 @@ import { assertRestores } from './audit.js';
 import { Pairs } from './bilateral.js';
 import { HOUR, person } from './harness.js';
 import { KEY, type Options, TradedPeriod } from './tradedPeriod.js';
+import { compareParts, listDividedSteps } from './whole/unwindParts.js';
 
 const SHARES_REST = { params: { residualSharing: true } };
 const MARKETS: readonly (readonly [Mechanism, Options])[] = [
@@ -260,4 +262,57 @@ test('consensus 5a.7: version 6 divides nothing, and version 7 also the periods 
   };
   assert.deepEqual(describeEnd(run.play()), describeEnd(old));
   assert.ok(batches > 0);
+});
+
+/** Ann's rest and Cid's order do not cross, so both are left for round 2, or for the gate. */
+const APART = { orders: { cid: { price: 100n } }, ...SHARES_REST };
+const UNWOUND_STEPS: readonly (readonly [Mechanism, Options, string])[] = [
+  ['call', { unrevealed: ['bob', 'cid'] }, 'clear'],
+  ['call', { modules: { certificates: true } }, 'clear settle'],
+  [
+    'call',
+    { unrevealed: ['bob'], params: { bondByBid: true, residualSharing: true } },
+    'clear settle',
+  ],
+  ['uniform', APART, 'clear settle'],
+  ['two-round', APART, 'clear adjust settle'],
+  ['continuous', APART, 'clear settle'],
+  ['neighbourhood', SHARES_REST, 'settle'],
+  ['reputation', SHARES_REST, 'settle'],
+  ['bilateral', {}, 'settle'],
+  ['metered', {}, 'settle'],
+];
+
+for (const [i, [mechanism, options, expected]] of UNWOUND_STEPS.entries())
+  test(`consensus 5a.7e: each part of ${mechanism} unwinds as the undivided step (${i})`, () => {
+    const run = new TradedPeriod(mechanism, { countersigns: true, isCidSilent: true, ...options });
+    const compared: string[] = [];
+    run.beforeBlock = (timeMs, candidates) => {
+      const input = { timeMs, candidates, round: 0, proposer: person('centre').key };
+      for (const parts of listDividedSteps(run.chain.at, input, 1)) {
+        if (parts[0]?.due.period !== KEY.period) continue;
+        compareParts(run.chain.at, [input], { parts, batchSize: 1 });
+        compared.push(parts[0].due.step);
+      }
+    };
+    run.play();
+    assert.equal(compared.join(' '), expected);
+  });
+
+test('consensus 5a.7e: an upgrade between two parts counts each import once', () => {
+  const options = { format: 7, batchSize: 1, params: { estimate: 'usual' } };
+  const finish = (run: TradedPeriod): object => ({
+    end: describeEnd(run.play()),
+    peaks: run.chain
+      .world()
+      .entries(PEAKS)
+      .map(({ value }) => value),
+  });
+  const run = new TradedPeriod('uniform', options);
+  run.beforeBlock = () => {
+    const { period, step, part } = cursorOf(run.chain.world());
+    if (period === KEY.period && step === STEPS.settle && part === 1) run.chain.upgrade();
+  };
+  assert.deepEqual(finish(run), finish(new TradedPeriod('uniform', options)));
+  assert.equal(run.chain.at.chain.version, 8);
 });

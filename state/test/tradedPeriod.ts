@@ -39,6 +39,12 @@ export interface Options {
   readonly batchSize?: number;
   /** Cid's reading for the end of the period never comes. */
   readonly isCidSilent?: boolean;
+  /** These homes never reveal their bids. */
+  readonly unrevealed?: readonly string[];
+  /** Replaces fields of the homes' open orders. */
+  readonly orders?: Readonly<Record<string, object>>;
+  /** The chain has sheets and tallies. */
+  readonly countersigns?: boolean;
   /** Further parameters and modules of the market, as in a genesis file. */
   readonly params?: object;
   readonly modules?: object;
@@ -59,6 +65,7 @@ function createGenesis(mechanism: Mechanism, options: Options): object {
     ...(format && { format }),
     markets: [{ id: KEY.market, mechanism, params, modules: { certificates: false, ...modules } }],
     ...(batchSize && { consensus: { maxBoundarySteps: 1 } }),
+    ...(options.countersigns && { layout: 'sheets', consensus: { checkpointMinutes: 360 } }),
     ...(hasFeeder && {
       feeder: {
         nodes: ['grid', 'street'],
@@ -81,6 +88,8 @@ export class TradedPeriod {
   afterBlock: ((built: Built) => void) | undefined;
   readonly #audit: Audit;
   readonly #isCidSilent: boolean;
+  readonly #unrevealed: readonly string[];
+  readonly #orders: Readonly<Record<string, object>>;
   #isInCallback = false;
 
   constructor(mechanism: Mechanism, options: Options = {}) {
@@ -90,6 +99,8 @@ export class TradedPeriod {
     this.chain.at = { ...at, chain: { ...at.chain, batchSize } };
     this.#audit = new Audit(this.chain);
     this.#isCidSilent = options.isCidSilent ?? false;
+    this.#orders = options.orders ?? {};
+    this.#unrevealed = options.unrevealed ?? [];
   }
 
   get market() {
@@ -185,8 +196,14 @@ export class TradedPeriod {
     };
     const actions: Record<string, () => readonly Tx[]> = {
       declare: () => BIDS.map((bid) => this.#seal(bid)),
-      reveal: () => BIDS.map((bid) => this.sign(bid.home, 'revealBid', { ...bid, ...opening })),
-      orders: () => BIDS.map((bid) => this.sign(bid.home, 'order', { ...bid, type: '' })),
+      reveal: () =>
+        BIDS.filter(({ home }) => !this.#unrevealed.includes(home)).map((bid) =>
+          this.sign(bid.home, 'revealBid', { ...bid, ...opening }),
+        ),
+      orders: () =>
+        BIDS.map((bid) =>
+          this.sign(bid.home, 'order', { ...bid, type: '', ...this.#orders[bid.home] }),
+        ),
       listing: () => BIDS.slice(1).map((bid) => this.#list(bid)),
       review: () =>
         listings.map((contract) => this.sign('v1', 'ballot', { phase: 'A', contract, bits: 1 })),

@@ -4,6 +4,7 @@
 import { supports } from '../../../core/src/rules.js';
 import type { Table } from '../table.js';
 import { periodGroup, type PeriodKey } from '../tables/periods.js';
+import { findPeriodVersion } from '../versions/versions.js';
 import type { World } from '../world.js';
 import type { MarketStep } from './step.js';
 import { type BatchKey, READING_BATCHES, RESULT_BATCHES } from './tables.js';
@@ -16,6 +17,14 @@ export const computeBatchWork = (items: number): number => Math.ceil(items / ITE
 /** Whether a step over so many accounts or trades is divided. */
 export const isDivided = ({ chain }: MarketStep, items: number): boolean =>
   items > chain.batchSize && supports(chain.version, 'dividesSteps');
+
+/** It goes by the period, so that an upgrade between two parts of a step changes nothing. */
+export const unwindsUndivided = ({
+  chain,
+  market,
+  due,
+}: Pick<MarketStep, 'chain' | 'market' | 'due'>): boolean =>
+  supports(findPeriodVersion(chain, market, due.period), 'unwindsUndivided');
 
 export const splitItems = <T>({ chain }: MarketStep, items: readonly T[]): (readonly T[])[] =>
   Array.from({ length: Math.ceil(items.length / chain.batchSize) }, (_, i) =>

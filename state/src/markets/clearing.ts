@@ -41,7 +41,7 @@ export interface Matching {
   /** In the order of matching. Their parties are the very objects of `accounts`. */
   readonly trades: readonly Trade[];
   readonly isVoid: boolean;
-  /** What unrevealed bids forfeit with `bondByBid`, by the very objects of `accounts`. */
+  /** What unrevealed bids forfeit, from version 8, by the very objects of `accounts`. */
   readonly forfeits?: ReadonlyMap<AccountId, Money>;
 }
 
@@ -59,13 +59,34 @@ export interface Clearing {
 const readPeriod = (step: MarketStep): PeriodRecord =>
   present(step.world.get(PERIODS, periodKey(step)), 'a period with orders has its record');
 
-export function runClearing(step: MarketStep, clearing: Clearing): StepResult {
-  const next = takeBatch(step, CLEARING_BATCHES);
-  if (next !== undefined) {
+const forfeitsBond = ({ forfeit = NO_MONEY }: Bidder): boolean => forfeit > 0n;
+
+interface Part {
+  readonly batches: readonly ClearingBatch[];
+  readonly isLast: boolean;
+}
+
+/** Unwinding cannot take a forfeit back, so the last part books them all (consensus 5a.7e). */
+function takePart(step: MarketStep): Part | undefined {
+  const batches: ClearingBatch[] = [];
+  for (;;) {
+    const next = takeBatch(step, CLEARING_BATCHES);
+    if (next === undefined) return undefined;
     const { batch, isLast } = next;
-    bookBatches(step, clearing, { batches: [batch], isLast });
-    const work = computeBatchWork(batch.bidders.length + batch.trades.length);
-    return { work, unfinished: !isLast };
+    batches.push(batch);
+    if (isLast || !batch.bidders.some(forfeitsBond)) return { batches, isLast };
+  }
+}
+
+export function runClearing(step: MarketStep, clearing: Clearing): StepResult {
+  const part = takePart(step);
+  if (part !== undefined) {
+    bookBatches(step, clearing, part);
+    const items = part.batches.reduce(
+      (sum, one) => sum + one.bidders.length + one.trades.length,
+      0,
+    );
+    return { work: computeBatchWork(items), unfinished: !part.isLast };
   }
   const matching = clearing.match(step);
   const batches = createBatches(step, matching, clearing.booksTradesFirst);
@@ -114,20 +135,15 @@ function createBatches(
     bidders: [],
     trades,
   }));
-  const ofBidders = splitItems(step, sumTrades(matching)).map((bidders) => ({
-    firstTrade,
-    tradeCount,
-    bidders,
-    trades: [],
-  }));
-  return tradesFirst ? [...ofTrades, ...ofBidders] : [...ofBidders, ...ofTrades];
+  const split = (all: readonly Bidder[]): ClearingBatch[] =>
+    splitItems(step, all).map((bidders) => ({ firstTrade, tradeCount, bidders, trades: [] }));
+  const bidders = sumTrades(matching);
+  const ofBidders = split(bidders.filter((bidder) => !forfeitsBond(bidder)));
+  const first = tradesFirst ? [...ofTrades, ...ofBidders] : [...ofBidders, ...ofTrades];
+  return [...first, ...split(bidders.filter(forfeitsBond))];
 }
 
-function bookBatches(
-  step: MarketStep,
-  clearing: Clearing,
-  { batches, isLast }: { readonly batches: readonly ClearingBatch[]; readonly isLast: boolean },
-): void {
+function bookBatches(step: MarketStep, clearing: Clearing, { batches, isLast }: Part): void {
   const { world, ledger } = step;
   const key = periodKey(step);
   const at = { ledger, key };

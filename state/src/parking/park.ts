@@ -2,6 +2,7 @@
 // PARKED leaf serves as the period's own cursor until none of its steps is overdue.
 import { largest } from '../../../core/src/amount.js';
 import { present } from '../../../core/src/assert.js';
+import { unwindsUndivided } from '../boundary/batches.js';
 import { findMissedStep } from '../boundary/cursor.js';
 import {
   type Due,
@@ -10,7 +11,10 @@ import {
   type StepResult,
   stepNumber,
 } from '../boundary/step.js';
+import { READING_BATCHES } from '../boundary/tables.js';
+import { marketOf } from '../chain.js';
 import { heightIn } from '../changes/height.js';
+import { periodGroup } from '../tables/periods.js';
 import type { World } from '../world.js';
 import { acceptsReveals } from './hold.js';
 import { PARKED, type Parked } from './tables.js';
@@ -22,7 +26,7 @@ const locate = (due: Due): Pick<Parked, 'step' | 'part' | 'dueMs'> => ({
 });
 
 /** Records that a step failed. A failed unwind keeps the step that failed first: it reads it. */
-export function parkPeriod(world: World, at: Pick<StepContext, 'due' | 'timeMs'>): void {
+export function parkPeriod(world: World, at: Pick<StepContext, 'chain' | 'due' | 'timeMs'>): void {
   const key = periodKey(at);
   const place = locate(at.due);
   const before = world.get(PARKED, key) ?? {
@@ -32,6 +36,11 @@ export function parkPeriod(world: World, at: Pick<StepContext, 'due' | 'timeMs'>
     unwinding: undefined,
   };
   world.set(PARKED, key, { ...before, status: 'parked', height: heightIn(world) });
+  // Energy is fixed for all homes or for none (consensus 5a.7e).
+  const market = marketOf(at.chain, key.market);
+  if (market === undefined || !unwindsUndivided({ market, ...at })) return;
+  for (const batch of world.entries(READING_BATCHES, periodGroup(key)))
+    world.delete(READING_BATCHES, batch.key);
 }
 
 /**

@@ -3,9 +3,10 @@
 // because one of those has just failed. A market with a new table of locks needs a function here.
 import { addMoney, type Money, NO_ENERGY, NO_MONEY } from '../../../core/src/amount.js';
 import type { AccountId } from '../../../core/src/ids.js';
-import { isPartlyJudged } from '../boundary/batches.js';
-import { type MarketStep, periodKey } from '../boundary/step.js';
+import { isPartlyJudged, unwindsUndivided } from '../boundary/batches.js';
+import { type MarketStep, periodKey, STEPS } from '../boundary/step.js';
 import { CLEARING_BATCHES, RESULT_BATCHES } from '../boundary/tables.js';
+import { ARRIVALS, TALLIES, TALLY_ROWS } from '../confirmation/tables.js';
 import { available, locked } from '../ledger/ledger.js';
 import {
   LISTED,
@@ -24,6 +25,7 @@ import {
   METERS,
   ORDERS,
   periodGroup,
+  PERIODS,
   POSITIONS,
   REFERENCES,
   SETTLEMENTS,
@@ -33,13 +35,14 @@ import {
 import type { Table } from '../table.js';
 import { type Changes, note } from '../totals/totals.js';
 import type { Paid } from './paid.js';
+import type { Parked } from './tables.js';
 import { VERIFIER_DUTIES } from '../verification/dutyTables.js';
 import { endDisputes } from '../verification/disputes.js';
 
 /** One small change of the state. What one part of the step has done, the next no longer finds. */
 type Action = () => void;
 
-export function* listReleases(step: MarketStep, paid: Paid): Iterable<Action> {
+export function* listReleases(step: MarketStep, parked: Parked, paid: Paid): Iterable<Action> {
   yield* endOrders(step);
   yield* endListings(step);
   yield* endTrades(step, paid);
@@ -47,6 +50,8 @@ export function* listReleases(step: MarketStep, paid: Paid): Iterable<Action> {
   yield* endSignedContracts(step);
   yield* unlockPositions(step);
   yield* dropRecords(step);
+  const isClearing = parked.step === STEPS.clear || parked.step === STEPS.adjust;
+  if (isClearing && unwindsUndivided(step)) yield* voidClearing(step);
 }
 
 function unlock({ ledger }: MarketStep, account: AccountId, amount: bigint): void {
@@ -183,6 +188,18 @@ function* dropGroup<K, V>(
   group: string,
 ): Iterable<Action> {
   for (const { key } of world.entries(table, group)) yield () => world.delete(table, key);
+}
+
+/** Removes all that shows how far a failed clearing had come (consensus 5a.7e). */
+function* voidClearing(step: MarketStep): Iterable<Action> {
+  const { world } = step;
+  const key = periodKey(step);
+  yield* dropGroup(step, POSITIONS, periodGroup(key));
+  yield* dropGroup(step, TALLY_ROWS, periodGroup(key));
+  yield* dropGroup(step, ARRIVALS, periodGroup(key));
+  if (world.get(TALLIES, key) !== undefined) yield () => world.delete(TALLIES, key);
+  const record = world.get(PERIODS, key);
+  if (record?.void === false) yield () => world.set(PERIODS, key, { ...record, void: true });
 }
 
 function* dropRecords(step: MarketStep): Iterable<Action> {

@@ -53,7 +53,7 @@ export function unwindPeriod(context: StepContext, parked: Parked): StepResult {
   const paid = findPaid(step, parked);
   const after = parked.unwinding?.after;
   let work = 0;
-  for (const release of after === undefined ? listReleases(step, paid) : []) {
+  for (const release of after === undefined ? listReleases(step, parked, paid) : []) {
     if (work >= PART_ACCOUNTS) return continueAfter(work, undefined);
     release();
     work += 1;

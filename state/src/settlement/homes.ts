@@ -30,6 +30,7 @@ import { estimateImport, noteImport } from '../meters/peaks.js';
 import { findRegisterRange, isSettledBy } from '../meters/periods.js';
 import { meteredOf } from '../tx/reading.js';
 import { limitOf, releaseLock } from '../tx/locks.js';
+import { unwindsUndivided } from '../boundary/batches.js';
 import type { MarketStep } from '../boundary/step.js';
 import { nextItems, oncePerList } from '../boundary/lists.js';
 import type { Entry } from '../table.js';
@@ -90,7 +91,7 @@ export function energyOf(step: MarketStep, home: Home): Energy {
   const ends = findRegisterRange(step, home.meterId, at);
   const metered = meteredOf(step, home.meterId, ends);
   if (metered !== undefined) {
-    noteImport(step, home.meterId, metered.importWh);
+    if (!unwindsUndivided(step)) noteImport(step, home.meterId, metered.importWh);
     const { importWh, exportWh, spread } = metered;
     return { importWh, exportWh, quality: spread ? 'corrected' : 'metered' };
   }
@@ -101,6 +102,12 @@ export function energyOf(step: MarketStep, home: Home): Energy {
   const owner = present(step.world.get(ACCOUNTS, home.account), 'a home has its account');
   const importWh = least(most, limitOf(owner, step.market, 'buy'));
   return { importWh, exportWh: NO_ENERGY, quality: 'substitute' };
+}
+
+/** An import counts for later substitute values once it is billed (consensus 5a.7e). */
+export function noteBilledImport(step: MarketStep, meterId: AccountId, energy: Energy): void {
+  if (energy.quality !== 'substitute' && unwindsUndivided(step))
+    noteImport(step, meterId, energy.importWh);
 }
 
 export interface Charge {

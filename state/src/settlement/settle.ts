@@ -20,7 +20,15 @@ import { payArrears, payOrOwe } from '../ledger/arrears.js';
 import { CLOSED, PERIODS, type Settlement, SETTLEMENTS, type Settling } from '../schema.js';
 import { findPeriodVersion } from '../versions/versions.js';
 import { fixReadings, storeResults } from './batches.js';
-import { charge, type Home, lineOf, nextHomes, orderKey, releasePosition } from './homes.js';
+import {
+  charge,
+  type Home,
+  lineOf,
+  nextHomes,
+  noteBilledImport,
+  orderKey,
+  releasePosition,
+} from './homes.js';
 import { moveClean } from './moveClean.js';
 import { chargeFine, countDue, payReward, poolAtBarrier } from './rewards.js';
 import type { Unpaid } from './pool.js';
@@ -129,6 +137,7 @@ function billHome(step: MarketStep, { account, meterId }: Home): bigint {
   payOrOwe(ledger, { type: 'penalty-share', from: reserve, to: account, amount: penaltyShare });
   charge(step, { account, creditor: grid, amount: gridCharge, type: 'grid-purchase' });
   chargeFine(step, account, rewardDue);
+  noteBilledImport(step, meterId, line);
   produce(step, { account, meterId, period: step.due.period, exportWh });
   ledger.takeGainers();
   return rewardDue;

@@ -4,6 +4,7 @@ import { addMoney, type Money } from '../../../../core/src/amount.js';
 import { present } from '../../../../core/src/assert.js';
 import type { AccountId } from '../../../../core/src/ids.js';
 import { clearCall } from '../../../../market/src/call/clear.js';
+import { unwindsUndivided } from '../../boundary/batches.js';
 import { type MarketStep, periodKey, type StepResult } from '../../boundary/step.js';
 import type { Bidder } from '../../boundary/tables.js';
 import { periodTimes } from '../../boundary/timing.js';
@@ -49,7 +50,7 @@ function match(step: MarketStep): Matching {
   const opened = isVoid ? [] : orders.filter(({ value }) => value.revealed);
   const accounts = orders.map(({ key }) => key.account);
   const forfeits = new Map<AccountId, Money>();
-  if (market.params.bondByBid && !isVoid) {
+  if ((market.params.bondByBid || unwindsUndivided(step)) && !isVoid) {
     const turnout = measureTurnout(
       period,
       opened.map(({ value }) => value),
@@ -97,7 +98,7 @@ function bookBidder(step: MarketStep, bidder: Bidder, isVoid: boolean): void {
     keepBid(step, bid, { outcome: 'VOID' });
   } else if (revealed)
     keepLock(step, bid, { wh: tradedWh, amount, sellerLock: collateralOf(market, tradedWh) });
-  else if (bidder.forfeit !== undefined) {
+  else if (market.params.bondByBid && bidder.forfeit !== undefined) {
     splitBond(step, account, { bond, forfeited: bidder.forfeit });
     keepUnrevealed(step, bid, bidder.forfeit);
   } else {

@@ -21,7 +21,7 @@ import {
 } from '../../schema.js';
 import { keep, rewardAgain } from '../../settlement/again.js';
 import { NO_RESULTS, storeResults } from '../../settlement/batches.js';
-import { charge, energyOf, type Home, orderKey } from '../../settlement/homes.js';
+import { charge, energyOf, type Home, noteBilledImport, orderKey } from '../../settlement/homes.js';
 import { chargeFine, dueReward } from '../../settlement/rewards.js';
 import { addShared, type ResidualHome, shareResidual } from '../../settlement/residual.js';
 import { settleContracts, settleHomes } from '../../settlement/settle.js';
@@ -135,6 +135,7 @@ function balanceHome(step: MarketStep, home: Home, traded: TradedBy): Money {
     orderKey(step, account),
     judgeHome(step, metered, { bill, traded, rewardDue }),
   );
+  noteBilledImport(step, meterId, energy);
   produce(step, { account, meterId, period: step.due.period, exportWh: energy.exportWh });
   return rewardDue;
 }
