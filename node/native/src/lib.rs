@@ -6,13 +6,13 @@
 //! never gives the same memory as input and as output.
 mod beacon;
 mod commitments;
+mod hash;
 mod keys;
 mod list;
 mod verify;
 
 use napi::{Error, Result};
 use napi_derive::napi;
-use sha2::{Digest, Sha256};
 
 /// Under a name of its own, or napi's macro takes it for an object of a class.
 type Out<'a> = &'a mut [u8];
@@ -67,7 +67,7 @@ pub fn known_keys() -> u32 {
 
 #[napi]
 pub fn sha256(bytes: &[u8], hash: Out) -> Result<()> {
-    put(hash, &Sha256::digest(bytes))
+    put(hash, &hash::sha256(bytes))
 }
 
 /// A span ends where `ends` says. The place of an empty one in `hashes` is left as it is.
@@ -78,7 +78,7 @@ pub fn sha256_spans(bytes: &[u8], ends: &[u32], hashes: Out) -> Result<()> {
         let span = bytes.get(from..*end as usize).ok_or_else(misfit)?;
         if !span.is_empty() {
             let place = hashes.get_mut(index * 32..).ok_or_else(misfit)?;
-            put(place, &Sha256::digest(span))?;
+            put(place, &hash::sha256(span))?;
         }
         from = *end as usize;
     }
