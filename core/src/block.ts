@@ -35,8 +35,13 @@ export interface Block extends BlockBody {
   readonly bytes: Uint8Array;
 }
 
+function createBlock(body: BlockBody, head: Header, bytes: Uint8Array): Block {
+  const { header, parentCertificate, systemTxs, txs } = body;
+  return { header, parentCertificate, systemTxs, txs, head, hash: headerHash(header), bytes };
+}
+
 export function encodeBlock(body: BlockBody, head: Header): Block {
-  return { ...body, head, hash: headerHash(body.header), bytes: encode(blockField, body) };
+  return createBlock(body, head, encode(blockField, body));
 }
 
 /** The block, or undefined where its bytes or its header are not canonical. */
@@ -45,7 +50,7 @@ export function decodeBlock(bytes: Uint8Array): Block | undefined {
   const body = tryDecode(blockField, bytes, { maxBytes, views: true });
   if (body === undefined) return undefined;
   const head = decodeHeader(body.header);
-  return head && { ...body, head, hash: headerHash(body.header), bytes };
+  return head && createBlock(body, head, bytes);
 }
 
 /** txRoot: system transactions first, then the ordinary ones. */

@@ -78,7 +78,7 @@ export interface IndexedSignature {
 
 /** Packs votes over one subject; signatures in the order of the set. */
 export function packCertificate(
-  subject: VoteSubject,
+  { step, height, round, blockHash }: VoteSubject,
   setSize: number,
   votes: readonly IndexedSignature[],
 ): Certificate {
@@ -88,7 +88,7 @@ export function packCertificate(
     const at = index >> 3;
     bitmap[at] = (bitmap[at] as number) | (1 << (index & 7));
   }
-  return { ...subject, bitmap, signatures: sorted.map((v) => v.signature) };
+  return { step, height, round, blockHash, bitmap, signatures: sorted.map((v) => v.signature) };
 }
 
 /** Indices of the signers, or undefined where the bitmap is not of the exact form. */

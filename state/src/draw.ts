@@ -12,6 +12,7 @@ import type { Hash } from '../../core/src/hash.js';
 import { FLAG_FEW_ELIGIBLE, FLAG_SMALL_SET } from '../../core/src/header.js';
 import { supports } from '../../core/src/rules.js';
 import { beaconListRoot, setListRoot, setRootOf } from '../../core/src/validators.js';
+import { oncePerList } from './boundary/lists.js';
 import { validatorsAfterNext } from './changes/set.js';
 import { greenRaise } from './certificates/share.js';
 import type { Chain } from './chain.js';
@@ -62,7 +63,21 @@ export function validatorsOf(
     const home = addsRecords && !equalBytes(v.creditOf, v.id) ? credited : { correct: 0, wrong: 0 };
     const [correct, wrong] = [own.correct + home.correct, own.wrong + home.wrong];
     const greenPpm = greenRaise(world, chain, v.creditOf);
-    return { ...v, credit, correct, wrong, suspended, eligible, greenPpm };
+    const { id, publicKey, beaconKey, name, organisation, creditOf } = v;
+    return {
+      id,
+      publicKey,
+      beaconKey,
+      name,
+      organisation,
+      creditOf,
+      credit,
+      correct,
+      wrong,
+      suspended,
+      eligible,
+      greenPpm,
+    };
   });
 }
 
@@ -73,20 +88,19 @@ export interface SetRoots {
   readonly flags: number;
 }
 
+const computeSetRoot = oncePerList(
+  (set: Network['validators']): Hash => setRootOf(setListRoot(set), beaconListRoot(set)),
+);
+
 /** Header fields of h from the state after h-1, whose time is `timeMs`. */
 export function setRootsOf(world: World, chain: Chain, timeMs: bigint): SetRoots {
   const validators = validatorsOf(world, chain, timeMs);
-  const network = networkOf(world);
-  const rootOf = (set: Network['validators']): Hash =>
-    setRootOf(setListRoot(set), beaconListRoot(set));
-  const setRoot = rootOf(network.validators);
-  const next = validatorsAfterNext(world);
   const eligible = validators.filter((v) => v.eligible).length;
   const few = eligible < 4 ? FLAG_FEW_ELIGIBLE : 0;
   const small = validators.length < 4 ? FLAG_SMALL_SET : 0;
   return {
-    setRoot,
-    nextSetRoot: next === network.validators ? setRoot : rootOf(next),
+    setRoot: computeSetRoot(networkOf(world).validators),
+    nextSetRoot: computeSetRoot(validatorsAfterNext(world)),
     drawRoot: drawRootOf(entriesOf(validators)),
     flags: few + small,
   };

@@ -291,8 +291,8 @@ function fillBlock(at: StateAt, request: BuildRequest, supervision: Supervision)
     }
   }
   const faults = [...run.parked.flatMap(({ fault }) => fault ?? []), ...dropped];
-  const sealing = { ...request, heraldValue, txs, gapPeriods, receipts, ids };
-  return { ...seal(at, opening, sealing), refused, faults };
+  const sealing = { txs, gapPeriods, receipts, ids, ...request, heraldValue };
+  return { refused, faults, ...seal(at, opening, sealing) };
 }
 
 interface Sealing extends Pick<BuildRequest, 'skipsRoots'> {
@@ -353,7 +353,7 @@ function finishBlock(at: StateAt, opening: Opening, s: Sealing): Executed {
     beacon: nextBeacon(at.parent.beacon, s.heraldValue),
     beaconProof: s.heraldValue,
   };
-  const block = encodeBlock({ ...body, header: encodeHeader(head) }, head);
+  const block = encodeBlock({ header: encodeHeader(head), ...body }, head);
   const { txs } = s;
   return {
     block,
@@ -395,7 +395,7 @@ export interface Invalid {
 export function executeBlock(at: StateAt, block: Block, checks: TxChecks): Executed | Invalid {
   const { onWrite } = checks;
   return repeatOnBug((checksUnits) =>
-    replayBlock(at, block, { ...checks, supervision: { checksUnits, boundsTxs: false, onWrite } }),
+    replayBlock(at, block, { supervision: { checksUnits, boundsTxs: false, onWrite }, ...checks }),
   );
 }
 
@@ -443,7 +443,7 @@ function replayBlock(
   }
   const { parentCertificate } = block;
   const made = { round, timeMs, proposer, parentCertificate, heraldValue };
-  const executed = seal(at, opening, { ...made, txs, gapPeriods, receipts, ids });
+  const executed = seal(at, opening, { txs, gapPeriods, receipts, ids, ...made });
   if (!equalBytes(executed.block.hash, block.hash))
     return { code: 'BAD_ROOT', detail: differingField(executed.block.head, head) };
   return { ...executed, block };

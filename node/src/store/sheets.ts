@@ -170,7 +170,7 @@ export class SheetStore {
       residency.source = this.#pages;
       for (const page of due.keys()) residency.noteStored(page);
       this.#logged.splice(0, spent.length);
-      if (changes.length > 0) this.#logged.push({ ...block, tick: residency.tick + 1 });
+      if (changes.length > 0) this.#logged.push({ tick: residency.tick + 1, ...block });
       this.#removed = [...this.#removed.slice(gone.length), ...notes];
     };
     return { writes, finish };

@@ -159,9 +159,10 @@ export function findMissedStep(
   return missed;
 }
 
-function asDue(cursor: CursorRecord): Due | undefined {
-  const named = stepOf(cursor.step);
-  return named && { ...cursor, ...named };
+function asDue({ market, period, step, timeMs, part }: CursorRecord): Due | undefined {
+  const named = stepOf(step);
+  if (named === undefined) return undefined;
+  return { market, period, step: named.step, biddingRound: named.biddingRound, timeMs, part };
 }
 
 /** Steps that a period with a record still has before it. */
@@ -253,6 +254,12 @@ function nextExpire(world: World, cursorMs: ChainMs, upTo: ChainMs): Due | undef
 
 function createExpire(period: bigint): Due {
   const timeMs = (period * EXPIRE_EVERY_MS) as ChainMs;
-  const at = { market: '', period: period as PeriodIndex, timeMs };
-  return { ...at, step: 'expire', biddingRound: 1, part: 0 };
+  return {
+    market: '',
+    period: period as PeriodIndex,
+    step: 'expire',
+    biddingRound: 1,
+    timeMs,
+    part: 0,
+  };
 }

@@ -23,9 +23,9 @@ export class SheetsVersion {
     this.#live = live;
   }
 
-  /** Returns the version after a block that `undo` reverses. */
-  advance(undo: Undo): SheetsVersion {
-    this.#later = { ...undo, version: new SheetsVersion(this.#live) };
+  /** Returns the version after a block that these reverse. */
+  advance({ changes, removed }: Undo): SheetsVersion {
+    this.#later = { changes, removed, version: new SheetsVersion(this.#live) };
     return this.#later.version;
   }
 
