@@ -21,7 +21,7 @@ import {
   MAX_PATH_HASHES,
 } from './limits.js';
 import { inclusionPath } from './merkle.js';
-import { hashReceipts } from './receipt.js';
+import { listReceiptItems, listReceiptLeaves } from './receipt.js';
 import { extendRecord } from './codec/extend.js';
 import { EVENT_SALT_BYTES } from './eventSalts.js';
 
@@ -76,8 +76,7 @@ export function proveInBlock(
   const receipt = receipts[receiptIndex];
   const line = receipt?.lines[lineIndex];
   if (receipt === undefined || line === undefined) return undefined;
-  const { secret, items, leaves } = hashReceipts(receipts);
-  const own = items[receiptIndex] ?? [];
+  const own = listReceiptItems(receipts, receiptIndex);
   return {
     line,
     lineIndex,
@@ -87,9 +86,9 @@ export function proveInBlock(
     code: receipt.code,
     receiptIndex,
     receiptCount: receipts.length,
-    receiptPath: inclusionPath(leaves, receiptIndex),
+    receiptPath: inclusionPath(listReceiptLeaves(receipts), receiptIndex),
     header,
-    ...(secret && { salt: own[lineIndex]?.slice(0, EVENT_SALT_BYTES) }),
+    ...(receipts[0]?.secret && { salt: own[lineIndex]?.slice(0, EVENT_SALT_BYTES) }),
   };
 }
 

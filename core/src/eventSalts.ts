@@ -1,6 +1,7 @@
 // Salts of events (light-clients 4.2a). Without them, whoever holds a proof or a header could test
 // guesses about a neighbour's event against its hashes. All salts of a block come from one secret.
-import { HASH_BYTES, type Hash, sha256Pairs } from './hash.js';
+import { HASH_BYTES, type Hash, type Prefixes, sha256Pairs } from './hash.js';
+import { addPrefixes, computeListRoots } from './merkle.js';
 
 export const EVENT_SALT_BYTES = 16;
 const INPUT_BYTES = 2 * HASH_BYTES;
@@ -9,6 +10,7 @@ type Items = readonly Uint8Array[];
 
 /** A receipt without events gets one salt, which hides its id and code. */
 const NO_EVENTS: Items = [new Uint8Array(0)];
+const fillEmpty = (lines: Items): Items => (lines.length === 0 ? NO_EVENTS : lines);
 
 /** The position of an event in its block. */
 interface Position {
@@ -16,8 +18,10 @@ interface Position {
   readonly lineIndex: number;
 }
 
+const BLOCK_START: Position = { receiptIndex: 0, lineIndex: 0 };
+
 /** One hash for each event, computed in one call. A salt is the beginning of its hash. */
-function deriveSalts(lists: readonly Items[], secret: Hash, first: Position): Uint8Array {
+function deriveSalts(lists: readonly Items[], secret: Hash, first: Position): Prefixes {
   const inputs = new Uint8Array(lists.reduce((sum, { length }) => sum + length, 0) * INPUT_BYTES);
   const view = new DataView(inputs.buffer);
   inputs.set(secret);
@@ -30,7 +34,7 @@ function deriveSalts(lists: readonly Items[], secret: Hash, first: Position): Ui
       view.setUint32(at + 4, first.lineIndex + line);
     }
   });
-  return sha256Pairs(inputs);
+  return { hashes: sha256Pairs(inputs), length: EVENT_SALT_BYTES };
 }
 
 /**
@@ -40,22 +44,16 @@ function deriveSalts(lists: readonly Items[], secret: Hash, first: Position): Ui
 export function saltEvents(
   events: readonly Items[],
   secret: Hash | undefined,
-  first: Position = { receiptIndex: 0, lineIndex: 0 },
+  first: Position = BLOCK_START,
 ): readonly Items[] {
   if (secret === undefined) return events;
-  const lists = events.map((lines) => (lines.length === 0 ? NO_EVENTS : lines));
-  const salts = deriveSalts(lists, secret, first);
-  let size = 0;
-  for (const lines of lists) for (const line of lines) size += EVENT_SALT_BYTES + line.length;
-  const memory = new ArrayBuffer(size);
-  let [at, saltAt] = [0, 0];
-  const addSalt = (line: Uint8Array): Uint8Array => {
-    const item = new Uint8Array(memory, at, EVENT_SALT_BYTES + line.length);
-    for (let i = 0; i < EVENT_SALT_BYTES; i++) item[i] = salts[saltAt + i] as number;
-    item.set(line, EVENT_SALT_BYTES);
-    at += item.length;
-    saltAt += HASH_BYTES;
-    return item;
-  };
-  return lists.map((lines) => lines.map(addSalt));
+  const lists = events.map(fillEmpty);
+  return addPrefixes(lists, deriveSalts(lists, secret, first));
+}
+
+/** The roots of the lists that `saltEvents` gives for a block, without creating their items. */
+export function computeEventRoots(events: readonly Items[], secret: Hash | undefined): Uint8Array {
+  if (secret === undefined) return computeListRoots(events);
+  const lists = events.map(fillEmpty);
+  return computeListRoots(lists, deriveSalts(lists, secret, BLOCK_START));
 }

@@ -12,19 +12,28 @@ export type Hash = Uint8Array & { readonly [hash]: 'sha256' };
 
 export type Sha256 = (bytes: Uint8Array) => Uint8Array;
 
+/** The first `length` bytes of each hash are put before the item with the same index. */
+export interface Prefixes {
+  readonly hashes: Uint8Array;
+  readonly length: number;
+}
+
 /** What hashes bytes, and many blocks of 64 bytes in one call. */
 export interface Sha256Backend {
   readonly one: Sha256;
   /** Writes the hash into `out`, 32 bytes from `at` on. */
   readonly into: (bytes: Uint8Array, out: Uint8Array, at: number) => void;
-  /** The hashes of each 64 bytes of the input, one after the other, in new memory. */
-  readonly pairs: Sha256;
+  /** What `sha256Pairs` does. */
+  readonly pairs: (bytes: Uint8Array, out?: Uint8Array) => Uint8Array;
   /** What `sha256Spans` does, in one call. */
   readonly spans?: (bytes: Uint8Array, ends: Uint32Array, out: Uint8Array) => void;
   /** What `listRoot` of merkle.ts gives, in one call. */
   readonly listRoot?: (items: readonly Uint8Array[]) => Uint8Array;
   /** What `computeListRoots` of merkle.ts gives, in one call. */
-  readonly listRoots?: (lists: readonly (readonly Uint8Array[])[]) => Uint8Array;
+  readonly listRoots?: (
+    lists: readonly (readonly Uint8Array[])[],
+    prefixes?: Prefixes,
+  ) => Uint8Array;
 }
 
 /** A backend that hashes its pairs one by one. */
@@ -32,8 +41,7 @@ export function backendOf(one: Sha256): Sha256Backend {
   return {
     one,
     into: (bytes, out, at) => out.set(one(bytes), at),
-    pairs(bytes) {
-      const out = new Uint8Array(bytes.length / 2);
+    pairs(bytes, out = new Uint8Array(bytes.length / 2)) {
       for (let at = 0; at < bytes.length; at += PAIR_BYTES)
         out.set(one(bytes.subarray(at, at + PAIR_BYTES)), at / 2);
       return out;
@@ -57,10 +65,10 @@ export function sha256Into(bytes: Uint8Array, out: Uint8Array, at: number): void
   backend.into(bytes, out, at);
 }
 
-/** SHA-256 of each 64 bytes: 32 bytes for each, in their order. */
-export function sha256Pairs(bytes: Uint8Array): Uint8Array {
+/** SHA-256 of each 64 bytes: 32 bytes for each, in their order, in `out` or in new memory. */
+export function sha256Pairs(bytes: Uint8Array, out?: Uint8Array): Uint8Array {
   assert(bytes.length % PAIR_BYTES === 0, 'pairs of hashes have 64 bytes');
-  return backend.pairs(bytes);
+  return backend.pairs(bytes, out);
 }
 
 /**
@@ -83,7 +91,8 @@ export const backendListRoot = (items: readonly Uint8Array[]): Hash | undefined 
 
 export const backendListRoots = (
   lists: readonly (readonly Uint8Array[])[],
-): Uint8Array | undefined => backend.listRoots?.(lists);
+  prefixes?: Prefixes,
+): Uint8Array | undefined => backend.listRoots?.(lists, prefixes);
 
 /** Room for the joined parts of most hashes, so that they need no memory of their own. */
 const scratch = new Uint8Array(1024);

@@ -8,6 +8,7 @@ import {
   EMPTY_HASH,
   type Hash,
   HASH_BYTES,
+  type Prefixes,
   sha256Of,
   sha256Tagged,
 } from './hash.js';
@@ -56,12 +57,32 @@ export function listRoot(items: readonly Uint8Array[]): Hash {
   return level.slice(0, HASH_BYTES) as Hash;
 }
 
+type Lists = readonly (readonly Uint8Array[])[];
+
+/** The items count on from one list to the next. */
+export function addPrefixes(lists: Lists, { hashes, length }: Prefixes): Lists {
+  let size = 0;
+  for (const items of lists) for (const item of items) size += length + item.length;
+  const memory = new ArrayBuffer(size);
+  let [at, hashAt] = [0, 0];
+  const addPrefix = (item: Uint8Array): Uint8Array => {
+    const longer = new Uint8Array(memory, at, length + item.length);
+    for (let i = 0; i < length; i++) longer[i] = hashes[hashAt + i] as number;
+    longer.set(item, length);
+    at += longer.length;
+    hashAt += HASH_BYTES;
+    return longer;
+  };
+  return lists.map((items) => items.map(addPrefix));
+}
+
 /** The roots of many lists, one after the other. */
-export function computeListRoots(lists: readonly (readonly Uint8Array[])[]): Uint8Array {
-  const made = backendListRoots(lists);
+export function computeListRoots(lists: Lists, prefixes?: Prefixes): Uint8Array {
+  const made = backendListRoots(lists, prefixes);
   if (made !== undefined) return made;
   const roots = new Uint8Array(lists.length * HASH_BYTES);
-  for (const [index, items] of lists.entries()) roots.set(listRoot(items), index * HASH_BYTES);
+  for (const [index, items] of (prefixes ? addPrefixes(lists, prefixes) : lists).entries())
+    roots.set(listRoot(items), index * HASH_BYTES);
   return roots;
 }
 

@@ -5,14 +5,14 @@ import type { Receipt } from './block.js';
 import { compareBytes } from './bytes.js';
 import { HASH_BYTES, type Hash } from './hash.js';
 import type { AccountId } from './ids.js';
-import { computeListRoots, listRoot } from './merkle.js';
+import { listRoot } from './merkle.js';
 import { EXCESS_NAMES } from './excess.js';
 import { GAP_CORRECTION_NAMES } from './gapCorrection.js';
 import { SHARED_TOTAL_NAMES } from './shared.js';
 import { rankBytes, sortByRank } from './sort.js';
 import { TIE_TOTAL_NAMES } from './tieTotals.js';
 import { backOf, TOTAL_NAMES } from './totals.js';
-import { saltEvents } from './eventSalts.js';
+import { computeEventRoots, saltEvents } from './eventSalts.js';
 
 /** Kinds of lines with the names of the fields between `n` and the balances. */
 export const LINE_KINDS = {
@@ -195,33 +195,31 @@ export function receiptLeafOf(parts: ReceiptLeafParts): Uint8Array {
   );
 }
 
-interface HashedReceipts {
-  /** Of the block's salts; undefined before rules version 8. */
-  readonly secret: Hash | undefined;
-  /** For each receipt, the items under its `linesRoot`. */
-  readonly items: readonly (readonly Uint8Array[])[];
-  /** The items under `receiptRoot`. */
-  readonly leaves: readonly Uint8Array[];
+/** The items under the `linesRoot` of one receipt. `receipts` are all those of its block. */
+export function listReceiptItems(
+  receipts: readonly Receipt[],
+  receiptIndex: number,
+): readonly Uint8Array[] {
+  const lines = receipts[receiptIndex]?.lines ?? [];
+  return saltEvents([lines], receipts[0]?.secret, { receiptIndex, lineIndex: 0 })[0] ?? [];
 }
 
-/** `receipts` are all those of a block. */
-export function hashReceipts(receipts: readonly Receipt[]): HashedReceipts {
+/** The items under `receiptRoot`. `receipts` are all those of a block. */
+export function listReceiptLeaves(receipts: readonly Receipt[]): readonly Uint8Array[] {
   const secret = receipts[0]?.secret;
   const isSalted = secret !== undefined;
   const events = receipts.map(({ lines }) => lines);
-  const items = saltEvents(events, secret);
-  const roots = computeListRoots(items);
+  const roots = computeEventRoots(events, secret);
   // One array for every root in turn: a view of each would cost more than the copy.
   const linesRoot = new Uint8Array(HASH_BYTES) as Hash;
-  const leaves = receipts.map(({ id, code, lines }, index) => {
+  return receipts.map(({ id, code, lines }, index) => {
     for (let i = 0; i < HASH_BYTES; i++) linesRoot[i] = roots[index * HASH_BYTES + i] as number;
     return receiptLeafOf({ id, code, lineCount: lines.length, linesRoot, isSalted });
   });
-  return { secret, items, leaves };
 }
 
 export const receiptRootOf = (receipts: readonly Receipt[]): Hash =>
-  listRoot(hashReceipts(receipts).leaves);
+  listRoot(listReceiptLeaves(receipts));
 
 /** Whether a line is of an account: without decoding, [kind, account, ...] begins every line. */
 export function isLineOf(bytes: Uint8Array, kind: LineKind, account: Uint8Array): boolean {

@@ -28,7 +28,8 @@ export const treeLeaf = (path: Hash, valueHash: Hash): Hash => sha256Of(LEAF, pa
 export const treeInner = (left: Hash, right: Hash): Hash => sha256Of(left, right);
 
 /** Inner nodes of many (left, right), one after the other. */
-export const treeInners = (pairs: Uint8Array): Uint8Array => sha256Pairs(pairs);
+export const treeInners = (pairs: Uint8Array, out: Uint8Array): Uint8Array =>
+  sha256Pairs(pairs, out);
 
 /** Bit `depth` of a path, from the most significant. */
 export const pathBit = (path: Uint8Array, depth: number): number =>

@@ -94,7 +94,11 @@ test('roots of many lists in one call are those of the pure code', withModule, (
   const rootsOf = present(nativeSha256().listRoots, 'made by the module');
   const lists = fc.array(fc.array(fc.uint8Array({ maxLength: 200 })));
   assertProperty(
-    fc.property(lists, (all) => assert.equal(toHex(rootsOf(all)), toHex(computeListRoots(all)))),
+    fc.property(lists, (all) => {
+      const hashes = Uint8Array.from({ length: 32 * all.flat().length }, (_, i) => i % 251);
+      for (const prefixes of [undefined, { hashes, length: 16 }])
+        assert.equal(toHex(rootsOf(all, prefixes)), toHex(computeListRoots(all, prefixes)));
+    }),
     { examples: [[[]], [[[], [new Uint8Array(0)]]], [[[new Uint8Array(1 << 20)], []]]] },
   );
 });

@@ -19,7 +19,7 @@ import { hash } from '../../../core/src/fields.js';
 import type { Hash } from '../../../core/src/hash.js';
 import { ACCOUNT_ID_BYTES, type AccountId } from '../../../core/src/ids.js';
 import { innerHash, listRoot, pathBy } from '../../../core/src/merkle.js';
-import { BILL_KINDS, isLineOf, hashReceipts } from '../../../core/src/receipt.js';
+import { BILL_KINDS, isLineOf, receiptLeafOf } from '../../../core/src/receipt.js';
 import type { PlacedLine } from '../../../rpc/src/methods/view.js';
 import type { BillRecords } from '../store/billRecords.js';
 import { Column } from '../store/columns/column.js';
@@ -126,18 +126,19 @@ type FindNumber = (account: Uint8Array) => number | undefined;
  */
 function packLines(lines: readonly Uint8Array[], findNumber: FindNumber): Uint8Array {
   const out = new Column();
-  const table = new Uint8Array(Math.max(...lines.map(({ length }) => length)) * lines.length);
+  const count = lines.length;
+  const table = new Uint8Array(Math.max(...lines.map(({ length }) => length)) * count);
   for (const [row, line] of lines.entries()) {
     const number = findNumber(viewAccount(line));
     out.putCount(line.length);
     out.putCount(number === undefined ? 0 : number + 1);
-    const blankFrom = number === undefined ? line.length : findAccountStart(line);
-    for (let at = 0; at < line.length; at++)
-      if (at < blankFrom || at >= blankFrom + ACCOUNT_ID_BYTES)
-        table[at * lines.length + row] = line[at] as number;
+    for (let at = 0; at < line.length; at++) table[at * count + row] = line[at] as number;
+    if (number === undefined) continue;
+    const from = findAccountStart(line);
+    for (let at = from; at < from + ACCOUNT_ID_BYTES; at++) table[at * count + row] = 0;
   }
   out.putBytes(table);
-  return deflateRawSync(out.written, { level: 4 });
+  return deflateRawSync(out.written, { level: 1 });
 }
 
 function unpackLines(packed: Uint8Array, count: number, records: Records): readonly Uint8Array[] {
@@ -155,14 +156,17 @@ function unpackLines(packed: Uint8Array, count: number, records: Records): reado
   });
 }
 
-/** Each page has lines of one kind, which a receipt sorts by account. */
+/**
+ * Each page has lines of one kind, which a receipt sorts by account. A full page is a subtree, so
+ * the roots outside it need no line to be hashed again.
+ */
 function listPages(lines: readonly Uint8Array[]) {
   const pages: { kind: string; from: number; to: number }[] = [];
   for (const [index, line] of lines.entries()) {
     const kind = BILL_KINDS.find((one) => isLineOf(line, one, ANYBODY));
     const last = pages.at(-1);
     if (kind === undefined) continue;
-    if (last?.kind === kind && last.to === index && index - last.from < PAGE_LINES) last.to += 1;
+    if (last?.kind === kind && last.to === index && index % PAGE_LINES !== 0) last.to += 1;
     else pages.push({ kind, from: index, to: index + 1 });
   }
   return pages.map(({ from, to }) => ({
@@ -176,21 +180,35 @@ function listPages(lines: readonly Uint8Array[]) {
 export interface StoredBlock {
   readonly height: bigint;
   readonly header: Uint8Array;
-  readonly nextHash: Hash;
+  readonly timeMs: bigint;
   readonly receipts: readonly Receipt[];
 }
 
 /** The record of the block comes last, because readers begin with it. */
-export function* createExcerpt(block: StoredBlock, findNumber: FindNumber): Generator<KvWrite> {
-  const { height, header, nextHash } = block;
-  const { secret, items, leaves } = hashReceipts(block.receipts);
+export function* createExcerpt(
+  block: StoredBlock,
+  nextHash: Hash,
+  findNumber: FindNumber,
+): Generator<KvWrite> {
+  const { height, header } = block;
+  const secret = block.receipts[0]?.secret;
+  const events = block.receipts.map(({ lines }) => lines);
+  const trees = saltEvents(events, secret).map((items) => {
+    const findRoot = createTree(items);
+    return { findRoot, linesRoot: findRoot(0, items.length) };
+  });
+  const leaves = block.receipts.map(({ id, code, lines }, index) => {
+    const { linesRoot } = present(trees[index], 'each receipt has its tree');
+    const isSalted = secret !== undefined;
+    return receiptLeafOf({ id, code, lineCount: lines.length, linesRoot, isSalted });
+  });
   const findReceiptsRoot = createTree(leaves);
   const receipts = [];
   for (const [index, { id, code, lines }] of block.receipts.entries()) {
     const pages = listPages(lines);
     if (pages.length === 0) continue;
     const lineCount = lines.length;
-    const findRoot = createTree(present(items[index], 'each receipt has its items'));
+    const { findRoot } = present(trees[index], 'each receipt has its tree');
     for (const page of pages) {
       const outer = listOuterRanges(page, { from: 0, to: lineCount });
       const outerRoots = outer.map(({ from, to }) => findRoot(from, to));

@@ -158,8 +158,8 @@ export class BillIndexer {
 
   async #indexBlock(): Promise<void> {
     const block = await this.#readBlock(this.#current.next);
-    const { time } = present(decodeHeader(block.header), 'a stored header decodes');
-    if (this.#current.isFull(time, this.#needs.maxSegmentBlocks)) await this.#closeSegment();
+    if (this.#current.isFull(block.timeMs, this.#needs.maxSegmentBlocks))
+      await this.#closeSegment();
     if (this.#current.add(block, this.#needs.findChain())) await this.#writeExcerpt(block);
   }
 
@@ -177,24 +177,28 @@ export class BillIndexer {
   }
 
   async #writeExcerpt(block: StoredBlock): Promise<void> {
-    const records = this.#needs.store.bills;
+    const { store } = this.#needs;
+    const records = store.bills;
     if (block.height < records.findFirst('bills')) return;
     await pause();
-    const excerpt = createExcerpt(block, (account) => this.#current.findStoredNumber(account));
+    const next = await store.archive.read(() => store.header(block.height + 1n));
+    const nextHash = headerHash(present(next, 'a stored block has its header'));
+    const excerpt = createExcerpt(block, nextHash, (account) =>
+      this.#current.findStoredNumber(account),
+    );
     await records.write(excerpt, { sync: false });
   }
 
   async #readBlock(height: bigint): Promise<StoredBlock> {
     const { store } = this.#needs;
-    const { header, next, receipts } = await store.archive.read(() => ({
+    const { header, receipts } = await store.archive.read(() => ({
       receipts: store.receipts(height),
       header: present(store.header(height), 'a stored block has its header'),
-      next: present(store.header(height + 1n), 'a stored block has its header'),
     }));
     return {
       height,
       header,
-      nextHash: headerHash(next),
+      timeMs: present(decodeHeader(header), 'a stored header decodes').time,
       receipts: receipts ? present(decodeReceipts(receipts, true), 'stored receipts decode') : [],
     };
   }

@@ -5,7 +5,7 @@ import { concatBytes, keyBytes, keyText, u32be, u64be } from '../../../core/src/
 import { bin, decode, encode, list, record } from '../../../core/src/codec/codec.js';
 import { hash, market } from '../../../core/src/fields.js';
 import type { Hash } from '../../../core/src/hash.js';
-import { decodeHeader, headerHash } from '../../../core/src/header.js';
+import { headerHash } from '../../../core/src/header.js';
 import { DAY_MS, HOUR_MS } from '../../../core/src/time.js';
 import { readTradeFact } from '../../../rpc/src/methods/tradeFacts.js';
 import { type Chain, marketOf } from '../../../state/src/chain.js';
@@ -102,11 +102,10 @@ export class OpenSegment {
   /** Returns whether the block settles the last period of an hour, and so needs an excerpt. */
   add(block: StoredBlock, chain: Chain): boolean {
     const offset = Number(this.next - this.first);
-    const { time } = present(decodeHeader(block.header), 'a stored header decodes');
     const firstHeader = this.#ends?.firstHeader ?? Uint8Array.from(block.header);
     this.#ends = { firstHeader, lastHash: headerHash(block.header) };
-    putSigned(this.#steps, time - this.#timeMs);
-    this.#timeMs = time;
+    putSigned(this.#steps, block.timeMs - this.#timeMs);
+    this.#timeMs = block.timeMs;
     this.next += 1n;
     this.#addTrades(block, offset, chain);
     this.#addTotals(block, offset, chain);

@@ -3,7 +3,13 @@
 // libsodium needs 470 us), hashtree for the inner nodes of a level of the state tree in one call.
 // Same bytes as core's own; which bytes are hashed is decided elsewhere.
 import { createHash, hash as oneShotHash } from 'node:crypto';
-import { backendOf, HASH_BYTES, type Sha256, type Sha256Backend } from '../../../core/src/hash.js';
+import {
+  backendOf,
+  HASH_BYTES,
+  type Prefixes,
+  type Sha256,
+  type Sha256Backend,
+} from '../../../core/src/hash.js';
 import { loadBinary, type NativeModule, nativeModule } from './native.js';
 
 type HashTree = typeof import('@chainsafe/hashtree');
@@ -50,40 +56,40 @@ const packing = Buffer.allocUnsafeSlow(1 << 20);
 const reserve = (bytes: number): Buffer =>
   bytes <= packing.length ? packing.subarray(0, bytes) : Buffer.allocUnsafe(bytes);
 
-function countPackedBytes(items: readonly Uint8Array[]): number {
-  let bytes = 4 * items.length;
-  for (const item of items) bytes += item.length;
-  return bytes;
-}
+const NO_PREFIXES: Prefixes = { hashes: new Uint8Array(0), length: 0 };
+const COUNT_BYTES = 4;
 
-/** Writes each item after its length; returns where the next byte goes. */
-function packList(items: readonly Uint8Array[], packed: Buffer, from: number): number {
-  let at = from;
-  for (const item of items) {
-    packed.set(item, packed.writeUInt32BE(item.length, at));
-    at += 4 + item.length;
+/** Writes each list after the number of its items, and each item after its length. */
+function packLists(lists: readonly (readonly Uint8Array[])[], prefixes = NO_PREFIXES): Buffer {
+  const { hashes, length } = prefixes;
+  let size = COUNT_BYTES * lists.length;
+  for (const items of lists) for (const item of items) size += COUNT_BYTES + length + item.length;
+  const packed = reserve(size);
+  let [at, hashAt] = [0, 0];
+  for (const items of lists) {
+    at = packed.writeUInt32BE(items.length, at);
+    for (const item of items) {
+      at = packed.writeUInt32BE(length + item.length, at);
+      for (let i = 0; i < length; i++) packed[at++] = hashes[hashAt + i] as number;
+      packed.set(item, at);
+      at += item.length;
+      hashAt += HASH_BYTES;
+    }
   }
-  return at;
+  return packed;
 }
 
 const withModule = ({ sha256, sha256Spans, listRoot, listRoots }: NativeModule): Sha256Backend => ({
   ...withShort(sha256, MODULE_BYTES),
   ...(sha256Spans && { spans: sha256Spans }),
   listRoot(items) {
-    const packed = reserve(countPackedBytes(items));
-    packList(items, packed, 0);
-    listRoot(packed, output);
+    listRoot(packLists([items]).subarray(COUNT_BYTES), output);
     return new Uint8Array(output);
   },
   ...(listRoots && {
-    listRoots(lists) {
+    listRoots(lists, prefixes) {
       const roots = Buffer.allocUnsafe(lists.length * HASH_BYTES);
-      if (lists.length === 0) return roots;
-      const packed = reserve(lists.reduce((sum, items) => sum + 4 + countPackedBytes(items), 0));
-      let at = 0;
-      for (const items of lists)
-        at = packList(items, packed, packed.writeUInt32BE(items.length, at));
-      listRoots(packed, roots);
+      if (lists.length > 0) listRoots(packLists(lists, prefixes), roots);
       return roots;
     },
   }),
@@ -110,8 +116,7 @@ export function nativeSha256(use: Sha256Libraries = {}): Sha256Backend {
   if (tree === undefined) return single;
   return {
     ...single,
-    pairs(bytes) {
-      const out = new Uint8Array(bytes.length / 2);
+    pairs(bytes, out = new Uint8Array(bytes.length / 2)) {
       if (bytes.length > 0) tree.hashInto(bytes, out);
       return out;
     },

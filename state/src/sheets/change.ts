@@ -2,8 +2,9 @@
 // is not decided costs nothing to forget. Applying it gives what it has replaced, through
 // which recent heights stay provable.
 import { createView } from '../../../core/src/codec/buffer.js';
-import type { Hash } from '../../../core/src/hash.js';
+import { HASH_BYTES, type Hash } from '../../../core/src/hash.js';
 import { SHEET_LEVELS } from '../../../core/src/sheets.js';
+import { Slab } from '../../../core/src/slab.js';
 import { type Page, PAGE_LEVELS, PAGE_ROWS } from './page.js';
 import {
   copyHash,
@@ -47,16 +48,29 @@ function listParents(positions: readonly number[]): number[] {
   return parents;
 }
 
-/** Writes both children of each parent into `pairs`: the new node if there is one, else the old. */
-function gatherPairs(sheet: Sheet, levels: readonly Nodes[], pairs: Int32Array): void {
+/**
+ * Writes both children of each parent into `pairs` from index `from` on: the new node if there is
+ * one, else the old. Returns the next index.
+ */
+function gatherPairs({ sheet, levels }: SheetChange, pairs: Int32Array, from: number): number {
   const level = levels.length - 1;
   const { positions, hashes } = levels[level] as Nodes;
-  for (let i = 0, to = 0; i < positions.length; to += 2) {
+  let to = from;
+  for (let i = 0; i < positions.length; to += 2) {
     const left = (positions[i] as number) & ~1;
     for (let side = 0; side < 2; side++)
       if (positions[i] === left + side) copyHash(hashes, i++, pairs, to + side);
       else sheet.copyNode(level, left + side, pairs, to + side);
   }
+  return to;
+}
+
+const slab = new Slab(16_384);
+
+/** In a small block, new memory for each level would cost more than its hashes. */
+function takeHashes(count: number): Int32Array {
+  const { buffer, byteOffset } = slab.take(count * HASH_BYTES);
+  return new Int32Array(buffer, byteOffset, count * HASH_WORDS);
 }
 
 /** Hashes the new rows of all sheets, and then each level above them in one call. */
@@ -70,19 +84,21 @@ export function computeChanges(
     const levels: Nodes[] = [{ positions, hashes: hashRows(rows) }];
     return { sheet, rows, levels };
   });
-  for (let level = 0; level < SHEET_LEVELS && changes.length > 0; level++) {
-    const parents = changes.map(({ levels }) => listParents((levels[level] as Nodes).positions));
-    const starts = [0];
-    for (const { length } of parents) starts.push((starts.at(-1) as number) + length * HASH_WORDS);
-    const pairs = new Int32Array(2 * (starts.at(-1) as number));
-    changes.forEach(({ sheet, levels }, i) => {
-      gatherPairs(sheet, levels, pairs.subarray(2 * (starts[i] as number)));
-    });
-    const hashes = hashPairs(pairs);
-    changes.forEach(({ levels }, i) => {
-      const positions = parents[i] as number[];
-      levels.push({ positions, hashes: hashes.subarray(starts[i], starts[i + 1]) });
-    });
+  if (changes.length === 0) return changes;
+  // No level has more new nodes than there are new rows.
+  const mostWords = HASH_WORDS * changes.reduce((sum, { rows }) => sum + rows.numbers.length, 0);
+  const pairs = new Int32Array(2 * mostWords);
+  for (let level = 0; level < SHEET_LEVELS; level++) {
+    let children = 0;
+    for (const change of changes) children = gatherPairs(change, pairs, children);
+    const hashes = hashPairs(pairs.subarray(0, children * HASH_WORDS), takeHashes(children / 2));
+    let at = 0;
+    for (const { levels } of changes) {
+      const positions = listParents((levels[level] as Nodes).positions);
+      const end = at + positions.length * HASH_WORDS;
+      levels.push({ positions, hashes: hashes.subarray(at, end) });
+      at = end;
+    }
   }
   return changes;
 }

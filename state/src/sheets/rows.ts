@@ -65,9 +65,11 @@ export function hashRows(rows: Rows): Int32Array {
 }
 
 /** The node above each two nodes; zeros above two empty ones. */
-export function hashPairs(pairs: Int32Array): Int32Array {
-  const hashes = sha256Pairs(viewBytes(pairs));
-  const words = new Int32Array(hashes.buffer, hashes.byteOffset, pairs.length / 2);
+export function hashPairs(
+  pairs: Int32Array,
+  words: Int32Array = new Int32Array(pairs.length / 2),
+): Int32Array {
+  sha256Pairs(viewBytes(pairs), viewBytes(words));
   for (let i = 0; i < words.length / HASH_WORDS; i++)
     if (isEmptyHash(pairs, 2 * i) && isEmptyHash(pairs, 2 * i + 1))
       words.fill(0, i * HASH_WORDS, (i + 1) * HASH_WORDS);

@@ -4,6 +4,7 @@
 import { compareBytes, hashText, keyBytes, keyText } from '../../../core/src/bytes.js';
 import { assert } from '../../../core/src/assert.js';
 import { type Hash, HASH_BYTES, sha256, ZERO_HASH } from '../../../core/src/hash.js';
+import { Slab } from '../../../core/src/slab.js';
 import { pathBit, TREE_BITS, treeInners, treeLeaf, treePath } from '../../../core/src/treeProof.js';
 import {
   findPacked,
@@ -206,16 +207,18 @@ function putHash(node: TreeNode, to: Uint8Array, at: number): void {
   else for (let i = 0; i < HASH_BYTES; i++) to[at + i] = node.hash.charCodeAt(i);
 }
 
+const slab = new Slab(16_384);
+
 /** Hashes the new inner nodes from the deepest level up, a level in one go. */
 function hashLevels(fresh: readonly Fresh[][]): void {
   for (let depth = fresh.length - 1; depth >= 0; depth--) {
     const level = fresh[depth] as Fresh[];
-    const pairs = new Uint8Array(level.length * 2 * HASH_BYTES);
+    const pairs = slab.take(level.length * 2 * HASH_BYTES);
     level.forEach(({ left, right }, i) => {
       putHash(left, pairs, i * 2 * HASH_BYTES);
       putHash(right, pairs, (i * 2 + 1) * HASH_BYTES);
     });
-    const hashes = treeInners(pairs);
+    const hashes = treeInners(pairs, slab.take(level.length * HASH_BYTES));
     level.forEach((node, i) => {
       node.hash = hashText(hashes, i * HASH_BYTES);
     });

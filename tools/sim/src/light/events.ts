@@ -11,7 +11,7 @@ import {
 import { sha256 } from '../../../../core/src/hash.js';
 import { encodeHeader } from '../../../../core/src/header.js';
 import { inclusionPath, listRoot } from '../../../../core/src/merkle.js';
-import { receiptRootOf, hashReceipts } from '../../../../core/src/receipt.js';
+import { receiptRootOf, listReceiptItems } from '../../../../core/src/receipt.js';
 import { verifyEventProof } from '../../../../light/src/event.js';
 import { type Attempt, flipped, type Scene } from './forgery.js';
 
@@ -90,7 +90,7 @@ export const FORGED_EVENTS: Readonly<Record<string, Attempt>> = {
     };
   }),
   'inner node for a line': changed(({ linePath }, { receipts }) => ({
-    line: listRoot(present(hashReceipts(receipts).items[1], 'a receipt')),
+    line: listRoot(listReceiptItems(receipts, 1)),
     linePath: linePath.slice(1),
   })),
   'shorter history': changed(({ historyCount, historyPath }) => ({
