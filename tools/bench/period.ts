@@ -9,8 +9,8 @@
 // With `--rules`, both run the default parameters of that version, and the chains must be equal.
 //
 // Some work is not due in every period. The bill index writes an excerpt each hour, so measure
-// whole hours. Homes countersign every six hours; a shorter run has them do so once, which
-// overstates that cost. Settled periods expire after a day, so `--warmup 104` includes that.
+// whole hours. Homes countersign every six hours; in a shorter run they do so once, and those
+// blocks count pro rata. Settled periods expire after a day, so `--warmup 104` includes that.
 import { fork } from 'node:child_process';
 import { once } from 'node:events';
 import { availableParallelism } from 'node:os';
@@ -83,22 +83,22 @@ async function startBuild(checkout: string) {
   return { checkout, child, costs, runPeriod };
 }
 
+const sumCpuMs = (blocks: PeriodCost['blocks']): number =>
+  sum(blocks.map(({ cpuMs, share }) => cpuMs * share));
+
 function summariseBlocks(blocks: PeriodCost['blocks']) {
   const timesMs = blocks.map(({ cpuMs }) => cpuMs);
   return {
-    cpuUs: round((1000 * sum(timesMs)) / (homes * periods), 1),
+    cpuUs: round((1000 * sumCpuMs(blocks)) / (homes * periods), 1),
     longestBlockMs: Math.round(timesMs.reduce((a, b) => Math.max(a, b), 0)),
   };
 }
-
-const sumCpuMs = ({ blocks, indexed }: PeriodCost): number =>
-  sum([...blocks, ...indexed].map(({ cpuMs }) => cpuMs));
 
 function summarise(checkout: string, costs: readonly PeriodCost[]) {
   const measured = costs.slice(warmup, warmup + periods);
   const [before, last] = [costs[warmup - 1], measured.at(-1)] as [PeriodCost, PeriodCost];
   const blocks = measured.flatMap((cost) => cost.blocks);
-  const all = [...blocks, ...measured.flatMap((cost) => cost.indexed)];
+  const all = [...blocks, ...measured.flatMap((cost) => cost.otherWork)];
   const steps = [...new Set(all.map(({ step }) => step))].map(
     (name) => [name, summariseBlocks(all.filter(({ step }) => step === name))] as const,
   );
@@ -136,7 +136,7 @@ for (const { child } of builds) child.disconnect();
 const results = builds.map(({ checkout, costs }) => summarise(checkout, costs));
 const [own, other] = results;
 const [ownMs = [], otherMs = []] = builds.map(({ costs }) =>
-  costs.slice(warmup, warmup + periods).map(sumCpuMs),
+  costs.slice(warmup, warmup + periods).map((one) => sumCpuMs([...one.blocks, ...one.otherWork])),
 );
 const periodRatios = otherMs.map((ms, i) => round((ownMs[i] ?? 0) / ms));
 const ratios = own &&

@@ -3,6 +3,7 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { pathToFileURL } from 'node:url';
 import { DEFAULT_PERIOD_MS } from '../../../core/src/markets.js';
 import { MINUTE_MS } from '../../../core/src/time.js';
@@ -27,9 +28,10 @@ export interface PeriodRequest {
 }
 
 export interface PeriodCost {
-  readonly blocks: { readonly step: string; readonly cpuMs: number }[];
-  /** What the bill index took for each block. */
-  readonly indexed: PeriodCost['blocks'];
+  /** `share` is below 1 for work that a real chain does less often than this run. */
+  readonly blocks: { readonly step: string; readonly cpuMs: number; readonly share: number }[];
+  /** The bill index's work on each block, and what other threads did after the last block. */
+  readonly otherWork: PeriodCost['blocks'];
   readonly counts: { leaves: number; lines: number; hashes: number };
   readonly storeBytes: number;
   readonly peakMiB: number;
@@ -64,15 +66,17 @@ const { BillIndexer } = await load<typeof import('../../../node/src/billIndex/in
 );
 openCrypto(console.error);
 
-function chooseOptions({ community, periods }: PeriodSetup): CommunityOptions {
+/** Shortens the time between checkpoints, so that the measured periods have one. */
+function chooseChain({ community, periods }: PeriodSetup) {
   const { format, mechanism = 'call' } = community;
-  if (format !== undefined) return community;
-  const chain = chooseSetupChain(mechanism);
+  const chain = format === undefined ? chooseSetupChain(mechanism) : {};
   const consensus: { checkpointMinutes?: number } = { ...chain.consensus, ...community.consensus };
   const measuredMinutes = (periods * DEFAULT_PERIOD_MS[mechanism]) / MINUTE_MS;
-  consensus.checkpointMinutes &&= Math.min(consensus.checkpointMinutes, measuredMinutes);
-  return { ...chain, ...community, consensus };
+  const signingShare = Math.min(1, measuredMinutes / (consensus.checkpointMinutes ?? 0));
+  if (signingShare < 1) consensus.checkpointMinutes = measuredMinutes;
+  return { options: { ...chain, ...community, consensus }, signingShare };
 }
+const { options, signingShare } = chooseChain(setup);
 
 const dir = mkdtempSync(join(tmpdir(), 'busbar-period-'));
 process.once('exit', () => rmSync(dir, { recursive: true, force: true }));
@@ -91,13 +95,14 @@ const observer: BlockObserver = {
   },
   onDecoded: () => undefined,
   onStored(step, { writes, receipts }) {
-    blocks.push({ step, cpuMs: cpuMs() - (startMs ?? 0) });
+    const share = step === 'countersign' ? signingShare : 1;
+    blocks.push({ step, cpuMs: cpuMs() - (startMs ?? 0), share });
     startMs = undefined;
     counts.leaves += writes.length;
     for (const { lines } of receipts) counts.lines += lines.length;
   },
 };
-const community = new Community(store, { ...chooseOptions(setup), observer });
+const community = new Community(store, { ...options, observer });
 const indexer = new BillIndexer({
   store,
   bills: new BillIndex(store),
@@ -108,14 +113,27 @@ const indexer = new BillIndexer({
   dataDir: dir,
 });
 
-async function indexBlocks(): Promise<PeriodCost['indexed']> {
-  const indexed: PeriodCost['indexed'] = [];
+async function indexBlocks(): Promise<PeriodCost['blocks']> {
+  const indexed: PeriodCost['blocks'] = [];
   for (let isBehind = true; isBehind; ) {
     const beforeMs = cpuMs();
     isBehind = await indexer.indexSome(0);
-    indexed.push({ step: 'billIndex', cpuMs: cpuMs() - beforeMs });
+    indexed.push({ step: 'billIndex', cpuMs: cpuMs() - beforeMs, share: 1 });
   }
   return indexed;
+}
+
+const QUIET = { wallMs: 30, cpuMs: 3 };
+
+/** Otherwise the build that ends a period first would collect garbage and merge tables for free. */
+async function drainThreads(): Promise<PeriodCost['blocks'][number]> {
+  const beforeMs = cpuMs();
+  let lastMs: number;
+  do {
+    lastMs = cpuMs();
+    await sleep(QUIET.wallMs);
+  } while (cpuMs() - lastMs > QUIET.cpuMs);
+  return { step: 'background', cpuMs: lastMs - beforeMs, share: 1 };
 }
 
 function countHashes(): void {
@@ -132,11 +150,11 @@ async function runPeriod({ weighsStore, countsHashes }: PeriodRequest): Promise<
   [blocks, counts] = [[], { leaves: 0, lines: 0, hashes: 0 }];
   if (countsHashes) countHashes();
   await community.period();
-  const indexed = await indexBlocks();
+  const otherWork = [await drainThreads(), ...(await indexBlocks()), await drainThreads()];
   if (weighsStore) await store.compact(true);
   return {
     blocks,
-    indexed,
+    otherWork,
     counts,
     storeBytes: await store.rawSize(),
     peakMiB: Math.round(process.resourceUsage().maxRSS / 1024),
