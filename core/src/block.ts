@@ -53,9 +53,15 @@ export function decodeBlock(bytes: Uint8Array): Block | undefined {
   return head && createBlock(body, head, bytes);
 }
 
+/** A validator needs the root when a block arrives, and again when it has executed the block. */
+const txRoots = new WeakMap<object, Hash>();
+
 /** txRoot: system transactions first, then the ordinary ones. */
-export const txRootOf = (body: Pick<BlockBody, 'systemTxs' | 'txs'>): Hash =>
-  listRoot([...body.systemTxs, ...body.txs]);
+export function txRootOf(body: Pick<BlockBody, 'systemTxs' | 'txs'>): Hash {
+  const root = txRoots.get(body) ?? listRoot([...body.systemTxs, ...body.txs]);
+  txRoots.set(body, root);
+  return root;
+}
 
 /** commitHash: SHA-256 of the certificate bytes that the body carries. */
 export const commitHashOf = (parentCertificate: Uint8Array): Hash => sha256(parentCertificate);

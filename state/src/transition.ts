@@ -305,6 +305,8 @@ interface Sealing extends Pick<BuildRequest, 'skipsRoots'> {
   readonly receipts: readonly Receipt[];
   readonly gapPeriods: readonly bigint[];
   readonly ids: BlockIds;
+  /** A received block with exactly these steps and transactions. */
+  readonly given?: Block;
 }
 
 export const seal = (at: StateAt, opening: Opening, sealing: Sealing): Executed =>
@@ -344,7 +346,7 @@ function finishBlock(at: StateAt, opening: Opening, s: Sealing): Executed {
     proposer: s.proposer,
     parentHash: at.parent.hash,
     commitHash: commitHashOf(s.parentCertificate),
-    txRoot: hasRoots ? txRootOf(body) : ZERO_HASH,
+    txRoot: hasRoots ? txRootOf(s.given ?? body) : ZERO_HASH,
     receiptRoot: hasRoots ? receiptRootOf(receipts) : ZERO_HASH,
     stateRoot: hasRoots ? computeStateRoot(tree) : ZERO_HASH,
     ...(hasRoots ? setRootsOf(new World(at.base), at.chain, at.parent.timeMs) : NO_SET_ROOTS),
@@ -442,7 +444,7 @@ function replayBlock(
     receipts.push(result);
   }
   const { parentCertificate } = block;
-  const made = { round, timeMs, proposer, parentCertificate, heraldValue };
+  const made = { round, timeMs, proposer, parentCertificate, heraldValue, given: block };
   const executed = seal(at, opening, { txs, gapPeriods, receipts, ids, ...made });
   if (!equalBytes(executed.block.hash, block.hash))
     return { code: 'BAD_ROOT', detail: differingField(executed.block.head, head) };
