@@ -142,20 +142,23 @@ function readText(length: number | undefined): string | undefined {
   const from = at;
   if (from + length > bytes.length) return undefined;
   at = from + length;
+  for (let i = from; i < at; i++) if ((bytes[i] as number) >= 0x80) return undefined;
+  return internText(bytes, from, at);
+}
+
+/** `keyText` of a span of bytes. For a short text that was read before, it creates no string. */
+export function internText(bytes: Uint8Array, from: number, to: number): string {
+  const length = to - from;
+  if (length >= 32) return keyText(bytes.subarray(from, to));
   let hash = length;
-  for (let i = from; i < at; i++) {
-    const code = bytes[i] as number;
-    if (code >= 0x80) return undefined;
-    hash = (hash * 31 + code) & 0xf_ffff;
-  }
-  if (length >= 32) return keyText(bytes.subarray(from, at));
+  for (let i = from; i < to; i++) hash = (hash * 31 + (bytes[i] as number)) & 0xf_ffff;
   const slot = hash % texts.length;
   const known = texts[slot] as string;
   let isKnown = known.length === length;
   for (let i = 0; isKnown && i < length; i++) isKnown = known.charCodeAt(i) === bytes[from + i];
   if (isKnown) return known;
   const codes: number[] = [];
-  for (let i = from; i < at; i++) codes.push(bytes[i] as number);
+  for (let i = from; i < to; i++) codes.push(bytes[i] as number);
   texts[slot] = String.fromCharCode(...codes);
   return texts[slot];
 }

@@ -14,6 +14,7 @@ import {
   u64be,
   utf8ToBytes,
 } from '../../../core/src/bytes.js';
+import { internText } from '../../../core/src/codec/read.js';
 import { ProtocolError, isPruned } from '../../../core/src/errors.js';
 import type { Header } from '../../../core/src/header.js';
 import { ACCOUNT_ID_BYTES } from '../../../core/src/ids.js';
@@ -22,7 +23,6 @@ import { showLine } from '../../../rpc/src/methods/show.js';
 import type { TotalLineAt } from '../../../rpc/src/methods/view.js';
 import type { Pace } from '../../../rpc/src/server/budget.js';
 import type { TotalsKey } from '../../../state/src/totals/tables.js';
-import { asBuffer } from '../store/columns/column.js';
 import { measureSmall } from '../store/columns/small.js';
 import { INDEX } from '../store/keys.js';
 import type { KvWrite } from '../store/kv.js';
@@ -77,15 +77,14 @@ type Store = Pick<BlockStore, 'scanIndex' | 'tip' | 'receipts'> &
   Partial<Pick<BlockStore, 'archive' | 'retention' | 'lastTotals'>>;
 
 /** Reads only the start of a total line, [22, account, n, market, period: every home has one. */
-function readStart(bytes: Uint8Array): { account: string; market: string; period: number } {
-  const line = asBuffer(bytes);
+function readStart(line: Uint8Array): { account: string; market: string; period: number } {
   const tag = ACCOUNT_END + measureSmall(line[ACCOUNT_END] as number);
   const from = tag + (line[tag] === 0xd9 ? 2 : 1);
   const to = from + (line[tag] === 0xd9 ? (line[tag + 1] as number) : (line[tag] as number) - 0xa0);
   return {
-    account: line.toString('latin1', ACCOUNT_END - ACCOUNT_ID_BYTES, ACCOUNT_END),
-    market: line.toString('latin1', from, to),
-    period: line.readUIntBE(to + 3, 6),
+    account: keyText(line.subarray(ACCOUNT_END - ACCOUNT_ID_BYTES, ACCOUNT_END)),
+    market: internText(line, from, to),
+    period: Number(readU64be(line, to + 1)),
   };
 }
 

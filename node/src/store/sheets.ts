@@ -4,6 +4,7 @@
 import { concatBytes, u32be, u64be } from '../../../core/src/bytes.js';
 import type { ProtocolError } from '../../../core/src/errors.js';
 import { PROOF_HEIGHTS } from '../../../core/src/limits.js';
+import { TALLY_ROWS } from '../../../state/src/confirmation/tables.js';
 import type { SheetChange, SheetsUpdate } from '../../../state/src/sheets/change.js';
 import { type Page, PAGE_LEVELS } from '../../../state/src/sheets/page.js';
 import type { Sheet } from '../../../state/src/sheets/sheet.js';
@@ -205,7 +206,9 @@ export const sealPiece = ({ serial, page, bytes }: SheetPiece, height: bigint): 
 function writePage(sheet: Sheet, page: Page, height: bigint): KvWrite {
   const [key, rows] = [formatPageKey(sheet.leaf.serial, page.number), page.listRows()];
   if (rows.numbers.length === 0) return { key };
-  return seal(key, height, isPermanent(sheet) ? encodeRows(rows) : encodeColumns(rows));
+  // A tally is mostly random tags, which compress slowly and hardly at all.
+  const isPlain = isPermanent(sheet) || sheet.key.charCodeAt(0) === TALLY_ROWS.kind;
+  return seal(key, height, isPlain ? encodeRows(rows) : encodeColumns(rows));
 }
 
 const deleteSheet = (sheet: Removed): readonly KvWrite[] => [

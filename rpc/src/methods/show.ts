@@ -6,7 +6,7 @@ import type { Receipt } from '../../../core/src/block.js';
 import type { MarketConfig } from '../../../core/src/markets.js';
 import { receiptLine } from './leaves/schemas.js';
 import { marketConfig, marketView } from './marketConfig.js';
-import { keyText } from '../../../core/src/bytes.js';
+import { internText } from '../../../core/src/codec/read.js';
 import { CHANGE_KINDS } from '../../../core/src/changes.js';
 import { tryDecode } from '../../../core/src/codec/codec.js';
 import { type Hash, sha256 } from '../../../core/src/hash.js';
@@ -59,7 +59,7 @@ export function entryType(bytes: Uint8Array): string | undefined {
   if (bytes[at] !== LINE_KINDS.entry.kind) return undefined;
   const n = bytes[at + 23] as number;
   const text = at + 24 + (n === 0xcc ? 1 : n === 0xcd ? 2 : n === 0xce ? 4 : 0);
-  return keyText(bytes.subarray(text + 1, text + 1 + ((bytes[text] as number) & 0x1f)));
+  return internText(bytes, text + 1, text + 1 + ((bytes[text] as number) & 0x1f));
 }
 
 export const showReceipt = ({ id, code, lines }: Receipt): ReceiptView => ({
