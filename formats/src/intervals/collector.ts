@@ -13,8 +13,6 @@ export type FileContent = Pick<IntervalFile, 'format' | 'series' | 'notes' | 'ti
 
 /** From the best to the worst. */
 const QUALITIES: readonly Quality[] = ['measured', 'substitute', 'provisional'];
-/** How many values of a file stay expanded into objects. */
-const CACHED_VALUES = 10_000;
 const LAST_START_MS = Date.UTC(2200, 0, 1);
 
 /** A zone is slow to create, and a folder may hold thousands of files. */
@@ -165,7 +163,6 @@ export class Collector {
   /** Throws FILE_FORMAT if values contradict each other, or if there are none. */
   finish(format: string): FileContent {
     this.line = 0;
-    const expand = createExpander();
     const series: IntervalSeries[] = [];
     for (const { key, list } of this.#series.values()) {
       if (list.length === 0) continue;
@@ -174,7 +171,7 @@ export class Collector {
         ...key,
         bounds: ordered.findBounds(),
         get values() {
-          return expand(ordered);
+          return ordered.expand();
         },
       });
     }
@@ -211,21 +208,3 @@ const isSameValue = (a: IntervalValue, b: IntervalValue): boolean =>
   a.durationMs === b.durationMs &&
   a.microKwh === b.microKwh &&
   a.quality === b.quality;
-
-function createExpander(): (list: ValueList) => readonly IntervalValue[] {
-  const cache = new Map<ValueList, readonly IntervalValue[]>();
-  let cached = 0;
-  return (list) => {
-    const known = cache.get(list);
-    if (known !== undefined) return known;
-    for (const oldest of cache.keys()) {
-      if (cached <= CACHED_VALUES || cache.size < 4) break;
-      cache.delete(oldest);
-      cached -= oldest.length;
-    }
-    const values = list.expand();
-    cache.set(list, values);
-    cached += values.length;
-    return values;
-  };
-}

@@ -64,7 +64,7 @@ export function readPlainTable(into: Collector, table: Table, options: DataOptio
   const parseStamp = createStampParser(into, options.dates);
   const drafts = new Map<string, Draft>();
   const lastDrafts = new Map<string, Draft>();
-  const energies = new Map<string, bigint>();
+  const parseKwh = createEnergyParser(into);
   const [tsAt = 0, pointAt = 0, directionAt = 0, kwhAt = 0] = columns;
   const [qualityAt, versionAt, quantityAt, minutesAt] = columns.slice(REQUIRED.length);
   let lastRow = header;
@@ -110,8 +110,7 @@ export function readPlainTable(into: Collector, table: Table, options: DataOptio
     const startMs = offsetMs === undefined ? draft.clock.resolve(localMs) : localMs - offsetMs;
     const kwh = cells[kwhAt];
     if (!kwh) return into.note(explain('errors.intervals.emptyRows', { point }));
-    const microKwh = energies.get(kwh) ?? parseEnergy(into, kwh);
-    if (energies.size < MAX_KNOWN_NUMBERS) energies.set(kwh, microKwh);
+    const microKwh = parseKwh(kwh);
     const minutes = readCell(cells, minutesAt);
     const quality = readCell(cells, qualityAt);
     draft.list.add({
@@ -126,6 +125,17 @@ export function readPlainTable(into: Collector, table: Table, options: DataOptio
   if (table.isUnterminated) into.note(explain('errors.intervals.noFinalLineBreak'));
   into.line = 0;
   addDrafts(into, [...drafts.values()], options.stamps === 'end');
+}
+
+function createEnergyParser(into: Collector): (text: string) => bigint {
+  const energies = new Map<string, bigint>();
+  return (text) => {
+    const known = energies.get(text);
+    if (known !== undefined) return known;
+    const microKwh = parseEnergy(into, text);
+    if (energies.size < MAX_KNOWN_NUMBERS) energies.set(text, microKwh);
+    return microKwh;
+  };
 }
 
 /** The positions of `COLUMNS` in the header; -1 for those that it lacks. */

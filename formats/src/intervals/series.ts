@@ -31,7 +31,7 @@ export interface IntervalSeries {
   readonly versionMs: number | undefined;
   /** No value starts later or has another length. This spares listing the values. */
   readonly bounds?: { readonly lastStartMs: number; readonly lengthsMs: ReadonlySet<number> };
-  /** Sorted by start, without overlaps; gaps are allowed. */
+  /** Sorted by start, without overlaps; gaps are allowed. Each access lists them anew. */
   readonly values: readonly IntervalValue[];
 }
 

@@ -23,18 +23,25 @@ export interface CsvText {
   readonly separator: Separator;
 }
 
-/** A text without quotes up to this length is split in one call, which is faster than by rows. */
-const MAX_AT_ONCE_CHARS = 1 << 21;
+/** Trims each cell. On short lines this is much faster than `split`. */
+function splitLine(line: string, separator: Separator): string[] {
+  const cells: string[] = [];
+  let from = 0;
+  for (let to = line.indexOf(separator); to >= 0; to = line.indexOf(separator, from)) {
+    cells.push(line.slice(from, to).trim());
+    from = to + 1;
+  }
+  cells.push(line.slice(from).trim());
+  return cells;
+}
 
 /** Calls `visit` with each row. Throws FILE_FORMAT for a quote left open. */
 export function eachRow(csv: CsvText, visit: (row: Row) => void): void {
-  if (csv.text.length <= MAX_AT_ONCE_CHARS && !csv.text.includes('"')) {
-    const { data } = Papa.parse<string[]>(csv.text, { delimiter: csv.separator, newline: '\n' });
-    for (let at = 0; at < data.length; at++) {
-      const cells = data[at] as string[];
-      for (let i = 0; i < cells.length; i++) cells[i] = (cells[i] as string).trim();
-      visit({ line: at + 1, cells });
-    }
+  // Without quotes, each line is a row and each separator ends a cell.
+  if (!csv.text.includes('"')) {
+    let line = 1;
+    for (const text of csv.text.split('\n'))
+      visit({ line: line++, cells: splitLine(text, csv.separator) });
     return;
   }
   readRows(csv, (row, isSound) => {
