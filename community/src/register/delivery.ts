@@ -77,13 +77,14 @@ interface Slot {
 const END_OF_TIME_MS = Date.UTC(2200, 0);
 const isInTime = (ms: number): boolean => ms >= DAY_MS && ms < END_OF_TIME_MS;
 
-function findSlot(calendar: Calendar, value: IntervalValue, subject: string | Explanation): Slot {
+function createSlot(calendar: Calendar, value: IntervalValue, subject: string | Explanation): Slot {
   const { startMs, durationMs } = value;
   if (!isInTime(startMs))
     throw new ExplainedError('FILE_FORMAT', explain('errors.register.valueDate', { subject }));
   const local = calendar.findDay(startMs);
   const sinceMs = startMs - local.startMs;
-  if ((sinceMs % local.intervalMs) + durationMs > local.intervalMs)
+  const index = Math.floor(sinceMs / local.intervalMs);
+  if (sinceMs + durationMs > (index + 1) * local.intervalMs)
     throw new ExplainedError(
       'FILE_FORMAT',
       explain('errors.register.valueLength', {
@@ -93,8 +94,8 @@ function findSlot(calendar: Calendar, value: IntervalValue, subject: string | Ex
         intervalMinutes: local.intervalMs / MINUTE_MS,
       }),
     );
-  const index = Math.floor(sinceMs / local.intervalMs);
-  return { local, index, microKwh: 0n, coveredMs: 0, quality: QUALITIES.length };
+  const quality = QUALITIES.indexOf(value.quality);
+  return { local, index, microKwh: value.microKwh, coveredMs: durationMs, quality };
 }
 
 /** Shorter values are summed; longer ones are refused. Throws FILE_FORMAT, TOO_LARGE. */
@@ -103,27 +104,39 @@ export function packSeries(
   values: readonly IntervalValue[],
   subject: string | Explanation,
 ): PackedSeries {
-  const slots: Slot[] = [];
-  for (const value of values) {
-    const [last, found] = [slots.at(-1), findSlot(calendar, value, subject)];
-    const slot = last?.local === found.local && last.index === found.index ? last : found;
-    if (slot === found) slots.push(slot);
-    slot.microKwh += value.microKwh;
-    slot.coveredMs += value.durationMs;
-    slot.quality = Math.min(slot.quality, QUALITIES.indexOf(value.quality));
-  }
-  const complete = slots.filter(({ local, coveredMs }) => coveredMs === local.intervalMs);
   const days = new Map<number, Buffer>();
-  for (const { local, index, microKwh, quality } of complete) {
-    if (microKwh < 0n || microKwh > MAX_INTERVAL_MICRO_KWH)
-      throw new ExplainedError('TOO_LARGE', explain('errors.register.valueRange', { subject }));
-    const data = days.get(local.day) ?? Buffer.alloc(local.clockMinutes.length * SLOT_BYTES);
-    days.set(local.day, data);
-    data.writeUInt8(quality, index * SLOT_BYTES);
-    // The range fits the last six bytes, which are written much faster than a bigint.
-    data.writeUIntBE(Number(microKwh), (index + 1) * SLOT_BYTES - 6, 6);
+  let [incomplete, isInRange] = [0, true];
+  const write = ({ local, index, microKwh, coveredMs, quality }: Slot): void => {
+    if (coveredMs !== local.intervalMs) incomplete++;
+    else if (microKwh < 0n || microKwh > MAX_INTERVAL_MICRO_KWH) isInRange = false;
+    else {
+      let data = days.get(local.day);
+      if (data === undefined) {
+        data = Buffer.alloc(local.clockMinutes.length * SLOT_BYTES);
+        days.set(local.day, data);
+      }
+      data[index * SLOT_BYTES] = quality;
+      // The range fits the last six bytes, which are written much faster than a bigint.
+      data.writeUIntBE(Number(microKwh), (index + 1) * SLOT_BYTES - 6, 6);
+    }
+  };
+  let slot: Slot | undefined;
+  for (const value of values) {
+    const next = createSlot(calendar, value, subject);
+    if (slot?.local === next.local && slot.index === next.index) {
+      slot.microKwh += next.microKwh;
+      slot.coveredMs += next.coveredMs;
+      slot.quality = Math.min(slot.quality, next.quality);
+    } else {
+      if (slot !== undefined) write(slot);
+      slot = next;
+    }
   }
-  return { days, incomplete: slots.length - complete.length };
+  if (slot !== undefined) write(slot);
+  // A wrong length is reported first, because it may explain a large value.
+  if (!isInRange)
+    throw new ExplainedError('TOO_LARGE', explain('errors.register.valueRange', { subject }));
+  return { days, incomplete };
 }
 
 /** Such as an hour, or ten minutes, in a community of quarter-hours. */
