@@ -122,9 +122,9 @@ export function applyHolds<Open extends Item>(
     return free.get(item.member)?.some((other) => readRest(other) > 0n) ? 'owes' : undefined;
   }
   return items.map((item) => ({
-    ...item,
     fileCents: readRest(item),
     reminderLevel: levels.get(item.number) ?? 0,
+    ...item,
     hindrance: selectHindrance(item),
   }));
 }

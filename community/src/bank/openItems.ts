@@ -164,10 +164,10 @@ function computeOpenItems(register: Register): readonly OpenItem[] {
     const isReturned = last?.returnedBy !== undefined && haveSameSign(last.cents, debt.cents);
     const state = isReturned ? 'returned' : debt.state;
     return {
-      ...debt,
-      state: orders.some(isPending) ? 'inFile' : state,
       returnCode: isReturned ? last.returnCode : '',
       ageDays: todayDay - parseDay(debt.date),
+      ...debt,
+      state: orders.some(isPending) ? 'inFile' : state,
     };
   });
   return applyHolds(register, items);
