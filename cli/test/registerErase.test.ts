@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { type TestContext, test } from 'node:test';
 import { DAY_MS } from '../../core/src/time.js';
 import { writeKeyFile } from '../../platform/src/keyfile.js';
+import { prepareViews } from '../../community/src/console/prepareViews.js';
 import { locateRegister } from '../../community/src/register/database.js';
 import { addErasures, computeErasureMark } from '../../community/src/register/erasureList.js';
 import { importData } from '../../community/src/register/importData.js';
@@ -62,6 +63,20 @@ test('erasure leaves no trace in any file, and spares everybody else', async (t)
   assert.equal(searchFiles(locateRegister(dir).sources, 'ATMOVED002').length, 1);
   await json('import', join(root, 'in'));
   assert.equal(countMarks(), 0, 'importing the files again brings nothing back');
+});
+
+test("an erasure prepares the console's views again, without the member", async (t) => {
+  const { register, json, member, countMarks } = await createCommunity(t);
+  register.run("INSERT INTO operators VALUES ('operator 1', x'', x'', 'treasurer')");
+  const listDays = (text: string): unknown[] =>
+    register.all('SELECT subject, day FROM day_results WHERE instr(value, ?) ORDER BY 1, 2', text);
+  prepareViews(register);
+  const [own, others] = [`"member":${member.id}}`, listDays('ATSTAYS003')];
+  assert.ok(listDays(own).length > 0 && others.length > 1);
+  await json('members', 'erase', 'M1', '--yes', '--force');
+  // The first day had only the erased member's values, so billing now begins on the second.
+  assert.deepEqual(listDays('ATSTAYS003'), others.slice(1));
+  assert.deepEqual([listDays(own), countMarks()], [[], 0]);
 });
 
 test('an erasure that was interrupted is finished when the register is opened', async (t) => {

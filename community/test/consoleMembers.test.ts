@@ -12,6 +12,8 @@ import { fetchCommunity, readHomeInvitation } from '../../home/src/join/invitati
 import { messages } from '../../messages/generated/en/errors.js';
 import { type Explanation, formatExplanation } from '../../messages/src/explanation.js';
 import { closeBilling } from '../src/billing/runs.js';
+import { Jobs } from '../src/console/server/jobs.js';
+import { UPKEEP } from '../src/console/server/messages.js';
 import { startTestConsole, type TestConsole } from './console.js';
 
 const ODD_NAME = '<b>&"=1+1';
@@ -291,6 +293,26 @@ test('a stored day outlasts a restart and a new member, but no new value', async
   assert.deepEqual(await listCorrected(), before);
 });
 
+/** The ids of the members whom the stored days name. */
+function listStoredCorrections(): Promise<number[]> {
+  const sql = `SELECT DISTINCT atom FROM day_results, json_each(day_results.value)
+    WHERE subject = 'corrections' ORDER BY atom`;
+  return site.useOffice(({ register }) =>
+    register.all<{ atom: number }>(sql).map(({ atom }) => atom),
+  );
+}
+
+test('the upkeep stores the days that are missing', async () => {
+  await site.useOffice(async ({ register, config }) => {
+    register.run('DELETE FROM day_results');
+    const jobs = new Jobs({ config, seed: new Uint8Array(32) });
+    const outcome = await jobs.start({ name: UPKEEP, params: {}, operator: '' }).outcome;
+    await jobs.close();
+    assert.equal(outcome.kind, 'json', JSON.stringify(outcome));
+  });
+  assert.deepEqual(await listStoredCorrections(), [1, 2, 4]);
+});
+
 test("a member's link, supplier, export and erasure", async () => {
   const id = 1;
   const { url, expiresMs } = await site.call('members_issueLink', { id });
@@ -306,12 +328,10 @@ test("a member's link, supplier, export and erasure", async () => {
   assert.equal(exported.member.name, ODD_NAME);
   assert.equal((await site.call('members_previewErasure', { id })).days, 31);
   await assert.rejects(site.call('members_erase', { id }), { code: 'NOT_READY' });
+  assert.deepEqual(await listStoredCorrections(), [id, 2, 4]);
   await site.call('members_erase', { id, force: true });
   assert.ok(!existsSync(join(site.dir, 'register', 'uploads')), 'dropped files name the member');
-  assert.deepEqual(
-    await site.useOffice(({ register }) => register.all('SELECT * FROM day_results')),
-    [],
-  );
+  assert.deepEqual(await listStoredCorrections(), [2, 4], "the others' days are stored again");
   await assert.rejects(site.call('members_get', { id }), { code: 'NOT_FOUND' });
   assert.ok(!site.log.includes('Member 2') && !site.log.includes(IBAN));
 });

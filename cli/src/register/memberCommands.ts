@@ -3,6 +3,7 @@ import { readSchedule } from '../../../community/src/register/schedule.js';
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { z } from 'zod';
+import { prepareConsole } from '../../../community/src/console/prepareViews.js';
 import { countHolders } from '../../../community/src/recovery/status.js';
 import { formatEnglish } from '../../../messages/src/explainedError.js';
 import { readJson } from '../../../operator/src/connection/networkPaths.js';
@@ -276,6 +277,7 @@ export const runMemberErase = (
     }
     if (!erased)
       throw new ReportedFailure('CHECK_FAILED', 'nothing was erased; add --yes to erase for good');
+    prepareConsole(register);
   });
 
 export const runRetention = (options: Options & Partial<Retention>): Promise<void> =>

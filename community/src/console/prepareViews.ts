@@ -1,4 +1,5 @@
-// Computes after an import what the next views need, so that their first visitor does not wait.
+// Computes what the next views need after an import, a close or an erasure, and in the hourly
+// upkeep, so that their first visitor does not wait.
 import { findLocalDay, formatDay } from '../../../bills/src/sharing/calendar.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { listOperators } from '../access/operators.js';

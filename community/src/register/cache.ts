@@ -16,7 +16,10 @@ export class Cache<Value> {
 
   find(owner: object, key: number, version = ''): Value | undefined {
     const entry = this.#owners.get(owner)?.get(key);
-    return entry?.version === version ? entry.value : undefined;
+    if (entry?.version === version) return entry.value;
+    // An outdated value may name a member who was erased since.
+    this.#owners.get(owner)?.delete(key);
+    return undefined;
   }
 
   /** Removes the owner's entries, and returns them. */

@@ -329,6 +329,7 @@ const registerRoutes = {
         .describe('Goes ahead despite obstacles that have `canForce`.'),
     }),
     isLong: true,
+    changesValues: true,
     needsPassword: true,
     describe: describeOne,
     async run(office, params) {

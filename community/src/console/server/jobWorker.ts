@@ -38,7 +38,9 @@ function serveJobs(port: MessagePort, setup: ConsoleSetup): void {
   const answer = async (request: JobRequest): Promise<void> => {
     const outcome = await perform(() => run(request));
     const register = office?.register;
-    if (register && outcome.kind !== 'failure' && findRoute(request.name)?.changesValues) {
+    // The upkeep catches up with all other changes, such as edits and erasures by retention.
+    const prepares = request.name === UPKEEP || findRoute(request.name)?.changesValues;
+    if (register && outcome.kind !== 'failure' && prepares) {
       // The work is done, whatever fails here. A view that meets the same fault reports it.
       await perform(() => prepareViews(register));
     }
