@@ -2,9 +2,12 @@
 // node is the bundled program in a process of its own, whose CPU time and memory Linux reports.
 // Run: npm run bench -- console [--members 50,500] [--years 5] [--json] [--keep]
 // `--against DIR` only compares the idle memory with another built checkout's, at the first size.
+// With `--overview [--rounds 3]`, it compares the first view after a restart or erasure instead.
 import assert from 'node:assert/strict';
 import { readFileSync, writeFileSync } from 'node:fs';
+import { resolve } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
+import { pathToFileURL } from 'node:url';
 import { parseArgs } from 'node:util';
 import { startTestConsole, type TestConsole } from '../../community/test/console.js';
 import { COMMUNITY, YEAR } from '../../community/test/monthFiles.js';
@@ -25,6 +28,8 @@ const { values } = parseArgs({
     members: { type: 'string', default: '50,500' },
     years: { type: 'string', default: '5' },
     against: { type: 'string' },
+    overview: { type: 'boolean', default: false },
+    rounds: { type: 'string', default: '3' },
     json: { type: 'boolean', default: false },
     // Leaves the community's folder, for a profiler.
     keep: { type: 'boolean', default: false },
@@ -163,7 +168,7 @@ async function importMonth({ site, members, watch }: Bench, name: string, month:
 }
 
 /** Returns the number of ledger entries. */
-async function measureMonth(bench: Bench): Promise<number> {
+async function measureMonth(bench: Bench, bookYears = addYears): Promise<number> {
   const { site, members, watch } = bench;
   await site.call('settings_save', COMMUNITY);
   const upload = await site.upload('members.csv', formatMemberList(members, `${CLOSED}-01`));
@@ -174,13 +179,14 @@ async function measureMonth(bench: Bench): Promise<number> {
   await watch.time('preview', () => site.call('billing_preview', { month: CLOSED }));
   const close = () => site.call('billing_close', { month: CLOSED });
   assert.ok((await watch.timeAction('close', close)).documents >= members);
-  const ledgerEntries = addYears(site.dir, Number(values.years), CLOSED);
+  const ledgerEntries = bookYears(site.dir, Number(values.years), CLOSED);
   await site.signIn();
   // The first action after an upgrade does the same.
   await watch.timeAction("seal and back up the years' documents", () =>
     site.call('backups_create', {}),
   );
-  await watch.timeAction(PDFS, () => site.download('billing_zip', { run: 1 }));
+  if (!values.overview)
+    await watch.timeAction(PDFS, () => site.download('billing_zip', { run: 1 }));
   await importMonth(bench, 'import the next month', OPEN);
   return ledgerEntries;
 }
@@ -252,14 +258,66 @@ async function measure(site: TestConsole, members: number): Promise<Result> {
   return { members, steps, idleMb, peakMb, pdfPeakMb, ledgerEntries };
 }
 
+/** Starts and stops the node, so that two builds can take turns. */
+async function measureOverview(bench: Bench, page: ConsolePage, erased: number): Promise<void> {
+  const { site, watch } = bench;
+  const view = (when: string) => watch.time(`Overview, ${when}`, () => page.open(OVERVIEW));
+  await restart(bench);
+  await view('after a restart');
+  await view('again');
+  await forgetSums(bench);
+  await view('after a write');
+  const erase = () => site.call('members_erase', { id: erased, force: true });
+  await watch.timeAction('erase a member', erase);
+  await view('after an erasure');
+  await site.halt();
+}
+
+/** Each build keeps its own books, in which a closed month has corrections. Reports medians. */
+async function compareOverview(against: string, members: number): Promise<object[]> {
+  const load = (path: string) => import(`${pathToFileURL(resolve(against, 'dist', path))}.js`);
+  const own = { startTestConsole, addYears };
+  const other: typeof own = {
+    ...(await load('community/test/console')),
+    ...(await load('tools/bench/support/ledgerYears')),
+  };
+  const benches: Bench[] = [];
+  const browser = await openBrowser();
+  try {
+    for (const build of [own, other]) {
+      const site = await build.startTestConsole();
+      const bench = { site, members, watch: new Stopwatch(site) };
+      benches.push({ ...bench, watch: new Stopwatch(site) });
+      await measureMonth(bench, build.addYears);
+      await importMonth(bench, 'import the closed month again', CLOSED, 1);
+      await site.halt();
+    }
+    for (let round = 1; round <= Number(values.rounds); round++)
+      for (const bench of benches)
+        await measureOverview(bench, await openConsolePage(browser, bench.site), round);
+  } finally {
+    await browser.close();
+    for (const { site } of benches) await site.stop();
+  }
+  return [...new Set(benches[0]?.watch.steps.map(({ name }) => name))].map((name) => {
+    const [cpuMs = 0, otherMs = 0] = benches.map(({ watch }) => {
+      const times = watch.steps.flatMap((step) => (step.name === name ? step.cpuMs : []));
+      return times.sort((a, b) => a - b)[times.length >> 1];
+    });
+    return { name, members, cpuMs, otherMs, ratio: Number((cpuMs / otherMs).toFixed(2)) };
+  });
+}
+
 /** CPU time of the last size over that of the first. */
 function computeRatio(results: readonly Result[], place: number): number {
   const [small = 0, large = 0] = [0, -1].map((at) => results.at(at)?.steps[place]?.cpuMs);
   return Number((large / Math.max(small, MS_PER_TICK)).toFixed(1));
 }
 
+assert.ok(!values.overview || values.against !== undefined, '--overview needs --against');
 if (values.against !== undefined) {
-  const rows = await compareIdleMemory(values.against, Number.parseInt(values.members, 10));
+  const compare = values.overview ? compareOverview : compareIdleMemory;
+  const rows = await compare(values.against, Number.parseInt(values.members, 10));
   if (values.json) console.log(JSON.stringify(rows));
   else console.table(rows);
   process.exit();

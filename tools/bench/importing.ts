@@ -1,6 +1,6 @@
-// CPU time of `busbar import` for a month, at the usual size and at ten times that.
+// CPU time of `busbar import` for a month, with each number of metering points.
 // `--against` runs another built checkout on the same files, in turn. The fastest run counts.
-//   npm run bench -- importing [--points 50] [--runs 3] [--against DIR]
+//   npm run bench -- importing [--points 50,500] [--runs 3] [--against DIR]
 import { spawnSync } from 'node:child_process';
 import { cpSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -13,7 +13,7 @@ import { createCommunity, listPoints } from './support/setUp.js';
 
 const { values: options } = parseArgs({
   options: {
-    points: { type: 'string', default: '50' },
+    points: { type: 'string', default: '50,500' },
     runs: { type: 'string', default: '3' },
     against: { type: 'string' },
   },
@@ -110,12 +110,14 @@ async function measureSize(count: number): Promise<object[]> {
 }
 
 try {
-  const usual = Number(options.points);
-  console.table([...(await measureSize(usual)), ...(await measureSize(10 * usual))]);
+  const sizes = options.points.split(',').map(Number);
+  const rows: object[] = [];
+  for (const count of sizes) rows.push(...(await measureSize(count)));
+  console.table(rows);
   const folder = writeLayout('a column for each point', listPoints(MAX_DATA_HOMES + 1));
   const { status, seconds } = measureImport(
     BUILDS[0] ?? '',
-    join(ROOT, `community-${usual}-0`),
+    join(ROOT, `community-${sizes[0]}-0`),
     folder,
   );
   console.log(
