@@ -51,7 +51,7 @@ export interface TraderOptions {
   readonly gateway?: boolean | undefined;
   /**
    * All buyers send before the first seller, so that half of all orders rest in `continuous`, and
-   * meters miss the bids by up to half, so that many contracts have a penalty. For short runs only.
+   * meters miss the bids by up to 40 %, so that many contracts have a penalty. For short runs only.
    */
   readonly isDemanding?: boolean | undefined;
 }
@@ -90,7 +90,7 @@ export class Traders {
     const listSide = (side: Side): Home[] => this.#homes.filter((home) => home.side === side);
     this.#senders = isDemanding ? [...listSide('buy'), ...listSide('sell')] : this.#homes;
     // Where deviations cost credit, they stay within the tolerance, or homes would be suspended.
-    this.#offPercent = isDemanding ? 50 : this.#market.params.credit ? 4 : 10;
+    this.#offPercent = isDemanding ? 40 : this.#market.params.credit ? 4 : 10;
     this.#negotiations = new Negotiations(this.#market, filler, (draft) => this.#build(draft));
   }
 
