@@ -9,7 +9,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
-import { startBusbar } from './load/busbar.js';
+import { startDevNetwork } from './load/devNetwork.js';
 import { figuresText, offerFor } from './load/offer.js';
 
 const { values } = parseArgs({
@@ -27,7 +27,7 @@ const { values } = parseArgs({
 const WARM_RATE = 1000;
 
 const dir = values.dir ?? mkdtempSync(join(tmpdir(), 'busbar-bench-'));
-const network = await startBusbar({
+const network = await startDevNetwork({
   dir,
   accounts: Number(values.accounts),
   processes: values['centres-validate'] ? 4 : 6,

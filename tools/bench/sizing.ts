@@ -12,7 +12,7 @@ import { present } from '../../core/src/assert.js';
 import { simulate } from '../../lab/src/sizing/model/run.js';
 import { SETTING_BOUNDS, settingOf } from '../../lab/src/sizing/model/setting.js';
 import { Times } from '../../lab/src/sizing/model/times.js';
-import { startBusbar } from './load/busbar.js';
+import { startDevNetwork } from './load/devNetwork.js';
 import { type LoadedNetwork, post } from './load/offer.js';
 
 const { values } = parseArgs({
@@ -56,7 +56,7 @@ async function offer(network: LoadedNetwork, forSeconds: number): Promise<Times>
 }
 
 const dir = mkdtempSync(join(tmpdir(), 'busbar-bench-'));
-const network = await startBusbar({ dir, accounts: 20, processes: 6 });
+const network = await startDevNetwork({ dir, accounts: 20, processes: 6 });
 try {
   const nodes: EndpointFile[] = JSON.parse(readFileSync(join(dir, 'endpoints.json'), 'utf8'));
   await offer(network, WARM_SECONDS);

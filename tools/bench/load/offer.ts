@@ -4,7 +4,7 @@
 import { readFileSync } from 'node:fs';
 import { Agent, request } from 'node:http';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { assert, present } from '../../../core/src/assert.js';
+import { present } from '../../../core/src/assert.js';
 import { sodiumBackend } from '../../../platform/src/crypto/backend.js';
 
 export interface Submission {
@@ -28,13 +28,12 @@ export interface LoadedNetwork {
   isIdle(txs: readonly Submission[]): Promise<boolean>;
   /** When a subscriber heard that each was final, of those since the last call. */
   takeFinalTimes(): Promise<ReadonlyMap<string, number>>;
-  /** Each account seals a bid, opens it, and the auction clears. */
-  auction(): Promise<AuctionMs>;
+  /** Opens a WebSocket for each account, which follows that account's events. */
+  subscribeAccounts(): void;
+  /** How many events those subscribers have received. */
+  countEvents(): number;
   stop(): Promise<void>;
 }
-
-/** From the moment a step may begin until all of it is final. */
-export type AuctionMs = Readonly<Record<'seal' | 'reveal' | 'clear', number>>;
 
 export interface LoadFigures {
   readonly rate: number;
@@ -44,7 +43,7 @@ export interface LoadFigures {
   readonly perSecond: number;
   readonly p50Ms: number;
   readonly p99Ms: number;
-  readonly mostMs: number;
+  readonly txsPerBlock: number;
   /** For a transaction and process. */
   readonly cpuUs: number;
   /** Resident, mean of the processes. */
@@ -106,23 +105,25 @@ export function timeSignatures(): () => number {
   };
 }
 
-/** Without a rate all are due at once. */
-export async function offerAll(
+/** Below a batch a second, transactions are sent one by one. */
+export async function offerFor(
   network: LoadedNetwork,
-  txs: readonly Submission[],
-  rate = Number.POSITIVE_INFINITY,
+  rate: number,
+  seconds: number,
 ): Promise<LoadFigures> {
+  const txs = await network.sign(rate * seconds);
+  const batch = rate < BATCH ? 1 : BATCH;
   const { pids, targets } = network;
   await network.takeFinalTimes();
   const cpuBefore = mean(pids.map(cpuUsOf));
   const signatureUs = timeSignatures();
   const started = performance.now();
-  const dueOf = (i: number): number => started + ((i - (i % BATCH)) * 1000) / rate;
+  const dueOf = (i: number): number => started + ((i - (i % batch)) * 1000) / rate;
   const sent: Promise<unknown>[] = [];
-  for (let i = 0; i < txs.length; i += BATCH) {
+  for (let i = 0; i < txs.length; i += batch) {
     const waitMs = dueOf(i) - performance.now();
     if (waitMs > 0) await sleep(waitMs);
-    const calls = txs.slice(i, i + BATCH).map(({ call }) => call);
+    const calls = txs.slice(i, i + batch).map(({ call }) => call);
     const target = targets[sent.length % targets.length] as RpcTarget;
     // What does not arrive is counted as lost.
     sent.push(post(target, `[${calls.join()}]`).catch(() => undefined));
@@ -150,22 +151,12 @@ export async function offerAll(
     perSecond: (tookMs.length * 1000) / (lastMs - started),
     p50Ms: quantile(tookMs, 0.5),
     p99Ms: quantile(tookMs, 0.99),
-    mostMs: quantile(tookMs, 1),
+    txsPerBlock: finalAt.size / new Set(finalAt.values()).size,
     cpuUs: used.cpuUs / tookMs.length,
     memoryMib,
     signatureUs: used.signatureUs,
   };
 }
-
-/** How long until all of them are final, sent at once. */
-export async function burstMs(network: LoadedNetwork, txs: readonly Submission[]): Promise<number> {
-  const { lost, mostMs } = await offerAll(network, txs);
-  assert(lost === 0, `${lost} of ${txs.length} did not become final`);
-  return mostMs;
-}
-
-export const offerFor = async (network: LoadedNetwork, rate: number, seconds: number) =>
-  offerAll(network, await network.sign(rate * seconds), rate);
 
 export function figuresText(figures: LoadFigures): string {
   const of = (name: keyof LoadFigures): number => Math.round(figures[name]);

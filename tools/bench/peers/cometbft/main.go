@@ -1,36 +1,28 @@
-// Four validators of CometBFT with the auction of app.go. tools/bench/peers.ts starts them and sends the load.
+// One of four validators of CometBFT. tools/bench/peers/cometbft.ts starts them and sends the load.
 //
-//	auction init FOLDER
-//	auction node FOLDER INDEX minimal|iavl
+//	auction init FOLDER PORT
+//	auction node FOLDER PORT INDEX minimal|iavl tuned|defaults
 package main
 
 import (
 	"os"
-	"os/signal"
 	"strconv"
-	"syscall"
 )
 
 const validators = 4
 
-// The fastest setting found that still spreads transactions: curve25519-voi with its cache of
-// keys, each signature verified once a node, no wait after a commit.
-var tuned = nodeOpts{verify: "voi", reuse: true, gossip: true, maxBytes: 1 << 20, appDB: "goleveldb"}
-
-func waitTerm() {
-	ch := make(chan os.Signal, 1)
-	signal.Notify(ch, syscall.SIGTERM, syscall.SIGINT)
-	<-ch
+func parseNumber(text string) int {
+	number, err := strconv.Atoi(text)
+	must(err)
+	return number
 }
 
 func main() {
+	opts := nodeOpts{port: parseNumber(os.Args[3])}
 	if os.Args[1] == "init" {
-		initNet(os.Args[2], validators, tuned)
+		initNet(os.Args[2], validators, opts)
 		return
 	}
-	index, err := strconv.Atoi(os.Args[3])
-	must(err)
-	opts := tuned
-	opts.iavl = os.Args[4] == "iavl"
-	runNode(os.Args[2], index, validators, opts)
+	opts.iavl, opts.tuned = os.Args[5] == "iavl", os.Args[6] == "tuned"
+	runNode(os.Args[2], parseNumber(os.Args[4]), validators, opts)
 }
