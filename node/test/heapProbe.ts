@@ -20,6 +20,7 @@ function allocate(): number {
 
 async function probeSmall(): Promise<object> {
   governHeap(() => false, 10);
+  await once(new Worker('', { eval: true }), 'exit');
   const light = allocate();
   let busy = 0;
   for (let round = 0; round < 100 && busy < 16; round++) {

@@ -72,9 +72,6 @@ function prepareWorkers(): void {
 
 const releaseMemory = (): void => nativeModule()?.releaseMemory?.();
 
-/** The C library would keep the memory of a thread that has ended, such as that of a backup. */
-const releaseMemoryAfter = (worker: Worker): unknown => worker.once('exit', releaseMemory);
-
 function measureSemiSpace(): { usedBytes: number; bytes: number } {
   const young = getHeapSpaceStatistics().find((space) => space.space_name === 'new_space');
   const usedBytes = young?.space_used_size ?? 0;
@@ -121,9 +118,16 @@ export function governHeap(isLarge: () => boolean, checkMs = CHECK_MS): () => vo
   // them.
   setFlag('allocation-site-pretenuring', false);
   prepareWorkers();
-  process.on('worker', releaseMemoryAfter);
   let hasRoom = isLarge();
   setGrowth(hasRoom);
+  const watchWorker = (worker: Worker): void => {
+    // In Node.js 20, a new thread raises the growth factor to 2. The heap would then grow and be
+    // shrunk in turn, with two full collections each time.
+    worker.once('online', () => setGrowth(hasRoom));
+    // The C library would keep the memory of a thread that has ended, such as that of a backup.
+    worker.once('exit', releaseMemory);
+  };
+  process.on('worker', watchWorker);
   const gauge = new AllocationGauge();
   let collections = 0;
   let usedBefore = 0;
@@ -148,7 +152,7 @@ export function governHeap(isLarge: () => boolean, checkMs = CHECK_MS): () => vo
     shrinkHeap().catch(() => undefined);
   }, checkMs).unref();
   return () => {
-    process.off('worker', releaseMemoryAfter);
+    process.off('worker', watchWorker);
     observer.disconnect();
     clearInterval(timer);
   };

@@ -41,7 +41,7 @@ export async function applyNodeHeap<T>(node: NodeKind, loadCode: () => Promise<T
   const code = await loadCode();
   if ('governHeap' in heap) heap.governHeap(() => node.homes >= heap.LARGE_COMMUNITY_HOMES);
   else heap.limitGarbage(node.hasConsole);
-  // In Node.js 20, the start of the console's thread sets a growth factor of 1 back to 2.
+  // Up to release 0.8.0, the start of the console's thread lets the young generation grow.
   if (node.hasConsole) await once(new Worker('', { eval: true }), 'exit');
   return code;
 }
