@@ -333,3 +333,32 @@ test('a copy is dated before a change that arrives while it is being made', asyn
   await copying;
   assert.equal((await files.ownPieces.findManifest(files.own.read().id))?.madeMs, 1000n);
 });
+
+test('a neighbour asks again only when the centre announces a new copy', async (t) => {
+  // Polls follow the mocked timers, and the pause between two requests never ends.
+  t.mock.timers.enable({ apis: ['setTimeout'] });
+  t.mock.method(performance, 'now', () => 0);
+  const [centre, dir] = [createCentre(), createFolder()];
+  const neighbour = createService(dir, NEIGHBOUR);
+  const peer = { address: '', connectedSinceMs: 0, direction: 'inbound' } as const;
+  const listPeers = t.mock.fn(() => [{ key: CENTRE, ...peer }]);
+  const ask = t.mock.fn((_: string, bytes: Uint8Array) => centre.service.answer(NEIGHBOUR, bytes));
+  neighbour.attach({ listPeers, ask });
+  centre.service.attach({
+    listPeers: () => [{ key: NEIGHBOUR, ...peer }],
+    ask: (_, bytes) => neighbour.answer(CENTRE, bytes),
+  });
+  const pollTenTimes = async (): Promise<number> => {
+    for (listPeers.mock.resetCalls(); listPeers.mock.callCount() < 10; t.mock.timers.tick(2000))
+      await new Promise(setImmediate);
+    return ask.mock.callCount();
+  };
+  createRecoveryCode(centre.register);
+  for (const name of ['First', 'Second']) {
+    centre.add(name);
+    await centre.publish();
+    const requests = await pollTenTimes();
+    assert.deepEqual(openCopyFiles(dir).held.read(), [{ id: centre.files.own.read().id }]);
+    assert.equal(await pollTenTimes(), requests);
+  }
+});

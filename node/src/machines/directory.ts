@@ -36,9 +36,16 @@ export interface KnownMachine extends Pick<MachineCard, 'name' | 'address' | 'ho
   readonly isRelay: boolean;
 }
 
-type Asking = Pick<Links, 'connected' | 'request'>;
+type Asking = Pick<Links, 'connected' | 'findPeersOf' | 'request'>;
 
 const keepAddress = (text: string): string => (isPeerAddress(text) ? text : '');
+
+/** Whether a peer may have a link to a machine that this node cannot ask itself. */
+function hasFurtherPeers(links: Asking, peer: PeerKey): boolean {
+  const [ours, theirs] = [new Set(links.connected().map(toHex)), links.findPeersOf(peer)];
+  // One of the peer's links leads to this node.
+  return theirs === undefined || [...theirs].filter((key) => !ours.has(key)).length > 1;
+}
 
 export class MachineDirectory {
   readonly #options: DirectoryOptions;
@@ -102,7 +109,9 @@ export class MachineDirectory {
   async #ask(links: Asking, peer: PublicKey): Promise<void> {
     const key = toHex(peer);
     const request = (bytes: Uint8Array) => links.request(peer, bytes).catch(() => NO_ANSWER);
+    const isRepeat = this.#due.has(key) && this.#known.has(key);
     this.#due.set(key, this.#looks + AGAIN_LOOKS);
+    if (isRepeat && !hasFurtherPeers(links, key)) return;
     const bytes = await request(encode(machineCardRequest, { what: 'card' }));
     if (bytes.length === 0) return this.noteConnected(key);
     const card = readMessage(machineCard, bytes);

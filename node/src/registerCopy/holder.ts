@@ -52,19 +52,25 @@ export class CopyHolder {
   readonly #isWilling: boolean;
   #state: HolderReport['state'];
   #held: HolderReport['held'];
+  #hasCopies: boolean;
   #checkedMs = Number.NEGATIVE_INFINITY;
   #tooLarge = { id: '', untilMs: 0 };
 
   constructor(files: CopyFiles, { isWilling }: { readonly isWilling: boolean }) {
     this.#files = files;
     this.#isWilling = isWilling;
+    this.#hasCopies = files.held.read().length > 0;
     this.#state = isWilling ? 'ready' : 'declined';
+  }
+
+  get state(): HolderReport['state'] {
+    return this.#state;
   }
 
   /** Frees space that the node needs. Once a day it reads the copies back, and ends old ones. */
   async maintain(): Promise<void> {
     const { held, heldPieces, dataDir } = this.#files;
-    const hasPieces = this.#state === 'incomplete' || held.read().length > 0;
+    const hasPieces = this.#state === 'incomplete' || this.#hasCopies;
     if (hasPieces && this.#isWilling && (await measureFreeBytes(dataDir)) < SURRENDER_BYTES) {
       // A full disk cannot take the new list before the pieces are gone.
       await heldPieces.keepOnly(new Set());
@@ -119,9 +125,8 @@ export class CopyHolder {
   /** On a machine that has become the centre, its own copies take the place of the offers. */
   async followOwnCopy(): Promise<void> {
     const { held, own, ownPieces } = this.#files;
-    const copies = held.read();
-    const manifest = copies.length > 0 ? await ownPieces.findManifest(own.read().id) : undefined;
-    if (manifest !== undefined) await this.#keep(await this.#retire(copies, manifest));
+    const manifest = this.#hasCopies ? await ownPieces.findManifest(own.read().id) : undefined;
+    if (manifest !== undefined) await this.#keep(await this.#retire(held.read(), manifest));
   }
 
   #findCurrent(): HeldCopy | undefined {
@@ -169,6 +174,7 @@ export class CopyHolder {
   async #keep(copies: HeldCopy[], spared: readonly string[] = []): Promise<void> {
     const { held, heldPieces } = this.#files;
     held.write(copies);
+    this.#hasCopies = copies.length > 0;
     const names = new Set(spared);
     this.#held = undefined;
     for (const { id, replacedMs } of copies) {

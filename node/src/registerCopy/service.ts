@@ -1,6 +1,7 @@
 // The protocol by which the register's encrypted copy travels (docs/operators/backup.md). Each
-// node asks the chain's current centre for its newest copy. Any admitted peer may read the copies
-// of another, for a recovery: only the recovery code opens them.
+// node asks the chain's current centre for its newest copy: now and then, and soon after the centre
+// has announced one. Any admitted peer may read the copies of another, for a recovery: only the
+// recovery code opens them.
 import { present } from '../../../core/src/assert.js';
 import { fromHex, toHex } from '../../../core/src/bytes.js';
 import { encode } from '../../../core/src/codec/codec.js';
@@ -14,8 +15,8 @@ import { COPY_PROTOCOL, type HolderReport, listField, offerField, requestField }
 import { type Ask, CopyHolder, fetchPiece } from './holder.js';
 
 const POLL_MS = 2000;
-/** The pause after a centre has refused to make an offer, as one of an earlier release does. */
-const REFUSED_PAUSE_MS = 60_000;
+/** Between two requests to a centre that announces nothing, as one of release 0.8.0. */
+const PAUSE_MS = 60_000;
 
 export interface CopyServiceOptions {
   readonly dataDir: string;
@@ -36,8 +37,9 @@ export class RegisterCopyService implements PeerService, RegisterCopySource {
   #findCentre: (() => PeerKey | undefined) | undefined;
   #timer: NodeJS.Timeout | undefined;
   #round: Promise<void> = Promise.resolve();
-  /** A new connection is asked at once. */
-  #refusal: { readonly connectedSinceMs: number; readonly untilMs: number } | undefined;
+  /** A new connection, or a new state of the holder, ends the pause early. */
+  #pause: { readonly situation: string; readonly untilMs: number } | undefined;
+  #announcedId: string | undefined;
   #lastCode = '';
 
   constructor(options: CopyServiceOptions) {
@@ -77,6 +79,7 @@ export class RegisterCopyService implements PeerService, RegisterCopySource {
     if (request.report !== undefined) return this.#offer(peer, request.report);
     const { own, ownPieces, held, heldPieces } = this.#files;
     if (request.piece === undefined) {
+      if (peer === this.#findCentre?.()) this.#pause = undefined;
       const ids = [own.read(), ...held.read()].flatMap(({ id }) => (id ? [fromHex(id)] : []));
       return encode(listField, { ids: ids as Uint8Array[] });
     }
@@ -127,22 +130,29 @@ export class RegisterCopyService implements PeerService, RegisterCopySource {
   async #poll(): Promise<void> {
     await this.#holder.maintain();
     const centre = this.#findCentre?.();
-    if (centre === this.#options.self) return this.#holder.followOwnCopy();
+    if (centre === this.#options.self) return this.#announce();
     const peer = this.#links?.listPeers().find(({ key }) => key === centre);
     if (peer === undefined) return;
-    const { connectedSinceMs } = peer;
-    const refusal = this.#refusal;
-    if (refusal?.connectedSinceMs === connectedSinceMs && performance.now() < refusal.untilMs)
-      return;
-    const ask: Ask = async (request) => {
-      const answer = await this.#createAsk(peer.key)(request);
-      this.#refusal = undefined;
-      return answer;
+    const situation = `${peer.connectedSinceMs} ${this.#holder.state}`;
+    if (this.#pause?.situation === situation && performance.now() < this.#pause.untilMs) return;
+    this.#pause = { situation, untilMs: performance.now() + PAUSE_MS };
+    let requests = 0;
+    const ask: Ask = (request) => {
+      // After a transfer, the next poll reports the result or repeats what has failed.
+      if (++requests > 1) this.#pause = undefined;
+      return this.#createAsk(peer.key)(request);
     };
-    this.#refusal = { connectedSinceMs, untilMs: performance.now() + REFUSED_PAUSE_MS };
     // The second request only tells the centre that its copy has arrived.
     if (await this.#holder.update(ask)) await this.#holder.update(ask);
     this.#lastCode = '';
+  }
+
+  /** The announcement is a request for the peers' lists, which every release answers. */
+  async #announce(): Promise<void> {
+    const { id } = this.#files.own.read();
+    if (id !== this.#announcedId) void this.listCopies();
+    this.#announcedId = id;
+    await this.#holder.followOwnCopy();
   }
 
   /** A refusal is routine: the centre has gone, or has replaced the copy meanwhile. */
