@@ -52,9 +52,9 @@ const IDLE_TIMES = 2n;
 const LAST_BLOCK_MS = 2000;
 /** Peers tell their tips as they were a moment ago: so many blocks behind them is behind. */
 const BEHIND_BLOCKS = 2n;
-const LOOK_MS = 1000;
+const LOOK_MS = 2500;
 /** So many looks in a row find the same trouble before the log has it: starts are no trouble. */
-const LOOKS = 5;
+const LOOKS = 3;
 
 export const joinNames = (absent: readonly Absentee[]): string =>
   absent.map(({ name }) => name).join(', ');
@@ -166,7 +166,7 @@ export class Standing {
     return isHalted ? 'halted' : undefined;
   }
 
-  /** Looks every second; tells the log once when blocks stop coming, and when they come again. */
+  /** Tells the log once when blocks stop coming, and when they come again. */
   start(): void {
     this.#cancel = this.#needs.timers.after(LOOK_MS, () => {
       this.#look(this.trouble());

@@ -22,9 +22,9 @@ export interface VotersNeeds {
 /** Reasons by the validator's key in hex. */
 type Holds = ReadonlyMap<string, string>;
 
-const LOOK_MS = 1000;
+const LOOK_MS = 2500;
 /** A notice can be lost while a link is replaced, so one that names a hold is repeated. */
-const REPEAT_LOOKS = 5;
+const REPEAT_LOOKS = 2;
 const REASON = /^[A-Za-z_]+$/;
 
 export class Voters {

@@ -44,8 +44,10 @@ export const ANSWER_TIMEOUT_MS = 20_000;
 /** Time allowed for a request and its response; the largest response takes 110 s at 0.3 Mbit/s. */
 export const LONGEST_EXCHANGE_MS = 180_000;
 
-/** Length of a watchdog tick; a link without traffic gets a ping. */
+/** Length of a watchdog tick. */
 export const HEARTBEAT_MS = 500;
+/** Ticks without a message after which a link gets a ping; a block each second needs none. */
+export const PING_AFTER_TICKS = 3;
 /** Ticks without a byte after which a link is closed. */
 export const DEAD_AFTER_TICKS = 10;
 /**

@@ -4,7 +4,7 @@
 import { u32be } from '../../../../core/src/bytes.js';
 import { ProtocolError } from '../../../../core/src/errors.js';
 import type { Frame } from '../frames.js';
-import { DOUBTFUL_AFTER_TICKS, LARGE_PAYLOAD_BYTES } from '../limits.js';
+import { DOUBTFUL_AFTER_TICKS, LARGE_PAYLOAD_BYTES, PING_AFTER_TICKS } from '../limits.js';
 import { isBulk, type PeerInfo, type PeerKey } from '../transport.js';
 import type { Connection, Stream } from './host.js';
 import { Lane } from './lane.js';
@@ -144,7 +144,7 @@ export class Link {
     this.#silentTicks = this.silentTicks + 1;
     this.#heardAtTick = this.#heard();
     this.#idleTicks++;
-    if (this.#idleTicks > 1 && this.#direct.outbox.bytes === 0)
+    if (this.#idleTicks >= PING_AFTER_TICKS && this.#direct.outbox.bytes === 0)
       this.send(SIGN_TYPE, new Uint8Array(0));
   }
 
