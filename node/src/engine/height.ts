@@ -39,7 +39,10 @@ export function nextHeight(at: StateAt): HeightContext {
   const draw = drawOf(chain, { beacon: parent.beacon, records: validators });
   const { present: inTurn, away } = centresOf(world);
   const proposers = proposerList({
-    ...{ height, fallbackProposers, set, draw },
+    height,
+    fallbackProposers,
+    set,
+    draw,
     bookkeeper: findBookkeeper(world, validators)?.publicKey,
     centres: inTurn.map((c) => c.publicKey),
     away: away.map((c) => c.publicKey),
@@ -75,13 +78,13 @@ function computeAllowanceMs({ base, chain }: StateAt): number {
   return Math.floor(Math.max(0, ...meters) / METERS_PER_TIMEOUT_MS);
 }
 
-/** A stepped clock may stand still, so on it a block does not wait for `minBlockMs`. */
-export function timingOf(at: StateAt, rate: number, isStepped = false): Timing {
+/** `minBlockMs` is skipped after a full block, and on a stepped clock, which may stand still. */
+export function timingOf(at: StateAt, rate: number, skipsWait = false): Timing {
   const c = at.chain.consensus;
   const allowanceMs = computeAllowanceMs(at);
   return {
     // No transaction gets in until the leftover steps are done (consensus 3.7a).
-    minBlockMs: at.hasLeftOver === true || isStepped ? 0 : c.minBlockMs,
+    minBlockMs: at.hasLeftOver === true || skipsWait ? 0 : c.minBlockMs,
     maxIdleMs: c.maxIdleMs,
     proposeTimeoutMs: c.proposeTimeoutMs + allowanceMs,
     voteTimeoutMs: c.voteTimeoutMs,

@@ -208,7 +208,7 @@ export class Loop {
       proposers,
       draw,
       inclusionRounds,
-      timing: timingOf(executor.at, rate, clock.stepped !== undefined),
+      timing: timingOf(executor.at, rate, clock.stepped !== undefined || this.#pace.hasBacklog),
       parent: { hash, timeMs },
       sinceDecisionMs: clock.monotonicMs() - this.#decidedAtMs,
     };
@@ -296,7 +296,7 @@ export class Loop {
     const stamp = { chain, parentMs: parent.timeMs, nowMs: clock.chainNowMs(), graceMs };
     // A reveal that waits behind more than any block holds cannot be saved by an earlier time.
     const pending = takeFirst(mempool.candidates(), MAX_TXS_PER_BLOCK);
-    const timeMs = stampOf({ ...stamp, pending });
+    const timeMs = stampOf({ pending, ...stamp });
     const startedMs = clock.monotonicMs();
     const wish = {
       round,
@@ -337,7 +337,7 @@ export class Loop {
     blocks.done(hash);
     const { height } = block.head;
     const input = { kind: 'verdict', height, blockHash: hash } as const;
-    if (verdict.valid) return this.#feed({ ...input, valid: true, ...this.#findObjections(block) });
+    if (verdict.valid) return this.#feed({ valid: true, ...input, ...this.#findObjections(block) });
     const { code, detail, fault } = verdict;
     if (fault === undefined) log.warn({ height: `${height}`, code, detail }, 'rejected a block');
     else faults.report('block', fault);

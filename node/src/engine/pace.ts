@@ -14,6 +14,8 @@ export class Pace {
   #height = -1n;
   #txs = 0;
   #wasSlow = false;
+  /** The newest block was this node's, and full: the next one need not wait (consensus 3.7a). */
+  hasBacklog = false;
 
   get limit(): number {
     return this.#limit;
@@ -28,10 +30,11 @@ export class Pace {
 
   /** A block became final, by whomever; `round` is that of its certificate. */
   decided(height: bigint, round: number): void {
+    this.hasBacklog = height === this.#height && round === 0 && this.#txs >= this.#limit;
     if (height !== this.#height || this.#txs === 0) return;
     if (round > 0)
       this.#limit = Math.max(LEAST_BLOCK_TXS, Math.floor(Math.min(this.#limit, this.#txs) / 2));
-    else if (this.#txs >= this.#limit && !this.#wasSlow)
+    else if (this.hasBacklog && !this.#wasSlow)
       this.#limit = Math.min(MOST, Math.ceil(this.#limit * GROWTH));
   }
 }

@@ -178,9 +178,10 @@ export class Host {
     const height = BigInt(this.#final.length + 1);
     const { draw, proposers } = chain.at(height);
     const own = { key: chain.keyOf(index), ...(index < chain.set.length ? { index } : {}) };
+    const timing = this.#pace.hasBacklog ? { ...this.#timing, minBlockMs: 0 } : this.#timing;
     this.#inputs.unshift({
       ...{ kind: 'startHeight', height, set: chain.set, own, proposers, draw, sinceDecisionMs },
-      ...{ timing: this.#timing, parent: tip?.header ?? { hash: chain.id, timeMs: 0n } },
+      ...{ timing, parent: tip?.header ?? { hash: chain.id, timeMs: 0n } },
     });
     const taken = tip?.endTx ?? 0;
     if (run.setting.txPerSecond === 0) return;
