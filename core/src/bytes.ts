@@ -27,6 +27,7 @@ const MAX_CALL_CHARACTERS = 4096;
 export function keyText(bytes: Uint8Array): string {
   if (bytes.length === 20) return findIdText(bytes);
   if (bytes.length === 32) return hashText(bytes, 0);
+  if (bytes.length === 64) return hashText(bytes, 0) + hashText(bytes, 32);
   if (bytes.length <= MAX_CALL_CHARACTERS)
     return String.fromCharCode.apply(null, bytes as unknown as number[]);
   let text = '';

@@ -148,7 +148,7 @@ export class Executor {
     try {
       if (findAnnulment(at.chain, block.head.height))
         return executeAnnulled(at, block, this.#checks);
-      const result = executeBlock(at, block, { ...this.#checks, isFinal: isBacked });
+      const result = executeBlock(at, block, { isFinal: isBacked, ...this.#checks });
       return 'code' in result ? { valid: false, code: result.code, detail: result.detail } : result;
     } catch (fault) {
       if (!(fault instanceof Fault)) throw fault;
@@ -211,6 +211,6 @@ export class Executor {
   /** After a restart the tip is the only height with its tree. */
   rememberTip(anchor: Pick<StateOfHeight, 'headerBytes' | 'certificateBytes'>): void {
     const { parent, tree, base } = this.#at;
-    this.#recent.set(parent.height, { ...anchor, tree, sheets: base.sheets.version });
+    this.#recent.set(parent.height, { tree, sheets: base.sheets.version, ...anchor });
   }
 }

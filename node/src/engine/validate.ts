@@ -36,11 +36,10 @@ export function validateBlock(v: Validation, block: Block): Verdict {
   }
   const certificate = decodeCertificate(block.parentCertificate);
   const claim = { chainId: chain.chainId, set: v.context.setBefore, verify: v.verify };
-  const named = { height: parent.height, blockHash: parent.hash };
   const wrong =
     certificate === undefined
       ? 'BAD_CERTIFICATE'
-      : commitRefusal(certificate, { ...claim, ...named });
+      : commitRefusal(certificate, { height: parent.height, blockHash: parent.hash, ...claim });
   if (wrong !== undefined) return { valid: false, code: wrong, detail: 'parent certificate' };
   return v.executor.execute(block, v.isBacked);
 }
@@ -60,5 +59,5 @@ export function commitRefusal(
 ): 'BAD_CERTIFICATE' | 'NO_QUORUM' | undefined {
   const { height, blockHash } = claim;
   const subject = { step: PRECOMMIT, height, round: certificate.round, blockHash } as const;
-  return checkCertificate(certificate, { ...claim, subject });
+  return checkCertificate(certificate, { subject, ...claim });
 }

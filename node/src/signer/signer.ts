@@ -146,7 +146,7 @@ export function createSigner(options: SignerOptions): Signer {
         );
       const lockChecksum = lockFile.checksumAt(place.height);
       const locked = place.step === 'precommit' ? precommitOf(lockFile, chainId) : undefined;
-      signState.guard({ ...place, digest: sha256(bytes), lockChecksum }, locked);
+      signState.guard({ digest: sha256(bytes), lockChecksum, ...place }, locked);
       watch.signed(place);
       return keyPair.sign(bytes);
     },
