@@ -1,8 +1,8 @@
 // Compares four validators of `busbar setup` with four of CometBFT. All networks start first and
 // then take short turns while the others are paused, so that drift of the machine hits all alike.
 // Needs Go and Linux. docs/performance.md says what each figure means.
-//   npm run bench -- peers [--peak] [--steady] [--small] [--turns 5] [--seconds 10] [--warmup TURNS]
-//       [--against DIR]... [--bank]
+//   npm run bench -- peers [--peak] [--steady] [--small] [--turns 5] [--seconds 10]
+//       [--warmup TURNS] [--against DIR]... [--bank]
 // Without a case, all three run. `--against` adds a built checkout of release 0.8.0 or later.
 // `--bank` also times the bank application of the Cosmos SDK, without a network.
 import { mkdtempSync, rmSync } from 'node:fs';

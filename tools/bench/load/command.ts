@@ -1,42 +1,41 @@
-// Starts a command of any build that prints one JSON document and then keeps running.
+// Starts a command of any build that keeps running, and stops it at the latest with this process.
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { AssertionFailure, present } from '../../../core/src/assert.js';
 
-export interface RunningCommand<Report> {
+export interface RunningCommand {
   readonly pid: number;
-  readonly report: Report;
+  /** What it printed until it was ready. */
+  readonly output: string;
   stop(): Promise<unknown>;
 }
 
-const MAX_LOG_CHARS = 4000;
-
-export async function startCommand<Report>(
-  program: string,
+/** By default, a command is ready once it has printed a JSON document. */
+export async function startCommand(
   args: readonly string[],
-): Promise<RunningCommand<Report>> {
-  const child = spawn(process.execPath, [program, ...args, '--json']);
+  ready: RegExp = /[\]}]\n$/,
+): Promise<RunningCommand> {
+  const child = spawn(process.execPath, args);
   // A benchmark may have paused the process.
   const kill = (): boolean => child.kill('SIGTERM') && child.kill('SIGCONT');
   process.once('exit', kill);
   const ended = once(child, 'exit').finally(() => process.off('exit', kill));
   let [output, log] = ['', ''];
   child.stderr.on('data', (part) => {
-    log = (log + part).slice(-MAX_LOG_CHARS);
+    log += part;
   });
-  const report = await new Promise<Report>((resolve, reject) => {
+  await new Promise<void>((resolve, reject) => {
     child.stdout.on('data', (part) => {
       output += part;
-      if (/[\]}]\n$/.test(output)) resolve(JSON.parse(output));
+      if (ready.test(output)) resolve();
     });
-    void ended.then(() => reject(new AssertionFailure(`busbar ${args[0]} ended:\n${log}`)));
+    void ended.then(() =>
+      reject(new AssertionFailure(`busbar ${args[1]} ended:\n${output}${log}`)),
+    );
   });
-  return {
-    pid: present(child.pid, 'the process has started'),
-    report,
-    stop() {
-      kill();
-      return ended;
-    },
+  const stop = (): Promise<unknown> => {
+    kill();
+    return ended;
   };
+  return { pid: present(child.pid, 'the process has started'), output, stop };
 }

@@ -33,7 +33,8 @@ export async function startDevNetwork(options: DevOptions): Promise<LoadedNetwor
   const { dir, accounts, processes, program = PROGRAM } = options;
   const args = ['dev', '--dir', dir, '--rate', '1', '--homes', `${accounts}`, '--layout', 'sheets'];
   if (processes === VALIDATORS) args.push('--centres-validate');
-  const { report: nodes, stop } = await startCommand<readonly DevNode[]>(program, args);
+  const { output, stop } = await startCommand([program, ...args, '--json']);
+  const nodes: readonly DevNode[] = JSON.parse(output);
   const validators = nodes.slice(-VALIDATORS).map(({ rpc, token }) => ({ url: rpc, token }));
   const { chainId } = await createClient(present(validators[0], 'a node')).call('node_status', {});
   const read = (name: string) => JSON.parse(readFileSync(join(dir, name), 'utf8'));

@@ -22,7 +22,7 @@ import { type RunningCommand, startCommand } from './command.js';
 import { type LoadedNetwork, post, sodium, type Submission } from './offer.js';
 
 const FOUNDING = '--name Bench --country AT --market call --feed-in 0.08 --retail 0.30 --no-open';
-const LOCAL = '--port 0 --host 127.0.0.1 --no-service';
+const LOCAL = '--port 0 --host 127.0.0.1 --no-service --json';
 const NEIGHBOURS = ['machine-2', 'machine-3', 'machine-4'];
 /** Fewer than `senderQuota` allows the centre to have pending. */
 const SENT_AT_ONCE = 250;
@@ -88,29 +88,36 @@ export async function startSetupNetwork(
   accounts: number,
   program: string,
 ): Promise<LoadedNetwork> {
-  const setUp = (name: string, args: string): Promise<RunningCommand<{ chainId: string }>> =>
-    startCommand(program, ['setup', '--dir', join(parent, name), ...`${args} ${LOCAL}`.split(' ')]);
+  const setUp = (name: string, args: string): Promise<RunningCommand> =>
+    startCommand([program, 'setup', '--dir', join(parent, name), ...`${args} ${LOCAL}`.split(' ')]);
   const dir = join(parent, 'centre');
   const first = await setUp('centre', FOUNDING);
-  const chainId = fromHex(first.report.chainId) as Hash;
+  const chainId = fromHex(JSON.parse(first.output).chainId) as Hash;
   const key = await openSigner({ key: keyFileOf(loadOptions(dir)) }, false);
   const joining = NEIGHBOURS.map((name) => {
     const invitation = inviteNeighbour({ dir, chainId, publicKey: key.publicKey }, name);
     return setUp(name, `--join ${invitation} --address 127.0.0.1`);
   });
-  const nodes = [first, ...(await Promise.all(joining))];
   const dirs = [dir, ...NEIGHBOURS.map((name) => join(parent, name))];
-  const network = new BusbarUnderLoad({
-    chainId,
-    pids: nodes.map(({ pid }) => pid),
-    validators: dirs.map((one) => addressOf({ dir: one })),
-    keys: Array.from({ length: accounts }, () => sodium.keyPair(randomBytes(32))),
-    clockOffsetMs: 0,
-    stop: () => Promise.all(nodes.map((node) => node.stop())),
-  });
+  const keys = Array.from({ length: accounts }, () => sodium.keyPair(randomBytes(32)));
+  const connect = (nodes: readonly RunningCommand[]): BusbarUnderLoad =>
+    new BusbarUnderLoad({
+      chainId,
+      pids: nodes.map(({ pid }) => pid),
+      validators: dirs.map((one) => addressOf({ dir: one })),
+      keys,
+      clockOffsetMs: 0,
+      stop: () => Promise.all(nodes.map((node) => node.stop())),
+    });
+  const founded = connect([first, ...(await Promise.all(joining))]);
   const promote = [program, 'validator', 'promote', '--dir', dir, '--yes'];
   await promisify(execFile)(process.execPath, promote);
-  await admitHomes(network, { key, id: accountIdOf(chainId, key.publicKey) });
+  await admitHomes(founded, { key, id: accountIdOf(chainId, key.publicKey) });
+  await founded.stop();
+  // This is how their services run them. Only a start sizes the heap for 1,000 households.
+  const restart = (one: string): Promise<RunningCommand> =>
+    startCommand([program, 'start', '--config', join(one, 'node.toml')], /node is up/);
+  const network = connect(await Promise.all(dirs.map(restart)));
   await waitForMesh(dirs);
   return network;
 }
