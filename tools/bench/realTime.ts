@@ -1,7 +1,8 @@
 // Four validator processes take many homes through periods of `call` in real time, with real
-// signatures and the default genesis file. Linux only; four periods take an hour and a half.
+// signatures and the market of `busbar setup`. Linux only; four periods take an hour and a half.
 //   npm run bench -- realTime [--homes 20000] [--periods 4] [--layout sheets|tree] [--json]
-//       [--speed 1] [--spread-seconds 60] [--dir DIR]
+//       [--speed 1] [--spread-seconds 60] [--watch-ms 500] [--dir DIR]
+// Metrics are read every `--watch-ms`. A longer time saves CPU, but adds up neighbouring blocks.
 // `--speed` runs the chain's clock faster, for a short trial. The homes send within the first
 // `--spread-seconds` of each phase, in chain time. DIR is kept, with the logs of the nodes.
 // Exits with 1 unless all transactions are final, all periods settled and all heights in one round.
@@ -36,6 +37,7 @@ const { values } = parseArgs({
     layout: { type: 'string', default: 'sheets' },
     speed: { type: 'string', default: '1' },
     'spread-seconds': { type: 'string', default: '60' },
+    'watch-ms': { type: 'string', default: '500' },
     dir: { type: 'string' },
     json: { type: 'boolean', default: false },
   },
@@ -44,6 +46,7 @@ const homeCount = parseCount('homes', values.homes, [2, MAX_ACCOUNTS_AT_GENESIS]
 const periods = parseCount('periods', values.periods, [1, 1000]);
 const layout = parseChoice('layout', values.layout, LAYOUTS);
 const speed = parseCount('speed', values.speed, [1, 60]);
+const watchMs = parseCount('watch-ms', values['watch-ms'], [100, 60_000]);
 const spreadMs = 1000 * parseCount('spread-seconds', values['spread-seconds'], [0, 100]);
 
 /** For checking the keys of the genesis file and starting the nodes. */
@@ -55,7 +58,8 @@ const RETRY_FOR_MS = 120_000;
 const RETRY_EVERY_MS = 500;
 /** Real ms that the last settlement may take. */
 const SETTLE_PATIENCE_MS = 120_000;
-const BATCH = 20;
+/** Homes send one by one, as far as this one client can keep up. */
+const BATCH = Math.ceil(homeCount / 2000);
 
 const dir = resolve(values.dir ?? mkdtempSync(join(tmpdir(), 'busbar-bench-')));
 mkdirSync(dir, { recursive: true });
@@ -113,6 +117,18 @@ async function sendAll(nodes: readonly EndpointFile[], txs: readonly Uint8Array[
   await Promise.all(batches);
 }
 
+/** A node's CPU time so far, and its height, after the transactions of each period. */
+const marks: { readonly cpuUs: number; readonly height: number }[] = [];
+
+/** Only from the third period to the last with bids is there bidding, metering and settlement. */
+function summariseFullPeriod(): object {
+  const [from, to] = marks.slice(periods - 2);
+  if (periods < 3 || from === undefined || to === undefined) return {};
+  return {
+    fullPeriod: { cpuSeconds: (to.cpuUs - from.cpuUs) / 1e6, blocks: to.height - from.height },
+  };
+}
+
 /** Bids for the periods after `first`, and reads the meters until the last one has ended. */
 async function trade(watches: readonly NodeWatch[], first: bigint): Promise<number> {
   const nodes = watches.map(({ node }) => node);
@@ -127,10 +143,13 @@ async function trade(watches: readonly NodeWatch[], first: bigint): Promise<numb
     await Promise.all(sending.map(({ timeMs, txs }) => sendAll(nodes, txs, Number(timeMs))));
     for (const { txs } of sending) sent += txs.length;
     const { height, finalTxs } = present(watches.at(-1), 'a node');
+    const cpuUs = mean(nodes.map(({ pid }) => cpuUsOf(pid)));
+    marks.push({ cpuUs, height });
     const longestMs = Math.round(Math.max(...watches.map((watch) => watch.longestBlockMs)));
     console.error(
       `period ${now - first + 1n} of ${periods + 2}: ${sent} sent, ${finalTxs} final ` +
-        `at height ${height}; longest block ${longestMs} ms; refusals ${JSON.stringify(refusals)}`,
+        `at height ${height}; ${(cpuUs / 1e6).toFixed(1)} s of CPU a node; ` +
+        `longest block ${longestMs} ms; refusals ${JSON.stringify(refusals)}`,
     );
   }
   return sent;
@@ -178,7 +197,7 @@ async function measure(nodes: readonly EndpointFile[]) {
   };
   const [outcome] = await Promise.all([
     run().finally(() => ending.abort()),
-    ...watches.map((watch) => watch.watch(ending.signal)),
+    ...watches.map((watch) => watch.watch(ending.signal, watchMs)),
   ]);
   return {
     ...outcome,
@@ -188,6 +207,7 @@ async function measure(nodes: readonly EndpointFile[]) {
     longestBlockMs: Math.round(Math.max(...watches.map((watch) => watch.longestBlockMs))),
     rssMiB: nodes.map(({ pid }) => Math.round(memoryMibOf(pid, 'VmHWM'))),
     cpuSecondsPerNode: Math.round((readCpuUs() - cpuBeforeUs) / 1e6),
+    ...summariseFullPeriod(),
     signatureUs: Math.round(stopTiming()),
   };
 }

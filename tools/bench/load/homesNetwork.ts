@@ -1,5 +1,5 @@
-// Four validator processes on this machine, with the genesis file that `busbar genesis new` writes
-// by default and any number of homes in it. Two of the validators are also centre and standby.
+// Four validator processes on this machine, with the market and consensus parameters of
+// `busbar setup` and any number of homes. Two of the validators are also centre and standby.
 import { execFileSync } from 'node:child_process';
 import { randomBytes } from 'node:crypto';
 import { readFileSync } from 'node:fs';
@@ -15,6 +15,7 @@ import type { KeyPair } from '../../../core/src/ids.js';
 import { PROGRAM } from '../../../operator/src/installation.js';
 import { beaconJsonOf } from '../../../operator/src/keys/beaconClaim.js';
 import { sodium } from './offer.js';
+import { chooseSetupChain } from '../support/setupChain.js';
 
 export interface HomeKeyPairs {
   readonly owner: KeyPair;
@@ -75,8 +76,11 @@ function createGenesisJson(
   };
   const args = Object.entries(options).flatMap(([name, value]) => [`--${name}`, `${value}`]);
   execFileSync(process.execPath, [PROGRAM, 'genesis', 'new', file, '--demo', ...args]);
+  const { consensus, market } = chooseSetupChain('call');
   return {
     ...JSON.parse(readFileSync(file, 'utf8')),
+    consensus,
+    markets: [market],
     ...(layout === 'sheets' && { layout }),
     validators: nodes.map(({ node: { name }, secret }, index) => ({
       name,

@@ -1,10 +1,8 @@
-// Reads the metrics of a running node twice a second, and keeps what a benchmark reports of it.
+// Reads the metrics of a running node, and keeps what a benchmark reports of it.
 import { setTimeout as sleep } from 'node:timers/promises';
 import { present } from '../../../core/src/assert.js';
 import type { EndpointFile } from '../../../lab/src/network/files.js';
 
-/** Half of the default `minBlockMs`, so that two readings are rarely more than a block apart. */
-const READ_EVERY_MS = 500;
 const SPANS = ['busbar_build_seconds', 'busbar_execute_seconds', 'busbar_disk_write_seconds'];
 
 export class NodeWatch {
@@ -20,8 +18,8 @@ export class NodeWatch {
   }
 
   /** Rejects if the node stops answering. */
-  async watch(signal: AbortSignal): Promise<void> {
-    while (!signal.aborted) await Promise.all([this.#read(), sleep(READ_EVERY_MS)]);
+  async watch(signal: AbortSignal, everyMs: number): Promise<void> {
+    while (!signal.aborted) await Promise.all([this.#read(), sleep(everyMs)]);
   }
 
   async #read(): Promise<void> {

@@ -16,9 +16,9 @@ export interface Case {
   prepare(network: LoadedNetwork): Turn;
 }
 
-const FIRST_RATE = 1500 * availableParallelism();
+const FIRST_RATE = 2000 * availableParallelism();
 /** Enough to keep a system saturated, without the backlog that would slow it down. */
-const OVERLOAD = 1.4;
+const OVERLOAD = 1.2;
 
 async function offerWithoutLoss(...args: Parameters<typeof offerFor>): Promise<LoadFigures> {
   const figures = await offerFor(...args);
@@ -33,6 +33,7 @@ function preparePeak(network: LoadedNetwork): Turn {
     const { perSecond, cpuUs, txsPerBlock } = await offerWithoutLoss(network, rate, seconds);
     best = Math.max(best, perSecond);
     return {
+      'offered, tx/s': rate,
       'final, tx/s': perSecond,
       'CPU a transaction and node, us': cpuUs,
       'transactions a block': txsPerBlock,
@@ -64,7 +65,7 @@ function prepareSmall(network: LoadedNetwork): Turn {
     const eventsBefore = network.countEvents();
     const { cpuUs, txsPerBlock, memoryMib } = await offerWithoutLoss(network, 5, seconds);
     return {
-      'CPU a block and node, ms': (cpuUs * txsPerBlock) / 1000,
+      'CPU of five transactions a node, ms': (5 * cpuUs) / 1000,
       'transactions a block': txsPerBlock,
       'events a transaction': (network.countEvents() - eventsBefore) / (5 * seconds),
       'CPU an idle second and node, ms': await measureIdleMs(network, seconds / 2),

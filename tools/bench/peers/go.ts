@@ -1,5 +1,6 @@
 // Builds the programs in this folder that are written in Go, into .cache/peers.
 import { execFileSync, spawnSync } from 'node:child_process';
+import { availableParallelism } from 'node:os';
 import { basename, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
@@ -10,7 +11,7 @@ const PEER_PROGRAMS = join(ROOT, '.cache', 'peers');
 /** The fastest for four nodes on two cores. With Go's own GOGC=100 they take half the memory. */
 export const GO_TUNED = {
   GOGC: process.env.GOGC ?? '400',
-  GOMAXPROCS: process.env.GOMAXPROCS ?? '1',
+  GOMAXPROCS: process.env.GOMAXPROCS ?? `${Math.ceil(availableParallelism() / 4)}`,
 };
 
 export const hasGo = (): boolean => spawnSync('go', ['version']).status === 0;
