@@ -28,6 +28,7 @@ export class SignatureMemory<K extends Uint8Array = PublicKey> {
     this.#seen.add(nameOf(key, message, signature));
   }
 
+  /** Forgets what was seen before the previous call. */
   forget(): void {
     [this.#seenBefore, this.#seen] = [this.#seen, new Set()];
   }

@@ -15,7 +15,7 @@ import { COPY_PROTOCOL, type HolderReport, listField, offerField, requestField }
 import { type Ask, CopyHolder, fetchPiece } from './holder.js';
 
 const POLL_MS = 2000;
-/** Between two requests to a centre that announces nothing, as one of release 0.8.0. */
+/** A holder asks this often by itself: announcements can be lost, and release 0.8.0 makes none. */
 const PAUSE_MS = 60_000;
 
 export interface CopyServiceOptions {

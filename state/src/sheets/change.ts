@@ -84,7 +84,7 @@ export function computeChanges(
     const levels: Nodes[] = [{ positions, hashes: hashRows(rows) }];
     return { sheet, rows, levels };
   });
-  if (changes.length === 0) return changes;
+  if (changes.length === 0) return [];
   // No level has more new nodes than there are new rows.
   const mostWords = HASH_WORDS * changes.reduce((sum, { rows }) => sum + rows.numbers.length, 0);
   const pairs = new Int32Array(2 * mostWords);
