@@ -204,12 +204,18 @@ export function listReceiptItems(
   return saltEvents([lines], receipts[0]?.secret, { receiptIndex, lineIndex: 0 })[0] ?? [];
 }
 
-/** The items under `receiptRoot`. `receipts` are all those of a block. */
-export function listReceiptLeaves(receipts: readonly Receipt[]): readonly Uint8Array[] {
+/**
+ * The items under `receiptRoot`. `receipts` are all those of a block. A caller that has the roots
+ * of their events passes them, one after the other.
+ */
+export function listReceiptLeaves(
+  receipts: readonly Receipt[],
+  knownRoots?: Uint8Array,
+): readonly Uint8Array[] {
   const secret = receipts[0]?.secret;
   const isSalted = secret !== undefined;
   const events = receipts.map(({ lines }) => lines);
-  const roots = computeEventRoots(events, secret);
+  const roots = knownRoots ?? computeEventRoots(events, secret);
   // One array for every root in turn: a view of each would cost more than the copy.
   const linesRoot = new Uint8Array(HASH_BYTES) as Hash;
   return receipts.map(({ id, code, lines }, index) => {

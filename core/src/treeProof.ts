@@ -11,7 +11,7 @@ import {
   type ValueOf,
 } from './codec/codec.js';
 import { hash } from './fields.js';
-import { type Hash, sha256Of, sha256Pairs } from './hash.js';
+import { type Hash, sha256Of } from './hash.js';
 
 export const TREE_BITS = 256;
 const LEAF = Uint8Array.of(0);
@@ -26,10 +26,6 @@ export const treeLeaf = (path: Hash, valueHash: Hash): Hash => sha256Of(LEAF, pa
 
 /** Inner node = SHA-256(left || right). */
 export const treeInner = (left: Hash, right: Hash): Hash => sha256Of(left, right);
-
-/** Inner nodes of many (left, right), one after the other. */
-export const treeInners = (pairs: Uint8Array, out: Uint8Array): Uint8Array =>
-  sha256Pairs(pairs, out);
 
 /** Bit `depth` of a path, from the most significant. */
 export const pathBit = (path: Uint8Array, depth: number): number =>

@@ -16,10 +16,10 @@ import {
 } from '../../../core/src/codec/codec.js';
 import type { BlockEventProof } from '../../../core/src/eventProof.js';
 import { hash } from '../../../core/src/fields.js';
-import type { Hash } from '../../../core/src/hash.js';
+import { HASH_BYTES, type Hash } from '../../../core/src/hash.js';
 import { ACCOUNT_ID_BYTES, type AccountId } from '../../../core/src/ids.js';
 import { innerHash, listRoot, pathBy } from '../../../core/src/merkle.js';
-import { BILL_KINDS, isLineOf, receiptLeafOf } from '../../../core/src/receipt.js';
+import { BILL_KINDS, isLineOf, listReceiptLeaves } from '../../../core/src/receipt.js';
 import type { PlacedLine } from '../../../rpc/src/methods/view.js';
 import type { BillRecords } from '../store/billRecords.js';
 import { Column } from '../store/columns/column.js';
@@ -193,22 +193,20 @@ export function* createExcerpt(
   const { height, header } = block;
   const secret = block.receipts[0]?.secret;
   const events = block.receipts.map(({ lines }) => lines);
-  const trees = saltEvents(events, secret).map((items) => {
+  const roots = new Uint8Array(events.length * HASH_BYTES);
+  const trees = saltEvents(events, secret).map((items, index) => {
     const findRoot = createTree(items);
-    return { findRoot, linesRoot: findRoot(0, items.length) };
+    roots.set(findRoot(0, items.length), index * HASH_BYTES);
+    return findRoot;
   });
-  const leaves = block.receipts.map(({ id, code, lines }, index) => {
-    const { linesRoot } = present(trees[index], 'each receipt has its tree');
-    const isSalted = secret !== undefined;
-    return receiptLeafOf({ id, code, lineCount: lines.length, linesRoot, isSalted });
-  });
+  const leaves = listReceiptLeaves(block.receipts, roots);
   const findReceiptsRoot = createTree(leaves);
   const receipts = [];
   for (const [index, { id, code, lines }] of block.receipts.entries()) {
     const pages = listPages(lines);
     if (pages.length === 0) continue;
     const lineCount = lines.length;
-    const { findRoot } = present(trees[index], 'each receipt has its tree');
+    const findRoot = present(trees[index], 'each receipt has its tree');
     for (const page of pages) {
       const outer = listOuterRanges(page, { from: 0, to: lineCount });
       const outerRoots = outer.map(({ from, to }) => findRoot(from, to));

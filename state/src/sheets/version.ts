@@ -23,7 +23,7 @@ export class SheetsVersion {
     this.#live = live;
   }
 
-  /** Returns the version after a block that these reverse. */
+  /** Keeps what the next block has replaced or removed, and returns the version after it. */
   advance({ changes, removed }: Undo): SheetsVersion {
     this.#later = { changes, removed, version: new SheetsVersion(this.#live) };
     return this.#later.version;

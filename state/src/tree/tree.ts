@@ -3,9 +3,9 @@
 // a block that is not decided costs nothing to forget.
 import { compareBytes, hashText, keyBytes, keyText } from '../../../core/src/bytes.js';
 import { assert } from '../../../core/src/assert.js';
-import { type Hash, HASH_BYTES, sha256, ZERO_HASH } from '../../../core/src/hash.js';
+import { type Hash, HASH_BYTES, sha256, sha256Pairs, ZERO_HASH } from '../../../core/src/hash.js';
 import { Slab } from '../../../core/src/slab.js';
-import { pathBit, TREE_BITS, treeInners, treeLeaf, treePath } from '../../../core/src/treeProof.js';
+import { pathBit, TREE_BITS, treeLeaf, treePath } from '../../../core/src/treeProof.js';
 import {
   findPacked,
   type HashText,
@@ -218,7 +218,7 @@ function hashLevels(fresh: readonly Fresh[][]): void {
       putHash(left, pairs, i * 2 * HASH_BYTES);
       putHash(right, pairs, (i * 2 + 1) * HASH_BYTES);
     });
-    const hashes = treeInners(pairs, slab.take(level.length * HASH_BYTES));
+    const hashes = sha256Pairs(pairs, slab.take(level.length * HASH_BYTES));
     level.forEach((node, i) => {
       node.hash = hashText(hashes, i * HASH_BYTES);
     });
