@@ -2,7 +2,9 @@
 // undone after a bug, must therefore trade as they do with a block each.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { equalBytes } from '../../core/src/bytes.js';
 import type { Tx } from '../../core/src/tx.js';
+import { CLEAR_AGAIN, sumResults } from '../../market/src/tally/books.js';
 import { listRuns } from '../../test/seed.js';
 import { ARRIVALS } from '../src/confirmation/tables.js';
 import { PERIODS, TRADES } from '../src/schema.js';
@@ -54,6 +56,27 @@ function describeResult(chain: TestChain): object {
   };
 }
 
+/** Confirmation 4.1a: the recorded roles are enough to repeat the matching. */
+function assertRepeatable(chain: TestChain): void {
+  const arrivals = chain.world().entries(ARRIVALS, 'spot/2');
+  const book = arrivals.map(({ value: { account, order } }) => ({
+    ...order,
+    owner: arrivals.findIndex(({ value }) => equalBytes(value.account, account)),
+    changes: order.changes.map((one) => ({
+      ...one,
+      before: BigInt(arrivals.filter(({ key }) => key.place < one.before).length),
+    })),
+  }));
+  const { version, markets } = chain.at.chain;
+  const books = { book, round2: [], compareTags: () => 0, priceDecimals: 3, version };
+  const trades = markets[0] && CLEAR_AGAIN.continuous?.(books, markets[0].params).book;
+  assert.ok(trades && book.length > 0);
+  assert.deepEqual(
+    sumResults(book.length, trades),
+    book.map(({ tradedWh, amount }) => ({ tradedWh, amount })),
+  );
+}
+
 for (const { seed, count, isFixed } of listRuns(3))
   test(`orders in one block trade as in a block each, seed ${seed}`, () => {
     const random = createRandom(seed);
@@ -69,6 +92,7 @@ for (const { seed, count, isFixed } of listRuns(3))
       assert.ok(built.faults.every(({ cause }) => cause instanceof TypeError));
       for (const [i, tx] of built.txs.entries()) single.block(1000n + BigInt(i), [tx]);
       assert.deepEqual(describeResult(shared), describeResult(single));
+      assertRepeatable(shared);
       if (isFixed) assert.ok(built.faults.length > 0 && shared.world().entries(TRADES).length > 0);
     }
   });

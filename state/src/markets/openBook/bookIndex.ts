@@ -1,6 +1,9 @@
 // The sorted book of a `continuous` period, kept from one transaction of a block to the next, so
 // that an arriving order does not read and sort all others. It follows every write and every undo
 // of the tables that it is derived from, so it changes no result.
+// It does change how many reads a transaction makes, and not equally on all nodes. The difference
+// is a few reads for each of an account's at most 32 orders, and consensus 5b.2 allows 1,000 for
+// each account, so only a runaway loop reaches that bound, with or without the index.
 import type { Price, WattHour } from '../../../../core/src/amount.js';
 import { keyText } from '../../../../core/src/bytes.js';
 import type { AccountId } from '../../../../core/src/ids.js';
