@@ -164,6 +164,8 @@ const FEATURES = {
       'billsBeforeMove',
       // A divided step that is parked unwinds as an undivided one does (consensus 5a.7e).
       'unwindsUndivided',
+      // The shares of many penalties are rounded once for their period (settlement 3.6a).
+      'roundsPenaltiesTogether',
     ],
   },
 } as const satisfies Record<Version, Features<string>>;

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import fc from 'fast-check';
-import type { Money } from '../../core/src/amount.js';
+import { type Money, sumOf } from '../../core/src/amount.js';
 import { assertProperty } from '../../test/property.js';
 import { periodFault } from '../src/settle/check.js';
 import {
@@ -288,6 +288,26 @@ test('shares by maintained sums are those of formula 10, any pots and credits', 
         shares.reduce((sum, share) => sum + share, reserve),
         paid,
       );
+      // Settlement 3.6a. Formula 10 in much smaller units gives the unrounded shares.
+      const input = { credits, penalties: penalties.map((one) => ({ ...one, both: true })) };
+      const round = (maxRoundedSingly: number) =>
+        sharePenalties(input, { ...rules, maxRoundedSingly });
+      const [together, singly] = [round(0), round(penalties.length)];
+      assert.deepEqual(singly.shares, byFormula(credits, input.penalties, 0n));
+      assert.deepEqual(
+        [sumOf(together.shares), together.reserve],
+        [sumOf(singly.shares), singly.reserve],
+      );
+      const scaled = input.penalties.map((one) => ({
+        ...one,
+        penaltySeller: one.penaltySeller * MILLION,
+        penaltyBuyer: one.penaltyBuyer * MILLION,
+      }));
+      for (const [i, exact] of byFormula(credits, scaled, 0n).entries()) {
+        const error = (together.shares[i] as bigint) * MILLION - exact;
+        const most = exact === 0n ? 0n : MILLION + BigInt(penalties.length);
+        assert.ok(-most <= error && error <= most, `account ${i} is off by ${error} millionths`);
+      }
     }),
     { numRuns: 300 },
   );

@@ -33,6 +33,8 @@ export interface PenaltyRules extends PenaltyPriceRules {
   /** What a missing kWh costs at any credit (market-bilateral G13); absent: nothing. */
   readonly minPrice?: bigint;
   readonly sharing: SharingRule;
+  /** With more penalties than this, their shares are rounded together (settlement 3.6a). */
+  readonly maxRoundedSingly?: number | undefined;
 }
 
 /** Shortfall that is no default: the larger of both (G1). */

@@ -3,6 +3,7 @@
 // to the last unit. Decides amounts only.
 import { PPM } from '../../../core/src/amount.js';
 import { assert, present } from '../../../core/src/assert.js';
+import { cumulativeShares } from '../shares.js';
 import type { PenaltyRules } from './rules.js';
 
 /** Penalties of one contract. */
@@ -33,8 +34,10 @@ export interface SharedPenalties {
 /** Shares of all penalties; they and the reserve sum to the penalties. */
 export function sharePenalties(
   { credits, penalties }: SharingInput,
-  { muPpm, sharing }: Pick<PenaltyRules, 'muPpm' | 'sharing'>,
+  rules: Pick<PenaltyRules, 'muPpm' | 'sharing' | 'maxRoundedSingly'>,
 ): SharedPenalties {
+  const { muPpm, sharing, maxRoundedSingly = penalties.length } = rules;
+  const count = penalties.filter((one) => one.penaltySeller + one.penaltyBuyer > 0n).length;
   const pots = createPots(credits);
   const shares = credits.map(() => 0n);
   const give = (account: number, part: bigint): void => {
@@ -52,7 +55,7 @@ export function sharePenalties(
     else pots.add(pot, [seller, buyer]);
   }
   pots.add(pooled, []);
-  const { parts, reserve } = pots.empty();
+  const { parts, reserve } = pots.empty(count > maxRoundedSingly ? roundRestsTogether : restUnits);
   return { shares: shares.map((share, i) => share + present(parts[i], 'a part each')), reserve };
 }
 
@@ -100,8 +103,11 @@ function createPots(credits: readonly number[]) {
     if (units > 0) rests.push({ without, total, units });
   }
 
-  function empty(): { readonly parts: readonly bigint[]; readonly reserve: bigint } {
-    const units = restUnits(credits, rests);
+  function empty(shareRests: typeof restUnits): {
+    readonly parts: readonly bigint[];
+    readonly reserve: bigint;
+  } {
+    const units = shareRests(credits, rests);
     const parts = credits.map((credit, i) => {
       const whole = (perPoint - (withheld.get(i) ?? 0n)) * BigInt(credit);
       return whole + BigInt(present(units[i], 'units of everybody'));
@@ -109,6 +115,23 @@ function createPots(credits: readonly number[]) {
     return { parts, reserve };
   }
   return { add, empty };
+}
+
+/** Scale of a rest per point of credit. */
+const RATE_SCALE = 1n << 64n;
+
+/** Shares the sum of the rests by each account's unrounded part of them, in linear time. */
+function roundRestsTogether(credits: readonly number[], rests: readonly Rest[]): readonly number[] {
+  const withheld = credits.map(() => 0n);
+  let [amount, rates] = [0n, 0n];
+  for (const { without, total, units } of rests) {
+    const rate = (BigInt(units) * RATE_SCALE) / BigInt(total);
+    amount += BigInt(units);
+    rates += rate;
+    for (const account of without) withheld[account] = (withheld[account] as bigint) + rate;
+  }
+  const weights = credits.map((credit, i) => BigInt(credit) * (rates - (withheld[i] as bigint)));
+  return cumulativeShares(amount, weights).map(Number);
 }
 
 /** Credits are 0..100. */

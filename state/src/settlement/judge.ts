@@ -12,6 +12,7 @@ import { present } from '../../../core/src/assert.js';
 import { keyText } from '../../../core/src/bytes.js';
 import type { AccountId } from '../../../core/src/ids.js';
 import { wheelingOf } from '../../../core/src/markets.js';
+import { supports } from '../../../core/src/rules.js';
 import {
   type PeriodAccount,
   type PeriodContract,
@@ -40,6 +41,10 @@ import { billGrid, type GridEnergy } from '../ties/gridBill.js';
 import type { Pair } from '../../../market/src/metered/share.js';
 import type { Conduct } from '../../../market/src/settle/credit.js';
 import { computeMinPenaltyPrice } from '../../../market/src/settle/penalty.js';
+import { findPeriodVersion } from '../versions/versions.js';
+
+/** Rounding the shares of a single penalty takes a pass over all households. */
+const MAX_ROUNDED_SINGLY = 512;
 
 /** A contract that the period is judged by. */
 export interface Judged {
@@ -164,6 +169,7 @@ const deliveryOf = (one: SettledContract): Delivery => ({
 export function periodRules(step: MarketStep): PeriodRules {
   const { market } = step;
   const p = market.params;
+  const version = findPeriodVersion(step.chain, market, step.due.period);
   return {
     payment: 'delivered',
     allocation: p.allocation as PeriodRules['allocation'],
@@ -189,6 +195,9 @@ export function periodRules(step: MarketStep): PeriodRules {
         freeAtFullCredit: p.freeAtFullCredit,
         minPrice: computeMinPenaltyPrice(p),
         sharing: 'per-penalty' as const,
+        maxRoundedSingly: supports(version, 'roundsPenaltiesTogether')
+          ? MAX_ROUNDED_SINGLY
+          : undefined,
       },
     }),
   };
