@@ -44,7 +44,9 @@ const BY_INDEX: RowForm = { owner: 'index', bytes: 8, tail: 0 };
 
 /** By kind of table (docs/reference/state.md). */
 export const ROW_FORMS: ReadonlyMap<number, RowForm> = new Map([
-  ...[2, 16, 18, 19, 24, 26, 40, 41, 45, 60, 61, 63, 95].map((kind) => [kind, BY_HOME] as const),
+  ...[2, 16, 18, 19, 24, 26, 40, 41, 45, 60, 61, 63, 95, 145].map(
+    (kind) => [kind, BY_HOME] as const,
+  ),
   [96, BY_HOME_BEFORE_PERIOD],
   ...[10, 12, 184].map((kind) => [kind, BY_METER] as const),
   ...[17, 27, 52, 91, 148].map((kind) => [kind, BY_INDEX] as const),

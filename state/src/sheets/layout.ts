@@ -5,6 +5,7 @@ import { SWITCH_ACCOUNTS_PER_BLOCK } from '../../../core/src/limits.js';
 import { type Layout, SHEET_ROWS } from '../../../core/src/sheets.js';
 import type { Role } from '../../../core/src/tx.js';
 import type { Chain } from '../chain.js';
+import { COUNTERSIGNATURES } from '../confirmation/tables.js';
 import { CONDUCT } from '../markets/neighbourhood/tables.js';
 import { STANDINGS } from '../markets/reputation/tables.js';
 import { PEAKS } from '../meters/tables.js';
@@ -52,6 +53,7 @@ export function moveAccounts(world: World, chain: Chain): void {
     giveNumber(world, account, value.role);
     rewrite(world, BALANCES, account);
     rewrite(world, CREDITS, account);
+    rewrite(world, COUNTERSIGNATURES, account);
     rewrite(world, METERS, account);
     rewrite(world, PEAKS, account);
     for (const { id: market } of chain.markets) {

@@ -21,8 +21,8 @@ import { Sheet } from './sheet.js';
 import { NUMBERS, SHEETS } from './tables.js';
 import { SheetsVersion } from './version.js';
 
-/** Balances, meters, totals and import peaks: every period reads and writes them. */
-const PERMANENT_KINDS: ReadonlySet<number> = new Set([2, 10, 95, 184]);
+/** Balances, meters, totals, countersignatures and import peaks are rewritten all the time. */
+const PERMANENT_KINDS: ReadonlySet<number> = new Set([2, 10, 95, 145, 184]);
 
 export const isPermanent = ({ key }: Sheet): boolean => PERMANENT_KINDS.has(key.charCodeAt(0));
 
