@@ -3,11 +3,15 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { isDeepStrictEqual } from 'node:util';
+import { decode } from '../../core/src/codec/codec.js';
 import type { Mechanism } from '../../core/src/markets.js';
+import { TAG_BYTES } from '../../core/src/tally.js';
+import { pieceField } from '../../market/src/tally/items.js';
 import { cursorOf } from '../src/boundary/cursor.js';
-import { type Due, STEPS } from '../src/boundary/step.js';
+import { type Due, type MarketStep, STEPS } from '../src/boundary/step.js';
 import { BATCH_SIZE, BATCH_TABLES, CLEARING_BATCHES } from '../src/boundary/tables.js';
 import { periodTimes } from '../src/boundary/timing.js';
+import { TALLIES, TALLY_ROWS } from '../src/confirmation/tables.js';
 import type { OnWrite } from '../src/containment/supervisor.js';
 import { listClearedTrades } from '../src/markets/clearing.js';
 import { PEAKS } from '../src/meters/tables.js';
@@ -22,6 +26,7 @@ import {
   SETTLEMENTS,
   TRADES,
 } from '../src/schema.js';
+import { periodRules } from '../src/settlement/judge.js';
 import type { AnyTable } from '../src/table.js';
 import { NOTED, TOTALS } from '../src/totals/tables.js';
 import { assertRestores } from './audit.js';
@@ -35,6 +40,7 @@ const MARKETS: readonly (readonly [Mechanism, Options])[] = [
   ['call', { modules: { certificates: true } }],
   ['call', SHARES_REST],
   ['metered', {}],
+  ['metered', { countersigns: true }],
   ['uniform', { modules: { credit: true, penalty: true }, ...SHARES_REST }],
   ['two-round', {}],
 ];
@@ -54,7 +60,9 @@ function describeEnd(run: TradedPeriod): object {
     boughtWh: added.boughtWh - back.boughtWh,
     importWh: added.importWh - back.importWh,
   }));
-  return { balances: run.listBalances(), totals };
+  const tally = world.get(TALLIES, KEY);
+  const parts = tally?.parts.map(({ part }) => part);
+  return { balances: run.listBalances(), totals, pool: tally?.pool, parts };
 }
 
 /** Plays the period undisturbed, and returns the parts that begin with batches in the state. */
@@ -151,6 +159,24 @@ for (const mechanism of ['call', 'uniform', 'two-round'] as const) {
     );
   });
 }
+
+test("consensus 5a.7c: the pool's items are stored in the part after the judgement", () => {
+  const run = new TradedPeriod('metered', { batchSize: 1, countersigns: true });
+  let blocksWithoutItems = 0;
+  run.afterBlock = () => {
+    const tally = run.chain.world().get(TALLIES, KEY);
+    if (tally?.pool !== undefined && tally.parts.length === 0) blocksWithoutItems++;
+  };
+  const world = run.play().chain.world();
+  assert.equal(blocksWithoutItems, 1);
+  const sums = { isAdjusted: false, sell: 0n, buy: 0n };
+  for (const item of world.get(TALLY_ROWS, { ...KEY, index: 0n })?.items ?? []) {
+    const { side, energyWh } = decode(pieceField, item.subarray(TAG_BYTES), { maxBytes: 64 });
+    sums[side] += energyWh;
+  }
+  assert.ok(sums.sell > 0n && sums.buy > 0n);
+  assert.deepEqual(world.get(TALLIES, KEY)?.pool, sums);
+});
 
 test('consensus 5a.7d: unwinding bills a substitute value that is still in a batch', () => {
   // Account ids follow from the chain id, so only a released rules version keeps their order.
@@ -315,4 +341,13 @@ test('consensus 5a.7e: an upgrade between two parts counts each import once', ()
   };
   assert.deepEqual(finish(run), finish(new TradedPeriod('uniform', options)));
   assert.equal(run.chain.at.chain.version, 8);
+});
+
+test('settlement 3.6a: only periods of version 8 round many penalties together', () => {
+  const findLimit = (format: number): number | undefined => {
+    const run = new TradedPeriod('uniform', { format, modules: { credit: true, penalty: true } });
+    const step = { chain: run.chain.at.chain, market: run.market, due: KEY } as MarketStep;
+    return periodRules(step).penalty?.maxRoundedSingly;
+  };
+  assert.deepEqual([7, 8].map(findLimit), [undefined, 512]);
 });

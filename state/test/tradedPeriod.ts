@@ -61,11 +61,15 @@ function createGenesis(mechanism: Mechanism, options: Options): object {
     ...options.params,
   };
   const names = [...HOMES, ...Array.from({ length: bystanders }, (_, i) => `home ${i}`)];
+  const short = batchSize ? { maxBoundarySteps: 1 } : {};
   const genesis = testGenesis(names, {
     ...(format && { format }),
     markets: [{ id: KEY.market, mechanism, params, modules: { certificates: false, ...modules } }],
-    ...(batchSize && { consensus: { maxBoundarySteps: 1 } }),
-    ...(options.countersigns && { layout: 'sheets', consensus: { checkpointMinutes: 360 } }),
+    ...(batchSize && { consensus: short }),
+    ...(options.countersigns && {
+      layout: 'sheets',
+      consensus: { checkpointMinutes: 360, ...short },
+    }),
     ...(hasFeeder && {
       feeder: {
         nodes: ['grid', 'street'],

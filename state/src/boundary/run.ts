@@ -10,6 +10,7 @@ import { SHEETS_BOUNDARY_WORK } from '../../../core/src/limits.js';
 import { supports } from '../../../core/src/rules.js';
 import { type Chain, marketOf } from '../chain.js';
 import { tallyArrivals } from '../confirmation/arrivals.js';
+import { storePendingPool } from '../confirmation/itemise.js';
 import { numberTally } from '../confirmation/tallies.js';
 import { Ledger } from '../ledger/ledger.js';
 import { CURSOR } from '../schema.js';
@@ -230,7 +231,7 @@ function perform(context: StepContext, beacon: Hash): StepResult {
   if (due.step === 'reviewed' && due.biddingRound === AFTER_DELIVERY) return countVerified(step);
   if (due.step !== 'settle')
     return present(steps[due.step], 'a due step is one of its mechanism')(step);
-  const result = storeNextResults(step) ?? settle(step);
+  const result = storePendingPool(step) ?? storeNextResults(step) ?? settle(step);
   if (result.unfinished) return result;
   beginVerifying(step);
   const work = result.work + tallyArrivals(step);

@@ -2,6 +2,7 @@
 // households, so only the operator may read it.
 import { list, oneOf, record, u64, type ValueOf } from '../../../core/src/codec/codec.js';
 import { account, chainMs, energyWh, market, money, period } from '../../../core/src/fields.js';
+import { withheldField } from '../../../market/src/tally/items.js';
 import { SHARES } from '../markets/metered/tables.js';
 import { type KeyOf, keyOf, table } from '../table.js';
 import { DELIVERIES, periodGroup, SETTLEMENTS, TRADES } from '../tables/periods.js';
@@ -91,4 +92,30 @@ export const RESULT_BATCHES = table({
 });
 export type Results = ValueOf<typeof RESULT_BATCHES.value>;
 
-export const BATCH_TABLES = [CLEARING_BATCHES, READING_BATCHES, RESULT_BATCHES] as const;
+/** For each side, and for an undecided purchase over a tie. */
+const MAX_WITHHELD = 3;
+
+const contributionField = record('contribution to the pool', {
+  account,
+  sell: u64,
+  buy: u64,
+  withheld: list(withheldField, MAX_WITHHELD),
+});
+export type Contribution = ValueOf<typeof contributionField>;
+
+export const POOL_BATCHES = table({
+  kind: 245,
+  broughtBy: 8,
+  visibility: 'operator',
+  key: batchKey,
+  value: record('batch of a pool', { homes: list(contributionField, BATCH_SIZE) }),
+  group: periodGroup,
+  about: 'key: market, period, batch. What households brought to the pool, until it is tallied.',
+});
+
+export const BATCH_TABLES = [
+  CLEARING_BATCHES,
+  READING_BATCHES,
+  RESULT_BATCHES,
+  POOL_BATCHES,
+] as const;

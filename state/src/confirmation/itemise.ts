@@ -7,6 +7,7 @@ import { encodeShared, type Field } from '../../../core/src/codec/codec.js';
 import { applyNetting } from '../../../core/src/gridOnly.js';
 import { HASH_BYTES } from '../../../core/src/hash.js';
 import type { AccountId } from '../../../core/src/ids.js';
+import { Slab } from '../../../core/src/slab.js';
 import { rankBytes, sortByRank } from '../../../core/src/sort.js';
 import {
   deriveHomeSecrets,
@@ -35,9 +36,13 @@ import {
   computePieceSize,
   cutPieces,
   isWithinLimits,
+  type PoolSides,
   SIDES,
 } from '../../../market/src/tally/pool.js';
-import { type MarketStep, periodKey } from '../boundary/step.js';
+import { addBatches, isDivided, splitItems } from '../boundary/batches.js';
+import { type MarketStep, periodKey, type StepResult } from '../boundary/step.js';
+import { type Contribution, POOL_BATCHES } from '../boundary/tables.js';
+import { periodGroup } from '../tables/periods.js';
 import { TALLIES } from './tables.js';
 import { derivePartSecret, isItemised, readTally, storePart } from './tallies.js';
 
@@ -47,11 +52,14 @@ const hasItems = ({ world, market, due }: MarketStep): boolean =>
 /** `index` counts the items of one household in one part. */
 type Item<V> = KeyedAccount & { readonly value: V };
 
+/** Items live only until their block copies them into rows. */
+const slab = new Slab(65_536);
+
 function encodeItems<V>(field: Field<V>, items: readonly Item<V>[]): Uint8Array[] {
   const tags = hashAccounts(items);
   return items.map(({ value }, i) => {
     const body = encodeShared(field.toWire(value));
-    const bytes = new Uint8Array(TAG_BYTES + body.length);
+    const bytes = slab.take(TAG_BYTES + body.length);
     for (let at = 0; at < TAG_BYTES; at++) bytes[at] = tags[i * HASH_BYTES + at] as number;
     bytes.set(body, TAG_BYTES);
     return bytes;
@@ -147,49 +155,81 @@ export interface Pool {
   readonly pendingWh?: readonly bigint[];
 }
 
-function listWithheld({ homes, members, rules, pendingWh }: Pool): Owned<Withheld>[] {
-  const all: Owned<Withheld>[] = [];
-  members.forEach((member, i) => {
+function listContributions({ homes, members, rules, pendingWh }: Pool): Contribution[] {
+  return members.map((member, i) => {
     const { terms } = member;
     const { account } = present(homes[i], 'a home for each member');
+    const withheld: Withheld[] = [];
     const tiedWh = pendingWh?.[i] ?? 0n;
-    if (tiedWh > 0n) all.push({ account, value: { side: 'buy', energyWh: tiedWh, reason: 'tie' } });
+    if (tiedWh > 0n) withheld.push({ side: 'buy', energyWh: tiedWh, reason: 'tie' });
     const { importWh, exportWh } = applyNetting(member, rules.isNetted);
-    const left = { sell: exportWh - offerOf(member, rules), buy: importWh - needOf(member, rules) };
+    const sell = offerOf(member, rules);
+    const buy = needOf(member, rules);
     for (const side of SIDES) {
-      if (left[side] <= 0n) continue;
+      const energyWh = side === 'sell' ? exportWh - sell : importWh - buy;
+      if (energyWh <= 0n) continue;
       const reason = !terms ? 'barred' : isWithinLimits(terms, side, rules) ? 'funds' : 'limit';
-      all.push({ account, value: { side, energyWh: left[side], reason } });
+      withheld.push({ side, energyWh, reason });
     }
+    return { account, sell, buy, withheld };
   });
-  return all;
 }
 
-export function tallyPool(step: MarketStep, pool: Pool): void {
-  if (!hasItems(step)) return;
-  const { homes, members, rules, isCut = false } = pool;
-  const brought = {
-    sell: members.map((member) => offerOf(member, rules)),
-    buy: members.map((member) => needOf(member, rules)),
-  };
-  const sums = { sell: sumOf(brought.sell), buy: sumOf(brought.buy) };
+const sumSides = (homes: readonly Contribution[]): PoolSides => ({
+  sell: sumOf(homes.map(({ sell }) => sell)),
+  buy: sumOf(homes.map(({ buy }) => buy)),
+});
+
+function listPieces(step: MarketStep, homes: readonly Contribution[]): Item<Piece>[] {
+  const sums = sumSides(homes);
   const accounts = homes.map(({ account }) => account);
   const pieces: Item<Piece>[] = [];
   deriveHomeSecrets(derivePartSecret(step, 'pool'), accounts).forEach((secret, i) => {
-    const [account, first] = [present(accounts[i], 'an account each'), pieces.length];
+    const home = present(homes[i], 'a home for each secret');
+    const { account } = home;
+    let index = 0;
     SIDES.forEach((side, s) => {
-      const wh = brought[side][i] ?? 0n;
-      if (wh === 0n) return;
+      if (home[side] === 0n) return;
       const sizeWh = computePieceSize(sums[side], homes.length);
-      for (const energyWh of cutPieces(wh, sizeWh, readU64be(secret, 8 * s)))
-        pieces.push({ secret, account, index: pieces.length - first, value: { side, energyWh } });
+      for (const energyWh of cutPieces(home[side], sizeWh, readU64be(secret, 8 * s)))
+        pieces.push({ secret, account, index: index++, value: { side, energyWh } });
     });
   });
-  storePart(step, 'pool', sortByRank(encodeItems(pieceField, pieces), rankBytes, compareBytes));
-  const withheld = encodeItems(withheldField, tagItems(step, 'withheld', listWithheld(pool)));
+  return pieces;
+}
+
+function storePool(step: MarketStep, homes: readonly Contribution[]): void {
+  const pieces = encodeItems(pieceField, listPieces(step, homes));
+  storePart(step, 'pool', sortByRank(pieces, rankBytes, compareBytes));
+  const owned: Owned<Withheld>[] = [];
+  for (const { account, withheld } of homes)
+    for (const value of withheld) owned.push({ account, value });
+  const withheld = encodeItems(withheldField, tagItems(step, 'withheld', owned));
   storePart(step, 'withheld', sortByRank(withheld, rankBytes, compareBytes));
+}
+
+/** A divided settlement leaves the items to its next part (consensus 5a.7c). */
+export function tallyPool(step: MarketStep, pool: Pool): void {
+  if (!hasItems(step)) return;
+  const { members, isCut = false } = pool;
+  const all = listContributions(pool);
   const isAdjusted =
-    isCut || members.some(({ buyerRole }, i) => buyerRole === 'requires' && brought.buy[i] !== 0n);
+    isCut || members.some(({ buyerRole }, i) => buyerRole === 'requires' && all[i]?.buy !== 0n);
   const key = periodKey(step);
-  step.world.set(TALLIES, key, { ...readTally(step.world, key), pool: { isAdjusted, ...sums } });
+  const sums = { isAdjusted, ...sumSides(all) };
+  step.world.set(TALLIES, key, { ...readTally(step.world, key), pool: sums });
+  if (isDivided(step, all.length)) {
+    const batches = splitItems(step, all).map((homes) => ({ homes }));
+    addBatches(step, POOL_BATCHES, batches);
+  } else storePool(step, all);
+}
+
+/** The part of a settlement that stores the pool's items; undefined where none are waiting. */
+export function storePendingPool(step: MarketStep): StepResult | undefined {
+  const batches = step.world.entries(POOL_BATCHES, periodGroup(step.due));
+  if (batches.length === 0) return undefined;
+  for (const { key } of batches) step.world.delete(POOL_BATCHES, key);
+  const homes = batches.flatMap(({ value }) => value.homes);
+  storePool(step, homes);
+  return { work: homes.length, unfinished: true };
 }

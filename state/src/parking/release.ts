@@ -5,7 +5,7 @@ import { addMoney, type Money, NO_ENERGY, NO_MONEY } from '../../../core/src/amo
 import type { AccountId } from '../../../core/src/ids.js';
 import { isPartlyJudged, unwindsUndivided } from '../boundary/batches.js';
 import { type MarketStep, periodKey, STEPS } from '../boundary/step.js';
-import { CLEARING_BATCHES, RESULT_BATCHES } from '../boundary/tables.js';
+import { CLEARING_BATCHES, POOL_BATCHES, RESULT_BATCHES } from '../boundary/tables.js';
 import { ARRIVALS, TALLIES, TALLY_ROWS } from '../confirmation/tables.js';
 import { available, locked } from '../ledger/ledger.js';
 import {
@@ -51,7 +51,9 @@ export function* listReleases(step: MarketStep, parked: Parked, paid: Paid): Ite
   yield* unlockPositions(step);
   yield* dropRecords(step);
   const isClearing = parked.step === STEPS.clear || parked.step === STEPS.adjust;
-  if (isClearing && unwindsUndivided(step)) yield* voidClearing(step);
+  if (!unwindsUndivided(step)) return;
+  if (isClearing) yield* voidClearing(step);
+  if (isClearing || parked.step === STEPS.settle) yield* dropTally(step);
 }
 
 function unlock({ ledger }: MarketStep, account: AccountId, amount: bigint): void {
@@ -195,16 +197,24 @@ function* voidClearing(step: MarketStep): Iterable<Action> {
   const { world } = step;
   const key = periodKey(step);
   yield* dropGroup(step, POSITIONS, periodGroup(key));
-  yield* dropGroup(step, TALLY_ROWS, periodGroup(key));
-  yield* dropGroup(step, ARRIVALS, periodGroup(key));
-  if (world.get(TALLIES, key) !== undefined) yield () => world.delete(TALLIES, key);
   const record = world.get(PERIODS, key);
   if (record?.void === false) yield () => world.set(PERIODS, key, { ...record, void: true });
+}
+
+/** Homes find a tally only by its number, which the last part of the settlement gives it. */
+function* dropTally(step: MarketStep): Iterable<Action> {
+  const key = periodKey(step);
+  const tally = step.world.get(TALLIES, key);
+  if (tally?.number !== undefined) return;
+  yield* dropGroup(step, TALLY_ROWS, periodGroup(key));
+  yield* dropGroup(step, ARRIVALS, periodGroup(key));
+  if (tally !== undefined) yield () => step.world.delete(TALLIES, key);
 }
 
 function* dropRecords(step: MarketStep): Iterable<Action> {
   const { world, market, due } = step;
   yield* dropGroup(step, CLEARING_BATCHES, periodGroup(due));
+  yield* dropGroup(step, POOL_BATCHES, periodGroup(due));
   yield* dropGroup(step, REFERENCES, periodGroup(due));
   yield* dropGroup(step, BIDDINGS, periodGroup(due));
   yield* dropGroup(step, VERIFIER_DUTIES, periodGroup(due));
