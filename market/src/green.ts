@@ -100,9 +100,8 @@ const QUEUE_PLACES = { sells: 0, requires: 0, prefers: 1, none: 2 } as const;
 
 const createQueue = (energies: readonly bigint[], roles: SharingSide['roles']) =>
   energies
-    .flatMap((wh, index) => {
-      return wh === 0n ? [] : [{ index, wh, place: QUEUE_PLACES[roles[index] ?? 'none'] }];
-    })
+    .map((wh, index) => ({ index, wh, place: QUEUE_PLACES[roles[index] ?? 'none'] }))
+    .filter(({ wh }) => wh !== 0n)
     .sort((a, b) => a.place - b.place || a.index - b.index);
 
 /** Pairs green sellers first, with those who require and then those who prefer them; then by id. */

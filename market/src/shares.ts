@@ -42,9 +42,13 @@ export function largestRemainder(amount: bigint, weights: readonly bigint[]): re
     assert(weight >= 0n, 'a weight is not negative');
     return (amount * weight) / total;
   });
-  const remainder = weights.map((weight) => (amount * weight) % total);
   const left = Number(amount - sumOf(shares));
-  const order = weights.map((_, i) => i).sort((a, b) => byRemainder(remainder, a, b));
+  if (left === 0) return shares;
+  const remainder = weights.map((weight) => (amount * weight) % total);
+  const order = weights
+    .map((_, i) => i)
+    .filter((i) => remainder[i] !== 0n)
+    .sort((a, b) => byRemainder(remainder, a, b));
   for (const i of order.slice(0, left)) shares[i] = (shares[i] as bigint) + 1n;
   return shares;
 }

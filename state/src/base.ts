@@ -5,6 +5,7 @@ import { assert, present } from '../../core/src/assert.js';
 import { keyBytes, keyText } from '../../core/src/bytes.js';
 import { decode } from '../../core/src/codec/codec.js';
 import { MAX_LEAF_BYTES } from '../../core/src/limits.js';
+import { sortByRank } from '../../core/src/sort.js';
 import { treePath } from '../../core/src/treeProof.js';
 import { HashSet } from './hashSet.js';
 import { type KeyList, keysIn, packKeys } from './keyList.js';
@@ -81,6 +82,9 @@ export const groupOfKey = (table: AnyTable, bytes: Uint8Array): string =>
 const groupIn = (table: AnyTable, text: string): string => groupOfKey(table, keyBytes(text));
 
 export const byKey = (a: AnyEntry, b: AnyEntry): number => (a.text < b.text ? -1 : 1);
+
+/** The first two bytes. A key that is shorter has NaN there, which counts as 0. */
+const rankKey = ({ text }: AnyEntry): number => (text.charCodeAt(0) << 8) | text.charCodeAt(1);
 
 export class BaseState {
   /** The rows of the layout `sheets`. A key has a row or a leaf, never both. */
@@ -185,7 +189,11 @@ export class BaseState {
     const data = this.data(table);
     if (data.listed === undefined || data.listed.group !== group) {
       const rows = this.listRows(table, this.sheets.listSheets(table, group));
-      const entries = this.entries(table, group, undefined).concat(rows).sort(byKey);
+      const entries = sortByRank(
+        this.entries(table, group, undefined).concat(rows),
+        rankKey,
+        byKey,
+      );
       data.listed = { group, entries };
     }
     return data.listed.entries;

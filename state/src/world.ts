@@ -2,13 +2,13 @@
 // is either taken over whole or forgotten. Iteration is always sorted by key bytes (reliability
 // D6).
 import { keyBytes } from '../../core/src/bytes.js';
-import { encode } from '../../core/src/codec/codec.js';
 import { assert, present } from '../../core/src/assert.js';
 import { ROW_FORMS } from '../../core/src/sheets.js';
 import { AnyEntry, type BaseState, byKey } from './base.js';
 import type { SheetsUpdate } from './sheets/change.js';
 import { type Draft, TableDrafts } from './sheets/drafts.js';
 import { type Change, type Numbered, placeRows } from './sheets/place.js';
+import { encodeLeaf } from './sheets/rowCodec.js';
 import type { Sheet } from './sheets/sheet.js';
 import { hasTail } from './sheets/sheets.js';
 import { LAYOUT, SHEETS } from './sheets/tables.js';
@@ -69,7 +69,7 @@ interface Write extends Change {
 const encodeWrite = ({ table, text }: Write, value: unknown): LeafWrite => ({
   kind: table.kind,
   key: keyBytes(text),
-  value: value === undefined ? undefined : encode(table.value, value),
+  value: value === undefined ? undefined : encodeLeaf(table, value),
 });
 
 /** The value of the row that `rows.locate` has found, in the sheet of the draft. */

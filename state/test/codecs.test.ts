@@ -10,6 +10,7 @@ import { describeField, formatShape, type Shape } from '../../core/src/codec/sha
 import { ZERO_HASH } from '../../core/src/hash.js';
 import { buildTx, decodeTx, type TxDraft } from '../../core/src/tx.js';
 import { assertProperty } from '../../test/property.js';
+import { BATCH_SIZE, BATCH_TABLES } from '../src/boundary/tables.js';
 import { READERS, WRITERS } from '../src/codecs/generated.js';
 import { describeTx, HOT_TABLES, HOT_TX_KINDS } from '../src/codecs/hot.js';
 import { installCodecs } from '../src/codecs/install.js';
@@ -173,6 +174,30 @@ for (const table of HOT_TABLES) {
     assertProperty(property, { numRuns: 3 });
   });
 }
+
+for (const table of BATCH_TABLES as readonly unknown[] as readonly AnyTable[])
+  test(`the generated writer of "${table.name}" handles lists up to a full batch`, () => {
+    const shape = describeField(table.value);
+    const writer = WRITERS.get(formatShape(shape));
+    assert.ok(writer);
+    const room = new Uint8Array(writer.roomBytes);
+    const property = fc.property(drawValues(shape, true), (short) => {
+      for (const length of [1, 15, 16, 256, BATCH_SIZE, BATCH_SIZE + 1]) {
+        const stretch = (part: unknown): unknown =>
+          Array.isArray(part) && part.length > 0
+            ? Array.from({ length }, (_, i) => part[i % part.length])
+            : part;
+        const parts = Object.entries(short as object).map(([name, part]) => [name, stretch(part)]);
+        const value = Object.fromEntries(parts);
+        const end = writer.write(new DataView(room.buffer), 0, value);
+        assert.deepEqual(
+          end < 0 ? 'refused' : room.slice(0, end),
+          tryOrRefuse(() => encode(table.value, value)),
+        );
+      }
+    });
+    assertProperty(property, { numRuns: 10 });
+  });
 
 for (const kind of HOT_TX_KINDS)
   test(`both readers of the transaction "${kind}" read and refuse the same bytes`, () => {

@@ -1,7 +1,13 @@
 // Prints the straight-line writer of a shape. In the printed code `d` is the DataView and `p` the
 // position.
 import type { Shape } from '../../core/src/codec/shape.js';
-import { encodeRecordHead, MAX_BIN_BYTES, MAX_LIST_LENGTH, MAX_TEXT_LENGTH } from './forms.js';
+import {
+  encodeRecordHead,
+  MAX_BIN_BYTES,
+  MAX_LIST_LENGTH,
+  MAX_TEXT_LENGTH,
+  MAX_WRITTEN_LIST_LENGTH,
+} from './forms.js';
 import { writeBin, writeText, writeU32, writeWide } from './runtime.js';
 
 interface Printed {
@@ -46,7 +52,7 @@ function printWrite(shape: Shape, x: string): Printed {
       return printBranch(`${x} === undefined`, absent, printWrite(shape.inner, x));
     }
     case 'list':
-      return printList(shape.inner, x, Math.min(shape.max, MAX_LIST_LENGTH));
+      return printList(shape.inner, x, Math.min(shape.max, MAX_WRITTEN_LIST_LENGTH));
     case 'record':
       return printRecord(shape.parts, x);
     case 'extended': {
@@ -75,9 +81,10 @@ function printBranch(test: string, yes: Printed, no: Printed): Printed {
 function printList(inner: Shape, x: string, max: number): Printed {
   const item = printWrite(inner, `${x}i`);
   const code = `${expect(`Array.isArray(${x}) && ${x}.length <= ${max}`)}
-    d.setUint8(p++, 0x90 | ${x}.length);
+    if (${x}.length <= ${MAX_LIST_LENGTH}) d.setUint8(p++, 0x90 | ${x}.length);
+    else { d.setUint8(p, 0xdc); d.setUint16(p + 1, ${x}.length); p += 3; }
     for (const ${x}i of ${x}) { ${item.code} }`;
-  return { code, bytes: 1 + max * item.bytes };
+  return { code, bytes: 3 + max * item.bytes };
 }
 
 function printRecord(parts: readonly (readonly [string, Shape])[], x: string): Printed {

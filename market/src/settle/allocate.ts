@@ -59,7 +59,9 @@ export function allocate(input: AllocationInput): readonly Allocation[] {
   const left = registersLeft(registers);
   const result: (Allocation | undefined)[] = contracts.map(() => undefined);
   const serve = (kinds: readonly ContractKind[], partsOf: PartsOf): void => {
-    const places = contracts.flatMap(({ kind }, i) => (kinds.includes(kind) ? [i] : []));
+    const places = contracts
+      .map(({ kind }, i) => (kinds.includes(kind) ? i : -1))
+      .filter((i) => i >= 0);
     const served = places.map((i) => present(contracts[i], 'a contract of the list'));
     partsOf(served, left).forEach((part, at) => {
       const place = present(places[at], 'a part per contract');

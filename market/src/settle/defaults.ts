@@ -45,15 +45,14 @@ export function defaultsOf(
     add(sold, groupOf(seller, i), { home: seller, contractWh: energyWh, shortWh: shortSellerWh });
     add(bought, groupOf(buyer, i), { home: buyer, contractWh: energyWh, shortWh: shortBuyerWh });
   });
-  const failed = (sums: ReadonlyMap<number, Sums>): ReadonlySet<number> =>
-    new Set([...sums].flatMap(([group, of]) => (hasFailed(of, tolerance) ? [group] : [])));
-  const [sellers, buyers] = [failed(sold), failed(bought)];
+  const failed = (sums: ReadonlyMap<number, Sums>, group: number): boolean =>
+    hasFailed(present(sums.get(group), 'each contract is in a group'), tolerance);
   return contracts.map(({ seller, buyer, kind }, i) => {
     if (kind === 'replacement') return NONE;
     const { shortSellerWh, shortBuyerWh } = present(allocations[i], 'an allocation each');
     return {
-      seller: shortSellerWh > 0n && sellers.has(groupOf(seller, i)),
-      buyer: shortBuyerWh > 0n && buyers.has(groupOf(buyer, i)),
+      seller: shortSellerWh > 0n && failed(sold, groupOf(seller, i)),
+      buyer: shortBuyerWh > 0n && failed(bought, groupOf(buyer, i)),
     };
   });
 }

@@ -3,13 +3,13 @@ import { installTxReaders } from '../../../core/src/codec/generated.js';
 import { describeField, formatShape } from '../../../core/src/codec/shape.js';
 import { installRowCodec } from '../sheets/rowCodec.js';
 import { READERS, WRITERS } from './generated.js';
-import { describeTx, HOT_TABLES, HOT_TX_KINDS } from './hot.js';
+import { describeTx, HOT_TX_KINDS, WRITTEN_TABLES } from './hot.js';
 
 export function installCodecs(): void {
   installTxReaders(
     HOT_TX_KINDS.flatMap((kind) => READERS.get(formatShape(describeTx(kind))) ?? []),
   );
-  for (const table of HOT_TABLES) {
+  for (const table of WRITTEN_TABLES) {
     const shape = formatShape(describeField(table.value));
     installRowCodec(table, READERS.get(shape), WRITERS.get(shape));
   }

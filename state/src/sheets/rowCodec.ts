@@ -1,8 +1,8 @@
 // Reads and writes the values of rows in place: with a generated codec where one is installed and
 // does not give up, and otherwise with the general one.
 import { assert } from '../../../core/src/assert.js';
-import type { Scratch } from '../../../core/src/codec/buffer.js';
-import { encodeShared, MISFIT } from '../../../core/src/codec/codec.js';
+import { Scratch } from '../../../core/src/codec/buffer.js';
+import { encode, encodeShared, MISFIT } from '../../../core/src/codec/codec.js';
 import type { GeneratedReader, GeneratedWriter } from '../../../core/src/codec/generated.js';
 import { readWire } from '../../../core/src/codec/read.js';
 import type { AnyTable } from '../table.js';
@@ -50,4 +50,13 @@ export function encodeInto(table: AnyTable, value: unknown, out: Scratch, at: nu
   out.reserve(at + bytes.length);
   out.bytes.set(bytes, at);
   return at + bytes.length;
+}
+
+const scratch = new Scratch();
+
+/** The value of a leaf, in memory of its own. */
+export function encodeLeaf(table: AnyTable, value: unknown): Uint8Array {
+  if (findCodec(table) === undefined) return encode(table.value, value);
+  const end = encodeInto(table, value, scratch, 0);
+  return scratch.bytes.slice(0, end);
 }
