@@ -101,8 +101,18 @@ function printComparison(title: string, sides: readonly Side[]): void {
   ]);
 }
 
+async function warmUpTogether({ warmUp }: Case, sides: readonly Side[]): Promise<void> {
+  if (warmUp === undefined || warmup === 0) return;
+  console.error('Warming up all systems together, for several minutes');
+  for (const { network } of sides) signalNodes(network, 'SIGCONT');
+  await sleep(WAKE_MS);
+  await Promise.all(sides.map(({ network }) => warmUp(network)));
+  for (const { network } of sides) signalNodes(network, 'SIGSTOP');
+}
+
 async function runCase(chosen: Case): Promise<void> {
   const sides = await startSides(chosen);
+  await warmUpTogether(chosen, sides);
   for (let turn = 1 - (warmup ?? chosen.warmupTurns); turn <= turns; turn++)
     for (const { name, network, takeTurn, results } of sides) {
       signalNodes(network, 'SIGCONT');

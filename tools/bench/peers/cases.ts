@@ -13,6 +13,8 @@ export interface Case {
   readonly accounts: number;
   readonly yardsticks: Readonly<Record<string, CometOptions>>;
   readonly warmupTurns: number;
+  /** A light load that all systems get at the same time, before the first turn. */
+  warmUp?(network: LoadedNetwork): Promise<void>;
   prepare(network: LoadedNetwork): Turn;
 }
 
@@ -74,6 +76,11 @@ function prepareSmall(network: LoadedNetwork): Turn {
   };
 }
 
+/** V8 keeps compiling for hundreds of small blocks. A node pays for that once after each start. */
+async function warmUpSmall(network: LoadedNetwork): Promise<void> {
+  for (let minute = 0; minute < 7; minute++) await offerWithoutLoss(network, 5, 60);
+}
+
 const MINIMAL = { minimal: { app: 'minimal', settings: 'tuned' } } as const;
 const TUNED = { IAVL: { app: 'iavl', settings: 'tuned' } } as const;
 const DEFAULTS = { 'IAVL, defaults': { app: 'iavl', settings: 'defaults' } } as const;
@@ -97,7 +104,8 @@ export const CASES: Readonly<Record<string, Case>> = {
     title: 'Five transactions a second, with 20 subscribers',
     accounts: 20,
     yardsticks: DEFAULTS,
-    warmupTurns: 4,
+    warmupTurns: 1,
+    warmUp: warmUpSmall,
     prepare: prepareSmall,
   },
 };
