@@ -47,6 +47,13 @@ export function addBatches<V>(
     world.set(table, { market: due.market, period: due.period, index: ++index }, batch);
 }
 
+/** Removes all batches of a period and returns them. */
+export function takeAllBatches<V>(world: World, table: Table<BatchKey, V>, key: PeriodKey): V[] {
+  const batches = world.entries(table, periodGroup(key));
+  for (const batch of batches) world.delete(table, batch.key);
+  return batches.map(({ value }) => value);
+}
+
 /** Removes the period's first batch and returns it; undefined where none is left. */
 export function takeBatch<V>(
   { world, due }: MarketStep,

@@ -39,10 +39,9 @@ import {
   type PoolSides,
   SIDES,
 } from '../../../market/src/tally/pool.js';
-import { addBatches, isDivided, splitItems } from '../boundary/batches.js';
+import { takeAllBatches, addBatches, isDivided, splitItems } from '../boundary/batches.js';
 import { type MarketStep, periodKey, type StepResult } from '../boundary/step.js';
 import { type Contribution, POOL_BATCHES } from '../boundary/tables.js';
-import { periodGroup } from '../tables/periods.js';
 import { TALLIES } from './tables.js';
 import { derivePartSecret, isItemised, readTally, storePart } from './tallies.js';
 
@@ -226,10 +225,9 @@ export function tallyPool(step: MarketStep, pool: Pool): void {
 
 /** The part of a settlement that stores the pool's items; undefined where none are waiting. */
 export function storePendingPool(step: MarketStep): StepResult | undefined {
-  const batches = step.world.entries(POOL_BATCHES, periodGroup(step.due));
+  const batches = takeAllBatches(step.world, POOL_BATCHES, step.due);
   if (batches.length === 0) return undefined;
-  for (const { key } of batches) step.world.delete(POOL_BATCHES, key);
-  const homes = batches.flatMap(({ value }) => value.homes);
+  const homes = batches.flatMap((batch) => batch.homes);
   storePool(step, homes);
   return { work: homes.length, unfinished: true };
 }

@@ -2,7 +2,7 @@
 // PARKED leaf serves as the period's own cursor until none of its steps is overdue.
 import { largest } from '../../../core/src/amount.js';
 import { present } from '../../../core/src/assert.js';
-import { unwindsUndivided } from '../boundary/batches.js';
+import { takeAllBatches, unwindsUndivided } from '../boundary/batches.js';
 import { findMissedStep } from '../boundary/cursor.js';
 import {
   type Due,
@@ -14,7 +14,6 @@ import {
 import { READING_BATCHES } from '../boundary/tables.js';
 import { marketOf } from '../chain.js';
 import { heightIn } from '../changes/height.js';
-import { periodGroup } from '../tables/periods.js';
 import type { World } from '../world.js';
 import { acceptsReveals } from './hold.js';
 import { PARKED, type Parked } from './tables.js';
@@ -39,8 +38,7 @@ export function parkPeriod(world: World, at: Pick<StepContext, 'chain' | 'due' |
   // Energy is fixed for all homes or for none (consensus 5a.7e).
   const market = marketOf(at.chain, key.market);
   if (market === undefined || !unwindsUndivided({ market, ...at })) return;
-  for (const batch of world.entries(READING_BATCHES, periodGroup(key)))
-    world.delete(READING_BATCHES, batch.key);
+  takeAllBatches(world, READING_BATCHES, key);
 }
 
 /**

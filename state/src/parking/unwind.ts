@@ -37,6 +37,7 @@ import { PARKED, type Parked, UNWOUND } from './tables.js';
 import type { Table } from '../table.js';
 import { peekCorrections } from '../settlement/queue.js';
 import { endDisputes } from '../verification/disputes.js';
+import { takeAllBatches } from '../boundary/batches.js';
 
 export function unwindPeriod(context: StepContext, parked: Parked): StepResult {
   const { world, chain, ledger, due } = context;
@@ -66,10 +67,8 @@ export function unwindPeriod(context: StepContext, parked: Parked): StepResult {
   work += part.length;
   if (homes.length > part.length) return continueAfter(work, part.at(-1)?.account);
   // The bills of every part have read these batches.
-  for (const batch of world.entries(READING_BATCHES, periodGroup(key)))
-    world.delete(READING_BATCHES, batch.key);
-  for (const batch of world.entries(RESULT_BATCHES, periodGroup(key)))
-    world.delete(RESULT_BATCHES, batch.key);
+  takeAllBatches(world, READING_BATCHES, key);
+  takeAllBatches(world, RESULT_BATCHES, key);
   const { grid, reserve, reward } = chain.system;
   for (const account of [grid, reserve, reward]) ledger.noteGain(account);
   payArrears(ledger);
