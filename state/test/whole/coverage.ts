@@ -14,7 +14,7 @@ import { NEWEST_VERSION, VERSIONS } from '../../../core/src/rules.js';
 import { systemTxField } from '../../../core/src/systemTx.js';
 import { TX_KINDS } from '../../../core/src/tx.js';
 import { STEPS, stepOf } from '../../src/boundary/step.js';
-import { BATCH_TABLES, type BatchKey, POOL_BATCHES } from '../../src/boundary/tables.js';
+import { BATCH_TABLES, type BatchKey } from '../../src/boundary/tables.js';
 import { marketOf } from '../../src/chain.js';
 import { ELECTION } from '../../src/election/tables.js';
 import { isParked } from '../../src/parking/hold.js';
@@ -46,11 +46,7 @@ const REQUIRED: readonly string[] = [
   'restart',
   ...['household forgotten on tree', 'household forgotten on sheets'],
   ...['confirmed period', 'tally with book', 'tally with pool', 'tally with withheld'],
-  // Few seeds have both tallies and small batches, so dividedSteps.test.ts stops at a pool's part.
-  ...BATCH_TABLES.filter((table) => table !== POOL_BATCHES).flatMap(({ name }) => [
-    `${name} between blocks`,
-    `${name} while parked`,
-  ]),
+  ...BATCH_TABLES.flatMap(({ name }) => [`${name} between blocks`, `${name} while parked`]),
   'vote on maxOrders',
   'mandate ended by a new key',
   'corrected bill',

@@ -10,6 +10,8 @@ export interface Bug {
   /** First part that fails, in a step of several parts. */
   readonly part: number;
   readonly write: number;
+  /** That write fails only if it goes to the table of this name. */
+  readonly table?: string;
   /** Clearings have several parts too. */
   readonly isDivided?: boolean;
 }

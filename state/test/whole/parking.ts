@@ -2,6 +2,7 @@
 // `unwind` meet the other features. Every fault that was not injected fails the test.
 import { TX_KINDS, type TxKind } from '../../../core/src/tx.js';
 import { STEPS } from '../../src/boundary/step.js';
+import { POOL_BATCHES } from '../../src/boundary/tables.js';
 import type { OnWrite } from '../../src/containment/supervisor.js';
 import { PARKED } from '../../src/parking/tables.js';
 import { pickProposer } from './drawGovernance.js';
@@ -10,6 +11,8 @@ import type { Random } from './random.js';
 import type { Generator, Generators } from './scene.js';
 
 export class InjectedBug extends Error {}
+
+export const POOL_BUG: Bug = { names: ['settle'], part: 1, write: 0, table: POOL_BATCHES.name };
 
 export function drawBug(random: Random, isDivided: boolean): Bug {
   const steps = [...Object.keys(STEPS), 'settle', 'settle', 'clear', 'correct'];
@@ -26,9 +29,9 @@ export function drawBug(random: Random, isDivided: boolean): Bug {
 }
 
 export const injectBug =
-  ({ names, part, write, isDivided }: Bug): OnWrite =>
-  (unit, { index }) => {
-    if (index !== write || unit.kind === 'block') return;
+  ({ names, part, write, table, isDivided }: Bug): OnWrite =>
+  (unit, { index, table: written }) => {
+    if (index !== write || unit.kind === 'block' || (table ?? written) !== written) return;
     const { step, part: current } = unit.kind === 'step' ? unit.due : { step: unit.tx.kind, part };
     const hasParts = isDivided || step === 'settle' || step === 'correct';
     if (names.includes(step) && (current >= part || !hasParts)) throw new InjectedBug('injected');

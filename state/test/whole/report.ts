@@ -3,7 +3,7 @@ import type { Outcome, ScenarioOptions } from './scenario.js';
 
 export function describeFailure(
   seed: number,
-  { isLarge, version, hasTwin, hasTies, hasDepartures }: ScenarioOptions,
+  { isLarge, version, hasTwin, hasTies, hasDepartures, countersigns }: ScenarioOptions,
   { failure }: Outcome,
 ): string {
   const flags = [
@@ -11,6 +11,7 @@ export function describeFailure(
     hasTwin && ' --sheets',
     hasTies && ' --ties',
     hasDepartures && ' --departures',
+    countersigns && ' --countersigns',
     version && ` --version ${version}`,
   ]
     .filter(Boolean)

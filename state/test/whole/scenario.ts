@@ -18,7 +18,7 @@ import { installFastCrypto } from './fastCrypto.js';
 import { drawCandidates, drawMix } from './generators.js';
 import { drawSetup, type Setup } from './genesis.js';
 import { Abandoned, type Bug, type History, Violation } from './history.js';
-import { drawBug } from './parking.js';
+import { drawBug, POOL_BUG } from './parking.js';
 import { createRandom } from './random.js';
 import { Run } from './run.js';
 import { type Memory, Scene } from './scene.js';
@@ -55,6 +55,8 @@ const TWIN_EVERY = 9;
 const DIVIDED_EVERY = 7;
 /** These seeds have no twin, because ties between orders go by their tags only on sheets. */
 const COUNTERSIGNED_EVERY = 11;
+/** Without options, these seeds park a pool that waits in batches, which chance rarely does. */
+const POOL_EVERY = 6 * DIVIDED_EVERY;
 /** Four of so many seeds begin with the shortest retention. */
 const RETENTION_EVERY = 13;
 
@@ -92,7 +94,7 @@ const hasCleared = ({ last }: Run): boolean =>
 function drawBlocks(
   run: Run,
   setup: Setup,
-  options: ScenarioOptions & { highestVersion: Version; isLarge: boolean },
+  options: ScenarioOptions & { highestVersion: Version; isLarge: boolean; parksPool: boolean },
 ): void {
   const { highestVersion, isLarge, injectsBugs, hasTwin, countersigns } = options;
   const { random } = setup.style;
@@ -141,6 +143,8 @@ function drawBlocks(
       proposer = random.pick(['c1', 'c1', 'c2', 'v0']);
     if (random.chance(bug === undefined ? bugRate : 0.06))
       bug = bug === undefined ? drawBug(random, isDivided) : undefined;
+    const awaitsPool =
+      options.parksPool && !run.coverage.counts.has(`${POOL_BUG.table} while parked`);
 
     run.execute({
       timeMs,
@@ -153,7 +157,7 @@ function drawBlocks(
       upgradeTo: findUpgrade(run, memory),
       restarts: random.chance(isDivided && isBehind ? 0.03 : 0.004),
       isRechecked: random.chance(0.04),
-      bug,
+      bug: awaitsPool ? POOL_BUG : bug,
     });
   }
   if (options.hasDepartures && supports(run.at.chain.version, 'forget'))
@@ -196,8 +200,10 @@ export function runSeed(seed: number, options: ScenarioOptions = {}): Outcome {
     highestVersion = options.version ?? NEWEST_VERSION,
   } = options;
   const allowed = VERSIONS.filter((one) => one <= highestVersion);
+  const parksPool = seed % POOL_EVERY === 0 && injectsBugs && !Object.values(options).some(Boolean);
   const countersigns =
-    (options.countersigns ?? (!options.hasTwin && (seed + 1) % COUNTERSIGNED_EVERY === 0)) &&
+    (options.countersigns ??
+      (!options.hasTwin && (parksPool || (seed + 1) % COUNTERSIGNED_EVERY === 0))) &&
     supports(highestVersion, 'countersign');
   const hasTwin =
     !countersigns &&
@@ -230,8 +236,17 @@ export function runSeed(seed: number, options: ScenarioOptions = {}): Outcome {
     ...consensus,
     ...(isShort && { maxBoundarySteps: 4 }),
     ...(signsAtOnce && { checkpointMinutes: random.pick([1, 15, 60, 360]) }),
+    ...(parksPool && { maxBoundarySteps: 1 }),
   };
-  const all = { ...options, highestVersion, isLarge, injectsBugs, hasTwin, countersigns };
+  const all = {
+    ...options,
+    highestVersion,
+    isLarge,
+    injectsBugs,
+    hasTwin,
+    countersigns,
+    parksPool,
+  };
   return runChecked(
     { genesis: { ...setup.genesis, ...layout, consensus: changed }, hasTwin, batchSize },
     (run) => drawBlocks(run, setup, all),
