@@ -91,6 +91,9 @@ const hasCleared = ({ last }: Run): boolean =>
   last?.receipts.some(({ tx, lines }) => !tx && lines.some(({ kind }) => kind === 'trade')) ??
   false;
 
+const hasParkedPool = ({ coverage }: Run): boolean =>
+  coverage.counts.has(`${POOL_BUG.table} while parked`);
+
 function drawBlocks(
   run: Run,
   setup: Setup,
@@ -143,8 +146,6 @@ function drawBlocks(
       proposer = random.pick(['c1', 'c1', 'c2', 'v0']);
     if (random.chance(bug === undefined ? bugRate : 0.06))
       bug = bug === undefined ? drawBug(random, isDivided) : undefined;
-    const awaitsPool =
-      options.parksPool && !run.coverage.counts.has(`${POOL_BUG.table} while parked`);
 
     run.execute({
       timeMs,
@@ -157,7 +158,7 @@ function drawBlocks(
       upgradeTo: findUpgrade(run, memory),
       restarts: random.chance(isDivided && isBehind ? 0.03 : 0.004),
       isRechecked: random.chance(0.04),
-      bug: awaitsPool ? POOL_BUG : bug,
+      bug: options.parksPool && !hasParkedPool(run) ? POOL_BUG : bug,
     });
   }
   if (options.hasDepartures && supports(run.at.chain.version, 'forget'))
