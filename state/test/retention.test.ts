@@ -6,6 +6,7 @@ import type { BodyOf, TxKind } from '../../core/src/tx.js';
 import { findExpiry, readRetention } from '../src/retention/expiry.js';
 import { MAX_JUMPS } from '../src/retention/tables.js';
 import { HOUR, person, QUICK, TestChain, testGenesis } from './harness.js';
+import { Pairs } from './bilateral.js';
 
 const params = { feedIn: '0.08', retail: '0.30', correctionDays: 2 };
 const markets = [{ id: 'spot', mechanism: 'call', periodMs: Number(6n * HOUR), params }];
@@ -96,4 +97,22 @@ test('retention 3: a clock that jumps deletes nothing, however often', () => {
   for (let i = 0; i < MAX_JUMPS + 3; i++) chain.block(chain.at.parent.timeMs + 100n * DAY);
   assert.deepEqual([chain.live(0), chain.live(1)], ['6 invoices', '7 invoices']);
   assert.equal(chain.live(4), `${chain.at.parent.timeMs / DAY - 4n} invoices`);
+});
+
+test('retention 3: a contract that another market settles keeps the block that made it', () => {
+  const more = [{ id: 'spot', mechanism: 'uniform', params: { ...params, retail: '0.75' } }];
+  const pairs = new Pairs({
+    homes: ['a', 'b'],
+    more,
+    meters: 'spot',
+    params: { beside: ['spot'] },
+  });
+  pairs.agree(1000n, { seller: 'a', buyer: 'b', kwh: 1, price: 640, period: 8n });
+  const { chain } = pairs;
+  const invoiced = { market: '', untilMs: 99n * DAY } as never;
+  pairs.take(5000n, [chain.tx(person('centre'), 'markInvoiced', invoiced)]);
+  // From the start of delivery, only the other market has a record of the period.
+  pairs.take(2n * HOUR);
+  const { hold } = findExpiry({ world: chain.world(), chain: chain.at.chain }, 2n * HOUR, 4);
+  assert.deepEqual(hold, { reason: 'open', sinceMs: 0n });
 });

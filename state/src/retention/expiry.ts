@@ -1,5 +1,8 @@
 // Which blocks have expired (retention 3). No rule depends on it: each node deletes its own.
-import { largest, least } from '../../../core/src/amount.js';
+import { largest, least, type PeriodIndex } from '../../../core/src/amount.js';
+import { MAX_LISTING_PERIODS } from '../../../core/src/limits.js';
+import type { MarketConfig } from '../../../core/src/markets.js';
+import { hasTrait } from '../../../core/src/mechanismTraits.js';
 import { CHAIN_DAY_MS } from '../../../core/src/time.js';
 import type { Chain } from '../chain.js';
 import { DELIVERY_PERIODS } from '../markets/reputation/tables.js';
@@ -54,7 +57,17 @@ const subtractDays = ({ jumps }: ChainRetention, nowMs: bigint, days: number): b
     largest(nowMs - BigInt(days) * CHAIN_DAY_MS, 0n),
   );
 
-/** The oldest periods that the state still has, each from the time at which its bidding began. */
+/** A negotiated contract covers several periods, and may be settled by a market beside its own. */
+function findTradingStart({ markets }: Chain, market: MarketConfig, period: PeriodIndex): bigint {
+  const firstListed = (period - BigInt(MAX_LISTING_PERIODS - 1)) as PeriodIndex;
+  return markets
+    .filter(({ mechanism }) => hasTrait(mechanism, 'negotiatesContracts'))
+    .filter(({ id, params }) => id === market.id || params.beside.includes(market.id))
+    .map((maker) => periodTimes(maker, firstListed).opens)
+    .reduce(least, periodTimes(market, period).opens);
+}
+
+/** The oldest periods that the state still has, each from the time at which its trading began. */
 function* listOpenPeriods({ world, chain }: State): Iterable<Hold> {
   for (const market of chain.markets) {
     const { id } = market;
@@ -68,7 +81,7 @@ function* listOpenPeriods({ world, chain }: State): Iterable<Hold> {
         (world.get(DELIVERY_PERIODS, key)?.disputed ?? 0) > 0 ||
         world.entries(DISPUTES, periodGroup(key)).length > 0;
       const reason = world.get(PARKED, key) ? 'parked' : isDisputed ? 'disputed' : 'open';
-      yield { reason, sinceMs: largest(periodTimes(market, key.period).opens, 0n) };
+      yield { reason, sinceMs: largest(findTradingStart(chain, market, key.period), 0n) };
     }
   }
 }
