@@ -36,6 +36,7 @@ import {
 import { portFindings } from './ports.js';
 import { formatEnglish } from '../../../messages/src/explainedError.js';
 import { askRunning, type Running, runningFindings } from './running.js';
+import { formatCount } from '../../../core/src/plural.js';
 
 export interface Wish {
   /** node.toml of a node on this machine. */
@@ -176,7 +177,7 @@ async function chainAndMachine(subject: Subject): Promise<Examined> {
   ];
   const machine = [
     ...(speed === undefined ? [] : [speedLine(speed)]),
-    ...(disk === undefined ? [] : [diskLine(disk)]),
+    ...(disk === undefined ? [] : [`${diskLine(disk)} with ${formatCount(homes, 'active home')}`]),
     clockLine(clock),
   ];
   return {
