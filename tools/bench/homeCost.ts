@@ -114,7 +114,7 @@ if (values.drawn !== undefined) {
     },
     {
       homes: ['ann', ...others],
-      change: { markets, layout: 'sheets', consensus: { checkpointMinutes: 15 } },
+      change: { markets, layout: 'sheets', consensus: { checkpointMinutes: 60 } },
       isUnsigned: true,
     },
   );

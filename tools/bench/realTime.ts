@@ -120,10 +120,10 @@ async function sendAll(nodes: readonly EndpointFile[], txs: readonly Uint8Array[
 /** A node's CPU time so far, and its height, after the transactions of each period. */
 const marks: { readonly cpuUs: number; readonly height: number }[] = [];
 
-/** Only from the third period to the last with bids is there bidding, metering and settlement. */
+/** The first trades are settled after the third mark, so only later periods have every step. */
 function summariseFullPeriod(): object {
   const [from, to] = marks.slice(periods - 2);
-  if (periods < 3 || from === undefined || to === undefined) return {};
+  if (periods < 4 || from === undefined || to === undefined) return {};
   return {
     fullPeriod: { cpuSeconds: (to.cpuUs - from.cpuUs) / 1e6, blocks: to.height - from.height },
   };
@@ -137,6 +137,8 @@ async function trade(watches: readonly NodeWatch[], first: bigint): Promise<numb
   for (let now = first; now <= last + 1n; now++) {
     const planned = traders
       .listActivities(now as PeriodIndex)
+      // A countersignature needs the node's checkpoint, which is unknown when signing in advance.
+      .filter(({ name }) => name !== 'countersign')
       .filter(({ name }) => (name === 'reading' ? now > first : now < last));
     // Everything is signed before its phase, so that signing does not delay the sending.
     const sending = planned.map(({ timeMs, createTxs }) => ({ timeMs, txs: createTxs?.() ?? [] }));
