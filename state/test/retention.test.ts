@@ -112,7 +112,7 @@ test('retention 3: a contract that another market settles keeps the block that m
   const invoiced = { market: '', untilMs: 99n * DAY } as never;
   pairs.take(5000n, [chain.tx(person('centre'), 'markInvoiced', invoiced)]);
   // From the start of delivery, only the other market has a record of the period.
-  pairs.take(2n * HOUR);
+  for (let ms = 60_000n; ms <= 2n * HOUR; ms += 60_000n) chain.block(ms);
   const { hold } = findExpiry({ world: chain.world(), chain: chain.at.chain }, 2n * HOUR, 4);
   assert.deepEqual(hold, { reason: 'open', sinceMs: 0n });
 });
