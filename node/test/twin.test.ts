@@ -2,7 +2,7 @@
 // sockets. An address that leads back to the node itself must never stop it.
 import assert from 'node:assert/strict';
 import { once } from 'node:events';
-import { type AddressInfo, connect, createServer } from 'node:net';
+import { type AddressInfo, connect, createServer, Server } from 'node:net';
 import { test } from 'node:test';
 import { createLibp2pTransport } from '../src/net/libp2p/adapter.js';
 import { peerIdOf } from '../src/net/libp2p/keys.js';
@@ -108,4 +108,12 @@ test('a process that is too busy to answer the first knock in time is still foun
   await once(relay, 'listening');
   const address = `/ip4/127.0.0.1/tcp/${(relay.address() as AddressInfo).port}`;
   assert.equal(await knock(SEED, address), true);
+});
+
+test('a knock opens no port: it could get the one that it dials, and find itself', async (t) => {
+  const first = await node(SEED);
+  t.after(() => first.transport.stop());
+  const listen = t.mock.method(Server.prototype, 'listen');
+  assert.equal(await knock(SEED, first.transport.address()), true);
+  assert.equal(listen.mock.callCount(), 0);
 });

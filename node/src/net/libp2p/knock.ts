@@ -1,5 +1,6 @@
 // Asks whether another process runs with this node's key; how the handshake tells: ownKey.ts.
 import { multiaddr, type Multiaddr } from '@multiformats/multiaddr';
+import { NO_LISTEN } from '../../../../core/src/peerAddress.js';
 import { Gate } from './gate.js';
 import { createHost } from './host.js';
 import { P2P_CODE } from './keys.js';
@@ -27,7 +28,8 @@ export async function knock(seed: Uint8Array, address: string): Promise<boolean>
   let isSame = false;
   const host = await createHost({
     seed,
-    listen: '/ip4/127.0.0.1/tcp/0',
+    // A listener could get the port that is dialled, and would pass for another process.
+    listen: NO_LISTEN,
     gate: new Gate(),
     topic: undefined,
     onOwnKey: () => {
