@@ -90,6 +90,8 @@ test('a sound folder can start, and is left as it was', async () => {
   const before = readdirSync(dir, { recursive: true });
   const said = await ask('--dir', dir);
   assert.deepEqual([said.ok, faults(said)], [true, []]);
+  const { out } = await runCommand([doctor], ['doctor', '--dir', dir]);
+  assert.match(out.replace(/\s+/g, ' '), /a year needs [^;]* with \d+ active homes?;/);
   assert.deepEqual(readdirSync(dir, { recursive: true }), before);
 });
 

@@ -5,7 +5,7 @@ import type { PeriodIndex } from '../../../core/src/amount.js';
 import { type AccountId, printAccount } from '../../../core/src/ids.js';
 import type { MarketConfig } from '../../../core/src/markets.js';
 import { isLineOf, LINE_KINDS, type LineKind } from '../../../core/src/receipt.js';
-import { periodTimes } from '../../../state/src/boundary/timing.js';
+import { findTradingStart, periodTimes } from '../../../state/src/boundary/timing.js';
 import { account, cursor, hash, integer, list, marketId, named, paged, text } from './forms.js';
 import { refused } from './hide.js';
 import { type LineAt, lineAt, scanLines } from './lines.js';
@@ -35,7 +35,11 @@ export const periodLineMethods = {
     result: paged({ entries: list(line) }),
     run(view, { account: of, period, cursor: from, ...asked }) {
       const market = knownMarket(view, asked.market);
-      const query = { ...timesOf(market, period as PeriodIndex), ...(from && { cursor: from }) };
+      const query = {
+        from: findTradingStart(view.chain.markets, market, period as PeriodIndex),
+        to: periodTimes(market, period as PeriodIndex).settle + LATER_PERIODS * market.periodMs,
+        ...(from && { cursor: from }),
+      };
       return scanLines(view, query, (bytes, at, { id: cause }) =>
         pick({ bytes, at, cause, of, market, period }),
       );
@@ -50,11 +54,6 @@ export const periodLineMethods = {
 
 /** Settlement may wait for blocks, and what a correction changes comes long after. */
 const LATER_PERIODS = 4n;
-
-function timesOf(market: MarketConfig, period: PeriodIndex): { from: bigint; to: bigint } {
-  const { opens, settle } = periodTimes(market, period);
-  return { from: opens, to: settle + LATER_PERIODS * market.periodMs };
-}
 
 interface Picked {
   readonly bytes: Uint8Array;

@@ -4,6 +4,7 @@ import { tryDecode } from '../../../core/src/codec/codec.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { asHash, type Hash } from '../../../core/src/hash.js';
 import { decodeHeader, type Header, headerHash } from '../../../core/src/header.js';
+import { MAX_LEAF_BYTES } from '../../../core/src/limits.js';
 import { present } from '../../../core/src/assert.js';
 import { readValue } from '../../../state/src/sheets/prove.js';
 import type { MarketConfig } from '../../../core/src/markets.js';
@@ -142,8 +143,6 @@ export interface Leaves {
   /** Time of the state, chain ms. */
   readonly timeMs: bigint;
 }
-
-const MAX_LEAF_BYTES = 1 << 20;
 
 /** Leaves of the final state, or of an older one through its tree. */
 export function leavesAt(view: NodeView, height?: bigint): Leaves & { readonly at: At } {

@@ -9,12 +9,13 @@ import { printAccount } from '../../../core/src/ids.js';
 import { RPC_PAGE } from '../../../core/src/limits.js';
 import type { Side } from '../../../core/src/tx.js';
 import { OFFERS } from '../../../state/src/markets/bilateral/tables.js';
-import { Pairs } from '../../../state/test/bilateral.js';
-import { PERIOD, person } from '../../../state/test/harness.js';
+import { Pairs, pairsGenesis } from '../../../state/test/bilateral.js';
+import { PERIOD, person, QUICK } from '../../../state/test/harness.js';
 import { leafQuestion } from '../../../client/src/verify/proven.js';
 import { leavesAt } from '../../src/methods/read.js';
 import type { NodeView } from '../../src/methods/view.js';
 import { asksOf } from './asks.js';
+import { FakeView } from '../../../node/test/fakeView.js';
 
 const HOMES = ['a', 'b', 'c'];
 
@@ -143,4 +144,23 @@ test('more offers than a page holds come in pages, each once; what has ended is 
   assert.equal(rest.cursor, undefined);
   const ids = new Set([...first.offers, ...rest.offers].map(({ id }) => id[0]));
   assert.deepEqual([ids.size, Math.min(...(ids as Set<number>))], [RPC_PAGE + 10, 10]);
+});
+
+test('account_period has a contract that was made before its settling market opened', () => {
+  const more = [{ id: 'spot', mechanism: 'uniform', params: { feedIn: '0.5', retail: '0.75' } }];
+  const options = { homes: HOMES, more, meters: 'spot', params: { beside: ['spot'] } };
+  const view = new FakeView(pairsGenesis(options), { signing: QUICK });
+  const pairs = new Pairs(options);
+  const take = pairs.take.bind(pairs);
+  pairs.take = (timeMs, txs) => {
+    take(timeMs, txs);
+    view.block(timeMs, txs);
+  };
+  pairs.agree(1000n, { seller: 'a', buyer: 'b', kwh: 1, price: 640, period: 8n });
+  const account = pairs.chain.id(person('b'));
+  const { entries } = asksOf(view).account_period({ account, market: 'spot', period: 8n });
+  assert.ok(
+    entries.some(({ kind }) => kind === 'trade'),
+    entries.map((e) => e.kind).join(),
+  );
 });

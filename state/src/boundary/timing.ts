@@ -1,7 +1,8 @@
 // When the phases of a market begin and end and when its steps are due (parameters 4), in chain
 // ms, by delivery period m. What every market has is in PeriodTimes, the rest in its schedule.
-import type { ChainMs, PeriodIndex } from '../../../core/src/amount.js';
+import { type ChainMs, least, type PeriodIndex } from '../../../core/src/amount.js';
 import { present } from '../../../core/src/assert.js';
+import { MAX_LISTING_PERIODS } from '../../../core/src/limits.js';
 import type { MarketConfig } from '../../../core/src/markets.js';
 import { hasTrait } from '../../../core/src/mechanismTraits.js';
 import { type PhaseName, startOf, type Window } from './schedule.js';
@@ -30,6 +31,23 @@ export function periodTimes(market: MarketConfig, period: PeriodIndex): PeriodTi
     readingLate: deliveryEnd + (reading * 3n) / 4n,
     settle: deliveryEnd + reading,
   };
+}
+
+/** The markets whose contracts market `id` settles: itself, and those that name it in `beside`. */
+export const listTradingMarkets = (markets: readonly MarketConfig[], id: string): MarketConfig[] =>
+  markets.filter((one) => one.id === id || one.params.beside.includes(id));
+
+/** When trading for a period begins. A negotiated contract also covers later periods. */
+export function findTradingStart(
+  markets: readonly MarketConfig[],
+  market: MarketConfig,
+  period: PeriodIndex,
+): bigint {
+  const firstListed = (period - BigInt(MAX_LISTING_PERIODS - 1)) as PeriodIndex;
+  return listTradingMarkets(markets, market.id)
+    .filter(({ mechanism }) => hasTrait(mechanism, 'negotiatesContracts'))
+    .map((one) => periodTimes(one, firstListed).opens)
+    .reduce(least, periodTimes(market, period).opens);
 }
 
 /** No trade of the period is made before this time. */

@@ -30,7 +30,7 @@ import { type MarketTerms, termsOf } from '../../../core/src/marketTerms.js';
 import { equalBytes } from '../../../core/src/bytes.js';
 import { priceRulesHold } from '../../../market/src/settle/penalty.js';
 import { supports, type Version } from '../../../core/src/rules.js';
-import { firstOpenedAfter } from '../boundary/timing.js';
+import { listTradingMarkets, firstOpenedAfter } from '../boundary/timing.js';
 import { isClosing, marketOf } from '../chain.js';
 import { computeMostOrders, isAuctionSound } from '../genesis/edges.js';
 import { ACCOUNTS, CLOSED, ENROLLED, MARKETS, type Meter, METERS, PERIODS } from '../schema.js';
@@ -87,7 +87,7 @@ export function firstFreeMs(
   { id }: Pick<MarketConfig, 'id'>,
   timeMs: bigint,
 ): bigint {
-  const makers = markets.filter((one) => one.id === id || one.params.beside.includes(id));
+  const makers = listTradingMarkets(markets, id);
   return makers.map((one) => firstUntraded(one, timeMs) * one.periodMs).reduce(largest, 0n);
 }
 

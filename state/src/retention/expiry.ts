@@ -1,8 +1,5 @@
 // Which blocks have expired (retention 3). No rule depends on it: each node deletes its own.
-import { largest, least, type PeriodIndex } from '../../../core/src/amount.js';
-import { MAX_LISTING_PERIODS } from '../../../core/src/limits.js';
-import type { MarketConfig } from '../../../core/src/markets.js';
-import { hasTrait } from '../../../core/src/mechanismTraits.js';
+import { largest, least } from '../../../core/src/amount.js';
 import { CHAIN_DAY_MS } from '../../../core/src/time.js';
 import type { Chain } from '../chain.js';
 import { DELIVERY_PERIODS } from '../markets/reputation/tables.js';
@@ -11,7 +8,7 @@ import { CLOSED, PERIODS, periodGroup } from '../schema.js';
 import { DISPUTES } from '../verification/tables.js';
 import type { World } from '../world.js';
 import { type ChainRetention, RETENTION } from './tables.js';
-import { periodTimes } from '../boundary/timing.js';
+import { findTradingStart } from '../boundary/timing.js';
 import { RETENTION_VOTE_DAYS } from '../../../core/src/retention.js';
 
 interface State {
@@ -57,16 +54,6 @@ const subtractDays = ({ jumps }: ChainRetention, nowMs: bigint, days: number): b
     largest(nowMs - BigInt(days) * CHAIN_DAY_MS, 0n),
   );
 
-/** A negotiated contract covers several periods, and may be settled by a market beside its own. */
-function findTradingStart({ markets }: Chain, market: MarketConfig, period: PeriodIndex): bigint {
-  const firstListed = (period - BigInt(MAX_LISTING_PERIODS - 1)) as PeriodIndex;
-  return markets
-    .filter(({ mechanism }) => hasTrait(mechanism, 'negotiatesContracts'))
-    .filter(({ id, params }) => id === market.id || params.beside.includes(market.id))
-    .map((maker) => periodTimes(maker, firstListed).opens)
-    .reduce(least, periodTimes(market, period).opens);
-}
-
 /** The oldest periods that the state still has, each from the time at which its trading began. */
 function* listOpenPeriods({ world, chain }: State): Iterable<Hold> {
   for (const market of chain.markets) {
@@ -81,7 +68,7 @@ function* listOpenPeriods({ world, chain }: State): Iterable<Hold> {
         (world.get(DELIVERY_PERIODS, key)?.disputed ?? 0) > 0 ||
         world.entries(DISPUTES, periodGroup(key)).length > 0;
       const reason = world.get(PARKED, key) ? 'parked' : isDisputed ? 'disputed' : 'open';
-      yield { reason, sinceMs: largest(findTradingStart(chain, market, key.period), 0n) };
+      yield { reason, sinceMs: largest(findTradingStart(chain.markets, market, key.period), 0n) };
     }
   }
 }

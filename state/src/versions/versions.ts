@@ -5,7 +5,7 @@ import { type ChainMs, largest, type PeriodIndex } from '../../../core/src/amoun
 import type { MarketConfig } from '../../../core/src/markets.js';
 import { withTerms } from '../../../core/src/marketTerms.js';
 import { isVersion, RULES, type Rules, type Version } from '../../../core/src/rules.js';
-import { firstOpenedAfter } from '../boundary/timing.js';
+import { listTradingMarkets, firstOpenedAfter } from '../boundary/timing.js';
 import type { Chain, Upgraded } from '../chain.js';
 import { MARKET_TERMS } from '../changes/tables.js';
 import { addGrids } from '../markets/reputation/network.js';
@@ -41,7 +41,7 @@ interface Before {
 export function upgraded(chain: Chain, to: Version, { height, timeMs }: Before): Chain {
   const markets = chain.markets.map(({ id }) => {
     // A market also settles contracts that others made for its periods long before.
-    const makers = chain.markets.filter((one) => one.id === id || one.params.beside.includes(id));
+    const makers = listTradingMarkets(chain.markets, id);
     const starts = makers.map((one) => firstOpenedAfter(one, timeMs) * one.periodMs);
     return { market: id, startMs: starts.reduce(largest) as ChainMs };
   });
