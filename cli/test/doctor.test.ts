@@ -153,7 +153,7 @@ test("a year's disk space allows for the archive, but not twice", (t) => {
   const needs = { dataDir, genesis: readGenesis(chain()), speed: undefined, homes: 0 };
   const withBackups = lookAtDisk({ ...needs, backupRatio: 2 });
   assert.equal(Math.round(withBackups.yearBytes / 1000), 3);
-  assert.match(diskLine(withBackups), /of it for backups/);
+  assert.match(diskLine(withBackups), /of it for backups\)$/, 'an old store assumes no homes');
   const busy = { ...needs, homes: 200, speed: { homes: { bytesPerHome: 1e6 } } as never };
   const forecast = (keptDays: number): number => lookAtDisk({ ...busy, keptDays }).yearBytes;
   // After a year, 35 days of growth are left at the centre, and only headers at a neighbour.

@@ -32,6 +32,8 @@ export interface Disk {
   readonly backupYearBytes?: number;
   /** Of the chain's clock: nobody runs one that is faster than life for a year. */
   readonly rate: number;
+  /** Absent once the forecast comes from the store's real growth. */
+  readonly assumedHomes?: number;
 }
 
 /** Where a folder is, or will be made. */
@@ -107,6 +109,11 @@ export const firstStartOf = (dataDir: string): string => join(dataDir, 'genesis-
 /** Headers and certificates, as a part of the archive (docs/performance.md "On the disk"). */
 const LASTING_PART = 0.15;
 
+function findStoreAge(dataDir: string): number {
+  const [note, store] = [firstStartOf(dataDir), join(dataDir, 'store')];
+  return existsSync(note) && existsSync(store) ? Date.now() - statSync(note).mtimeMs : 0;
+}
+
 /** By how much the store grows in the coming year. */
 function forecastBytes({ dataDir, genesis, speed, homes, keptDays }: DiskNeeds): number {
   const { rate, consensus } = genesis;
@@ -116,8 +123,7 @@ function forecastBytes({ dataDir, genesis, speed, homes, keptDays }: DiskNeeds):
   const lasting = Math.max(LASTING_PART, yearBytes(genesis, speed, 0) / estimate);
   const countYears = (ms: number): number =>
     (ms - (1 - lasting) * Math.max(0, ms - keptMs)) / YEAR_MS;
-  const [note, store] = [firstStartOf(dataDir), join(dataDir, 'store')];
-  const ageMs = existsSync(note) && existsSync(store) ? Date.now() - statSync(note).mtimeMs : 0;
+  const [ageMs, store] = [findStoreAge(dataDir), join(dataDir, 'store')];
   // After the first day, the store's real size is better than any estimate.
   const writtenBytes =
     ageMs < DAY_MS ? estimate : sizeOf(store) / countYears(ageMs) / computeKeptPart(ageMs * rate);
@@ -147,6 +153,7 @@ export function lookAtDisk(needs: DiskNeeds): Disk {
     yearBytes: storeBytes * (1 + backupRatio),
     backupYearBytes: storeBytes * backupRatio,
     rate: genesis.rate,
+    ...(findStoreAge(dataDir) < DAY_MS && { assumedHomes: needs.homes }),
   };
 }
 
@@ -198,8 +205,15 @@ export function diskFindings(
   return found;
 }
 
-export const diskLine = ({ freeBytes, yearBytes: year, backupYearBytes, rate }: Disk): string =>
+export const diskLine = ({
+  freeBytes,
+  yearBytes: year,
+  backupYearBytes,
+  rate,
+  assumedHomes,
+}: Disk): string =>
   `disk ${gb(freeBytes)} free, ` +
   (rate === 1
     ? `a year needs ${gb(year)}${describeBackups(backupYearBytes)}`
-    : `a week needs ${gb(year / WEEKS)}`);
+    : `a week needs ${gb(year / WEEKS)}`) +
+  (assumedHomes === undefined ? '' : ` with ${formatCount(assumedHomes, 'active home')}`);

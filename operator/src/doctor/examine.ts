@@ -36,7 +36,6 @@ import {
 import { portFindings } from './ports.js';
 import { formatEnglish } from '../../../messages/src/explainedError.js';
 import { askRunning, type Running, runningFindings } from './running.js';
-import { formatCount } from '../../../core/src/plural.js';
 
 export interface Wish {
   /** node.toml of a node on this machine. */
@@ -177,7 +176,7 @@ async function chainAndMachine(subject: Subject): Promise<Examined> {
   ];
   const machine = [
     ...(speed === undefined ? [] : [speedLine(speed)]),
-    ...(disk === undefined ? [] : [`${diskLine(disk)} with ${formatCount(homes, 'active home')}`]),
+    ...(disk === undefined ? [] : [diskLine(disk)]),
     clockLine(clock),
   ];
   return {

@@ -47,7 +47,7 @@ const gb = (bytes: number): string => `${(bytes / GB).toFixed(1)} GB`;
 /** A node, and the last 30 days of each home (docs/operators/several-machines.md). */
 const NODE_BYTES = 1 * GB;
 const HOME_BYTES = 0.003 * GB;
-/** With `sheets`, past periods stay on the disk: 2.4 GB for 100,000 (docs/operators/sizing.md). */
+/** With `sheets`, past periods stay on the disk (docs/operators/sizing.md). */
 const SHEETS_HOME_BYTES = 14_000;
 /** A machine of 1 GB has a little less. */
 const TOLERANCE = 0.9;
