@@ -118,7 +118,7 @@ if (values.drawn !== undefined) {
       isUnsigned: true,
     },
   );
-  console.log(`peak memory of a drawn home: ${peak.toFixed(0)} MB, at most ${MOST_DRAWN_MB}`);
+  console.log(`peak memory of a drawn home: ${peak.toFixed(0)} MiB, at most ${MOST_DRAWN_MB}`);
   process.exit(peak <= MOST_DRAWN_MB ? 0 : 1);
 }
 
@@ -126,7 +126,7 @@ const memory = await during(HOUR_MS / MS, async (home) => {
   await sleep(MS);
   return memoryMb(home);
 });
-console.log(`memory after an hour of trading: ${memory.toFixed(0)} MB, at most ${MOST_MB}`);
+console.log(`memory after an hour of trading: ${memory.toFixed(0)} MiB, at most ${MOST_MB}`);
 const share = await during(1, async (home) => {
   await sleep(MS / 4);
   const before = cpuMs(home);

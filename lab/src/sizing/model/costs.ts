@@ -1,5 +1,4 @@
-// What work takes on a simulated node, which has one thread. The times are rounded from
-// docs/performance.md, where a signature takes 60 to 150 us and a transaction 160 to 230 us in all.
+// What work takes on a simulated node, which has one thread. The times are estimates.
 
 /** To make or verify one. */
 export const SIGNATURE_MS = 0.1;
