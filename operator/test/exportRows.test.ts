@@ -29,6 +29,12 @@ function drawBlocks(seed: number): readonly Omit<Observed, 'built' | 'world'>[] 
   return blocks;
 }
 
+/** The correction of a gap that is older than `correctionDays` belongs to no single period. */
+function addGap(sums: Map<string, bigint>, row: Record<string, unknown>): void {
+  for (const name of ['import_wh', 'export_wh', 'net_money'])
+    addTo(sums, `gaps ${row.account} ${name}`, row[name] as bigint);
+}
+
 function checkSeed(seed: number): void {
   const [expected, found] = [new Map<string, bigint>(), new Map<string, bigint>()];
   const metered = new Set<string>();
@@ -40,6 +46,11 @@ function checkSeed(seed: number): void {
     if (table === 'trades')
       addTo(found, `${period} ${isResidual ? 'shared' : 'traded'}`, row.energy_wh as bigint);
     if (table !== 'bills') return;
+    const isGap = row.kind === 'correction' && row.quality === '' && row.bought_wh === 0n;
+    if (isGap) {
+      addGap(found, row);
+      return;
+    }
     const shared = metered.has(row.market as string) ? [] : ['shared_sold_wh', 'shared_bought_wh'];
     for (const name of ['import_wh', 'export_wh', 'grid_charge', ...shared])
       addTo(found, `${period} ${row.account} ${name}`, row[name] as bigint);
@@ -72,6 +83,13 @@ function checkSeed(seed: number): void {
         // What a household gets back of its own export is no trade.
         if (fields.soldWh !== 0n && fields.boughtWh !== 0n) unchecked.add(`${period} shared`);
       }
+      if (kind === 'gapCorrection')
+        addGap(expected, {
+          account: printAccount(account),
+          import_wh: (fields.importWh as bigint) - (fields.estimatedWh as bigint),
+          export_wh: fields.exportWh,
+          net_money: (fields.meteredMoney as bigint) - (fields.estimatedMoney as bigint),
+        });
       if (kind !== 'settlement') continue;
       if (isShared && fields.version === 1 && fields.side === 'sell')
         addTo(expected, `${period} traded`, fields.tradedWh as bigint);

@@ -263,7 +263,9 @@ export class RowMaker {
 
   #addBill(total: NamedLine, { isNewPeriod, cells }: Change, cause?: NamedLine): void {
     const amounts = amountsBy((name) => cells[TOTAL_NAMES.indexOf(name)] ?? 0n);
-    const kind = cause === undefined ? 'reward' : isNewPeriod ? 'settlement' : 'correction';
+    // The correction of an old gap has no settlement either, but never changes a reward.
+    const isReward = cause === undefined && amounts.reward !== 0n;
+    const kind = isReward ? 'reward' : isNewPeriod ? 'settlement' : 'correction';
     const isMetered = this.#isMetered(total);
     const shared = isMetered ? amounts : this.#findShared(isNewPeriod ? cause : undefined);
     this.#options.emit('bills', [
