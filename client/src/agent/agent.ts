@@ -27,6 +27,7 @@ import { isNeeded } from './spending.js';
 import { closeOffer, decideTieOffer, offerAcross, type TieNews } from './ties.js';
 import { isTakenBack, refuseWish, takenBack, type When, type WishRefusal } from './wish.js';
 import { type Wished, Wishes } from './wishes.js';
+import { listTradingMarkets } from '../../../state/src/boundary/timing.js';
 
 export interface Watched {
   readonly market: string;
@@ -69,9 +70,7 @@ export class Agent {
     this.#home = home;
     this.#promises = new Promises(home.keep);
     this.#wishes = new Wishes(home.keep);
-    this.#markets = home.chain.markets.filter(
-      ({ id, params }) => id === home.market || params.beside.includes(home.market),
-    );
+    this.#markets = listTradingMarkets(home.chain.markets, home.market);
   }
 
   /** For people who look: what it does and will do. `freshMs`: how long a forecast stands. */

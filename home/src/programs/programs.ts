@@ -23,6 +23,7 @@ import { PriceFeed } from './priceFeed.js';
 import { type Charge, sumCharges } from './spending.js';
 import type { ProgramToken, ProgramTokens } from './tokens.js';
 import { Waiting } from './waiting.js';
+import { listTradingMarkets } from '../../../state/src/boundary/timing.js';
 
 export interface ProgramsOptions {
   readonly home: HomeChain;
@@ -184,13 +185,11 @@ export class Programs {
     const own = findOwn();
     if (own === undefined || hasTrait(own.mechanism, 'publishesBooks')) return [];
     const options = { nodes, clock: home.clock, log: this.log, isClosed: () => this.#isClosed };
-    return home.chain.markets
-      .filter(({ id, params }) => id === own.id || params.beside.includes(own.id))
-      .map((market) => {
-        const feed = this.#feeds.get(market.id) ?? new PriceFeed(market, options);
-        this.#feeds.set(market.id, feed);
-        return feed;
-      });
+    return listTradingMarkets(home.chain.markets, own.id).map((market) => {
+      const feed = this.#feeds.get(market.id) ?? new PriceFeed(market, options);
+      this.#feeds.set(market.id, feed);
+      return feed;
+    });
   }
 
   /** Later days count too, so that a clock that is set back frees no money. */

@@ -263,7 +263,7 @@ export class RowMaker {
 
   #addBill(total: NamedLine, { isNewPeriod, cells }: Change, cause?: NamedLine): void {
     const amounts = amountsBy((name) => cells[TOTAL_NAMES.indexOf(name)] ?? 0n);
-    // The correction of an old gap has no settlement either, but never changes a reward.
+    // A row without a cause is a late reward or the correction of an old gap.
     const isReward = cause === undefined && amounts.reward !== 0n;
     const kind = isReward ? 'reward' : isNewPeriod ? 'settlement' : 'correction';
     const isMetered = this.#isMetered(total);
