@@ -110,6 +110,17 @@ const RELEASED: { readonly [format: number]: { readonly [M in Mechanism]?: strin
     metered: '040e34d764c9 a3f305306163',
     sharing: '6e089506c354 3c6d62b1a856',
   },
+  8: {
+    call: '8b96b55b87bc 5ef81d5e1d5e',
+    'two-round': '6fceabd8ea82 f7da4bddb5e2',
+    uniform: '70f41a9942d2 84210ae336ed',
+    continuous: '60a01442a5a5 7b677d256c01',
+    neighbourhood: '49a3bb3b05e1 54bf0feba7f7',
+    reputation: '3ba67e51e648 f4639ea64312',
+    bilateral: 'ea54b0b293ba 9a34eb312b62',
+    metered: '18e55a8535ea 0ea4cb0b3a4e',
+    sharing: 'f8812bef5f2a a50b3813f2a5',
+  },
 };
 
 test('a released format makes the chains that it always made', () => {

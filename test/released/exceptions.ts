@@ -10,7 +10,7 @@ export interface Broken {
 }
 
 export const BROKEN: readonly Broken[] = [
-  ...['a219cf1', '2c2469a2'].flatMap((release) =>
+  ...['a219cf1', '2c2469a2', 'f79d9970'].flatMap((release) =>
     ['dev', 'genesis new'].map((command) => ({
       release,
       name: `busbar ${command} --rules`,

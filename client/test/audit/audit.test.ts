@@ -12,16 +12,22 @@ const SEEDS = [
   42068,
 ];
 
-/** The pinned seeds show their cases only without these parameters. */
-const LATER = ['bondByBid', 'minPenaltyPpm'] as const;
-const pin = (seed: number) => ({ omitted: seed === SECOND_SEED ? [] : LATER });
+/** The pinned seeds show their cases only under these rules, and without these parameters. */
+const PINNED = { highestVersion: 8, omitted: ['bondByBid', 'minPenaltyPpm'] } as const;
+
+test(`light-clients 5.3: the histories of seed ${SECOND_SEED} raise no alarm`, async () => {
+  const tally = new Tally();
+  for (const countersigns of [false, true])
+    assert.deepEqual((await auditSeed(SECOND_SEED, tally, { countersigns })).falseAlarms, []);
+  assert.ok(tally.has('balances reconciled'));
+});
 
 test('light-clients 5.3: honest histories raise no alarm', async () => {
   const tally = new Tally();
-  for (const seed of [...SEEDS, SECOND_SEED])
-    assert.deepEqual((await auditSeed(seed, tally, pin(seed))).falseAlarms, [], `seed ${seed}`);
-  for (const seed of [60001, 60017, 80016, 81046, 83156, SECOND_SEED]) {
-    const { falseAlarms } = await auditSeed(seed, tally, { countersigns: true, ...pin(seed) });
+  for (const seed of SEEDS)
+    assert.deepEqual((await auditSeed(seed, tally, PINNED)).falseAlarms, [], `seed ${seed}`);
+  for (const seed of [60001, 60017, 80016, 81046, 83156]) {
+    const { falseAlarms } = await auditSeed(seed, tally, { countersigns: true, ...PINNED });
     assert.deepEqual(falseAlarms, [], `seed ${seed} with countersignatures`);
   }
   for (const name of [
@@ -35,7 +41,7 @@ test('light-clients 5.3: honest histories raise no alarm', async () => {
 
 test('light-clients 5.2: a price without a known limit is reported as not checked', async () => {
   assert.equal(
-    (await auditSeed(1075, new Tally(), { lie: 'trade', omitted: LATER })).lie,
+    (await auditSeed(1075, new Tally(), { lie: 'trade', ...PINNED })).lie,
     'not checked',
   );
 });

@@ -213,20 +213,22 @@ export interface Verdict {
   readonly lie?: 'alarm' | 'not checked' | 'unseen' | undefined;
 }
 
+interface AuditOptions
+  extends Pick<ScenarioOptions, 'countersigns' | 'omitted' | 'highestVersion'> {
+  readonly lie?: LieName | undefined;
+}
+
 /** With a lie, the first household is its victim from the middle of the history on. */
 export async function auditSeed(
   seed: number,
   tally: Tally,
-  {
-    lie,
-    countersigns = false,
-    omitted,
-  }: { lie?: LieName | undefined } & Pick<ScenarioOptions, 'countersigns' | 'omitted'> = {},
+  { lie, countersigns = false, omitted, highestVersion }: AuditOptions = {},
 ): Promise<Verdict> {
   const { history, failure } = runSeed(seed, {
     injectsBugs: lie === undefined,
     countersigns,
     omitted,
+    highestVersion,
     skipsChecks: true,
   });
   if (failure !== undefined) throw failure.error;
