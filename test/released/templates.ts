@@ -109,6 +109,8 @@ function varyBill(saved: Bill): Record<string, Bill> {
     correction: vary({ kind: 'correction', totalCents: '0', remarks: [MARKUP] }),
     vat: vary({ vatLines, totalCents: '148147', member: { ...invoice.member, vat: 'liable' } }),
     notices: { ...saved, savingCents: '-250', exposedIntervals: '3' },
+    'one exposed': { ...saved, exposedIntervals: '1' },
+    'many exposed': { ...saved, exposedIntervals: '35040' },
   };
 }
 
@@ -118,7 +120,15 @@ function varyDocument(saved: BillingDocument): Record<string, BillingDocument> {
   const owed = { ...saved, prepaidCents: 0n, dueCents: saved.grossCents };
   const transfer = { ...owed, payment: { ...payment, means: 'transfer' } } as const;
   const swiss = { country: 'CH', address: 'Road 1\n8001 Town', iban: 'CH9300762011623852957' };
+  const together = (['debit', 'payout', 'transfer'] as const).map((means) => [
+    `${means} together`,
+    { ...owed, payment: { ...payment, total: { cents: 1234n, means, mandate: 'M-1' } } },
+  ]);
   return {
+    ...Object.fromEntries(together),
+    holder: { ...transfer, community: { ...community, holder: MARKUP } },
+    unproved: { ...saved, lines: lines.map((line) => ({ ...line, source: 'fees' })) },
+    cancelled: { ...transfer, reason: MARKUP },
     debit: { ...owed, payment: { ...payment, means: 'debit' }, savingCents: 125n },
     transfer: { ...transfer, arrearsCents: 1250n, savingCents: -125n, corrects: [earlier] },
     swiss: { ...transfer, currency: 'CHF', community: { ...community, ...swiss } },
@@ -160,7 +170,8 @@ async function listPdfVariations(dir: string, write: NonNullable<Renderers['writ
       const hash = createHash('sha256');
       for (const language of LANGUAGES) {
         const given = { document: { ...document, language }, footer: MARKUP, days };
-        const { objects } = await readPdf(await write(given, embedded));
+        const cancellation = variation === 'cancelled' ? given : undefined;
+        const { objects } = await readPdf(await write({ ...given, cancellation }, embedded));
         for (const { head, stream = '' } of objects) hash.update(toLatin1(head)).update(stream);
       }
       return hash.digest('hex').slice(0, 16);

@@ -4,6 +4,7 @@ import type { Language } from '../../../messages/generated/languages.js';
 import * as v1 from '../templates/v1/bill.js';
 import * as v2 from '../templates/v2/bill.js';
 import { limitLanguage } from '../templates/v2/page.js';
+import * as v3 from '../templates/v3/bill.js';
 import { NEWEST_TEMPLATE, type TemplateVersion } from '../templates/versions.js';
 import type { Bill } from './bill.js';
 import { type BillBooks, openBooks } from './books.js';
@@ -23,5 +24,6 @@ function renderBooks(books: BillBooks, language: Language): string {
 export const BILL_TEMPLATES: Readonly<Record<TemplateVersion, typeof renderBooks>> = {
   1: (books, language) => v1.renderBill(books, limitLanguage(language)),
   2: v2.renderBill,
-  3: renderBooks,
+  3: v3.renderBill,
+  4: renderBooks,
 };

@@ -6,6 +6,7 @@ import type { Language } from '../../../messages/generated/languages.js';
 import * as v1 from '../templates/v1/statement.js';
 import { limitLanguage, renderFrame } from '../templates/v2/page.js';
 import * as v2 from '../templates/v2/statement.js';
+import * as v3 from '../templates/v3/statement.js';
 import { NEWEST_TEMPLATE, type TemplateVersion } from '../templates/versions.js';
 import type { Checked } from './check.js';
 import type { Seal, Statement } from './form.js';
@@ -36,5 +37,6 @@ export function statementPage(statement: Statement, language: Language, seal?: S
 export const STATEMENT_TEMPLATES: Readonly<Record<TemplateVersion, typeof statementPage>> = {
   1: (statement, language, seal) => v1.renderStatement(statement, limitLanguage(language), seal),
   2: v2.renderStatement,
-  3: statementPage,
+  3: v3.renderStatement,
+  4: statementPage,
 };

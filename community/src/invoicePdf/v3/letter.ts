@@ -1,22 +1,22 @@
-// The pages of a document in the newest template, from the letterhead to the page numbers.
-import { magnitude } from '../../../core/src/amount.js';
-import { dayWritten, spanWritten } from '../../../bills/src/statement/dates.js';
+// The pages of a document in template 3. It is released and never changes.
+import { magnitude } from '../../../../core/src/amount.js';
+import { dayWritten, spanWritten } from '../../../../bills/src/statement/dates.js';
 import {
   addressToHolder,
   type BillingDocument,
   computePayableCents,
   type Printable,
-} from '../../../bills/src/document/model.js';
-import { drawCharts } from './v2/chart.js';
-import { drawAddress, drawLetterhead, WINDOW } from './v2/letter.js';
-import { drawPayment } from './v2/payment.js';
-import { createSwissBill, drawSwissBill, SWISS_BILL_TOP } from './v2/paymentCode.js';
+} from '../../../../bills/src/document/model.js';
+import { drawCharts } from '../v2/chart.js';
+import { drawAddress, drawLetterhead, WINDOW } from '../v2/letter.js';
+import { drawPayment } from '../v2/payment.js';
+import { createSwissBill, drawSwissBill, SWISS_BILL_TOP } from '../v2/paymentCode.js';
 import {
   findTitle,
   formatInGroups,
   formatMoney,
   listCancellationNotes,
-} from './v2/presentation.js';
+} from '../v2/presentation.js';
 import {
   BODY,
   COLOURS,
@@ -27,9 +27,9 @@ import {
   SMALL,
   STRONG,
   type TextStyle,
-} from './v2/sheet.js';
-import { drawLines, drawTotals } from './v2/table.js';
-import { pdfMessages } from '../../../messages/generated/all/pdf.js';
+} from '../v2/sheet.js';
+import { drawLines, drawTotals } from '../v2/table.js';
+import type { PdfWords } from './words.js';
 
 const FACTS_LEFT = 118;
 const FINE: TextStyle = { ...SMALL, size: 7 };
@@ -85,10 +85,10 @@ function drawTitle(sheet: Sheet, document: BillingDocument): void {
 }
 
 /** For a direct debit of several documents, this is the pre-notification. */
-function drawJointPayment(sheet: Sheet, document: BillingDocument): void {
+function drawJointPayment(sheet: Sheet, document: BillingDocument, words: PdfWords): void {
   const { language, payment, community } = document;
   if (payment.total === undefined) return;
-  const sentence = pdfMessages[language].together({
+  const sentence = words.together({
     means: payment.total.means,
     amount: formatMoney(document, magnitude(payment.total.cents)),
     date: dayWritten(language, document.date),
@@ -140,7 +140,7 @@ function drawPageFoot(sheet: Sheet, printable: Printable, pageLabel: string): vo
   sheet.write(words.proof, { x: PAGE.left, y: y + 7.5 }, style);
 }
 
-export function drawLetter(sheet: Sheet, printable: Printable): void {
+export function drawLetter(sheet: Sheet, printable: Printable, words: PdfWords): void {
   const { document } = printable;
   sheet.addPage();
   drawLetterhead(sheet, printable);
@@ -150,7 +150,7 @@ export function drawLetter(sheet: Sheet, printable: Printable): void {
   drawLines(sheet, document);
   drawTotals(sheet, document);
   drawPayment(sheet, addressToHolder(document));
-  drawJointPayment(sheet, document);
+  drawJointPayment(sheet, document, words);
   drawArrears(sheet, document);
   const notes = [...document.remarks, printable.footer].join('\n');
   const notesHeight = sheet.wrap(notes, PAGE.width, SMALL).length * computeLeading(SMALL);

@@ -1,21 +1,22 @@
-// The PDF/A-3 file around a letter of the newest template: metadata, e-invoice, proof and inputs.
-// Browsers run it too, so it uses nothing of Node.js.
+// The PDF/A-3 file around a letter of template 3: metadata, e-invoice, proof and inputs.
+// It is released and never changes.
 import PDFDocument from 'pdfkit';
-import { listProvedDays } from '../../../bills/src/document/chart.js';
-import { concatBytes, utf8ToBytes } from '../../../core/src/bytes.js';
-import type { Printable } from '../../../bills/src/document/model.js';
+import { listProvedDays } from '../../../../bills/src/document/chart.js';
+import { concatBytes, utf8ToBytes } from '../../../../core/src/bytes.js';
+import type { Printable } from '../../../../bills/src/document/model.js';
 import {
   E_INVOICE_FILE,
   FACTUR_X_XMP,
   INPUTS_FILE,
   PROOF_FILE,
   TEMPLATE_ENTRY,
-} from './attachments.js';
-import { cleanXmlText, createEInvoice } from './v2/eInvoice.js';
-import type { Embedded, PdfTemplate } from './v2/file.js';
+} from '../attachments.js';
+import { cleanXmlText, createEInvoice } from '../v2/eInvoice.js';
+import type { Embedded } from '../v2/file.js';
 import { drawLetter } from './letter.js';
-import { findTitle } from './v2/presentation.js';
-import { Sheet } from './v2/sheet.js';
+import { findTitle } from '../v2/presentation.js';
+import { Sheet } from '../v2/sheet.js';
+import type { PdfTemplate } from './words.js';
 
 interface Attachment {
   readonly name: string;
@@ -114,7 +115,7 @@ export function drawFile(
     },
   });
   const sheet = new Sheet(pdf, words);
-  drawLetter(sheet, printable);
+  drawLetter(sheet, printable, words);
   // Accounting software must not book a preview.
   if (number !== '') attachFiles(sheet, printable, { ...embedded, date });
   const bytes = collectBytes(pdf);
