@@ -21,26 +21,29 @@ import { computeCents, formatReport } from '../../community/test/monthFiles.js';
 import {
   Community,
   CORRECTED,
+  ENCRYPTED_BACKUP,
   HOUR_MS,
   moveToFreePorts,
   type Recorded,
 } from '../released/community.js';
+import { assertMappingsRead } from '../released/mappings.js';
 import { missing } from '../released/questions.js';
 import { listArchives, releases, unpackArchive } from '../released/stored.js';
 import { until } from '../support/until.js';
 
 type Correction = NonNullable<Recorded['correction']>;
 
+const PLAIN_BACKUP = 'community.backup';
 const UNSENT_MAIL = /\.(mail: (waiting|needless) became uncertain|mailReason: +became restored)$/;
 
-/** Bills May, and returns what the last member owes for it by hand calculation, in cents. */
+/** Bills three days of May, and returns what the last member owes by hand calculation, in cents. */
 async function billSharing(community: Community): Promise<bigint> {
   await community.advanceTo(Date.parse('2026-06-02T08:00:00Z'));
   const { site } = community;
-  const upload = await site.upload('may.csv', formatReport('2026-05-01', 31));
+  const upload = await site.upload('may.csv', formatReport('2026-05-01', 3));
   await site.call('data_import', { uploads: [upload] });
-  await site.call('billing_close', { month: '2026-05' });
-  return BigInt(computeCents(20, 31));
+  await site.call('billing_close', { to: '2026-05-03' });
+  return BigInt(computeCents(20, 3));
 }
 
 /** Bills the first of May, and returns what the chain settled for the last home, in cents. */
@@ -63,7 +66,7 @@ async function billPrepaid(community: Community): Promise<bigint> {
   return BigInt(Math.round(4 * 2.4 * 19) + Math.round(4 * 1.6 * 30));
 }
 
-async function goOn(community: Community, kind: string, isSealed: boolean): Promise<void> {
+async function goOn(community: Community, kind: string, format: number): Promise<void> {
   const expected = await (kind === 'sharing' ? billSharing : billPrepaid)(community);
   const { site, parent } = community;
   const member = (await site.call('members_list', {})).length;
@@ -74,8 +77,10 @@ async function goOn(community: Community, kind: string, isSealed: boolean): Prom
     .catch((error) => error.stdout || assert.fail(error));
   const { valid, verdict, unproved, document } = JSON.parse(verified);
   // From rules version 7, the mention of the unpaid invoice counts as not proved.
-  const isPartly = isSealed && verdict === 'partly-verified' && unproved.length === 1;
-  assert.ok(valid || (isPartly && /^the arrears/.test(unproved[0])), verified.slice(0, 500));
+  // Billing by member, from 0.9.0, also puts the prepaid community's fee on the invoice.
+  const reason = format >= 8 && kind === 'prepaid' ? /^the line .* of 0\.97 / : /^the arrears/;
+  const isPartly = format >= 7 && verdict === 'partly-verified' && unproved.length === 1;
+  assert.ok(valid || (isPartly && reason.test(unproved[0])), verified.slice(0, 500));
   const settled = BigInt(document.grossCents) - BigInt(document.dueCents);
   assert.equal(kind === 'sharing' ? BigInt(document.dueCents) : settled, expected);
 
@@ -84,20 +89,28 @@ async function goOn(community: Community, kind: string, isSealed: boolean): Prom
   assert.equal((await site.call('bank_summary', {})).receivable.count, 1);
 }
 
-/** The whole file, and the continuous backups: a copy, because a restore takes the folder over. */
+/** The whole files, and the continuous backups: a copy, because a restore takes the folder over. */
 function listBackups({ parent, dir }: Community): readonly string[] {
-  const [file, folder] = [join(parent, 'community.backup'), join(parent, 'backups')];
+  const files = [PLAIN_BACKUP, ENCRYPTED_BACKUP].map((name) => join(parent, name));
+  const folder = join(parent, 'backups');
   cpSync(join(dir, 'backups'), folder, { recursive: true });
   const isContinuous = readdirSync(folder, { recursive: true }).some((name) =>
     `${name}`.endsWith('.point'),
   );
-  return [...(existsSync(file) ? [file] : []), ...(isContinuous ? [folder] : [])];
+  return [...files.filter(existsSync), ...(isContinuous ? [folder] : [])];
 }
 
-async function assertRestores(backup: string, { stoppedMs, answers }: Recorded): Promise<void> {
+async function assertRestores(backup: string, recorded: Recorded): Promise<void> {
+  const { stoppedMs, answers, recoveryCode } = recorded;
   const restored = new Community(mkdtempSync(`${backup}-restored-`), PROGRAM, stoppedMs);
   try {
-    await restored.start('--restore', backup, '--old-machine-off');
+    const flags = ['--restore', backup, '--old-machine-off'];
+    if (recoveryCode !== undefined && basename(backup) !== PLAIN_BACKUP) {
+      await assert.rejects(restored.start(...flags), /NOT_ALLOWED/);
+      await restored.stop();
+      flags.push('--recovery-code', recoveryCode, '--without-neighbours');
+    }
+    await restored.start(...flags);
     // A restore holds bank files, and marks unsent mail as uncertain (operators/invoices.md).
     const changes = missing(answers, await restored.describe(), false);
     assert.deepEqual(
@@ -127,7 +140,7 @@ async function assertReissueStands({ site }: Community): Promise<void> {
   assert.equal(documents.length, 4, 'an invoice, its cancellation and reissue, and that of May');
   const account = await site.call('ledger_account', { member });
   const invoices = account.filter(({ kind }) => kind === 'invoice');
-  assert.equal(invoices.at(-1)?.cents, BigInt(computeCents(member, 31)));
+  assert.equal(invoices.at(-1)?.cents, BigInt(computeCents(member, 3)));
   assert.equal(account.at(-1)?.balanceCents, 0n);
 }
 
@@ -152,10 +165,11 @@ for (const release of releases())
       assert.equal((await opened.start()).origin, 'existing');
       assert.deepEqual(missing(recorded.answers, await opened.describe(), false), []);
       if (recorded.correction) await assertProfileReads(opened, recorded.correction);
+      if (recorded.hasMappings) await assertMappingsRead(opened.site);
       const { format } = JSON.parse(readFileSync(join(opened.dir, 'genesis.json'), 'utf8'));
-      await goOn(opened, kind, format >= 7);
+      await goOn(opened, kind, format);
       if (recorded.correction) await assertReissueStands(opened);
-      for (const hasSafeguards of [true, false, true]) {
+      for (const hasSafeguards of format < 8 ? [true, false, true] : [false, true]) {
         assert.equal(
           (await opened.site.call('billing_schedule', {})).hasSafeguards,
           !hasSafeguards,

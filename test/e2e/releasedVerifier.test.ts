@@ -1,5 +1,5 @@
-// The verifier accepts the PDFs that release 0.8.0 saved, and those that today's program prints for
-// the same two communities, which run on real nodes.
+// The verifier accepts the PDFs that releases saved, and those that today's program prints for the
+// two communities of 0.8.0, which run on real nodes.
 import assert from 'node:assert/strict';
 import { mkdtempSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -8,7 +8,7 @@ import { PROGRAM, VERIFIER_FILE } from '../../operator/src/installation.js';
 import { VerifierPage } from '../../web/test/verifierPage.js';
 import { noBrowser, openBrowser } from '../browser.js';
 import { COMMUNITY_KINDS, Community, moveToFreePorts } from '../released/community.js';
-import { unpackArchive } from '../released/stored.js';
+import { releases, unpackArchive } from '../released/stored.js';
 import { createTempFolder } from '../support/tempFolder.js';
 
 const RELEASE = '2c2469a2';
@@ -19,9 +19,9 @@ after(() => browser?.close());
 
 const open = (t: TestContext) => VerifierPage.open(t, browser ?? assert.fail());
 
-function unpack(archive: string): (name: string) => string {
+function unpack(archive: string, release = RELEASE): (name: string) => string {
   const dir = mkdtempSync(join(root, 'saved-'));
-  unpackArchive(RELEASE, archive, dir);
+  unpackArchive(release, archive, dir);
   return (name) => join(dir, name);
 }
 
@@ -35,28 +35,32 @@ async function startCommunity(t: TestContext, kind: string): Promise<Community> 
   return community;
 }
 
-for (const kind of COMMUNITY_KINDS)
-  test(`the ${kind} invoices of 0.8.0 get the release's verdicts`, { skip }, async (t) => {
-    const locate = unpack(`documents/${kind}`);
-    const names = readdirSync(locate('.')).filter((name) => name.endsWith('.pdf'));
-    const partly: string[] = JSON.parse(readFileSync(locate('partly.json'), 'utf8'));
-    const page = await open(t);
-    const alone = await page.checkStatuses(...names.map((name) => readFileSync(locate(name))));
-    assert.deepEqual(new Set(alone), new Set(['noGenesis']));
-    assert.equal(await page.tab.locator('.fingerprint').count(), 0);
-    await page.check(readFileSync(locate('genesis.json')));
-    await page.confirmFingerprint();
-    const expect = (name: string): string => {
-      // Its cancellation is among the files.
-      if (name === 'reissue-1-0006.pdf') return 'cancelled';
-      return partly.includes(name) ? 'partly-verified' : 'valid';
-    };
-    const shown = (await page.read()).slice(1);
-    assert.deepEqual(
-      names.map((name, i) => [name, shown[i]?.status]),
-      names.map((name) => [name, expect(name)]),
-    );
-  });
+for (const release of releases().slice(releases().indexOf(RELEASE)))
+  for (const kind of COMMUNITY_KINDS)
+    test(`the ${kind} invoices of ${release} get its verdicts`, { skip }, async (t) => {
+      const locate = unpack(`documents/${kind}`, release);
+      const names = readdirSync(locate('.')).filter((name) => name.endsWith('.pdf'));
+      const partly: string[] = JSON.parse(readFileSync(locate('partly.json'), 'utf8'));
+      const page = await open(t);
+      const alone = await page.checkStatuses(...names.map((name) => readFileSync(locate(name))));
+      // Later PDFs contain their genesis file.
+      if (release === RELEASE) {
+        assert.deepEqual(new Set(alone), new Set(['noGenesis']));
+        assert.equal(await page.tab.locator('.fingerprint').count(), 0);
+      }
+      await page.check(readFileSync(locate('genesis.json')));
+      await page.confirmFingerprint();
+      const expect = (name: string): string => {
+        // Its cancellation is among the files.
+        if (name === 'reissue-1-0006.pdf') return 'cancelled';
+        return partly.includes(name) ? 'partly-verified' : 'valid';
+      };
+      const shown = (await page.read()).slice(1);
+      assert.deepEqual(
+        names.map((name, i) => [name, shown[i]?.status]),
+        names.map((name) => [name, expect(name)]),
+      );
+    });
 
 test("today's prepaid invoice verifies alone, and vouches for one of 0.8.0", {
   skip,

@@ -75,7 +75,6 @@ test('a network of the last release is updated node by node while it runs', asyn
     last,
     OLD.map(() => program),
     async (net) => {
-      // Release 0.8.0 calls itself 0.7.0, so this is the packed version, not that of version.txt.
       assert.equal(await askVersion(net, 'centre'), readVersion(program));
       await pay(net, 'validator-1', NEW);
       for (const name of ['validator-1', 'validator-2', 'centre']) {

@@ -2,7 +2,12 @@
 // steps record a release's community (keepCommunities.ts) and continue it with today's build. Its
 // processes run on a shifted clock, so a month ends at once and today's date does not matter.
 import assert from 'node:assert/strict';
-import { type ChildProcess, execFile, spawn } from 'node:child_process';
+import {
+  type ChildProcess,
+  type ChildProcessWithoutNullStreams,
+  execFile,
+  spawn,
+} from 'node:child_process';
 import { once } from 'node:events';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
@@ -29,6 +34,7 @@ export const HOMES = ['home-1', 'home-2', 'home-3'] as const;
 export const HOUR_MS = 3_600_000;
 /** The member of `sharing` whose invoice was reissued, and the file with its corrected values. */
 export const CORRECTED = { member: 6, file: 'portal.csv' } as const;
+export const ENCRYPTED_BACKUP = 'encrypted.backup';
 
 /** The content of `recorded.json`, beside the community's folder. */
 export interface Recorded {
@@ -38,6 +44,10 @@ export interface Recorded {
   readonly answers: unknown;
   /** From 0.8.0, in `sharing`: how the saved profile read the file that led to the reissue. */
   readonly correction?: { readonly profile: string; readonly totals: unknown };
+  /** From 0.9.0, in `sharing`: whether it has the mappings of mappings.ts. */
+  readonly hasMappings?: boolean;
+  /** From 0.9.0, in `sharing`: opens the continuous backups and ENCRYPTED_BACKUP. */
+  readonly recoveryCode?: string;
 }
 
 /** The environment in which a process follows the clock that `writeClock` keeps in `file`. */
@@ -102,10 +112,14 @@ export class Community {
     return (await promisify(execFile)(process.execPath, all, this.#options)).stdout;
   }
 
+  /** Starts a command that keeps running. */
+  launch(...args: readonly string[]): ChildProcessWithoutNullStreams {
+    return spawn(process.execPath, [this.#program, ...args], this.#options);
+  }
+
   /** Runs `busbar setup`, which creates, restores or restarts the community, and signs in. */
   async start(...flags: readonly string[]): Promise<SetUpReport> {
-    const args = [this.#program, 'setup', '--dir', this.dir, '--no-service', '--json', ...flags];
-    const node = spawn(process.execPath, args, this.#options);
+    const node = this.launch('setup', '--dir', this.dir, '--no-service', '--json', ...flags);
     this.#node = node;
     let log = '';
     node.stderr.on('data', (text) => {

@@ -7,23 +7,21 @@ import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { present } from '../../core/src/assert.js';
 import * as files from '../../community/test/monthFiles.js';
-import { until } from '../support/until.js';
 import {
-  COMMUNITY_KINDS,
   Community,
+  COMMUNITY_KINDS,
   type CommunityKind,
   CORRECTED,
+  ENCRYPTED_BACKUP,
   HOMES,
   HOUR_MS,
   type Recorded,
 } from './community.js';
+import { admitHome, foundPrepaid, LANGUAGES, MONTH_END_MS, SETUP } from './founding.js';
+import { saveMappings } from './mappings.js';
 import { fileOf, keepArchive } from './stored.js';
 
-const LANGUAGES = ['en', 'de', 'zh'] as const;
-/** The end of April 2026 in Vienna. */
-const MONTH_END_MS = Date.parse('2026-04-30T22:00:00Z');
 const PARTLY_VERIFIED_STATUS = 3;
-const SETUP = ['--name', 'Linden & <Co>', '--country', 'AT', '--port', '0', '--host', '127.0.0.1'];
 
 async function setUpSharing(community: Community): Promise<void> {
   await community.start(...SETUP, '--market', 'sharing', '--price', '0.12');
@@ -36,28 +34,8 @@ async function setUpSharing(community: Community): Promise<void> {
     await site.call('members_save', { id: i + 1, details: { language } });
 }
 
-async function admitHome(community: Community, n: number): Promise<void> {
-  const { site } = community;
-  const name = files.nameMember(n);
-  const mandate = { iban: files.createIban(n), mandate: `MANDATE-${n}`, mandateDate: '2026-03-01' };
-  const contact = { name, address: `Side Road ${n}a`, language: LANGUAGES[n - 1] ?? 'en' };
-  await site.call('members_save', { details: { ...contact, ...mandate } });
-  const limits = { maxImport: '17', maxExport: '10', money: '20' };
-  const { file, fileName } = await site.call('members_invite', { name, ...limits });
-  fs.writeFileSync(join(community.parent, fileName), file);
-  const meter = ['--number', `1ABC001234567${n}`, '--import', '0', '--export', '0'];
-  const joined = community.run('home', 'join', fileName, '--dir', `home-${n}`, ...meter);
-  const { number, digits } = await until(
-    'a request to join',
-    async () => (await site.call('members_invitations', {})).requests[0],
-  );
-  await site.call('members_admit', { number, digits });
-  await joined;
-}
-
 async function setUpPrepaid(community: Community): Promise<void> {
-  const prices = ['--price', '0.19', '--feed-in', '0.08', '--retail', '0.30'];
-  await community.start(...SETUP, '--market', 'metered', ...prices, '--interval', '60');
+  await foundPrepaid(community);
   const terms = { vatPercent: '20', creditVatPercent: '0' };
   await community.site.call('billing_setTerms', terms);
   const fee = {
@@ -68,7 +46,7 @@ async function setUpPrepaid(community: Community): Promise<void> {
     from: '2020-01-01',
   } as const;
   await community.site.call('fees_save', fee);
-  for (const n of HOMES.keys()) await admitHome(community, n + 1);
+  for (const n of HOMES.keys()) await admitHome(community, n + 1, '20');
   // The registers count from the first reading, four hours before the month ends. It can be closed
   // once the first hour of May is settled.
   for (let hours = 0; hours <= 7; hours++)
@@ -157,6 +135,14 @@ async function saveVerdicts(community: Community): Promise<void> {
   fs.writeFileSync(join(folder, 'partly.json'), JSON.stringify(partly));
 }
 
+/** Also encrypts the continuous backups. Returns the recovery code. */
+async function saveEncryptedBackup({ site, parent }: Community): Promise<string> {
+  const { code } = await site.call('recovery_newCode', {});
+  await site.call('backups_setEncryption', { code });
+  fs.writeFileSync(join(parent, ENCRYPTED_BACKUP), await site.download('backups_download', {}));
+  return code;
+}
+
 async function record(community: Community, kind: CommunityKind): Promise<void> {
   await (kind === 'sharing' ? setUpSharing : setUpPrepaid)(community);
   const { site, parent } = community;
@@ -166,14 +152,19 @@ async function record(community: Community, kind: CommunityKind): Promise<void> 
   await community.importPayments((await community.collect()).slice(0, -1));
   await saveDocuments(community, kind);
   const correction = kind === 'sharing' && (await reissue(community));
+  const hasMappings = kind === 'sharing';
+  if (hasMappings) await saveMappings(site);
   // No restore point holds this change, so a restore must take it from the continuous backup.
   await site.call('members_save', { id: 1, details: { mail: 'moved@example.org' } });
   if (kind === 'sharing') await community.run('backup', 'community.backup', '--dir', community.dir);
+  const recoveryCode = kind === 'sharing' ? await saveEncryptedBackup(community) : undefined;
   const answers = await community.describe();
   await community.stop();
   const recorded = JSON.stringify({
     stoppedMs: community.nowMs,
     answers,
+    hasMappings,
+    recoveryCode,
     ...(correction && { correction }),
   });
   fs.writeFileSync(join(parent, 'recorded.json'), recorded);
@@ -188,7 +179,7 @@ for (const kind of COMMUNITY_KINDS.filter((one) => one === (only ?? one))) {
     await record(community, kind);
     await saveVerdicts(community);
     const names = ['community', 'recorded.json'];
-    if (kind === 'sharing') names.push('community.backup', CORRECTED.file);
+    if (kind === 'sharing') names.push('community.backup', ENCRYPTED_BACKUP, CORRECTED.file);
     else names.push(...HOMES.map((home) => `${home}/keys`));
     for (const folder of ['communities', 'documents'])
       fs.mkdirSync(fileOf(release, folder), { recursive: true });

@@ -33,6 +33,11 @@ function copyNetwork(from: string, to: string): void {
 function main([release, network, summary, home]: readonly string[]): void {
   if (release === undefined || network === undefined || summary === undefined)
     throw new ProtocolError('USAGE', 'which release, which network, which summary?');
+  const { periods } = JSON.parse(readFileSync(summary, 'utf8')) as {
+    periods: { trades: number }[];
+  };
+  if (periods.some(({ trades }) => trades === 0))
+    throw new ProtocolError('USAGE', 'a period has no trade: run the demo as README.md says');
   const parent = mkdtempSync(join(tmpdir(), 'busbar-pack-'));
   try {
     const name = basename(network);
