@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { afterEach, beforeEach, test } from 'node:test';
 import { Command } from 'commander';
-import { findInstalledDir } from '../../community/src/setup/defaultDir.js';
+import { findInstalledDir } from '../../launcher/src/setup/defaultDir.js';
 import { followRunFolders } from '../src/options/runFolder.js';
 
 const program = new Command('busbar').exitOverride();

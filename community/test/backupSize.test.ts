@@ -13,8 +13,8 @@ import { openLevel } from '../../node/src/store/level.js';
 import { backUpIfDue, listBackups } from '../src/backups/backUp.js';
 import { updateClaim } from '../src/backups/claim.js';
 import { useRegister } from '../src/office/openRegister.js';
-import { createCommunity } from '../src/setup/create.js';
-import { ANY_PORTS } from '../src/setup/ports.js';
+import { createCommunity } from '../../launcher/src/setup/create.js';
+import { ANY_PORTS } from '../../launcher/src/setup/ports.js';
 import { root } from './setupRun.js';
 
 const BUNDLE_BYTES = 500_000;

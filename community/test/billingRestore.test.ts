@@ -18,7 +18,7 @@ import { importData } from '../src/register/importData.js';
 import { writeCommunity } from '../src/register/community.js';
 import { addMember } from '../src/register/members.js';
 import { savePoint } from '../src/register/points.js';
-import { finishRestore, restoreCommunity } from '../src/setup/restore.js';
+import { finishRestore, restoreCommunity } from '../../launcher/src/setup/restore.js';
 import { createIban } from './bankAccount.js';
 import { OPERATOR, startTestConsole, TestConsole } from './console.js';
 import { keepBackup } from './wholeBackup.js';

@@ -19,8 +19,12 @@ import type { Office } from '../src/register/office.js';
 import type { ParamsOf, ResultOf, RouteName } from '../src/console/routeTable.js';
 import { PROGRAM } from '../../operator/src/installation.js';
 import { openOffice } from '../src/office/open.js';
-import { createCommunity, finishSetUp, type NewCommunity } from '../src/setup/create.js';
-import { ANY_PORTS, findFreePorts } from '../src/setup/ports.js';
+import {
+  createCommunity,
+  finishSetUp,
+  type NewCommunity,
+} from '../../launcher/src/setup/create.js';
+import { ANY_PORTS, findFreePorts } from '../../launcher/src/setup/ports.js';
 
 export const OPERATOR = { name: 'operator 1', password: 'a long test password' };
 const START_MS = 120_000;

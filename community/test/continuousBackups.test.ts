@@ -33,7 +33,7 @@ import { eraseMember } from '../src/office/erase.js';
 import { formatLocalUrl } from '../src/office/open.js';
 import { useRegister } from '../src/office/openRegister.js';
 import { addMember, listMembers } from '../src/register/members.js';
-import { finishRestore, restoreCommunity } from '../src/setup/restore.js';
+import { finishRestore, restoreCommunity } from '../../launcher/src/setup/restore.js';
 import { startTestConsole, TestConsole } from './console.js';
 import { root, startBusbar } from './setupRun.js';
 import { keepBackup, expireAfter } from './wholeBackup.js';

@@ -6,9 +6,9 @@ import { join } from 'node:path';
 import { test } from 'node:test';
 import { loadOptions } from '../../node/src/config.js';
 import { classifyHost, formatAddress } from '../src/neighbours/hosts.js';
-import { setAddress } from '../src/setup/address.js';
-import { parseHost } from '../src/setup/answers.js';
-import { createCommunity } from '../src/setup/create.js';
+import { setAddress } from '../../launcher/src/setup/address.js';
+import { parseHost } from '../../launcher/src/setup/answers.js';
+import { createCommunity } from '../../launcher/src/setup/create.js';
 
 test('an IPv6 address is taken in any spelling, but without a port or zone', () => {
   for (const host of ['2001:db8::1', '[2001:db8::1]', '2001:0DB8:0:0:0:0:0:1']) {

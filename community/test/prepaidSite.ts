@@ -26,8 +26,8 @@ import type { Route } from '../src/console/route.js';
 import { type ParamsOf, type ResultOf, ROUTES, type RouteName } from '../src/console/routeTable.js';
 import { createOperatorContext, openConsoleOffice } from '../src/console/server/perform.js';
 import type { Office } from '../src/register/office.js';
-import { createCommunity, type NewCommunity } from '../src/setup/create.js';
-import { ANY_PORTS, findFreePorts } from '../src/setup/ports.js';
+import { createCommunity, type NewCommunity } from '../../launcher/src/setup/create.js';
+import { ANY_PORTS, findFreePorts } from '../../launcher/src/setup/ports.js';
 
 export interface Energy {
   readonly importWh?: bigint;

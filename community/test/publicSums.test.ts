@@ -7,7 +7,7 @@ import { parseDay } from '../../bills/src/sharing/calendar.js';
 import { verifyBill } from '../../bills/src/sharing/verify.js';
 import { knownGenesis } from '../../bills/src/statement/known.js';
 import { type CommunityOptions, SharingCommunity } from '../../cli/test/sharingCommunity.js';
-import { SHARING_DEFAULTS } from '../src/setup/create.js';
+import { SHARING_DEFAULTS } from '../../launcher/src/setup/create.js';
 import { findNewestVersion, readDayPoints } from '../src/sharing/frozen.js';
 import { setRounding } from '../src/sharing/setUp.js';
 

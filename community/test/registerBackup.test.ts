@@ -14,8 +14,8 @@ import { updateClaim } from '../src/backups/claim.js';
 import { storeDatabase } from '../src/backups/database.js';
 import { useRegister } from '../src/office/openRegister.js';
 import { locateRegister, Register } from '../src/register/database.js';
-import { createCommunity } from '../src/setup/create.js';
-import { ANY_PORTS } from '../src/setup/ports.js';
+import { createCommunity } from '../../launcher/src/setup/create.js';
+import { ANY_PORTS } from '../../launcher/src/setup/ports.js';
 
 const root = mkdtempSync(join(tmpdir(), 'busbar-register-backup-'));
 after(() => rmSync(root, { recursive: true }));

@@ -9,7 +9,11 @@ import { parseAccount } from '../../core/src/ids.js';
 import { loadOptions } from '../../node/src/config.js';
 import { until } from '../../test/support/until.js';
 import { formatLocalUrl } from '../src/office/open.js';
-import { finishRestore, isRestoreUnfinished, restoreCommunity } from '../src/setup/restore.js';
+import {
+  finishRestore,
+  isRestoreUnfinished,
+  restoreCommunity,
+} from '../../launcher/src/setup/restore.js';
 import { type BankEntry, writeCamt } from './bankAccount.js';
 import { startTestConsole, TestConsole } from './console.js';
 import { root, startBusbar, startSetUp } from './setupRun.js';

@@ -9,8 +9,8 @@ import type { ParamsOf, RouteName } from '../../community/src/console/routeTable
 import { listDocuments } from '../../community/src/invoices/documents.js';
 import { readRecoveryCode } from '../../community/src/recovery/code.js';
 import { updateCopy } from '../../community/src/recovery/update.js';
-import { finishRestore, restoreCommunity } from '../../community/src/setup/restore.js';
-import { fetchCopy, isWorthTaking, takeCopy } from '../../community/src/setup/takeCopy.js';
+import { finishRestore, restoreCommunity } from '../../launcher/src/setup/restore.js';
+import { fetchCopy, isWorthTaking, takeCopy } from '../../launcher/src/setup/takeCopy.js';
 import { findNewestHeight } from '../../node/src/backup/logFile.js';
 import { locateChain } from '../../node/src/backup/repository.js';
 import { openCopyFiles } from '../../node/src/registerCopy/files.js';

@@ -18,8 +18,8 @@ import { openConsoleOffice } from '../../community/src/console/server/perform.js
 import type { Office } from '../../community/src/register/office.js';
 import { runAndSeal } from '../../community/src/console/server/sealing.js';
 import { findMember } from '../../community/src/register/members.js';
-import { createCommunity, finishSetUp } from '../../community/src/setup/create.js';
-import { ANY_PORTS, findFreePorts } from '../../community/src/setup/ports.js';
+import { createCommunity, finishSetUp } from '../../launcher/src/setup/create.js';
+import { ANY_PORTS, findFreePorts } from '../../launcher/src/setup/ports.js';
 import type { ChainMs, WattHour } from '../../core/src/amount.js';
 import type { PublicKey } from '../../core/src/ids.js';
 import { DAY_MS, HOUR_MS } from '../../core/src/time.js';

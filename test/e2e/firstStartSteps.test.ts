@@ -17,7 +17,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { after, test } from 'node:test';
 import { promisify } from 'node:util';
-import { firstStart, type Steps } from '../../community/src/firstStart/firstStart.js';
+import { firstStart, type Steps } from '../../launcher/src/firstStart/firstStart.js';
 import { editNodeFile } from '../../community/src/office/nodeFile.js';
 import { OPERATOR } from '../../community/test/console.js';
 import { INVITATION, MACHINE_INVITATION } from '../../core/src/joining.js';

@@ -13,7 +13,7 @@ import {
   findNeighbourPorts,
   joinCommunity,
   readInvitation,
-} from '../../community/src/setup/join.js';
+} from '../../launcher/src/setup/join.js';
 import { startTestConsole, type TestConsole } from '../../community/test/console.js';
 import { COMMUNITY } from '../../community/test/monthFiles.js';
 import { toHex, u64be } from '../../core/src/bytes.js';

@@ -13,7 +13,7 @@ import { join } from 'node:path';
 import { promisify } from 'node:util';
 import type { SetUpReport } from '../../cli/src/setup/report.js';
 import { editNodeFile } from '../../community/src/office/nodeFile.js';
-import { ANY_PORTS, findFreePorts } from '../../community/src/setup/ports.js';
+import { ANY_PORTS, findFreePorts } from '../../launcher/src/setup/ports.js';
 import { OPERATOR, TestConsole } from '../../community/test/console.js';
 import { formatStatement, listTransfers } from '../../community/test/monthFiles.js';
 import type { ChainMs, WattHour } from '../../core/src/amount.js';

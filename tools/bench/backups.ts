@@ -12,8 +12,8 @@ import { backUpIfDue, listBackups } from '../../community/src/backups/backUp.js'
 import { updateClaim } from '../../community/src/backups/claim.js';
 import { selectSurplus } from '../../community/src/backups/rotation.js';
 import { useRegister } from '../../community/src/office/openRegister.js';
-import { createCommunity } from '../../community/src/setup/create.js';
-import { ANY_PORTS } from '../../community/src/setup/ports.js';
+import { createCommunity } from '../../launcher/src/setup/create.js';
+import { ANY_PORTS } from '../../launcher/src/setup/ports.js';
 import { present } from '../../core/src/assert.js';
 import { decodeBlock } from '../../core/src/block.js';
 import type { Mechanism } from '../../core/src/markets.js';

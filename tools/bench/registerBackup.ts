@@ -2,13 +2,13 @@
 //   npm run bench -- registerBackup [--members 500] [--years 5] [--payments 200] [--against DIR]
 // DIR is another built checkout, which fills and saves a register of its own. The mean includes the
 // saves that copy the whole database because its log has restarted. There are no interval values.
-import { mkdtempSync, rmSync, statSync } from 'node:fs';
+import { existsSync, mkdtempSync, rmSync, statSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { parseArgs } from 'node:util';
 import type { Register } from '../../community/src/register/database.js';
-import { ANY_PORTS } from '../../community/src/setup/ports.js';
+import { ANY_PORTS } from '../../launcher/src/setup/ports.js';
 import { COMMUNITY, createIban, YEAR } from '../../community/test/monthFiles.js';
 
 const { values } = parseArgs({
@@ -25,7 +25,9 @@ const root = mkdtempSync(join(tmpdir(), 'busbar-register-backup-'));
 
 async function measure(checkout: string) {
   const load = (path: string) => import(`${pathToFileURL(resolve(checkout, 'dist', path))}.js`);
-  const { createCommunity } = await load('community/src/setup/create');
+  // Releases up to 0.9.0 have the set-up in `community`.
+  const setUpBy = existsSync(resolve(checkout, 'launcher')) ? 'launcher' : 'community';
+  const { createCommunity } = await load(`${setUpBy}/src/setup/create`);
   const { openRegister, useRegister } = await load('community/src/office/openRegister');
   const { writeCommunity } = await load('community/src/register/community');
   const { addMember } = await load('community/src/register/members');

@@ -9,7 +9,7 @@ const SCHEMAS = 'dist/consoleApi/resultSchemas.json';
 const TYPES = 'dist/consoleApi/sdkTypes.txt';
 
 /** No route can import these. */
-const UNRELATED = /^(cli|lab|sdk|web|test)\/|\/test\/|^tools\/(?!consoleApi\/)/;
+const UNRELATED = /^(cli|lab|launcher|sdk|web|test)\/|\/test\/|^tools\/(?!consoleApi\/)/;
 
 export const CONSOLE_API: Step = {
   name: 'consoleApi',

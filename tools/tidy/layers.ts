@@ -5,7 +5,7 @@ import { importsOf } from './imports.js';
 import type { Source } from './source.js';
 
 /** A folder directly under `src`, or a file there. */
-const LAYER = /^(community|operator|formats)\/src\/[^/]+/;
+const LAYER = /^(launcher|community|operator|formats)\/src\/[^/]+/;
 
 interface Edge {
   readonly from: string;

@@ -13,7 +13,7 @@ const DECIDES = new RegExp(
 const REWRITES = new RegExp(String.raw`${MESSAGE}\.(?:replace|replaceAll|split)\(`, 'g');
 
 /** Their errors reach a page, which words them from their reason. */
-const TRANSLATED = /^(bills|formats|community|web)\/src\//;
+const TRANSLATED = /^(bills|formats|community|launcher|web)\/src\//;
 
 export function findMessageParsing(source: Source): readonly Finding[] {
   if (!/^\w+\/src\//.test(source.path)) return [];

@@ -15,6 +15,7 @@ export const ROOMS = [
   'home',
   'operator',
   'community',
+  'launcher',
   'web',
   'sdk',
   'lab',
@@ -126,6 +127,7 @@ export const WAYS: Readonly<Record<Room, readonly Way[]>> = {
     { to: 'home', types: true },
     { to: 'bills' },
     { to: 'community', from: /^web\/src\/(console|member|start)\//, types: true },
+    { to: 'launcher', from: /^web\/src\/start\//, types: true },
     {
       to: 'community',
       from: /^web\/src\/(belief\/pdf|verifier\/check)\.ts$/,
@@ -155,20 +157,18 @@ export const WAYS: Readonly<Record<Room, readonly Way[]>> = {
     { to: 'rpc', from: /^community\/src\/console\/server\//, only: /^rpc\/src\/server\/page\.ts$/ },
     {
       to: 'node',
-      from: /^community\/src\/(setup|backups)\//,
+      from: /^community\/src\/backups\//,
       only: /^node\/src\/(backup|process|signer|store)\/|^node\/src\/start\.ts$/,
     },
     {
       to: 'node',
-      from: /^community\/src\/(neighbours|setup)\//,
+      from: /^community\/src\/neighbours\//,
       only: /^node\/src\/(machines\/invitations|net\/libp2p\/(guest|probe))\.ts$/,
     },
-    { to: 'node', from: /^community\/src\/(console\/server|setup)\//, only: /\/ownTokens\.ts$/ },
-    { to: 'rpc', from: /^community\/src\/launcher\//, only: /\/server\/(guard|page)\.ts$/ },
-    { to: 'node', from: /^community\/src\/launcher\//, only: /\/process\/lastResort\.ts$/ },
+    { to: 'node', from: /^community\/src\/console\/server\//, only: /\/ownTokens\.ts$/ },
     {
       to: 'node',
-      from: /^community\/src\/(recovery|setup)\//,
+      from: /^community\/src\/recovery\//,
       only: /^node\/src\/(registerCopy\/|(backup\/(lock|state)|net\/limits)\.ts$)/,
     },
     {
@@ -176,12 +176,25 @@ export const WAYS: Readonly<Record<Room, readonly Way[]>> = {
       from: /^community\/src\/register\//,
       only: /^node\/src\/(process\/owner|clockGuard\/trustedTime)\.ts$/,
     },
-    { to: 'node', from: /^community\/src\/setup\//, only: /^node\/src\/ports\.ts$/, types: true },
+  ],
+  launcher: [
+    ...CLIENT_IMPORTS,
+    { to: 'operator' },
+    { to: 'community' },
+    { to: 'rpc', from: /^launcher\/src\/server\//, only: /\/server\/(guard|page)\.ts$/ },
+    { to: 'node', from: /^launcher\/src\/server\//, only: /\/process\/lastResort\.ts$/ },
+    ...[
+      /^node\/src\/(backup|process|registerCopy|signer|store)\//,
+      /^node\/src\/(start|machines\/invitations|net\/(limits|libp2p\/(guest|probe)))\.ts$/,
+      /\/ownTokens\.ts$/,
+    ].map((only): Way => ({ to: 'node', from: /^launcher\/src\/setup\//, only })),
+    { to: 'node', from: /^launcher\/src\/setup\//, only: /^node\/src\/ports\.ts$/, types: true },
   ],
   lab: [
     ...CLIENT_IMPORTS,
     { to: 'operator' },
     { to: 'community' },
+    { to: 'launcher' },
     { to: 'consensus' },
     // The demo serves the web UI, experiments call the methods in process, and sizing models a
     // node.
@@ -195,6 +208,7 @@ export const WAYS: Readonly<Record<Room, readonly Way[]>> = {
     ...CLIENT_IMPORTS,
     { to: 'operator' },
     { to: 'community' },
+    { to: 'launcher' },
     { to: 'lab' },
     { to: 'sdk', from: /^cli\/src\/console\// },
     { to: 'node', from: /^cli\/src\/commands\/(start|run)\.ts$/ },

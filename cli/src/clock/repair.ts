@@ -1,7 +1,7 @@
 // `busbar clock repair`: shows which blocks are dated in the future, annuls them, and reports.
 import { dirname } from 'node:path';
 import { checkToday, confirmDate } from '../../../community/src/register/trustedDate.js';
-import { quoteForShell } from '../../../community/src/setup/defaultDir.js';
+import { quoteForShell } from '../../../launcher/src/setup/defaultDir.js';
 import type { Annulment } from '../../../core/src/annulment.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { loadOptions } from '../../../node/src/config.js';

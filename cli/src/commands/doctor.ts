@@ -2,8 +2,8 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { type Command, Option } from 'commander';
-import { findRunDir } from '../../../community/src/setup/defaultDir.js';
-import { findFolders, findRole } from '../../../community/src/launcher/folders.js';
+import { findRunDir } from '../../../launcher/src/setup/defaultDir.js';
+import { findFolders, findRole } from '../../../launcher/src/server/folders.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import type { Examined } from '../../../operator/src/doctor/examine.js';
 import { nodePaths } from '../../../lab/src/network/files.js';

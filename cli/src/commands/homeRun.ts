@@ -108,7 +108,7 @@ async function start(options: StartOptions): Promise<void> {
 }
 
 async function service(options: HomeOptions & KeyOptions): Promise<void> {
-  const { startHomeService } = await import('../../../community/src/setup/homeService.js');
+  const { startHomeService } = await import('../../../launcher/src/setup/homeService.js');
   const installed = await startHomeService(options);
   if (options.json === true) return printJson(installed);
   printLine(`service  ${installed.file}`);

@@ -3,7 +3,7 @@ import { existsSync } from 'node:fs';
 import { isIPv4, isIPv6 } from 'node:net';
 import { join, resolve } from 'node:path';
 import { type Command, Option } from 'commander';
-import { findRunDir } from '../../../community/src/setup/defaultDir.js';
+import { findRunDir } from '../../../launcher/src/setup/defaultDir.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { holdYoungGeneration } from '../../../node/src/process/heap.js';
 import { wholeOption } from '../../../operator/src/arguments.js';
@@ -51,11 +51,11 @@ function addHost(text: string, earlier: readonly string[] = []): readonly string
 async function run(options: RunOptions): Promise<void> {
   holdYoungGeneration();
   const dir = resolve(options.dir ?? findRunDir());
-  const { findFolders } = await import('../../../community/src/launcher/folders.js');
+  const { findFolders } = await import('../../../launcher/src/server/folders.js');
   const config = join(findFolders(dir).community, 'node.toml');
   if (existsSync(config))
     (await import('../../../node/src/process/largeCommunity.js')).restartWithLargeHeap([config]);
-  const { runLauncher } = await import('../../../community/src/launcher/launcher.js');
+  const { runLauncher } = await import('../../../launcher/src/server/launcher.js');
   const status = await runLauncher({
     dir,
     host: options.host,
@@ -66,7 +66,7 @@ async function run(options: RunOptions): Promise<void> {
     password: passwordGiven(options),
     log: printLine,
     loadFirstStart: async () =>
-      (await import('../../../community/src/firstStart/firstStart.js')).firstStart,
+      (await import('../../../launcher/src/firstStart/firstStart.js')).firstStart,
   });
   // Sockets and threads linger; everything that matters is on the disk.
   process.exit(status);

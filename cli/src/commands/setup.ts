@@ -2,7 +2,7 @@
 import { type Command, Option } from 'commander';
 import { LANGUAGES } from '../../../messages/generated/languages.js';
 import { wholeOption } from '../../../operator/src/arguments.js';
-import { MARKETS } from '../../../community/src/setup/answers.js';
+import { MARKETS } from '../../../launcher/src/setup/answers.js';
 import type { AddressOptions } from '../neighbours/address.js';
 
 const HELP = `

@@ -59,7 +59,7 @@ export function register(program: Command): void {
       restartWithLargeHeap(config);
       const cheat = process.env.BUSBAR_DEMO_CHEAT;
       if (cheat) (await import('../../../lab/src/demo/cheat.js')).installCheat(cheat);
-      const { runNodes } = await import('../../../community/src/setup/runNodes.js');
+      const { runNodes } = await import('../../../launcher/src/setup/runNodes.js');
       // Nobody is asked: a node also starts where no person is.
       const status = await runNodes(config, { password: passwordGiven(options) });
       // Sockets of a library may linger; everything that matters is on the disk.

@@ -5,9 +5,9 @@ import {
   type AddressChange,
   type NewAddress,
   setAddress,
-} from '../../../community/src/setup/address.js';
-import { findDefaultDir, quoteForShell } from '../../../community/src/setup/defaultDir.js';
-import { describeService, RESTART_ADVICE } from '../../../community/src/setup/service.js';
+} from '../../../launcher/src/setup/address.js';
+import { findDefaultDir, quoteForShell } from '../../../launcher/src/setup/defaultDir.js';
+import { describeService, RESTART_ADVICE } from '../../../launcher/src/setup/service.js';
 import { readIpv6 } from '../../../community/src/office/nodeFile.js';
 import { present } from '../../../core/src/assert.js';
 import { ProtocolError } from '../../../core/src/errors.js';

@@ -6,17 +6,17 @@ import { openClient } from '../../../operator/src/connection/client.js';
 import { printDiagnostic, printJson, printLine } from '../../../operator/src/print.js';
 import { awaitOwnNode, runInForeground, waitUntilUp, wantsService } from '../setup/command.js';
 import { type AddressOptions, checkNoOthers, describePorts, readAddress } from './address.js';
-import { checkAddress, setAddress } from '../../../community/src/setup/address.js';
+import { checkAddress, setAddress } from '../../../launcher/src/setup/address.js';
 import { NO_LISTEN } from '../../../core/src/peerAddress.js';
 import { loadOptions } from '../../../node/src/config.js';
-import { findDefaultDir, quoteForShell } from '../../../community/src/setup/defaultDir.js';
-import { describeService } from '../../../community/src/setup/service.js';
+import { findDefaultDir, quoteForShell } from '../../../launcher/src/setup/defaultDir.js';
+import { describeService } from '../../../launcher/src/setup/service.js';
 import {
   findNeighbourPorts,
   joinCommunity,
   readInvitation,
   readJoined,
-} from '../../../community/src/setup/join.js';
+} from '../../../launcher/src/setup/join.js';
 import { describeStart } from '../../../operator/src/startAdvice.js';
 
 const NOTES = [

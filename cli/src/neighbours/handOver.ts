@@ -1,12 +1,12 @@
 // `busbar validator take-over` and `hand-over`: move the centre's role (consensus 8.5o).
 import { dirname } from 'node:path';
 import { findCentreConfig } from '../../../community/src/office/open.js';
-import { quoteForShell } from '../../../community/src/setup/defaultDir.js';
+import { quoteForShell } from '../../../launcher/src/setup/defaultDir.js';
 import {
   becomeCentre,
   findTakeover,
   requestCentreRole,
-} from '../../../community/src/setup/takeOver.js';
+} from '../../../launcher/src/setup/takeOver.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import type { PublicKey } from '../../../core/src/ids.js';
 import { SHOWN_DIGITS } from '../../../operator/src/governance/changeList.js';

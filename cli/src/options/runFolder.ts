@@ -3,14 +3,14 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Command } from 'commander';
-import { findFolders, findRole } from '../../../community/src/launcher/folders.js';
+import { findFolders, findRole } from '../../../launcher/src/server/folders.js';
 import {
   findDefaultDir,
   findForeignDir,
   findInstalledDir,
   findRunDir,
   PACKAGE_DIR,
-} from '../../../community/src/setup/defaultDir.js';
+} from '../../../launcher/src/setup/defaultDir.js';
 import { type ErrorCode, ProtocolError } from '../../../core/src/errors.js';
 import { describeStart } from '../../../operator/src/startAdvice.js';
 

@@ -10,14 +10,14 @@ import { ping } from '../../../community/src/office/reach.js';
 import { readRecoveryCode } from '../../../community/src/recovery/code.js';
 import { installCopy } from '../../../community/src/recovery/install.js';
 import { locateRegister } from '../../../community/src/register/database.js';
-import { parseHost, parseUrl } from '../../../community/src/setup/answers.js';
-import { findDefaultDir, quoteForShell } from '../../../community/src/setup/defaultDir.js';
-import { describeService } from '../../../community/src/setup/service.js';
+import { parseHost, parseUrl } from '../../../launcher/src/setup/answers.js';
+import { findDefaultDir, quoteForShell } from '../../../launcher/src/setup/defaultDir.js';
+import { describeService } from '../../../launcher/src/setup/service.js';
 import {
   becomeCentre,
   findTakeover,
   requestCentreRole,
-} from '../../../community/src/setup/takeOver.js';
+} from '../../../launcher/src/setup/takeOver.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { quorumOf } from '../../../core/src/validators.js';
 import { makeFolder } from '../../../formats/src/files/write.js';
@@ -32,14 +32,14 @@ import { printDiagnostic, printJson, printLine } from '../../../operator/src/pri
 import { pause } from '../../../operator/src/signing/submit.js';
 import type { RpcClient } from '../../../rpc/src/client/typedClient.js';
 import { runSetUp, type SetUpOptions, waitUntilUp } from '../setup/command.js';
-import { isNodeUp, POLL_MS, useOwnNode } from '../../../community/src/setup/ownNode.js';
+import { isNodeUp, POLL_MS, useOwnNode } from '../../../launcher/src/setup/ownNode.js';
 import {
   fetchCopy,
   isWorthTaking,
   type Recovery,
   removePieces,
   takeCopy,
-} from '../../../community/src/setup/takeCopy.js';
+} from '../../../launcher/src/setup/takeCopy.js';
 import { printRestoreEvent } from '../setup/restoreMessages.js';
 import { waitForHistory } from '../neighbours/history.js';
 import { belongsToRun } from '../../../operator/src/startAdvice.js';

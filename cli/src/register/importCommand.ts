@@ -27,7 +27,7 @@ import { listSavedProfiles } from '../../../community/src/register/savedProfiles
 import { readProfile } from '../../../formats/src/portal/profile.js';
 import { readSettings } from '../../../community/src/register/settings.js';
 import { FolderWatcher } from '../../../community/src/register/watchFolder.js';
-import { quoteForShell } from '../../../community/src/setup/defaultDir.js';
+import { quoteForShell } from '../../../launcher/src/setup/defaultDir.js';
 import { importAsking, needsMapping } from './importDialog.js';
 import { printTotals } from './importPreview.js';
 import { runUpkeep, UPKEEP_OPTIONS, type UpkeepOptions } from './importUpkeep.js';

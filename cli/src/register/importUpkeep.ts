@@ -11,7 +11,7 @@ import {
 } from '../../../community/src/register/savedProfiles.js';
 import { writeSchedule } from '../../../community/src/register/schedule.js';
 import { readSettings } from '../../../community/src/register/settings.js';
-import { quoteForShell } from '../../../community/src/setup/defaultDir.js';
+import { quoteForShell } from '../../../launcher/src/setup/defaultDir.js';
 import {
   previewWithdrawal,
   type Withdrawal,

@@ -15,18 +15,18 @@ import { formatLocalUrl, openOffice } from '../../../community/src/office/open.j
 import { printDiagnostic, printJson } from '../../../operator/src/print.js';
 import { readCommunity } from '../../../community/src/register/community.js';
 import { passwordGiven } from '../../../operator/src/keys/keystore.js';
-import { parseHost, parseUrl } from '../../../community/src/setup/answers.js';
+import { parseHost, parseUrl } from '../../../launcher/src/setup/answers.js';
 import {
   checkUnused,
   createCommunity,
   finishSetUp,
   type NewCommunity,
-} from '../../../community/src/setup/create.js';
-import { findDefaultDir, formatSetUp } from '../../../community/src/setup/defaultDir.js';
+} from '../../../launcher/src/setup/create.js';
+import { findDefaultDir, formatSetUp } from '../../../launcher/src/setup/defaultDir.js';
 import { editNodeFile, renewHomesAddress } from '../../../community/src/office/nodeFile.js';
-import { ANY_PORTS, findFreePorts, USUAL_PORTS } from '../../../community/src/setup/ports.js';
+import { ANY_PORTS, findFreePorts, USUAL_PORTS } from '../../../launcher/src/setup/ports.js';
 import { createFirstCode, readOptionalCode } from '../../../community/src/recovery/code.js';
-import { takeNewerCopy } from '../../../community/src/setup/takeCopy.js';
+import { takeNewerCopy } from '../../../launcher/src/setup/takeCopy.js';
 import { askAnswers, askYesOrNo, canAsk, type GivenAnswers } from './questions.js';
 import { checkReach, ping } from '../../../community/src/office/reach.js';
 import { printReport, type SetUpReport } from './report.js';
@@ -35,9 +35,9 @@ import {
   isRestoreUnfinished,
   readOwnGenesis,
   restoreCommunity,
-} from '../../../community/src/setup/restore.js';
-import { runNodes } from '../../../community/src/setup/runNodes.js';
-import { describeService, type Service } from '../../../community/src/setup/service.js';
+} from '../../../launcher/src/setup/restore.js';
+import { runNodes } from '../../../launcher/src/setup/runNodes.js';
+import { describeService, type Service } from '../../../launcher/src/setup/service.js';
 import { OTHER_VALIDATORS, printRestoreEvent, readRestoreOutcome } from './restoreMessages.js';
 import { belongsToRun } from '../../../operator/src/startAdvice.js';
 

@@ -3,8 +3,8 @@ import { ProtocolError } from '../../../core/src/errors.js';
 import { hasTrait } from '../../../core/src/mechanismTraits.js';
 import { printDiagnostic } from '../../../operator/src/print.js';
 import { askLine } from '../../../operator/src/keys/askLine.js';
-import * as answers from '../../../community/src/setup/answers.js';
-import type { NewCommunity } from '../../../community/src/setup/create.js';
+import * as answers from '../../../launcher/src/setup/answers.js';
+import type { NewCommunity } from '../../../launcher/src/setup/create.js';
 
 type Answers = Pick<
   NewCommunity,

@@ -2,10 +2,10 @@
 import { hostname, userInfo } from 'node:os';
 import { shipped } from '../../../operator/src/installation.js';
 import { printLine } from '../../../operator/src/print.js';
-import { formatSetUp } from '../../../community/src/setup/defaultDir.js';
+import { formatSetUp } from '../../../launcher/src/setup/defaultDir.js';
 import type { Reach } from '../../../community/src/office/reach.js';
 import { describeNewCode } from '../recovery/code.js';
-import type { Service } from '../../../community/src/setup/service.js';
+import type { Service } from '../../../launcher/src/setup/service.js';
 import type { RestoreOutcome } from './restoreMessages.js';
 import { belongsToRun, describeStart } from '../../../operator/src/startAdvice.js';
 

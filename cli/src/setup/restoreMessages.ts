@@ -1,8 +1,8 @@
 // What `busbar restore` and `busbar setup --restore` say while they work.
 import { locateBackupErasures } from '../../../community/src/register/erasureList.js';
-import { listFinalityObstacles } from '../../../community/src/setup/restore.js';
-import type { RestoreEvent } from '../../../community/src/setup/restoreEvents.js';
-import { describeCopy } from '../../../community/src/setup/takeCopy.js';
+import { listFinalityObstacles } from '../../../launcher/src/setup/restore.js';
+import type { RestoreEvent } from '../../../launcher/src/setup/restoreEvents.js';
+import { describeCopy } from '../../../launcher/src/setup/takeCopy.js';
 import { printDiagnostic } from '../../../operator/src/print.js';
 import { explainRestore } from '../../../community/src/billing/restoreReport.js';
 import type { Office } from '../../../community/src/register/office.js';

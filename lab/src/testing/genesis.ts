@@ -1,5 +1,5 @@
 // The chain of a test: that of `busbar setup`, marked as a demo, with the homes already admitted.
-import { MARKETS } from '../../../community/src/setup/answers.js';
+import { MARKETS } from '../../../launcher/src/setup/answers.js';
 import { toHex } from '../../../core/src/bytes.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { hasTrait } from '../../../core/src/mechanismTraits.js';

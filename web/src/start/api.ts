@@ -1,8 +1,8 @@
 // Requests of the first-start page, and what it knows of the installation.
 import { signal } from '@preact/signals';
 import type { z } from 'zod';
-import type { Steps } from '../../../community/src/firstStart/firstStart.js';
-import type { LauncherApi, LauncherState } from '../../../community/src/launcher/api.js';
+import type { Steps } from '../../../launcher/src/firstStart/firstStart.js';
+import type { LauncherApi, LauncherState } from '../../../launcher/src/server/api.js';
 import { callServer } from '../console/kit/api.js';
 
 export type ResultOf<Name extends keyof Steps> = Awaited<ReturnType<Steps[Name]['run']>>;

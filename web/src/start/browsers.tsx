@@ -1,7 +1,7 @@
 // Lists the browsers that are signed in, signs them out, and makes a code for another one.
 import type { JSX } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
-import type { BrowserEntry, LauncherApi } from '../../../community/src/launcher/api.js';
+import type { BrowserEntry, LauncherApi } from '../../../launcher/src/server/api.js';
 import { useAction } from '../console/kit/hooks.js';
 import { language } from '../show/language.js';
 import { callLauncher, installation, refresh } from './api.js';

@@ -7,7 +7,7 @@ import { ProtocolError } from '../../../core/src/errors.js';
 import { ExplainedError } from '../../../messages/src/explainedError.js';
 import { explain } from '../../../messages/src/explanation.js';
 import { createDirectories } from '../../../platform/src/directory.js';
-import type { Folders } from '../launcher/folders.js';
+import type { Folders } from '../server/folders.js';
 
 /** A larger backup is restored from a folder. */
 const MAX_BACKUP_UPLOAD_BYTES = 8 * 2 ** 30;

@@ -9,16 +9,16 @@ import { join } from 'node:path';
 import { test } from 'node:test';
 import { loadOptions } from '../../node/src/config.js';
 import { parseDay } from '../../bills/src/sharing/calendar.js';
-import { openOffice } from '../src/office/open.js';
-import { readCommunity } from '../src/register/community.js';
+import { openOffice } from '../../community/src/office/open.js';
+import { readCommunity } from '../../community/src/register/community.js';
 import { createCommunity, type NewCommunity } from '../src/setup/create.js';
 import { formatSetUp } from '../src/setup/defaultDir.js';
 import { ANY_PORTS, findFreePorts } from '../src/setup/ports.js';
 import { askAnswers } from '../../cli/src/setup/questions.js';
-import { checkReach } from '../src/office/reach.js';
+import { checkReach } from '../../community/src/office/reach.js';
 import { readOwnGenesis } from '../src/setup/restore.js';
-import { fetchTariffs, openBooks } from '../src/sharing/books.js';
-import { root, startBusbar, startSetUp } from './setupRun.js';
+import { fetchTariffs, openBooks } from '../../community/src/sharing/books.js';
+import { root, startBusbar, startSetUp } from '../../community/test/setupRun.js';
 
 const NAME = '<b>&"=1+1 Sonne';
 const SOUND: NewCommunity = {

@@ -3,10 +3,15 @@ import { toHex } from '../../../core/src/bytes.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { NO_LISTEN } from '../../../core/src/peerAddress.js';
 import { loadOptions } from '../../../node/src/config.js';
-import { ALL_IPV4, ALL_HOSTS, formatAddress, formatListen } from '../neighbours/hosts.js';
-import { findOwnKey } from '../neighbours/invitations.js';
+import {
+  ALL_IPV4,
+  ALL_HOSTS,
+  formatAddress,
+  formatListen,
+} from '../../../community/src/neighbours/hosts.js';
+import { findOwnKey } from '../../../community/src/neighbours/invitations.js';
 import { parseHost } from './answers.js';
-import { editNodeFile, setIpv6 } from '../office/nodeFile.js';
+import { editNodeFile, setIpv6 } from '../../../community/src/office/nodeFile.js';
 import { ANY_PORTS, findFreePorts, USUAL_PORTS } from './ports.js';
 
 export interface NewAddress {

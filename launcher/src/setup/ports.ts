@@ -1,7 +1,7 @@
 // Finds free ports for a new community.
 import { ProtocolError } from '../../../core/src/errors.js';
 import { isPortFree, reservePort } from '../../../operator/src/connection/tcpPorts.js';
-import { ALL_HOSTS, ALL_IPV4 } from '../neighbours/hosts.js';
+import { ALL_HOSTS, ALL_IPV4 } from '../../../community/src/neighbours/hosts.js';
 
 export interface Ports {
   readonly peers: number;

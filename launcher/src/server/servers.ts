@@ -6,7 +6,10 @@ import { ProtocolError } from '../../../core/src/errors.js';
 import { MAX_LAUNCHER_CONNECTIONS_PER_ADDRESS } from './limits.js';
 import type { Identity } from '../../../home/src/phones/certificate.js';
 import { listening } from '../../../home/src/serve/listener.js';
-import { HEADERS_TIMEOUT_MS, MAX_CONNECTIONS } from '../console/server/limits.js';
+import {
+  HEADERS_TIMEOUT_MS,
+  MAX_CONNECTIONS,
+} from '../../../community/src/console/server/limits.js';
 import { isLoopback, readPeerAddress } from './caller.js';
 
 /** The first byte of a TLS handshake. */

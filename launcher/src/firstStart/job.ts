@@ -3,7 +3,7 @@ import { isDeepStrictEqual } from 'node:util';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { ExplainedError, explainError } from '../../../messages/src/explainedError.js';
 import { type Explanation, explain, type Reason } from '../../../messages/src/explanation.js';
-import type { Launcher } from '../launcher/steps.js';
+import type { Launcher } from '../server/steps.js';
 
 export type Stage =
   | 'connecting'

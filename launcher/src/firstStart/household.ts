@@ -16,8 +16,8 @@ import { recoverHome } from '../../../home/src/recovery/recover.js';
 import { ExplainedError } from '../../../messages/src/explainedError.js';
 import { type Explanation, explain } from '../../../messages/src/explanation.js';
 import { energyIn } from '../../../operator/src/arguments.js';
-import type { Launcher } from '../launcher/steps.js';
-import { meterNumberIn } from '../members/meterBinding.js';
+import type { Launcher } from '../server/steps.js';
+import { meterNumberIn } from '../../../community/src/members/meterBinding.js';
 import type { DraftOf } from './draft.js';
 import type { Job } from './job.js';
 

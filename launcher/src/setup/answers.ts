@@ -9,7 +9,7 @@ import { SHARING_PRICE_DECIMALS } from '../../../core/src/sharingTariff.js';
 import { LANGUAGES, type Language } from '../../../bills/src/statement/words.js';
 import { ExplainedError } from '../../../messages/src/explainedError.js';
 import { type Explanation, explain } from '../../../messages/src/explanation.js';
-import { ALL_HOSTS, normaliseHost } from '../neighbours/hosts.js';
+import { ALL_HOSTS, normaliseHost } from '../../../community/src/neighbours/hosts.js';
 
 /** The limit of a name in the genesis file. */
 const MAX_NAME_BYTES = 64;

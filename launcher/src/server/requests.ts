@@ -11,7 +11,7 @@ import { ExplainedError } from '../../../messages/src/explainedError.js';
 import { explain } from '../../../messages/src/explanation.js';
 import { readTaggedJson } from '../../../rpc/src/protocol/taggedJson.js';
 import { isJson } from '../../../rpc/src/server/guard.js';
-import { parseParams } from '../console/server/params.js';
+import { parseParams } from '../../../community/src/console/server/params.js';
 import type { LauncherApi, LauncherState } from './api.js';
 import type { Browser, Browsers, Credential } from './browsers.js';
 import { type Caller, isKnownHost } from './caller.js';

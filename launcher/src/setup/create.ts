@@ -17,7 +17,7 @@ import { replaceFile } from '../../../platform/src/directory.js';
 import { writeKeyFile } from '../../../platform/src/keyfile.js';
 import { parseDay } from '../../../bills/src/sharing/calendar.js';
 import { readGenesis } from '../../../state/src/genesis/genesis.js';
-import type { Office } from '../register/office.js';
+import type { Office } from '../../../community/src/register/office.js';
 import { makeFolder, writeText } from '../../../formats/src/files/write.js';
 import { type GenesisJson, writeGenesisJson } from '../../../operator/src/genesis/genesisFile.js';
 import { createSetupGenesis } from '../../../operator/src/genesis/setupMarket.js';
@@ -27,14 +27,18 @@ import {
   formatAddress,
   formatListen,
   formatMultiaddr,
-} from '../neighbours/hosts.js';
-import { requestFirstCode } from '../recovery/code.js';
-import { readCommunity, writeCommunity } from '../register/community.js';
-import { writeSchedule, setBillingByMember, setSafeguards } from '../register/schedule.js';
-import { useRegister } from '../office/openRegister.js';
-import { findSettings } from '../register/settings.js';
-import { publishTariff } from '../sharing/publishPrices.js';
-import { setUpSharing } from '../sharing/setUp.js';
+} from '../../../community/src/neighbours/hosts.js';
+import { requestFirstCode } from '../../../community/src/recovery/code.js';
+import { readCommunity, writeCommunity } from '../../../community/src/register/community.js';
+import {
+  writeSchedule,
+  setBillingByMember,
+  setSafeguards,
+} from '../../../community/src/register/schedule.js';
+import { useRegister } from '../../../community/src/office/openRegister.js';
+import { findSettings } from '../../../community/src/register/settings.js';
+import { publishTariff } from '../../../community/src/sharing/publishPrices.js';
+import { setUpSharing } from '../../../community/src/sharing/setUp.js';
 import * as answers from './answers.js';
 import type { Ports } from './ports.js';
 

@@ -3,10 +3,10 @@ import assert from 'node:assert/strict';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
-import { MAX_BROWSERS, SIGN_IN_CODE_MS, SIGN_IN_TRIES_PER_MINUTE } from '../src/launcher/limits.js';
+import { MAX_BROWSERS, SIGN_IN_CODE_MS, SIGN_IN_TRIES_PER_MINUTE } from '../src/server/limits.js';
 import { createTempFolder } from '../../test/support/tempFolder.js';
-import { Browsers } from '../src/launcher/browsers.js';
-import { SignInCode } from '../src/launcher/signInCode.js';
+import { Browsers } from '../src/server/browsers.js';
+import { SignInCode } from '../src/server/signInCode.js';
 
 const admit = (): void => undefined;
 

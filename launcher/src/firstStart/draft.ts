@@ -3,7 +3,7 @@ import { existsSync, rmSync } from 'node:fs';
 import { z } from 'zod';
 import { replaceFile } from '../../../platform/src/directory.js';
 import { readTextFile } from '../../../platform/src/textFile.js';
-import type { Folders } from '../launcher/folders.js';
+import type { Folders } from '../server/folders.js';
 
 const wattHours = z.string().regex(/^\d{1,20}$/);
 

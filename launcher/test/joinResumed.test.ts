@@ -11,7 +11,7 @@ import { publicKeyOf } from '../../core/src/ed25519.js';
 import { makeKeys } from '../../home/src/folder/keys.js';
 import { readHomeInvitation } from '../../home/src/join/invitation.js';
 import { joinChain } from '../../home/src/join/join.js';
-import { startTestConsole } from './console.js';
+import { startTestConsole } from '../../community/test/console.js';
 
 test('a join that resumes between the account and the meter goes on waiting', async (t) => {
   const site = await startTestConsole({ market: 'metered' });

@@ -1,5 +1,5 @@
 // What the operator should know while a community is restored or recovered.
-import type { FoundCopy } from '../recovery/findCopies.js';
+import type { FoundCopy } from '../../../community/src/recovery/findCopies.js';
 
 export type RestoreEvent =
   | { readonly kind: 'register'; readonly file: string; readonly erasureLists: readonly string[] }

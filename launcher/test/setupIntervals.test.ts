@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { listFoundingDefaults } from '../src/firstStart/found.js';
-import type { StepContext } from '../src/launcher/steps.js';
+import type { StepContext } from '../src/server/steps.js';
 import { MARKETS } from '../src/setup/answers.js';
 import { createCommunity } from '../src/setup/create.js';
 import { USUAL_PORTS } from '../src/setup/ports.js';

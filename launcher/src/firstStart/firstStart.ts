@@ -6,9 +6,9 @@ import { z } from 'zod';
 import { createRecoveryFile } from '../../../home/src/recovery/save.js';
 import { ExplainedError } from '../../../messages/src/explainedError.js';
 import { explain } from '../../../messages/src/explanation.js';
-import { isRestoreUnfinished } from '../backups/claim.js';
-import { putBackNewest, renameUnused } from '../launcher/setAside.js';
-import type { FirstStart, Launcher, Step, StepContext } from '../launcher/steps.js';
+import { isRestoreUnfinished } from '../../../community/src/backups/claim.js';
+import { putBackNewest, renameUnused } from '../server/setAside.js';
+import type { FirstStart, Launcher, Step, StepContext } from '../server/steps.js';
 import { type Draft, findDraft, removeDraft, writeDraft } from './draft.js';
 import {
   foundingAnswers,
@@ -254,7 +254,9 @@ const steps = {
   }),
   tryAgain: defineFollowUp(restoreDecisions, async (context, draft, decisions) => {
     if (decisions.recoveryCode !== undefined)
-      (await import('../recovery/code.js')).readRecoveryCode(decisions.recoveryCode);
+      (await import('../../../community/src/recovery/code.js')).readRecoveryCode(
+        decisions.recoveryCode,
+      );
     const { job, secrets } = findSession(context);
     if (job?.status.failure === undefined) refuseStep();
     startTask(context, draft, { ...secrets, ...decisions });
@@ -287,7 +289,7 @@ const steps = {
     if (findSession(context).job?.status.isDone !== true) refuseStep();
     if (today !== undefined) {
       if (draft.task !== 'restoreCommunity') refuseStep();
-      const { confirmDate } = await import('../register/trustedDate.js');
+      const { confirmDate } = await import('../../../community/src/register/trustedDate.js');
       confirmDate(join(context.folders.community, 'node.toml'), today, Date.now());
     }
     clearSession(context);

@@ -19,8 +19,8 @@ import { type Actor, accountAt, submitTx } from '../../../operator/src/signing/s
 import { setAddress } from './address.js';
 import * as answers from './answers.js';
 import { SCRYPT_N } from './create.js';
-import { findOwnHost } from '../neighbours/hosts.js';
-import { editNodeFile } from '../office/nodeFile.js';
+import { findOwnHost } from '../../../community/src/neighbours/hosts.js';
+import { editNodeFile } from '../../../community/src/office/nodeFile.js';
 import { ANY_PORTS, findFreePorts, USUAL_PORTS } from './ports.js';
 import { readOwnGenesis } from './restore.js';
 

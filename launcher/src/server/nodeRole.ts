@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { ExplainedError } from '../../../messages/src/explainedError.js';
 import { explain } from '../../../messages/src/explanation.js';
 import { keyFileOf, loadOptions } from '../../../node/src/config.js';
-import { isRestoreUnfinished } from '../backups/claim.js';
+import { isRestoreUnfinished } from '../../../community/src/backups/claim.js';
 import { runNodes } from '../setup/runNodes.js';
 import { findKeptPassword } from '../../../operator/src/keys/keystore.js';
 import type { Caller } from './caller.js';
@@ -19,9 +19,9 @@ async function enterConsole(own: RoleOptions, caller: Caller, asker?: string): P
   }
   const [{ openOffice }, { createSignUpLink, listOperators }, { addAuditEntry }] =
     await Promise.all([
-      import('../office/open.js'),
-      import('../access/operators.js'),
-      import('../access/auditLog.js'),
+      import('../../../community/src/office/open.js'),
+      import('../../../community/src/access/operators.js'),
+      import('../../../community/src/access/auditLog.js'),
     ]);
   const config = join(own.folders.community, 'node.toml');
   return openOffice({ config, create: true }, ({ register }) => {
@@ -68,7 +68,7 @@ export async function startNodeRole(own: RoleOptions): Promise<RunningRole> {
     async enter(caller) {
       requireOrigin();
       if (options.console !== undefined) return enterConsole(own, caller);
-      const { createVotingLink } = await import('../access/votingLink.js');
+      const { createVotingLink } = await import('../../../community/src/access/votingLink.js');
       return createVotingLink(options.dataDir, '../votes/');
     },
     ...(options.console !== undefined && {

@@ -24,20 +24,20 @@ import { World } from '../../../state/src/world.js';
 import { openClient } from '../../../operator/src/connection/client.js';
 import { writeText } from '../../../formats/src/files/write.js';
 import { PROGRAM } from '../../../operator/src/installation.js';
-import { findNewestPoint } from '../backups/continuous.js';
-import { formatLocalUrl, formatPublicUrl } from '../office/open.js';
+import { findNewestPoint } from '../../../community/src/backups/continuous.js';
+import { formatLocalUrl, formatPublicUrl } from '../../../community/src/office/open.js';
 import {
   expectEarlierBackups,
   isContinuous,
   isRestoreUnfinished,
   RESTORED,
-} from '../backups/claim.js';
-import { restoreRegister } from '../backups/register.js';
+} from '../../../community/src/backups/claim.js';
+import { restoreRegister } from '../../../community/src/backups/register.js';
 import { readKeyInfo } from '../../../operator/src/keys/keyInfo.js';
 import { formatSetUp } from './defaultDir.js';
-import { editNodeFile, renewHomesAddress } from '../office/nodeFile.js';
+import { editNodeFile, renewHomesAddress } from '../../../community/src/office/nodeFile.js';
 import { findFreePorts } from './ports.js';
-import { ping } from '../office/reach.js';
+import { ping } from '../../../community/src/office/reach.js';
 import { type PublicKey, printAccount } from '../../../core/src/ids.js';
 import { locateSeenHeights } from '../../../node/src/backup/seenHeights.js';
 import { readTextFile } from '../../../platform/src/textFile.js';
@@ -46,9 +46,9 @@ import {
   type BackupFacts,
   findRestoreRecord,
   writeRestoreRecord,
-} from '../billing/restoreReport.js';
-import { hasRegister } from '../office/openRegister.js';
-import { locateRegister, Register } from '../register/database.js';
+} from '../../../community/src/billing/restoreReport.js';
+import { hasRegister } from '../../../community/src/office/openRegister.js';
+import { locateRegister, Register } from '../../../community/src/register/database.js';
 import { type RestoredChain, readTestimony, type Testimony } from './homeWitnesses.js';
 import type { Recovered } from '../../../node/src/backup/recover.js';
 import { ExplainedError } from '../../../messages/src/explainedError.js';

@@ -7,10 +7,10 @@ import { ProtocolError } from '../../../core/src/errors.js';
 import { ExplainedError } from '../../../messages/src/explainedError.js';
 import { explain } from '../../../messages/src/explanation.js';
 import { createDirectories, replaceFile } from '../../../platform/src/directory.js';
-import type { StepContext } from '../launcher/steps.js';
-import { readOptionalCode } from '../recovery/code.js';
-import { findToday } from '../register/community.js';
-import { parseErasures } from '../register/erasureList.js';
+import type { StepContext } from '../server/steps.js';
+import { readOptionalCode } from '../../../community/src/recovery/code.js';
+import { findToday } from '../../../community/src/register/community.js';
+import { parseErasures } from '../../../community/src/register/erasureList.js';
 import {
   finishRestore,
   isRestoreUnfinished,

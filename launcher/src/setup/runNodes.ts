@@ -8,21 +8,23 @@ import {
 } from '../../../node/src/config.js';
 import { type ProcessOptions, runProcess } from '../../../node/src/process/process.js';
 import { drawOwnTokens } from '../../../node/src/query/ownTokens.js';
-import { BackupFollower } from '../backups/follower.js';
+import { BackupFollower } from '../../../community/src/backups/follower.js';
 import {
   type ConsoleStarter,
   createConsoleStarter,
   type PageWatcher,
-} from '../console/server/thread.js';
+} from '../../../community/src/console/server/thread.js';
 import { programVersion } from '../../../operator/src/installation.js';
 import { findKeptPassword } from '../../../operator/src/keys/keystore.js';
-import { watchRegister } from '../recovery/watch.js';
+import { watchRegister } from '../../../community/src/recovery/watch.js';
 
 /** Most nodes never get a live reading, and so never load the register's code. */
 function loadLiveSink(config: string): (batch: LiveBatch) => Promise<bigint> {
   let sink: Promise<(batch: LiveBatch) => bigint> | undefined;
   return async (batch) => {
-    sink ??= import('../office/liveSink.js').then((module) => module.createLiveSink(config));
+    sink ??= import('../../../community/src/office/liveSink.js').then((module) =>
+      module.createLiveSink(config),
+    );
     return (await sink)(batch);
   };
 }
