@@ -7,8 +7,8 @@ import { findMandate } from '../../community/src/mandates/mandate.js';
 import { eraseMember } from '../../community/src/office/erase.js';
 import { importList, previewList } from '../../community/src/office/listUploads.js';
 import { describeLastList, withdrawList } from '../../community/src/office/memberLists.js';
-import { recogniseFile } from '../../community/src/register/fileKind.js';
-import { importData } from '../../community/src/register/importData.js';
+import { recogniseFile } from '../../community/src/importing/fileKind.js';
+import { importData } from '../../community/src/importing/importData.js';
 import {
   findMemberByNumber,
   listMembers,

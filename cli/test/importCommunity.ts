@@ -2,7 +2,7 @@
 import { PassThrough } from 'node:stream';
 import type { TestContext } from 'node:test';
 import { sumOf } from '../../core/src/amount.js';
-import { type ImportOptions, importData } from '../../community/src/register/importData.js';
+import { type ImportOptions, importData } from '../../community/src/importing/importData.js';
 import { addMember } from '../../community/src/register/members.js';
 import { savePoint } from '../../community/src/register/points.js';
 import { writeSchedule } from '../../community/src/register/schedule.js';

@@ -6,11 +6,11 @@ import {
   type ImportOptions,
   importData,
   inspectImport,
-} from '../../community/src/register/importData.js';
+} from '../../community/src/importing/importData.js';
 import { addMember } from '../../community/src/register/members.js';
-import { listSavedProfiles } from '../../community/src/register/savedProfiles.js';
+import { listSavedProfiles } from '../../community/src/importing/savedProfiles.js';
 import { writeSchedule } from '../../community/src/register/schedule.js';
-import { FolderWatcher } from '../../community/src/register/watchFolder.js';
+import { FolderWatcher } from '../../community/src/importing/watchFolder.js';
 import { withdrawImports } from '../../community/src/sharing/withdrawImports.js';
 import type { Mapping } from '../../formats/src/portal/mapping.js';
 import { createProfile } from '../../formats/src/portal/profile.js';

@@ -1,7 +1,7 @@
 // Tables of plants and factories, whose power exceeds that of any home.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { importData } from '../../community/src/register/importData.js';
+import { importData } from '../../community/src/importing/importData.js';
 import { writeSchedule } from '../../community/src/register/schedule.js';
 import { MAX_PLANT_KW } from '../../core/src/limits.js';
 import { readData } from '../../formats/src/intervals/folder.js';

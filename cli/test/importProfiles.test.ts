@@ -2,10 +2,10 @@
 import assert from 'node:assert/strict';
 import { join } from 'node:path';
 import { test } from 'node:test';
-import { importData } from '../../community/src/register/importData.js';
+import { importData } from '../../community/src/importing/importData.js';
 import { addMember } from '../../community/src/register/members.js';
-import { listSavedProfiles } from '../../community/src/register/savedProfiles.js';
-import { FolderWatcher } from '../../community/src/register/watchFolder.js';
+import { listSavedProfiles } from '../../community/src/importing/savedProfiles.js';
+import { FolderWatcher } from '../../community/src/importing/watchFolder.js';
 import { createCommunity, formatCurve, formatExport, typeLines } from './importCommunity.js';
 import { formatValues, readMetered, searchFiles } from './registerFolder.js';
 

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { zipSync } from 'fflate';
-import { importData } from '../../community/src/register/importData.js';
+import { importData } from '../../community/src/importing/importData.js';
 import { listSources } from '../../community/src/register/sources.js';
 import { type Curve, createCommunity, formatCurve, formatExport } from './importCommunity.js';
 import { formatValues, readMetered } from './registerFolder.js';

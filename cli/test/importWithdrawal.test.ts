@@ -6,7 +6,7 @@ import { test } from 'node:test';
 import { listAuditEntries } from '../../community/src/access/auditLog.js';
 import { locateRegister } from '../../community/src/register/database.js';
 import { findFirstShareDay } from '../../community/src/register/settings.js';
-import { FolderWatcher } from '../../community/src/register/watchFolder.js';
+import { FolderWatcher } from '../../community/src/importing/watchFolder.js';
 import { withdrawImports } from '../../community/src/sharing/withdrawImports.js';
 import { parseDay } from '../../bills/src/sharing/calendar.js';
 import { createCommunity, formatCurve } from './importCommunity.js';

@@ -8,7 +8,7 @@ import { writeKeyFile } from '../../platform/src/keyfile.js';
 import { prepareViews } from '../../community/src/console/prepareViews.js';
 import { locateRegister } from '../../community/src/register/database.js';
 import { addErasures, computeErasureMark } from '../../community/src/register/erasureList.js';
-import { importData } from '../../community/src/register/importData.js';
+import { importData } from '../../community/src/importing/importData.js';
 import { addMember, listMembers, type Member } from '../../community/src/register/members.js';
 import { savePoint } from '../../community/src/register/points.js';
 import { person } from '../../state/test/harness.js';

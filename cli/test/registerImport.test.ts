@@ -6,11 +6,11 @@ import { type TestContext, test } from 'node:test';
 import fc from 'fast-check';
 import type { IntervalFile, Quality } from '../../formats/src/intervals/series.js';
 import { locateRegister } from '../../community/src/register/database.js';
-import { Calendar, storeLiveValues } from '../../community/src/register/delivery.js';
-import { importFile } from '../../community/src/register/importFile.js';
+import { Calendar, storeLiveValues } from '../../community/src/importing/delivery.js';
+import { importFile } from '../../community/src/importing/importFile.js';
 import { addMember } from '../../community/src/register/members.js';
 import { savePoint } from '../../community/src/register/points.js';
-import { FolderWatcher } from '../../community/src/register/watchFolder.js';
+import { FolderWatcher } from '../../community/src/importing/watchFolder.js';
 import { assertProperty } from '../../test/property.js';
 import {
   createRegisterFolder,

@@ -11,7 +11,7 @@ import { addMember } from '../../community/src/register/members.js';
 import { normalisePoint, savePoint } from '../../community/src/register/points.js';
 import { hasRegister } from '../../community/src/office/openRegister.js';
 import { listSources } from '../../community/src/register/sources.js';
-import { FolderWatcher } from '../../community/src/register/watchFolder.js';
+import { FolderWatcher } from '../../community/src/importing/watchFolder.js';
 import { findSourceFault } from '../../community/src/sharing/auditSources.js';
 import { createRegisterFolder, formatValues, readMetered, searchFiles } from './registerFolder.js';
 

@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { type TestContext, test } from 'node:test';
 import { eraseMember } from '../../community/src/office/erase.js';
-import { selectMember } from '../../community/src/register/editMember.js';
+import { selectMember } from '../../community/src/office/editMember.js';
 import { addMember, updateMember } from '../../community/src/register/members.js';
 import { listHolders, savePoint } from '../../community/src/register/points.js';
 import { describeFinding } from '../../community/src/sharing/days.js';

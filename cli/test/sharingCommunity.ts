@@ -5,7 +5,7 @@ import { releaseHeld } from '../../community/src/invoices/held.js';
 import { openCrypto } from '../../platform/src/crypto/backend.js';
 import type { Direction } from '../../market/src/sharing/model.js';
 import type { Register } from '../../community/src/register/database.js';
-import { importData } from '../../community/src/register/importData.js';
+import { importData } from '../../community/src/importing/importData.js';
 import { addMember } from '../../community/src/register/members.js';
 import { type NewPoint, savePoint } from '../../community/src/register/points.js';
 import { openRegister } from '../../community/src/office/openRegister.js';

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { type TestContext, test } from 'node:test';
 import type { PeriodIndex } from '../../core/src/amount.js';
-import { selectMember } from '../../community/src/register/editMember.js';
+import { selectMember } from '../../community/src/office/editMember.js';
 import { eraseMember } from '../../community/src/office/erase.js';
 import { checkItemCount } from '../../community/src/sharing/freeze.js';
 import { listRuns } from '../../community/src/sharing/frozen.js';

@@ -12,7 +12,7 @@ import { openExport } from '../../formats/src/bank/openExport.js';
 import { previewOpeningList } from '../../community/src/ledger/openingList.js';
 import { readMembers } from '../../community/src/members/memberFile.js';
 import { readCompanyFile } from '../../community/src/meterChecks/companyFile.js';
-import { readMemberList } from '../../community/src/register/memberList.js';
+import { readMemberList } from '../../community/src/importing/memberList.js';
 import { addPayer, BankAccount } from '../../community/test/bankAccount.js';
 import { readIntervalBytes } from '../../formats/src/intervals/read.js';
 import { readPriceSeries } from '../../formats/src/prices/priceSeries.js';

@@ -18,7 +18,7 @@ import { releaseHeld } from '../../community/src/invoices/held.js';
 import { readInvoicePdf } from '../../community/src/invoicePdf/read.js';
 import { renderPdf } from '../../community/src/invoicePdf/render.js';
 import { writeCommunity, writeLogo } from '../../community/src/register/community.js';
-import { editMember, selectMember } from '../../community/src/register/editMember.js';
+import { editMember, selectMember } from '../../community/src/office/editMember.js';
 import { listHolders, savePoint } from '../../community/src/register/points.js';
 import {
   findNewestVersion,

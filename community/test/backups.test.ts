@@ -22,7 +22,7 @@ import type { Office } from '../src/register/office.js';
 import { listOpenInvitations } from '../src/neighbours/invitations.js';
 import { openOffice } from '../src/office/open.js';
 import { locateRegister } from '../src/register/database.js';
-import { importData } from '../src/register/importData.js';
+import { importData } from '../src/importing/importData.js';
 import { addMember } from '../src/register/members.js';
 import { savePoint } from '../src/register/points.js';
 import { useRegister } from '../src/office/openRegister.js';

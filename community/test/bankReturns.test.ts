@@ -13,7 +13,7 @@ import { addOpeningItem } from '../src/ledger/opening.js';
 import { findMandate } from '../src/mandates/mandate.js';
 import { eraseMember } from '../src/office/erase.js';
 import { writeCommunity } from '../src/register/community.js';
-import { editMember } from '../src/register/editMember.js';
+import { editMember } from '../src/office/editMember.js';
 import { listUnmatched } from '../src/bank/suggestions.js';
 import { listAccountLines } from '../src/ledger/statement.js';
 import { setBillingByMember } from '../src/register/schedule.js';

@@ -14,7 +14,7 @@ import { listDocuments } from '../src/invoices/documents.js';
 import { loadOptions } from '../../node/src/config.js';
 import { listDocumentRows } from '../src/invoices/overview.js';
 import { formatLocalUrl } from '../src/office/open.js';
-import { importData } from '../src/register/importData.js';
+import { importData } from '../src/importing/importData.js';
 import { writeCommunity } from '../src/register/community.js';
 import { addMember } from '../src/register/members.js';
 import { savePoint } from '../src/register/points.js';

@@ -16,7 +16,7 @@ import { archiveSome } from '../../node/src/store/archiving.js';
 import { withStore } from '../../node/src/store/stopped.js';
 import { openClient } from '../../operator/src/connection/client.js';
 import { backUpCommunity } from '../src/backups/backUp.js';
-import { importData } from '../src/register/importData.js';
+import { importData } from '../src/importing/importData.js';
 import { addMember } from '../src/register/members.js';
 import { savePoint } from '../src/register/points.js';
 import { isDateTrusted } from '../src/register/trustedDate.js';

@@ -16,7 +16,7 @@ import { noBrowser, openBrowser } from '../../test/browser.js';
 import { until } from '../../test/support/until.js';
 import { copyFolder } from '../../test/support/copyFolder.js';
 import { formatLocalUrl } from '../src/office/open.js';
-import { importData } from '../src/register/importData.js';
+import { importData } from '../src/importing/importData.js';
 import { addMember } from '../src/register/members.js';
 import { savePoint } from '../src/register/points.js';
 import { writeBills } from '../src/sharing/bills.js';

@@ -19,7 +19,7 @@ import { openPrinter } from '../src/billing/printable.js';
 import { closeBilling, previewBilling, readBillingStatus } from '../src/billing/runs.js';
 import { eraseMember } from '../src/office/erase.js';
 import { reissueDocuments } from '../src/billing/reissue.js';
-import { editMember } from '../src/register/editMember.js';
+import { editMember } from '../src/office/editMember.js';
 import { addMember, findMember, listMembers } from '../src/register/members.js';
 import { openRegister } from '../src/office/openRegister.js';
 import { collectBooks } from '../src/prepaid/collect.js';

@@ -12,7 +12,7 @@ import { eraseMember } from '../src/office/erase.js';
 import { openRegister } from '../src/office/openRegister.js';
 import { writeCommunity } from '../src/register/community.js';
 import type { Register } from '../src/register/database.js';
-import { editMember } from '../src/register/editMember.js';
+import { editMember } from '../src/office/editMember.js';
 import { findMember, type Member } from '../src/register/members.js';
 import { addDocument, BankAccount, createIban, listTexts } from './bankAccount.js';
 import { NO_VALIDATOR, validatePain } from './validatePain.js';

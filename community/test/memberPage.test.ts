@@ -31,7 +31,7 @@ import {
 import { issueLink, revokeLink } from '../src/access/links.js';
 import { startConsoleServer } from '../src/console/server/http.js';
 import { closeBilling } from '../src/billing/runs.js';
-import { importData } from '../src/register/importData.js';
+import { importData } from '../src/importing/importData.js';
 import { addMember } from '../src/register/members.js';
 import { savePoint } from '../src/register/points.js';
 import { saveSupplier } from '../src/sharing/invoices.js';

@@ -25,7 +25,7 @@ import { loadOptions } from '../../node/src/config.js';
 import { setAddress } from '../../launcher/src/setup/address.js';
 import { joinCommunity, readInvitation, readJoined } from '../../launcher/src/setup/join.js';
 import { openOffice } from '../src/office/open.js';
-import { importData } from '../src/register/importData.js';
+import { importData } from '../src/importing/importData.js';
 import { addMember } from '../src/register/members.js';
 import { savePoint } from '../src/register/points.js';
 import { writeBills } from '../src/sharing/bills.js';

@@ -5,7 +5,7 @@ import { listFreeLines } from '../src/fees/freeLines.js';
 import { listDocuments } from '../src/invoices/documents.js';
 import { selectDocumentRun } from '../src/invoices/runTable.js';
 import { prepareRedraft } from '../src/prepaid/redraft.js';
-import { requireMember } from '../src/register/memberForm.js';
+import { requireMember } from '../src/office/memberForm.js';
 import { PrepaidSite } from './prepaidSite.js';
 
 test('a year is billed, cancelled and reissued, and the points still agree', async (t) => {

@@ -9,9 +9,9 @@ import { ExplainedError, formatEnglish } from '../../messages/src/explainedError
 import { type Explanation, formatExplanation } from '../../messages/src/explanation.js';
 import { openRegister } from '../src/office/openRegister.js';
 import type { Register } from '../src/register/database.js';
-import { mergeMembers } from '../src/register/importMembers.js';
-import { type MemberForm, saveMemberForm } from '../src/register/memberForm.js';
-import { readMemberList } from '../src/register/memberList.js';
+import { mergeMembers } from '../src/importing/importMembers.js';
+import { type MemberForm, saveMemberForm } from '../src/office/memberForm.js';
+import { readMemberList } from '../src/importing/memberList.js';
 
 const formatGerman = (text: Explanation): string => formatExplanation(text, german, 'page');
 

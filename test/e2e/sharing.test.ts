@@ -17,7 +17,7 @@ import * as verify from '../../cli/src/commands/verify.js';
 import { runCommand } from '../../cli/test/run.js';
 import { FLAT_TARIFF, formatRows, ZONE } from '../../cli/test/sharingCommunity.js';
 import { PROGRAM } from '../../operator/src/installation.js';
-import { selectMember } from '../../community/src/register/editMember.js';
+import { selectMember } from '../../community/src/office/editMember.js';
 import { useRegister } from '../../community/src/office/openRegister.js';
 import { parseDay } from '../../bills/src/sharing/calendar.js';
 import { until } from '../support/until.js';

@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { parseArgs } from 'node:util';
 import { SharingCommunity, ZONE } from '../../cli/test/sharingCommunity.js';
 import { loadNativeCommitments } from '../../platform/src/crypto/commitments.js';
-import { importData } from '../../community/src/register/importData.js';
+import { importData } from '../../community/src/importing/importData.js';
 import { createLocalDay, parseDay } from '../../bills/src/sharing/calendar.js';
 
 const QUARTER_MS = 900_000;

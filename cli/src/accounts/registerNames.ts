@@ -7,7 +7,7 @@ import {
 } from '../../../community/src/office/openRegister.js';
 import { findRegisterDir } from '../../../community/src/office/registerDir.js';
 import type { Register } from '../../../community/src/register/database.js';
-import { listMatchingMembers } from '../../../community/src/register/editMember.js';
+import { listMatchingMembers } from '../../../community/src/office/editMember.js';
 import {
   listMembers,
   type Member,

@@ -16,17 +16,17 @@ import {
   type ImportOptions,
   type ImportReport,
   type QuestionReport,
-} from '../../../community/src/register/importData.js';
-import { Importer } from '../../../community/src/register/importer.js';
+} from '../../../community/src/importing/importData.js';
+import { Importer } from '../../../community/src/importing/importer.js';
 import {
   ACCEPTABLE_KINDS,
   type QuestionKind,
-} from '../../../community/src/register/importQuestions.js';
+} from '../../../community/src/importing/importQuestions.js';
 import { useRegister } from '../../../community/src/office/openRegister.js';
-import { listSavedProfiles } from '../../../community/src/register/savedProfiles.js';
+import { listSavedProfiles } from '../../../community/src/importing/savedProfiles.js';
 import { readProfile } from '../../../formats/src/portal/profile.js';
 import { readSettings } from '../../../community/src/register/settings.js';
-import { FolderWatcher } from '../../../community/src/register/watchFolder.js';
+import { FolderWatcher } from '../../../community/src/importing/watchFolder.js';
 import { quoteForShell } from '../../../launcher/src/setup/defaultDir.js';
 import { importAsking, needsMapping } from './importDialog.js';
 import { printTotals } from './importPreview.js';

@@ -6,14 +6,14 @@ import type {
   ImportOptions,
   Outcome,
   RefusedFile,
-} from '../../../community/src/register/importer.js';
+} from '../../../community/src/importing/importer.js';
 import {
   type ImportQuestion,
   isDoubt,
   type QuestionedFile,
-} from '../../../community/src/register/importQuestions.js';
+} from '../../../community/src/importing/importQuestions.js';
 import { listHolders } from '../../../community/src/register/points.js';
-import { parseProfileName } from '../../../community/src/register/savedProfiles.js';
+import { parseProfileName } from '../../../community/src/importing/savedProfiles.js';
 import { readSchedule } from '../../../community/src/register/schedule.js';
 import { readSettings } from '../../../community/src/register/settings.js';
 import type { DataFile } from '../../../formats/src/intervals/read.js';

@@ -1,6 +1,6 @@
 // Prints what an import has understood of a file, so that the operator can judge it.
 import { readClock } from '../../../bills/src/calendar.js';
-import type { QuestionedFile } from '../../../community/src/register/importQuestions.js';
+import type { QuestionedFile } from '../../../community/src/importing/importQuestions.js';
 import type { Inspection } from '../../../formats/src/intervals/inspect.js';
 import { isEnergyRole, type Mapping } from '../../../formats/src/portal/mapping.js';
 import { formatEnglish } from '../../../messages/src/explainedError.js';

@@ -2,13 +2,13 @@
 import { logCommand } from '../../../community/src/access/auditLog.js';
 import { prepareConsole } from '../../../community/src/console/prepareViews.js';
 import type { Register } from '../../../community/src/register/database.js';
-import { type ImportEntry, listImports } from '../../../community/src/register/importList.js';
+import { type ImportEntry, listImports } from '../../../community/src/importing/importList.js';
 import {
   deleteSavedProfile,
   listSavedProfiles,
   listSpreadFormats,
   selectSavedProfile,
-} from '../../../community/src/register/savedProfiles.js';
+} from '../../../community/src/importing/savedProfiles.js';
 import { writeSchedule } from '../../../community/src/register/schedule.js';
 import { readSettings } from '../../../community/src/register/settings.js';
 import { quoteForShell } from '../../../launcher/src/setup/defaultDir.js';

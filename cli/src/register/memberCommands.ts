@@ -17,7 +17,7 @@ import {
   ReportedFailure,
 } from '../../../operator/src/print.js';
 import { locateRegister, type Register } from '../../../community/src/register/database.js';
-import { editMember, selectMember } from '../../../community/src/register/editMember.js';
+import { editMember, selectMember } from '../../../community/src/office/editMember.js';
 import {
   deleteMember,
   type Erasure,
@@ -31,15 +31,18 @@ import {
   locateBackupErasures,
 } from '../../../community/src/register/erasureList.js';
 import { describeMember, exportMember } from '../../../community/src/office/exportMember.js';
-import { checkRegister, type MemberImport } from '../../../community/src/register/importMembers.js';
+import {
+  checkRegister,
+  type MemberImport,
+} from '../../../community/src/importing/importMembers.js';
 import { applyList } from '../../../community/src/office/memberLists.js';
-import { saveMapping } from '../../../community/src/register/listColumns.js';
+import { saveMapping } from '../../../community/src/importing/listColumns.js';
 import {
   type ListOptions,
   type MemberList,
   readListContext,
   readMemberList,
-} from '../../../community/src/register/memberList.js';
+} from '../../../community/src/importing/memberList.js';
 import {
   listMembers,
   type Member,

@@ -24,7 +24,7 @@ import {
   ReportedFailure,
 } from '../../../operator/src/print.js';
 import type { Register } from '../../../community/src/register/database.js';
-import { selectMember } from '../../../community/src/register/editMember.js';
+import { selectMember } from '../../../community/src/office/editMember.js';
 import { type OpenOptions, useRegister } from '../../../community/src/office/openRegister.js';
 import { readSettings, type Settings } from '../../../community/src/register/settings.js';
 import { openActor, openCentre, type SubmitOptions } from '../../../operator/src/signing/submit.js';

@@ -4,7 +4,7 @@ import type { z } from 'zod';
 import type { Explanation } from '../../../messages/src/explanation.js';
 import type { Scope } from '../access/scopes.js';
 import type { MemberContext, Office } from '../register/office.js';
-import type { Upload } from '../register/uploads.js';
+import type { Upload } from '../importing/uploads.js';
 
 export interface OperatorContext extends Office {
   /** Who signed in, or who made the token. Empty for a script on the machine itself. */

@@ -15,7 +15,7 @@ import { readTable, refuseWideRows } from '../../../formats/src/table/read.js';
 import type { Row } from '../../../formats/src/table/table.js';
 import type { Register } from '../register/database.js';
 import { MAX_MEMBER_FILE_BYTES } from '../register/limits.js';
-import { explainInLine } from '../register/omissions.js';
+import { explainInLine } from '../importing/omissions.js';
 import { listMembers } from '../register/members.js';
 import { addOpeningItem, type OpeningItem } from './opening.js';
 

@@ -16,7 +16,7 @@ import { redeemForTransfer } from '../bank/prepaid.js';
 import { formatKey, type PointChange } from '../bank/submitChanges.js';
 import { exchangeCash, readRecentAudit } from '../bank/topups.js';
 import type { Register } from '../register/database.js';
-import { requireMember } from '../register/memberForm.js';
+import { requireMember } from '../office/memberForm.js';
 import { type Member, updateMember } from '../register/members.js';
 import type { Office } from '../register/office.js';
 import { meterNumberIn } from './meterBinding.js';

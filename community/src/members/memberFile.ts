@@ -13,8 +13,8 @@ import type { Row } from '../../../formats/src/table/table.js';
 import { formatEnglish } from '../../../messages/src/explainedError.js';
 import { isSum } from '../../../formats/src/table/cell.js';
 import type { Field } from '../register/memberFields.js';
-import { type MemberTable, openMemberTable } from '../register/memberTable.js';
-import { explainOmission, listLeftOut } from '../register/omissions.js';
+import { type MemberTable, openMemberTable } from '../importing/memberTable.js';
+import { explainOmission, listLeftOut } from '../importing/omissions.js';
 
 export interface Member {
   readonly name: string;

@@ -12,7 +12,7 @@ import type { ResultOf } from '../../../rpc/src/client/typedClient.js';
 import { findAheadMs } from '../memberData/prepaid.js';
 import { requireAccount } from '../members/accounts.js';
 import { readCommunity } from '../register/community.js';
-import { requireMember } from '../register/memberForm.js';
+import { requireMember } from '../office/memberForm.js';
 import type { Office } from '../register/office.js';
 
 /** A reason is public for good, so the console offers no text in which a name could appear. */

@@ -18,7 +18,7 @@ import { EXTENSIONS } from './extensions.js';
 import { listRefundObstacles } from './refundPeriod.js';
 import { listMembers, type Member } from '../register/members.js';
 import { listMemberPoints, normalisePoint } from '../register/points.js';
-import { listSavedProfiles } from '../register/savedProfiles.js';
+import { listSavedProfiles } from '../importing/savedProfiles.js';
 import {
   DROP_SOURCES,
   listSources,

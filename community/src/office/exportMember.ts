@@ -3,7 +3,7 @@ import { toHex } from '../../../core/src/bytes.js';
 import { printFixed, printMinimal } from '../../../core/src/decimal.js';
 import { formatDay } from '../../../bills/src/sharing/calendar.js';
 import type { Register } from '../register/database.js';
-import { Calendar } from '../register/delivery.js';
+import { Calendar } from '../importing/delivery.js';
 import { EXTENSIONS } from './extensions.js';
 import { describeFacts } from '../register/memberFacts.js';
 import type { Member } from '../register/members.js';

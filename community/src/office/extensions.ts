@@ -13,7 +13,7 @@ import { EARLIER_ENERGY } from '../sharing/energySums.js';
 import { RUN_TABLES } from '../sharing/tables.js';
 import { DAY_RESULTS } from '../register/dayCache.js';
 import type { RegisterExtension } from '../register/extension.js';
-import { IMPORT_TABLES } from '../register/importTables.js';
+import { IMPORT_TABLES } from '../importing/importTables.js';
 import { METER_TABLES } from '../register/meterTables.js';
 import { REGISTER_TABLES } from '../register/schema.js';
 import { ORDER_PARTS } from '../bank/orderParts.js';

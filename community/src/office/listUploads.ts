@@ -5,18 +5,18 @@ import type { Language } from '../../../bills/src/statement/words.js';
 import type { DateOrder } from '../../../formats/src/table/date.js';
 import { csvText } from '../../../formats/src/files/csvOut.js';
 import type { Register } from '../register/database.js';
-import type { MemberImport } from '../register/importMembers.js';
+import type { MemberImport } from '../importing/importMembers.js';
 import { MAX_LISTED_FINDINGS } from '../register/limits.js';
-import { saveMapping } from '../register/listColumns.js';
+import { saveMapping } from '../importing/listColumns.js';
 import { tablesMessages } from '../../../messages/generated/all/tables.js';
 import type { Field } from '../register/memberFields.js';
-import { PAYMENT_DETAILS } from '../register/memberForm.js';
-import { type MemberList, readListContext, readMemberList } from '../register/memberList.js';
+import { PAYMENT_DETAILS } from './memberForm.js';
+import { type MemberList, readListContext, readMemberList } from '../importing/memberList.js';
 import { listMembers, NO_DETAILS } from '../register/members.js';
 import { listPoints } from '../register/points.js';
 import { ExplainedError, formatEnglish } from '../../../messages/src/explainedError.js';
 import { explain } from '../../../messages/src/explanation.js';
-import { hideFolder, readUpload, type Upload } from '../register/uploads.js';
+import { hideFolder, readUpload, type Upload } from '../importing/uploads.js';
 import { applyList } from './memberLists.js';
 
 export interface ListChoices {

@@ -6,10 +6,10 @@ import { explain } from '../../../messages/src/explanation.js';
 import { saveHolder } from '../mandates/changes.js';
 import { findStoredHolder, type Holder } from '../mandates/mandate.js';
 import type { Register } from '../register/database.js';
-import { type MemberImport, mergeMembers } from '../register/importMembers.js';
-import { LAST_LIST_META } from '../register/importTables.js';
+import { type MemberImport, mergeMembers } from '../importing/importMembers.js';
+import { LAST_LIST_META } from '../importing/importTables.js';
 import { findLastClosedDay } from '../register/memberFacts.js';
-import type { MemberList } from '../register/memberList.js';
+import type { MemberList } from '../importing/memberList.js';
 import {
   findMember,
   listMembers,

@@ -26,7 +26,7 @@ import {
   type Point,
   type PointName,
 } from '../register/points.js';
-import { isRevised } from '../register/removeValues.js';
+import { isRevised } from '../importing/removeValues.js';
 import { readFirstKeptDay } from '../register/settings.js';
 import { listSources } from '../register/sources.js';
 import { LIVE_SOURCE, readDay } from '../register/values.js';

@@ -7,9 +7,9 @@ import { readBytes } from '../../../formats/src/files/read.js';
 import { recodeAsReleased } from '../../../formats/src/files/text.js';
 import { readIntervalBytes } from '../../../formats/src/intervals/read.js';
 import type { Register } from '../register/database.js';
-import { Calendar } from '../register/delivery.js';
-import { hashFile } from '../register/importFile.js';
-import { addSeries, type Deliveries, readOwnDeliveries } from '../register/importPlan.js';
+import { Calendar } from '../importing/delivery.js';
+import { hashFile } from '../importing/importFile.js';
+import { addSeries, type Deliveries, readOwnDeliveries } from '../importing/importPlan.js';
 import { normalisePoint } from '../register/points.js';
 import { readSettings } from '../register/settings.js';
 import {

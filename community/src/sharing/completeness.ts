@@ -9,7 +9,7 @@ import { type DayVersion, listDays, listRuns, listTouchedDays } from './frozen.j
 import { findFirstOpenDay } from './tables.js';
 import type { Register } from '../register/database.js';
 import { openDayCache } from '../register/dayCache.js';
-import { Calendar } from '../register/delivery.js';
+import { Calendar } from '../importing/delivery.js';
 import { listMembers } from '../register/members.js';
 import { listAdoptions } from '../invoices/adoptions.js';
 import {

@@ -4,10 +4,10 @@ import { formatDay } from '../../../bills/src/sharing/calendar.js';
 import { ExplainedError } from '../../../messages/src/explainedError.js';
 import { type Explanation, explain } from '../../../messages/src/explanation.js';
 import type { Register } from '../register/database.js';
-import { describeImport, type ImportEntry, listSourceDays } from '../register/importList.js';
+import { describeImport, type ImportEntry, listSourceDays } from '../importing/importList.js';
 import { listPoints, normalisePoint, type PointName } from '../register/points.js';
-import { removeValues } from '../register/removeValues.js';
-import { listSavedProfiles } from '../register/savedProfiles.js';
+import { removeValues } from '../importing/removeValues.js';
+import { listSavedProfiles } from '../importing/savedProfiles.js';
 import { type Source, sweepSourceFiles } from '../register/sources.js';
 import {
   chooseDelivery,

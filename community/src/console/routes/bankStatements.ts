@@ -13,7 +13,7 @@ import { markIssuedTopups, readChainFacts } from '../../bank/prepaid.js';
 import { listUnmatched, searchTargets } from '../../bank/suggestions.js';
 import { previewFile } from '../../bank/previewFile.js';
 import { withdrawImport } from '../../bank/withdrawImport.js';
-import { readUpload } from '../../register/uploads.js';
+import { readUpload } from '../../importing/uploads.js';
 import { defineAction, defineQuery } from '../route.js';
 import { uploadId } from './fields.js';
 

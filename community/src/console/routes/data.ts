@@ -5,18 +5,18 @@ import { createMappingSchema } from '../../../../formats/src/portal/mapping.js';
 import { zoneOption } from '../../../../formats/src/portal/options.js';
 import { formatProfile } from '../../../../formats/src/portal/profile.js';
 import { listMeterStates } from '../../meterChecks/silent.js';
-import { recogniseFile } from '../../register/fileKind.js';
-import { readUpload } from '../../register/uploads.js';
-import { QUESTION_KINDS } from '../../register/importQuestions.js';
+import { recogniseFile } from '../../importing/fileKind.js';
+import { readUpload } from '../../importing/uploads.js';
+import { QUESTION_KINDS } from '../../importing/importQuestions.js';
 import { MAX_FIELD_CHARS, MAX_PROFILE_NAME_CHARS } from '../../register/limits.js';
-import { dropEmpty } from '../../register/memberList.js';
-import { importUploads, inspectUpload } from '../../register/meterUploads.js';
-import { listHeldPoints, listImportPage, omitFolders } from '../../register/meterUploads.js';
+import { dropEmpty } from '../../importing/memberList.js';
+import { importUploads, inspectUpload } from '../../importing/meterUploads.js';
+import { listHeldPoints, listImportPage, omitFolders } from '../../importing/meterUploads.js';
 import {
   deleteSavedProfile,
   listSavedProfiles,
   selectSavedProfile,
-} from '../../register/savedProfiles.js';
+} from '../../importing/savedProfiles.js';
 import { inspectDataDay, summariseData } from '../../sharing/completeness.js';
 import { previewWithdrawal, withdrawImports } from '../../sharing/withdrawImports.js';
 import { Download, defineAction, defineQuery } from '../route.js';

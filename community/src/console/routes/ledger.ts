@@ -18,7 +18,7 @@ import { listBalances } from '../../ledger/report.js';
 import { listAccountLines } from '../../ledger/statement.js';
 import { findToday } from '../../register/community.js';
 import type { Office } from '../../register/office.js';
-import { readUpload } from '../../register/uploads.js';
+import { readUpload } from '../../importing/uploads.js';
 import { defineAction, defineQuery } from '../route.js';
 import { memberId, uploadId } from './fields.js';
 

@@ -28,7 +28,7 @@ import { listRoster } from '../roster.js';
 import { countHolders } from '../../recovery/status.js';
 import { deleteMember, eraseMember, listBackups, listObstacles } from '../../office/erase.js';
 import { describeMember, exportMember } from '../../office/exportMember.js';
-import { checkRegister } from '../../register/importMembers.js';
+import { checkRegister } from '../../importing/importMembers.js';
 import { MAX_FIELD_CHARS } from '../../register/limits.js';
 import { describeFacts, findLastClosedDay } from '../../register/memberFacts.js';
 import { FIELDS } from '../../register/memberFields.js';
@@ -37,8 +37,8 @@ import {
   PAYMENT_DETAILS,
   requireMember,
   saveMemberForm,
-} from '../../register/memberForm.js';
-import { dropEmpty } from '../../register/memberList.js';
+} from '../../office/memberForm.js';
+import { dropEmpty } from '../../importing/memberList.js';
 import { DETAIL_NAMES, listMembers } from '../../register/members.js';
 import { listMemberPoints } from '../../register/points.js';
 import { findSettings } from '../../register/settings.js';

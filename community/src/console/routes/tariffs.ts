@@ -15,7 +15,7 @@ import { listDifferences } from '../../../../state/src/changes/differences.js';
 import { castVote, listOpenVotes, VOTE } from '../votes.js';
 import { readCommunity } from '../../register/community.js';
 import { findSettings, readSettings } from '../../register/settings.js';
-import { hideFolder, readUpload } from '../../register/uploads.js';
+import { hideFolder, readUpload } from '../../importing/uploads.js';
 import { openBooks } from '../../sharing/books.js';
 import { compareIndex, previewIndex } from '../../sharing/indexComparison.js';
 import { holdBooks } from '../../sharing/lock.js';

@@ -11,7 +11,7 @@ import { explain } from '../../../../messages/src/explanation.js';
 import { createDirectories } from '../../../../platform/src/directory.js';
 import { locateRegister, type Register } from '../../register/database.js';
 import { createToken } from '../../access/links.js';
-import type { Upload } from '../../register/uploads.js';
+import type { Upload } from '../../importing/uploads.js';
 import { MAX_UPLOAD_BYTES, MAX_UPLOADS, UPLOAD_LIFE_MS } from './limits.js';
 
 /** Four bytes each stay below the 255 bytes that file systems allow. */

@@ -1,9 +1,9 @@
 // What an import asks before it stores a file, and the answers (docs/operators/importing.md).
 import type { SeriesTotal } from '../../../formats/src/intervals/totals.js';
 import { type Explanation, explain } from '../../../messages/src/explanation.js';
-import type { Register } from './database.js';
-import { MAX_LISTED_FINDINGS } from './limits.js';
-import { readSchedule } from './schedule.js';
+import type { Register } from '../register/database.js';
+import { MAX_LISTED_FINDINGS } from '../register/limits.js';
+import { readSchedule } from '../register/schedule.js';
 
 const DOUBT_KINDS = ['unit', 'direction', 'quantity', 'column', 'stamps', 'sheet'] as const;
 

@@ -1,17 +1,17 @@
 // The register's tables about imports, and their part in erasure and retention.
-import type { Register } from './database.js';
+import type { Register } from '../register/database.js';
 import { addErasedLayouts } from './erasedLayouts.js';
-import type { RegisterExtension } from './extension.js';
-import { findLastClosedDay } from './memberFacts.js';
-import type { Member } from './members.js';
-import { listMemberPoints, normalisePoint } from './points.js';
+import type { RegisterExtension } from '../register/extension.js';
+import { findLastClosedDay } from '../register/memberFacts.js';
+import type { Member } from '../register/members.js';
+import { listMemberPoints, normalisePoint } from '../register/points.js';
 import {
   deleteSavedProfile,
   listSavedProfiles,
   listSpreadFormats,
   setSpreading,
 } from './savedProfiles.js';
-import { DROP_SOURCES, listSources, parseReading } from './sources.js';
+import { DROP_SOURCES, listSources, parseReading } from '../register/sources.js';
 
 // `withdrawn_points` lets erasure and retention find a source that no longer has values.
 // `night_generation` holds the points of which a source has brought generation at night.

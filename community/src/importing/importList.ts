@@ -1,8 +1,8 @@
 // The imports that the register knows, with what each has brought.
 import { formatDay } from '../../../bills/src/sharing/calendar.js';
-import type { Register } from './database.js';
-import { parseReading, type Source } from './sources.js';
-import { countValues } from './values.js';
+import type { Register } from '../register/database.js';
+import { parseReading, type Source } from '../register/sources.js';
+import { countValues } from '../register/values.js';
 
 export interface ImportEntry {
   readonly id: number;

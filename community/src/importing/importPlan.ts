@@ -4,7 +4,7 @@ import { explainInFile } from '../../../formats/src/files/fileError.js';
 import type { IntervalFile, IntervalSeries } from '../../../formats/src/intervals/series.js';
 import { ExplainedError, explainError } from '../../../messages/src/explainedError.js';
 import { type Explanation, explain } from '../../../messages/src/explanation.js';
-import type { Register } from './database.js';
+import type { Register } from '../register/database.js';
 import {
   type Calendar,
   fillGaps,
@@ -19,9 +19,9 @@ import {
   normalisePoint,
   type Point,
   type PointName,
-} from './points.js';
-import { readFirstKeptDay } from './settings.js';
-import type { SourceReading } from './sources.js';
+} from '../register/points.js';
+import { readFirstKeptDay } from '../register/settings.js';
+import type { SourceReading } from '../register/sources.js';
 import {
   chooseDelivery,
   compareStanding,
@@ -33,7 +33,7 @@ import {
   readQuality,
   type SeriesDay,
   SLOT_BYTES,
-} from './values.js';
+} from '../register/values.js';
 
 /** Numbers of interval values. */
 export interface ValueCounts {

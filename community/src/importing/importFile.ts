@@ -8,7 +8,7 @@ import type { Reading } from '../../../formats/src/portal/reading.js';
 import { ExplainedError, formatEnglish } from '../../../messages/src/explainedError.js';
 import { type Explanation, explain } from '../../../messages/src/explanation.js';
 import { findBilledGap } from './billedGaps.js';
-import type { Register } from './database.js';
+import type { Register } from '../register/database.js';
 import type { Calendar } from './delivery.js';
 import {
   findLongValues,
@@ -39,10 +39,10 @@ import {
   sortFindings,
 } from './importQuestions.js';
 import { listImplausible, recordNightGeneration } from './plausibility.js';
-import { normalisePoint } from './points.js';
+import { normalisePoint } from '../register/points.js';
 import { markRevised, removeValues } from './removeValues.js';
 import { listSpreadFormats, saveReading, setSpreading } from './savedProfiles.js';
-import { recordShareDay } from './settings.js';
+import { recordShareDay } from '../register/settings.js';
 import {
   DROP_SOURCES,
   findSource,
@@ -50,8 +50,8 @@ import {
   type Source,
   type SourceReading,
   storeSourceFile,
-} from './sources.js';
-import { saveDelivery } from './values.js';
+} from '../register/sources.js';
+import { saveDelivery } from '../register/values.js';
 
 export interface FileImport {
   readonly name: string;

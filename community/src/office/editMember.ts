@@ -3,9 +3,9 @@ import { ProtocolError } from '../../../core/src/errors.js';
 import { ExplainedError, formatEnglish } from '../../../messages/src/explainedError.js';
 import { explain } from '../../../messages/src/explanation.js';
 import { formatDay } from '../../../bills/src/sharing/calendar.js';
-import type { Register } from './database.js';
-import { editHolds, listEditedHolds } from './editHolds.js';
-import { checkRegister } from './importMembers.js';
+import type { Register } from '../register/database.js';
+import { editHolds, listEditedHolds } from '../register/editHolds.js';
+import { checkRegister } from '../importing/importMembers.js';
 import {
   ACCOUNT,
   createPartReader,
@@ -21,9 +21,9 @@ import {
   readFieldText,
   TEXT,
   VAT,
-} from './memberFields.js';
-import { FACT_NAMES, normalisePercent, recordFact } from './memberFacts.js';
-import { dropEmpty } from './memberList.js';
+} from '../register/memberFields.js';
+import { FACT_NAMES, normalisePercent, recordFact } from '../register/memberFacts.js';
+import { dropEmpty } from '../importing/memberList.js';
 import {
   addMember,
   DETAIL_NAMES,
@@ -33,8 +33,8 @@ import {
   type MemberDetails,
   normaliseName,
   updateMember,
-} from './members.js';
-import { changeHold, coversDay, listHolders, type Point, savePoint } from './points.js';
+} from '../register/members.js';
+import { changeHold, coversDay, listHolders, type Point, savePoint } from '../register/points.js';
 
 const DAY: FieldReader<number> = { expected: explain('errors.register.aDate'), read: readDay };
 const DETAIL_READERS: Readonly<Partial<Record<keyof MemberDetails, FieldReader<string>>>> = {

@@ -3,8 +3,8 @@ import type { Direction } from '../../../market/src/sharing/model.js';
 import { ExplainedError } from '../../../messages/src/explainedError.js';
 import { explain } from '../../../messages/src/explanation.js';
 import { formatDay } from '../../../bills/src/sharing/calendar.js';
-import type { Register } from './database.js';
-import { editHolds } from './editHolds.js';
+import type { Register } from '../register/database.js';
+import { editHolds } from '../register/editHolds.js';
 import { editMember, removeHold } from './editMember.js';
 import {
   createPartReader,
@@ -14,10 +14,10 @@ import {
   RANK,
   readDay,
   readFieldText,
-} from './memberFields.js';
-import { findMember, type Member, type MemberDetails } from './members.js';
-import { changeHold, listMemberPoints, type Point, savePoint } from './points.js';
-import { savePointName } from './pointNames.js';
+} from '../register/memberFields.js';
+import { findMember, type Member, type MemberDetails } from '../register/members.js';
+import { changeHold, listMemberPoints, type Point, savePoint } from '../register/points.js';
+import { savePointName } from '../register/pointNames.js';
 
 /** Like the metering points, these decide what a member pays, or where money and invoices go. */
 export const PAYMENT_DETAILS = [

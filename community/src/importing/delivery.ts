@@ -5,11 +5,11 @@ import { ExplainedError } from '../../../messages/src/explainedError.js';
 import { type Explanation, explain } from '../../../messages/src/explanation.js';
 import { createLocalDay } from '../../../bills/src/sharing/calendar.js';
 import type { IntervalValue } from '../../../formats/src/intervals/series.js';
-import type { Register } from './database.js';
-import { MAX_INTERVAL_MICRO_KWH, MAX_SPREAD_MS } from './limits.js';
-import { coversDay, listHolders, type PointName } from './points.js';
-import type { SourceReading } from './sources.js';
-import { readFirstKeptDay, readSettings, type Settings } from './settings.js';
+import type { Register } from '../register/database.js';
+import { MAX_INTERVAL_MICRO_KWH, MAX_SPREAD_MS } from '../register/limits.js';
+import { coversDay, listHolders, type PointName } from '../register/points.js';
+import type { SourceReading } from '../register/sources.js';
+import { readFirstKeptDay, readSettings, type Settings } from '../register/settings.js';
 import {
   LIVE_SOURCE,
   listDeliveries,
@@ -18,7 +18,7 @@ import {
   readQuality,
   SLOT_BYTES,
   saveDelivery,
-} from './values.js';
+} from '../register/values.js';
 
 export const findDayEnd = ({ startMs, clockMinutes, intervalMs }: LocalDay): number =>
   startMs + clockMinutes.length * intervalMs;

@@ -6,18 +6,18 @@ import { MINUTE_MS } from '../../../core/src/time.js';
 import type { IntervalFile, IntervalSeries } from '../../../formats/src/intervals/series.js';
 import { findPointFault, hasSeveralPoints } from '../../../formats/src/table/pointNumber.js';
 import { type Explanation, explain } from '../../../messages/src/explanation.js';
-import { readCommunity } from './community.js';
-import type { Register } from './database.js';
+import { readCommunity } from '../register/community.js';
+import type { Register } from '../register/database.js';
 import { type Calendar, needsSpreading } from './delivery.js';
 import { isErasedLayout } from './erasedLayouts.js';
 import { findFutureValues, listValuesFrom } from './futureValues.js';
 import type { DayDelivery, Selecting } from './importPlan.js';
 import { type Finding, type ImportAnswers, shouldAsk } from './importQuestions.js';
 import { listSavedProfiles } from './savedProfiles.js';
-import { readSettings } from './settings.js';
-import { listSources, parseReading, type Source } from './sources.js';
-import { listDeliveries, readQuality, readSlotNumber, SLOT_BYTES } from './values.js';
-import { readSchedule } from './schedule.js';
+import { readSettings } from '../register/settings.js';
+import { listSources, parseReading, type Source } from '../register/sources.js';
+import { listDeliveries, readQuality, readSlotNumber, SLOT_BYTES } from '../register/values.js';
+import { readSchedule } from '../register/schedule.js';
 
 export function listDoubts(register: Register, { reading }: IntervalFile): Finding[] {
   const { asksWhenUnsure } = readSchedule(register);

@@ -1,6 +1,6 @@
 // Removes the values of a source that is withdrawn or read anew.
-import type { Register } from './database.js';
-import { findFirstShareDay, reviseShareDay } from './settings.js';
+import type { Register } from '../register/database.js';
+import { findFirstShareDay, reviseShareDay } from '../register/settings.js';
 
 /** Inside a transaction. The values of the `spared` points, given in normal form, stay. */
 export function removeValues(

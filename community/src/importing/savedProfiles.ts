@@ -11,9 +11,9 @@ import { createProfile, listMeterProfiles } from '../../../formats/src/portal/pr
 import type { Reading } from '../../../formats/src/portal/reading.js';
 import { ExplainedError } from '../../../messages/src/explainedError.js';
 import { type Explanation, explain, type Reason } from '../../../messages/src/explanation.js';
-import type { Register } from './database.js';
+import type { Register } from '../register/database.js';
 import { removeErasedLayout } from './erasedLayouts.js';
-import { MAX_PROFILE_NAME_CHARS, MAX_SAVED_PROFILES } from './limits.js';
+import { MAX_PROFILE_NAME_CHARS, MAX_SAVED_PROFILES } from '../register/limits.js';
 
 export interface SavedProfile {
   readonly name: string;

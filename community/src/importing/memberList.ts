@@ -7,8 +7,8 @@ import { parseDay } from '../../../bills/src/sharing/calendar.js';
 import { createDateReader, type DateOrder } from '../../../formats/src/table/date.js';
 import { createFileError } from '../../../formats/src/files/fileError.js';
 import type { Row } from '../../../formats/src/table/table.js';
-import { type Community, readCommunity } from './community.js';
-import type { Register } from './database.js';
+import { type Community, readCommunity } from '../register/community.js';
+import type { Register } from '../register/database.js';
 import {
   type ListColumn,
   listSavedMappings,
@@ -33,8 +33,8 @@ import {
   RANK,
   TEXT,
   VAT,
-} from './memberFields.js';
-import type { MemberDetails } from './members.js';
+} from '../register/memberFields.js';
+import type { MemberDetails } from '../register/members.js';
 import { type MemberTable, openMemberTable } from './memberTable.js';
 import {
   explainInLine,
@@ -44,7 +44,7 @@ import {
   type OmissionReason,
   Omissions,
 } from './omissions.js';
-import type { NewPoint } from './points.js';
+import type { NewPoint } from '../register/points.js';
 
 export type ListedPoint = Omit<NewPoint, 'member' | 'row'>;
 

@@ -5,15 +5,15 @@ import { createFileError } from '../../../formats/src/files/fileError.js';
 import type { Inspection } from '../../../formats/src/intervals/inspect.js';
 import { formatEnglish } from '../../../messages/src/explainedError.js';
 import { explain } from '../../../messages/src/explanation.js';
-import type { Register } from './database.js';
+import type { Register } from '../register/database.js';
 import { Calendar } from './delivery.js';
 import { type ImportedFiles, Importer, type ImportOptions } from './importer.js';
 import type { FileImport } from './importFile.js';
 import { createCounts, type UnknownPoint, type ValueCounts } from './importPlan.js';
 import type { ImportQuestion, QuestionedFile } from './importQuestions.js';
-import { coversDay, listPoints, type PointName } from './points.js';
-import { readSettings } from './settings.js';
-import { chooseDelivery, QUALITIES, readDayDeliveries, readQuality } from './values.js';
+import { coversDay, listPoints, type PointName } from '../register/points.js';
+import { readSettings } from '../register/settings.js';
+import { chooseDelivery, QUALITIES, readDayDeliveries, readQuality } from '../register/values.js';
 
 export type { ImportOptions };
 

@@ -3,11 +3,11 @@
 import { readdirSync, statSync } from 'node:fs';
 import { join, resolve, sep } from 'node:path';
 import { ProtocolError } from '../../../core/src/errors.js';
-import { handOverRegister, type Register } from './database.js';
+import { handOverRegister, type Register } from '../register/database.js';
 import { type ImportOptions, type ImportReport, importData } from './importData.js';
-import { listPoints } from './points.js';
+import { listPoints } from '../register/points.js';
 import { listSavedProfiles, listSpreadFormats } from './savedProfiles.js';
-import { readSchedule } from './schedule.js';
+import { readSchedule } from '../register/schedule.js';
 
 /** Names under which browsers, mail and transfer programs write a file before they rename it. */
 const UNFINISHED = /^[.~]|\.(part|partial|filepart|crdownload|download|tmp)$|^Thumbs\.db$/i;

@@ -4,7 +4,7 @@ import { createHash } from 'node:crypto';
 import type { Mapping } from '../../../formats/src/portal/mapping.js';
 import { createProfile } from '../../../formats/src/portal/profile.js';
 import { normaliseTitle } from '../../../formats/src/table/titles.js';
-import type { Register } from './database.js';
+import type { Register } from '../register/database.js';
 
 const META = 'erasedLayouts';
 

@@ -1,11 +1,11 @@
 // Finds the billed values that another reading of a file would remove without a replacement. A
 // correction would count them as 0, which is a guess.
-import type { Register } from './database.js';
+import type { Register } from '../register/database.js';
 import type { Calendar } from './delivery.js';
 import { formatTime } from './fileFindings.js';
 import type { DayDelivery, Deliveries } from './importPlan.js';
-import { listHolders, normalisePoint } from './points.js';
-import { listDeliveries, readQuality, SLOT_BYTES } from './values.js';
+import { listHolders, normalisePoint } from '../register/points.js';
+import { listDeliveries, readQuality, SLOT_BYTES } from '../register/values.js';
 
 interface Replacement {
   readonly calendar: Calendar;

@@ -11,7 +11,7 @@ import { suggestDirection, suggestUnit } from '../../../formats/src/portal/hints
 import { recogniseProfile } from '../../../formats/src/portal/reading.js';
 import { listTables, openText, type Table } from '../../../formats/src/table/open.js';
 import { isZip } from '../../../formats/src/table/zip.js';
-import { findField } from './memberFields.js';
+import { findField } from '../register/memberFields.js';
 
 export type FileKind = 'meters' | 'members' | 'prices' | 'bank';
 

@@ -9,9 +9,9 @@ import { isProfileHint } from '../../../formats/src/members/profile.js';
 import { type HeadedTable, listTables, type Table } from '../../../formats/src/table/open.js';
 import { isSum } from '../../../formats/src/table/cell.js';
 import type { Row } from '../../../formats/src/table/table.js';
-import { MAX_MEMBER_COLUMNS, MAX_MEMBER_FILE_BYTES, MAX_MEMBER_ROWS } from './limits.js';
+import { MAX_MEMBER_COLUMNS, MAX_MEMBER_FILE_BYTES, MAX_MEMBER_ROWS } from '../register/limits.js';
 import { type ColumnRules, type ListColumn, type Mapping, mapColumns } from './listColumns.js';
-import { type Field, POINT_COLUMNS } from './memberFields.js';
+import { type Field, POINT_COLUMNS } from '../register/memberFields.js';
 
 export interface MemberTable<Own extends string = never> extends Mapping<Own> {
   /** Whether a column holds names. If none does, the header is only a guess. */

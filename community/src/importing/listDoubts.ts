@@ -7,8 +7,8 @@ import {
 } from '../../../formats/src/table/pointNumber.js';
 import { matchesTitle } from '../../../formats/src/table/titles.js';
 import { isSerialTitle } from './listColumns.js';
-import { POINT, POINT_COLUMNS } from './memberFields.js';
-import type { MemberDetails } from './members.js';
+import { POINT, POINT_COLUMNS } from '../register/memberFields.js';
+import type { MemberDetails } from '../register/members.js';
 import type { MemberTable } from './memberTable.js';
 import { explainInLine } from './omissions.js';
 

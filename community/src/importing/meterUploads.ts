@@ -5,14 +5,14 @@ import type { Inspection } from '../../../formats/src/intervals/inspect.js';
 import type { Direction } from '../../../market/src/sharing/model.js';
 import { explainError } from '../../../messages/src/explainedError.js';
 import type { Explanation, Reason } from '../../../messages/src/explanation.js';
-import type { Register } from './database.js';
+import type { Register } from '../register/database.js';
 import { type ImportOptions, importFiles, inspectImport } from './importData.js';
 import { listImports } from './importList.js';
 import { createCounts, type UnknownPoint, type ValueCounts } from './importPlan.js';
 import { isDoubt, type QuestionKind } from './importQuestions.js';
-import { listMembers } from './members.js';
-import type { Office } from './office.js';
-import { listPoints, normalisePoint } from './points.js';
+import { listMembers } from '../register/members.js';
+import type { Office } from '../register/office.js';
+import { listPoints, normalisePoint } from '../register/points.js';
 import { hideFolder, locateUploadFolder, readUpload, type Upload } from './uploads.js';
 
 const IMPORTS_PER_PAGE = 10;

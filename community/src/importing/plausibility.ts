@@ -5,11 +5,11 @@ import { MAX_CONNECTION_KW } from '../../../core/src/limits.js';
 import { HOUR_MS } from '../../../core/src/time.js';
 import { formatDay } from '../../../bills/src/sharing/calendar.js';
 import { explain } from '../../../messages/src/explanation.js';
-import type { Register } from './database.js';
+import type { Register } from '../register/database.js';
 import type { Calendar } from './delivery.js';
 import type { Finding } from './importQuestions.js';
-import { normalisePoint, type PointName } from './points.js';
-import { readQuality, readSlotNumber, type SeriesDay, SLOT_BYTES } from './values.js';
+import { normalisePoint, type PointName } from '../register/points.js';
+import { readQuality, readSlotNumber, type SeriesDay, SLOT_BYTES } from '../register/values.js';
 
 /** How many days of a point are compared, for a jump and for generation at night. */
 const [JUMP_DAYS, NIGHT_DAYS] = [28, 400];

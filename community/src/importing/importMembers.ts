@@ -4,10 +4,10 @@ import { ProtocolError } from '../../../core/src/errors.js';
 import { DAY_MS } from '../../../core/src/time.js';
 import { ExplainedError, explainError } from '../../../messages/src/explainedError.js';
 import { type Explanation, explain } from '../../../messages/src/explanation.js';
-import type { Register } from './database.js';
-import { listEditedHolds, planHoldEdit } from './editHolds.js';
-import { MAX_NAMESAKES } from './limits.js';
-import { explainField } from './memberFields.js';
+import type { Register } from '../register/database.js';
+import { listEditedHolds, planHoldEdit } from '../register/editHolds.js';
+import { MAX_NAMESAKES } from '../register/limits.js';
+import { explainField } from '../register/memberFields.js';
 import type { Findings, ListEntry, ListedPoint, MemberList } from './memberList.js';
 import {
   addMember,
@@ -17,7 +17,7 @@ import {
   type MemberDetails,
   normaliseName,
   updateMember,
-} from './members.js';
+} from '../register/members.js';
 import { explainInLine, explainOmission, type Omission, Omissions } from './omissions.js';
 import {
   listMemberPoints,
@@ -27,7 +27,7 @@ import {
   type Point,
   savePoint,
   WHOLE_PPM,
-} from './points.js';
+} from '../register/points.js';
 
 export interface MemberChange {
   readonly number: string;

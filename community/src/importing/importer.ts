@@ -13,7 +13,7 @@ import type { Profile } from '../../../formats/src/portal/mapping.js';
 import type { DataOptions } from '../../../formats/src/portal/options.js';
 import { explainError } from '../../../messages/src/explainedError.js';
 import { explain } from '../../../messages/src/explanation.js';
-import type { Register } from './database.js';
+import type { Register } from '../register/database.js';
 import { Calendar } from './delivery.js';
 import {
   addNote,
@@ -24,9 +24,9 @@ import {
   importFile,
 } from './importFile.js';
 import { type ImportAnswers, isDoubt, type QuestionedFile, shouldAsk } from './importQuestions.js';
-import { listHolders, normalisePoint } from './points.js';
+import { listHolders, normalisePoint } from '../register/points.js';
 import { listSavedProfiles, parseProfileName } from './savedProfiles.js';
-import { readSettings, type Settings } from './settings.js';
+import { readSettings, type Settings } from '../register/settings.js';
 import {
   findSource,
   formatReaderOptions,
@@ -34,8 +34,8 @@ import {
   restoreReaderOptions,
   type Source,
   sweepSourceFiles,
-} from './sources.js';
-import { readSchedule } from './schedule.js';
+} from '../register/sources.js';
+import { readSchedule } from '../register/schedule.js';
 
 export interface ImportOptions extends DataOptions, ImportAnswers {
   /** Also keeps values of points and days that no member holds. */

@@ -4,9 +4,9 @@ import { formatEnglish } from '../../../messages/src/explainedError.js';
 import { type Explanation, explain } from '../../../messages/src/explanation.js';
 import { findMemberProfile, type MemberProfile } from '../../../formats/src/members/profile.js';
 import { compilePatterns, normaliseTitle } from '../../../formats/src/table/titles.js';
-import type { Register } from './database.js';
-import { MAX_SAVED_MAPPINGS } from './limits.js';
-import { FIELDS, type Field, findField } from './memberFields.js';
+import type { Register } from '../register/database.js';
+import { MAX_SAVED_MAPPINGS } from '../register/limits.js';
+import { FIELDS, type Field, findField } from '../register/memberFields.js';
 
 export interface ListColumn<Own extends string = never> {
   readonly index: number;
