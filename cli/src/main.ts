@@ -10,7 +10,7 @@ import { REDIRECTS } from './help/redirects.js';
 import { SUMMARIES } from './help/summaries.js';
 import { followRunFolders } from './options/runFolder.js';
 import { programVersion } from '../../operator/src/installation.js';
-import { printDiagnostic, printJson, ReportedFailure } from '../../operator/src/print.js';
+import { printDiagnostic, printJson, ReportedFailure } from '../../platform/src/print.js';
 import { runAsCommand } from '../../operator/src/signing/request.js';
 import { formatPath } from './help/commandHelp.js';
 import { adviseOnWord, findUnknownWord, type UnknownWord } from './help/unknownWord.js';

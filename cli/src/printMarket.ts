@@ -6,7 +6,7 @@ import type { NeighbourhoodReport } from '../../market/src/neighbourhood/file.js
 import type { OneReport } from '../../market/src/file/settle.js';
 import type { PaperAccount } from '../../market/src/file/settlePrint.js';
 import type { MeteredReport, MeteredRow } from '../../market/src/metered/file.js';
-import { type Column, printLine, printTable } from '../../operator/src/print.js';
+import { type Column, printLine, printTable } from '../../platform/src/print.js';
 
 /** A column that shows the field of its name. */
 const field = <Row>(name: keyof Row & string, right = false): Column<Row> => ({

@@ -8,10 +8,10 @@ import {
   type Actor,
   type NewTx,
   openActor,
-  submitAndPrint,
   type SubmitOptions,
 } from '../../operator/src/signing/submit.js';
 import { resolveAccount, resolveMeterAccount } from './accounts/resolve.js';
+import { submitAndPrint } from './printing/submit.js';
 
 /** Arguments and options by their names. */
 export type Typed = Readonly<Record<string, string>>;

@@ -20,7 +20,7 @@ import { saveBackup } from '../../node/src/backup/save.js';
 import { writeState } from '../../node/src/backup/state.js';
 import { loadOptions } from '../../node/src/config.js';
 import { repairChain } from '../../node/src/repair/repair.js';
-import { importSnapshot } from '../../operator/src/snapshot/snapshotFile.js';
+import { importSnapshot } from '../../cli/src/snapshot/snapshotFile.js';
 import { fastestBackend } from '../../platform/src/crypto/backend.js';
 import { createVerifier } from '../../node/src/crypto/verifier.js';
 import { explainSnapshotSync } from '../../node/src/health/snapshotSync.js';

@@ -12,7 +12,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { parseArgs } from 'node:util';
 import { present } from '../../core/src/assert.js';
 import { PROGRAM } from '../../operator/src/installation.js';
-import { printTable } from '../../operator/src/print.js';
+import { printTable } from '../../platform/src/print.js';
 import { fastestBackend } from '../../platform/src/crypto/backend.js';
 import { type LoadedNetwork, mean } from './load/offer.js';
 import { startSetupNetwork } from './load/setupNetwork.js';

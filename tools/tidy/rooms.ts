@@ -144,7 +144,6 @@ export const WAYS: Readonly<Record<Room, readonly Way[]>> = {
   operator: [
     ...CLIENT_IMPORTS,
     { to: 'node', from: /^operator\/src\/doctor\//, only: /\/memory\.ts$/ },
-    { to: 'node', from: /^operator\/src\/snapshot\//, only: /^node\/src\/snapshot\// },
     {
       to: 'node',
       from: /^operator\/src\/doctor\//,
@@ -218,6 +217,7 @@ export const WAYS: Readonly<Record<Room, readonly Way[]>> = {
       from: /^cli\/src\/recovery\//,
       only: /^node\/src\/(registerCopy\/|process\/owner\.ts$)/,
     },
+    { to: 'node', from: /^cli\/src\/snapshot\//, only: /^node\/src\/snapshot\// },
     { to: 'node', from: /^cli\/src\/clock\//, only: /^node\/src\/repair\/repair\.ts$/ },
     { to: 'node', from: /^cli\/src\/parked\//, only: /^node\/src\/faults\// },
   ],

@@ -3,7 +3,7 @@
 import type { Finding } from './finding.js';
 import { lineAt, type Source } from './source.js';
 
-const SILENT = /^(bills|formats|community|launcher)\/src\//;
+const SILENT = /^(bills|formats|operator|community|launcher)\/src\//;
 
 const TERMINAL = new RegExp(
   [

@@ -8,7 +8,7 @@ import { ProtocolError } from '../../../core/src/errors.js';
 import { wholeNumber } from '../../../operator/src/arguments.js';
 import { csvText } from '../../../formats/src/files/csvOut.js';
 import { readMeterBook } from '../../../community/src/members/meterBook.js';
-import { printDiagnostic, printJson, printLine, printTable } from '../../../operator/src/print.js';
+import { printDiagnostic, printJson, printLine, printTable } from '../../../platform/src/print.js';
 import { makeFolder, writeText } from '../../../formats/src/files/write.js';
 import { listDocumentRuns } from '../../../community/src/invoices/runTable.js';
 import { useAnyRegister } from '../../../community/src/office/anyRegister.js';

@@ -4,7 +4,7 @@ import { parseDecimal } from '../../../core/src/decimal.js';
 import { pointed } from '../../../operator/src/arguments.js';
 import { type NodeOptions, openClient } from '../../../operator/src/connection/client.js';
 import { readMeterBook } from '../../../community/src/members/meterBook.js';
-import { type JsonOption, printDiagnostic } from '../../../operator/src/print.js';
+import { type JsonOption, printDiagnostic } from '../../../platform/src/print.js';
 import { spanOf, type SpanOptions } from '../../../operator/src/connection/spanOptions.js';
 import { type Books, collectBooks } from '../../../community/src/prepaid/collect.js';
 import { countForgotten } from '../../../community/src/prepaid/proofs.js';

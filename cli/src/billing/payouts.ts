@@ -9,7 +9,7 @@ import { asText } from '../../../formats/src/files/csvOut.js';
 import { checkNotMoved } from '../../../community/src/neighbours/centreRole.js';
 import { openPayoutHold, type PayoutHold } from '../../../community/src/billing/payoutHold.js';
 import { findRegisterDir } from '../../../community/src/office/registerDir.js';
-import { printDiagnostic, printFound, printJson, printLine } from '../../../operator/src/print.js';
+import { printDiagnostic, printFound, printJson, printLine } from '../../../platform/src/print.js';
 import { hasRegister, useRegister } from '../../../community/src/office/openRegister.js';
 import {
   type Actor,

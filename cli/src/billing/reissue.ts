@@ -11,7 +11,7 @@ import { ProtocolError } from '../../../core/src/errors.js';
 import { formatEnglish } from '../../../messages/src/explainedError.js';
 import { wholeNumber } from '../../../operator/src/arguments.js';
 import { type NodeOptions, openClient } from '../../../operator/src/connection/client.js';
-import { type JsonOption, printLine, printTable } from '../../../operator/src/print.js';
+import { type JsonOption, printLine, printTable } from '../../../platform/src/print.js';
 import { withNode } from '../options/node.js';
 import { withKey } from '../options/signing.js';
 import { openCentre } from '../../../operator/src/signing/submit.js';

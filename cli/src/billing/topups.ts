@@ -13,7 +13,7 @@ import {
   printLine,
   printTable,
   ReportedFailure,
-} from '../../../operator/src/print.js';
+} from '../../../platform/src/print.js';
 import {
   type Actor,
   openCentre,

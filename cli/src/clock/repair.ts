@@ -11,7 +11,7 @@ import {
   printDiagnostic,
   printJson,
   printLine,
-} from '../../../operator/src/print.js';
+} from '../../../platform/src/print.js';
 import { describeStart } from '../../../operator/src/startAdvice.js';
 
 export interface RepairOptions extends JsonOption {

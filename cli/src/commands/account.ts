@@ -7,11 +7,7 @@ import type { Asked } from '../../../rpc/src/client/given.js';
 import type { ResultOf, RpcClient } from '../../../rpc/src/client/typedClient.js';
 import { fetchProvenEvent } from '../../../client/src/verify/event.js';
 import { lastHeader } from '../../../client/src/verify/evidence.js';
-import {
-  type AccountAt,
-  type PageOptions,
-  printMore,
-} from '../../../operator/src/participant/accountPage.js';
+import type { AccountAt, PageOptions } from '../../../operator/src/participant/accountPage.js';
 import {
   ENERGY_DECIMALS,
   moneyOf,
@@ -30,7 +26,13 @@ import {
   writeEvidence,
 } from '../verify/evidence.js';
 import { ownGenesisIfThere, ownGenesisOf } from '../../../operator/src/connection/ownGenesis.js';
-import { printDiagnostic, printFound, printJson, printLine } from '../../../operator/src/print.js';
+import {
+  printDiagnostic,
+  printFound,
+  printJson,
+  printLine,
+  printMore,
+} from '../../../platform/src/print.js';
 import { sends } from '../sends.js';
 import { openCentre, type SubmitOptions } from '../../../operator/src/signing/submit.js';
 import { timeOf } from '../../../operator/src/chainTime.js';

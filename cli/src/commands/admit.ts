@@ -7,6 +7,7 @@ import { ProtocolError } from '../../../core/src/errors.js';
 import { asHash } from '../../../core/src/hash.js';
 import { accountIdOf, printAccount } from '../../../core/src/ids.js';
 import type { BodyOf } from '../../../core/src/tx.js';
+import { submitAndPrint } from '../printing/submit.js';
 import {
   admitHome,
   printRequests,
@@ -26,12 +27,11 @@ import { isUnknownBus } from '../../../operator/src/grid/feeder.js';
 import { givenKey } from '../../../operator/src/keys/keyInfo.js';
 import type { FactOptions } from '../../../community/src/members/meterBinding.js';
 import { bindMeter } from '../meters/bind.js';
-import { printDiagnostic } from '../../../operator/src/print.js';
+import { printDiagnostic } from '../../../platform/src/print.js';
 import { sends, type Typed } from '../sends.js';
 import {
   type Actor,
   openCentre,
-  submitAndPrint,
   type SubmitOptions,
 } from '../../../operator/src/signing/submit.js';
 import { withSubmit } from '../options/signing.js';

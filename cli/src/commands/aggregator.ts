@@ -8,16 +8,13 @@ import {
   REVOCATION,
 } from '../../../operator/src/aggregator/mandate.js';
 import { runAggregator } from '../../../operator/src/aggregator/run.js';
-import { printJson, printLine } from '../../../operator/src/print.js';
-import { attachTerminal } from '../../../operator/src/participant/service.js';
-import {
-  openActor,
-  type SubmitOptions,
-  submitAndPrint,
-} from '../../../operator/src/signing/submit.js';
+import { printJson, printLine } from '../../../platform/src/print.js';
+import { openActor, type SubmitOptions } from '../../../operator/src/signing/submit.js';
 import { withNode } from '../options/node.js';
 import { withKey, withSubmit } from '../options/signing.js';
 import { resolveAccount } from '../accounts/resolve.js';
+import { attachTerminal } from '../printing/service.js';
+import { submitAndPrint } from '../printing/submit.js';
 
 const formatExample = (words: string): string =>
   `\nExample:\n  $ busbar aggregator ${words} --dir ./net`;

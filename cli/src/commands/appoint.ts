@@ -1,6 +1,6 @@
 // `busbar appoint` (consensus 8.5j).
 import type { Command } from 'commander';
-import { proposeAppointment } from '../../../operator/src/governance/appoint.js';
+import { proposeAppointment } from '../governance/appoint.js';
 import { withSubmit } from '../options/signing.js';
 
 const HELP = `

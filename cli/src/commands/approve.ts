@@ -2,12 +2,13 @@
 // change before it signs.
 import type { Command } from 'commander';
 import { ProtocolError } from '../../../core/src/errors.js';
-import { printChange } from '../../../operator/src/governance/changeList.js';
 import { createVote } from '../../../community/src/console/votes.js';
-import { confirmed } from '../../../operator/src/keys/keystore.js';
-import { openNode } from '../../../operator/src/governance/proposal.js';
-import { submitAndPrint, type SubmitOptions } from '../../../operator/src/signing/submit.js';
+import { confirmed } from '../../../platform/src/askLine.js';
+import { openNode } from '../governance/proposal.js';
+import type { SubmitOptions } from '../../../operator/src/signing/submit.js';
 import { withSubmit } from '../options/signing.js';
+import { printChange } from '../printing/proposal.js';
+import { submitAndPrint } from '../printing/submit.js';
 
 interface ApproveOptions extends SubmitOptions {
   readonly against?: boolean;

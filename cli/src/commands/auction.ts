@@ -15,13 +15,9 @@ import { energyIn, idOf, periodIn, priceIn } from '../../../operator/src/argumen
 import type { Scale } from '../../../operator/src/connection/client.js';
 import { marketThatIs, periodNow } from '../../../operator/src/participant/marketNow.js';
 import { readText } from '../../../formats/src/files/read.js';
+import { submitAndPrint } from '../printing/submit.js';
 import { roundOf } from '../trading/sealedOrder.js';
-import {
-  type Actor,
-  openActor,
-  submitAndPrint,
-  type SubmitOptions,
-} from '../../../operator/src/signing/submit.js';
+import { type Actor, openActor, type SubmitOptions } from '../../../operator/src/signing/submit.js';
 import { withSubmit } from '../options/signing.js';
 
 interface AuctionOptions extends SubmitOptions {

@@ -12,9 +12,9 @@ import {
   type KeyOptions,
 } from '../../../operator/src/keys/keystore.js';
 import { checkReplaceable } from '../../../formats/src/files/overwrite.js';
-import { printJson, printLine } from '../../../operator/src/print.js';
+import { printJson, printLine } from '../../../platform/src/print.js';
 import { backUpRegister } from '../../../community/src/backups/register.js';
-import { exportSnapshot } from '../../../operator/src/snapshot/snapshotFile.js';
+import { exportSnapshot } from '../snapshot/snapshotFile.js';
 import { withNode } from '../options/node.js';
 import { withPassword } from '../options/signing.js';
 

@@ -10,7 +10,7 @@ import {
 } from '../../../operator/src/connection/client.js';
 import { addGivenName, findGivenName } from '../../../operator/src/givenNames.js';
 import type { PageOptions } from '../../../operator/src/participant/accountPage.js';
-import { printFound, printJson, printLine } from '../../../operator/src/print.js';
+import { printFound, printJson, printLine } from '../../../platform/src/print.js';
 import { findInvoicedMarket } from '../../../home/src/money/invoiced.js';
 import { openNamedAccount } from '../accounts/resolve.js';
 import { withAccount } from '../options/account.js';

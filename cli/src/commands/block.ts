@@ -14,14 +14,14 @@ import {
   scaleOf,
 } from '../../../operator/src/connection/client.js';
 import { addGivenName } from '../../../operator/src/givenNames.js';
-import { printMore } from '../../../operator/src/participant/accountPage.js';
 import {
   type JsonOption,
   printFound,
   printJson,
   printLine,
+  printMore,
   printTable,
-} from '../../../operator/src/print.js';
+} from '../../../platform/src/print.js';
 import type { ResultOf, RpcClient } from '../../../rpc/src/client/typedClient.js';
 import { withNode } from '../options/node.js';
 

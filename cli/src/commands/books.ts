@@ -25,7 +25,7 @@ import {
 } from '../../../community/src/prepaid/reconcile.js';
 import { ENERGY_DECIMALS, scaleOf } from '../../../operator/src/connection/client.js';
 import type { Quality } from '../../../community/src/meterChecks/gaps.js';
-import { printJson, printLine, printTable, ReportedFailure } from '../../../operator/src/print.js';
+import { printJson, printLine, printTable, ReportedFailure } from '../../../platform/src/print.js';
 import { languageOf, type LanguageOption } from '../../../operator/src/connection/spanOptions.js';
 import { writeText } from '../../../formats/src/files/write.js';
 import { withBooks, withTolerance } from '../options/billing.js';

@@ -7,7 +7,7 @@ import type { ResultOf } from '../../../rpc/src/client/typedClient.js';
 import { accountOfKey } from '../../../operator/src/participant/accountPage.js';
 import { wholeOf } from '../../../operator/src/arguments.js';
 import { type NodeOptions, openClient } from '../../../operator/src/connection/client.js';
-import { printFound, printJson, printLine, printTable } from '../../../operator/src/print.js';
+import { printFound, printJson, printLine, printTable } from '../../../platform/src/print.js';
 import { sends } from '../sends.js';
 import { withNode } from '../options/node.js';
 import { withSubmit } from '../options/signing.js';

@@ -1,9 +1,10 @@
 // `busbar changes`: what is proposed to change on the chain, and who has voted how (consensus 8.5).
 import type { Command } from 'commander';
-import { changesOf, printChange } from '../../../operator/src/governance/changeList.js';
+import { changesOf } from '../../../operator/src/governance/changeList.js';
 import { type NodeOptions, openClient } from '../../../operator/src/connection/client.js';
-import { printJson, printLine } from '../../../operator/src/print.js';
+import { printJson, printLine } from '../../../platform/src/print.js';
 import { withNode } from '../options/node.js';
+import { printChange } from '../printing/proposal.js';
 
 interface ChangesOptions extends NodeOptions {
   readonly all?: boolean;

@@ -6,12 +6,9 @@ import { type AccountId } from '../../../core/src/ids.js';
 import { MAX_PARTNERS } from '../../../core/src/limits.js';
 import { energyIn, periodIn } from '../../../operator/src/arguments.js';
 import { marketOf, periodNow } from '../../../operator/src/participant/marketNow.js';
+import { submitAndPrint } from '../printing/submit.js';
 import { roundOf } from '../trading/sealedOrder.js';
-import {
-  openActor,
-  submitAndPrint,
-  type SubmitOptions,
-} from '../../../operator/src/signing/submit.js';
+import { openActor, type SubmitOptions } from '../../../operator/src/signing/submit.js';
 import { withSubmit } from '../options/signing.js';
 import { resolveAccount } from '../accounts/resolve.js';
 

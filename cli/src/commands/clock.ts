@@ -2,7 +2,7 @@
 import { type Command, Option } from 'commander';
 import { findCentreConfig } from '../../../community/src/office/open.js';
 import { confirmDate } from '../../../community/src/register/trustedDate.js';
-import { type JsonOption, printJson, printLine } from '../../../operator/src/print.js';
+import { type JsonOption, printJson, printLine } from '../../../platform/src/print.js';
 import { type RepairOptions, runRepair } from '../clock/repair.js';
 
 const CONFIRM_HELP = `

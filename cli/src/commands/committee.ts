@@ -4,7 +4,7 @@ import type { Command } from 'commander';
 import type { ResultOf, RpcClient } from '../../../rpc/src/client/typedClient.js';
 import { wholeNumber } from '../../../operator/src/arguments.js';
 import { type NodeOptions, openClient } from '../../../operator/src/connection/client.js';
-import { printJson, printLine, printTable } from '../../../operator/src/print.js';
+import { printJson, printLine, printTable } from '../../../platform/src/print.js';
 import { withNode } from '../options/node.js';
 import { addGivenName } from '../../../operator/src/givenNames.js';
 import { formatCount } from '../../../core/src/plural.js';

@@ -2,7 +2,7 @@
 // pass the typed words on as arguments and never evaluate them; without a candidate, the shell
 // completes file names.
 import { Argument, type Command } from 'commander';
-import { printJson } from '../../../operator/src/print.js';
+import { printJson } from '../../../platform/src/print.js';
 import { COMPLETE } from '../help/complete.js';
 
 const SCRIPTS = {

@@ -6,7 +6,7 @@ import { MAX_MARKET_FILE_BYTES } from '../../../core/src/limits.js';
 import { parseJson } from '../../../core/src/jsonText.js';
 import { runConformance } from '../../../lab/src/conformance/run.js';
 import type { Report } from '../../../lab/src/conformance/tally.js';
-import { printJson, printLine, printTable } from '../../../operator/src/print.js';
+import { printJson, printLine, printTable } from '../../../platform/src/print.js';
 import { readText } from '../../../formats/src/files/read.js';
 
 const HELP = `

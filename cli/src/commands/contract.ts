@@ -10,7 +10,7 @@ import { asHash, sha256, ZERO_HASH } from '../../../core/src/hash.js';
 import { listingBytes, type ListingTerms } from '../../../core/src/listing.js';
 import { CONTRACT_SOURCES, type ContractSource } from '../../../core/src/sources.js';
 import type { ResultOf } from '../../../rpc/src/client/typedClient.js';
-import { type PageOptions, printMore } from '../../../operator/src/participant/accountPage.js';
+import type { PageOptions } from '../../../operator/src/participant/accountPage.js';
 import { countIn, idOf, periodIn } from '../../../operator/src/arguments.js';
 import {
   ENERGY_DECIMALS,
@@ -19,6 +19,7 @@ import {
   scaleOf,
 } from '../../../operator/src/connection/client.js';
 import { resolveAmounts } from '../../../operator/src/contractTemplate.js';
+import { submitAndPrint } from '../printing/submit.js';
 import { checkProposal } from '../trading/contractCheck.js';
 import { confirmReceipt, type Found, registerParty } from '../trading/contractParty.js';
 import { registerDisputes } from '../trading/contractDisputes.js';
@@ -26,14 +27,13 @@ import { registerWaiting } from '../trading/contractWaiting.js';
 import { configOf } from '../../../client/src/marketConfig.js';
 import { fetchMarketFor, marketThatIs } from '../../../operator/src/participant/marketNow.js';
 import { printTerms, readTerms } from '../trading/listingFile.js';
-import { printJson, printLine, printTable } from '../../../operator/src/print.js';
+import { printJson, printLine, printMore, printTable } from '../../../platform/src/print.js';
 import { readBytes } from '../../../formats/src/files/read.js';
 import { writeText } from '../../../formats/src/files/write.js';
 import {
   bytesOf,
   type Actor,
   openActor,
-  submitAndPrint,
   type SubmitOptions,
 } from '../../../operator/src/signing/submit.js';
 import { withNode } from '../options/node.js';

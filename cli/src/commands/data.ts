@@ -14,7 +14,7 @@ import {
 } from '../../../formats/src/portal/understood.js';
 import { priceDecimalsFor } from '../../../operator/src/genesis/prices.js';
 import { kWhMinimal, moneyWords } from '../../../lab/src/demo/show.js';
-import { printJson, printLine, printTable } from '../../../operator/src/print.js';
+import { printJson, printLine, printTable } from '../../../platform/src/print.js';
 import { addDataOptions } from '../options/data.js';
 import { describeFile, printFiles } from './dataFiles.js';
 import { addShareCommand } from './dataShare.js';

@@ -2,7 +2,7 @@
 import type { IntervalFile } from '../../../formats/src/intervals/series.js';
 import { sumSeries } from '../../../formats/src/intervals/totals.js';
 import { formatEnglish } from '../../../messages/src/explainedError.js';
-import { printLine, printTable } from '../../../operator/src/print.js';
+import { printLine, printTable } from '../../../platform/src/print.js';
 
 const MAX_LISTED = 40;
 

@@ -16,7 +16,7 @@ import {
 import { SHARING_KEYS, type SharingKey } from '../../../market/src/sharing/model.js';
 import { oneOf } from '../../../formats/src/portal/options.js';
 import { writeText } from '../../../formats/src/files/write.js';
-import { type JsonOption, printDiagnostic, printJson } from '../../../operator/src/print.js';
+import { type JsonOption, printDiagnostic, printJson } from '../../../platform/src/print.js';
 import { addDataOptions } from '../options/data.js';
 
 const HELP = `

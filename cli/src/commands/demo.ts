@@ -50,7 +50,7 @@ import {
 import { type Network, type RunningNetwork, runNetwork } from '../../../lab/src/network/network.js';
 import { openCrypto } from '../../../platform/src/crypto/backend.js';
 import { untilSignal } from '../../../operator/src/signals.js';
-import { printJson, printLine, ReportedFailure } from '../../../operator/src/print.js';
+import { printJson, printLine, ReportedFailure } from '../../../platform/src/print.js';
 import { addDataOptions } from '../options/data.js';
 import { wholeOption } from '../../../operator/src/arguments.js';
 import { timeOfDay } from '../../../operator/src/chainTime.js';

@@ -28,7 +28,7 @@ import { slownessOf } from '../../../lab/src/network/pace.js';
 import { isValidator } from '../../../lab/src/network/plan.js';
 import { runSteppedDev } from '../../../lab/src/stepping/steppedDev.js';
 import { untilSignal } from '../../../operator/src/signals.js';
-import { printDiagnostic, printJson, printLine, printTable } from '../../../operator/src/print.js';
+import { printDiagnostic, printJson, printLine, printTable } from '../../../platform/src/print.js';
 import { createLayoutOption, createRulesOption } from '../options/rulesOption.js';
 import { wholeOption } from '../../../operator/src/arguments.js';
 import { networkPaths } from '../../../operator/src/connection/networkPaths.js';

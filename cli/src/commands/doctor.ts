@@ -13,7 +13,7 @@ import {
   printJson,
   printLine,
   ReportedFailure,
-} from '../../../operator/src/print.js';
+} from '../../../platform/src/print.js';
 import type { NodeFolders } from '../upgrade/install.js';
 
 const HELP = `

@@ -1,7 +1,7 @@
 // `busbar export`: writes a community's history as Parquet files.
 import { type Command, Option } from 'commander';
 import { addressOf, connectTo, type NodeOptions } from '../../../operator/src/connection/client.js';
-import { printDiagnostic, printJson, printLine } from '../../../operator/src/print.js';
+import { printDiagnostic, printJson, printLine } from '../../../platform/src/print.js';
 import { withNode } from '../options/node.js';
 import { formatCount } from '../../../core/src/plural.js';
 

@@ -4,7 +4,7 @@ import { join, resolve } from 'node:path';
 import type { Command } from 'commander';
 import { ProtocolError } from '../../../core/src/errors.js';
 import type { Figure } from '../../../lab/src/figures/figure.js';
-import { printJson, printLine, printTable } from '../../../operator/src/print.js';
+import { printJson, printLine, printTable } from '../../../platform/src/print.js';
 import { PAGE } from '../../../lab/src/results/claim.js';
 import {
   documentOf,

@@ -11,12 +11,9 @@ import {
   periodNow,
 } from '../../../operator/src/participant/marketNow.js';
 import type { MarketView } from '../../../client/src/marketConfig.js';
-import {
-  openActor,
-  submitAndPrint,
-  type SubmitOptions,
-} from '../../../operator/src/signing/submit.js';
+import { openActor, type SubmitOptions } from '../../../operator/src/signing/submit.js';
 import { withSubmit } from '../options/signing.js';
+import { submitAndPrint } from '../printing/submit.js';
 
 interface FlexOptions extends SubmitOptions {
   readonly market: string;

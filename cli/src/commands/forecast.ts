@@ -3,12 +3,9 @@
 import type { Command } from 'commander';
 import { flowIn, periodIn } from '../../../operator/src/arguments.js';
 import { marketOf, periodNow } from '../../../operator/src/participant/marketNow.js';
-import {
-  openActor,
-  submitAndPrint,
-  type SubmitOptions,
-} from '../../../operator/src/signing/submit.js';
+import { openActor, type SubmitOptions } from '../../../operator/src/signing/submit.js';
 import { withSubmit } from '../options/signing.js';
+import { submitAndPrint } from '../printing/submit.js';
 
 interface ForecastOptions extends SubmitOptions {
   readonly market: string;

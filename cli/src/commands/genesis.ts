@@ -14,7 +14,6 @@ import {
   type GenesisJson,
   publicKeyHex,
   readGenesisJson,
-  say,
 } from '../../../operator/src/genesis/genesisFile.js';
 import {
   consensusJson,
@@ -25,8 +24,9 @@ import {
   type Settings,
 } from '../../../operator/src/genesis/genesisMarket.js';
 import { priceDecimalsFor } from '../../../operator/src/genesis/prices.js';
-import { type JsonOption, printJson, printLine } from '../../../operator/src/print.js';
+import { type JsonOption, printJson, printLine } from '../../../platform/src/print.js';
 import { writeSound } from '../../../operator/src/genesis/soundGenesis.js';
+import { say } from '../printing/genesis.js';
 import { addPeer, registerParts } from './genesisParts.js';
 import { createLayoutOption, createRulesOption } from '../options/rulesOption.js';
 import { withFile, withMarket } from '../options/genesis.js';

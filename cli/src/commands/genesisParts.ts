@@ -12,16 +12,16 @@ import {
   listOf,
   publicKeyHex,
   readGenesisJson,
-  say,
 } from '../../../operator/src/genesis/genesisFile.js';
 import {
   type MarketOptions,
   createMarketJson,
 } from '../../../operator/src/genesis/genesisMarket.js';
 import { readKeyInfo } from '../../../operator/src/keys/keyInfo.js';
-import type { JsonOption } from '../../../operator/src/print.js';
+import type { JsonOption } from '../../../platform/src/print.js';
 import { writeSound } from '../../../operator/src/genesis/soundGenesis.js';
 import { withFile, withMarket } from '../options/genesis.js';
+import { say } from '../printing/genesis.js';
 
 interface NodeOfChain extends JsonOption {
   readonly name: string;

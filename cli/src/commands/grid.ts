@@ -9,16 +9,13 @@ import { MAX_FEEDER_LINES } from '../../../core/src/limits.js';
 import { flowIn, moneyIn, priceIn } from '../../../operator/src/arguments.js';
 import { type Published, publishedBy } from '../../../operator/src/grid/feeder.js';
 import { marketOf } from '../../../operator/src/participant/marketNow.js';
+import { attachTerminal } from '../printing/service.js';
+import { submitAndPrint } from '../printing/submit.js';
 import { sends } from '../sends.js';
-import {
-  openActor,
-  submitAndPrint,
-  type SubmitOptions,
-} from '../../../operator/src/signing/submit.js';
-import { proposeFeeder } from '../../../operator/src/grid/feederFile.js';
+import { openActor, type SubmitOptions } from '../../../operator/src/signing/submit.js';
+import { proposeFeeder } from '../governance/feeder.js';
 import type { GridRunOptions } from '../../../operator/src/grid/run.js';
-import { attachTerminal } from '../../../operator/src/participant/service.js';
-import type { JsonOption } from '../../../operator/src/print.js';
+import type { JsonOption } from '../../../platform/src/print.js';
 import { withNode } from '../options/node.js';
 import { withKey, withSubmit } from '../options/signing.js';
 import { hasTrait } from '../../../core/src/mechanismTraits.js';

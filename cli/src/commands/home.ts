@@ -17,7 +17,7 @@ import { registerConnect } from './homeConnect.js';
 import { registerJoin } from './homeJoin.js';
 import { registerRecover } from './homeRecover.js';
 import { type HomeOptions, registerRun } from './homeRun.js';
-import { printDiagnostic, printJson, printLine } from '../../../operator/src/print.js';
+import { printDiagnostic, printJson, printLine } from '../../../platform/src/print.js';
 import { registerAlerts } from './homeAlerts.js';
 import { registerMoney } from './homeMoney.js';
 import { registerPhone } from './homePhone.js';

@@ -17,8 +17,9 @@ import {
 import { webAddress } from '../../../home/src/alerts/webhook.js';
 import { type HomeSettings, readSettings } from '../../../home/src/folder/settings.js';
 import { accountOfHome } from '../../../operator/src/keys/keyInfo.js';
-import { askSecret, firstLineOf } from '../../../operator/src/keys/keystore.js';
-import { printJson, printLine, ReportedFailure } from '../../../operator/src/print.js';
+import { firstLineOf } from '../../../operator/src/keys/keystore.js';
+import { askSecret } from '../../../platform/src/askLine.js';
+import { printJson, printLine, ReportedFailure } from '../../../platform/src/print.js';
 
 interface AlertOptions {
   readonly dir: string;

@@ -4,7 +4,7 @@ import { divHalfAway } from '../../../core/src/amount.js';
 import { printFixed, printMinimal } from '../../../core/src/decimal.js';
 import { dayBill } from '../../../home/src/dayBill.js';
 import { ENERGY_DECIMALS } from '../../../operator/src/connection/client.js';
-import { printJson, printLine } from '../../../operator/src/print.js';
+import { printJson, printLine } from '../../../platform/src/print.js';
 import { formatCount } from '../../../core/src/plural.js';
 
 interface BillOptions {

@@ -2,7 +2,7 @@
 import type { Command } from 'commander';
 import type { ConnectOptions } from '../../../home/src/devices/evcc/connect.js';
 import { wholeOption } from '../../../operator/src/arguments.js';
-import { printJson, printLine } from '../../../operator/src/print.js';
+import { printJson, printLine } from '../../../platform/src/print.js';
 import type { HomeOptions } from './homeRun.js';
 
 const EXAMPLE = '\nExample:\n  $ busbar home connect evcc http://evcc.local:7070';

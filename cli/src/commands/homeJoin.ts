@@ -22,13 +22,13 @@ import { formatKeyTag, formatRecoveryFile } from '../../../home/src/recovery/fil
 import { meterNumberIn } from '../../../community/src/members/meterBinding.js';
 import { askForMeter } from '../meters/ask.js';
 import { energyIn, pointed, parsePower } from '../../../operator/src/arguments.js';
-import { askLine } from '../../../operator/src/keys/askLine.js';
+import { askLine } from '../../../platform/src/askLine.js';
 import {
   findHomePassword,
   type KeyOptions,
   passwordOf,
 } from '../../../operator/src/keys/keystore.js';
-import { printDiagnostic, printJson, printLine } from '../../../operator/src/print.js';
+import { printDiagnostic, printJson, printLine } from '../../../platform/src/print.js';
 import { readText } from '../../../formats/src/files/read.js';
 import { writeText } from '../../../formats/src/files/write.js';
 import { withPassword } from '../options/signing.js';

@@ -27,9 +27,10 @@ import { moneyIn, moneyPointed } from '../../../operator/src/arguments.js';
 import { type Scale, computeScale } from '../../../operator/src/connection/client.js';
 import { accountOfHome } from '../../../operator/src/keys/keyInfo.js';
 import { findHomePassword, type KeyOptions } from '../../../operator/src/keys/keystore.js';
-import { printJson, printLine } from '../../../operator/src/print.js';
-import { submitAndPrint, createHomeActor } from '../../../operator/src/signing/submit.js';
+import { printJson, printLine } from '../../../platform/src/print.js';
+import { createHomeActor } from '../../../operator/src/signing/submit.js';
 import { withPassword } from '../options/signing.js';
+import { submitAndPrint } from '../printing/submit.js';
 import { checkHomeSpending } from '../trading/spending.js';
 
 interface MoneyOptions extends KeyOptions {

@@ -6,7 +6,7 @@ import encodeQr from 'qr';
 import { ProtocolError } from '../../../core/src/errors.js';
 import type { MyMethods } from '../../../home/src/methodTypes.js';
 import { askOwnHome } from '../../../operator/src/connection/ownHome.js';
-import { printJson, printLine, printPicture } from '../../../operator/src/print.js';
+import { printJson, printLine, printPicture } from '../../../platform/src/print.js';
 
 interface PhoneOptions {
   readonly dir: string;

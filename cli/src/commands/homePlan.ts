@@ -7,7 +7,7 @@ import type { ShownPlan } from '../../../home/src/devices/running.js';
 import type { PlannedPeriod } from '../../../home/src/devices/shown.js';
 import { isInvoiced } from '../../../home/src/money/invoiced.js';
 import { containsTime, convertTimes, describeTimeZone } from '../../../client/src/timeZone.js';
-import { type Column, printJson, printLine, printTable } from '../../../operator/src/print.js';
+import { type Column, printJson, printLine, printTable } from '../../../platform/src/print.js';
 import { answerOf, type HomeOptions, readTimeZone, statusIn } from './homeRun.js';
 
 const HELP = `

@@ -6,7 +6,7 @@ import { readText } from '../../../formats/src/files/read.js';
 import { hasKeys } from '../../../home/src/folder/keys.js';
 import type { Recovered } from '../../../home/src/recovery/recover.js';
 import { findHomePassword, type KeyOptions } from '../../../operator/src/keys/keystore.js';
-import { type JsonOption, printJson, printLine } from '../../../operator/src/print.js';
+import { type JsonOption, printJson, printLine } from '../../../platform/src/print.js';
 import { withPassword } from '../options/signing.js';
 import { findChosenPassword, formatStartAdvice } from './homeJoin.js';
 

@@ -22,7 +22,7 @@ import {
 import { type ErrorCode, ProtocolError } from '../../../core/src/errors.js';
 import { findHomePassword, type KeyOptions } from '../../../operator/src/keys/keystore.js';
 import { untilSignal } from '../../../operator/src/signals.js';
-import { printJson, printLine } from '../../../operator/src/print.js';
+import { printJson, printLine } from '../../../platform/src/print.js';
 import { isAtTerminal, linkTo, showPage } from '../../../operator/src/connection/showPage.js';
 import { withPassword } from '../options/signing.js';
 import { describeStart } from '../../../operator/src/startAdvice.js';

@@ -1,7 +1,7 @@
 // `busbar home signal`: serves the community's prices to evcc, and prints how to enter them there.
 import type { Command } from 'commander';
 import type { SignalSetup } from '../../../home/src/run/signal.js';
-import { printDiagnostic, printJson, printLine } from '../../../operator/src/print.js';
+import { printDiagnostic, printJson, printLine } from '../../../platform/src/print.js';
 import { answerOf, type HomeOptions } from './homeRun.js';
 
 const formatAdvice = ({ grid, feedin }: SignalSetup['evccForms']): string => `\

@@ -13,7 +13,7 @@ import { writeKeyFile } from '../../../platform/src/keyfile.js';
 import { readGenesis } from '../../../state/src/genesis/genesis.js';
 import { readGenesisJson, writeGenesisJson } from '../../../operator/src/genesis/genesisFile.js';
 import type { KeyOptions } from '../../../operator/src/keys/keystore.js';
-import { printJson, printLine } from '../../../operator/src/print.js';
+import { printJson, printLine } from '../../../platform/src/print.js';
 import { makeFolder, writeText } from '../../../formats/src/files/write.js';
 import { newPassword } from './keys.js';
 import { withPassword } from '../options/signing.js';

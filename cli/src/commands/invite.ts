@@ -18,7 +18,7 @@ import {
   printJson,
   printLine,
   printPicture,
-} from '../../../operator/src/print.js';
+} from '../../../platform/src/print.js';
 import { makeFolder, writeText } from '../../../formats/src/files/write.js';
 import { withNode } from '../options/node.js';
 

@@ -8,15 +8,11 @@ import { publicKeyOf } from '../../../core/src/ed25519.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { asHash } from '../../../core/src/hash.js';
 import { accountIdOf, printAccount, type PublicKey } from '../../../core/src/ids.js';
+import { confirmed } from '../../../platform/src/askLine.js';
 import { writeKeyFile } from '../../../platform/src/keyfile.js';
 import { type KeyInfo, readKeyInfo } from '../../../operator/src/keys/keyInfo.js';
-import {
-  confirmed,
-  type KeyOptions,
-  passwordGiven,
-  passwordOf,
-} from '../../../operator/src/keys/keystore.js';
-import { printJson, printLine } from '../../../operator/src/print.js';
+import { type KeyOptions, passwordGiven, passwordOf } from '../../../operator/src/keys/keystore.js';
+import { printJson, printLine } from '../../../platform/src/print.js';
 import { withPassword } from '../options/signing.js';
 
 interface KeysOptions extends KeyOptions {

@@ -10,15 +10,11 @@ import { pointed, priceIn } from '../../../operator/src/arguments.js';
 import type { Scale } from '../../../operator/src/connection/client.js';
 import { marketOf, periodNow } from '../../../operator/src/participant/marketNow.js';
 import type { MarketView } from '../../../client/src/marketConfig.js';
-import { printJson, printLine } from '../../../operator/src/print.js';
-import {
-  type Actor,
-  openActor,
-  submitAndPrint,
-  type SubmitOptions,
-} from '../../../operator/src/signing/submit.js';
+import { printJson, printLine } from '../../../platform/src/print.js';
+import { type Actor, openActor, type SubmitOptions } from '../../../operator/src/signing/submit.js';
 import { withSubmit } from '../options/signing.js';
 import { hasPool } from '../../../core/src/mechanismTraits.js';
+import { submitAndPrint } from '../printing/submit.js';
 
 interface LimitsOptions extends SubmitOptions {
   readonly market?: string;

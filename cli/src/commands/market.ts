@@ -11,7 +11,7 @@ import { settleDocument } from '../../../market/src/file/settle.js';
 import { atLines, readOrders } from '../../../formats/src/table/orders.js';
 import { decodeText } from '../../../formats/src/files/text.js';
 import { formatEnglish } from '../../../messages/src/explainedError.js';
-import { printDiagnostic, printJson } from '../../../operator/src/print.js';
+import { printDiagnostic, printJson } from '../../../platform/src/print.js';
 import { compareReport } from '../compareReport.js';
 import { printClearing, printComparison, printSettlement } from '../printMarket.js';
 import { readBytes } from '../../../formats/src/files/read.js';

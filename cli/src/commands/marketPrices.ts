@@ -24,7 +24,7 @@ import {
   printFound,
   printJson,
   printDiagnostic,
-} from '../../../operator/src/print.js';
+} from '../../../platform/src/print.js';
 import type { ResultOf } from '../../../rpc/src/client/typedClient.js';
 import { toJson } from '../../../rpc/src/protocol/encode.js';
 import { withNode } from '../options/node.js';

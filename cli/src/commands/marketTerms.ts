@@ -2,11 +2,7 @@
 // delivery period on. The validators decide (consensus 8.5): `busbar changes` has what they say.
 import type { Command } from 'commander';
 import { setting } from '../../../operator/src/genesis/genesisMarket.js';
-import {
-  openNode,
-  previewAndPropose,
-  type PreviewOptions,
-} from '../../../operator/src/governance/proposal.js';
+import { openNode, previewAndPropose, type PreviewOptions } from '../governance/proposal.js';
 import {
   createClosing,
   createTerms,

@@ -15,13 +15,13 @@ import { STALL_ADVICE } from '../../../community/src/meterChecks/gaps.js';
 import { fetchStalls } from '../../../community/src/meterChecks/meters.js';
 import { resolveMeter } from '../../../community/src/members/chainNumber.js';
 import { SIGNERS } from '../../../operator/src/meters/words.js';
-import { printJson, printLine, printFound, printTable } from '../../../operator/src/print.js';
+import { printJson, printLine, printFound, printTable } from '../../../platform/src/print.js';
+import { submitAndPrint } from '../printing/submit.js';
 import { sends, type Typed } from '../sends.js';
 import {
   chainNow,
   type Actor,
   openActor,
-  submitAndPrint,
   type SubmitOptions,
 } from '../../../operator/src/signing/submit.js';
 import { registerOfCentre } from './meterCentre.js';

@@ -19,10 +19,11 @@ import {
 } from '../../../community/src/members/meterChanges.js';
 import { bindMeter, openMeterWork } from '../meters/bind.js';
 import { needKind } from '../../../operator/src/connection/rulesOfChain.js';
-import { submitAndPrint, type SubmitOptions } from '../../../operator/src/signing/submit.js';
+import type { SubmitOptions } from '../../../operator/src/signing/submit.js';
 import { withSubmit } from '../options/signing.js';
 import { withFacts, withHashNumber, withMake } from '../options/meter.js';
 import { ACCOUNT_HELP } from '../options/account.js';
+import { submitAndPrint } from '../printing/submit.js';
 
 const BIND_HELP = `
 If you omit --key-holder, --resolution and --rolls-over, the chain records none of them; add them

@@ -35,7 +35,7 @@ import {
   printJson,
   printLine,
   ReportedFailure,
-} from '../../../operator/src/print.js';
+} from '../../../platform/src/print.js';
 import { withNode } from '../options/node.js';
 import { withBooks, withTolerance } from '../options/billing.js';
 import { formatCount } from '../../../core/src/plural.js';

@@ -29,7 +29,7 @@ import {
   printDiagnostic,
   printJson,
   printLine,
-} from '../../../operator/src/print.js';
+} from '../../../platform/src/print.js';
 import { withNode } from '../options/node.js';
 import { type MeterBook, readMeterBook } from '../../../community/src/members/meterBook.js';
 

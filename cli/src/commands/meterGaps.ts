@@ -10,7 +10,7 @@ import {
   gapsOf,
   qualityText,
 } from '../../../community/src/meterChecks/gaps.js';
-import { printJson, printLine } from '../../../operator/src/print.js';
+import { printJson, printLine } from '../../../platform/src/print.js';
 import { withAccount } from '../options/account.js';
 import { openNamedAccount } from '../accounts/resolve.js';
 

@@ -5,7 +5,7 @@ import { timeText } from '../../../client/src/events.js';
 import type { NodeOptions } from '../../../operator/src/connection/client.js';
 import type { KeyOptions } from '../../../operator/src/keys/keystore.js';
 import { untilSignal } from '../../../operator/src/signals.js';
-import { printLine } from '../../../operator/src/print.js';
+import { printLine } from '../../../platform/src/print.js';
 import { withNode } from '../options/node.js';
 import { withPassword } from '../options/signing.js';
 

@@ -9,7 +9,7 @@ import { BadWire, type Damage, FAULT_NAMES } from '../../../operator/src/meters/
 import { settingsOfFlags, type WireFlags, wireFields } from '../../../operator/src/meters/flags.js';
 import type { SimulatedKind } from '../../../operator/src/meters/simulator.js';
 import { untilSignal } from '../../../operator/src/signals.js';
-import { printLine } from '../../../operator/src/print.js';
+import { printLine } from '../../../platform/src/print.js';
 import { withWire } from '../options/meter.js';
 
 interface SimulateOptions extends WireFlags {

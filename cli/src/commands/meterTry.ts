@@ -5,7 +5,7 @@ import { ProtocolError } from '../../../core/src/errors.js';
 import { countIn } from '../../../operator/src/arguments.js';
 import { KINDS, type MeterFlags, runTrial } from '../../../operator/src/meters/trial.js';
 import { countsText, kWhText } from '../../../operator/src/meters/words.js';
-import { printDiagnostic, printJson, printLine } from '../../../operator/src/print.js';
+import { printDiagnostic, printJson, printLine } from '../../../platform/src/print.js';
 import { withWire } from '../options/meter.js';
 
 interface TryOptions extends MeterFlags {

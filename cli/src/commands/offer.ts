@@ -4,17 +4,13 @@ import type { Command } from 'commander';
 import type { ChainMs } from '../../../core/src/amount.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { printMinimal } from '../../../core/src/decimal.js';
-import { printMore } from '../../../operator/src/participant/accountPage.js';
 import { energyIn, periodIn, priceIn, sideOf } from '../../../operator/src/arguments.js';
 import { ENERGY_DECIMALS } from '../../../operator/src/connection/client.js';
 import { marketOf } from '../../../operator/src/participant/marketNow.js';
+import { submitAndPrint } from '../printing/submit.js';
 import { type FilterOptions, openList, withFilter } from '../trading/offerList.js';
-import { printJson, printFound } from '../../../operator/src/print.js';
-import {
-  openActor,
-  submitAndPrint,
-  type SubmitOptions,
-} from '../../../operator/src/signing/submit.js';
+import { printFound, printJson, printMore } from '../../../platform/src/print.js';
+import { openActor, type SubmitOptions } from '../../../operator/src/signing/submit.js';
 import { withSubmit } from '../options/signing.js';
 import { addGivenName } from '../../../operator/src/givenNames.js';
 

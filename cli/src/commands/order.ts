@@ -8,8 +8,9 @@ import { asHash } from '../../../core/src/hash.js';
 import { printAccount } from '../../../core/src/ids.js';
 import { hasTrait } from '../../../core/src/mechanismTraits.js';
 import type { BodyOf } from '../../../core/src/tx.js';
-import { type PageOptions, printMore } from '../../../operator/src/participant/accountPage.js';
+import type { PageOptions } from '../../../operator/src/participant/accountPage.js';
 import { energyIn, idOf, periodIn, priceIn, sideOf } from '../../../operator/src/arguments.js';
+import { submitAndPrint } from '../printing/submit.js';
 import { checkBid } from '../trading/bidCheck.js';
 import { registerAdjust } from '../trading/adjustOrder.js';
 import { ENERGY_DECIMALS } from '../../../operator/src/connection/client.js';
@@ -18,7 +19,7 @@ import {
   periodNow,
   periodWhenOpen,
 } from '../../../operator/src/participant/marketNow.js';
-import { printJson, printFound } from '../../../operator/src/print.js';
+import { printFound, printJson, printMore } from '../../../platform/src/print.js';
 import {
   bidOf,
   isSealed,
@@ -28,12 +29,7 @@ import {
   type SealedOptions,
   sealOrder,
 } from '../trading/sealedOrder.js';
-import {
-  type Actor,
-  bytesOf,
-  openActor,
-  submitAndPrint,
-} from '../../../operator/src/signing/submit.js';
+import { type Actor, bytesOf, openActor } from '../../../operator/src/signing/submit.js';
 import type { PeriodView } from '../../../operator/src/signing/phaseText.js';
 import { withSubmit } from '../options/signing.js';
 import { withPages } from '../options/account.js';

@@ -11,7 +11,7 @@ import {
   type NodeOptions,
 } from '../../../operator/src/connection/client.js';
 import type { NetworkPlan } from '../../../lab/src/network/plan.js';
-import { printJson, printLine } from '../../../operator/src/print.js';
+import { printJson, printLine } from '../../../platform/src/print.js';
 import { linkTo, showPage } from '../../../operator/src/connection/showPage.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { withNode } from '../options/node.js';

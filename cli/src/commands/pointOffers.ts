@@ -9,15 +9,11 @@ import { sha256 } from '../../../core/src/hash.js';
 import { CHAIN_HOUR_MS } from '../../../core/src/time.js';
 import { moneyIn, wholeOf } from '../../../operator/src/arguments.js';
 import { type NodeOptions, openClient, scaleOf } from '../../../operator/src/connection/client.js';
-import { printJson, printLine, printFound } from '../../../operator/src/print.js';
+import { printJson, printLine, printFound } from '../../../platform/src/print.js';
+import { submitAndPrint } from '../printing/submit.js';
 import { sends } from '../sends.js';
 import { checkSpending } from '../trading/spending.js';
-import {
-  chainNow,
-  openActor,
-  submitAndPrint,
-  type SubmitOptions,
-} from '../../../operator/src/signing/submit.js';
+import { chainNow, openActor, type SubmitOptions } from '../../../operator/src/signing/submit.js';
 import { withNode } from '../options/node.js';
 import { withSubmit } from '../options/signing.js';
 import { resolveFilter } from '../accounts/resolve.js';

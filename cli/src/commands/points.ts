@@ -16,7 +16,8 @@ import {
   formatMoney,
   homeOf,
 } from '../../../operator/src/connection/client.js';
-import { printJson, printLine, printTable } from '../../../operator/src/print.js';
+import { printJson, printLine, printTable } from '../../../platform/src/print.js';
+import { submitAndPrint } from '../printing/submit.js';
 import { sends, type Typed } from '../sends.js';
 import { checkSpending } from '../trading/spending.js';
 import { registerBank } from './pointBank.js';
@@ -27,7 +28,6 @@ import {
   type NewTx,
   openActor,
   openCentre,
-  submitAndPrint,
   type SubmitOptions,
 } from '../../../operator/src/signing/submit.js';
 import { withNode } from '../options/node.js';

@@ -8,7 +8,7 @@ import { loadOptions } from '../../../node/src/config.js';
 import { hasStore, pruneStopped } from '../../../node/src/store/stopped.js';
 import { readGenesis } from '../../../state/src/genesis/genesis.js';
 import { readGenesisJson } from '../../../operator/src/genesis/genesisFile.js';
-import { printDiagnostic, printJson, printLine } from '../../../operator/src/print.js';
+import { printDiagnostic, printJson, printLine } from '../../../platform/src/print.js';
 import { formatCount } from '../../../core/src/plural.js';
 
 interface PruneFlags {

@@ -2,7 +2,7 @@
 // validators approve (consensus 6.2b).
 import type { Command } from 'commander';
 import { printAccount } from '../../../core/src/ids.js';
-import { openNode, propose } from '../../../operator/src/governance/proposal.js';
+import { openNode, propose } from '../governance/proposal.js';
 import type { SubmitOptions } from '../../../operator/src/signing/submit.js';
 import { withSubmit } from '../options/signing.js';
 import { resolveAccount } from '../accounts/resolve.js';

@@ -6,9 +6,9 @@ import { ProtocolError } from '../../../core/src/errors.js';
 import { loadOptions } from '../../../node/src/config.js';
 import { restoreBackup } from '../../../node/src/backup/restore.js';
 import { hasStore } from '../../../node/src/store/stopped.js';
-import { printDiagnostic, printJson, printLine } from '../../../operator/src/print.js';
+import { printDiagnostic, printJson, printLine } from '../../../platform/src/print.js';
 import { restoreRegister } from '../../../community/src/backups/register.js';
-import { type Imported, importSnapshot } from '../../../operator/src/snapshot/snapshotFile.js';
+import { type Imported, importSnapshot } from '../snapshot/snapshotFile.js';
 import { printRestoreEvent } from '../setup/restoreMessages.js';
 
 interface RestoreOptions {

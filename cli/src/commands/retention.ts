@@ -4,9 +4,9 @@ import { ProtocolError } from '../../../core/src/errors.js';
 import { SETUP_RETENTION } from '../../../core/src/retention.js';
 import { DAY_MS } from '../../../core/src/time.js';
 import { type NodeOptions, openClient } from '../../../operator/src/connection/client.js';
-import { confirmProposal, propose } from '../../../operator/src/governance/proposal.js';
-import { printJson, printLine } from '../../../operator/src/print.js';
-import { type SubmitOptions, submitAndPrint } from '../../../operator/src/signing/submit.js';
+import { confirmProposal, propose } from '../governance/proposal.js';
+import { printJson, printLine } from '../../../platform/src/print.js';
+import type { SubmitOptions } from '../../../operator/src/signing/submit.js';
 import { openNodeFor } from '../governance/confirmation.js';
 import { withNode } from '../options/node.js';
 import { withSubmit } from '../options/signing.js';
@@ -14,6 +14,7 @@ import { formatDay, parseDay } from '../../../bills/src/sharing/calendar.js';
 import { explainRetention, checkPeriods } from '../../../community/src/console/retention.js';
 import { formatEnglish } from '../../../messages/src/explainedError.js';
 import { formatCount } from '../../../core/src/plural.js';
+import { submitAndPrint } from '../printing/submit.js';
 
 interface ProposeFlags extends SubmitOptions {
   readonly centreDays: string;

@@ -5,7 +5,7 @@ import { wordsOf } from '../../../rpc/src/methods/openrpc.js';
 import { METHODS } from '../../../rpc/src/methods/table.js';
 import { homeOf, openClient } from '../../../operator/src/connection/client.js';
 import { omitWhoTold } from '../../../operator/src/connection/ownHome.js';
-import { type Column, printJson, printLine, printTable } from '../../../operator/src/print.js';
+import { type Column, printJson, printLine, printTable } from '../../../platform/src/print.js';
 import type { ConsoleOptions } from '../console/callMethod.js';
 import { withNode } from '../options/node.js';
 

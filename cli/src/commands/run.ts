@@ -8,7 +8,7 @@ import { ProtocolError } from '../../../core/src/errors.js';
 import { holdYoungGeneration } from '../../../node/src/process/heap.js';
 import { wholeOption } from '../../../operator/src/arguments.js';
 import { type KeyOptions, passwordGiven } from '../../../operator/src/keys/keystore.js';
-import { printLine } from '../../../operator/src/print.js';
+import { printLine } from '../../../platform/src/print.js';
 import { STOP_ADVICE } from '../help/redirects.js';
 
 const HELP = `

@@ -21,7 +21,7 @@ import {
   printDiagnostic,
   printJson,
   printLine,
-} from '../../../operator/src/print.js';
+} from '../../../platform/src/print.js';
 import { prepareFolder, type ResultOptions } from '../../../lab/src/results/show.js';
 import { showResult } from '../../../lab/src/results/show.js';
 import { addResultOptions } from '../options/results.js';

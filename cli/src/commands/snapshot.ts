@@ -6,14 +6,14 @@ import type { NodeOptions as NodeFile } from '../../../node/src/config.js';
 import type { NodeOptions } from '../../../operator/src/connection/client.js';
 import type { KeyOptions } from '../../../operator/src/keys/keystore.js';
 import { checkReplaceable } from '../../../formats/src/files/overwrite.js';
-import { printJson, printLine } from '../../../operator/src/print.js';
+import { printJson, printLine } from '../../../platform/src/print.js';
 import {
   exportSnapshot,
   fetchSnapshot,
   type Imported,
   importSnapshot,
   optionsIn,
-} from '../../../operator/src/snapshot/snapshotFile.js';
+} from '../snapshot/snapshotFile.js';
 import { withNode } from '../options/node.js';
 import { withPassword } from '../options/signing.js';
 

@@ -20,7 +20,7 @@ import { homeOf } from '../../../operator/src/connection/client.js';
 import { gapsOf, qualityText } from '../../../community/src/meterChecks/gaps.js';
 import { ownGenesisIfThere } from '../../../operator/src/connection/ownGenesis.js';
 import { omitWhoTold } from '../../../operator/src/connection/ownHome.js';
-import { printDiagnostic, printJson, printLine } from '../../../operator/src/print.js';
+import { printDiagnostic, printJson, printLine } from '../../../platform/src/print.js';
 import {
   type LanguageOption,
   languageOf,

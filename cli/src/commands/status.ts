@@ -2,7 +2,7 @@
 import type { Command } from 'commander';
 import type { ResultOf } from '../../../rpc/src/client/typedClient.js';
 import { type NodeOptions, openClient } from '../../../operator/src/connection/client.js';
-import { printJson, printLine } from '../../../operator/src/print.js';
+import { printJson, printLine } from '../../../platform/src/print.js';
 import { withNode } from '../options/node.js';
 
 interface StatusOptions extends NodeOptions {

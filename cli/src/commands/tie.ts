@@ -2,7 +2,7 @@
 import { type Command, Option } from 'commander';
 import { MAX_PAYMENT_NUMBER } from '../../../community/src/bank/tiePayment.js';
 import { wholeOption } from '../../../operator/src/arguments.js';
-import { attachTerminal } from '../../../operator/src/participant/service.js';
+import { attachTerminal } from '../printing/service.js';
 import {
   closeTie,
   listTies,

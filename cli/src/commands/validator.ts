@@ -11,8 +11,8 @@ import { proposeCountersigning, proposeCredit, showVerifiers } from '../governan
 import { proposeElection, showElection } from '../governance/election.js';
 import { type KeyOptions, openSigner } from '../../../operator/src/keys/keystore.js';
 import { ownNode } from '../../../operator/src/connection/ownNode.js';
-import { printJson, printLine, printTable } from '../../../operator/src/print.js';
-import { openNode, propose } from '../../../operator/src/governance/proposal.js';
+import { printJson, printLine, printTable } from '../../../platform/src/print.js';
+import { openNode, propose } from '../governance/proposal.js';
 import { accountAt, type Actor, type SubmitOptions } from '../../../operator/src/signing/submit.js';
 import { withNode } from '../options/node.js';
 import { withKey, withSubmit } from '../options/signing.js';

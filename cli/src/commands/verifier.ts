@@ -6,7 +6,7 @@ import { toHex } from '../../../core/src/bytes.js';
 import { sha256 } from '../../../core/src/hash.js';
 import { writeText } from '../../../formats/src/files/write.js';
 import { VERIFIER_FILE } from '../../../operator/src/installation.js';
-import { printJson, printLine } from '../../../operator/src/print.js';
+import { printJson, printLine } from '../../../platform/src/print.js';
 
 const HELP = `
 The page is one HTML file, the same for every community. It works from a disk or any web space, and

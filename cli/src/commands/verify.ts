@@ -25,7 +25,7 @@ import {
   ownGenesisIfThere,
   ownGenesisOf,
 } from '../../../operator/src/connection/ownGenesis.js';
-import { printJson, printLine, ReportedFailure } from '../../../operator/src/print.js';
+import { printJson, printLine, ReportedFailure } from '../../../platform/src/print.js';
 import { type BillOptions, findBillFile, isPdfFile, reportBill } from '../verify/billFile.js';
 import { addDataOptions } from '../options/data.js';
 import { checkFile, statementIn } from '../../../operator/src/files/statementFile.js';

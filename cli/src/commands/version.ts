@@ -1,7 +1,7 @@
 // `busbar version`: the same as `busbar --version`.
 import type { Command } from 'commander';
 import { programVersion } from '../../../operator/src/installation.js';
-import { type JsonOption, printJson, printLine } from '../../../operator/src/print.js';
+import { type JsonOption, printJson, printLine } from '../../../platform/src/print.js';
 
 const HELP = `
 "busbar status" shows the version of the running node, and the rules version of its chain.

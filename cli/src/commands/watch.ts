@@ -10,7 +10,7 @@ import {
   type NodeOptions,
   openClient,
 } from '../../../operator/src/connection/client.js';
-import { printDiagnostic, printJson } from '../../../operator/src/print.js';
+import { printDiagnostic, printJson } from '../../../platform/src/print.js';
 import { openSocket } from '../../../operator/src/connection/socket.js';
 import { withNode } from '../options/node.js';
 import { resolveFilter } from '../accounts/resolve.js';

@@ -5,10 +5,11 @@ import { ProtocolError } from '../../../core/src/errors.js';
 import { printAccount } from '../../../core/src/ids.js';
 import { idOf } from '../../../operator/src/arguments.js';
 import { changesOf, changeThatIs } from '../../../operator/src/governance/changeList.js';
-import { openNode } from '../../../operator/src/governance/proposal.js';
+import { openNode } from '../governance/proposal.js';
 import { needKind } from '../../../operator/src/connection/rulesOfChain.js';
-import { submitAndPrint, type SubmitOptions } from '../../../operator/src/signing/submit.js';
+import type { SubmitOptions } from '../../../operator/src/signing/submit.js';
 import { withSubmit } from '../options/signing.js';
+import { submitAndPrint } from '../printing/submit.js';
 
 const HELP = `
 Sign with the key that made the proposal; on the node's machine, --config or --dir finds it. The

@@ -14,7 +14,7 @@ import { ProtocolError } from '../../../core/src/errors.js';
 import { readBytes } from '../../../formats/src/files/read.js';
 import { writeText } from '../../../formats/src/files/write.js';
 import type { NodeOptions } from '../../../operator/src/connection/client.js';
-import { printDiagnostic } from '../../../operator/src/print.js';
+import { printDiagnostic } from '../../../platform/src/print.js';
 import { namesOf } from '../../../rpc/src/methods/openrpc.js';
 import { callConsole, connectConsole, type Progress } from '../../../sdk/src/console.js';
 import type { FileLink } from '../../../sdk/src/consoleMethods.generated.js';

@@ -10,7 +10,7 @@ import {
   formatLocalUrl,
   openOffice,
 } from '../../../community/src/office/open.js';
-import { type JsonOption, printJson, printLine } from '../../../operator/src/print.js';
+import { type JsonOption, printJson, printLine } from '../../../platform/src/print.js';
 import { createSignUpLink } from '../../../community/src/access/operators.js';
 import { createVotingLink } from '../../../community/src/access/votingLink.js';
 import { describeStart } from '../../../operator/src/startAdvice.js';

@@ -5,9 +5,9 @@ import { ProtocolError } from '../../../core/src/errors.js';
 import { CONSENSUS_RANGES } from '../../../core/src/params.js';
 import type { ResultOf } from '../../../rpc/src/client/typedClient.js';
 import { type NodeOptions, openClient } from '../../../operator/src/connection/client.js';
-import { printJson, printLine, printTable } from '../../../operator/src/print.js';
+import { printJson, printLine, printTable } from '../../../platform/src/print.js';
 import type { SubmitOptions } from '../../../operator/src/signing/submit.js';
-import { openNode, propose } from '../../../operator/src/governance/proposal.js';
+import { openNode, propose } from './proposal.js';
 import { addGivenName } from '../../../operator/src/givenNames.js';
 
 type Candidate = ResultOf<'chain_election'>['candidates'][number];

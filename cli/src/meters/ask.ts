@@ -4,8 +4,8 @@ import { resolve } from 'node:path';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { readMeterKeys } from '../../../home/src/meters/keyFile.js';
 import { type MeterSettings, meterForm } from '../../../home/src/meters/settings.js';
-import { printDiagnostic } from '../../../operator/src/print.js';
-import { askLine } from '../../../operator/src/keys/askLine.js';
+import { printDiagnostic } from '../../../platform/src/print.js';
+import { askLine } from '../../../platform/src/askLine.js';
 import { issueText } from '../../../operator/src/meters/words.js';
 
 const CHOICES = [

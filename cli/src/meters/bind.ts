@@ -1,11 +1,8 @@
 // `busbar meter bind`, which `busbar admit --role meter` runs too.
 import * as changes from '../../../community/src/members/meterChanges.js';
-import {
-  openCentre,
-  type SubmitOptions,
-  submitAndPrint,
-} from '../../../operator/src/signing/submit.js';
+import { openCentre, type SubmitOptions } from '../../../operator/src/signing/submit.js';
 import { resolveAccount } from '../accounts/resolve.js';
+import { submitAndPrint } from '../printing/submit.js';
 
 export async function openMeterWork(
   whose: string,

@@ -11,7 +11,7 @@ import { describeService, RESTART_ADVICE } from '../../../launcher/src/setup/ser
 import { readIpv6 } from '../../../community/src/office/nodeFile.js';
 import { present } from '../../../core/src/assert.js';
 import { ProtocolError } from '../../../core/src/errors.js';
-import { printDiagnostic, printJson, printLine } from '../../../operator/src/print.js';
+import { printDiagnostic, printJson, printLine } from '../../../platform/src/print.js';
 import { FOUNDING, type SetUpOptions } from '../setup/command.js';
 import { describeStart } from '../../../operator/src/startAdvice.js';
 

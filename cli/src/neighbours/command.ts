@@ -3,7 +3,7 @@ import { existsSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { openClient } from '../../../operator/src/connection/client.js';
-import { printDiagnostic, printJson, printLine } from '../../../operator/src/print.js';
+import { printDiagnostic, printJson, printLine } from '../../../platform/src/print.js';
 import { awaitOwnNode, runInForeground, waitUntilUp, wantsService } from '../setup/command.js';
 import { type AddressOptions, checkNoOthers, describePorts, readAddress } from './address.js';
 import { checkAddress, setAddress } from '../../../launcher/src/setup/address.js';

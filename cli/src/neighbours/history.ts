@@ -1,5 +1,5 @@
 // A centre bills and audits from old blocks, which a node that started from a snapshot gets later.
-import { printDiagnostic } from '../../../operator/src/print.js';
+import { printDiagnostic } from '../../../platform/src/print.js';
 import { pause } from '../../../operator/src/signing/submit.js';
 import type { RpcClient } from '../../../rpc/src/client/typedClient.js';
 

@@ -8,12 +8,13 @@ import { loadOptions } from '../../../node/src/config.js';
 import { backUpCommunity } from '../../../community/src/backups/backUp.js';
 import { hasKind } from '../../../operator/src/connection/rulesOfChain.js';
 import type { Office } from '../../../community/src/register/office.js';
-import { propose } from '../../../operator/src/governance/proposal.js';
+import { confirmed } from '../../../platform/src/askLine.js';
+import { propose } from '../governance/proposal.js';
 import { openOffice } from '../../../community/src/office/open.js';
-import { printDiagnostic } from '../../../operator/src/print.js';
-import { confirmed } from '../../../operator/src/keys/keystore.js';
-import { pause, submitAndPrint, type SubmitOptions } from '../../../operator/src/signing/submit.js';
+import { printDiagnostic } from '../../../platform/src/print.js';
+import { pause, type SubmitOptions } from '../../../operator/src/signing/submit.js';
 import { listMachines, type Machine } from '../../../community/src/neighbours/machines.js';
+import { submitAndPrint } from '../printing/submit.js';
 import { findNamed, joinNames } from './names.js';
 
 /** Machines report their height and clock every five seconds. */

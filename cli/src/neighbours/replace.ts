@@ -3,7 +3,7 @@ import { equalBytes } from '../../../core/src/bytes.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { parseAccount } from '../../../core/src/ids.js';
 import { requireKind } from '../../../operator/src/governance/handOver.js';
-import { confirmProposal, openNode, propose } from '../../../operator/src/governance/proposal.js';
+import { confirmProposal, openNode, propose } from '../governance/proposal.js';
 import { type Actor, pause, type SubmitOptions } from '../../../operator/src/signing/submit.js';
 import { findNamed, listNamedMachines, type NamedMachine } from './names.js';
 import { POLL_MS, READY_WITHIN_MS } from './promote.js';

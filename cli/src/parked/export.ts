@@ -16,8 +16,8 @@ import {
   printDiagnostic,
   printJson,
   printLine,
-} from '../../../operator/src/print.js';
-import { exportSnapshot, optionsIn } from '../../../operator/src/snapshot/snapshotFile.js';
+} from '../../../platform/src/print.js';
+import { exportSnapshot, optionsIn } from '../snapshot/snapshotFile.js';
 
 const PRIVATE =
   'The file contains the readings, bills and meter numbers of all homes. Give it only to ' +

@@ -4,7 +4,7 @@ import { pagesOf } from '../../../operator/src/connection/allPages.js';
 import { timeOf } from '../../../operator/src/chainTime.js';
 import { SHOWN_DIGITS } from '../../../operator/src/governance/changeList.js';
 import { type NodeOptions, openClient } from '../../../operator/src/connection/client.js';
-import { type JsonOption, printFound, printJson, printLine } from '../../../operator/src/print.js';
+import { type JsonOption, printFound, printJson, printLine } from '../../../platform/src/print.js';
 
 export type Parked = Pick<ResultOf<'market_parked'>, 'periods' | 'markets'>;
 

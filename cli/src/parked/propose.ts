@@ -3,7 +3,7 @@
 import { largest, least, type PeriodIndex } from '../../../core/src/amount.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { periodIn } from '../../../operator/src/arguments.js';
-import { openNode, printUnsent, propose } from '../../../operator/src/governance/proposal.js';
+import { openNode, printUnsent, propose } from '../governance/proposal.js';
 import type { SubmitOptions } from '../../../operator/src/signing/submit.js';
 import { fetchParked, type Parked } from './list.js';
 

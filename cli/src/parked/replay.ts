@@ -13,7 +13,7 @@ import {
   printJson,
   printLine,
   ReportedFailure,
-} from '../../../operator/src/print.js';
+} from '../../../platform/src/print.js';
 
 interface ReplayOptions extends JsonOption {
   readonly trace?: boolean;

@@ -3,7 +3,7 @@ import { openOffice } from '../../../community/src/office/open.js';
 import { formatUtcTime } from '../../../community/src/recovery/code.js';
 import { endRecoveryCode, renewRecoveryCode } from '../../../community/src/recovery/encryption.js';
 import { type Holder, readRecoveryStatus } from '../../../community/src/recovery/status.js';
-import { printJson, printLine } from '../../../operator/src/print.js';
+import { printJson, printLine } from '../../../platform/src/print.js';
 
 export interface CodeOptions {
   readonly dir?: string;

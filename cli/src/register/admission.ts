@@ -12,8 +12,8 @@ import {
 } from '../../../community/src/members/admitHome.js';
 import type { FactOptions } from '../../../community/src/members/meterBinding.js';
 import { replacedText } from '../../../community/src/members/replaceKey.js';
-import { confirmed } from '../../../operator/src/keys/keystore.js';
-import { printDiagnostic, printFound, printJson, printLine } from '../../../operator/src/print.js';
+import { confirmed } from '../../../platform/src/askLine.js';
+import { printDiagnostic, printFound, printJson, printLine } from '../../../platform/src/print.js';
 import type { Actor, SubmitOptions } from '../../../operator/src/signing/submit.js';
 import type { RpcClient } from '../../../rpc/src/client/typedClient.js';
 

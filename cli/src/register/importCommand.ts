@@ -7,7 +7,7 @@ import {
   printLine,
   printTable,
   ReportedFailure,
-} from '../../../operator/src/print.js';
+} from '../../../platform/src/print.js';
 import { untilSignal } from '../../../operator/src/signals.js';
 import { prepareConsole } from '../../../community/src/console/prepareViews.js';
 import type { Register } from '../../../community/src/register/database.js';

@@ -20,8 +20,8 @@ import type { DataFile } from '../../../formats/src/intervals/read.js';
 import type { Inspection } from '../../../formats/src/intervals/inspect.js';
 import { oneOf } from '../../../formats/src/portal/options.js';
 import { formatEnglish } from '../../../messages/src/explainedError.js';
-import { askLine } from '../../../operator/src/keys/askLine.js';
-import { printLine } from '../../../operator/src/print.js';
+import { askLine } from '../../../platform/src/askLine.js';
+import { printLine } from '../../../platform/src/print.js';
 import { applyCorrection, CORRECTIONS_HELP, type Corrections } from './importCorrections.js';
 import { printInspection, printTotals } from './importPreview.js';
 

@@ -4,7 +4,7 @@ import type { QuestionedFile } from '../../../community/src/importing/importQues
 import type { Inspection } from '../../../formats/src/intervals/inspect.js';
 import { isEnergyRole, type Mapping } from '../../../formats/src/portal/mapping.js';
 import { formatEnglish } from '../../../messages/src/explainedError.js';
-import { printLine, printTable } from '../../../operator/src/print.js';
+import { printLine, printTable } from '../../../platform/src/print.js';
 import { formatCount } from '../../../core/src/plural.js';
 
 const MAX_ROWS = 5;

@@ -25,7 +25,7 @@ import {
   printLine,
   printTable,
   ReportedFailure,
-} from '../../../operator/src/print.js';
+} from '../../../platform/src/print.js';
 import { formatLocalTime } from './importPreview.js';
 
 export interface UpkeepOptions {

@@ -15,7 +15,7 @@ import {
   printLine,
   printTable,
   ReportedFailure,
-} from '../../../operator/src/print.js';
+} from '../../../platform/src/print.js';
 import { locateRegister, type Register } from '../../../community/src/register/database.js';
 import { editMember, selectMember } from '../../../community/src/office/editMember.js';
 import {

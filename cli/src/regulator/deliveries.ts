@@ -1,8 +1,8 @@
 // `busbar contract deliveries`: what a household can dispute, in any market (settlement 10).
 import { printMinimal } from '../../../core/src/decimal.js';
-import { type PageOptions, printMore } from '../../../operator/src/participant/accountPage.js';
+import type { PageOptions } from '../../../operator/src/participant/accountPage.js';
 import { ENERGY_DECIMALS } from '../../../operator/src/connection/client.js';
-import { printFound, printJson } from '../../../operator/src/print.js';
+import { printFound, printJson, printMore } from '../../../platform/src/print.js';
 import { openNamedAccount } from '../accounts/resolve.js';
 import { addGivenName } from '../../../operator/src/givenNames.js';
 

@@ -18,7 +18,7 @@ import {
   printJson,
   printLine,
   printTable,
-} from '../../../operator/src/print.js';
+} from '../../../platform/src/print.js';
 import { addGivenName } from '../../../operator/src/givenNames.js';
 
 type Overview = ResultOf<'regulator_overview'>;

@@ -12,7 +12,7 @@ import { showPage } from '../../../operator/src/connection/showPage.js';
 import { createSignUpLink, listOperators } from '../../../community/src/access/operators.js';
 import { shipped } from '../../../operator/src/installation.js';
 import { formatLocalUrl, openOffice } from '../../../community/src/office/open.js';
-import { printDiagnostic, printJson } from '../../../operator/src/print.js';
+import { printDiagnostic, printJson } from '../../../platform/src/print.js';
 import { readCommunity } from '../../../community/src/register/community.js';
 import { passwordGiven } from '../../../operator/src/keys/keystore.js';
 import { parseHost, parseUrl } from '../../../launcher/src/setup/answers.js';

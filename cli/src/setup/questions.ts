@@ -1,8 +1,8 @@
 // Asks at the terminal for the answers to `busbar setup` that no flag gave.
 import { ProtocolError } from '../../../core/src/errors.js';
 import { hasTrait } from '../../../core/src/mechanismTraits.js';
-import { printDiagnostic } from '../../../operator/src/print.js';
-import { askLine } from '../../../operator/src/keys/askLine.js';
+import { printDiagnostic } from '../../../platform/src/print.js';
+import { askLine } from '../../../platform/src/askLine.js';
 import * as answers from '../../../launcher/src/setup/answers.js';
 import type { NewCommunity } from '../../../launcher/src/setup/create.js';
 

@@ -1,7 +1,7 @@
 // What `busbar setup` says once the community runs.
 import { hostname, userInfo } from 'node:os';
 import { shipped } from '../../../operator/src/installation.js';
-import { printLine } from '../../../operator/src/print.js';
+import { printLine } from '../../../platform/src/print.js';
 import { formatSetUp } from '../../../launcher/src/setup/defaultDir.js';
 import type { Reach } from '../../../community/src/office/reach.js';
 import { describeNewCode } from '../recovery/code.js';

@@ -3,7 +3,7 @@ import { locateBackupErasures } from '../../../community/src/register/erasureLis
 import { listFinalityObstacles } from '../../../launcher/src/setup/restore.js';
 import type { RestoreEvent } from '../../../launcher/src/setup/restoreEvents.js';
 import { describeCopy } from '../../../launcher/src/setup/takeCopy.js';
-import { printDiagnostic } from '../../../operator/src/print.js';
+import { printDiagnostic } from '../../../platform/src/print.js';
 import { explainRestore } from '../../../community/src/billing/restoreReport.js';
 import type { Office } from '../../../community/src/register/office.js';
 import { formatEnglish } from '../../../messages/src/explainedError.js';

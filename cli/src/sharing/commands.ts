@@ -22,7 +22,7 @@ import {
   printLine,
   printTable,
   ReportedFailure,
-} from '../../../operator/src/print.js';
+} from '../../../platform/src/print.js';
 import type { Register } from '../../../community/src/register/database.js';
 import { selectMember } from '../../../community/src/office/editMember.js';
 import { type OpenOptions, useRegister } from '../../../community/src/office/openRegister.js';

@@ -6,7 +6,7 @@ import {
   printJson,
   printLine,
   printTable,
-} from '../../../operator/src/print.js';
+} from '../../../platform/src/print.js';
 import { MAX_NAMED_FINDINGS } from '../../../community/src/sharing/close.js';
 import {
   describeFinding,

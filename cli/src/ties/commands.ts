@@ -21,19 +21,14 @@ import {
 import { needKind } from '../../../operator/src/connection/rulesOfChain.js';
 import { Faults, OUTAGES, type ServiceOptions } from '../../../operator/src/participant/service.js';
 import { SHOWN_DIGITS } from '../../../operator/src/governance/changeList.js';
-import {
-  openNode,
-  type PreviewOptions,
-  printUnsent,
-  propose,
-} from '../../../operator/src/governance/proposal.js';
+import { openNode, type PreviewOptions, printUnsent, propose } from '../governance/proposal.js';
 import {
   type JsonOption,
   printDiagnostic,
   printFound,
   printJson,
   printLine,
-} from '../../../operator/src/print.js';
+} from '../../../platform/src/print.js';
 import { openSigner } from '../../../operator/src/keys/keystore.js';
 import {
   type Actor,

@@ -9,13 +9,9 @@ import { priceIn } from '../../../operator/src/arguments.js';
 import { marketThatIs } from '../../../operator/src/participant/marketNow.js';
 import type { MarketView } from '../../../client/src/marketConfig.js';
 import type { PeriodView } from '../../../operator/src/signing/phaseText.js';
+import { submitAndPrint } from '../printing/submit.js';
 import { periodOf } from './sealedOrder.js';
-import {
-  type Actor,
-  openActor,
-  submitAndPrint,
-  type SubmitOptions,
-} from '../../../operator/src/signing/submit.js';
+import { type Actor, openActor, type SubmitOptions } from '../../../operator/src/signing/submit.js';
 import { type Scale } from '../../../operator/src/connection/client.js';
 
 interface AdjustOptions extends SubmitOptions {

@@ -1,7 +1,7 @@
 // `busbar contract disputes`: what the regulator or a centre has to judge (settlement 10).
 import type { Command } from 'commander';
 import { type NodeOptions, openClient } from '../../../operator/src/connection/client.js';
-import { printJson, printLine, printTable } from '../../../operator/src/print.js';
+import { printJson, printLine, printTable } from '../../../platform/src/print.js';
 import { printDeliveries } from '../regulator/deliveries.js';
 import { withPages } from '../options/account.js';
 import { withNode } from '../options/node.js';

@@ -8,13 +8,9 @@ import { MAX_CONTRACTS_PER_TX } from '../../../core/src/limits.js';
 import { contractKeyOf } from '../../../core/src/listing.js';
 import type { ResultOf } from '../../../rpc/src/client/typedClient.js';
 import { idOf, periodIn } from '../../../operator/src/arguments.js';
-import {
-  type Actor,
-  openActor,
-  submitAndPrint,
-  type SubmitOptions,
-} from '../../../operator/src/signing/submit.js';
+import { type Actor, openActor, type SubmitOptions } from '../../../operator/src/signing/submit.js';
 import { withSubmit } from '../options/signing.js';
+import { submitAndPrint } from '../printing/submit.js';
 
 interface AtOptions extends SubmitOptions {
   readonly market: string;

@@ -9,7 +9,7 @@ import { periodIn } from '../../../operator/src/arguments.js';
 import { ENERGY_DECIMALS } from '../../../operator/src/connection/client.js';
 import type { MarketView } from '../../../client/src/marketConfig.js';
 import { type PeriodView, timeOf } from '../../../operator/src/signing/phaseText.js';
-import { printJson, printLine, printTable } from '../../../operator/src/print.js';
+import { printJson, printLine, printTable } from '../../../platform/src/print.js';
 import { withNode } from '../options/node.js';
 import { openNamedAccount } from '../accounts/resolve.js';
 import { ACCOUNT_HELP } from '../options/account.js';

@@ -8,17 +8,13 @@ import { printAccount } from '../../../core/src/ids.js';
 import type { Mechanism } from '../../../core/src/markets.js';
 import { declareBid, sealBody, type SealedBid } from '../../../core/src/seal.js';
 import { computeBond } from '../../../state/src/markets/bonds.js';
+import { submitAndPrint } from '../printing/submit.js';
 import { bidFileOf, keepBid, openingOf, type StoredBid } from './bidFile.js';
 import { checkBid, connectionOf } from './bidCheck.js';
 import { configOf } from '../../../client/src/marketConfig.js';
 import { type PeriodView, phaseText } from '../../../operator/src/signing/phaseText.js';
-import { printDiagnostic } from '../../../operator/src/print.js';
-import {
-  bytesOf,
-  type Actor,
-  submitAndPrint,
-  type SubmitOptions,
-} from '../../../operator/src/signing/submit.js';
+import { printDiagnostic } from '../../../platform/src/print.js';
+import { bytesOf, type Actor, type SubmitOptions } from '../../../operator/src/signing/submit.js';
 import { timeOfDay } from '../../../operator/src/chainTime.js';
 import { homeOf, formatMoney } from '../../../operator/src/connection/client.js';
 import { findHomeKey } from '../../../operator/src/keys/keystore.js';

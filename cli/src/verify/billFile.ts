@@ -14,7 +14,7 @@ import {
 import type { KnownGenesis, KnownHeader } from '../../../bills/src/statement/check.js';
 import type { DataOptions } from '../../../formats/src/portal/options.js';
 import { readIntervalFiles } from '../../../formats/src/intervals/read.js';
-import { printJson, printLine } from '../../../operator/src/print.js';
+import { printJson, printLine } from '../../../platform/src/print.js';
 import { readBytes, readText } from '../../../formats/src/files/read.js';
 import { MAX_STATEMENT_BYTES } from '../../../operator/src/files/statementFile.js';
 import { formatEnglish } from '../../../messages/src/explainedError.js';

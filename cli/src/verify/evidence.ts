@@ -17,7 +17,7 @@ import { fromHex, toHex } from '../../../core/src/bytes.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import type { GivenLeaf } from '../../../light/src/prove.js';
 import type { OwnGenesis } from '../../../operator/src/connection/ownGenesis.js';
-import { printLine } from '../../../operator/src/print.js';
+import { printLine } from '../../../platform/src/print.js';
 import { readText } from '../../../formats/src/files/read.js';
 import { writeText } from '../../../formats/src/files/write.js';
 import { formatCount } from '../../../core/src/plural.js';

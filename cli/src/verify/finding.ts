@@ -5,7 +5,7 @@ import { finding, type Repeated, repeatFinding } from '../../../client/src/verif
 import type { OwnGenesis } from '../../../operator/src/connection/ownGenesis.js';
 import { toHex } from '../../../core/src/bytes.js';
 import { ProtocolError } from '../../../core/src/errors.js';
-import { printJson, printLine, ReportedFailure } from '../../../operator/src/print.js';
+import { printJson, printLine, ReportedFailure } from '../../../platform/src/print.js';
 import { toJson } from '../../../rpc/src/protocol/encode.js';
 
 export const isFinding = (json: unknown): boolean =>

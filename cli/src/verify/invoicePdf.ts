@@ -10,7 +10,7 @@ import { ProtocolError } from '../../../core/src/errors.js';
 import { readBytes } from '../../../formats/src/files/read.js';
 import { formatEnglish } from '../../../messages/src/explainedError.js';
 import { MAX_STATEMENT_BYTES } from '../../../operator/src/files/statementFile.js';
-import { printJson, printLine } from '../../../operator/src/print.js';
+import { printJson, printLine } from '../../../platform/src/print.js';
 import {
   type BillOptions,
   compareFile,

@@ -20,7 +20,7 @@ import { supports } from '../../../core/src/rules.js';
 import { formatEnglish } from '../../../messages/src/explainedError.js';
 import { explain } from '../../../messages/src/explanation.js';
 import { openClient } from '../../../operator/src/connection/client.js';
-import { printLine, ReportedFailure } from '../../../operator/src/print.js';
+import { printLine, ReportedFailure } from '../../../platform/src/print.js';
 
 export interface AskOptions {
   readonly rpc?: string;

@@ -1,6 +1,6 @@
 // The tables and the plot of `busbar data share`.
 import { csvText } from '../../../formats/src/files/csvOut.js';
-import { printLine, printTable } from '../../../operator/src/print.js';
+import { printLine, printTable } from '../../../platform/src/print.js';
 import { svgOf } from '../results/chart.js';
 import type { Allocation, KeyComparison } from './share.js';
 

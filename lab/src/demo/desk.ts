@@ -20,7 +20,7 @@ import { clientOf, type NodeEndpoint } from '../network/client.js';
 import { newToken } from '../network/keys.js';
 import type { Network } from '../network/network.js';
 import { rpcUrl } from '../network/plan.js';
-import { printDiagnostic } from '../../../operator/src/print.js';
+import { printDiagnostic } from '../../../platform/src/print.js';
 import { linkTo } from '../../../operator/src/connection/showPage.js';
 import type { Keepers } from './keepers.js';
 

@@ -2,7 +2,7 @@
 import { largest, sumOf } from '../../../core/src/amount.js';
 import type { DeviceName, LoadName } from '../../../client/src/agent/devices/names.js';
 import type { Writing } from '../../../client/src/agent/sentences.js';
-import type { Column } from '../../../operator/src/print.js';
+import type { Column } from '../../../platform/src/print.js';
 import type { DevicePeriod } from './devices.js';
 import type { Home } from './homes.js';
 import { kWh, kWhMinimal, moneyWords } from './show.js';

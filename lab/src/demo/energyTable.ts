@@ -1,5 +1,5 @@
 // Each home's energy by contract, shared and with the grid: a table's columns, and JSON.
-import type { Column } from '../../../operator/src/print.js';
+import type { Column } from '../../../platform/src/print.js';
 import { CHANNEL_TITLES, CHANNELS, type EnergySplit } from './energySplit.js';
 import { kWh, kWhMinimal } from './show.js';
 import type { HomeLine } from './summary.js';

@@ -1,7 +1,7 @@
 // The feeder and the auctioneers of a run as tables for people, and as parts of its JSON document.
 import { findingText } from '../../../community/src/meterChecks/feeder.js';
 import type { Writing } from '../../../client/src/agent/sentences.js';
-import type { Column } from '../../../operator/src/print.js';
+import type { Column } from '../../../platform/src/print.js';
 import type { Auctioneer } from './auctioneers.js';
 import {
   congestionOf,

@@ -1,6 +1,6 @@
 // Where the page of the demo tells more of what the summary sums up.
 import { MARKET_ID } from '../network/genesis.js';
-import { printLine } from '../../../operator/src/print.js';
+import { printLine } from '../../../platform/src/print.js';
 import type { Desk } from './desk.js';
 import { printNamed } from './printResult.js';
 import type { Summary } from './summary.js';

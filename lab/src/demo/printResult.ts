@@ -1,5 +1,5 @@
 // Prints the result of a demo so that it fits one screen, after its tables if those are wanted.
-import { printLine, printTable } from '../../../operator/src/print.js';
+import { printLine, printTable } from '../../../platform/src/print.js';
 import { describeFailure, describeLead, type Fact, type Lead, listHeadline } from './headline.js';
 import type { Check, Summary } from './summary.js';
 import { listTables, type Table } from './tables.js';

@@ -1,5 +1,5 @@
 // The tables of a demo's result. The report has all of them, and `--tables` prints most.
-import type { Column } from '../../../operator/src/print.js';
+import type { Column } from '../../../platform/src/print.js';
 import { deviceColumns, titleDevices } from './deviceLines.js';
 import { dutyColumns } from './dutyWords.js';
 import { CHANNEL_TITLES, CHANNELS } from './energySplit.js';

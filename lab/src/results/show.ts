@@ -1,6 +1,6 @@
 // How every experiment ends: its tables on the terminal or as JSON, and all of it in a folder.
 import { join, resolve } from 'node:path';
-import { printJson, printLine, printTable } from '../../../operator/src/print.js';
+import { printJson, printLine, printTable } from '../../../platform/src/print.js';
 import { claimFolder, PAGE } from './claim.js';
 import { type Result, type ResultTable, rowsOf, shownValue, type Value } from './result.js';
 

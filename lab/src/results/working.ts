@@ -1,6 +1,6 @@
 // How far long work is, on stderr: one line that is rewritten on a terminal, elsewhere a line now
 // and then. Work that is over within a second says nothing.
-import { printDiagnostic } from '../../../operator/src/print.js';
+import { printDiagnostic } from '../../../platform/src/print.js';
 
 const QUIET_MS = 1000;
 const EVERY_MS = { terminal: 100, file: 10_000 };

@@ -1,7 +1,7 @@
 // The JSON-RPC methods of `busbar dev --step`, which has an address of its own for them.
 import { z } from 'zod';
 import { ProtocolError } from '../../../core/src/errors.js';
-import { printDiagnostic } from '../../../operator/src/print.js';
+import { printDiagnostic } from '../../../platform/src/print.js';
 import { SCOPES } from '../../../rpc/src/server/access.js';
 import type { Method, Methods } from '../../../rpc/src/server/method.js';
 import { WITHOUT_CHAIN } from '../../../rpc/src/server/ports.js';

@@ -9,7 +9,7 @@ import { readSettings } from '../../../home/src/folder/settings.js';
 import type { MyMethods } from '../../../home/src/methodTypes.js';
 import { askRunning } from '../../../home/src/serve/door.js';
 import { METHOD_NOT_FOUND, REFUSED } from '../../../rpc/src/protocol/envelope.js';
-import { printDiagnostic } from '../print.js';
+import { printDiagnostic } from '../../../platform/src/print.js';
 import { describeStart } from '../startAdvice.js';
 
 /** Networks hold key files, too, and one may be called home.json. */

@@ -4,7 +4,7 @@ import { ProtocolError } from '../../../core/src/errors.js';
 import { RPC_MAX_BUSY_MS } from '../../../core/src/limits.js';
 import { type BusyOptions, findRetryMs, repeatWhileBusy } from '../../../rpc/src/client/busy.js';
 import type { Answer, RpcClient } from '../../../rpc/src/client/typedClient.js';
-import { printDiagnostic } from '../print.js';
+import { printDiagnostic } from '../../../platform/src/print.js';
 
 /** A command says that it waits when one call takes longer than this. */
 const LONG_WAIT_MS = 2000;

@@ -6,10 +6,8 @@ import { ProtocolError } from '../../../core/src/errors.js';
 import { ADDRESS_LOOKS_LIKE, isPeerAddress } from '../../../core/src/peerAddress.js';
 import { publicKeyIn } from '../keys/keyInfo.js';
 import { parseJson } from '../../../core/src/jsonText.js';
-import { printJson, printLine } from '../print.js';
 import { readText } from '../../../formats/src/files/read.js';
 import { writeText } from '../../../formats/src/files/write.js';
-import { formatCount } from '../../../core/src/plural.js';
 
 const MAX_GENESIS_BYTES = 64 << 20;
 
@@ -45,16 +43,4 @@ export function publicKeyHex(text: string, option: string): string {
 export function addressWord(text: string, option: string): string {
   if (isPeerAddress(text)) return text;
   throw new ProtocolError('USAGE', `${option}: ${ADDRESS_LOOKS_LIKE}`);
-}
-
-/** What the file holds by now. */
-export function say(file: string, { json }: { readonly json?: boolean }): void {
-  const content = readGenesisJson(file);
-  const validators = listOf(content, 'validators').length;
-  const accounts = listOf(content, 'accounts').length;
-  if (json === true) printJson({ file, validators, accounts });
-  else
-    printLine(
-      `${file}: ${formatCount(validators, 'validator')}, ${formatCount(accounts, 'account')}`,
-    );
 }

@@ -3,7 +3,6 @@ import type { ResultOf, RpcClient } from '../../../rpc/src/client/typedClient.js
 import { ProtocolError } from '../../../core/src/errors.js';
 import { ExplainedError } from '../../../messages/src/explainedError.js';
 import { explain } from '../../../messages/src/explanation.js';
-import { printLine } from '../print.js';
 
 type Answer = ResultOf<'chain_changes'>;
 export type ChangeView = Answer['changes'][number];
@@ -46,31 +45,3 @@ export function changeThatIs(changes: readonly ChangeView[], id: string): Change
 /** Chain time, as all commands show it. */
 export const timeText = (ms: string): string =>
   `${new Date(Number(ms)).toISOString().slice(0, 16).replace('T', ' ')} UTC`;
-
-const nameOf = ({ name, account }: ChangeView['proposer']): string => name ?? account;
-const namesOf = (all: readonly ChangeView['proposer'][]): string => all.map(nameOf).join(', ');
-
-/** What still has to happen, or what has. */
-function stateText({ status, missing, silent, until, height }: ChangeView): string {
-  if (status !== 'open') return `${status} in block ${height}`;
-  const approvals = missing === '1' ? '1 more approval' : `${missing} more approvals`;
-  const from = silent.length === 0 ? '' : `; not voted yet: ${namesOf(silent)}`;
-  return `needs ${approvals} before ${timeText(until)}${from}`;
-}
-
-export function printChange(change: ChangeView): void {
-  const { id, about, proposer, proposed, votes, rivals } = change;
-  const short = (of: string): string => of.slice(0, SHOWN_DIGITS);
-  printLine(`${short(id)}  ${about}`);
-  printLine(`  proposed by ${nameOf(proposer)}, ${timeText(proposed)}`);
-  const [yes, no] = [true, false].map((is) => votes.filter((vote) => vote.yes === is));
-  if (yes && yes.length > 0) printLine(`  for: ${namesOf(yes)}`);
-  if (no && no.length > 0) printLine(`  against: ${namesOf(no)}`);
-  printLine(`  ${stateText(change)}`);
-  if (rivals.length > 0)
-    printLine(
-      `  competing proposals${change.kind === 'handOver' ? '' : ' for the same market'}: ` +
-        `${rivals.map(short).join(', ')}. Only the ` +
-        'first to be approved takes effect',
-    );
-}

@@ -1,14 +1,12 @@
 // Keys of the person at the keyboard. They are read here, sign here, and never go to a node.
 import { existsSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
-import { createInterface } from 'node:readline';
-import { Writable } from 'node:stream';
 import { publicKeyOf, sign } from '../../../core/src/ed25519.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { homePaths } from '../../../home/src/folder/paths.js';
 import type { KeyPair } from '../../../core/src/ids.js';
+import { askSecret } from '../../../platform/src/askLine.js';
 import { readKeyFile } from '../../../platform/src/keyfile.js';
-import { askLine } from './askLine.js';
 import { readKeyInfo } from './keyInfo.js';
 import { readText } from '../../../formats/src/files/read.js';
 
@@ -62,29 +60,6 @@ export function findKeptPassword(keyFile: string): string | undefined {
 
 export const firstLineOf = (file: string): string =>
   readText(file, MAX_PASSWORD_BYTES).split(/\r?\n/)[0] ?? '';
-
-/** Whether the person at the keyboard types `yes`; undefined where there is nobody to ask. */
-export async function confirmed(question: string): Promise<boolean | undefined> {
-  if (!process.stdin.isTTY) return undefined;
-  return (await askLine(question)) === 'yes';
-}
-
-/** Asks without showing what is typed. Throws USAGE where the person leaves it (Ctrl-C, Ctrl-D). */
-export function askSecret(prompt: string): Promise<string> {
-  const silent = new Writable({ write: (_chunk, _encoding, done) => done() });
-  const lines = createInterface({ input: process.stdin, output: silent, terminal: true });
-  process.stderr.write(prompt);
-  return new Promise((resolve, reject) => {
-    lines.once('close', () => {
-      process.stderr.write('\n');
-      reject(new ProtocolError('USAGE', 'no password was entered'));
-    });
-    lines.question('', (answer) => {
-      resolve(answer);
-      lines.close();
-    });
-  });
-}
 
 /** Opens the key of `--key`; one in plain text only for a demo chain. */
 export async function openSigner(options: KeyOptions, demo: boolean): Promise<KeyPair> {

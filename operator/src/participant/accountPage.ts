@@ -13,7 +13,6 @@ import {
   scaleOf,
 } from '../connection/client.js';
 import { accountOfHome, publicKeyIn } from '../keys/keyInfo.js';
-import { printLine } from '../print.js';
 import { accountOfPublicKey, bytesOf } from '../signing/submit.js';
 
 export interface PageOptions extends NodeOptions {
@@ -57,8 +56,4 @@ export async function accountOfKey(
       "no account was named: give a member's name, an account id, or --key FILE",
     );
   return printAccount(accountOfHome(home, asHash(bytesOf(chain.parameters.chainId))));
-}
-
-export function printMore({ cursor }: { readonly cursor?: string | undefined }): void {
-  if (cursor !== undefined) printLine(`more results: --cursor ${cursor}`);
 }

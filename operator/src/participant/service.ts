@@ -2,10 +2,6 @@
 // options or key stops it at the start. Later faults are reported once, and it goes on trying.
 import { setTimeout as sleep } from 'node:timers/promises';
 import { type ErrorCode, ProtocolError } from '../../../core/src/errors.js';
-import { timeText } from '../../../client/src/events.js';
-import { toJson } from '../../../rpc/src/protocol/encode.js';
-import { type JsonOption, printJson, printLine } from '../print.js';
-import { untilSignal } from '../signals.js';
 import { type KeyOptions, openSigner } from '../keys/keystore.js';
 import { type Actor, createActor } from '../signing/submit.js';
 import { type NodeOptions, openClient } from '../connection/client.js';
@@ -131,17 +127,4 @@ export async function runService(options: ServiceOptions, service: Service): Pro
     if (!isWorking) refreshAt = 0;
     await pause(isWorking ? turnMs : RECONNECT_MS, options.signal);
   }
-}
-
-/** For a command: it prints each event, and stops on SIGINT or SIGTERM. */
-export function attachTerminal({ json }: JsonOption): Pick<ServiceOptions, 'signal' | 'report'> {
-  const stop = new AbortController();
-  void untilSignal().then(() => stop.abort());
-  return {
-    signal: stop.signal,
-    report(event, text) {
-      if (json === true) printJson(toJson(event));
-      else printLine(`${timeText(Date.now())}  ${text}`);
-    },
-  };
 }

@@ -18,7 +18,6 @@ import { BODIES, type Tx, type TxKind } from '../../../core/src/tx.js';
 import type { ResultOf, RpcClient } from '../../../rpc/src/client/typedClient.js';
 import { notOffered, payeeOf } from '../../../state/src/tx/offered.js';
 import {
-  formatMoney,
   type NodeOptions,
   openClient,
   type Parameters,
@@ -32,13 +31,11 @@ import { centreKeyIn, findNodeKey } from '../connection/ownNode.js';
 import { askPhase, type PhaseQuestion } from './phaseText.js';
 import { createRefusal, type Submitted } from '../../../client/src/sending/delivery.js';
 import { type Sender, sendOnce, type UnsignedTx } from './sendOnce.js';
-import { printDiagnostic, printJson, printLine } from '../print.js';
 import { hasKind } from '../connection/rulesOfChain.js';
 import { homePaths } from '../../../home/src/folder/paths.js';
 import { readGenesis } from '../../../state/src/genesis/genesis.js';
 import { readGenesisJson } from '../genesis/genesisFile.js';
 import { accountOfHome } from '../keys/keyInfo.js';
-import { addGivenName } from '../givenNames.js';
 
 export { NotAccepted, type Submitted } from '../../../client/src/sending/delivery.js';
 
@@ -223,43 +220,4 @@ export async function accountAt(
     if (error instanceof ProtocolError && error.code === 'NOT_FOUND') return undefined;
     throw error;
   }
-}
-
-/** Many commands find the period themselves. */
-function placeOf(body: { readonly market: string; readonly period?: bigint }) {
-  const { market, period } = body;
-  return {
-    ...(market !== '' && { market }),
-    ...(period !== undefined && { period: String(period) }),
-  };
-}
-
-/** Hands in a transaction and prints what became of it, and what it is about. */
-export async function submitAndPrint<K extends TxKind>(
-  actor: Actor,
-  tx: NewTx<K>,
-  options: SubmitOptions,
-): Promise<Submitted> {
-  const done = await submitTx(actor, tx, options);
-  const outcome = done.status === 'final' ? await tx.fetchOutcome?.(done.id) : undefined;
-  const payment = ['transfer', 'issue', 'redeem'].includes(tx.kind) && {
-    sum: formatMoney((tx.body as { amount: bigint }).amount, actor.scale),
-  };
-  const about = { ...placeOf(tx.body), ...tx.about, ...payment, ...outcome };
-  const sender = printAccount(actor.account);
-  if (options.json === true) printJson({ ...done, account: sender, sender, ...about });
-  else {
-    printLine(`${done.status}  ${done.id}${done.height ? `  in block ${done.height}` : ''}`);
-    for (const [name, value] of Object.entries(about)) printLine(`${name} ${addGivenName(value)}`);
-  }
-  if (done.repeated)
-    printDiagnostic(
-      'This is the transaction of an earlier, equal command that had failed, so nothing is ' +
-        'booked twice. If you meant a further one, run the command again.',
-    );
-  if (done.status === 'unknown')
-    printDiagnostic(
-      'The node could not confirm it. Repeat the command to resume this transaction.',
-    );
-  return done;
 }

@@ -1,7 +1,7 @@
 // The summary of two regions as one JSON document, and in words and tables.
 import { largest, sumOf } from '../../../../core/src/amount.js';
 import { timeOfDay } from '../../../../operator/src/chainTime.js';
-import type { Column } from '../../../../operator/src/print.js';
+import type { Column } from '../../../../platform/src/print.js';
 import { CHANNEL_TITLES } from '../energySplit.js';
 import {
   describeForecast,

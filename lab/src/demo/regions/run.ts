@@ -7,7 +7,7 @@ import { toHex } from '../../../../core/src/bytes.js';
 import { ProtocolError } from '../../../../core/src/errors.js';
 import { timeOfDay } from '../../../../operator/src/chainTime.js';
 import { networkPaths } from '../../../../operator/src/connection/networkPaths.js';
-import { printJson, ReportedFailure } from '../../../../operator/src/print.js';
+import { printJson, ReportedFailure } from '../../../../platform/src/print.js';
 import { periodMsOf } from '../../network/genesis.js';
 import { newSecret } from '../../network/keys.js';
 import {

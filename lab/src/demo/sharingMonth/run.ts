@@ -17,7 +17,7 @@ import type { Office } from '../../../../community/src/register/office.js';
 import { writeText } from '../../../../formats/src/files/write.js';
 import { PROGRAM } from '../../../../operator/src/installation.js';
 import { openOffice } from '../../../../community/src/office/open.js';
-import { printJson, printLine } from '../../../../operator/src/print.js';
+import { printJson, printLine } from '../../../../platform/src/print.js';
 import { writeCommunity } from '../../../../community/src/register/community.js';
 import { listMembers } from '../../../../community/src/register/members.js';
 import { DEFAULT_HOMES, findNetwork, makeNetwork } from '../../network/local.js';

@@ -78,3 +78,7 @@ export function printTable<Row>(
   for (const row of cells) printLine(`  ${line(row)}`);
   printLine();
 }
+
+export function printMore({ cursor }: { readonly cursor?: string | undefined }): void {
+  if (cursor !== undefined) printLine(`more results: --cursor ${cursor}`);
+}

@@ -6,11 +6,15 @@ import { toHex } from '../../../core/src/bytes.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import type { NodeOptions as NodeFile } from '../../../node/src/config.js';
 import { readGenesis } from '../../../state/src/genesis/genesis.js';
-import { addressOf, type NodeOptions, openClient } from '../connection/client.js';
-import { readGenesisJson } from '../genesis/genesisFile.js';
-import { ownGenesisOf } from '../connection/ownGenesis.js';
-import { type KeyOptions, passwordOf } from '../keys/keystore.js';
-import { printDiagnostic } from '../print.js';
+import {
+  addressOf,
+  type NodeOptions,
+  openClient,
+} from '../../../operator/src/connection/client.js';
+import { readGenesisJson } from '../../../operator/src/genesis/genesisFile.js';
+import { ownGenesisOf } from '../../../operator/src/connection/ownGenesis.js';
+import { type KeyOptions, passwordOf } from '../../../operator/src/keys/keystore.js';
+import { printDiagnostic } from '../../../platform/src/print.js';
 import { formatCount } from '../../../core/src/plural.js';
 
 export interface OwnNode {

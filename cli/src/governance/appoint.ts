@@ -1,9 +1,9 @@
 // `busbar appoint`: proposes a key for the regulator or the grid company (consensus 8.5j).
 import { toHex } from '../../../core/src/bytes.js';
 import { ProtocolError } from '../../../core/src/errors.js';
-import { hasKind } from '../connection/rulesOfChain.js';
-import { type GivenKey, givenKey } from '../keys/keyInfo.js';
-import type { SubmitOptions } from '../signing/submit.js';
+import { hasKind } from '../../../operator/src/connection/rulesOfChain.js';
+import { type GivenKey, givenKey } from '../../../operator/src/keys/keyInfo.js';
+import type { SubmitOptions } from '../../../operator/src/signing/submit.js';
 import { openNode, propose } from './proposal.js';
 
 export async function proposeAppointment(

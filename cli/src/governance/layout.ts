@@ -1,7 +1,7 @@
 // `busbar upgrade layout`: proposes to switch the chain to the layout `sheets` (consensus 8.5l).
 import { ProtocolError } from '../../../core/src/errors.js';
-import { hasKind } from '../connection/rulesOfChain.js';
-import type { SubmitOptions } from '../signing/submit.js';
+import { hasKind } from '../../../operator/src/connection/rulesOfChain.js';
+import type { SubmitOptions } from '../../../operator/src/signing/submit.js';
 import { openNode, propose } from './proposal.js';
 
 export async function proposeLayout(layout: string, options: SubmitOptions): Promise<void> {

@@ -3,17 +3,17 @@
 import { ProtocolError } from '../../../core/src/errors.js';
 import { printAccount } from '../../../core/src/ids.js';
 import type { TxKind } from '../../../core/src/tx.js';
-import { SHOWN_DIGITS } from './changeList.js';
-import { confirmed } from '../keys/keystore.js';
-import { centreKeyIn, ownNode } from '../connection/ownNode.js';
-import { printDiagnostic, printJson, printLine } from '../print.js';
+import { SHOWN_DIGITS } from '../../../operator/src/governance/changeList.js';
+import { centreKeyIn, ownNode } from '../../../operator/src/connection/ownNode.js';
+import { confirmed } from '../../../platform/src/askLine.js';
+import { printDiagnostic, printJson, printLine } from '../../../platform/src/print.js';
 import {
   type Actor,
   type NewTx,
   openActor,
-  submitAndPrint,
   type SubmitOptions,
-} from '../signing/submit.js';
+} from '../../../operator/src/signing/submit.js';
+import { submitAndPrint } from '../printing/submit.js';
 
 /** To act as the node that the options name; in the folder of a network, as its centre. */
 export function openNode(options: SubmitOptions): Promise<Actor> {
