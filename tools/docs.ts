@@ -11,13 +11,14 @@ import { type Page, printPage } from './docs/markdown.js';
 import { misprints } from './docs/misprintsPage.js';
 import { home, metrics, rpc, state } from './docs/nodePages.js';
 import { options } from './docs/optionsPage.js';
+import { createSettingsPage } from './docs/settingsPage.js';
 import { createSourcesPage } from './docs/sourcesPage.js';
 
 const FOLDER = join('docs', 'reference');
 
 async function pages(): Promise<readonly Page[]> {
   const chain = [errors, transactions, state, lines, parameters, limits, misprints];
-  const node = [options, metrics, rpc, home, createSourcesPage];
+  const node = [options, metrics, rpc, home, createSourcesPage, createSettingsPage];
   return [
     ...[...chain, ...node].map((page) => page()),
     createConsolePage(describeMethods()),

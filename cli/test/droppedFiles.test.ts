@@ -20,7 +20,7 @@ import { findSourceFault } from '../../community/src/sharing/auditSources.js';
 import { locateProfiles } from '../../formats/src/table/profiles.js';
 import { createCommunity, formatExport } from './importCommunity.js';
 import { searchFiles } from './registerFolder.js';
-import { writeSchedule } from '../../community/src/register/schedule.js';
+import { changeSettings } from '../../community/src/register/settingTable.js';
 
 const [A, B] = ['AT0099990000000000000000000000001', 'AT0099990000000000000000000000002'];
 
@@ -117,7 +117,7 @@ test('a script of release 0.8.0 meets no new question until its community asks f
   const text = formatExport('Von;Verbrauch (kWh);Garage kWh', '0,5;0,25');
   const options = { point: 'P1', columns: new Map([['load', 'Verbrauch (kWh)'] as const]) };
   assert.equal(importText(text, options).questioned[0]?.questions[0]?.kind, 'column');
-  writeSchedule(register, { asksWhenUnsure: false });
+  changeSettings(register, { asksWhenUnsure: false });
   assert.deepEqual(importText(text, options).questioned, []);
   assert.deepEqual([sumWh('P1'), sumWh('P1', 'generation')], [2000, 0]);
 });

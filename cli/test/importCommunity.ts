@@ -5,7 +5,7 @@ import { sumOf } from '../../core/src/amount.js';
 import { type ImportOptions, importData } from '../../community/src/importing/importData.js';
 import { addMember } from '../../community/src/register/members.js';
 import { savePoint } from '../../community/src/register/points.js';
-import { writeSchedule } from '../../community/src/register/schedule.js';
+import { changeSettings } from '../../community/src/register/settingTable.js';
 import { listSources } from '../../community/src/register/sources.js';
 import { listValueDays, readDayValues } from '../../community/src/register/values.js';
 import { findSourceFault } from '../../community/src/sharing/auditSources.js';
@@ -59,7 +59,7 @@ export function createCommunity(
 ) {
   const folder = createRegisterFolder(t, () => nowMs);
   const { register, write } = folder;
-  writeSchedule(register, { asksBeforeImport: isAsking, asksWhenUnsure: isAsking });
+  changeSettings(register, { asksBeforeImport: isAsking, asksWhenUnsure: isAsking });
   for (const [i, id] of points.entries()) {
     const member = addMember(register, { name: `Member ${i + 1}` }).id;
     for (const direction of ['consumption', 'generation'] as const)

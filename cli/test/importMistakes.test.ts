@@ -9,7 +9,7 @@ import {
 } from '../../community/src/importing/importData.js';
 import { addMember } from '../../community/src/register/members.js';
 import { listSavedProfiles } from '../../community/src/importing/savedProfiles.js';
-import { writeSchedule } from '../../community/src/register/schedule.js';
+import { changeSettings } from '../../community/src/register/settingTable.js';
 import { FolderWatcher } from '../../community/src/importing/watchFolder.js';
 import { withdrawImports } from '../../community/src/sharing/withdrawImports.js';
 import type { Mapping } from '../../formats/src/portal/mapping.js';
@@ -106,7 +106,7 @@ test('another reading leaves no billed value without a replacement', async (t) =
   register.rehearse(() => {
     assert.match(read(a, { stamps: 'end' }).files[0]?.notes.join() ?? '', /counts them as 0/);
   });
-  writeSchedule(register, { asksBeforeImport: true });
+  changeSettings(register, { asksBeforeImport: true });
   assert.equal(read(a, { stamps: 'end' }).refused[0]?.code, 'CONFLICT');
   register.rehearse(() => assert.equal(read(a, { unit: 'Wh', accept: ['jump'] }).files.length, 1));
   const zeros = read(writeDay(0), { point: 'flat' }).files[0]?.source ?? 0;

@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import { join } from 'node:path';
 import { type TestContext, test } from 'node:test';
 import fc from 'fast-check';
+import { listSavedMappings } from '../../community/src/importing/listColumns.js';
 import { writeCommunity } from '../../community/src/register/community.js';
 import { mergeMembers } from '../../community/src/importing/importMembers.js';
 import { MAX_MEMBER_ROWS, MAX_NAMESAKES } from '../../community/src/register/limits.js';
@@ -10,7 +11,7 @@ import { FIELDS } from '../../community/src/register/memberFields.js';
 import { readMemberList } from '../../community/src/importing/memberList.js';
 import { listMembers, NO_DETAILS } from '../../community/src/register/members.js';
 import { listPoints } from '../../community/src/register/points.js';
-import { writeSchedule } from '../../community/src/register/schedule.js';
+import { changeSettings } from '../../community/src/register/settingTable.js';
 import { listMemberProfiles } from '../../formats/src/members/profile.js';
 import { locateProfiles } from '../../formats/src/table/profiles.js';
 import { assertProperty } from '../../test/property.js';
@@ -145,7 +146,7 @@ test('text that is no point number is a warning, which stops where setup says so
   const { warnings, imported } = await load(both);
   assert.match(warnings.join(), /^line 2: "folgt" does not look .*line 3: .* has 31 characters/);
   assert.equal(imported, true);
-  writeSchedule(register, { asksBeforeImport: true });
+  changeSettings(register, { asksBeforeImport: true });
   writeCommunity(register, { country: 'AT' });
   assert.equal((await load(head)).imported, false);
   assert.equal((await load(head, '--yes')).imported, true);
@@ -159,8 +160,8 @@ test('confirmed columns are remembered for the same titles, and can be changed',
   assert.match(refusal.message, /--column\): the titles are Wer, Ort, Ort \(2\), Notiz/);
   await load(text, '--column', 'Wer=name', '--yes');
   await load(text, '--column', 'Wer=name', '--yes', '--remember', '--dry-run');
-  assert.equal(register.readMeta('memberColumns'), undefined);
-  writeSchedule(register, { asksBeforeImport: true });
+  assert.deepEqual(listSavedMappings(register), []);
+  changeSettings(register, { asksBeforeImport: true });
   await load(text, '--column', 'Wer=name', '--yes');
   const next = await load('Notiz;Wer;Ort;Ort\ny;Member 2;Graz;Linz\n');
   assert.deepEqual([next.remembered, next.imported, next.notes.length], [true, true, 2]);
@@ -171,7 +172,7 @@ test('confirmed columns are remembered for the same titles, and can be changed',
     ['Graz', 'Graz', 'Linz', 'Linz'],
   );
   await load('Kunde\nMember 5\n', '--column', 'Kunde=name');
-  writeSchedule(register, { asksBeforeImport: false });
+  changeSettings(register, { asksBeforeImport: false });
   await load('Person\nMember 6\n', '--column', 'Person=name', '--remember');
   for (const title of ['Kunde', 'Person']) assert.ok((await load(`${title}\nMember 7\n`)).imported);
 });

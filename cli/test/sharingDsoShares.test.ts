@@ -2,6 +2,8 @@
 // check. Members buy at 20 cents and sell at 10.
 import assert from 'node:assert/strict';
 import { type TestContext, test } from 'node:test';
+import { z } from 'zod';
+import { defineMeta } from '../../community/src/register/database.js';
 import { listRuns } from '../../community/src/sharing/frozen.js';
 import { formatNotice } from '../../bills/src/sharing/notices.js';
 import {
@@ -63,7 +65,9 @@ test('without the setting, a close reports a difference and goes on', async (t) 
   );
   // Earlier releases did not record that shares have arrived.
   community.import(...createMetered(DAY_2), ...createRows(DAY_2, 'shared', '10', '6', '4'));
-  community.register.transact(() => community.register.writeMeta('firstShareDay', null));
+  community.register.transact(() =>
+    community.register.writeMeta(defineMeta('firstShareDay', z.number()), null),
+  );
   await node.json('sharing', 'init', '--key', 'as-delivered', '--fallback-key', 'dynamic');
   assert.equal(listAmounts(await community.close(DAY_2))[1], 'M2 invoice 120');
   assert.equal(await node.refused('sharing', 'init', '--on-difference', 'maybe'), 'USAGE');

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { writeFileSync } from 'node:fs';
 import { type TestContext, test } from 'node:test';
 import { formatNotice } from '../../bills/src/sharing/notices.js';
-import { writeSchedule } from '../../community/src/register/schedule.js';
+import { changeSettings } from '../../community/src/register/settingTable.js';
 import { createWorkbook } from '../../lab/test/workbooks.js';
 import { submitTx } from '../../operator/src/signing/submit.js';
 import * as market from '../src/commands/market.js';
@@ -62,7 +62,7 @@ test('a preview publishes nothing, and doubts stop it only under the setting', a
     assert.deepEqual([warned.published, doubts.length], [24, 1], title);
   }
   const { register } = community;
-  register.transact(() => writeSchedule(register, { asksBeforeImport: true }));
+  register.transact(() => changeSettings(register, { asksBeforeImport: true }));
   for (const [title, price] of doubtful)
     assert.equal(await node.refused(...index(title, [price], 'stopped'), '--yes'), 'CHECK_FAILED');
   const high = index('CHF/kWh', ['8.5'], 'high');

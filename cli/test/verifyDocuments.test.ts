@@ -32,7 +32,7 @@ import { parseDay } from '../../bills/src/sharing/calendar.js';
 import { readTariffFile } from '../../formats/src/prices/tariffFile.js';
 import { listForgeries, OTHER_IBAN, OTHER_SEAL } from './forgeries.js';
 import { changeDocument, rewritePdf, SealedCommunity, TARIFF } from './sealedCommunity.js';
-import { setNetting } from '../../community/src/register/schedule.js';
+import { changeSettings } from '../../community/src/register/settingTable.js';
 
 const community = await SealedCommunity.start();
 const { base, office } = community;
@@ -169,7 +169,7 @@ test('arrears and a set-off are partly verified, unless the bill gives it', asyn
   const own = await SealedCommunity.start();
   t.after(() => own.base.stop());
   const { register } = own.base;
-  setNetting(register, true);
+  changeSettings(register, { netsDocuments: true });
   for (const { document, member } of listDocuments(register))
     if (member === 2) bookByHand(register, { number: document.number, kind: 'cash' });
   await own.close('2025-04-03');

@@ -11,7 +11,7 @@ import { listUnmatched } from '../src/bank/suggestions.js';
 import { withdrawImport } from '../src/bank/withdrawImport.js';
 import { memberAccount } from '../src/ledger/accounts.js';
 import { readBalance } from '../src/ledger/balances.js';
-import { writeSchedule } from '../src/register/schedule.js';
+import { changeSettings } from '../src/register/settingTable.js';
 import { BankAccount, createIban } from './bankAccount.js';
 import { findRepeats } from '../src/bank/repeats.js';
 import { createTransaction } from '../../formats/src/bank/transaction.js';
@@ -19,7 +19,7 @@ import { createTransaction } from '../../formats/src/bank/transaction.js';
 function openBooks(t: TestContext, asksWhenUnsure: boolean) {
   const books = new BankAccount(t);
   const { register, homes } = books;
-  register.transact(() => writeSchedule(register, { asksWhenUnsure }));
+  register.transact(() => changeSettings(register, { asksWhenUnsure }));
   return {
     books,
     register,

@@ -16,7 +16,7 @@ import { writeCommunity } from '../src/register/community.js';
 import { editMember } from '../src/office/editMember.js';
 import { listUnmatched } from '../src/bank/suggestions.js';
 import { listAccountLines } from '../src/ledger/statement.js';
-import { setBillingByMember } from '../src/register/schedule.js';
+import { changeSettings } from '../src/register/settingTable.js';
 import { addDocument, addPayer, BankAccount, createIban, listTexts } from './bankAccount.js';
 import { MockBank } from './mockBank.js';
 import { COMMUNITY } from './printables.js';
@@ -78,7 +78,7 @@ test('the return of a larger payment is not taken for that of a debit, with a ch
 function orderJointly(t: TestContext) {
   const books = new BankAccount(t);
   const { register } = books;
-  setBillingByMember(register, true);
+  changeSettings(register, { billsByMember: true });
   const { member } = books.bill(1, 3000n);
   addDocument(register, member, { number: '2-0001', cents: 2000n });
   const { date } = createDebitFile(register);

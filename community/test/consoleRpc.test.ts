@@ -14,7 +14,7 @@ import { SCOPES, type Scope } from '../src/access/scopes.js';
 import type { FileLink, JsonResult, Route } from '../src/console/route.js';
 import { type ResultOf, ROUTES, type RouteName } from '../src/console/routeTable.js';
 import * as limits from '../src/console/server/limits.js';
-import { writeSchedule } from '../src/register/schedule.js';
+import { changeSettings } from '../src/register/settingTable.js';
 import { OPERATOR, startTestConsole, type TestConsole } from './console.js';
 import * as files from './monthFiles.js';
 
@@ -213,7 +213,7 @@ test('values are plain JSON, and an error names its parameter', async () => {
 
 test('a script is asked before a close or an import, whatever the settings say', async () => {
   const off = { asksBeforeClose: false, asksBeforeImport: false };
-  await site.useOffice(({ register }) => register.transact(() => writeSchedule(register, off)));
+  await site.useOffice(({ register }) => register.transact(() => changeSettings(register, off)));
   const to = `${files.YEAR}-04-03`;
   const atNight = files.formatReport(to, 1).replaceAll('0,000;', '2,000;');
   const listKinds = async (report: string, reading: object = {}) => {

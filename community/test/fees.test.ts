@@ -28,7 +28,7 @@ import { eraseMember, listObstacles } from '../src/office/erase.js';
 import { recordFact } from '../src/register/memberFacts.js';
 import { addMember, findMember } from '../src/register/members.js';
 import { listMemberPoints, savePoint } from '../src/register/points.js';
-import { writeSchedule } from '../src/register/schedule.js';
+import { changeSettings } from '../src/register/settingTable.js';
 import { abandonRun } from '../src/sharing/abandon.js';
 import { closeRun } from '../src/sharing/close.js';
 import { publishTariff } from '../src/sharing/publishPrices.js';
@@ -262,7 +262,7 @@ test('year-closed-mistake: an unusual price is questioned, at the close once', a
   const listKinds = async (to: string) =>
     (await previewBilling(office, { to })).questions.map(({ kind }) => kind);
   assert.deepEqual(await listKinds('2025-04-30'), ['noAddress', 'price']);
-  register.transact(() => writeSchedule(register, { asksBeforeClose: true }));
+  register.transact(() => changeSettings(register, { asksBeforeClose: true }));
   const consent = { ...GAPS, allowNoAddress: true };
   await assert.rejects(community.close('2025-04-30', consent), /12\.00 CNY per kWh/);
   await community.close('2025-04-30', { ...consent, allowUnusualPrices: true });

@@ -1,6 +1,7 @@
 // The documents of a `sharing` run: amounts, numbers, corrections, the preview, and personal data.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { z } from 'zod';
 import { listProvedDays } from '../../bills/src/document/chart.js';
 import { sumOf } from '../../core/src/amount.js';
 import { parseDay } from '../../bills/src/sharing/calendar.js';
@@ -19,7 +20,7 @@ import { isSealDue } from '../src/billing/seals.js';
 import type { OperatorContext } from '../src/console/route.js';
 import { reissueRoutes } from '../src/console/routes/reissue.js';
 import { DOCUMENT_TABLES } from '../src/invoices/tables.js';
-import type { Register } from '../src/register/database.js';
+import { defineMeta, type Register } from '../src/register/database.js';
 import { eraseMember } from '../src/office/erase.js';
 import { exportMember } from '../src/office/exportMember.js';
 import { findMember, type Member } from '../src/register/members.js';
@@ -162,9 +163,10 @@ test('others can write to the register during a preview', async (t) => {
   const other = openRegister(register.dir);
   t.after(() => other.close());
   other.exec('PRAGMA busy_timeout = 0');
-  const onProgress = (step: string) => other.transact(() => other.writeMeta('step', step));
+  const onProgress = (step: string) =>
+    other.transact(() => other.writeMeta(defineMeta('step', z.string()), step));
   await previewBilling({ ...office, onProgress }, { to: DAY_1 });
-  assert.equal(register.readMeta('step'), 'computing invoices');
+  assert.equal(register.readMeta(defineMeta('step', z.string())), 'computing invoices');
 });
 
 test('a run whose backup failed is closed, and nobody gets its documents', async (t) => {

@@ -31,7 +31,7 @@ import { listMembers, type Member } from '../src/register/members.js';
 import { addPayer, BankAccount, listTexts } from './bankAccount.js';
 import { MockBank } from './mockBank.js';
 import { createEInvoice, COMMUNITY, createDocument, createLine } from './printables.js';
-import { setNetting } from '../src/register/schedule.js';
+import { changeSettings } from '../src/register/settingTable.js';
 
 const moveTo = (bank: BankAccount, day: string): void => {
   bank.nowMs = Date.parse(`${day}T10:00:00Z`);
@@ -193,13 +193,13 @@ test('what the community owes is set off against a debt that is overdue', (t) =>
 
 test('a netted prosumer has one transaction, which the documents announce', async (t) => {
   const { register } = new BankAccount(t);
-  setNetting(register, true);
+  changeSettings(register, { netsDocuments: true });
   close(register, 1, [
     [addPayer(register, 1), 2134n, -1565n],
     [addPayer(register, 2), 500n, -900n],
     [addPayer(register, 3, { mandate: '' }), 2134n, -1565n],
   ]);
-  setNetting(register, false);
+  changeSettings(register, { netsDocuments: false });
   const documents = listDocuments(register).map(({ document }) => document);
   assert.deepEqual(
     documents.map((document) => `${document.payment.means} ${computePayableCents(document)}`),

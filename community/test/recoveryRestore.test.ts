@@ -5,10 +5,12 @@ import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { after, before, test } from 'node:test';
 import { setTimeout } from 'node:timers/promises';
+import { z } from 'zod';
 import { formatRecoveryCode } from '../../core/src/recoveryCode.js';
 import { until } from '../../test/support/until.js';
 import { issueLink } from '../src/access/links.js';
 import { useRegister } from '../src/office/openRegister.js';
+import { defineMeta } from '../src/register/database.js';
 import { addMember, listMembers } from '../src/register/members.js';
 import { OPERATOR, startTestConsole, type TestConsole } from './console.js';
 import * as files from './monthFiles.js';
@@ -38,7 +40,9 @@ async function closeDays(firstDay: string, to: string): Promise<void> {
 /** The neighbour's copy has all that the register had when this was called. */
 async function waitForCopy(): Promise<void> {
   const sinceMs = Date.now();
-  await site.useOffice(({ register }) => register.writeMeta('test', sinceMs));
+  await site.useOffice(({ register }) =>
+    register.writeMeta(defineMeta('test', z.number()), sinceMs),
+  );
   const describe = (): string => `the neighbour's copy\n${site.log.slice(-2000)}`;
   await until(describe, async () => {
     await setTimeout(POLL_MS);

@@ -15,7 +15,7 @@ import { importStatement } from '../src/bank/importStatement.js';
 import { listCaveats } from '../src/billing/caveats.js';
 import { bankRoutes } from '../src/console/routes/bank.js';
 import { findToday } from '../src/register/community.js';
-import { writeSchedule } from '../src/register/schedule.js';
+import { changeSettings } from '../src/register/settingTable.js';
 import { reissueDocuments } from '../src/billing/reissue.js';
 import type { OperatorContext } from '../src/console/route.js';
 import { reportsRoutes } from '../src/console/routes/reports.js';
@@ -291,7 +291,7 @@ test('every report and export names a missing bank statement, until it is read',
   assert.match(await print('reports_annual'), gap);
   assert.doesNotMatch(await exportJournal(), gap);
 
-  writeSchedule(register, { asksWhenUnsure: true });
+  changeSettings(register, { asksWhenUnsure: true });
   await assert.rejects(print('reports_annual'), { code: 'NOT_READY' });
   const { caveats } = await reportsRoutes.reports_get.run(office as never, wish);
   for (const text of [await print('reports_annual', true), await exportJournal(), caveats.join()])

@@ -308,6 +308,11 @@ export const RARE_MONEY_STEPS: Record<string, Step> = {
     const { site } = books;
     const isCareful = random.chance(0.7);
     await site.call('billing_setSchedule', { asksWhenUnsure: isCareful, hasSafeguards: isCareful });
+    const { switches } = await site.call('settings_missing', {});
+    assert.equal(
+      switches.some(({ name }) => name === 'delaysErasure'),
+      !isCareful,
+    );
     await BANK_STEPS.transfer?.(books, random);
     for (const earlier of books.unread) await readStatement(books, earlier);
     const lastId = (await site.call('bank_imports', {})).imports[0]?.id ?? 0;

@@ -2,6 +2,7 @@
 import { mkdtempSync, renameSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { z } from 'zod';
 import { updateClaim } from '../../community/src/backups/claim.js';
 import { saveContinuous } from '../../community/src/backups/continuous.js';
 import { setBackupFolder } from '../../community/src/backups/folder.js';
@@ -9,6 +10,7 @@ import type { ParamsOf, RouteName } from '../../community/src/console/routeTable
 import { listDocuments } from '../../community/src/invoices/documents.js';
 import { readRecoveryCode } from '../../community/src/recovery/code.js';
 import { updateCopy } from '../../community/src/recovery/update.js';
+import { defineMeta } from '../../community/src/register/database.js';
 import { finishRestore, restoreCommunity } from '../../launcher/src/setup/restore.js';
 import { fetchCopy, isWorthTaking, takeCopy } from '../../launcher/src/setup/takeCopy.js';
 import { findNewestHeight } from '../../node/src/backup/logFile.js';
@@ -70,11 +72,11 @@ export class RestorableSite extends Site {
 
   /** How many of the notes the register has. It is stored there, so that each backup tells. */
   get entered(): number {
-    return this.register.readMeta<number>('notes') ?? 0;
+    return this.register.readMeta(defineMeta('notes', z.number())) ?? 0;
   }
 
   set entered(count: number) {
-    this.register.writeMeta('notes', count);
+    this.register.writeMeta(defineMeta('notes', z.number()), count);
   }
 
   override async call<Name extends RouteName>(name: Name, given: ParamsOf<Name>, member?: number) {

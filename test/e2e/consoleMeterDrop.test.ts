@@ -217,7 +217,7 @@ step('a member list is sent to its view, imported there and withdrawn', async ()
 step('the questions can be turned off', async () => {
   await view.goTo('Settings');
   const billing = view.findSection('Billing');
-  await billing.getByLabel('Ask before importing doubtful meter data').uncheck();
+  await billing.getByLabel('Ask before importing doubtful data').uncheck();
   await press('Save');
   await see('Saved.');
   await view.importReport(

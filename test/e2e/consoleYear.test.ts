@@ -326,7 +326,7 @@ step('a member moves and cannot be erased yet; VAT and a free line', async () =>
 
   await goTo('Bank');
   await press('Files');
-  await ui.page.locator('.bank-netting :checked:enabled').waitFor();
+  await ui.page.getByRole('button', { name: 'Files', pressed: true }).waitFor();
   await checkFit('files');
 });
 

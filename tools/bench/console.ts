@@ -9,6 +9,8 @@ import { resolve } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
 import { pathToFileURL } from 'node:url';
 import { parseArgs } from 'node:util';
+import { z } from 'zod';
+import { defineMeta } from '../../community/src/register/database.js';
 import { startTestConsole, type TestConsole } from '../../community/test/console.js';
 import { COMMUNITY, YEAR } from '../../community/test/monthFiles.js';
 import type { Route } from '../../community/src/console/route.js';
@@ -216,7 +218,9 @@ async function measurePersonalPage(bench: Bench): Promise<void> {
 
 /** A write has that effect. The backup that follows it would count for the next view. */
 async function forgetSums({ site }: Bench): Promise<void> {
-  await site.useOffice(({ register }) => register.writeMeta('benchmark', performance.now()));
+  await site.useOffice(({ register }) =>
+    register.writeMeta(defineMeta('benchmark', z.number()), performance.now()),
+  );
   await waitUntilIdle(site);
 }
 

@@ -1,6 +1,6 @@
 // `busbar points topups`: issues points for the payments in a bank statement that the chain does
 // not have yet, and reports what became of every row.
-import { readSchedule } from '../../../community/src/register/schedule.js';
+import { readSetting } from '../../../community/src/register/settingTable.js';
 import { toHex, utf8ToBytes } from '../../../core/src/bytes.js';
 import { parseAccount, printAccount } from '../../../core/src/ids.js';
 import { MAX_BANK_STATEMENT_BYTES } from '../../../core/src/limits.js';
@@ -78,7 +78,7 @@ export async function runTopups(file: string, options: TopupOptions): Promise<vo
   }
   const asks = await useAnyRegister(
     options,
-    async (register) => register !== undefined && readSchedule(register).asksBeforeTopup,
+    async (register) => register !== undefined && readSetting(register, 'asksBeforeTopup'),
   );
   const similar = asks && options.allowSimilar !== true ? listDoubtfulTopups(plan) : [];
   for (const { topup } of similar) topup.state = 'similar';

@@ -14,7 +14,7 @@ import {
 } from '../../../community/src/importing/importQuestions.js';
 import { listHolders } from '../../../community/src/register/points.js';
 import { parseProfileName } from '../../../community/src/importing/savedProfiles.js';
-import { readSchedule } from '../../../community/src/register/schedule.js';
+import { readSetting } from '../../../community/src/register/settingTable.js';
 import { readSettings } from '../../../community/src/register/settings.js';
 import type { DataFile } from '../../../formats/src/intervals/read.js';
 import type { Inspection } from '../../../formats/src/intervals/inspect.js';
@@ -169,7 +169,7 @@ export const needsMapping = ({ isTable, error }: RefusedFile): boolean =>
 function needsReview({ register, options }: Dialog, outcome: Outcome): boolean {
   if (!('isTable' in outcome) || !outcome.isTable) return false;
   if (options.review === true) return true;
-  if ('error' in outcome) return needsMapping(outcome) && readSchedule(register).asksBeforeImport;
+  if ('error' in outcome) return needsMapping(outcome) && readSetting(register, 'asksBeforeImport');
   return outcome.questions.some(concernsMapping);
 }
 

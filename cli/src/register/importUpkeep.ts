@@ -9,7 +9,7 @@ import {
   listSpreadFormats,
   selectSavedProfile,
 } from '../../../community/src/importing/savedProfiles.js';
-import { writeSchedule } from '../../../community/src/register/schedule.js';
+import { changeSettings } from '../../../community/src/register/settingTable.js';
 import { readSettings } from '../../../community/src/register/settings.js';
 import { quoteForShell } from '../../../launcher/src/setup/defaultDir.js';
 import {
@@ -153,7 +153,7 @@ export function runUpkeep(register: Register, options: UpkeepOptions): void {
     report({ deleted: deleteProfile }, 'Deleted. The files that it has read keep their values.');
   } else if (questions !== undefined) {
     const asksBeforeImport = questions === 'on';
-    writeSchedule(register, { asksBeforeImport });
+    changeSettings(register, { asksBeforeImport });
     logCommand(register, 'billing_setSchedule', 'asksBeforeImport');
     const effect = asksBeforeImport ? 'stop a file until you answer' : 'are only noted';
     report({ asksBeforeImport }, `Guesses and implausible values ${effect}.`);

@@ -1,5 +1,5 @@
 // The subcommands of `busbar members`: each opens the register, calls it and prints.
-import { readSchedule } from '../../../community/src/register/schedule.js';
+import { readSetting } from '../../../community/src/register/settingTable.js';
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { z } from 'zod';
@@ -101,7 +101,7 @@ export async function runMemberImport(file: string, options: ImportOptions): Pro
   const list = readMemberList(file, { ...options, ...context });
   const merge = (register: Register) =>
     register.transact(() => {
-      const { asksBeforeImport } = readSchedule(register);
+      const asksBeforeImport = readSetting(register, 'asksBeforeImport');
       const preview = register.rehearse(() => applyList(register, list));
       const passed = asksBeforeImport ? 0 : list.doubts.length;
       const isAccepted = preview.warnings.length === passed || options.yes === true;
@@ -260,7 +260,7 @@ export const runMemberErase = (
     const obstacles = listObstacles(register, member).map(({ reason }) => formatEnglish(reason));
     const erasure = erased
       ? eraseMember(register, member, options.force, {
-          skipsDelays: !readSchedule(register).delaysErasure,
+          skipsDelays: !readSetting(register, 'delaysErasure'),
         })
       : register.rehearse(() => deleteMember(register, member));
     const { points, days, sourceFiles, profiles } = erasure;

@@ -2,7 +2,7 @@
 import { readClock } from '../../../bills/src/calendar.js';
 import { logCommand } from '../../../community/src/access/auditLog.js';
 import type { Register } from '../../../community/src/register/database.js';
-import { readSchedule } from '../../../community/src/register/schedule.js';
+import { readSetting } from '../../../community/src/register/settingTable.js';
 import { readSettings, type Settings } from '../../../community/src/register/settings.js';
 import { openBooks } from '../../../community/src/sharing/books.js';
 import {
@@ -74,7 +74,7 @@ function listLines(found: Understanding, preview: IndexPreview, settings: Settin
 
 /** Without the setting, nobody is asked, and the preview's doubts are only warnings. */
 async function confirm(register: Register, preview: IndexPreview, options: IndexOptions) {
-  const { asksBeforeImport } = readSchedule(register);
+  const asksBeforeImport = readSetting(register, 'asksBeforeImport');
   if (!asksBeforeImport || preview.fresh + preview.correctable === 0) return;
   const asks = options.yes !== true && options.json !== true;
   const answer = asks ? await confirmed('Type yes to publish these prices: ') : undefined;

@@ -11,7 +11,7 @@ import { settleAccount, sumWrittenOff } from '../ledger/settle.js';
 import { findToday } from '../register/community.js';
 import type { Register } from '../register/database.js';
 import { findDoubtfulMembers } from './doubts.js';
-import { isNettingOn } from '../register/schedule.js';
+import { readSetting } from '../register/settingTable.js';
 
 /** What the rules need of an open item. */
 interface Item {
@@ -98,7 +98,7 @@ export function applyHolds<Open extends Item>(
   items: readonly Open[],
 ): (Open & Holds)[] {
   const [held, levels] = [findHeldMembers(register), findReminderLevels(register)];
-  const [today, netsAll] = [formatDay(findToday(register)), isNettingOn(register)];
+  const [today, netsAll] = [formatDay(findToday(register)), readSetting(register, 'netsDocuments')];
   const free = new Map<number, Item[]>();
   for (const item of items)
     if (item.state !== 'inFile' && !held.has(item.member))

@@ -5,7 +5,7 @@ import { ExplainedError } from '../../../messages/src/explainedError.js';
 import { explain } from '../../../messages/src/explanation.js';
 import { isOpeningHeader, namesMembers } from '../ledger/openingList.js';
 import type { Register } from '../register/database.js';
-import { readSchedule } from '../register/schedule.js';
+import { readSetting } from '../register/settingTable.js';
 import {
   type Entry,
   type EntryState,
@@ -240,7 +240,7 @@ export function importStatement(register: Register, options: ImportOptions): Imp
   if (table !== undefined && isProposed(table)) {
     if (isOpeningHeader(table.header) && namesMembers(table.header))
       throw createFileError(table, explain('errors.bankFile.openings'));
-    if (table.source === 'guess' || readSchedule(register).asksWhenUnsure)
+    if (table.source === 'guess' || readSetting(register, 'asksWhenUnsure'))
       throw createFileError(table, explain('errors.bankFile.unconfirmed'));
   }
   const contents = readBankFile(register, opened, options.currency);

@@ -3,7 +3,7 @@
 // entry or as its parts; it never stands for a second one. What may be a repeat gets a twin.
 import { sumCents } from '../../../formats/src/bank/cents.js';
 import type { Register } from '../register/database.js';
-import { readSchedule } from '../register/schedule.js';
+import { readSetting } from '../register/settingTable.js';
 import {
   deleteEntry,
   type Entry,
@@ -277,7 +277,7 @@ export function mergeReports(
   if (isRecord(first)) merger.mergeRecords(first.bankAccount);
   merger.mergePairs(BY_ID, isRecord(first));
   merger.mergeGroups(false);
-  const asks = readSchedule(register).asksWhenUnsure;
+  const asks = readSetting(register, 'asksWhenUnsure');
   const isSame: Test<Report> = (a, b) => fitsDay(a, b) && mayBeOne(a, b) && isSupported(a, b, asks);
   merger.mergePairs({ isSame, takesFirst: !asks }, isRecord(first));
   merger.mergeGroups(true);

@@ -1,5 +1,6 @@
 // What members owe and are owed: the ledger's items that are not settled, each with the reason, if
 // any, why it cannot go into a bank file.
+import { z } from 'zod';
 import { formatDay, parseDay } from '../../../bills/src/sharing/calendar.js';
 import { IS_RELEASED } from '../invoices/held.js';
 import { openStates } from '../invoices/state.js';
@@ -9,7 +10,7 @@ import type { ItemKind } from '../ledger/entries.js';
 import { recallUntilChange } from '../register/recall.js';
 import { findSettings } from '../register/settings.js';
 import { findToday } from '../register/community.js';
-import type { Register } from '../register/database.js';
+import { defineMeta, type Register } from '../register/database.js';
 import { listMembers, type Member } from '../register/members.js';
 import { haveSameSign } from '../../../formats/src/bank/cents.js';
 import { openMandates } from '../mandates/mandate.js';
@@ -114,7 +115,7 @@ const OTHER_ITEMS = `SELECT item AS number, kind, label, member, day,
   AND ${selectOpenCents('ledger_items.item')} != 0 ORDER BY day, rowid`;
 
 /** The register of a prepaid market notes the chain's currency when opening items are entered. */
-export const CURRENCY_META = 'currency';
+export const CURRENCY_META = defineMeta('currency', z.string());
 
 function findCurrency(register: Register): string {
   const sql = "SELECT data ->> '$.currency' AS currency FROM documents ORDER BY id DESC LIMIT 1";

@@ -3,7 +3,7 @@
 import type { Item } from '../ledger/entries.js';
 import type { Register } from '../register/database.js';
 import type { RegisterExtension } from '../register/extension.js';
-import { readSchedule } from '../register/schedule.js';
+import { readSetting } from '../register/settingTable.js';
 
 export interface OrderPart {
   readonly item: string;
@@ -50,7 +50,7 @@ export function groupOrders<Open extends Grouped>(
   register: Register,
   items: readonly Open[],
 ): Open[][] {
-  const { billsByMember } = readSchedule(register);
+  const billsByMember = readSetting(register, 'billsByMember');
   const groups = new Map<number | Open, Open[]>();
   for (const item of items) {
     const key = billsByMember && item.kind !== 'payout' ? item.member : item;

@@ -1,10 +1,11 @@
 // Whom the community pays: its members, and the centres at the other ends of its ties. A centre's
 // bank details stay in the register and never reach the chain.
+import { z } from 'zod';
 import { referencesIn } from '../../../bills/src/payment/reference.js';
 import { pointsDueAccount } from '../ledger/accounts.js';
 import { selectOpenCents } from '../ledger/balances.js';
 import { openItem } from '../ledger/post.js';
-import type { Register } from '../register/database.js';
+import { defineMeta, type Register } from '../register/database.js';
 import { findMember, type Member } from '../register/members.js';
 import { findPayoutReference } from '../../../formats/src/bank/payoutReference.js';
 import type { Transaction } from '../../../formats/src/bank/transaction.js';
@@ -12,28 +13,31 @@ import type { Transaction } from '../../../formats/src/bank/transaction.js';
 export type Payee = Pick<Member, 'id' | 'number' | 'name' | 'iban' | 'mandate' | 'mandateDate'>;
 
 /** A squaring that has begun, and whose transactions may or may not be final. */
-export interface Squaring {
+const squaringSchema = z.object({
   /** The number of its payout, which is also its reference on the chain. */
-  readonly number: string;
-  readonly cents: string;
+  number: z.string(),
+  cents: z.string(),
   /** Chain time before its first transaction. */
-  readonly fromMs: string;
-}
+  fromMs: z.string(),
+});
+export type Squaring = Readonly<z.infer<typeof squaringSchema>>;
 
-export interface TieCentre extends Pick<Payee, 'name' | 'iban'> {
+const tieCentreSchema = z.object({
+  name: z.string(),
+  iban: z.string(),
   /** Negative: it stands in the place of a member's id in payouts and orders. */
-  readonly id: number;
+  id: z.number(),
   /** Of this chain's end of the tie. */
-  readonly account: string;
+  account: z.string(),
   /** What a payment to the other centre quotes. */
-  readonly reference: string;
-  readonly squaring?: Squaring | undefined;
-}
+  reference: z.string(),
+  squaring: squaringSchema.optional(),
+});
+export type TieCentre = Readonly<z.infer<typeof tieCentreSchema>>;
 
-const META = 'tieCentres';
+const META = defineMeta('tieCentres', z.array(tieCentreSchema));
 
-const listCentres = (register: Register): readonly TieCentre[] =>
-  register.readMeta<TieCentre[]>(META) ?? [];
+const listCentres = (register: Register): readonly TieCentre[] => register.readMeta(META) ?? [];
 
 export const isCentreId = (id: number): boolean => id < 0;
 

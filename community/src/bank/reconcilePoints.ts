@@ -1,5 +1,6 @@
 // Brings the ledger up to date with what only the chain knows: issues and redemptions that were
 // sent without the register, grants, the balances of the genesis file, and what a restore has lost.
+import { z } from 'zod';
 import { sumOf } from '../../../core/src/amount.js';
 import { ignorePruned } from '../../../core/src/errors.js';
 import { parseJson } from '../../../core/src/jsonText.js';
@@ -11,7 +12,7 @@ import { readGenesis } from '../../../state/src/genesis/genesis.js';
 import { type Account, pointsDueAccount } from '../ledger/accounts.js';
 import { listLiveEntries } from '../ledger/entries.js';
 import { postEntry, reverseSource } from '../ledger/post.js';
-import type { Register } from '../register/database.js';
+import { defineMeta, type Register } from '../register/database.js';
 import type { Office } from '../register/office.js';
 import {
   type ChainChange,
@@ -25,22 +26,22 @@ type Books = Pick<Office, 'register' | 'client' | 'onProgress'>;
 type Supply = ResultOf<'chain_supply'>;
 
 /** Amounts are base units, as text. */
-interface Progress {
+const progressSchema = z.object({
   /** Chain time before which the ledger is known to be complete. */
-  readonly checkedMs: string;
+  checkedMs: z.string(),
   /** What no block of the node lists: the genesis file's points, and pruned history. */
-  readonly issued: string;
-  readonly redeemed: string;
+  issued: z.string(),
+  redeemed: z.string(),
   /** The part of these that households held, as far as it is posted. */
-  readonly opening: string;
-  readonly granted: string;
-}
+  opening: z.string(),
+  granted: z.string(),
+});
+type Progress = Readonly<z.infer<typeof progressSchema>>;
 
-const META = 'pointsPosted';
+const META = defineMeta('pointsPosted', progressSchema);
 const NO_PROGRESS = { checkedMs: '0', issued: '0', redeemed: '0', opening: '0', granted: '0' };
 
-const readProgress = (register: Register): Progress =>
-  register.readMeta<Progress>(META) ?? NO_PROGRESS;
+const readProgress = (register: Register): Progress => register.readMeta(META) ?? NO_PROGRESS;
 
 /** What the chain has issued and redeemed beyond the rows of `point_changes`. */
 function computeUnlisted(register: Register, supply: Supply) {

@@ -1,5 +1,7 @@
 // Tells the chain which blocks the books no longer need, so that nodes may delete them
 // (docs/spec/retention.md).
+import { z } from 'zod';
+import { defineMeta } from '../register/database.js';
 import { type ChainHistory, fetchFirstWholeDay, fetchHistory } from '../register/history.js';
 import { MAX_SHIFT_DAYS } from '../bank/repeats.js';
 import type { Office } from '../register/office.js';
@@ -23,7 +25,7 @@ type Keeper = Pick<Office, 'register' | 'client' | 'openCentre' | 'onProgress'>;
 
 /** The bills of a `sharing` market are proved by the state and by headers, which never expire. */
 const NO_BLOCK_NEEDED_MS = BigInt(Date.UTC(9999, 0));
-const CHECKED_META = 'invoicedCheck';
+const CHECKED_META = defineMeta('invoicedCheck', z.string());
 
 /** The start of what the register has not finished: days, top-ups, payouts and squarings. */
 async function findFirstNeededMs(office: Keeper, parameters: Parameters): Promise<bigint> {

@@ -2,18 +2,19 @@
 // continuous backups, a payout list leaves only once the backup holds its redemptions.
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
+import { z } from 'zod';
 import { ExplainedError } from '../../../messages/src/explainedError.js';
 import { explain } from '../../../messages/src/explanation.js';
 import { loadOptions } from '../../../node/src/config.js';
 import { isContinuous } from '../backups/claim.js';
 import { saveContinuous } from '../backups/continuous.js';
 import { hasRegister, useRegister } from '../office/openRegister.js';
-import type { Register } from '../register/database.js';
+import { defineMeta, type Register } from '../register/database.js';
 import { explainBackupFailure } from './backupFailure.js';
 
-const META = 'unlistedPayouts';
+const META = defineMeta('unlistedPayouts', z.array(z.string()));
 
-const readUnlisted = (register: Register): string[] => register.readMeta<string[]>(META) ?? [];
+const readUnlisted = (register: Register): string[] => register.readMeta(META) ?? [];
 
 export interface PayoutHold {
   /** The references of payouts that an earlier run may have redeemed without listing them. */

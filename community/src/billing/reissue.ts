@@ -26,7 +26,7 @@ import {
 } from './reissueCases.js';
 import { haveSameContent } from '../invoices/sameContent.js';
 import { listFeeLines } from '../../../bills/src/document/feeLines.js';
-import { readSchedule } from '../register/schedule.js';
+import { readSetting } from '../register/settingTable.js';
 
 export const MAX_REASON_CHARS = 200;
 const MAX_NAMED_FINDINGS = 20;
@@ -173,7 +173,7 @@ function reissueCases(
     });
   };
   const takesAll =
-    wish.run === undefined || wish.includesUnchanged || !readSchedule(register).billsByMember;
+    wish.run === undefined || wish.includesUnchanged || !readSetting(register, 'billsByMember');
   const changed = takesAll ? cases : register.rehearse(() => mapCases(cases, dropUnchanged));
   const rows = mapCases(changed, (reissuing, one) =>
     createRow(one.member, reissueCase(reissuing, one)),

@@ -10,7 +10,7 @@ import { findPeriodEnd, hasEarlierDays, type SpanWish } from '../invoices/span.j
 import { chooseKind } from '../kinds/choose.js';
 import type { CloseResult, CloseWish, Reader } from '../kinds/kind.js';
 import { findLogo, findToday, readCommunity } from '../register/community.js';
-import { readSchedule } from '../register/schedule.js';
+import { readSetting } from '../register/settingTable.js';
 import type { Office } from '../register/office.js';
 import { type BillingPreview, presentRehearsal } from './preview.js';
 import { ExplainedError } from '../../../messages/src/explainedError.js';
@@ -43,7 +43,7 @@ export async function readBillingStatus(
   const describePeriod = (firstDay: number): BillingStatus['next'] => {
     const [from, lastDay] = [
       formatDay(firstDay),
-      findPeriodEnd(firstDay, readSchedule(register).months),
+      findPeriodEnd(firstDay, readSetting(register, 'months')),
     ];
     return { month: from.slice(0, -3), from, to: formatDay(lastDay), isOver: lastDay < today };
   };

@@ -3,6 +3,8 @@
 import { printFixed } from '../../../core/src/decimal.js';
 import { type Explanation, explain, type Reason } from '../../../messages/src/explanation.js';
 import type { AuditEntry } from '../access/auditLog.js';
+import { SWITCH_NAMES } from '../register/settingTable.js';
+import { explainSetting } from './missingSettings.js';
 
 type Action = Reason extends infer Key
   ? Key extends `errors.audit.${infer Name}`
@@ -137,7 +139,12 @@ const DETAILS: Readonly<Record<Exclude<Action, 'unknown'>, RegExp>> = {
 
 function explainFields(list: string, points = '0'): Explanation[] {
   const names = [...(list.match(/\w+/g) ?? []), ...(points === '0' ? [] : ['points'])];
-  return names.map((name) => explain('errors.console.field', { name, path: name }));
+  return names.map((name) => {
+    const known = SWITCH_NAMES.find((one) => one === name);
+    return known
+      ? explainSetting(known).title
+      : explain('errors.console.field', { name, path: name });
+  });
 }
 
 /** `nameMember` gives what the operator knows a member by; the log has only the internal id. */

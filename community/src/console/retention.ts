@@ -15,7 +15,7 @@ import { findLocalDay, formatDay } from '../../../bills/src/sharing/calendar.js'
 import { findPeriodEnd } from '../invoices/span.js';
 import { largest } from '../../../core/src/amount.js';
 import { readCommunity } from '../register/community.js';
-import { readSchedule } from '../register/schedule.js';
+import { readSetting } from '../register/settingTable.js';
 import { takesMeters } from '../../../core/src/mechanismTraits.js';
 import { supports } from '../../../core/src/rules.js';
 import { ExplainedError } from '../../../messages/src/explainedError.js';
@@ -47,7 +47,8 @@ export async function findExpiryDelay({
   const [day, today] = [findLocalDay(zone, sinceMs), findLocalDay(zone, await fetchWallMs(client))];
   if (today < day + nodeDays - WARNING_DAYS) return undefined;
   // Nobody can invoice a period before its end. `day` is usually the last one that is billed.
-  const { months, firstDay = 0 } = readSchedule(register);
+  const months = readSetting(register, 'months');
+  const firstDay = readSetting(register, 'firstDay') ?? 0;
   const isOverdue = today > findPeriodEnd(Math.max(day + 1, firstDay), months) + WARNING_DAYS;
   if (hold.reason === 'invoices' && !isOverdue) return undefined;
   return { reason: hold.reason, day: formatDay(day) };

@@ -32,7 +32,7 @@ import { type Fee, listFees } from './list.js';
 import { keepFirstDay, type MemberDays, readMemberDays, recordMembers } from './memberDays.js';
 import type { BillingDocument } from '../../../bills/src/document/model.js';
 import { addFeeLines } from '../../../bills/src/document/feeLines.js';
-import { readSchedule } from '../register/schedule.js';
+import { readSetting } from '../register/settingTable.js';
 
 export interface FeeDocuments {
   /** Those for energy that were given, with their fees, and then the documents of fees alone. */
@@ -124,7 +124,7 @@ interface Billing extends Pending {
 
 /** The invoice that takes a member's fees, if there is one. */
 function findInvoice(register: Register, energy: Issued | undefined): BillingDocument | undefined {
-  if (!readSchedule(register).billsByMember) return undefined;
+  if (!readSetting(register, 'billsByMember')) return undefined;
   return energy?.documents.find(({ side, source }) => side === 'charges' && source === undefined);
 }
 

@@ -1,9 +1,10 @@
 // The register's list of fees by month, by year and once (docs/operators/tariffs.md).
+import { z } from 'zod';
 import { parseDay } from '../../../bills/src/sharing/calendar.js';
 import type { ListedFee } from '../../../formats/src/prices/listedFee.js';
 import { ExplainedError } from '../../../messages/src/explainedError.js';
 import { explain } from '../../../messages/src/explanation.js';
-import type { Register } from '../register/database.js';
+import { defineMeta, type Register } from '../register/database.js';
 
 export const MAX_FEES = 500;
 /** The last day of what has no end. */
@@ -107,7 +108,7 @@ export function removeFee(register: Register, id: number): void {
   );
 }
 
-const FILE_DAYS_META = 'feeFileDays';
+const FILE_DAYS_META = defineMeta('feeFileDays', z.array(z.number()));
 
 /** A tariff file's fees hold until those of a file with a later day begin. Throws TOO_LARGE. */
 export function replaceFileFees(
@@ -116,7 +117,7 @@ export function replaceFileFees(
   fees: readonly ListedFee[],
 ): void {
   register.transact(() => {
-    const days = register.readMeta<number[]>(FILE_DAYS_META) ?? [];
+    const days = register.readMeta(FILE_DAYS_META) ?? [];
     register.writeMeta(FILE_DAYS_META, [...new Set([...days, fileDay])]);
     register.run(
       'DELETE FROM fees WHERE fileDay <= ?1 AND firstDay >= ?1 OR fileDay = ?1',

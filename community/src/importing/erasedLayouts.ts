@@ -1,12 +1,13 @@
 // The layouts whose profile an erasure has deleted. Their titles alone may give other values than
 // the profile did, and may name the member, so only a hash of them is kept.
 import { createHash } from 'node:crypto';
+import { z } from 'zod';
 import type { Mapping } from '../../../formats/src/portal/mapping.js';
 import { createProfile } from '../../../formats/src/portal/profile.js';
 import { normaliseTitle } from '../../../formats/src/table/titles.js';
-import type { Register } from '../register/database.js';
+import { defineMeta, type Register } from '../register/database.js';
 
-const META = 'erasedLayouts';
+const META = defineMeta('erasedLayouts', z.array(z.string()));
 
 /** The same for other metering points in the titles, and for another order of the columns. */
 function hashLayout(mapping: Mapping): string {
@@ -16,7 +17,7 @@ function hashLayout(mapping: Mapping): string {
   return createHash('sha256').update(JSON.stringify(titles.sort())).digest('hex');
 }
 
-const listHashes = (register: Register): string[] => register.readMeta<string[]>(META) ?? [];
+const listHashes = (register: Register): string[] => register.readMeta(META) ?? [];
 
 export function isErasedLayout(register: Register, mapping: Mapping): boolean {
   const hashes = listHashes(register);

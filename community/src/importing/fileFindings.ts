@@ -17,10 +17,10 @@ import { listSavedProfiles } from './savedProfiles.js';
 import { readSettings } from '../register/settings.js';
 import { listSources, parseReading, type Source } from '../register/sources.js';
 import { listDeliveries, readQuality, readSlotNumber, SLOT_BYTES } from '../register/values.js';
-import { readSchedule } from '../register/schedule.js';
+import { readSetting } from '../register/settingTable.js';
 
 export function listDoubts(register: Register, { reading }: IntervalFile): Finding[] {
-  const { asksWhenUnsure } = readSchedule(register);
+  const asksWhenUnsure = readSetting(register, 'asksWhenUnsure');
   return (reading?.doubts ?? []).map(({ topic, why, options, isGrave, isStrict }) => ({
     kind: topic,
     why,

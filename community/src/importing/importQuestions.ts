@@ -3,7 +3,7 @@ import type { SeriesTotal } from '../../../formats/src/intervals/totals.js';
 import { type Explanation, explain } from '../../../messages/src/explanation.js';
 import type { Register } from '../register/database.js';
 import { MAX_LISTED_FINDINGS } from '../register/limits.js';
-import { readSchedule } from '../register/schedule.js';
+import { readSetting } from '../register/settingTable.js';
 
 const DOUBT_KINDS = ['unit', 'direction', 'quantity', 'column', 'stamps', 'sheet'] as const;
 
@@ -39,7 +39,7 @@ export interface ImportAnswers {
 }
 
 export const shouldAsk = (register: Register, { alwaysAsks }: ImportAnswers): boolean =>
-  alwaysAsks === true || readSchedule(register).asksBeforeImport;
+  alwaysAsks === true || readSetting(register, 'asksBeforeImport');
 
 /** Nothing of it was stored. */
 export interface QuestionedFile {

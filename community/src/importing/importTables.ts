@@ -34,7 +34,7 @@ CREATE TABLE revised_days (day INTEGER PRIMARY KEY, run INTEGER NOT NULL) STRICT
 `;
 
 /** Holds members' details from before and after the last list, so that it can be withdrawn. */
-export const LAST_LIST_META = 'lastMemberList';
+export const LAST_LIST_NAME = 'lastMemberList';
 
 /** A shorter part of a name, such as "van", would match titles by chance. */
 const MIN_NAME_PART_CHARS = 4;
@@ -97,7 +97,7 @@ function eraseProfiles(register: Register, mentions: (value: object) => boolean)
 function eraseMember(register: Register, member: Member): string[] {
   const mentions = createMentionTest(register, member);
   eraseProfiles(register, mentions);
-  register.run('DELETE FROM meta WHERE name = ?', LAST_LIST_META);
+  register.run('DELETE FROM meta WHERE name = ?', LAST_LIST_NAME);
   for (const source of listSources(register)) {
     const { profile, mapping, point, sheet } = parseReading(source);
     const forgetProfile = "UPDATE sources SET reading = json_remove(reading, '$.profile')";
@@ -125,7 +125,7 @@ export const IMPORT_TABLES: RegisterExtension = {
   applyRetention(register, { valuesBeforeDay }) {
     register.run(
       "DELETE FROM meta WHERE name = ? AND coalesce(value ->> 'closedDay', -1) < ?",
-      LAST_LIST_META,
+      LAST_LIST_NAME,
       findLastClosedDay(register),
     );
     dropWithdrawn(register, 'firstDay < ?', valuesBeforeDay);

@@ -35,7 +35,7 @@ import {
   type Source,
   sweepSourceFiles,
 } from '../register/sources.js';
-import { readSchedule } from '../register/schedule.js';
+import { readSetting } from '../register/settingTable.js';
 
 export interface ImportOptions extends DataOptions, ImportAnswers {
   /** Also keeps values of points and days that no member holds. */
@@ -175,7 +175,7 @@ export class Importer {
       ...options,
       profiles,
       findDirection,
-      allowsPlants: readSchedule(this.#register).asksWhenUnsure,
+      allowsPlants: readSetting(this.#register, 'asksWhenUnsure'),
       timezone: options.timezone ?? this.#settings.zone,
     };
   }
@@ -190,7 +190,7 @@ export class Importer {
     const { accept, unit, columns, dates, registers } = given;
     const isAnswered = accept?.some(isDoubt) || (unit ?? columns ?? dates ?? registers);
     const mayGuess =
-      readSchedule(this.#register).asksWhenUnsure &&
+      readSetting(this.#register, 'asksWhenUnsure') &&
       shouldAsk(this.#register, given) &&
       (isNamed || !isAnswered);
     const options = this.#completeOptions<ImportOptions>({

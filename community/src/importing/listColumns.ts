@@ -1,10 +1,11 @@
 // Decides what each column of a member list holds, and remembers what the operator confirmed.
 import { createHash } from 'node:crypto';
+import { z } from 'zod';
 import { formatEnglish } from '../../../messages/src/explainedError.js';
 import { type Explanation, explain } from '../../../messages/src/explanation.js';
 import { findMemberProfile, type MemberProfile } from '../../../formats/src/members/profile.js';
 import { compilePatterns, normaliseTitle } from '../../../formats/src/table/titles.js';
-import type { Register } from '../register/database.js';
+import { defineMeta, type Register } from '../register/database.js';
 import { MAX_SAVED_MAPPINGS } from '../register/limits.js';
 import { FIELDS, type Field, findField } from '../register/memberFields.js';
 
@@ -21,10 +22,11 @@ export interface ListColumn<Own extends string = never> {
 }
 
 /** It holds titles only as hashes, because the first row of a list without titles is a person. */
-export interface SavedMapping {
-  readonly header: string;
-  readonly fields: Readonly<Record<string, Field | null>>;
-}
+const savedMappingSchema = z.object({
+  header: z.string(),
+  fields: z.record(z.string(), z.enum(FIELDS).nullable()),
+});
+export type SavedMapping = Readonly<z.infer<typeof savedMappingSchema>>;
 
 export interface ColumnRules<Own extends string = never> {
   /** By title in lower case; null leaves a column out. */
@@ -120,10 +122,10 @@ export function mapColumns<Own extends string = never>(
   return { columns, profile, header, isRemembered: remembered !== undefined };
 }
 
-const META = 'memberColumns';
+const META = defineMeta('memberColumns', z.array(savedMappingSchema));
 
 export const listSavedMappings = (register: Register): SavedMapping[] =>
-  register.readMeta<SavedMapping[]>(META) ?? [];
+  register.readMeta(META) ?? [];
 
 /** Replaces the mapping of lists with the same titles. Inside a transaction. */
 export function saveMapping(

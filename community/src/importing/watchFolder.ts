@@ -7,7 +7,7 @@ import { handOverRegister, type Register } from '../register/database.js';
 import { type ImportOptions, type ImportReport, importData } from './importData.js';
 import { listPoints } from '../register/points.js';
 import { listSavedProfiles, listSpreadFormats } from './savedProfiles.js';
-import { readSchedule } from '../register/schedule.js';
+import { readSetting } from '../register/settingTable.js';
 
 /** Names under which browsers, mail and transfer programs write a file before they rename it. */
 const UNFINISHED = /^[.~]|\.(part|partial|filepart|crdownload|download|tmp)$|^Thumbs\.db$/i;
@@ -72,7 +72,8 @@ export class FolderWatcher {
       one.firstDay,
       one.lastDay,
     ]);
-    const { asksBeforeImport, asksWhenUnsure } = readSchedule(register);
+    const asksBeforeImport = readSetting(register, 'asksBeforeImport');
+    const asksWhenUnsure = readSetting(register, 'asksWhenUnsure');
     const answers = [
       listSavedProfiles(register),
       listSpreadFormats(register),

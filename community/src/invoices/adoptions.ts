@@ -1,29 +1,31 @@
 // Runs that the register took over from the chain without their documents
 // (docs/operators/sharing.md).
+import { z } from 'zod';
 import { type Explanation, explain } from '../../../messages/src/explanation.js';
-import type { Register } from '../register/database.js';
+import { defineMeta, type Register } from '../register/database.js';
 
-export interface Adoption {
-  readonly run: number;
+const adoptionSchema = z.object({
+  run: z.number(),
   /**
    * `lost`: the members have its documents, so its days count as billed. `unsent`: they never got
    * them. `abandoned`: it has none. The next close bills the days of the last two as corrections.
    */
-  readonly kind: 'lost' | 'unsent' | 'abandoned';
+  kind: z.enum(['lost', 'unsent', 'abandoned']),
   /** How many invoices and corrections the chain counts. */
-  readonly bills: number;
+  bills: z.number(),
   /** Whether the register knows what each member was billed, from which a correction starts. */
-  readonly isCorrectable: boolean;
+  isCorrectable: z.boolean(),
   /** The ledger has what it billed. Releases up to 0.8.0 posted no adopted run. */
-  readonly isPosted?: boolean;
+  isPosted: z.boolean().optional(),
   /** It corrected earlier runs in an unknown way, so those cannot be corrected any more. */
-  readonly hasUnknownCorrections: boolean;
-}
+  hasUnknownCorrections: z.boolean(),
+});
+export type Adoption = Readonly<z.infer<typeof adoptionSchema>>;
 
-const META = 'adoptedRuns';
+const META = defineMeta('adoptedRuns', z.array(adoptionSchema).readonly());
 
-export const listAdoptions = (register: Register): Adoption[] =>
-  register.readMeta<Adoption[]>(META) ?? [];
+export const listAdoptions = (register: Register): readonly Adoption[] =>
+  register.readMeta(META) ?? [];
 
 export const findAdoption = (register: Register, run: number): Adoption | undefined =>
   listAdoptions(register).find((adoption) => adoption.run === run);

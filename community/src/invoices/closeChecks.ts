@@ -6,7 +6,7 @@ import { ExplainedError } from '../../../messages/src/explainedError.js';
 import { type Explanation, explain } from '../../../messages/src/explanation.js';
 import { writeTaggedJson } from '../../../rpc/src/protocol/taggedJson.js';
 import type { Register } from '../register/database.js';
-import { readSchedule } from '../register/schedule.js';
+import { readSetting } from '../register/settingTable.js';
 import type { Issued } from './issue.js';
 import type { Rehearsal } from './rehearsal.js';
 
@@ -68,7 +68,7 @@ export function listQuestions({ issued, doubts = [] }: Result): Question[] {
 export function checkConsent(register: Register, result: Result, consent: CloseConsent): void {
   if (consent.previewHash !== undefined && consent.previewHash !== hashIssued(result.issued))
     throw new ExplainedError('CONFLICT', explain('errors.invoices.previewOutdated'));
-  if (!consent.alwaysAsks && !readSchedule(register).asksBeforeClose) return;
+  if (!consent.alwaysAsks && !readSetting(register, 'asksBeforeClose')) return;
   const isAllowed = { noAddress: consent.allowNoAddress, price: consent.allowUnusualPrices };
   const open = listQuestions(result).filter(({ kind }) => isAllowed[kind] !== true);
   if (open.length === 0) return;

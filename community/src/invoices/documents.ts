@@ -8,7 +8,7 @@ import { IS_RELEASED } from './held.js';
 import { announceOffset, announceTotal } from './netting.js';
 import type { Register } from '../register/database.js';
 import type { BillingDocument } from '../../../bills/src/document/model.js';
-import { isNettingOn, readSchedule } from '../register/schedule.js';
+import { readSetting } from '../register/settingTable.js';
 import { largest, least, sumOf } from '../../../core/src/amount.js';
 
 export interface StoredDocument {
@@ -47,9 +47,9 @@ const isBlank = ({ lines, grossCents, payment }: BillingDocument): boolean =>
 export function saveDocuments(register: Register, postings: readonly DocumentPosting[]): void {
   for (const posting of postings) appendDocument(register, posting);
   for (const member of new Set(postings.map((one) => one.member))) settleAccount(register, member);
-  const netted = isNettingOn(register) ? postings.map(({ member }) => member) : [];
+  const netted = readSetting(register, 'netsDocuments') ? postings.map(({ member }) => member) : [];
   for (const member of new Set(netted)) settleAccount(register, member, { nets: true });
-  const { billsByMember } = readSchedule(register);
+  const billsByMember = readSetting(register, 'billsByMember');
   const numbers = new Set(postings.map(({ document }) => document.number));
   const last = new Map(
     postings.map(({ member, document }) => [`${member} ${document.run}`, document]),

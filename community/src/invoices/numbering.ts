@@ -5,7 +5,7 @@ import { ExplainedError } from '../../../messages/src/explainedError.js';
 import { explain } from '../../../messages/src/explanation.js';
 import { findToday } from '../register/community.js';
 import type { Register } from '../register/database.js';
-import { readSchedule, writeSchedule } from '../register/schedule.js';
+import { changeSettings, readSetting } from '../register/settingTable.js';
 import { listRestorePoints } from './restorePoints.js';
 import { endSeries, readNewSeries } from './runTable.js';
 
@@ -44,7 +44,7 @@ function expandPattern(pattern: string, day: number): NumberFormat {
 
 function selectFormat(register: Register, context: NumberingContext): NumberFormat {
   const { run, day, series = readNewSeries(register) } = context;
-  const { numberPattern } = readSchedule(register);
+  const numberPattern = readSetting(register, 'numberPattern');
   const { stem, digits } =
     numberPattern === ''
       ? { stem: `${run}-`, digits: RUN_COUNT_DIGITS }
@@ -74,7 +74,7 @@ function formatNumber({ stem, digits }: NumberFormat, count: number): string {
  */
 export function openNumbering(register: Register, context: NumberingContext): () => string {
   const format = selectFormat(register, context);
-  const { firstCounts } = readSchedule(register);
+  const firstCounts = readSetting(register, 'firstCounts');
   let count = Math.max(findLastCount(register, format.stem) + 1, firstCounts[format.stem] ?? 1);
   return () => formatNumber(format, count++);
 }
@@ -87,7 +87,7 @@ export function setNumberPattern(register: Register, pattern: string, nextCount?
   register.transact(() => {
     const day = findToday(register);
     if (pattern !== '') expandPattern(pattern, day);
-    writeSchedule(register, { numberPattern: pattern });
+    changeSettings(register, { numberPattern: pattern });
     if (pattern === '' || nextCount === undefined) return;
     const format = selectFormat(register, { run: 0, day });
     const last = findLastCount(register, format.stem);
@@ -98,8 +98,8 @@ export function setNumberPattern(register: Register, pattern: string, nextCount?
       throw new ExplainedError('CONFLICT', explain('errors.invoices.numbersBegun', { number }));
     }
     formatNumber(format, nextCount);
-    const { firstCounts } = readSchedule(register);
-    writeSchedule(register, { firstCounts: { ...firstCounts, [format.stem]: nextCount } });
+    const firstCounts = readSetting(register, 'firstCounts');
+    changeSettings(register, { firstCounts: { ...firstCounts, [format.stem]: nextCount } });
   });
 }
 
@@ -114,7 +114,7 @@ function splitNumber(pattern: string, number: string): { stem: string; count: nu
 
 /** The register's last number of the pattern, also of a withdrawn run, or the empty string. */
 export function findLastNumber(register: Register): string {
-  const { numberPattern } = readSchedule(register);
+  const numberPattern = readSetting(register, 'numberPattern');
   const all = register.all<{ number: string }>(
     "SELECT item AS number FROM ledger_items WHERE kind != 'opening' ORDER BY rowid DESC",
   );
@@ -123,7 +123,7 @@ export function findLastNumber(register: Register): string {
 
 /** Whether new documents get a restore's series before the treasurer's pattern. */
 export const isPatternInterrupted = (register: Register): boolean =>
-  readSchedule(register).numberPattern !== '' && readNewSeries(register) !== '';
+  readSetting(register, 'numberPattern') !== '' && readNewSeries(register) !== '';
 
 /**
  * Ends a restore's series. `last` is the last number that was issued, or empty if none was. Throws
@@ -137,7 +137,8 @@ export function resumePattern(
   register.transact(() => {
     if (!isPatternInterrupted(register))
       throw new ExplainedError('NOT_FOUND', explain('errors.restore.noSeries'));
-    const { numberPattern: pattern, firstCounts } = readSchedule(register);
+    const pattern = readSetting(register, 'numberPattern');
+    const firstCounts = readSetting(register, 'firstCounts');
     const given = last === '' ? { stem: '', count: 0 } : splitNumber(pattern, last);
     if (given === undefined)
       throw new ExplainedError('USAGE', explain('errors.restore.notOfPattern', { pattern }));
@@ -148,7 +149,7 @@ export function resumePattern(
     if (hasLost && stem === own.stem && count === own.count)
       throw new ExplainedError('CONFLICT', explain('errors.restore.laterLost'));
     const next = Math.max(count + 1, firstCounts[stem] ?? 1);
-    writeSchedule(register, { firstCounts: { ...firstCounts, [stem]: next } });
+    changeSettings(register, { firstCounts: { ...firstCounts, [stem]: next } });
     endSeries(register);
   });
 }

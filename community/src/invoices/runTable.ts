@@ -1,8 +1,9 @@
 // Billing runs of any market, and the series of their numbers (docs/operators/invoices.md).
 import { randomInt } from 'node:crypto';
+import { z } from 'zod';
 import { revokeAllTokens } from '../access/apiTokens.js';
 import { holdFiles } from '../register/restoreHold.js';
-import type { Register } from '../register/database.js';
+import { defineMeta, type Register } from '../register/database.js';
 import { releaseHeld } from './held.js';
 import { addRestorePoint } from './restorePoints.js';
 import { ExplainedError } from '../../../messages/src/explainedError.js';
@@ -61,8 +62,8 @@ export function markMailsUncertain(register: Register, fromRun = 0): void {
   );
 }
 
-const SERIES_META = 'series';
-const NEXT_SERIES_META = 'nextSeries';
+const SERIES_META = defineMeta('series', z.string());
+const NEXT_SERIES_META = defineMeta('nextSeries', z.string());
 /** Without vowels, so that it spells no word, and without X, a payment reference's hyphen. */
 const SERIES_LETTERS = 'BCDFGHJKLMNPQRSTVWZ';
 const SERIES_LENGTH = 6;
@@ -87,7 +88,7 @@ export function recordRestore(register: Register): void {
 }
 
 export const readNewSeries = (register: Register): string =>
-  register.readMeta<string>(NEXT_SERIES_META) ?? '';
+  register.readMeta(NEXT_SERIES_META) ?? '';
 
 /** Once the last number of the lost register is known. Inside the caller's transaction. */
 export const endSeries = (register: Register): void => register.writeMeta(NEXT_SERIES_META, '');
@@ -95,7 +96,7 @@ export const endSeries = (register: Register): void => register.writeMeta(NEXT_S
 /** Empty until a restore. A run that the chain already has keeps the series from before it. */
 export function takeSeries(register: Register, { isNewRun }: { isNewRun: boolean }): string {
   const next = readNewSeries(register);
-  const current = register.readMeta<string>(SERIES_META) ?? '';
+  const current = register.readMeta(SERIES_META) ?? '';
   if (!isNewRun || next === current) return current;
   register.writeMeta(SERIES_META, next);
   return next;

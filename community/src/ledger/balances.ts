@@ -2,7 +2,7 @@
 import type { Register } from '../register/database.js';
 import type { Account } from './accounts.js';
 import type { Item } from './entries.js';
-import { readSchedule } from '../register/schedule.js';
+import { readSetting } from '../register/settingTable.js';
 
 export interface OpenLedgerItem extends Item {
   /** Positive where the member pays. */
@@ -86,7 +86,7 @@ interface Owed {
 
 /** What views add up as owed: with `billsByMember` the members' balances, else the items. */
 export function listOwed(register: Register, items: readonly Owed[]): readonly Owed[] {
-  if (!readSchedule(register).billsByMember) return items;
+  if (!readSetting(register, 'billsByMember')) return items;
   const sums = new Map<number, bigint>();
   for (const { member, cents } of items) sums.set(member, (sums.get(member) ?? 0n) + cents);
   return [...sums].map(([member, cents]) => ({ member, cents }));

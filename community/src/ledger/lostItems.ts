@@ -6,7 +6,7 @@ import { appendDocument, type DocumentPosting } from './document.js';
 import { hasLiveEntry, type Item } from './entries.js';
 import { reverseUnreleased } from './post.js';
 import { settleAccount } from './settle.js';
-import { isNettingOn, readSchedule } from '../register/schedule.js';
+import { readSetting } from '../register/settingTable.js';
 
 /** LOST, the run, the member's id, and a count of the member's documents. */
 const NAME = /^LOST(\d+)-\d+-\d+$/;
@@ -20,7 +20,7 @@ export function postLostDocuments(register: Register, postings: readonly Documen
     const number = `LOST${document.run}-${member}-${counts.get(member)}`;
     appendDocument(register, { member, document: { ...document, number }, isLost: true });
   }
-  const nets = readSchedule(register).billsByMember && isNettingOn(register);
+  const nets = readSetting(register, 'billsByMember') && readSetting(register, 'netsDocuments');
   for (const member of counts.keys()) settleAccount(register, member, { nets });
 }
 

@@ -10,7 +10,7 @@ import type { Mail } from './smtp.js';
 import type { Register } from '../register/database.js';
 import { fillMailTexts } from './texts.js';
 import { readOpenCents, findItem, listOpenLedgerItems } from '../ledger/balances.js';
-import { readSchedule } from '../register/schedule.js';
+import { readSetting } from '../register/settingTable.js';
 import { selectItemsInFile } from '../ledger/inFile.js';
 
 type Letter = Pick<Mail, 'subject' | 'text'>;
@@ -70,7 +70,7 @@ function describeDocuments(register: Register, documents: readonly BillingDocume
 function describeJointDebit(register: Register, documents: readonly BillingDocument[]): string[] {
   const debited = documents.find(({ payment }) => (payment.total ?? payment).means === 'debit');
   const member = debited && findItem(register, debited.number)?.member;
-  if (!debited || member === undefined || !readSchedule(register).billsByMember) return [];
+  if (!debited || member === undefined || !readSetting(register, 'billsByMember')) return [];
   const open = listOpenLedgerItems(register, { member }).filter(({ openCents }) => openCents > 0n);
   const inFile = selectItemsInFile(
     register,

@@ -1,30 +1,31 @@
 // The community's SMTP server, kept in the register (docs/operators/invoices.md).
+import { z } from 'zod';
 import { ExplainedError } from '../../../messages/src/explainedError.js';
 import { explain } from '../../../messages/src/explanation.js';
-import type { Register } from '../register/database.js';
+import { defineMeta, type Register } from '../register/database.js';
 
 /** `tls` from the first byte, as on port 465; `starttls`, as on 587; `none` for a local relay. */
 export const SECURITIES = ['starttls', 'tls', 'none'] as const;
 
-export interface MailSettings {
-  readonly host: string;
-  readonly port: number;
-  readonly security: (typeof SECURITIES)[number];
+const mailSettingsSchema = z.object({
+  host: z.string(),
+  port: z.number(),
+  security: z.enum(SECURITIES),
   /** The connection stays encrypted, but the server's identity is not checked. */
-  readonly allowSelfSigned: boolean;
+  allowSelfSigned: z.boolean(),
   /** Empty if the server asks for none. */
-  readonly user: string;
-  readonly password: string;
+  user: z.string(),
+  password: z.string(),
   /** The sender's address. */
-  readonly from: string;
-}
+  from: z.string(),
+});
+export type MailSettings = Readonly<z.infer<typeof mailSettingsSchema>>;
 
 export type ShownMailSettings = Omit<MailSettings, 'password'> & { readonly hasPassword: boolean };
 
-const META = 'mail';
+const META = defineMeta('mail', mailSettingsSchema);
 
-const findMailSettings = (register: Register): MailSettings | undefined =>
-  register.readMeta<MailSettings>(META);
+const findMailSettings = (register: Register): MailSettings | undefined => register.readMeta(META);
 
 /** Throws NOT_READY. */
 export function readMailSettings(register: Register): MailSettings {

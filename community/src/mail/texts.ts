@@ -1,8 +1,9 @@
 // The treasurer's own wording of mails, for each language. Amounts, dates and bank details stay
 // generated, because they announce a debit (docs/operators/invoices.md).
+import { z } from 'zod';
 import { ExplainedError } from '../../../messages/src/explainedError.js';
 import type { Language } from '../../../messages/generated/languages.js';
-import type { Register } from '../register/database.js';
+import { defineMeta, type MetaKey, type Register } from '../register/database.js';
 import { explain } from '../../../messages/src/explanation.js';
 import { mailMessages } from '../../../messages/generated/all/mail.js';
 
@@ -15,7 +16,9 @@ export type MailTexts = Readonly<Record<(typeof TEXT_NAMES)[number], string>>;
 const MARKS = { name: '{name}', community: '{community}', period: '{period}' };
 const MARK = /\{(\p{L}+)\}/gu;
 
-const nameMeta = (language: Language): string => `mailTexts ${language}`;
+const ownTextsSchema = z.partialRecord(z.enum(TEXT_NAMES), z.string());
+const createKey = (language: Language): MetaKey<Partial<MailTexts>> =>
+  defineMeta(`mailTexts ${language}`, ownTextsSchema);
 
 function createDefaults(language: Language): MailTexts {
   const [words, { name, community, period: days }] = [mailMessages[language], MARKS];
@@ -29,7 +32,7 @@ function createDefaults(language: Language): MailTexts {
 
 export const readMailTexts = (register: Register, language: Language): MailTexts => ({
   ...createDefaults(language),
-  ...register.readMeta<Partial<MailTexts>>(nameMeta(language)),
+  ...register.readMeta(createKey(language)),
 });
 
 /** An empty text restores the default. Throws USAGE for an unknown placeholder. */
@@ -51,7 +54,7 @@ export function writeMailTexts(register: Register, language: Language, texts: Ma
       );
     return text === '' || text === defaults[field] ? [] : [[field, text]];
   });
-  register.transact(() => register.writeMeta(nameMeta(language), Object.fromEntries(own)));
+  register.transact(() => register.writeMeta(createKey(language), Object.fromEntries(own)));
 }
 
 export function fillMailTexts(

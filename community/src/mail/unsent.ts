@@ -3,7 +3,7 @@
 import { IS_NEEDLESS } from '../invoices/cancellations.js';
 import { IS_RELEASED } from '../invoices/held.js';
 import type { Register } from '../register/database.js';
-import { readSchedule } from '../register/schedule.js';
+import { readSetting } from '../register/settingTable.js';
 
 export interface UnsentLetter {
   /** Of its first document. */
@@ -21,5 +21,5 @@ export const listUnsent = (register: Register): UnsentLetter[] =>
        AND documents.number NOT IN (SELECT document FROM document_mails)
        AND NOT ${IS_NEEDLESS} GROUP BY +run, iif(?, member, id))
      ORDER BY documents.id`,
-    Number(readSchedule(register).billsByMember),
+    Number(readSetting(register, 'billsByMember')),
   );

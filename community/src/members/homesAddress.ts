@@ -1,7 +1,9 @@
 // The address at which households reach the centre, as the console's invitations name it. The node
 // cannot know it behind a router or in a container, so the operator may correct it.
+import { z } from 'zod';
 import { loadOptions } from '../../../node/src/config.js';
 import { formatAddress } from '../neighbours/hosts.js';
+import { defineMeta } from '../register/database.js';
 import type { Office } from '../register/office.js';
 
 export interface HomesAddress {
@@ -9,20 +11,20 @@ export interface HomesAddress {
   readonly port: number;
 }
 
-interface Correction {
+const correctionSchema = z.object({
   /** `homes.address` at the time. A new one, as after a move, ends the correction. */
-  readonly replaces: string;
-  readonly address: string;
-}
+  replaces: z.string(),
+  address: z.string(),
+});
 
 type Centre = Pick<Office, 'config' | 'register'>;
 
-const META = 'homesAddress';
+const META = defineMeta('homesAddress', correctionSchema);
 
 const readConfigured = (config: string): string => loadOptions(config).homes.address ?? '';
 
 export function findCorrectedAddress({ config, register }: Centre): string | undefined {
-  const correction = register.readMeta<Correction>(META);
+  const correction = register.readMeta(META);
   return correction?.replaces === readConfigured(config) ? correction.address : undefined;
 }
 

@@ -1,6 +1,7 @@
 // Invites neighbours' machines (joining 5.1). What the operator calls a machine stays in the
 // register, because it is often a person's name; the chain knows only a label such as machine-2.
 import { randomBytes } from 'node:crypto';
+import { z } from 'zod';
 import { DAY_MS } from '../../../core/src/time.js';
 import { toHex } from '../../../core/src/bytes.js';
 import { publicKeyOf } from '../../../core/src/ed25519.js';
@@ -15,24 +16,25 @@ import { MachineInvitations } from '../../../node/src/machines/invitations.js';
 import { accountsOf } from '../../../operator/src/connection/allPages.js';
 import { createMachineLabel } from '../../../operator/src/governance/handOver.js';
 import type { Office } from '../register/office.js';
-import type { Register } from '../register/database.js';
+import { defineMeta, type Register } from '../register/database.js';
 import { readKeyInfo } from '../../../operator/src/keys/keyInfo.js';
 import { bytesOf } from '../../../operator/src/signing/submit.js';
 import { formatAddress, normaliseHost } from './hosts.js';
 
 export const INVITATION_LIFE_MS = 7 * DAY_MS;
 const MAX_OPEN_INVITATIONS = 20;
-const META = 'machines';
 
-export interface InvitedMachine {
-  readonly label: string;
-  readonly name: string;
+const invitedMachineSchema = z.object({
+  label: z.string(),
+  name: z.string(),
   /** The public half of the one-time key, in hex. */
-  readonly key: string;
-}
+  key: z.string(),
+});
+export type InvitedMachine = Readonly<z.infer<typeof invitedMachineSchema>>;
+const META = defineMeta('machines', z.array(invitedMachineSchema));
 
 export const listInvited = (register: Register): readonly InvitedMachine[] =>
-  register.readMeta<InvitedMachine[]>(META) ?? [];
+  register.readMeta(META) ?? [];
 
 export const findOwnKey = (config: string): PublicKey =>
   readKeyInfo(keyFileOf(loadOptions(config))).publicKey as PublicKey;

@@ -14,6 +14,7 @@ import {
 } from '../register/erasureList.js';
 import type { Obstacle } from '../register/extension.js';
 import { REGISTER_BUSY_MS } from '../register/limits.js';
+import { NEEDS_SCRUB_META } from '../register/settings.js';
 import { EXTENSIONS } from './extensions.js';
 import { listRefundObstacles } from './refundPeriod.js';
 import { listMembers, type Member } from '../register/members.js';
@@ -127,7 +128,7 @@ export function deleteMember(register: Register, member: Member): Erasure {
   register.run(`DELETE FROM ${OF_MEMBER}`, member.id);
   register.run('DELETE FROM members WHERE id = ?', member.id);
   for (const { id } of sources) register.run(`${DROP_SOURCES} WHERE id = ?`, id);
-  register.writeMeta('needsScrub', true);
+  register.writeMeta(NEEDS_SCRUB_META, true);
   const sourceFiles = sources.filter(({ isStored }) => isStored === 1).length;
   const originals = [...new Set(sources.map(({ name }) => findOriginal(name)))];
   return { points, days, sourceFiles, profiles, retained, originals: originals.filter(Boolean) };
@@ -146,7 +147,7 @@ export function scrubRegister(register: Register): boolean {
   register.vacuum();
   // The continuous backup empties the log too, once it is long.
   if (!register.emptyLog(REGISTER_BUSY_MS)) return false;
-  register.transact(() => register.writeMeta('needsScrub', false));
+  register.transact(() => register.writeMeta(NEEDS_SCRUB_META, false));
   return true;
 }
 
@@ -213,5 +214,5 @@ export function applyErasures(register: Register): void {
     register.transact(() => {
       for (const member of listErased()) deleteMember(register, member);
     });
-  if (register.readMeta('needsScrub') === true) scrubRegister(register);
+  if (register.readMeta(NEEDS_SCRUB_META) === true) scrubRegister(register);
 }

@@ -1,16 +1,17 @@
 // The accounts of erased members, by their hashes. They stay for good, so that a chain that is
 // restored from an older backup forgets them again.
 import { createHash } from 'node:crypto';
-import type { Register } from '../register/database.js';
+import { z } from 'zod';
+import { defineMeta, type Register } from '../register/database.js';
 import type { Member } from '../register/members.js';
 
-const META = 'erasedAccounts';
+const META = defineMeta('erasedAccounts', z.array(z.string()));
 
 export const hashAccount = (account: string): string =>
   createHash('sha256').update(`busbar erased account ${account}`).digest('hex');
 
 export const listErasedHashes = (register: Register): readonly string[] =>
-  register.readMeta<string[]>(META) ?? [];
+  register.readMeta(META) ?? [];
 
 /** Inside the erasure's transaction. A member may have been invoiced under earlier accounts. */
 export function recordErasedAccounts(register: Register, member: Member): void {

@@ -1,13 +1,14 @@
 // Applies a member list with its account holders, and withdraws the newest list that changed
 // anything (docs/operators/register.md).
 import { isDeepStrictEqual } from 'node:util';
+import { z } from 'zod';
 import { ExplainedError } from '../../../messages/src/explainedError.js';
 import { explain } from '../../../messages/src/explanation.js';
 import { saveHolder } from '../mandates/changes.js';
 import { findStoredHolder, type Holder } from '../mandates/mandate.js';
-import type { Register } from '../register/database.js';
+import { defineMeta, type Register } from '../register/database.js';
 import { type MemberImport, mergeMembers } from '../importing/importMembers.js';
-import { LAST_LIST_META } from '../importing/importTables.js';
+import { LAST_LIST_NAME } from '../importing/importTables.js';
 import { findLastClosedDay } from '../register/memberFacts.js';
 import type { MemberList } from '../importing/memberList.js';
 import {
@@ -31,12 +32,18 @@ interface Snapshot {
   readonly facts: readonly Record<string, string | number>[];
 }
 
-interface LastList {
-  readonly importedMs: number;
-  readonly closedDay: number | undefined;
-  readonly lastSource: number;
-  readonly changes: readonly { readonly before: Snapshot | undefined; readonly after: Snapshot }[];
-}
+/** Only its outline is checked, because it has the members' fields of the release that took it. */
+const snapshotSchema = z.custom<Snapshot>(
+  (value) => typeof value === 'object' && value !== null && 'details' in value,
+);
+const lastListSchema = z.object({
+  importedMs: z.number(),
+  closedDay: z.number().optional(),
+  lastSource: z.number(),
+  changes: z.array(z.object({ before: snapshotSchema.optional(), after: snapshotSchema })),
+});
+type LastList = Readonly<z.infer<typeof lastListSchema>>;
+const LAST_LIST_META = defineMeta(LAST_LIST_NAME, lastListSchema);
 
 function takeSnapshot(register: Register, { secret: _, ...details }: Member): Snapshot {
   const { id } = details;
@@ -83,7 +90,7 @@ export function applyList(register: Register, list: MemberList): MemberImport {
 }
 
 function findLastList(register: Register): LastList | undefined {
-  const last = register.readMeta<LastList | null>(LAST_LIST_META);
+  const last = register.readMeta(LAST_LIST_META);
   return last && last.closedDay === findLastClosedDay(register) ? last : undefined;
 }
 

@@ -6,9 +6,15 @@ import { deleteMember, listObstacles, recordErasures, scrubRegister } from './er
 import { EXTENSIONS } from './extensions.js';
 import { RETENTION_GRACE_DAYS } from '../register/limits.js';
 import { findMember, type Member } from '../register/members.js';
-import { readFirstKeptDay, readRetention } from '../register/settings.js';
+import {
+  FIRST_KEPT_DAY_META,
+  NEEDS_SCRUB_META,
+  readFirstKeptDay,
+  readRetention,
+  RETENTION_DAY_META,
+} from '../register/settings.js';
 import { DROP_SOURCES } from '../register/sources.js';
-import { isDateTrusted, RETENTION_DAY_META } from '../register/trustedDate.js';
+import { isDateTrusted } from '../register/trustedDate.js';
 
 function findFirstNeededDay(register: Register, graceMs: number): number {
   const recent = register.get<{ day?: number }>(
@@ -29,7 +35,7 @@ function deleteValues(register: Register, beforeDay: number): void {
     beforeDay,
   );
   register.run('DELETE FROM deliveries WHERE day < ?', beforeDay);
-  register.writeMeta('firstKeptDay', Math.max(readFirstKeptDay(register), lastDay + 1));
+  register.writeMeta(FIRST_KEPT_DAY_META, Math.max(readFirstKeptDay(register), lastDay + 1));
 }
 
 /** Members whose last point ended before that day, and who have no account on the chain. */
@@ -67,7 +73,7 @@ export function applyRetention(register: Register): void {
     const former = listFormerMembers(register, valuesBeforeDay, graceMs);
     for (const member of former) deleteMember(register, member);
     if (countChanges(register) === changesBefore) return false;
-    register.writeMeta('needsScrub', true);
+    register.writeMeta(NEEDS_SCRUB_META, true);
     if (former.length > 0) recordErasures(register, former);
     return true;
   });

@@ -1,5 +1,6 @@
 // Compares the ledger's points account with the balances on the chain, and explains the difference
 // (docs/operators/prepaid.md).
+import { z } from 'zod';
 import { magnitude, sumOf } from '../../../core/src/amount.js';
 import { takesMeters } from '../../../core/src/mechanismTraits.js';
 import { ExplainedError } from '../../../messages/src/explainedError.js';
@@ -14,6 +15,7 @@ import { listDocumentRuns } from '../invoices/runTable.js';
 import { readBalance } from '../ledger/balances.js';
 import { findChainMs } from '../memberData/prepaid.js';
 import { readCommunity } from '../register/community.js';
+import { defineMeta } from '../register/database.js';
 import type { Office } from '../register/office.js';
 import { computeBalance, convertToCents, fetchIncomes, mapHomes } from './balances.js';
 import type { RpcClient } from '../../../rpc/src/client/typedClient.js';
@@ -46,7 +48,7 @@ export interface Agreement {
 const ROUNDING_CENTS_PER_INVOICE = 4;
 const MAX_READS = 3;
 
-const EARLIER_META = 'spentEarlier';
+const EARLIER_META = defineMeta('spentEarlier', z.string());
 
 /** What the households that the chain still knows have spent between two chain times. */
 async function sumSpending(
@@ -66,7 +68,7 @@ async function fetchEarlierSpending(
   { register, client }: Reader,
   parameters: Parameters,
 ): Promise<bigint> {
-  const [stored, [first]] = [register.readMeta<string>(EARLIER_META), listDocumentRuns(register)];
+  const [stored, [first]] = [register.readMeta(EARLIER_META), listDocumentRuns(register)];
   if (stored !== undefined || first === undefined) return BigInt(stored ?? 0);
   return sumSpending(client, parameters, [0n, findChainMs(parameters, first.zone, first.firstDay)]);
 }

@@ -11,7 +11,7 @@ import type { BillingFinding, Rehearsal } from '../invoices/rehearsal.js';
 import { listDocumentRuns, takeSeries } from '../invoices/runTable.js';
 import { type CloseConsent, checkConsent } from '../invoices/closeChecks.js';
 import { openNumbering } from '../invoices/numbering.js';
-import { readSchedule } from '../register/schedule.js';
+import { readSetting } from '../register/settingTable.js';
 import { checkDate } from '../register/trustedDate.js';
 import {
   checkFirstDay,
@@ -53,7 +53,7 @@ export async function findFirstUnbilledDay(
   if (last !== undefined) return Math.max(last.lastDay + 1, keptDay);
   const { aheadMs } = toldBy(parameters).community;
   const startMs = (await fetchFirstBlockMs(client)) + Number(aheadMs);
-  const { firstDay = 0 } = readSchedule(register);
+  const firstDay = readSetting(register, 'firstDay') ?? 0;
   return Math.max(firstDay, keptDay, findLocalDay(zone, startMs));
 }
 
@@ -171,7 +171,7 @@ export async function closePrepaidRun(
   const { unconfirmed } = collected;
   if (
     unconfirmed?.isAwaited &&
-    readSchedule(register).awaitsConfirmation &&
+    readSetting(register, 'awaitsConfirmation') &&
     !wish.allowUnconfirmed
   ) {
     const { confirmed, settled } = unconfirmed;

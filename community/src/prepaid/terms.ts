@@ -1,8 +1,9 @@
 // The VAT of a prepaid community, kept in its register, and the lines that follow from it
 // (docs/operators/invoices.md).
+import { z } from 'zod';
 import { parseDecimal, printMinimal } from '../../../core/src/decimal.js';
 import { ProtocolError } from '../../../core/src/errors.js';
-import type { Register } from '../register/database.js';
+import { defineMeta, type Register } from '../register/database.js';
 import { PERCENT_DECIMALS, type TemplateLine } from './template.js';
 import type { Settled } from '../../../bills/src/document/settled.js';
 import { invoiceMessages } from '../../../messages/generated/all/invoice.js';
@@ -11,14 +12,15 @@ import { ExplainedError } from '../../../messages/src/explainedError.js';
 import { explain } from '../../../messages/src/explanation.js';
 
 /** Decimals with a point. */
-export interface Terms {
+const termsSchema = z.object({
   /** The community's VAT: included in what the chain charges. */
-  readonly vatPercent: string;
+  vatPercent: z.string(),
   /** Added to what a member who is liable for VAT sells. */
-  readonly creditVatPercent: string;
-}
+  creditVatPercent: z.string(),
+});
+export type Terms = Readonly<z.infer<typeof termsSchema>>;
 
-const META = 'terms';
+const META = defineMeta('terms', termsSchema);
 const NO_TERMS: Terms = { vatPercent: '0', creditVatPercent: '0' };
 const MAX_VAT_PPM = 1_000_000n;
 
@@ -32,7 +34,7 @@ function parseTerm(terms: Terms, field: keyof Terms, decimals: number): bigint {
   }
 }
 
-export const readTerms = (register: Register): Terms => register.readMeta<Terms>(META) ?? NO_TERMS;
+export const readTerms = (register: Register): Terms => register.readMeta(META) ?? NO_TERMS;
 
 /** They hold for all days that are not closed. Throws AMOUNT_GRAMMAR, TOO_LARGE. */
 export function writeTerms(register: Register, given: Terms): Terms {

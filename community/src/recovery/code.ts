@@ -1,6 +1,7 @@
 // The community's recovery code (docs/operators/backup.md). The register keeps only the public
 // key that follows from it, so a code can be shown only when it is made.
 import { randomBytes } from 'node:crypto';
+import { z } from 'zod';
 import { toHex } from '../../../core/src/bytes.js';
 import {
   formatRecoveryCode,
@@ -14,19 +15,20 @@ import {
   deriveRecoveryKeys,
   type RecoveryKeys,
 } from '../../../node/src/registerCopy/sealing.js';
-import type { Register } from '../register/database.js';
+import { defineMeta, type Register } from '../register/database.js';
 
-export interface RecoveryKey {
+const recoveryKeySchema = z.object({
   /** In hex. It must stay secret too: whoever has it can forge a copy, though not read one. */
-  readonly publicKey: string;
-  readonly madeMs: number;
-}
+  publicKey: z.string(),
+  madeMs: z.number(),
+});
+export type RecoveryKey = Readonly<z.infer<typeof recoveryKeySchema>>;
 
-const META = 'recoveryKey';
-const PENDING_META = 'needsRecoveryCode';
+const META = defineMeta('recoveryKey', recoveryKeySchema);
+const PENDING_META = defineMeta('needsRecoveryCode', z.boolean());
 
 export const findRecoveryKey = (register: Register): RecoveryKey | undefined =>
-  register.readMeta<RecoveryKey | null>(META) ?? undefined;
+  register.readMeta(META);
 
 function writeKey(register: Register, key: RecoveryKey | null): void {
   register.transact(() => {

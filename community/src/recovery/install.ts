@@ -1,6 +1,7 @@
 // Replaces the content of a register by that of a recovery copy, in one transaction, so that an
 // interrupted recovery leaves the register as it was.
 import { join } from 'node:path';
+import { z } from 'zod';
 import { fromHex } from '../../../core/src/bytes.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import type { PieceFolder } from '../../../node/src/registerCopy/files.js';
@@ -11,8 +12,9 @@ import { clearCalls } from '../access/apiCalls.js';
 import { recordRestore } from '../invoices/runTable.js';
 import { applyErasures } from '../office/erase.js';
 import { migrate, useRegister } from '../office/openRegister.js';
-import { locateRegister, type Register } from '../register/database.js';
+import { defineMeta, locateRegister, type Register } from '../register/database.js';
 import { addErasures, computeErasureMark } from '../register/erasureList.js';
+import { NEEDS_SCRUB_META } from '../register/settings.js';
 import { storeSourceFile } from '../register/sources.js';
 import {
   type CopyIndex,
@@ -43,11 +45,11 @@ function readContent({ folder, keys }: FetchedCopy, pieces: readonly string[]): 
   return Buffer.concat(pieces.map(open));
 }
 
-interface MailAccount {
-  readonly host: string;
-  readonly user: string;
-  readonly password: string;
-}
+/** The part of the mail settings that a restore compares. It keeps their other fields. */
+const MAIL_META = defineMeta(
+  'mail',
+  z.object({ host: z.string(), user: z.string(), password: z.string() }),
+);
 
 /**
  * Indexes and triggers come after the rows, so that no trigger fires for them. The copy may be of
@@ -55,7 +57,7 @@ interface MailAccount {
  */
 function replaceRows(register: Register, { schema, rows }: CopyIndex, fetched: FetchedCopy): void {
   const own = LOCAL_TABLES.map((table) => ({ table, batches: [...dumpRows(register, table)] }));
-  const ownMail = register.readMeta<MailAccount>('mail');
+  const ownMail = register.readMeta(MAIL_META);
   for (const { type, name } of readSchema(register))
     register.exec(`DROP ${type} IF EXISTS ${quoteName(name)}`);
   for (const { type, sql } of schema) if (type === 'table') register.exec(sql);
@@ -67,9 +69,9 @@ function replaceRows(register: Register, { schema, rows }: CopyIndex, fetched: F
   migrate(register);
   for (const { table, batches } of own)
     for (const json of batches) insertRows(register, table, json);
-  const mail = register.readMeta<MailAccount>('mail');
+  const mail = register.readMeta(MAIL_META);
   if (mail !== undefined && mail.host === ownMail?.host && mail.user === ownMail.user)
-    register.writeMeta('mail', { ...mail, password: ownMail.password });
+    register.writeMeta(MAIL_META, { ...mail, password: ownMail.password });
 }
 
 function listErasedMarks(register: Register, prefixes: readonly string[]): string[] {
@@ -93,7 +95,7 @@ export async function installCopy(dir: string, fetched: FetchedCopy): Promise<vo
       recordRestore(register);
       clearCalls(register);
       // This removes the source files that only the replaced register had.
-      register.writeMeta('needsScrub', true);
+      register.writeMeta(NEEDS_SCRUB_META, true);
       const marks = [...erasures, ...listErasedMarks(register, fetched.erasures)];
       addErasures(locateRegister(dir).erasures, marks);
     });

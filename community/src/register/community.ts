@@ -1,38 +1,40 @@
 // Who the community is on its invoices, bank files and pages, in any market.
+import { z } from 'zod';
 import { findLocalDay } from '../../../bills/src/sharing/calendar.js';
-import type { Language } from '../../../bills/src/statement/words.js';
-import type { Register } from './database.js';
+import { LANGUAGES } from '../../../bills/src/statement/words.js';
+import { defineMeta, type Register } from './database.js';
 import { findSettings, writeSettings } from './settings.js';
 
 /** What is not known is the empty string. */
-export interface Community {
-  readonly name: string;
+const communitySchema = z.object({
+  name: z.string(),
   /** An IANA time zone. */
-  readonly zone: string;
+  zone: z.string(),
   /** Its lines are separated by line feeds. */
-  readonly address: string;
+  address: z.string(),
   /** ISO 3166-1 alpha-2. */
-  readonly country: string;
-  readonly vatId: string;
-  readonly iban: string;
-  readonly bic: string;
+  country: z.string(),
+  vatId: z.string(),
+  iban: z.string(),
+  bic: z.string(),
   /** The name under which the bank keeps the account, if it is not `name`. */
-  readonly holder: string;
+  holder: z.string(),
   /** The SEPA creditor identifier, without which there are no direct debits. */
-  readonly creditorId: string;
+  creditorId: z.string(),
   /** The identifiers by which the bank knows the sender of each kind of file. */
-  readonly debitSenderId: string;
-  readonly payoutSenderId: string;
-  readonly mail: string;
+  debitSenderId: z.string(),
+  payoutSenderId: z.string(),
+  mail: z.string(),
   /** For members who have chosen none. */
-  readonly language: Language;
+  language: z.enum(LANGUAGES),
   /** An invoice is due this many days after its date. */
-  readonly dueDays: number;
+  dueDays: z.number(),
   /** Printed below the totals of each invoice. */
-  readonly footer: string;
-}
+  footer: z.string(),
+});
+export type Community = Readonly<z.infer<typeof communitySchema>>;
 
-const META = 'community';
+const META = defineMeta('community', communitySchema.partial());
 const DEFAULTS: Community = {
   name: '',
   zone: 'UTC',
@@ -56,7 +58,7 @@ export function readCommunity(register: Register): Community {
   const settings = findSettings(register);
   return {
     ...DEFAULTS,
-    ...register.readMeta<Partial<Community>>(META),
+    ...register.readMeta(META),
     ...(settings && { name: settings.community, zone: settings.zone }),
   };
 }
@@ -76,11 +78,11 @@ export function writeCommunity(register: Register, changes: Partial<Community>):
   });
 }
 
-const LOGO_META = 'logo';
+const LOGO_META = defineMeta('logo', z.string());
 
 /** PNG or JPEG. */
 export function findLogo(register: Register): Uint8Array | undefined {
-  const base64 = register.readMeta<string | null>(LOGO_META);
+  const base64 = register.readMeta(LOGO_META);
   return base64 ? Buffer.from(base64, 'base64') : undefined;
 }
 

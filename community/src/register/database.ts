@@ -3,6 +3,8 @@ import { createRequire } from 'node:module';
 import { dirname, join } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
 import type * as Sqlite from '@photostructure/sqlite';
+import type { z } from 'zod';
+import { assert } from '../../../core/src/assert.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { ExplainedError } from '../../../messages/src/explainedError.js';
 import { explain } from '../../../messages/src/explanation.js';
@@ -16,6 +18,17 @@ const FREE_AGAIN_MS = 25;
 
 /** `undefined` is stored as NULL. */
 export type SqlValue = string | number | bigint | Uint8Array | null | undefined;
+
+/** A key of the register's key-value table. Its type must accept what every release has stored. */
+export interface MetaKey<Value> {
+  readonly name: string;
+  readonly type: z.ZodType<Value>;
+}
+
+export const defineMeta = <Value>(name: string, type: z.ZodType<Value>): MetaKey<Value> => ({
+  name,
+  type,
+});
 
 export const locateRegister = (dir: string) => ({
   folder: join(dir, 'register'),
@@ -214,13 +227,22 @@ export class Register {
     return this.#depth === 0 ? this.get<{ version: string }>(sql)?.version : undefined;
   }
 
-  /** A value of the register's own key-value table. */
-  readMeta<Value>(name: string): Value | undefined {
+  /** Undefined if the key was never set, or is cleared. Throws FILE_FORMAT for another type. */
+  readMeta<Value>({ name, type }: MetaKey<Value>): Value | undefined {
     const row = this.get<{ value: string }>('SELECT value FROM meta WHERE name = ?', name);
-    return row && (JSON.parse(row.value) as Value);
+    const value: unknown = JSON.parse(row?.value ?? 'null');
+    if (value === null) return undefined;
+    const [issue] = type.safeParse(value).error?.issues ?? [];
+    // The parsed copy would drop the fields that a later release has added.
+    if (issue === undefined) return value as Value;
+    const message = `${[name, ...issue.path].join('.')}: ${issue.message}`;
+    const why = explain('errors.register.damaged', { path: this.#path, message });
+    throw new ExplainedError('FILE_FORMAT', why);
   }
 
-  writeMeta(name: string, value: unknown): void {
+  /** Null clears the key. */
+  writeMeta<Value>({ name, type }: MetaKey<Value>, value: NoInfer<Value> | null): void {
+    assert(value === null || type.safeParse(value).success, `${name} has its declared type`);
     this.run('INSERT OR REPLACE INTO meta VALUES (?, ?)', name, JSON.stringify(value));
   }
 

@@ -1,8 +1,9 @@
 // Metering points, and who holds them on which days. Each direction is a point of its own.
+import { z } from 'zod';
 import type { Direction, PointSettings } from '../../../market/src/sharing/model.js';
 import { ExplainedError } from '../../../messages/src/explainedError.js';
 import { explain } from '../../../messages/src/explanation.js';
-import type { Register, SqlValue } from './database.js';
+import { defineMeta, type Register, type SqlValue } from './database.js';
 
 export interface PointName {
   /** As printed. */
@@ -82,11 +83,11 @@ export function savePoint(register: Register, point: NewPoint): void {
   });
 }
 
-const DATED_META = 'pointsDatedFrom';
+const DATED_META = defineMeta('pointsDatedFrom', z.number());
 
 /** From this day on, closed days follow the factors, fractions and ranks in the register. */
 export const findFirstDatedDay = (register: Register): number | undefined =>
-  register.readMeta<number>(DATED_META);
+  register.readMeta(DATED_META);
 
 /**
  * Saves a changed hold. Its days before `since` keep their factor, fraction and rank

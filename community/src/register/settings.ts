@@ -1,50 +1,62 @@
 // The settings of a sharing community. A register that only holds names has none.
-import type { SharingKey } from '../../../market/src/sharing/model.js';
+import { z } from 'zod';
+import { SHARING_KEYS, type SharingKey } from '../../../market/src/sharing/model.js';
 import { ExplainedError } from '../../../messages/src/explainedError.js';
 import { explain } from '../../../messages/src/explanation.js';
-import type { Register } from './database.js';
+import { defineMeta, type Register } from './database.js';
 
-export interface KeyChange {
-  readonly fromDay: number;
-  readonly key: SharingKey;
-}
+const keyChangeSchema = z.object({
+  fromDay: z.number(),
+  key: z.enum(SHARING_KEYS),
+});
+export type KeyChange = Readonly<z.infer<typeof keyChangeSchema>>;
 
-export interface Settings {
-  readonly community: string;
+const settingsSchema = z.object({
+  community: z.string(),
   /** An IANA time zone. */
-  readonly zone: string;
-  readonly intervalMs: number;
+  zone: z.string(),
+  intervalMs: z.number(),
   /** The newest key. */
-  readonly key: SharingKey;
+  key: z.enum(SHARING_KEYS),
   /** Present once a key was given a first day. The first entry is the key from before that. */
-  readonly keyChanges?: readonly KeyChange[] | undefined;
+  keyChanges: z.array(keyChangeSchema).readonly().optional(),
   /**
    * Whether closed days follow a retroactive tariff, and the factor, fraction and rank of the holds
    * that cover them; by default `keep`.
    */
-  readonly closedDays?: 'correct' | 'keep' | undefined;
+  closedDays: z.enum(['correct', 'keep']).optional(),
   /** Under `as-delivered`, the key of the days before the DSO's first share. */
-  readonly fallbackKey?: SharingKey | undefined;
+  fallbackKey: z.enum(SHARING_KEYS).optional(),
   /** What a close does if it would bill other shares than the DSO booked; by default `warn`. */
-  readonly onDifference?: 'stop' | 'warn' | undefined;
+  onDifference: z.enum(['stop', 'warn']).optional(),
   /** From this day, values are rounded so that the public sums show nobody's last digits. */
-  readonly roundsFromDay?: number | undefined;
+  roundsFromDay: z.number().optional(),
   /** The id of the market on the chain. */
-  readonly market: string;
-  readonly currency: string;
-}
+  market: z.string(),
+  currency: z.string(),
+});
+export type Settings = Readonly<z.infer<typeof settingsSchema>>;
 
-export interface Retention {
+const retentionSchema = z.object({
   /** Interval values and source files are kept for this many months after their day. */
-  readonly valueMonths: number;
+  valueMonths: z.number(),
   /** Invoices are kept for this many years after the end of the year of their date. */
-  readonly invoiceYears: number;
-}
+  invoiceYears: z.number(),
+});
+export type Retention = Readonly<z.infer<typeof retentionSchema>>;
+
+const SETTINGS_META = defineMeta('settings', settingsSchema);
+const RETENTION_META = defineMeta('retention', retentionSchema);
+/** The last day on which retention was applied. */
+export const RETENTION_DAY_META = defineMeta('retentionDay', z.number());
+export const FIRST_KEPT_DAY_META = defineMeta('firstKeptDay', z.number());
+/** Whether the database's files may still hold deleted personal data. */
+export const NEEDS_SCRUB_META = defineMeta('needsScrub', z.boolean());
 
 export const DEFAULT_RETENTION: Retention = { valueMonths: 36, invoiceYears: 10 };
 
 export const findSettings = (register: Register): Settings | undefined =>
-  register.readMeta<Settings>('settings');
+  register.readMeta(SETTINGS_META);
 
 /** Throws NOT_READY. */
 export function readSettings(register: Register): Settings {
@@ -63,15 +75,15 @@ export function writeSettings(register: Register, settings: Settings): void {
     const changesDays = old.zone !== settings.zone || old.intervalMs !== settings.intervalMs;
     if (changesDays && register.get('SELECT 1 FROM deliveries LIMIT 1') !== undefined)
       throw new ExplainedError('CONFLICT', explain('errors.register.daysFixed'));
-    register.writeMeta('settings', settings);
+    register.writeMeta(SETTINGS_META, settings);
   });
 }
 
-const FIRST_SHARE_DAY_META = 'firstShareDay';
+const FIRST_SHARE_DAY_META = defineMeta('firstShareDay', z.number());
 
 /** The first day for which the DSO delivered a consumer's share. */
 export const findFirstShareDay = (register: Register): number | undefined =>
-  register.readMeta<number>(FIRST_SHARE_DAY_META);
+  register.readMeta(FIRST_SHARE_DAY_META);
 
 export function recordShareDay(register: Register, day: number): void {
   if (day < (findFirstShareDay(register) ?? Number.POSITIVE_INFINITY))
@@ -89,7 +101,7 @@ export function recordImportedShares(register: Register): void {
 
 /** Call it after shares of that first day were removed. */
 export function reviseShareDay(register: Register): void {
-  register.run('DELETE FROM meta WHERE name = ?', FIRST_SHARE_DAY_META);
+  register.run('DELETE FROM meta WHERE name = ?', FIRST_SHARE_DAY_META.name);
   recordImportedShares(register);
 }
 
@@ -118,15 +130,15 @@ export function selectDayKey(
 }
 
 export const readRetention = (register: Register): Retention =>
-  register.readMeta<Retention>('retention') ?? DEFAULT_RETENTION;
+  register.readMeta(RETENTION_META) ?? DEFAULT_RETENTION;
 
 export function writeRetention(register: Register, retention: Retention): void {
   register.transact(() => {
-    register.writeMeta('retention', retention);
-    register.writeMeta('retentionDay', null);
+    register.writeMeta(RETENTION_META, retention);
+    register.writeMeta(RETENTION_DAY_META, null);
   });
 }
 
 /** Retention has deleted the values of all earlier days, and they are not imported again. */
 export const readFirstKeptDay = (register: Register): number =>
-  register.readMeta<number>('firstKeptDay') ?? 0;
+  register.readMeta(FIRST_KEPT_DAY_META) ?? 0;

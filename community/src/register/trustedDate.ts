@@ -14,9 +14,7 @@ import {
 import { loadOptions, type NodeOptions } from '../../../node/src/config.js';
 import type { Register } from './database.js';
 import type { Office } from './office.js';
-
-/** The day of the last write on a trusted date. */
-export const RETENTION_DAY_META = 'retentionDay';
+import { RETENTION_DAY_META } from './settings.js';
 
 function findGuardedNode({ dir }: Register): NodeOptions | undefined {
   const config = [dir, join(dir, 'centre')].map((at) => join(at, 'node.toml')).find(existsSync);
@@ -30,7 +28,7 @@ export function isDateTrusted(register: Register): boolean {
   if (node === undefined) return true;
   const nowMs = register.now();
   // A restored node has no record until it has started.
-  const lastDay = register.readMeta<number>(RETENTION_DAY_META);
+  const lastDay = register.readMeta(RETENTION_DAY_META);
   const trustedMs =
     readTrustedMs(node.dataDir) ?? (lastDay === undefined ? nowMs : lastDay * DAY_MS);
   return judgeClock({ nowMs, trustedMs, maxJumpDays: node.maxClockJumpDays }) === undefined;

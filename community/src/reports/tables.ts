@@ -1,8 +1,10 @@
 // The register's tables of billed energy, and their part in export, erasure and retention. Both
 // remove whose energy it was and keep the community's sums, so that old reports stay true.
+import { z } from 'zod';
 import { formatDay } from '../../../market/src/sharing/dates.js';
-import type { Register } from '../register/database.js';
+import { defineMeta, type Register } from '../register/database.js';
 import type { RegisterExtension } from '../register/extension.js';
+import { NEEDS_SCRUB_META } from '../register/settings.js';
 import { addEnergy, type Energy, findMonth, NO_ENERGY, NOBODY, SUMS } from './energyStore.js';
 
 const COLUMNS = `day INTEGER NOT NULL, member INTEGER NOT NULL, used INTEGER NOT NULL,
@@ -41,11 +43,10 @@ function dropOwners(register: Register, table: string, where: string, value: num
   register.run(`DELETE ${rows}`, value);
 }
 
-const OWNED_META = 'firstOwnedDay';
+const OWNED_META = defineMeta('firstOwnedDay', z.number());
 
 /** Before this day, the chain's retention has left only each member's months. */
-export const readFirstOwnedDay = (register: Register): number =>
-  register.readMeta<number>(OWNED_META) ?? 0;
+export const readFirstOwnedDay = (register: Register): number => register.readMeta(OWNED_META) ?? 0;
 
 /** Removes whose energy it was in the whole months before `day`. Returns whether that is new. */
 export function expireDays(register: Register, day: number): boolean {
@@ -54,7 +55,7 @@ export function expireDays(register: Register, day: number): boolean {
   register.transact(() => {
     dropOwners(register, 'energy_days', 'day < ?', firstDay);
     register.writeMeta(OWNED_META, firstDay);
-    register.writeMeta('needsScrub', true);
+    register.writeMeta(NEEDS_SCRUB_META, true);
   });
   return true;
 }

@@ -1,4 +1,5 @@
 // Reads and writes a community's books on the chain (market-sharing 3).
+import { z } from 'zod';
 import { equalBytes, toHex } from '../../../core/src/bytes.js';
 import { decode, encode, type Field } from '../../../core/src/codec/codec.js';
 import { CODES, type ErrorCode, ProtocolError } from '../../../core/src/errors.js';
@@ -13,7 +14,7 @@ import type { IndexPart } from '../../../market/src/sharing/invoice.js';
 import type { RpcClient } from '../../../rpc/src/client/typedClient.js';
 import type { Table } from '../../../state/src/table.js';
 import { pagesOf } from '../../../operator/src/connection/allPages.js';
-import type { Register } from '../register/database.js';
+import { defineMeta, type Register } from '../register/database.js';
 import { readSettings, type Settings } from '../register/settings.js';
 import {
   type Actor,
@@ -38,13 +39,13 @@ export interface Books {
 }
 
 /** The name under which the register remembers the id of its chain. */
-export const CHAIN_META = 'chainId';
+export const CHAIN_META = defineMeta('chainId', z.string());
 
 /** Throws NOT_READY before `sharing init`, and CONFLICT for a node of another chain. */
 export async function openBooks(register: Register, client: RpcClient): Promise<Books> {
   const settings = readSettings(register);
   const { chainId } = await client.call('chain_parameters', {});
-  if ((register.readMeta<string>(CHAIN_META) ?? chainId) !== chainId)
+  if ((register.readMeta(CHAIN_META) ?? chainId) !== chainId)
     throw new ExplainedError(
       'CONFLICT',
       explain('errors.sharing.otherChain', { dir: register.dir }),

@@ -1,7 +1,8 @@
 // Whether the next close may still change what a member was billed. It needs no node.
+import { z } from 'zod';
 import { type Explanation, explain } from '../../../messages/src/explanation.js';
 import { formatDay } from '../../../bills/src/sharing/calendar.js';
-import type { Register } from '../register/database.js';
+import { defineMeta, type Register } from '../register/database.js';
 import type { Obstacle } from '../register/extension.js';
 import { listLateFacts } from '../register/memberFacts.js';
 import { listMemberPoints } from '../register/points.js';
@@ -11,16 +12,16 @@ import { createCalendars } from './days.js';
 import { listRuns } from './frozen.js';
 import { findLastOwnRun, listRecentRevisions } from './revisions.js';
 
-const LATE_PRICES_META = 'latePrices';
-
-interface LatePrices {
-  readonly fromDay: number;
+const latePricesSchema = z.object({
+  fromDay: z.number(),
   /** The last day that was closed when they were published. */
-  readonly closedDay: number;
-}
+  closedDay: z.number(),
+});
+type LatePrices = Readonly<z.infer<typeof latePricesSchema>>;
+const LATE_PRICES_META = defineMeta('latePrices', latePricesSchema);
 
 function findLatePrices(register: Register): number | undefined {
-  const late = register.readMeta<LatePrices>(LATE_PRICES_META);
+  const late = register.readMeta(LATE_PRICES_META);
   return late && late.closedDay >= (findLastOwnRun(register)?.lastDay ?? 0)
     ? late.fromDay
     : undefined;

@@ -1,4 +1,5 @@
 // Finds prices that are allowed, but are usually typing errors (docs/operators/tariffs.md).
+import { z } from 'zod';
 import { largest, least, magnitude, PPM } from '../../../core/src/amount.js';
 import { printFixed, printMinimal } from '../../../core/src/decimal.js';
 import {
@@ -10,7 +11,7 @@ import {
 import { formatDay } from '../../../market/src/sharing/dates.js';
 import { findTariff } from '../../../market/src/sharing/invoice.js';
 import { type Explanation, explain } from '../../../messages/src/explanation.js';
-import type { Register } from '../register/database.js';
+import { defineMeta, type Register } from '../register/database.js';
 import { readSettings } from '../register/settings.js';
 import { listRuns } from './frozen.js';
 
@@ -119,13 +120,13 @@ export const findTariffOn = (
 ): SharingTariff | undefined =>
   tariffs.some(({ fromDay }) => fromDay <= day) ? findTariff(tariffs, day) : undefined;
 
-const ACCEPTED_META = 'acceptedTariffs';
+const ACCEPTED_META = defineMeta('acceptedTariffs', z.array(z.number()));
 
 /** The numbers of the versions that a close has met. */
 export const listAcceptedTariffs = (register: Register): Set<number> =>
   new Set([
     ...listRuns(register).flatMap(({ tariffs }) => tariffs),
-    ...(register.readMeta<number[]>(ACCEPTED_META) ?? []),
+    ...(register.readMeta(ACCEPTED_META) ?? []),
   ]);
 
 export interface RunDoubts {

@@ -1,5 +1,6 @@
 // Publishes a frozen run (market-sharing 3.4 to 3.7). Every transaction follows from the register
 // alone, and what the chain has is skipped, so it can be interrupted and repeated at any moment.
+import { z } from 'zod';
 import { sumOf } from '../../../core/src/amount.js';
 import { present } from '../../../core/src/assert.js';
 import { toHex } from '../../../core/src/bytes.js';
@@ -21,7 +22,7 @@ import {
   SHARING_SOURCES,
   type SharingDay,
 } from '../../../state/src/markets/sharing/tables.js';
-import type { Register } from '../register/database.js';
+import { defineMeta, type Register } from '../register/database.js';
 import type { Actor } from '../../../operator/src/signing/submit.js';
 import { type Books, isSameValue, type Publication, publishAll, readLeaf } from './books.js';
 import type { OnProgress } from './days.js';
@@ -194,11 +195,11 @@ export async function isSameRun(books: Books, run: Run): Promise<boolean> {
   );
 }
 
-const LOST_SALTS_META = 'runsWithLostSalts';
+const LOST_SALTS_META = defineMeta('runsWithLostSalts', z.array(z.number()));
 
 /** A repeated close imported the run's files again, so they have other salts than the published. */
 export const hasLostSalts = (register: Register, run: number): boolean =>
-  register.readMeta<number[]>(LOST_SALTS_META)?.includes(run) === true;
+  register.readMeta(LOST_SALTS_META)?.includes(run) === true;
 
 /** Records that the chain has all of the run. */
 export async function finishRun({ register, client, market }: Books, run: Run): Promise<void> {
@@ -210,7 +211,7 @@ export async function finishRun({ register, client, market }: Books, run: Run): 
     markClosed(register, run.run);
     recordRunEnergy(register, run.run);
     if (own.sort().join() === published.sort().join()) return;
-    const earlier = register.readMeta<number[]>(LOST_SALTS_META) ?? [];
+    const earlier = register.readMeta(LOST_SALTS_META) ?? [];
     register.writeMeta(LOST_SALTS_META, [...earlier, run.run]);
   });
 }

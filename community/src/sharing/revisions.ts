@@ -1,9 +1,10 @@
 // What stands billed to a member for a run, after all corrections and reissues. A correction is the
 // difference between this and what the facts in force give (docs/operators/sharing.md).
+import { z } from 'zod';
 import type { BilledState, InvoiceData, PointSpan } from '../../../bills/src/sharing/bill.js';
 import { formatDay } from '../../../bills/src/sharing/calendar.js';
 import { listAdoptions } from '../invoices/adoptions.js';
-import type { Register } from '../register/database.js';
+import { defineMeta, type Register } from '../register/database.js';
 import { findMember } from '../register/members.js';
 import { billMember, keepTerms, type Pricing } from './billMember.js';
 import { type FrozenPoint, findCommittedPoint, listDays, listRuns, type Run } from './frozen.js';
@@ -61,11 +62,11 @@ export function readBilledState(
   return billMember(pricing, { member, run, asOf: byRun - 1 }, terms).state;
 }
 
-const DEFERRING_META = 'runsWithoutCorrections';
+const DEFERRING_META = defineMeta('runsWithoutCorrections', z.array(z.number()));
 
 /** The runs that were closed after a restore, and left the corrections to a later run. */
 export const listDeferringRuns = (register: Register): number[] =>
-  register.readMeta<number[]>(DEFERRING_META) ?? [];
+  register.readMeta(DEFERRING_META) ?? [];
 
 /** Inside the transaction of a close. A forgotten run may have had the same number. */
 export function recordDeferral(register: Register, run: number, isDeferring: boolean): void {

@@ -6,8 +6,8 @@ import type { Obstacle, RegisterExtension } from '../register/extension.js';
 import type { Member } from '../register/members.js';
 import { listMemberPoints } from '../register/points.js';
 import { IS_OPEN } from '../invoices/documents.js';
-import { readSchedule } from '../register/schedule.js';
-import { findSettings, readFirstKeptDay } from '../register/settings.js';
+import { readSetting } from '../register/settingTable.js';
+import { findSettings, FIRST_KEPT_DAY_META, readFirstKeptDay } from '../register/settings.js';
 import { listValueDays, readDayValues } from '../register/values.js';
 import { findUnfinishedRun, listRuns, readMemberPoints } from './frozen.js';
 import { findSupplier, listInvoices, listReissues } from './invoices.js';
@@ -119,7 +119,7 @@ END;
 export function findFirstOpenDay(register: Register): number | undefined {
   const last = listRuns(register).at(-1);
   if (last !== undefined) return last.lastDay + 1;
-  return readSchedule(register).firstDay ?? listValueDays(register)[0];
+  return readSetting(register, 'firstDay') ?? listValueDays(register)[0];
 }
 
 const findFirstUnbilledDay = (register: Register): number | undefined =>
@@ -209,7 +209,10 @@ export const RUN_TABLES: RegisterExtension = {
       invoicesBeforeDay,
     );
     if (register.run('DELETE FROM run_days WHERE day < ?', valuesBeforeDay).changes > 0)
-      register.writeMeta('firstKeptDay', Math.max(readFirstKeptDay(register), valuesBeforeDay));
+      register.writeMeta(
+        FIRST_KEPT_DAY_META,
+        Math.max(readFirstKeptDay(register), valuesBeforeDay),
+      );
     // The proof of an open invoice needs the other invoices of its run.
     register.run(
       `DELETE FROM invoices WHERE day < ? AND run IN (SELECT run FROM runs WHERE isClosed)

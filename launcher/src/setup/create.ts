@@ -3,6 +3,9 @@ import { randomBytes } from 'node:crypto';
 import { existsSync, readdirSync, rmSync, statSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import { stringify } from 'smol-toml';
+import { z } from 'zod';
+import { MAX_CLOCK_JUMP_DAYS } from '../../../community/src/office/nodeFile.js';
+import { defineMeta } from '../../../community/src/register/database.js';
 import { toHex } from '../../../core/src/bytes.js';
 import { parseDecimal } from '../../../core/src/decimal.js';
 import { publicKeyOf } from '../../../core/src/ed25519.js';
@@ -30,11 +33,7 @@ import {
 } from '../../../community/src/neighbours/hosts.js';
 import { requestFirstCode } from '../../../community/src/recovery/code.js';
 import { readCommunity, writeCommunity } from '../../../community/src/register/community.js';
-import {
-  writeSchedule,
-  setBillingByMember,
-  setSafeguards,
-} from '../../../community/src/register/schedule.js';
+import { changeSettings, mapSwitches } from '../../../community/src/register/settingTable.js';
 import { useRegister } from '../../../community/src/office/openRegister.js';
 import { findSettings } from '../../../community/src/register/settings.js';
 import { publishTariff } from '../../../community/src/sharing/publishPrices.js';
@@ -83,11 +82,8 @@ export interface CreatedCommunity {
 /** The password is 192 random bits, so a costly scrypt would add nothing but 256 MB of memory. */
 export const SCRYPT_N = 2 ** 12;
 const PASSWORD_BYTES = 24;
-/** A prepaid market bills every period that its clock skips, so it tolerates less. */
-export const MAX_CLOCK_JUMP_DAYS = { sharing: 45, prepaid: 2 } as const;
 /** Marks a folder whose content is left from an interrupted setup. */
 const UNFINISHED = 'setup.part';
-const FIRST_TARIFF_META = 'firstTariff';
 /** A new community bills the DSO's shares where its files carry them, and rounds on every day. */
 export const SHARING_DEFAULTS = {
   key: 'as-delivered',
@@ -98,10 +94,11 @@ export const SHARING_DEFAULTS = {
 } as const;
 const PRIVATE = { flag: 'wx', mode: 0o600, flush: true } as const;
 
-interface FirstTariff {
-  readonly fromDay: number;
-  readonly price: string;
-}
+const firstTariffSchema = z.object({
+  fromDay: z.number(),
+  price: z.string(),
+});
+const FIRST_TARIFF_META = defineMeta('firstTariff', firstTariffSchema);
 
 const toUnits = (price: string): bigint =>
   parseDecimal(price, { field: 'price', decimals: SHARING_PRICE_DECIMALS });
@@ -236,9 +233,10 @@ export async function createCommunity(given: NewCommunity): Promise<CreatedCommu
     (register) =>
       register.transact(() => {
         writeCommunity(register, { name, zone, country, language });
-        writeSchedule(register, { asksBeforeImport: true, asksWhenUnsure: true });
-        setSafeguards(register, true);
-        setBillingByMember(register, true);
+        changeSettings(
+          register,
+          mapSwitches(() => true),
+        );
         requestFirstCode(register);
         if (retail === undefined) register.writeMeta(FIRST_TARIFF_META, { fromDay, price });
       }),
@@ -255,7 +253,7 @@ export async function createCommunity(given: NewCommunity): Promise<CreatedCommu
 export async function finishSetUp(office: Office): Promise<void> {
   const { register, client, config } = office;
   markFinished(dirname(config));
-  const first = register.readMeta<FirstTariff | null>(FIRST_TARIFF_META);
+  const first = register.readMeta(FIRST_TARIFF_META);
   if (!first) return;
   const { name, zone } = readCommunity(register);
   if (findSettings(register) === undefined)

@@ -4,6 +4,7 @@ import { randomBytes } from 'node:crypto';
 import { existsSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { stringify } from 'smol-toml';
+import { MAX_CLOCK_JUMP_DAYS } from '../../../community/src/office/nodeFile.js';
 import { equalBytes, toHex } from '../../../core/src/bytes.js';
 import { encode, tryDecode } from '../../../core/src/codec/codec.js';
 import { publicKeyOf } from '../../../core/src/ed25519.js';
@@ -25,13 +26,7 @@ import { replaceFile } from '../../../platform/src/directory.js';
 import { askAsGuest } from '../../../node/src/net/libp2p/guest.js';
 import { readKeyFile, writeKeyFile } from '../../../platform/src/keyfile.js';
 import { type Genesis, readGenesis } from '../../../state/src/genesis/genesis.js';
-import {
-  checkUnused,
-  MAX_CLOCK_JUMP_DAYS,
-  markFinished,
-  prepareFolder,
-  SCRYPT_N,
-} from './create.js';
+import { checkUnused, markFinished, prepareFolder, SCRYPT_N } from './create.js';
 import { ANY_PORTS, findFreePorts, USUAL_PORTS } from './ports.js';
 import { readOwnGenesis } from './restore.js';
 import { firstLineOf } from '../../../operator/src/keys/keystore.js';

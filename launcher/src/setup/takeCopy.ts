@@ -9,7 +9,7 @@ import { compareProgress, measureProgress } from '../../../community/src/recover
 import { type FoundCopy, fetchPieces } from '../../../community/src/recovery/findCopies.js';
 import { findCopies } from '../../../community/src/recovery/findCopies.js';
 import { type FetchedCopy, installCopy } from '../../../community/src/recovery/install.js';
-import { readSchedule } from '../../../community/src/register/schedule.js';
+import { readSetting } from '../../../community/src/register/settingTable.js';
 import { recordRegisterCopy, updateRestoreFacts } from './restore.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { loadOptions } from '../../../node/src/config.js';
@@ -107,8 +107,11 @@ export async function takeNewerCopy(
     return;
   }
   const config = join(dir, 'node.toml');
-  const schedule =
-    hasRegister(dir) && (await useRegister(dir, readSchedule, { skipsUpkeep: true }));
+  const awaitsCopy =
+    hasRegister(dir) &&
+    (await useRegister(dir, (register) => readSetting(register, 'awaitsRecoveryCopy'), {
+      skipsUpkeep: true,
+    }));
   const take = async (client: RpcClient): Promise<void> => {
     if ((await client.call('node_peers', {})).peers.length === 0) {
       await awaitUnknownPeers(client);
@@ -121,7 +124,7 @@ export async function takeNewerCopy(
       report?.({ kind: 'noCopy' });
     });
     if (fetched && (await isWorthTaking(recovery, fetched))) await takeCopy(recovery, fetched);
-    updateRestoreFacts(dir, { awaitsCopy: !fetched && schedule && schedule.awaitsRecoveryCopy });
+    updateRestoreFacts(dir, { awaitsCopy: !fetched && awaitsCopy });
   };
   createDirectories(locateSeenHeights(loadOptions(config).dataDir));
   await useOwnNode(config, take, { report });

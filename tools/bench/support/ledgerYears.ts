@@ -14,7 +14,7 @@ import { checkLedger } from '../../../community/src/ledger/check.js';
 import { openRegister } from '../../../community/src/office/openRegister.js';
 import type { Register } from '../../../community/src/register/database.js';
 import { listMembers } from '../../../community/src/register/members.js';
-import { isNettingOn, setNetting } from '../../../community/src/register/schedule.js';
+import { changeSettings, readSetting } from '../../../community/src/register/settingTable.js';
 import { sumMonths } from '../../../community/src/reports/energyStore.js';
 import { addDocument } from '../../../community/test/bankAccount.js';
 import { formatStatement, listTransfers } from '../../../community/test/monthFiles.js';
@@ -128,8 +128,8 @@ export function addYears(dir: string, years: number, endMonth: string): number {
   const register = openRegister(dir, { now: () => nowMs, skipsUpkeep: true });
   try {
     // A set-off against a credit of the real run could not be copied to other months.
-    const nets = isNettingOn(register);
-    setNetting(register, false);
+    const nets = readSetting(register, 'netsDocuments');
+    changeSettings(register, { netsDocuments: false });
     register.transact(() => {
       register.run("UPDATE members SET mandateDate = '2015-01-01'");
       issueMonth(register, -1, [parseDay(`${formatDay(day - 1).slice(0, 7)}-01`), day]);
@@ -148,7 +148,7 @@ export function addYears(dir: string, years: number, endMonth: string): number {
       for (let months = 1; months < 12 * years; months++) copyMonth(register, months);
       copyEnergy(register, day, Math.round(12 * years * DAYS_IN_MONTH));
     });
-    setNetting(register, nets);
+    changeSettings(register, { netsDocuments: nets });
     assert.deepEqual(checkLedger(register), []);
     const unpaid = listOpenItems(register).filter(({ run = 0 }) => run < 0);
     assert.equal(unpaid.length, 0, 'the earlier years are paid');

@@ -7,7 +7,7 @@ import { bookByHand, MANUAL_KINDS } from '../../bank/manual.js';
 import { createJournal, writeJournalCsv, writeJournalXlsx } from '../../bank/journal.js';
 import { parseDay } from '../../../../bills/src/sharing/calendar.js';
 import { listCaveats } from '../../billing/caveats.js';
-import { readSchedule } from '../../register/schedule.js';
+import { readSetting } from '../../register/settingTable.js';
 import { formatCaveats } from '../../reports/caveats.js';
 import { listOpenItems } from '../../bank/openItems.js';
 import { acceptPayoutRequests, countPayoutRequests, issueDueTopups } from '../../bank/prepaid.js';
@@ -110,7 +110,7 @@ export const bankRoutes = {
       const { currency } = (await client.call('chain_parameters', {})).money;
       const span = { firstDay: parseDay(options.from), lastDay: parseDay(options.to) };
       const caveats =
-        (hasCaveats ?? readSchedule(register).asksWhenUnsure)
+        (hasCaveats ?? readSetting(register, 'asksWhenUnsure'))
           ? formatCaveats(await listCaveats(office, span), options.language)
           : [];
       const rows = createJournal(register, { ...options, currency, caveats });

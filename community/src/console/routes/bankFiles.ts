@@ -7,7 +7,7 @@ import { handOutBankFile } from '../../billing/handOut.js';
 import { checkDate } from '../../register/trustedDate.js';
 import { Download, defineAction, defineQuery } from '../route.js';
 import { acceptsObstacles, runFilter } from './fields.js';
-import { isNettingOn, setNetting } from '../../register/schedule.js';
+import { changeSettings, readSetting } from '../../register/settingTable.js';
 import { groupOrders } from '../../bank/orderParts.js';
 
 const id = z.int().min(0).describe('The `id` of a bank file.');
@@ -43,7 +43,7 @@ export const bankFileRoutes = {
     summary: "Says whether a member's invoices and credit notes are set off.",
     scope: 'bank',
     params: z.strictObject({}),
-    run: ({ register }) => ({ isOn: isNettingOn(register) }),
+    run: ({ register }) => ({ isOn: readSetting(register, 'netsDocuments') }),
   }),
   bank_setNetting: defineAction({
     summary: 'Turns the set-off of invoices against credit notes on or off.',
@@ -51,7 +51,7 @@ export const bankFileRoutes = {
     params: z.strictObject({ isOn: z.boolean() }),
     describe: ({ isOn }) => (isOn ? 'on' : 'off'),
     needsPassword: true,
-    run: ({ register }, { isOn }) => setNetting(register, isOn),
+    run: ({ register }, { isOn }) => changeSettings(register, { netsDocuments: isOn }),
   }),
   bank_files: defineQuery({
     summary: 'Lists the debit and payout files, newest first.',

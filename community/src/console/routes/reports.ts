@@ -15,7 +15,7 @@ import type { Register } from '../../register/database.js';
 import { exportMemberList } from '../../register/exportList.js';
 import { findMember, type Member } from '../../register/members.js';
 import type { Office } from '../../register/office.js';
-import { readSchedule } from '../../register/schedule.js';
+import { readSetting } from '../../register/settingTable.js';
 import { type Caveat, formatCaveats, isDiscrepancy } from '../../reports/caveats.js';
 import { findBilledDays } from '../../reports/energy.js';
 import { type Days, findMonth } from '../../reports/energyStore.js';
@@ -69,7 +69,7 @@ function findRecentDays(register: Register): Days | undefined {
 }
 
 const needsConsent = (register: Register, caveats: readonly Caveat[]): boolean =>
-  readSchedule(register).asksWhenUnsure && caveats.some(isDiscrepancy);
+  readSetting(register, 'asksWhenUnsure') && caveats.some(isDiscrepancy);
 
 /** Throws NOT_READY. */
 async function openPrinting(

@@ -1,7 +1,7 @@
 // When the community bills, how it numbers its documents, and how complete the open period is.
 import { z } from 'zod';
 import { formatDay, parseDay } from '../../../../bills/src/sharing/calendar.js';
-import { ExplainedError } from '../../../../messages/src/explainedError.js';
+import { ExplainedError, formatEnglish } from '../../../../messages/src/explainedError.js';
 import { explain } from '../../../../messages/src/explanation.js';
 import { openNumbering, setNumberPattern } from '../../invoices/numbering.js';
 import { listDocumentRuns } from '../../invoices/runTable.js';
@@ -9,18 +9,28 @@ import { findMonthEnd, findPeriodEnd } from '../../invoices/span.js';
 import { findToday } from '../../register/community.js';
 import type { Register } from '../../register/database.js';
 import {
-  hasSafeguards,
+  changeSettings,
+  isPasswordNeeded,
+  mapSwitches,
   PERIOD_MONTHS,
-  readSchedule,
-  writeSchedule,
-  setBillingByMember,
-  setSafeguards,
-} from '../../register/schedule.js';
+  readSetting,
+  SWITCH_NAMES,
+  type SwitchName,
+} from '../../register/settingTable.js';
 import { type DaySummary, summariseData } from '../../sharing/completeness.js';
 import { findFirstOpenDay } from '../../sharing/tables.js';
+import { explainSetting } from '../missingSettings.js';
 import { defineAction, defineQuery } from '../route.js';
 
 const MAX_COUNT = 999_999_999;
+/** Release 0.9.0 offered these switches to scripts as one, `hasSafeguards`. */
+const SAFEGUARDS: readonly SwitchName[] = [
+  'asksBeforeClose',
+  'asksBeforeTopup',
+  'awaitsConfirmation',
+  'awaitsRecoveryCopy',
+  'delaysErasure',
+];
 
 const changes = z.strictObject({
   months: z.literal(PERIOD_MONTHS).optional().describe('The length of a billing period.'),
@@ -35,57 +45,59 @@ const changes = z.strictObject({
     .max(MAX_COUNT)
     .optional()
     .describe("The counter in the next document's number."),
-  billsByMember: z
-    .boolean()
-    .optional()
-    .describe('One invoice and one bank transaction for each member. It turns netting on.'),
-  asksBeforeImport: z.boolean().optional(),
-  asksWhenUnsure: z.boolean().optional(),
+  ...mapSwitches((name) =>
+    z
+      .boolean()
+      .optional()
+      .describe(formatEnglish(explainSetting(name).effect)),
+  ),
   hasSafeguards: z
     .boolean()
     .optional()
-    .describe('A doubtful close, erasure, restore or repeated top-up stops or waits.'),
+    .describe(`Sets ${SAFEGUARDS.join(', ')} together.`),
 });
+type Changes = z.output<typeof changes>;
 
 function describeSchedule(register: Register) {
-  const { months, firstDay, numberPattern, asksBeforeImport, asksWhenUnsure, billsByMember } =
-    readSchedule(register);
+  const firstDay = readSetting(register, 'firstDay');
+  const states = mapSwitches((name) => readSetting(register, name));
   const run = (listDocumentRuns(register).at(-1)?.run ?? 0) + 1;
   return {
-    months,
-    numberPattern,
-    asksBeforeImport,
-    asksWhenUnsure,
-    billsByMember,
-    hasSafeguards: hasSafeguards(register),
+    months: readSetting(register, 'months'),
+    numberPattern: readSetting(register, 'numberPattern'),
+    ...states,
+    hasSafeguards: SAFEGUARDS.every((name) => states[name]),
+    switches: SWITCH_NAMES.map(explainSetting),
     firstDay: firstDay === undefined ? '' : formatDay(firstDay),
     hasRuns: run > 1,
     nextNumber: openNumbering(register, { run, day: findToday(register) })(),
   };
 }
 
+function selectSwitches(given: Changes): Partial<Record<SwitchName, boolean>> {
+  const states = mapSwitches(
+    (name) => given[name] ?? (SAFEGUARDS.includes(name) ? given.hasSafeguards : undefined),
+  );
+  return Object.fromEntries(Object.entries(states).filter(([, isOn]) => isOn !== undefined));
+}
+
 /** Throws USAGE, CONFLICT. */
-function saveSchedule(register: Register, given: z.output<typeof changes>): void {
-  const { months, firstDay, numberPattern = readSchedule(register).numberPattern } = given;
-  const { asksBeforeImport, asksWhenUnsure, billsByMember } = given;
+function saveSchedule(register: Register, given: Changes): void {
+  const { months, firstDay, numberPattern = readSetting(register, 'numberPattern') } = given;
   register.transact(() => {
-    if (asksBeforeImport !== undefined) writeSchedule(register, { asksBeforeImport });
-    if (billsByMember !== undefined) setBillingByMember(register, billsByMember);
-    if (months !== undefined) writeSchedule(register, { months });
-    if (asksWhenUnsure !== undefined) writeSchedule(register, { asksWhenUnsure });
-    if (given.hasSafeguards !== undefined) setSafeguards(register, given.hasSafeguards);
+    changeSettings(register, { ...selectSwitches(given), ...(months && { months }) });
     setNumberPattern(register, numberPattern, given.nextCount);
     if (firstDay === undefined) return;
     if (listDocumentRuns(register).length > 0)
       throw new ExplainedError('CONFLICT', explain('errors.invoices.billingBegun'));
-    writeSchedule(register, { firstDay: firstDay === '' ? undefined : parseDay(firstDay) });
+    changeSettings(register, { firstDay: firstDay === '' ? undefined : parseDay(firstDay) });
   });
 }
 
 /** Of the open period of a `sharing` community. */
 function countOpenDays(register: Register): Record<'dueDays' | 'completeDays', number> {
   const firstDay = findFirstOpenDay(register) ?? findToday(register);
-  const lastDay = findPeriodEnd(firstDay, readSchedule(register).months);
+  const lastDay = findPeriodEnd(firstDay, readSetting(register, 'months'));
   const days: DaySummary[] = [];
   for (let day = firstDay; day <= lastDay; day = findMonthEnd(day) + 1)
     days.push(...summariseData(register, formatDay(day).slice(0, 'YYYY-MM'.length)).days);
@@ -102,10 +114,10 @@ export const scheduleRoutes = {
     run: ({ register }) => describeSchedule(register),
   }),
   billing_setSchedule: defineAction({
-    summary: 'Changes the billing period, the numbering, or when Busbar asks first.',
+    summary: 'Changes the billing period, the numbering, or switches.',
     scope: 'billing',
     params: changes,
-    needsPassword: (given) => given.hasSafeguards === false,
+    needsPassword: (given) => isPasswordNeeded({ ...given, ...selectSwitches(given) }),
     describe: (given) => Object.keys(given).join(', '),
     run: ({ register }, given) => saveSchedule(register, given),
   }),

@@ -9,7 +9,6 @@ import { Badge, Table } from '../../kit/controls.js';
 import { formatCents, formatDate } from '../../kit/format.js';
 import { useAction, useQuery } from '../../kit/hooks.js';
 import { Notice } from '../../kit/notice.js';
-import { Editable } from '../../kit/access.js';
 
 const words = selectWords(consolePart, 'bankFiles');
 
@@ -100,36 +99,7 @@ const State = ({ state, returned }: File): JSX.Element => (
   </>
 );
 
-function Netting(): JSX.Element {
-  const isOn = useQuery('bank_netting', {}).data?.isOn;
-  const action = useAction();
-  return (
-    <div class="bank-netting">
-      <Editable>
-        <label class="switch">
-          <input
-            type="checkbox"
-            checked={isOn === true}
-            disabled={isOn === undefined || action.isBusy}
-            onChange={() => action.run(() => call('bank_setNetting', { isOn: !isOn }))}
-          />
-          {words().netting}
-        </label>
-      </Editable>
-      <p class="bank-hint">{words().nettingHint}</p>
-      <Notice of={action} />
-    </div>
-  );
-}
-
-export const Files = (): JSX.Element => (
-  <>
-    <FileTable />
-    <Netting />
-  </>
-);
-
-function FileTable(): JSX.Element {
+export function Files(): JSX.Element {
   const query = useQuery('bank_files', {});
   if (query.data === undefined) return <Notice of={query} />;
   const w = words();

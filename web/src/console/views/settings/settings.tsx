@@ -17,6 +17,7 @@ import { session } from '../../kit/session.js';
 import { Backups } from './backups.js';
 import { Details, Logo, Terms } from './details.js';
 import { MailServer } from './mail.js';
+import { MissingSettings } from './missing.js';
 import { Reach } from './reach.js';
 import { Rounding } from './rounding.js';
 import { Operators } from './operators.js';
@@ -124,6 +125,7 @@ export function SettingsView(): JSX.Element {
         <Notice of={query} />
       ) : (
         <>
+          <MissingSettings />
           <Details details={data.details} />
           <Schedule />
           {session.value?.isSharing === false && <Terms />}

@@ -1,0 +1,211 @@
+// What a new community has and this one lacks: the switches of the register, and the settings that
+// each have their own way to change them.
+import { configOf, type MarketView } from '../../../client/src/marketConfig.js';
+import { defaultOf, MARKET_PARAMS, type ParamName } from '../../../core/src/markets.js';
+import { findFirstVersion, NEWEST_VERSION, supports } from '../../../core/src/rules.js';
+import { type Explanation, explain } from '../../../messages/src/explanation.js';
+import { loadOptions, type NodeOptions } from '../../../node/src/config.js';
+import type { Parameters } from '../../../operator/src/connection/client.js';
+import { listSetupParams } from '../../../operator/src/genesis/setupMarket.js';
+import { MAX_CLOCK_JUMP_DAYS, readIpv6 } from '../office/nodeFile.js';
+import { findRecoveryKey } from '../recovery/code.js';
+import { fetchHistory } from '../register/history.js';
+import type { Office } from '../register/office.js';
+import { findSettings, type Settings } from '../register/settings.js';
+import { readSetting, SWITCH_NAMES, type SwitchName } from '../register/settingTable.js';
+
+interface Facts extends Office {
+  readonly options: NodeOptions;
+  readonly chain: Parameters;
+  /** Undefined in a prepaid community. */
+  readonly sharing: Settings | undefined;
+}
+
+/** A view of the console, a command, a proposal to the validators, or a line of node.toml. */
+type Way =
+  | 'neighbours'
+  | 'backups'
+  | 'experts'
+  | 'command'
+  | 'vote'
+  | 'market'
+  | 'option'
+  | 'consoleOption';
+
+export interface OtherSetting {
+  /** The release that introduced it. */
+  readonly since: string;
+  readonly way: Way;
+  /** The rules version that it needs. */
+  readonly version?: number;
+  isMissing(facts: Facts): boolean | undefined | Promise<boolean>;
+  /** What the operator types. */
+  readonly input?: string | ((facts: Facts) => string);
+}
+
+/** It is missing from a market that has the default where `busbar setup` writes another value. */
+function defineMarketParam(
+  since: string,
+  name: ParamName,
+  companions: readonly ParamName[] = [],
+): OtherSetting {
+  const listWanted = (market: MarketView, names: readonly ParamName[]): string[] =>
+    Object.entries(listSetupParams(configOf(market).mechanism, NEWEST_VERSION))
+      .filter(([key]) => names.some((one) => MARKET_PARAMS[one].file === key))
+      .map(([key, value]) => `--param ${key}=${value}`);
+  const isLacking = (market: MarketView): boolean => {
+    const { mechanism, params } = configOf(market);
+    // A vote cannot add the module, without which the parameter has no effect.
+    if (name === 'minPenaltyPpm' && !params.penalty) return false;
+    return listWanted(market, [name]).length > 0 && params[name] === defaultOf(mechanism, name);
+  };
+  const formatProposal = (market: MarketView): string =>
+    ['busbar market propose', market.id, ...listWanted(market, [name, ...companions])].join(' ');
+  return {
+    since,
+    way: 'market',
+    version: MARKET_PARAMS[name].broughtBy,
+    isMissing: ({ chain }) => chain.markets.some(isLacking),
+    input: ({ chain }) => chain.markets.filter(isLacking).map(formatProposal).join('\n'),
+  };
+}
+
+/** In the order in which to turn them on. Each has its texts under `errors.settings.NAME`. */
+export const OTHER_SETTINGS = {
+  recoveryCode: {
+    since: '0.8.0',
+    way: 'neighbours',
+    isMissing: ({ register }) => findRecoveryKey(register) === undefined,
+  },
+  ipv6: {
+    since: '0.9.0',
+    way: 'neighbours',
+    isMissing: ({ config }) => readIpv6(config) === false,
+  },
+  maxClockJumpDays: {
+    since: '0.8.0',
+    way: 'option',
+    isMissing: ({ options }) => options.maxClockJumpDays === undefined,
+    input: ({ sharing }) =>
+      `maxClockJumpDays = ${MAX_CLOCK_JUMP_DAYS[sharing ? 'sharing' : 'prepaid']}`,
+  },
+  continuousBackups: {
+    since: '0.8.0',
+    way: 'consoleOption',
+    isMissing: ({ options }) => options.console?.continuousBackups !== true,
+    input: 'continuousBackups = true',
+  },
+  rounding: {
+    since: '0.8.0',
+    way: 'experts',
+    isMissing: ({ sharing }) => sharing && sharing.roundsFromDay === undefined,
+  },
+  closedDays: {
+    since: '0.8.0',
+    way: 'command',
+    isMissing: ({ sharing }) => sharing && sharing.closedDays === undefined,
+    input: 'busbar sharing init --closed-days correct',
+  },
+  deliveredShares: {
+    since: '0.8.0',
+    way: 'command',
+    isMissing: ({ sharing }) => sharing && sharing.onDifference === undefined,
+    input: ({ sharing }) =>
+      sharing?.key === 'as-delivered'
+        ? 'busbar sharing init --on-difference stop'
+        : `busbar sharing init --key as-delivered --fallback-key ${sharing?.key} ` +
+          '--on-difference stop',
+  },
+  rules: {
+    since: '0.10.0',
+    way: 'vote',
+    isMissing: ({ chain }) => Number(chain.version) < NEWEST_VERSION,
+    input: ({ chain }) =>
+      `busbar upgrade ${supports(Number(chain.version), 'upgrade') ? 'propose' : 'prepare'}`,
+  },
+  sheets: {
+    since: '0.7.0',
+    way: 'vote',
+    version: findFirstVersion('layout'),
+    isMissing: ({ chain }) => chain.layout !== 'sheets',
+    input: 'busbar upgrade layout sheets',
+  },
+  countersigning: {
+    since: '0.9.0',
+    way: 'vote',
+    version: findFirstVersion('countersigning'),
+    isMissing: async ({ client, chain }) =>
+      !supports(Number(chain.version), 'countersigning') ||
+      Number((await client.call('chain_confirmation', {})).checkpointMinutes) === 0,
+    input: 'busbar validator countersign on',
+  },
+  retention: {
+    since: '0.9.0',
+    way: 'backups',
+    version: findFirstVersion('retention'),
+    isMissing: async ({ client }) => (await fetchHistory(client)).nodeDays === 0,
+  },
+  netting: defineMarketParam('0.7.0', 'netting'),
+  estimate: defineMarketParam('0.8.0', 'estimate'),
+  residualSharing: defineMarketParam('0.8.0', 'residualSharing', [
+    'creditWindowMs',
+    'compensationPeriods',
+    'mismatchAtPpm',
+    'mismatchMinWh',
+  ]),
+  minPenalty: defineMarketParam('0.9.0', 'minPenaltyPpm'),
+  bondByBid: defineMarketParam('0.9.0', 'bondByBid'),
+} satisfies Record<string, OtherSetting>;
+
+type OtherName = keyof typeof OTHER_SETTINGS;
+export const OTHER_NAMES = Object.keys(OTHER_SETTINGS) as readonly OtherName[];
+
+export interface ExplainedSetting<Name> {
+  readonly name: Name;
+  readonly title: Explanation;
+  readonly effect: Explanation;
+}
+
+export function explainSetting<Name extends SwitchName | OtherName>(
+  name: Name,
+): ExplainedSetting<Name> {
+  const key: SwitchName | OtherName = name;
+  return {
+    name,
+    title: explain(`errors.settings.${key}.title`),
+    effect: explain(`errors.settings.${key}.effect`),
+  };
+}
+
+interface MissingSetting extends ExplainedSetting<OtherName> {
+  readonly steps: readonly Explanation[];
+  /** The commands to run, or the line to add. */
+  readonly input: string | undefined;
+}
+
+export interface MissingSettings {
+  /** Those that are off. `billing_setSchedule` turns them on. */
+  readonly switches: readonly ExplainedSetting<SwitchName>[];
+  readonly others: readonly MissingSetting[];
+}
+
+export async function listMissingSettings(office: Office): Promise<MissingSettings> {
+  const { register, client, config } = office;
+  const chain = await client.call('chain_parameters', {});
+  const facts = { ...office, chain, options: loadOptions(config), sharing: findSettings(register) };
+  const others: MissingSetting[] = [];
+  for (const name of OTHER_NAMES) {
+    const { isMissing, way, input, version = 0 }: OtherSetting = OTHER_SETTINGS[name];
+    if (!(await isMissing(facts))) continue;
+    const steps = [explain(`errors.settingSteps.${way}`)];
+    if (version > Number(chain.version))
+      steps.unshift(explain('errors.settingSteps.upgrade', { version }));
+    others.push({
+      ...explainSetting(name),
+      steps,
+      input: typeof input === 'function' ? input(facts) : input,
+    });
+  }
+  const switches = SWITCH_NAMES.filter((name) => !readSetting(register, name)).map(explainSetting);
+  return { switches, others };
+}
