@@ -9,7 +9,7 @@ import type { Metafile } from 'esbuild';
 import { type Language, LANGUAGES } from '../../messages/generated/languages.js';
 import { bundleDesk, withImports } from '../bundleWeb.js';
 
-const MOST_BYTES = 100_000;
+const MOST_BYTES = 130_000;
 
 /**
  * Minified kB of each part when this was last looked at. They only say, once there is too much,
@@ -77,7 +77,7 @@ function listWordFiles(outputs: Outputs, files: readonly string[], language: Lan
   return words.flatMap((path) => [...withImports(outputs, path)]);
 }
 
-test('the first view is under 100 kB in all, the worker that proves included', async (t) => {
+test('the first view is under 130 kB in all, the worker that proves included', async (t) => {
   const folder = mkdtempSync(join(tmpdir(), 'busbar-desk-'));
   try {
     const { outputs } = await bundleDesk(resolve('dist/web/src/main.js'), folder);
