@@ -4,12 +4,11 @@ import assert from 'node:assert/strict';
 import { execFile } from 'node:child_process';
 import { after, before, test } from 'node:test';
 import { promisify } from 'node:util';
-import { formatDay } from '../../bills/src/sharing/calendar.js';
 import { PROGRAM } from '../../operator/src/installation.js';
 import type { Route } from '../src/console/route.js';
 import { ROUTES } from '../src/console/routeTable.js';
+import { listDocuments } from '../src/invoices/documents.js';
 import { recordRestore } from '../src/invoices/runTable.js';
-import { findToday } from '../src/register/community.js';
 import { changeSettings } from '../src/register/settingTable.js';
 import { OPERATOR, startTestConsole, type TestConsole } from './console.js';
 import { formatMemberList, formatReport, YEAR } from './monthFiles.js';
@@ -50,7 +49,8 @@ test('the first run begins on the chosen day, and continues the old numbers', as
   assert.deepEqual(questions[0]?.text.values, { count: 1, names: 'Member 07' });
   await site.call('billing_close', { to, previewHash: hash });
   const counts = (await listNumbers(1)).filter((number) => !number.endsWith('-C'));
-  const year = await site.useOffice(({ register }) => formatDay(findToday(register)).slice(0, 4));
+  const [first] = await site.useOffice(({ register }) => listDocuments(register, { run: 1 }));
+  const year = first?.document.date.slice(0, 4);
   const expected = Array.from({ length: 20 }, (_, i) => `RE${year}0${118 + i}`);
   assert.deepEqual(counts, expected);
   for (const changes of [{ nextCount: 120 }, { nextCount: 200 }, { firstDay: '' }])

@@ -4,8 +4,10 @@ import { composeIBAN } from 'ibantools';
 
 export const MEMBERS = 20;
 export const PRODUCERS = 5;
-/** The first tariff of a new community begins on 1 January of this year. */
+/** The last year. Its values are neither in the future nor past their retention. */
 export const YEAR = new Date().getUTCFullYear() - 1;
+/** For `busbar setup`, whose default would be a year later if New Year came during the test. */
+export const FIRST_TARIFF = ['--from', `${YEAR}-01-01`];
 export const MARKUP_NAME = '=1+1 <b>&"Member 20"</b>';
 
 const NUMBERS = Array.from({ length: MEMBERS }, (_, i) => i + 1);

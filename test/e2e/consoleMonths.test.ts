@@ -46,7 +46,11 @@ async function runSetUp(): Promise<string> {
   const local = ['--port', '0', '--host', '127.0.0.1', '--no-service', '--json'];
   const flags = [...answers, '--price', '0.12', ...local, ...(hasCaddy ? ['--url', url] : [])];
   const env = { PATH: process.env.PATH, HOME: installed.dir };
-  const node = spawn(process.execPath, [installed.program, 'setup', ...flags], { env });
+  const node = spawn(
+    process.execPath,
+    [installed.program, 'setup', ...flags, ...files.FIRST_TARIFF],
+    { env },
+  );
   processes.push(node);
   const addToLog = (text: Buffer): void => {
     nodeLog += text;
@@ -122,10 +126,9 @@ step('the first month: from the one-time link to invoices and a debit file', asy
   await fillForm({ host: '127.0.0.1', port, from: 'office@example.org' });
 
   // These months keep debits and payouts apart; consoleYear.test.ts nets them.
-  await goTo('Bank');
-  await press('Files');
-  await page.getByLabel('Net invoices and self-billing notes').click();
-  await page.locator('.bank-netting input:not(:checked):enabled').waitFor();
+  await page.getByLabel('Net invoices and self-billing notes').uncheck();
+  await fillForm({});
+  await see('One switch is off here.');
 
   await goTo('Members');
   await drop(/member list/, 'members.csv', files.formatMemberList());

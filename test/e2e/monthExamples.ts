@@ -18,10 +18,14 @@ async function setUp(t: TestContext, installed: Installed): Promise<TestConsole>
   const dir = join(installed.dir, 'month community');
   const answers = ['--name', 'Linden', '--country', 'AT', '--market', 'sharing', '--price', '0.12'];
   const local = ['--dir', dir, '--port', '0', '--host', '127.0.0.1', '--no-service', '--json'];
-  const node = spawn(process.execPath, [installed.program, 'setup', ...answers, ...local], {
-    env: { PATH: process.env.PATH, HOME: installed.dir },
-    stdio: ['ignore', 'pipe', 'ignore'],
-  });
+  const node = spawn(
+    process.execPath,
+    [installed.program, 'setup', ...answers, ...local, ...files.FIRST_TARIFF],
+    {
+      env: { PATH: process.env.PATH, HOME: installed.dir },
+      stdio: ['ignore', 'pipe', 'ignore'],
+    },
+  );
   t.after(async () => node.kill('SIGKILL') && (await once(node, 'exit')));
   const [printed] = await Promise.race([once(node.stdout, 'data'), once(node, 'exit')]);
   const site = new TestConsole(dir, new URL('/', JSON.parse(String(printed)).console).href);

@@ -217,7 +217,7 @@ export async function createCommunity(given: NewCommunity): Promise<CreatedCommu
   const country = answers.parseCountry(given.country);
   const zone = answers.parseZone(given.zone);
   const language = answers.parseLanguage(given.language ?? answers.findLanguage(country));
-  const fromDay = parseDay(given.from ?? `${new Date().getUTCFullYear() - 1}-01-01`);
+  const fromDay = parseDay(given.from ?? `${new Date(Date.now()).getUTCFullYear() - 1}-01-01`);
   const { price, retail } = readPrices(given, answers.parseMarket(given.market));
 
   prepareFolder(dir);
