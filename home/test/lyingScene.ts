@@ -1,5 +1,6 @@
 // Two real home programs beside a sole validator that lies to one of them on request.
 import assert from 'node:assert/strict';
+import { writeFileSync } from 'node:fs';
 import type { TestContext } from 'node:test';
 import * as verify from '../../cli/src/commands/verify.js';
 import { runCommand } from '../../cli/test/run.js';
@@ -7,7 +8,6 @@ import { buildLying, type LieName } from '../../client/test/audit/lies.js';
 import { listApprovals } from '../../client/test/village.js';
 import { ProtocolError } from '../../core/src/errors.js';
 import { headerHash } from '../../core/src/header.js';
-import { HOUR_MS } from '../../core/src/time.js';
 import { FakeView } from '../../node/test/fakeView.js';
 import type { Methods } from '../../rpc/src/server/method.js';
 import { SETTLEMENTS } from '../../state/src/schema.js';
@@ -41,6 +41,16 @@ export type Manner = 'admits' | 'denies' | 'withholds';
 export function describeMarket(mechanism: Mechanism): object {
   const { params, ...more } = MARKETS[mechanism] as { params?: object };
   return { id: 'spot', mechanism, params: { feedIn: '0.08', retail: '0.30', ...params }, ...more };
+}
+
+/** For a contract, the built-in forecast needs a day of readings. This home knows its surplus. */
+function createHome(community: Community, name: string, profile: { uses: number; makes: number }) {
+  const dir = community.folder(name, profile);
+  if (community.view.chain.markets[0]?.mechanism !== 'bilateral') return dir;
+  const wh = Math.round(1000 * (profile.makes - profile.uses));
+  const forecast = `export default () => ({ low: ${wh}, likely: ${wh}, high: ${wh} });`;
+  writeFileSync(homePaths(dir).forecast, forecast);
+  return dir;
 }
 
 export async function openScene(t: TestContext, mechanism: Mechanism, layout: string) {
@@ -84,18 +94,16 @@ export async function openScene(t: TestContext, mechanism: Mechanism, layout: st
     if (isTold) chain.toldMs = timeMs;
     return built;
   };
-  const dir = community.folder('ann', { uses: 0.1, makes: 0.6 });
+  const dir = createHome(community, 'ann', { uses: 0.1, makes: 0.6 });
   const lines: string[] = [];
   const ann = await community.start(dir, lines);
-  const bob = await community.start(community.folder('bob', { uses: 0.3, makes: 0 }), lines);
+  const bob = await community.start(createHome(community, 'bob', { uses: 0.3, makes: 0 }), lines);
   const periodMs = Number(view.chain.markets[0]?.periodMs);
   const hasSold = () =>
     view
       .world()
       .entries(SETTLEMENTS)
       .some(({ value }) => value.side === 'sell' && value.tradedWh > 0n && value.exportWh > 0n);
-  // Contracts need a forecast from a day of readings, which takes longer than `until` waits.
-  if (mechanism === 'bilateral') await community.advanceBy(22 * HOUR_MS);
   await community.advanceUntil(() => `a trade\n${lines.join('\n')}`, hasSold, periodMs);
   await community.advanceBy(periodMs);
   for (const { status } of [ann, bob]) {

@@ -1,7 +1,7 @@
 // Plays random years of the back office against a model (docs/developers/testing.md).
 //
 //   npm run sim -- books [--from 0] [--seeds 20] [--whole] [--tour] [--fault NAME|all]
-//                        [--restores] [--shrink SECONDS] [--by-member on|off|changing]
+//                        [SEED ...] [--restores] [--shrink SECONDS] [--by-member on|off|changing]
 import { parseArgs } from 'node:util';
 import { plantFault, searchFaults } from './faults.js';
 
@@ -10,7 +10,8 @@ const TESTED_ELSEWHERE = ['ties_flow', 'ties_saveCentre', 'ties_square', 'ties_b
 /** The years with --restores run these. */
 const AFTER_RESTORE = ['restore_explainSeals', 'restore_confirmNumber'];
 
-const { values } = parseArgs({
+const { values, positionals } = parseArgs({
+  allowPositionals: true,
   options: {
     from: { type: 'string', default: '0' },
     seeds: { type: 'string', default: '20' },
@@ -22,7 +23,9 @@ const { values } = parseArgs({
     fault: { type: 'string' },
   },
 });
-const [from, count] = [Number(values.from), Number(values.seeds)];
+const range = Array.from({ length: Number(values.seeds) }, (_, i) => Number(values.from) + i);
+const seeds = positionals.length > 0 ? positionals.map(Number) : range;
+const count = seeds.length;
 if (values.fault === 'all') process.exit(searchFaults(process.argv[1] ?? '', count) ? 0 : 1);
 if (values.fault !== undefined) plantFault(values.fault);
 // A fault changes a module while it loads.
@@ -51,7 +54,7 @@ async function runSeed(seed: number): Promise<boolean> {
 }
 
 const failed: number[] = [];
-for (let seed = from; seed < from + count; seed++) {
+for (const seed of seeds) {
   if (await runSeed(seed)) continue;
   if (values.fault !== undefined) process.exit(1);
   failed.push(seed);

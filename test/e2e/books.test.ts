@@ -40,8 +40,8 @@ const FOUND_AFTER_RESTORES = {
   5151: 'the return of a lost debit is not taken for that of a smaller one with a charge',
   5260: 'a correction of three runs rounds each of them',
 };
-for (const [seed, title] of Object.entries(FOUND_AFTER_RESTORES))
-  test(title, () => play('--restores', '--from', seed, '--seeds', '1', '--by-member', 'off'));
+test('the years that once failed after a restore agree with the model', () =>
+  play('--restores', '--by-member', 'off', ...Object.keys(FOUND_AFTER_RESTORES)));
 
 test('a lost order that also lists a known invoice is not booked on that invoice', () =>
   play('--restores', '--from', '770200', '--seeds', '1', '--by-member', 'on'));
