@@ -1,107 +1,131 @@
-// The test runner behind `npm test` and `npm run test:long`. It runs the checks first, and stops if
-// one fails. Its last line is 'N passed, N failed, N skipped'; running no test is a failure.
+// The test runner behind `npm test`, `test:gate`, `test:long` and `test:times`. It runs the checks
+// first, and stops if one fails. Its last line is 'N passed, N failed, N skipped'; running no test
+// is a failure.
 import { spawnSync } from 'node:child_process';
 import { parseArgs } from 'node:util';
 import { ProtocolError } from '../core/src/errors.js';
+import { checkBudgets } from './testBudget.js';
 import { describeSelection, listChangedFiles, selectAffected } from './testChanges.js';
-import {
-  formatCommand,
-  formatSecondsSince,
-  runTestFiles,
-  SILENCE_MS,
-  type TestRun,
-} from './testFiles.js';
+import { formatSecondsSince, runTestFiles, SILENCE_MS } from './testFiles.js';
+import { isForEngine, type Job, listJobs, type Suite, selectPart } from './testJobs.js';
 import { type Outcome, summariseFailures, sumOutcomes } from './testOutcome.js';
 import { prepareForProcesses } from './testProcess.js';
-import { readFoundSeeds } from './testSeeds.js';
 import { readMachine, rejectUnexpectedSkips, summariseSkips } from './testSkips.js';
-import { joinStages, listStages, type Stage } from './testStages.js';
-import { findTestFiles, readSuites, type Suite, type TestFile, toCompiled } from './testSuites.js';
-import { isSlow, recordTimes, updateSlowTests } from './testTimes.js';
+import { toCompiled } from './testSources.js';
+import { startScaling } from './testSpeed.js';
+import { logTimes, type Times, updateTimes } from './testTimes.js';
 
 const USAGE = `Usage: npm test -- [options] [STAGE ...] [PATH ...]
-  (no option)   run the short suite, with the stages tidy, lint, docs, unit and e2e
-  --long        run the long suite, with the stages sim, unit and e2e
-  --all         run both suites
+  (no option)   run the short suite, with the stages tidy, lint, docs, unit, e2e and budget
+  --gate        run what the gate adds to it, with the stages sim, unit and e2e
+  --long        run all that is not in the short suite, with the same stages
+  --all         run the short and the long suite
+  --part K/N    run only the Kth of N parts of equal length
   --changed     add the long tests that depend on files with uncommitted changes
   --since REF   like --changed, for all changes since this branch left the commit REF
   --keep-going  continue after a check has failed
   --serial      run one file at a time
-  --list        print the commands of each stage instead of running them
-  --write-slow  run nothing, but rewrite tools/slowTests.txt from the times of earlier runs
+  --list        print the jobs instead of running them
+  --times       record the times of earlier runs, and run what still has no valid time
 The stage "engine" runs only if it is named; it has the unit tests for a second Node.js version.
 A PATH, such as state/test, selects files.`;
 
 /** Many tests wait for timers or sockets, so a third file keeps two cores busy. */
 const AT_ONCE = 3;
+const CHECKS = ['tidy', 'lint', 'docs'];
 
 const FLAG = { type: 'boolean', default: false } as const;
 const OPTIONS = {
+  gate: FLAG,
   long: FLAG,
   all: FLAG,
+  part: { type: 'string', default: '1/1' },
   changed: FLAG,
   since: { type: 'string' },
   'keep-going': FLAG,
   serial: FLAG,
   list: FLAG,
-  'write-slow': FLAG,
+  times: FLAG,
   help: FLAG,
 } as const;
 
-async function runStage(stage: Stage, run: TestRun): Promise<Outcome> {
-  const { name, unit = [], e2e = [], tools = [] } = stage;
-  console.log(`\n== ${name}`);
-  const startMs = performance.now();
-  const outcome = await runTestFiles({ unit, e2e, tools }, run);
-  console.log(`== ${name}: ${formatSecondsSince(startMs)}`);
+function readArguments() {
+  const { values, positionals } = parseArgs({ options: OPTIONS, allowPositionals: true });
+  const paths = positionals.filter((word) => word.includes('/'));
+  return { paths, stages: positionals.filter((word) => !paths.includes(word)), ...values };
+}
+type Arguments = ReturnType<typeof readArguments>;
+
+function chooseSuites({ all, long, gate }: Arguments): readonly Suite[] {
+  if (all) return ['short', 'gate', 'long'];
+  if (long) return ['gate', 'long'];
+  return gate ? ['gate', 'sample'] : ['short'];
+}
+
+/** Returns the names of the files among `jobs` that the changes affect, and prints them. */
+function listAffected(jobs: readonly Job[], since: string): readonly string[] {
+  const paths = jobs.flatMap(({ name, file, pattern }) => (file && !pattern ? name : []));
+  const selection = selectAffected('.', paths, listChangedFiles('.', since));
+  for (const line of describeSelection(selection)) console.log(`== ${line}`);
+  return [...selection.added.keys()];
+}
+
+function chooseJobs(all: readonly Job[], given: Arguments): readonly Job[] {
+  const { paths, stages, since = given.changed ? 'HEAD' : undefined } = given;
+  const [part = 0, parts = 0] = /^(\d+)\/(\d\d?)$/.exec(given.part)?.slice(1).map(Number) ?? [];
+  if (part < 1 || part > parts)
+    throw new ProtocolError('CONFIG', `--part takes a value such as 2/3, not "${given.part}".`);
+  const isInSuites = ({ suite }: Job): boolean => chooseSuites(given).includes(suite);
+  const others = all.filter((job) => !isInSuites(job));
+  const affected = since === undefined ? [] : listAffected(others, since);
+  const jobs = all.filter((job) => isInSuites(job) || affected.includes(job.name));
+  const known = ['budget', 'engine', ...jobs.map(({ stage }) => stage)];
+  const unknown = stages.find((name) => !known.includes(name));
+  if (unknown !== undefined)
+    throw new ProtocolError('CONFIG', `The chosen suite has no stage "${unknown}".\n${USAGE}`);
+  const isInStages = (job: Job): boolean =>
+    stages.length === 0 ||
+    stages.includes(job.stage) ||
+    (stages.includes('engine') && isForEngine(job));
+  const isInPaths = ({ file, stage }: Job): boolean =>
+    paths.length === 0 ||
+    (file ? paths.some((start) => file.startsWith(toCompiled(start))) : stages.includes(stage));
+  return selectPart(jobs.filter(isInStages).filter(isInPaths), part, parts);
+}
+
+/** Runs the jobs in one pool, so that a core is never idle between their stages. */
+async function runJobs(jobs: readonly Job[], { serial, stages }: Arguments): Promise<Outcome> {
+  const title = [...new Set(jobs.map(({ stage }) => stage))].join(', ');
+  console.log(`\n== ${title}`);
+  const [startMs, scale] = [performance.now(), startScaling()];
+  const onEnd = (index: number, measured: Times, { failed, skips }: Outcome): void => {
+    const [job, times] = [jobs[index], scale(measured)];
+    // Times on a second engine would replace those of the first.
+    if (job === undefined || failed > 0 || stages.includes('engine')) return;
+    const isCutShort = skips.length > 0 && times.cpuSeconds < job.times.cpuSeconds;
+    logTimes(job, isCutShort ? job.times : times);
+  };
+  const atOnce = serial ? 1 : AT_ONCE;
+  const outcome = await runTestFiles(jobs, {
+    atOnce,
+    silenceMs: SILENCE_MS,
+    print: console.log,
+    onEnd,
+  });
+  console.log(`== ${title}: ${formatSecondsSince(startMs)}`);
   if (process.env.CI !== 'true') return outcome;
   return sumOutcomes([outcome, rejectUnexpectedSkips(outcome.skips, readMachine())]);
 }
 
-async function runStages(
-  stages: readonly Stage[],
-  run: TestRun,
-  keepsGoing: boolean,
-): Promise<number> {
-  const outcomes: Outcome[] = [];
-  for (const stage of stages) {
-    const outcome = await runStage(stage, run);
-    outcomes.push(outcome);
-    if (outcome.failed > 0 && !keepsGoing) break;
-  }
-  const { passed, failed, skips, failures } = sumOutcomes(outcomes);
-  const notRun = stages.slice(outcomes.length).map(({ name }) => name);
-  if (notRun.length > 0) console.log(`== not run without --keep-going: ${notRun.join(', ')}`);
-  for (const line of summariseSkips(skips)) console.log(line);
-  for (const report of summariseFailures(failures)) console.log(`\n${report}`);
-  console.log(`${passed} passed, ${failed} failed, ${skips.length} skipped`);
-  return failed === 0 && passed > 0 ? 0 : 1;
-}
-
-/** A file that failed or skipped a test may be slower than it seemed. */
-const createRecorder =
-  (files: readonly TestFile[]): NonNullable<TestRun['onFile']> =>
-  (file, times, { failed, skips }) => {
-    const source = files.find(({ path }) => toCompiled(path) === file);
-    if (source !== undefined && (failed + skips.length === 0 || isSlow(times)))
-      recordTimes('.', source.path, times);
-  };
-
-/** With `since`, it adds the files of other suites that the changes affect, and prints them. */
-function chooseFiles(suites: readonly Suite[], since: string | undefined): readonly TestFile[] {
-  const files = readSuites('.');
-  const isInSuites = ({ suite }: TestFile): boolean => suites.includes(suite);
-  if (since === undefined) return files.filter(isInSuites);
-  const others = files.filter((file) => !isInSuites(file)).map(({ path }) => path);
-  const selection = selectAffected('.', others, listChangedFiles('.', since));
-  for (const line of describeSelection(selection)) console.log(`== ${line}`);
-  return files.filter((file) => isInSuites(file) || selection.added.has(file.path));
-}
-
-function printCommands(stages: readonly Stage[]): void {
-  for (const { name, unit = [], e2e = [], tools = [] } of stages)
-    for (const tool of [...[...unit, ...e2e].map((file) => ({ args: ['--test', file] })), ...tools])
-      console.log(`${name}: ${formatCommand(tool)}`);
+async function runChecksFirst(jobs: readonly Job[], given: Arguments): Promise<Outcome[]> {
+  const checks = jobs.filter(({ stage }) => CHECKS.includes(stage));
+  const tests = jobs.filter((job) => !checks.includes(job));
+  const outcomes = checks.length > 0 ? [await runJobs(checks, given)] : [];
+  if (tests.length === 0) return outcomes;
+  if (sumOutcomes(outcomes).failed === 0 || given['keep-going'])
+    return [...outcomes, await runJobs(tests, given)];
+  console.log('== the tests are not run without --keep-going');
+  return outcomes;
 }
 
 /** `npm test` leaves out the native module and the licences, which only long tests need. */
@@ -109,41 +133,30 @@ const buildPackage = (): boolean =>
   spawnSync(process.execPath, ['tools/build.js'], { stdio: 'inherit' }).status === 0;
 
 async function main(): Promise<number> {
-  const { values, positionals } = parseArgs({ options: OPTIONS, allowPositionals: true });
-  if (values.help || values['write-slow']) {
-    console.log(values.help ? USAGE : updateSlowTests('.', findTestFiles('.')));
+  const given = readArguments();
+  if (given.help) {
+    console.log(USAGE);
     return 0;
   }
-  const paths = positionals.filter((word) => word.includes('/'));
-  const names = positionals.filter((word) => !paths.includes(word));
-  const suites: Suite[] = values.all ? ['short', 'long'] : [values.long ? 'long' : 'short'];
-  const files = chooseFiles(suites, values.since ?? (values.changed ? 'HEAD' : undefined)).filter(
-    ({ path }) =>
-      paths.length === 0 || paths.some((start) => toCompiled(path).startsWith(toCompiled(start))),
-  );
-  const stages = listStages(suites, files, readFoundSeeds('.'));
-  const unknown = names.find((name) => !stages.some((stage) => stage.name === name));
-  if (unknown !== undefined)
-    throw new ProtocolError('CONFIG', `The chosen suite has no stage "${unknown}".\n${USAGE}`);
-  const isDefault = ({ name, tools }: Stage): boolean =>
-    name !== 'engine' && (paths.length === 0 || tools === undefined);
-  const chosen = stages.filter((stage) =>
-    names.length === 0 ? isDefault(stage) : names.includes(stage.name),
-  );
-  if (values.list) {
-    printCommands(chosen);
+  const { stages, paths } = given;
+  const jobs = given.times ? updateTimes(listJobs()) : chooseJobs(listJobs(), given);
+  if (given.list) {
+    for (const { stage, name } of jobs) console.log(`${stage}: ${name}`);
     return 0;
   }
-  if (files.some(({ suite }) => suite === 'long') && !buildPackage()) return 1;
-  const run: TestRun = {
-    atOnce: values.serial ? 1 : AT_ONCE,
-    silenceMs: SILENCE_MS,
-    print: console.log,
-    // Times on a second engine would replace those of the first.
-    onFile: createRecorder(names.includes('engine') ? [] : files),
-  };
+  if (jobs.some(({ suite }) => suite !== 'short') && !buildPackage()) return 1;
   prepareForProcesses();
-  return runStages(joinStages(chosen), run, values['keep-going']);
+  const outcomes = await runChecksFirst(jobs, given);
+  if (given.times) updateTimes(listJobs());
+  // The budget comes last, so that a changed test runs before its time is asked for.
+  const isWhole = stages.length + paths.length === 0 && chooseSuites(given).includes('short');
+  if (isWhole || stages.includes('budget')) outcomes.push(checkBudgets(listJobs(), console.log));
+  const { passed, failed, skips, failures } = sumOutcomes(outcomes);
+  if (passed + failed === 0) console.log('== failed: no test ran');
+  for (const line of summariseSkips(skips)) console.log(line);
+  for (const report of summariseFailures(failures)) console.log(`\n${report}`);
+  console.log(`${passed} passed, ${failed} failed, ${skips.length} skipped`);
+  return failed === 0 && passed > 0 ? 0 : 1;
 }
 
 try {

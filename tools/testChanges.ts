@@ -3,7 +3,7 @@ import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';
 import { ProtocolError } from '../core/src/errors.js';
 import { collectImports, listTestModules, readModule } from './testImports.js';
-import { toCompiled } from './testSuites.js';
+import { toCompiled } from './testSources.js';
 
 export interface Selection {
   readonly changedCount: number;

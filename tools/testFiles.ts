@@ -13,8 +13,8 @@ export interface TestRun {
   /** A file that prints nothing for so long is ended, with all that it has started. */
   readonly silenceMs: number;
   readonly print: (line: string) => void;
-  /** Receives each file as it ends. */
-  readonly onFile?: (file: string, times: Times, outcome: Outcome) => void;
+  /** Receives the index of each task as it ends. */
+  readonly onEnd?: (index: number, times: Times, outcome: Outcome) => void;
 }
 
 /** A program that checks one thing. It counts as one test, which passes with exit status 0. */
@@ -25,12 +25,17 @@ export interface Tool {
   readonly seed?: number;
 }
 
-/** Compiled files, in the order in which they start. */
-export interface TestFiles {
-  readonly unit: readonly string[];
-  readonly e2e: readonly string[];
-  readonly tools?: readonly Tool[];
+/** Either a tool or a compiled test file. */
+export interface Task {
+  /** The files of `e2e` never share a process. */
+  readonly stage: string;
+  readonly tool?: Tool;
+  readonly file?: string;
+  /** Selects the file's tests by name. */
+  readonly pattern?: RegExp;
 }
+type FileTask = Task & { readonly file: string };
+type ToolTask = Task & { readonly tool: Tool };
 
 /** The silence is over twice as long as the longest test takes on two slow cores. */
 export const SILENCE_MS = 10 * 60_000;
@@ -49,9 +54,13 @@ export const formatSecondsSince = (startMs: number): string =>
 export const formatCommand = ({ args, seed }: Tool): string =>
   `${seed === undefined ? '' : `BUSBAR_SEED=${seed} `}node ${args.join(' ')}`;
 
-export async function runTool(tool: Tool, run: TestRun): Promise<Outcome> {
+export async function runTool(
+  tool: Tool,
+  run: TestRun,
+  onCpu?: (seconds: number) => void,
+): Promise<Outcome> {
   const output = new OutputTail(run.print);
-  const options = { silenceMs: run.silenceMs, onLine: output.add, seed: tool.seed };
+  const options = { silenceMs: run.silenceMs, onLine: output.add, seed: tool.seed, onCpu };
   const { status } = await startProcess(tool.args, options).exit;
   if (status === 0) return { passed: 1, failed: 0, skips: [], failures: [] };
   return createFailure(output.describe(`== failed (${status}): ${formatCommand(tool)}`));
@@ -66,26 +75,30 @@ function record(log: FileLog, message: TestMessage): void {
 class Pool {
   readonly outcomes: Outcome[] = [];
   readonly #run: TestRun;
-  readonly #total: number;
+  readonly #tasks: readonly Task[];
 
-  constructor(run: TestRun, total: number) {
+  constructor(run: TestRun, tasks: readonly Task[]) {
     this.#run = run;
-    this.#total = total;
+    this.#tasks = tasks;
   }
 
-  async runTools(queue: Tool[]): Promise<void> {
-    for (let tool = queue.shift(); tool !== undefined; tool = queue.shift()) {
-      const startMs = performance.now();
-      const outcome = await runTool(tool, this.#run);
-      this.#count(outcome, `${formatCommand(tool)}: ${formatSecondsSince(startMs)}`);
+  async runTools(queue: ToolTask[]): Promise<void> {
+    for (let task = queue.shift(); task !== undefined; task = queue.shift()) {
+      const spent = { startMs: performance.now(), cpuSeconds: 0 };
+      const outcome = await runTool(task.tool, this.#run, (seconds) => {
+        spent.cpuSeconds = seconds;
+      });
+      this.#report(task, outcome, spent);
     }
   }
 
   /** Takes files from the queue until it is empty, and starts a process for each. */
-  async runAlone(queue: string[]): Promise<void> {
-    for (let file = queue.shift(); file !== undefined; file = queue.shift()) {
+  async runAlone(queue: FileTask[]): Promise<void> {
+    for (let task = queue.shift(); task !== undefined; task = queue.shift()) {
+      const { file, pattern } = task;
+      const selection = pattern === undefined ? [] : [`--test-name-pattern=${pattern.source}`];
       const log = new FileLog(file, this.#run.print);
-      const { exit } = startProcess([REPORTER, file], {
+      const { exit } = startProcess([REPORTER, ...selection, file], {
         silenceMs: this.#run.silenceMs,
         onLine: log.output.add,
         onMessage: (message) => {
@@ -93,21 +106,22 @@ class Pool {
           record(log, message);
         },
       });
-      this.#report(log, await exit);
+      this.#report(task, log.conclude(await exit), log);
     }
   }
 
   /** Takes files from the queue until it is empty, and starts a process only when it must. */
-  async runShared(queue: string[]): Promise<void> {
-    for (let file = queue.shift(); file !== undefined; file = queue.shift())
-      await this.#shareProcess(file, queue);
+  async runShared(queue: FileTask[]): Promise<void> {
+    for (let task = queue.shift(); task !== undefined; task = queue.shift())
+      await this.#shareProcess(task, queue);
   }
 
   /** The process takes another file only if the last one passed and left the process as it was. */
-  async #shareProcess(first: string, queue: string[]): Promise<void> {
+  async #shareProcess(first: FileTask, queue: FileTask[]): Promise<void> {
     const { print, silenceMs } = this.#run;
     const earlier: string[] = [];
-    let log = new FileLog(first, print);
+    let task = first;
+    let log = new FileLog(first.file, print);
     let earlierCpuSeconds = 0;
     const takeNext = (changed: readonly string[], cpuSeconds: number): void => {
       log.cpuSeconds = cpuSeconds - earlierCpuSeconds;
@@ -116,11 +130,12 @@ class Pool {
       const next =
         log.isComplete && !log.hasFailed && changed.length === 0 ? queue.shift() : undefined;
       if (next !== undefined) {
-        this.#report(log, CLEAN_EXIT);
+        this.#report(task, log.conclude(CLEAN_EXIT), log);
         earlier.push(log.file);
-        log = new FileLog(next, print);
+        task = next;
+        log = new FileLog(next.file, print);
       }
-      worker.send(next ?? '');
+      worker.send(next?.file ?? '');
     };
     const worker = startProcess([REPORTER, WORKER], {
       silenceMs,
@@ -132,35 +147,36 @@ class Pool {
         log.add({ ...message, nesting: Math.max(0, message.nesting - 1) });
       },
     });
-    worker.send(first);
+    worker.send(first.file);
     const exit = await worker.exit;
     if (log.hasFailed && earlier.length > 0)
       print(`== before ${log.file}, its process ran: ${earlier.join(' ')}`);
-    this.#report(log, exit);
+    this.#report(task, log.conclude(exit), log);
   }
 
-  #report(log: FileLog, exit: Exit): void {
-    const outcome = log.conclude(exit);
-    const { file, cpuSeconds, startMs } = log;
+  #report(task: Task, outcome: Outcome, spent: Pick<FileLog, 'startMs' | 'cpuSeconds'>): void {
+    const { startMs, cpuSeconds } = spent;
     const wallSeconds = (performance.now() - startMs) / 1000;
-    this.#run.onFile?.(file, { cpuSeconds, wallSeconds }, outcome);
-    this.#count(outcome, `${file}: ${wallSeconds.toFixed(1)} s, CPU ${cpuSeconds.toFixed(1)} s`);
-  }
-
-  #count(outcome: Outcome, text: string): void {
+    this.#run.onEnd?.(this.#tasks.indexOf(task), { cpuSeconds, wallSeconds }, outcome);
     this.outcomes.push(outcome);
+    const name = task.tool === undefined ? task.file : formatCommand(task.tool);
+    const times = `${wallSeconds.toFixed(1)} s, CPU ${cpuSeconds.toFixed(1)} s`;
     const verdict = outcome.failed > 0 ? ', FAILED' : '';
-    this.#run.print(`== [${this.outcomes.length}/${this.#total}] ${text}${verdict}`);
+    this.#run.print(
+      `== [${this.outcomes.length}/${this.#tasks.length}] ${name}: ${times}${verdict}`,
+    );
   }
 }
 
-/** Runs all files. No test at all is a failure too. */
-export async function runTestFiles(files: TestFiles, run: TestRun): Promise<Outcome> {
-  const tools = [...(files.tools ?? [])];
-  const pool = new Pool(run, files.unit.length + files.e2e.length + tools.length);
-  const e2e = [...files.e2e];
-  const alone = files.unit.filter(needsOwnProcess);
-  const shared = files.unit.filter((file) => !alone.includes(file));
+/** Starts the tasks of each kind in the given order. No test at all is a failure too. */
+export async function runTestFiles(tasks: readonly Task[], run: TestRun): Promise<Outcome> {
+  const pool = new Pool(run, tasks);
+  const tools = tasks.filter((task): task is ToolTask => task.tool !== undefined);
+  const files = tasks.filter((task): task is FileTask => task.file !== undefined);
+  const e2e = files.filter(({ stage }) => stage === 'e2e');
+  const unit = files.filter(({ stage }) => stage !== 'e2e');
+  const alone = unit.filter(({ file, pattern }) => pattern !== undefined || needsOwnProcess(file));
+  const shared = unit.filter((task) => !alone.includes(task));
   const runLane = async (_: unknown, lane: number): Promise<void> => {
     if (lane < MAX_E2E_AT_ONCE) await pool.runAlone(e2e);
     await pool.runTools(tools);

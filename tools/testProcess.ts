@@ -8,7 +8,7 @@ import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import type { Duplex, Readable } from 'node:stream';
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { TestMessage } from './testReporter.js';
+import { readChildCpuSeconds, type TestMessage } from './testReporter.js';
 
 export interface Exit {
   readonly status: number | string;
@@ -23,6 +23,8 @@ export interface ProcessOptions {
   /** The second seed of randomised tests (test/seed.ts). */
   readonly seed?: number | undefined;
   readonly onMessage?: (message: TestMessage) => void;
+  /** Receives the CPU time of the process and its descendants when it has ended. */
+  readonly onCpu?: ((seconds: number) => void) | undefined;
 }
 
 export interface TestProcess {
@@ -43,6 +45,15 @@ const WITHOUT_DEADLOCK = '--no-concurrent-recompilation';
 /** The process groups under way. */
 const groups = new Set<number>();
 
+let countedCpuSeconds = 0;
+
+/** Returns the CPU time of the children that have ended since the last call. */
+function takeChildCpuSeconds(): number {
+  const before = countedCpuSeconds;
+  countedCpuSeconds = readChildCpuSeconds();
+  return countedCpuSeconds - before;
+}
+
 function endGroup(pid: number): void {
   try {
     process.kill(-pid, 'SIGKILL');
@@ -53,6 +64,7 @@ function endGroup(pid: number): void {
 
 /** Call this once, before the first process is started. */
 export function prepareForProcesses(): void {
+  takeChildCpuSeconds();
   // Node.js 20 parses these certificates at every start, which takes four times as long as the
   // start itself. Only the installation of the package can need them (test/e2e/installed.ts).
   if (process.env.NODE_EXTRA_CA_CERTS !== undefined)
@@ -86,6 +98,10 @@ export function startProcess(args: readonly string[], options: ProcessOptions): 
   const { pid } = child;
   const [, stdout, stderr, channel] = child.stdio as unknown as [null, Readable, Readable, Duplex];
   if (pid !== undefined) groups.add(pid);
+  child.once('exit', () => {
+    const seconds = takeChildCpuSeconds();
+    options.onCpu?.(seconds);
+  });
   let isSilent = false;
   const watchdog = setTimeout(() => {
     isSilent = true;

@@ -32,13 +32,17 @@ const { readFileSync, writeSync } = fs;
 
 const TICKS_PER_SECOND = 100;
 
-/** The CPU time of this process and, on Linux, of the descendants that have been waited for. */
-export function readCpuSeconds(): number {
-  const { user, system } = process.cpuUsage();
+/** The CPU time of the descendants that have been waited for. Only Linux reports it. */
+export function readChildCpuSeconds(): number {
   const stat = process.platform === 'linux' ? readFileSync('/proc/self/stat', 'utf8') : '';
   // These are cutime and cstime of proc(5), counted from the field after the program's name.
   const [childUser = 0, childSystem = 0] = stat.replace(/.*\) /s, '').split(' ').slice(13, 15);
-  return (user + system) / 1e6 + (Number(childUser) + Number(childSystem)) / TICKS_PER_SECOND;
+  return (Number(childUser) + Number(childSystem)) / TICKS_PER_SECOND;
+}
+
+export function readCpuSeconds(): number {
+  const { user, system } = process.cpuUsage();
+  return (user + system) / 1e6 + readChildCpuSeconds();
 }
 
 export function sendMessage(message: TestMessage): void {
@@ -63,6 +67,8 @@ function toMessage(event: TestEvent): TestMessage | undefined {
   };
   if (event.type === 'test:fail')
     return { type: 'failed', detail: describeError(event.data.details.error), ...test };
+  // Later versions than Node.js 20 do not report the tests that a pattern leaves out.
+  if (skip === 'test name does not match pattern') return undefined;
   const reason = skip ?? todo;
   if (reason === undefined) return { type: 'passed', detail: '', ...test };
   return { type: 'skipped', detail: typeof reason === 'string' ? reason : '', ...test };

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { ProtocolError } from '../core/src/errors.js';
 import type { Tool } from './testFiles.js';
 import { listTestModules } from './testImports.js';
-import { findTestFiles, toCompiled } from './testSuites.js';
+import { findTestFiles, toCompiled } from './testSources.js';
 
 export interface FoundSeed {
   /** A simulator, or the source of a test file. */

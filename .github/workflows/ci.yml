@@ -5,19 +5,23 @@ on:
     branches: [main]
   pull_request:
   workflow_call:
+    inputs:
+      command:
+        type: string
+        required: true
 
 permissions:
   contents: read
 
 concurrency:
-  group: ci-${{ github.ref }}
+  group: ${{ github.workflow }}-${{ github.ref }}-${{ inputs.command }}
   cancel-in-progress: true
 
 jobs:
   test:
     runs-on: ubuntu-24.04
-    timeout-minutes: 90
-    # .ci/run installs Debian packages as root. Its tests create network namespaces and mount disks,
+    timeout-minutes: 60
+    # .ci/prepare.sh installs Debian packages as root. Tests create network namespaces and mount disks,
     # which needs --privileged, and kill process trees, whose orphans --init collects.
     container:
       image: rust:1-bookworm
@@ -30,7 +34,7 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-node@v7
         with:
-          # The oldest supported version. .ci/run fetches the newest long-term release itself.
+          # The oldest supported version. .ci/prepare.sh fetches the newest long-term release.
           node-version: 20
       - name: Prepare the container
         run: |
@@ -38,4 +42,4 @@ jobs:
           apt-get -qq update
           apt-get -qq install -y --no-install-recommends iproute2 procps python3-venv systemd
           rustup component add clippy rustfmt
-      - run: .ci/run
+      - run: ${{ inputs.command || '.ci/run' }}

@@ -6,6 +6,7 @@ import { after, before, test } from 'node:test';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { createPrng } from '../../lab/src/discreteEvents/prng.js';
 import { SECOND_SEED } from '../seed.js';
+import { until } from '../support/until.js';
 import { Chronicle } from './chronicle.js';
 import { agreedAt, chainIdOf } from './desk.js';
 import { DevNetwork, reporting } from './devNetwork.js';
@@ -92,9 +93,9 @@ test(
 test(
   'nothing final was lost and no height has two hashes',
   checked(async (t) => {
+    await until('many heights were seen', () => chronicle.size > 10);
     await traffic.end();
     await chronicle.end();
-    assert.ok(chronicle.size > 10, 'many heights were seen');
     await chronicle.compare();
     const height = await net.tip();
     await net.reach(height);

@@ -18,6 +18,7 @@ const lockUp = () => Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0
 
 interface Options {
   readonly stage?: 'unit' | 'e2e';
+  readonly pattern?: RegExp;
   readonly atOnce?: number;
   readonly silenceMs?: number;
 }
@@ -34,8 +35,8 @@ async function run(texts: Readonly<Record<string, string>>, options: Options = {
   const times: Times[] = [];
   const print = (line: string): number => lines.push(line);
   const { passed, failed, skips, failures } = await runTestFiles(
-    { unit: [], e2e: [], [stage]: files },
-    { atOnce, silenceMs, print, onFile: (_, measured) => times.push(measured) },
+    files.map((file) => ({ stage, file, pattern: options.pattern })),
+    { atOnce, silenceMs, print, onEnd: (_, measured) => times.push(measured) },
   );
   const select = (start: string): string[] => lines.filter((line) => line.startsWith(start));
   return {
@@ -48,6 +49,16 @@ async function run(texts: Readonly<Record<string, string>>, options: Options = {
     logged: select('> ').map((line) => line.slice(2)),
   };
 }
+
+test('a sample runs only the tests that match, and fails if none does', async () => {
+  const texts = { sampled: `test('wanted', () => {}); test('other', () => { throw 1; });` };
+  assert.deepEqual((await run(texts, { pattern: /want/ })).count, {
+    passed: 1,
+    failed: 0,
+    skipped: 0,
+  });
+  assert.match((await run(texts, { pattern: /renamed/ })).failures.join(), /it ran no test/);
+});
 
 for (const stage of ['unit', 'e2e'] as const) {
   test(`${stage}: tests are counted; a file without any, or with a bad end, fails`, async () => {

@@ -1,36 +1,45 @@
-// Every test runs in exactly one of `npm test` and `npm run test:long`.
+// Which tier runs which test, and the check of their budgets.
 import assert from 'node:assert/strict';
-import { execFileSync } from 'node:child_process';
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { spawnSync } from 'node:child_process';
+import {
+  appendFileSync,
+  mkdirSync,
+  mkdtempSync,
+  readFileSync,
+  rmSync,
+  writeFileSync,
+} from 'node:fs';
 import { tmpdir } from 'node:os';
-import { dirname, join } from 'node:path';
+import { dirname, join, resolve } from 'node:path';
 import { test } from 'node:test';
 import { createTempFolder } from '../../test/support/tempFolder.js';
-import { assignSuites, findTestFiles, MAIN_PATHS, readSuites } from '../testSuites.js';
-import { readTimes, recordTimes, SLOW_TESTS, updateSlowTests } from '../testTimes.js';
+import { checkBudgets } from '../testBudget.js';
+import { GATE_FILES, SAMPLES } from '../testGate.js';
+import { chooseSuite, listJobs, MAIN_PATHS } from '../testJobs.js';
+import { findTestFiles } from '../testSources.js';
+import { startScaling } from '../testSpeed.js';
+import { readTimes, TEST_TIMES } from '../testTimes.js';
 
-const listCommands = (...flags: string[]): readonly string[] =>
-  execFileSync(process.execPath, ['dist/tools/test.js', '--list', ...flags], { encoding: 'utf8' })
-    .trim()
-    .split('\n');
+const JOBS = listJobs();
+const runRunner = (cwd: string, ...flags: string[]) =>
+  spawnSync(process.execPath, [resolve('dist/tools/test.js'), ...flags], { cwd, encoding: 'utf8' });
 
-test('the short and the long suite together run every test file and tool once', () => {
-  const both = [...listCommands(), ...listCommands('--long')].sort();
-  assert.equal(new Set(both).size, both.length);
-  assert.deepEqual(both, [...listCommands('--all')].sort());
+test('the short suite and the parts of the long one run every test file and tool once', () => {
+  const listed = [[], ['--long', '--part', '1/2'], ['--long', '--part', '2/2']].flatMap((flags) =>
+    runRunner('.', '--list', ...flags)
+      .stdout.trim()
+      .split('\n'),
+  );
+  const tools = JOBS.filter(({ tool, suite }) => tool && suite !== 'sample');
   assert.deepEqual(
-    both.flatMap((line) => /: node --test dist\/(.*)\.js$/.exec(line)?.[1] ?? []).sort(),
-    findTestFiles('.')
-      .map((path) => path.replace(/\.tsx?$/, ''))
-      .sort(),
+    listed.map((line) => line.replace(/^\w+: /, '')).sort(),
+    [...findTestFiles('.'), ...tools.map(({ name }) => name)].sort(),
   );
 });
 
 test('every package with tests has some in the short suite', () => {
-  const files = readSuites('.');
-  const listFolders = (chosen: typeof files): ReadonlySet<string> =>
-    new Set(chosen.map(({ path }) => path.replace(/\/.*/, '')));
-  assert.deepEqual(listFolders(files.filter(({ suite }) => suite === 'short')), listFolders(files));
+  const listFolders = (jobs: typeof JOBS) => new Set(jobs.map(({ file }) => file?.split('/')[1]));
+  assert.deepEqual(listFolders(JOBS.filter(({ suite }) => suite === 'short')), listFolders(JOBS));
 });
 
 test('test files are found at any depth, but not among generated files and examples', (t) => {
@@ -45,42 +54,63 @@ test('test files are found at any depth, but not among generated files and examp
   assert.deepEqual(findTestFiles(root), wanted);
 });
 
-test('a slow file is long unless it is a main path, and the slowest comes first', () => {
-  const [main = ''] = MAIN_PATHS;
-  const slow = new Map([
-    [main, { cpuSeconds: 20, wallSeconds: 9 }],
-    ['c', { cpuSeconds: 2, wallSeconds: 60 }],
-    ['deleted', { cpuSeconds: 2, wallSeconds: 70 }],
-  ]);
-  assert.deepEqual(assignSuites(['a', main, 'c'], slow), [
-    { path: 'c', suite: 'long', seconds: 60 },
-    { path: main, suite: 'short', seconds: 9 },
-    { path: 'a', suite: 'short', seconds: 0 },
-  ]);
+test('a slow file is in the gate only if it is randomised or named', () => {
+  const choose = (path: string, cpuSeconds: number, isRandomised = false) =>
+    chooseSuite(path, { cpuSeconds, wallSeconds: cpuSeconds }, isRandomised);
+  assert.deepEqual([choose('a', 1), choose('a', 2), choose('a', 60)], ['short', 'gate', 'long']);
+  assert.equal(choose('a', 60, true), 'gate');
+  for (const path of GATE_FILES) assert.equal(choose(path, 60), 'gate');
+  for (const path of MAIN_PATHS) assert.equal(choose(path, 60), 'short');
+  for (const start of [...MAIN_PATHS, ...GATE_FILES, ...SAMPLES.keys()])
+    assert.ok(
+      JOBS.some(({ name }) => name.startsWith(start)),
+      start,
+    );
 });
 
-test('every main path is a test file', () => {
-  const paths = findTestFiles('.');
-  for (const path of MAIN_PATHS) assert.ok(paths.includes(path), path);
+test('a planted test of 20 minutes exceeds the budget of each tier that runs it', () => {
+  const plant = (suite: 'gate' | 'long') => {
+    const times = { cpuSeconds: 1200, wallSeconds: 1200 };
+    const slow = { name: 'slow', source: '', stage: 'e2e', suite, times };
+    return checkBudgets([...JOBS, slow], () => {}).failures.join();
+  };
+  assert.match(plant('gate'), /the gate takes.*the full suite takes/s);
+  assert.match(plant('long'), /^== failed: the full suite takes/);
 });
 
-test('the list of slow files follows the newest times, and keeps what was not measured', () => {
+test('a new test, a changed test and a typed time fail until the runner has measured', () => {
   const root = createTempFolder('times');
-  const list = join(root, SLOW_TESTS);
-  mkdirSync(dirname(list));
-  writeFileSync(list, '# comment\n9 9 faster\n9 9 unmeasured\n9 9 deleted\n');
-  recordTimes(root, 'faster', { cpuSeconds: 50, wallSeconds: 50 });
-  recordTimes(root, 'faster', { cpuSeconds: 0.1, wallSeconds: 0.1 });
-  recordTimes(root, 'computes', { cpuSeconds: 30.04, wallSeconds: 0.1 });
-  recordTimes(root, 'waits', { cpuSeconds: 0.1, wallSeconds: 30 });
-  const paths = ['computes', 'faster', 'new', 'unmeasured', 'waits'];
-  assert.match(updateSlowTests(root, paths), /lists 3 of 5 .* 3 were measured/);
-  assert.deepEqual(Object.fromEntries(readTimes(list)), {
-    computes: { cpuSeconds: 30, wallSeconds: 0.1 },
-    unmeasured: { cpuSeconds: 9, wallSeconds: 9 },
-    waits: { cpuSeconds: 0.1, wallSeconds: 30 },
-  });
-  assert.match(updateSlowTests(root, paths), /lists 3 of 5 .* 0 were measured/);
-  writeFileSync(list, 'long 1 a\n');
-  assert.throws(() => readTimes(list), /"long 1 a" is not "CPU WALL PATH"/);
+  const write = (path: string, text: string) => {
+    mkdirSync(dirname(join(root, path)), { recursive: true });
+    appendFileSync(join(root, path), text);
+  };
+  for (const { tool } of JOBS)
+    write(tool?.args.find((arg) => arg.endsWith('.js')) ?? 'tools/build.js', '');
+  const BUSY = 'while (process.cpuUsage().user < 300_000);';
+  write('dist/tools/tidy.js', BUSY);
+  write('test/foundSeeds.txt', '');
+  write('test/e2e/a.test.ts', '');
+  write('dist/test/e2e/a.test.js', `require('node:test')('a', () => { ${BUSY} });`);
+  const assertMeasuredAgain = () => {
+    const { status, stdout } = runRunner(root, 'budget');
+    assert.equal(status, 1);
+    assert.match(stdout, /no time is recorded.*a\.test\.ts\nRun npm run test:times/s);
+    assert.equal(runRunner(root, '--times', '--serial').status, 0);
+  };
+  assertMeasuredAgain();
+  const list = join(root, TEST_TIMES);
+  assert.ok(Number(readTimes(list).get('test/e2e/a.test.ts')?.cpuSeconds) > 0);
+  if (process.platform === 'linux')
+    assert.ok(Number(readTimes(list).get('node dist/tools/tidy.js')?.cpuSeconds) > 0);
+  write('test/e2e/a.test.ts', 'slower();');
+  assertMeasuredAgain();
+  writeFileSync(list, readFileSync(list, 'utf8').replace(/^ *\S+(?=.*a\.test)/m, '0.0'));
+  assertMeasuredAgain();
+});
+
+test('a machine of half the speed records the same times', () => {
+  assert.deepEqual(
+    startScaling(() => 0.2)({ cpuSeconds: 20, wallSeconds: 40 }),
+    startScaling(() => 0.1)({ cpuSeconds: 10, wallSeconds: 20 }),
+  );
 });
