@@ -337,7 +337,7 @@ test('consensus 5a.7e: an upgrade between two parts counts each import once', ()
   const run = new TradedPeriod('uniform', options);
   run.beforeBlock = () => {
     const { period, step, part } = cursorOf(run.chain.world());
-    if (period === KEY.period && step === STEPS.settle && part === 1) run.chain.upgrade();
+    if (period === KEY.period && step === STEPS.settle && part === 1) run.chain.upgrade(8);
   };
   assert.deepEqual(finish(run), finish(new TradedPeriod('uniform', options)));
   assert.equal(run.chain.at.chain.version, 8);
