@@ -6,6 +6,7 @@ import { join } from 'node:path';
 import { type TestContext, test } from 'node:test';
 import { readSetting, SWITCH_NAMES } from '../../community/src/register/settingTable.js';
 import { DAY_MS } from '../../core/src/time.js';
+import { formatEnglish } from '../../messages/src/explainedError.js';
 import { openClient } from '../../operator/src/connection/client.js';
 import { PROGRAM } from '../../operator/src/installation.js';
 import { noBrowser, openBrowser } from '../browser.js';
@@ -36,7 +37,7 @@ async function listOthers({ site }: Community) {
 const runListed = (community: Community, line = '', ...more: string[]) =>
   community.run(...line.split(' ').slice(1), ...more, '--dir', community.dir);
 
-async function turnOnSwitches(t: TestContext, { site }: Community) {
+async function turnOnSwitches(t: TestContext, { site, dir }: Community) {
   const listOff = () =>
     site.useOffice(({ register }) => SWITCH_NAMES.filter((name) => !readSetting(register, name)));
   const browser = await openBrowser();
@@ -48,6 +49,7 @@ async function turnOnSwitches(t: TestContext, { site }: Community) {
   await ui.page.getByText('9 settings need a step by hand').click();
   await ui.see('busbar sharing init --closed-days correct');
   await ui.see('The chain first needs rules version 8 or later.');
+  await ui.see(`at the top of ${join(dir, 'node.toml')}`);
   await ui.checkFit('missing settings');
   await ui.press('Review the switches');
   await ui.see('pays or receives only the difference', ui.findDialog());
@@ -84,8 +86,13 @@ test('a community of 0.7.0 gets every setting of a new one', async (t) => {
   const listed = await listOthers(community);
   await community.site.call('recovery_newCode', {});
   await community.site.call('rounding_set', { from: '2026-05-01' });
-  for (const name of ['closedDays', 'deliveredShares']) await runListed(community, listed[name]);
+  assert.match(await runListed(community, listed.closedDays), /the next run corrects them/);
+  await runListed(community, listed.deliveredShares);
   await runListed(community, listed.rules, '--hours', '1');
+  const { others } = await community.site.call('settings_missing', {});
+  const approved = others.find(({ name }) => name === 'rules');
+  assert.match(String(approved?.steps.map(formatEnglish)), /approved, .* in [1-9]\d* blocks/);
+  assert.equal(approved?.input, undefined);
   await reachUpgrade(community);
   await community.stop();
   const config = join(community.dir, 'node.toml');

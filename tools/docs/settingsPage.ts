@@ -12,7 +12,8 @@ import { code, type Page, table } from './markdown.js';
 const PASSWORD_RULES = { never: 'no', toTurnOff: 'to turn it off', always: 'yes' } as const;
 const WAYS: Readonly<Record<OtherSetting['way'], string>> = {
   neighbours: 'the console',
-  backups: 'the console',
+  recovery: 'the console',
+  retention: 'the console',
   experts: 'the console',
   command: 'a command',
   vote: 'a vote',
@@ -41,7 +42,7 @@ export function createSettingsPage(): Page {
     title: 'Settings of a new community',
     source: 'community/src/register/settingTable.ts',
     body: [
-      'A new community has all of these that apply to its market. An older one',
+      'A new community has every switch, and the other settings of its market. An older one',
       '[turns them on](../operators/upgrade.md#settings-to-turn-on) after an update.',
       '',
       '## Switches',
@@ -49,6 +50,7 @@ export function createSettingsPage(): Page {
       'A switch is off until it is set. Change it under **Settings**, **Billing**, or pass its key',
       'to `billing_setSchedule`. In place of the password, a token needs the scope `sensitive`.',
       'Turning on `billsByMember` turns on `netsDocuments` without the password.',
+      'The console does not ask for it again [within five minutes](../operators/console.md).',
       '',
       ...table(['key', 'title', 'effect', 'since', 'needs the password'], switches),
       '## Other settings',

@@ -87,6 +87,8 @@ export async function runInit(options: Options & SetUp): Promise<void> {
       `Days in ${zone}, intervals of ${intervalMs / 60_000} minutes, money in ${currency}.`,
     );
     printFallback(settings);
+    if (settings.closedDays === 'correct')
+      printLine('If a price or share changes for closed days, the next run corrects them.');
     if (settings.onDifference === 'stop')
       printLine('A close stops if it would bill other shares than the DSO booked.');
     if (settings.roundsFromDay !== undefined)

@@ -1,5 +1,6 @@
 // What a new community has and this one lacks: the switches of the register, and the settings that
 // each have their own way to change them.
+import { resolve } from 'node:path';
 import { configOf, type MarketView } from '../../../client/src/marketConfig.js';
 import { defaultOf, MARKET_PARAMS, type ParamName } from '../../../core/src/markets.js';
 import { findFirstVersion, NEWEST_VERSION, supports } from '../../../core/src/rules.js';
@@ -24,7 +25,8 @@ interface Facts extends Office {
 /** A view of the console, a command, a proposal to the validators, or a line of node.toml. */
 type Way =
   | 'neighbours'
-  | 'backups'
+  | 'recovery'
+  | 'retention'
   | 'experts'
   | 'command'
   | 'vote'
@@ -74,7 +76,7 @@ function defineMarketParam(
 export const OTHER_SETTINGS = {
   recoveryCode: {
     since: '0.8.0',
-    way: 'neighbours',
+    way: 'recovery',
     isMissing: ({ register }) => findRecoveryKey(register) === undefined,
   },
   ipv6: {
@@ -141,7 +143,7 @@ export const OTHER_SETTINGS = {
   },
   retention: {
     since: '0.9.0',
-    way: 'backups',
+    way: 'retention',
     version: findFirstVersion('retention'),
     isMissing: async ({ client }) => (await fetchHistory(client)).nodeDays === 0,
   },
@@ -189,23 +191,37 @@ export interface MissingSettings {
   readonly others: readonly MissingSetting[];
 }
 
+function explainWay(way: Way, { config }: Facts): Explanation {
+  if (way === 'option' || way === 'consoleOption')
+    return explain(`errors.settingSteps.${way}`, { file: resolve(config) });
+  return explain(`errors.settingSteps.${way}`);
+}
+
+async function explainMissing(name: OtherName, facts: Facts): Promise<MissingSetting> {
+  const { way, input, version = 0 }: OtherSetting = OTHER_SETTINGS[name];
+  const setting = explainSetting(name);
+  if (name === 'rules') {
+    const { rules, height } = await facts.client.call('node_status', {});
+    // A second proposal would replace the approved one, and so postpone the upgrade.
+    if (rules.next !== null && Number(rules.next.version) === NEWEST_VERSION) {
+      const blocks = Number(rules.next.height) - Number(height.final);
+      const steps = [explain('errors.settingSteps.approved', { blocks })];
+      return { ...setting, steps, input: undefined };
+    }
+  }
+  const steps = [explainWay(way, facts)];
+  if (version > Number(facts.chain.version))
+    steps.unshift(explain('errors.settingSteps.upgrade', { version }));
+  return { ...setting, steps, input: typeof input === 'function' ? input(facts) : input };
+}
+
 export async function listMissingSettings(office: Office): Promise<MissingSettings> {
   const { register, client, config } = office;
   const chain = await client.call('chain_parameters', {});
   const facts = { ...office, chain, options: loadOptions(config), sharing: findSettings(register) };
   const others: MissingSetting[] = [];
-  for (const name of OTHER_NAMES) {
-    const { isMissing, way, input, version = 0 }: OtherSetting = OTHER_SETTINGS[name];
-    if (!(await isMissing(facts))) continue;
-    const steps = [explain(`errors.settingSteps.${way}`)];
-    if (version > Number(chain.version))
-      steps.unshift(explain('errors.settingSteps.upgrade', { version }));
-    others.push({
-      ...explainSetting(name),
-      steps,
-      input: typeof input === 'function' ? input(facts) : input,
-    });
-  }
+  for (const name of OTHER_NAMES)
+    if (await OTHER_SETTINGS[name].isMissing(facts)) others.push(await explainMissing(name, facts));
   const switches = SWITCH_NAMES.filter((name) => !readSetting(register, name)).map(explainSetting);
   return { switches, others };
 }

@@ -24,8 +24,9 @@ function SettingList({ settings }: { readonly settings: readonly Listed[] }): JS
       {settings.map(({ name, title, effect, steps = [], input }) => (
         <li key={name}>
           <b>{format(title)}</b>
-          <small class="quiet below">{[effect, ...steps].map(format).join(' ')}</small>
-          {input !== undefined && <code>{input}</code>}
+          <small class="quiet below">{format(effect)}</small>
+          {steps.map(format).join(' ')}
+          {input !== undefined && <pre>{input}</pre>}
         </li>
       ))}
     </ul>
