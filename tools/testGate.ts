@@ -6,9 +6,10 @@ export const GATE_FILES: readonly string[] = [
   'test/e2e/install.test.ts',
   // Billing in the browser, from the installed package.
   'test/e2e/consoleMonths.test.ts',
-  // These find planted faults of consensus and of stored sheets.
+  // These find planted faults of consensus, of stored sheets and of moves between markets.
   'tools/sim/test/sim.test.ts',
   'node/test/sheets.test.ts',
+  'state/test/enrolments.test.ts',
 ];
 
 /** Of these slow randomised files, it runs only the top-level tests whose names match. */
