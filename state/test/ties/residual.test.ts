@@ -19,8 +19,8 @@ const PERIOD_2 = { market: 'spot', period: 2n as PeriodIndex };
 const START = 100_000_000n;
 const WH = 2000n;
 
-/** `ben` in the town buys over the tie for period 2. Returns what proves the purchase. */
-function buyOverTie(genesis: object) {
+/** `ben` in the town buys over the tie for period 2. `commit` proves the next of his contracts. */
+function buyOverTie(genesis: object, contractsWh = [WH]) {
   const create = (name: string) => new Region(createChain(name, genesis));
   const [village, town] = [create('village'), create('town')];
   connect(village, town);
@@ -28,10 +28,11 @@ function buyOverTie(genesis: object) {
   const sell = village.offer('anna', 'sell', { period: 2n, energyWh: WH, price: 100n });
   const buy = town.offer('ben', 'buy', { period: 2n, energyWh: WH, price: 200n });
   village.send(PERIOD + 10n, sell.tx);
-  town.send(PERIOD + 10n, buy.tx, town.lock(buy, sell, WH));
-  const lock = present(town.list(TIE_LOCKS)[0], 'a lock');
-  village.send(PERIOD + 20n, village.accept(lock));
-  return { town, commit: () => town.send(0n, town.decide('tieCommit', lock)) };
+  town.send(PERIOD + 10n, buy.tx, ...contractsWh.map((wh) => town.lock(buy, sell, wh)));
+  const locks = town.list(TIE_LOCKS);
+  for (const lock of locks) village.send(PERIOD + 20n, village.accept(lock));
+  const commit = () => town.send(0n, town.decide('tieCommit', present(locks.pop(), 'a lock')));
+  return { town, commit };
 }
 
 /** Meters and settles period 2. */
@@ -46,17 +47,17 @@ function settle(town: Region, metered: Record<string, object>) {
   for (let quarter = 1n; quarter <= 8n; quarter++) town.pass(3n * PERIOD + (quarter * PERIOD) / 4n);
 }
 
-/** `ben` buys his whole import over the tie, while his neighbour `anna` exports as much. */
-function computeCost(isProvedLate: boolean): bigint {
-  const { town, commit } = buyOverTie({ markets: [MARKET] });
-  if (!isProvedLate) commit();
+/** `ben` buys his whole import in two contracts, while his neighbour `anna` exports as much. */
+function computeCost(provedLate: number): bigint {
+  const { town, commit } = buyOverTie({ markets: [MARKET] }, [500n, WH - 500n]);
+  for (let i = provedLate; i < 2; i++) commit();
   settle(town, { ben: { imp: WH }, anna: { exp: WH } });
-  if (isProvedLate) commit();
+  for (let i = 0; i < provedLate; i++) commit();
   return START - town.chain.balance(person('ben')).available;
 }
 
 test('settlement 12.1: a purchase that is proved after settlement is not bought twice', () => {
-  assert.deepEqual([false, true].map(computeCost), [320_000n, 320_000n]);
+  assert.deepEqual([0, 1, 2].map(computeCost), [320_000n, 320_000n, 320_000n]);
 });
 
 test('settlement 12.5: an unused purchase over a tie earns no grant in the pool', () => {

@@ -89,6 +89,14 @@ const IN_LEDGER: readonly CodeBug[] = [
     checks: MONEY,
   },
   {
+    name: 'late-purchase-billed-alone',
+    room: 'ledger',
+    breaks: 'ties 7.3: a late commit is billed together with the earlier contracts',
+    file: 'state/src/ties/gridBill.js',
+    edits: [['const tied = splitPosition(position)', 'const tied = { soldWh: 0n, boughtWh: 0n }']],
+    checks: ['state/test/ties/residual'],
+  },
+  {
     name: 'debt-forgiven',
     room: 'ledger',
     breaks: 'settlement 3: what could not be paid stays owed',

@@ -118,12 +118,7 @@ const IN_SETTLEMENT = [
   ...plantIn('ties/gridBill', [
     ['short-seller-unbilled', '7.2', ' + largest(-restOutWh, 0n)', ''],
     ['unused-purchase-unpaid', '7.2', ' + largest(-restInWh, 0n)', ''],
-    [
-      'bill-ignores-contracts',
-      '7.2',
-      'const tied = splitPosition(position)',
-      'const tied = { soldWh: 0n, boughtWh: 0n }',
-    ],
+    ['bill-ignores-contracts', '7.2', 'position === undefined ? energy :', 'true ? energy :'],
   ]),
   ...plantIn('ties/correction', [
     ['commit-corrects-nothing', '7.3', '{ ...line, ...after }', 'line'],
