@@ -8,7 +8,11 @@ import { reissueDocuments } from '../src/billing/reissue.js';
 import { releaseHeld } from '../src/invoices/held.js';
 import { listDocumentRows, summariseRuns } from '../src/invoices/overview.js';
 import { markSent, resendDocument, sendRun, sendTestMail } from '../src/mail/send.js';
-import { readMailSettings, showMailSettings, writeMailSettings } from '../src/mail/settings.js';
+import {
+  readMailSettings,
+  showMailSettings,
+  writeMailSettings,
+} from '../src/register/mailSettings.js';
 import { listUnsent } from '../src/mail/unsent.js';
 import { createDay, MARKUP, startCommunity } from './billedCommunity.js';
 

@@ -22,7 +22,7 @@ import { listDocumentRows, summariseRuns } from '../src/invoices/overview.js';
 import { composeLetter } from '../src/mail/letter.js';
 import { printReminders, recordPrinted, sendReminders } from '../src/mail/reminders.js';
 import { markSent } from '../src/mail/send.js';
-import { writeMailSettings } from '../src/mail/settings.js';
+import { writeMailSettings } from '../src/register/mailSettings.js';
 import { listUnsent } from '../src/mail/unsent.js';
 import { findToday, readCommunity } from '../src/register/community.js';
 import type { Register } from '../src/register/database.js';

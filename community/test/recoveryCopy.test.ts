@@ -15,7 +15,7 @@ import { createTempFolder } from '../../test/support/tempFolder.js';
 import { beginCall, endCall } from '../src/access/apiCalls.js';
 import { addApiToken, listApiTokens } from '../src/access/apiTokens.js';
 import { listOperators } from '../src/access/operators.js';
-import { readMailSettings, writeMailSettings } from '../src/mail/settings.js';
+import { readMailSettings, writeMailSettings } from '../src/register/mailSettings.js';
 import { eraseMember } from '../src/office/erase.js';
 import { openRegister, useRegister } from '../src/office/openRegister.js';
 import { createRecoveryCode, readRecoveryCode, removeRecoveryCode } from '../src/recovery/code.js';

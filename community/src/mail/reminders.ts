@@ -19,7 +19,7 @@ import type { Register } from '../register/database.js';
 import { findMember, type Member } from '../register/members.js';
 import type { Office } from '../register/office.js';
 import { type SendReport, sendEach } from './send.js';
-import { readMailSettings } from './settings.js';
+import { readMailSettings } from '../register/mailSettings.js';
 import type { Delivery, Mail, Mailer } from './smtp.js';
 import { fillMailTexts } from './texts.js';
 

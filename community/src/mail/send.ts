@@ -12,7 +12,7 @@ import { readCommunity } from '../register/community.js';
 import type { Register } from '../register/database.js';
 import { findMember } from '../register/members.js';
 import { composeLetter, composeTest } from './letter.js';
-import { readMailSettings } from './settings.js';
+import { readMailSettings } from '../register/mailSettings.js';
 import { type Delivery, type Mailer, openMailer } from './smtp.js';
 
 type MailOffice = Pick<Office, 'register' | 'client' | 'publicUrl' | 'onProgress'>;

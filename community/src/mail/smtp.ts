@@ -2,7 +2,7 @@
 import { ExplainedError } from '../../../messages/src/explainedError.js';
 import { explain } from '../../../messages/src/explanation.js';
 import type { Community } from '../register/community.js';
-import type { MailSettings } from './settings.js';
+import type { MailSettings } from '../register/mailSettings.js';
 
 export interface Mail {
   readonly to: { readonly name: string; readonly address: string };

@@ -1,7 +1,6 @@
 // Replaces the content of a register by that of a recovery copy, in one transaction, so that an
 // interrupted recovery leaves the register as it was.
 import { join } from 'node:path';
-import { z } from 'zod';
 import { fromHex } from '../../../core/src/bytes.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import type { PieceFolder } from '../../../node/src/registerCopy/files.js';
@@ -10,9 +9,10 @@ import type { RecoveryKeys } from '../../../node/src/registerCopy/sealing.js';
 import { readBoundedFile } from '../../../platform/src/textFile.js';
 import { clearCalls } from '../access/apiCalls.js';
 import { recordRestore } from '../invoices/runTable.js';
+import { MAIL_META } from '../register/mailSettings.js';
 import { applyErasures } from '../office/erase.js';
 import { migrate, useRegister } from '../office/openRegister.js';
-import { defineMeta, locateRegister, type Register } from '../register/database.js';
+import { locateRegister, type Register } from '../register/database.js';
 import { addErasures, computeErasureMark } from '../register/erasureList.js';
 import { NEEDS_SCRUB_META } from '../register/settings.js';
 import { storeSourceFile } from '../register/sources.js';
@@ -44,12 +44,6 @@ function readContent({ folder, keys }: FetchedCopy, pieces: readonly string[]): 
   };
   return Buffer.concat(pieces.map(open));
 }
-
-/** The part of the mail settings that a restore compares. It keeps their other fields. */
-const MAIL_META = defineMeta(
-  'mail',
-  z.object({ host: z.string(), user: z.string(), password: z.string() }),
-);
 
 /**
  * Indexes and triggers come after the rows, so that no trigger fires for them. The copy may be of

@@ -1,7 +1,7 @@
 // The mail server, and mailing invoices.
 import { z } from 'zod';
 import { resendDocument, sendRun, sendTestMail } from '../../mail/send.js';
-import { SECURITIES, showMailSettings, writeMailSettings } from '../../mail/settings.js';
+import { SECURITIES, showMailSettings, writeMailSettings } from '../../register/mailSettings.js';
 import { defineAction, defineQuery } from '../route.js';
 import { documentNumber } from './billing.js';
 import { LANGUAGES } from '../../../../messages/generated/languages.js';

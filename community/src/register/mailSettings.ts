@@ -2,7 +2,7 @@
 import { z } from 'zod';
 import { ExplainedError } from '../../../messages/src/explainedError.js';
 import { explain } from '../../../messages/src/explanation.js';
-import { defineMeta, type Register } from '../register/database.js';
+import { defineMeta, type Register } from './database.js';
 
 /** `tls` from the first byte, as on port 465; `starttls`, as on 587; `none` for a local relay. */
 export const SECURITIES = ['starttls', 'tls', 'none'] as const;
@@ -23,9 +23,10 @@ export type MailSettings = Readonly<z.infer<typeof mailSettingsSchema>>;
 
 export type ShownMailSettings = Omit<MailSettings, 'password'> & { readonly hasPassword: boolean };
 
-const META = defineMeta('mail', mailSettingsSchema);
+export const MAIL_META = defineMeta('mail', mailSettingsSchema);
 
-const findMailSettings = (register: Register): MailSettings | undefined => register.readMeta(META);
+const findMailSettings = (register: Register): MailSettings | undefined =>
+  register.readMeta(MAIL_META);
 
 /** Throws NOT_READY. */
 export function readMailSettings(register: Register): MailSettings {
@@ -53,6 +54,6 @@ export function writeMailSettings(
     const old = findMailSettings(register);
     const kept = old?.host === given.host && old.user === given.user ? old.password : '';
     const password = given.user === '' ? '' : (given.password ?? kept);
-    register.writeMeta(META, { ...given, password });
+    register.writeMeta(MAIL_META, { ...given, password });
   });
 }
