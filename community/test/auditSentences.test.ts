@@ -113,6 +113,16 @@ test('an entry has the member number, the labels of fields and amounts in money'
   assert.equal(await formatEntry('bank_settle', '2026-1, writeOff, 5'), 'Write off 0.05 on 2026-1');
 });
 
+test('a change of switches says which were turned on, and which off', async () => {
+  const params = { months: 3, netsDocuments: false, delaysErasure: true } as const;
+  assert.match(
+    await formatEntry('billing_setSchedule', ROUTES.billing_setSchedule.describe?.(params) ?? ''),
+    /^Change billing: [\w ]+; Net invoices [^;]+ \(off\); Stop before an early erasure \(on\)$/,
+  );
+  // Release 0.9.0 stored only the names.
+  assert.match(await formatEntry('billing_setSchedule', 'asksBeforeImport'), /: [\w ]+$/);
+});
+
 test('an entry of an unknown action or format is shown as it was stored', async () => {
   assert.equal(await formatEntry('later_action', 'x'), 'later_action x');
   assert.equal(await formatEntry('members_erase', 'x'), 'members_erase x');

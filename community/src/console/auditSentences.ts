@@ -138,12 +138,14 @@ const DETAILS: Readonly<Record<Exclude<Action, 'unknown'>, RegExp>> = {
 };
 
 function explainFields(list: string, points = '0'): Explanation[] {
-  const names = [...(list.match(/\w+/g) ?? []), ...(points === '0' ? [] : ['points'])];
-  return names.map((name) => {
+  const entries = [...(list.match(/[\w=]+/g) ?? []), ...(points === '0' ? [] : ['points'])];
+  return entries.map((entry) => {
+    const [name = '', state] = entry.split('=');
     const known = SWITCH_NAMES.find((one) => one === name);
-    return known
+    const field = known
       ? explainSetting(known).title
       : explain('errors.console.field', { name, path: name });
+    return state === undefined ? field : explain('errors.console.switched', { field, state });
   });
 }
 

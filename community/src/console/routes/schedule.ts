@@ -81,6 +81,10 @@ function selectSwitches(given: Changes): Partial<Record<SwitchName, boolean>> {
   return Object.fromEntries(Object.entries(states).filter(([, isOn]) => isOn !== undefined));
 }
 
+/** For the audit log. */
+const formatChange = ([name, value]: readonly [string, unknown]): string =>
+  typeof value === 'boolean' ? `${name}=${value ? 'on' : 'off'}` : name;
+
 /** Throws USAGE, CONFLICT. */
 function saveSchedule(register: Register, given: Changes): void {
   const { months, firstDay, numberPattern = readSetting(register, 'numberPattern') } = given;
@@ -118,7 +122,7 @@ export const scheduleRoutes = {
     scope: 'billing',
     params: changes,
     needsPassword: (given) => isPasswordNeeded({ ...given, ...selectSwitches(given) }),
-    describe: (given) => Object.keys(given).join(', '),
+    describe: (given) => Object.entries(given).map(formatChange).join(', '),
     run: ({ register }, given) => saveSchedule(register, given),
   }),
   billing_openDays: defineQuery({
