@@ -26,7 +26,7 @@ import { ACCEPT_SIGNATURES } from '../../state/test/whole/fastCrypto.js';
 import type { BlockInput } from '../../state/test/whole/history.js';
 import { injectBug } from '../../state/test/whole/parking.js';
 import { createRandom, type Random } from '../../state/test/whole/random.js';
-import { runSeed } from '../../state/test/whole/scenario.js';
+import { drawHistory } from '../../state/test/whole/scenario.js';
 import { SECOND_SEED } from '../../test/seed.js';
 import { BillIndex } from '../src/billIndex/billIndex.js';
 import { BillIndexer } from '../src/billIndex/indexer.js';
@@ -312,7 +312,7 @@ async function expire(site: Site, random: Random): Promise<void> {
 }
 
 async function play(seed: number, kv: Kv): Promise<void> {
-  const { history } = runSeed(seed);
+  const history = drawHistory(seed);
   const [genesis, random] = [readOnce(history.genesis), createRandom(seed)];
   const site = new Site(kv, genesis, random);
   const blocks = history.blocks.slice(0, MAX_BLOCKS);

@@ -21,7 +21,7 @@ import { PARKED } from '../../state/src/parking/tables.js';
 import { findLayout } from '../../state/src/sheets/layout.js';
 import { TOTALS } from '../../state/src/totals/tables.js';
 import { createRandom, type Random } from '../../state/test/whole/random.js';
-import { runSeed } from '../../state/test/whole/scenario.js';
+import { drawHistory } from '../../state/test/whole/scenario.js';
 import { type StoredHistory, unpackHistories } from '../../test/released/histories.js';
 import { ASKED, fileOf, releases, unpackNetwork } from '../../test/released/stored.js';
 import { SECOND_SEED as SEED } from '../../test/seed.js';
@@ -171,17 +171,17 @@ async function checkWithKills(chain: CertifiedChain, random: Random, from = 2): 
 
 const hasLayout = (history: StoredHistory): boolean => 'layout' in history.genesis;
 
-/** Drawing a new history takes most of a minute, so by default the transactions are stored ones. */
-function drawHistory(seed: number, random: Random) {
+/** Drawing a new history is slow, so by default the transactions are stored ones. */
+function chooseHistory(seed: number, random: Random) {
   if (DRAWN === 0) return readReleased(random.pick(RELEASED.filter(hasLayout)));
-  const { history } = runSeed(seed, { version: NEWEST_VERSION, hasTwin: false });
+  const history = drawHistory(seed, { version: NEWEST_VERSION, hasTwin: false });
   return { genesis: readGenesis(history.genesis), inputs: history.blocks };
 }
 
 for (let seed = SEED; seed < SEED + Math.max(1, DRAWN); seed++) {
   test(`seed ${seed}: a chain under the newest rules, in both layouts`, async () => {
     const random = createRandom(seed);
-    const { genesis, inputs } = drawHistory(seed, random);
+    const { genesis, inputs } = chooseHistory(seed, random);
     for (const layout of ['tree', 'sheets'] as const) {
       const chain = certify(
         { ...genesis, layout, format: NEWEST_VERSION },

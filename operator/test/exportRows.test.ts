@@ -8,7 +8,7 @@ import { NEWEST_VERSION } from '../../core/src/rules.js';
 import type { BlockInput } from '../../state/test/whole/history.js';
 import { addTo, type Observed } from '../../state/test/whole/observed.js';
 import { Run } from '../../state/test/whole/run.js';
-import { runSeed } from '../../state/test/whole/scenario.js';
+import { drawHistory } from '../../state/test/whole/scenario.js';
 import { SECOND_SEED } from '../../test/seed.js';
 import { type Carried, RowMaker } from '../src/export/rows.js';
 import { type Cell, type TableName, TABLES } from '../src/export/tables.js';
@@ -24,7 +24,7 @@ function drawBlocks(seed: number): readonly Omit<Observed, 'built' | 'world'>[] 
     const { receipts, chain, timeMs } = this.last ?? assert.fail('a block was executed');
     blocks.push({ receipts, chain, timeMs });
   });
-  runSeed(seed, { version: NEWEST_VERSION });
+  drawHistory(seed, { version: NEWEST_VERSION });
   mock.reset();
   return blocks;
 }

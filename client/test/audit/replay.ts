@@ -22,7 +22,7 @@ import { ACCEPT_SIGNATURES } from '../../../state/test/whole/fastCrypto.js';
 import type { BlockInput } from '../../../state/test/whole/history.js';
 import { injectBug } from '../../../state/test/whole/parking.js';
 import { createRandom, type Random } from '../../../state/test/whole/random.js';
-import { runSeed, type ScenarioOptions } from '../../../state/test/whole/scenario.js';
+import { drawHistory, type ScenarioOptions } from '../../../state/test/whole/scenario.js';
 import { MemoryKeep } from '../../src/agent/keep.js';
 import { Auditor } from '../../src/audit/auditor.js';
 import type { Difference } from '../../src/audit/difference.js';
@@ -224,14 +224,12 @@ export async function auditSeed(
   tally: Tally,
   { lie, countersigns = false, omitted, highestVersion }: AuditOptions = {},
 ): Promise<Verdict> {
-  const { history, failure } = runSeed(seed, {
+  const history = drawHistory(seed, {
     injectsBugs: lie === undefined,
     countersigns,
     omitted,
     highestVersion,
-    skipsChecks: true,
   });
-  if (failure !== undefined) throw failure.error;
   const random = createRandom(seed);
   const view = new FakeView(history.genesis, { statesKept: 2 });
   if (history.batchSize)

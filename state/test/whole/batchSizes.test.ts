@@ -16,7 +16,7 @@ import { type Built, buildBlock, nextAt, type StateAt } from '../../src/transiti
 import { readOnce } from '../harness.js';
 import { ACCEPT_SIGNATURES } from './fastCrypto.js';
 import type { BlockInput } from './history.js';
-import { runSeed } from './scenario.js';
+import { drawHistory } from './scenario.js';
 
 const SEEDS = Number(process.env.BUSBAR_BATCH_SEEDS ?? 2);
 
@@ -67,7 +67,7 @@ const listWrites = ({ writes }: Built): readonly string[] =>
 /** Returns the number of parts that the tiny batches added. */
 function compareSizes(seed: number): number {
   const options = { version: NEWEST_VERSION, injectsBugs: false, hasTwin: false, hasTies: false };
-  const { genesis, blocks } = runSeed(seed, options).history;
+  const { genesis, blocks } = drawHistory(seed, options);
   let [whole, divided] = [startChain(genesis, BATCH_SIZE), startChain(genesis, 1 + (seed % 2))];
   let parts = 0;
   for (const [i, input] of blocks.entries()) {

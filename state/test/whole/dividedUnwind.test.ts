@@ -9,7 +9,7 @@ import { genesisState } from '../../src/genesis/start.js';
 import { buildBlock, nextAt, type StateAt } from '../../src/transition.js';
 import { HOUR, readOnce } from '../harness.js';
 import { ACCEPT_SIGNATURES } from './fastCrypto.js';
-import { runSeed } from './scenario.js';
+import { drawHistory } from './scenario.js';
 import { compareParts, listDividedSteps } from './unwindParts.js';
 
 const MAX_PARKED_BLOCKS = 4;
@@ -19,13 +19,12 @@ const MAX_PARKED_BLOCKS = 4;
  * Returns these combinations. Outages are left out, because each fork would repeat all their steps.
  */
 function compareHistory(seed: number): ReadonlySet<string> {
-  const { genesis, blocks } = runSeed(seed, {
+  const { genesis, blocks } = drawHistory(seed, {
     version: NEWEST_VERSION,
     injectsBugs: false,
     hasTwin: false,
     countersigns: seed % 2 === 0,
-    skipsChecks: true,
-  }).history;
+  });
   const batchSize = 1 + (seed % 3);
   const tried = new Set<string>();
   let at: StateAt = genesisState(readOnce(genesis));

@@ -75,7 +75,7 @@ export class Run {
   ) {
     this.#skipsChecks = skipsChecks;
     this.#genesis = readOnce(genesis);
-    this.#twin = hasTwin ? new Twin(this.#genesis, this.coverage) : undefined;
+    this.#twin = hasTwin && !skipsChecks ? new Twin(this.#genesis, this.coverage) : undefined;
     const start = genesisState(this.#genesis);
     this.at = { ...start, chain: { ...start.chain, batchSize } };
     this.#store(start.writes);
@@ -173,7 +173,8 @@ export class Run {
 
   execute(input: BlockInput): void {
     this.blocks.push(input);
-    const { round, proposer, candidates, restarts, isRechecked } = input;
+    const { round, proposer, candidates } = input;
+    const { restarts = false, isRechecked = false } = this.#skipsChecks ? {} : input;
     const running = this.#upgrade(this.at, input);
     const at = restarts ? this.#upgrade(this.#restart(), input) : running;
     const request = {

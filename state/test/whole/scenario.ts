@@ -45,7 +45,7 @@ export interface ScenarioOptions {
   readonly hasDepartures?: boolean | undefined;
   /** Leaves out newer market parameters, so that an old seed draws the history that it did. */
   readonly omitted?: readonly ParamName[] | undefined;
-  /** Only draws the history, for a test with checks of its own. */
+  /** For `drawHistory`. */
   readonly skipsChecks?: boolean;
 }
 
@@ -253,6 +253,13 @@ export function runSeed(seed: number, options: ScenarioOptions = {}): Outcome {
     (run) => drawBlocks(run, setup, all),
     options.skipsChecks,
   );
+}
+
+/** Draws the history of a seed without checks, twin or restarts, for a test that has its own. */
+export function drawHistory(seed: number, options: ScenarioOptions = {}): History {
+  const { history, failure } = runSeed(seed, { ...options, skipsChecks: true });
+  if (failure !== undefined) throw failure.error;
+  return history;
 }
 
 /** Executes and checks a given history, and adds the blocks that it needs to settle everything. */

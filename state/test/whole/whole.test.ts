@@ -7,7 +7,7 @@ import { SECOND_SEED } from '../../../test/seed.js';
 import { Coverage } from './coverage.js';
 import { ensure } from './history.js';
 import { describeFailure } from './report.js';
-import { replay, runSeed, type ScenarioOptions } from './scenario.js';
+import { drawHistory, replay, runSeed, type ScenarioOptions } from './scenario.js';
 import { shrink } from './shrink.js';
 
 const SEEDS = 40;
@@ -53,7 +53,7 @@ test('a history with more than 512 homes passes every check in both layouts', ()
 });
 
 test('a failing history shrinks to the transaction that causes the failure', () => {
-  const { genesis, blocks } = runSeed(1, { injectsBugs: false }).history;
+  const { genesis, blocks } = drawHistory(1, { injectsBugs: false });
   const start = blocks.slice(0, 40);
   const culprit = start.flatMap(({ candidates }) => candidates).at(-1);
   assert.ok(culprit);
