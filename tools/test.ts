@@ -64,7 +64,7 @@ function chooseSuites({ all, long, gate }: Arguments): readonly Suite[] {
 
 /** Returns the names of the files among `jobs` that the changes affect, and prints them. */
 function listAffected(jobs: readonly Job[], since: string): readonly string[] {
-  const paths = jobs.flatMap(({ name, file, pattern }) => (file && !pattern ? name : []));
+  const paths = jobs.flatMap(({ name, file, patterns }) => (file && !patterns ? name : []));
   const selection = selectAffected('.', paths, listChangedFiles('.', since));
   for (const line of describeSelection(selection)) console.log(`== ${line}`);
   return [...selection.added.keys()];

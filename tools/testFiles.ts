@@ -31,8 +31,8 @@ export interface Task {
   readonly stage: string;
   readonly tool?: Tool;
   readonly file?: string;
-  /** Selects the file's tests by name. */
-  readonly pattern?: RegExp;
+  /** Select the file's tests by name. The task fails if one of them matches no test. */
+  readonly patterns?: readonly RegExp[];
 }
 type FileTask = Task & { readonly file: string };
 type ToolTask = Task & { readonly tool: Tool };
@@ -95,8 +95,8 @@ class Pool {
   /** Takes files from the queue until it is empty, and starts a process for each. */
   async runAlone(queue: FileTask[]): Promise<void> {
     for (let task = queue.shift(); task !== undefined; task = queue.shift()) {
-      const { file, pattern } = task;
-      const selection = pattern === undefined ? [] : [`--test-name-pattern=${pattern.source}`];
+      const { file, patterns = [] } = task;
+      const selection = patterns.map(({ source }) => `--test-name-pattern=${source}`);
       const log = new FileLog(file, this.#run.print);
       const { exit } = startProcess([REPORTER, ...selection, file], {
         silenceMs: this.#run.silenceMs,
@@ -106,7 +106,7 @@ class Pool {
           record(log, message);
         },
       });
-      this.#report(task, log.conclude(await exit), log);
+      this.#report(task, log.conclude(await exit, patterns), log);
     }
   }
 
@@ -175,7 +175,9 @@ export async function runTestFiles(tasks: readonly Task[], run: TestRun): Promis
   const files = tasks.filter((task): task is FileTask => task.file !== undefined);
   const e2e = files.filter(({ stage }) => stage === 'e2e');
   const unit = files.filter(({ stage }) => stage !== 'e2e');
-  const alone = unit.filter(({ file, pattern }) => pattern !== undefined || needsOwnProcess(file));
+  const alone = unit.filter(
+    ({ file, patterns }) => patterns !== undefined || needsOwnProcess(file),
+  );
   const shared = unit.filter((task) => !alone.includes(task));
   const runLane = async (_: unknown, lane: number): Promise<void> => {
     if (lane < MAX_E2E_AT_ONCE) await pool.runAlone(e2e);

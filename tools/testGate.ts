@@ -13,17 +13,17 @@ export const GATE_FILES: readonly string[] = [
 ];
 
 /** Of these slow randomised files, it runs only the top-level tests whose names match. */
-export const SAMPLES: ReadonlyMap<string, RegExp> = new Map([
-  ['cli/test/sharingOrders.test.ts', /orders of arrival/],
-  ['client/test/audit/audit.test.ts', /the histories of seed/],
-  ['home/test/lyingNode.test.ts', /(call on sheets|metered on tree), lie/],
-  ['node/test/billIndexRandom.test.ts', /history of seed/],
-  ['node/test/historyCheck.test.ts', /^seed \d+: a chain/],
-  ['state/test/whole/whole.test.ts', /history of seed/],
-  ['test/e2e/books.test.ts', /^each fault|^three years from seed|^a lost order/],
-  ['test/e2e/drill.test.ts', /^each fault|seed 0$/],
+export const SAMPLES: ReadonlyMap<string, readonly RegExp[]> = new Map([
+  ['cli/test/sharingOrders.test.ts', [/orders of arrival/]],
+  ['client/test/audit/audit.test.ts', [/the histories of seed/]],
+  ['home/test/lyingNode.test.ts', [/call on sheets, lie/, /metered on tree, lie/]],
+  ['node/test/billIndexRandom.test.ts', [/history of seed/]],
+  ['node/test/historyCheck.test.ts', [/^seed \d+: a chain/]],
+  ['state/test/whole/whole.test.ts', [/history of seed/]],
+  ['test/e2e/books.test.ts', [/^each fault/, /^three years from seed/, /^a lost order/]],
+  ['test/e2e/drill.test.ts', [/^each fault/, /seed 0$/]],
   // The failover.
-  ['test/e2e/kills.test.ts', /^the centre is killed|^nothing final/],
+  ['test/e2e/kills.test.ts', [/^the centre is killed/, /^nothing final/]],
 ]);
 
 /** It runs one seed of these simulators, which no test file above covers. */

@@ -59,7 +59,7 @@ export function listJobs(): readonly Job[] {
   };
   const randomised = new Set(listRandomisedFiles());
   const defineFile = (path: string): Job[] => {
-    const [times, pattern] = [findTimes(path), SAMPLES.get(path)];
+    const [times, patterns] = [findTimes(path), SAMPLES.get(path)];
     const whole: Job = {
       name: path,
       source: readFileSync(path, 'utf8'),
@@ -68,9 +68,9 @@ export function listJobs(): readonly Job[] {
       file: toCompiled(path),
       times,
     };
-    if (pattern === undefined) return [whole];
-    const name = `${path} ${pattern}`;
-    return [whole, { ...whole, name, pattern, suite: 'sample', times: findTimes(name) }];
+    if (patterns === undefined) return [whole];
+    const name = `${path} ${patterns.join(' ')}`;
+    return [whole, { ...whole, name, patterns, suite: 'sample', times: findTimes(name) }];
   };
   return [
     defineTool('tidy', 'short', 'dist/tools/tidy.js'),

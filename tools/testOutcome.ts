@@ -102,8 +102,8 @@ export class FileLog {
     else for (const text of detail === '' ? [line] : [line, detail]) this.output.add(text);
   }
 
-  /** A file also fails if it ran no test, or if its process ended badly. */
-  conclude({ status, isSilent }: Exit): Outcome {
+  /** A file also fails if it ran no test, or none for a pattern, or if its process ended badly. */
+  conclude({ status, isSilent }: Exit, patterns: readonly RegExp[] = []): Outcome {
     const { file } = this;
     const select = (wanted: TestResult['type']): readonly TestResult[] =>
       this.#results.filter(({ type }) => type === wanted);
@@ -124,6 +124,8 @@ export class FileLog {
     if (this.hasFailed) return reported;
     if (status !== 0) return sumOutcomes([reported, fail(`it ended with ${status}`)]);
     if (this.#results.length === 0) return fail('it ran no test');
+    const unused = patterns.find((one) => !this.#results.some(({ name }) => one.test(name)));
+    if (unused !== undefined) return sumOutcomes([reported, fail(`no test matches ${unused}`)]);
     return this.isComplete ? reported : sumOutcomes([reported, fail('it ended early')]);
   }
 }

@@ -18,7 +18,7 @@ const lockUp = () => Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0
 
 interface Options {
   readonly stage?: 'unit' | 'e2e';
-  readonly pattern?: RegExp;
+  readonly patterns?: readonly RegExp[];
   readonly atOnce?: number;
   readonly silenceMs?: number;
 }
@@ -35,7 +35,7 @@ async function run(texts: Readonly<Record<string, string>>, options: Options = {
   const times: Times[] = [];
   const print = (line: string): number => lines.push(line);
   const { passed, failed, skips, failures } = await runTestFiles(
-    files.map((file) => ({ stage, file, pattern: options.pattern })),
+    files.map((file) => ({ stage, file, patterns: options.patterns })),
     { atOnce, silenceMs, print, onEnd: (_, measured) => times.push(measured) },
   );
   const select = (start: string): string[] => lines.filter((line) => line.startsWith(start));
@@ -50,14 +50,15 @@ async function run(texts: Readonly<Record<string, string>>, options: Options = {
   };
 }
 
-test('a sample runs only the tests that match, and fails if none does', async () => {
+test('a sample runs only the tests that match, and fails if a pattern matches none', async () => {
   const texts = { sampled: `test('wanted', () => {}); test('other', () => { throw 1; });` };
-  assert.deepEqual((await run(texts, { pattern: /want/ })).count, {
+  assert.deepEqual((await run(texts, { patterns: [/want/] })).count, {
     passed: 1,
     failed: 0,
     skipped: 0,
   });
-  assert.match((await run(texts, { pattern: /renamed/ })).failures.join(), /it ran no test/);
+  const { failures } = await run(texts, { patterns: [/want/, /renamed/] });
+  assert.match(failures.join(), /no test matches .renamed/);
 });
 
 for (const stage of ['unit', 'e2e'] as const) {
