@@ -47,7 +47,8 @@ for (const release of releases().slice(releases().indexOf(RELEASE)))
       if (release === RELEASE) {
         assert.deepEqual(new Set(alone), new Set(['noGenesis']));
         assert.equal(await page.tab.locator('.fingerprint').count(), 0);
-      }
+      } else
+        assert.ok(alone.includes('validIfCompared') && !alone.includes('noGenesis'), `${alone}`);
       await page.check(readFileSync(locate('genesis.json')));
       await page.confirmFingerprint();
       const expect = (name: string): string => {
