@@ -126,7 +126,7 @@ export const WAYS: Readonly<Record<Room, readonly Way[]>> = {
     { to: 'rpc', only: /^rpc\/src\/(?!server\/)/ },
     { to: 'home', types: true },
     { to: 'bills' },
-    { to: 'community', from: /^web\/src\/(console|member|start)\//, types: true },
+    { to: 'community', from: /^web\/src\/(console|member)\//, types: true },
     { to: 'launcher', from: /^web\/src\/start\//, types: true },
     {
       to: 'community',

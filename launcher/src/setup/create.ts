@@ -217,6 +217,7 @@ export async function createCommunity(given: NewCommunity): Promise<CreatedCommu
   const country = answers.parseCountry(given.country);
   const zone = answers.parseZone(given.zone);
   const language = answers.parseLanguage(given.language ?? answers.findLanguage(country));
+  // The tests' clock replaces `Date.now`, which `new Date()` does not call.
   const fromDay = parseDay(given.from ?? `${new Date(Date.now()).getUTCFullYear() - 1}-01-01`);
   const { price, retail } = readPrices(given, answers.parseMarket(given.market));
 
