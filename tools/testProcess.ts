@@ -1,6 +1,6 @@
 // A process that the test runner starts, and ends if it falls silent. `node --test` would wait for
 // it for ever, and not say for which file.
-import { spawn } from 'node:child_process';
+import { execFileSync, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -52,6 +52,13 @@ function takeChildCpuSeconds(): number {
   const before = countedCpuSeconds;
   countedCpuSeconds = readChildCpuSeconds();
   return countedCpuSeconds - before;
+}
+
+/** Returns what Node.js prints with `args`. Its CPU time is added to no job's. */
+export function runUncounted(args: readonly string[]): string {
+  const output = execFileSync(process.execPath, args, { env: {}, encoding: 'utf8' });
+  takeChildCpuSeconds();
+  return output;
 }
 
 function endGroup(pid: number): void {

@@ -1,23 +1,24 @@
 // Scales measured times to the reference machine. The reference workload runs beside the tests, so
-// it meets the same load. It is Brotli, whose speed depends neither on Busbar's code nor on V8.
-import { brotliCompressSync } from 'node:zlib';
+// it meets the same load, and it uses none of Busbar's code.
+import { runUncounted } from './testProcess.js';
 import type { Times } from './testTimes.js';
 
-/** The workload's median CPU time on the machine that the budgets were measured on. */
-const REFERENCE_SECONDS = 0.053;
-const INPUT = Buffer.from(
-  Array.from({ length: 2000 }, (_, i) => `${i} ${(i * i).toString(36)}`).join('\n'),
-);
+/**
+ * A process that prints its own CPU time. Like the suite, it spends about half of that on computing
+ * and half on starting, because a machine that is fast at one need not be fast at the other.
+ */
+const WORKLOAD = `
+  const lines = Array.from({ length: 2000 }, (_, i) => i + ' ' + (i * i).toString(36));
+  require('node:zlib').brotliCompressSync(lines.join('\\n'));
+  const { user, system } = process.cpuUsage();
+  process.stdout.write(String((user + system) / 1e6));`;
+/** The workload's CPU time on the reference machine. */
+const REFERENCE_SECONDS = 0.115;
 const SAMPLE_EVERY_MS = 10_000;
 const FIRST_SAMPLES = 3;
 const MIN_SAMPLES = 15;
 
-function measureWorkload(): number {
-  const start = process.cpuUsage();
-  brotliCompressSync(INPUT);
-  const { user, system } = process.cpuUsage(start);
-  return (user + system) / 1e6;
-}
+const measureWorkload = (): number => Number(runUncounted(['-e', WORKLOAD]));
 
 /** Begins to sample this machine's speed. Its result scales a job that has just ended. */
 export function startScaling(measure: () => number = measureWorkload): (times: Times) => Times {
