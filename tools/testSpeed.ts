@@ -13,7 +13,7 @@ const WORKLOAD = `
   const { user, system } = process.cpuUsage();
   process.stdout.write(String((user + system) / 1e6));`;
 /** The workload's CPU time on the reference machine. */
-const REFERENCE_SECONDS = 0.115;
+const REFERENCE_SECONDS = 0.11;
 const SAMPLE_EVERY_MS = 10_000;
 const FIRST_SAMPLES = 3;
 const MIN_SAMPLES = 15;
