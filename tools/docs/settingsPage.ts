@@ -49,6 +49,7 @@ export function createSettingsPage(): Page {
       '',
       'A switch is off until it is set. Change it under **Settings**, **Billing**, or pass its key',
       'to `billing_setSchedule`. In place of the password, a token needs the scope `sensitive`.',
+      '`billing_schedule` returns every switch. Its `hasSafeguards` stands for five of them.',
       'Turning on `billsByMember` turns on `netsDocuments` without the password.',
       'The console does not ask for it again [within five minutes](../operators/console.md).',
       '',
