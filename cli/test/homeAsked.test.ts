@@ -52,7 +52,8 @@ test('home bill: what neighbours and grid had of a day, up to what is settled', 
   });
   t.after(() => community.close());
   const dir = community.folder('ann', { uses: 0, makes: 0 });
-  const day = 86_400_000 * 20_000;
+  // The command takes a day in the zone of the machine.
+  const day = new Date(2024, 9, 4).getTime();
   makeFolder(homePaths(dir).state);
   const keep = new Notebook(homePaths(dir).kept);
   const [bill, past] = [new Bill(keep), new MeterPast(keep)];
