@@ -37,7 +37,7 @@ export const periodLineMethods = {
       const market = knownMarket(view, asked.market);
       const query = {
         from: findTradingStart(view.chain.markets, market, period as PeriodIndex),
-        to: periodTimes(market, period as PeriodIndex).settle + LATER_PERIODS * market.periodMs,
+        to: findPeriodEnd(market, period as PeriodIndex),
         ...(from && { cursor: from }),
       };
       return scanLines(view, query, (bytes, at, { id: cause }) =>
@@ -54,6 +54,10 @@ export const periodLineMethods = {
 
 /** Settlement may wait for blocks, and what a correction changes comes long after. */
 const LATER_PERIODS = 4n;
+
+/** Chain time at which a search for the events or transactions of a period ends. */
+export const findPeriodEnd = (market: MarketConfig, period: PeriodIndex): bigint =>
+  periodTimes(market, period).settle + LATER_PERIODS * market.periodMs;
 
 interface Picked {
   readonly bytes: Uint8Array;

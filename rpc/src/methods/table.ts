@@ -38,6 +38,7 @@ import { orderMethods } from './order.js';
 import { parkedMethods } from './parked.js';
 import { periodMethods } from './period.js';
 import { periodLineMethods } from './periodLines.js';
+import { periodTransactionMethods } from './periodTransactions.js';
 import { pointsMethods } from './points.js';
 import { priceMethods } from './prices.js';
 import { proofMethods } from './proof.js';
@@ -92,6 +93,7 @@ const called = {
   ...periodMethods,
   ...parkedMethods,
   ...periodLineMethods,
+  ...periodTransactionMethods,
   ...communityMethods,
   ...priceMethods,
   ...quoteMethods,

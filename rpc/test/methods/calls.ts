@@ -123,6 +123,7 @@ export function callsOf(view: NodeView, meterNumber: string): Readonly<Record<Me
     sharing_run: [{ market: 'share', run: '1' }],
     market_prices: [{ market: 'spot' }],
     market_quotes: ofAccounts,
+    market_transactions: ofAccounts,
     market_auctions: periods,
     market_grid: periods,
     market_lines: ofAccounts,
