@@ -9,6 +9,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { type TestContext, test } from 'node:test';
 import { nodePaths, writeJson } from '../../lab/src/network/files.js';
 import { endFormerRun, removeFormer } from '../../lab/src/network/former.js';
+import { addressOf } from '../../operator/src/connection/client.js';
 import { networkPaths } from '../../operator/src/connection/networkPaths.js';
 
 const silent = (text: string): void => assert.fail(text);
@@ -40,6 +41,12 @@ test('a network that runs keeps its endpoints and its directory', async (t) => {
   await assert.rejects(removeFormer(dir, 'demo', silent), { code: 'STORE_LOCKED' });
   assert.ok(existsSync(networkPaths(dir).endpoints));
   assert.ok(existsSync(join(dir, 'run.json')));
+});
+
+test('a command that needs the nodes of an ended demo says how to keep them', (t) => {
+  const dir = directory(t);
+  rmSync(networkPaths(dir).endpoints);
+  assert.throws(() => addressOf({ dir }), /no node to ask; run the demo on a terminal/);
 });
 
 test('a run that is stopping is waited for, and that is said at once', async (t) => {

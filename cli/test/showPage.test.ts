@@ -41,12 +41,15 @@ test('the summary of a demo leads to the bill and to the largest trade of a home
       begin: () => undefined,
       close: async () => {},
     };
-    printLinks({ homes: [{ name: 'H02', bestPeriod } as HomeLine] }, desk);
+    printLinks({ homes: [{ name: 'H02', account: 'bb1a', bestPeriod } as HomeLine] }, desk);
     return write.mock.calls.map(({ arguments: [text] }) => String(text)).join('');
   };
   const [traded, idle] = [said(7n), said(undefined)];
   write.mock.restore();
-  assert.ok(traded.includes(linkOf('bill')) && traded.includes(linkOf('trade/spot/7')));
+  assert.ok(
+    traded.includes(linkOf('bill')) && traded.includes(linkOf('explorer/trade/spot/7/bb1a')),
+  );
+  assert.ok(idle.includes(linkOf('explorer')));
   assert.ok(idle.includes(linkOf('bill')) && !idle.includes('trade'));
 });
 

@@ -6,11 +6,9 @@ import { FakeView } from '../../node/test/fakeView.js';
 import { clientOf } from '../../rpc/test/methods/statements.js';
 import { HOUR, person } from '../../state/test/harness.js';
 import { describeStreet, nameHomes, SigningStreet } from '../../state/test/signingStreet.js';
-import { createTempFolder } from '../../test/support/tempFolder.js';
 import { describeVerifiers } from '../src/explorer/verifiers.js';
-import { openRegister } from '../src/office/openRegister.js';
 
-test('confirmation 7: validators whose households countersign are drawn more often', async (t) => {
+test('confirmation 7: validators whose households countersign are drawn more often', async () => {
   const homes = nameHomes(8);
   const validators = homes.map((home, i) => ({
     name: `v${i + 1}`,
@@ -27,9 +25,7 @@ test('confirmation 7: validators whose households countersign are drawn more oft
   }
   for (let block = 0; block < 100; block++) street.send([]);
 
-  const register = openRegister(createTempFolder('verifiers'), { create: true });
-  t.after(() => register.close());
-  const shown = await describeVerifiers({ register, client: clientOf(view) } as never);
+  const shown = await describeVerifiers({ client: clientOf(view) } as never);
   const names = shown.validators.map(({ party }) => party.name);
   const seats = shown.validators.map(({ drawn }) => drawn);
   assert.equal(shown.blocks, 100);

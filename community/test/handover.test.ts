@@ -177,7 +177,7 @@ test('the voting page takes a link once, and refuses other hosts, sites and toke
   assert.equal((await post(`${api}votes_cast`, { authorization }, vote)).status, 200);
 });
 
-test('a neighbour reads the proposal in German, and approves it', {
+test('a neighbour reads the proposal in German, approves it, and finds the vote', {
   skip: noBrowser,
 }, async (t) => {
   const browser = await openBrowser();
@@ -188,6 +188,16 @@ test('a neighbour reads the proposal in German, and approves it', {
   await page.getByText('machine-2 übernimmt die Rolle der Zentrale von centre').waitFor();
   await page.getByRole('button', { name: 'Zustimmen' }).click();
   await page.getByText('Es ist kein Antrag offen.').waitFor();
+  await page.getByRole('link', { name: 'Explorer' }).click();
+  const row = page.getByRole('row', { name: 'Stimme zu einem Antrag' }).first();
+  const height = (await row.getByRole('link').innerText()).replace(/\D/g, '');
+  await row.getByRole('link').click();
+  const draw = page.getByRole('region', { name: 'Wer diesen Block geprüft hat' });
+  await draw.waitFor();
+  const block = await connect(THIRD).call('chain_block', { height });
+  assert.ok(block.transactions.some(({ kind }) => kind === 'approve'));
+  const signed = await draw.locator('td:last-child', { hasText: 'Ja' }).count();
+  assert.equal(signed, block.commitCertificate?.signatures.length);
 });
 
 test('the new centre holds the grid key and bills the next day', async () => {

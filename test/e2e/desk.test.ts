@@ -11,6 +11,7 @@ import { GENEROUS_MS, until } from '../support/until.js';
 import { buyAndCancel, pauseAndGoOn } from './byKeyboard.js';
 import { DevNetwork } from './devNetwork.js';
 import { everyView, findBarriers } from './everyView.js';
+import { checkBlockCommand, findFirstTrade, followTrade } from './explore.js';
 import { run } from './household.js';
 import { renameAll, staysInPlace } from './namesOfOthers.js';
 
@@ -250,6 +251,17 @@ const TESTS: Readonly<Record<string, () => Promise<void>>> = {
     await away.waitFor();
     await page.context().setOffline(false);
     await away.waitFor({ state: 'detached' });
+  },
+  async 'a trade leads into the explorer, and `busbar block` says the same'() {
+    const found = await findFirstTrade(net.clients()[0] ?? assert.fail());
+    const page = await open(undefined, { locale: 'en-GB' });
+    const homes = page.getByRole('combobox');
+    const option = homes.getByRole('option', { name: new RegExp(`^${found.buyer}\\b`) });
+    const turn = homes.selectOption({ label: (await option.textContent()) ?? '' });
+    await Promise.all([page.waitForEvent('load'), turn]);
+    await followTrade(page, found);
+    await page.close();
+    await checkBlockCommand(net.dir, found);
   },
   async 'no view has barriers'() {
     const page = await open(undefined, { locale: 'en-GB' });

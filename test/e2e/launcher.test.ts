@@ -316,7 +316,7 @@ step('after three sudden ends the page says so, and a clean stop forgets them', 
   assert.match(home.log, /stopped\n$/);
 });
 
-step("a neighbour's node leads to its voting page", async () => {
+step("a neighbour's node leads to its votes and its explorer", async () => {
   assert.equal(await centre.stop(), 0);
   const config = join(communityDir, 'node.toml');
   const section = /\[console\]\n(port = \d+\n)[^[]*/;
@@ -330,10 +330,13 @@ step("a neighbour's node leads to its voting page", async () => {
   assert.equal((await signUp('https://other.example')).status, 403);
   const { token } = (await signUp(centre.url.slice(0, -1))).json;
   assert.equal((await signUp(centre.url.slice(0, -1))).json.code, 'NOT_FOUND');
-  for (const name of ['session', 'votes_list', 'votes_cast'])
+  for (const name of ['session', 'votes_list', 'votes_cast', 'explorer_blocks', 'explorer_trail'])
     for (const given of [STRANGER, { ...LOCAL, token: '' }, { token: home.token }])
       assert.equal((await centre.request(`api/${name}`, { body: {}, ...given })).status, 401);
   assert.equal((await centre.call('passwordLink')).code, 'NOT_READY');
   assert.deepEqual((await centre.request('api/votes_list', { body: {}, token })).json, []);
+  const search = (text: string) => centre.request('api/explorer_search', { body: { text }, token });
+  assert.deepEqual((await search('1')).json[0], { kind: 'block', id: '1', name: '' });
+  assert.equal((await search('')).json.code, 'USAGE');
   assert.equal(await centre.stop('SIGINT'), 0);
 });

@@ -127,6 +127,7 @@ export const WAYS: Readonly<Record<Room, readonly Way[]>> = {
     { to: 'home', types: true },
     { to: 'bills' },
     { to: 'community', from: /^web\/src\/(console|member)\//, types: true },
+    { to: 'community', from: /^web\/src\/views\/explorer\//, only: /\/explorer\/queries\.ts$/ },
     { to: 'launcher', from: /^web\/src\/start\//, types: true },
     {
       to: 'community',

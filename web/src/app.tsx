@@ -35,6 +35,7 @@ type Load = () => Promise<ComponentType>;
 const LOADED: Readonly<Record<string, Load>> = {
   operate: async () => (await import('./views/operate/operate.js')).OperateView,
   regulator: async () => (await import('./views/regulator/regulator.js')).RegulatorView,
+  explorer: async () => (await import('./views/explorer/explorer.js')).NodeExplorer,
   community: async () => (await import('./views/community/community.js')).CommunityView,
   bill: async () => (await import('./views/bill/bill.js')).BillView,
   energy: async () => (await import('./views/energy/energy.js')).EnergyView,

@@ -8,11 +8,8 @@ import {
 import { findRegisterDir } from '../../../community/src/office/registerDir.js';
 import type { Register } from '../../../community/src/register/database.js';
 import { listMatchingMembers } from '../../../community/src/office/editMember.js';
-import {
-  listMembers,
-  type Member,
-  normaliseName,
-} from '../../../community/src/register/members.js';
+import { listMembers, type Member } from '../../../community/src/register/members.js';
+import { normaliseName } from '../../../community/src/register/normaliseName.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import type { NodeOptions } from '../../../operator/src/connection/client.js';
 import type { GivenNames } from '../../../operator/src/givenNames.js';

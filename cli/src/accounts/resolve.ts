@@ -1,7 +1,8 @@
 // Finds the account that a person typed. It tries an id, a key file, the member register and the
 // names on the chain, in this order. Names must match in full, and never leave this computer.
 import { existsSync } from 'node:fs';
-import { type Member, normaliseName } from '../../../community/src/register/members.js';
+import type { Member } from '../../../community/src/register/members.js';
+import { normaliseName } from '../../../community/src/register/normaliseName.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { asHash, type Hash } from '../../../core/src/hash.js';
 import {

@@ -1,7 +1,15 @@
 // `busbar block` and `busbar tx`: the RPC methods chain_block and tx_get in readable form.
 import type { Command } from 'commander';
+import { describeDraw } from '../../../community/src/explorer/blocks.js';
+import { createPartyFinder, type Party } from '../../../community/src/explorer/parties.js';
+import {
+  describeTrade,
+  fetchQuotes,
+  findAuction,
+  listMatches,
+} from '../../../community/src/explorer/trades.js';
 import { printMinimal } from '../../../core/src/decimal.js';
-import { ProtocolError } from '../../../core/src/errors.js';
+import { ignorePruned, ProtocolError } from '../../../core/src/errors.js';
 import { idOf } from '../../../operator/src/arguments.js';
 import { timeOf } from '../../../operator/src/chainTime.js';
 import {
@@ -13,7 +21,7 @@ import {
   type Scale,
   scaleOf,
 } from '../../../operator/src/connection/client.js';
-import { addGivenName } from '../../../operator/src/givenNames.js';
+import { addGivenName, findGivenName } from '../../../operator/src/givenNames.js';
 import {
   type JsonOption,
   printFound,
@@ -30,8 +38,10 @@ type Block = ResultOf<'chain_block'>;
 type Transaction = Block['transactions'][number];
 
 const BLOCK_HELP = `
-With --json it prints the response of the RPC method chain_block. A household's computer gets only
-the hash and the header, because a block holds the transactions of other households.
+It shows which validators were drawn and which signed, the transactions, and the bids and trades of
+an auction that the block cleared. With --json it prints the response of the RPC method chain_block.
+A household's computer gets only the hash and the header, because a block holds the transactions of
+other households.
 
 Examples:
   $ busbar block
@@ -97,6 +107,57 @@ async function printHeader(
   printField('state', header.stateRoot);
 }
 
+const nameParty = ({ account, name }: Party): string =>
+  findGivenName(account) ?? addGivenName(name || account);
+
+async function printDraw(client: RpcClient, block: Block): Promise<void> {
+  // A node that began from a snapshot lacks the older validator sets.
+  const draw = await describeDraw({ client }, block, createPartyFinder({ client })).catch(
+    ignorePruned,
+  );
+  const formatMark = (isSet: boolean): string => (isSet ? 'yes' : 'no');
+  printTable('Validators, in the order of the draw', draw ?? [], [
+    { title: 'validator', of: ({ party }) => nameParty(party) },
+    { title: 'weight', of: ({ weightPpm }) => `${(weightPpm / 10_000).toFixed(1)} %`, right: true },
+    { title: 'drawn', of: ({ isDrawn }) => formatMark(isDrawn) },
+    { title: 'signed', of: ({ hasSigned }) => formatMark(hasSigned) },
+  ]);
+}
+
+async function printTrading(client: RpcClient, block: Block): Promise<void> {
+  const scale = scaleOf(await client.call('chain_parameters', {}));
+  type Priced = Readonly<Record<'energyWh' | 'price', bigint>>;
+  const figures = [
+    { title: 'kWh', of: (one: Priced) => printMinimal(one.energyWh, ENERGY_DECIMALS), right: true },
+    {
+      title: `${scale.currency}/kWh`,
+      of: (one: Priced) => printMinimal(one.price, scale.price),
+      right: true,
+    },
+  ];
+  const auctions = block.transactions.flatMap((tx) => findAuction(tx, block) ?? []);
+  // A large auction is cleared in several steps.
+  for (const [name, auction] of new Map(
+    auctions.map((one) => [`${one.market}, period ${one.period}`, one]),
+  ))
+    printTable(`Supply and demand in ${name}`, (await fetchQuotes({ client }, auction)) ?? [], [
+      { title: 'side', of: ({ side }) => side },
+      ...figures,
+    ]);
+  const findParty = createPartyFinder({ client });
+  const trades = [];
+  for (const event of listMatches(block.receipts))
+    trades.push(await describeTrade(findParty, event));
+  printTable('Trades', trades, [
+    { title: 'seller', of: ({ seller }) => nameParty(seller) },
+    { title: 'buyer', of: ({ buyer }) => nameParty(buyer) },
+    ...figures,
+    { title: 'amount', of: ({ amount }) => formatMoney(amount, scale), right: true },
+  ]);
+  if (trades.some(({ needsSignatures }) => needsSignatures))
+    printLine('A match binds only once seller, buyer and grid operator have signed it.');
+}
+
 async function showBlock(text: string | undefined, options: Options): Promise<void> {
   const { json, cursor } = options;
   const client = openClient(options);
@@ -113,6 +174,7 @@ async function showBlock(text: string | undefined, options: Options): Promise<vo
   const block = await client.call('chain_block', { ...wanted, cursor });
   if (json === true) return printJson(block);
   await printHeader(client, block);
+  await printDraw(client, block);
   const codes = new Map(block.receipts.map(({ id, code }) => [id, code]));
   printFound('Transactions', block.transactions, [
     // A step without a receipt has no id that `busbar tx` would find.
@@ -121,6 +183,7 @@ async function showBlock(text: string | undefined, options: Options): Promise<vo
     { title: 'result', of: ({ id }) => codes.get(id) ?? '' },
     { title: 'sender', of: ({ sender }) => addGivenName(sender ?? '') },
   ]);
+  await printTrading(client, block);
   printMore(block);
 }
 

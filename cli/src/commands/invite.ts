@@ -11,7 +11,7 @@ import { moneyPointed, pointed, wholeOption, parsePower } from '../../../operato
 import { type NodeOptions, openClient } from '../../../operator/src/connection/client.js';
 import { checkInvitee, inviteHomes } from '../../../community/src/members/invitations.js';
 import { isName, type Member, readMembers } from '../../../community/src/members/memberFile.js';
-import { normaliseName } from '../../../community/src/register/members.js';
+import { normaliseName } from '../../../community/src/register/normaliseName.js';
 import {
   printDiagnostic,
   printFound,

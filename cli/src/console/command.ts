@@ -3,8 +3,9 @@
 import { dirname, join } from 'node:path';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { loadOptions } from '../../../node/src/config.js';
-import type { NodeOptions } from '../../../operator/src/connection/client.js';
-import { showPage } from '../../../operator/src/connection/showPage.js';
+import { addressOf, type NodeOptions } from '../../../operator/src/connection/client.js';
+import { networkPaths, readJson } from '../../../operator/src/connection/networkPaths.js';
+import { linkTo, showPage } from '../../../operator/src/connection/showPage.js';
 import {
   findCentreConfig,
   formatLocalUrl,
@@ -18,6 +19,7 @@ import { describeStart } from '../../../operator/src/startAdvice.js';
 type Options = NodeOptions & JsonOption & { readonly open: boolean };
 
 export async function runConsole(options: Options): Promise<void> {
+  if (isDemo(options)) return openDemoExplorer(options);
   const config = findCentreConfig(options);
   const node = loadOptions(config);
   if (node.console === undefined && node.votes !== undefined)
@@ -41,12 +43,26 @@ export async function runConsole(options: Options): Promise<void> {
   await showIfRunning(url, { localUrl, config, open: options.open });
 }
 
+function isDemo({ config, dir }: Options): boolean {
+  if (config !== undefined || dir === undefined) return false;
+  return (readJson(networkPaths(dir).plan) as { kind?: unknown } | undefined)?.kind === 'demo';
+}
+
+/** Throws NOT_FOUND once the demo has ended. */
+async function openDemoExplorer(options: Options): Promise<void> {
+  const url = linkTo({ ...addressOf(options), view: 'explorer' });
+  if (options.json === true) return printJson({ url });
+  printLine('A demo has no member register, so of the console it has only the explorer:');
+  printLine(`  ${url}`);
+  await showPage(url, { open: options.open, file: join(options.dir ?? '', 'page.html') });
+}
+
 async function openVotingPage(config: string, { json, open }: Options): Promise<void> {
   const { dataDir, votes } = loadOptions(config);
   const localUrl = `http://127.0.0.1:${votes?.port}/`;
   const url = createVotingLink(dataDir, `${localUrl}votes/`);
   if (json === true) return printJson({ url });
-  printLine('To see the open proposals and vote, open this link on this machine, within a day:');
+  printLine('To vote and to browse the chain, open this link on this machine, within a day:');
   printLine(`  ${url}`);
   await showIfRunning(url, { localUrl, config, open });
 }

@@ -33,7 +33,12 @@ const SYNONYMS: Readonly<Record<string, readonly Suggestion[]>> = {
   'wallet money accounts': [['balance']],
   'transaction receipt': [['tx'], ['account journal']],
   history: [['account journal']],
-  explorer: [['console', 'browse the chain in the console'], ['block'], ['tx']],
+  explorer: [
+    ['console', 'browse the chain in the console'],
+    ['page', "or on a node's page, under Operate"],
+    ['block'],
+    ['tx'],
+  ],
   peers: [['rpc node_peers', 'list the nodes that this node is connected to'], ['status']],
   validators: [['validator list']],
   'log logs': [['home log']],

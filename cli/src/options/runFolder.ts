@@ -93,6 +93,9 @@ function chooseFolder(action: Command): boolean {
   return setDefault(hasOption(action, '--rpc') ? findOwnDir() : findNodeDir());
 }
 
+/** Where `busbar demo` keeps its network by default. */
+const DEMO_DIR = 'demo-data';
+
 function describeMissingFolder(): string {
   const foreign = findForeignDir();
   if (foreign === PACKAGE_DIR)
@@ -105,6 +108,8 @@ function describeMissingFolder(): string {
     return "This computer runs a home, and the command is for the community's computer.";
   if (existsSync(findFolders(findInstalledDir()).access))
     return 'Founding or joining is not finished on this computer: see the page of busbar run';
+  if (existsSync(DEMO_DIR))
+    return `For the demo, add --dir ${DEMO_DIR}. It has nodes only while it runs on a terminal.`;
   return 'To found or join a community on this computer, start with: busbar run';
 }
 

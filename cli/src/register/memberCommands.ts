@@ -43,11 +43,8 @@ import {
   readListContext,
   readMemberList,
 } from '../../../community/src/importing/memberList.js';
-import {
-  listMembers,
-  type Member,
-  normaliseName,
-} from '../../../community/src/register/members.js';
+import { listMembers, type Member } from '../../../community/src/register/members.js';
+import { normaliseName } from '../../../community/src/register/normaliseName.js';
 import { useRegister } from '../../../community/src/office/openRegister.js';
 import {
   type Retention,

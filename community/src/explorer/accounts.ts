@@ -1,11 +1,41 @@
 // An account as the explorer shows it, with a page of its journal.
-import type { Office } from '../register/office.js';
-import { createPartyFinder } from './parties.js';
+import type { ChainSource } from './source.js';
+import type { Trade } from './trades.js';
+import { createPartyFinder, type FindParty } from './parties.js';
 import { fetchHistory } from '../register/history.js';
 
+const SHOWN_TRADES = 10;
+
+/** The newest trades with other households of this chain. */
+async function listTrades(
+  { client, findParty }: Pick<ChainSource, 'client'> & { readonly findParty: FindParty },
+  query: { readonly account: string; readonly from: string },
+): Promise<Trade[]> {
+  const [own, found] = [await findParty(query.account), await client.call('account_trades', query)];
+  const trades: Trade[] = [];
+  for (const { market, period, side, counterparty, energyWh, price, amount } of found.trades) {
+    if (counterparty === null || trades.length === SHOWN_TRADES) continue;
+    const other = await findParty(counterparty);
+    trades.push({
+      market,
+      period,
+      seller: side === 'sell' ? own : other,
+      buyer: side === 'sell' ? other : own,
+      energyWh: BigInt(energyWh),
+      price: BigInt(price),
+      amount: BigInt(amount),
+      needsSignatures: false,
+    });
+  }
+  return trades;
+}
+
 /** Throws NOT_FOUND. */
-export async function describeAccount(office: Office, account: string, cursor?: string) {
-  const { client } = office;
+export async function describeAccount(
+  source: ChainSource,
+  { account, from: cursor }: { readonly account: string; readonly from?: string | undefined },
+) {
+  const { client } = source;
   const found = await client.call('account_get', { account });
   const { expiredMs } = await fetchHistory(client);
   const from = String(expiredMs);
@@ -14,7 +44,7 @@ export async function describeAccount(office: Office, account: string, cursor?: 
     from,
     ...(cursor && { cursor }),
   });
-  const findParty = createPartyFinder(office);
+  const findParty = createPartyFinder(source);
   const entries = [];
   for (const { place, height, time, type, counterparty, available, locked } of journal.entries)
     entries.push({
@@ -29,11 +59,13 @@ export async function describeAccount(office: Office, account: string, cursor?: 
   const { status, publicKey, meter, available = 0, locked = 0, arrears = 0 } = found;
   // A household links to its meter, and a meter to its household.
   const related = meter && (meter.id === account ? meter.participant : meter.id);
+  const hasTrades = cursor === undefined && found.roles.includes('prosumer');
   return {
     party: await findParty(account),
     status,
     publicKey,
     entries,
+    trades: hasTrades ? await listTrades({ client, findParty }, { account, from }) : [],
     available: BigInt(available),
     locked: BigInt(locked),
     arrears: BigInt(arrears),

@@ -1,8 +1,6 @@
 // Puts names to the chain's accounts: those of the register where it has them.
 import { ProtocolError } from '../../../core/src/errors.js';
-import type { Office } from '../register/office.js';
-import { listInvited } from '../neighbours/invitations.js';
-import { listMembers } from '../register/members.js';
+import type { ChainSource } from './source.js';
 
 export interface Party {
   readonly account: string;
@@ -22,9 +20,8 @@ export const ignoreMissing = <T>(request: Promise<T>): Promise<T | undefined> =>
   });
 
 /** Asks the node about each account at most once. */
-export function createPartyFinder({ register, client }: Office): FindParty {
-  const members = new Map(listMembers(register).map(({ account, name }) => [account, name]));
-  const machines = new Map(listInvited(register).map(({ label, name }) => [label, name]));
+export function createPartyFinder({ client, given }: ChainSource): FindParty {
+  const members = new Map(given?.members.map(({ account, name }) => [account, name]));
   const known = new Map<string, Promise<Party>>();
   const load = async (account: string): Promise<Party> => {
     const member = members.get(account);
@@ -32,7 +29,7 @@ export function createPartyFinder({ register, client }: Office): FindParty {
     const found = await ignoreMissing(client.call('account_get', { account }));
     const { organisation = '', nickname = '', roles: [role = ''] = [], meter } = found ?? {};
     if (meter?.id === account) return { account, role, name: (await find(meter.participant)).name };
-    return { account, role, name: machines.get(organisation) || organisation || nickname };
+    return { account, role, name: given?.machines.get(organisation) || organisation || nickname };
   };
   const find: FindParty = (account) => {
     const party = known.get(account) ?? load(account);

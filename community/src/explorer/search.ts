@@ -1,8 +1,7 @@
 // The explorer's one search box: a height, a hash, an account, or the name of a member or machine.
 import { accountsOf } from '../../../operator/src/connection/allPages.js';
-import type { Office } from '../register/office.js';
-import { listInvited } from '../neighbours/invitations.js';
-import { listMembers, normaliseName } from '../register/members.js';
+import type { ChainSource } from './source.js';
+import { normaliseName } from '../register/normaliseName.js';
 import { ignoreMissing } from './parties.js';
 
 const MAX_MATCHES = 30;
@@ -14,7 +13,7 @@ export interface Match {
   readonly name: string;
 }
 
-async function searchHash({ client }: Office, hash: string): Promise<Match[]> {
+async function searchHash({ client }: ChainSource, hash: string): Promise<Match[]> {
   const header = await ignoreMissing(client.call('chain_header', { hash }));
   if (header !== undefined) return [{ kind: 'block', id: header.height, name: '' }];
   if ((await client.call('tx_get', { id: hash })).status === 'final')
@@ -23,10 +22,9 @@ async function searchHash({ client }: Office, hash: string): Promise<Match[]> {
   return account === null ? [] : [{ kind: 'account', id: account, name: '' }];
 }
 
-async function searchNames({ client, register }: Office, text: string): Promise<Match[]> {
+async function searchNames({ client, given }: ChainSource, text: string): Promise<Match[]> {
   const fits = (name: string): boolean => normaliseName(name).includes(text);
-  const members = listMembers(register);
-  const machines = new Map(listInvited(register).map(({ label, name }) => [label, name]));
+  const members = given?.members ?? [];
   const matches = members
     .filter(
       ({ name, number, account }) => fits(name) || [normaliseName(number), account].includes(text),
@@ -39,20 +37,23 @@ async function searchNames({ client, register }: Office, text: string): Promise<
     );
   const ofMembers = new Set(members.map(({ account }) => account));
   for (const { account, organisation, nickname } of await accountsOf(client)) {
-    const name = machines.get(organisation) || organisation || nickname;
+    const name = given?.machines.get(organisation) || organisation || nickname;
     if (!ofMembers.has(account) && (account === text || [name, organisation, nickname].some(fits)))
       matches.push({ kind: 'account', id: account, name });
   }
   return matches;
 }
 
-export async function searchChain(office: Office, given: string): Promise<Match[]> {
-  const text = normaliseName(given);
-  if (/^[0-9a-f]{64}$/.test(text)) return searchHash(office, text);
+export async function searchChain(
+  source: ChainSource,
+  params: { readonly text: string },
+): Promise<Match[]> {
+  const text = normaliseName(params.text);
+  if (/^[0-9a-f]{64}$/.test(text)) return searchHash(source, text);
   // Heights are shown with separators of thousands, and people copy them so.
   const digits = /^#?[0-9][0-9., ]{0,17}$/.test(text) ? text.replace(/\D/g, '') : '0';
-  const tip = BigInt((await office.client.call('node_status', {})).height.final);
+  const tip = BigInt((await source.client.call('node_status', {})).height.final);
   const isHeight = BigInt(digits) > 0n && BigInt(digits) <= tip;
   const blocks: Match[] = isHeight ? [{ kind: 'block', id: String(BigInt(digits)), name: '' }] : [];
-  return [...blocks, ...(await searchNames(office, text))].slice(0, MAX_MATCHES);
+  return [...blocks, ...(await searchNames(source, text))].slice(0, MAX_MATCHES);
 }

@@ -1,8 +1,9 @@
 // Transactions as the explorer shows them: who did what to whom, and which money moved.
 import { ExplainedError } from '../../../messages/src/explainedError.js';
 import { explain } from '../../../messages/src/explanation.js';
-import type { ResultOf, RpcClient } from '../../../rpc/src/client/typedClient.js';
-import type { Office } from '../register/office.js';
+import type { ResultOf } from '../../../rpc/src/client/typedClient.js';
+import type { ChainSource } from './source.js';
+import { describeTrades, fetchQuotes, findAuction, listMatches } from './trades.js';
 import { createPartyFinder, type FindParty, type Party } from './parties.js';
 
 type Block = ResultOf<'chain_block'>;
@@ -10,7 +11,17 @@ type Transaction = Block['transactions'][number];
 
 const MAX_MOVEMENTS = 100;
 /** Fields that name the accounts which a transaction is about. */
-const PARTY_FIELDS = ['to', 'account', 'accounts', 'participant', 'meter', 'validator', 'buyer'];
+const PARTY_FIELDS = [
+  'to',
+  'account',
+  'accounts',
+  'participant',
+  'meter',
+  'validator',
+  'seller',
+  'buyer',
+  'partners',
+];
 
 export interface TransactionSummary {
   readonly id: string;
@@ -20,11 +31,14 @@ export interface TransactionSummary {
   readonly subjects: readonly Party[];
   /** `OK`, or why the transaction had no effect. */
   readonly code: string;
-  /** The fields of the body that are a single value, as text. */
+  /** The fields of the body that are a single value, as text, and a list of `prices`. */
   readonly fields: Readonly<Record<string, string>>;
 }
 
-async function listSubjects(client: RpcClient, { kind, body }: Transaction): Promise<string[]> {
+async function listSubjects(
+  client: ChainSource['client'],
+  { kind, body }: Transaction,
+): Promise<string[]> {
   if (kind === 'admit') {
     const { account } = await client.call('account_find', { publicKey: String(body.publicKey) });
     return account === null ? [] : [account];
@@ -34,39 +48,49 @@ async function listSubjects(client: RpcClient, { kind, body }: Transaction): Pro
   );
 }
 
+export const formatFields = (fields: object): Record<string, string> =>
+  Object.fromEntries(
+    Object.entries(fields)
+      .filter(([name, value]) => typeof value !== 'object' || name === 'prices')
+      .map(([name, value]) => [name, String(value)]),
+  );
+
+export const findCode = ({ id }: Transaction, { receipts }: Block): string =>
+  receipts.find((one) => one.id === id)?.code ?? 'OK';
+
 export async function summariseTransaction(
-  { client, findParty }: { readonly client: RpcClient; readonly findParty: FindParty },
+  { client, findParty }: Pick<ChainSource, 'client'> & { readonly findParty: FindParty },
   tx: Transaction,
-  { receipts }: Block,
+  code: string,
 ): Promise<TransactionSummary> {
   const { id, kind, sender, body } = tx;
-  const plain = Object.entries(body).filter(([, value]) => typeof value !== 'object');
   return {
     id,
     kind,
-    code: receipts.find((one) => one.id === id)?.code ?? 'OK',
-    sender: sender === null ? null : await findParty(sender),
+    code,
+    sender: sender ? await findParty(sender) : null,
     subjects: await Promise.all((await listSubjects(client, tx)).map(findParty)),
-    fields: Object.fromEntries(plain.map(([name, value]) => [name, String(value)])),
+    fields: formatFields(body),
   };
 }
 
 /** `height` is needed for steps of the chain that have no receipt. Throws NOT_FOUND. */
 export async function describeTransaction(
-  office: Office,
-  given: { readonly id: string; readonly height?: bigint | undefined },
+  source: ChainSource,
+  given: { readonly id: string; readonly height?: string | undefined },
 ) {
-  const { client } = office;
+  const { client } = source;
   const height = given.height ?? (await client.call('tx_get', { id: given.id })).height;
-  const findParty = createPartyFinder(office);
+  const findParty = createPartyFinder(source);
   // The index that tx_get returns does not count the steps that precede the transactions.
   for (let cursor: string | undefined = '0'; height !== undefined && cursor !== undefined; ) {
-    const block: Block = await client.call('chain_block', { height: String(height), cursor });
+    const block: Block = await client.call('chain_block', { height, cursor });
     cursor = block.cursor;
     const tx = block.transactions.find(({ id }) => id === given.id);
     if (tx === undefined) continue;
-    const lines = block.receipts.find(({ id }) => id === tx.id)?.lines ?? [];
-    const entries = lines.filter(({ kind }) => kind === 'entry');
+    const receipts = block.receipts.filter(({ id }) => id === tx.id);
+    const auction = findAuction(tx, block);
+    const entries = receipts.flatMap(({ lines }) => lines).filter(({ kind }) => kind === 'entry');
     const movements = [];
     for (const { account, fields } of entries.slice(0, MAX_MOVEMENTS))
       movements.push({
@@ -76,7 +100,10 @@ export async function describeTransaction(
         locked: BigInt(fields.locked ?? 0),
       });
     return {
-      ...(await summariseTransaction({ client, findParty }, tx, block)),
+      ...(await summariseTransaction({ client, findParty }, tx, findCode(tx, block))),
+      ...(await describeTrades(findParty, listMatches(receipts))),
+      /** The curves of the auction that it cleared. */
+      quotes: auction ? await fetchQuotes(source, auction) : null,
       height: BigInt(height),
       timeMs: Number(block.header.time),
       movements,

@@ -2,7 +2,7 @@
 // validator is drawn for a block.
 import { ignorePruned } from '../../../core/src/errors.js';
 import { COMMITTEE_FLOOR } from '../../../core/src/select.js';
-import type { Office } from '../register/office.js';
+import type { ChainSource } from './source.js';
 import { createPartyFinder, type FindParty } from './parties.js';
 
 /** More than the 24 quarter hours that can wait for the next checkpoint. */
@@ -11,7 +11,7 @@ const SHOWN_PERIODS = 32;
 const MAX_NAMED = 16;
 const COUNTED_BLOCKS = 100n;
 
-export async function countConfirmedPeriods({ client }: Office) {
+export async function countConfirmedPeriods({ client }: ChainSource) {
   const found = await client.call('chain_confirmation', {});
   const [settled, confirmed] = [Number(found.settled), Number(found.confirmed)];
   const [minutes, candidates] = [Number(found.checkpointMinutes), Number(found.candidates)];
@@ -19,7 +19,7 @@ export async function countConfirmedPeriods({ client }: Office) {
 }
 
 /** Empty while every validator is on every committee. */
-async function countCommittees({ client }: Office, tip: bigint, findParty: FindParty) {
+async function countCommittees({ client }: ChainSource, tip: bigint, findParty: FindParty) {
   const { validators } = await client.call('chain_validators', {});
   const draws = [];
   const isDrawn = validators.length > COMMITTEE_FLOOR;
@@ -42,9 +42,9 @@ async function countCommittees({ client }: Office, tip: bigint, findParty: FindP
   return { blocks: draws.length, validators: rows.sort((a, b) => b.weightPpm - a.weightPpm) };
 }
 
-export async function describeVerifiers(office: Office) {
-  const found = await office.client.call('chain_confirmation', { periods: `${SHOWN_PERIODS}` });
-  const findParty = createPartyFinder(office);
+export async function describeVerifiers(source: ChainSource) {
+  const found = await source.client.call('chain_confirmation', { periods: `${SHOWN_PERIODS}` });
+  const findParty = createPartyFinder(source);
   const periods = [];
   for (const { number, start, isConfirmed, verifiers: all } of found.periods) {
     const verifiers = [];
@@ -60,5 +60,5 @@ export async function describeVerifiers(office: Office) {
       verifiers,
     });
   }
-  return { periods, ...(await countCommittees(office, BigInt(found.at.height), findParty)) };
+  return { periods, ...(await countCommittees(source, BigInt(found.at.height), findParty)) };
 }

@@ -15,9 +15,9 @@ import {
   listMembers,
   type Member,
   type MemberDetails,
-  normaliseName,
   updateMember,
 } from '../register/members.js';
+import { normaliseName } from '../register/normaliseName.js';
 import { explainInLine, explainOmission, type Omission, Omissions } from './omissions.js';
 import {
   listMemberPoints,

@@ -13,7 +13,8 @@ import { bytesOf } from '../../../operator/src/signing/submit.js';
 import { digitsOf, OLD_MS } from './admitHome.js';
 import { requireHashedNumbers } from './chainNumber.js';
 import type { Member as Invitee } from './memberFile.js';
-import { listMembers, normaliseName } from '../register/members.js';
+import { listMembers } from '../register/members.js';
+import { normaliseName } from '../register/normaliseName.js';
 
 const SECRET_BYTES = 32;
 

@@ -10,13 +10,8 @@ import {
 import type { NodeOptions } from '../../../operator/src/connection/client.js';
 import { findRegisterDir } from '../office/registerDir.js';
 import type { Register } from '../register/database.js';
-import {
-  addMember,
-  listMembers,
-  type Member,
-  normaliseName,
-  updateMember,
-} from '../register/members.js';
+import { addMember, listMembers, type Member, updateMember } from '../register/members.js';
+import { normaliseName } from '../register/normaliseName.js';
 import { openMemberFacts } from '../register/memberFacts.js';
 import { listPoints } from '../register/points.js';
 import { hasRegister, openRegister } from '../office/openRegister.js';

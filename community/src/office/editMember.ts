@@ -31,9 +31,9 @@ import {
   listMembers,
   type Member,
   type MemberDetails,
-  normaliseName,
   updateMember,
 } from '../register/members.js';
+import { normaliseName } from '../register/normaliseName.js';
 import { changeHold, coversDay, listHolders, type Point, savePoint } from '../register/points.js';
 
 const DAY: FieldReader<number> = { expected: explain('errors.register.aDate'), read: readDay };

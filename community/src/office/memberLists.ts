@@ -16,9 +16,9 @@ import {
   listMembers,
   type Member,
   type MemberDetails,
-  normaliseName,
   updateMember,
 } from '../register/members.js';
+import { normaliseName } from '../register/normaliseName.js';
 import { listMemberPoints, type Point, savePoint } from '../register/points.js';
 
 const NO_HOLDER: Holder = { name: '', street: '', postcode: '', town: '', country: '', bic: '' };

@@ -59,10 +59,6 @@ const COLUMNS = DETAIL_NAMES.map((name) => `"${name}"`).join(', ');
 const PLACES = DETAIL_NAMES.map(() => '?').join(', ');
 const SELECT = `SELECT id, ${COLUMNS}, secret FROM members`;
 
-/** A spreadsheet is typed anew, or sorted by another program. */
-export const normaliseName = (text = ''): string =>
-  text.normalize('NFKC').toLowerCase().replace(/\s+/g, ' ').trim();
-
 export const listMembers = (register: Register): Member[] =>
   register.all<Member>(`${SELECT} ORDER BY id`);
 

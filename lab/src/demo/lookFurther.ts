@@ -17,9 +17,15 @@ export function printLinks(
   { homes, feeder }: Pick<Summary, 'homes' | 'feeder'>,
   { home, linkTo }: Desk,
 ): void {
-  const period = homes.find(({ name }) => name === home)?.bestPeriod;
+  const traders = homes.filter(({ bestPeriod }) => bestPeriod !== undefined);
+  const trader = traders.find(({ name }) => name === home) ?? traders[0];
   printNamed('Bill', linkTo('bill'));
-  if (period !== undefined) printNamed('A trade', linkTo(`trade/${MARKET_ID}/${period}`));
+  if (trader !== undefined)
+    printNamed(
+      'A trade',
+      linkTo(`explorer/trade/${MARKET_ID}/${trader.bestPeriod}/${trader.account}`),
+    );
+  printNamed('Explorer', linkTo('explorer'));
   printNamed('All homes', linkTo('community'));
   if (feeder !== undefined) printNamed('Feeder', linkTo(mapOf(feeder)));
   printLine('The homes keep trading and the web UI stays available until you press Ctrl-C.');

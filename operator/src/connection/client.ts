@@ -54,7 +54,12 @@ function notRunning(dir: string): string {
   if (!existsSync(paths.plan))
     return `${dir} is not the directory of a node or of a running network`;
   const { kind } = (readJson(paths.plan) ?? {}) as { readonly kind?: unknown };
-  const command = `busbar ${kind === 'demo' ? 'demo' : 'dev'} --dir ${dir}`;
+  if (kind === 'demo')
+    return (
+      `the demo in ${dir} is not running, so there is no node to ask; run the demo on a ` +
+      'terminal, where it stays open until Ctrl-C, and repeat this command in a second terminal'
+    );
+  const command = `busbar dev --dir ${dir}`;
   const isStopped = `the network in ${dir} is not running`;
   return `${isStopped}; start it with: ${command} (if you just started it, wait a moment)`;
 }

@@ -1,14 +1,18 @@
-// The page in which a neighbour votes: the console's list of votes, opened by a one-time link.
+// The page of a neighbour's machine: the console's list of votes and its explorer, opened by a
+// one-time link.
 import type { JSX } from 'preact';
 import { useEffect } from 'preact/hooks';
 import { consolePart } from '../../../messages/generated/console.js';
 import { selectWords } from '../show/language.js';
 import { unit } from '../show/numbers.js';
+import { hrefOf, route } from '../source/route.js';
 import { callServer, connection } from './kit/api.js';
 import { reloadQueries, useAction, useQuery } from './kit/hooks.js';
 import { Notice } from './kit/notice.js';
 import { signInWords, signUpCode } from './signIn.js';
 import { WayIn } from './wayIn.js';
+import { ExplorerView } from './views/explorer/explorer.js';
+import { words as explorerWords } from './views/explorer/words.js';
 import { progressWords, SnapshotProgress, type SnapshotSync } from './views/neighbours/progress.js';
 import { Votes } from './views/tariffs/votes.js';
 
@@ -19,10 +23,12 @@ const RELOAD_MS = 10_000;
 function Ballots(): JSX.Element {
   const query = useQuery('session', {});
   const { data } = query;
+  const isExploring = route.value.view === 'explorer';
   useEffect(() => {
+    if (isExploring) return;
     const timer = setInterval(() => document.hidden || reloadQueries(), RELOAD_MS);
     return () => clearInterval(timer);
-  }, []);
+  }, [isExploring]);
   useEffect(() => {
     if (data === undefined) return;
     const { timeZone } = new Intl.DateTimeFormat().resolvedOptions();
@@ -35,14 +41,22 @@ function Ballots(): JSX.Element {
   return (
     <>
       <h1>{data.community}</h1>
-      <p class="quiet">{words().about}</p>
+      <nav class="place-tabs">
+        <a href={hrefOf('votes')} aria-current={isExploring ? undefined : 'page'}>
+          {words().title}
+        </a>
+        <a href={hrefOf('explorer')} aria-current={isExploring ? 'page' : undefined}>
+          {explorerWords().title}
+        </a>
+      </nav>
+      {!isExploring && <p class="quiet">{words().about}</p>}
       {snapshotSync && (
         <p class="note">
           {snapshotSync.code === undefined ? progressWords().leaveRunning : progressWords().askWhy}
           <SnapshotProgress {...snapshotSync} />
         </p>
       )}
-      <Votes whenEmpty={<p class="note">{words().none}</p>} />
+      {isExploring ? <ExplorerView /> : <Votes whenEmpty={<p class="note">{words().none}</p>} />}
     </>
   );
 }

@@ -4,6 +4,8 @@ import { check, news } from '../belief/belief.js';
 import { selectWords } from '../show/language.js';
 import { saveFile } from '../source/save.js';
 import type { Asked, Seal } from '../source/told.js';
+import { who } from '../source/who.js';
+import { BlockMention } from './blockMention.js';
 import { Sheet } from './sheet.js';
 
 const words = selectWords(householdPart, 'sealSheet');
@@ -38,6 +40,11 @@ interface SealSheetProps {
 export const SealSheet = ({ seal, title, onClose }: SealSheetProps) => (
   <Sheet title={title} onClose={onClose}>
     <p>{explainSeal(seal)}</p>
+    {seal.is === 'proved' && who.value?.mayOversee && (
+      <p class="field">
+        <BlockMention height={seal.height}>{words().block(seal)}</BlockMention>
+      </p>
+    )}
     {seal.is === 'proved' && seal.question && <Save asked={seal.question} />}
   </Sheet>
 );

@@ -1,6 +1,6 @@
-// The server of the page in which a neighbour votes (docs/operators/validators.md). It listens on
-// the loopback interface, to which `busbar run` forwards requests from the network. It needs no
-// register, and signs nothing but votes.
+// The server of the page in which a neighbour votes and browses the chain
+// (docs/operators/validators.md). It listens on the loopback interface, to which `busbar run`
+// forwards requests from the network. It needs no register, and signs nothing but votes.
 import type { FastifyRequest } from 'fastify';
 import { z } from 'zod';
 import { publicKeyOf, sign } from '../../../../core/src/ed25519.js';
@@ -10,6 +10,8 @@ import { explain } from '../../../../messages/src/explanation.js';
 import { loadOptions } from '../../../../node/src/config.js';
 import { createActor } from '../../../../operator/src/signing/submit.js';
 import { redeemVotingLink } from '../../access/votingLink.js';
+import { EXPLORER_QUERIES, type ExplorerQuery } from '../../explorer/queries.js';
+import { explorerRoutes } from '../routes/explorer.js';
 import type { ResultOf } from '../routeTable.js';
 import { castVote, listOpenVotes, VOTE } from '../votes.js';
 import {
@@ -47,7 +49,12 @@ function createHandlers(setup: ConsoleSetup): Handlers {
   const signer = { publicKey: publicKeyOf(seed), sign: (bytes: Uint8Array) => sign(seed, bytes) };
   const openVoter = async () =>
     createActor(client, await client.call('chain_parameters', {}), signer);
+  const explore = (name: ExplorerQuery) => (params: unknown) =>
+    EXPLORER_QUERIES[name]({ client }, parseParams(explorerRoutes[name].params, params) as never);
   return new Map<string, (params: unknown) => Promise<unknown>>([
+    ...(Object.keys(EXPLORER_QUERIES) as ExplorerQuery[]).map(
+      (name) => [name, explore(name)] as const,
+    ),
     [
       'session',
       async (): Promise<Session> => {

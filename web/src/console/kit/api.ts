@@ -48,6 +48,8 @@ export const connection = {
   token: signal(''),
   /** Asks for the password again, and says whether the server took it. */
   confirmPassword: async (): Promise<boolean> => false,
+  /** Answers in the browser, for a page without the console's server. Throws Failure. */
+  answer: undefined as ((name: RouteName, params: unknown) => Promise<unknown>) | undefined,
 };
 
 async function post(name: string, body: BodyInit, type: string): Promise<Response> {
@@ -90,6 +92,7 @@ export async function call<Name extends RouteName>(
   params: ParamsOf<Name>,
   onProgress?: OnProgress,
 ): Promise<ResultOf<Name>> {
+  if (connection.answer) return (await connection.answer(name, params)) as ResultOf<Name>;
   return readTaggedJson(await (await request(name, params, onProgress)).text()) as ResultOf<Name>;
 }
 

@@ -1,5 +1,6 @@
 // The newest blocks: when each came, who was drawn to check it, and whether it took a second try.
 import type { ResultOf } from '../../../../rpc/src/client/typedClient.js';
+import { BlockMention } from '../../kit/blockMention.js';
 import { Section } from '../../kit/section.js';
 import { seconds, whole } from '../../show/numbers.js';
 import { useTold } from '../../source/live.js';
@@ -37,7 +38,8 @@ function Block({ height, validators }: BlockProps) {
   return (
     <li>
       <span>
-        {whole(Number(height))} <span class="small quiet">{seconds(header.time)}</span>
+        <BlockMention height={height}>{whole(Number(height))}</BlockMention>{' '}
+        <span class="small quiet">{seconds(header.time)}</span>
         {round > 0 && <span class="small alarm"> {tries({ count: round + 1 })}</span>}
       </span>
       <span class="small quiet">

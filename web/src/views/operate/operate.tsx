@@ -2,6 +2,7 @@
 // nodes are.
 import type { ResultOf } from '../../../../rpc/src/client/typedClient.js';
 import { findMessage } from '../../../../messages/src/lookup.js';
+import { BlockMention } from '../../kit/blockMention.js';
 import { Lead } from '../../kit/lead.js';
 import { Section } from '../../kit/section.js';
 import { isOnlySharing } from '../../kit/sharing.js';
@@ -36,7 +37,11 @@ export function OperateView() {
     <>
       <Trouble of={status.trouble} />
       <Lead isWords>{isBlocked ? blocked : count > 0 ? needs({ count }) : well}</Lead>
-      <p class="quiet">{lastBlock({ seconds: whole(ageS), height: node.height.final })}</p>
+      <p class="quiet">
+        <BlockMention height={node.height.final}>
+          {lastBlock({ seconds: whole(ageS), height: node.height.final })}
+        </BlockMention>
+      </p>
       {causes.length > 0 && (
         <Section title={ofWhy}>
           {causes.map((cause) => (
@@ -45,6 +50,9 @@ export function OperateView() {
         </Section>
       )}
       <ParkedSteps />
+      <p class="field">
+        <a href={hrefOf('explorer')}>{operateWords().explorer}</a>
+      </p>
       {!onlySharing && (
         <p class="field">
           <a href={hrefOf('regulator')}>{operateWords().regulator}</a>

@@ -7,6 +7,7 @@ import { Trouble } from '../../kit/trouble.js';
 import { useTold } from '../../source/live.js';
 import { Disputes } from './disputes.js';
 import { MarketOverview } from './market.js';
+import { hrefOf } from '../../source/route.js';
 import { regulatorWords } from './words.js';
 
 const SPAN_DAYS = { day: 1, week: 7, month: 30 } as const;
@@ -39,6 +40,9 @@ function Overview({ periodMs }: { readonly periodMs: number }) {
           : say.attention({ alarms, disputes: openDisputes })}
       </Lead>
       {regulator === null && <p class="quiet">{say.noRegulator}</p>}
+      <p class="field">
+        <a href={hrefOf('explorer')}>{say.explorer}</a>
+      </p>
       <div class="span-switch field">
         <div class="choice">
           {(Object.keys(SPAN_DAYS) as Span[]).map((one) => (

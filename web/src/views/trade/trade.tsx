@@ -3,6 +3,7 @@
 import type { ComponentChildren } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import { findMessage } from '../../../../messages/src/lookup.js';
+import { BlockMention } from '../../kit/blockMention.js';
 import { Lead } from '../../kit/lead.js';
 import { applyNetting, computeGridOnly, type GridTerms } from '../../../../core/src/gridOnly.js';
 import { Seal } from '../../kit/seal.js';
@@ -11,11 +12,13 @@ import { Trouble } from '../../kit/trouble.js';
 import { clock, day, energy, money, price } from '../../show/numbers.js';
 import { statementWords } from '../../show/statementWords.js';
 import { describeUnmatched } from '../../show/withPool.js';
-import { useTold } from '../../source/live.js';
-import { route } from '../../source/route.js';
+import { useAsked, useTold } from '../../source/live.js';
+import { hrefOf, route } from '../../source/route.js';
 import { provedEvent, type Seal as SealOf } from '../../source/told.js';
 import { who } from '../../source/who.js';
 import { Neighbour } from '../market/neighbour.js';
+import { useLast } from '../market/time.js';
+import { type Bid, fetchSent, findBid } from './bids.js';
 import { Disputes } from './disputes.js';
 import { findGridTerms } from './gridTerms.js';
 import { type About, isThatLine } from './proof.js';
@@ -43,6 +46,13 @@ export function TradeView() {
   const asked = useTold('market_period', { market, period }, 0);
   const { phases = [], parameters } = asked.value?.value ?? {};
   const steps = stepsOf(lines.value?.value.entries ?? [], phases);
+  // Nothing is bid after delivery, and a new bid brings a new step.
+  const to = String((Number(period) + 1) * Number(config?.periodMs ?? 0));
+  const fetchOwn = async () =>
+    steps.length === 0 ? [] : fetchSent({ account, market, period, to });
+  const sent =
+    useLast(useAsked(`sent ${[account, market, period, to, steps.length]}`, fetchOwn, 0).value) ??
+    [];
   if (config === undefined) return <Trouble of={markets.trouble} />;
   const isForgotten = asked.trouble?.code === 'HISTORY_PRUNED';
   if (parameters === undefined && !isForgotten) return <Trouble of={asked.trouble} />;
@@ -68,9 +78,19 @@ export function TradeView() {
       <Section title={ofSteps}>
         <ol class="steps">
           {steps.map((step) => (
-            <StepView key={step.tells.place} {...{ step, about, steps }} params={params} />
+            <StepView
+              key={step.tells.place}
+              {...{ step, about, steps }}
+              params={params}
+              bid={findBid(step, sent, account)}
+            />
           ))}
         </ol>
+        {who.value?.mayOversee && (
+          <a href={hrefOf('explorer', ['trade', market, period, account])}>
+            {tradeWords().inExplorer}
+          </a>
+        )}
       </Section>
       {settled !== undefined && <Disputes {...{ account, market, period }} />}
     </>
@@ -178,9 +198,22 @@ interface StepProps {
   readonly about: About;
   readonly steps: readonly Step[];
   readonly params: Params;
+  readonly bid: Bid | undefined;
 }
 
-function StepView({ step, steps, params, about: of }: StepProps) {
+/** The step's seal covers its events only, so the bid has its own. */
+function BidLine({ isSell, energyWh, price: limit }: Bid) {
+  const { offered, wanted, withLimit } = tradeWords();
+  const what = (isSell ? offered : wanted)({ kWh: energy(energyWh, 3) });
+  return (
+    <p>
+      {limit === undefined ? what : withLimit({ what, price: price(limit) })}
+      <Seal seal={{ is: 'told' }} />
+    </p>
+  );
+}
+
+function StepView({ step, steps, params, bid, about: of }: StepProps) {
   const { name, tells } = step;
   const { time, height } = tells;
   const { step: names, about, block } = tradeWords();
@@ -193,6 +226,7 @@ function StepView({ step, steps, params, about: of }: StepProps) {
         <b>{names[name]}</b> <span class="quiet">{clock(time)}</span>
         <Seal seal={seal} />
       </p>
+      {bid !== undefined && <BidLine {...bid} />}
       {note !== undefined && <p class="small quiet">{note}</p>}
       <table class="sums">
         <tbody>
@@ -204,7 +238,9 @@ function StepView({ step, steps, params, about: of }: StepProps) {
           )}
         </tbody>
       </table>
-      <p class="small quiet">{block({ height })}</p>
+      <p class="small quiet">
+        <BlockMention height={height}>{block({ height })}</BlockMention>
+      </p>
     </li>
   );
 }

@@ -4,14 +4,14 @@ import { Check } from 'lucide-preact';
 import { quorumOf } from '../../../../../core/src/validators.js';
 import { Section } from '../../../kit/section.js';
 import { percent, whole } from '../../../show/numbers.js';
-import { hrefOf } from '../../../source/route.js';
 import type { ResultOf } from '../../kit/api.js';
 import { Table } from '../../kit/controls.js';
 import { formatTime } from '../../kit/format.js';
 import { useQuery } from '../../kit/hooks.js';
 import { Notice } from '../../kit/notice.js';
 import { Facts, formatBlockHref, nameTransaction, PageLink, PartyLink } from './parts.js';
-import { type Summary, Technical } from './parts.js';
+import { formatTransactionHref, type Summary, Technical } from './parts.js';
+import { Trades } from './trades.js';
 import { words } from './words.js';
 
 type Block = ResultOf<'explorer_block'>;
@@ -67,9 +67,7 @@ function Transactions({ height, transactions, count, next }: Block): JSX.Element
   const text = words();
   const render = (tx: Summary) => (
     <span class="chain-text">
-      <a href={hrefOf('explorer', ['transaction', tx.id], { height: String(height) })}>
-        {nameTransaction(tx)}
-      </a>
+      <a href={formatTransactionHref(tx.id, height)}>{nameTransaction(tx)}</a>
       <small class="quiet below">
         <Facts of={tx} />
       </small>
@@ -117,6 +115,7 @@ export function BlockPage(params: { readonly height: string; readonly from?: str
         {proposer && [` · ${text.proposedBy} `, <PartyLink key="link" party={proposer} />]}
         {round > 0 && ` · ${text.attempt({ round: round + 1 })}`}
       </p>
+      <Trades trades={block.trades} tradeCount={block.tradeCount} />
       <div class="columns">
         <Transactions {...block} />
         <Draw {...block} />

@@ -1,4 +1,5 @@
-// The explorer: search, the latest blocks, and a page for each block, transaction and account.
+// The explorer: search, the latest blocks, and a page for each block, transaction, trade and
+// account.
 import type { JSX } from 'preact';
 import { useEffect } from 'preact/hooks';
 import { Section } from '../../../kit/section.js';
@@ -15,6 +16,7 @@ import { ConfirmedLine } from './confirmed.js';
 import { nameKind } from './kinds.js';
 import { AccountPage, TransactionPage } from './pages.js';
 import { BlockLink, PageLink } from './parts.js';
+import { TrailPage } from './trail.js';
 import { VerifiersPage } from './verifiers.js';
 import { words } from './words.js';
 
@@ -23,11 +25,16 @@ type Match = ResultOf<'explorer_search'>[number];
 
 const MAX_KINDS = 3;
 
-function renderContent({ kinds }: Row): JSX.Element {
+function renderContent({ kinds, tradeCount }: Row): JSX.Element {
   const names = [...new Set(kinds.map(nameKind))];
   if (names.length === 0) return <span class="quiet">{words().empty}</span>;
   const rest = names.length > MAX_KINDS ? ' …' : '';
-  return <span class="chain-text">{names.slice(0, MAX_KINDS).join(' · ') + rest}</span>;
+  return (
+    <span class="chain-text">
+      {tradeCount > 0 && <b>{words().tradeCount({ count: tradeCount })} · </b>}
+      {names.slice(0, MAX_KINDS).join(' · ') + rest}
+    </span>
+  );
 }
 
 const renderHeights = ({ height, lowest }: Row): JSX.Element => (
@@ -102,12 +109,13 @@ function Results(params: { readonly text: string }): JSX.Element {
 
 function Page(): JSX.Element {
   const { rest, query } = route.value;
-  const [page, id = ''] = rest;
+  const [page, id = '', period = '', account = '', other] = rest;
   const { from, height, q: text } = Object.fromEntries(query);
   const paging = from === undefined ? {} : { from };
   if (page === 'verifiers') return <VerifiersPage />;
   if (page === 'block') return <BlockPage height={id} {...paging} />;
   if (page === 'transaction') return <TransactionPage id={id} height={height} />;
+  if (page === 'trade') return <TrailPage market={id} {...{ period, account, other }} />;
   if (page === 'account') return <AccountPage account={id} {...paging} />;
   return text ? <Results text={text} /> : <LatestBlocks {...paging} />;
 }
@@ -118,8 +126,10 @@ export function ExplorerView(): JSX.Element {
     location.hash = hrefOf('explorer', [], q.trim() === '' ? {} : { q: q.trim() });
   };
   return (
-    <>
-      <Heading title={text.title} />
+    <div class="explorer">
+      <Heading title={text.title}>
+        {route.value.rest.length > 0 && <a href={hrefOf('explorer')}>{text.latest}</a>}
+      </Heading>
       <Form isReading onSubmit={search}>
         <div class="chain-search">
           <input
@@ -133,6 +143,6 @@ export function ExplorerView(): JSX.Element {
         </div>
       </Form>
       <Page />
-    </>
+    </div>
   );
 }

@@ -12,7 +12,8 @@ import { Notice } from '../../kit/notice.js';
 import { session } from '../../kit/session.js';
 import { nameEntry } from './kinds.js';
 import { BlockLink, Facts, formatBlockHref, formatChange, nameParty } from './parts.js';
-import { nameTransaction, PageLink, PartyLink, Technical } from './parts.js';
+import { formatTrailHref, nameTransaction, PageLink, PartyLink, Technical } from './parts.js';
+import { Auction, Trades } from './trades.js';
 import { words } from './words.js';
 
 const renderType = ({ type }: { readonly type: string }): JSX.Element => (
@@ -25,6 +26,8 @@ export function TransactionPage(params: ParamsOf<'explorer_transaction'>): JSX.E
   if (tx === undefined) return <Notice of={query} />;
   const text = words();
   const rows = tx.movements.map((one, index) => ({ ...one, index }));
+  const { market, period, step, parked } = tx.fields;
+  const household = [tx.sender, ...tx.subjects].find((one) => one?.role === 'prosumer');
   return (
     <>
       <h2 class="chain-title">{nameTransaction(tx)}</h2>
@@ -37,6 +40,17 @@ export function TransactionPage(params: ParamsOf<'explorer_transaction'>): JSX.E
       <p class="lead">
         <Facts of={tx} />
       </p>
+      {market && period && household && (
+        <div class="actions">
+          <PageLink href={formatTrailHref({ market, period }, household)}>
+            {text.fromBidToPayment}
+          </PageLink>
+        </div>
+      )}
+      <div class="columns">
+        {step === 'clear' && !parked && <Auction {...tx} />}
+        <Trades trades={tx.trades} tradeCount={tx.tradeCount} />
+      </div>
       {rows.length > 0 && (
         <Section title={text.movements}>
           <Table
@@ -68,14 +82,17 @@ export function TransactionPage(params: ParamsOf<'explorer_transaction'>): JSX.E
 export function AccountPage(params: ParamsOf<'explorer_account'>): JSX.Element {
   const query = useQuery('explorer_account', params);
   if (query.data === undefined) return <Notice of={query} />;
-  const { party, status, related, entries, older, publicKey, firstMs, ...balance } = query.data;
+  const { party, status, related, entries, trades, older, publicKey, firstMs, ...balance } =
+    query.data;
   const text = words();
   // In `sharing`, no money is kept on the chain.
   const hasMoney = party.role !== 'meter' && (entries.length > 0 || !session.value?.isSharing);
   const olderHref = older && hrefOf('explorer', ['account', party.account], { from: older });
   return (
     <>
-      <h2 class="chain-title">{nameParty(party)}</h2>
+      <h2 class="chain-title">
+        <bdi>{nameParty(party)}</bdi>
+      </h2>
       <p class="quiet">
         {findMessage(text.roles, party.role) ?? text.account}
         {related && [' · ', <PartyLink key="link" party={related} />]}{' '}
@@ -91,6 +108,7 @@ export function AccountPage(params: ParamsOf<'explorer_account'>): JSX.Element {
               </div>
             ))}
           </dl>
+          <Trades title={text.newestTrades} trades={trades} />
           <Section title={text.journal}>
             <Table
               {...{ label: text.journal, rows: entries, empty: text.noEntries }}

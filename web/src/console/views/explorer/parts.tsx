@@ -2,7 +2,7 @@
 import { type ComponentChildren, Fragment, type JSX } from 'preact';
 import { DAY_MS } from '../../../../../core/src/time.js';
 import { findMessage } from '../../../../../messages/src/lookup.js';
-import { energy, money, price, shortName, whole } from '../../../show/numbers.js';
+import { energy, money, price, shortName, unit, whole } from '../../../show/numbers.js';
 import { hrefOf } from '../../../source/route.js';
 import type { ResultOf } from '../../kit/api.js';
 import { Badge } from '../../kit/controls.js';
@@ -23,12 +23,21 @@ export function nameParty({ account, name, role }: Party): string {
 
 export const PartyLink = ({ party }: { readonly party: Party }): JSX.Element => (
   <a class="chain-text" href={hrefOf('explorer', ['account', party.account])}>
-    {nameParty(party)}
+    <bdi>{nameParty(party)}</bdi>
   </a>
 );
 
 export const formatBlockHref = (height: bigint, from?: number): string =>
   hrefOf('explorer', ['block', String(height)], from ? { from: String(from) } : {});
+
+export const formatTransactionHref = (id: string, height: bigint): string =>
+  hrefOf('explorer', ['transaction', id], { height: String(height) });
+
+export const formatTrailHref = (
+  { market, period }: Readonly<Record<'market' | 'period', string>>,
+  ...parties: readonly Party[]
+): string =>
+  hrefOf('explorer', ['trade', market, period, ...parties.map(({ account }) => account)]);
 
 export const BlockLink = ({ height }: { readonly height: bigint }): JSX.Element => (
   <a href={formatBlockHref(height)}>{whole(Number(height))}</a>
@@ -50,12 +59,24 @@ function formatDayNumber(day: string): string {
 }
 
 /** The few fields that say what a transaction is about. */
-function listFacts({ fields }: Summary): string[] {
+function listFacts({ kind, fields }: Summary): string[] {
   const text = words();
   const { side, energyWh, amount, importWh, exportWh, day, firstDay, lastDay, yes } = fields;
+  const verb = side === 'sell' || side === 'buy' ? text[side] : '';
+  const kWh = energyWh && energy(energyWh, 3);
+  // The quotes of an adjustment have six decimals on every chain.
+  const toPrice = (quote: string): number => Number(quote) * 10 ** (unit.value.priceDecimals - 6);
   return [
-    energyWh && `${side === 'sell' || side === 'buy' ? text[side] : ''} ${energy(energyWh, 3)}`,
+    // A sealed bid may state only a limit.
+    kWh && `${verb} ${kind.startsWith('seal') ? text.upTo({ kWh }) : kWh}`,
     fields.price && price(fields.price),
+    kind === 'adjust' &&
+      fields.prices
+        ?.split(',')
+        .map((quote) => price(toPrice(quote)))
+        .join(' → '),
+    Number(fields.biddingRound) > 1 && text.biddingRound({ number: fields.biddingRound ?? '' }),
+    fields.good && (fields.good === 'true' ? text.good : text.bad),
     amount && money(amount),
     importWh && `${text.drawnKwh} ${energy(importWh, 3)}`,
     exportWh && `${text.fedKwh} ${energy(exportWh, 3)}`,
@@ -71,7 +92,9 @@ function listFacts({ fields }: Summary): string[] {
 
 export function Facts({ of }: { readonly of: Summary }): JSX.Element {
   const links = of.subjects.map((party) => <PartyLink key={party.account} party={party} />);
-  const facts = [...links, ...listFacts(of)];
+  // A contract names its seller and then its buyer.
+  const parties = of.fields.seller ? [[links[0], ' → ', links[1]]] : links;
+  const facts = [...parties, ...listFacts(of)];
   return (
     <span class="chain-text">
       {facts.flatMap((fact, index) => (index > 0 ? [' · ', fact] : [fact]))}{' '}

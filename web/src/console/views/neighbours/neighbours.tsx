@@ -5,7 +5,6 @@ import { CircleCheck, CircleDashed, RefreshCw } from 'lucide-preact';
 import { MIN_TOLERANT_SET, quorumOf } from '../../../../../core/src/validators.js';
 import { Section } from '../../../kit/section.js';
 import { Sheet } from '../../../kit/sheet.js';
-import { whole } from '../../../show/numbers.js';
 import { call, type ResultOf } from '../../kit/api.js';
 import { Badge, Heading, Table } from '../../kit/controls.js';
 import { formatTime } from '../../kit/format.js';
@@ -16,6 +15,7 @@ import { Command, InviteSheet } from './invite.js';
 import { Ipv6Setting } from './ipv6.js';
 import { Network } from './network.js';
 import { RecoveryCopy } from './recovery.js';
+import { BlockLink } from '../explorer/parts.js';
 import { words } from './words.js';
 
 type Listing = ResultOf<'neighbours_list'>;
@@ -114,7 +114,8 @@ function Machines({ machines }: Listing): JSX.Element {
     const isBehind = tip - height > BEHIND_BLOCKS;
     return <Badge tone={isBehind ? 'open' : 'good'}>{isBehind ? text.behind : text.online}</Badge>;
   };
-  const renderHeight = (one: Machine) => (one.isOnline ? whole(Number(one.height)) : '–');
+  const renderHeight = (one: Machine) =>
+    one.isOnline && one.height > 0n ? <BlockLink height={one.height} /> : '–';
   const renderActions = (one: Machine) =>
     one.role === 'full' && (
       <button type="button" class="soft" onClick={() => setRemoved(one)}>
