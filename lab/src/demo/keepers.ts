@@ -6,6 +6,7 @@ import { HOUR_MS } from '../../../core/src/time.js';
 import type { ChainClock } from '../../../client/src/agent/clock.js';
 import type { AgentEvent } from '../../../client/src/agent/events.js';
 import type { Outbox } from '../../../client/src/agent/outbox.js';
+import type { Past } from '../../../client/src/agent/past.js';
 import { AskedBills } from '../../../client/src/my/askedBills.js';
 import type { Flow } from '../../../client/src/my/flows.js';
 import { Keeper, type KeeperOptions } from '../../../client/src/my/keeper.js';
@@ -63,14 +64,15 @@ export class Keepers {
   #keeping(home: Home): KeeperOptions {
     const { genesis, market, clock, pool, outbox, signers } = this.#options;
     const { chainId, name, currency, priceDecimals, markets, chainStartMs, consensus } = genesis;
-    const { wallet, past, agent, profile } = home;
+    const { wallet, agent, profile } = home;
     const bills = new AskedBills({
       ...{ chain: chainOf(genesis), account: wallet.id, market, clock },
       node: () => pool.reader(),
       startMs: Number(chainStartMs),
     });
     return {
-      ...{ keeper: 'demo', name: wallet.name, wallet, clock, markets, past },
+      ...{ keeper: 'demo', name: wallet.name, wallet, clock, markets },
+      past: this.#selectPast(home),
       chain: { id: toHex(chainId), name, currency, priceDecimals, timeZone: 'UTC' },
       maxTxWindowMs: consensus.maxTxWindowMs,
       async handIn(parcel) {
@@ -100,6 +102,20 @@ export class Keepers {
       },
       nodes: () => [],
       blame: () => undefined,
+    };
+  }
+
+  /**
+   * The history before the run has the meter's values, but not the roof's. Shown together with the
+   * run, the home would seem to give away more than it made.
+   */
+  #selectPast({ past, profile }: Home): Past {
+    if (!profile.hasPv) return past;
+    const { profiles } = this.#options;
+    return {
+      of: (periodMs) => past.of(periodMs).filter(({ startMs }) => startMs >= profiles.startMs),
+      since: (atMs) => past.since(atMs),
+      add: (registers) => past.add(registers),
     };
   }
 
