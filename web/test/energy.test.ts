@@ -159,3 +159,10 @@ test('Today joins automatic orders into one line, and lists each manual one', ()
   const manual = automatic.map((one): MyPlan => ({ ...one, by: 'owner' }));
   assert.deepEqual(selectNextPlans(manual), manual);
 });
+
+test('Today speaks of a missing forecast only if the home has no plan at all', () => {
+  const unknown = (i: number): MyPlan => ({ ...plan(i, null, 'none', 0), why: 'unknown' });
+  const sent = plan(2, 'buy', 'sent', 251);
+  assert.deepEqual(selectNextPlans([unknown(1), sent, unknown(3)]), [sent]);
+  assert.deepEqual(selectNextPlans([unknown(1), unknown(2)]), [unknown(1)]);
+});

@@ -3,6 +3,7 @@
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
 import type { Browser, Page as Tab } from 'playwright-core';
+import { PERIOD_MS, Village } from '../../client/test/village.js';
 import { served } from '../../rpc/src/methods/serve.js';
 import { printAccount } from '../../core/src/ids.js';
 import { FakeView } from '../../node/test/fakeView.js';
@@ -10,6 +11,7 @@ import { linkTo } from '../../operator/src/connection/showPage.js';
 import { createRpcServer } from '../../rpc/src/server/server.js';
 import { stillTiming } from '../../rpc/test/server/fixture.js';
 import { CleanRun, cleanGenesis } from '../../state/test/clean.js';
+import { testGenesis } from '../../state/test/harness.js';
 import { noBrowser, openBrowser } from '../../test/browser.js';
 import { openProxy } from './proxy.js';
 
@@ -122,4 +124,75 @@ test('a view that is opened first while nobody answers comes by itself later', {
   assert.equal(await tab.getByRole('link', { name: 'Bill' }).count(), 1, 'the page is still there');
   await tab.context().setOffline(false);
   await tab.getByText('Choose a file').waitFor();
+});
+
+test("a household's token gets no explorer, and no link to it", { skip: noBrowser }, async () => {
+  const { tab } = await openFirst();
+  const methods = new Set<string>();
+  tab.on('request', (request) => methods.add(request.postDataJSON()?.method));
+  await tab.goto(`${url}/#/explorer/block/1`);
+  await tab.getByText('only operators and the regulator can open it').waitFor();
+  assert.ok(!methods.has('chain_block'));
+  await tab.goto(`${url}/#/trade/spot/1`);
+  await tab.getByRole('heading', { name: 'What happened' }).waitFor();
+  assert.equal(await tab.locator('a[href*="explorer"]').count(), 0);
+  await tab.close();
+});
+
+/** The page of `flat`, one of two homes, which bids for 60 Wh in each period and uses 50. */
+async function openTwoHomes(): Promise<Tab> {
+  const strategy = () => ({ side: 'buy', energyWh: 60, price: 300 }) as const;
+  const homes = [
+    { name: 'sun', netWh: 700 },
+    { name: 'flat', netWh: -50, change: { strategy } },
+  ];
+  const params = { feedIn: '0.08', retail: '0.30' };
+  const genesis = testGenesis(['sun', 'flat'], {
+    markets: [{ id: 'spot', mechanism: 'uniform', params }],
+    money: { currency: 'EUR', priceDecimals: 3 },
+    clock: { wallStartMs: Date.now() - 4.2 * PERIOD_MS, chainStartMs: 0, rate: 1 },
+  });
+  const village = new Village({ genesis }, homes);
+  for (let ms = 1000; ms < 4.2 * PERIOD_MS; ms += PERIOD_MS / 18) await village.step(ms);
+  const rpc = await createRpcServer({
+    ...served(Object.assign(village.view, { genesisText: () => JSON.stringify(genesis) })),
+    tokens: [{ token: 'flat', scopes: ['read'], accounts: [village.accountOf('flat')] }],
+    timing: stillTiming(),
+  });
+  ends.push(rpc.close);
+  const tab = await browser.newPage({ locale: 'en', viewport: { width: 390, height: 800 } });
+  await tab.goto(linkTo({ url: await rpc.listen(), token: 'flat' }));
+  return tab;
+}
+
+test('a new home of two, on a phone', { skip: noBrowser }, async (t) => {
+  const tab = await openTwoHomes();
+  const open = (view: string) => tab.goto(new URL(`/#/${view}`, tab.url()).href);
+  await t.test('My energy says that the buyer used less', async () => {
+    await open('energy');
+    const contract = tab.getByRole('listitem').filter({ hasText: /Bought 0\.06.*0\.01\skWh/ });
+    assert.match(await contract.first().innerText(), /you used 0\.01\skWh less/);
+  });
+  await t.test('Community says that totals need three homes', async () => {
+    // This chain begins in 1970, and a node takes no time before that.
+    await tab.route('**/', (route) =>
+      route.continue({
+        postData: route
+          .request()
+          .postData()
+          ?.replace(/"-\d+"/g, '"0"'),
+      }),
+    );
+    await open('community');
+    const said = tab.getByText(/^Nothing is settled|three or more homes/);
+    assert.match(await said.innerText(), /three or more homes/);
+  });
+  await t.test('an open order keeps its price on one line, and its energy', async () => {
+    await open('market');
+    const order = tab.locator('.pair li', { hasText: '€0.300' });
+    assert.match(await order.innerText(), /0\.06\skWh/);
+    const { height = 0 } = (await order.getByText('€0.300').boundingBox()) ?? {};
+    assert.ok(height > 0 && height < 30, `${height} px`);
+  });
+  await tab.close();
 });

@@ -2,6 +2,7 @@
 // together, and who checks the books. Sums alone: nobody's own figures are shown to another.
 import { useState } from 'preact/hooks';
 import { supports } from '../../../../core/src/rules.js';
+import { LEAST_HOMES } from '../../../../rpc/src/methods/releasedTotals.js';
 import { Lead } from '../../kit/lead.js';
 import { Section } from '../../kit/section.js';
 import { SharingNote, isOnlySharing } from '../../kit/sharing.js';
@@ -42,7 +43,9 @@ interface OverProps {
 function Over({ span, todayMs }: OverProps) {
   const edges = edgesOf(span, todayMs);
   const { value, trouble } = useTold('community_totals', { at: edges.map(String) }, EVERY_MS);
-  const sum = value && sumOf(value.value.sums, edges);
+  // With too few homes the node gives only the empty sums of the days before the first bill.
+  const hasSums = value !== undefined && Number(value.value.homes) >= LEAST_HOMES;
+  const sum = hasSums ? sumOf(value.value.sums, edges) : undefined;
   const { spans, span: names, homes } = communityWords();
   return (
     <>

@@ -191,7 +191,9 @@ function remarksOn(contract: Contract, { account, nowMs, lengths }: OfAccount): 
     ...(after === null ? [] : [say.secondHand]),
     ...(energyWh === '0' ? [say.soldOn] : []),
     ...rights.map((one) => say.rightOnSale({ kWh: energy(one.energyWh, 2), at: price(one.price) })),
-    ...(Number(missing ?? 0) > 0 ? [say.short({ kWh: energy(missing ?? 0, 2) })] : []),
+    ...(Number(missing ?? 0) > 0
+      ? [(isSell ? say.shortSold : say.shortBought)({ kWh: energy(missing ?? 0, 2) })]
+      : []),
     ...(Number(penalty ?? 0) > 0 ? [say.penalty({ amount: money(penalty ?? 0) })] : []),
   ];
 }

@@ -51,11 +51,11 @@ export function Side({ title, orders, account }: SideProps) {
       {orders.length === 0 && <p class="quiet">{nobody}</p>}
       <ul class="rows">
         {orders.slice(0, MOST).map((order, i) => (
-          <li key={`${order.account}${order.price}${i}`}>
+          <li key={`${order.account}${order.price}${i}`} class="book-order">
             <b>{price(order.price)}</b>
             <span class="quiet">
               {order.account === account ? `${own}, ` : ''}
-              {energy(order.energyWh)}
+              {energy(order.energyWh, 2)}
             </span>
           </li>
         ))}
