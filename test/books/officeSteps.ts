@@ -85,7 +85,13 @@ export const RARE_STEPS: Record<string, Step> = {
     for (const name of listViews(books)) await site.call(name, {} as never);
     await site.call('explorer_search', { text: '2' });
     const { accounts } = await site.office.client.call('account_list', {});
-    await site.call('explorer_account', { account: accounts[0]?.account ?? '' });
+    const account = accounts[0]?.account ?? '';
+    await site.call('explorer_account', { account });
+    const { time } = await site.office.client.call('node_status', {});
+    for (const { id, periodMs } of (await site.office.client.call('market_list', {})).markets) {
+      const period = String(BigInt(time) / BigInt(periodMs));
+      await site.call('explorer_trail', { market: id, period, account });
+    }
     for (const { height } of (await site.call('explorer_blocks', {})).rows) {
       const [tx] = (await site.call('explorer_block', { height: String(height) })).transactions;
       if (tx !== undefined)

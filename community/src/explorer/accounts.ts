@@ -1,4 +1,5 @@
 // An account as the explorer shows it, with a page of its journal.
+import { ignorePruned } from '../../../core/src/errors.js';
 import type { ChainSource } from './source.js';
 import type { Trade } from './trades.js';
 import { createPartyFinder, type FindParty } from './parties.js';
@@ -11,9 +12,12 @@ async function listTrades(
   { client, findParty }: Pick<ChainSource, 'client'> & { readonly findParty: FindParty },
   query: { readonly account: string; readonly from: string },
 ): Promise<Trade[]> {
-  const [own, found] = [await findParty(query.account), await client.call('account_trades', query)];
+  const own = await findParty(query.account);
+  // The journal is worth showing even if the chain has forgotten an old price of shared energy.
+  const found = await client.call('account_trades', query).catch(ignorePruned);
   const trades: Trade[] = [];
-  for (const { market, period, side, counterparty, energyWh, price, amount } of found.trades) {
+  for (const { market, period, side, counterparty, energyWh, price, amount } of found?.trades ??
+    []) {
     if (counterparty === null || trades.length === SHOWN_TRADES) continue;
     const other = await findParty(counterparty);
     trades.push({
