@@ -8,6 +8,8 @@ import { test } from 'node:test';
 import Papa from 'papaparse';
 import * as figures from '../src/commands/figures.js';
 import { FIGURES } from '../../lab/src/figures/all.js';
+import { compareCallTables } from '../../lab/src/figures/paperTables.js';
+import { rowsOf, type Value } from '../../lab/src/results/result.js';
 import { runCommand } from './run.js';
 
 const dir = mkdtempSync(join(tmpdir(), 'busbar-figures-'));
@@ -172,6 +174,72 @@ test('004-A5: every price of the vectors, times the price of the contract', asyn
     const [of = 0, n] = place.split(',').map(Number);
     near([rows[of]?.[`n=${n}`] ?? -1], [2 * ratio(want as number)], 1e-6);
   }
+});
+
+type TableRow = Readonly<Record<string, Value>>;
+
+/** Lists "printed computed" of the cells that are marked, and of those whose values differ. */
+function listCells(rows: readonly TableRow[]): { marked: string[]; differing: string[] } {
+  const cells = rows.flatMap((row) =>
+    Object.keys(row)
+      .flatMap((key) => /^(.+)Printed$/.exec(key)?.[1] ?? [])
+      .map((name) => ({
+        pair: [row[`${name}Printed`], row[`${name}Computed`]],
+        isMarked: String(row.misprints).split(' ').includes(name),
+      })),
+  );
+  assert.ok(cells.length > 0);
+  const format = (some: typeof cells): string[] => some.map(({ pair }) => pair.join(' ')).sort();
+  return {
+    marked: format(cells.filter(({ isMarked }) => isMarked)),
+    differing: format(cells.filter(({ pair }) => pair[0] !== pair[1])),
+  };
+}
+
+function readMisprints(paper: string): string[] {
+  const sections = readFileSync('docs/reference/misprints.md', 'utf8').split('## papers/');
+  const section = sections.find((text) => text.startsWith(paper)) ?? '';
+  const normalise = (text = ''): string =>
+    text.length === 40 ? text.slice(0, 8) : String(Number(text) || text);
+  return (
+    [...section.matchAll(/^\| `(.+)` \| (.+) \| .+ \| (.+) \|$/gm)]
+      // The paper prints the right value in this cell.
+      .filter(([, cell]) => cell !== 'tables2and3 2 C')
+      .map(([, , printed, computed]) => `${normalise(printed)} ${normalise(computed)}`)
+      .sort()
+  );
+}
+
+for (const paper of ['000', '001', '002', '004'])
+  test(`${paper}-tables: the known misprints are marked, and all other cells agree`, async () => {
+    const id = `${paper}-tables`;
+    tried.add(id);
+    const { tables } = JSON.parse((await run(id, '--json')).out).figures[0];
+    const { marked, differing } = listCells(Object.values<TableRow[]>(tables).flat());
+    assert.deepEqual(marked, readMisprints(paper));
+    assert.deepEqual(differing, marked);
+    const { out } = await run(id);
+    assert.equal(out.match(/\S\* +\//g)?.length ?? 0, marked.length);
+    for (const line of out.split('\n')) assert.ok(line.length <= 100 || line.includes(dir), line);
+  });
+
+test('000-tables: a changed computation shows, and is not called a misprint', () => {
+  const golden = vectors('call/call.json');
+  golden.parameters.b = '0.03';
+  const { marked, differing } = listCells(compareCallTables(golden).tables.flatMap(rowsOf));
+  assert.ok(differing.includes('0.641 0.962') && !marked.includes('0.641 0.962'));
+});
+
+test('003-tables: one misprint, and the values stay apart in the CSV file', async () => {
+  tried.add('003-tables');
+  const { out } = await run('003-tables');
+  assert.match(out, /not expected to be equal/);
+  assert.deepEqual(out.match(/\S+\* \/ +\S+/g), ['8.665* /  3.343']);
+  const csv = readFileSync(join(dir, '003-tables', 'table2.csv'), 'utf8');
+  assert.match(csv, /measure,scenario1Printed,scenario1Computed,.*,misprints/);
+  assert.match(csv, /PVUR %,8.866,3.343,8.665,3.343,-0.001,0,scenario2/);
+  assert.match(readFileSync(join(dir, '003-tables', 'index.html'), 'utf8'), /8\.665\* \//);
+  assert.match((await run()).out, /^003-tables {2}tables of/m);
 });
 
 test('what is no figure, no parameter or no value of it is refused with what is', async () => {

@@ -18,10 +18,12 @@ import { addResultOptions } from '../options/results.js';
 const HELP = `
 Without arguments, the command lists the figures and their parameters. A figure's name is the number
 of its paper and its number in that paper; a paper's number alone selects all its figures.
+000-tables to 004-tables print a paper's tables beside Busbar's values, with misprints marked.
 
 Examples:
   $ busbar figures
   $ busbar figures all
+  $ busbar figures 000-tables
   $ busbar figures 004-1 --set credit=80,90,99 --set n=3
   $ busbar figures 003-9 003-10 --set feeder=LVTestCase/Master.dss`;
 
@@ -97,11 +99,14 @@ function list(all: readonly Figure[], { json }: Options): void {
     }),
   }));
   if (json === true) return printJson({ figures: listed });
-  for (const { id, title, parameters } of listed)
+  for (const { id, title, parameters } of listed) {
+    if (parameters.length === 0) printLine(`${id}  ${title}`);
     printTable(`${id}  ${title}`, parameters, [
       { title: '--set', of: ({ name }) => name },
       { title: 'default', of: (one) => one.default },
       { title: '', of: ({ about }) => about },
     ]);
+  }
+  printLine();
   printLine('To make one figure, run busbar figures 004-1; to make all, run busbar figures all');
 }

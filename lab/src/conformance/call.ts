@@ -21,7 +21,7 @@ import {
 } from './callForm.js';
 import { readForm } from './form.js';
 import { compareLeaves } from './leaves.js';
-import { createTally, type Misprint, type Report } from './tally.js';
+import { createTally, isMisprint, type PaperCell, type Report } from './tally.js';
 
 /** Cells of a table, by name. */
 type Cells = Readonly<Record<string, string>>;
@@ -31,7 +31,7 @@ export function runCall(document: unknown): Report {
   const tally = createTally();
   const tables = tablesOf(golden);
   for (const table of tables) compareLeaves(tally, table.name, table);
-  return { ...tally.outcome(), misprints: misprintsOf(golden, tables) };
+  return { ...tally.outcome(), misprints: listCallCells(golden, tables).filter(isMisprint) };
 }
 
 interface Table {
@@ -183,8 +183,11 @@ function accountOf(golden: GoldenCall, user: string, recipe: Recipe): PaperAccou
   return account ?? refuse('FILE_FORMAT', 'vectors', `${user} is not in table 1`);
 }
 
-/** Cells in which a printed table differs from the consistent one. */
-function misprintsOf(golden: GoldenCall, tables: readonly Table[]): readonly Misprint[] {
+/** Lists the hashes of table 1 and every cell of tables 2 to 4. */
+export function listCallCells(
+  golden: GoldenCall,
+  tables: readonly Table[] = tablesOf(golden),
+): readonly PaperCell[] {
   const printed: readonly (readonly [string, Cells])[] = [
     ['table1', hashCells(golden, 'printed_sha1')],
     ['table2', tradeCells(golden.table2_printed)],
@@ -193,11 +196,10 @@ function misprintsOf(golden: GoldenCall, tables: readonly Table[]): readonly Mis
   ];
   return printed.flatMap(([name, texts]) => {
     const table = tables.find((candidate) => candidate.name === name) as Table;
-    return Object.entries(texts).flatMap(([cell, text]): Misprint[] => {
+    return Object.entries(texts).map(([cell, text]): PaperCell => {
       const consistent = table.want[cell] ?? 'nothing';
-      if (consistent === text) return [];
       const computed = table.got[cell] ?? 'nothing';
-      return [{ cell: `${name.split(' ')[0]} ${cell}`, printed: text, consistent, computed }];
+      return { cell: `${name.split(' ')[0]} ${cell}`, printed: text, consistent, computed };
     });
   });
 }

@@ -9,7 +9,7 @@ import type { SettledPeriod } from '../../../market/src/settle/period.js';
 import { penaltyOf } from '../../../market/src/settle/penalty.js';
 import { type CreditVectors, sequenceOf, tableOf } from './creditForm.js';
 import { pooledShares } from './creditPooling.js';
-import type { Misprint } from './tally.js';
+import type { Misprint, PaperCell } from './tally.js';
 
 /** Period, price, P and T of the supplier, P and T of the consumer, C of both. */
 const TABLES_A1_A2 = `
@@ -78,25 +78,30 @@ interface Row {
   readonly columns: readonly string[];
 }
 
-const misprintsOf = ({ name, printed, consistent, computed, columns }: Row): readonly Misprint[] =>
-  columns.flatMap((column, i): Misprint[] => {
+const listCells = ({ name, printed, consistent, computed, columns }: Row): readonly PaperCell[] =>
+  columns.map((column, i): PaperCell => {
     const [text = '', want = '', got = ''] = [printed[i], consistent[i], computed[i]];
-    if (text === want && text === got) return [];
-    return [{ cell: `${name} ${column}`, printed: text, consistent: want, computed: got }];
+    return { cell: `${name} ${column}`, printed: text, consistent: want, computed: got };
   });
 
 /** Cells of the printed tables that are not what the rest of the paper gives. */
-export const creditMisprints = (vectors: CreditVectors): readonly Misprint[] => [
-  ...sequenceMisprints(vectors),
-  ...tableMisprints(vectors),
+export const creditMisprints = (vectors: CreditVectors): readonly Misprint[] =>
+  listCreditCells(vectors).filter(
+    ({ printed, consistent, computed }) => printed !== consistent || printed !== computed,
+  );
+
+/** Lists the results of tables A1, A2, 2 and 3. */
+export const listCreditCells = (vectors: CreditVectors): readonly PaperCell[] => [
+  ...listSequenceCells(vectors),
+  ...listNodeCells(vectors),
 ];
 
 const SEQUENCE_COLUMNS =
   'price,P(supplier),T(supplier),P(consumer),T(consumer),C(supplier),C(consumer)';
 
-function sequenceMisprints({ tableA1A2 }: CreditVectors): readonly Misprint[] {
+function listSequenceCells({ tableA1A2 }: CreditVectors): readonly PaperCell[] {
   const settled = settleFile(sequenceOf(tableA1A2));
-  return rowsOf(TABLES_A1_A2).flatMap(([number, ...printed], at): readonly Misprint[] => {
+  return rowsOf(TABLES_A1_A2).flatMap(([number, ...printed], at): readonly PaperCell[] => {
     const row = tableA1A2[at];
     const period = settled[at]?.period;
     if (row === undefined || period === undefined) return [];
@@ -105,7 +110,7 @@ function sequenceMisprints({ tableA1A2 }: CreditVectors): readonly Misprint[] {
       cents((BigInt(ratio12) * price) / TRILLION);
     const contract = present(period.contracts[0], 'one contract');
     const [supplier, consumer] = period.accounts;
-    return misprintsOf({
+    return listCells({
       name: `tableA1A2 ${number}`,
       columns: SEQUENCE_COLUMNS.split(','),
       printed,
@@ -148,11 +153,11 @@ const TABLE_COLUMNS = 'C,short,grid,T,share,money';
 /** Per kWh: feed-in of a supplier, retail of a consumer. */
 const GRID_MILL = { sup: 500n, con: 750n };
 
-function tableMisprints(vectors: CreditVectors): readonly Misprint[] {
+function listNodeCells(vectors: CreditVectors): readonly PaperCell[] {
   const { file, period } = present(settleFile(tableOf(vectors))[0], 'one period');
   const shares = pooledShares(vectors, 6);
   const kwh = (wh: bigint | number): string => String(BigInt(wh) / 1000n);
-  return rowsOf(TABLES_2_3).flatMap(([id = '', ...printed]): readonly Misprint[] => {
+  return rowsOf(TABLES_2_3).flatMap(([id = '', ...printed]): readonly PaperCell[] => {
     const want = vectors.tables2and3.nodes[id];
     const wantShare = vectors.tables2and3SharesAsPrintedPaperPooling[id];
     const got = period.accounts[file.accounts.findIndex((account) => account.id === id)];
@@ -163,7 +168,7 @@ function tableMisprints(vectors: CreditVectors): readonly Misprint[] {
     const [energy, grid] = [BigInt(want.energy_micro), BigInt(want.grid_micro)];
     const paid = cutCents(BigInt(want.T_micro));
     const moneyWith = (text: string): string => cents(energy + grid + sign * (micro(text) - paid));
-    return misprintsOf({
+    return listCells({
       name: `tables2and3 ${id}`,
       columns: TABLE_COLUMNS.split(','),
       printed,

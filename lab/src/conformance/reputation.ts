@@ -10,13 +10,13 @@ import { clearTables, reputationForm, type ReputationVectors } from './reputatio
 import { checkGrid } from './reputationGrid.js';
 import { checkNodes } from './reputationNodes.js';
 import { checkPrices } from './reputationPrices.js';
-import { createTally, type Misprint, type Report, type Tally } from './tally.js';
+import { createTally, isMisprint, type PaperCell, type Report, type Tally } from './tally.js';
 
 export function runReputation(document: unknown): Report {
   const vectors = readForm(reputationForm, document, 'reputation');
   const tally = createTally();
   const clearing = clearTables(vectors);
-  const misprints = checkTables(tally, vectors, clearing);
+  const misprints = checkTables(tally, vectors, clearing).filter(isMisprint);
   checkRound(tally, 'round1_default', vectors.round1_default, clearing);
   const { choice } = vectors.round1_chosen;
   checkRound(tally, 'round1_chosen', vectors.round1_chosen, clearTables(vectors, { choice }));
@@ -27,16 +27,33 @@ export function runReputation(document: unknown): Report {
   return { ...tally.outcome(), misprints };
 }
 
-/** Tables 2 and 3; answers with the printed cells that are not those of the rule. */
+/** Lists the two orders of table 2, place by place, and the partners of table 3. */
+export function listReputationCells(vectors: ReputationVectors): readonly PaperCell[] {
+  const clearing = clearTables(vectors);
+  const listPlaces = (side: 'buyers' | 'sellers', order: readonly string[]): PaperCell[] =>
+    order.map((printed, place) => ({
+      cell: `table2 ${place} ${side}`,
+      printed,
+      consistent: printed,
+      computed: clearing.rounds[0]?.board[side][place] ?? 'nothing',
+    }));
+  return [
+    ...listPlaces('buyers', vectors.table2.buyers_desc),
+    ...listPlaces('sellers', vectors.table2.sellers_asc),
+    ...checkTables(createTally(), vectors, clearing),
+  ];
+}
+
+/** Checks tables 2 and 3, and returns the cells of table 3. */
 function checkTables(
   tally: Tally,
   { table2, table3 }: ReputationVectors,
   { rounds }: ReputationReport,
-): readonly Misprint[] {
+): readonly PaperCell[] {
   const [round] = rounds;
   tally.check('table2 buyers', table2.buyers_desc.join(), round?.board.buyers.join() ?? '');
   tally.check('table2 sellers', table2.sellers_asc.join(), round?.board.sellers.join() ?? '');
-  return Object.entries(table3).flatMap(([id, row]) => {
+  return Object.entries(table3).map(([id, row]) => {
     const node = round?.board.nodes.find((candidate) => candidate.id === id);
     const feasible = node?.feasible ?? [];
     const range = node?.range ?? 0;
@@ -46,7 +63,7 @@ function checkTables(
     tally.check(`table3 ${id} feasible`, row.feasible.join(), feasible.join());
     tally.check(`table3 ${id} may choose`, row.may_choose, computed);
     const { printed, may_choose: consistent } = row;
-    return printed === consistent ? [] : [{ cell: `table3 ${id}`, printed, consistent, computed }];
+    return { cell: `table3 ${id}`, printed, consistent, computed };
   });
 }
 

@@ -12,13 +12,18 @@ export interface Outcome {
   readonly failed: readonly Failed[];
 }
 
-/** A cell of a paper's table that contradicts the rest of the paper. */
-export interface Misprint {
+/** A cell of a paper's table: as printed, as the rest of the paper implies, and as we compute. */
+export interface PaperCell {
   readonly cell: string;
   readonly printed: string;
   readonly consistent: string;
   readonly computed: string;
 }
+
+/** A cell that contradicts the rest of its paper. */
+export type Misprint = PaperCell;
+
+export const isMisprint = ({ printed, consistent }: PaperCell): boolean => printed !== consistent;
 
 export interface Report extends Outcome {
   readonly misprints?: readonly Misprint[];

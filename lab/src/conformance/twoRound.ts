@@ -8,7 +8,7 @@ import { buyPriceOf, type ClearReport } from '../../../market/src/file/clearRepo
 import { printRatio, ratio } from '../../../market/src/ratio.js';
 import { count, readForm } from './form.js';
 import { compareLeaves } from './leaves.js';
-import { createTally, type Outcome, type Tally } from './tally.js';
+import { createTally, type Outcome, type PaperCell, type Tally } from './tally.js';
 
 const text = z.string().max(40);
 const texts = z.record(z.string(), text);
@@ -33,7 +33,7 @@ const expected = z.strictObject({
 });
 type Expected = z.output<typeof expected>;
 
-const twoRoundForm = z.object({
+export const twoRoundForm = z.object({
   input: z.object({
     parameters: z.object({
       grid_buy_price: text,
@@ -54,7 +54,7 @@ const twoRoundForm = z.object({
   expected_repeat: expected,
   expected_single: expected,
 });
-type TwoRound = z.output<typeof twoRoundForm>;
+export type TwoRound = z.output<typeof twoRoundForm>;
 type Mode = 'repeat' | 'single';
 
 export function runTwoRound(document: unknown): Outcome {
@@ -70,11 +70,31 @@ function checkMode(tally: Tally, vectors: TwoRound, mode: Mode): void {
   compareLeaves(tally, mode, { want: vectors[`expected_${mode}`], got: computed });
   const { table2_printed, claims_printed } = vectors.input;
   compareLeaves(tally, `${mode} table 2`, { want: table2_printed, got: tableOf(report) });
-  const claims = {
-    buyers_total_spend_change_pct: change(report, 'buyers', 0),
-    sellers_total_income_change_pct: change(report, 'sellers', 0),
-  };
-  compareLeaves(tally, `${mode} claims`, { want: claims_printed, got: claims });
+  compareLeaves(tally, `${mode} claims`, { want: claims_printed, got: computeClaims(report) });
+}
+
+const computeClaims = (report: ClearReport): TwoRound['input']['claims_printed'] => ({
+  buyers_total_spend_change_pct: change(report, 'buyers', 0),
+  sellers_total_income_change_pct: change(report, 'sellers', 0),
+});
+
+type Texts = Readonly<Record<string, string>>;
+
+/** Lists the cells of table 2 and the two claims. The paper has no misprint. */
+export function listTwoRoundCells(vectors: TwoRound): readonly PaperCell[] {
+  const report = clearDocument(clearingOf(vectors, 'repeat'));
+  const rows = tableOf(report);
+  const compare = (name: string, want: Texts, got: Texts = {}): PaperCell[] =>
+    Object.entries(want).map(([column, printed]) => ({
+      cell: `${name} ${column}`,
+      printed,
+      consistent: printed,
+      computed: got[column] ?? 'nothing',
+    }));
+  return [
+    ...vectors.input.table2_printed.flatMap((row, i) => compare(`table2 ${i}`, row, rows[i])),
+    ...compare('claims', vectors.input.claims_printed, computeClaims(report)),
+  ];
 }
 
 /** Table 1 as a document of `market clear`. */

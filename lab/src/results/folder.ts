@@ -27,7 +27,8 @@ const cellOf = (value: Value): Cell =>
 const csvOf = ({ columns, rows }: ResultTable): string =>
   csvText([columns.map(({ name }) => name), ...rows.map((row) => row.map(cellOf))], 'en');
 
-function tableHtml({ name, title, columns, rows, isLong }: ResultTable): string {
+function tableHtml({ name, title, isLong, shown, ...data }: ResultTable): string {
+  const { columns, rows } = shown ?? data;
   const link = `<a href="${name}.csv">${name}.csv</a>`;
   if (isLong === true) return `<p>${escapeHtml(title)}: ${link}</p>`;
   const table = renderTable(

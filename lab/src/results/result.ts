@@ -21,6 +21,8 @@ export interface ResultTable {
   readonly rows: readonly (readonly Value[])[];
   /** Too long to read: it is in its file alone. */
   readonly isLong?: boolean;
+  /** What the terminal and the page show instead, where one cell combines several values. */
+  readonly shown?: Pick<ResultTable, 'columns' | 'rows'>;
 }
 
 export interface Axis {

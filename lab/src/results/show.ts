@@ -37,12 +37,13 @@ export function printResult({ title, notes, tables }: Result): void {
   printLine(title);
   printLine();
   for (const table of shortOf(tables)) {
-    const columns = table.columns.map((column, i) => ({
+    const shown = table.shown ?? table;
+    const columns = shown.columns.map((column, i) => ({
       title: column.title,
       of: (row: readonly Value[]) => shownValue(row[i] ?? null, column),
-      right: table.rows.every((row) => typeof row[i] !== 'string'),
+      right: shown.rows.every((row) => typeof row[i] !== 'string'),
     }));
-    printTable(table.title, table.rows, columns);
+    printTable(table.title, shown.rows, columns);
   }
   for (const note of notes) printLine(note);
 }
