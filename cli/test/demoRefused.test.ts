@@ -44,6 +44,15 @@ test('a wrong price or market leaves the last demo where it is', async () => {
       assert.equal(result.code, code, args);
       assert.match(result.message, words);
     }
+    for (const [args, words] of [
+      ['005', /^--paper: expected one of 000, 001, 002, 003, 004/],
+      ['000 --homes 4', /^--homes does not apply to --paper/],
+      ['000 --dir demo-data', /already holds a network, and --paper needs a new one/],
+    ] as const)
+      assert.match(
+        (await runCommand([demo], ['demo', '--paper', ...args.split(' ')])).message,
+        words,
+      );
     assert.ok(existsSync(networkPaths(last).plan));
   } finally {
     process.chdir(cwd);

@@ -201,13 +201,9 @@ function readMisprints(paper: string): string[] {
   const section = sections.find((text) => text.startsWith(paper)) ?? '';
   const normalise = (text = ''): string =>
     text.length === 40 ? text.slice(0, 8) : String(Number(text) || text);
-  return (
-    [...section.matchAll(/^\| `(.+)` \| (.+) \| .+ \| (.+) \|$/gm)]
-      // The paper prints the right value in this cell.
-      .filter(([, cell]) => cell !== 'tables2and3 2 C')
-      .map(([, , printed, computed]) => `${normalise(printed)} ${normalise(computed)}`)
-      .sort()
-  );
+  return [...section.matchAll(/^\| `(.+)` \| (.+) \| .+ \| (.+) \|$/gm)]
+    .map(([, , printed, computed]) => `${normalise(printed)} ${normalise(computed)}`)
+    .sort();
 }
 
 for (const paper of ['000', '001', '002', '004'])

@@ -214,7 +214,6 @@ test('credit: the misprinted cells (market-bilateral M1-M7)', () => {
       'tableA1A2 3 price 0.65 0.64',
       'tables2and3 1 share 0.081 0.082',
       'tables2and3 1 money 64.91 64.18',
-      'tables2and3 2 C 93 97',
       'tables2and3 3 share 0.076 0.077',
       'tables2and3 4 money 42.90 40.29',
       'tables2and3 6 share 5.430 5.500',

@@ -24,7 +24,8 @@ import { summaryDocument } from '../src/demo/summaryDocument.js';
 import type { Profiles } from '../src/demo/profiles.js';
 import { RunRecord } from '../src/demo/record.js';
 import { renderReport } from '../src/demo/report.js';
-import { type Summary, summarise } from '../src/demo/summary.js';
+import { summarise } from '../src/demo/summarise.js';
+import type { Summary } from '../src/demo/summary.js';
 import type { AgentEvent } from '../../client/src/agent/events.js';
 import { MemoryKeep } from '../../client/src/agent/keep.js';
 import { Outbox } from '../../client/src/agent/outbox.js';
@@ -475,7 +476,9 @@ test('the result fits one screen, tables need an option, and a loss reads as one
   assert.doesNotMatch(printed, /import kWh/);
   assert.match(print(t, summary, true), /import kWh.* bill EUR/);
   assert.doesNotMatch(renderReport(summary).replace(/<details>.*?<\/details>/gs, ''), /<table/);
-  const loss = { ...summary, gain: { ...summary.gain, saved: -13_840_000n, percent: -100.2 } };
+  const none = { bills: 0n, fuel: 0n, wear: 0n, charge: 0n };
+  const costs = [{ market: { ...none, fuel: 13_840_000n }, gridOnly: none }];
+  const loss = { ...summary, costs, gain: { ...summary.gain, percent: -100.2 } };
   for (const text of [print(t, loss), renderReport(loss)]) {
     assert.match(text, /[>\n]13\.84 EUR(<\/strong>)? worse off than with the grid alone/);
     assert.doesNotMatch(text, /better off than|100\.2 %/);

@@ -1,27 +1,22 @@
 // `busbar demo`: a whole community on this machine for a day of accelerated time: four processes,
 // household agents, and a summary with a report in the end.
-import { writeFileSync } from 'node:fs';
+import { existsSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import type { Command } from 'commander';
-import { present } from '../../../core/src/assert.js';
 import { ProtocolError } from '../../../core/src/errors.js';
-import { accountIdOf, printAccount } from '../../../core/src/ids.js';
 import { profilesOfDay, profilesSince } from '../../../lab/src/data/day.js';
 import { readData } from '../../../formats/src/intervals/folder.js';
 import type { DataOptions } from '../../../formats/src/portal/options.js';
 import { understoodLines, understoodOf } from '../../../formats/src/portal/understood.js';
-import { equip, parseDeviceChanges, checkDevicePrices } from '../../../lab/src/demo/equip.js';
+import { equip, parseDeviceChanges } from '../../../lab/src/demo/equip.js';
 import { withReversed } from '../../../lab/src/demo/feederMeter.js';
-import { FEEDER_HELP, layoutOf } from '../../../lab/src/demo/feederOption.js';
+import { FEEDER_HELP } from '../../../lab/src/demo/feederOption.js';
 import { GENERATED_DAYS_BEFORE, generateProfiles } from '../../../lab/src/demo/generate.js';
 import { printLinks } from '../../../lab/src/demo/lookFurther.js';
-import { shortestPhaseMs } from '../../../lab/src/demo/measure.js';
-import {
-  genesisFor,
-  type Prepared,
-  prepareNetwork,
-  READY_MS,
-} from '../../../lab/src/demo/prepare.js';
+import { checkDay, type Day, launchDemo } from '../../../lab/src/demo/launch.js';
+import { createPaper } from '../../../lab/src/demo/papers/all.js';
+import { describeTablesCommand } from '../../../lab/src/demo/papers/storyText.js';
+import { CHAIN_MECHANISMS } from '../../../core/src/markets.js';
 import { printSummary } from '../../../lab/src/demo/printResult.js';
 import {
   cutProfiles,
@@ -31,33 +26,23 @@ import {
   selectPeriods,
 } from '../../../lab/src/demo/profiles.js';
 import { Progress } from '../../../lab/src/demo/progress.js';
-import { type Desk, openDesk } from '../../../lab/src/demo/desk.js';
+import { openDesk } from '../../../lab/src/demo/desk.js';
 import { renderReport } from '../../../lab/src/demo/report.js';
-import { runDemo } from '../../../lab/src/demo/run.js';
-import type { Summary } from '../../../lab/src/demo/summary.js';
+import type { Check, Summary } from '../../../lab/src/demo/summary.js';
 import { summaryDocument } from '../../../lab/src/demo/summaryDocument.js';
 import { isAtTerminal, showPage } from '../../../operator/src/connection/showPage.js';
 import { type Note, removeFormer } from '../../../lab/src/network/former.js';
-import { leadMsOf, mechanismOf, periodMsOf } from '../../../lab/src/network/genesis.js';
-import {
-  checkNetwork,
-  DEFAULT_HOMES,
-  DEFAULT_VALIDATORS,
-  findNetwork,
-  type LocalOptions,
-  makeNetwork,
-} from '../../../lab/src/network/local.js';
-import { type Network, type RunningNetwork, runNetwork } from '../../../lab/src/network/network.js';
+import { periodMsOf } from '../../../lab/src/network/genesis.js';
+import { DEFAULT_HOMES } from '../../../lab/src/network/local.js';
 import { openCrypto } from '../../../platform/src/crypto/backend.js';
+import { networkPaths } from '../../../operator/src/connection/networkPaths.js';
 import { untilSignal } from '../../../operator/src/signals.js';
 import { printJson, printLine, ReportedFailure } from '../../../platform/src/print.js';
 import { addDataOptions } from '../options/data.js';
 import { wholeOption } from '../../../operator/src/arguments.js';
-import { timeOfDay } from '../../../operator/src/chainTime.js';
 import { runSharingDemo, SHARING_OPTIONS } from '../../../lab/src/demo/sharingMonth/run.js';
 import { hasTrait } from '../../../core/src/mechanismTraits.js';
 import { addDeviceOptions, countOf, type DeviceOptions } from '../options/devices.js';
-import { formatCount } from '../../../core/src/plural.js';
 
 const EXAMPLES = `
 Without --dir the demo starts from scratch in demo-data; with --dir it continues that network.
@@ -76,20 +61,22 @@ with reputation an hour (24 a day). --from and --periods select part of the day.
 --market sharing instead bills a month from a grid operator's files.
 With --regions 2, --homes (default: 10) and --validators count per region.
 
+--paper runs a published design with its own rules and cast, and fails if one of its mechanisms does
+not show: 000 sealed bids, 001 two rounds, 002 reputation and congestion, 003 neighbours as
+auctioneers, 004 negotiated contracts and credit. Only --seed changes the scenario.
+
 Examples:
   $ busbar demo
+  $ busbar demo --paper 002
   $ busbar demo --cheat --from 25 --periods 8
   $ busbar demo --market sharing
   $ busbar demo --regions 2
-  $ busbar demo --from 13 --periods 12
   $ busbar demo --batteries 4 --cars 2
-  $ busbar demo --market two-round --from 45 --periods 3
-  $ busbar demo --market reputation --from 12 --periods 1
-  $ busbar demo --market reputation --feeder thin --from 7 --periods 2
-  $ busbar demo --market bilateral --from 45 --periods 3
+  $ busbar demo --market reputation --feeder thin --from 7 --periods 1 --forecast-error 0
   $ busbar demo --data profiles/ --season summer --day 7 --json`;
 
 interface Options extends DataOptions, DeviceOptions {
+  readonly paper?: string;
   readonly dir?: string;
   readonly data?: string;
   readonly season?: string;
@@ -119,6 +106,8 @@ interface Options extends DataOptions, DeviceOptions {
 
 /** Of 5 minutes, on the day of 25 hours. */
 const MAX_PERIODS = 300;
+/** A paper sets all other options itself. */
+const PAPER_OPTIONS = ['paper', 'dir', 'seed', 'oneProcess', 'restart', 'open', 'tables', 'json'];
 const DEFAULT_DIR = 'demo-data';
 /** Nobody could end it. */
 const ENDED = 'The web UI is closing. On a terminal, it stays open until Ctrl-C.';
@@ -126,6 +115,7 @@ const ENDED = 'The web UI is closing. On a terminal, it stays open until Ctrl-C.
 export function register(program: Command): void {
   const command = program
     .command('demo')
+    .option('--paper <number>', 'run one of the five published designs, 000 to 004')
     .option('--dir <dir>', 'directory of the network; an existing one is continued')
     .option('--data <dir>', 'load profiles: a directory of meter data, or one file')
     .option('--season <name>', 'read only files with this text in their name');
@@ -140,7 +130,7 @@ export function register(program: Command): void {
       'run at this multiple of real time, so that real homes can join (default: no fixed pace)',
       wholeOption('--rate', { min: 1, max: 100_000 }),
     )
-    .option('--market <mechanism>', 'market mechanism (default: call)')
+    .option('--market <mechanism>', `one of ${CHAIN_MECHANISMS.join(', ')} (default: call)`)
     .option(
       '--regions <n>',
       '2: a village and a town, each with its own chain, trade over a tie',
@@ -234,34 +224,27 @@ async function demo(given: Options, command: Command): Promise<void> {
   const say = (text: string): void => progress.say(text);
   // Generating the households takes many hashes. The homes report a missing native module.
   openCrypto(() => undefined);
+  const setting = { options, progress, stop: stop.signal };
+  if (options.paper !== undefined) {
+    refuseOthers(command, PAPER_OPTIONS, '--paper');
+    const paper = createPaper(options.paper, options.seed);
+    // The story needs what the agents saw, which no earlier run has kept.
+    if (options.dir !== undefined && existsSync(networkPaths(options.dir).plan))
+      throw new ProtocolError(
+        'CONFIG',
+        `${options.dir} already holds a network, and --paper needs a new one: use ` +
+          `another --dir, or omit it`,
+      );
+    const day = { options: { ...options, ...paper.options }, profiles: paper.profiles, paper };
+    return runDay(day, setting);
+  }
   if (options.regions > 1) {
     const { REGIONS_OPTIONS, runRegions } = await import('../../../lab/src/demo/regions/run.js');
     refuseOthers(command, REGIONS_OPTIONS, '--regions 2');
     return runRegions(options, { findDir: () => dirOf(options, say), progress, stop: stop.signal });
   }
   if (hasTrait(options.market, 'publishesBooks')) return demoSharing(command, say, stop.signal);
-  const profiles = profilesOf(options, say);
-  // What genesis refuses is told before the last demo is removed.
-  const clock = { rate: options.rate ?? 1, wallStartMs: Date.now() };
-  const fresh = { ...genesisFor(options, profiles), ...clock };
-  const { priceDecimals } = await checkNetwork(wantedOf(options, profiles), fresh);
-  checkDevicePrices(profiles, priceDecimals);
-  const dir = await dirOf(options, say);
-  const desk = await openDesk(profiles.homes);
-  progress.say(`Web UI of a home: ${desk.url}`);
-  await showPage(desk.url, { open: options.open && options.json !== true });
-  try {
-    await run({
-      dir,
-      options,
-      profiles,
-      progress,
-      stop: stop.signal,
-      desk,
-    });
-  } finally {
-    await desk.close();
-  }
+  await runDay({ options, profiles: profilesOf(options, say) }, setting);
 }
 
 /** Refuses any given option that is not among those of a kind of demo. */
@@ -279,140 +262,51 @@ async function demoSharing(command: Command, say: Note, stop: AbortSignal): Prom
   await runSharingDemo({ ...options, dir: await dirOf(options, say), say, stop });
 }
 
-async function run(setting: Setting): Promise<void> {
-  const { dir, options, profiles, progress, stop } = setting;
-  const { homes, source, startMs, periods } = profiles;
-  const endMs = startMs + periods * periodMsOf(options.market);
-  const span = `from ${timeOfDay(startMs)} to ${timeOfDay(endMs)} (all times UTC)`;
-  progress.say(`${formatCount(homes.length, 'home')}, ${source}, ${span}; files in ${dir}`);
-  const prepared = await bringUp(setting);
-  // Not before: a network that starts too late is made again, as another chain.
-  if (prepared.running.stepper === undefined)
-    progress.say(`to let your own home join, run: busbar invite NAME --dir ${dir}`);
+/** Runs the day, and prints its summary. Throws CHECK_FAILED. */
+async function runDay(day: Day, { options, progress, stop }: Setting): Promise<void> {
+  // What genesis refuses is told before the last demo is removed.
+  await checkDay(day);
+  const dir = await dirOf(options, (text) => progress.say(text));
+  const isJson = options.json === true;
+  const goesOn = !isJson && isAtTerminal();
+  let failed: Check | undefined;
+  const desk = await openDesk(day.profiles.homes);
+  progress.say(`Web UI of a home: ${desk.url}`);
+  progress.say(`Explorer: ${desk.linkTo('explorer')}`);
+  const onSummary = (summary: Summary): void => {
+    failed = summary.checks.find(({ ok }) => !ok);
+    const report = join(dir, 'report.html');
+    writeFileSync(report, renderReport(summary));
+    if (isJson) return printJson(summaryDocument(summary, report));
+    printSummary(summary, { report, tables: options.tables });
+    if (goesOn) printLinks(summary, desk);
+    else printLine(ENDED);
+    if (summary.paper) printLine(describeTablesCommand(summary.paper));
+  };
   try {
-    if (!stop.aborted) await day(prepared, setting);
-  } finally {
-    await prepared.running.stop();
-  }
-}
-
-interface Setting {
-  readonly dir: string;
-  readonly options: Options;
-  readonly profiles: Profiles;
-  readonly progress: Progress;
-  readonly stop: AbortSignal;
-  readonly desk: Desk;
-}
-
-const wantedOf = (options: Options, profiles: Profiles): LocalOptions => ({
-  kind: 'demo',
-  isOneProcess: options.oneProcess,
-  paysVerifiers: true,
-  countersigns: true,
-  ...{ market: options.market, rate: options.rate, validators: options.validators },
-  // Lines are built for what homes do, not for what a reversed meter says.
-  layout: layoutOf(options, withReversed(profiles, options.reversedMeter)),
-  // A small community has no machines to spare.
-  centresValidate: true,
-  homes: profiles.homes.length,
-});
-
-/** Returns the nodes' environment. In the middle period, it harms the home whose page opens. */
-function planCheat({ genesis }: Network, { profiles, options, progress, desk }: Setting) {
-  const index = profiles.homes.findIndex(({ name }) => name === desk.home);
-  const periodMs = periodMsOf(options.market);
-  const startMs = profiles.startMs + Math.floor(profiles.periods / 2) * periodMs;
-  const victim = accountIdOf(
-    genesis.chainId,
-    present(genesis.accounts[index], 'a demo has homes').publicKey,
-  );
-  progress.say(
-    `The centre will cheat in the period from ${timeOfDay(startMs)}: it overcharges ` +
-      `${desk.home}, and misstates the sum of the pool by 1 Wh.`,
-  );
-  return { BUSBAR_DEMO_CHEAT: `${printAccount(victim)}/${startMs / periodMs}` };
-}
-
-/** A network that is found goes on with the clock that it has. */
-async function bringUp(setting: Setting): Promise<Prepared> {
-  const { dir, options, profiles, progress, stop } = setting;
-  const { market, rate, validators, restart } = options;
-  const wanted = wantedOf(options, profiles);
-  const say = (text: string): void => progress.say(text);
-  const run = (network: Network): Promise<RunningNetwork> =>
-    runNetwork(network, {
-      restart,
-      logLevel: 'info',
-      note: say,
-      readyMs: READY_MS,
-      env: options.cheat ? planCheat(network, setting) : undefined,
+    await showPage(desk.url, { open: options.open && !isJson });
+    await launchDemo({
+      ...day,
+      dir,
+      progress,
+      stop,
+      victim: options.cheat ? desk.home : undefined,
+      goesOn,
+      onHomes: (network, { keepers }) => desk.begin(network, keepers),
+      onSummary,
     });
-  const found = findDay(dir, wanted, profiles);
-  if (found !== undefined) {
-    const running = await run(found);
-    try {
-      await Promise.race([running.ready, aborted(stop)]);
-      return { running, finalityMs: undefined };
-    } catch (error) {
-      await running.stop();
-      throw error;
-    }
+  } finally {
+    await desk.close();
   }
-  return prepareNetwork({
-    // One of the two centres is there even where nobody else is.
-    processes: Math.max(2, validators ?? DEFAULT_VALIDATORS),
-    phaseMs: shortestPhaseMs(mechanismOf(market)),
-    rate,
-    make: (clock) =>
-      makeNetwork(
-        dir,
-        { ...wanted, isStepped: rate === undefined },
-        { ...genesisFor(options, profiles), ...clock },
-      ),
-    run,
-    say,
-    stop,
-  });
-}
-
-/** The day itself, its summary and its report. Throws CHECK_FAILED. */
-async function day({ running, finalityMs }: Prepared, setting: Setting): Promise<void> {
-  const { dir, options, profiles, progress, stop, desk } = setting;
-  const { network, endpoints, stepper } = running;
-  const { seed, forecastError, unreliable, json } = options;
-  const goesOn = json !== true && isAtTerminal();
-  let failed: Summary['checks'][number] | undefined;
-  await runDemo({
-    network,
-    endpoints,
-    stepper,
-    profiles,
-    seed,
-    ...{ forecastError, unreliable },
-    reversed: options.reversedMeter,
-    isWatchful: options.cheat,
-    finalityMs,
-    progress,
-    stop,
-    goesOn,
-    onHomes: ({ keepers }) => desk.begin(network, keepers),
-    onSummary(summary) {
-      const report = join(dir, 'report.html');
-      writeFileSync(report, renderReport(summary));
-      if (json === true) printJson(summaryDocument(summary, report));
-      else printSummary(summary, { report, tables: options.tables });
-      if (goesOn) printLinks(summary, desk);
-      else if (json !== true) printLine(ENDED);
-      failed = summary.checks.find(({ ok }) => !ok);
-    },
-  });
   if (failed !== undefined)
     throw new ReportedFailure('CHECK_FAILED', `${failed.name}: ${failed.detail}`);
 }
 
-const aborted = (signal: AbortSignal): Promise<void> =>
-  new Promise((resolve) => signal.addEventListener('abort', () => resolve(), { once: true }));
+interface Setting {
+  readonly options: Options;
+  readonly progress: Progress;
+  readonly stop: AbortSignal;
+}
 
 /** What says how files are read. */
 const OF_DATA = [
@@ -468,18 +362,4 @@ async function dirOf({ dir }: Options, say: Note): Promise<string> {
   const fresh = resolve(DEFAULT_DIR);
   await removeFormer(fresh, 'demo', say);
   return fresh;
-}
-
-/** The network that the directory holds, of the same day. */
-function findDay(dir: string, wanted: LocalOptions, { startMs }: Profiles): Network | undefined {
-  const found = findNetwork(dir, wanted);
-  if (
-    found !== undefined &&
-    Number(found.genesis.chainStartMs) !== startMs - leadMsOf(wanted.market)
-  )
-    throw new ProtocolError(
-      'CONFIG',
-      `the network in ${dir} was created for a different day: use another --dir`,
-    );
-  return found;
 }

@@ -32,7 +32,7 @@ const TABLES_A1_A2 = `
 /** Node, C, shortfall and energy over the grid (kWh), T, share, income or outlay. */
 const TABLES_2_3 = `
 1 96 0 0 0.00 0.081 64.91
-2 93 10 0 1.28 0.082 58.20
+2 97 10 0 1.28 0.082 58.20
 3 90 0 0 0.00 0.076 39.08
 4 100 0 0 0.00 0.085 42.90
 5 91 0 0 0.00 0.077 38.48

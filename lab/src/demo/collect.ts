@@ -64,7 +64,8 @@ export interface CollectOptions {
   readonly market: string;
   /** The grid company, where contracts are signed: waits until every contract is paid, too. */
   readonly signer?: string | undefined;
-  readonly hasAuctioneers?: boolean;
+  /** Homes may get other grants than those for their duties. */
+  readonly hasOtherGrants?: boolean;
   readonly periods: readonly bigint[];
   readonly accounts: readonly string[];
   /** Periods that were seen while they ran. */
@@ -115,10 +116,10 @@ export async function collect(options: CollectOptions): Promise<Collected> {
   return { ...money, tied, periods, forfeits, supply, roots, height };
 }
 
-/** The journal is slow to read, but only it has the grants of auctioneers. */
+/** The journal is slow to read, but only it has all grants. */
 const readGrants = (options: CollectOptions, account: string): Promise<bigint> =>
   untilDone(options, async (client) =>
-    options.hasAuctioneers === true
+    options.hasOtherGrants === true
       ? sumJournal(client, account, 'grant')
       : BigInt((await client.call('account_duty', { account })).earned),
   );

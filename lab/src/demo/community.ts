@@ -15,7 +15,6 @@ import type { PeriodNews } from '../../../client/src/agent/news.js';
 import { Outbox, type Parcel } from '../../../client/src/agent/outbox.js';
 import { Pace } from '../../../client/src/agent/pace.js';
 import { sentenceOf } from '../../../client/src/agent/sentences.js';
-import type { Terms } from '../../../client/src/agent/terms.js';
 import { type Wallet, walletOf } from '../../../client/src/agent/wallet.js';
 import type { VerifySignature } from '../../../core/src/vote.js';
 import { openCrypto } from '../../../platform/src/crypto/backend.js';
@@ -29,7 +28,7 @@ import type { Network } from '../network/network.js';
 import { FeederWatch } from './feederWatch.js';
 import { describeForesight } from './foresight.js';
 import { NewBlocks } from './newBlocks.js';
-import { Homes, type Standing } from './homes.js';
+import { type Cast, Homes, type Standing } from './homes.js';
 import { introductions } from './introduce.js';
 import { Keepers } from './keepers.js';
 import { BidRecord } from './lostBids.js';
@@ -59,7 +58,7 @@ export interface CommunityOptions {
   readonly unreliable?: number | undefined;
   /** The home whose profile is that of a meter that is connected the wrong way round. */
   readonly reversed?: string | undefined;
-  readonly termsOf?: ((home: string) => Terms) | undefined;
+  readonly cast?: Cast | undefined;
   /** The market has ties, or will get them: its homes offer there what they have left. */
   readonly hasTies?: boolean | undefined;
   /** The homes check every period at once, instead of every few. */
@@ -115,6 +114,15 @@ function openSigners(
   return new Signers({ genesis, dir, clock, pool, verify, say, send, stride });
 }
 
+/** A cast with a forecast of its own says itself what its homes know. */
+function announceForesight({ forecastError, cast, say }: CommunityOptions): void {
+  if (forecastError !== undefined && !cast?.wrapForecast) say(describeForesight(forecastError));
+}
+
+/** A paper may have further homes, which trade in another market. */
+const listOwnHomes = ({ network, profiles }: CommunityOptions): Network['homes'] =>
+  network.homes.slice(0, profiles.homes.length);
+
 export class Community {
   readonly clock: ChainClock;
   readonly market: MarketConfig;
@@ -166,7 +174,7 @@ export class Community {
     this.outbox = createOutbox(this, now, isStepped);
     const walletOptions = { chainId: genesis.chainId, backend: openCrypto(say) };
     this.signers = openSigners(options, this, walletOptions.backend.verify);
-    const wallets = network.homes.map((home) => walletOf(home, walletOptions));
+    const wallets = listOwnHomes(options).map((home) => walletOf(home, walletOptions));
     this.wallets = wallets.map((wallet) => this.signers?.add(wallet) ?? wallet);
     const signs = hasTrait(this.market.mechanism, 'signsContracts');
     const owner = signs || network.plan.plantsW !== undefined ? gridSecret(dir) : undefined;
@@ -177,7 +185,7 @@ export class Community {
     // Homes that know their profiles miss nothing, and keep the credit that they have.
     const { unreliable = 0, forecastError } = options;
     const forecast = forecastError === undefined ? ownForecast : undefined;
-    if (forecastError !== undefined) say(describeForesight(forecastError));
+    announceForesight(options);
     this.#isWatched = forecast !== undefined || unreliable > 0;
     this.#standings = new Standings(wallets.map(({ account }) => account));
     if (options.hasTies === true) this.#ties = new TieWatch(this.market.id, walletOptions);
@@ -188,7 +196,7 @@ export class Community {
     });
     this.homes = new Homes({
       ...{ genesis, market: this.market, profiles, wallets: this.wallets, forecast },
-      ...{ isLate: pace && (() => pace.isLate), termsOf: options.termsOf, ties: this.#ties },
+      ...{ isLate: pace && (() => pace.isLate), ties: this.#ties, ...options.cast },
       standingOf: (account) => this.#findStanding(account),
       keepOf: (home) => this.#notes.of(home),
       taste: { seed: options.seed, error: forecastError ?? 0, unreliable },

@@ -134,7 +134,10 @@ export function deviceDocument(line: DeviceLine, priceDecimals: number): object 
 }
 
 /** What no bill has: wear and fuel, less what a battery has gained in charge. */
-export function computeDeviceCost(line: DeviceLine | undefined, feedIn: bigint): bigint {
+export function computeDeviceCost(
+  line: Pick<DeviceLine, 'battery' | 'generator'> | undefined,
+  feedIn: bigint,
+): bigint {
   const { wear = 0n, firstWh = 0n, lastWh = 0n } = line?.battery ?? {};
   return wear + (line?.generator?.fuel ?? 0n) - (lastWh - firstWh) * feedIn;
 }

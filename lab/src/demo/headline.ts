@@ -1,10 +1,13 @@
 // The result of a demo in words: one sentence with one figure, and a few facts. The terminal and
 // the report both open with them.
 import { dirname } from 'node:path';
-import { describeConfirmation } from '../../../client/src/audit/sentences.js';
-import { magnitude, sumOf } from '../../../core/src/amount.js';
+import { divHalfAway, largest, magnitude, sumOf } from '../../../core/src/amount.js';
+import { printMinimal } from '../../../core/src/decimal.js';
+import { hasTrait } from '../../../core/src/mechanismTraits.js';
 import type { Writing } from '../../../client/src/agent/sentences.js';
 import { timeOfDay } from '../../../operator/src/chainTime.js';
+import { type Costs, computeSaving, countWorseOff, type HomeCosts, sumCosts } from './costs.js';
+import { CHANNELS } from './energySplit.js';
 import { congestionOf } from './feederSummary.js';
 import { describeForesight } from './foresight.js';
 import { describeMeters } from './gridWords.js';
@@ -49,10 +52,25 @@ export function describeLead(summary: Summary): Lead {
     };
   const homeCount = formatCount(summary.homes.length, 'home');
   const than = `than with the grid alone, for ${homeCount} together`;
-  // Without neighbours, a generator would not have burnt the fuel for its exports.
-  const hasFuel = summary.devices.some(({ generator }) => generator !== undefined);
-  return describeSaving(summary.gain.saved, summary, hasFuel ? `${than}, before fuel` : than);
+  const saved = computeSaving(sumPrintedCosts(summary));
+  return describeSaving(
+    saved,
+    summary,
+    `${than}, after ${summary.devices.length > 0 ? 'fuel, wear and ' : ''}fees`,
+  );
 }
+
+/** In whole cents, so that the printed costs add up to the printed saving. */
+export function sumPrintedCosts({ costs, priceDecimals }: Summary): HomeCosts {
+  const cent = 10n ** BigInt(priceDecimals + 1);
+  return sumCosts(costs, (sum) => cent * divHalfAway(sum, cent));
+}
+
+export const hasAlarms = ({ confirmation }: Summary): boolean =>
+  confirmation?.alarms[0] !== undefined;
+
+export const ALARMS_FOUND =
+  "the homes' checks FAILED, so do not rely on these bills, although the centre's figures add up";
 
 export const describeFailure = ({ name, detail }: Check): string =>
   `Expected: ${name}. Found: ${detail}.`;
@@ -66,36 +84,75 @@ export function describeForecast({ foresightError, historyDays }: Summary): stri
   return `from each home's own readings, ${history}`;
 }
 
-function describeBills(summary: Summary): string {
-  const { bill, gridOnly, reward, forfeited } = totalsOf(summary);
+function listCostFacts(summary: Summary): readonly Fact[] {
+  const { market, gridOnly } = sumPrintedCosts(summary);
+  const { reward, forfeited } = totalsOf(summary);
   const { amount } = createMoneyFormat(summary);
-  const parts = [
-    `${amount(bill)} instead of ${amount(gridOnly)}`,
-    reward !== 0n && `after ${amount(reward)} of rewards`,
+  const compare = (name: keyof Costs): string =>
+    `${amount(market[name])} instead of ${amount(gridOnly[name])}`;
+  const bills = [
+    compare('bills'),
+    amount(reward) !== amount(0n) && `after ${amount(reward)} of rewards`,
     forfeited !== 0n && `including ${amount(forfeited)} of forfeited bonds`,
   ];
-  const sign = bill < 0n || gridOnly < 0n ? '; below zero, the homes are paid' : '';
-  return `${parts.filter((part) => part !== false).join(', ')}${sign}`;
+  const sign = market.bills < 0n || gridOnly.bills < 0n ? '; below zero, the homes are paid' : '';
+  const sumGiven = (device: 'generator' | 'battery'): string =>
+    formatEnergy(sumOf(summary.devices.map((line) => line[device]?.givenWh ?? 0n)));
+  const has = (device: 'generator' | 'battery'): boolean =>
+    summary.devices.some((line) => line[device]);
+  const fuel: Fact = ['Fuel', `${compare('fuel')}; generators gave ${sumGiven('generator')}`];
+  const wear: Fact = ['Wear', `${compare('wear')}; batteries gave ${sumGiven('battery')}`];
+  const left = `worth ${amount(-market.charge)} instead of ${amount(-gridOnly.charge)}`;
+  const charge: Fact = ['Stored', `the batteries' remaining charge is ${left}`];
+  return [
+    ['Bills', `${bills.filter((part) => part !== false).join(', ')}${sign}`],
+    ...(has('generator') ? [fuel] : []),
+    ...(has('battery') ? [wear, charge] : []),
+  ];
 }
 
-function describeGain(summary: Summary): string {
-  const { percent, possible } = summary.gain;
+function describeGain({ gain: { percent } }: Summary): string {
   if (percent === undefined) return 'none was possible: no home exported while another imported';
   const share = percent > 0 ? `${percent.toFixed(1)} %` : 'none';
-  const most = createMoneyFormat(summary).amount(possible);
-  return `${share} of the ${most} that neighbours could save at most, rewards not counted`;
+  return `${share} of what trading the metered energy could save`;
 }
 
+/** The parts are rounded first, so that they add up to the printed sum. */
 function describeEnergy(summary: Summary): string {
-  const { split, boundWh } = totalsOf(summary);
-  const { byContract, shared, grid } = split;
-  const isResold = byContract.boughtWh + shared.boughtWh > boundWh;
+  const { split } = totalsOf(summary);
+  const partsWh = CHANNELS.map((channel) => split[channel].boughtWh);
+  const extraWh = sumOf(partsWh) - sumOf(summary.homes.map(({ importWh }) => importWh));
+  const [contract = 0n, shared = 0n, grid = 0n, unused = 0n] = [
+    ...partsWh,
+    largest(0n, extraWh),
+  ].map((wh) => (sumOf(partsWh) < 1000n ? wh : 100n * divHalfAway(wh, 100n)));
+  const format = (wh: bigint): string => `${printMinimal(wh, 3)} kWh`;
   return (
-    `${formatEnergy(byContract.boughtWh)} bought by contract, ${formatEnergy(shared.boughtWh)} ` +
-    `shared and ${formatEnergy(grid.boughtWh)} from the grid; neighbours could supply ` +
-    formatEnergy(boundWh) +
-    (isResold ? ', and some energy changed hands twice after a wrong forecast' : '')
+    `${format(contract + shared + grid - unused)} used: ${format(contract)} by contract, ` +
+    `${format(shared)} shared and ${format(grid)} from the grid` +
+    (unused > 0n ? `, less ${format(unused)} bought but not needed` : '')
   );
+}
+
+/** The markets of the papers 000 to 004. */
+const PAPER_MARKETS = ['call', 'two-round', 'reputation', 'neighbourhood', 'bilateral'];
+
+/** A command whose homes make contracts in a market. */
+export function findTradingExample(mechanism: string): string {
+  const paper = PAPER_MARKETS.indexOf(mechanism);
+  return paper < 0
+    ? `busbar demo --market ${mechanism} --from 45 --periods 2 --forecast-error 0`
+    : `busbar demo --paper 00${paper}`;
+}
+
+function listContractFacts({ mechanism, periods }: Summary): readonly Fact[] {
+  if (hasTrait(mechanism, 'sharesByMeter') || periods.some(({ trades }) => trades > 0)) return [];
+  return [
+    [
+      'Contracts',
+      `none were made in these hours; to see some, run: ${findTradingExample(mechanism)}`,
+    ],
+  ];
 }
 
 function listFeederFacts(summary: Summary): readonly Fact[] {
@@ -115,7 +172,9 @@ function listAuctionFacts({ auctioneers = [] }: Summary): readonly Fact[] {
   if (auctioneers.length === 0) return [];
   const count = (field: 'agreed' | 'differed'): number =>
     auctioneers.reduce((sum, one) => sum + one[field], 0);
-  const results = `${count('agreed')} results agreed with the chain, ${count('differed')} differed`;
+  const results =
+    `${formatCount(count('agreed'), 'result')} agreed with the chain, ` +
+    `${count('differed')} differed`;
   return [['Auctions', `${formatCount(auctioneers.length, 'auctioneer')}; ${results}`]];
 }
 
@@ -125,10 +184,6 @@ function listDeviceFacts({ devices }: Summary): readonly Fact[] {
     return known.length === 0 ? [] : [`${what} ${formatEnergy(sumOf(known))}`];
   };
   const parts = [
-    ...describe(
-      'batteries gave',
-      devices.map(({ battery }) => battery?.givenWh),
-    ),
     ...describe(
       'cars took',
       devices.map(({ carWh }) => carWh),
@@ -140,10 +195,6 @@ function listDeviceFacts({ devices }: Summary): readonly Fact[] {
     ...describe(
       'appliances took',
       devices.map(({ applianceWh }) => applianceWh),
-    ),
-    ...describe(
-      'generators gave',
-      devices.map(({ generator }) => generator?.givenWh),
     ),
   ];
   return parts.length === 0 ? [] : [['Devices', parts.join(', ')]];
@@ -179,41 +230,39 @@ export function describeChain({ roots, blocks, txs, wallSeconds, duties }: Summa
   );
 }
 
-function listConfirmationFacts({ confirmation }: Summary): readonly Fact[] {
+function listConfirmationFacts({ confirmation, homes, periods }: Summary): readonly Fact[] {
   if (confirmation === undefined) return [];
-  const { alarms, failure } = confirmation;
+  const { alarms, failure, homesSigned = 0, periodsConfirmed = 0 } = confirmation;
   const signed: Fact = [
     'Signed',
     failure === undefined
-      ? `bills recomputed; ${describeConfirmation(confirmation)}`
+      ? `by ${homesSigned} of ${formatCount(homes.length, 'home')} after their own checks; ` +
+        `${periodsConfirmed} of ${formatCount(periods.length, 'period')} confirmed`
       : `the homes could not finish their checks: ${failure}`,
   ];
   if (alarms[0] === undefined) return [signed];
-  const homes = alarms.map(({ home }) => home).join(', ');
+  const names = alarms.map(({ home }) => home).join(', ');
   const repeat = `busbar verify ${alarms[0].file} --dir ${dirname(alarms[0].file)}`;
-  return [
-    signed,
-    [
-      'Alarms',
-      `${homes}. The demo's own checks only add up the centre's figures, and miss this. ` +
-        `To repeat a finding: ${repeat}`,
-    ],
-  ];
+  return [signed, ['Alarms', `${names}. To repeat a finding: ${repeat}`]];
 }
 
 export function listHeadline(summary: Summary): readonly Fact[] {
-  const { homes, gain, suspended } = summary;
+  const { homes, costs, suspended } = summary;
   const refused = summary.lostBids.filter(({ cause }) => cause === 'refused').length;
   const refusals = refused === 0 ? '' : `; ${formatCount(refused, 'bid')} refused`;
   const money: readonly Fact[] = [
+    ...listCostFacts(summary),
     ...listMarketFacts(summary),
-    ['Bills', describeBills(summary)],
     ['Gain', describeGain(summary)],
-    ['Homes', `${gain.worseOff} of ${homes.length} worse off, ${suspended} suspended${refusals}`],
+    [
+      'Homes',
+      `${countWorseOff(costs)} of ${homes.length} worse off, ${suspended} suspended${refusals}`,
+    ],
   ];
   return [
     ...(areBillsKnown(summary) ? money : []),
     ['Energy', describeEnergy(summary)],
+    ...listContractFacts(summary),
     ...listDeviceFacts(summary),
     ...listPeakFacts(summary),
     ...listFeederFacts(summary),

@@ -13,10 +13,15 @@ import type { Forecast } from '../../../client/src/agent/forecast.js';
 import { findPendingPreference } from '../../../client/src/agent/green.js';
 import type { HomeOptions } from '../../../client/src/agent/home.js';
 import type { Keep } from '../../../client/src/agent/keep.js';
-import { MemoryMeeting } from '../../../client/src/agent/meeting.js';
+import { type Meeting, MemoryMeeting } from '../../../client/src/agent/meeting.js';
 import type { PeriodNews } from '../../../client/src/agent/news.js';
 import type { Parcel } from '../../../client/src/agent/outbox.js';
-import { type Counted, MeterPast, type Past } from '../../../client/src/agent/past.js';
+import {
+  type Counted,
+  MeterPast,
+  type Past,
+  type Registers,
+} from '../../../client/src/agent/past.js';
 import { ownStrategy, type Strategy } from '../../../client/src/agent/strategy.js';
 import { DEFAULT_TERMS, type Terms } from '../../../client/src/agent/terms.js';
 import type { Wallet } from '../../../client/src/agent/wallet.js';
@@ -57,6 +62,10 @@ export interface HomesOptions {
   readonly strategyOf?: ((home: string) => Strategy) | undefined;
   /** Absent: those that a home begins with. */
   readonly termsOf?: ((home: string) => Terms) | undefined;
+  /** Where a home looks for partners; absent: all homes meet in one place. */
+  readonly findMeeting?: ((home: string) => Meeting) | undefined;
+  /** Carries a meter's registers to its home's agent; absent: the agent gets them at once. */
+  readonly carryRegisters?: ((home: Home, registers: Registers) => void) | undefined;
   /** What the chain shows of an account now; absent: all stand as they began. */
   readonly standingOf?: ((account: string) => Standing | undefined) | undefined;
   readonly send: (parcel: Parcel, home: string) => void;
@@ -68,6 +77,12 @@ export interface HomesOptions {
   /** What a home did and why. */
   readonly tell?: (event: AgentEvent, home: string) => void;
 }
+
+/** How the homes of a scenario differ from the usual ones. */
+export type Cast = Pick<
+  HomesOptions,
+  'wrapForecast' | 'strategyOf' | 'termsOf' | 'findMeeting' | 'carryRegisters'
+>;
 
 /** What an account has made of its conduct. */
 export type Standing = Pick<OwnAccount, 'credit' | 'barred' | 'sourcing'>;
@@ -102,10 +117,13 @@ export class Homes {
     const { profiles, wallets, market } = options;
     this.#periodMs = Number(market.periodMs);
     this.#first = BigInt(profiles.startMs) / market.periodMs;
-    const meeting = new MemoryMeeting();
+    const common = new MemoryMeeting();
+    const { findMeeting = () => common } = options;
     const green = new Set(wallets.flatMap((one, i) => (this.#isGreen(i) ? [one.account] : [])));
-    const shared = { meeting, isGreen: (account: string) => green.has(account) };
-    this.#homes = profiles.homes.map((profile, i) => this.#open(profile, i, shared));
+    const isGreen = (account: string): boolean => green.has(account);
+    this.#homes = profiles.homes.map((profile, i) =>
+      this.#open(profile, i, { meeting: findMeeting(profile.name), isGreen }),
+    );
   }
 
   get all(): readonly Home[] {
@@ -208,12 +226,15 @@ export class Homes {
     if ((ended > periods && repeats !== true) || this.#read.has(next)) return;
     this.#read.add(next);
     const endMs = Number(next) * this.#periodMs;
-    for (const { agent, devices, registersAt } of this.#homes) {
+    const { carryRegisters } = this.#options;
+    for (const home of this.#homes) {
+      const { agent, devices, registersAt } = home;
       // Bids for the first periods are made before any meter is read.
       devices?.report(ended);
       if (ended < 0) continue;
       const { importWh, exportWh } = registersAt(ended);
-      agent.count({ endMs, importWh, exportWh }, nowMs);
+      if (carryRegisters === undefined) agent.count({ endMs, importWh, exportWh }, nowMs);
+      else carryRegisters(home, { endMs, importWh, exportWh });
     }
   }
 

@@ -52,7 +52,7 @@ export function openLive(options: LiveOptions): Community {
     ...{ network, endpoints, say, seed: SEED, forecastError: FORECAST_ERROR },
     clock,
     profiles: liveProfiles(network),
-    termsOf: (home) => ({ ...DEFAULT_TERMS, paused: home === own?.name }),
+    cast: { termsOf: (home) => ({ ...DEFAULT_TERMS, paused: home === own?.name }) },
     finalityMs: undefined,
     onNews(news) {
       if (!record.onNews(news) || hasTraded || soldIn(news).energyWh === 0n) return;

@@ -14,19 +14,20 @@ function mapOf({ periods }: NonNullable<Summary['feeder']>): string {
 }
 
 export function printLinks(
-  { homes, feeder }: Pick<Summary, 'homes' | 'feeder'>,
+  { homes, feeder, paper }: Pick<Summary, 'homes' | 'feeder' | 'paper'>,
   { home, linkTo }: Desk,
 ): void {
   const traders = homes.filter(({ bestPeriod }) => bestPeriod !== undefined);
   const trader = traders.find(({ name }) => name === home) ?? traders[0];
-  printNamed('Bill', linkTo('bill'));
+  if (paper === undefined) printNamed('Bill', linkTo('bill'));
   if (trader !== undefined)
     printNamed(
       'A trade',
       linkTo(`explorer/trade/${MARKET_ID}/${trader.bestPeriod}/${trader.account}`),
     );
   printNamed('Explorer', linkTo('explorer'));
-  printNamed('All homes', linkTo('community'));
+  if (paper === undefined) printNamed('All homes', linkTo('community'));
   if (feeder !== undefined) printNamed('Feeder', linkTo(mapOf(feeder)));
-  printLine('The homes keep trading and the web UI stays available until you press Ctrl-C.');
+  const going = paper === undefined ? 'The homes keep trading' : 'The chain now stands still,';
+  printLine(`${going} and the web UI stays available until you press Ctrl-C.`);
 }

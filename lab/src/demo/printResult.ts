@@ -1,6 +1,15 @@
 // Prints the result of a demo so that it fits one screen, after its tables if those are wanted.
 import { printLine, printTable } from '../../../platform/src/print.js';
-import { describeFailure, describeLead, type Fact, type Lead, listHeadline } from './headline.js';
+import {
+  ALARMS_FOUND,
+  describeFailure,
+  describeLead,
+  type Fact,
+  hasAlarms,
+  type Lead,
+  listHeadline,
+} from './headline.js';
+import { describePaper, listStoryFacts } from './papers/storyText.js';
 import type { Check, Summary } from './summary.js';
 import { listTables, type Table } from './tables.js';
 
@@ -14,6 +23,8 @@ export interface Result {
   readonly lead: Lead;
   readonly facts: readonly Fact[];
   readonly checks: readonly Check[];
+  /** Homes have found a fault that the checks cannot. */
+  readonly hasAlarms?: boolean;
   readonly tables: readonly Table[];
 }
 
@@ -37,24 +48,25 @@ export function printNamed(name: string, text: string): void {
   printLine(`${name.padEnd(NAME_COLUMNS)}${text}`);
 }
 
-function listCheckFacts(checks: readonly Check[]): readonly Fact[] {
+function listCheckFacts({ checks, hasAlarms }: Result): readonly Fact[] {
   const failed = checks.filter(({ ok }) => !ok);
   if (failed.length > 0)
     return [
       ['Checks', `${failed.length} of ${checks.length} failed, so do not rely on this result`],
       ...failed.map((check): Fact => ['FAILED', describeFailure(check)]),
     ];
+  if (hasAlarms) return [['Checks', ALARMS_FOUND]];
   return [['Checks', `all ${checks.length} passed`]];
 }
 
 export function printResult(result: Result, options: PrintOptions): void {
-  const { lead, facts, checks, tables } = result;
+  const { lead, facts, tables } = result;
   printLine();
   if (options.tables === true)
     for (const { title, rows, columns } of tables) printTable(title, rows, columns);
   for (const line of wrapText(`${lead.figure} ${lead.text}.`, COLUMNS)) printLine(line);
   printLine();
-  for (const [name, text] of [...facts, ...listCheckFacts(checks)])
+  for (const [name, text] of [...facts, ...listCheckFacts(result)])
     for (const [index, line] of wrapText(text, COLUMNS - NAME_COLUMNS).entries())
       printNamed(index === 0 ? name : '', line);
   printLine();
@@ -65,6 +77,17 @@ export function printResult(result: Result, options: PrintOptions): void {
 }
 
 export function printSummary(summary: Summary, options: PrintOptions): void {
-  const [lead, facts] = [describeLead(summary), listHeadline(summary)];
-  printResult({ lead, facts, checks: summary.checks, tables: listTables(summary) }, options);
+  const { paper } = summary;
+  const lead = paper === undefined ? describeLead(summary) : describePaper(paper);
+  const facts = paper === undefined ? listHeadline(summary) : listStoryFacts(paper);
+  printResult(
+    {
+      lead,
+      facts,
+      checks: summary.checks,
+      hasAlarms: hasAlarms(summary),
+      tables: listTables(summary),
+    },
+    options,
+  );
 }

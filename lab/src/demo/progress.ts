@@ -2,6 +2,7 @@
 // stderr, so that stdout holds the summary alone.
 import type { Writable } from 'node:stream';
 import type { PeriodNews } from '../../../client/src/agent/news.js';
+import { formatCount } from '../../../core/src/plural.js';
 import { soldIn } from './sold.js';
 import { createMoneyFormat, kWh, whole } from './show.js';
 import { timeOfDay } from '../../../operator/src/chainTime.js';
@@ -31,9 +32,10 @@ function textOf(state: ProgressState): string {
   const { news, boundWh, height, finalityMs } = state;
   const { energyWh, price } = soldIn(news);
   const at = price === undefined ? '' : ` at ${createMoneyFormat(state).price(price)}`;
-  const bound = boundWh === undefined ? '' : ` of ${kWh(boundWh)}`;
-  const result = news.isVoid ? 'VOID' : `${kWh(energyWh)}${bound} kWh${at}`;
-  const bids = news.shared === undefined ? `${news.sealed} bids  ` : '';
+  const bound = boundWh === undefined ? '' : ` of a possible ${kWh(boundWh)}`;
+  const verb = news.shared === undefined ? 'traded' : 'shared';
+  const result = news.isVoid ? 'VOID' : `${kWh(energyWh)}${bound} kWh ${verb}${at}`;
+  const bids = news.shared === undefined ? `${formatCount(news.sealed, 'bid')}  ` : '';
   return (
     `delivery ${timeOfDay(state.startMs)}  ${result}  ` +
     `${bids}height ${height}  final in ${whole(finalityMs)} ms`

@@ -18,7 +18,15 @@ import { deviceParts } from './deviceReport.js';
 import type { Duty } from './duty.js';
 import type { EnergySplit } from './energySplit.js';
 import { auctioneerParts, feederParts } from './gridReport.js';
-import { describeLead, listHeadline } from './headline.js';
+import { computeSaving, countWorseOff, sumAll } from './costs.js';
+import {
+  ALARMS_FOUND,
+  describeLead,
+  hasAlarms,
+  listHeadline,
+  sumPrintedCosts,
+} from './headline.js';
+import { renderStory } from './papers/storyText.js';
 import {
   type KeyFigure,
   renderChecks,
@@ -31,7 +39,7 @@ import {
   renderText,
 } from './reportParts.js';
 import { createMoneyFormat, formatEnergy, toUnits, whole } from './show.js';
-import { areBillsKnown, type Summary } from './summary.js';
+import { areBillsKnown, type Check, type Summary } from './summary.js';
 import { totalsOf } from './summaryDocument.js';
 import {
   createTable,
@@ -42,14 +50,29 @@ import {
   tabulateValidators,
 } from './tables.js';
 
+const HOMES_CHECK: Check = { name: "the homes' own checks", ok: false, detail: ALARMS_FOUND };
+
 export function renderReport(summary: Summary): string {
-  const { checks } = summary;
-  const lead = describeLead(summary);
-  return renderPage('Busbar demo', [
+  const { checks, paper } = summary;
+  const story = paper && renderStory(paper, checks);
+  return renderPage(paper === undefined ? 'Busbar demo' : `Busbar demo: paper ${paper.id}`, [
     renderScope(summary),
-    renderOpening({ lead, checks, figures: listKeyFigures(summary), chart: plotEnergy(summary) }),
+    story ??
+      renderOpening({
+        lead: describeLead(summary),
+        checks,
+        figures: listKeyFigures(summary),
+        chart: plotEnergy(summary),
+      }),
     renderDetails(tabulatePeriods(summary)),
-    renderSection('In short', [renderFacts(listHeadline(summary)), ...renderTieNote(summary)]),
+    ...(paper
+      ? []
+      : [
+          renderSection('In short', [
+            renderFacts(listHeadline(summary)),
+            ...renderTieNote(summary),
+          ]),
+        ]),
     renderSection('Homes', [
       renderColumns([
         ...(areBillsKnown(summary) ? [plotSavings(summary)] : []),
@@ -63,13 +86,14 @@ export function renderReport(summary: Summary): string {
     ...auctioneerParts(summary),
     ...deviceParts(summary),
     renderChain(summary),
-    renderChecks(checks),
+    renderChecks(hasAlarms(summary) ? [HOMES_CHECK, ...checks] : checks),
   ]);
 }
 
 function listKeyFigures(summary: Summary): readonly KeyFigure[] {
   const { gain, homes } = summary;
-  const { bill, gridOnly, reward, split, boundWh } = totalsOf(summary);
+  const { split, boundWh } = totalsOf(summary);
+  const { market, gridOnly } = sumPrintedCosts(summary);
   const { amount } = createMoneyFormat(summary);
   const boughtWh = split.byContract.boughtWh + split.shared.boughtWh;
   const energy = {
@@ -79,22 +103,22 @@ function listKeyFigures(summary: Summary): readonly KeyFigure[] {
   };
   if (!areBillsKnown(summary)) return [energy];
   const { percent = 0 } = gain;
-  const rewards = reward > 0n ? `, plus ${amount(reward)} of rewards` : '';
+  const name = summary.devices.length > 0 ? 'Bills, fuel and wear' : 'Bills';
   return [
     {
-      name: bill < 0n ? 'Bills (below zero: income)' : 'Bills',
-      value: amount(bill),
-      note: `instead of ${amount(gridOnly)}`,
+      name: sumAll(market) < 0n ? `${name} (below zero: income)` : name,
+      value: amount(sumAll(market)),
+      note: `instead of ${amount(sumAll(gridOnly))}`,
     },
     {
       name: 'Possible gain reached',
       value: percent > 0 ? `${percent.toFixed(1)} %` : 'None',
-      note: `of ${amount(gain.possible)}${rewards}`,
+      note: 'on the metered energy',
     },
     energy,
     {
       name: 'Homes worse off',
-      value: `${gain.worseOff} of ${homes.length}`,
+      value: `${countWorseOff(summary.costs)} of ${homes.length}`,
       note: `${summary.suspended} suspended`,
     },
   ];
@@ -183,14 +207,14 @@ function renderAlternatives(summary: Summary): string {
     ['This market', areBillsKnown(summary) ? amount(bill) : 'not known'],
     ['Dynamic coefficients', describeKey('dynamic')],
     ['Static coefficients', describeKey('static')],
-    ['The grid alone', amount(gridOnly)],
+    ['The same energy with the grid alone', amount(gridOnly)],
   ]);
   const why = renderText(WHY_TRADE, 'text small quiet');
   return `<div><h3>The bills with and without a market</h3>${facts}${why}</div>`;
 }
 
-function plotSavings({ homes, priceDecimals, currency }: Summary): string {
-  const savings = homes.map(({ gridOnly, bill }) => toUnits(gridOnly - bill, priceDecimals + 3));
+function plotSavings({ homes, costs, priceDecimals, currency }: Summary): string {
+  const savings = costs.map((home) => toUnits(computeSaving(home), priceDecimals + 3));
   const createBars = (name: string, colour: string, sign: number): readonly FigureSeries[] => {
     const values = savings.map((saved) => (Math.sign(saved) === sign ? saved : undefined));
     return values.some((one) => one !== undefined) ? [{ name, colour, kind: 'bars', values }] : [];

@@ -43,7 +43,9 @@ export function renderOpening({ lead, checks, figures, chart }: Opening): string
     `<p class="lead${lead.isLoss ? ' alarm' : ''}"><strong>${escapeHtml(lead.figure)}</strong> ` +
     `${escapeHtml(lead.text)}</p>` +
     (failures.length === 0 ? '' : `<div class="note" role="alert">${warning}</div>`) +
-    `<div class="beside"><dl class="totals">${items.join('')}</dl>${chart}</div>`
+    (items.length === 0
+      ? chart
+      : `<div class="beside"><dl class="totals">${items.join('')}</dl>${chart}</div>`)
   );
 }
 

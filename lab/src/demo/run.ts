@@ -6,6 +6,7 @@ import type { PeriodNews } from '../../../client/src/agent/news.js';
 import { quantile } from '../../../client/src/agent/quantile.js';
 import type { Writing } from '../../../client/src/agent/sentences.js';
 import { hasNetting } from '../../../core/src/gridOnly.js';
+import { formatCount } from '../../../core/src/plural.js';
 import { MARKET_ID } from '../network/genesis.js';
 import { defaultRateOf } from '../network/plan.js';
 import type { Stepper } from '../stepping/stepper.js';
@@ -16,6 +17,7 @@ import { deviceLinesOf } from './deviceLines.js';
 import { dutiesOf } from './duty.js';
 import { withReversed } from './feederMeter.js';
 import { feederSummary } from './feederSummary.js';
+import { liveAlone } from './gridAlone.js';
 import { topUpDaily } from './live.js';
 import { type Deal, dealsOf, placesOf } from './places.js';
 import { balanceOf } from './profiles.js';
@@ -23,14 +25,15 @@ import type { Progress } from './progress.js';
 import { RunRecord } from './record.js';
 import { createMoneyFormat, dayTime, kWh } from './show.js';
 import { soldIn } from './sold.js';
-import { type OfPlaces, type Summary, summarise } from './summary.js';
+import { summarise } from './summarise.js';
+import type { OfPlaces, Summary } from './summary.js';
 import { collectVerification } from './verifiers.js';
 import { computePeaks } from './peaks.js';
 import { computeBeyondSharing, isComparable } from './beyondSharing.js';
 import { ownForecast } from '../../../client/src/agent/forecast.js';
 
 export interface DemoOptions
-  extends Omit<CommunityOptions, 'clock' | 'termsOf' | 'say' | 'onBlock' | 'onNews'> {
+  extends Omit<CommunityOptions, 'clock' | 'say' | 'onBlock' | 'onNews'> {
   /** Computes the day as fast as it can; undefined: the chain has a rate. */
   readonly stepper: Stepper | undefined;
   readonly progress: Pick<Progress, 'show' | 'say' | 'end'>;
@@ -38,7 +41,9 @@ export interface DemoOptions
   readonly stop: AbortSignal;
   /** The homes are there. */
   readonly onHomes?: (community: Community) => void;
-  readonly onSummary: (summary: Summary) => void;
+  /** The state of a period that a home watches, at each new block. */
+  readonly onPeriod?: ((news: PeriodNews) => void) | undefined;
+  readonly onSummary: (summary: Summary) => unknown;
   /** Whether the homes then go on with the same day, until they are told to stop. */
   readonly goesOn: boolean;
 }
@@ -74,6 +79,7 @@ export async function runDemo(options: DemoOptions): Promise<void> {
       if (!isOver) record.onBlock(block);
     },
     onNews(news) {
+      options.onPeriod?.(news);
       if (!isShown) return;
       const isOwn = community.homes.indexOf(news.period) !== undefined;
       if (isOwn && record.onNews(news)) showCleared({ options, community, record }, news);
@@ -93,7 +99,7 @@ export async function runDemo(options: DemoOptions): Promise<void> {
     await confirmDay(community, options);
     progress.end();
     if (!stop.aborted)
-      options.onSummary(
+      await options.onSummary(
         await compare(await finish({ options, community, record }, beganMs), options),
       );
     isOver = true;
@@ -148,7 +154,7 @@ function showCleared(run: Run, news: PeriodNews): void {
   if (index === undefined) return;
   const startMs = Number(news.period) * Number(market.periodMs);
   const { priceDecimals, currency } = options.network.genesis;
-  if (record.periods.size === 1)
+  if ([...record.periods.values()].find((one) => soldIn(one).energyWh > 0n) === news)
     progress.say(firstAuction(news, startMs, { priceDecimals, currency }));
   progress.show({
     done: index + 1,
@@ -170,12 +176,11 @@ function firstAuction(news: PeriodNews, startMs: number, writing: Writing): stri
   const { energyWh, price } = soldIn(news);
   const at = price === undefined ? '' : ` at ${createMoneyFormat(writing).price(price)}`;
   const from = dayTime(startMs);
-  if (shared !== undefined)
-    return `First period settled, from ${from}: neighbours shared ${kWh(energyWh)} kWh${at}`;
+  if (shared !== undefined) return `First energy shared, from ${from}: ${kWh(energyWh)} kWh${at}`;
   // What two agree on is no bid.
-  const bids = sealed === 0 ? '' : `${sealed} bids, `;
-  const what = `${bids}${trades.length} trades, ${kWh(energyWh)} kWh${at}`;
-  return `First auction cleared, for delivery from ${from}: ${what}`;
+  const bids = sealed === 0 ? '' : `${formatCount(sealed, 'bid')}, `;
+  const what = `${bids}${formatCount(trades.length, 'trade')}, ${kWh(energyWh)} kWh${at}`;
+  return `First trades, for delivery from ${from}: ${what}`;
 }
 
 async function untilChain(clock: ChainClock, chainMs: number, stop: AbortSignal): Promise<void> {
@@ -185,8 +190,8 @@ async function untilChain(clock: ChainClock, chainMs: number, stop: AbortSignal)
 }
 
 /** Homes may promise each other what their meters then do not count. */
-const isGuessed = ({ forecastError, unreliable = 0, reversed }: DemoOptions): boolean =>
-  forecastError === undefined || unreliable > 0 || reversed !== undefined;
+const isGuessed = ({ forecastError, unreliable = 0, reversed, cast }: DemoOptions): boolean =>
+  forecastError === undefined || unreliable > 0 || reversed !== undefined || cast !== undefined;
 
 /** What the feeder carried, and what the auctioneers did. */
 async function placesIn(
@@ -227,7 +232,7 @@ async function finish(run: Run, beganMs: number): Promise<Summary> {
     endpoints,
     market: MARKET_ID,
     signer: grid?.account,
-    hasAuctioneers: market.params.edges.length > 0,
+    hasOtherGrants: market.params.edges.length > 0 || market.params.grantCleanKwh > 0n,
     periods,
     accounts,
     seen,
@@ -243,11 +248,13 @@ async function finish(run: Run, beganMs: number): Promise<Summary> {
   });
   const { retail, feedIn } = market.params;
   const devices = deviceLinesOf(homes.all, { to: profiles.periods });
+  const alone = homes.all.map((home) => liveAlone(home, profiles, market));
   return summarise({
     ...{ profiles: homes.metered, duties, devices },
     verification: await collectVerification(pool.reader(), { genesis, market: MARKET_ID, periods }),
-    confirmation: run.community.signers?.confirmation,
+    confirmation: await run.community.signers?.confirmRun(periods),
     peaks: computePeaks(homes, market),
+    alone,
     lived: withReversed(homes.metered, options.reversed),
     ...(await placesIn(run, collected.periods)),
     periods,

@@ -11,7 +11,7 @@ import type { Confirmation } from '../../../client/src/audit/difference.js';
 import { describeDifference } from '../../../client/src/audit/sentences.js';
 import { Countersigner } from '../../../client/src/confirm/countersigner.js';
 import { takeVerifierTurn } from '../../../client/src/confirm/turn.js';
-import type { Checked } from '../../../client/src/confirm/reading.js';
+import { type Checked, StateReader } from '../../../client/src/confirm/reading.js';
 import type { Link, Nodes } from '../../../client/src/nodes.js';
 import { formatFinding } from '../../../client/src/verify/findingForms.js';
 import {
@@ -20,13 +20,17 @@ import {
   HeaderStore,
   type VerifiedHeader,
 } from '../../../client/src/verify/follower.js';
+import type { PeriodIndex } from '../../../core/src/amount.js';
+import { isConfirmed } from '../../../core/src/countersigning.js';
 import { present } from '../../../core/src/assert.js';
 import { type ErrorCode, ProtocolError } from '../../../core/src/errors.js';
 import type { VerifySignature } from '../../../core/src/vote.js';
 import type { TrustedHeader } from '../../../light/src/believe.js';
 import { trustedGenesis } from '../../../light/src/start.js';
+import type { Leaves } from '../../../rpc/src/methods/read.js';
 import { askWay } from '../../../rpc/src/client/given.js';
 import type { Chain } from '../../../state/src/chain.js';
+import { COUNTERSIGNATURES, TALLIES } from '../../../state/src/confirmation/tables.js';
 import type { Genesis } from '../../../state/src/genesis/genesis.js';
 import { chainOf } from '../../../state/src/genesis/start.js';
 import type { NodePool } from './pool.js';
@@ -54,6 +58,9 @@ export interface DemoConfirmation extends Confirmation {
   readonly alarms: readonly DemoAlarm[];
   /** Why the homes could not finish their last check. */
   readonly failure?: string | undefined;
+  /** The other counts are those of one home: at most 16 neighbours, and periods since yesterday. */
+  readonly homesSigned?: number;
+  readonly periodsConfirmed?: number;
 }
 
 const NOTHING_CONFIRMED: Confirmation = { neighbours: 0, signers: 0, settled: 0, confirmed: 0 };
@@ -107,6 +114,7 @@ export class Signers {
   #duePeriod = 0n;
   #lastBlockMs = 0n;
   #failure: string | undefined = 'they have verified no block';
+  #block: VerifiedHeader | undefined;
   #running: Promise<void> | undefined;
 
   constructor(options: SignersOptions) {
@@ -139,6 +147,31 @@ export class Signers {
       this.#homes.find(({ wallet }) => !this.alarms.has(wallet.account)) ?? this.#homes[0];
     const found = home?.signer.confirmation ?? NOTHING_CONFIRMED;
     return { alarms: [...this.alarms.values()], failure: this.#failure, ...found };
+  }
+
+  /** Adds what the newest verified state shows of the run's own periods, and of all its homes. */
+  async confirmRun(periods: readonly bigint[]): Promise<DemoConfirmation> {
+    const block = this.#block;
+    if (block === undefined) return this.confirmation;
+    const { id: market, periodMs } = present(this.#chain.markets[0], 'a demo has a market');
+    const endMs = ((periods.at(-1) ?? 0n) + 1n) * periodMs;
+    const reader = new StateReader(this.#link, this.#chain, block);
+    const count = async <T>(all: readonly T[], holds: (one: T, leaves: Leaves) => boolean) => {
+      const answers = await Promise.all(
+        all.map((one) => reader.prove((leaves) => holds(one, leaves))),
+      );
+      return answers.filter(Boolean).length;
+    };
+    const periodsConfirmed = await count(periods, (period, { read }) => {
+      const tally = read(TALLIES, { market, period: period as PeriodIndex });
+      return tally !== undefined && isConfirmed(tally);
+    });
+    const homesSigned = await count(
+      this.#homes,
+      ({ wallet }, { read }) =>
+        (read(COUNTERSIGNATURES, wallet.id)?.checkpoint.timeMs ?? 0n) >= endMs,
+    );
+    return { ...this.confirmation, homesSigned, periodsConfirmed };
   }
 
   /** `blockMs` is the time of the newest block that the homes know of. */
@@ -179,6 +212,7 @@ export class Signers {
       policy,
     });
     if (block === undefined) return;
+    this.#block = block;
     const results = await Promise.allSettled(
       this.#homes.map((home) => this.#checkHome(home, block)),
     );

@@ -1,4 +1,12 @@
 // The summary of a run as one JSON document.
+import {
+  COST_NAMES,
+  type Costs,
+  computeSaving,
+  countWorseOff,
+  type HomeCosts,
+  sumCosts,
+} from './costs.js';
 import { deviceDocument } from './deviceLines.js';
 import { dutyDocument } from './dutyWords.js';
 import { auctioneerDocument, feederDocument } from './gridWords.js';
@@ -9,6 +17,7 @@ import type { LostBid } from './lostBids.js';
 import { kWhMinimal, moneyWords, percent } from './show.js';
 import type { ByCoefficients } from './sharing.js';
 import { areBillsKnown, type HomeLine, type PeriodLine, type Summary } from './summary.js';
+import type { Story } from './papers/story.js';
 import type { Peak, Peaks } from './peaks.js';
 
 export interface Totals {
@@ -55,6 +64,18 @@ const sharedBills = ({ moneyMinimal }: Words, bills: ByCoefficients) => ({
   static: moneyMinimal(bills.static),
   dynamic: moneyMinimal(bills.dynamic),
 });
+
+function createCostDocument({ moneyMinimal }: Words, homes: readonly HomeCosts[]): object {
+  const sums = sumCosts(homes);
+  const print = (costs: Costs): object =>
+    Object.fromEntries(COST_NAMES.map((name) => [name, moneyMinimal(costs[name])]));
+  return {
+    market: print(sums.market),
+    gridOnly: print(sums.gridOnly),
+    saving: moneyMinimal(computeSaving(sums)),
+    worseOff: countWorseOff(homes),
+  };
+}
 
 const printPeak = ({ importW, exportW }: Peak): Record<'importKw' | 'exportKw', string> => ({
   importKw: kWhMinimal(importW),
@@ -110,6 +131,7 @@ export function summaryDocument(summary: Summary, report: string) {
       worseOff: isKnown ? gain.worseOff : null,
       beyondSharing: beyondSharing === undefined ? null : moneyMinimal(beyondSharing),
     },
+    costs: isKnown ? createCostDocument(words, summary.costs) : null,
     peaks: peaks && printPeaks(peaks),
     suspended: summary.suspended,
     chain: {
@@ -145,10 +167,22 @@ export function summaryDocument(summary: Summary, report: string) {
 }
 
 /** What only some runs have. */
-const partsDocument = ({ devices, feeder, auctioneers = [], priceDecimals }: Summary): object => ({
+const partsDocument = ({
+  devices,
+  feeder,
+  auctioneers = [],
+  paper,
+  priceDecimals,
+}: Summary): object => ({
+  ...(paper && { paper: createPaperDocument(paper) }),
   ...(devices.length > 0 && { devices: devices.map((one) => deviceDocument(one, priceDecimals)) }),
   ...(feeder && { feeder: feederDocument(feeder, priceDecimals) }),
   ...(auctioneers.length > 0 && { auctioneers: auctioneers.map(auctioneerDocument) }),
+});
+
+const createPaperDocument = ({ charts: _, scenes, ...story }: Story): object => ({
+  ...story,
+  scenes: Object.fromEntries(scenes),
 });
 
 const createLossDocument = ({ startMs, home, cause, code }: LostBid): object => ({

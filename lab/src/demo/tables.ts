@@ -1,5 +1,6 @@
 // The tables of a demo's result. The report has all of them, and `--tables` prints most.
 import type { Column } from '../../../platform/src/print.js';
+import { computeSaving } from './costs.js';
 import { deviceColumns, titleDevices } from './deviceLines.js';
 import { dutyColumns } from './dutyWords.js';
 import { CHANNEL_TITLES, CHANNELS } from './energySplit.js';
@@ -62,6 +63,10 @@ export function tabulateBills(summary: Summary): Table {
       return amount === undefined ? '?' : currency(amount);
     },
   });
+  const findSaving = (home: HomeLine): bigint | undefined => {
+    const costs = summary.costs[summary.homes.indexOf(home)];
+    return isKnown && costs ? computeSaving(costs) : undefined;
+  };
   return createTable(`Bills of the homes (${summary.source})`, summary.homes, [
     { title: 'home', of: (home) => home.name },
     { title: 'PV', of: (home) => (home.hasPv ? 'yes' : '') },
@@ -72,6 +77,7 @@ export function tabulateBills(summary: Summary): Table {
     money('dynamic', (home) => home.shared.dynamic),
     money('bill', (home) => (isKnown ? home.bill : undefined)),
     money('saved', (home) => (isKnown ? home.gridOnly - home.bill : undefined)),
+    ...(summary.devices.length === 0 ? [] : [money('after fuel and wear', findSaving)]),
     money('reward', (home) => home.reward),
     { title: 'self-suff. %', of: (home) => home.selfSufficiency.toFixed(1), right: true },
   ]);

@@ -120,13 +120,9 @@ function comparePeriods({ tableA1A2 }: CreditVectors, find: FindCell): ResultTab
   ];
 }
 
-/** The paper prints 97 as the credit of node 2. The output of `busbar conformance` says 93. */
-const correctTranscription = (cell: PaperCell): PaperCell =>
-  cell.cell === 'tables2and3 2 C' ? { ...cell, printed: '97' } : cell;
-
 export function compareCreditTables(document: unknown): Pick<Result, 'tables' | 'notes'> {
   const vectors = creditForm.parse(document);
-  const find = indexCells(listCreditCells(vectors).map(correctTranscription));
+  const find = indexCells(listCreditCells(vectors));
   return {
     tables: [
       ...compareNodes(vectors, 'sup', find),

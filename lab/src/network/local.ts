@@ -63,6 +63,8 @@ export interface NewGenesis {
   readonly minOrder?: string;
   readonly params?: object | undefined;
   readonly offsets?: GenesisOptions['offsets'];
+  /** Changes the genesis file before it is read. */
+  readonly amend?: ((genesis: object) => object) | undefined;
   readonly wallStartMs: number;
   readonly chainStartMs: number;
   /** In place of the default of the market. A stepped clock ignores it and `wallStartMs`. */
@@ -171,7 +173,7 @@ async function newNetwork(wanted: LocalOptions, fresh: NewGenesis): Promise<NewN
         address: isRepeatable ? '' : listenAddress(node),
         ...(isValidator(node) && { beacon: beaconJsonOf(secret.seed) }),
       }));
-      return makeGenesis({
+      const genesis = makeGenesis({
         ...fresh,
         ...clock,
         isStepped,
@@ -193,6 +195,7 @@ async function newNetwork(wanted: LocalOptions, fresh: NewGenesis): Promise<NewN
           connectionKw: fresh.connectionKw?.(i) ?? CONNECTION_KW,
         })),
       });
+      return fresh.amend?.(genesis) ?? genesis;
     },
   };
 }
