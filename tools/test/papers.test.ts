@@ -21,7 +21,8 @@ const MAX_OUTPUT_BYTES = 64_000_000;
 const collapseSpaces = (text: string): string => text.replace(/\s+/g, ' ');
 
 function readRows(): readonly Row[] {
-  const lines = readFileSync('docs/spec/papers.md', 'utf8').split('\n');
+  const lines =
+    readFileSync('docs/spec/papers.md', 'utf8').split('## Each mechanism')[1]?.split('\n') ?? [];
   return lines
     .filter((line) => line.startsWith('|'))
     .slice(2)
