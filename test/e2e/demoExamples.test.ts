@@ -40,7 +40,7 @@ function assertAddsUp(result: string): void {
   const parts = [...result.matchAll(/(worth )?(-?[\d.]+) EUR instead of (-?[\d.]+) EUR/g)].map(
     ([, isValue, now, alone]) => (isValue ? -1 : 1) * (Number(alone) - Number(now)),
   );
-  assert.equal(parts.reduce((sum, part) => sum + part).toFixed(2), saving.toFixed(2), result);
+  assert.ok(Math.abs(parts.reduce((sum, part) => sum + part) - saving) < 0.001, result);
   const energies =
     /([\d.]+) kWh used: ([\d.]+) kWh by contract, ([\d.]+) kWh shared and ([\d.]+) kWh/;
   const [used = 0, ...sources] = findNumbers(result, energies);
@@ -92,7 +92,7 @@ const EXAMPLES: Record<string, Example> = {
     },
   },
   [START]: {
-    hours: '--from 81 --periods 4 --homes 6',
+    hours: '--from 81 --periods 6 --homes 6',
     check(result) {
       assertPositive(result, /Fuel ([\d.]+) EUR .* Bidding ([\d.]+) EUR better off/);
       assertAddsUp(result);

@@ -12,7 +12,8 @@ import { joinLines, runDemoCommand } from '../support/demo.js';
 import { createTempFolder } from '../support/tempFolder.js';
 
 const SEED = SECOND_SEED % 1_000_000_000;
-const SCREEN = { lines: 24, columns: 80 };
+/** On a terminal, the link to a trade takes three of the 24 lines. */
+const SCREEN = { lines: 21, columns: 80 };
 
 /** Returns the story, and the report that draws it. */
 async function runPaper(id: string) {
@@ -52,9 +53,9 @@ test('001: both rounds are table 2, and --json counts the events', async () => {
   const round1 =
     'S1 to B1 220 kWh at 0.470, S2 to B1 180 kWh at 0.490, S2 to B2 360 kWh at 0.480, ' +
     'S4 to B2 120 kWh at 0.480, S4 to B3 180 kWh at 0.470';
-  assert.ok(paper.scenes['Round 1'].includes(round1), stdout);
-  assert.match(paper.scenes['Round 2'], /S3 asked 0\.500 and B3 bid 0\.490.* 435 kWh at 0\.492/);
-  assert.match(paper.scenes['At market'], /S5 to B5 100 kWh at 0\.470/);
+  assert.ok(paper.story['Round 1'].includes(round1), stdout);
+  assert.match(paper.story['Round 2'], /S3 asked 0\.500 and B3 bid 0\.490.* 435 kWh at 0\.492/);
+  assert.match(paper.story['At market'], /S5 to B5 100 kWh at 0\.470/);
   const { tradesInRound1, tradesInRound2, marketOrdersFilled } = paper.shown;
   assert.equal(tradesInRound1 + tradesInRound2, periods[0].trades + periods[1].trades);
   assert.deepEqual([marketOrdersFilled, currency], [periods.length, 'CNY']);
@@ -63,7 +64,7 @@ test('001: both rounds are table 2, and --json counts the events', async () => {
 
 test('002: a new rank changes a choice, and all four steps relieve the line', async () => {
   const { story, report } = await runPaper('002');
-  assert.match(story, /Its new rank let \w+ trade with \d of \d possible partners/);
+  assert.match(story, /its lower rank let it trade with [12] of [23] possible partners/);
   const [, curtailed] =
     /\(1\) .*\(2\) .*\(3\) .*\(4\) .* curtailed (\d+)[.\d]* kWh/.exec(story) ?? [];
   assert.match(report, new RegExp(`<dt>curtailed</dt><dd>${curtailed}\\.\\d+ kWh`));
@@ -72,8 +73,8 @@ test('002: a new rank changes a choice, and all four steps relieve the line', as
 test('003: two auctioneers agree with the chain, and trade lowers the peak', async () => {
   const { story } = await runPaper('003');
   assert.match(story, /N3 matched [\d.]+ kWh, N2 matched [\d.]+ kWh/);
-  const [held, paid] = /held ([\d.]+) CNY .* sellers ([\d.]+) CNY/.exec(story)?.slice(1) ?? [];
-  assert.ok(Number(paid) > 0 && Number(paid) <= Number(held), story);
+  const [agreed, paid] = /worth ([\d.]+) CNY.* paid ([\d.]+) CNY/.exec(story)?.slice(1) ?? [];
+  assert.ok(Number(paid) > 0 && Number(paid) <= Number(agreed), story);
   const [withTrade, without] = [...story.matchAll(/([\d.]+) kW at 2\d\d\.\d to/g)];
   assert.ok(Number(withTrade?.[1]) < Number(without?.[1]), story);
 });
@@ -81,11 +82,14 @@ test('003: two auctioneers agree with the chain, and trade lowers the peak', asy
 test('004: credit falls by the Fibonacci numbers, and the defaulter is drawn no more', async () => {
   const { story } = await runPaper('004');
   // The twelve contracts of tables 2 and 3, in each of four periods.
-  assert.match(story, /Agents negotiated 48 contracts/);
-  assert.match(story, /2 and e fell short/);
+  assert.match(story, /Agents negotiated 48 contracts, and validators reviewed 48/);
   assert.match(
     story,
-    /fell to 99, 98, 96, 93\. .* drawn for [1-9]\d* of \d+ blocks, .* for 0 of [1-9]/,
+    /supplier 2 and consumer e paid .* supplier 6 found a new partner, consumer f/,
+  );
+  assert.match(
+    story,
+    /fell to 99, 98, 96, 93\. .* drawn for [1-9]\d* of \d+ blocks .* for 0 of [1-9]/,
   );
 });
 
@@ -104,8 +108,12 @@ const BROKEN: Record<string, [change: (paper: Paper) => Partial<Paper>, missing:
     ['tradesInRound2', 'marketOrdersFilled'],
   ],
   '002': [
-    ({ params, profiles }) => ({
-      modules: { security: false, points: false },
+    ({ params, profiles, layout = assert.fail() }) => ({
+      layout: {
+        ...layout,
+        lines: layout.lines?.map((line) => ({ ...line, capacityW: 10n ** 8n })) ?? [],
+      },
+      modules: { points: false },
       green: [],
       params: { ...params, ratingMs: 86_400_000 },
       profiles: { ...profiles, periods: 4 },

@@ -3,7 +3,7 @@ import type { Command } from 'commander';
 import { describeDraw } from '../../../community/src/explorer/blocks.js';
 import { createPartyFinder, type Party } from '../../../community/src/explorer/parties.js';
 import {
-  describeTrade,
+  describeTrades,
   fetchQuotes,
   findAuction,
   listMatches,
@@ -145,15 +145,15 @@ async function printTrading(client: RpcClient, block: Block): Promise<void> {
       ...figures,
     ]);
   const findParty = createPartyFinder({ client });
-  const trades = [];
-  for (const event of listMatches(block.receipts))
-    trades.push(await describeTrade(findParty, event));
+  const { trades, tradeCount } = await describeTrades(findParty, listMatches(block.receipts));
   printTable('Trades', trades, [
     { title: 'seller', of: ({ seller }) => nameParty(seller) },
     { title: 'buyer', of: ({ buyer }) => nameParty(buyer) },
     ...figures,
     { title: 'amount', of: ({ amount }) => formatMoney(amount, scale), right: true },
   ]);
+  if (tradeCount > trades.length)
+    printLine(`These are the first ${trades.length} of ${tradeCount} trades; --json has all.`);
   if (trades.some(({ needsSignatures }) => needsSignatures))
     printLine('A match binds only once seller, buyer and grid operator have signed it.');
 }

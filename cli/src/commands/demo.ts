@@ -39,6 +39,7 @@ import { networkPaths } from '../../../operator/src/connection/networkPaths.js';
 import { untilSignal } from '../../../operator/src/signals.js';
 import { printJson, printLine, ReportedFailure } from '../../../platform/src/print.js';
 import { addDataOptions } from '../options/data.js';
+import { DEMO_DIR } from '../options/runFolder.js';
 import { wholeOption } from '../../../operator/src/arguments.js';
 import { runSharingDemo, SHARING_OPTIONS } from '../../../lab/src/demo/sharingMonth/run.js';
 import { hasTrait } from '../../../core/src/mechanismTraits.js';
@@ -108,7 +109,6 @@ interface Options extends DataOptions, DeviceOptions {
 const MAX_PERIODS = 300;
 /** A paper sets all other options itself. */
 const PAPER_OPTIONS = ['paper', 'dir', 'seed', 'oneProcess', 'restart', 'open', 'tables', 'json'];
-const DEFAULT_DIR = 'demo-data';
 /** Nobody could end it. */
 const ENDED = 'The web UI is closing. On a terminal, it stays open until Ctrl-C.';
 
@@ -359,7 +359,7 @@ function dayOf(options: Options, periodMs: number, say: Note): Profiles {
 /** The directory; without --dir that of the last demo is emptied, and only that. */
 async function dirOf({ dir }: Options, say: Note): Promise<string> {
   if (dir !== undefined) return resolve(dir);
-  const fresh = resolve(DEFAULT_DIR);
+  const fresh = resolve(DEMO_DIR);
   await removeFormer(fresh, 'demo', say);
   return fresh;
 }

@@ -94,7 +94,7 @@ function chooseFolder(action: Command): boolean {
 }
 
 /** Where `busbar demo` keeps its network by default. */
-const DEMO_DIR = 'demo-data';
+export const DEMO_DIR = 'demo-data';
 
 function describeMissingFolder(): string {
   const foreign = findForeignDir();

@@ -7,7 +7,7 @@ import type { ChainSource } from './source.js';
 type Block = ResultOf<'chain_block'>;
 export type Event = Pick<Block['receipts'][number]['lines'][number], 'kind' | 'account' | 'fields'>;
 
-export const MAX_TRADES = 100;
+const MAX_TRADES = 100;
 /** With more transactions in a period, its curves are left out. */
 const MAX_BID_PAGES = 50;
 
@@ -33,7 +33,7 @@ export const listMatches = (receipts: Block['receipts']): Event[] =>
     lines.filter((one) => isMatch(one) && one.fields.side === 'sell'),
   );
 
-export async function describeTrade(findParty: FindParty, event: Event): Promise<Trade> {
+async function describeTrade(findParty: FindParty, event: Event): Promise<Trade> {
   const { kind, account, fields } = event;
   const [own, other] = [await findParty(account), await findParty(String(fields.counterparty))];
   const energyWh = BigInt(fields.energyWh ?? 0);

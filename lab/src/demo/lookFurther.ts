@@ -13,21 +13,25 @@ function mapOf({ periods }: NonNullable<Summary['feeder']>): string {
   return worst === undefined ? 'map' : `map?period=${worst.period}`;
 }
 
-export function printLinks(
-  { homes, feeder, paper }: Pick<Summary, 'homes' | 'feeder' | 'paper'>,
-  { home, linkTo }: Desk,
-): void {
+type Linked = Pick<Summary, 'homes' | 'feeder' | 'paper'>;
+
+/** A paper's story names its trade. Otherwise it is the largest of the home whose page opens. */
+function findTrade({ homes, paper }: Linked, shown: string): string | undefined {
   const traders = homes.filter(({ bestPeriod }) => bestPeriod !== undefined);
+  const { home = shown, period } = paper?.followed ?? {};
   const trader = traders.find(({ name }) => name === home) ?? traders[0];
-  if (paper === undefined) printNamed('Bill', linkTo('bill'));
-  if (trader !== undefined)
-    printNamed(
-      'A trade',
-      linkTo(`explorer/trade/${MARKET_ID}/${trader.bestPeriod}/${trader.account}`),
-    );
+  return trader && `explorer/trade/${MARKET_ID}/${period ?? trader.bestPeriod}/${trader.account}`;
+}
+
+export function printLinks(summary: Linked, { home, linkTo }: Desk): void {
+  const { feeder, paper } = summary;
+  const trade = findTrade(summary, home);
+  if (trade !== undefined) printNamed('A trade', linkTo(trade));
+  if (paper !== undefined)
+    return printLine('The chain now stands still, and its pages stay open until you press Ctrl-C.');
   printNamed('Explorer', linkTo('explorer'));
-  if (paper === undefined) printNamed('All homes', linkTo('community'));
+  printNamed('Bill', linkTo('bill'));
+  printNamed('All homes', linkTo('community'));
   if (feeder !== undefined) printNamed('Feeder', linkTo(mapOf(feeder)));
-  const going = paper === undefined ? 'The homes keep trading' : 'The chain now stands still,';
-  printLine(`${going} and the web UI stays available until you press Ctrl-C.`);
+  printLine('The homes keep trading and the web UI stays available until you press Ctrl-C.');
 }

@@ -25,6 +25,8 @@ export interface Result {
   readonly checks: readonly Check[];
   /** Homes have found a fault that the checks cannot. */
   readonly hasAlarms?: boolean;
+  /** The story of a paper needs all lines of the screen. */
+  readonly isStory?: boolean;
   readonly tables: readonly Table[];
 }
 
@@ -70,9 +72,8 @@ export function printResult(result: Result, options: PrintOptions): void {
     for (const [index, line] of wrapText(text, COLUMNS - NAME_COLUMNS).entries())
       printNamed(index === 0 ? name : '', line);
   printLine();
-  printLine(
-    `More in your browser${options.tables === true ? '' : ' (--tables prints the tables here)'}:`,
-  );
+  const hint = options.tables === true ? '' : ' (--tables prints the tables here)';
+  if (!result.isStory) printLine(`More in your browser${hint}:`);
   printNamed('Report', options.report);
 }
 
@@ -86,6 +87,7 @@ export function printSummary(summary: Summary, options: PrintOptions): void {
       facts,
       checks: summary.checks,
       hasAlarms: hasAlarms(summary),
+      isStory: paper !== undefined,
       tables: listTables(summary),
     },
     options,

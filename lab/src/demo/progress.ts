@@ -12,8 +12,6 @@ export interface ProgressState {
   readonly of: number;
   readonly startMs: number;
   readonly news: PeriodNews;
-  /** The most that can be traded; undefined: that depends on devices. */
-  readonly boundWh: bigint | undefined;
   readonly height: bigint;
   readonly finalityMs: number;
   readonly priceDecimals: number;
@@ -29,12 +27,11 @@ const EVERY = 10;
 const WIDTH = 20;
 
 function textOf(state: ProgressState): string {
-  const { news, boundWh, height, finalityMs } = state;
+  const { news, height, finalityMs } = state;
   const { energyWh, price } = soldIn(news);
   const at = price === undefined ? '' : ` at ${createMoneyFormat(state).price(price)}`;
-  const bound = boundWh === undefined ? '' : ` of a possible ${kWh(boundWh)}`;
   const verb = news.shared === undefined ? 'traded' : 'shared';
-  const result = news.isVoid ? 'VOID' : `${kWh(energyWh)}${bound} kWh ${verb}${at}`;
+  const result = news.isVoid ? 'VOID' : `${kWh(energyWh)} kWh ${verb}${at}`;
   const bids = news.shared === undefined ? `${formatCount(news.sealed, 'bid')}  ` : '';
   return (
     `delivery ${timeOfDay(state.startMs)}  ${result}  ` +

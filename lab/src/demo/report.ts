@@ -76,12 +76,18 @@ export function renderReport(summary: Summary): string {
     renderSection('Homes', [
       renderColumns([
         ...(areBillsKnown(summary) ? [plotSavings(summary)] : []),
-        plotSufficiency(summary),
+        paper ? plotPrices(summary) : plotSufficiency(summary),
       ]),
       renderDetails(tabulateBills(summary)),
       renderDetails(tabulateEnergy(summary)),
     ]),
-    renderSection('Market', [renderColumns([plotPrices(summary), renderAlternatives(summary)])]),
+    ...(paper
+      ? []
+      : [
+          renderSection('Market', [
+            renderColumns([plotPrices(summary), renderAlternatives(summary)]),
+          ]),
+        ]),
     ...feederParts(summary),
     ...auctioneerParts(summary),
     ...deviceParts(summary),

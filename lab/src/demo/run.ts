@@ -20,7 +20,6 @@ import { feederSummary } from './feederSummary.js';
 import { liveAlone } from './gridAlone.js';
 import { topUpDaily } from './live.js';
 import { type Deal, dealsOf, placesOf } from './places.js';
-import { balanceOf } from './profiles.js';
 import type { Progress } from './progress.js';
 import { RunRecord } from './record.js';
 import { createMoneyFormat, dayTime, kWh } from './show.js';
@@ -161,9 +160,6 @@ function showCleared(run: Run, news: PeriodNews): void {
     of: profiles.periods,
     startMs,
     news,
-    boundWh: homes.all.some(({ devices }) => devices)
-      ? undefined
-      : balanceOf(profiles, index).boundWh,
     height: watch.height,
     priceDecimals,
     currency,

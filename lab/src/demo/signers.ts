@@ -152,7 +152,15 @@ export class Signers {
   /** Adds what the newest verified state shows of the run's own periods, and of all its homes. */
   async confirmRun(periods: readonly bigint[]): Promise<DemoConfirmation> {
     const block = this.#block;
-    if (block === undefined) return this.confirmation;
+    try {
+      return { ...this.confirmation, ...(block && (await this.#countRun(periods, block))) };
+    } catch (error) {
+      if (!(error instanceof ProtocolError)) throw error;
+      return { ...this.confirmation, failure: this.#failure ?? error.message };
+    }
+  }
+
+  async #countRun(periods: readonly bigint[], block: VerifiedHeader) {
     const { id: market, periodMs } = present(this.#chain.markets[0], 'a demo has a market');
     const endMs = ((periods.at(-1) ?? 0n) + 1n) * periodMs;
     const reader = new StateReader(this.#link, this.#chain, block);
@@ -171,7 +179,7 @@ export class Signers {
       ({ wallet }, { read }) =>
         (read(COUNTERSIGNATURES, wallet.id)?.checkpoint.timeMs ?? 0n) >= endMs,
     );
-    return { ...this.confirmation, homesSigned, periodsConfirmed };
+    return { homesSigned, periodsConfirmed };
   }
 
   /** `blockMs` is the time of the newest block that the homes know of. */

@@ -180,9 +180,12 @@ const partsDocument = ({
   ...(auctioneers.length > 0 && { auctioneers: auctioneers.map(auctioneerDocument) }),
 });
 
-const createPaperDocument = ({ charts: _, scenes, ...story }: Story): object => ({
-  ...story,
-  scenes: Object.fromEntries(scenes),
+const createPaperDocument = (story: Story): object => ({
+  id: story.id,
+  shown: story.shown,
+  story: Object.fromEntries(story.scenes),
+  departures: story.departures,
+  tablesCommand: story.tablesCommand,
 });
 
 const createLossDocument = ({ startMs, home, cause, code }: LostBid): object => ({

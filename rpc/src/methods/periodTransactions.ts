@@ -1,12 +1,13 @@
 // market_transactions: what was sent for a delivery period, oldest first. The state forgets a bid
 // when it is cleared, and no event has its price, so this reads the blocks.
 import { z } from 'zod';
-import { least, type PeriodIndex } from '../../../core/src/amount.js';
+import { largest, least, type PeriodIndex } from '../../../core/src/amount.js';
 import { present } from '../../../core/src/assert.js';
 import { decodeBlock } from '../../../core/src/block.js';
 import { equalBytes } from '../../../core/src/bytes.js';
 import { type AccountId, printAccount } from '../../../core/src/ids.js';
 import { RPC_PAGE } from '../../../core/src/limits.js';
+import { CHAIN_DAY_MS } from '../../../core/src/time.js';
 import { findTradingStart, listTradingMarkets } from '../../../state/src/boundary/timing.js';
 import { account, count, cursor, integer, list, marketId, paged, text } from './forms.js';
 import { refused } from './hide.js';
@@ -33,6 +34,7 @@ const question = z.strictObject({
   market: marketId,
   period: integer('delivery period'),
   account: account('only those that this account sent, or that were sent for it').optional(),
+  from: integer('from this block time on, chain ms; default: a day before delivery').optional(),
   to: integer('before this block time, chain ms').optional(),
   cursor: cursor.optional(),
 });
@@ -107,7 +109,10 @@ function readPage(view: NodeView, asked: Question) {
   const [market, period] = [knownMarket(view, asked.market), asked.period as PeriodIndex];
   const endMs = findPeriodEnd(market, period);
   const last = newestBefore(view, least(asked.to ?? endMs, endMs));
-  const first = findKnownBefore(view, findTradingStart(view.chain.markets, market, period)) + 1n;
+  // A listing may be a month older, and reading all blocks since then would take minutes.
+  const { from = period * market.periodMs - CHAIN_DAY_MS } = asked;
+  const startMs = largest(from, findTradingStart(view.chain.markets, market, period));
+  const first = findKnownBefore(view, startMs) + 1n;
   const [given = 0n, skipped = 0n] = asked.cursor?.split(':').map(BigInt) ?? [];
   let [height, index] = given < first ? [first, 0] : [given, Number(skipped)];
   const [stop, pick, at] = [height + MAX_BLOCKS, createPicker(view, asked), atTip(view)];

@@ -92,13 +92,15 @@ export function createBilateralPaper(seed: number): Paper {
       forecastError: MAX_DEVIATION,
     },
     profiles: createProfiles(declarations),
-    green: [],
+    // Agents pair the preferred source first, so the shortfall of e falls on 6, as in the tables.
+    green: ['5'],
+    params: { sources: ['solar'] },
     cast: {
       ...createCast(declarations),
       findMeeting: (home) => present(meetings.get(home), 'a node of the tables'),
     },
     departures: [
-      'The paper assumes known quantities. Here all credits start at 100.',
+      'The tables give the quantities and partners. Credits start at 100.',
       "Validators review; a drawn home's objection only raises the alarm.",
     ],
     begin: beginOwners,

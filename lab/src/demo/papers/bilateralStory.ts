@@ -12,55 +12,63 @@ import { type Fields, sumField } from './receipts.js';
 import type { Scene } from './story.js';
 import { createWords } from './words.js';
 
+/** The tables number their suppliers, and give their consumers letters. */
+const nameNode = (home: string): string => `${/\d/.test(home) ? 'supplier' : 'consumer'} ${home}`;
+const nameNodes = (events: readonly Fields[]): string =>
+  [...new Set(events.map(({ home }) => home))].sort().map(nameNode).join(' and ');
+
 const isReplacement = (listing: Fields): boolean => listing.getText('replaces') !== 'null';
 
+const findContract = (listing: Fields, sales: readonly Fields[]): Fields | undefined =>
+  sales.find(
+    (sale) =>
+      sale.home === listing.getText('seller') &&
+      sale.getText('counterparty') === listing.getText('buyer') &&
+      sale.getText('period') === listing.getText('period'),
+  );
+
 function tellContracts({ receipts, sales }: Evidence): Scene {
-  const listings = receipts.listTransactions('list');
+  const listings = receipts.listTransactions('list').filter((listing) => !isReplacement(listing));
+  const confirmed = listings.filter((listing) => findContract(listing, sales));
   const ballots = receipts.listTransactions('ballot');
-  const reviewed = new Set(ballots.map((ballot) => ballot.getText('contract')));
-  const count = listings.filter(({ source }) => reviewed.has(source)).length;
+  const voted = new Set(ballots.map((ballot) => ballot.getText('contract')));
+  const reviewed = confirmed.filter(({ source }) => voted.has(source));
   return {
     name: 'Contracts',
-    shown: { contractsNegotiated: sales.length, contractsReviewed: count },
+    shown: { contractsNegotiated: confirmed.length, contractsReviewed: reviewed.length },
     describe: () =>
-      `Agents negotiated ${count} contracts, which validators reviewed with ` +
-      `${ballots.length} ballots.`,
+      `Agents negotiated ${confirmed.length} contracts, and validators reviewed ` +
+      `${reviewed.length}.`,
   };
 }
 
-function tellDefaults({ receipts, sales, summary }: Evidence): readonly Scene[] {
+function tellDefaults({ receipts, summary }: Evidence): readonly Scene[] {
   const { energy, money } = createWords(summary);
   const lines = receipts.listEvents('settlement');
   const defaults = lines.filter((line) => line.getAmount('shortfallWh') > 0n);
   const penalties = defaults.filter((line) => line.getAmount('penalty') > 0n);
   const replacements = receipts.listTransactions('list').filter(isReplacement);
-  const served = replacements.filter((listing) =>
-    lines.some(
-      (line) =>
-        line.home === NEW_PARTNER &&
-        line.getText('period') === listing.getText('period') &&
-        line.getAmount('gridCharge') < line.getAmount('importWh') * summary.retail &&
-        sales.some(
-          (sale) =>
-            sale.home === listing.home &&
-            sale.getText('counterparty') === NEW_PARTNER &&
-            sale.getText('period') === listing.getText('period'),
+  const payments = receipts
+    .listEvents('entry')
+    .filter(
+      (entry) =>
+        entry.getText('type') === 'energy' &&
+        replacements.some(
+          (listing) =>
+            entry.home === listing.getText('seller') &&
+            entry.getText('counterparty') === listing.getText('buyer') &&
+            entry.getText('period') === listing.getText('period'),
         ),
-    ),
-  );
-  const describe = (): string => {
-    const names = [...new Set(defaults.map(({ home }) => home))].sort().join(' and ');
-    const listing = present(served[0], 'a replacement');
-    return (
-      `${names} fell short by ${energy(sumField(defaults, 'shortfallWh'))} and paid ` +
-      `${money(sumField(penalties, 'penalty'))} to their partners and the others. The owner of ` +
-      `${listing.home} resold ${energy(listing.getAmount('energyWh'))} a period to ${NEW_PARTNER}.`
     );
-  };
+  const describe = (): string =>
+    `For missing ${energy(sumField(defaults, 'shortfallWh'))}, ${nameNodes(defaults)} paid ` +
+    `${money(sumField(penalties, 'penalty'))} in penalties. For the energy that was not taken, ` +
+    `${nameNodes(payments)} found a new partner, ${nameNode(NEW_PARTNER)}, and got ` +
+    `${money(sumField(payments, 'available'))}.`;
   const shown = {
     defaults: defaults.length,
     penalties: penalties.length,
-    newPartners: served.length,
+    newPartners: payments.length,
   };
   return [{ name: 'Defaults', shown, describe }];
 }
@@ -116,10 +124,9 @@ function tellCredit(evidence: Evidence, [before, after]: readonly [Draws, Draws]
       blocksWithoutDefaulter: before.drawn > 0 ? after.blocks - after.drawn : 0,
     },
     describe: () =>
-      `The credit of ${DEFAULTING_SELLER} fell to ${credits.join(', ')}. Its validator was drawn ` +
-      `for ${before.drawn} of ${formatCount(before.blocks, 'block')}, and below ` +
-      `${validatorMinCredit} ` +
-      `for ${after.drawn} of ${after.blocks}.`,
+      `The credit of ${nameNode(DEFAULTING_SELLER)} fell to ${credits.join(', ')}. Its validator ` +
+      `was drawn for ${before.drawn} of ${formatCount(before.blocks, 'block')} at first, and for ` +
+      `${after.drawn} of ${after.blocks} once the credit was below ${validatorMinCredit}.`,
   };
 }
 
@@ -129,7 +136,7 @@ function tellDispute({ receipts }: Evidence): Scene {
     name: 'Dispute',
     shown: { disputesDecided: receipts.listTransactions('resolve').length },
     describe: () =>
-      `The owner of ${dispute?.home} disputed its default; the centre upheld the meters.`,
+      `The centre upheld the meters when ${nameNode(dispute?.home ?? '')} disputed its default.`,
   };
 }
 
@@ -138,13 +145,13 @@ export async function tellBilateral(evidence: Evidence): Promise<Telling> {
   const draws = await fetchDraws(evidence, DEFAULTING_SELLER);
   const lost = listCredits(evidence, DEFAULTING_SELLER).map((credit) => 100 - credit);
   const credit: Figure = {
-    title: `Credit that ${DEFAULTING_SELLER} has lost after each default`,
+    title: `Credit that ${nameNode(DEFAULTING_SELLER)} has lost after each default`,
     unit: 'points of 100',
     label: (index) => timeOfDay(summary.periods[index]?.startMs ?? 0),
     series: [{ name: 'Lost', colour: INK, kind: 'bars', values: lost }],
   };
   const drawn: Figure = {
-    title: `Blocks for which the validator of ${DEFAULTING_SELLER} was drawn`,
+    title: `Blocks for which the validator of ${nameNode(DEFAULTING_SELLER)} was drawn`,
     unit: '%',
     label: (index) => (index === 0 ? 'Enough credit' : 'Too little'),
     hasNames: true,
@@ -159,6 +166,9 @@ export async function tellBilateral(evidence: Evidence): Promise<Telling> {
   };
   const lines = receipts.listEvents('settlement');
   return {
+    followed: lines.find(
+      (line) => line.home === DEFAULTING_SELLER && line.getAmount('penalty') > 0n,
+    ),
     scenes: [
       tellContracts(evidence),
       ...tellDefaults(evidence),

@@ -2,7 +2,7 @@
 import { present } from '../../../../core/src/assert.js';
 import { formatCount } from '../../../../core/src/plural.js';
 import { periodMsOf } from '../../network/genesis.js';
-import { GRID, lighten, NEIGHBOURS, ROOF } from '../../results/figure.js';
+import { GRID, lighten, NEIGHBOURS } from '../../results/figure.js';
 import { plotByHome, plotTrades } from './charts.js';
 import { createCast, createProfiles, type Declaration, drawFactor } from './knownQuantities.js';
 import type { Evidence, Paper, Telling } from './paper.js';
@@ -80,8 +80,8 @@ function tellBids({ receipts, sales, summary }: Evidence): Scene {
     describe() {
       const first = sales.filter(({ source }) => source === sales[0]?.source);
       return (
-        `${reveals.length} sealed bids were revealed and matched in ${sales.length} trades. The ` +
-        `first auction had the bids of table 1: ${createWords(summary).trades(first)}.`
+        `Storage ESS, PV, generator CPS and three loads revealed ${reveals.length} sealed bids. ` +
+        `Those of table 1 matched: ${createWords(summary).trades(first)}.`
       );
     },
   };
@@ -156,8 +156,8 @@ function tell(evidence: Evidence, meters: WiredMeters): Telling {
     ],
     charts: [
       plotTrades('The first auction, in the order of matching', sales, [
-        { name: 'Green queue', colour: ROOF, has: isGreenQueue },
-        { name: 'Other queue', colour: NEIGHBOURS, has: (trade) => !isGreenQueue(trade) },
+        { name: 'Green queue', colour: NEIGHBOURS, has: isGreenQueue },
+        { name: 'Other queue', colour: GRID, has: (trade) => !isGreenQueue(trade) },
       ]),
       plotByHome(summary, { title: 'Rewards and payments for balancing', unit: 'money', lines }, [
         { name: 'Rewards', colour: NEIGHBOURS, field: 'reward' },

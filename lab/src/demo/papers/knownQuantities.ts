@@ -34,8 +34,7 @@ export function createProfiles({ source, startMs, homes }: Declarations): Profil
     const listWh = (sign: number): readonly bigint[] =>
       periods.map(({ meteredKwh }) => BigInt(Math.max(0, sign * toWh(meteredKwh))));
     const [importWh, exportWh] = [listWh(-1), listWh(1)];
-    const hasPv = exportWh.some((wh) => wh > 0n);
-    return { name, hasPv, importWh, exportWh, loadWh: importWh, pvWh: exportWh };
+    return { name, hasPv: false, importWh, exportWh, loadWh: importWh, pvWh: exportWh };
   });
   return { source, startMs, periods: profiles[0]?.importWh.length ?? 0, homes: profiles };
 }

@@ -1,6 +1,6 @@
 // Paper 003: the five users of its figure 2 are each other's auctioneers on a summer evening, and a
 // power flow shows what their trades do to the feeder.
-import { largest, sumOf } from '../../../../core/src/amount.js';
+import { largest } from '../../../../core/src/amount.js';
 import { formatCount } from '../../../../core/src/plural.js';
 import { HOUR_MS } from '../../../../core/src/time.js';
 import type { Described } from '../../../../home/src/devices/equipment.js';
@@ -22,7 +22,7 @@ import {
   resample,
 } from '../profiles.js';
 import type { Evidence, Paper, Telling } from './paper.js';
-import { sumField } from './receipts.js';
+import { sumField, sumValue } from './receipts.js';
 import type { Scene } from './story.js';
 import { createWords } from './words.js';
 
@@ -74,7 +74,8 @@ function createProfiles(seed: number): Profiles {
 
 function tellAuctions({ summary }: Evidence): Scene {
   const { auctioneers = [] } = summary;
-  const agreeing = auctioneers.filter(({ agreed, differed }) => agreed > 0 && differed === 0);
+  const isUnanimous = auctioneers.every(({ differed }) => differed === 0);
+  const agreeing = auctioneers.filter(({ agreed }) => agreed > 0 && isUnanimous);
   const results = agreeing.reduce((sum, { agreed }) => sum + agreed, 0);
   return {
     name: 'Auctions',
@@ -97,18 +98,18 @@ function tellAuctions({ summary }: Evidence): Scene {
 
 function tellEscrow({ receipts, sales, summary }: Evidence): Scene {
   const paid = receipts
-    .listEvents('settlement')
-    .filter((line) => line.getAmount('energyMoney') > 0n);
+    .listEvents('entry')
+    .filter((entry) => entry.getText('type') === 'energy' && entry.getAmount('locked') < 0n);
   return {
     name: 'Escrow',
     shown: { escrowPayments: paid.length },
     describe() {
       const { money } = createWords(summary);
-      const held = sumOf(sales.map((sale) => sale.getAmount('energyWh') * sale.getAmount('price')));
-      const delivered = sumField(paid, 'energyMoney');
       return (
-        `It held ${money(held)} for ${formatCount(sales.length, 'contract')}, paid the sellers ` +
-        `${money(delivered)} for what the meters confirmed, and returned the rest.`
+        `${formatCount(sales.length, 'contract')} were worth ${money(sumValue(sales))}. ` +
+        `The buyers' ` +
+        `locked money paid ${money(-sumField(paid, 'locked'))} for the energy that the ` +
+        `meters confirmed.`
       );
     },
   };
@@ -208,7 +209,7 @@ export function createNeighbourhoodPaper(seed: number): Paper {
     options: { market: 'neighbourhood', retail: '0.8', feedIn: '0.4' },
     params: {
       edges: USERS.slice(1).map((to, i) => [USERS[i], to]),
-      // The paper gives no threshold, and the default bars homes for ordinary forecast errors.
+      // The default bars homes for ordinary forecast errors.
       mismatchAt: '1',
       mismatchMin: '0.5',
     },
@@ -216,8 +217,9 @@ export function createNeighbourhoodPaper(seed: number): Paper {
     profiles: createProfiles(seed),
     green: USERS.slice(1),
     departures: [
-      "Figure 2's five users stand in for 55 homes, on an invented street.",
+      "This invented street has figure 2's five homes; the tables' has 55.",
       "The paper only cites its auction rule; ours is a variant of McAfee's.",
+      'It sets no limit for wrong forecasts; ours is that of a new community.',
     ],
     tell: (evidence) => tell(evidence, seed),
   };

@@ -29,6 +29,8 @@ export interface Evidence extends Stage {
 export interface Telling {
   readonly scenes: readonly Scene[];
   readonly charts: readonly Figure[];
+  /** An event of the trade that the explorer's link opens; by default, the first trade. */
+  readonly followed?: Fields | undefined;
 }
 
 export interface Paper {

@@ -87,3 +87,6 @@ export function listSales(receipts: Receipts, seen: readonly PeriodNews[]): read
     .filter((one) => one.getText('side') === 'sell')
     .sort((a, b) => Number(a.height - b.height) || findIndex(a) - findIndex(b));
 }
+
+export const sumValue = (sales: readonly Fields[]): bigint =>
+  sumOf(sales.map((sale) => sale.getAmount('energyWh') * sale.getAmount('price')));

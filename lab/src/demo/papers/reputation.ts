@@ -76,7 +76,7 @@ export function createReputationPaper(seed: number): Paper {
     green: ['D1', 'D2', 'D3'],
     cast: { wrapForecast: createCast(declarations).wrapForecast },
     departures: [
-      'The paper gives only prices; the feeder and known quantities are ours.',
+      'The known quantities, feeder, fees and points are ours.',
       'Formula 5 uses the rank, as table 3 does, not the reputation itself.',
     ],
     begin(stage) {

@@ -45,29 +45,36 @@ function tellReputationScene(evidence: Evidence): Scene {
   const choices = seen
     .filter(({ phase }) => phase === 'choose')
     .flatMap((board) => listChoices(board, evidence));
-  // With as many quotes on the other side, only another rank gives another range.
-  const changed = choices.flatMap((now) => {
-    const first = present(
-      choices.find(({ home }) => home === now.home),
-      'its first board',
+  const own = choices.filter(({ home }) => home === UNRELIABLE);
+  const [first] = own;
+  // With as many quotes on the other side, only a lower rank gives a smaller range.
+  const narrowed = own.filter(
+    ({ others, range, possible }) =>
+      others === first?.others && range < Math.min(first.range, possible),
+  );
+  const contracts = receipts.listEvents('deal').filter(({ home }) => home === UNRELIABLE);
+  const bad = receipts
+    .listTransactions('rate')
+    .filter((rating) => rating.home !== UNRELIABLE && rating.getText('good') === 'false')
+    .filter((rating) =>
+      contracts.some((one) => one.getText('contract') === rating.getText('contract')),
     );
-    const [before, after] = [first.range, now.range].map((range) => Math.min(range, now.possible));
-    return now.others === first.others && before !== after ? [{ ...now, before, after }] : [];
-  });
   const describe = (): string => {
-    const change =
-      changed.find(({ home }) => home === UNRELIABLE) ?? present(changed[0], 'a change');
-    const bad = receipts.listTransactions('rate').filter((one) => one.getText('good') === 'false');
-    const from = timeOfDay(Number(change.period) * summary.periodMs);
+    const { period, range, possible } = present(narrowed[0], 'a narrowed choice');
+    const before = Math.min(first?.range ?? 0, possible);
     return (
-      `${UNRELIABLE} delivered too little, and buyers gave ` +
-      `${formatCount(bad.length, 'bad rating')}. ` +
-      `Its new rank let ${change.home} trade with ${change.after} of ${change.possible} possible ` +
-      `partners for ${from}, instead of ${change.before}.`
+      `${UNRELIABLE} delivered too little and got ${formatCount(bad.length, 'bad rating')}. For ` +
+      `${timeOfDay(Number(period) * summary.periodMs)}, its lower rank let it trade ` +
+      `with ${range} ` +
+      `of ${possible} possible partners, instead of ${before}.`
     );
   };
-  const count = new Set(changed.map(({ home, period }) => `${home}/${period}`)).size;
-  return { name: 'Ranking', shown: { choicesChangedByReputation: count }, describe };
+  const choicesChangedByReputation = new Set(narrowed.map(({ period }) => period)).size;
+  return {
+    name: 'Ranking',
+    shown: { badRatings: bad.length, choicesChangedByReputation },
+    describe,
+  };
 }
 
 function tellCongestion({ receipts, summary }: Evidence): Scene {
@@ -143,4 +150,8 @@ function plotReputation({ receipts, summary }: Evidence): Figure {
 export const tellReputation = (evidence: Evidence): Telling => ({
   scenes: [tellReputationScene(evidence), tellCongestion(evidence), tellPoints(evidence)],
   charts: [plotReputation(evidence)],
+  // This provider is never curtailed, and delivers all that it sells.
+  followed: evidence.receipts
+    .listEvents('deal')
+    .find((deal) => deal.home === 'D1' && deal.getText('state') === 'SETTLED'),
 });

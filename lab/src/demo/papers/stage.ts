@@ -17,7 +17,8 @@ export interface Staged {
 const listMissing = (shown: Story['shown']): readonly string[] =>
   Object.keys(shown).filter((name) => !((shown[name] ?? 0) > 0));
 
-function createStory({ id, subject, departures }: Paper, { scenes, charts }: Telling): Story {
+function createStory({ id, subject, departures }: Paper, telling: Telling): Story {
+  const { scenes, charts, followed } = telling;
   return {
     id,
     subject,
@@ -28,6 +29,7 @@ function createStory({ id, subject, departures }: Paper, { scenes, charts }: Tel
     shown: Object.assign({}, ...scenes.map(({ shown }) => shown)),
     departures,
     charts,
+    followed: followed && { home: followed.home, period: followed.getText('period') },
     tablesCommand: `busbar figures ${id}-tables`,
   };
 }
@@ -54,7 +56,7 @@ export function stagePaper(paper: Paper, network: Network): Staged {
       const receipts = await fetchReceipts(community.pool.reader(), network, summary.height);
       const sales = listSales(receipts, seen);
       const telling = await paper.tell({ network, community, summary, receipts, sales, seen });
-      const story = createStory(paper, telling);
+      const story = createStory(paper, { followed: sales[0], ...telling });
       return { ...summary, paper: story, checks: [...summary.checks, checkShown(story)] };
     },
   };

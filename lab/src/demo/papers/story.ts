@@ -19,6 +19,8 @@ export interface Story {
   /** What the run assumes, and where it departs from the paper. */
   readonly departures: readonly string[];
   readonly charts: readonly Figure[];
+  /** A trade of the story, for the explorer's link. */
+  readonly followed: { readonly home: string; readonly period: string } | undefined;
   /** Prints the paper's tables beside Busbar's results. */
   readonly tablesCommand: string;
 }

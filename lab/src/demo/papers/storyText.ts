@@ -13,7 +13,7 @@ export const describePaper = ({ id, subject }: Story): Lead => ({
 
 export const listStoryFacts = ({ scenes, departures }: Story): readonly Fact[] => [
   ...scenes,
-  ...departures.map((text, i): Fact => [i === 0 ? 'Departs' : '', text]),
+  ...departures.map((text, i): Fact => [i === 0 ? 'Differs' : '', text]),
 ];
 
 export const describeTablesCommand = ({ tablesCommand }: Story): string =>

@@ -3,7 +3,6 @@ import { MemoryKeep } from '../../../../client/src/agent/keep.js';
 import { DEFAULT_TERMS, parseTerms } from '../../../../client/src/agent/terms.js';
 import type { PeriodIndex, WattHour } from '../../../../core/src/amount.js';
 import { present } from '../../../../core/src/assert.js';
-import { formatCount } from '../../../../core/src/plural.js';
 import { MARKET_ID, periodMsOf } from '../../network/genesis.js';
 import { GRID, NEIGHBOURS, ROOF } from '../../results/figure.js';
 import { Homes } from '../homes.js';
@@ -18,7 +17,7 @@ import {
   drawFactor,
 } from './knownQuantities.js';
 import type { Evidence, Paper, Stage, Telling } from './paper.js';
-import type { Fields } from './receipts.js';
+import { type Fields, sumValue } from './receipts.js';
 import type { Scene } from './story.js';
 import { createWords } from './words.js';
 
@@ -162,21 +161,25 @@ function tellMarketOrder({ receipts, sales, summary }: Evidence): Scene {
   };
 }
 
-function tellDeviation({ receipts, summary }: Evidence): Scene {
+function tellDeviation({ receipts, sales, summary }: Evidence): Scene {
   const { energy, money } = createWords(summary);
-  const short = receipts
-    .listEvents('settlement')
-    .filter((line) => isOfAuction(line) && line.getAmount('shortfallWh') > 0n);
+  const settled = receipts.listEvents('settlement').flatMap((line) => {
+    const own = sales.filter(
+      (sale) => sale.home === line.home && sale.getText('period') === line.getText('period'),
+    );
+    const [agreed, paid] = [sumValue(own), line.getAmount('energyMoney')];
+    const isShort = own.length > 0 && line.getAmount('shortfallWh') > 0n && paid < agreed;
+    return isShort ? [{ line, agreed, paid }] : [];
+  });
   return {
     name: 'Deviation',
-    shown: { deviationsSettled: short.length },
+    shown: { deviationsSettled: settled.length },
     describe() {
-      const line = short.find(({ home }) => home === 'S1') ?? present(short[0], 'a shortfall');
+      const { line, agreed, paid } = present(settled[0], 'a shortfall');
       return (
-        `In the next period, ${formatCount(short.length, 'meter')} fell short. ${line.home} had ` +
-        `traded ${energy(line.getAmount('tradedWh'))} and lacked ` +
-        `${energy(line.getAmount('shortfallWh'))}; ` +
-        `only delivered energy was paid, ${money(line.getAmount('energyMoney'))}.`
+        `Later ${line.home} sold ${energy(line.getAmount('tradedWh'))} and lacked ` +
+        `${energy(line.getAmount('shortfallWh'))}. Only delivered energy was paid: ` +
+        `${money(paid)} of ${money(agreed)}.`
       );
     },
   };
@@ -187,6 +190,7 @@ function tell(evidence: Evidence): Telling {
   const auctioned = sales.filter(isOfAuction);
   const lines = receipts.listEvents('settlement');
   return {
+    followed: auctioned.find(isOfRound(2)),
     scenes: [...tellRounds(evidence), tellMarketOrder(evidence), tellDeviation(evidence)],
     charts: [
       plotTrades('The first auction, in the order of matching', auctioned, [
