@@ -95,4 +95,7 @@ for (const mechanism of ['call', 'two-round', 'reputation', 'neighbourhood', 'bi
     const own = await client.call('market_transactions', { ...asked, account: flat });
     assert.ok(own.transactions.some(({ body }) => body.energyWh === '170'));
     assert.ok(!JSON.stringify(own).includes(mill));
+    const from = String(BigInt(own.transactions.at(-1)?.time ?? 0) + 1n);
+    const later = await client.call('market_transactions', { ...asked, account: flat, from });
+    assert.deepEqual(later.transactions, []);
   });

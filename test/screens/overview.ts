@@ -1,5 +1,5 @@
-// Draws docs/overview.png, the README's picture, from screenshots of three running pages:
-//   npm run build -- tests && node dist/test/screens/overview.js
+// Draws docs/overview.png, the README's picture, from screenshots of three running pages.
+// Run it with `npm run picture`.
 import { readFileSync, writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
