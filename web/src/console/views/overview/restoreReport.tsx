@@ -70,12 +70,6 @@ const QUESTIONS: Partial<Record<Reason, () => JSX.Element>> = {
   'errors.restore.numbers': LastNumber,
 };
 
-/** These notes name the last block of the restored chain. */
-const RESTORED: readonly string[] = [
-  'errors.restore.blocksConfirmed',
-  'errors.restore.blocksUnconfirmed',
-];
-
 function Notes({ notes }: { readonly notes: readonly Explanation[] }): JSX.Element {
   const action = useAction();
   const dismiss = () => action.run(() => call('restore_dismiss', {}));
@@ -86,11 +80,6 @@ function Notes({ notes }: { readonly notes: readonly Explanation[] }): JSX.Eleme
           <li key={`${note.reason} ${note.values.run}`}>
             <Explained text={note} />{' '}
             {note.values.run && <a href={hrefOf('billing')}>{words().toRun}</a>}
-            {RESTORED.includes(note.reason) && (
-              <a href={hrefOf('explorer', ['block', String(note.values.height)])}>
-                {words().toBlock}
-              </a>
-            )}
           </li>
         ))}
       </ul>
