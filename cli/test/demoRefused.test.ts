@@ -13,7 +13,8 @@ test('a wrong price or market leaves the last demo where it is', async () => {
   const cwd = process.cwd();
   const dir = mkdtempSync(join(tmpdir(), 'busbar-demo-'));
   const last = join(dir, 'demo-data');
-  const refused = async (...args: string[]) => (await runCommand([demo], ['demo', ...args])).code;
+  const refused = async (...args: string[]) =>
+    (await runCommand([demo], ['demo', '--homes', '2', ...args])).code;
   try {
     process.chdir(dir);
     assert.equal(await refused('--retail', '0.05', '--dir', 'new'), 'PARAM_RANGE');
@@ -29,7 +30,7 @@ test('a wrong price or market leaves the last demo where it is', async () => {
       ['wearPerKwh=0.0400001', /^devices\.battery\.wearPerKwh/],
       ['capacityKwh=-1', /capacityKwh.*0\.1/],
     ] as const) {
-      const args = ['demo', '--batteries', '1', '--device', `battery.${setting}`];
+      const args = ['demo', '--homes', '2', '--batteries', '1', '--device', `battery.${setting}`];
       assert.match((await runCommand([demo], args)).message, message);
     }
     for (const [args, code, words] of [

@@ -476,6 +476,8 @@ test('the result fits one screen, tables need an option, and a loss reads as one
   assert.doesNotMatch(printed, /import kWh/);
   assert.match(print(t, summary, true), /import kWh.* bill EUR/);
   assert.doesNotMatch(renderReport(summary).replace(/<details>.*?<\/details>/gs, ''), /<table/);
+  const idle = { ...summary, periods: summary.periods.map((one) => ({ ...one, trades: 0 })) };
+  assert.match(print(t, idle), /Contracts none were made.*demo\s+--paper\s+000/s);
   const none = { bills: 0n, fuel: 0n, wear: 0n, charge: 0n };
   const costs = [{ market: { ...none, fuel: 13_840_000n }, gridOnly: none }];
   const loss = { ...summary, costs, gain: { ...summary.gain, percent: -100.2 } };

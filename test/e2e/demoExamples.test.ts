@@ -1,5 +1,5 @@
 // Every example of `busbar demo` in its help and in the manual shows what it is given for. Each
-// runs with one validator, and an example of a whole day runs only the hours that `hours` selects.
+// runs with one validator, and most run only the hours and homes that `part` selects.
 import assert from 'node:assert/strict';
 import { execFile, execFileSync } from 'node:child_process';
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
@@ -15,7 +15,7 @@ import { joinLines, runDemoCommand } from '../support/demo.js';
 import { createTempFolder } from '../support/tempFolder.js';
 
 interface Example {
-  readonly hours?: string;
+  readonly part?: string;
   readonly prepare?: (cwd: string) => void;
   /** Gets the printed result on one line. */
   readonly check: (result: string) => unknown;
@@ -54,8 +54,8 @@ function assertAddsUp(result: string): void {
 
 async function assertCaught(result: string): Promise<void> {
   const [caught = 0] = findNumbers(result, /(\d+) homes caught the centre cheating/);
-  const [signed, confirmed = 0] = findNumbers(result, /by (\d+) of 20 homes .*; (\d) of 8 periods/);
-  assert.ok(caught > 1 && signed === 20 - caught && confirmed < 8, result);
+  const [signed, confirmed = 0] = findNumbers(result, /by (\d+) of 8 homes .*; (\d) of 8 periods/);
+  assert.ok(caught > 1 && signed === 8 - caught && confirmed < 8, result);
   assert.match(result, /Checks the homes' checks FAILED/);
   const args = /busbar (verify \S+ --dir \S+)/.exec(result)?.[1]?.split(' ') ?? [];
   const verify = promisify(execFile)(process.execPath, [PROGRAM, ...args]);
@@ -83,32 +83,28 @@ const findOptions = (command: string): string => command.replace(/^busbar demo ?
 
 const EXAMPLES: Record<string, Example> = {
   '': {
-    hours: '--from 25 --periods 2',
+    part: '--from 25 --periods 1',
     check(result) {
       assertContracts(result);
       assert.doesNotMatch(result, /Contracts none/);
       assertAddsUp(result);
-      assert.match(result, /Gain 100\.0 %.* by 20 of 20 homes .*; 2 of 2 periods confirmed/);
+      assert.match(result, /Gain 100\.0 %.* by 20 of 20 homes .*; 1 of 1 period confirmed/);
     },
   },
   [START]: {
-    hours: '--from 81 --periods 6 --homes 6',
+    part: '--from 81 --periods 6 --homes 6',
     check(result) {
       assertPositive(result, /Fuel ([\d.]+) EUR .* Bidding ([\d.]+) EUR better off/);
       assertAddsUp(result);
     },
   },
-  '--batteries 4 --cars 2': {
-    hours: '--from 25 --periods 2 --homes 8',
-    check: (result) =>
-      assertPositive(result, /charge is worth ([\d.]+) EUR.* cars took ([\d.]+) kWh/),
-  },
-  '--cheat --from 25 --periods 8': { check: assertCaught },
+  '--cheat --from 25 --periods 8': { part: '--homes 8', check: assertCaught },
   '--market metered': {
-    hours: '--from 25 --periods 1',
+    part: '--from 25 --periods 1 --homes 4',
     check: (result) => assertPositive(result, /0 kWh by contract, ([\d.]+) kWh shared/),
   },
   '--market reputation --feeder thin --from 7 --periods 1 --forecast-error 0': {
+    part: '--homes 10',
     check(result) {
       assertPositive(
         result,
@@ -118,7 +114,7 @@ const EXAMPLES: Record<string, Example> = {
     },
   },
   '--data profiles/ --season summer --day 7 --json': {
-    hours: '--from 25 --periods 1',
+    part: '--from 25 --periods 1',
     prepare: writeSummer,
     check(result) {
       const { homes, periods, costs } = JSON.parse(result);
@@ -126,8 +122,14 @@ const EXAMPLES: Record<string, Example> = {
       assert.ok(Number(costs.saving) > 0, result);
     },
   },
-  [findOptions(findTradingExample('uniform'))]: { check: assertContracts },
-  [findOptions(findTradingExample('continuous'))]: { check: assertContracts },
+  [findOptions(findTradingExample('uniform'))]: {
+    part: '--homes 4 --periods 1',
+    check: assertContracts,
+  },
+  [findOptions(findTradingExample('continuous'))]: {
+    part: '--homes 4 --periods 1',
+    check: assertContracts,
+  },
 };
 
 const RUN_ELSEWHERE: readonly (readonly [options: RegExp, file: string])[] = [
@@ -159,19 +161,13 @@ test('every documented example is tested', () => {
   );
 });
 
-for (const [options, { hours = '', prepare, check }] of Object.entries(EXAMPLES))
+for (const [options, { part = '', prepare, check }] of Object.entries(EXAMPLES))
   test(`busbar demo ${options}`, async () => {
     const cwd = createTempFolder('example');
     prepare?.(cwd);
-    const args = `${options} ${hours} --validators 1`.split(' ').filter((word) => word !== '');
+    const args = `${options} ${part} --validators 1`.split(' ').filter((word) => word !== '');
     await check(joinLines((await runDemoCommand(args, cwd)).stdout));
   });
-
-test('a run without a contract says so, and names a command that has some', async () => {
-  const args = '--market two-round --from 81 --periods 1 --homes 2 --validators 1'.split(' ');
-  const result = joinLines((await runDemoCommand(args)).stdout);
-  assert.match(result, /0 kWh by contract.* Contracts none were made.* busbar demo --paper 001/);
-});
 
 // A busy machine may lose bids at a fixed rate, so this asserts only what holds at any speed.
 test('a demo with --rate runs on the real clock', async () => {

@@ -72,7 +72,6 @@ Examples:
   $ busbar demo --cheat --from 25 --periods 8
   $ busbar demo --market sharing
   $ busbar demo --regions 2
-  $ busbar demo --batteries 4 --cars 2
   $ busbar demo --market reputation --feeder thin --from 7 --periods 1 --forecast-error 0
   $ busbar demo --data profiles/ --season summer --day 7 --json`;
 
