@@ -42,12 +42,12 @@ function assertAddsUp(result: string): void {
   );
   assert.ok(Math.abs(parts.reduce((sum, part) => sum + part) - saving) < 0.001, result);
   const energies =
-    /([\d.]+) kWh used: ([\d.]+) kWh by contract, ([\d.]+) kWh shared and ([\d.]+) kWh/;
-  const [used = 0, ...sources] = findNumbers(result, energies);
+    /([\d.]+) kWh imported: ([\d.]+) kWh by contract, ([\d.]+) kWh shared and ([\d.]+) kWh/;
+  const [imported = 0, ...sources] = findNumbers(result, energies);
   const unused = Number(/less ([\d.]+) kWh bought/.exec(result)?.[1] ?? 0);
   assert.equal(
     sources.reduce((sum, kWh) => sum + kWh, -unused).toFixed(3),
-    used.toFixed(3),
+    imported.toFixed(3),
     result,
   );
 }

@@ -2,7 +2,7 @@
 // difference is the saving that the summary opens with. Pure.
 import { sumOf } from '../../../core/src/amount.js';
 import { type GridTerms, sumGridOnlyIncome } from '../../../core/src/gridOnly.js';
-import { computeDeviceCost, type DeviceLine } from './deviceLines.js';
+import { type DeviceLine, listDeviceCosts } from './deviceLines.js';
 import type { Alone } from './gridAlone.js';
 
 export const COST_NAMES = ['bills', 'fuel', 'wear', 'charge'] as const;
@@ -15,22 +15,15 @@ export interface HomeCosts {
   readonly gridOnly: Costs;
 }
 
-function listCosts(bills: bigint, devices: Alone['devices'], feedIn: bigint): Costs {
-  const fuel = devices?.generator?.fuel ?? 0n;
-  const wear = devices?.battery?.wear ?? 0n;
-  return { bills, fuel, wear, charge: computeDeviceCost(devices, feedIn) - fuel - wear };
-}
-
 export const compareCosts = (
   home: { readonly bill: bigint; readonly devices: DeviceLine | undefined; readonly alone: Alone },
   terms: GridTerms,
 ): HomeCosts => ({
-  market: listCosts(home.bill, home.devices, terms.feedIn),
-  gridOnly: listCosts(
-    -sumGridOnlyIncome(home.alone, () => terms),
-    home.alone.devices,
-    terms.feedIn,
-  ),
+  market: { bills: home.bill, ...listDeviceCosts(home.devices, terms.feedIn) },
+  gridOnly: {
+    bills: -sumGridOnlyIncome(home.alone, () => terms),
+    ...listDeviceCosts(home.alone.devices, terms.feedIn),
+  },
 });
 
 /** `round` is applied to each of the sums. */

@@ -133,11 +133,16 @@ export function deviceDocument(line: DeviceLine, priceDecimals: number): object 
   };
 }
 
-/** What no bill has: wear and fuel, less what a battery has gained in charge. */
-export function computeDeviceCost(
-  line: Pick<DeviceLine, 'battery' | 'generator'> | undefined,
+type CostlyDevices = Pick<DeviceLine, 'battery' | 'generator'> | undefined;
+
+/** What no bill has: fuel, wear, and the value of the charge that a battery has lost. */
+export function listDeviceCosts(
+  line: CostlyDevices,
   feedIn: bigint,
-): bigint {
+): Readonly<Record<'fuel' | 'wear' | 'charge', bigint>> {
   const { wear = 0n, firstWh = 0n, lastWh = 0n } = line?.battery ?? {};
-  return wear + (line?.generator?.fuel ?? 0n) - (lastWh - firstWh) * feedIn;
+  return { fuel: line?.generator?.fuel ?? 0n, wear, charge: (firstWh - lastWh) * feedIn };
 }
+
+export const computeDeviceCost = (line: CostlyDevices, feedIn: bigint): bigint =>
+  sumOf(Object.values(listDeviceCosts(line, feedIn)));

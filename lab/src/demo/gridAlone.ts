@@ -6,7 +6,7 @@ import { MemoryKeep } from '../../../client/src/agent/keep.js';
 import type { MarketConfig } from '../../../core/src/markets.js';
 import { type DeviceLine, deviceLinesOf } from './deviceLines.js';
 import { DemoDevices } from './devices.js';
-import type { Home } from './homes.js';
+import type { Home, Homes } from './homes.js';
 import type { Flows, Profiles } from './profiles.js';
 
 export interface Alone extends Flows {
@@ -14,7 +14,7 @@ export interface Alone extends Flows {
   readonly devices?: Pick<DeviceLine, 'battery' | 'generator'>;
 }
 
-export function liveAlone(home: Home, profiles: Profiles, market: MarketConfig): Alone {
+function liveAlone(home: Home, profiles: Profiles, market: MarketConfig): Alone {
   const { profile } = home;
   if (home.devices === undefined) return { importWh: profile.importWh, exportWh: profile.exportWh };
   const [{ equipment }, periodMs] = [home.devices, Number(market.periodMs)];
@@ -36,3 +36,8 @@ export function liveAlone(home: Home, profiles: Profiles, market: MarketConfig):
     devices: { ...line, generator: { givenWh, fuel: givenWh * cost } },
   };
 }
+
+export const simulateGridAlone = (
+  { all, metered }: Homes,
+  market: MarketConfig,
+): readonly Alone[] => all.map((home) => liveAlone(home, metered, market));

@@ -92,7 +92,10 @@ function listCostFacts(summary: Summary): readonly Fact[] {
     `${amount(market[name])} instead of ${amount(gridOnly[name])}`;
   const bills = [
     compare('bills'),
-    amount(reward) !== amount(0n) && `after ${amount(reward)} of rewards`,
+    amount(magnitude(reward)) !== amount(0n) &&
+      (reward > 0n
+        ? `after ${amount(reward)} of rewards`
+        : `including ${amount(-reward)} of fines`),
     forfeited !== 0n && `including ${amount(forfeited)} of forfeited bonds`,
   ];
   const sign = market.bills < 0n || gridOnly.bills < 0n ? '; below zero, the homes are paid' : '';
@@ -128,7 +131,7 @@ function describeEnergy(summary: Summary): string {
   ].map((wh) => (sumOf(partsWh) < 1000n ? wh : 100n * divHalfAway(wh, 100n)));
   const format = (wh: bigint): string => `${printMinimal(wh, 3)} kWh`;
   return (
-    `${format(contract + shared + grid - unused)} used: ${format(contract)} by contract, ` +
+    `${format(contract + shared + grid - unused)} imported: ${format(contract)} by contract, ` +
     `${format(shared)} shared and ${format(grid)} from the grid` +
     (unused > 0n ? `, less ${format(unused)} bought but not needed` : '')
   );

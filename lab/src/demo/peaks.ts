@@ -1,10 +1,7 @@
 // The highest power that a street draws from the grid and feeds into it (papers/003, 2.1).
 import { largest, least, sumOf } from '../../../core/src/amount.js';
 import { powerOf } from '../../../client/src/agent/devices/slot.js';
-import type { MarketConfig } from '../../../core/src/markets.js';
-import { liveAlone } from './gridAlone.js';
-import type { Homes } from './homes.js';
-import type { Flows } from './profiles.js';
+import type { Flows, Profiles } from './profiles.js';
 
 /** The mean power of the highest period. */
 export interface Peak {
@@ -20,12 +17,10 @@ export interface Peaks {
 export const listNetWh = ({ importWh, exportWh }: Flows): readonly bigint[] =>
   importWh.map((wh, i) => wh - (exportWh[i] ?? 0n));
 
-export function computePeaks(homes: Homes, market: MarketConfig): Peaks {
-  const { metered } = homes;
-  const alone = homes.all.map((home) => liveAlone(home, metered, market));
+export function computePeaks(metered: Profiles, alone: readonly Flows[], periodMs: number): Peaks {
   const findPeak = (flows: readonly (readonly bigint[])[]): Peak => {
     const street = Array.from({ length: metered.periods }, (_, i) =>
-      powerOf(sumOf(flows.map((home) => home[i] ?? 0n)), Number(market.periodMs)),
+      powerOf(sumOf(flows.map((home) => home[i] ?? 0n)), periodMs),
     );
     return { importW: street.reduce(largest, 0n), exportW: -street.reduce(least, 0n) };
   };

@@ -17,7 +17,7 @@ import { deviceLinesOf } from './deviceLines.js';
 import { dutiesOf } from './duty.js';
 import { withReversed } from './feederMeter.js';
 import { feederSummary } from './feederSummary.js';
-import { liveAlone } from './gridAlone.js';
+import { simulateGridAlone } from './gridAlone.js';
 import { topUpDaily } from './live.js';
 import { type Deal, dealsOf, placesOf } from './places.js';
 import type { Progress } from './progress.js';
@@ -244,12 +244,12 @@ async function finish(run: Run, beganMs: number): Promise<Summary> {
   });
   const { retail, feedIn } = market.params;
   const devices = deviceLinesOf(homes.all, { to: profiles.periods });
-  const alone = homes.all.map((home) => liveAlone(home, profiles, market));
+  const alone = simulateGridAlone(homes, market);
   return summarise({
     ...{ profiles: homes.metered, duties, devices },
     verification: await collectVerification(pool.reader(), { genesis, market: MARKET_ID, periods }),
     confirmation: await run.community.signers?.confirmRun(periods),
-    peaks: computePeaks(homes, market),
+    peaks: computePeaks(homes.metered, alone, Number(market.periodMs)),
     alone,
     lived: withReversed(homes.metered, options.reversed),
     ...(await placesIn(run, collected.periods)),

@@ -10,6 +10,7 @@ import { computePossibleGain, type Gain, summariseGain } from '../demo/gain.js';
 import { balanceOf } from '../demo/profiles.js';
 import { soldIn } from '../demo/sold.js';
 import type { SettledPeriod, Traded } from './trade.js';
+import { simulateGridAlone } from '../demo/gridAlone.js';
 import { computePeaks, type Peaks } from '../demo/peaks.js';
 
 export interface PeriodOutcome {
@@ -71,7 +72,7 @@ export function outcomeOf(traded: Traded): Outcome {
   );
   return {
     ...{ priceDecimals, suspended, counts, periodMs: Number(market.periodMs) },
-    peaks: computePeaks(homes, market),
+    peaks: computePeaks(metered, simulateGridAlone(homes, market), Number(market.periodMs)),
     hasDevices: devices.length > 0,
     gain: summariseGain(savings, possible, rewards),
     periods: periods.map((period, i) => {

@@ -61,10 +61,10 @@ function tellDefaults({ receipts, summary }: Evidence): readonly Scene[] {
         ),
     );
   const describe = (): string =>
-    `For missing ${energy(sumField(defaults, 'shortfallWh'))}, ${nameNodes(defaults)} paid ` +
-    `${money(sumField(penalties, 'penalty'))} in penalties. For the energy that was not taken, ` +
-    `${nameNodes(payments)} found a new partner, ${nameNode(NEW_PARTNER)}, and got ` +
-    `${money(sumField(payments, 'available'))}.`;
+    `For missing ${energy(sumField(penalties, 'shortfallWh'))} after a free first default, ` +
+    `${nameNodes(penalties)} paid ${money(sumField(penalties, 'penalty'))} in penalties. ` +
+    `For the energy that was not taken, ${nameNodes(payments)} found a new partner, ` +
+    `${nameNode(NEW_PARTNER)}, and got ${money(sumField(payments, 'available'))}.`;
   const shown = {
     defaults: defaults.length,
     penalties: penalties.length,

@@ -11,7 +11,7 @@ import { periodMsOf } from '../../network/genesis.js';
 import { openSweep } from '../../powerFlow/sweep/engine.js';
 import { type Figure, GRID, NEIGHBOURS } from '../../results/figure.js';
 import { GENERATED_DAYS_BEFORE, GENERATED_START_MS, generateProfiles } from '../generate.js';
-import { liveAlone } from '../gridAlone.js';
+import { simulateGridAlone } from '../gridAlone.js';
 import { listNetWh } from '../peaks.js';
 import {
   cutProfiles,
@@ -148,12 +148,8 @@ async function solveFeeder(homes: readonly Flows[], seed: number): Promise<Feede
 
 async function tell(evidence: Evidence, seed: number): Promise<Telling> {
   const { homes, market } = evidence.community;
-  const { metered } = homes;
-  const traded = await solveFeeder(metered.homes, seed);
-  const alone = await solveFeeder(
-    homes.all.map((home) => liveAlone(home, metered, market)),
-    seed,
-  );
+  const traded = await solveFeeder(homes.metered.homes, seed);
+  const alone = await solveFeeder(simulateGridAlone(homes, market), seed);
   const findPeakKw = ({ sourceKw }: FeederState): number => Math.max(...sourceKw);
   const describe = (state: FeederState): string => {
     const [low, high] = [Math.min(...state.volts.flat()), Math.max(...state.volts.flat())];
