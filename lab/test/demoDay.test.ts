@@ -9,6 +9,7 @@ import { createClient } from '../../rpc/src/client/typedClient.js';
 import { createRpcServer } from '../../rpc/src/server/server.js';
 import { present } from '../../core/src/assert.js';
 import { toHex } from '../../core/src/bytes.js';
+import { DAY_MS } from '../../core/src/time.js';
 import { person, testGenesis } from '../../state/test/harness.js';
 import type { DemoHomes } from '../../client/src/my/homes.js';
 import type { MyMethods } from '../../home/src/methodTypes.js';
@@ -33,7 +34,7 @@ import { walletOf } from '../../client/src/agent/wallet.js';
 import { type BlockNews, Watch } from '../src/demo/watch.js';
 import type { NodeEndpoint } from '../src/network/client.js';
 import { newHomes } from '../src/network/keys.js';
-import { assertReadable, print } from './demoOutput.js';
+import { askPage, assertReadable, print } from './demoOutput.js';
 
 const PERIOD = 900_000;
 const STEP = 60_000;
@@ -179,7 +180,10 @@ async function lookAround(t: TestContext, day: Day): Promise<void> {
   if (setting.look === undefined) return;
   const { genesis } = chain.view;
   const market = present(genesis.markets[0], 'a market');
-  const keepers = new Keepers({ genesis, market, profiles, ...parts, homes: () => day.homes.all });
+  // A demo's home fetches its bills only when its page is opened, which may be days later.
+  const clock = { ...day.clock, now: () => day.clock.now() + 2 * DAY_MS };
+  const homes = () => day.homes.all;
+  const keepers = new Keepers({ genesis, market, profiles, ...parts, clock, homes });
   const desk = await openDesk(profiles.homes);
   t.after(() => desk.close());
   const rpcPort = Number(new URL(await chain.server.listen()).port);
@@ -284,17 +288,6 @@ function assertShared({ homes, periods, sharedWh }: Summary): void {
   assert.equal(gridOnly - totals(({ shared }) => shared.static), sharedWh.static * 220n);
   for (const home of homes)
     assert.ok(home.shared.static <= home.gridOnly && home.shared.dynamic <= home.gridOnly);
-}
-
-/** A question as the page asks it, with the token of its address. */
-async function askPage(page: URL, token: string, method: string, params: object = {}) {
-  const response = await fetch(page.origin, {
-    method: 'POST',
-    headers: { 'content-type': 'application/json', authorization: `Bearer ${token}` },
-    body: JSON.stringify({ jsonrpc: '2.0', id: 1, method, params }),
-  });
-  const { result } = (await response.json()) as { readonly result: never };
-  return result;
 }
 
 test('perfect forecasts: every period reaches the bound, money and energy add up', async (t) => {
@@ -478,6 +471,8 @@ test('the result fits one screen, tables need an option, and a loss reads as one
   assert.doesNotMatch(renderReport(summary).replace(/<details>.*?<\/details>/gs, ''), /<table/);
   const idle = { ...summary, periods: summary.periods.map((one) => ({ ...one, trades: 0 })) };
   assert.match(print(t, idle), /Contracts none were made.*demo\s+--paper\s+000/s);
+  const homes = summary.homes.map((home, i) => ({ ...home, reward: i === 0 ? -2_000_000n : 0n }));
+  assert.match(print(t, { ...summary, homes }), /including 2\.00 EUR of fines/);
   const none = { bills: 0n, fuel: 0n, wear: 0n, charge: 0n };
   const costs = [{ market: { ...none, fuel: 13_840_000n }, gridOnly: none }];
   const loss = { ...summary, costs, gain: { ...summary.gain, percent: -100.2 } };

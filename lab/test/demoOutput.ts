@@ -27,3 +27,14 @@ export function assertReadable(t: TestContext, summary: Summary): string {
     assert.doesNotMatch(everything, new RegExp(`\\b${period}\\b`), 'no period is named by number');
   return printed;
 }
+
+/** A question as the page asks it, with the token of its address. */
+export async function askPage(page: URL, token: string, method: string, params: object = {}) {
+  const response = await fetch(page.origin, {
+    method: 'POST',
+    headers: { 'content-type': 'application/json', authorization: `Bearer ${token}` },
+    body: JSON.stringify({ jsonrpc: '2.0', id: 1, method, params }),
+  });
+  const { result } = (await response.json()) as { readonly result: never };
+  return result;
+}

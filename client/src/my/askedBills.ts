@@ -4,6 +4,7 @@ import type { RpcClient } from '../../../rpc/src/client/typedClient.js';
 import { type Chain, marketOf } from '../../../state/src/chain.js';
 import { askLeaves } from '../../../rpc/src/client/given.js';
 import { proven } from '../verify/proven.js';
+import { largest } from '../../../core/src/amount.js';
 import { fromHex } from '../../../core/src/bytes.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { decodeHeader } from '../../../core/src/header.js';
@@ -11,7 +12,16 @@ import type { AccountId } from '../../../core/src/ids.js';
 import type { MarketConfig } from '../../../core/src/markets.js';
 import type { ChainClock } from '../agent/clock.js';
 import { MemoryKeep } from '../agent/keep.js';
-import { Bill, type Billed, billedIn, findParked } from '../trading/bill.js';
+import {
+  Bill,
+  type Billed,
+  billedIn,
+  findNewestDue,
+  findParked,
+  MOST,
+  mayChange,
+  PATIENCE_MS,
+} from '../trading/bill.js';
 
 export interface AskedBillsOptions {
   readonly chain: Chain;
@@ -24,16 +34,16 @@ export interface AskedBillsOptions {
   readonly node: () => Pick<RpcClient, 'call'>;
 }
 
-/** Questions of one look: a day of quarter hours. */
-const ROUNDS = 6;
-
 export class AskedBills {
   readonly #options: AskedBillsOptions;
   readonly #bill = new Bill(new MemoryKeep());
   #learning: Promise<void> | undefined;
+  /** Each period is asked for at least once, however long nobody has looked. */
+  #oldestOpen: bigint;
 
   constructor(options: AskedBillsOptions) {
     this.#options = options;
+    this.#oldestOpen = BigInt(options.startMs) / options.market.periodMs;
   }
 
   readonly between = async (fromMs: number, toMs: number): Promise<readonly Billed[]> => {
@@ -46,14 +56,17 @@ export class AskedBills {
 
   /** What nobody answers now is asked for at the next look. */
   async #learn(): Promise<void> {
-    const { market, clock, startMs } = this.#options;
+    const { market, clock } = this.#options;
+    const [nowMs, { periodMs }] = [clock.now(), market];
+    const due: bigint[] = [];
+    for (let period = findNewestDue(market, nowMs); period >= this.#oldestOpen; period--)
+      if (mayChange(this.#bill.find(Number(period * periodMs)))) due.push(period);
     try {
-      for (let round = 0; round < ROUNDS; round++) {
-        const due = this.#bill.due(market, clock.now(), startMs);
-        const found = due.length === 0 ? [] : await this.#ask(due);
-        for (const { period, billed } of found) this.#bill.take(period, billed);
-        if (found.length === 0) return;
-      }
+      for (let i = 0; i < due.length; i += MOST)
+        for (const { period, billed } of await this.#ask(due.slice(i, i + MOST)))
+          this.#bill.take(period, billed);
+      const givenUp = BigInt(Math.floor(nowMs - PATIENCE_MS)) / periodMs;
+      this.#oldestOpen = largest(this.#oldestOpen, givenUp);
     } catch (error) {
       if (!(error instanceof ProtocolError)) throw error;
     }

@@ -46,7 +46,7 @@ const NAME = 'bill/';
 const HELD = 'parked/';
 const KEPT_MS = 40 * DAY_MS;
 /** A period that nobody settled by then had no reading and no order. */
-const PATIENCE_MS = DAY_MS;
+export const PATIENCE_MS = DAY_MS;
 
 /** undefined: it is not settled, or nothing was at stake. */
 export function billedIn(
@@ -110,9 +110,13 @@ export function sharedIn(
   };
 }
 
+/** Returns the newest period whose deadline for readings has passed. */
+export const findNewestDue = ({ periodMs, params }: MarketConfig, nowMs: number): bigint =>
+  (BigInt(Math.floor(nowMs)) - params.readingDeadlineMs) / periodMs - 1n;
+
 const UNDECIDED = 2n;
 
-const mayChange = (billed: Billed | undefined): boolean =>
+export const mayChange = (billed: Billed | undefined): boolean =>
   billed === undefined || (billed.isGuess ?? true) || billed.isUndecided === true;
 
 /** Numbers in this order, with an empty text for an absent one; a later release may add some. */
@@ -169,8 +173,9 @@ export class Bill {
   }
 
   /** Periods whose lines may be there by now. */
-  due({ periodMs, params }: MarketConfig, nowMs: number, fromMs: number): readonly bigint[] {
-    const settled = (BigInt(Math.floor(nowMs)) - params.readingDeadlineMs) / periodMs - 1n;
+  due(market: MarketConfig, nowMs: number, fromMs: number): readonly bigint[] {
+    const { periodMs } = market;
+    const settled = findNewestDue(market, nowMs);
     const oldest = BigInt(Math.floor(fromMs)) / periodMs;
     const known = this.#newest ?? oldest - 1n;
     // Where it is above, the clock was ahead.
@@ -242,6 +247,10 @@ export class Bill {
     if (old.length > 0) this.#keep.drop(old.map((at) => `${NAME}${at}`));
   }
 
+  find(startMs: number): Billed | undefined {
+    return this.#billed.get(startMs);
+  }
+
   /** Those that began in a span of chain time. */
   between(fromMs: number, toMs: number): readonly Billed[] {
     return [...this.#billed.values()].filter(({ startMs }) => startMs >= fromMs && startMs < toMs);
@@ -261,6 +270,6 @@ export class Bill {
 }
 
 /** Lines that one look asks for: each takes proofs of two leaves or more. */
-const MOST = 16;
+export const MOST = 16;
 /** A correction takes some blocks, and a substitute that was right is never corrected. */
 const MOST_AGAIN = 3;
