@@ -260,6 +260,10 @@ async function runDay(t: TestContext, setting: Setting): Promise<Summary> {
   });
 }
 
+let usualDay: Promise<Summary> | undefined;
+/** The tests that only read a summary share one run. */
+const runUsualDay = (t: TestContext) => (usualDay ??= runDay(t, { error: 0.05 }));
+
 const failed = ({ checks }: Summary): readonly unknown[] => checks.filter(({ ok }) => !ok);
 
 /** Asserts that only the check of lost bids failed, and returns its detail. */
@@ -446,7 +450,7 @@ test('a period that was not settled: a check fails, and no bill is claimed', asy
 });
 
 test('the report needs nothing from outside, the document is plain JSON', async (t) => {
-  const summary = await runDay(t, { error: 0.05 });
+  const summary = await runUsualDay(t);
   const markup = '<script>alert(1)</script>';
   const homes = summary.homes.map((home) => ({ ...home, name: markup }));
   const html = renderReport({ ...summary, homes, source: markup });
@@ -463,7 +467,7 @@ test('the report needs nothing from outside, the document is plain JSON', async 
 });
 
 test('the result fits one screen, tables need an option, and a loss reads as one', async (t) => {
-  const summary = await runDay(t, { error: 0.05 });
+  const summary = await runUsualDay(t);
   const printed = assertReadable(t, summary);
   assert.match(printed, /^\n\d+\.\d\d EUR better off than with the grid alone/);
   assert.doesNotMatch(printed, /import kWh/);
