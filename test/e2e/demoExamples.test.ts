@@ -6,6 +6,8 @@ import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { promisify } from 'node:util';
+import * as demo from '../../cli/src/commands/demo.js';
+import { runCommand } from '../../cli/test/run.js';
 import { generateProfiles } from '../../lab/src/demo/generate.js';
 import { findTradingExample } from '../../lab/src/demo/headline.js';
 import { PROFILE_MS } from '../../lab/src/demo/profiles.js';
@@ -162,11 +164,15 @@ test('every documented example is tested', () => {
 });
 
 for (const [options, { part = '', prepare, check }] of Object.entries(EXAMPLES))
-  test(`busbar demo ${options}`, async () => {
-    const cwd = createTempFolder('example');
+  test(`busbar demo ${options}`, async (t) => {
+    const [before, cwd] = [process.cwd(), createTempFolder('example')];
     prepare?.(cwd);
-    const args = `${options} ${part} --validators 1`.split(' ').filter((word) => word !== '');
-    await check(joinLines((await runDemoCommand(args, cwd)).stdout));
+    process.chdir(cwd);
+    t.after(() => process.chdir(before));
+    const line = `demo ${options} ${part} --validators 1 --one-process --no-open`;
+    const { code, message, out } = await runCommand([demo], line.split(/ +/));
+    assert.equal(code, undefined, `${message}\n${out}`);
+    await check(joinLines(out));
   });
 
 // A busy machine may lose bids at a fixed rate, so this asserts only what holds at any speed.
