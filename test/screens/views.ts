@@ -1,4 +1,5 @@
 // The views of which screens.test.ts takes pictures.
+import type { Page } from 'playwright-core';
 import type { Substitute, View } from './screen.js';
 
 const FINGERPRINT: Substitute = [
@@ -63,6 +64,17 @@ export const FIRST_START: readonly View[] = [
   { name: 'start-found', hash: 'found', opensWith: '[name=country]' },
 ];
 
+/** A validator's count of checks depends on the draw, and the page has no line for a count of 0. */
+async function openCommunity(page: Page): Promise<void> {
+  await page.route('**', async (route) => {
+    if (!route.request().postData()?.includes('chain_validators')) return route.fallback();
+    const response = await route.fetch();
+    const body = (await response.text()).replace(/"correct":"\d+"/, '"correct":"11"');
+    return route.fulfill({ response, body });
+  });
+  await page.evaluate("location.hash = '/community'");
+}
+
 export const HOUSEHOLD: readonly View[] = [
   {
     name: 'household-today',
@@ -72,10 +84,5 @@ export const HOUSEHOLD: readonly View[] = [
   },
   { name: 'household-market', hash: '/market', opensWith: '.worth', waitsFor: '.seal.proved' },
   { name: 'household-bill', hash: '/bill', opensWith: '.lead', waitsFor: '.seal.proved' },
-  {
-    name: 'household-community',
-    hash: '/community',
-    opensWith: '.drawing',
-    substitutes: [[/^\d+ (checks|Prüfungen)/, '11 $1']],
-  },
+  { name: 'household-community', prepare: openCommunity, opensWith: '.drawing' },
 ];
