@@ -20,8 +20,8 @@ const TABLE_2 = [
 ] as const;
 /** The part of its offer that the unreliable provider delivers. */
 const DELIVERED = 0.5;
-/** A rating takes three periods to reach the board. */
-const PERIODS = 5;
+/** A rating takes three periods to reach the board, and not every board offers a choice. */
+const PERIODS = 6;
 const START_MS = Date.UTC(2026, 5, 21, 10);
 
 /** Two providers and a solar plant that does not trade are behind the thin line. */

@@ -38,6 +38,15 @@ function listChoices({ period, sellers = [], buyers = [] }: PeriodNews, { receip
   ];
 }
 
+/** With as many quotes on the other side, only a lower rank gives a home a smaller range. */
+export function listNarrowed(own: readonly Choice[]): readonly (Choice & { before: number })[] {
+  return own.flatMap((choice) => {
+    const first = own.find(({ others }) => others === choice.others) ?? choice;
+    const before = Math.min(first.range, choice.possible);
+    return choice.range < before ? [{ ...choice, before }] : [];
+  });
+}
+
 const toPercent = (ppm: bigint): number => Math.round((100 * Number(ppm)) / Number(PPM));
 
 function tellReputationScene(evidence: Evidence): Scene {
@@ -45,13 +54,7 @@ function tellReputationScene(evidence: Evidence): Scene {
   const choices = seen
     .filter(({ phase }) => phase === 'choose')
     .flatMap((board) => listChoices(board, evidence));
-  const own = choices.filter(({ home }) => home === UNRELIABLE);
-  const [first] = own;
-  // With as many quotes on the other side, only a lower rank gives a smaller range.
-  const narrowed = own.filter(
-    ({ others, range, possible }) =>
-      others === first?.others && range < Math.min(first.range, possible),
-  );
+  const narrowed = listNarrowed(choices.filter(({ home }) => home === UNRELIABLE));
   const contracts = receipts.listEvents('deal').filter(({ home }) => home === UNRELIABLE);
   const bad = receipts
     .listTransactions('rate')
@@ -60,8 +63,7 @@ function tellReputationScene(evidence: Evidence): Scene {
       contracts.some((one) => one.getText('contract') === rating.getText('contract')),
     );
   const describe = (): string => {
-    const { period, range, possible } = present(narrowed[0], 'a narrowed choice');
-    const before = Math.min(first?.range ?? 0, possible);
+    const { period, range, possible, before } = present(narrowed[0], 'a narrowed choice');
     return (
       `${UNRELIABLE} delivered too little and got ${formatCount(bad.length, 'bad rating')}. For ` +
       `${timeOfDay(Number(period) * summary.periodMs)}, its lower rank let it trade ` +
