@@ -2,7 +2,7 @@
 // (home/src/run).
 import { resolve } from 'node:path';
 import type { Command } from 'commander';
-import { describeConfirmation } from '../../../client/src/audit/sentences.js';
+import { describeConfirmation } from '../../../client/src/confirm/confirmation.js';
 import { readChain } from '../../../home/src/chain.js';
 import { readIfThere } from '../../../home/src/folder/durable.js';
 import { homePaths } from '../../../home/src/folder/paths.js';

@@ -108,11 +108,3 @@ export const compareExactly = (subject: Subject, expected: bigint, found: bigint
 
 export const compareWithLimit = (subject: Subject, limit: bigint, found: bigint): Difference[] =>
   found <= limit ? [] : [{ subject, expected: limit, found, isLimit: true }];
-
-/** What a home knows of the others' signatures, and of the periods of yesterday and today. */
-export interface Confirmation {
-  readonly neighbours: number;
-  readonly signers: number;
-  readonly settled: number;
-  readonly confirmed: number;
-}

@@ -3,14 +3,12 @@ import { MONEY_MORE, printMinimal } from '../../../core/src/decimal.js';
 import type { Writing } from '../agent/sentences.js';
 import { timeText } from '../events.js';
 import {
-  type Confirmation,
   type Difference,
   type Notice,
   type Omission,
   type Subject,
   SUBJECTS,
 } from './difference.js';
-import { formatCount } from '../../../core/src/plural.js';
 
 export interface Units extends Writing {
   /** Converts chain ms to UTC ms. */
@@ -134,12 +132,3 @@ export function describeNotices(notices: readonly Notice[], units: Units): strin
   }
   return lines;
 }
-
-export const describeConfirmation = ({
-  signers,
-  neighbours,
-  confirmed,
-  settled,
-}: Confirmation): string =>
-  `${signers} of ${formatCount(neighbours, 'neighbour')} signed the same history` +
-  (settled === 0 ? '' : `; ${confirmed} of ${settled} periods since yesterday are confirmed`);

@@ -5,10 +5,10 @@ import { existsSync, renameSync } from 'node:fs';
 import { join } from 'node:path';
 import type { HomeChain } from '../../../client/src/agent/homeChain.js';
 import type { AuditedStep, Auditor } from '../../../client/src/audit/auditor.js';
-import type { Confirmation, Difference, Omission } from '../../../client/src/audit/difference.js';
+import type { Difference, Omission } from '../../../client/src/audit/difference.js';
+import type { Confirmation } from '../../../client/src/confirm/confirmation.js';
 import type { Countersigner } from '../../../client/src/confirm/countersigner.js';
 import type { Checked } from '../../../client/src/confirm/reading.js';
-import { takeVerifierTurn } from '../../../client/src/confirm/turn.js';
 import { readTaggedJson, writeTaggedJson } from '../../../rpc/src/protocol/taggedJson.js';
 import {
   describeDifference,
@@ -33,6 +33,7 @@ import {
 } from '../folder/durable.js';
 import type { HomePaths } from '../folder/paths.js';
 import { formatCount } from '../../../core/src/plural.js';
+import { Confirming } from './confirming.js';
 
 export interface AuditingOptions {
   readonly paths: Pick<HomePaths, 'alarm' | 'findings'>;
@@ -106,6 +107,7 @@ export function dismissAlarm(path: string): boolean {
 export class Auditing {
   readonly #options: AuditingOptions;
   readonly #units: Units;
+  readonly #confirming: Confirming;
   /** When each was last reported, in chain ms. */
   readonly #omitted = new Map<Omission, number>();
   #isRunning = false;
@@ -125,6 +127,7 @@ export class Auditing {
   constructor(options: AuditingOptions) {
     const { currency, chain, clock } = options.home;
     this.#options = options;
+    this.#confirming = new Confirming(options);
     this.#units = { currency, priceDecimals: chain.priceDecimals, wallAt: clock.wallAt };
     this.#showAlarm(readAlarm(options.paths.alarm));
   }
@@ -133,11 +136,10 @@ export class Auditing {
   get checks(): Checks {
     const nowMs = this.#options.home.clock.now();
     const recent = [...this.#omitted].filter(([, atMs]) => nowMs - atMs < DAY_MS);
-    const { signer, trading } = this.#options;
     return {
       agreedMs: this.#agreedMs,
       omissions: recent.map(([omission]) => omission),
-      confirmation: trading.known?.isCountersigned ? signer.confirmation : undefined,
+      confirmation: this.#confirming.confirmation,
     };
   }
 
@@ -174,7 +176,7 @@ export class Auditing {
       this.#isRunning = false;
     }
     this.#warnIfOverdue(Number(known.timeMs));
-    this.#warnOfMissing(known);
+    this.#confirming.warn();
   }
 
   get #hasBills(): boolean {
@@ -235,19 +237,17 @@ export class Auditing {
 
   /** Returns whether tallies are left. */
   async #confirm(): Promise<boolean> {
-    const { belief, signer, events, home, trading } = this.#options;
+    const { belief, events } = this.#options;
     const block = await belief.newest(Number.POSITIVE_INFINITY);
     const { height, time } = block.header;
-    const hasMore = await takeVerifierTurn(signer, {
+    const hasMore = await this.#confirming.takeTurn({
       block,
-      markets: home.chain.markets,
       billsHeight: this.#hasBills ? this.#billsHeight : height,
       hasAlarm: () => events.standing.has('wrongBill'),
       report: async (checked) => {
         if (checked.report.differences.length > 0) await this.#raise(checked, block);
         this.#noteOmissions(checked.report.omissions, Number(time));
       },
-      send: (parcel) => trading.send(parcel),
     });
     if (!hasMore && (!this.#hasBills || this.#billsHeight >= (this.#last?.height ?? 0n)))
       this.#waitingSinceMs = undefined;
@@ -264,19 +264,6 @@ export class Auditing {
         );
       this.#omitted.set(omission, timeMs);
     }
-  }
-
-  #warnOfMissing({ isCountersigned }: Known): void {
-    const { signer, events } = this.#options;
-    const missing = isCountersigned ? signer.missing : undefined;
-    const text =
-      missing === 'own'
-        ? "the chain leaves out this home's countersignatures, or leaves it off the roster: ask " +
-          'your operator'
-        : `${missing?.missing} of ${missing?.known} known neighbours have not signed this ` +
-          'history for two days. Their homes may be off, have found a fault, or be shown ' +
-          'another chain: ask them in person';
-    events.condition('missingSignatures', missing !== undefined, text);
   }
 
   #warnIfOverdue(nowMs: number): void {

@@ -1,5 +1,5 @@
 // How the home is, at a glance: for its owner, and as JSON with decimals as people write them.
-import type { Confirmation } from '../../../client/src/audit/difference.js';
+import type { Confirmation } from '../../../client/src/confirm/confirmation.js';
 import { MONEY_MORE, printFixed, printMinimal } from '../../../core/src/decimal.js';
 import { divHalfAway } from '../../../core/src/amount.js';
 import { computeCorrectionMoney, type GapCorrection } from '../../../core/src/gapCorrection.js';

@@ -7,7 +7,7 @@ import { MemoryKeep } from '../../../client/src/agent/keep.js';
 import type { Parcel } from '../../../client/src/agent/outbox.js';
 import type { Wallet } from '../../../client/src/agent/wallet.js';
 import { type AuditedStep, Auditor } from '../../../client/src/audit/auditor.js';
-import type { Confirmation } from '../../../client/src/audit/difference.js';
+import type { Confirmation } from '../../../client/src/confirm/confirmation.js';
 import { describeDifference } from '../../../client/src/audit/sentences.js';
 import { Countersigner } from '../../../client/src/confirm/countersigner.js';
 import { takeVerifierTurn } from '../../../client/src/confirm/turn.js';

@@ -11,6 +11,7 @@ import { my } from '../../source/call.js';
 import { hrefOf } from '../../source/route.js';
 import { saveFile } from '../../source/save.js';
 import { Problem, useAction } from '../settings/fields.js';
+import { Signatures } from './signatures.js';
 
 type Alarms = MyMethods['my_alarms']['result'];
 type Bill = NonNullable<Alarms['bill']>;
@@ -132,10 +133,8 @@ export function Checks({ agreedMs, omissions, confirmation }: Alarms): JSX.Eleme
   const when = agreedMs && `${shortDay(agreedMs)} ${clock(agreedMs)}`;
   return (
     <Section title={say.checksTitle}>
-      <p>
-        {hasBills && (when ? say.agreed({ when }) : say.notAgreed)}{' '}
-        {confirmation && say.signed(confirmation)}
-      </p>
+      {hasBills && <p>{when ? say.agreed({ when }) : say.notAgreed}</p>}
+      {confirmation && <Signatures {...confirmation} />}
       {omissions.map((one) => (
         <p key={one} class="quiet">
           {reasons()[one]}
