@@ -5,6 +5,10 @@ import { spawnSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { fileURLToPath } from 'node:url';
+import { createBalanceKey, formatBalanceProof } from '../../client/src/verify/balanceProof.js';
+import { parseAccount } from '../../core/src/ids.js';
+import { askLeaves, askWay } from '../../rpc/src/client/given.js';
+import { clientOf } from '../../rpc/test/methods/statements.js';
 import { checkEvidence, evidence } from '../../client/src/verify/evidence.js';
 import { ProtocolError } from '../../core/src/errors.js';
 import { LAYOUTS } from '../../core/src/sheets.js';
@@ -92,4 +96,31 @@ test('what account show prints is no file of proofs, and verify says which one i
   const { code, message } = await node.run(['verify', node.file('shown.json'), '--dir', node.dir]);
   assert.equal(code, 'FILE_FORMAT');
   assert.match(message, /account show --proof --out FILE/);
+});
+
+test('light-clients 4.4: verify prints the balances of a file, unless altered', async (t) => {
+  const genesis = testGenesis(['ann', 'bob']);
+  const node = await TestNode.start({ genesis, modules: [points, verify], keys: ['ann'] });
+  t.after(() => node.stop());
+  writeFileSync(node.file('genesis.json'), JSON.stringify(genesis));
+  node.view.block(1000n);
+  await node.json('points', 'transfer', node.idOf('bob'), '2.5', '--key', node.file('ann.json'));
+  const link = { name: 'node', ...clientOf(node.view) };
+  const known = ownGenesisOf({ dir: node.dir });
+  const { hops, tip } = await askWay(link, known.genesis);
+  const [ann, bob] = [node.idOf('ann'), node.idOf('bob')];
+  const keys = [ann, bob, ann].map((one) => createBalanceKey(parseAccount(one)));
+  const leaves = await askLeaves(link, tip, keys);
+  const runVerify = (given: typeof leaves) => {
+    const content = formatBalanceProof({ chainId: known.chain.chainId, hops, leaves: given });
+    writeFileSync(node.file('balances.json'), JSON.stringify(content));
+    return node.run(['verify', node.file('balances.json'), '--dir', node.dir]);
+  };
+
+  const { out } = await runVerify(leaves);
+  assert.match(out, new RegExp(`${ann}  available 97.5 CNY, locked 0 CNY, arrears 0 CNY`));
+  assert.match(out, new RegExp(`${bob}  available 102.5 CNY`));
+  assert.match(out, /sum of 2 accounts: available 200 CNY/);
+  const richer = leaves.map((leaf) => ({ ...leaf, value: leaves[1]?.value ?? null }));
+  assert.equal((await runVerify(richer)).code, 'BAD_PROOF');
 });

@@ -1,6 +1,7 @@
 // `busbar verify FILE`: whether proofs that somebody shows hold, without any node.
 import { existsSync } from 'node:fs';
 import type { Command } from 'commander';
+import { readBalances } from '../../../client/src/verify/balanceProof.js';
 import { checkEvidence, type Shown } from '../../../client/src/verify/evidence.js';
 import { supports } from '../../../core/src/rules.js';
 import { showLine } from '../../../rpc/src/methods/show.js';
@@ -11,8 +12,9 @@ import { ProtocolError } from '../../../core/src/errors.js';
 import { HASH_BYTES } from '../../../core/src/hash.js';
 import { MAX_LEAF_BYTES } from '../../../core/src/limits.js';
 import { toJson } from '../../../rpc/src/protocol/encode.js';
-import { TABLES } from '../../../state/src/schema.js';
+import { BALANCES, TABLES } from '../../../state/src/schema.js';
 import type { Table } from '../../../state/src/table.js';
+import { printBalances } from '../verify/balances.js';
 import {
   describeSignatures,
   readSignatures,
@@ -130,12 +132,15 @@ async function verify(file: string, typed: VerifyOptions): Promise<void> {
   }));
   const leaves = answer === undefined ? shown.leaves.map(leafView) : [];
   const { question } = given;
-  const found = { question, answer, leaves, events };
+  const balances = answer === undefined ? readBalances(shown.leaves) : [];
+  const found = { question, answer, leaves, events, ...(balances.length > 0 && { balances }) };
   if (options.json === true)
     return printJson({ ...(toJson(found) as object), proved: provedAt(shown, known) });
   if (question !== undefined) printAnswer(question.method, answer);
+  printBalances(balances, known);
   for (const { table, key, value } of leaves)
-    printLine(`${table} ${key}: ${value === null ? 'proved not to exist' : textOf(value)}`);
+    if (table !== BALANCES.name || value === null)
+      printLine(`${table} ${key}: ${value === null ? 'proved not to exist' : textOf(value)}`);
   for (const { height, time, line } of events) {
     const { kind, account, fields } = line;
     const at = new Date(Number(time)).toISOString();
