@@ -26,6 +26,7 @@ export const CONDITIONS: Readonly<Record<ConditionName, Condition>> = {
   uncheckedBills: { title: 'Bills not checked', afterMs: 60 * MINUTE_MS },
   missingSignatures: { title: 'Signatures missing', afterMs: 60 * MINUTE_MS },
   suspended: { title: 'Account suspended', afterMs: 0 },
+  notices: { title: 'Notice about your account', afterMs: 0 },
 };
 export const CONDITION_NAMES = Object.keys(CONDITIONS) as readonly ConditionName[];
 

@@ -13,7 +13,8 @@ export type ConditionName =
   | 'wrongBill'
   | 'uncheckedBills'
   | 'missingSignatures'
-  | 'suspended';
+  | 'suspended'
+  | 'notices';
 
 /** How much it matters: of a day that went well people read the news alone. */
 export type Weight = 'detail' | 'news' | 'warning';
@@ -30,6 +31,8 @@ export type HomeEvent =
       readonly kind: 'condition';
       readonly name: ConditionName;
       readonly isOn: boolean;
+      /** The condition may already stand, and `text` reports something new about it. */
+      readonly isRenewed?: true;
       readonly text: string;
     };
 
@@ -63,6 +66,12 @@ export class HomeEvents {
     if ((stood !== undefined) === isOn) return;
     // What is over is what stood, whatever its teller would say now.
     this.#emit({ kind: 'condition', name, isOn, text: stood ?? text });
+  }
+
+  /** Reports a condition even if it already stands. */
+  renew(name: ConditionName, text: string): void {
+    this.#standing.set(name, text);
+    this.#emit({ kind: 'condition', name, isOn: true, text, isRenewed: true });
   }
 
   /** What stands, in words. */

@@ -85,6 +85,10 @@ export function registerRun(home: Command, withHome: (command: Command) => Comma
     .description('end the alarm about a wrong bill; the saved findings stay')
     .addHelpText('after', '\nExample:\n  $ busbar home dismiss')
     .action(dismiss);
+  withHome(home.command('acknowledge'))
+    .description('end the notices and warnings that `busbar home status` shows')
+    .addHelpText('after', '\nExample:\n  $ busbar home acknowledge')
+    .action(acknowledge);
 }
 
 async function start(options: StartOptions): Promise<void> {
@@ -274,6 +278,13 @@ async function trust(height: string, hash: string, { dir, json }: HomeOptions): 
   await askHome(dir, '/trust');
   if (json === true) return printJson({ height, hash });
   printLine(`The home program now trusts block ${height} and verifies the chain from there.`);
+}
+
+function acknowledge({ dir, json }: HomeOptions): void {
+  readSettings(dir);
+  const acknowledged = dismissAlarm(homePaths(dir).notices);
+  if (json === true) printJson({ acknowledged });
+  else printLine(acknowledged ? 'The notices are acknowledged.' : 'This home has no notices.');
 }
 
 function dismiss({ dir, json }: HomeOptions): void {

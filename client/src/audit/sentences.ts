@@ -9,6 +9,7 @@ import {
   type Subject,
   SUBJECTS,
 } from './difference.js';
+import type { ValueFormats } from '../notices/wording.js';
 
 export interface Units extends Writing {
   /** Converts chain ms to UTC ms. */
@@ -62,6 +63,14 @@ const formatEnergy = (wh: bigint): string => `${printMinimal(wh, 3)} kWh`;
 
 const formatStart = (startMs: bigint, { wallAt }: Units): string =>
   timeText(wallAt(Number(startMs)));
+
+export const createFormats = (units: Units): ValueFormats => ({
+  money: (amount) => formatMoney(BigInt(amount), units),
+  price: (price) => `${printMinimal(BigInt(price), units.priceDecimals)} ${units.currency}/kWh`,
+  energy: (wh) => formatEnergy(BigInt(wh)),
+  time: (ms) => formatStart(BigInt(ms), units),
+  text: (text) => text,
+});
 
 export function describeDifference(difference: Difference, units: Units): string {
   const { subject, expected, found, isLimit, startMs } = difference;

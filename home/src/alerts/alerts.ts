@@ -73,7 +73,9 @@ export function startAlerts(options: StartOptions): RunningAlerts {
     if (!events.standing.has(name))
       alerts.note(name, false, 'The problem ended while the home program was not running');
   const stop = events.listen((event) => {
-    if (event.kind === 'condition') alerts.note(event.name, event.isOn, event.text);
+    if (event.kind !== 'condition') return;
+    if (event.isRenewed) alerts.renew(event.name, event.text);
+    alerts.note(event.name, event.isOn, event.text);
   });
   const watch = balanceWatch(options);
   const timer = setInterval(watch, BALANCE_EVERY_MS).unref();
@@ -136,6 +138,11 @@ export class Alerts {
     const nowMs = this.#now();
     this.#board.note(condition, { isOn, text: oneLine(text), nowMs });
     void this.look();
+  }
+
+  renew(condition: ConditionName, text: string): void {
+    this.#board.renew(condition, oneLine(text));
+    this.#keep();
   }
 
   /** What stands, with its words. */

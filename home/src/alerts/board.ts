@@ -31,6 +31,7 @@ interface Noted {
   readonly text: string;
 }
 
+const MAX_TEXT_LENGTH = 4000;
 const FIRST_PAUSE_MS = 60_000;
 const LONGEST_PAUSE_MS = 3_600_000;
 
@@ -52,6 +53,16 @@ export class Board {
     const before = this.#noted.get(condition);
     const sinceMs = before?.isOn === isOn ? before.sinceMs : nowMs;
     this.#noted.set(condition, { isOn, sinceMs, text });
+  }
+
+  /** Makes a standing condition due again. A channel that has not sent the old text gets both. */
+  renew(condition: ConditionName, text: string): void {
+    const old = this.#standing.get(condition);
+    if (old === undefined) return;
+    const channels = [...this.#told.values()];
+    const isSent = channels.every((known) => known.has(condition));
+    this.#standing.set(condition, isSent ? text : `${text}. ${old}`.slice(0, MAX_TEXT_LENGTH));
+    for (const known of channels) known.delete(condition);
   }
 
   /** Takes over what has held long enough; true where something has changed. */

@@ -37,6 +37,8 @@ export const homePaths = (dir: string) => ({
   shorter: join(dir, 'state', 'shorter.json'),
   /** Exists while the owner has not dismissed the alarm about a wrong bill. */
   alarm: join(dir, 'state', 'alarm.json'),
+  /** The notices and warnings that the owner has not acknowledged. */
+  notices: join(dir, 'state', 'notices.json'),
   findings: join(dir, 'state', 'findings'),
   /** Nodes that were named after the home had joined (link/knownNodes.ts). */
   nodes: join(dir, 'state', 'nodes.json'),

@@ -32,6 +32,7 @@ import {
   writeJsonDurably,
 } from '../folder/durable.js';
 import type { HomePaths } from '../folder/paths.js';
+import type { NoticeFile } from './noticeFile.js';
 import { formatCount } from '../../../core/src/plural.js';
 import { Confirming } from './confirming.js';
 
@@ -39,6 +40,7 @@ export interface AuditingOptions {
   readonly paths: Pick<HomePaths, 'alarm' | 'findings'>;
   readonly home: HomeChain;
   readonly events: HomeEvents;
+  readonly notices: NoticeFile;
   readonly auditor: Auditor;
   readonly signer: Countersigner;
   readonly belief: Pick<Belief, 'newest' | 'fetchWay'>;
@@ -161,6 +163,7 @@ export class Auditing {
     const { trading, events, paths } = this.#options;
     if (events.standing.has('wrongBill') && !this.#isUnsaved && !existsSync(paths.alarm))
       events.condition('wrongBill', false);
+    this.#options.notices.notePendingAcknowledgement();
     const { known } = trading;
     if (known === undefined || this.#isRunning || !this.#isDue(known)) return;
     this.#isRunning = true;
@@ -210,7 +213,14 @@ export class Auditing {
     const isWithheld = notices.some(({ kind }) => kind === 'withheld');
     const expired = notices.filter(({ kind }) => kind === 'expired');
     if (differences.length > 0 || isWithheld || expired.length > 0) signer.taint();
-    if (differences.length > 0) await this.#raise(step, verified);
+    if (differences.length > 0) await this.raise(step, verified);
+    this.#options.notices.add(
+      notices.flatMap((one) =>
+        one.kind === 'redeem'
+          ? [{ kind: 'payout', atMs: verified.header.time, amount: -one.amount }]
+          : [],
+      ),
+    );
     auditor.commit(step);
     const timeMs = Number(verified.header.time);
     const losses = notices.filter(({ kind }) =>
@@ -245,7 +255,7 @@ export class Auditing {
       billsHeight: this.#hasBills ? this.#billsHeight : height,
       hasAlarm: () => events.standing.has('wrongBill'),
       report: async (checked) => {
-        if (checked.report.differences.length > 0) await this.#raise(checked, block);
+        if (checked.report.differences.length > 0) await this.raise(checked, block);
         this.#noteOmissions(checked.report.omissions, Number(time));
       },
     });
@@ -280,10 +290,7 @@ export class Auditing {
   }
 
   /** Throws STORE_WRITE, and then the step must not be committed. */
-  async #raise(
-    { input, leaves, report }: AuditedStep | Checked,
-    verified: Believed,
-  ): Promise<void> {
+  async raise({ input, leaves, report }: AuditedStep | Checked, verified: Believed): Promise<void> {
     const { paths, belief, home } = this.#options;
     const old = readAlarm(paths.alarm);
     const count = (old?.count ?? 0) + report.differences.length;

@@ -30,6 +30,7 @@ import { type OpenDoor, openDoor } from '../serve/door.js';
 import type { SetupKeeperOptions } from '../setup/keeper.js';
 import type { OfferedBroker } from '../setup/setup.js';
 import { Auditor } from '../../../client/src/audit/auditor.js';
+import { NoticeFile } from './noticeFile.js';
 import { Auditing } from './auditing.js';
 import { Gauge } from './gauge.js';
 import { History } from './history.js';
@@ -130,6 +131,7 @@ class Parts {
   readonly #nodes: Nodes;
   readonly #nodeList: NodeList;
   readonly #trading: Trading;
+  readonly #notices: NoticeFile;
   readonly #auditing: Auditing;
   readonly #watch: AccountWatch;
   readonly #gauge: Gauge;
@@ -175,15 +177,9 @@ class Parts {
     this.#programs = this.#openPrograms();
     const around = { state, past, nodes: this.#nodes, now: monotonic, note: this.#note };
     this.#trading = openTrading({ ...loaded, wallet }, around);
-    this.#auditing = new Auditing({
-      paths,
-      home,
-      events,
-      auditor,
-      signer,
-      belief,
-      trading: this.#trading,
-    });
+    this.#notices = new NoticeFile({ path: paths.notices, home, events });
+    const checks = { auditor, signer, belief, notices: this.#notices };
+    this.#auditing = new Auditing({ paths, home, events, ...checks, trading: this.#trading });
     this.#watch = new AccountWatch({
       ...{ account: wallet.account, nodes: this.#nodes, events, now: monotonic },
       isOwn: (id) => this.#trading.hasSent(id),
@@ -233,6 +229,7 @@ class Parts {
         keep,
         restartBelief,
         auditing: this.#auditing,
+        notices: this.#notices,
         market: () => this.#market,
         hasLiveReading: () => (this.#live.untilMs ?? 0) > 0,
       }),
@@ -268,6 +265,7 @@ class Parts {
       isPaused: readTerms(dir).paused,
       trading: { known, bill, bondRisk, market: this.#market },
       audit: this.#auditing.status,
+      notices: this.#notices.sentences,
       confirmation: this.#auditing.checks.confirmation,
       meter: this.#gauge,
       devices: this.#loaded.devices,

@@ -36,6 +36,7 @@ export interface StatusOptions {
   readonly nodes: readonly NodeStanding[];
   readonly events: Pick<HomeEvents, 'standing'>;
   readonly url: string | undefined;
+  readonly notices?: readonly string[];
   readonly audit?: AuditStatus | undefined;
   readonly confirmation?: Confirmation | undefined;
 }
@@ -110,7 +111,7 @@ export function statusOf(options: StatusOptions): HomeStatus {
     attention: [
       // The warning about the bond already says that no node responds.
       ...[...events.standing].flatMap(([name, text]) =>
-        name === trading.bondRisk?.cause ? [] : text,
+        name === trading.bondRisk?.cause ? [] : name === 'notices' ? (options.notices ?? []) : text,
       ),
       ...[meter.wrong, meter.stalled].filter((text) => text !== undefined),
       ...(devices?.attention ?? []),

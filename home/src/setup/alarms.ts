@@ -1,16 +1,33 @@
-// Serves a home's alarms to its page: what differs, and the file that repeats it.
+// Serves a home's alarms and notices to its page.
 import { basename } from 'node:path';
 import type { HomeEvents } from '../../../client/src/events.js';
+import {
+  computeEntryId,
+  NOTICE_LEVELS,
+  type NoticeEntry,
+} from '../../../client/src/notices/notices.js';
 import { readOtherChain } from '../belief/conflict.js';
 import { readIfThere } from '../folder/durable.js';
 import { homePaths } from '../folder/paths.js';
 import { type Checks, readAlarm } from '../run/auditing.js';
-import type { Alarms } from './householdMethods.js';
+import type { Alarms, ListedNotice } from './householdMethods.js';
 
 function readFinding(path: string | undefined): { name: string; text: string } | undefined {
   const text = path === undefined ? undefined : readIfThere(path);
   return path === undefined || text === undefined ? undefined : { name: basename(path), text };
 }
+
+export const listNotices = (entries: readonly NoticeEntry[]): ListedNotice[] =>
+  entries.map((entry) => ({
+    id: computeEntryId(entry),
+    kind: entry.kind,
+    level: NOTICE_LEVELS[entry.kind],
+    atMs: `${entry.atMs}`,
+    amount: `${entry.amount}`,
+    energyWh: `${entry.energyWh}`,
+    count: entry.count,
+    values: entry.values,
+  }));
 
 export function listAlarms(
   dir: string,

@@ -2,6 +2,11 @@
 // of SETUP_METHODS (methods.ts).
 import { z } from 'zod';
 import { SUBJECTS, type Subject } from '../../../client/src/audit/difference.js';
+import {
+  NOTICE_LEVELS,
+  type NoticeKind,
+  VALUE_UNITS,
+} from '../../../client/src/notices/notices.js';
 import { flag, hash, integer, list, signed, text } from '../../../rpc/src/methods/forms.js';
 
 const none = z.strictObject({});
@@ -132,6 +137,21 @@ const alarms = z.object({
     .optional(),
 });
 
+const notice = z.object({
+  id: text('for `my_acknowledge`; it changes when the entry grows'),
+  kind: z.enum(Object.keys(NOTICE_LEVELS) as NoticeKind[]).describe('later releases may add kinds'),
+  level: z
+    .enum(['notice', 'warning'])
+    .describe("notice: an operator's act; warning: the home could not prove something"),
+  atMs: integer('when it first happened, chain ms'),
+  count: z.number().describe('how many notices add up in this entry'),
+  amount: integer('what they have cost the household, in base units'),
+  energyWh: integer('the energy that they concern'),
+  values: z
+    .record(z.string(), z.object({ unit: z.enum(VALUE_UNITS), value: text('in base units') }))
+    .describe('further values of the newest one, by name'),
+});
+
 export const HOUSEHOLD_METHODS = {
   my_alerts: {
     scope: 'operate',
@@ -220,6 +240,20 @@ export const HOUSEHOLD_METHODS = {
     params: none,
     result: z.object({ dismissed: flag('false: there was no such alarm') }),
   },
+  my_notices: {
+    scope: 'read',
+    summary: 'Lists the notices and warnings that the owner has not acknowledged, oldest first.',
+    params: none,
+    result: z.object({ notices: list(notice) }),
+  },
+  my_acknowledge: {
+    scope: 'operate',
+    summary: `Ends notices and warnings.${OWN_TOKEN}`,
+    params: z.strictObject({
+      ids: z.array(z.string().max(500)).max(1000).describe('from `my_notices`'),
+    }),
+    result: z.object({ acknowledged: z.number().describe('how many of them still stood') }),
+  },
   my_trust: {
     scope: 'operate',
     summary: `Sets the checkpoint from which the home verifies the chain again.${OWN_TOKEN}`,
@@ -263,6 +297,7 @@ export const HOUSEHOLD_METHODS = {
 
 export type AlertChannel = z.input<typeof alertChannel>;
 export type Alarms = z.input<typeof alarms>;
+export type ListedNotice = z.input<typeof notice>;
 export type Payout = z.input<typeof payout>;
 export type MoveOut = z.input<typeof moveOut>;
 export type FirstStep = z.input<typeof firstStep>;

@@ -8,7 +8,8 @@ import { readMoveOut } from '../folder/moveOut.js';
 import { homePaths } from '../folder/paths.js';
 import type { HomeEvents } from '../../../client/src/events.js';
 import { type Auditing, dismissAlarm } from '../run/auditing.js';
-import { listAlarms } from './alarms.js';
+import type { NoticeFile } from '../run/noticeFile.js';
+import { listAlarms, listNotices } from './alarms.js';
 import { parseCheckpoint, trustCheckpoint } from '../folder/trust.js';
 import { Payouts } from '../money/payouts.js';
 import { createRecoveryFile, readRecoveryState } from '../recovery/save.js';
@@ -25,6 +26,7 @@ export interface SetupKeeperOptions extends SetupOptions, Omit<MoveOutOptions, '
   readonly trading: Trading;
   readonly events: HomeEvents;
   readonly past: Past;
+  readonly notices: NoticeFile;
   readonly auditing: Pick<Auditing, 'checks'>;
   /** undefined: not known yet, or the meter is in none. */
   readonly market: () => MarketConfig | undefined;
@@ -82,6 +84,8 @@ export function createSetupKeeper(options: SetupKeeperOptions): SetupKeeper {
       events.condition('wrongBill', false);
       return { dismissed };
     },
+    my_notices: () => ({ notices: listNotices(options.notices.entries) }),
+    my_acknowledge: ({ ids }) => ({ acknowledged: options.notices.acknowledge(ids) }),
     my_trust({ height, hash }) {
       trustCheckpoint(dir, parseCheckpoint(height, hash));
       options.restartBelief();

@@ -8,6 +8,7 @@ import { formatSmallMoney } from '../show/smallMoney.js';
 import { useMy, useTold } from '../source/live.js';
 import { hrefOf } from '../source/route.js';
 import { maySetUp } from '../source/who.js';
+import { Notices } from './notices.js';
 
 const words = selectWords(homeNotesPart, 'attention');
 
@@ -58,6 +59,7 @@ export function Attention() {
     <>
       {home?.attention.map(({ about }) => {
         if (about === 'balanceLow') return <Money key={about} home={home} />;
+        if (about === 'notices') return <Notices key={about} />;
         if (about === 'bondAtRisk')
           return home.bondAtRisk && <Bond key={about} {...home.bondAtRisk} />;
         // The bond's banner already says that no node responds.
