@@ -97,6 +97,7 @@ const REFUSED: ReadonlySet<string> = new Set([
     'snapshot import',
   ],
   'aggregator grant',
+  'market withdraw',
   ...['tie propose', 'tie square', 'tie close'],
   ...['order adjust', 'order cancel', 'order reduce', 'order reveal'],
   ...['genesis new', 'keys assert-unused', 'invite', 'limits', 'verify'],

@@ -113,11 +113,19 @@ test('new prices are previewed, and the only validator accepts its own proposal'
   await assert.rejects(site.call('tariffs_propose', { ...proposal, from: '2020-01-01' }), {
     code: 'USAGE',
   });
+  const soon = new Date(Date.now() + 3 * 86_400_000).toISOString().slice(0, 10);
+  await assert.rejects(
+    site.call('tariffs_propose', { ...proposal, from: soon }),
+    /7 days of notice/,
+  );
   await site.call('tariffs_propose', proposal);
   const { markets } = await site.call('tariffs_list', {});
   assert.deepEqual(
     markets[0]?.terms.map(({ price }) => price),
     [1900n, 2100n],
   );
+  await site.call('tariffs_withdraw', { market });
+  assert.equal((await site.call('tariffs_list', {})).markets[0]?.terms.length, 1);
+  await assert.rejects(site.call('tariffs_withdraw', { market }), /no such approved change/);
   assert.deepEqual(await site.call('votes_list', {}), []);
 });

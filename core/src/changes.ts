@@ -175,6 +175,18 @@ export const CHANGE_BODIES = records({
     /** First delivery period in which the market is closed. */
     period,
   },
+  /** Takes back a market's approved parameters that have not begun (consensus 8.5r). */
+  withdrawTerms: {
+    market,
+    /** All that were to apply from this delivery period, or from a later one. */
+    period,
+  },
+  /** The least notice for parameters that can cost households money (consensus 8.5q). */
+  leastNotice: {
+    market,
+    /** 0: none. */
+    days: u32,
+  },
   /** Parked periods resume at the part that failed. */
   retry: parkedRange,
   /** Parked periods return their locks and are billed at grid prices. */
@@ -194,5 +206,7 @@ export const CHANGE_KINDS = [
   'countersigning',
   'lendCredit',
   'retention',
+  'withdrawTerms',
+  'leastNotice',
 ] as const;
 export type ChangeKind = (typeof CHANGE_KINDS)[number];

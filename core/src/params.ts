@@ -71,6 +71,9 @@ export const CONSENSUS_RANGES = {
     centreRetentionDays: range('days that a centre keeps blocks; 0: for good', 0, 0, 36_500),
     nodeRetentionDays: range('days that other nodes keep blocks; 0: for good', 0, 0, 36_500),
   }),
+  ...assignVersion(9, {
+    noticeDays: range('chain days before new prices or fees may apply; 0: no notice', 0, 0, 92),
+  }),
 } as const satisfies Record<string, Range>;
 
 export type ConsensusParams = { readonly [K in keyof typeof CONSENSUS_RANGES]: number } & {

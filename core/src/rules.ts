@@ -168,7 +168,13 @@ const FEATURES = {
       'roundsPenaltiesTogether',
     ],
   },
-  9: { rules: [] },
+  9: {
+    kinds: ['leastNotice', 'withdrawTerms'],
+    rules: [
+      // The state sums the meters that join and leave each market (settlement 1.5a).
+      'countsTurnover',
+    ],
+  },
 } as const satisfies Record<Version, Features<string>>;
 
 interface Features<Name> {

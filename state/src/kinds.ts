@@ -144,6 +144,8 @@ const RULES: Rules = {
   beaconKey,
   terms: proposing('terms'),
   closeMarket: proposing('closeMarket'),
+  withdrawTerms: proposing('withdrawTerms'),
+  leastNotice: proposing('leastNotice'),
   retry: proposing('retry'),
   unwind: proposing('unwind'),
   verify,

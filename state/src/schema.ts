@@ -67,6 +67,7 @@ export const TABLES = [
   accounts.ARREARS,
   periods.CLOSED,
   accounts.ENROLLED,
+  accounts.TURNOVER,
   periods.BOOK,
   periods.REFERENCES,
   accounts.CREDITS,

@@ -153,5 +153,12 @@ async function data(options: DataOptions): Promise<void> {
     budget:
       budget === undefined ? (BigInt(old.budget) as Money) : moneyIn(budget, actor.scale, 'budget'),
   };
-  await submitAndPrint(actor, { kind: 'gridData', body }, options);
+  await submitAndPrint(actor, { kind: 'gridData', body }, options).catch((error: unknown) => {
+    if (!(error instanceof ProtocolError) || error.code !== 'NOTICE_TOO_SHORT') throw error;
+    throw new ProtocolError(
+      error.code,
+      "these fees exceed the market's parameters, and higher ones need notice: first have them " +
+        `approved, as with busbar market propose ${market.id} --param wheeling.c1=PRICE`,
+    );
+  });
 }

@@ -1,20 +1,27 @@
-// `busbar market propose|close`: other terms for a market, a new market, or the end of one, from a
-// delivery period on. The validators decide (consensus 8.5): `busbar changes` has what they say.
+// `busbar market propose|close|withdraw|notice`: other terms for a market, a new market, or the end
+// of one, from a delivery period on, and the notice that they need. The validators decide
+// (consensus 8.5): `busbar changes` has what they say.
 import type { Command } from 'commander';
 import { setting } from '../../../operator/src/genesis/genesisMarket.js';
 import { openNode, previewAndPropose, type PreviewOptions } from '../governance/proposal.js';
 import {
   createClosing,
   createTerms,
+  createWithdrawal,
   type TermsOptions,
 } from '../../../operator/src/governance/terms.js';
-import { withPreview } from '../options/signing.js';
+import { showOrProposeNotice } from '../governance/leastNotice.js';
+import { withPreview, withSubmit } from '../options/signing.js';
 
 const PROPOSE_HELP = `
 Parameters that you do not name keep their values. In a metered market, a price at the midpoint of
 the retail and feed-in prices stays at the midpoint; --param price=middle returns to the midpoint
 from a fixed price. Periods that are already open for trading keep their parameters. By default a
 bilateral market is open about 32 days ahead, so its new parameters cannot apply sooner.
+
+Once a market has had a meter, new prices and fees need the chain's least notice ("busbar market
+notice"), counted from the last approval. With several validators, the default date adds three days
+for their votes.
 
 The command first shows the changes; with --ask it sends them only after you type yes. A trading
 centre or a validator can propose; on its machine, --config or --dir finds its key. The validators
@@ -33,6 +40,21 @@ First move all households to another market with "busbar meter enrol".
 
 Example:
   $ busbar market close street --dir ./net`;
+
+const WITHDRAW_HELP = `
+The market keeps its earlier parameters. This needs no notice, but trading must not have opened for
+the change's first period. To take back a proposal that is still open, use "busbar withdraw".
+
+Example:
+  $ busbar market withdraw spot --dir ./net`;
+
+const NOTICE_HELP = `
+A longer notice applies at once, and a shorter one after the present notice has passed. Until then,
+proposing the present notice again keeps it.
+
+Examples:
+  $ busbar market notice --dir ./net
+  $ busbar market notice 14 --dir ./net`;
 
 export function registerTerms(market: Command): void {
   withPreview(market.command('propose'))
@@ -79,6 +101,26 @@ export function registerTerms(market: Command): void {
     )
     .addHelpText('after', CLOSE_HELP)
     .action(close);
+  registerNotice(market);
+}
+
+function registerNotice(market: Command): void {
+  withPreview(market.command('withdraw'))
+    .description('propose to take back approved changes of a market that have not begun')
+    .argument('<market>', 'id of the market')
+    .option('--from <time>', 'all changes from this time on; default: only the last change')
+    .addHelpText('after', WITHDRAW_HELP)
+    .action(withdraw);
+  withSubmit(market.command('notice'))
+    .description('show the least notice for new prices and fees, or propose another')
+    .argument('[days]', 'the notice to propose; 0: none')
+    .addHelpText('after', NOTICE_HELP)
+    .action(showOrProposeNotice);
+}
+
+async function withdraw(id: string, options: PreviewOptions & { from?: string }): Promise<void> {
+  const actor = await openNode(options);
+  await previewAndPropose(actor, await createWithdrawal(actor, id, options), options);
 }
 
 async function propose(id: string, options: PreviewOptions & TermsOptions): Promise<void> {

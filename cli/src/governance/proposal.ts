@@ -61,7 +61,7 @@ export function printUnsent(
 }
 
 /** Sends a proposal for a market. With --ask, it shows the proposal and asks first. */
-export async function previewAndPropose<K extends 'terms' | 'closeMarket'>(
+export async function previewAndPropose<K extends 'terms' | 'closeMarket' | 'withdrawTerms'>(
   actor: Actor,
   tx: NewTx<K>,
   options: PreviewOptions,

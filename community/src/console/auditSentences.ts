@@ -129,6 +129,7 @@ const DETAILS: Readonly<Record<Exclude<Action, 'unknown'>, RegExp>> = {
   tariffs_correctIndex: /^index (?<name>.*)$/,
   tariffs_setKey: /^(?<key>.+)$/,
   tariffs_propose: /^market (?<market>.*) from (?:the default day|(?<day>.+))$/,
+  tariffs_withdraw: /^market (?<market>.*)$/,
   tokens_create: /^(?<scopes>[\w, ]+): (?<name>.+)$/,
   tokens_revoke: /^(?<name>.+)$/,
   votes_cast: /^(?<side>for|against) (?<id>.+)$/,

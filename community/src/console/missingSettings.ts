@@ -3,6 +3,8 @@
 import { resolve } from 'node:path';
 import { configOf, type MarketView } from '../../../client/src/marketConfig.js';
 import { defaultOf, MARKET_PARAMS, type ParamName } from '../../../core/src/markets.js';
+import { SETUP_NOTICE_DAYS } from '../../../core/src/leastNotice.js';
+import { takesMeters } from '../../../core/src/mechanismTraits.js';
 import { findFirstVersion, NEWEST_VERSION, supports } from '../../../core/src/rules.js';
 import { type Explanation, explain } from '../../../messages/src/explanation.js';
 import { loadOptions, type NodeOptions } from '../../../node/src/config.js';
@@ -146,6 +148,15 @@ export const OTHER_SETTINGS = {
     way: 'retention',
     version: findFirstVersion('retention'),
     isMissing: async ({ client }) => (await fetchHistory(client)).nodeDays === 0,
+  },
+  leastNotice: {
+    since: '0.10.0',
+    way: 'vote',
+    version: findFirstVersion('leastNotice'),
+    isMissing: async ({ client, chain }) =>
+      chain.markets.some(takesMeters) &&
+      Number((await client.call('market_list', {})).notice?.days ?? 0) === 0,
+    input: `busbar market notice ${SETUP_NOTICE_DAYS}`,
   },
   netting: defineMarketParam('0.7.0', 'netting'),
   estimate: defineMarketParam('0.8.0', 'estimate'),

@@ -147,6 +147,8 @@ const EXPLAINERS: Readonly<Record<ChangeKind, Explainer | undefined>> = {
     return explain('errors.proposal.terms', { mechanism });
   },
   closeMarket: undefined,
+  withdrawTerms: undefined,
+  leastNotice: ({ body }) => explain('errors.proposal.leastNotice', { days: Number(body.days) }),
   retry: explainParked,
   unwind: explainParked,
   tie: explainTie,

@@ -13,6 +13,7 @@ import { accountAt } from '../../../operator/src/signing/submit.js';
 export const MARKET_CHANGES: readonly ChangeKind[] = [
   'terms',
   'closeMarket',
+  'withdrawTerms',
   'retry',
   'unwind',
   'retention',

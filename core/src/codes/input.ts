@@ -224,6 +224,11 @@ export const INPUT_CODES = {
   ),
   UNKNOWN_CHANGE: code('No such governance proposal exists; see `busbar changes`.', 'sender'),
   CHANGE_ENDED: code('This governance proposal is already decided or has expired.', 'sender'),
+  NOTICE_TOO_SHORT: code(
+    "The change would apply before the chain's least notice has passed, counted from its " +
+      'approval. Propose it for a later date: see busbar market notice.',
+    'sender',
+  ),
   CENTRE_MOVED: code(
     "The validators have given this centre's role to another machine: use that machine.",
     'operator',

@@ -8,6 +8,7 @@ import {
   type Mechanism,
   OFFSETS,
 } from '../../../core/src/markets.js';
+import { SETUP_NOTICE_DAYS } from '../../../core/src/leastNotice.js';
 import { hasTrait } from '../../../core/src/mechanismTraits.js';
 import { NEWEST_VERSION } from '../../../core/src/rules.js';
 import { DAY_MS } from '../../../core/src/time.js';
@@ -142,6 +143,7 @@ export function createSetupGenesis(chain: SetupChain): GenesisJson {
       checkpointMinutes: CHECKPOINT_MINUTES,
       centreRetentionDays: SETUP_RETENTION.centreDays,
       nodeRetentionDays: SETUP_RETENTION.nodeDays,
+      noticeDays: SETUP_NOTICE_DAYS,
       ...consensus,
     },
     centres: [{ name: 'centre', publicKey: centre }],

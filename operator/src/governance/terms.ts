@@ -11,6 +11,7 @@ import {
   MARKET_PARAMS,
   PARAM_NAMES,
 } from '../../../core/src/markets.js';
+import { canCostMoney, findEarliestStartMs } from '../../../core/src/leastNotice.js';
 import { hasPool, hasTrait } from '../../../core/src/mechanismTraits.js';
 import { findFirstVersion, isVersion, NEWEST_VERSION, supports } from '../../../core/src/rules.js';
 import { CHAIN_DAY_MS } from '../../../core/src/time.js';
@@ -24,7 +25,7 @@ import { readMarket } from '../../../state/src/genesis/markets.js';
 import { looksAtLines } from '../../../state/src/markets/reputation/network.js';
 import { pagesOf } from '../connection/allPages.js';
 import { configOf, type MarketView } from '../../../client/src/marketConfig.js';
-import { hasKind } from '../connection/rulesOfChain.js';
+import { hasKind, needKind } from '../connection/rulesOfChain.js';
 import { isDated } from '../../../formats/src/table/stamp.js';
 import { ExplainedError } from '../../../messages/src/explainedError.js';
 import { explain } from '../../../messages/src/explanation.js';
@@ -40,6 +41,10 @@ import { choosePrice, MIDDLE } from './neighbourPrice.js';
 
 /** Validators vote by hand, and people want to know before it happens. */
 const NOTICE_MS = 7n * CHAIN_DAY_MS;
+/** The time that a default date leaves for the votes of several validators. */
+const VOTING_MS = 3n * CHAIN_DAY_MS;
+/** The time that a proposal may take to reach a block, including a question at the terminal. */
+const SENDING_MS = 600_000n;
 
 export interface TermsOptions extends MarketOptions {
   readonly from?: string | undefined;
@@ -47,12 +52,17 @@ export interface TermsOptions extends MarketOptions {
 
 /** The proposal, and the parameters that it would replace. Throws USAGE, GENESIS. */
 export async function createTerms(actor: Actor, id: string, options: TermsOptions) {
-  const { markets } = await actor.client.call('market_list', {});
+  const { markets, notice } = await actor.client.call('market_list', {});
   const before = newestOf(markets.find((one) => one.id === id));
   checkParamsSupported(actor, options);
   const config =
     before === undefined ? opened(actor, id, options) : changed(actor, before, options);
-  const period = await firstPeriod(actor, config, { after: before?.newestMs, from: options.from });
+  const needsNotice = before?.hasHadMeters === true && canCostMoney(configOf(before), config);
+  const period = await firstPeriod(actor, config, {
+    after: before?.newestMs,
+    from: options.from,
+    notice: needsNotice ? notice : undefined,
+  });
   const body = { market: id, period, config };
   // The rules say no with a code alone; here is the text that says which parameter it is.
   if (before !== undefined) await checkMaxOrders(actor, configOf(before), config);
@@ -125,6 +135,42 @@ export async function createClosing(
   return { kind: 'closeMarket', body, about };
 }
 
+/** Withdraws the newest approved change, or all from a time on. Throws UNKNOWN_MARKET, USAGE. */
+export async function createWithdrawal(
+  actor: Actor,
+  id: string,
+  options: { readonly from?: string | undefined },
+): Promise<NewTx<'withdrawTerms'>> {
+  needKind(actor, 'withdrawTerms');
+  const { markets } = await actor.client.call('market_list', {});
+  const market = markets.find((one) => one.id === id);
+  if (market === undefined)
+    throw new ExplainedError('UNKNOWN_MARKET', explain('errors.votes.noMarket', { market: id }));
+  const all = market.terms ?? [];
+  const wantedMs =
+    options.from === undefined ? BigInt(all.at(-1)?.from ?? 0) : timeIn(options.from);
+  // The first entry is in force, or opens the market.
+  const index = all.findIndex(({ from }, i) => i > 0 && BigInt(from) >= wantedMs);
+  const [kept, first, last] = [all[index - 1], all[index], all.at(-1)];
+  if (kept === undefined || first === undefined || last === undefined || kept.closed)
+    throw new ExplainedError('USAGE', explain('errors.votes.nothingPlanned', { market: id }));
+  const from = timeText(first.from);
+  const now = await chainNow(actor);
+  if (BigInt(first.from) < firstFreeMs(markets.map(configOf), market, now))
+    throw new ExplainedError('USAGE', explain('errors.votes.alreadyTraded', { time: from }));
+  const planned = configOf({ ...market, params: last.params });
+  const restored = configOf({ ...market, params: kept.params });
+  if (planned.params.anonymous !== restored.params.anonymous)
+    throw new ExplainedError('USAGE', explain('errors.votes.staysAnonymous', { market: id }));
+  const changes = differencesOf(planned, restored, actor.scale.price).join('; ');
+  const body = {
+    market: id,
+    period: (BigInt(first.from) / BigInt(market.periodMs)) as PeriodIndex,
+  };
+  return { kind: 'withdrawTerms', body, about: { from, changes: changes || 'stays open' } };
+}
+
+type Notice = NonNullable<ResultOf<'market_list'>['notice']>;
 type Listed = ResultOf<'market_list'>['markets'][number];
 
 interface Newest extends Listed {
@@ -220,21 +266,53 @@ function changed(actor: Actor, view: MarketView, options: TermsOptions): MarketC
   return { ...own, params: { ...params, ...choosePrice(before, params, request) } };
 }
 
+interface Start {
+  /** When the newest approved parameters begin, chain ms. */
+  readonly after: bigint | undefined;
+  readonly from: string | undefined;
+  /** Absent where the change needs none. */
+  readonly notice?: Notice | undefined;
+}
+
+/**
+ * The earliest start under the least notice, and a default that leaves time for the votes, because
+ * the notice counts from the last of them. Undefined where the chain has no notice.
+ */
+async function findNoticeStart({ client }: Actor, { days, next }: Notice, nowMs: bigint) {
+  if (Number(days) === 0) return undefined;
+  const shorter = next && { days: Number(next.days), fromMs: BigInt(next.from) };
+  const notice = { days: Number(days), next: shorter };
+  const { quorum } = await client.call('chain_changes', { open: true });
+  const votingMs = Number(quorum) > 1 ? VOTING_MS : SENDING_MS;
+  return {
+    days: notice.days,
+    earliestMs: findEarliestStartMs(notice, nowMs + SENDING_MS),
+    usualMs: findEarliestStartMs(notice, nowMs + votingMs),
+  };
+}
+
 async function firstPeriod(
   actor: Actor,
   market: MarketConfig,
-  { after = 0n, from }: { readonly after: bigint | undefined; readonly from: string | undefined },
+  { after = 0n, from, notice }: Start,
 ): Promise<PeriodIndex> {
   const now = await chainNow(actor);
   const { periodMs } = market;
   const free = firstFreeMs(actor.parameters.markets.map(configOf), market, now);
   const soonest = largest(largest(free, now), after) + periodMs;
-  const wanted = from === undefined ? largest(soonest, now + NOTICE_MS) : timeIn(from);
+  const required = notice && (await findNoticeStart(actor, notice, now));
+  const usual = largest(now + NOTICE_MS, required?.usualMs ?? 0n);
+  const wanted = from === undefined ? largest(soonest, usual) : timeIn(from);
+  const roundUp = (ms: bigint): bigint => ((ms + periodMs - 1n) / periodMs) * periodMs;
+  if (required && required.earliestMs > soonest && roundUp(wanted) < required.earliestMs) {
+    const values = { days: required.days, time: timeText(String(roundUp(required.earliestMs))) };
+    throw new ExplainedError('USAGE', explain('errors.votes.shortNotice', values));
+  }
   if (wanted < soonest && from !== undefined) {
     const values = { isApproved: after > free, time: timeText(String(soonest)) };
     throw new ExplainedError('USAGE', explain('errors.votes.tooEarly', values));
   }
-  return ((wanted + periodMs - 1n) / periodMs) as PeriodIndex;
+  return (roundUp(wanted) / periodMs) as PeriodIndex;
 }
 
 const ISO_TIME =

@@ -6,6 +6,7 @@ import { printMinimal } from '../../../core/src/decimal.js';
 import type { Hash } from '../../../core/src/hash.js';
 import { decodeHeader, headerHash } from '../../../core/src/header.js';
 import { type AccountId, accountIdOf, printAccount } from '../../../core/src/ids.js';
+import { formatCount } from '../../../core/src/plural.js';
 import type { BodyOf } from '../../../core/src/tx.js';
 import { bodyOf } from '../../../state/src/changes/change.js';
 import { type Change, CHANGES } from '../../../state/src/changes/tables.js';
@@ -144,6 +145,14 @@ const WORDS: { readonly [K in ChangeKind]: (about: About<K>) => string } = {
     const { periodMs } = marketOf(chain, market) ?? { periodMs: 0n };
     return `the market ${market} closes at ${timeOf(period * periodMs)} UTC`;
   },
+  withdrawTerms({ body: { market, period }, chain }) {
+    const { periodMs } = marketOf(chain, market) ?? { periodMs: 0n };
+    const from = timeOf(period * periodMs);
+    return `the changes of the market ${market} from ${from} UTC on are withdrawn`;
+  },
+  leastNotice: ({ body: { days } }) =>
+    `new prices and fees need ${formatCount(days, 'day')} of notice; a shorter notice than ` +
+    'before begins only after the present one',
   retry: (about) => `${describeParked(about)} again, starting at the part that failed`,
   unwind: (about) =>
     `${describeParked(about)} without trading: locked money is released and grid prices apply`,

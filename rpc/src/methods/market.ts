@@ -11,11 +11,14 @@ import {
   publishedFor,
   unpublished,
 } from '../../../state/src/markets/reputation/network.js';
+import { supports } from '../../../core/src/rules.js';
+import { hasHadMeters } from '../../../state/src/changes/leastNotice.js';
 import { ENROLLED } from '../../../state/src/schema.js';
 import { GRID_DATA } from '../../../state/src/markets/reputation/tables.js';
 import {
   accountText,
   count,
+  flag,
   cursor,
   feederLine,
   hash,
@@ -30,7 +33,7 @@ import {
 } from './forms.js';
 import { hideAccount } from './anonymous.js';
 import { own } from './hide.js';
-import { marketConfig, marketsNow, marketTerms, termsAhead } from './marketConfig.js';
+import { marketConfig, marketsNow, marketTerms, showNotice, termsAhead } from './marketConfig.js';
 import { method } from './method.js';
 import { pageFrom } from './page.js';
 import { atTip, forgotten, knownMarket } from './read.js';
@@ -70,8 +73,19 @@ export const marketMethods = {
           terms: list(marketTerms)
             .describe('market parameters in force, and those approved for later')
             .optional(),
+          hasHadMeters: flag('false: its parameters may change without notice').optional(),
         }),
       ),
+      notice: z
+        .object({
+          days: count('least notice for parameters that can cost households money; 0: none'),
+          next: z
+            .object({ days: count('the shorter notice'), from: integer('its start, chain ms') })
+            .describe('present while an approved shorter notice has not begun')
+            .optional(),
+        })
+        .describe('absent before rules version 9')
+        .optional(),
     }),
     run(view) {
       const homes = (id: string): number => view.world().get(ENROLLED, id)?.meters ?? 0;
@@ -79,7 +93,13 @@ export const marketMethods = {
         const { id } = market;
         return { ...market, homes: homes(id), terms: termsAhead(view, id) };
       });
-      return { markets, at: atTip(view) };
+      if (!supports(view.chain.version, 'leastNotice')) return { markets, at: atTip(view) };
+      const used = view.chain.markets.map((market) => hasHadMeters(view.world(), market));
+      return {
+        markets: markets.map((market, i) => ({ ...market, hasHadMeters: used[i] })),
+        notice: showNotice(view),
+        at: atTip(view),
+      };
     },
     forHomes: 'same',
   }),

@@ -9,6 +9,7 @@ import {
 import { termsOf } from '../../../core/src/marketTerms.js';
 import { marketOf } from '../../../state/src/chain.js';
 import { offsetOf } from '../../../state/src/boundary/schedule.js';
+import { readLeastNotice } from '../../../state/src/changes/leastNotice.js';
 import type { NodeView } from './view.js';
 import { flag, integer, marketId, named, signed, text } from './forms.js';
 
@@ -52,6 +53,13 @@ export function termsAhead(
   return later.map(({ fromMs, closed, market }) => {
     return { from: fromMs, closed, params: marketView(market).params };
   });
+}
+
+/** The least notice in force, and a shorter one that has not begun (consensus 8.5q). */
+export function showNotice(view: Pick<NodeView, 'chain' | 'tip' | 'world'>) {
+  const { days, next } = readLeastNotice({ world: view.world(), chain: view.chain });
+  if (next === undefined || next.fromMs <= view.tip().timeMs) return { days: next?.days ?? days };
+  return { days, next: { days: next.days, from: next.fromMs } };
 }
 
 /** The markets of the chain as they are for the delivery period that runs. */

@@ -108,6 +108,8 @@ const BODIES: Readonly<Record<TxKind, Closeness>> = {
   beaconKey: 'public',
   terms: 'public',
   closeMarket: 'public',
+  withdrawTerms: 'public',
+  leastNotice: 'public',
   retry: 'public',
   unwind: 'public',
   verify: 'public',

@@ -29,7 +29,8 @@ import { reinstate } from './reinstate.js';
 import { replace } from './replace.js';
 import type { ChangeRule } from './rule.js';
 import { type Change, CHANGES, endOf } from './tables.js';
-import { closeMarket, terms } from './markets.js';
+import { leastNotice } from './leastNotice.js';
+import { closeMarket, terms, withdrawTerms } from './markets.js';
 import { upgrade } from './upgrade.js';
 import { retry, unwind } from '../parking/votes.js';
 import { closeTie, tie, writeOffTie } from '../ties/votes.js';
@@ -58,6 +59,8 @@ const RULES: { readonly [K in ChangeKind]: ChangeRule<K> } = {
   countersigning,
   lendCredit,
   retention,
+  withdrawTerms,
+  leastNotice,
 };
 
 const ruleOf = (kind: string): ChangeRule<ChangeKind> =>

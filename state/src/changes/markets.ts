@@ -1,6 +1,6 @@
-// terms and closeMarket: tariffs, fees and rules of a market change from a delivery period on, a
-// new market opens, an empty one closes (consensus 8.5g). Periods that are traded already keep
-// their terms.
+// terms, closeMarket and withdrawTerms: tariffs, fees and rules of a market change from a delivery
+// period on, a new market opens, an empty one closes, or such a change is taken back (consensus
+// 8.5g, 8.5r). Periods that are traded already keep their terms.
 import { type ChainMs, largest, MAX_AMOUNT } from '../../../core/src/amount.js';
 import { present } from '../../../core/src/assert.js';
 import { checkBeside, checkMarket } from '../../../core/src/checkMarket.js';
@@ -37,6 +37,8 @@ import { ACCOUNTS, CLOSED, ENROLLED, MARKETS, type Meter, METERS, PERIODS } from
 import { type CheckContext, enrolledFromMs } from '../tx/context.js';
 import { connectionFits } from '../tx/locks.js';
 import { checkFeederFor } from './feeder.js';
+import { canCostMoney } from '../../../core/src/leastNotice.js';
+import { lacksNotice } from './leastNotice.js';
 import { callOff } from './rivals.js';
 import type { ChangeRule } from './rule.js';
 import { MARKET_TERMS } from './tables.js';
@@ -157,7 +159,10 @@ export const terms: ChangeRule<'terms'> = {
     // Bids that were made anonymously stay in the blocks.
     if (before.params.anonymous && !config.params.anonymous) return 'NOT_SUPPORTED';
     if (!isSound(context, config)) return 'PARAM_RANGE';
-    return refuseStart(context, before, period) ?? refuseRoom(context, termsFrom(period, config));
+    const next = termsFrom(period, config);
+    if (lacksNotice(context, before, next.fromMs) && canCostMoney(before, config))
+      return 'NOTICE_TOO_SHORT';
+    return refuseStart(context, before, period) ?? refuseRoom(context, next);
   },
   carryOut(context, { market: id, period, config }) {
     const isNew = marketOf(context.chain, id) === undefined;
@@ -187,6 +192,35 @@ export const closeMarket: ChangeRule<'closeMarket'> = {
     );
     putTerms(context, { ...termsFrom(period, market), closed: true });
     callOff(context.world, id);
+  },
+};
+
+/** Selects the entries of a market that were to apply from a delivery period on. */
+const selectFrom =
+  ({ market: id, period }: { readonly market: string; readonly period: bigint }) =>
+  ({ market, fromMs }: MarketTerms): boolean =>
+    market.id === id && fromMs >= period * market.periodMs;
+
+export const withdrawTerms: ChangeRule<'withdrawTerms'> = {
+  check({ chain, timeMs }, body) {
+    const market = marketOf(chain, body.market);
+    if (market === undefined) return 'UNKNOWN_MARKET';
+    const own = termsOf(chain.terms, market.id);
+    const first = own.find(selectFrom(body));
+    if (first === undefined) return 'NOT_FOUND';
+    if (first.fromMs < firstFreeMs(chain.markets, market, timeMs)) return 'WRONG_PERIOD';
+    // Households may be on their way to a market that is still to open, and may have bid in the
+    // belief that they are anonymous.
+    const kept = own[own.indexOf(first) - 1];
+    const isOpening = kept === undefined || kept.closed;
+    return isOpening || kept.market.params.anonymous !== market.params.anonymous
+      ? 'NOT_SUPPORTED'
+      : undefined;
+  },
+  carryOut({ world, chain }, body) {
+    const isWithdrawn = selectFrom(body);
+    world.set(MARKET_TERMS, '', { all: chain.terms.filter((one) => !isWithdrawn(one)) });
+    callOff(world, body.market);
   },
 };
 

@@ -21,7 +21,7 @@ export const LAYOUT_SUBJECT: unique symbol = Symbol('layout');
 function findSubject({ kind, body }: Pick<Change, 'kind' | 'body'>): Subject | undefined {
   if (kind === 'layout') return LAYOUT_SUBJECT;
   if (kind === 'handOver') return CENTRE_SUBJECT;
-  if (kind !== 'terms' && kind !== 'closeMarket') return undefined;
+  if (kind !== 'terms' && kind !== 'closeMarket' && kind !== 'withdrawTerms') return undefined;
   return decode(BODIES[kind], body, { maxBytes: MAX_TX_BYTES }).market;
 }
 

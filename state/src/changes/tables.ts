@@ -14,6 +14,7 @@ import {
 import type { ChainMs } from '../../../core/src/amount.js';
 import { account, chainMs, hash } from '../../../core/src/fields.js';
 import { CHANGE_OPEN_MS, MAX_TX_BYTES, MAX_VALIDATORS } from '../../../core/src/limits.js';
+import { leastNoticeField } from '../../../core/src/leastNotice.js';
 import { allTermsField, MARKET_TERMS_LEAF } from '../../../core/src/marketTerms.js';
 import { type KeyOf, keyWith, single, table } from '../table.js';
 
@@ -61,4 +62,11 @@ export const MARKET_TERMS = single(
   'Changed market parameters and when they take effect; absent if none have changed.',
 );
 
-export const CHANGE_TABLES = [CHANGES, PLANNED, MARKET_TERMS] as const;
+export const LEAST_NOTICE = single(
+  { kind: 220, broughtBy: 9, visibility: 'public' },
+  'least notice',
+  leastNoticeField,
+  'The least notice for parameters that can cost households money; absent: as in the genesis file.',
+);
+
+export const CHANGE_TABLES = [CHANGES, PLANNED, MARKET_TERMS, LEAST_NOTICE] as const;

@@ -77,6 +77,7 @@ const INDEPENDENT: ReadonlySet<TxKind> = new Set([
   'confirmListing',
   'terms',
   'closeMarket',
+  'withdrawTerms',
   'tieRefund',
   'tieReceipt',
 ]);

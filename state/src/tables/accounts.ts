@@ -183,6 +183,25 @@ export const ENROLLED = table({
   about: 'key: market id. The number of meters enrolled in the market.',
 });
 
+const meterSums = record('meters and their connections', {
+  meters: u64,
+  importW: u64,
+  exportW: u64,
+});
+export type MeterSums = ValueOf<typeof meterSums>;
+export const NO_METERS: MeterSums = { meters: 0n, importW: 0n, exportW: 0n };
+
+export const TURNOVER = table({
+  kind: 221,
+  broughtBy: 9,
+  visibility: 'public',
+  key: keyIs(market),
+  value: record('turnover of meters', { joined: meterSums, left: meterSums }),
+  about:
+    'key: market id. Running sums of the meters that have joined and left under rules version 9 ' +
+    'or later, and of the capacities of their connections.',
+});
+
 const CREDIT_COUNTERS = {
   D: u32,
   i: u32,

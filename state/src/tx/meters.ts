@@ -1,6 +1,12 @@
 // bindMeter, bindHashedMeter and enrol: which meter belongs to whom, and which market settles it
 // (settlement 1.5, meters-and-grid "Meters").
-import { type ChainMs, largest, type PeriodIndex } from '../../../core/src/amount.js';
+import {
+  type ChainMs,
+  largest,
+  least,
+  MAX_AMOUNT,
+  type PeriodIndex,
+} from '../../../core/src/amount.js';
 import { present } from '../../../core/src/assert.js';
 import { equalBytes } from '../../../core/src/bytes.js';
 import { FULL_CREDIT } from '../../../core/src/draw.js';
@@ -10,7 +16,9 @@ import type { MarketConfig } from '../../../core/src/markets.js';
 import { openedMs } from '../../../core/src/marketTerms.js';
 import { computeMeterReference, isPlainNumber } from '../../../core/src/meterNumber.js';
 import { supports } from '../../../core/src/rules.js';
-import { hasTrait } from '../../../core/src/mechanismTraits.js';
+import { findEarliestStartMs } from '../../../core/src/leastNotice.js';
+import { readLeastNotice } from '../changes/leastNotice.js';
+import { hasTrait, takesMeters } from '../../../core/src/mechanismTraits.js';
 import type { BodyOf } from '../../../core/src/tx.js';
 import { periodTimes, firstPeriodFrom, tradingPeriod } from '../boundary/timing.js';
 import { type Chain, isClosing, marketOf } from '../chain.js';
@@ -31,7 +39,7 @@ import {
   REGISTERS,
   type PeriodKey,
 } from '../schema.js';
-import type { World } from '../world.js';
+import { NO_METERS, TURNOVER } from '../tables/accounts.js';
 import {
   accountOf,
   type CheckContext,
@@ -105,13 +113,26 @@ export function bind({ world, chain, timeMs }: ChainAt, b: Binding): void {
     { meter: id, endMs: startMs },
     { ...registers, sequence: 0n, spread: false },
   );
-  countEnrolled(world, b.market, 1);
+  countEnrolled({ world, chain }, b.market, { side: 'joined', owner });
 }
 
-export function countEnrolled(world: World, market: string, change: number): void {
+/** Counts a meter that joins or leaves a market. The sums name no account (settlement 1.5a). */
+export function countEnrolled(
+  { world, chain }: Pick<ChainAt, 'world' | 'chain'>,
+  market: string,
+  { side, owner }: { readonly side: 'joined' | 'left'; readonly owner: Account },
+): void {
   if (market === '') return;
-  const meters = (world.get(ENROLLED, market)?.meters ?? 0) + change;
+  const meters = (world.get(ENROLLED, market)?.meters ?? 0) + (side === 'joined' ? 1 : -1);
   world.set(ENROLLED, market, { meters });
+  if (!supports(chain.version, 'countsTurnover')) return;
+  const old = world.get(TURNOVER, market) ?? { joined: NO_METERS, left: NO_METERS };
+  const sums = {
+    meters: old[side].meters + 1n,
+    importW: least(old[side].importW + owner.pMaxImportW, MAX_AMOUNT),
+    exportW: least(old[side].exportW + owner.pMaxExportW, MAX_AMOUNT),
+  };
+  world.set(TURNOVER, market, { ...old, [side]: sums });
 }
 
 /** A home that is on its way to a market can neither turn back nor move out: it is not long. */
@@ -152,6 +173,8 @@ function judgeBinding(
   // What it shows now is the start of its first period, which has to be a next one.
   if (takesNoMeters(chain, body.market)) return 'WRONG_MECHANISM';
   if (body.market !== '' && !takesHomes(chain, body.market, timeMs)) return 'UNKNOWN_MARKET';
+  if (before !== undefined && movesWithoutNotice(context, before, body.market))
+    return 'NOTICE_TOO_SHORT';
   const refusal = isOwn && body.market !== '' ? checkEnrolmentRoom(context, before.id) : undefined;
   if (refusal !== undefined) return refusal;
   return () => {
@@ -172,6 +195,17 @@ function firstPeriod(
   const trading = tradingPeriod(market, timeMs);
   if (before === undefined) return trading;
   return largest<bigint>(trading, firstPeriodFrom(market, before.endMs + market.periodMs + 1n));
+}
+
+/**
+ * A centre that ends a binding and binds the household in another market changes its prices, so it
+ * waits for the least notice (consensus 8.5q). The household itself can move at once, with `enrol`.
+ */
+function movesWithoutNotice(context: CheckContext, ended: Meter, market: string): boolean {
+  const { chain, timeMs } = context;
+  if (market === '' || market === ended.previousMarket) return false;
+  if (chain.markets.filter(takesMeters).length < 2) return false;
+  return timeMs < findEarliestStartMs(readLeastNotice(context), ended.fromPeriod);
 }
 
 /** The binding has ended, and its last period is settled: the participant can have another one. */
@@ -246,7 +280,7 @@ export const enrol: TxRule<'enrol'> = (context, { body }) => {
     world.set(METERS, id, moved);
     const account = world.get(ACCOUNTS, meter.participant) as Account;
     world.set(ACCOUNTS, meter.participant, { ...account, node: body.node });
-    countEnrolled(world, meter.market, -1);
-    countEnrolled(world, body.market, 1);
+    countEnrolled(context, meter.market, { side: 'left', owner: account });
+    countEnrolled(context, body.market, { side: 'joined', owner: account });
   };
 };

@@ -50,6 +50,6 @@ export const unbindMeter: TxRule<'unbindMeter'> = (context, { body }) => {
     recordEnrolment(at, id, ended);
     world.set(METERS, id, ended);
     world.delete(METER_NUMBERS, number);
-    countEnrolled(world, market, -1);
+    countEnrolled(at, market, { side: 'left', owner: connection });
   };
 };

@@ -1,10 +1,12 @@
 // Generators for governance proposals and votes, and for the conduct of validators and centres.
 import { BEACON_KEY_BYTES, BEACON_SIGNATURE_BYTES } from '../../../core/src/beaconBytes.js';
 import { equalBytes } from '../../../core/src/bytes.js';
+import { findEarliestStartMs } from '../../../core/src/leastNotice.js';
 import { UPGRADE_NOTICE_BLOCKS } from '../../../core/src/limits.js';
 import { CHAIN_MECHANISMS, usesParam, PARAM_NAMES } from '../../../core/src/markets.js';
 import { supports } from '../../../core/src/rules.js';
 import type { TxKind } from '../../../core/src/tx.js';
+import { readLeastNotice } from '../../src/changes/leastNotice.js';
 import { firstFreeMs, mayChange } from '../../src/changes/markets.js';
 import { CHANGES, PLANNED } from '../../src/changes/tables.js';
 import { looksAtLines } from '../../src/markets/reputation/network.js';
@@ -66,8 +68,10 @@ function drawNewParameters(scene: Scene): readonly Body<'terms'>[] {
   const drawn = varyMarket(memory.setup.style, before, random.some(names, 0.2));
   const { config } = drawn;
   memory.markets.set(config.id, drawn);
-  const period =
-    firstFreeMs(chain.markets, config, timeMs) / config.periodMs + random.amount(0n, 2n);
+  const freeMs = firstFreeMs(chain.markets, config, timeMs);
+  const noticeMs = findEarliestStartMs(readLeastNotice(scene), timeMs);
+  const fromMs = noticeMs > freeMs && random.chance(0.6) ? noticeMs : freeMs;
+  const period = fromMs / config.periodMs + random.amount(0n, 2n);
   return [{ market: config.id, period, config }];
 }
 
@@ -192,6 +196,20 @@ export const GOVERNANCE_GENERATORS = {
         ? [drawNewMarket(scene)]
         : drawNewParameters(scene)
       ).map((body) => [pickProposer(scene), body]),
+  },
+  leastNotice: {
+    rate: 0.008,
+    draw: (scene) => [[pickProposer(scene), { market, days: scene.random.pick([0, 0, 1, 2, 93]) }]],
+  },
+  withdrawTerms: {
+    rate: 0.1,
+    draw: (scene) =>
+      scene.random
+        .one(scene.chain.terms.filter(({ fromMs }) => fromMs > scene.timeMs))
+        .map(({ fromMs, market: { id, periodMs } }) => [
+          pickProposer(scene),
+          { market: id, period: fromMs / periodMs },
+        ]),
   },
   withdrawProposal: {
     rate: 0.04,

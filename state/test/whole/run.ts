@@ -29,6 +29,7 @@ import { CentreCheck } from './checkCentres.js';
 import { IndexCheck } from './checkIndexes.js';
 import { BondCheck } from './checkBonds.js';
 import { ExpiryCheck } from './checkExpiry.js';
+import { NoticeCheck } from './checkNotice.js';
 import { SealCheck } from './checkSeals.js';
 import { ElectionCheck } from './checkElection.js';
 import { GrantCheck } from './checkGrants.js';
@@ -87,6 +88,7 @@ export class Run {
       new ElectionCheck(),
       new ExpiryCheck(),
       new SealCheck(),
+      new NoticeCheck(),
       new ForgetCheck(this.coverage),
       new BondCheck(),
       new IndexCheck(),

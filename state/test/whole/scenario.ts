@@ -235,6 +235,7 @@ export function runSeed(seed: number, options: ScenarioOptions = {}): Outcome {
       centreRetentionDays: (seed % 3) * keptDays,
     }),
     ...consensus,
+    ...(seed % 7 === 3 && supports(version, 'leastNotice') && { noticeDays: 1 }),
     ...(isShort && { maxBoundarySteps: 4 }),
     ...(signsAtOnce && { checkpointMinutes: random.pick([1, 15, 60, 360]) }),
     ...(parksPool && { maxBoundarySteps: 1 }),

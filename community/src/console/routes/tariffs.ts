@@ -10,7 +10,7 @@ import { toldBy } from '../../../../bills/src/statement/known.js';
 import { HOUR_MS } from '../../../../core/src/time.js';
 import { createLocalDay, formatDay, parseDay } from '../../../../bills/src/sharing/calendar.js';
 import { configOf } from '../../../../client/src/marketConfig.js';
-import { createTerms } from '../../../../operator/src/governance/terms.js';
+import { createTerms, createWithdrawal } from '../../../../operator/src/governance/terms.js';
 import { listDifferences } from '../../../../state/src/changes/differences.js';
 import { castVote, listOpenVotes, VOTE } from '../votes.js';
 import { readCommunity } from '../../register/community.js';
@@ -174,7 +174,7 @@ function questionProposal(actor: Actor, before: MarketConfig, after: MarketConfi
 }
 
 async function listPrepaidMarkets({ client }: Office) {
-  const { markets } = await client.call('market_list', {});
+  const { markets, notice } = await client.call('market_list', {});
   const nowMs = Number(await finalTime(client));
   return markets.filter(takesMeters).map((market) => {
     const all = market.terms ?? [{ from: '0', closed: false, params: market.params }];
@@ -197,7 +197,14 @@ async function listPrepaidMarkets({ client }: Office) {
       };
     });
     const sharesByMeter = hasTrait(market.mechanism, 'sharesByMeter');
-    return { id: market.id, isOpen: (terms[0]?.fromMs ?? 0) <= nowMs, sharesByMeter, terms };
+    return {
+      id: market.id,
+      isOpen: (terms[0]?.fromMs ?? 0) <= nowMs,
+      sharesByMeter,
+      terms,
+      /** The least notice that new prices need; absent before rules version 9. */
+      noticeDays: notice && (market.hasHadMeters ? Number(notice.days) : 0),
+    };
   });
 }
 
@@ -309,6 +316,20 @@ export const tariffsRoutes = {
     describe: ({ market, from }) => `market ${market} from ${from ?? 'the default day'}`,
     async run(office, given) {
       const { actor, tx } = await createProposal(office, given);
+      const { id } = await submitTx(actor, tx, { wait: true });
+      return { isOpen: (await listOpenVotes(office)).some((vote) => vote.id === id) };
+    },
+  }),
+  tariffs_withdraw: defineAction({
+    summary:
+      'Proposes to take back the last approved prices of a prepaid market before they begin.',
+    scope: 'billing',
+    params: proposal.pick({ market: true }),
+    needsPassword: true,
+    describe: ({ market }) => `market ${market}`,
+    async run(office, { market }) {
+      const actor = await office.openCentre();
+      const tx = await createWithdrawal(actor, market, {});
       const { id } = await submitTx(actor, tx, { wait: true });
       return { isOpen: (await listOpenVotes(office)).some((vote) => vote.id === id) };
     },

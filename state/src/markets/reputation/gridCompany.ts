@@ -19,13 +19,22 @@ import { type Grid, usesOf } from '../../../../market/src/grid/tree.js';
 import { energyMoney } from '../../../../market/src/reputation/quote.js';
 import { periodTimes, tradingPeriod } from '../../boundary/timing.js';
 import { marketOf, marketWith } from '../../chain.js';
+import { lacksNotice } from '../../changes/leastNotice.js';
 import type { ApplyContext, CheckContext, TxRule } from '../../tx/context.js';
 import { POSITIONS } from '../../schema.js';
 import { releaseLock, sellerLockOf } from '../../tx/locks.js';
 import { buyerLock, type ContractEntry, contractsOf, putContract } from './contracts.js';
 import { splitPathFee } from './losses.js';
-import { checkedGrid, flowsSoFar, gridDataOf, onGrid, looksAtLines } from './network.js';
-import { GRID_DATA, QUOTES } from './tables.js';
+import {
+  checkedGrid,
+  flowsSoFar,
+  gridDataOf,
+  onGrid,
+  looksAtLines,
+  publishedFor,
+  unpublished,
+} from './network.js';
+import { GRID_DATA, type GridData, QUOTES } from './tables.js';
 
 /** Energies and prices above this are mistakes: no sum of them leaves the range of amounts. */
 const MAX_VALUE = 10n ** 12n;
@@ -36,6 +45,25 @@ function marketOfLines(context: CheckContext, id: string): MarketConfig | ErrorC
   const market = marketOf(context.chain, id);
   if (market === undefined) return 'UNKNOWN_MARKET';
   return looksAtLines(market) ? market : 'WRONG_MECHANISM';
+}
+
+type Fees = Pick<GridData, 'c1' | 'c2' | 'c3' | 'cUp' | 'cDown'>;
+
+/**
+ * Under a least notice, the market's parameters are a ceiling for the DSO's fees, and only a vote
+ * raises it (consensus 8.5q). Fees that are published already may stay.
+ */
+function exceedsAgreedFees(
+  context: CheckContext,
+  { market, period }: { readonly market: MarketConfig; readonly period: PeriodIndex },
+  fees: Fees,
+): boolean {
+  if (!lacksNotice(context, market, period * market.periodMs)) return false;
+  const agreed = unpublished(marketOf(context.chain, market.id, period) ?? market);
+  const standing = publishedFor(context.world, market)?.value ?? agreed;
+  const exceeds = (measure: (of: Fees) => bigint): boolean =>
+    measure(fees) > measure(agreed) && measure(fees) > measure(standing);
+  return exceeds(({ c1, c2, c3 }) => c1 + c2 + c3) || exceeds(({ cUp, cDown }) => cUp - cDown);
 }
 
 export const gridData: TxRule<'gridData'> = (context, { body }) => {
@@ -52,8 +80,10 @@ export const gridData: TxRule<'gridData'> = (context, { body }) => {
   const hasPrices = [c1, c2, c3, cUp, cDown, subsidy, budget].some((value) => value !== 0n);
   if (market.mechanism !== 'reputation' && hasPrices) return 'AMOUNT_RANGE';
   if (isFar || cDown > cUp || budget > MAX_AMOUNT) return 'AMOUNT_RANGE';
+  const open = tradingPeriod(market, timeMs);
+  if (exceedsAgreedFees(context, { market, period: (open + 1n) as PeriodIndex }, body))
+    return 'NOTICE_TOO_SHORT';
   return () => {
-    const open = tradingPeriod(market, timeMs);
     const { market: _, ...data } = body;
     world.set(GRID_DATA, { market: market.id, period: (open + 1n) as PeriodIndex }, data);
     // The version of the period in delivery is the oldest that somebody still asks for.

@@ -61,6 +61,9 @@ function Prices({ terms }: { readonly terms: Terms }): JSX.Element {
   );
 }
 
+const explainStart = ({ noticeDays: days }: Market): string =>
+  days ? words().noticeHint({ days }) : words().fromHint;
+
 function NewPrices({
   title,
   market,
@@ -106,7 +109,7 @@ function NewPrices({
               hint={words().maxOrdersHint}
             />
           )}
-          <Input label={tariffWords().from} name="from" type="date" hint={words().fromHint} />
+          <Input label={tariffWords().from} name="from" type="date" hint={explainStart(market)} />
         </div>
         <Notice of={action} />
         <div class="actions">
@@ -131,6 +134,28 @@ function NewPrices({
   );
 }
 
+function Withdrawal({ market, title }: { market: string; title: string }): JSX.Element {
+  const [isAsked, setAsked] = useState(false);
+  return (
+    <div class="actions">
+      <button type="button" class="soft" onClick={() => setAsked(true)}>
+        {words().withdraw}
+      </button>
+      {isAsked && (
+        <FormSheet
+          title={title}
+          verb={words().withdraw}
+          onSubmit={() => call('tariffs_withdraw', { market })}
+          onClose={() => setAsked(false)}
+        >
+          <p>{words().withdrawEffect}</p>
+          <p class="note">{words().decided}</p>
+        </FormSheet>
+      )}
+    </div>
+  );
+}
+
 function MarketPrices({ market, isOnly }: { market: Market; isOnly: boolean }): JSX.Element {
   const name = ({ fromMs, isClosed }: Terms, i: number): string => {
     if (isClosed) return voteWords().closeMarket({ market: market.id, time: formatTime(fromMs) });
@@ -145,6 +170,9 @@ function MarketPrices({ market, isOnly }: { market: Market; isOnly: boolean }): 
       {market.terms.map((terms, i) => (
         <Section key={terms.fromMs} title={name(terms, i)}>
           {!terms.isClosed && <Prices terms={terms} />}
+          {market.noticeDays !== undefined && i > 0 && i === market.terms.length - 1 && (
+            <Withdrawal market={market.id} title={name(terms, i)} />
+          )}
         </Section>
       ))}
     </>

@@ -42,6 +42,7 @@ function describe({ kind, market, fromMs, differences }: Vote): string {
   const words = voteWords();
   const kinds: Readonly<Record<string, string>> = words.kinds;
   if (fromMs === undefined) return kinds[kind] ?? kind;
+  if (kind === 'withdrawTerms') return words.withdraws({ market, time: formatTime(fromMs) });
   const terms = differences.length > 0 ? words.terms : words.opens;
   return (kind === 'terms' ? terms : words.closeMarket)({ market, time: formatTime(fromMs) });
 }
