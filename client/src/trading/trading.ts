@@ -3,13 +3,14 @@
 // ended, or a node tells of its account (watch.ts). An idle home looks once a period,
 // and once more when the period's verifiers are drawn.
 import type { PeriodIndex } from '../../../core/src/amount.js';
+import { equalBytes } from '../../../core/src/bytes.js';
+import { encode } from '../../../core/src/codec/codec.js';
 import type { AccountId } from '../../../core/src/ids.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import type { MarketConfig } from '../../../core/src/markets.js';
-import { type MarketTerms, withTerms } from '../../../core/src/marketTerms.js';
+import { allTermsField, type MarketTerms, withTerms } from '../../../core/src/marketTerms.js';
 import { supports } from '../../../core/src/rules.js';
-import { type Chain, marketOf } from '../../../state/src/chain.js';
-import { differencesOf, heldBefore } from '../../../state/src/changes/differences.js';
+import { marketOf } from '../../../state/src/chain.js';
 import { Agent } from '../agent/agent.js';
 import type { OwnAccount } from '../agent/chain.js';
 import { readSendingMs } from '../agent/clock.js';
@@ -24,7 +25,7 @@ import type { Past } from '../agent/past.js';
 import type { ProvenState } from '../verify/state.js';
 import type { ProvenPeriod } from './period.js';
 import type { HomeChain } from '../agent/homeChain.js';
-import { type HomeEvents, timeText } from '../events.js';
+import type { HomeEvents } from '../events.js';
 import { NodeMeeting } from './meeting.js';
 import type { Nodes } from '../nodes.js';
 import { Bill, sharedIn } from './bill.js';
@@ -66,7 +67,7 @@ export interface TradingOptions {
   readonly createKeys?: HomeTies['createKeys'];
   /** Monotonic ms. */
   readonly now: () => number;
-  /** Gets all market terms of the chain whenever one of them is new. */
+  /** Gets all market terms of the chain whenever they change. */
   readonly onMarketTerms?: (terms: readonly MarketTerms[]) => void;
 }
 
@@ -349,19 +350,11 @@ export class Trading {
 
   /** New terms are new markets: the agent begins again with them, and keeps its promises. */
   #learn(terms: Seen['terms']): void {
-    const { home, events } = this.#options;
+    const { home } = this.#options;
     const { chain } = home;
-    const isKnown = (one: MarketTerms): boolean => chain.terms.some((old) => sameTerms(one, old));
-    const last = terms.findLast((one) => !isKnown(one));
-    if (last === undefined) return;
+    if (areSameTerms(terms, chain.terms)) return;
     home.chain = { ...chain, terms, markets: withTerms(chain.markets, terms) };
     this.#options.onMarketTerms?.(terms);
-    const from = timeText(home.clock.wallAt(Number(last.fromMs)));
-    events.tell(
-      'news',
-      'market',
-      `market ${last.market.id} ${newsOf(home.chain, last)} from ${from} on`,
-    );
   }
 
   async #show(news: ProvenPeriod['news']): Promise<void> {
@@ -480,14 +473,7 @@ const TROUBLE_MS = 3_600_000;
 /** Periods of one look. */
 const MOST_WATCHED = 8;
 
-const sameTerms = (a: MarketTerms, b: MarketTerms): boolean =>
-  a.market.id === b.market.id && a.fromMs === b.fromMs;
-
-/** In words of the operator's proposal: a household reads which prices change. */
-function newsOf(chain: Chain, { closed, market, fromMs }: MarketTerms): string {
-  const before = heldBefore(chain, market.id, fromMs);
-  if (closed) return 'closes';
-  if (before === undefined) return 'opens';
-  const changes = differencesOf(before, market, chain.priceDecimals).join('; ');
-  return `has new parameters (${changes})`;
-}
+/** Terms can also be withdrawn, and others approved for the same period. */
+const areSameTerms = (a: readonly MarketTerms[], b: readonly MarketTerms[]): boolean =>
+  a.length === b.length &&
+  equalBytes(encode(allTermsField, { all: a }), encode(allTermsField, { all: b }));

@@ -31,6 +31,7 @@ import type { SetupKeeperOptions } from '../setup/keeper.js';
 import type { OfferedBroker } from '../setup/setup.js';
 import { Auditor } from '../../../client/src/audit/auditor.js';
 import { NoticeFile } from './noticeFile.js';
+import { Announcing } from './announcing.js';
 import { Auditing } from './auditing.js';
 import { Gauge } from './gauge.js';
 import { History } from './history.js';
@@ -133,6 +134,7 @@ class Parts {
   readonly #trading: Trading;
   readonly #notices: NoticeFile;
   readonly #auditing: Auditing;
+  readonly #announcing: Announcing;
   readonly #watch: AccountWatch;
   readonly #gauge: Gauge;
   readonly #history: History;
@@ -180,6 +182,8 @@ class Parts {
     this.#notices = new NoticeFile({ path: paths.notices, home, events });
     const checks = { auditor, signer, belief, notices: this.#notices };
     this.#auditing = new Auditing({ paths, home, events, ...checks, trading: this.#trading });
+    const parts = { nodes: this.#nodes, trading: this.#trading, auditing: this.#auditing };
+    this.#announcing = new Announcing({ ...loaded, ...checks, ...parts });
     this.#watch = new AccountWatch({
       ...{ account: wallet.account, nodes: this.#nodes, events, now: monotonic },
       isOwn: (id) => this.#trading.hasSent(id),
@@ -217,6 +221,7 @@ class Parts {
     const restartBelief = (): void => {
       belief.trustCheckpoint();
       resetChecks();
+      this.#announcing.reset();
       this.#trading.hurry();
     };
     reception.open({
@@ -405,6 +410,7 @@ class Parts {
     if (this.#loaded.isMovedOut) this.#loaded.events.condition('meterSilent', false);
     else this.#readMeter();
     this.#track(this.#auditing.turn());
+    this.#track(this.#announcing.turn());
     this.#track(this.#history.turn());
     this.#track(this.#programs.turn());
     if (this.#liveMarket !== undefined) this.#live.turn().catch(this.#fail);
