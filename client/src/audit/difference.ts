@@ -28,6 +28,7 @@ export const SUBJECTS = {
   malformed: 'count',
   terms: 'count',
   checkpoint: 'count',
+  shortNotice: 'count',
 } as const;
 export type Subject = keyof typeof SUBJECTS;
 

@@ -43,6 +43,7 @@ const NAMES: Readonly<Record<Subject, string>> = {
   malformed: 'the number of invalid items in the tally',
   terms: 'the number of contracts with forbidden terms',
   checkpoint: 'the number of checkpoints that are not in this history',
+  shortNotice: 'the number of changes of terms without the least notice',
 };
 
 export const OMISSIONS: Readonly<Record<Omission, string>> = {

@@ -44,6 +44,7 @@ import {
 import type { OwnOrders } from '../audit/ownNotes.js';
 import { readSettled } from '../audit/period.js';
 import { addProvedRules } from '../audit/rules.js';
+import { checkNotice, type NoticeInput } from '../terms/checkNotice.js';
 import { checkOwnItems } from './checkOwn.js';
 import { addPieces, clearAgain } from './checkWhole.js';
 import { MalformedTally, type OwnPart, refuseData, TallyItems, type WholeParts } from './items.js';
@@ -63,6 +64,7 @@ export interface TallyInput {
 export type CheckInput = { readonly account: string } & (
   | ({ readonly kind: 'tally' } & TallyInput)
   | ({ readonly kind: 'terms' } & PeriodRef)
+  | ({ readonly kind: 'notice' } & NoticeInput)
   /** Without `signed`, it is the state's newest checkpoint. */
   | { readonly kind: 'checkpoint'; readonly proof: AncestorProof; readonly signed?: BlockId }
 );
@@ -183,6 +185,7 @@ function checkTally(leaves: Leaves, account: AccountId, input: TallyInput): Part
 }
 
 export function runCheck(given: Leaves, header: Header, input: CheckInput): Report {
+  if (input.kind === 'notice') return joinReports([{ differences: checkNotice(given, input) }]);
   const leaves = addProvedRules(given);
   if (input.kind === 'tally')
     return joinReports([checkTally(leaves, parseAccount(input.account), input)]);

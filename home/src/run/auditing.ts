@@ -80,6 +80,7 @@ const OF_OTHERS: readonly Difference['subject'][] = [
   'malformed',
   'terms',
   'checkpoint',
+  'shortNotice',
 ];
 /** A step in several parts, or a silent node, delays the audit for less than this. */
 const OVERDUE_PERIODS = 4;
