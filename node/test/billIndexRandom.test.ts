@@ -41,6 +41,7 @@ import { openLevel } from '../src/store/level.js';
 import { dropSome, pruneSome, timeOf } from '../src/store/prune.js';
 import { BlockStore } from '../src/store/store.js';
 import { expireBundle, findExpiryEnd, findFirstKept } from '../src/store/expiry.js';
+import { isMovement } from '../../core/src/movements.js';
 import { TOTALS } from '../../state/src/totals/tables.js';
 
 const FIXED_SEEDS = [6, 4, 7];
@@ -48,7 +49,14 @@ const BILL_SPACES = Object.values(SPACE).filter((space) => space >= 0x40 && spac
 /** Bundles of columns are slow to pack, so a history ends here. */
 const MAX_BLOCKS = 400;
 
-const READS = ['findTotal', 'readBillLines', 'proveLine', 'readTrades', 'findBlockTime'] as const;
+const READS = [
+  'findTotal',
+  'readBillLines',
+  'proveLine',
+  'readTrades',
+  'findMovements',
+  'findBlockTime',
+] as const;
 
 /** What the comparisons have reached. */
 const reached = new Set<string>();
@@ -212,6 +220,19 @@ async function sumPages(asks: Asks, span: Span, onlyMoney: boolean): Promise<Map
   return sums;
 }
 
+async function listMovements(asks: Asks, span: Span, movements: boolean): Promise<string[]> {
+  const places: string[] = [];
+  let cursor: string | undefined;
+  do {
+    const page = await asks.account_journal({ cursor, movements, ...span });
+    for (const { place, type, period } of page.entries)
+      if (movements || isMovement(type, period)) places.push(place);
+    cursor = page.cursor;
+  } while (cursor !== undefined);
+  if (places.length > 0) reached.add('movements');
+  return places;
+}
+
 async function compare(site: Site, random: Random, startMs: bigint): Promise<void> {
   const { height, timeMs } = site.at.parent;
   const firstHeight = BigInt(random.between(1, Number(height)));
@@ -240,6 +261,8 @@ async function compare(site: Site, random: Random, startMs: bigint): Promise<voi
       { account, from: drawTime(), to: drawTime() + random.pick([0n, CHAIN_DAY_MS]) },
     ];
     for (const span of spans) await agree('neighbours', (asks) => sumPages(asks, span, onlyMoney));
+    for (const span of spans)
+      await agree('movements', (asks) => listMovements(asks, span, asks === fast));
     const known = await agree('markets', (asks) => asks.account_totals({ account, at: [0n] }));
     for (const market of known?.markets ?? []) {
       const times = [[0n, timeMs], [drawTime()], [drawTime()], [drawTime()]];
@@ -361,6 +384,7 @@ test('consensus 8.2k: the index changes no answer in random histories', async ()
     'last totals',
     'sums',
     'neighbours',
+    'movements',
     'total',
     'HISTORY_PRUNED',
   ];

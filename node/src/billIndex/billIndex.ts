@@ -16,7 +16,13 @@ import type { BlockStore } from '../store/store.js';
 import { readAccount } from './accounts.js';
 import { type LinePlace, PlaceList, TradeList } from './entries.js';
 import { Excerpts } from './excerpt.js';
-import { createHomeKey, decodeSegment, HOME_RECORDS, readBlockTime } from './segment.js';
+import {
+  createHomeKey,
+  decodeSegment,
+  HOME_RECORDS,
+  MOVEMENT_FLAGS,
+  readBlockTime,
+} from './segment.js';
 
 export interface Covered {
   readonly first: bigint;
@@ -124,6 +130,18 @@ export class BillIndex implements BillIndexView {
         first,
         trades: TradeList.read(stored, { first, last: height, markets, findAccount }),
       };
+    });
+  }
+
+  findMovements(account: AccountId, height: bigint): ReturnType<BillIndexView['findMovements']> {
+    return this.#guard(() => {
+      const segment = this.#readSegment(height);
+      if (segment === undefined || segment.first < this.#records.findFirst('events'))
+        return undefined;
+      const { first, recordFlags } = segment;
+      if (!((recordFlags[0] ?? 0) & MOVEMENT_FLAGS.isKnown)) return undefined;
+      const flags = recordFlags[this.#findNumber(account, recordFlags.length) ?? -1] ?? 0;
+      return { first, hasAny: (flags & MOVEMENT_FLAGS.hasAny) !== 0 };
     });
   }
 

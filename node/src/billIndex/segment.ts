@@ -7,6 +7,7 @@ import { hash, market } from '../../../core/src/fields.js';
 import type { Hash } from '../../../core/src/hash.js';
 import { headerHash } from '../../../core/src/header.js';
 import { DAY_MS, HOUR_MS } from '../../../core/src/time.js';
+import { readMover } from '../../../rpc/src/methods/movements.js';
 import { readTradeFact } from '../../../rpc/src/methods/tradeFacts.js';
 import { type Chain, marketOf } from '../../../state/src/chain.js';
 import { forEachTotal } from '../query/totalLines.js';
@@ -39,6 +40,9 @@ export const HOME_RECORDS = {
   bills: { space: SPACE.billPlaces, flag: 1 },
   events: { space: SPACE.billTrades, flag: 2 },
 } as const;
+
+/** Further bits of `recordFlags`. Release 0.9.0 and earlier set neither, and ignore both. */
+export const MOVEMENT_FLAGS = { isKnown: 4, hasAny: 8 } as const;
 
 export const decodeSegment = (payload: Uint8Array) =>
   decode(segmentField, payload, { maxBytes: MOST });
@@ -77,6 +81,8 @@ export class OpenSegment {
   readonly #homes = new Map<string, Home>();
   readonly #newAccounts: string[] = [];
   readonly #markets: string[] = [];
+  /** The numbers of the accounts with a top-up, payout or transfer. */
+  readonly #movers = new Set<number>();
   readonly #steps = new Column();
   /** Blocks, by offset, with a household's last `total` event before an hour began. */
   readonly #wanted = new Set<number>();
@@ -121,6 +127,8 @@ export class OpenSegment {
   #addTrades({ receipts }: StoredBlock, offset: number, chain: Chain): void {
     for (const { lines } of receipts)
       for (const bytes of lines) {
+        const mover = readMover(bytes);
+        if (mover !== undefined) this.#movers.add(this.#findHome(keyText(mover)).number);
         const found = readTradeFact(chain, bytes);
         if (found === undefined) continue;
         const { market, period, neighbour } = found.fact;
@@ -168,7 +176,9 @@ export class OpenSegment {
     const last = this.next - 1n;
     for (const [i, account] of this.#newAccounts.entries())
       yield* createAccountRecords(keyBytes(account), accountCount + i);
-    const recordFlags = new Uint8Array(this.accountCount);
+    const recordFlags = new Uint8Array(this.accountCount).fill(MOVEMENT_FLAGS.isKnown);
+    for (const number of this.#movers)
+      recordFlags[number] = MOVEMENT_FLAGS.isKnown | MOVEMENT_FLAGS.hasAny;
     for (const kept of ['bills', 'events'] as const) {
       if (this.first < records.readMark(kept)) continue;
       const { space, flag } = HOME_RECORDS[kept];

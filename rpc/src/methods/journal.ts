@@ -3,10 +3,11 @@
 import { z } from 'zod';
 import { printAccount } from '../../../core/src/ids.js';
 import { isLineOf } from '../../../core/src/receipt.js';
-import { account, accountText, bytes, integer, list, paged, signed, text } from './forms.js';
+import { account, accountText, bytes, flag, integer, list, paged, signed, text } from './forms.js';
 import { refused } from './hide.js';
 import { type LineAt, lineAt, linesOf, scanLines } from './lines.js';
 import { method } from './method.js';
+import { scanMovements } from './movements.js';
 import { showLine } from './show.js';
 
 const entry = lineAt.extend({
@@ -28,12 +29,18 @@ export const journalMethods = {
     scope: 'read',
     household: true,
     summary: "Lists an account's journal entries, newest first.",
-    params: z.strictObject({ account: account('the account'), ...linesOf }),
+    params: z.strictObject({
+      account: account('the account'),
+      ...linesOf,
+      movements: flag('only top-ups, payouts and transfers, which is faster').optional(),
+    }),
     result: paged({ entries: list(entry) }),
-    run: (view, { account: of, ...query }) =>
-      scanLines(view, query, (line, at) =>
-        isLineOf(line, 'entry', of) ? entryView(line, at) : undefined,
-      ),
+    run: (view, { account: of, movements, ...query }) =>
+      movements
+        ? scanMovements(view, { account: of, ...query }, entryView)
+        : scanLines(view, query, (line, at) =>
+            isLineOf(line, 'entry', of) ? entryView(line, at) : undefined,
+          ),
     forHomes(answer, sight, { account: of }) {
       if (sight.home(printAccount(of))) return answer;
       throw refused('the journal of this account');

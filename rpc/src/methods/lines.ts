@@ -44,7 +44,7 @@ export const linesOf = {
   to: integer('before this block time, chain ms').optional(),
   cursor: cursor.optional(),
 };
-type LinesQuery = z.output<z.ZodObject<typeof linesOf>> & {
+export type LinesQuery = z.output<z.ZodObject<typeof linesOf>> & {
   /** The scan ends above this height. */
   readonly above?: bigint;
 };

@@ -126,6 +126,11 @@ export interface BillIndexView {
   findBlockTime(height: bigint): bigint | undefined;
   /** A household's trades from the first block of a segment up to `height`. */
   readTrades(account: AccountId, height: bigint): TradeSegment | undefined;
+  /** Whether the account has a top-up, payout or transfer in the segment of a height. */
+  findMovements(
+    account: AccountId,
+    height: bigint,
+  ): { readonly first: bigint; readonly hasAny: boolean } | undefined;
   /** A household's events of BILL_KINDS, in the order of the block. */
   readBillLines(account: AccountId, height: bigint): readonly PlacedLine[] | undefined;
   proveLine(height: bigint, receipt: number, line: number): BlockEventProof | undefined;
