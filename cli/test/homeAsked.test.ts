@@ -87,7 +87,13 @@ test('home bill: what neighbours and grid had of a day, up to what is settled', 
   const short = { importWh: 0n, exportWh: 1000n, soldWh: 2000n, boughtWh: 700n };
   bill.take(0n, { ...line, ...short, startMs: day + 72 * HOUR });
   assert.match((await run(...at, '2024-10-07')).out, /grid +sold 0 kWh, bought 0.3 kWh\n/);
-  assert.match((await run(...at, '2024-10-01')).out, /no period of this day has been settled/);
+  assert.match((await run(...at, '2099-10-01')).out, /no period of this day has been settled/);
+  // This bill drops the first hour of the day, whose rest must not pass for the whole.
+  bill.take(0n, { ...line, startMs: day + 40 * 24 * HOUR + HOUR });
+  for (const old of ['2024-10-03', '2024-10-04'])
+    assert.match((await run(...at, old)).out, /this day has expired.* --month 2024-10\n/);
+  assert.equal(JSON.parse((await run(...at, '2024-10-04', '--json')).out).expired, true);
+  assert.match((await run(...at, '2024-10-06')).out, /Bill for 2024-10-06/);
   for (const wrong of ['2024-02-30', 'today', '2024-1-1'])
     assert.equal((await run(...at, wrong)).code, 'USAGE');
 });

@@ -9,13 +9,16 @@ import type { HomeChain } from '../../client/src/agent/homeChain.js';
 import { keptIn } from './folder/notebook.js';
 import { homePaths } from './folder/paths.js';
 import { readSettings } from './folder/settings.js';
-import { Bill, type Billed } from '../../client/src/trading/bill.js';
+import { DAY_MS } from '../../core/src/time.js';
+import { Bill, type Billed, KEPT_BILL_DAYS } from '../../client/src/trading/bill.js';
 
 /** Energies in Wh; money in base units, positive where the home gets it. */
 export interface DayBill {
   /** As 2026-12-22. */
   readonly day: string;
   readonly home: HomeChain;
+  /** The day is older than what the home keeps, so the figures lack some periods or all. */
+  readonly isExpired: boolean;
   /** With neighbours. */
   readonly soldWh: bigint;
   readonly boughtWh: bigint;
@@ -48,7 +51,11 @@ export function dayBill(dir: string, given: string | undefined): DayBill {
   };
   const substituted = tally(periods.flatMap((one) => (one.isGuess === true ? one.money : [])));
   const corrected = tally(periods.flatMap(({ cameBack }) => cameBack ?? []));
-  return { day, home, soldWh, boughtWh, grid, money, gridOnly, substituted, corrected };
+  // Each new bill drops the old ones, so a home that has been off may still have an old day.
+  const expiryMs = fromMs + KEPT_BILL_DAYS * DAY_MS;
+  const isDropped = bill.between(expiryMs + 1, Number.POSITIVE_INFINITY).length > 0;
+  const isExpired = isDropped || (periods.length === 0 && expiryMs < home.clock.now());
+  return { day, home, isExpired, soldWh, boughtWh, grid, money, gridOnly, substituted, corrected };
 }
 
 /** Energy that a home bought and sold again in one period, without its meter counting it. */

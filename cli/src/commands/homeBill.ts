@@ -1,5 +1,6 @@
 // `busbar home bill`: what a day came to for a household, in words that it uses.
 import type { Command } from 'commander';
+import { KEPT_BILL_DAYS } from '../../../client/src/trading/bill.js';
 import { divHalfAway } from '../../../core/src/amount.js';
 import { printFixed, printMinimal } from '../../../core/src/decimal.js';
 import { dayBill } from '../../../home/src/dayBill.js';
@@ -39,14 +40,20 @@ function bill({ dir, day: given, json }: BillOptions): void {
     bought: energy(of.boughtWh),
   });
   const neighbours = traded({ soldWh, boughtWh });
-  const { substituted, corrected } = quality;
+  const { substituted, corrected, isExpired } = quality;
   const found = {
     ...{ day, currency, neighbours, grid: grid === undefined ? null : traded(grid) },
     ...{ money: inMoney(money), gridOnly: inMoney(gridOnly), saved: inMoney(money - gridOnly) },
     substituted: { periods: substituted.periods, money: inMoney(substituted.money) },
     corrected: { periods: corrected.periods, cameBack: inMoney(corrected.money) },
+    ...(isExpired && { expired: true }),
   };
   if (json === true) return printJson(found);
+  if (isExpired)
+    return printLine(
+      `${day}: this day has expired, because the home keeps single periods for ${KEPT_BILL_DAYS} ` +
+        `days. For its totals, run: busbar statement --dir ${dir} --month ${day.slice(0, 7)}`,
+    );
   if (money === 0n && gridOnly === 0n)
     return printLine(`${day}: no period of this day has been settled`);
   const kWh = ({ sold, bought }: typeof neighbours) => `sold ${sold} kWh, bought ${bought} kWh`;

@@ -44,7 +44,8 @@ export interface Billed extends Charges {
 
 const NAME = 'bill/';
 const HELD = 'parked/';
-const KEPT_MS = 40 * DAY_MS;
+export const KEPT_BILL_DAYS = 40;
+const KEPT_MS = KEPT_BILL_DAYS * DAY_MS;
 /** A period that nobody settled by then had no reading and no order. */
 export const PATIENCE_MS = DAY_MS;
 
