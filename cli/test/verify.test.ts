@@ -6,6 +6,8 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { fileURLToPath } from 'node:url';
 import { createBalanceKey, formatBalanceProof } from '../../client/src/verify/balanceProof.js';
+import { toHex } from '../../core/src/bytes.js';
+import { headerHash } from '../../core/src/header.js';
 import { parseAccount } from '../../core/src/ids.js';
 import { askLeaves, askWay } from '../../rpc/src/client/given.js';
 import { clientOf } from '../../rpc/test/methods/statements.js';
@@ -111,16 +113,19 @@ test('light-clients 4.4: verify prints the balances of a file, unless altered', 
   const [ann, bob] = [node.idOf('ann'), node.idOf('bob')];
   const keys = [ann, bob, ann].map((one) => createBalanceKey(parseAccount(one)));
   const leaves = await askLeaves(link, tip, keys);
-  const runVerify = (given: typeof leaves) => {
+  const runVerify = (given: typeof leaves, ...more: string[]) => {
     const content = formatBalanceProof({ chainId: known.chain.chainId, hops, leaves: given });
     writeFileSync(node.file('balances.json'), JSON.stringify(content));
-    return node.run(['verify', node.file('balances.json'), '--dir', node.dir]);
+    return node.run(['verify', node.file('balances.json'), '--dir', node.dir, ...more]);
   };
 
   const { out } = await runVerify(leaves);
   assert.match(out, new RegExp(`${ann}  available 97.5 CNY, locked 0 CNY, arrears 0 CNY`));
   assert.match(out, new RegExp(`${bob}  available 102.5 CNY`));
   assert.match(out, /sum of 2 accounts: available 200 CNY/);
+  const hash = toHex(headerHash(hops.at(-1)?.header ?? assert.fail()));
+  assert.equal((await runVerify(leaves, '--header', hash)).out, out);
+  assert.equal((await runVerify(leaves, '--header', '0'.repeat(64))).code, 'NOT_FOUND');
   const richer = leaves.map((leaf) => ({ ...leaf, value: leaves[1]?.value ?? null }));
   assert.equal((await runVerify(richer)).code, 'BAD_PROOF');
 });

@@ -130,11 +130,11 @@ async function openReader(t: TestContext, dataDir = copyData(), minFreeBytes = 0
       reads.mock.resetCalls();
       return count;
     },
-    build(zone: string, [first, last] = [0, 1]) {
+    build(zone: string, [first, last] = [0, 1], withBalance = false) {
       const findDay = (day = 0): string =>
         localText(zone, chain.startMs + day * DAY_MS).slice(0, 10);
       const span = { from: findDay(first), to: findDay(last), zone };
-      return buildStatement(client, { account, span, withNeighbours: true });
+      return buildStatement(client, { account, span, withNeighbours: true, withBalance });
     },
   };
 }
@@ -163,6 +163,9 @@ test('consensus 8.2k: an old statement is the same without reading the archive',
     const known = knownGenesis(genesis, BigInt(chain.endMs + DAY_MS));
     assert.deepEqual(checkStatement(statement, known).faults, []);
   }
+  const withBalance = await fast.build('Europe/Berlin', [1, 1], true);
+  assert.equal(fast.countReads(), 0, 'a day without a top-up, payout or transfer stays packed');
+  assert.equal(Number(withBalance.balance?.other), 0);
   // Its days begin in the middle of an hour, so only their ends come from the archive.
   assert.deepEqual(await fast.build('Asia/Kolkata'), await slow.build('Asia/Kolkata'));
   assert.ok(fast.countReads() < slow.countReads() / 10);

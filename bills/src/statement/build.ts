@@ -14,6 +14,7 @@ import { amountsBy } from '../../../core/src/totals.js';
 import { UPGRADES_LEAF } from '../../../core/src/upgrades.js';
 import type { ResultOf, RpcClient } from '../../../rpc/src/client/typedClient.js';
 import { givenBytes, nonsense } from '../../../rpc/src/client/given.js';
+import { addBalance } from './addBalance.js';
 import {
   added,
   compose,
@@ -40,6 +41,8 @@ export interface Wish {
   readonly span: Span;
   /** With whom, too: for a month it takes seconds. */
   readonly withNeighbours: boolean;
+  /** With the balance and its movements, for which the node reads whole days of receipts. */
+  readonly withBalance?: boolean | undefined;
   /** As the household calls itself, where the chain has no name of it. */
   readonly name?: string | undefined;
 }
@@ -77,7 +80,9 @@ export async function buildStatement(node: Caller, wish: Wish): Promise<Statemen
   const decimals = Number(facts.community.moneyDecimals);
   const rows = ties.length === 0 ? undefined : ties.map((one) => printTieRow(one, decimals));
   const parts = { neighbours, ties: rows, shared, corrections };
-  return { ...compose({ ...facts, ...parts }, sums), ...netting, proof };
+  const statement = { ...compose({ ...facts, ...parts }, sums), ...netting, proof };
+  const last = wish.withBalance ? proof.hops.at(-1) : undefined;
+  return last ? addBalance(node, statement, BigInt(standing(last.header).fromHeight)) : statement;
 }
 
 function subtractTies(sum: Sum, ties: readonly TieSum[]): Sum {

@@ -32,6 +32,7 @@ import {
   type Told,
 } from './form.js';
 import { localText, type RowOf, rowsOf } from './span.js';
+import { verifyBalance } from './balance.js';
 import { provedSince } from './begin.js';
 import { verifyCorrections } from './corrections.js';
 import { neighbourFaults } from './neighbours.js';
@@ -49,6 +50,8 @@ export interface KnownGenesis {
   /** What the genesis file says. */
   readonly community: Community;
   readonly markets: readonly Tariff[];
+  /** The accounts of its centres, to which households transfer their payouts. */
+  readonly centres: readonly string[];
   /** The chain has kept running totals from its beginning. */
   readonly isWhole: boolean;
   /** By market: whether it pays for contracted rather than delivered energy. */
@@ -106,7 +109,10 @@ export function checkStatement(json: unknown, known: KnownGenesis | KnownHeader)
   const ties = verifyTies(facts, { header, marks });
   const shared = verifyShared(facts, { header, marks, rows });
   const corrections = verifyCorrections(facts, { header, marks });
-  const proved = compose({ ...facts, ties, shared, corrections }, provedSums(facts, marks));
+  const billed = compose({ ...facts, ties, shared, corrections }, provedSums(facts, marks));
+  const centres = 'genesis' in known ? known.centres : undefined;
+  const balance = verifyBalance({ ...statement, ...billed }, header, centres);
+  const proved = balance === undefined ? billed : { ...billed, balance };
   const prices = checkPrices(
     statement,
     marks,
@@ -352,6 +358,10 @@ function differences(statement: Statement, proved: Told): readonly Fault[] {
   });
   proved.corrections?.forEach((one, i) => {
     compare(statement.corrections?.[i] ?? {}, one, { under: `corrections.${i}.` });
+  });
+  compare(statement.balance ?? {}, proved.balance ?? {}, { under: 'balance.' });
+  proved.balance?.movements.forEach((one, i) => {
+    compare(statement.balance?.movements[i] ?? {}, one, { under: `balance.movements.${i}.` });
   });
   compare(statement.shared?.sum ?? {}, proved.shared?.sum ?? {}, { under: 'shared.' });
   proved.shared?.rows.forEach((row, i) => {

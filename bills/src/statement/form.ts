@@ -102,6 +102,27 @@ const SHAPE = {
       },
     ],
   ],
+  /**
+   * Available and locked money together: `opening` plus the five sums after it is `closing`. Absent
+   * in invoices, and before release 0.10.0.
+   */
+  balance: [
+    'maybe',
+    {
+      openingTime: 'text',
+      opening: 'text',
+      topUps: 'text',
+      payouts: 'text',
+      transfers: 'text',
+      bills: 'text',
+      /** What the other sums do not explain. */
+      other: 'text',
+      closing: 'text',
+      closingTime: 'text',
+      /** `kind` is `topUp`, `payout` or `transfer`. */
+      movements: ['list', { time: 'text', kind: 'text', counterparty: 'text', amount: 'text' }],
+    },
+  ],
   proof: {
     hops: HOPS,
     /**
@@ -118,6 +139,8 @@ const SHAPE = {
     ties: ['maybe', ['list', { first: 'text', last: 'text' }]],
     /** The `gapCorrection` event of each correction. */
     corrections: ['maybe', ['list', 'text']],
+    /** The journal entries behind `balance`, oldest first. */
+    entries: ['maybe', ['list', 'text']],
     /** A checkpoint with its path to the last header, and the neighbours' signatures of it. */
     countersigned: [
       'maybe',
@@ -139,6 +162,8 @@ export type Neighbour = Statement['neighbours'][number];
 export type SharedPart = NonNullable<Statement['shared']>;
 export type SharedTexts = SharedPart['sum'];
 export type CorrectionRow = NonNullable<Statement['corrections']>[number];
+export type BalancePart = NonNullable<Statement['balance']>;
+export type Movement = BalancePart['movements'][number];
 export type TieRow = NonNullable<Statement['ties']>[number];
 
 /** Who signed the block header under which a statement is proved. */

@@ -2,6 +2,7 @@
 // so that they can be compared.
 import { toHex } from '../../../core/src/bytes.js';
 import { MONEY_MORE, printMinimal } from '../../../core/src/decimal.js';
+import { accountIdOf, printAccount } from '../../../core/src/ids.js';
 import { hasTrait } from '../../../core/src/mechanismTraits.js';
 import { supports } from '../../../core/src/rules.js';
 import type { ClockOrigin } from '../../../core/src/time.js';
@@ -65,6 +66,9 @@ export function toldBy(parameters: ResultOf<'chain_parameters'>): Told {
   };
 }
 
+export const listCentres = ({ chainId, centres }: Genesis): readonly string[] =>
+  centres.map(({ publicKey }) => printAccount(accountIdOf(chainId, publicKey)));
+
 /** Of the genesis file that its reader has; `now`: chain ms. */
 export function knownGenesis(genesis: Genesis, now: bigint): KnownGenesis {
   const { name, chainId, currency, priceDecimals, time, validators, consensus } = genesis;
@@ -78,6 +82,7 @@ export function knownGenesis(genesis: Genesis, now: bigint): KnownGenesis {
     paysByContract: new Map(
       genesis.markets.map(({ id, params }) => [id, params.payment === 'contract']),
     ),
+    centres: listCentres(genesis),
     isWhole: supports(genesis.format, 'keepsTotals'),
     genesis: trustedGenesis({ chainId, time, validators: keys }),
     markets: genesis.markets

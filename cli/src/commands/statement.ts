@@ -28,12 +28,14 @@ import {
   type SpanOptions,
 } from '../../../operator/src/connection/spanOptions.js';
 import { formOf, writeStatement } from '../../../operator/src/files/statementFile.js';
+import { printStatementBalance } from '../printing/statementBalance.js';
 import { withAccount } from '../options/account.js';
 import { withSpan } from '../options/billing.js';
 import { openNamedAccount } from '../accounts/resolve.js';
 
 interface StatementOptions extends PageOptions, SpanOptions, LanguageOption {
   readonly neighbours: boolean;
+  readonly balance: boolean;
   readonly genesis?: string;
   readonly out?: readonly string[];
 }
@@ -54,6 +56,7 @@ export function register(program: Command): void {
       `language of the files: ${LANGUAGES.join(', ')}; default: this machine's language`,
     )
     .option('--no-neighbours', 'omit the list of trading partners, which takes longest to collect')
+    .option('--no-balance', 'omit the balance, top-ups, payouts and transfers')
     .option(
       '--genesis <file>',
       "genesis file with which to verify the statement; default: the node's or home's own",
@@ -73,11 +76,12 @@ async function statement(given: string | undefined, options: StatementOptions): 
   const home = given === undefined && options.key === undefined ? homeOf(options) : undefined;
   const name = home && readSettings(home).name;
   const wish = { account: page.account, name, span, withNeighbours: options.neighbours };
-  const built = await fetchStatement(client, wish);
+  const built = await fetchStatement(client, { ...wish, withBalance: options.balance });
   const seal = sealFor(built, options);
   for (const file of out) writeStatement(file, { statement: built, language, seal });
   if (json === true) return printJson(built);
   printStatement(built);
+  printStatementBalance(built);
   await printQuality(account, built);
   omitWhoTold(options);
   if (built.proof.marks.length === 0)

@@ -2,18 +2,25 @@
 import { existsSync } from 'node:fs';
 import type { Command } from 'commander';
 import { readBalances } from '../../../client/src/verify/balanceProof.js';
-import { checkEvidence, type Shown } from '../../../client/src/verify/evidence.js';
+import {
+  checkEvidence,
+  type Evidence,
+  type KnownChain,
+  type Shown,
+} from '../../../client/src/verify/evidence.js';
 import { supports } from '../../../core/src/rules.js';
 import { showLine } from '../../../rpc/src/methods/show.js';
 import { localText } from '../../../bills/src/statement/span.js';
-import { fromHex, toHex } from '../../../core/src/bytes.js';
+import { equalBytes, fromHex, toHex } from '../../../core/src/bytes.js';
 import { tryDecode } from '../../../core/src/codec/codec.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { HASH_BYTES } from '../../../core/src/hash.js';
+import { headerHash } from '../../../core/src/header.js';
 import { MAX_LEAF_BYTES } from '../../../core/src/limits.js';
 import { toJson } from '../../../rpc/src/protocol/encode.js';
 import { BALANCES, TABLES } from '../../../state/src/schema.js';
 import type { Table } from '../../../state/src/table.js';
+import { printStatementBalance } from '../printing/statementBalance.js';
 import { printBalances } from '../verify/balances.js';
 import {
   describeSignatures,
@@ -40,9 +47,10 @@ interface VerifyOptions extends GenesisPlace, BillOptions {
 }
 
 const HELP = `
-FILE is a file written with --out by "statement", "account show --proof" or "account journal". Every
-proof in it must lead to a block header signed by the validators in your genesis file, so even one
-changed digit is detected. The command prints the proved values as they were at that block.
+FILE is a file written with --out by "statement", "account show --proof" or "account journal", or a
+home's balance.json. Every proof in it must lead to a block header signed by the validators in your
+genesis file, so even one changed digit is detected. The command prints the proved values as they
+were at that block.
 
 FILE can also be the finding that a home has saved with an alarm. The command repeats the home's
 check, says what each difference rests on, and ends with status 1 if it finds the same.
@@ -79,7 +87,7 @@ export function register(program: Command): void {
     .option('--genesis <file>', 'genesis file of the chain')
     .option(
       '--header <hash>',
-      'for a statement or bill: hash of a block header that you trust, instead of a genesis file',
+      'hash of a block header that you trust; a statement or bill then needs no genesis file',
     )
     .option('--dir <dir>', 'directory of a node, home or network that contains the genesis file')
     .option('--config <file>', 'node.toml of a node on this machine')
@@ -114,16 +122,17 @@ async function verify(file: string, typed: VerifyOptions): Promise<void> {
     throw new ProtocolError('USAGE', `--rpc works only for bills and invoices; ${file} is neither`);
   const statement = statementIn(file);
   if (statement !== undefined) return verifyStatement(statement, options);
-  if (options.header !== undefined)
+  if (options.header !== undefined && ownGenesisIfThere(options) === undefined)
     throw new ProtocolError(
       'USAGE',
-      '--header works only for statements and bills: give the genesis file with --genesis FILE',
+      '--header alone works only for statements and bills: give the genesis file with ' +
+        '--genesis FILE',
     );
   const known = ownGenesisOf(options);
   const json = readProofFile(file);
   if (isFinding(json)) return reportFinding({ file, json }, known, options.json === true);
   const given = readEvidence(json, file);
-  const shown = await checkEvidence(given, known);
+  const shown = await checkEvidence(given, extendTrust(known, given, options));
   const { answer } = shown;
   const events = shown.events.map(({ line, header }) => ({
     height: header.height,
@@ -151,13 +160,25 @@ async function verify(file: string, typed: VerifyOptions): Promise<void> {
 
 const MAX_SHOWN = 60;
 const FROM_GENESIS =
-  'names, grid prices, decimal places of money, clock settings and period lengths';
+  "names, grid prices, decimal places of money, clock settings, period lengths and the centre's " +
+  'account';
 
 function findTrust(options: VerifyOptions) {
   if (options.header === undefined) return ownGenesisOf(options).statement;
   const header = fromHex(options.header, HASH_BYTES);
   if (header !== undefined) return { header };
   throw new ProtocolError('USAGE', '--header: expected a header hash of 64 hex digits');
+}
+
+/** A reader who trusts a proof file's own header need not trust the genesis file's validators. */
+function extendTrust(known: KnownChain, { hops }: Evidence, options: VerifyOptions): KnownChain {
+  const trust = options.header === undefined ? undefined : findTrust(options);
+  if (trust === undefined || !('header' in trust)) return known;
+  const last = hops.at(-1)?.header;
+  if (last === undefined || !equalBytes(headerHash(last), trust.header))
+    throw new ProtocolError('NOT_FOUND', "the file's last header is not the one that you trust");
+  const consensus = { ...known.chain.consensus, trustingPeriodMs: Number.MAX_SAFE_INTEGER };
+  return { ...known, chain: { ...known.chain, consensus } };
 }
 
 function describePrices(unpriced: readonly string[]): string {
@@ -202,6 +223,7 @@ function verifyStatement(
       );
     }
     printLine(`total      ${sum.total} ${community.currency}, settled until ${settledUntil}`);
+    printStatementBalance(proved);
     const by =
       known === undefined
         ? 'the header that you trust'

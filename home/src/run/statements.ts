@@ -99,7 +99,8 @@ export class Statements {
     if (lines.some((line) => line && (!line.closed || line.height === at.height))) return;
     const { buildStatement } = await import('../../../bills/src/statement/build.js');
     const span = { ...monthOf(month), zone: getTimeZone(home) };
-    const statement = await buildStatement(node, { account, name, span, withNeighbours: false });
+    const wish = { account, name, span, withNeighbours: false, withBalance: true };
+    const statement = await buildStatement(node, wish);
     // Rules without running totals have no proofs.
     if (statement.proof.marks.length === 0) return void this.#empty.add(month);
     await this.#verify(statement);

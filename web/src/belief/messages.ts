@@ -32,6 +32,7 @@ export type StatementTask =
       readonly account: string;
       readonly span: Span;
       readonly withNeighbours: boolean;
+      readonly withBalance?: boolean;
       /** Of the home, where its chain has none. */
       readonly name?: string | undefined;
     }

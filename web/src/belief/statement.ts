@@ -75,10 +75,10 @@ function toldOnly(statement: Statement, { node, home: { chain } }: StatementNeed
 /** That nothing is settled yet is nobody's fault. */
 async function madeBy(
   node: Asked,
-  { account, name, span, withNeighbours }: Wanted,
+  { account, name, span, withNeighbours, withBalance }: Wanted,
 ): Promise<Statement | Extract<Verdict, { is: 'told' }>> {
   try {
-    return await fetchStatement(node, { account, name, span, withNeighbours });
+    return await fetchStatement(node, { account, name, span, withNeighbours, withBalance });
   } catch (error) {
     if (error instanceof ProtocolError && error.code === 'NOT_FOUND')
       return { is: 'told', code: error.code };

@@ -11,6 +11,7 @@ import { statementWords } from '../../show/statementWords.js';
 import { isAway } from '../../source/call.js';
 import { hrefOf, route } from '../../source/route.js';
 import { who } from '../../source/who.js';
+import { Balance } from './balance.js';
 import { CheckFile } from './checkFile.js';
 import { Keep } from './keep.js';
 import { PeriodsOf } from './periods.js';
@@ -109,6 +110,7 @@ function Shown({ billed, name, isOpen, aheadMs }: ShownProps) {
         {statement.shared && <p class="small quiet">{statementWords().parts.explanation}</p>}
       </Section>
       {statement.ties !== undefined && <Ties ties={statement.ties} />}
+      {statement.balance !== undefined && <Balance balance={statement.balance} />}
       <Rows statement={statement} />
       {name.length === 10 && <PeriodsOf name={name} aheadMs={aheadMs} />}
       <Keep billed={billed} name={name} />

@@ -26,7 +26,7 @@ export async function saveStatementPage(
 }
 
 export function Keep({ billed, name }: KeepProps) {
-  const { checked, statement } = billed;
+  const { checked, statement, isPartial } = billed;
   const { keep, keepWhy, keepTold, page, table, data } = billWords();
   if (statement === undefined) return null;
   const asTable = async (): Promise<void> => {
@@ -39,11 +39,13 @@ export function Keep({ billed, name }: KeepProps) {
     <Section title={keep}>
       <p class="quiet">{checked === undefined ? keepTold : keepWhy}</p>
       <div class="actions">
-        <button onClick={() => void saveStatementPage(billed, name)}>{page}</button>
+        <button disabled={isPartial} onClick={() => void saveStatementPage(billed, name)}>
+          {page}
+        </button>
         <button class="soft" onClick={() => void asTable()}>
           {table}
         </button>
-        <button class="soft" onClick={asData}>
+        <button class="soft" disabled={isPartial} onClick={asData}>
           {data}
         </button>
       </div>

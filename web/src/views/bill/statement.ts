@@ -26,10 +26,16 @@ export interface Billed {
   /** undefined: nothing proves it. */
   readonly checked: Checked | undefined;
   readonly seal: Seal;
+  /** The statement's balance is still being collected, so it is too early to save a copy. */
+  readonly isPartial?: boolean;
 }
 
 /** Months of 31 days have 32 proofs. */
 const PATIENCE_MS = 60_000;
+/** For the balance, a node without the bill index reads all receipts of the span. */
+const BALANCE_PATIENCE_MS = 600_000;
+/** An open bill therefore rests so many times as long as it took to make. */
+const REST_FACTOR = 20;
 
 function sealOf(verdict: Verdict): Seal {
   if (verdict.is === 'told') return { is: 'told' };
@@ -62,16 +68,25 @@ export function useStatement(
       name: home?.account === account ? home.name : undefined,
       ...{ span: { from, to, zone }, withNeighbours: false },
     };
-    const make = async (): Promise<void> => {
-      const verdict = await checkAll(task, PATIENCE_MS);
+    // The figures are shown first, because they take much less time than the balance.
+    const make = async (withBalance: boolean): Promise<void> => {
+      const startMs = performance.now();
+      const patienceMs = withBalance ? BALANCE_PATIENCE_MS : PATIENCE_MS;
+      const verdict = await checkAll({ ...task, withBalance }, patienceMs);
       if (!isWanted) return;
       const billed = billedOf(verdict);
       const isLate = isUnanswered(verdict);
-      take((before) => (isLate && before?.name === name ? before : { name, billed }));
-      const { none, one } = AGAIN_MS;
-      if (isOpen || isLate) timer = setTimeout(make, billed.checked === undefined ? none : one);
+      const isPartial = !withBalance && billed.checked !== undefined;
+      take((before) => {
+        const shown = isLate && before?.name === name ? before.billed : billed;
+        return { name, billed: { ...shown, isPartial } };
+      });
+      if (isPartial) return make(true);
+      const restMs = withBalance ? REST_FACTOR * (performance.now() - startMs) : 0;
+      const againMs = billed.checked === undefined ? AGAIN_MS.none : AGAIN_MS.one;
+      if (isOpen || isLate) timer = setTimeout(() => make(withBalance), Math.max(againMs, restMs));
     };
-    void make();
+    void make(false);
     return () => {
       isWanted = false;
       clearTimeout(timer);

@@ -39,6 +39,7 @@ function SaveButton({
     <button
       type="button"
       class="soft field"
+      disabled={billed.isPartial}
       onClick={() => void saveStatementPage(billed, month).then(onSaved)}
     >
       {say.save}
