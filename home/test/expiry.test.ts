@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import { readdirSync } from 'node:fs';
 import { after, test } from 'node:test';
 import * as statement from '../../cli/src/commands/statement.js';
+import { bookPoints } from './balanceScene.js';
 import { Community, type Lie } from './community.js';
 import { COUNTERSIGNATURES } from '../../state/src/confirmation/tables.js';
 import { DAY_MS, HOUR_MS } from '../../core/src/time.js';
@@ -68,6 +69,8 @@ async function runHomes(hours: number, check?: () => Promise<void>) {
 }
 
 test('a home gets from the centre what a neighbour has dropped, and saves the month', async () => {
+  bookPoints(community, 'issue', 50n);
+  bookPoints(community, 'redeem', 40n);
   await runHomes(3);
   // The chain bills an absent home, and drops those records, while another meter reports.
   for (const restHours of [64, 0]) {
@@ -92,6 +95,8 @@ test('light-clients 5.3: a home that was off beyond the retention carries on', a
       runCommand([statement], ['statement', '--dir', dir, ...span]);
     const saved = await run('--month', '2026-01');
     assert.match(saved.out, /you pay .*proved +block/s, saved.message);
+    assert.match(saved.out, /Opening balance +100.00.*Top-up +50.00.*Payout.* −40.00.*Closing/s);
+    assert.doesNotMatch(saved.out, /Other changes/);
     assert.match((await run('--month', '2026-02')).message, /begins on 2026-02-(09|10)/);
   });
   assert.deepEqual([attention, hasSigned], ['', true], log);

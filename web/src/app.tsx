@@ -16,7 +16,7 @@ import { renew } from './source/renew.js';
 import { useMy } from './source/live.js';
 import { hrefOf, route } from './source/route.js';
 import { phoneCode } from './source/session.js';
-import { who, whoTrouble } from './source/who.js';
+import { isHomeAlone, who, whoTrouble } from './source/who.js';
 import { Today } from './views/today/today.js';
 
 const words = selectWords(startPart, 'app');
@@ -47,6 +47,7 @@ const LOADED: Readonly<Record<string, Load>> = {
   topup: async () => (await import('./views/topup/topup.js')).TopUpView,
   keys: async () => (await import('./views/keys/keys.js')).KeysView,
   attention: async () => (await import('./kit/attention.js')).Attention,
+  provedBalance: async () => (await import('./kit/provedBalance.js')).ProvedBalance,
   keyNotice: async () => (await import('./views/keys/notice.js')).KeyNotice,
   phone: async () => (await import('./views/settings/thisPhone.js')).ThisPhone,
 };
@@ -71,6 +72,11 @@ function View({ name }: { readonly name: string }) {
 function HomeAttention() {
   const isNeeded = Boolean(useMy('my_home', {}).value?.attention.length);
   return <div role="status">{isNeeded && <View name="attention" />}</div>;
+}
+
+function OfflineBalance() {
+  const { attention: problems = [] } = useMy('my_home', {}).value ?? {};
+  return problems.some(({ about }) => about === 'noNode') ? <View name="provedBalance" /> : null;
 }
 
 export function App() {
@@ -122,6 +128,7 @@ export function App() {
         {!isFirstKey && <Trouble of={whoTrouble.value} />}
         {known !== undefined && <Doubts />}
         {known?.home !== undefined && <HomeAttention />}
+        {(known?.home !== undefined || isHomeAlone.value) && <OfflineBalance />}
         {known !== undefined && view !== 'operate' && <Parked />}
         {keptKey.value !== null && !isOthers && <View name="keyNotice" />}
         {(known !== undefined || isFirstKey) && <View key={known?.home?.account} name={view} />}

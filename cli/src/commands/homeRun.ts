@@ -200,7 +200,7 @@ function linesOf(found: HomeStatus): readonly (readonly [name: string, text: str
     [name, isPaused ? 'trading is paused; to resume it, run busbar home resume' : where],
     ['today', todayText(today, currency)],
     ['traded', `sold ${today.sold} kWh, bought ${today.bought} kWh today`],
-    ['money', money === null ? 'not known yet' : moneyText(money)],
+    ['money', describeMoney(found)],
   ] as const;
   const invoiced = ['money', 'your operator invoices you afterwards'] as const;
   return [
@@ -241,6 +241,14 @@ function todayText(today: HomeStatus['today'], currency: string): string {
   if (earned !== '0.00') return `${earned}${currency} better off ${than}`;
   const isNothing = sold === '0' && bought === '0';
   return isNothing ? 'no trade is settled yet' : 'the same as with the grid alone';
+}
+
+/** Without a node, the home can show only what it has proved earlier. */
+function describeMoney({ money, provedBalance: kept, nodes }: HomeStatus): string {
+  const isCurrent = money !== null && nodes.some(({ state }) => state === 'asked');
+  if (kept !== undefined && !isCurrent)
+    return `${moneyText(kept)} on ${kept.time}; the proof is in ${kept.file}`;
+  return money === null ? 'not known yet' : moneyText(money);
 }
 
 function moneyText({ currency, available, locked, arrears }: NonNullable<HomeStatus['money']>) {

@@ -41,6 +41,10 @@ export interface KeeperOptions
   /** Absent: the keeper knows only the days of which it still has single periods. */
   readonly days?: DayBook;
   readonly readStatement?: (month: string) => Promise<SavedStatement>;
+  /** Absent: the keeper saves no proof of its balance. */
+  readonly provedBalance?: () =>
+    | Readonly<Record<'available' | 'locked' | 'arrears' | 'timeMs', bigint>>
+    | undefined;
   readonly steward?: Steward | undefined;
   /** Whether the meter ever sent a value; undefined: not known yet. */
   readonly hasReadings?: () => boolean | undefined;
@@ -83,6 +87,7 @@ export class Keeper implements MyKeeper {
     const { keeper, name, wallet, chain, clock, market, terms, attention, nodes } = this.#options;
     const { id, mechanism, periodMs, params } = market() ?? {};
     const risk = this.#options.bondRisk?.();
+    const proved = this.#options.provedBalance?.();
     const pool = params?.residualSharing === true && { residualSharing: true };
     return {
       ...{ keeper, name, account: wallet.account, chain },
@@ -96,6 +101,14 @@ export class Keeper implements MyKeeper {
       attention: attention(),
       ...(risk && {
         bondAtRisk: { cause: risk.cause, amount: String(risk.amount), until: whole(risk.untilMs) },
+      }),
+      ...(proved && {
+        provedBalance: {
+          available: String(proved.available),
+          locked: String(proved.locked),
+          arrears: String(proved.arrears),
+          time: String(proved.timeMs),
+        },
       }),
       nodes: nodes(),
     };

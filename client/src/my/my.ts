@@ -104,6 +104,15 @@ const home = z.object({
     })
     .describe('present while the home cannot reveal a sealed bid')
     .optional(),
+  provedBalance: z
+    .object({
+      available: signed('available money'),
+      locked: integer('money that is locked for orders'),
+      arrears: integer('money that the home owes'),
+      time: integer('time of the block that proves it, chain ms'),
+    })
+    .describe('the newest balance whose proof the home keeps, also while no node responds')
+    .optional(),
   nodes: list(node).describe('the nodes that the home can query'),
 });
 

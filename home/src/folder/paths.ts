@@ -6,6 +6,7 @@
 //   keys/         owner.json, meter.json: encrypted; their password and accounts (keys.ts)
 //   state/        what the program keeps: believed header, openings, history of the meter
 //   statements/   the statement of each finished month, where the chain's data expire
+//   balance.json  the newest proved balance, for busbar verify
 //   home.log[.1]  what it did, for people
 //   page.html     leads a browser to the page of the running home
 import { join } from 'node:path';
@@ -26,6 +27,7 @@ export const homePaths = (dir: string) => ({
   strategy: join(dir, 'strategy.mjs'),
   forecast: join(dir, 'forecast.mjs'),
   statements: join(dir, 'statements'),
+  balance: join(dir, 'balance.json'),
   log: join(dir, 'home.log'),
   page: join(dir, 'page.html'),
   state: join(dir, 'state'),

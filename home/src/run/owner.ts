@@ -9,7 +9,6 @@ import type { HomeChain } from '../../../client/src/agent/homeChain.js';
 import type { HomeEvents } from '../../../client/src/events.js';
 import type { NewsFile } from '../folder/newsFile.js';
 import { changeTerms, readTerms, type WrittenTerms } from '../folder/terms.js';
-import type { DayBook } from '../../../client/src/my/dayBook.js';
 import { submitToNodes } from '../../../client/src/my/hand.js';
 import { Keeper } from '../../../client/src/my/keeper.js';
 import type { MyHomeAnswer } from '../../../client/src/my/my.js';
@@ -17,6 +16,7 @@ import type { Nodes, NodeStanding } from '../../../client/src/nodes.js';
 import type { Programs } from '../programs/programs.js';
 import { getTimeZone } from '../../../client/src/timeZone.js';
 import type { Gauge } from './gauge.js';
+import type { History } from './history.js';
 import type { Trading } from '../../../client/src/trading/trading.js';
 import { readSavedStatement } from './statements.js';
 
@@ -31,7 +31,7 @@ export interface OwnerOptions {
   readonly news: NewsFile;
   readonly events: HomeEvents;
   readonly nodes: Nodes;
-  readonly days: DayBook;
+  readonly history: Pick<History, 'days' | 'balance'>;
   readonly programs: Programs;
   readonly steward: Steward | undefined;
 }
@@ -59,7 +59,8 @@ export function keeperOf(options: OwnerOptions): Keeper {
     market: () => trading.market,
     marketTerms: () => home.chain.terms,
     aside: () => gauge.behind.aside,
-    ...{ days: options.days, steward: options.steward },
+    ...{ days: options.history.days, steward: options.steward },
+    provedBalance: () => options.history.balance.newest,
     readStatement: (month) => readSavedStatement({ dir, nodes }, month),
     hasReadings: () => gauge.counter.newest !== undefined || trading.hasReadings,
     shown: () => gauge.flows.home.newest,

@@ -215,7 +215,7 @@ class Parts {
     const owner = {
       ...{ dir, home, past, events, name: settings.name, wallet },
       ...{ trading: this.#trading, gauge: this.#gauge, news: this.#news, nodes: this.#nodes },
-      ...{ days: this.#history.days, steward: loaded.devices?.steward },
+      ...{ history: this.#history, steward: loaded.devices?.steward },
       programs: this.#programs,
     };
     const restartBelief = (): void => {
@@ -272,6 +272,7 @@ class Parts {
       audit: this.#auditing.status,
       notices: this.#notices.sentences,
       confirmation: this.#auditing.checks.confirmation,
+      provedBalance: this.#history.balance.newest,
       meter: this.#gauge,
       devices: this.#loaded.devices,
       sources: this.#loaded.sources,
@@ -316,6 +317,7 @@ class Parts {
     await this.#loaded.links.close();
     // Without links a turn ends at once. It must not write after the next parts have read the disk.
     await Promise.all([this.#opening, ...this.#underWay]);
+    this.#history.balance.save();
   }
 
   noteStop(): void {

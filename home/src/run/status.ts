@@ -9,6 +9,8 @@ import type { RunningDevices } from '../devices/running.js';
 import type { DeviceStatus } from '../devices/shown.js';
 import { type HomeEvents, timeText } from '../../../client/src/events.js';
 import type { AuditStatus } from './auditing.js';
+import type { ProvedBalance } from '../money/balanceFile.js';
+import type { Balance } from '../../../state/src/tables/accounts.js';
 import type { Counter } from '../meters/counter.js';
 import type { NodeStanding } from '../../../client/src/nodes.js';
 import type { Known, Trading } from '../../../client/src/trading/trading.js';
@@ -37,6 +39,7 @@ export interface StatusOptions {
   readonly events: Pick<HomeEvents, 'standing'>;
   readonly url: string | undefined;
   readonly notices?: readonly string[];
+  readonly provedBalance?: ProvedBalance | undefined;
   readonly audit?: AuditStatus | undefined;
   readonly confirmation?: Confirmation | undefined;
 }
@@ -55,6 +58,9 @@ export interface HomeStatus {
     readonly locked: string;
     readonly arrears: string;
   } | null;
+  /** The newest balance whose proof the home keeps in `file`. It outlasts a restart. */
+  readonly provedBalance?: NonNullable<HomeStatus['money']> &
+    NonNullable<HomeStatus['proved']> & { readonly file: string };
   readonly market: { readonly id: string; readonly mechanism: string } | null;
   /** Of the periods of today that are settled; energies in kWh. */
   readonly today: {
@@ -106,6 +112,7 @@ function stateOf({ isAsked, blamed, trouble }: NodeStanding): string {
 export function statusOf(options: StatusOptions): HomeStatus {
   const { name, account, home, isPaused, trading, nodes, events, url, meter, devices } = options;
   const { known, market } = trading;
+  const kept = options.provedBalance;
   return {
     ...{ name, account, chain: home.name, isPaused },
     attention: [
@@ -118,7 +125,10 @@ export function statusOf(options: StatusOptions): HomeStatus {
       ...(options.sources?.attention ?? []),
       ...(options.signal?.attention ?? []),
     ],
-    money: known === undefined ? null : moneyOf(home, known),
+    money: known === undefined ? null : moneyOf(home, known.profile),
+    ...(kept && {
+      provedBalance: { ...moneyOf(home, kept), ...provedAt(home, kept), file: kept.file },
+    }),
     market: market === undefined ? null : { id: market.id, mechanism: market.mechanism },
     today: todayOf(options),
     meter: meterOf(options),
@@ -140,13 +150,13 @@ function summariseCorrection({ clock, chain }: HomeChain, of: GapCorrection) {
   };
 }
 
-function provedAt({ clock }: HomeChain, { height, timeMs }: Known) {
+function provedAt({ clock }: HomeChain, { height, timeMs }: Pick<Known, 'height' | 'timeMs'>) {
   return { height: String(height), time: timeText(clock.wallAt(Number(timeMs))) };
 }
 
-function moneyOf({ chain, currency }: HomeChain, { profile }: Known) {
+function moneyOf({ chain, currency }: HomeChain, balance: Balance) {
   const print = (value: bigint): string => printFixed(cents(value, chain.priceDecimals), 2);
-  const { available, locked, arrears } = profile;
+  const { available, locked, arrears } = balance;
   return {
     currency,
     available: print(available),

@@ -26,13 +26,19 @@ export interface Who {
 export const who = signal<Who | undefined>(undefined);
 export const whoTrouble = signal<Refused | undefined>(undefined);
 
+/** A home responds, but the page lacks what only a node can add. */
+export const isHomeAlone = signal(false);
+
 /** Only a home program has settings, and a paired phone may not change them. */
 export const maySetUp = (): boolean =>
   who.value?.home?.keeper === 'home' && session.value.phone === undefined;
 
 async function homeIfThere(): Promise<MyHomeAnswer | undefined> {
   try {
-    return await my('my_home', {});
+    const home = await my('my_home', {});
+    if (who.value === undefined) unit.value = home.chain;
+    isHomeAlone.value = who.value === undefined;
+    return home;
   } catch (error) {
     // A node has no such method.
     if (error instanceof Refused && error.code === 'NO_METHOD') return undefined;
@@ -72,6 +78,7 @@ export async function findOut(): Promise<void> {
       markets.length > 0 && markets.every(({ mechanism }) => hasTrait(mechanism, trait));
     isMetered.value = haveAll('sharesByMeter');
     whoTrouble.value = undefined;
+    isHomeAlone.value = false;
     who.value = {
       home,
       community: found.name,
