@@ -14,6 +14,7 @@ import { toHex } from '../../../core/src/bytes.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { explain } from '../../../messages/src/explanation.js';
 import { type GenesisOptions, readGenesis } from '../../../state/src/genesis/genesis.js';
+import { checkProofs, isProofText } from './checkProofs.js';
 import type { Community, Result, Task } from './results.js';
 
 /** As in `busbar verify`. A year's invoice of ten metering points has about 2 MB. */
@@ -88,11 +89,12 @@ async function checkPdf(task: Task): Promise<Result> {
   };
 }
 
-async function checkText(file: Blob): Promise<Result> {
+async function checkText({ file, communities }: Task): Promise<Result> {
   if (file.size > MAX_GENESIS_BYTES) return { kind: 'obstacle', cause: 'tooLarge' };
   const text = await file.text();
   const community = openGenesis(text)?.community;
   if (community !== undefined) return { kind: 'genesis', community };
+  if (isProofText(text)) return checkProofs(text, communities);
   if (/"busbar-(bill|statement|proof)\//.test(text))
     return { kind: 'obstacle', cause: 'statement' };
   const isGenesis = /^\s*\{/.test(text) && text.includes('"validators"');
@@ -114,7 +116,7 @@ export async function checkFile(task: Task): Promise<Result> {
   try {
     const start = await task.file.slice(0, 5).text();
     if (start === '') return { kind: 'obstacle', cause: 'empty' };
-    return await (start === '%PDF-' ? checkPdf(task) : checkText(task.file));
+    return await (start === '%PDF-' ? checkPdf(task) : checkText(task));
   } catch (error) {
     return describeError(error);
   }

@@ -4,6 +4,8 @@ import type { History } from '../../../bills/src/document/history.js';
 import type { BillingDocument } from '../../../bills/src/document/model.js';
 import type { CheckedDocument } from '../../../bills/src/document/verify.js';
 import type { Notice } from '../../../bills/src/sharing/notices.js';
+import type * as form from '../../../bills/src/statement/form.js';
+import type { AccountBalance } from '../../../client/src/verify/balanceProof.js';
 
 /** A genesis file, and what follows from it. */
 export interface Community {
@@ -41,7 +43,30 @@ export interface InvoiceResult
   readonly account: string | undefined;
 }
 
+export type ProofContent =
+  | { readonly kind: 'statement'; readonly statement: form.Told }
+  | {
+      readonly kind: 'balances';
+      readonly community: form.Community;
+      /** Of the block that proves them. */
+      readonly wallMs: number;
+      readonly balances: readonly AccountBalance[];
+    }
+  /** Without faults, the file is damaged or its proofs fail. */
+  | { readonly kind: 'refused'; readonly faults: readonly form.Fault[] };
+
+/** A statement or a file of balances. */
+export interface ProofResult {
+  readonly kind: 'proof';
+  readonly chainId: string;
+  /** Undefined without its genesis file. */
+  readonly content: ProofContent | undefined;
+  /** Validators have left, whose keys could have signed another record. */
+  readonly hasFormerValidators: boolean;
+}
+
 export type Result =
+  | ProofResult
   | InvoiceResult
   | { readonly kind: 'genesis'; readonly community: Community }
   | { readonly kind: 'forgery'; readonly cause: Forgery }

@@ -74,7 +74,10 @@ async function checkFiles(files: readonly File[]): Promise<void> {
   const communities = listKnown();
   for (const [i, entry] of all.entries()) {
     const { result, file } = entry;
-    if (result.kind !== 'invoice' || result.community !== undefined) continue;
+    const lacksGenesis =
+      (result.kind === 'invoice' && result.community === undefined) ||
+      (result.kind === 'proof' && result.content === undefined);
+    if (!lacksGenesis) continue;
     if (communities.some(({ chainId }) => chainId === result.chainId))
       all[i] = { ...entry, result: await runCheck({ file, communities }) };
   }

@@ -11,6 +11,7 @@ import type { ComponentChildren, JSX } from 'preact';
 import { useSentence } from '../console/kit/explained.js';
 import { formatSpan } from '../console/kit/format.js';
 import { type Judgement, judgeInvoice } from './judge.js';
+import { judgeProof, ProofDetails } from './proofDetails.js';
 import type { InvoiceResult } from './results.js';
 import {
   describeHistory,
@@ -176,6 +177,14 @@ function Invoice({ file, result }: InvoiceProps): JSX.Element {
 
 export function Verdict({ entry: { file, result } }: { readonly entry: Entry }): JSX.Element {
   if (result.kind === 'invoice') return <Invoice file={file} result={result} />;
+  if (result.kind === 'proof') {
+    const status = judgeProof(result, memory.value);
+    return (
+      <Frame status={status} file={file}>
+        <ProofDetails result={result} status={status} />
+      </Frame>
+    );
+  }
   if (result.kind === 'genesis') {
     const isOther = strangers.value.some(({ chainId }) => chainId === result.community.chainId);
     return (
