@@ -40,6 +40,7 @@ import { type LoadedFolder, loadFolder } from './load.js';
 import { NodeList } from './nodeList.js';
 import type { OwnerOptions } from './owner.js';
 import { logEvent, openTrading } from './openTrading.js';
+import { warnOfPort } from './portWarning.js';
 import { Reception, type RunningHome } from './reception.js';
 import { createRegisterLink } from './registerLink.js';
 import { RunningSignal } from './signal.js';
@@ -448,16 +449,6 @@ const createLiveSender = (
 function findOnlyMarket({ chain }: HomeChain): MarketConfig | undefined {
   const [first, ...others] = chain.markets.filter(takesMeters);
   return others.length === 0 ? first : undefined;
-}
-
-function warnOfPort({ events, settings }: Loaded, door: OpenDoor): void {
-  events.tell(
-    'warning',
-    'program',
-    `another program is using port ${settings.port}, so this home listens at ` +
-      `${door.url ?? 'none'}. Set a free "port" in home.json, so that other programs can ` +
-      'find the home at a fixed address',
-  );
 }
 
 const phonesOf = ({ paths, events, settings, sharedPort }: Loaded, { answer }: Reception): Phones =>
