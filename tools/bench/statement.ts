@@ -112,7 +112,7 @@ async function runStatement(dir: string, rpc: string): Promise<Record<string, un
   const account = printAccount(present(fromHex(chain.accounts[1] ?? ''), 'a home') as AccountId);
   const [{ token }] = JSON.parse(readFileSync(join(dir, 'tokens.json'), 'utf8'));
   const args = [
-    ...[join(ownCheckout, 'bin', 'busbar.js'), 'statement', account, '--json'],
+    ...[join(ownCheckout, 'bin', 'busbar.js'), 'statement', account, '--json', '--no-balance'],
     ...['--from', findDay(0), '--to', findDay(days - 1), '--zone', values.zone],
     ...['--rpc', rpc, '--token', token, '--genesis', join(dir, 'genesis.json')],
   ];
