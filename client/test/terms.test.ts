@@ -7,7 +7,9 @@ import type { MarketConfig } from '../../core/src/markets.js';
 import { createFlatPrice, type SharingTariff } from '../../core/src/sharingTariff.js';
 import { CHAIN_DAY_MS as DAY } from '../../core/src/time.js';
 import type { TxKind } from '../../core/src/tx.js';
+import { messages as german } from '../../messages/generated/de/notices.js';
 import { messages } from '../../messages/generated/en/notices.js';
+import { messages as chinese } from '../../messages/generated/zh/notices.js';
 import type { Leaves } from '../../rpc/src/methods/read.js';
 import { marketOf } from '../../state/src/chain.js';
 import { LEAST_NOTICE, MARKET_TERMS } from '../../state/src/changes/tables.js';
@@ -89,6 +91,8 @@ class Scene extends TestChain {
     return listAnnouncements(given, this.entries).map((notice) => {
       const { entries, entry } = addNotice(this.entries, notice, 1n);
       this.entries = entries;
+      for (const { kinds } of [german, chinese])
+        assert.doesNotMatch(describeEntry(entry, kinds, FORMATS), /undefined|none|NaN/);
       return describeEntry(entry, messages.kinds, FORMATS);
     });
   }

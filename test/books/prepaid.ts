@@ -193,8 +193,12 @@ export const PREPAID_STEPS: Record<string, Step<PrepaidBooks>> = {
     );
     const proposal = { market: 'spot', from: formatDay(from), prices };
     if (!(await site.attempt('tariffs_previewProposal', proposal, ['USAGE', 'CONFLICT']))) return;
-    if (await site.attempt('tariffs_propose', proposal, ['OUT_OF_ORDER', 'CONFLICT']))
-      model.prices.push({ from, value });
+    if (!(await site.attempt('tariffs_propose', proposal, ['OUT_OF_ORDER', 'CONFLICT']))) return;
+    await site.call('tariffs_withdraw', { market: 'spot' });
+    // Where the withdrawal stands, the bills must show the earlier prices.
+    if (value.price % 4 === 0) return;
+    await site.call('tariffs_propose', proposal);
+    model.prices.push({ from, value });
   },
   async correctStatus({ site, homes, model }, random) {
     const [{ payer } = assert.fail()] = homes;

@@ -207,3 +207,16 @@ step('a treasurer makes a token, sees what its script did, and revokes it', asyn
   assert.equal((await runScript()).status, 401);
   assert.deepEqual(ui.faults, []);
 });
+
+step('new prices need notice, and can be withdrawn', async () => {
+  const countTerms = async () => (await site.call('tariffs_list', {})).markets[0]?.terms.length;
+  await site.call('tariffs_propose', { market: MARKET, prices: { retail: '0.34' } });
+  await goTo('Prices');
+  await see('At least 7 days after the approval');
+  await press('Withdraw');
+  await see('This change does not take effect');
+  assert.equal(await countTerms(), 2);
+  await submit('Withdraw');
+  await until('the withdrawal', async () => (await countTerms()) === 1);
+  await ui.page.getByRole('button', { name: 'Withdraw' }).waitFor({ state: 'detached' });
+});
