@@ -182,7 +182,7 @@ export const PREPAID_STEPS: Record<string, Step<PrepaidBooks>> = {
   },
   checkPoints: (books, random) => books.checkPoints(random),
   async changePrices({ site, model }, random) {
-    const from = findToday() + 9;
+    const from = findToday() + 3;
     const value = {
       price: 15 + random.below(8),
       retail: 25 + random.below(9),

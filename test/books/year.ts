@@ -146,7 +146,11 @@ async function startBooks({ kind }: Plan, random: Random): Promise<Books> {
     return new SharingBooks(await RestorableSite.start(), new SharingModel(firstDay));
   if (kind === 'sharing')
     return new SharingBooks(new Site(await startSharing()), new SharingModel(firstDay));
-  const consensus = { centreRetentionDays: random.pick([3, 8]), nodeRetentionDays: 2 };
+  const consensus = {
+    centreRetentionDays: random.pick([3, 8]),
+    nodeRetentionDays: 2,
+    noticeDays: 1,
+  };
   return new PrepaidBooks(
     await PrepaidSite.start({ day: formatDay(firstDay - 1), correctionDays: 2, consensus }),
     new PrepaidModel(firstDay),

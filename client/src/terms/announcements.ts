@@ -134,4 +134,8 @@ export const listAnnouncements = (given: Comparison, standing: readonly NoticeEn
     ...announceSettings(given),
     ...announceMachines(given),
     ...announceMeters(given, standing),
-  ].map((one, i) => ({ atMs: given.nowMs, subject: `${given.nowMs}.${standing.length + i}`, ...one }));
+  ].map((one, i) => ({
+    atMs: given.nowMs,
+    subject: `${given.nowMs}.${standing.length + i}`,
+    ...one,
+  }));
