@@ -156,7 +156,12 @@ export const CHANGE_BODIES = records({
     minutes: u32,
   },
   /** A neighbour's machine validates with its household's credit (consensus 8.5p). */
-  lendCredit: { market, machine: account, household: account },
+  lendCredit: {
+    market,
+    machine: account,
+    /** From version 9, it must be the sender. The machine's own account ends the loan. */
+    household: account,
+  },
   /** Nodes delete transactions and events after so many days; 0: never (retention 1). */
   retention: { market, centreDays: u32, nodeDays: u32 },
   /** The community's feeder, until a market uses it (consensus 8.5k). */

@@ -173,6 +173,8 @@ const FEATURES = {
     rules: [
       // The state sums the meters that join and leave each market (settlement 1.5a).
       'countsTurnover',
+      // Only a household proposes to lend its credit, and it ends the loan alone (consensus 8.5p).
+      'householdLendsCredit',
     ],
   },
 } as const satisfies Record<Version, Features<string>>;

@@ -9,7 +9,7 @@ import { beaconKey } from './beacon/keys.js';
 import type { Chain } from './chain.js';
 import { countersign, review } from './confirmation/signatures.js';
 import type { Ledger } from './ledger/ledger.js';
-import { ACCOUNTS } from './schema.js';
+import { type Account, ACCOUNTS } from './schema.js';
 import { ballot } from './markets/bilateral/ballot.js';
 import { confirmListing } from './markets/bilateral/confirm.js';
 import { list } from './markets/bilateral/list.js';
@@ -67,6 +67,7 @@ import { tieHeader } from './ties/client.js';
 import { tieOffer } from './ties/offers.js';
 import { tieAccept, tieReceipt } from './ties/seller.js';
 import { markInvoiced } from './retention/rules.js';
+import { endLoan, isEndOfLoan } from './changes/lendCredit.js';
 import { forget } from './forget/forget.js';
 
 type Rules = { readonly [K in TxKind]: TxRule<K> };
@@ -154,7 +155,8 @@ const RULES: Rules = {
   countersign,
   review,
   countersigning: proposing('countersigning'),
-  lendCredit: proposing('lendCredit'),
+  lendCredit: (context, tx) =>
+    (isEndOfLoan(context, tx.body) ? endLoan : proposing('lendCredit'))(context, tx),
   describeMeter,
   replaceMeter,
   replaceKey,
@@ -233,6 +235,12 @@ const setsPoolTerms = (env: TxEnv, { kind, sender }: Tx): boolean =>
   supports(env.chain.version, 'limitsEverywhere') &&
   isSuspendedForCredit(env, sender);
 
+/** A centre must not be able to keep a household's credit by suspending the household. */
+const isOpenToSuspended = (env: TxEnv, sender: Account, tx: Tx): boolean =>
+  GOES_ON.has(tx.kind) ||
+  setsPoolTerms(env, tx) ||
+  (tx.kind === 'lendCredit' && isEndOfLoan({ chain: env.chain, sender }, tx.body));
+
 /**
  * Why the transaction cannot stand in a block of that time on this state, or what writes it there:
  * called at once, with its place in the chain.
@@ -250,8 +258,7 @@ export function judgeTx(env: TxEnv, tx: Tx): ErrorCode | ((ledger: Ledger, place
   if (sender === undefined) return 'UNKNOWN_SENDER';
   if (isReplay(world, env.ids, tx)) return 'DUPLICATE_TX';
   if (!env.verify(sender.publicKey, tx)) return 'BAD_SIGNATURE';
-  if (isSuspended(sender, timeMs) && !GOES_ON.has(tx.kind) && !setsPoolTerms(env, tx))
-    return 'SUSPENDED';
+  if (isSuspended(sender, timeMs) && !isOpenToSuspended(env, sender, tx)) return 'SUSPENDED';
   const held = refuseForParking(world, tx);
   if (held !== undefined) return held;
   const { verify, verifyBeacon: verifies = verifyBeacon } = env;

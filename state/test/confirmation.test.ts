@@ -1,7 +1,7 @@
 // Rosters, tallies and countersignatures on the chain. The homes' checks have their own tests.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { toHex } from '../../core/src/bytes.js';
+import { equalBytes, toHex } from '../../core/src/bytes.js';
 import { decode } from '../../core/src/codec/codec.js';
 import { drawTickets, isConfirmed } from '../../core/src/countersigning.js';
 import { sha256 } from '../../core/src/hash.js';
@@ -194,8 +194,9 @@ test('confirmation 1, 4.4: a chain without sheets votes, and confirms empty tall
   assert.deepEqual(street.send([late]), ['NOT_SUPPORTED']);
 });
 
-test("consensus 8.5p: a machine uses its household's credit, from its promotion or later", () => {
-  const street = openStreet(3);
+/** A street with the full nodes a, b and c. */
+function openLenders(more = {}) {
+  const street = openStreet(3, PERIOD, more);
   const { test: chain } = street;
   const names = ['a', 'b', 'c'];
   const findId = (name: string) => chain.id(person(name));
@@ -212,28 +213,72 @@ test("consensus 8.5p: a machine uses its household's credit, from its promotion 
       expiresMs: 0n as never,
       commitment: undefined,
     });
-  const lend = (machine: string, household: string): Tx =>
-    chain.tx(person('v1'), 'lendCredit', {
+  const lend = (sender: string, machine: string, household: string): Tx =>
+    chain.tx(person(sender), 'lendCredit', {
       market: '',
       machine: findId(machine),
       household: findId(household),
     });
+  const promote = (): void => {
+    const body = { market: '', accounts: names.map(findId), names };
+    approve(street, chain.tx(person('v1'), 'promote', body));
+  };
+  /** Whose credit v1, a, b and c use, once the changes have taken effect. */
+  const listLenders = (): (string | undefined)[] => {
+    for (let i = 0; i < 3; i++) street.send([]);
+    const { validators } = networkOf(chain.world());
+    return ['v1', ...names].map((name) => {
+      const seat = validators.find(({ id }) => equalBytes(id, findId(name)));
+      return seat && [name, ...street.homes].find((one) => equalBytes(findId(one), seat.creditOf));
+    });
+  };
   street.send(names.map(admit));
-  approve(street, lend('a', 'home 0'));
-  approve(street, lend('v1', 'home 1'));
-  for (let i = 0; i < 3; i++) street.send([]);
-  assert.deepEqual(street.send([lend('b', 'home 1'), lend('home 2', 'home 0'), lend('b', 'c')]), [
-    'CREDIT_TAKEN',
-    'NOT_ALLOWED',
-    'NOT_ALLOWED',
-  ]);
-  const body = { market: '', accounts: names.map(findId), names };
-  approve(street, chain.tx(person('v1'), 'promote', body));
-  for (let i = 0; i < 3; i++) street.send([]);
-  assert.deepEqual(
-    networkOf(chain.world())
-      .validators.map(({ creditOf }) => toHex(creditOf))
-      .sort(),
-    ['home 0', 'home 1', 'b', 'c'].map((name) => toHex(findId(name))).sort(),
-  );
+  return { street, chain, findId, lend, promote, listLenders };
+}
+
+test("consensus 8.5p: a machine uses its household's credit, from its promotion or later", () => {
+  const { street, lend, promote, listLenders } = openLenders();
+  approve(street, lend('home 0', 'a', 'home 0'));
+  approve(street, lend('home 1', 'v1', 'home 1'));
+  const refused = [
+    lend('home 1', 'b', 'home 1'),
+    lend('home 0', 'home 2', 'home 0'),
+    lend('c', 'b', 'c'),
+  ];
+  assert.deepEqual(street.send(refused), ['CREDIT_TAKEN', 'NOT_ALLOWED', 'NOT_ALLOWED']);
+  promote();
+  assert.deepEqual(listLenders(), ['home 1', 'home 0', 'b', 'c']);
+});
+
+test('consensus 8.5p: only a household lends its credit, and it ends the loan alone', () => {
+  const { street, chain, findId, lend, promote, listLenders } = openLenders();
+  const unasked = ['v1', 'centre', 'home 1'].map((sender) => lend(sender, 'v1', 'home 0'));
+  assert.deepEqual(street.send(unasked), ['NOT_ALLOWED', 'NOT_ALLOWED', 'NOT_ALLOWED']);
+  approve(street, lend('home 0', 'v1', 'home 0'));
+  approve(street, lend('home 1', 'a', 'home 1'));
+  const ends = [lend('home 1', 'v1', 'v1'), lend('home 1', 'a', 'a'), lend('b', 'v1', 'v1')];
+  assert.deepEqual(street.send(ends), ['NOT_FOUND', 'OK', 'NOT_ALLOWED']);
+  promote();
+  assert.deepEqual(listLenders(), ['home 0', 'a', 'b', 'c']);
+
+  assert.deepEqual(street.send([lend('home 2', 'b', 'home 2')]), ['OK']);
+  assert.deepEqual(listLenders(), ['home 0', 'a', 'b', 'c'], 'a loan still needs the votes');
+  const suspension = { market: '', account: findId('home 0'), reason: 'keep its credit' };
+  assert.deepEqual(street.send([chain.tx(person('centre'), 'suspend', suspension)]), ['OK']);
+  const suspended = [lend('home 0', 'v1', 'v1'), lend('home 0', 'c', 'home 0')];
+  assert.deepEqual(street.send(suspended), ['OK', 'SUSPENDED']);
+  assert.deepEqual(listLenders(), ['v1', 'a', 'b', 'c']);
+});
+
+test('consensus 8.5p: version 8 lends unasked, and the upgrade lets the household end that', () => {
+  const { street, chain, lend, listLenders } = openLenders({ format: 8 });
+  approve(street, lend('v1', 'v1', 'home 0'));
+  const own = [lend('home 0', 'v1', 'v1'), lend('home 1', 'a', 'home 1')];
+  assert.deepEqual(street.send(own), ['NOT_ALLOWED', 'NOT_ALLOWED']);
+  const open = lend('centre', 'v1', 'home 1');
+  assert.deepEqual([street.send([open]), listLenders()[0]], [['OK'], 'home 0']);
+  chain.upgrade();
+  const vote = chain.tx(person('v1'), 'approve', { market: '', change: open.id, yes: true });
+  assert.deepEqual(street.send([vote, lend('home 0', 'v1', 'v1')]), ['NOT_ALLOWED', 'OK']);
+  assert.equal(listLenders()[0], 'v1');
 });

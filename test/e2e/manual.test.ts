@@ -72,8 +72,8 @@ test('a prepaid community and its home', onLinux, async (t) => {
   const home = await step('a home joins', () => prepaid.admitHome(centre));
   await step('a parked period', () => prepaid.retryParked(centre, home));
   await step("the household's commands", () => prepaid.useHome(home));
+  await step("a household's credit", () => prepaid.lendCredit(centre, home));
   await step('meters and books', () => prepaid.keepBooks(centre));
-  await step("a household's credit", () => prepaid.lendCredit(centre));
   await step('keys and markets', () => prepaid.changeMarkets(centre));
 });
 

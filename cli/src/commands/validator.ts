@@ -191,12 +191,14 @@ Example:
   $ busbar validator countersign on --config node.toml`;
 
 const CREDIT_HELP = `
-The household's credit and record then give the machine its weight in the draw of validators. For a
-full node this holds from its promotion, so a sole centre can decide it beforehand. Ask the
-household first: the machine's wrong votes also reset its discount on penalties.
+The household's credit and record then give the machine its weight in the draw of validators, and
+the machine's wrong votes reset the household's discount on penalties. For a full node this holds
+from its promotion. From rules version 9, the household runs the command and the validators approve;
+with none, it ends the loan without a vote. On older chains a validator names the household.
 
-Example:
-  $ busbar validator credit machine-2 bb1... --config node.toml`;
+Example, on the household's computer:
+  $ busbar validator credit machine-2 --dir home
+  $ busbar validator credit machine-2 none --dir home`;
 
 function registerConfirmation(validator: Command): void {
   withNode(validator.command('verifiers'))
@@ -210,9 +212,9 @@ function registerConfirmation(validator: Command): void {
     .addHelpText('after', COUNTERSIGN_HELP)
     .action(proposeCountersigning);
   withSubmit(validator.command('credit'))
-    .description("propose that a neighbour's machine validates with its household's credit")
+    .description("lend a household's credit to a neighbour's machine, or end the loan")
     .argument('<machine>', 'its name or account')
-    .argument('<household>', `${ACCOUNT_HELP}; or none`)
+    .argument('[household]', `${ACCOUNT_HELP}; or none; default: the household that signs`)
     .addHelpText('after', CREDIT_HELP)
     .action(proposeCredit);
 }

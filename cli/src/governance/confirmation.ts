@@ -1,19 +1,27 @@
 // `busbar validator verifiers`, `countersign` and `credit`: shows which periods the households have
 // confirmed, and proposes to change how they take part (confirmation 1; consensus 8.5p).
+import { equalBytes } from '../../../core/src/bytes.js';
 import { printFixed } from '../../../core/src/decimal.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { printAccount } from '../../../core/src/ids.js';
 import { CONSENSUS_RANGES } from '../../../core/src/params.js';
+import { supports } from '../../../core/src/rules.js';
 import { MINUTE_MS } from '../../../core/src/time.js';
 import { type NodeOptions, openClient } from '../../../operator/src/connection/client.js';
 import { hasKind } from '../../../operator/src/connection/rulesOfChain.js';
 import { CHECKPOINT_MINUTES } from '../../../operator/src/genesis/setupMarket.js';
 import { openNode, propose } from './proposal.js';
-import { printJson, printLine, printTable } from '../../../platform/src/print.js';
-import type { SubmitOptions, Actor } from '../../../operator/src/signing/submit.js';
+import { printDiagnostic, printJson, printLine, printTable } from '../../../platform/src/print.js';
 import type { ResultOf } from '../../../rpc/src/client/typedClient.js';
 import type { TxKind } from '../../../core/src/tx.js';
 import { resolveAccount } from '../accounts/resolve.js';
+import { submitAndPrint } from '../printing/submit.js';
+import {
+  accountAt,
+  type Actor,
+  type NewTx,
+  type SubmitOptions,
+} from '../../../operator/src/signing/submit.js';
 import { formatCount } from '../../../core/src/plural.js';
 
 type Draw = ResultOf<'chain_confirmation'>['periods'][number];
@@ -105,17 +113,48 @@ export async function proposeCountersigning(text: string, options: SubmitOptions
   await propose(actor, tx, options);
 }
 
+/** Ends the loan of the household that signs. Throws NOT_FOUND if the machine has none from it. */
+async function endLoan(actor: Actor, tx: NewTx<'lendCredit'>, options: SubmitOptions) {
+  try {
+    await submitAndPrint(actor, tx, options);
+  } catch (error) {
+    if (!(error instanceof ProtocolError) || error.code !== 'NOT_FOUND') throw error;
+    throw new ProtocolError(
+      'NOT_FOUND',
+      "that machine does not use this household's credit: see busbar validator list",
+    );
+  }
+  printDiagnostic('The loan ends without a vote.');
+}
+
+/** Without `household`, the one that signs lends its own credit. */
 export async function proposeCredit(
   name: string,
-  household: string,
+  household: string | undefined,
   options: SubmitOptions,
 ): Promise<void> {
   const actor = await openNodeFor(options, 'lendCredit');
   const { validators } = await actor.client.call('chain_validators', {});
   const validator = validators.find((one) => one.name === name)?.id;
   const machine = await resolveAccount(validator ?? name, options, 'machine');
-  const lender = household === 'none' ? undefined : await resolveAccount(household, options);
-  const body = { market: '', machine, household: lender ?? machine };
-  const about = { machine: name, household: lender ? printAccount(lender) : household };
-  await propose(actor, { kind: 'lendCredit', body, about }, options);
+  const isEnd = household === 'none';
+  const named = household && !isEnd ? await resolveAccount(household, options) : actor.account;
+  const body = { market: '', machine, household: isEnd ? machine : named };
+  const about = { machine: name, household: isEnd ? household : printAccount(named) };
+  const tx = { kind: 'lendCredit', body, about } as const;
+  const isHousehold = (await accountAt(actor.client, actor.account))?.roles.includes('prosumer');
+  if (supports(Number(actor.parameters.version), 'householdLendsCredit')) {
+    if (isEnd && isHousehold) return endLoan(actor, tx, options);
+    if (!isEnd && !(isHousehold && equalBytes(named, actor.account)))
+      throw new ProtocolError(
+        'NOT_ALLOWED',
+        'only a household can lend its credit. Ask it to run this on its own computer: ' +
+          `busbar validator credit ${printAccount(machine)}`,
+      );
+  } else if (isHousehold && !validators.some(({ id }) => id === printAccount(actor.account)))
+    throw new ProtocolError(
+      'NOT_SUPPORTED',
+      'before rules version 9, only a validator can begin or end a loan: ask your operator',
+    );
+  await propose(actor, tx, options);
 }

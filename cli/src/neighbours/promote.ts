@@ -89,7 +89,7 @@ export function promoteMachines(
       );
       if (hasKind(actor.parameters, 'lendCredit'))
         printDiagnostic(
-          "To give a machine its household's credit, first run busbar validator credit.",
+          "To give a machine its household's credit, see busbar validator credit --help.",
         );
       if ((await confirmed('Type yes to promote them: ')) !== true)
         throw new ProtocolError('USAGE', 'nothing was changed: type yes, or give --yes');

@@ -1,6 +1,10 @@
 // Households that countersign and review, the votes that go with it, and the check of tallies and
 // their verifiers (confirmation 1 to 8).
+import { equalBytes } from '../../../core/src/bytes.js';
 import { drawPeriodVerifiers, isConfirmed } from '../../../core/src/countersigning.js';
+import { supports } from '../../../core/src/rules.js';
+import { newestValidators, validatorIn } from '../../src/changes/set.js';
+import { LENT_CREDITS } from '../../src/changes/setTables.js';
 import {
   ARRIVALS,
   CONFIRMED_DAYS,
@@ -61,11 +65,19 @@ export const CONFIRMATION_GENERATORS = {
   lendCredit: {
     rate: 0.5,
     draw(scene) {
-      const { random } = scene;
+      const { world, chain, random } = scene;
       if (!random.chance(0.05)) return [];
       const machine = random.pick([...scene.validators, ...scene.listRole('full')]);
       const household = random.chance(0.9) ? scene.pickHome().id : machine;
-      return [[pickProposer(scene), { market, machine, household }]];
+      const body = { market, machine, household };
+      if (!supports(chain.version, 'householdLendsCredit')) return [[pickProposer(scene), body]];
+      const lender =
+        world.get(LENT_CREDITS, machine)?.household ??
+        validatorIn(newestValidators(world), machine)?.creditOf;
+      if (lender !== undefined && !equalBytes(lender, machine) && random.chance(0.7))
+        return [[lender, { market, machine, household: machine }]];
+      const isOwn = household !== machine && random.chance(0.9);
+      return [[isOwn ? household : pickProposer(scene), body]];
     },
   },
 } satisfies Generators<'countersign' | 'review' | 'countersigning' | 'lendCredit'>;

@@ -11,7 +11,6 @@ import { readRealMs } from '../../support/followClock.js';
 import { until } from '../../support/until.js';
 import { BUG, installBuggyCopy } from '../buggyCopy.js';
 import { Computer, type Typing } from './computer.js';
-import { joinMachine } from './neighbours.js';
 
 const PERIOD_MS = 900_000;
 const METER = { number: '000000000001', import: '10234.5', export: '881.2' };
@@ -108,7 +107,6 @@ export async function useHome(home: Computer): Promise<void> {
   await home.type('home: meter gaps', /periods? measured/);
   await home.type('home: account journal', /grid-purchase/);
   await home.type('trading: --only-local', /not with other regions/);
-  await home.stop();
 }
 
 export async function keepBooks(centre: Computer): Promise<void> {
@@ -127,9 +125,18 @@ export async function keepBooks(centre: Computer): Promise<void> {
   await home.stop();
 }
 
-export async function lendCredit(centre: Computer): Promise<void> {
-  await (await joinMachine(centre, 'neighbour')).stop();
-  await propose(centre, 'validators: validator credit', { ACCOUNT: 'Oak' });
+export async function lendCredit(centre: Computer, home: Computer): Promise<void> {
+  const { validators } = await centre.client.call('chain_validators', {});
+  const { id, name } = validators[0] ?? assert.fail();
+  const typing = { fill: { MACHINE: name }, add: '--wait' };
+  const [lend, end] = ['validators: credit MACHINE', 'validators: credit MACHINE none'];
+  await centre.type(lend, RegExp(`own computer: .* ${id}`), { ...typing, status: 1 });
+  await home.type(end, /does not use this household's credit/, { ...typing, status: 1 });
+  const [, change = ''] = await home.type(lend, /busbar approve (\w+)/, typing);
+  const vote = { add: '--yes --wait', fill: { '3f2a9c01': change } };
+  await centre.type('validators: approve', /vote +for/, vote);
+  await home.type(end, /without a vote/, typing);
+  await home.stop();
 }
 
 export async function changeMarkets(centre: Computer): Promise<void> {
