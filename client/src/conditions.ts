@@ -25,6 +25,7 @@ export const CONDITIONS: Readonly<Record<ConditionName, Condition>> = {
   wrongBill: { title: 'Wrong bill', afterMs: 0 },
   uncheckedBills: { title: 'Bills not checked', afterMs: 60 * MINUTE_MS },
   missingSignatures: { title: 'Signatures missing', afterMs: 60 * MINUTE_MS },
+  wrongRoster: { title: 'Unfair draw of verifiers', afterMs: 0 },
   suspended: { title: 'Account suspended', afterMs: 0 },
   notices: { title: 'Notice about your account', afterMs: 0 },
 };

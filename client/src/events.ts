@@ -13,6 +13,7 @@ export type ConditionName =
   | 'wrongBill'
   | 'uncheckedBills'
   | 'missingSignatures'
+  | 'wrongRoster'
   | 'suspended'
   | 'notices';
 

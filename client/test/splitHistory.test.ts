@@ -7,60 +7,21 @@ import { buildStatement } from '../../bills/src/statement/build.js';
 import { checkStatement } from '../../bills/src/statement/check.js';
 import { knownGenesis } from '../../bills/src/statement/known.js';
 import { readSignatures, requireKnownSigners } from '../../cli/src/verify/countersigned.js';
-import { fromHex } from '../../core/src/bytes.js';
 import { isConfirmed } from '../../core/src/countersigning.js';
-import { verifyStrict } from '../../core/src/ed25519.js';
-import { decodeHeader } from '../../core/src/header.js';
-import { decodeTx, type Tx } from '../../core/src/tx.js';
 import { Notebook } from '../../home/src/folder/notebook.js';
 import { homePaths } from '../../home/src/folder/paths.js';
 import { FakeView } from '../../node/test/fakeView.js';
-import { openCrypto } from '../../platform/src/crypto/backend.js';
 import { clientOf } from '../../rpc/test/methods/statements.js';
-import { HOUR, person } from '../../state/test/harness.js';
+import { HOUR } from '../../state/test/harness.js';
 import { describeStreet, nameHomes, SigningStreet } from '../../state/test/signingStreet.js';
 import { createTempFolder } from '../../test/support/tempFolder.js';
-import { MemoryKeep } from '../src/agent/keep.js';
-import { walletOf } from '../src/agent/wallet.js';
-import { Auditor } from '../src/audit/auditor.js';
-import { Countersigner } from '../src/confirm/countersigner.js';
-import { takeVerifierTurn } from '../src/confirm/turn.js';
-import { linkTo } from './audit/replay.js';
+import { openSigningHome } from './signingHome.js';
 
 const NAMES = nameHomes(6);
 
 function openHome(name: string, view: FakeView) {
-  const { chain } = view;
-  const keys = { publicKey: person(name).key, seed: person(name).seed };
-  const backend = openCrypto(assert.fail);
-  const wallet = walletOf({ name, owner: keys, meter: keys }, { chainId: chain.chainId, backend });
-  const shown = { view };
-  const nodes = {
-    ask: <T>(question: (link: ReturnType<typeof linkTo>) => T) =>
-      question(linkTo(shown.view, wallet.id)),
-    askAnother: async () => undefined,
-  };
-  const parts = { home: { chain }, nodes, keep: new MemoryKeep() };
-  const auditor = new Auditor({ account: wallet.id, ...parts });
-  const signer = new Countersigner({ wallet, auditor, verify: verifyStrict, ...parts });
-  const alarms: string[] = [];
-  /** Returns what the home signs. */
-  const look = async (): Promise<Tx[]> => {
-    const trusted = shown.view.test.at.parent;
-    const header = decodeHeader(shown.view.headerBytes(trusted.height) ?? assert.fail());
-    const txs: Tx[] = [];
-    await takeVerifierTurn(signer, {
-      block: { header: header ?? assert.fail(), trusted },
-      markets: chain.markets,
-      billsHeight: trusted.height,
-      hasAlarm: () => alarms.length > 0,
-      report: async ({ report }) =>
-        void alarms.push(...report.differences.map((one) => one.subject)),
-      send: ({ bytes }) =>
-        txs.push(decodeTx(chain.chainId, fromHex(bytes) ?? assert.fail()) ?? assert.fail()),
-    });
-    return txs;
-  };
+  const home = openSigningHome(name, view);
+  const { wallet, keep, shown } = home;
   /** What `busbar verify --countersigned` does with the statement of a day. */
   const verifyDay = async (day: string) => {
     const dir = createTempFolder('split');
@@ -68,7 +29,7 @@ function openHome(name: string, view: FakeView) {
     mkdirSync(dirname(kept), { recursive: true });
     writeFileSync(settings, '');
     const notebook = new Notebook(kept);
-    for (const [key, value] of parts.keep.entries()) notebook.put(key, value);
+    for (const [key, value] of keep.entries()) notebook.put(key, value);
     const span = { from: day, to: day, zone: 'UTC' };
     const wish = { account: wallet.account, span, withNeighbours: false };
     const statement = await buildStatement(clientOf(shown.view), wish);
@@ -77,7 +38,7 @@ function openHome(name: string, view: FakeView) {
     requireKnownSigners(signatures);
     return signatures.known;
   };
-  return { shown, signer, alarms, look, verifyDay };
+  return { verifyDay, ...home };
 }
 
 test('confirmation 9: two halves miss each other, and confirm no period twice', async () => {
@@ -114,8 +75,14 @@ test('confirmation 9: two halves miss each other, and confirm no period twice', 
   second.street.send([]);
   for (const { shown } of homes.slice(3)) shown.view = second.view;
   await passDays(4);
-  for (const { signer, alarms } of homes)
-    assert.deepEqual([signer.missing, alarms], [{ known: 5, missing: 3 }, []]);
+  for (const [i, { signer, alarms }] of homes.entries()) {
+    const others = i < 3 ? homes.slice(3) : homes.slice(0, 3);
+    const { known, missing } = typeof signer.missing === 'object' ? signer.missing : assert.fail();
+    assert.deepEqual(
+      [known, missing.map(({ account }) => account).sort(), alarms],
+      [5, others.map(({ wallet }) => wallet.account).sort(), []],
+    );
+  }
   const [these, those] = [first, second].map(({ street }) =>
     street.tallies.slice(splitAt).map(isConfirmed),
   );

@@ -89,6 +89,6 @@ export function rankNeighbours({ candidates }: Roster, id: AccountId): RosterEnt
 }
 
 export const isConfirmed = (period: {
-  readonly verifiers: readonly number[];
-  readonly signed: readonly number[];
+  readonly verifiers: readonly unknown[];
+  readonly signed: readonly unknown[];
 }): boolean => 2 * period.signed.length > period.verifiers.length;

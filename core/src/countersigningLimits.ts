@@ -10,6 +10,9 @@ export const MIN_JUDGED_BLOCKS = 48;
 export const MAX_SIGNED_TALLIES = 8192;
 /** Neighbours whose countersignatures a home follows and a statement carries. */
 export const MAX_KNOWN_NEIGHBOURS = 16;
+/** A home counts the confirmed periods itself up to so many households, and tallies of two days. */
+export const MAX_COUNTED_ROSTER = 64;
+export const MAX_COUNTED_TALLIES = 1024;
 /** Items in one row of a tally, and rows in one response. */
 export const TALLY_ROW_ITEMS = 256;
 export const MAX_TALLY_ROWS_PER_PAGE = 16;

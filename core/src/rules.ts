@@ -175,6 +175,8 @@ const FEATURES = {
       'countsTurnover',
       // Only a household proposes to lend its credit, and it ends the loan alone (consensus 8.5p).
       'householdLendsCredit',
+      // A household whose meter has ended is on no new roster (confirmation 2).
+      'dropsLeavers',
     ],
   },
 } as const satisfies Record<Version, Features<string>>;

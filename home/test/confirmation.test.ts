@@ -23,11 +23,13 @@ import {
 } from '../../state/src/confirmation/tables.js';
 import { LIMITS } from '../../state/src/markets/metered/tables.js';
 import type { PeriodKey } from '../../state/src/schema.js';
+import { VERIFIERS } from '../../state/src/verification/dutyTables.js';
 import { World } from '../../state/src/world.js';
 import { PERIOD, person } from '../../state/test/harness.js';
 import { until } from '../../test/support/until.js';
 import { homePaths } from '../src/folder/paths.js';
 import { readAlarm } from '../src/run/auditing.js';
+import { askRunning } from '../src/serve/door.js';
 import { Community } from './community.js';
 import { describeMarket, type Mechanism } from './lyingScene.js';
 
@@ -251,6 +253,30 @@ test('confirmation 6.1: a home that is left out of pieces and sums raises the al
   assert.equal(view.world().get(COUNTERSIGNATURES, ann)?.checkpoint.height, signed);
   const { signers, neighbours } = street.homes[1]?.status.confirmation ?? assert.fail();
   assert.deepEqual([signers, neighbours], [1, 2], 'Bob sees that Ann has stopped signing');
+});
+
+test('confirmation 2: under version 8, a home whose meter has ended declines', async (t) => {
+  const change = { format: 8, markets: [describeMarket('metered')], layout: 'sheets', consensus };
+  const nodes = { v1: undefined };
+  const community = await Community.open({ homes: ['ann'], rate: 'step', change, nodes });
+  t.after(() => community.close());
+  const { view } = community;
+  const dir = community.folder('ann', { uses: 0, makes: 0 });
+  const { account } = await community.start(dir);
+  const ann = view.test.id(person('ann'));
+  const isWilling = () => view.world().get(VERIFIERS, ann)?.isWilling;
+  await community.advanceUntil('it volunteers', isWilling, PERIOD_MS);
+  const body = { market: '', participant: ann, importWh: 0n, exportWh: 0n } as never;
+  const end = view.test.tx(person('centre'), 'unbindMeter', body);
+  assert.deepEqual(view.block(community.nowMs, [end]).refused, []);
+  await community.advanceUntil('it declines', () => isWilling() === false, PERIOD_MS);
+
+  const sayGone = async (params: object) => {
+    const request = { jsonrpc: '2.0', id: 1, method: 'my_neighbour_gone', params };
+    return JSON.stringify(await askRunning(homePaths(dir), '/', request));
+  };
+  assert.match(await sayGone({ account }), /"forgotten":false/);
+  assert.match(await sayGone({ account: 'Bob' }), /"error".*account/);
 });
 
 test('confirmation 8: verifiers review negotiated terms before delivery', async (t) => {

@@ -59,7 +59,9 @@ export async function showVerifiers(options: NodeOptions & { json?: boolean }): 
     `Households on today's roster: ${candidates}. They sign every ` +
       `${formatCount(checkpointMinutes, 'minute')}.`,
   );
-  printLine(`Since yesterday, ${confirmed} of ${settled} settled periods are confirmed.`);
+  printLine(
+    `By the operator's count, ${confirmed} of ${settled} periods since yesterday are confirmed.`,
+  );
   if (checkpoint !== null)
     printLine(
       `Periods settled after ${formatTime(checkpoint.time)} UTC wait for the next checkpoint.`,

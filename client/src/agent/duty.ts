@@ -3,9 +3,11 @@
 import type { PeriodIndex } from '../../../core/src/amount.js';
 import { asHash } from '../../../core/src/hash.js';
 import type { MarketConfig } from '../../../core/src/markets.js';
+import { supports } from '../../../core/src/rules.js';
 import { judgeDelivery, sealVerdict } from '../../../core/src/verification.js';
 import type { AccountDuty } from '../../../rpc/src/methods/leaves/dutySchema.js';
 import type { Chain } from '../../../state/src/chain.js';
+import { isUnbound } from '../../../state/src/tx/context.js';
 import type { Parcel } from './outbox.js';
 import type { Wallet } from './wallet.js';
 
@@ -43,6 +45,12 @@ function signBallots(
   const signed = wallet.sign(draft, { from: BigInt(fromMs), until: until - 1n });
   return { ...signed, kind: 'attest', fromMs, untilMs };
 }
+
+/** Before version 9, a household whose meter has ended stays until its home declines. */
+export const mustLeaveRoster = (
+  version: number,
+  meter: { readonly market: string; readonly fromPeriod: bigint } | null,
+): boolean => meter !== null && isUnbound(meter) && !supports(version, 'dropsLeavers');
 
 /** A home that declines still sees a duty through that it has been drawn for. */
 export function answerDuty(duty: AccountDuty, options: DutyOptions): readonly Parcel[] {

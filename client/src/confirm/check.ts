@@ -128,16 +128,15 @@ function isRosterPicked({ read }: Leaves, { tally, roster, startMs, isListed }: 
 }
 
 /** Returns the drawn indexes of the roster, and how many of the tally's verifiers are others. */
-function repeatDraw(
+export function repeatDraw(
   leaves: Leaves,
   { key, tally, market }: FoundTally,
-  { roster, index }: { readonly roster: Roster | undefined; readonly index: number },
+  { roster, isListed }: { readonly roster: Roster | undefined; readonly isListed: boolean },
 ) {
   const drawn = roster ? drawPeriodVerifiers(leaves.chain, roster, key) : [];
   const startMs = key.period * market.periodMs;
   const isPicked =
-    roster !== undefined &&
-    isRosterPicked(leaves, { tally, roster, startMs, isListed: index >= 0 });
+    roster !== undefined && isRosterPicked(leaves, { tally, roster, startMs, isListed });
   const right = isPicked ? 0 : drawn.filter((one) => tally.verifiers.includes(one)).length;
   return { drawn, picked: Math.max(drawn.length, tally.verifiers.length) - right };
 }
@@ -148,7 +147,7 @@ function checkTally(leaves: Leaves, account: AccountId, input: TallyInput): Part
   const { period } = key;
   const roster = tally.roster && decodeRoster(input.roster, tally.roster);
   const index = roster ? findRosterIndex(roster, account) : -1;
-  const { drawn, picked } = repeatDraw(leaves, found, { roster, index });
+  const { drawn, picked } = repeatDraw(leaves, found, { roster, isListed: index >= 0 });
   const reports: Partial<Report>[] = [
     { differences: compareExactly('verifiers', 0n, BigInt(picked)) },
   ];

@@ -1,19 +1,38 @@
 // What a home reports of its neighbours' signatures and of the confirmed periods (confirmation 9).
 import { formatCount } from '../../../core/src/plural.js';
 
+export interface NamedNeighbour {
+  readonly account: string;
+  /** The name that the household chose; empty if it has none. */
+  readonly nickname: string;
+}
+
 /** What a home knows of the others' signatures, and of the periods of yesterday and today. */
 export interface Confirmation {
   readonly neighbours: number;
   readonly signers: number;
   readonly settled: number;
   readonly confirmed: number;
+  /** Whose figures `settled` and `confirmed` are. Release 0.9.0 lacks it, and has the chain's. */
+  readonly countedBy?: 'home' | 'operator' | undefined;
+  /** The known neighbours who have not signed for two days. Release 0.9.0 lacks it. */
+  readonly missing?: readonly NamedNeighbour[] | undefined;
 }
 
-export const describeConfirmation = ({
-  signers,
-  neighbours,
-  confirmed,
-  settled,
-}: Confirmation): string =>
-  `${signers} of ${formatCount(neighbours, 'neighbour')} signed the same history` +
-  (settled === 0 ? '' : `; ${confirmed} of ${settled} periods since yesterday are confirmed`);
+const SHOWN_ACCOUNT_CHARS = 12;
+
+/** Anybody can choose a nickname, so the start of the account goes with it. */
+export function nameNeighbour({ account, nickname }: NamedNeighbour): string {
+  const start = `${account.slice(0, SHOWN_ACCOUNT_CHARS)}...`;
+  return nickname === '' ? start : `${nickname} (${start})`;
+}
+
+export function describeConfirmation(confirmation: Confirmation): string {
+  const { signers, neighbours, confirmed, settled, countedBy } = confirmation;
+  const signed = `${signers} of ${formatCount(neighbours, 'neighbour')} signed the same history`;
+  const source =
+    countedBy === 'home' ? 'by signatures that this home verified' : "by the operator's count";
+  return settled === 0
+    ? signed
+    : `${signed}; ${source}, ${confirmed} of ${settled} periods since yesterday are confirmed`;
+}

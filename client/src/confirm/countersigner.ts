@@ -8,6 +8,7 @@ import { findRosterIndex, type Roster } from '../../../core/src/countersigning.j
 import { MAX_ROSTER, MAX_SIGNED_TALLIES } from '../../../core/src/countersigningLimits.js';
 import { type Hash, sha256 } from '../../../core/src/hash.js';
 import type { MarketConfig } from '../../../core/src/markets.js';
+import type { AccountId } from '../../../core/src/ids.js';
 import { hasTrait } from '../../../core/src/mechanismTraits.js';
 import { supports } from '../../../core/src/rules.js';
 import { CHAIN_DAY_MS, MINUTE_MS } from '../../../core/src/time.js';
@@ -17,7 +18,8 @@ import type { BlockId } from '../../../light/src/history.js';
 import { readDuty } from '../../../rpc/src/methods/leaves/duty.js';
 import { periodTimes } from '../../../state/src/boundary/timing.js';
 import type { Chain } from '../../../state/src/chain.js';
-import { countConfirmed } from '../../../state/src/confirmation/report.js';
+import { hasMovedOut } from '../../../state/src/confirmation/checkpoints.js';
+import { countConfirmed, type PeriodCounts } from '../../../state/src/confirmation/report.js';
 import {
   type Checkpoint,
   COUNTERSIGNATURES,
@@ -27,6 +29,7 @@ import {
   TALLIES,
   TALLY_NUMBERS,
 } from '../../../state/src/confirmation/tables.js';
+import { ACCOUNTS } from '../../../state/src/schema.js';
 import { VERIFIERS } from '../../../state/src/verification/dutyTables.js';
 import type { Keep } from '../agent/keep.js';
 import type { Parcel } from '../agent/outbox.js';
@@ -37,11 +40,15 @@ import { Records } from '../audit/records.js';
 import { addProvedRules } from '../audit/rules.js';
 import type { Nodes } from '../nodes.js';
 import { decodeRoster, findTally, type FoundTally } from './check.js';
-import type { Confirmation } from './confirmation.js';
+import type { Confirmation, NamedNeighbour } from './confirmation.js';
+import { ConfirmedPeriods } from './confirmedPeriods.js';
+import { Departures, readMeterCounts } from './departures.js';
 import { Neighbours } from './neighbours.js';
 import { type Checked, StateReader, type VerifiedBlock } from './reading.js';
+import { Signatures } from './signatures.js';
+import { findWrongWeight, type OwnRecord, type WrongWeight } from './weights.js';
 import { MAX_LIGHT_LEAVES } from '../../../core/src/limits.js';
-import type { Leaves } from '../../../rpc/src/methods/read.js';
+import { type Leaves, notHere } from '../../../rpc/src/methods/read.js';
 
 export interface CountersignerOptions {
   readonly wallet: Pick<Wallet, 'id' | 'account' | 'sign'>;
@@ -64,13 +71,21 @@ interface Progress {
   readonly unanswered?: number;
   /** The newest roster seen, and how many in a row have lacked this home without a reason. */
   readonly roster?: { readonly number: bigint; readonly lacking: number };
+  /** The last few rosters with a wrong weight. */
+  readonly wrongRosters?: readonly (WrongWeight & { readonly number: bigint })[];
 }
 
 /** Who is missing from the signatures, if that has lasted. */
-export type Missing = 'own' | { readonly missing: number; readonly known: number };
+export type Missing =
+  | 'own'
+  | { readonly missing: readonly NamedNeighbour[]; readonly known: number };
 
 /** A signature or a roster can cross a change of the home's standing; three in a row cannot. */
 const LEFT_OUT_AFTER = 3;
+/** The periods of yesterday and today are drawn from at most so many rosters of full size. */
+const MAX_WRONG_ROSTERS = 3;
+/** A missing neighbour's last signature stays verified for as long as the home expects another. */
+const SIGNATURES_KEPT_MS = 35n * CHAIN_DAY_MS;
 
 /** Passes over as many forgotten tallies as one request proves. A long absence leaves thousands. */
 function skipForgotten({ read }: Leaves, first: bigint, tallies: bigint): bigint {
@@ -80,33 +95,75 @@ function skipForgotten({ read }: Leaves, first: bigint, tallies: bigint): bigint
   return number;
 }
 
+/** Whether the rules put the household on a new roster. */
+function isCandidate(leaves: Leaves, account: AccountId): boolean {
+  const { read, chain } = leaves;
+  const { isWilling, isEligible } = readDuty(leaves, account);
+  const owner = read(ACCOUNTS, account);
+  return isWilling && isEligible && !(owner && hasMovedOut({ get: read }, chain, owner));
+}
+
 export class Countersigner {
   readonly neighbours: Neighbours;
   readonly #options: CountersignerOptions;
   readonly #stored: Records<Progress>;
+  readonly #signatures: Signatures;
+  readonly #periods: ConfirmedPeriods;
+  readonly #departures: Departures;
   #progress: Progress | undefined;
+  /** As the last survey proved it. */
+  #record: OwnRecord | undefined;
   #roster: { readonly hash: Hash; readonly bytes: Uint8Array } | undefined;
-  #confirmation: Confirmation | undefined;
+  /** Signatures count from `sinceMs` on. */
+  #survey:
+    | (Pick<Confirmation, 'countedBy'> & PeriodCounts & { readonly sinceMs: bigint })
+    | undefined;
   #state: { readonly hash: Hash; readonly value: Countersigning | undefined } | undefined;
 
   constructor(options: CountersignerOptions) {
     this.#options = options;
     this.neighbours = new Neighbours(options.keep);
+    this.#signatures = new Signatures(options.verify);
+    this.#periods = new ConfirmedPeriods(this.#signatures);
+    this.#departures = new Departures(options.keep);
     this.#stored = new Records(options.keep, 'confirm/progress');
     this.#progress = this.#stored.get('') ?? undefined;
   }
 
   /** Undefined until `survey` has run. */
   get confirmation(): Confirmation | undefined {
-    return this.#confirmation;
+    if (this.#survey === undefined) return undefined;
+    const { sinceMs, ...periods } = this.#survey;
+    const { missing } = this.#findMissing();
+    return { ...this.neighbours.countSigners(sinceMs), ...periods, missing };
+  }
+
+  /** After an outage of the chain, the neighbours have one more checkpoint to sign. */
+  get #missingAtMs(): bigint {
+    return this.#progress?.signed?.beforeMs ?? 0n;
+  }
+
+  #findMissing(): Exclude<Missing, 'own'> {
+    if (this.#progress?.signed === undefined) return { known: 0, missing: [] };
+    return this.neighbours.findMissing(this.#missingAtMs);
   }
 
   get missing(): Missing | undefined {
-    const { unanswered = 0, roster, signed } = this.#progress ?? {};
+    const { unanswered = 0, roster } = this.#progress ?? {};
     if (Math.max(unanswered, roster?.lacking ?? 0) >= LEFT_OUT_AFTER) return 'own';
-    // After an outage of the chain, the neighbours have one more checkpoint to sign.
-    const { known, missing } = this.neighbours.countMissing(signed?.beforeMs ?? 0n);
-    return signed && known > 0 && 2 * missing >= known ? { known, missing } : undefined;
+    const { known, missing } = this.#findMissing();
+    return known > 0 && 2 * missing.length >= known ? { known, missing } : undefined;
+  }
+
+  /** Of the newest roster. */
+  get wrongWeight(): WrongWeight | undefined {
+    const { roster, wrongRosters = [] } = this.#progress ?? {};
+    return wrongRosters.find(({ number }) => number === roster?.number);
+  }
+
+  /** The owner knows that a missing neighbour has gone. Returns false if it is not missing. */
+  forgetNeighbour(account: AccountId): boolean {
+    return this.neighbours.forgetMissing(account, this.#missingAtMs);
   }
 
   /** After the owner has accepted another history. */
@@ -119,6 +176,13 @@ export class Countersigner {
   /** Call it for every alarm: a period that was doubted stays unsigned after the owner accepts. */
   taint(): void {
     if (this.#progress !== undefined) this.#update({ isTainted: true });
+  }
+
+  /** Their numbers, and the signatures of them, may be of another history. */
+  #forgetPeriods(): void {
+    this.#periods.reset();
+    this.#signatures.dropWhere(() => true);
+    this.#record = undefined;
   }
 
   #update(change: Partial<Progress>): boolean {
@@ -143,8 +207,10 @@ export class Countersigner {
       const { tallies } = state;
       const old = this.#progress;
       // A repair of the chain's clock undoes settlements.
-      if (old === undefined || old.next > tallies) this.#update({ since: tallies, next: tallies });
-      else if (old.isTainted) this.#update({ since: tallies, isTainted: false });
+      if (old === undefined || old.next > tallies) {
+        this.#forgetPeriods();
+        this.#update({ since: tallies, next: tallies });
+      } else if (old.isTainted) this.#update({ since: tallies, isTainted: false });
       return work(reader, state, present(this.#progress, 'it was just stored'));
     });
   }
@@ -188,6 +254,7 @@ export class Countersigner {
         return 'skipped';
       }
       const checked = await this.#checkTally(reader, number, { roster, ...found });
+      if (checked !== undefined) await this.#periods.add(reader, found, roster);
       if (!checked?.report.differences.length) return checked;
       // Nothing proves that a node has listed all of the home's items and contracts.
       const other = await nodes.askAnother((node) =>
@@ -316,33 +383,68 @@ export class Countersigner {
     });
   }
 
-  async #noteRoster(reader: StateReader, id: RosterId, { roster: seen }: Progress): Promise<void> {
+  /** Checks a roster when the home first sees it: its own place, and the weights. */
+  async #noteRoster(reader: StateReader, id: RosterId, after: OwnRecord): Promise<void> {
+    const { roster: seen, wrongRosters = [] } = this.#progress ?? {};
     const roster = seen?.number === id.number ? undefined : await this.#loadRoster(reader, id);
     if (roster === undefined) return;
-    const own = this.#options.wallet.id;
-    const { isWilling, isEligible } = await reader.prove((leaves) => readDuty(leaves, own));
+    const { wallet, home } = this.#options;
+    const isDue = await reader.prove((leaves) => isCandidate(leaves, wallet.id));
     const isLacking =
-      isWilling &&
-      isEligible &&
-      roster.candidates.length < MAX_ROSTER &&
-      findRosterIndex(roster, own) < 0;
-    this.neighbours.noteRoster(roster, own);
+      isDue && roster.candidates.length < MAX_ROSTER && findRosterIndex(roster, wallet.id) < 0;
+    const minCredit = home.chain.consensus.validatorMinCredit;
+    const wrong = findWrongWeight(roster, wallet.id, { before: this.#record, after, minCredit });
+    const { number } = id;
+    this.neighbours.noteRoster(roster, wallet.id);
     this.#update({
-      roster: { number: id.number, lacking: isLacking ? (seen?.lacking ?? 0) + 1 : 0 },
+      roster: { number, lacking: isLacking ? (seen?.lacking ?? 0) + 1 : 0 },
+      wrongRosters: [...wrongRosters, ...(wrong ? [{ number, ...wrong }] : [])].slice(
+        -MAX_WRONG_ROSTERS,
+      ),
     });
   }
 
-  /** Follows the roster and the neighbours' signatures, and counts the confirmed periods. */
-  async survey(block: VerifiedBlock): Promise<void> {
-    const day = block.header.time / CHAIN_DAY_MS;
-    this.#confirmation = await this.#ask(block, async (reader, state, progress) => {
-      if (state.roster !== undefined) await this.#noteRoster(reader, state.roster, progress);
+  async #countPeriods(reader: StateReader, state: Countersigning) {
+    const own = await this.#periods.count(reader, {
+      chain: this.#options.home.chain,
+      state,
+      wrongRosters: this.#progress?.wrongRosters?.map(({ number }) => number) ?? [],
+      loadRoster: (id) => this.#loadRoster(reader, id),
+    });
+    if (own !== undefined) return { countedBy: 'home', ...own } as const;
+    const day = reader.block.header.time / CHAIN_DAY_MS;
+    const told = await reader.prove(({ read }) => countConfirmed({ get: read }, day - 1n, day));
+    return { countedBy: 'operator', ...told } as const;
+  }
+
+  /**
+   * Follows the roster and the neighbours' signatures, and counts the confirmed periods.
+   * `announce` gets each neighbour who has left the roster although no meter left the market.
+   */
+  async survey(block: VerifiedBlock, announce: (left: NamedNeighbour) => void): Promise<void> {
+    const { wallet } = this.#options;
+    const { time, version } = block.header;
+    this.#survey = await this.#ask(block, async (reader, state) => {
+      const [owner, meters] = await reader.prove(
+        (leaves) => [leaves.read(ACCOUNTS, wallet.id), readMeterCounts(leaves, wallet.id)] as const,
+      );
+      const { credit, correct, wrong } = owner ?? notHere('the account');
+      const record = { credit, correct, wrong, tallies: state.tallies };
+      if (state.roster !== undefined) await this.#noteRoster(reader, state.roster, record);
+      this.#record = record;
+      this.#departures.note(meters, time);
       // The newest checkpoint is still being signed, so the one before it counts too.
       const spanMs = BigInt(state.minutes * MINUTE_MS);
       const sinceMs = ((state.checkpoint?.timeMs ?? 0n) / spanMs - 1n) * spanMs;
-      await this.neighbours.verify(reader, sinceMs, this.#options.verify);
-      const counts = await reader.prove(({ read }) => countConfirmed({ get: read }, day - 1n, day));
-      return { ...this.neighbours.countSigners(sinceMs), ...counts };
+      this.#signatures.dropWhere(
+        ({ timeMs }) => timeMs > time || time - timeMs > SIGNATURES_KEPT_MS,
+      );
+      await this.neighbours.verify(reader, sinceMs, this.#signatures);
+      await this.neighbours.fetchNames(reader, this.#missingAtMs);
+      const staysListed = !supports(version, 'dropsLeavers');
+      this.neighbours.forgetDeparted(this.#departures, staysListed ? this.#missingAtMs : undefined);
+      this.neighbours.forgetUnlisted(announce);
+      return { sinceMs, ...(await this.#countPeriods(reader, state)) };
     });
   }
 }

@@ -3,6 +3,7 @@
 import type { MarketConfig } from '../../../core/src/markets.js';
 import { hasTrait } from '../../../core/src/mechanismTraits.js';
 import type { Parcel } from '../agent/outbox.js';
+import type { NamedNeighbour } from './confirmation.js';
 import type { Countersigner } from './countersigner.js';
 import type { Checked, VerifiedBlock } from './reading.js';
 
@@ -15,6 +16,8 @@ export interface Turn {
   /** Raises the alarm for a check with differences. If it throws, the check is repeated. */
   readonly report: (checked: Checked) => Promise<void>;
   readonly send: (parcel: Parcel) => void;
+  /** Tells the owner of a neighbour who has left the roster although no meter left the market. */
+  readonly announce?: (left: NamedNeighbour) => void;
 }
 
 /** A node proves only its recent states, so a home that catches up needs newer headers. */
@@ -41,6 +44,6 @@ export async function takeVerifierTurn(signer: Countersigner, turn: Turn): Promi
     if (!hasAlarm() && hasTrait(market.mechanism, 'negotiatesContracts'))
       await handle(await signer.review(block, market));
   if (!hasAlarm()) await handle(await signer.sign(block, billsHeight));
-  await signer.survey(block);
+  await signer.survey(block, (left) => turn.announce?.(left));
   return false;
 }

@@ -19,6 +19,7 @@ export const NOTICE_LEVELS = {
   validators: 'notice',
   metersJoined: 'notice',
   metersLeft: 'notice',
+  neighbourLeft: 'notice',
   forfeit: 'warning',
   gap: 'warning',
   claims: 'warning',

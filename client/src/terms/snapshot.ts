@@ -66,7 +66,7 @@ export function readSchedules({ read, chain: known }: Leaves): Schedule[] {
   });
 }
 
-function readMeters({ read, chain }: Leaves, market: string): Meters {
+export function readMeters({ read, chain }: Leaves, market: string): Meters {
   const sums = supports(chain.version, 'countsTurnover') ? read(TURNOVER, market) : undefined;
   const { joined = NO_METERS, left = NO_METERS } = sums ?? {};
   return { count: read(ENROLLED, market)?.meters ?? 0, joined, left };

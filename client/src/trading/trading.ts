@@ -14,7 +14,7 @@ import { marketOf } from '../../../state/src/chain.js';
 import { Agent } from '../agent/agent.js';
 import type { OwnAccount } from '../agent/chain.js';
 import { readSendingMs } from '../agent/clock.js';
-import { answerDuty, computeNextDrawMs } from '../agent/duty.js';
+import { answerDuty, computeNextDrawMs, mustLeaveRoster } from '../agent/duty.js';
 import { mustAvoidOthers } from '../agent/green.js';
 import { habitOf } from '../agent/habits.js';
 import type { HomeOptions, HomeTies } from '../agent/home.js';
@@ -328,9 +328,11 @@ export class Trading {
     }
   }
 
-  #verify({ duty, isCountersigned }: Seen): void {
-    const { home, outbound, events, agent, isVerifier: isWilling } = this.#options;
-    if ((this.#market === undefined && !isCountersigned) || isWilling === undefined) return;
+  #verify(seen: Seen): void {
+    const { duty, isCountersigned } = seen;
+    const { home, outbound, events, agent, isVerifier } = this.#options;
+    if ((this.#market === undefined && !isCountersigned) || isVerifier === undefined) return;
+    const isWilling = isVerifier && !mustLeaveRoster(seen.version, seen.profile.meter);
     const options = { chain: home.chain, wallet: agent.wallet, isWilling, nowMs: home.clock.now() };
     for (const parcel of answerDuty(duty, options)) {
       if (parcel.kind === 'attest' && !outbound.isOwn(parcel.id))

@@ -235,6 +235,7 @@ class Parts {
         keep,
         restartBelief,
         auditing: this.#auditing,
+        signer,
         notices: this.#notices,
         market: () => this.#market,
         hasLiveReading: () => (this.#live.untilMs ?? 0) > 0,

@@ -7,7 +7,16 @@ import {
   type NoticeKind,
   VALUE_UNITS,
 } from '../../../client/src/notices/notices.js';
-import { flag, hash, integer, list, signed, text } from '../../../rpc/src/methods/forms.js';
+import {
+  account,
+  accountText,
+  flag,
+  hash,
+  integer,
+  list,
+  signed,
+  text,
+} from '../../../rpc/src/methods/forms.js';
 
 const none = z.strictObject({});
 const OWN_TOKEN = " Needs the home's own token.";
@@ -103,6 +112,20 @@ const alarms = z.object({
       signers: z.number().describe('those who have signed its history within two days'),
       settled: z.number().describe('the settled periods of yesterday and today, in UTC'),
       confirmed: z.number().describe('those of them that are confirmed'),
+      countedBy: z
+        .enum(['home', 'operator'])
+        .describe(
+          'whose figures `settled` and `confirmed` are; home: it has verified the signatures',
+        )
+        .optional(),
+      missing: list(
+        z.object({
+          account: accountText('the household'),
+          nickname: text('the name that it chose; empty: none'),
+        }),
+      )
+        .describe('the known neighbours who have not signed for two days')
+        .optional(),
     })
     .describe('absent unless households countersign')
     .optional(),
@@ -253,6 +276,14 @@ export const HOUSEHOLD_METHODS = {
       ids: z.array(z.string().max(500)).max(1000).describe('from `my_notices`'),
     }),
     result: z.object({ acknowledged: z.number().describe('how many of them still stood') }),
+  },
+  my_neighbour_gone: {
+    scope: 'operate',
+    summary:
+      'Stops expecting the signatures of a missing neighbour. If it is on a later roster, the ' +
+      `home follows it as a new one.${OWN_TOKEN}`,
+    params: z.strictObject({ account: account('one of `confirmation.missing` in my_alarms') }),
+    result: z.object({ forgotten: flag('false: that household was not missing') }),
   },
   my_trust: {
     scope: 'operate',

@@ -10,6 +10,7 @@ import type { HomeEvents } from '../../../client/src/events.js';
 import { type Auditing, dismissAlarm } from '../run/auditing.js';
 import type { NoticeFile } from '../run/noticeFile.js';
 import { listAlarms, listNotices } from './alarms.js';
+import { forgetNeighbour, type WarningOptions } from '../run/confirming.js';
 import { parseCheckpoint, trustCheckpoint } from '../folder/trust.js';
 import { Payouts } from '../money/payouts.js';
 import { createRecoveryFile, readRecoveryState } from '../recovery/save.js';
@@ -28,6 +29,7 @@ export interface SetupKeeperOptions extends SetupOptions, Omit<MoveOutOptions, '
   readonly past: Past;
   readonly notices: NoticeFile;
   readonly auditing: Pick<Auditing, 'checks'>;
+  readonly signer: WarningOptions['signer'];
   /** undefined: not known yet, or the meter is in none. */
   readonly market: () => MarketConfig | undefined;
   /** Whether the register of a `sharing` community has a reading. */
@@ -86,6 +88,7 @@ export function createSetupKeeper(options: SetupKeeperOptions): SetupKeeper {
     },
     my_notices: () => ({ notices: listNotices(options.notices.entries) }),
     my_acknowledge: ({ ids }) => ({ acknowledged: options.notices.acknowledge(ids) }),
+    my_neighbour_gone: ({ account }) => ({ forgotten: forgetNeighbour(options, account) }),
     my_trust({ height, hash }) {
       trustCheckpoint(dir, parseCheckpoint(height, hash));
       options.restartBelief();

@@ -90,7 +90,9 @@ export const METRICS = {
   busbar_periods_settled: gauge(
     'Periods of yesterday and today (UTC) that households can confirm.',
   ),
-  busbar_periods_confirmed: gauge('Those of them that most of their verifiers have countersigned.'),
+  busbar_periods_confirmed: gauge(
+    "Those of them that most of their verifiers have countersigned, by the operator's count.",
+  ),
   busbar_verifier_weight: gauge(
     "A household's weight, from 0 to 1, while it is a verifier of the newest period; else 0.",
     'account',

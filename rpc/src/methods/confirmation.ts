@@ -87,7 +87,7 @@ export const confirmationMethods = {
         .describe('the newest checkpoint'),
       candidates: count("households on the day's roster"),
       settled: count('periods of those days that were settled while households countersigned'),
-      confirmed: count('those of them that are confirmed'),
+      confirmed: count("those of them that are confirmed, by the operator's count"),
       periods: list(draw).describe('newest first'),
     }),
     run(view, { from, to = view.tip().timeMs, periods = 0 }) {

@@ -11,12 +11,13 @@ import {
 import { isEligible, weightOf } from '../../../core/src/draw.js';
 import { sha256 } from '../../../core/src/hash.js';
 import { CONSENSUS_RANGES } from '../../../core/src/params.js';
+import { supports } from '../../../core/src/rules.js';
 import { CHAIN_DAY_MS, MINUTE_MS } from '../../../core/src/time.js';
 import type { Chain } from '../chain.js';
 import type { ChangeRule } from '../changes/rule.js';
-import { ACCOUNTS } from '../schema.js';
+import { type Account, ACCOUNTS, METERS } from '../schema.js';
 import { findLayout } from '../sheets/layout.js';
-import { isSuspended } from '../tx/context.js';
+import { isSuspended, isUnbound } from '../tx/context.js';
 import { VERIFIERS } from '../verification/dutyTables.js';
 import { keepRecord } from '../verification/households.js';
 import type { World } from '../world.js';
@@ -37,11 +38,23 @@ const NEVER_SIGNED: Countersigning = {
   roster: undefined,
 };
 
+/** Whether the rules keep a household off the roster because its meter has ended. */
+export function hasMovedOut(
+  world: Pick<World, 'get'>,
+  chain: Chain,
+  { partner }: Account,
+): boolean {
+  if (partner === undefined || !supports(chain.version, 'dropsLeavers')) return false;
+  const meter = world.get(METERS, partner);
+  return meter !== undefined && isUnbound(meter);
+}
+
 function listCandidates(world: World, chain: Chain, timeMs: bigint): readonly RosterEntry[] {
   const all = world.entries(VERIFIERS).flatMap(({ key: account, value }) => {
     const owner = present(world.get(ACCOUNTS, account), 'a volunteer has its account');
     const standing = { credit: owner.credit, suspended: isSuspended(owner, timeMs) };
     if (!value.isWilling || !isEligible(standing, chain.consensus.validatorMinCredit)) return [];
+    if (hasMovedOut(world, chain, owner)) return [];
     return [{ account, publicKey: owner.publicKey, weight: weightOf(owner) }];
   });
   if (all.length <= MAX_ROSTER) return all;

@@ -71,8 +71,13 @@ export const enrolledFromMs = (chain: Chain, meter: Meter): bigint =>
   meter.fromPeriod * (marketOf(chain, meter.market)?.periodMs ?? 1n);
 
 /** Its last period is known; until then it stays with its market (meters-and-grid "Meters"). */
-export const isUnbound = ({ market, fromPeriod }: Meter): boolean =>
-  market === '' && fromPeriod > 0n;
+export const isUnbound = ({
+  market,
+  fromPeriod,
+}: {
+  market: string;
+  fromPeriod: bigint;
+}): boolean => market === '' && fromPeriod > 0n;
 
 /** In which market the meter is enrolled at a time. */
 export const marketOfMeter = (chain: Chain, meter: Meter, timeMs: bigint): string =>
