@@ -70,6 +70,7 @@ import { Upgrades } from './upgrades/upgrades.js';
 import { FRAMES, readGossip } from './net/wire.js';
 import { createSnapshotParts, type SnapshotParts } from './snapshot/snapshotParts.js';
 import { FaultLog } from './faults/faultLog.js';
+import { RefusedBlock } from './faults/refusedBlock.js';
 import { startParkingLog } from './faults/logParking.js';
 import { adviseUpgrade } from './upgrades/advice.js';
 import { createWaitingScreen } from './faults/screenWaiting.js';
@@ -115,6 +116,7 @@ export async function layFoundation(options: FoundationOptions): Promise<Foundat
     upgrades: new Upgrades({ ...options, executor, verify }),
     mempool,
     faults: new FaultLog(options),
+    refused: new RefusedBlock({ dataDir, executor, log: options.log }),
     committer: new Committer({
       executor,
       store,

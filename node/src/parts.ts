@@ -35,6 +35,7 @@ import { Upgrades } from './upgrades/upgrades.js';
 import type { HistoryCheck } from './history/historyCheck.js';
 import type { SnapshotStart } from './snapshot/snapshotStart.js';
 import type { FaultLog } from './faults/faultLog.js';
+import type { RefusedBlock } from './faults/refusedBlock.js';
 
 /** What the network calls; see net/. */
 export interface PeerEvents {
@@ -92,6 +93,7 @@ export interface Foundation {
   readonly executor: Executor;
   readonly mempool: Mempool;
   readonly faults: FaultLog;
+  readonly refused: RefusedBlock;
   readonly committer: Committer;
   /** Both exist only with continuous backups. */
   readonly blockLog: BlockLog | undefined;

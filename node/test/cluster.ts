@@ -103,6 +103,7 @@ const POLL_MS = 20;
 
 export class Cluster {
   readonly dir = mkdtempSync(join(tmpdir(), 'busbar-cluster-'));
+  readonly genesisJson: object;
   readonly genesis: Genesis;
   readonly names: readonly string[];
   readonly nodes = new Map<string, NodeParts>();
@@ -121,33 +122,32 @@ export class Cluster {
     const validators = Array.from({ length: options.validators }, (_, i) => `v${i + 1}`);
     this.names = ['centre', 'standby', ...validators];
     const rate = options.rate ?? 60;
-    this.genesis = readGenesis(
-      testGenesis(options.homes ?? ['ann', 'bob'], {
-        clock: { wallStartMs: options.stepped?.wallMs() ?? Date.now(), chainStartMs: 0, rate },
-        ...(options.format !== undefined && { format: options.format }),
-        consensus: {
-          minBlockMs: 50,
-          maxIdleMs: options.maxIdleMs ?? 1000,
-          proposeTimeoutMs: 400,
-          voteTimeoutMs: 200,
-          driftMs: 300,
-          ...options.consensus,
-        },
-        centres: ['centre', 'standby'].map((name) => ({
-          name,
-          publicKey: toHex(person(name).key),
-        })),
-        validators: validators.map((name) => ({
-          name,
-          organisation: name,
-          publicKey: toHex(person(name).key),
-        })),
-        peers: (options.followers ?? []).map((name) => ({
-          publicKey: toHex(person(name).key),
-          address: '/ip4/127.0.0.1/tcp/9000',
-        })),
-      }),
-    );
+    this.genesisJson = testGenesis(options.homes ?? ['ann', 'bob'], {
+      clock: { wallStartMs: options.stepped?.wallMs() ?? Date.now(), chainStartMs: 0, rate },
+      ...(options.format !== undefined && { format: options.format }),
+      consensus: {
+        minBlockMs: 50,
+        maxIdleMs: options.maxIdleMs ?? 1000,
+        proposeTimeoutMs: 400,
+        voteTimeoutMs: 200,
+        driftMs: 300,
+        ...options.consensus,
+      },
+      centres: ['centre', 'standby'].map((name) => ({
+        name,
+        publicKey: toHex(person(name).key),
+      })),
+      validators: validators.map((name) => ({
+        name,
+        organisation: name,
+        publicKey: toHex(person(name).key),
+      })),
+      peers: (options.followers ?? []).map((name) => ({
+        publicKey: toHex(person(name).key),
+        address: '/ip4/127.0.0.1/tcp/9000',
+      })),
+    });
+    this.genesis = readGenesis(this.genesisJson);
   }
 
   clock(name = ''): NodeClock {

@@ -42,6 +42,8 @@ import { printAccount } from '../../../core/src/ids.js';
 import { toJson } from '../../../rpc/src/protocol/encode.js';
 import { withSubmit } from '../options/signing.js';
 import { withAccount, withPages, ACCOUNT_HELP } from '../options/account.js';
+import { withNode } from '../options/node.js';
+import type { BalancesOptions } from '../accounts/balances.js';
 import { findGivenName } from '../../../operator/src/givenNames.js';
 import { openNamedAccount, resolveAccount } from '../accounts/resolve.js';
 
@@ -62,6 +64,13 @@ this command. For a household that runs the home program, use "busbar admit --re
 
 Example:
   $ busbar account replace-key bb1... --key-of new.json --key centre.json --dir ./net`;
+
+const BALANCES_HELP = `
+It needs only the running node of this machine, or a token with the scope "operate". On a machine
+that has refused a block of the centre, these are the balances of the last valid block.
+
+Example:
+  $ busbar account balances --out balances.json`;
 
 export function register(program: Command): void {
   const account = program.command('account');
@@ -84,6 +93,15 @@ export function register(program: Command): void {
     .option('--genesis <file>', "genesis file for --out; default: the node's own")
     .addHelpText('after', '\nExample:\n  $ busbar account journal bb1... --dir ./net --json')
     .action(journal);
+  withNode(account.command('balances'))
+    .description("list every account's balance at the node's newest block, verified")
+    .option('--out <file>', 'write the balances with their proofs to this file, for busbar verify')
+    .option('--genesis <file>', "genesis file; default: the node's own")
+    .option('--json', 'one JSON document on stdout')
+    .addHelpText('after', BALANCES_HELP)
+    .action(async (options: BalancesOptions) => {
+      await (await import('../accounts/balances.js')).exportBalances(options);
+    });
   // An empty name takes it back.
   withSubmit(account.command('name <name>'))
     .description('choose the name under which neighbours see your home')

@@ -115,7 +115,8 @@ Example:
 
 const TAKE_OVER_HELP = `
 Run it on the machine that is to become the centre, and again once the validators have approved.
-The old centre's vote is not needed. A machine that is no validator also takes its place as one.
+Among four or more validators, the old centre's vote is not needed. A machine that is no validator
+also takes its place as one.
 
 Example:
   $ busbar validator take-over`;

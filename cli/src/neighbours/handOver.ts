@@ -6,6 +6,7 @@ import {
   becomeCentre,
   findTakeover,
   requestCentreRole,
+  requireValidChain,
 } from '../../../launcher/src/setup/takeOver.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import type { PublicKey } from '../../../core/src/ids.js';
@@ -41,6 +42,7 @@ export async function takeOver(options: TakeOverOptions): Promise<void> {
   const config = findCentreConfig(options);
   const actor = await openNode(options);
   requireKind(actor, 'handOver');
+  await requireValidChain(actor);
   await waitForHistory(actor.client);
   if ((await findTakeover(actor)) === undefined)
     await confirmProposal(`This machine will take over the centre's role. ${DUTIES}`, options);

@@ -65,6 +65,18 @@ async function prepareGridKey(actor: Actor, config: string, isWanted: boolean | 
   return publicKey;
 }
 
+/** A proposal needs a block, and the only validator makes none that this machine would accept. */
+export async function requireValidChain({ client }: Actor): Promise<void> {
+  const { refusedHeight } = await client.call('node_status', {});
+  if (refusedHeight === undefined) return;
+  throw new ProtocolError(
+    'SAFETY_ALARM',
+    `this machine cannot take over: it has refused block ${refusedHeight} of the only ` +
+      'validator, and only that validator could approve the proposal. Keep this folder, and ' +
+      'save all balances with their proofs: busbar account balances --out balances.json',
+  );
+}
+
 /** Undefined if the actor is no centre and no proposal to make it one is open. */
 export async function findTakeover({ client, signer }: Actor): Promise<Takeover | undefined> {
   const key = toHex(signer.publicKey);
@@ -86,6 +98,7 @@ export async function requestCentreRole(
   { grid }: { readonly grid?: boolean | undefined } = {},
 ): Promise<Takeover> {
   requireKind(actor, 'handOver');
+  await requireValidChain(actor);
   const found = await findTakeover(actor);
   if (found !== undefined) return found;
   const gridKey = await prepareGridKey(actor, config, grid);

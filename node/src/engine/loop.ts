@@ -40,10 +40,11 @@ import { type Outbound, summaryOf } from './outbound.js';
 import { Pace } from './pace.js';
 import type { Counters, Log, NodeClock, Stop, Timers } from '../ports.js';
 import { OtherRules } from '../upgrades/otherRules.js';
-import { type CertifiedBlock, checkCertified, type SyncedBlocks } from './synced.js';
+import { type CertifiedBlock, checkSynced, type SyncedBlocks } from './synced.js';
 import { validateBlock } from './validate.js';
 import type { SignatureMemory } from './signatures.js';
 import { createOwnFault, type FaultLog } from '../faults/faultLog.js';
+import type { RefusedBlock } from '../faults/refusedBlock.js';
 
 export interface LoopNeeds {
   readonly machine: ConsensusMachine;
@@ -54,6 +55,7 @@ export interface LoopNeeds {
   readonly outbound: Outbound;
   readonly inclusion: Inclusion;
   readonly faults: FaultLog;
+  readonly refused: Pick<RefusedBlock, 'record'>;
   readonly signatures: SignatureMemory;
   readonly heralds: Pick<Heralds, 'opened' | 'next' | 'believe'>;
   readonly clock: NodeClock;
@@ -274,6 +276,7 @@ export class Loop {
       if (fault !== undefined) throw fault;
     }
     this.#alarm = alarm;
+    if (alarm.what === 'certifiedInvalid') this.#needs.refused.record();
     counters.misbehaviour();
     log.error({ what: alarm.what, height: `${alarm.height}` }, 'safety alarm');
   }
@@ -471,7 +474,8 @@ export class Loop {
     let refusal: ErrorCode | undefined;
     for (const synced of blocks) {
       if (synced.block.head.height <= executor.at.parent.height) continue;
-      refusal = this.#checkSynced(synced);
+      const validate = () => this.#validateFinal(synced.block);
+      refusal = checkSynced(synced, this.#context, { validate, ...this.#needs });
       if (refusal !== undefined) break;
       const hasMore = synced !== blocks.at(-1);
       await this.#makeFinal(synced, hasMore);
@@ -482,18 +486,5 @@ export class Loop {
     if (blocks.length > 1) await committer.flush();
     if (executor.at.parent.height > before) this.#moveOn();
     done(refusal);
-  }
-
-  /** The certificate is checked first, then the block is executed as any other. */
-  #checkSynced(synced: CertifiedBlock): ErrorCode | undefined {
-    const { clockGuard, heralds } = this.#needs;
-    const { block } = synced;
-    const refusal = checkCertified(synced, this.#context, this.#needs);
-    if (refusal !== undefined) return refusal;
-    if (clockGuard.defers(block.head)) return 'FROM_FUTURE';
-    heralds.believe(block.head);
-    const verdict = this.#validateFinal(block);
-    if (!verdict.valid && verdict.code === 'UNKNOWN_VERSION') this.#needs.onOtherRules(block);
-    return verdict.valid ? undefined : verdict.code;
   }
 }

@@ -2,7 +2,10 @@
 import type { Block } from '../../../core/src/block.js';
 import type { ErrorCode } from '../../../core/src/errors.js';
 import type { Certificate } from '../../../core/src/vote.js';
-import type { Executor } from './executor.js';
+import type { Heralds } from '../beacon/heralds.js';
+import type { ClockGuard } from '../clockGuard/guard.js';
+import type { RefusedBlock } from '../faults/refusedBlock.js';
+import type { Executor, Verdict } from './executor.js';
 import type { HeightContext } from './height.js';
 import type { SignatureMemory } from './signatures.js';
 import { commitRefusal } from './validate.js';
@@ -21,13 +24,33 @@ export interface SyncedBlocks {
   readonly done: (refusal: ErrorCode | undefined) => void;
 }
 
-/** Returns why the certificate does not make this the next block, or undefined. */
-export function checkCertified(
+interface SyncedNeeds {
+  readonly executor: Executor;
+  readonly signatures: SignatureMemory;
+  readonly clockGuard: Pick<ClockGuard, 'defers'>;
+  readonly heralds: Pick<Heralds, 'believe'>;
+  readonly refused: Pick<RefusedBlock, 'record'>;
+  readonly onOtherRules: (block: Block) => void;
+  /** Executes the block. */
+  readonly validate: () => Verdict;
+}
+
+/** Returns why this is not the next block, or undefined. Its certificate is checked first. */
+export function checkSynced(
   { block, certificate }: CertifiedBlock,
   { height, set }: HeightContext,
-  needs: { readonly executor: Executor; readonly signatures: SignatureMemory },
+  needs: SyncedNeeds,
 ): ErrorCode | undefined {
   if (block.head.height !== height) return 'BAD_BLOCK';
   const [{ chainId }, { verify }] = [needs.executor.at.chain, needs.signatures];
-  return commitRefusal(certificate, { chainId, verify, set, height, blockHash: block.hash });
+  const claim = { chainId, verify, set, height, blockHash: block.hash };
+  const refusal = commitRefusal(certificate, claim);
+  if (refusal !== undefined) return refusal;
+  if (needs.clockGuard.defers(block.head)) return 'FROM_FUTURE';
+  needs.heralds.believe(block.head);
+  const verdict = needs.validate();
+  if (verdict.valid) return undefined;
+  if (verdict.code === 'UNKNOWN_VERSION') needs.onOtherRules(block);
+  else needs.refused.record();
+  return verdict.code;
 }

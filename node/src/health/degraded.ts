@@ -33,7 +33,7 @@ export function degradedOf(parts: RunningParts): readonly ErrorCode[] {
   if (clockFaultOf(parts)?.isOwn === true) codes.push('CLOCK_OFF');
   const clock = parts.clockGuard.findProblem();
   if (clock !== undefined) codes.push(CLOCK_CODES[clock.doubt]);
-  if (parts.machine.why().alarmed) codes.push('SAFETY_ALARM');
+  if (parts.machine.why().alarmed || parts.refused.height !== undefined) codes.push('SAFETY_ALARM');
   if (parts.upgrades.fault !== undefined) codes.push('UNKNOWN_VERSION');
   if (parts.faults.blocking !== undefined) codes.push('OWN_FAULT');
   if (parts.blockLog?.trouble !== undefined) codes.push('BACKUP_FAILING');

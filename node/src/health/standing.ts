@@ -9,6 +9,7 @@ import type { Genesis } from '../../../state/src/genesis/genesis.js';
 import type { Committer } from '../engine/commit.js';
 import type { Executor } from '../engine/executor.js';
 import type { ClockGuard } from '../clockGuard/guard.js';
+import type { RefusedBlock } from '../faults/refusedBlock.js';
 import type { OtherChains } from './otherChains.js';
 import type { PeerClocks } from './peerClocks.js';
 import type { Links, Log, NodeClock, Timers } from '../ports.js';
@@ -30,6 +31,7 @@ export interface StandingNeeds {
   readonly pulse: Pick<Pulse, 'tipOf'>;
   readonly peerClocks: PeerClocks;
   readonly clockGuard: Pick<ClockGuard, 'isWaiting'>;
+  readonly refused: Pick<RefusedBlock, 'height'>;
   readonly otherChains: Pick<OtherChains, 'chainOf'>;
   readonly sync: Pick<Sync, 'running'>;
   readonly voters: Pick<Voters, 'findHold'>;
@@ -160,7 +162,8 @@ export class Standing {
     const { centres, validators } = networkOf(executor.world());
     const hasOthers = ![...centres, ...validators].every((m) => this.#isOwn(m));
     if (hasOthers && this.peers().length === 0) return 'cut off';
-    if (this.#needs.clockGuard.isWaiting()) return 'halted';
+    if (this.#needs.clockGuard.isWaiting() || this.#needs.refused.height !== undefined)
+      return 'halted';
     if (sync.running || this.isBehind()) return 'behind';
     const isHalted = this.isQuorumGone() || this.isSilent() || machine.why().alarmed;
     return isHalted ? 'halted' : undefined;

@@ -290,6 +290,10 @@ export interface WhyOptions {
 
 export function whyView(parts: NodeParts, options: WhyOptions): WhyView {
   const { machine, standing, executor } = parts;
+  // The advice for other causes would have the node catch up, or give up its store.
+  const refusal = parts.refused.explain();
+  if (refusal !== undefined)
+    return { blocked: true, causes: [{ code: 'SAFETY_ALARM', detail: refusal }] };
   const why = machine.why();
   const trouble = standing.trouble();
   const isStopped = trouble === 'cut off' || trouble === 'halted' || standing.isQuorumGone();

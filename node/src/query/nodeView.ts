@@ -75,6 +75,7 @@ export function viewOf(parts: NodeParts, options: ViewOptions): NodeView {
     syncing: () => sync.running,
     snapshotSync: () => findSnapshotSync(parts),
     degraded: () => degradedOf(parts),
+    findRefusedHeight: () => parts.refused.height,
     peers: () => parts.links.connected().map((key) => peerView(parts, options, key)),
     why: () => whyView(parts, { degraded: degradedOf(parts), ...options }),
     unvoted: () => ownUnvoted(parts).length,

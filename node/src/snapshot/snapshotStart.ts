@@ -20,6 +20,7 @@ import type { Loaded } from './load.js';
 import type { SignedBlock } from './read.js';
 import { findDisbelief } from './trust.js';
 import type { Executor } from '../engine/executor.js';
+import type { RefusedBlock } from '../faults/refusedBlock.js';
 import type { TrustedHeader } from '../../../light/src/believe.js';
 import { World } from '../../../state/src/world.js';
 import { hasRetention } from '../ownRetention.js';
@@ -36,6 +37,7 @@ export interface SnapshotStartNeeds {
   readonly pulse: Pick<Pulse, 'tipOf'>;
   readonly signer: Pick<Signer, 'recent'>;
   readonly executor: Pick<Executor, 'at' | 'world'>;
+  readonly refused: Pick<RefusedBlock, 'height'>;
   readonly snapshotSync?: boolean | undefined;
   readonly clock: NodeClock;
   readonly log: Pick<Log, 'info' | 'warn'>;
@@ -81,6 +83,8 @@ export class SnapshotStart {
   async run(isStuck = false): Promise<void> {
     const { clock, log, signer, executor, snapshotSync } = this.#needs;
     if (snapshotSync !== true && !(isStuck && hasRetention(executor))) return;
+    // A snapshot from beyond a refused block would replace the honest state with the false one.
+    if (this.#needs.refused.height !== undefined) return;
     this.fromHeight = executor.at.parent.height;
     this.#leastHeight = isStuck ? this.fromHeight + 1n : MIN_SNAPSHOT_HEIGHT;
     // A snapshot would cost a validator its sign-state (signer/olderState.ts). It would then vote

@@ -79,6 +79,9 @@ export const nodeMethods = {
       votes: count("governance proposals that await this validator's vote"),
       degraded: list(text('codes')).describe("error codes of the node's current faults"),
       trouble: text('set while no blocks arrive: "cut off", "behind" or "halted"').optional(),
+      refusedHeight: integer(
+        'set if the only validator has signed this next block, and this node finds it invalid',
+      ).optional(),
       centresAway: list(text('names'))
         .describe('centres that have lost their turn to propose blocks')
         .optional(),
@@ -86,6 +89,7 @@ export const nodeMethods = {
     isVital: true,
     run(view) {
       const { height, hash: finalHash, stateRoot, timeMs } = view.tip();
+      const refusedHeight = view.findRefusedHeight?.();
       const progress = view.snapshotSync?.();
       return {
         chainId: view.chain.chainId,
@@ -104,6 +108,7 @@ export const nodeMethods = {
         clockOffsetMs: view.clockOffsetMs() ?? null,
         votes: view.unvoted(),
         ...healthOf(view)(),
+        ...(refusedHeight !== undefined && { refusedHeight }),
         ...awayIn(view),
         at: { height, status: 'final' as const },
       };

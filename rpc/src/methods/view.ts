@@ -181,6 +181,8 @@ export interface NodeView {
   syncing(): boolean;
   snapshotSync?(): SnapshotSyncView | undefined;
   degraded(): readonly ErrorCode[];
+  /** The block of a sole validator that this node finds invalid (consensus 3.4c). */
+  findRefusedHeight?(): bigint | undefined;
   peers(): readonly PeerView[];
   /** Surveys the other machines; a node without sockets cannot. */
   readonly network?: (() => Promise<NetworkView>) | undefined;

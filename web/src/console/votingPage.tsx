@@ -36,11 +36,20 @@ function Ballots(): JSX.Element {
     document.title = data.community;
   }, [data]);
   if (data === undefined) return <Notice of={query} />;
-  // Only this page's server adds it.
-  const { snapshotSync } = data as { readonly snapshotSync?: SnapshotSync };
+  // Only this page's server adds these.
+  const { snapshotSync, refusedHeight } = data as {
+    readonly snapshotSync?: SnapshotSync;
+    readonly refusedHeight?: string;
+  };
   return (
     <>
       <h1>{data.community}</h1>
+      {refusedHeight !== undefined && (
+        <div class="note alarm" role="alert">
+          <p>{words().refused({ height: refusedHeight })}</p>
+          <code>busbar account balances --out balances.json</code>
+        </div>
+      )}
       <nav class="place-tabs">
         <a href={hrefOf('votes')} aria-current={isExploring ? undefined : 'page'}>
           {words().title}

@@ -41,6 +41,7 @@ function checkOrigin({ headers: { host = '', origin } }: FastifyRequest): void {
 
 type Session = Pick<ResultOf<'session'>, 'community' | 'currency' | 'priceDecimals'> & {
   readonly snapshotSync: object | undefined;
+  readonly refusedHeight: string | undefined;
 };
 type Handlers = ReadonlyMap<string, (params: unknown) => Promise<unknown>>;
 
@@ -60,8 +61,14 @@ function createHandlers(setup: ConsoleSetup): Handlers {
       async (): Promise<Session> => {
         const { name, money } = await client.call('chain_parameters', {});
         const { currency, priceDecimals } = money;
-        const { snapshotSync } = await client.call('node_status', {});
-        return { community: name, currency, priceDecimals: Number(priceDecimals), snapshotSync };
+        const { snapshotSync, refusedHeight } = await client.call('node_status', {});
+        return {
+          community: name,
+          currency,
+          priceDecimals: Number(priceDecimals),
+          snapshotSync,
+          refusedHeight,
+        };
       },
     ],
     [
