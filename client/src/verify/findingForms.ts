@@ -5,6 +5,10 @@ export const FORK_FORM = 'busbar/fork/1';
 export const AUDIT_FORM = 'busbar/audit/1';
 export const TALLY_FORM = 'busbar/tally/1';
 
+/** Also of a later release, or one that is cut short. */
+export const isFindingText = (text: string): boolean =>
+  /"form":\s*"busbar\/(fork|audit|tally)\//.test(text);
+
 /** A failed check of the bills or of a tally, with the headers that lead to it. */
 interface FailedCheck {
   readonly chainId: Uint8Array;

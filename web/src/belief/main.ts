@@ -59,6 +59,8 @@ async function verdictOf(task: Task, node: Node): Promise<Verdict> {
     const { statementTask } = await loaded(import('./statement.js'));
     return statementTask(task, { home, node });
   }
+  if (task.is === 'finding')
+    return (await loaded(import('./finding.js'))).checkFinding(task.text, node, home);
   if (task.is === 'file') return proofFile(task, { home, headers, node });
   if (task.is === 'answer') return checkAnswer(task, { home, headers, node });
   let isClockWrong = false;

@@ -74,6 +74,8 @@ export type Task =
       readonly method: string;
       readonly params: Readonly<Record<string, unknown>>;
     }
+  /** The file that a home has saved with an alarm. The verdict's value is a FindingVerdict. */
+  | { readonly is: 'finding'; readonly text: string }
   /** The newest block. */
   | { readonly is: 'look' };
 

@@ -10,11 +10,13 @@ import {
   openPdf,
   verifyOpenedPdf,
 } from '../../../community/src/invoicePdf/redraw.js';
+import { isFindingText } from '../../../client/src/verify/findingForms.js';
 import { toHex } from '../../../core/src/bytes.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { explain } from '../../../messages/src/explanation.js';
 import { type GenesisOptions, readGenesis } from '../../../state/src/genesis/genesis.js';
 import { checkProofs, isProofText } from './checkProofs.js';
+import { checkFinding } from './checkFinding.js';
 import type { Community, Result, Task } from './results.js';
 
 /** As in `busbar verify`. A year's invoice of ten metering points has about 2 MB. */
@@ -92,6 +94,7 @@ async function checkPdf(task: Task): Promise<Result> {
 async function checkText({ file, communities }: Task): Promise<Result> {
   if (file.size > MAX_GENESIS_BYTES) return { kind: 'obstacle', cause: 'tooLarge' };
   const text = await file.text();
+  if (isFindingText(text)) return checkFinding(text, communities);
   const community = openGenesis(text)?.community;
   if (community !== undefined) return { kind: 'genesis', community };
   if (isProofText(text)) return checkProofs(text, communities);

@@ -6,6 +6,7 @@ import type { CheckedDocument } from '../../../bills/src/document/verify.js';
 import type { Notice } from '../../../bills/src/sharing/notices.js';
 import type * as form from '../../../bills/src/statement/form.js';
 import type { AccountBalance } from '../../../client/src/verify/balanceProof.js';
+import type { FindingVerdict } from '../../../client/src/verify/findingVerdict.js';
 
 /** A genesis file, and what follows from it. */
 export interface Community {
@@ -65,9 +66,18 @@ export interface ProofResult {
   readonly hasFormerValidators: boolean;
 }
 
+/** The file that a home saves with an alarm. */
+export interface FindingResult {
+  readonly kind: 'finding';
+  readonly chainId: string;
+  /** Undefined without its genesis file. */
+  readonly verdict: FindingVerdict | undefined;
+}
+
 export type Result =
   | ProofResult
   | InvoiceResult
+  | FindingResult
   | { readonly kind: 'genesis'; readonly community: Community }
   | { readonly kind: 'forgery'; readonly cause: Forgery }
   | { readonly kind: 'obstacle'; readonly cause: Obstacle };

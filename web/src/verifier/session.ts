@@ -76,7 +76,8 @@ async function checkFiles(files: readonly File[]): Promise<void> {
     const { result, file } = entry;
     const lacksGenesis =
       (result.kind === 'invoice' && result.community === undefined) ||
-      (result.kind === 'proof' && result.content === undefined);
+      (result.kind === 'proof' && result.content === undefined) ||
+      (result.kind === 'finding' && result.verdict === undefined);
     if (!lacksGenesis) continue;
     if (communities.some(({ chainId }) => chainId === result.chainId))
       all[i] = { ...entry, result: await runCheck({ file, communities }) };

@@ -10,9 +10,10 @@ import {
 import type { ComponentChildren, JSX } from 'preact';
 import { useSentence } from '../console/kit/explained.js';
 import { formatSpan } from '../console/kit/format.js';
+import { FindingDetails, findingWords } from '../kit/finding.js';
 import { type Judgement, judgeInvoice } from './judge.js';
 import { judgeProof, ProofDetails } from './proofDetails.js';
-import type { InvoiceResult } from './results.js';
+import type { FindingResult, InvoiceResult } from './results.js';
 import {
   describeHistory,
   describeIssued,
@@ -47,17 +48,19 @@ const LOOKS = {
 
 interface FrameProps {
   readonly status: keyof typeof LOOKS;
+  /** By default that of the status. */
+  readonly title?: string;
   readonly file: File;
   readonly children: ComponentChildren;
 }
 
-function Frame({ status, file, children }: FrameProps): JSX.Element {
+function Frame({ status, title, file, children }: FrameProps): JSX.Element {
   const [Icon, tone] = LOOKS[status];
   return (
     <article class={`verdict ${tone}`} data-status={status}>
       <Icon aria-hidden="true" />
       <div>
-        <h2>{words().status[status]}</h2>
+        <h2>{title ?? words().status[status]}</h2>
         <p class="small quiet file">{cleanText(file.name)}</p>
         {children}
       </div>
@@ -175,6 +178,46 @@ function Invoice({ file, result }: InvoiceProps): JSX.Element {
   );
 }
 
+function Finding({
+  file,
+  result,
+}: {
+  readonly file: File;
+  readonly result: FindingResult;
+}): JSX.Element {
+  const { chainId, verdict } = result;
+  const { communities } = memory.value;
+  const community = communities.find((one) => one.chainId === chainId);
+  const say = findingWords();
+  if (chainId !== '' && community === undefined && communities.length > 0)
+    return (
+      <Frame status="otherCommunity" file={file}>
+        <p>{say.refused.otherChain}</p>
+      </Frame>
+    );
+  if (verdict === undefined)
+    return (
+      <Frame status="noGenesis" file={file}>
+        <p>{say.noGenesis}</p>
+      </Frame>
+    );
+  const isProved = 'height' in verdict;
+  return (
+    <Frame
+      status={isProved ? 'invalid' : 'obstacle'}
+      title={say.titles[verdict.status]}
+      file={file}
+    >
+      <FindingDetails verdict={verdict} />
+      {isProved && <p>{say.advice}</p>}
+      <List
+        title={words().lists.unchecked}
+        lines={isProved && !community?.isCompared ? [words().uncompared] : []}
+      />
+    </Frame>
+  );
+}
+
 export function Verdict({ entry: { file, result } }: { readonly entry: Entry }): JSX.Element {
   if (result.kind === 'invoice') return <Invoice file={file} result={result} />;
   if (result.kind === 'proof') {
@@ -185,6 +228,7 @@ export function Verdict({ entry: { file, result } }: { readonly entry: Entry }):
       </Frame>
     );
   }
+  if (result.kind === 'finding') return <Finding file={file} result={result} />;
   if (result.kind === 'genesis') {
     const isOther = strangers.value.some(({ chainId }) => chainId === result.community.chainId);
     return (

@@ -3,8 +3,11 @@
 import { BadgeCheck, ShieldAlert, ShieldQuestionMark } from 'lucide-preact';
 import { useState } from 'preact/hooks';
 import type { FigureName } from '../../../../bills/src/statement/figures.js';
+import { isFindingText } from '../../../../client/src/verify/findingForms.js';
+import type { FindingVerdict } from '../../../../client/src/verify/findingVerdict.js';
 import { check } from '../../belief/belief.js';
 import type { BillVerdict, StatementTask } from '../../belief/messages.js';
+import { defer } from '../../kit/deferred.js';
 import { Section } from '../../kit/section.js';
 import { language } from '../../show/language.js';
 import { dayOf } from './span.js';
@@ -44,7 +47,11 @@ interface Found {
   /** undefined: neither is known. */
   readonly holds?: boolean | 'partly';
   readonly said: readonly string[];
+  /** Of the file that a home has saved with an alarm. */
+  readonly finding?: FindingVerdict;
 }
+
+const FindingNote = defer(async () => (await import('./findingNote.js')).FindingNote);
 
 const MAX_FAULTS = 20;
 
@@ -86,7 +93,13 @@ async function findIn(file: File): Promise<Found> {
   const { noStatement, noProofs, notNow, holds, changed, says } = billWords();
   if (BARE.test(file.name)) return { said: [noProofs] };
   if (file.size > MAX_BYTES) return { said: [noStatement] };
-  const verdict = await check(await readTask(file), PATIENCE_MS);
+  const task = await readTask(file);
+  if ('text' in task && isFindingText(task.text)) {
+    const judged = await check({ is: 'finding', text: task.text }, PATIENCE_MS);
+    const finding = judged.is === 'told' ? (judged.value as FindingVerdict | undefined) : undefined;
+    return finding === undefined ? { said: [notNow] } : { said: [], finding };
+  }
+  const verdict = await check(task, PATIENCE_MS);
   if (verdict.is === 'told' && verdict.code === 'template1')
     return { said: [billWords().olderPdf] };
   if (verdict.is === 'told' && verdict.code === 'foreign')
@@ -161,6 +174,7 @@ export function CheckFile() {
       </label>
       <div role="status">
         <Finding {...found} />
+        {found.finding && <FindingNote verdict={found.finding} />}
       </div>
       <p class="quiet field">{checkWhere}</p>
     </Section>
