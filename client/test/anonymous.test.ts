@@ -30,7 +30,8 @@ const NET_WH = { sun: 700, mill: -430, flat: -170, idle: 0, guest: 0 };
 type Name = keyof typeof NET_WH;
 
 /** They write, or need a connection. Events are read below. */
-const NOT_READS = /^(events_|tx_submit|listing_sign$|meter_submitLive|rpc\.discover)/;
+const NOT_READS =
+  /^(events_|tx_submit|listing_sign$|meter_submitLive|home_reportAlarm|rpc\.discover)/;
 /** What the manual lists as public: the member list, keys, credit and energy source. */
 const PUBLIC_METHODS = ['account_get', 'account_find', 'credit_history', 'chain_genesis'];
 const PUBLIC_LEAVES = [7, 26, 155];

@@ -6,7 +6,13 @@ import { parseArgs } from 'node:util';
 import { plantFault, searchFaults } from './faults.js';
 
 /** A tie needs two markets with bids. community/test/consoleTies.test.ts runs these. */
-const TESTED_ELSEWHERE = ['ties_flow', 'ties_saveCentre', 'ties_square', 'ties_bookPayment'];
+const TESTED_ELSEWHERE = [
+  'alarms_finding',
+  'ties_flow',
+  'ties_saveCentre',
+  'ties_square',
+  'ties_bookPayment',
+];
 /** The years with --restores run these. */
 const AFTER_RESTORE = ['restore_explainSeals', 'restore_confirmNumber'];
 

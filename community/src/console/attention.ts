@@ -10,6 +10,7 @@ import { countTroubledMails } from '../invoices/overview.js';
 import { listDocumentRuns } from '../invoices/runTable.js';
 import { listUnsent, type UnsentLetter } from '../mail/unsent.js';
 import { listSuspended } from '../mandates/mandate.js';
+import { listAlarmReports } from '../members/alarms.js';
 import { listJoinRequests } from '../members/invitations.js';
 import { listSilentMeters } from '../meterChecks/silent.js';
 import { listMachines } from '../neighbours/machines.js';
@@ -25,7 +26,8 @@ import { findExpiryDelay } from './retention.js';
 
 /** In the order of urgency. */
 const ATTENTION_KINDS = [
-  ...(['halted', 'degraded', 'parked', 'oldBackup', 'returned', 'mails', 'offline'] as const),
+  ...(['halted', 'degraded', 'alarms', 'parked', 'oldBackup', 'returned'] as const),
+  ...(['mails', 'offline'] as const),
   ...(['backupFailing', 'backupDamage'] as const),
   ...(['missingStatements', 'bankDifference', 'missingOrders'] as const),
   ...(['suspended', 'unsent', 'retention'] as const),
@@ -65,6 +67,7 @@ async function inspectChain(office: Office): Promise<Findings> {
   ]);
   const { homes } = await summariseBalances(office);
   return {
+    alarms: await listAlarmReports(office),
     arrears: homes.filter(({ cents }) => cents <= 0n),
     lowBalance: homes.filter(({ cents }) => cents > 0n),
     points: await needsReconciling(office),

@@ -18,6 +18,7 @@ const DETAILS: Readonly<Record<Exclude<Action, 'unknown'>, RegExp>> = {
   signUp: /^$/,
   passwordLink: /^$/,
   confirm: /^(?<address>.*)$/,
+  alarms_finding: /^(?<account>\w+)$/,
   backups_create: /^$/,
   backups_setFolder: /^$/,
   backups_setEncryption: /^(?<state>on|off)$/,

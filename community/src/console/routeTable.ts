@@ -1,5 +1,6 @@
 // Every request that the console and members' pages can make, by name.
 import type { z } from 'zod';
+import { alarmRoutes } from './routes/alarms.js';
 import { apiTokenRoutes } from './routes/apiTokens.js';
 import { auditLogRoutes } from './routes/auditLog.js';
 import { backupsRoutes } from './routes/backups.js';
@@ -33,6 +34,7 @@ import { tiesRoutes } from './routes/ties.js';
 import { retentionRoutes } from './routes/retention.js';
 
 export const ROUTES = {
+  ...alarmRoutes,
   ...apiTokenRoutes,
   ...auditLogRoutes,
   ...backupsRoutes,

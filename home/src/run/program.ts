@@ -32,6 +32,7 @@ import type { OfferedBroker } from '../setup/setup.js';
 import { Auditor } from '../../../client/src/audit/auditor.js';
 import { NoticeFile } from './noticeFile.js';
 import { Announcing } from './announcing.js';
+import { AlarmReport } from './alarmReport.js';
 import { Auditing } from './auditing.js';
 import { Gauge } from './gauge.js';
 import { History } from './history.js';
@@ -136,6 +137,7 @@ class Parts {
   readonly #notices: NoticeFile;
   readonly #auditing: Auditing;
   readonly #announcing: Announcing;
+  readonly #alarmReport: AlarmReport;
   readonly #watch: AccountWatch;
   readonly #gauge: Gauge;
   readonly #history: History;
@@ -206,6 +208,7 @@ class Parts {
     const own = { name: settings.name, account: wallet.account, gauge: this.#gauge, belief };
     this.#history = new History({ ...loaded, ...around, ...own, trading: this.#trading });
     this.#live = createLiveSender(loaded, past, state);
+    this.#alarmReport = new AlarmReport(loaded, createRegisterLink(links, state));
     this.#phones = phonesOf(loaded, reception);
     this.#signal = new RunningSignal({
       ...{ dir, home, events, account: wallet.account, nodes: this.#nodes },
@@ -415,6 +418,7 @@ class Parts {
     else this.#readMeter();
     this.#track(this.#auditing.turn());
     this.#track(this.#announcing.turn());
+    if (this.#trading.known !== undefined) this.#alarmReport.turn().catch(this.#fail);
     this.#track(this.#history.turn());
     this.#track(this.#programs.turn());
     if (this.#liveMarket !== undefined) this.#live.turn().catch(this.#fail);

@@ -1,5 +1,5 @@
-// The node that gets a home's live readings: the one that issued its invitation, or after a failure
-// the trading centre that the chain names. A neighbour's machine never gets them.
+// The node that gets a home's live readings and alarms: the one that issued its invitation, or
+// after a failure the trading centre that the chain names. A neighbour's machine never gets them.
 import { present } from '../../../core/src/assert.js';
 import { toHex } from '../../../core/src/bytes.js';
 import type { RpcClient } from '../../../rpc/src/client/typedClient.js';

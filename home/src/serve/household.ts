@@ -103,9 +103,12 @@ async function answer(options: HouseholdOptions, name: string, params: Params): 
 /** What needs a connection that stays: programs follow events at a node. */
 export const ON_A_SOCKET = /^events_/;
 
+/** Only the home itself reports or withdraws its alarm. */
+const OWN_WORK = 'home_reportAlarm';
+
 const asked = Object.fromEntries(
   Object.entries(METHODS).filter(
-    ([name, { household }]) => household === true && !ON_A_SOCKET.test(name),
+    ([name, { household }]) => household === true && !ON_A_SOCKET.test(name) && name !== OWN_WORK,
   ),
 );
 

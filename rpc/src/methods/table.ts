@@ -2,6 +2,7 @@
 import { z } from 'zod';
 import { Verbatim } from '../protocol/encode.js';
 import { accountMethods } from './account.js';
+import { alarmMethods } from './alarms.js';
 import { auctionMethods } from './auctions.js';
 import { billMethods } from './bill.js';
 import { blockMethods } from './block.js';
@@ -113,6 +114,7 @@ const called = {
   ...eventMethods,
   ...genesisMethods,
   ...invitationMethods,
+  ...alarmMethods,
 };
 
 const discover = {

@@ -142,6 +142,8 @@ export function callsOf(view: NodeView, meterNumber: string): Readonly<Record<Me
     chain_genesis: [],
     home_nodes: [{}],
     meter_submitLive: [],
+    home_reportAlarm: [],
+    home_alarms: [{}],
     home_invite: [],
     home_invitations: [{}],
     home_withdraw: [],

@@ -14,6 +14,7 @@ import { isOffered, Menu, Tabs, type ViewName } from './menu.js';
 
 const VIEWS: Readonly<Record<ViewName, () => Promise<ComponentType>>> = {
   overview: async () => (await import('./views/overview/overview.js')).OverviewView,
+  alarms: async () => (await import('./views/overview/alarms.js')).AlarmsView,
   energy: async () => (await import('./views/energy/energy.js')).EnergyView,
   members: async () => (await import('./views/members/members.js')).MembersView,
   data: async () => (await import('./views/data/data.js')).MeterDataView,

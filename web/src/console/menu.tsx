@@ -20,7 +20,7 @@ const SETTINGS = { Icon: Settings, tabs: ['settings', 'backups', 'access', 'expe
 
 type Place = (typeof JOBS)[number] | typeof SETTINGS;
 type Tab = Place['tabs'][number];
-export type ViewName = Tab | 'neighbours' | 'explorer';
+export type ViewName = Tab | 'neighbours' | 'explorer' | 'alarms';
 
 const words = selectWords(consolePart, 'frame');
 
@@ -28,11 +28,13 @@ export const isOffered = (view: ViewName): boolean =>
   (view !== 'ties' || session.value?.hasTies === true) &&
   (view !== 'points' || session.value?.isSharing === false);
 
-const findTab = (view: ViewName): Tab =>
-  view === 'neighbours' || view === 'explorer' ? 'experts' : view;
+function findTab(view: ViewName): Tab {
+  if (view === 'alarms') return 'overview';
+  return view === 'neighbours' || view === 'explorer' ? 'experts' : view;
+}
 
 const findPlace = (view: ViewName): Place =>
-  JOBS.find(({ tabs }) => tabs.some((tab) => tab === view)) ?? SETTINGS;
+  JOBS.find(({ tabs }) => tabs.some((tab) => tab === findTab(view))) ?? SETTINGS;
 
 export function Menu({ view }: { readonly view: ViewName }): JSX.Element {
   const renderLink = (place: Place): JSX.Element => (

@@ -31,6 +31,7 @@ import { words } from './words.js';
 const VIEW_BY_KIND: Readonly<Record<AttentionKind, string>> = {
   halted: 'neighbours',
   degraded: 'neighbours',
+  alarms: 'alarms',
   offline: 'neighbours',
   parked: 'tariffs',
   votes: 'tariffs',
@@ -63,6 +64,7 @@ const VIEW_BY_KIND: Readonly<Record<AttentionKind, string>> = {
 const URGENT: readonly AttentionKind[] = [
   'halted',
   'degraded',
+  'alarms',
   'parked',
   'oldBackup',
   'backupFailing',
