@@ -11,6 +11,7 @@ import { Parked } from './kit/parked.js';
 import { KeyLink } from './keyLink.js';
 import { loadWithWords, selectWords } from './show/language.js';
 import { isMetered } from './show/withoutTrading.js';
+import { attention } from './source/attention.js';
 import { keptKey } from './source/ownKey.js';
 import { renew } from './source/renew.js';
 import { useMy } from './source/live.js';
@@ -70,8 +71,11 @@ function View({ name }: { readonly name: string }) {
 
 /** Most homes have nothing to report, so those texts are not part of the first view. */
 function HomeAttention() {
-  const isNeeded = Boolean(useMy('my_home', {}).value?.attention.length);
-  return <div role="status">{isNeeded && <View name="attention" />}</div>;
+  const abouts = useMy('my_home', {}).value?.attention.map(({ about }) => about) ?? [];
+  useEffect(() => {
+    attention.value = abouts;
+  }, [abouts.join()]);
+  return <div role="status">{abouts.length > 0 && <View name="attention" />}</div>;
 }
 
 function OfflineBalance() {

@@ -4,22 +4,29 @@ import { useState } from 'preact/hooks';
 import { BadgeCheck, CircleDashed, ShieldAlert } from 'lucide-preact';
 import { startPart } from '../../../messages/generated/start.js';
 import { selectWords } from '../show/language.js';
+import { hasAlarm } from '../source/attention.js';
 import type { Seal as SealOf } from '../source/told.js';
 import { defer } from './deferred.js';
 
 const words = selectWords(startPart, 'seal');
 
-const ICONS = { proved: BadgeCheck, told: CircleDashed, broken: ShieldAlert };
+const ICONS = {
+  proved: BadgeCheck,
+  told: CircleDashed,
+  broken: ShieldAlert,
+  disputed: ShieldAlert,
+};
 
 const SealSheet = defer(async () => (await import('./sealSheet.js')).SealSheet);
 
 export function Seal({ seal }: { readonly seal: SealOf }) {
   const [isOpen, open] = useState(false);
-  const Icon = ICONS[seal.is];
-  const title = words()[seal.is];
+  const look = seal.is === 'proved' && hasAlarm.value ? 'disputed' : seal.is;
+  const Icon = ICONS[look];
+  const title = words()[look];
   return (
     <>
-      <button class={`plain seal ${seal.is}`} aria-label={title} onClick={() => open(true)}>
+      <button class={`plain seal ${look}`} aria-label={title} onClick={() => open(true)}>
         <Icon />
       </button>
       {isOpen && <SealSheet {...{ seal, title }} onClose={() => open(false)} />}

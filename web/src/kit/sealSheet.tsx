@@ -2,6 +2,7 @@
 import { householdPart } from '../../../messages/generated/household.js';
 import { check, news } from '../belief/belief.js';
 import { selectWords } from '../show/language.js';
+import { hasAlarm } from '../source/attention.js';
 import { saveFile } from '../source/save.js';
 import type { Asked, Seal } from '../source/told.js';
 import { who } from '../source/who.js';
@@ -12,6 +13,7 @@ const words = selectWords(householdPart, 'sealSheet');
 
 function explainSeal(seal: Seal): string {
   const { provedText, firstUse, toldText, brokenText } = words();
+  if (seal.is === 'proved' && hasAlarm.value) return words().disputedText(seal);
   if (seal.is === 'proved')
     return `${provedText(seal)} ${news.value?.kept.isFirstUse ? firstUse : ''}`;
   return seal.is === 'broken' ? brokenText({ by: seal.by }) : toldText;

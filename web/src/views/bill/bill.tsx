@@ -8,6 +8,7 @@ import { Section } from '../../kit/section.js';
 import { SharingNote, isOnlySharing } from '../../kit/sharing.js';
 import { amountText, day, energyText, month } from '../../show/numbers.js';
 import { statementWords } from '../../show/statementWords.js';
+import { hasAlarm } from '../../source/attention.js';
 import { isAway } from '../../source/call.js';
 import { hrefOf, route } from '../../source/route.js';
 import { who } from '../../source/who.js';
@@ -87,7 +88,8 @@ function Shown({ billed, name, isOpen, aheadMs }: ShownProps) {
   if (firstDay !== undefined) return <p>{say.expired({ day: firstDay })}</p>;
   // The page says for all views that nobody answers: the bill itself may be well.
   if (statement === undefined && isAway.value) return null;
-  if (statement === undefined) return <Lead isWords>{isNothing ? say.nothing : say.unproved}</Lead>;
+  const unproved = hasAlarm.value ? say.disputed : say.unproved;
+  if (statement === undefined) return <Lead isWords>{isNothing ? say.nothing : unproved}</Lead>;
   const { sum, settledUntil } = statement;
   const time = isOpen ? say.soFar({ time: timeOf(name) }) : timeOf(name);
   const isDebt = sum.total.startsWith('-');

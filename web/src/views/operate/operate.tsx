@@ -8,6 +8,8 @@ import { Section } from '../../kit/section.js';
 import { isOnlySharing } from '../../kit/sharing.js';
 import { Trouble } from '../../kit/trouble.js';
 import { whole } from '../../show/numbers.js';
+import { attention } from '../../source/attention.js';
+import { liars } from '../../source/leave.js';
 import { useTold } from '../../source/live.js';
 import { hrefOf } from '../../source/route.js';
 import { Blocks } from './blocks.js';
@@ -32,7 +34,8 @@ export function OperateView() {
   if (node === undefined || clock === undefined) return <Trouble of={status.trouble} />;
   const ageS = Math.max(0, (clock.now() - Number(node.time)) / clock.rate / 1000);
   const { well, blocked, needs, lastBlock, why: ofWhy } = operateWords();
-  const count = causes.length + waiting.length;
+  // The frame shows the home's warnings, and the nodes that failed verification, above this view.
+  const count = causes.length + waiting.length + attention.value.length + liars.value.length;
   return (
     <>
       <Trouble of={status.trouble} />
