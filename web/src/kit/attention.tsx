@@ -7,7 +7,7 @@ import { clock } from '../show/numbers.js';
 import { formatSmallMoney } from '../show/smallMoney.js';
 import { useMy, useTold } from '../source/live.js';
 import { hrefOf } from '../source/route.js';
-import { maySetUp } from '../source/who.js';
+import { maySeeAlarms } from '../source/who.js';
 import { Notices } from './notices.js';
 
 const words = selectWords(homeNotesPart, 'attention');
@@ -67,7 +67,7 @@ export function Attention() {
         // Today says that it has never reported.
         if (about === 'meterSilent' && !home.meterReported) return null;
         const { title, text } = words()[about];
-        const subject = maySetUp() ? SUBJECTS[about] : undefined;
+        const subject = maySeeAlarms() ? SUBJECTS[about] : undefined;
         return (
           <p key={about} class="note alarm">
             <b>{title}</b> {text}{' '}

@@ -33,6 +33,9 @@ export const isHomeAlone = signal(false);
 export const maySetUp = (): boolean =>
   who.value?.home?.keeper === 'home' && session.value.phone === undefined;
 
+/** A demo's homes have no settings, but they check their bills too. */
+export const maySeeAlarms = (): boolean => maySetUp() || who.value?.home?.keeper === 'demo';
+
 async function homeIfThere(): Promise<MyHomeAnswer | undefined> {
   try {
     const home = await my('my_home', {});

@@ -9,6 +9,7 @@ import { keep } from '../../source/kept.js';
 import { useMy } from '../../source/live.js';
 import { hrefOf } from '../../source/route.js';
 import { BELIEVED } from '../../source/session.js';
+import { maySetUp } from '../../source/who.js';
 import { Problem, readField, TextField, takeForm, useAction } from '../settings/fields.js';
 import { BillAlarm, ChainAlarm, Checks } from './alarms.js';
 
@@ -38,20 +39,24 @@ export function TrustView(): JSX.Element {
       {bill && <BillAlarm alarm={bill} isHalted={alarms?.confirmation !== undefined} />}
       {chain && <ChainAlarm alarm={chain} accept={trust} />}
       {alarms && <Checks {...alarms} />}
-      <Section title={say.block}>
-        <p class="quiet">{say.why}</p>
-        <form onSubmit={submit}>
-          <TextField name="height" label={say.height} isRequired />
-          <TextField name="hash" label={say.hash} isRequired />
-          <p class="small quiet field">{say.after}</p>
-          <Problem text={refused && (refused.code === 'USAGE' ? say.wrong : sentenceOf(refused))} />
-          <div class="actions">
-            <button type="submit" aria-busy={isBusy}>
-              {say.save}
-            </button>
-          </div>
-        </form>
-      </Section>
+      {maySetUp() && (
+        <Section title={say.block}>
+          <p class="quiet">{say.why}</p>
+          <form onSubmit={submit}>
+            <TextField name="height" label={say.height} isRequired />
+            <TextField name="hash" label={say.hash} isRequired />
+            <p class="small quiet field">{say.after}</p>
+            <Problem
+              text={refused && (refused.code === 'USAGE' ? say.wrong : sentenceOf(refused))}
+            />
+            <div class="actions">
+              <button type="submit" aria-busy={isBusy}>
+                {say.save}
+              </button>
+            </div>
+          </form>
+        </Section>
+      )}
     </>
   );
 }

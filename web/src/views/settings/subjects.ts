@@ -14,7 +14,7 @@ import {
   SquareTerminal,
 } from 'lucide-preact';
 import { defer } from '../../kit/deferred.js';
-import { maySetUp, who } from '../../source/who.js';
+import { maySeeAlarms, maySetUp, who } from '../../source/who.js';
 import { session } from '../../source/session.js';
 
 export interface Subject {
@@ -42,7 +42,11 @@ export const SUBJECTS = {
     KeyRound,
     async () => (await import('../recovery/recovery.js')).RecoveryView,
   ),
-  trust: defineSubject(History, async () => (await import('../recovery/trust.js')).TrustView),
+  trust: defineSubject(
+    History,
+    async () => (await import('../recovery/trust.js')).TrustView,
+    maySeeAlarms,
+  ),
   moveOut: defineSubject(DoorOpen, async () => (await import('../moveOut/moveOut.js')).MoveOutView),
   browsers: defineSubject(
     MonitorSmartphone,
