@@ -58,7 +58,7 @@ export function register(program: Command): void {
       const { restartWithLargeHeap } = await import('../../../node/src/process/largeCommunity.js');
       restartWithLargeHeap(config);
       const cheat = process.env.BUSBAR_DEMO_CHEAT;
-      if (cheat) (await import('../../../lab/src/demo/cheat.js')).installCheat(cheat);
+      if (cheat) (await import('../../../lab/src/demo/cheat.js')).installCheat(cheat, config);
       const { runNodes } = await import('../../../launcher/src/setup/runNodes.js');
       // Nobody is asked: a node also starts where no person is.
       const status = await runNodes(config, { password: passwordGiven(options) });

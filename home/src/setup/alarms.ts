@@ -9,7 +9,7 @@ import {
 import { readOtherChain } from '../belief/conflict.js';
 import { readIfThere } from '../folder/durable.js';
 import { homePaths } from '../folder/paths.js';
-import { type Checks, readAlarm } from '../run/auditing.js';
+import { type BillAlarm, type Checks, readAlarm } from '../run/auditing.js';
 import type { Alarms, ListedNotice } from './householdMethods.js';
 
 function readFinding(path: string | undefined): { name: string; text: string } | undefined {
@@ -29,6 +29,18 @@ export const listNotices = (entries: readonly NoticeEntry[]): ListedNotice[] =>
     values: entry.values,
   }));
 
+export const showBillAlarm = (alarm: BillAlarm): Alarms['bill'] => ({
+  count: alarm.count,
+  differences: alarm.differences.map(({ subject, expected, found, isLimit, startMs }) => ({
+    subject,
+    isLimit: isLimit === true,
+    expected: `${expected}`,
+    found: `${found}`,
+    startMs: startMs?.toString(),
+  })),
+  file: readFinding(alarm.file),
+});
+
 export function listAlarms(
   dir: string,
   { standing }: Pick<HomeEvents, 'standing'>,
@@ -42,17 +54,7 @@ export function listAlarms(
     agreedMs: checks.agreedMs?.toString(),
     omissions: [...checks.omissions],
     confirmation: checks.confirmation,
-    bill: alarm && {
-      count: alarm.count,
-      differences: alarm.differences.map(({ subject, expected, found, isLimit, startMs }) => ({
-        subject,
-        isLimit: isLimit === true,
-        expected: `${expected}`,
-        found: `${found}`,
-        startMs: startMs?.toString(),
-      })),
-      file: readFinding(alarm.file),
-    },
+    bill: alarm && showBillAlarm(alarm),
     chain:
       path === undefined ? undefined : { other: readOtherChain(path), file: readFinding(path) },
   };

@@ -1,8 +1,11 @@
 // The centre of `busbar demo --cheat`. In one period it overcharges one home and misstates the sum
 // of the pool, and signs all that follows as usual. The demo names the home in its nodes'
-// environment; an account belongs to one chain, so this changes nothing on any other.
+// environment. A node of any other chain than a demo's ignores that.
 import { equalBytes } from '../../../core/src/bytes.js';
 import { parseAccount } from '../../../core/src/ids.js';
+import { readOwnGenesis } from '../../../launcher/src/setup/restore.js';
+import { loadOptions } from '../../../node/src/config.js';
+import { printDiagnostic } from '../../../platform/src/print.js';
 import { TALLIES, type Tally } from '../../../state/src/confirmation/tables.js';
 import { type OrderKey, type Settlement, SETTLEMENTS } from '../../../state/src/schema.js';
 import type { AnyTable, Table } from '../../../state/src/table.js';
@@ -11,8 +14,17 @@ import { World } from '../../../state/src/world.js';
 /** Five cents at three decimals of a price. */
 const OVERCHARGE = 50_000n;
 
-/** `text` is the victim's account and the period, with a slash between them. */
-export function installCheat(text: string): void {
+const isDemoNode = (config: string): boolean => readOwnGenesis(loadOptions(config)).demo;
+
+/**
+ * `text` is the victim's account and the period, with a slash between them. `configs` are the files
+ * of all nodes in this process, which share the altered state machine.
+ */
+export function installCheat(text: string, configs: readonly string[]): void {
+  if (!configs.every(isDemoNode)) {
+    printDiagnostic("BUSBAR_DEMO_CHEAT is ignored, because it works only on a demo's chain.");
+    return;
+  }
   const [name = '', number = ''] = text.split('/');
   const [account, period] = [parseAccount(name), BigInt(number)];
   const { set } = World.prototype;

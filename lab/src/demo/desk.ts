@@ -11,6 +11,7 @@ import type { Keeper } from '../../../client/src/my/keeper.js';
 import { myMethods } from '../../../home/src/serve/myMethods.js';
 import { MY_METHODS } from '../../../client/src/my/my.js';
 import { askNode, ON_A_SOCKET } from '../../../home/src/serve/household.js';
+import { HOUSEHOLD_METHODS } from '../../../home/src/setup/householdMethods.js';
 import { SCOPES } from '../../../rpc/src/server/access.js';
 import { Verbatim } from '../../../rpc/src/protocol/encode.js';
 import type { CallContext, Method, Methods } from '../../../rpc/src/server/method.js';
@@ -84,6 +85,8 @@ function methodsOf(homes: DemoHomes['homes'], running: () => Running): Methods {
     name,
     { scope, params, call: (by, asked) => myMethods(keeperOf(by))[name]?.call(by, asked) },
   ]);
+  const findAccount = async (by: CallContext): Promise<string> =>
+    (await keeperOf(by).my_home({})).account;
   const told = Object.entries(METHODS)
     .filter(([name]) => !ON_A_SOCKET.test(name))
     .map(([name, { scope, params }]): [string, Method] => [
@@ -108,8 +111,16 @@ function methodsOf(homes: DemoHomes['homes'], running: () => Running): Methods {
       params: z.strictObject({}),
       call: async (by) => ({
         scopes: SCOPES,
-        accounts: [(await keeperOf(by).my_home({})).account],
+        accounts: [await findAccount(by)],
       }),
+    },
+    my_alarms: {
+      ...HOUSEHOLD_METHODS.my_alarms,
+      call: async (by) => new Verbatim(running().keepers.listAlarms(await findAccount(by))),
+    },
+    my_dismiss: {
+      ...HOUSEHOLD_METHODS.my_dismiss,
+      call: async (by) => ({ dismissed: running().keepers.dismissAlarm(await findAccount(by)) }),
     },
     my_blame: {
       ...MY_METHODS.my_blame,

@@ -12,6 +12,8 @@ import type { Flow } from '../../../client/src/my/flows.js';
 import { Keeper, type KeeperOptions } from '../../../client/src/my/keeper.js';
 import { MemoryNews } from '../../../client/src/my/news.js';
 import type { Aside } from '../../../client/src/my/periods.js';
+import { showBillAlarm } from '../../../home/src/setup/alarms.js';
+import type { Alarms } from '../../../home/src/setup/householdMethods.js';
 import type { Genesis } from '../../../state/src/genesis/genesis.js';
 import { chainOf } from '../../../state/src/genesis/start.js';
 import type { Home } from './homes.js';
@@ -53,6 +55,22 @@ export class Keepers {
     const keeper = this.#keepers.get(name) ?? new Keeper(this.#keeping(home));
     this.#keepers.set(name, keeper);
     return keeper;
+  }
+
+  /** The result of `my_alarms`. */
+  listAlarms(account: string): Alarms {
+    const { signers } = this.#options;
+    const alarm = signers?.alarms.get(account);
+    return {
+      omissions: [],
+      confirmation: signers?.findConfirmation(account),
+      bill: alarm && showBillAlarm(alarm),
+    };
+  }
+
+  /** Returns false if there was no alarm. */
+  dismissAlarm(account: string): boolean {
+    return this.#options.signers?.alarms.delete(account) ?? false;
   }
 
   #newsOf(home: string): MemoryNews {

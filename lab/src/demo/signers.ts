@@ -25,6 +25,7 @@ import { isConfirmed } from '../../../core/src/countersigning.js';
 import { present } from '../../../core/src/assert.js';
 import { type ErrorCode, ProtocolError } from '../../../core/src/errors.js';
 import type { VerifySignature } from '../../../core/src/vote.js';
+import type { BillAlarm } from '../../../home/src/run/auditing.js';
 import type { TrustedHeader } from '../../../light/src/believe.js';
 import { trustedGenesis } from '../../../light/src/start.js';
 import type { Leaves } from '../../../rpc/src/methods/read.js';
@@ -104,13 +105,17 @@ function createBatchingLink(pool: NodePool): Link {
 }
 
 export class Signers {
-  readonly alarms = new Map<string, DemoAlarm>();
+  /** By account, until the owner dismisses them on the home's page. */
+  readonly alarms = new Map<string, DemoAlarm & BillAlarm>();
+  /** The first alarm of each home, for the summary. */
+  readonly #raised = new Map<string, DemoAlarm>();
   readonly #options: SignersOptions;
   readonly #homes: Home[] = [];
   readonly #chain: Chain;
   readonly #link: Link;
   readonly #genesis: TrustedHeader;
   readonly #headers: HeaderStore;
+  #findings = 0;
   #duePeriod = 0n;
   #lastBlockMs = 0n;
   #failure: string | undefined = 'they have verified no block';
@@ -146,7 +151,11 @@ export class Signers {
     const home =
       this.#homes.find(({ wallet }) => !this.alarms.has(wallet.account)) ?? this.#homes[0];
     const found = home?.signer.confirmation ?? NOTHING_CONFIRMED;
-    return { alarms: [...this.alarms.values()], failure: this.#failure, ...found };
+    return { alarms: [...this.#raised.values()], failure: this.#failure, ...found };
+  }
+
+  findConfirmation(account: string): Confirmation | undefined {
+    return this.#homes.find(({ wallet }) => wallet.account === account)?.signer.confirmation;
   }
 
   /** Adds what the newest verified state shows of the run's own periods, and of all its homes. */
@@ -253,14 +262,17 @@ export class Signers {
     checked: AuditedStep | Checked,
     { header }: VerifiedHeader,
   ): Promise<void> {
-    const [first] = checked.report.differences;
+    const { differences } = checked.report;
+    const [first] = differences;
     if (first === undefined || this.alarms.has(wallet.account)) return;
     const { genesis, dir, say } = this.#options;
     const { chainId, currency, priceDecimals } = genesis;
     const { hops } = await askWay(this.#link, this.#genesis, header.height);
-    const file = join(dir, `finding-${this.alarms.size + 1}.json`);
+    const file = join(dir, `finding-${++this.#findings}.json`);
     const text = describeDifference(first, { currency, priceDecimals, wallAt: (ms) => ms });
-    this.alarms.set(wallet.account, { home: wallet.name, text, file });
+    const alarm = { home: wallet.name, text, file };
+    this.alarms.set(wallet.account, { count: differences.length, differences, ...alarm });
+    if (!this.#raised.has(wallet.account)) this.#raised.set(wallet.account, alarm);
     writeFileSync(file, JSON.stringify(formatFinding({ chainId, hops, ...checked })));
     say(`ALARM at ${wallet.name}: ${text}. It stops signing and bidding.`);
   }
