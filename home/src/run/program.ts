@@ -25,24 +25,22 @@ import { readTerms } from '../folder/terms.js';
 import { Nodes } from '../../../client/src/nodes.js';
 import { Phones, type SharedPort } from '../phones/phones.js';
 import { Programs } from '../programs/programs.js';
-import type { HouseholdOptions } from '../serve/household.js';
 import { type OpenDoor, openDoor } from '../serve/door.js';
-import type { SetupKeeperOptions } from '../setup/keeper.js';
 import type { OfferedBroker } from '../setup/setup.js';
 import { Auditor } from '../../../client/src/audit/auditor.js';
 import { NoticeFile } from './noticeFile.js';
 import { Announcing } from './announcing.js';
 import { AlarmReport } from './alarmReport.js';
+import { answering } from './answering.js';
 import { Auditing } from './auditing.js';
 import { Gauge } from './gauge.js';
 import { History } from './history.js';
 import { findLiveMarket, LiveSender } from './live.js';
 import { type LoadedFolder, loadFolder } from './load.js';
 import { NodeList } from './nodeList.js';
-import type { OwnerOptions } from './owner.js';
 import { logEvent, openTrading } from './openTrading.js';
 import { warnOfPort } from './portWarning.js';
-import { Reception, type RunningHome } from './reception.js';
+import { Reception } from './reception.js';
 import { createRegisterLink } from './registerLink.js';
 import { RunningSignal } from './signal.js';
 import { type HomeStatus, statusOf } from './status.js';
@@ -458,40 +456,6 @@ function findOnlyMarket({ chain }: HomeChain): MarketConfig | undefined {
 
 const phonesOf = ({ paths, events, settings, sharedPort }: Loaded, { answer }: Reception): Phones =>
   new Phones({ paths, events, answer, sharedPort, chainId: settings.chainId });
-
-/** Most homes are never asked by other programs, and the schemas take memory. */
-function answering(
-  asking: Omit<HouseholdOptions, 'keeper' | 'setup' | 'programs'>,
-  owner: OwnerOptions,
-  setup: Omit<SetupKeeperOptions, Exclude<keyof OwnerOptions, 'dir' | 'gauge'>>,
-): RunningHome['rpc'] {
-  let rpc: RunningHome['rpc'] | undefined;
-  return async (...request) => {
-    if (rpc !== undefined) return rpc(...request);
-    const [{ household }, { keeperOf }, { createSetupKeeper }] = await Promise.all([
-      import('../serve/household.js'),
-      import('./owner.js'),
-      import('../setup/keeper.js'),
-    ]);
-    const { createProgramAccess } = await import('../programs/serve.js');
-    const keeper = keeperOf(owner);
-    const programs = createProgramAccess({
-      keeper,
-      programs: owner.programs,
-      events: owner.events,
-    });
-    rpc ??= household(
-      { ...asking, keeper, programs, setup: createSetupKeeper({ ...owner, ...setup }) },
-      (bug) =>
-        owner.events.tell(
-          'warning',
-          'program',
-          `a request failed with an internal error: ${String(bug)}`,
-        ),
-    );
-    return rpc(...request);
-  };
-}
 
 const RESTARTED = 'the settings were changed and are now in use';
 const NEW_METER = { endMs: 0n, importWh: 0n, exportWh: 0n };
