@@ -117,7 +117,7 @@ const REFUSED: ReadonlySet<string> = new Set([
   'withdraw',
   ...['parked retry', 'parked unwind', 'parked export', 'parked replay'],
   'sim market',
-  'account replace-key',
+  ...['account replace-key', 'account balances'],
   ...['clock confirm', 'clock repair', 'recover', 'recovery-code'],
   'validator promote',
   ...['validator replace', 'validator take-over', 'validator hand-over'],

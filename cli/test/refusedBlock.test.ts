@@ -112,6 +112,9 @@ test('consensus 3.4c: a machine keeps and exports the last honest balances', asy
   const place = ['--rpc', url, '--token', 'own', '--genesis', genesis];
   const exported = await runCommand([account], ['account', 'balances', '--out', file, ...place]);
   assert.equal(exported.code, undefined, exported.message);
+  const listed = await runCommand([account], ['account', 'balances', '--json', ...place]);
+  const own = { account: printAccount(ann), available: `${95n * EURO}`, locked: '0', arrears: '0' };
+  assert.ok(listed.out.includes(JSON.stringify(own)), listed.out);
   const { out } = await runCommand([verify], ['verify', file, '--genesis', genesis]);
   assert.match(out, new RegExp(`${printAccount(ann)} +available 95 CNY`));
   assert.match(out, new RegExp(`${printAccount(bob)} +available 105 CNY`));
