@@ -96,7 +96,13 @@ test('settlement 12: a statement verifies, and its parts add up to meter and mon
       assert.equal(add('sold', 'kwh') - resoldWh, digitsOf(sum.exportKwh), home);
       const rest = digitsOf(sum.rewards) - digitsOf(sum.fees) - digitsOf(sum.penalties);
       assert.equal(add('sold', 'money') - add('bought', 'money') + rest, street.cash(home), home);
-      assert.ok(neighbours.length > 0 && neighbours.every(({ account }) => account !== ''), home);
+      // Shared energy has no neighbour.
+      const unnamed = neighbours.find(({ account }) => account === '');
+      const { bought, sold } = parts;
+      assert.deepEqual(
+        [unnamed?.boughtKwh, unnamed?.soldKwh],
+        [bought.shared.kwh, sold.shared.kwh],
+      );
     }
   assert.deepEqual(listKwh(await uniform.build('shade'), 'bought'), ['2.500', '0.500', '0.500']);
   assert.deepEqual(listKwh(await call.build('shade'), 'bought'), ['4.000', '0.500', '0.500']);
@@ -353,7 +359,7 @@ test('settlement 10: a household finds its shared energy among what it can dispu
   const list = async () =>
     (await client.call('account_deliveries', { account: findAccount('idle'), ...span })).deliveries;
   const [pair] = await list();
-  assert.deepEqual([pair?.shared, pair?.dispute], [true, 'possible']);
+  assert.deepEqual([pair?.shared, pair?.isPool, pair?.dispute], [true, true, 'possible']);
   const contracts = [fromHex(pair?.id ?? '') as Hash];
   const body = { market: 'spot', period: street.period as never, contracts };
   street.block([street.chain.tx(person('idle'), 'dispute', body)]);

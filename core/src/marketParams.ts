@@ -267,14 +267,18 @@ export const MARKET_PARAMS = {
     // A missing kWh costs at least this part of retail less feed-in (market-bilateral G13).
     minPenaltyPpm: param('ratio', 'minPenalty', 0n, { max: PPM, of: DELIVERED }),
   }),
+  ...assignVersion(9, {
+    // Shared energy is bought from the pool and sold to it, not between pairs (settlement 14).
+    poolCounterparty: param('flag', 'poolCounterparty', false),
+  }),
 } as const satisfies Record<string, Param>;
 
 export type ParamName = keyof typeof MARKET_PARAMS;
 type AllParams = {
   readonly [N in ParamName]: (typeof MARKET_PARAMS)[N] extends Param<infer K> ? Value<K> : never;
 };
-/** Programs of 0.8.0 send a market without these, which then have their defaults. */
-type LaterName = 'bondByBid' | 'minPenaltyPpm';
+/** Programs of 0.8.0 or 0.9.0 send a market without these, which then have their defaults. */
+type LaterName = 'bondByBid' | 'minPenaltyPpm' | 'poolCounterparty';
 export type MarketParams = Omit<AllParams, LaterName> & Partial<Pick<AllParams, LaterName>>;
 /** The field of a file that a parameter stands in: itself, or an object. */
 export const topOf = (file: string): string => file.split('.')[0] as string;

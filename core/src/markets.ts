@@ -194,6 +194,7 @@ const METERED_NAMES: ReadonlySet<ParamName> = new Set([
   'tariffs',
   'utcOffset',
   'summerTime',
+  'poolCounterparty',
 ]);
 
 export const hasParam = (mechanism: Mechanism, name: ParamName): boolean => {

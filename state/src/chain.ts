@@ -18,6 +18,8 @@ export interface SystemAccounts {
   readonly grants: AccountId;
   readonly reserve: AccountId;
   readonly fees: AccountId;
+  /** `pool:energy`. It has a balance from its first payment on (settlement 14). */
+  readonly pool: AccountId;
 }
 
 /** The chain moved to other rules (consensus 8.6). */

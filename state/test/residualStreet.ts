@@ -14,7 +14,7 @@ const START = 100_000_000n;
 export type Energies = Readonly<Record<string, number>>;
 
 interface Options {
-  readonly mechanism?: 'uniform' | 'call';
+  readonly mechanism?: 'uniform' | 'call' | 'metered';
   readonly params?: object;
   readonly modules?: object;
   /** Fields of every account in the genesis file. */
@@ -43,7 +43,8 @@ export class Street {
 
   constructor(homes: readonly string[], options: Options = {}) {
     const { mechanism = 'uniform', params, modules = {}, createBlocks = createAudited } = options;
-    const all = { feedIn: '0.08', retail: '0.30', residualSharing: true, ...params };
+    const pool = mechanism !== 'metered' && { residualSharing: true };
+    const all = { feedIn: '0.08', retail: '0.30', ...pool, ...params };
     const base = testGenesis(homes) as { accounts: object[] };
     const accounts = base.accounts.map((one) => ({ ...one, ...options.accounts }));
     const markets = [{ id: 'spot', mechanism, params: all, modules }];

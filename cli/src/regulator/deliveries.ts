@@ -18,7 +18,7 @@ export async function printDeliveries(
     { title: 'market', of: ({ market }) => market },
     { title: 'period', of: ({ period }) => period, right: true },
     { title: 'side', of: ({ side }) => side },
-    { title: 'with', of: ({ counterparty }) => addGivenName(counterparty) },
+    { title: 'with', of: (row) => (row.isPool ? 'the pool' : addGivenName(row.counterparty)) },
     { title: 'kWh', of: (row) => printMinimal(BigInt(row.energyWh), ENERGY_DECIMALS), right: true },
     { title: 'dispute', of: ({ dispute }) => dispute },
   ]);

@@ -84,7 +84,8 @@ function printDispute(dispute: Dispute): void {
     const { account, meter, meteredWh, isSubstitute } = party;
     const counted = `${formatKwh(meteredWh)} kWh${isSubstitute ? ' (substitute value)' : ''}`;
     const name = `${addGivenName(account)}${account === by ? ' (disputes)' : ''}`;
-    printLine(`  ${side} ${name}: ${counted} on meter ${meter ?? '-'}`);
+    const text = party.isPool ? 'the pool' : `${name}: ${counted} on meter ${meter ?? '-'}`;
+    printLine(`  ${side} ${text}`);
   };
   const delivered = deliveredWh === null ? '' : `, ${formatKwh(deliveredWh)} kWh delivered`;
   printLine();

@@ -168,6 +168,7 @@ export const OTHER_SETTINGS = {
   ]),
   minPenalty: defineMarketParam('0.9.0', 'minPenaltyPpm'),
   bondByBid: defineMarketParam('0.9.0', 'bondByBid'),
+  poolCounterparty: defineMarketParam('0.10.0', 'poolCounterparty'),
 } satisfies Record<string, OtherSetting>;
 
 type OtherName = keyof typeof OTHER_SETTINGS;

@@ -3,10 +3,10 @@
 // ever changes, and the rows of a month add up to its statement (settlement 9.5).
 import { z } from 'zod';
 import { present } from '../../../core/src/assert.js';
-import { keyText } from '../../../core/src/bytes.js';
+import { equalBytes, keyText } from '../../../core/src/bytes.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import type { Hash } from '../../../core/src/hash.js';
-import { type AccountId, printAccount } from '../../../core/src/ids.js';
+import { type AccountId, printAccount, systemAccountId } from '../../../core/src/ids.js';
 import type { NamedLine } from '../../../core/src/line.js';
 import { hasTrait } from '../../../core/src/mechanismTraits.js';
 import type { LineKind } from '../../../core/src/receipt.js';
@@ -85,6 +85,7 @@ export class RowMaker {
   /** Settlements without a bill: before running totals began, or the first after a late start. */
   omittedBills = 0;
   readonly #options: RowMakerOptions;
+  readonly #pool: AccountId;
   readonly #totals: Map<string, string>;
   readonly #payments: Map<string, Payment[]>;
   readonly #printed = new Map<string, string>();
@@ -94,6 +95,7 @@ export class RowMaker {
 
   constructor(options: RowMakerOptions) {
     this.#options = options;
+    this.#pool = systemAccountId(options.chainId, 'pool:energy');
     this.#totals = new Map(options.carried.totals);
     this.#payments = new Map(options.carried.payments);
   }
@@ -194,7 +196,8 @@ export class RowMaker {
     const { type } = line.fields;
     if (type !== 'shared-energy' && !(type === 'energy' && this.#isMetered(line))) return;
     const paid = -readInteger(line, 'available') - readInteger(line, 'locked');
-    if (paid <= 0n) return;
+    // The pool's payments to sellers would count each kWh a second time.
+    if (paid <= 0n || equalBytes(line.account, this.#pool)) return;
     const [height, time] = this.#block;
     const parties = this.#listParties(line);
     append(this.#payments, namePeriod(line), [...parties, `${paid}`, `${height}`, `${time}`]);

@@ -60,6 +60,8 @@ export const listSetupParams = (mechanism: Mechanism, version: number): object =
     version >= MARKET_PARAMS.estimate.broughtBy && { estimate: 'usual' }),
   ...(hasParam(mechanism, 'bondByBid') &&
     version >= MARKET_PARAMS.bondByBid.broughtBy && { bondByBid: true }),
+  ...(hasParam(mechanism, 'poolCounterparty') &&
+    version >= MARKET_PARAMS.poolCounterparty.broughtBy && { poolCounterparty: true }),
   ...(hasResidualSharing(mechanism, version) && {
     residualSharing: true,
     creditWindowMs: DAY_MS,

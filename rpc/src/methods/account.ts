@@ -132,8 +132,11 @@ export const accountMethods = {
   }),
 };
 
-/** Roles of those who live behind a meter; others work for the network. */
-const HOMES: ReadonlySet<string> = new Set(['prosumer', 'meter']);
+/**
+ * Roles of those who live behind a meter; others work for the network. The balance of
+ * `pool:energy` follows the payments of single homes.
+ */
+const HOMES: ReadonlySet<string> = new Set(['prosumer', 'meter', 'pool:energy']);
 
 function accountFor(view: z.output<typeof answer>, sight: Sight) {
   if (sight.meter(view.account)) return view;

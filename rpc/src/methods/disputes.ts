@@ -31,10 +31,11 @@ const delivery = z.object({
   market: marketId,
   period: integer('delivery period'),
   side,
-  counterparty: accountText('the other party'),
+  counterparty: accountText('the other party: a household, or the account `pool:energy`'),
   energyWh: integer('energy of the contract or pair'),
   dispute: disputeState,
   shared: flag('present for a pair of residual sharing').optional(),
+  isPool: flag('present if the other party is the pool').optional(),
 });
 
 function listDeliveries(
@@ -50,12 +51,14 @@ function listDeliveries(
     .filter(({ seller, buyer }) => equalBytes(seller, account) || equalBytes(buyer, account))
     .map((deal) => {
       const isSeller = equalBytes(deal.seller, account);
+      const other = isSeller ? deal.buyer : deal.seller;
       return {
         ...{ id: computeDealId(state, deal.key), ...at, energyWh: deal.energyWh },
         side: isSeller ? 'sell' : 'buy',
-        counterparty: printAccount(isSeller ? deal.buyer : deal.seller),
+        counterparty: printAccount(other),
         dispute: findDisputeState(state, deal),
         ...(line.shared && isPair(world, deal.key) && { shared: true }),
+        ...(equalBytes(other, view.chain.system.pool) && { isPool: true }),
       };
     });
 }

@@ -64,9 +64,12 @@ export function meteredView(asked: Asked): Metered {
 export function showResidualSharing(asked: Asked): z.output<typeof residualSharing> {
   const { world, market, period } = asked;
   const pairs = world.entries(SHARES, periodGroup({ market: market.id, period }));
+  // The pool's shares have each Wh twice: as a sale and as a purchase.
+  const sides = market.params.poolCounterparty ? 2n : 1n;
+  const sharedWh = pairs.reduce((sum, { value }) => sum + value.energyWh, 0n) / sides;
   return {
     price: market.params.price,
-    sharedWh: asked.isSettled ? pairs.reduce((sum, { value }) => sum + value.energyWh, 0n) : null,
+    sharedWh: asked.isSettled ? sharedWh : null,
     ...showLimits(asked),
   };
 }

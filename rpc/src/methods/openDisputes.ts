@@ -1,5 +1,6 @@
 // The open disputes of all markets, with what it takes to decide them (settlement 10, 11).
 import { z } from 'zod';
+import { equalBytes } from '../../../core/src/bytes.js';
 import { type AccountId, printAccount } from '../../../core/src/ids.js';
 import type { MarketConfig } from '../../../core/src/markets.js';
 import { keepMs } from '../../../state/src/boundary/timing.js';
@@ -23,6 +24,7 @@ const party = z.object({
   meter: accountText('its present meter; null: it has none').nullable(),
   meteredWh: integer("the seller's export or the buyer's import in the period"),
   isSubstitute: flag('the reading was missing, and the settlement used a substitute value'),
+  isPool: flag('present for `pool:energy`, which has no meter').optional(),
 });
 
 export const openDispute = z.object({
@@ -56,6 +58,7 @@ function describeDispute(state: MarketState, deal: Deal, votes: Votes | undefine
       meter: meter === undefined ? null : printAccount(meter),
       meteredWh: line?.[register] ?? 0n,
       isSubstitute: line?.quality === 'substitute',
+      ...(equalBytes(account, state.chain.system.pool) && { isPool: true }),
     };
   };
   const by = world.get(DISPUTES, key)?.by;

@@ -1,7 +1,7 @@
 // regulator_overview: what the regulator watches (settlement 11): prices and the CEP over time,
 // alarms, market shares, and the disputes that wait for a decision.
 import { z } from 'zod';
-import { keyText } from '../../../core/src/bytes.js';
+import { equalBytes, keyText } from '../../../core/src/bytes.js';
 import { divFloor, PPM, type Price, sumOf } from '../../../core/src/amount.js';
 import { type AccountId, printAccount } from '../../../core/src/ids.js';
 import {
@@ -68,7 +68,9 @@ interface Traded {
   readonly key: PeriodKey;
   /** With the parameters of the period. */
   readonly market: MarketConfig;
+  /** Each Wh is in one of these, and in one of `sales`. Only the pool makes the two differ. */
   readonly deals: readonly Deal[];
+  readonly sales: readonly Deal[];
 }
 
 interface Budget {
@@ -84,9 +86,11 @@ function readPeriods(view: NodeView, { id, params }: MarketConfig, budget: Budge
   for (const { key } of world.entries(CLOSED, id).slice(-OVERVIEW_PERIODS).reverse()) {
     if (earlierDeals >= params.cepDeals) break;
     const market = knownMarket(view, id, key.period);
-    const deals = listDeals({ world, chain: view.chain, market }, key);
+    const all = listDeals({ world, chain: view.chain, market }, key);
+    const deals = all.filter(({ buyer }) => !equalBytes(buyer, view.chain.system.pool));
+    const sales = all.filter(({ seller }) => !equalBytes(seller, view.chain.system.pool));
     const isShown = shown.length < budget.periods && shownDeals < budget.deals;
-    (isShown ? shown : earlier).push({ key, market, deals });
+    (isShown ? shown : earlier).push({ key, market, deals, sales });
     if (isShown) shownDeals += deals.length;
     else earlierDeals += deals.length;
   }
@@ -161,7 +165,10 @@ function computeOverview(view: NodeView, config: MarketConfig, budget: Budget): 
     alarmPpm: params.cepAlarmPpm,
     periods,
     alarms,
-    sellers: computeShares(deals, 'seller'),
+    sellers: computeShares(
+      shown.flatMap((one) => one.sales),
+      'seller',
+    ),
     buyers: computeShares(deals, 'buyer'),
   };
 }

@@ -69,7 +69,10 @@ export function callsOf(view: NodeView, meterNumber: string): Readonly<Record<Me
     chain_retention: [{}],
     chain_countersignatures: accounts,
     tally_get: accounts.map((one) => ({ ...one, number: '0' })),
-    tally_items: accounts.map((one) => ({ ...one, number: '0', part: 'book', page: '0' })),
+    tally_items: both(
+      accounts.map((one) => ({ ...one, number: '0', part: 'book', page: '0' })),
+      { part: 'pool' },
+    ),
     tie_list: [{}],
     tie_offers: ties.flatMap((tie) => periods.map(({ period }) => ({ ...tie, period }))),
     tie_contracts: ties.flatMap((tie) => ['buy', 'sell'].map((side) => ({ ...tie, side }))),

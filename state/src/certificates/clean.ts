@@ -2,6 +2,7 @@
 // seller delivered to a buyer adds up per pair; each whole kWh moves a label and earns both the
 // grant. Which markets do so, their modules say.
 import type { PeriodIndex, WattHour } from '../../../core/src/amount.js';
+import { equalBytes } from '../../../core/src/bytes.js';
 import type { AccountId } from '../../../core/src/ids.js';
 import type { MarketConfig } from '../../../core/src/markets.js';
 import { supports } from '../../../core/src/rules.js';
@@ -21,7 +22,7 @@ export interface CleanAt extends CertifyAt {
   readonly market: MarketConfig;
 }
 
-const countsPairs = (market: MarketConfig): boolean =>
+export const countsCleanEnergy = (market: MarketConfig): boolean =>
   market.params.certificates || grantAmount(market, 'cleanKwh') > 0n;
 
 function packs(chain: Chain, market: MarketConfig, period: PeriodIndex): boolean {
@@ -35,7 +36,7 @@ function packs(chain: Chain, market: MarketConfig, period: PeriodIndex): boolean
 
 /** Whether settlement has anything to do here. */
 export const hasCleanStep = (chain: Chain, market: MarketConfig, period: PeriodIndex): boolean =>
-  countsPairs(market) || packs(chain, market, period);
+  countsCleanEnergy(market) || packs(chain, market, period);
 
 /** Labels of what a home fed in, or of the difference that a correction makes. */
 export function produce(at: CleanAt, metered: Omit<Metered, 'market'>): void {
@@ -53,18 +54,35 @@ export interface Delivered {
   readonly wh: bigint;
 }
 
-/** Clean energy delivered by one contract. */
-export function deliverClean(at: CleanAt, { seller, buyer, period, wh }: Delivered): void {
+/** Adds to the clean energy between two accounts, and returns the kWh that have become whole. */
+function moveWholeKwh(at: CleanAt, { seller, buyer, wh }: Delivered): bigint {
   const { world, market } = at;
-  if (wh === 0n || !countsPairs(market) || !makesGreen({ world, market, period }, seller)) return;
   const key = { market: market.id, seller, buyer };
   const before = world.get(CLEAN_PAIRS, key)?.openWh ?? 0n;
   const { kwh: count, openWh } = wholeKwh(before as WattHour, wh as WattHour);
   if (openWh !== 0n) world.set(CLEAN_PAIRS, key, { openWh });
   else if (before !== 0n) world.delete(CLEAN_PAIRS, key);
-  if (count === 0n) return;
-  if (market.params.certificates) moveLabels(at, { seller, buyer, count });
-  grantPair(at, { seller, buyer, market, period, count });
+  if (count > 0n && market.params.certificates) moveLabels(at, { seller, buyer, count });
+  return count;
+}
+
+/** Clean energy delivered by one contract. */
+export function deliverClean(at: CleanAt, delivered: Delivered): void {
+  const { world, market } = at;
+  const { seller, buyer, period, wh } = delivered;
+  if (wh === 0n || !countsCleanEnergy(market) || !makesGreen({ world, market, period }, seller))
+    return;
+  const count = moveWholeKwh(at, delivered);
+  if (count > 0n) grantPair(at, { seller, buyer, market, period, count });
+}
+
+/** The clean part of a household's sale to the pool, or of its purchase (settlement 14.4). */
+export function deliverCleanShare(at: CleanAt, delivered: Delivered): void {
+  const { seller, buyer, period, wh } = delivered;
+  if (wh === 0n) return;
+  const account = equalBytes(seller, at.chain.system.pool) ? buyer : seller;
+  const count = moveWholeKwh(at, delivered);
+  grant(at, { account, cause: 'cleanKwh', market: at.market, period, count });
 }
 
 /** Grants of the blocks packed since the last settlement of the granting market. */

@@ -3,9 +3,10 @@
 // market/settle/labels.ts; what becomes of bought labels: certify.ts.
 import type { PeriodIndex } from '../../../core/src/amount.js';
 import { present } from '../../../core/src/assert.js';
-import { fromHex, keyText, toHex } from '../../../core/src/bytes.js';
+import { equalBytes, fromHex, keyText, toHex } from '../../../core/src/bytes.js';
 import type { AccountId } from '../../../core/src/ids.js';
 import {
+  labelCount,
   type LabelMove,
   type LabelRange,
   mintLabels,
@@ -14,7 +15,7 @@ import {
 } from '../../../market/src/settle/labels.js';
 import { type CertifyAt, certifyHeld } from './certify.js';
 import { append, storedRange, takeOldest } from './queue.js';
-import { LABEL_METERS, OWED } from './tables.js';
+import { LABEL_METERS, OWED, REISSUED } from './tables.js';
 
 export interface Metered {
   readonly account: AccountId;
@@ -34,7 +35,11 @@ export function makeLabels(at: CertifyAt, metered: Metered): void {
   const source = { market, period, exportWh };
   const { meter, range } = mintLabels({ ...before, meter: toHex(meterId) }, source);
   world.set(LABEL_METERS, meterId, { openWh: meter.openWh, minted: meter.minted });
-  if (range === undefined) return;
+  if (range !== undefined) issueLabels(at, account, range);
+}
+
+function issueLabels(at: CertifyAt, account: AccountId, range: LabelRange): void {
+  const { world } = at;
   tell(at, [range], { event: 'made', account });
   const rows = world.entries(OWED, keyText(account));
   // Whoever owes labels has none left of its own.
@@ -71,10 +76,25 @@ function giveAll(at: CertifyAt, seller: AccountId, moves: readonly LabelMove[]):
   for (const { buyer: name, ranges } of moves) {
     const buyer = present(fromHex(name), 'named here') as AccountId;
     tell(at, ranges, { event: 'sold', account: seller, other: buyer });
+    if (equalBytes(buyer, at.ledger.chain.system.pool)) {
+      for (const range of ranges) reissueLabels(at, buyer, range);
+      continue;
+    }
     tell(at, ranges, { event: 'bought', account: buyer, other: seller });
     append(at.world, { account: buyer, queue: 'held' }, ranges);
     certifyHeld(at, buyer);
   }
+}
+
+/**
+ * A label names its meter, and its serial number tells how much that meter has exported. The pool
+ * therefore replaces each label that it gets by one of its own (settlement 14.4).
+ */
+function reissueLabels(at: CertifyAt, pool: AccountId, range: LabelRange): void {
+  const before = at.world.get(REISSUED, '')?.count ?? 0n;
+  const count = before + labelCount(range);
+  at.world.set(REISSUED, '', { count });
+  issueLabels(at, pool, { ...range, meter: toHex(pool), from: before + 1n, to: count });
 }
 
 interface Told {

@@ -131,6 +131,12 @@ export const CERTIFIED = single(
   record('certificates', { made: u64, retired: u64 }),
   'The numbers of certificates issued (the newest serial) and retired.',
 );
+export const REISSUED = single(
+  { kind: 79, broughtBy: 9, visibility: 'operator' },
+  'labels of the pool',
+  record('labels of the pool', { count: u64 }),
+  'How many guarantees of origin `pool:energy` has replaced by its own (settlement 14.4).',
+);
 
 export const CERTIFICATE_TABLES = [
   LABEL_METERS,
@@ -142,4 +148,5 @@ export const CERTIFICATE_TABLES = [
   ORIGINS,
   HOLDINGS,
   CERTIFIED,
+  REISSUED,
 ] as const;

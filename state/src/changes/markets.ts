@@ -58,6 +58,7 @@ const CHANGING: readonly ParamName[] = [
   'creditWindowMs',
   'estimate',
   'bondByBid',
+  'poolCounterparty',
   'compensationPeriods',
   'deductionMax',
   'suspendBelow',
@@ -154,7 +155,8 @@ export const terms: ChangeRule<'terms'> = {
       return 'NOT_SUPPORTED';
     if (config.params.maxOrders !== before.params.maxOrders && !carriesOrders(context, config))
       return 'PARAM_RANGE';
-    for (const name of ['residualSharing', 'bondByBid', 'minPenaltyPpm'] as const)
+    const optional = ['residualSharing', 'bondByBid', 'minPenaltyPpm', 'poolCounterparty'] as const;
+    for (const name of optional)
       if (config.params[name] && !hasParam(config.mechanism, name)) return 'PARAM_RANGE';
     // Bids that were made anonymously stay in the blocks.
     if (before.params.anonymous && !config.params.anonymous) return 'NOT_SUPPORTED';

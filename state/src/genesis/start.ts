@@ -59,6 +59,7 @@ export function chainOf(genesis: Genesis): Chain {
       grants: named('pool:grants'),
       reserve: named('pool:reserve'),
       fees: named('fees'),
+      pool: named('pool:energy'),
     },
     regulator: genesis.regulator ? accountIdOf(chainId, genesis.regulator) : named('regulator'),
   };

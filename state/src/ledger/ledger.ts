@@ -140,7 +140,9 @@ export class Ledger {
       after.available >= 0n || delta.available > 0n || after.available >= this.findFloor(account);
     assert(isCovered && after.locked >= 0n, 'journal: balance below its floor');
     this.world.set(BALANCES, account, after);
-    if (delta.available > 0n) this.gainers.set(keyText(account), account);
+    // The pool pays its debts only in a settlement: an entry names its cause (settlement 14.3).
+    if (delta.available > 0n && !equalBytes(account, this.chain.system.pool))
+      this.gainers.set(keyText(account), account);
     this.writeEntryLine(entry, account, { before, after });
   }
 

@@ -2,6 +2,8 @@
 // (consensus 5b.7). This file writes the markets' tables itself and calls none of their rules,
 // because one of those has just failed. A market with a new table of locks needs a function here.
 import { addMoney, type Money, NO_ENERGY, NO_MONEY } from '../../../core/src/amount.js';
+import { present } from '../../../core/src/assert.js';
+import { equalBytes } from '../../../core/src/bytes.js';
 import type { AccountId } from '../../../core/src/ids.js';
 import { isPartlyJudged, unwindsUndivided } from '../boundary/batches.js';
 import { type MarketStep, periodKey, STEPS } from '../boundary/step.js';
@@ -29,9 +31,11 @@ import {
   POSITIONS,
   REFERENCES,
   SETTLEMENTS,
+  SETTLING,
   type TradeKey,
   TRADES,
 } from '../schema.js';
+import { listUnpaidShares } from '../settlement/poolShares.js';
 import type { Table } from '../table.js';
 import { type Changes, note } from '../totals/totals.js';
 import type { Paid } from './paid.js';
@@ -107,6 +111,7 @@ function uncount(
 ): void {
   const { world, ledger, due } = step;
   const takeBack = (account: AccountId, changes: Changes): void => {
+    if (equalBytes(account, step.chain.system.pool)) return;
     const key = { account, ...periodKey(step) };
     // A divided settlement counts a home's energy when it stores the home's record.
     if (world.get(SETTLEMENTS, key) !== undefined || !isPartlyJudged(world, due))
@@ -116,19 +121,38 @@ function uncount(
   takeBack(buyer, { boughtWh: -energyWh });
 }
 
+/** Unpaid pairs end. Shares of the pool balance only together, so they all end or all stand. */
+function* endShares(step: MarketStep, isPairPaid: Paid['isPairPaid']): Iterable<Action> {
+  const { world, market } = step;
+  const shares = world.entries(SHARES, periodGroup(step.due));
+  const unpaid = shares.filter(({ key }) => !isPairPaid(key.index));
+  if (market.params.poolCounterparty && unpaid.length < shares.length) {
+    for (const _ of unpaid) yield () => payNextShare(step);
+    return;
+  }
+  for (const { key, value } of unpaid)
+    yield () => {
+      // Residual sharing enters the totals only with the settlement record.
+      if (!market.params.residualSharing) uncount(step, value, value.energyWh);
+      world.delete(SHARES, key);
+    };
+}
+
+function payNextShare(step: MarketStep): void {
+  const key = periodKey(step);
+  const progress = present(step.world.get(SETTLING, key), 'a settlement has begun to pay');
+  const { pay, next } = present(listUnpaidShares(step, progress.trade)[0], 'an unpaid share');
+  pay();
+  step.world.set(SETTLING, key, { ...progress, trade: next });
+}
+
 function* endTrades(step: MarketStep, { isTradePaid, isPairPaid }: Paid): Iterable<Action> {
   const { world } = step;
   const group = periodGroup(step.due);
   for (const { key, value } of world.entries(TERMS, group))
     if (value.state !== 'CANCELLED' && !isTradePaid(value.number, value.buyer))
       yield () => world.set(TERMS, key, { ...value, state: 'CANCELLED' });
-  for (const { key, value } of world.entries(SHARES, group))
-    if (!isPairPaid(key.index))
-      yield () => {
-        // Residual sharing enters the totals only with the settlement record.
-        if (!step.market.params.residualSharing) uncount(step, value, value.energyWh);
-        world.delete(SHARES, key);
-      };
+  yield* endShares(step, isPairPaid);
   for (const { key, value } of world.entries(TRADES, group))
     if (!isTradePaid(key.index, value.buyer))
       yield () => {

@@ -69,8 +69,8 @@ export function unwindPeriod(context: StepContext, parked: Parked): StepResult {
   // The bills of every part have read these batches.
   takeAllBatches(world, READING_BATCHES, key);
   takeAllBatches(world, RESULT_BATCHES, key);
-  const { grid, reserve, reward } = chain.system;
-  for (const account of [grid, reserve, reward]) ledger.noteGain(account);
+  const { grid, reserve, reward, pool } = chain.system;
+  for (const account of [grid, reserve, reward, pool]) ledger.noteGain(account);
   payArrears(ledger);
   if (open !== undefined) closePeriod(step);
   for (const table of [PERIODS, SETTLING, VERIFYING, BALLOT_DEADLINES, DELIVERY_PERIODS, PARKED])

@@ -110,6 +110,13 @@ export function noteBilledImport(step: MarketStep, meterId: AccountId, energy: E
     noteImport(step, meterId, energy.importWh);
 }
 
+/** A contract or pair whose money is to move. */
+export interface Unpaid {
+  /** Index from which the next part goes on after it. */
+  readonly next: bigint;
+  readonly pay: () => void;
+}
+
 export interface Charge {
   readonly account: AccountId;
   readonly creditor: AccountId;

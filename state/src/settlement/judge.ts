@@ -32,6 +32,7 @@ import {
 import { resolutionOf } from '../meters/registers.js';
 import { creditOf, creditRulesOf, endSuspension, keepCredit, toleranceOf } from './credits.js';
 import { advanceWindow, hasCreditWindows } from './creditWindows.js';
+import { routeThroughPool } from './poolShares.js';
 import { addShared, type ResidualHome, type Shared, shareResidual } from './residual.js';
 import { type Energy, orderKey } from './homes.js';
 import { declaredOf, dueReward } from './rewards.js';
@@ -124,7 +125,7 @@ export function judgePeriod(
   const homes = parties.map((party, i) =>
     keepHome(step, party, { line: findLine(i), shared: shared[i] }),
   );
-  return { deliveries, pairs, homes };
+  return routeThroughPool(step, { deliveries, pairs, homes });
 }
 
 const computeRest = ({ energy, used }: Party): GridEnergy => ({

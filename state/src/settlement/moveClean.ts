@@ -2,14 +2,14 @@
 // period by their index, in parts; the blocks that wait for their grant with the first of them.
 import { present } from '../../../core/src/assert.js';
 import { equalBytes } from '../../../core/src/bytes.js';
-import { deliverClean, grantBlocks } from '../certificates/clean.js';
+import { deliverClean, deliverCleanShare, grantBlocks } from '../certificates/clean.js';
 import { payArrears } from '../ledger/arrears.js';
 import { SHARES } from '../markets/metered/tables.js';
 import { DELIVERIES, periodGroup, type Settling, type TradeKey, TRADES } from '../schema.js';
 import { finishPart } from '../boundary/progress.js';
 import { type MarketStep, PART_ACCOUNTS, type StepResult } from '../boundary/step.js';
 import { nextItems } from '../boundary/lists.js';
-import { isPassedOn } from './residual.js';
+import { isPassedOn } from './passedOn.js';
 
 /** One part; after the last one the settlement goes on at barrier `then`. */
 export function moveClean(step: MarketStep, progress: Settling, then: number): StepResult {
@@ -24,6 +24,10 @@ export function moveClean(step: MarketStep, progress: Settling, then: number): S
   const part = rest.slice(0, PART_ACCOUNTS);
   part.forEach(({ key, value }, i) => {
     const { seller, buyer } = value;
+    if ('cleanWh' in value && value.cleanWh !== undefined) {
+      deliverCleanShare(step, { seller, buyer, period, wh: value.cleanWh });
+      return;
+    }
     // A home's share of its own export moves no label and earns no grant (market-metered 12).
     if (equalBytes(seller, buyer)) return;
     // What was shared is what the meters counted; of a trade less may have been delivered.

@@ -14,14 +14,8 @@ import { SHARES, type Share } from '../markets/metered/tables.js';
 import { periodGroup } from '../schema.js';
 import { findGreenRole, makesGreen, selectPeriod } from '../sources/lookUp.js';
 import { readerOf } from '../world.js';
-import { charge } from './homes.js';
-
-/** A contract or pair whose money is to move. */
-export interface Unpaid {
-  /** Index from which the next part goes on after it. */
-  readonly next: bigint;
-  readonly pay: () => void;
-}
+import { charge, type Unpaid } from './homes.js';
+import { listUnpaidShares } from './poolShares.js';
 
 export interface PoolMember {
   readonly account: AccountId;
@@ -65,17 +59,18 @@ export function numberPairs(
 }
 
 /** The pairs from an index on: all, or more than one part of the step takes. */
-export const listUnpaidPairs = (
+export function listUnpaidPairs(
   step: MarketStep,
   from: bigint,
   findPrices: (pair: Share) => SharePrices,
-): readonly Unpaid[] =>
-  nextItems(step.world.entries(SHARES, periodGroup(step.due)), ({ key }) => key.index < from).map(
-    ({ key, value }) => ({
-      next: key.index + 1n,
-      pay: () => payPair(step, value, findPrices(value)),
-    }),
-  );
+): readonly Unpaid[] {
+  if (step.market.params.poolCounterparty) return listUnpaidShares(step, from);
+  const pairs = step.world.entries(SHARES, periodGroup(step.due));
+  return nextItems(pairs, ({ key }) => key.index < from).map(({ key, value }) => ({
+    next: key.index + 1n,
+    pay: () => payPair(step, value, findPrices(value)),
+  }));
+}
 
 function payPair(step: MarketStep, pair: Share, { price, wheeling }: SharePrices): void {
   const { seller, buyer: account, energyWh } = pair;

@@ -38,8 +38,8 @@ import { type GridEnergy, subtractTies } from '../ties/gridBill.js';
 import { TIE_POSITIONS } from '../ties/tables.js';
 import { freeOf } from '../tx/standing.js';
 import { isBarred } from './credits.js';
-import { type Energy, orderKey } from './homes.js';
-import { describeMember, listUnpaidPairs, numberPairs, type Unpaid } from './pool.js';
+import { type Energy, orderKey, type Unpaid } from './homes.js';
+import { describeMember, listUnpaidPairs, numberPairs } from './pool.js';
 
 export type Shared = NonNullable<Settlement['shared']>;
 
@@ -166,27 +166,6 @@ export function addShared(line: Settlement, shared: Shared | undefined): Settlem
     energyMoney: line.energyMoney + soldMoney - boughtMoney,
     fees: (line.fees + fees) as Money,
   };
-}
-
-/**
- * Whether a party of a pair may only be passing energy on: it has shared more than its meter
- * counted, or trades the other way over a tie. Such a pair moves no guarantee (settlement 12.5).
- */
-export function isPassedOn(
-  step: MarketStep,
-  pair: { readonly seller: AccountId; readonly buyer: AccountId },
-): boolean {
-  if (!step.market.params.residualSharing) return false;
-  const seller = step.world.get(SETTLEMENTS, orderKey(step, pair.seller));
-  const buyer = step.world.get(SETTLEMENTS, orderKey(step, pair.buyer));
-  const findTieSide = (account: AccountId): string | undefined =>
-    step.world.get(TIE_POSITIONS, orderKey(step, account))?.side;
-  return (
-    findTieSide(pair.seller) === 'buy' ||
-    findTieSide(pair.buyer) === 'sell' ||
-    (seller?.shared !== undefined && seller.shared.soldWh > seller.exportWh) ||
-    (buyer?.shared !== undefined && buyer.shared.boughtWh > buyer.importWh)
-  );
 }
 
 /** Each pair is paid at the prices in its buyer's settlement record. */

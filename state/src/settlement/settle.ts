@@ -28,10 +28,10 @@ import {
   noteBilledImport,
   orderKey,
   releasePosition,
+  type Unpaid,
 } from './homes.js';
 import { moveClean } from './moveClean.js';
 import { chargeFine, countDue, payReward, poolAtBarrier } from './rewards.js';
-import type { Unpaid } from './pool.js';
 import { listUnpaidResidual } from './residual.js';
 
 const BARRIER = { judge: 0, trades: 1, bills: 2 } as const;
@@ -153,6 +153,7 @@ function closeHomes(step: MarketStep, part: readonly Home[], progress: Settling)
     ledger.noteGain(account);
   }
   ledger.noteGain(chain.system.grid);
+  ledger.noteGain(chain.system.pool);
   if (market.params.payment === 'delivered') ledger.noteGain(chain.system.reserve);
   // Each home still gets its settlement line, and a line of totals where the period keeps them.
   const hasTotals = supports(findPeriodVersion(chain, market, step.due.period), 'keepsTotals');

@@ -14,11 +14,10 @@ import {
   TRADES,
 } from '../schema.js';
 import { deliveredAgain } from './again.js';
-import { charge } from './homes.js';
+import { charge, type Unpaid } from './homes.js';
 import { type Judged, judgePeriod, type Judging, periodRules } from './judge.js';
 import { type Contracts, settleContracts, type SettleRules } from './settle.js';
 import { nextItems } from '../boundary/lists.js';
-import type { Unpaid } from './pool.js';
 
 type PriceOf = (step: MarketStep, key: TradeKey, trade: Trade) => ContractPrice;
 

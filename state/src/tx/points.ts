@@ -12,9 +12,14 @@ import { TIES } from '../ties/tables.js';
 const hasBalance = (context: CheckContext, account: AccountId): boolean =>
   context.world.get(BALANCES, account) !== undefined;
 
+/** The pool's money is what it owes to sellers (settlement 14.3). */
+const isPool = ({ chain }: CheckContext, account: AccountId): boolean =>
+  equalBytes(account, chain.system.pool);
+
 export const issue: TxRule<'issue'> = (context, { body: { account, amount } }) => {
   if (!isCentre(context)) return 'NOT_ALLOWED';
   if (!hasBalance(context, account)) return 'UNKNOWN_ACCOUNT';
+  if (isPool(context, account)) return 'NOT_ALLOWED';
   const issued = context.world.get(SUPPLY, '')?.issued ?? 0n;
   if (amount === 0n || issued + amount > MAX_AMOUNT / 2n) return 'AMOUNT_RANGE';
   // Points for a tie are the other centre's bank payment, which squares it (ties 6.1).
@@ -29,6 +34,7 @@ export const redeem: TxRule<'redeem'> = (context, { body: { account, amount } })
   if (!isCentre(context)) return 'NOT_ALLOWED';
   const balance = context.world.get(BALANCES, account);
   if (balance === undefined) return 'UNKNOWN_ACCOUNT';
+  if (isPool(context, account)) return 'NOT_ALLOWED';
   if (amount === 0n) return 'AMOUNT_RANGE';
   if (balance.available < amount) return 'INSUFFICIENT_FUNDS';
   const from = available(account);
@@ -41,7 +47,8 @@ export const transfer: TxRule<'transfer'> = (context, { body, sender }) => {
   if (context.sender.role === 'full' && isFormerCentre(context, sender)) return 'CENTRE_MOVED';
   if (amount === 0n) return 'AMOUNT_RANGE';
   if (equalBytes(body.to, sender) || !hasBalance(context, body.to)) return 'UNKNOWN_ACCOUNT';
-  if (context.world.get(TIES, body.to) !== undefined) return 'NOT_ALLOWED';
+  if (context.world.get(TIES, body.to) !== undefined || isPool(context, body.to))
+    return 'NOT_ALLOWED';
   const balance = context.world.get(BALANCES, sender);
   if (balance === undefined) return 'INSUFFICIENT_FUNDS';
   // Before the funds: whoever owes has nothing available, and this is the reason.

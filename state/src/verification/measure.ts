@@ -88,6 +88,8 @@ function measureContracts(step: MarketStep, homes: readonly MeteredHome[]): read
 }
 
 function measurePairs(step: MarketStep, homes: readonly MeteredHome[]): readonly Measured[] {
+  // The index of a pair would lead its verifier to the buyer (settlement 14.6).
+  if (step.market.params.poolCounterparty) return [];
   const findAccount = (place: number): AccountId => present(homes[place], 'a home').account;
   return computeShares(step, homes).pairs.map(({ seller, buyer, energyWh }, i) => ({
     seller: findAccount(seller),

@@ -189,7 +189,7 @@ export class GrantCheck implements Check {
       this.#deliveries.set(name, {
         market: market.id,
         ...value,
-        wh: isResold ? 0n : value.energyWh,
+        wh: value.cleanWh ?? (isResold ? 0n : value.energyWh),
       });
     }
     for (const { key: at, value } of market.mechanism === 'reputation'
@@ -210,7 +210,7 @@ export class GrantCheck implements Check {
   }
 
   /** Seller and buyer each get a grant for every whole clean kWh between two homes. */
-  #countCleanEnergy(world: World): void {
+  #countCleanEnergy(world: World, pool: AccountId): void {
     const pairs = new Map<string, Delivery>();
     for (const delivery of this.#deliveries.values()) {
       const name = `${delivery.market}/${keyText(delivery.seller)}${keyText(delivery.buyer)}`;
@@ -218,15 +218,16 @@ export class GrantCheck implements Check {
     }
     for (const { market, seller, buyer, wh } of pairs.values())
       if (
-        isAlwaysGreen(world, seller) &&
+        (equalBytes(seller, pool) || isAlwaysGreen(world, seller)) &&
         !equalBytes(seller, buyer) &&
         !this.#withoutCleanGrant.has(market)
       )
-        for (const party of [seller, buyer]) this.#require('cleanKwh', party, wh / 1000n);
+        for (const party of [seller, buyer].filter((one) => !equalBytes(one, pool)))
+          this.#require('cleanKwh', party, wh / 1000n);
   }
 
-  checkEnd({ world }: Observed): void {
-    this.#countCleanEnergy(world);
+  checkEnd({ world, chain }: Observed): void {
+    this.#countCleanEnergy(world, chain.system.pool);
     for (const { account } of this.#verified) this.#require('verification', account);
     for (const [name, due] of this.#due) {
       const granted = this.#granted.get(name) ?? 0n;

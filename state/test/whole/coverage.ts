@@ -42,6 +42,7 @@ const REQUIRED: readonly string[] = [
   ...['commit within the chain', 'commit on a proof', 'tie frozen', 'tie paused'],
   ...['tie contract writtenOff', 'answer tie_position'],
   ...['shared in call', 'shared in uniform', 'shared, corrected', 'failed credit window'],
+  ...['pool in metered', 'pool in residual sharing'],
   'excess over the meter',
   'restart',
   ...['household forgotten on tree', 'household forgotten on sheets'],

@@ -23,6 +23,7 @@ function compareHistory(seed: number): ReadonlySet<string> {
     version: NEWEST_VERSION,
     injectsBugs: false,
     hasTwin: false,
+    omitted: seed === SECOND_SEED ? [] : ['poolCounterparty'],
     countersigns: seed % 2 === 0,
   });
   const batchSize = 1 + (seed % 3);

@@ -13,7 +13,7 @@ import { looksAtLines } from '../../src/markets/reputation/network.js';
 import { ACCOUNTS } from '../../src/schema.js';
 import { findLayout } from '../../src/sheets/layout.js';
 import { drawBranches } from './drawFeeder.js';
-import { drawMarket, varyMarket } from './markets.js';
+import { drawMarket, isDrawn, varyMarket } from './markets.js';
 import type { Body, Generator, Generators, Scene } from './scene.js';
 
 const market = '';
@@ -63,7 +63,7 @@ function drawNewParameters(scene: Scene): readonly Body<'terms'>[] {
     (name) =>
       mayChange(name, chain.version) &&
       usesParam(before.config, name) &&
-      !memory.setup.style.omitted?.includes(name),
+      isDrawn(memory.setup.style, name, chain.version),
   );
   const drawn = varyMarket(memory.setup.style, before, random.some(names, 0.2));
   const { config } = drawn;

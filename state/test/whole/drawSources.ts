@@ -49,7 +49,8 @@ export class GreenCheck implements Check {
       if (this.#seen.has(name)) continue;
       this.#seen.add(name);
       const market = marketOf(chain, pair.market, period);
-      if (market === undefined || isChanged) continue;
+      // The pool's shares do not say whose energy they are.
+      if (market === undefined || isChanged || 'cleanWh' in pair) continue;
       ensure(
         !refusesSeller({ world, market, period }, pair),
         'green',

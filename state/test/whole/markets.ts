@@ -46,6 +46,13 @@ export interface MarketStyle {
   readonly omitted?: readonly ParamName[] | undefined;
 }
 
+/** Seeds of rules version 8 were pinned with every parameter up to that version. */
+const PINNED_VERSION = 8;
+
+/** A later parameter takes no random number on a chain that is too old for it. */
+export const isDrawn = ({ omitted }: MarketStyle, name: ParamName, version: number): boolean =>
+  !omitted?.includes(name) && MARKET_PARAMS[name].broughtBy <= Math.max(version, PINNED_VERSION);
+
 type Json = Readonly<Record<string, unknown>>;
 
 export interface DrawnMarket {
@@ -193,7 +200,7 @@ export function drawMarket(style: MarketStyle, mechanism: Mechanism, id: string)
   const market = (scaled && readIfLegal(scaled, style)) || readIfLegal(usual, style);
   if (market === undefined) throw new Error(`The default ${mechanism} market was refused.`);
   const names = PARAM_NAMES.filter((name) => {
-    if (style.omitted?.includes(name)) return false;
+    if (!isDrawn(style, name, version)) return false;
     // Switches and lists change which code runs, so they are varied more often than numbers.
     const isNumber = /bigint|number/.test(typeof (defaultOf(mechanism, name, version) ?? 0n));
     const isWindow = name === 'creditWindowMs' || name === 'creditWindowWh';

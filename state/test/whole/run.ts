@@ -38,6 +38,7 @@ import { MoneyCheck } from './checkMoney.js';
 import { OversightCheck } from './checkOversight.js';
 import { PaymentCheck } from './checkPayments.js';
 import { ExcessCheck } from './checkExcess.js';
+import { PoolCheck } from './checkPool.js';
 import { ResidualCheck } from './checkResidual.js';
 import { TieCheck } from './checkTies.js';
 import { TieTotalsCheck } from './checkTieTotals.js';
@@ -106,6 +107,7 @@ export class Run {
       new ContractTermsCheck(this.coverage),
       new GreenCheck(),
       new ResidualCheck(this.coverage),
+      new PoolCheck(this.coverage),
       new ExcessCheck(this.coverage),
       this.coverage,
     ];

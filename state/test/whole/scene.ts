@@ -8,7 +8,7 @@ import type { Version } from '../../../core/src/rules.js';
 import type { BodyOf, Role, Side, TxKind } from '../../../core/src/tx.js';
 import type { PhaseName } from '../../src/boundary/schedule.js';
 import { type Chain, marketOf } from '../../src/chain.js';
-import { ACCOUNTS, type Account, METERS, type Meter, NETWORK } from '../../src/schema.js';
+import { ACCOUNTS, type Account, BALANCES, METERS, type Meter, NETWORK } from '../../src/schema.js';
 import { TIES } from '../../src/ties/tables.js';
 import type { StateAt } from '../../src/transition.js';
 import { limitOf } from '../../src/tx/locks.js';
@@ -162,8 +162,9 @@ export class Scene {
   pickAccount(): AccountId {
     if (this.random.chance(0.7)) return this.pickHome().id;
     const ties = this.world.entries(TIES).map(({ key }) => key);
-    if (this.random.chance(0.5))
-      return this.random.pick([...Object.values(this.chain.system), ...ties, ...ties]);
+    const { pool, ...older } = this.chain.system;
+    const own = [...Object.values(older), ...(this.world.get(BALANCES, pool) ? [pool] : [])];
+    if (this.random.chance(0.5)) return this.random.pick([...own, ...ties, ...ties]);
     return this.random.pick(this.world.entries(ACCOUNTS)).key;
   }
 

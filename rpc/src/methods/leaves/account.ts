@@ -143,6 +143,7 @@ function systemName({ read, chain }: Pick<Leaves, 'read' | 'chain'>, id: Account
     ['pool:reward', system.reward],
     ['pool:grants', system.grants],
     ['pool:reserve', system.reserve],
+    ['pool:energy', system.pool],
     ['fees', system.fees],
   ] as const;
   const name = names.find(([, own]) => compareBytes(own, id) === 0)?.[0];

@@ -22,6 +22,7 @@ import {
 import { keep, rewardAgain } from '../../settlement/again.js';
 import { NO_RESULTS, storeResults } from '../../settlement/batches.js';
 import { charge, energyOf, type Home, noteBilledImport, orderKey } from '../../settlement/homes.js';
+import { routeThroughPool } from '../../settlement/poolShares.js';
 import { chargeFine, dueReward } from '../../settlement/rewards.js';
 import { addShared, type ResidualHome, shareResidual } from '../../settlement/residual.js';
 import { settleContracts, settleHomes } from '../../settlement/settle.js';
@@ -83,7 +84,7 @@ function judgeAll(step: MarketStep, fixed: readonly MeteredAccount[]): Results {
     const line = judgeHome(step, home, { bill, traded, rewardDue });
     return { account, line: addShared(line, shared[i]), soldWh: 0n, boughtWh: 0n };
   });
-  return { deliveries: [], pairs, homes };
+  return routeThroughPool(step, { deliveries: [], pairs, homes });
 }
 
 /** Moves the home's credit, and returns its settlement record. */

@@ -24,13 +24,9 @@ import {
 } from '../../../../market/src/metered/share.js';
 import { type Pool, tallyPool } from '../../confirmation/itemise.js';
 import { keep } from '../../settlement/again.js';
-import type { Energy } from '../../settlement/homes.js';
-import {
-  describeMember,
-  listUnpaidPairs,
-  numberPairs,
-  type Unpaid,
-} from '../../settlement/pool.js';
+import type { Energy, Unpaid } from '../../settlement/homes.js';
+import { describeMember, listUnpaidPairs, numberPairs } from '../../settlement/pool.js';
+import { routeThroughPool } from '../../settlement/poolShares.js';
 import { settleContracts } from '../../settlement/settle.js';
 import { type MarketStep, periodKey, type StepResult } from '../../boundary/step.js';
 import type { MeteredAccount, Results } from '../../boundary/tables.js';
@@ -62,9 +58,10 @@ function shareAll(step: MarketStep, metered: readonly MeteredAccount[]): Results
     const { soldWh, boughtWh } = traded;
     return { account, line: lineOf(step, account, { energy, traded }), soldWh, boughtWh };
   });
-  changePeriod(step.world, periodKey(step), () => ({ trades: shared.pairs.length }));
   const pairs = numberPairs(shared.pairs, { homes, firstIndex: 0n });
-  return { deliveries: [], pairs, homes };
+  const results = routeThroughPool(step, { deliveries: [], pairs, homes });
+  changePeriod(step.world, periodKey(step), () => ({ trades: results.pairs.length }));
+  return results;
 }
 
 /** Whose meter was silent shares nothing, nor who is suspended (market-metered 10). */

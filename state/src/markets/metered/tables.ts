@@ -8,6 +8,7 @@ import {
   u64,
   type ValueOf,
 } from '../../../../core/src/codec/codec.js';
+import { extendRecord } from '../../../../core/src/codec/extend.js';
 import { account, energyWh, market, period, price } from '../../../../core/src/fields.js';
 import { type KeyOf, keyOf, table } from '../../table.js';
 
@@ -38,17 +39,28 @@ export const LIMITS = table({
 });
 export type LimitsKey = KeyOf<typeof LIMITS>;
 
+const SHARE_FIELDS = { seller: account, buyer: account, energyWh };
+
 export const SHARES = table({
   kind: 91,
   broughtBy: 3,
   visibility: 'meter',
   name: 'shared energy',
   key: keyOf({ market, period, index: u64 }),
-  value: record('share', { seller: account, buyer: account, energyWh }),
+  value: extendRecord(
+    record('share', SHARE_FIELDS),
+    record('share', {
+      ...SHARE_FIELDS,
+      /** With `poolCounterparty`: the part that moves guarantees of origin and earns grants. */
+      cleanWh: energyWh,
+    }),
+    'cleanWh',
+  ),
   group: (k) => `${k.market}/${k.period}`,
   about:
     'key: market, period, index. Energy that one household supplied to another (market-metered ' +
-    "12). With residual sharing, the indices follow those of the period's contracts.",
+    "12). With residual sharing, the indices follow those of the period's contracts. With " +
+    '`poolCounterparty`, one of the two parties is `pool:energy` (settlement 14).',
 });
 export type Share = ValueOf<typeof SHARES.value>;
 

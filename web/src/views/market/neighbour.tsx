@@ -7,6 +7,9 @@ const words = selectWords(marketPart, 'neighbour');
 
 const unnamed = selectWords(marketPart, 'unnamedNeighbour');
 
+/** The other party of shared energy (settlement 14). */
+export const namePool = selectWords(marketPart, 'pool');
+
 const END = 4;
 
 /** An anonymous market names nobody. */

@@ -2,7 +2,7 @@
 import type { ResultOf } from '../../../../rpc/src/client/typedClient.js';
 import { Section } from '../../kit/section.js';
 import { energy } from '../../show/numbers.js';
-import { Neighbour } from '../market/neighbour.js';
+import { Neighbour, namePool } from '../market/neighbour.js';
 import { formatMoment } from './market.js';
 import { regulatorWords } from './words.js';
 
@@ -41,7 +41,13 @@ function DisputeNote({ dispute }: { readonly dispute: Dispute }) {
           ` · ${say.voted({ fulfilled: verifiers.fulfilled, short: verifiers.short })}`}
       </p>
       {(['seller', 'buyer'] as const).map((side) => {
-        const { account, meter, meteredWh, isSubstitute } = dispute[side];
+        const { account, meter, meteredWh, isSubstitute, isPool } = dispute[side];
+        if (isPool)
+          return (
+            <p key={side}>
+              {say[side]} {namePool()}
+            </p>
+          );
         return (
           <p key={side}>
             {say[side]} <Neighbour account={account} />

@@ -9,7 +9,7 @@ import { statementWords } from '../../show/statementWords.js';
 import { useTold } from '../../source/live.js';
 import { who } from '../../source/who.js';
 import { Sure } from '../market/bilateral/sure.js';
-import { Neighbour } from '../market/neighbour.js';
+import { Neighbour, namePool } from '../market/neighbour.js';
 import { tradeWords } from './words.js';
 
 const words = selectWords(tradePart, 'disputes');
@@ -36,10 +36,11 @@ export function Disputes({ account, market, period }: DisputesProps) {
   return (
     <Section title={say.title}>
       <ul class="rows level">
-        {rows.map(({ id, side, counterparty, energyWh, dispute, shared }) => (
+        {rows.map(({ id, side, counterparty, energyWh, dispute, shared, isPool }) => (
           <li key={id}>
             <span>
-              {side === 'sell' ? soldTo : boughtFrom} <Neighbour account={counterparty} />
+              {side === 'sell' ? soldTo : boughtFrom}{' '}
+              {isPool ? namePool() : <Neighbour account={counterparty} />}
               <span class="small quiet why">
                 {energy(energyWh, 3)}
                 {shared && ` · ${statementWords().parts.stages.shared}`}

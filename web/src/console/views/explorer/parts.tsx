@@ -17,6 +17,7 @@ export function nameParty({ account, name, role }: Party): string {
   const { roles, meterOf } = words();
   // The genesis file calls these two by their roles, in English.
   if (name !== '' && name !== role) return role === 'meter' ? meterOf({ name }) : name;
+  if (role === 'pool:energy') return words().pool;
   const isUnique = role === 'centre' || role === 'grid';
   return `${findMessage(roles, role) ?? ''} ${isUnique ? '' : shortName(account)}`.trim();
 }
