@@ -12,7 +12,7 @@ import { walletOf } from '../src/agent/wallet.js';
 import { Auditor } from '../src/audit/auditor.js';
 import { Countersigner } from '../src/confirm/countersigner.js';
 import { type Turn, takeVerifierTurn } from '../src/confirm/turn.js';
-import { linkTo } from './audit/replay.js';
+import { linkTo, OWN_KEY } from './audit/household.js';
 
 export function openSigningHome(name: string, view: FakeView, keep = new MemoryKeep()) {
   const { chain } = view;
@@ -26,7 +26,7 @@ export function openSigningHome(name: string, view: FakeView, keep = new MemoryK
     askAnother: async () => undefined,
   };
   const parts = { home: { chain }, nodes, keep };
-  const auditor = new Auditor({ account: wallet.id, ...parts });
+  const auditor = new Auditor({ ...OWN_KEY, account: wallet.id, ...parts });
   const signer = new Countersigner({ wallet, auditor, verify: verifyStrict, ...parts });
   const alarms: string[] = [];
   const txs: Tx[] = [];

@@ -11,6 +11,7 @@ import { ProtocolError } from '../../core/src/errors.js';
 import { SETTLEMENTS } from '../../state/src/schema.js';
 import { equalBytes } from '../../core/src/bytes.js';
 import { homePaths } from '../src/folder/paths.js';
+import { dismissAlarm } from '../src/run/auditing.js';
 import { person } from '../../state/test/harness.js';
 import { runCommand } from '../../cli/test/run.js';
 
@@ -57,12 +58,12 @@ async function runHomes(hours: number, check?: () => Promise<void>) {
   const [home, seller] = [await community.start(dir, lines), await community.start(sellerDir)];
   await community.advanceBy(hours * HOUR_MS);
   await check?.();
-  const { attention, audit } = home.status;
+  const { attention } = home.status;
   await Promise.all([home.close(), seller.close()]);
+  dismissAlarm(homePaths(dir).notices);
   const hasSigned = (view.world().get(COUNTERSIGNATURES, id)?.checkpoint.height ?? 0n) > height;
   return {
     attention: attention.join(),
-    notChecked: String(audit?.notChecked),
     hasSigned,
     log: lines.join('\n'),
   };
@@ -80,9 +81,9 @@ test('a home gets from the centre what a neighbour has dropped, and saves the mo
     await community.advanceBy(restHours * HOUR_MS);
   }
   isRefusing.v1 = true;
-  const { attention, notChecked, hasSigned, log } = await runHomes(3);
-  assert.deepEqual([attention, hasSigned], ['', true], log);
-  assert.match(notChecked, /bills from 2026-01-31.* to 2026-02-0[12].* could not be checked/);
+  const { attention, hasSigned, log } = await runHomes(3);
+  assert.ok(hasSigned, log);
+  assert.match(attention, /Records from 2026-01-31.* expired before .* account for 0\.\d+ CNY/);
   assert.deepEqual(readdirSync(homePaths(dir).statements), ['2026-01.json']);
   isRefusing.v1 = false;
 });
@@ -90,7 +91,7 @@ test('a home gets from the centre what a neighbour has dropped, and saves the mo
 test('light-clients 5.3: a home that was off beyond the retention carries on', async () => {
   await community.advanceBy(5 * DAY_MS);
   view.firstEvents = view.tip().height - 8n;
-  const { attention, notChecked, hasSigned, log } = await runHomes(4, async () => {
+  const { attention, hasSigned, log } = await runHomes(4, async () => {
     const run = (...span: string[]) =>
       runCommand([statement], ['statement', '--dir', dir, ...span]);
     const saved = await run('--month', '2026-01');
@@ -99,8 +100,8 @@ test('light-clients 5.3: a home that was off beyond the retention carries on', a
     assert.doesNotMatch(saved.out, /Other changes/);
     assert.match((await run('--month', '2026-02')).message, /begins on 2026-02-(09|10)/);
   });
-  assert.deepEqual([attention, hasSigned], ['', true], log);
-  assert.match(notChecked, /bills from 2026-02-04.* to 2026-02-09.* could not be checked/);
+  assert.ok(hasSigned, log);
+  assert.match(attention, /^On 2026-02-09.* a long gap .* cost you 1\.164 CNY[^,]*$/);
   const own = view
     .world()
     .entries(SETTLEMENTS)
@@ -112,7 +113,7 @@ test('light-clients 5.3: a claim of expiry within the retention is a warning', a
   Object.assign(isRefusing, { v1: true, centre: true });
   const { attention, hasSigned, log } = await runHomes(26);
   assert.match(log, /could not be checked: no node shows their blocks, which have not expired/);
-  assert.match(attention, /although they have not expired.*Ask your operator why/);
+  assert.match(attention, /No node shows the proofs of what was booked.*Ask your operator why/);
   assert.equal(hasSigned, false);
 });
 

@@ -102,7 +102,7 @@ test('light-clients 5.3: a node that hides a lie as pruned history causes a warn
   await community.advanceBy(periodMs);
   node.isPruned = false;
   await community.advanceBy(2 * periodMs);
-  assert.match(ann.status.attention.join(), /what they booked could not be checked/);
+  assert.match(ann.status.attention.join(), /No node shows the proofs of what was booked/);
 });
 
 test('light-clients 5.5: busbar verify refuses a statement at wrong grid prices', async (t) => {

@@ -85,7 +85,7 @@ test('only the owner may change anything or see a setting', () => {
   const open = Object.entries(SETUP_METHODS).filter(([, { scope }]) => scope !== 'operate');
   assert.deepEqual(
     open.map(([name]) => name),
-    ['my_payee', 'my_first_day'],
+    ['my_payee', 'my_notices', 'my_first_day'],
   );
 });
 

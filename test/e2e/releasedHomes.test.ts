@@ -4,6 +4,7 @@ import assert from 'node:assert/strict';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
+import type { ReleasedBooks } from '../../client/src/audit/released.js';
 import { PROGRAM } from '../../operator/src/installation.js';
 import { Community, HOUR_MS, moveToFreePorts, type Recorded } from '../released/community.js';
 import { missing } from '../released/questions.js';
@@ -57,8 +58,9 @@ for (const release of releases().filter((one) => listArchives(one, 'homes').leng
         [],
       );
     const earned = street.readBooks().map((books, i) => {
-      assert.equal(books?.sinceMs, stored[i]?.sinceMs, 'the books were not opened anew');
-      return Number(books?.expected.balance) - Number(stored[i]?.expected.balance);
+      const old = stored[i] as unknown as ReleasedBooks;
+      assert.equal(books?.sinceMs, old.timeMs, 'the books continue those of the release');
+      return Number(books?.figures.cash) - Number(old.expected.balance);
     });
     // In each hour, the buyers share 300 Wh at 0.19 and get 200 Wh from the grid at 0.30.
     const hourly = [300 * 1900, -60 * 1900 - 40 * 3000, -240 * 1900 - 160 * 3000];

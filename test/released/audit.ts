@@ -13,8 +13,11 @@ import { ProtocolError } from '../../core/src/errors.js';
 import { accountIdOf } from '../../core/src/ids.js';
 import { FAR_FUTURE, NEVER } from '../../light/src/follow.js';
 import { readJson } from '../../operator/src/connection/networkPaths.js';
+import { fastestBackend } from '../../platform/src/crypto/backend.js';
 import { readGenesis } from '../../state/src/genesis/genesis.js';
 import type { Opened, StoredNetwork } from './opened.js';
+
+const SHOWN_ANYWAY = ['payout', 'forfeit', 'claims'];
 
 /** The node must stand still at the stored tip. */
 export async function auditHouseholds(net: StoredNetwork, { name, client }: Opened) {
@@ -34,13 +37,17 @@ export async function auditHouseholds(net: StoredNetwork, { name, client }: Open
   for (const { publicKey, balance } of genesis.accounts.filter(({ meter }) => meter)) {
     const options = {
       account: accountIdOf(chainId, publicKey),
+      publicKey,
+      verify: fastestBackend().verify,
       home,
       nodes,
       keep: new MemoryKeep(),
     };
     const opened = (await new Auditor(options).audit(header)).books ?? assert.fail();
-    const expected = { balance, totals: 0n, totalImportWh: 0n, totalExportWh: 0n };
-    const start = { height: 0n, timeMs: 0n, sinceMs: 0n, gapHeight: 0n, expected };
+    const totals = { totals: 0n, totalImportWh: 0n, totalExportWh: 0n };
+    const figures = { cash: balance, locked: 0n, claims: 0n, arrears: 0n, ...totals };
+    const times = { timeMs: 0n, reconciledMs: 0n, sinceMs: 0n, signedSinceMs: 0n };
+    const start = { height: 0n, gapHeight: 0n, knownLocked: 0n, ...times, figures };
     new Records<Books>(options.keep, 'audit/books').put('', { ...opened, ...start });
     const auditor = new Auditor(options);
     for (let hasMore = true; hasMore; ) {
@@ -49,7 +56,9 @@ export async function auditHouseholds(net: StoredNetwork, { name, client }: Open
       assert.deepEqual(step.report.differences, []);
       records += step.records;
       hasMore = step.hasMore;
-      if (!hasMore) assert.ok(step.isAgreed, 'the balance agrees with the bills');
+      if (!hasMore) assert.ok(step.isCompared, 'the balance was compared with the bills');
+      const unproved = step.report.notices.filter(({ kind }) => !SHOWN_ANYWAY.includes(kind));
+      assert.deepEqual(unproved, []);
     }
   }
   assert.ok(records > 0, 'records were priced again');

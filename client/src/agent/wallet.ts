@@ -40,6 +40,7 @@ export interface Wallet {
   /** bb1... */
   readonly account: string;
   readonly id: AccountId;
+  readonly publicKey: PublicKey;
   sign<K extends TxKind>(draft: Draft<K>, window: Window): Signed;
   /** 16 bytes that nobody else can guess. */
   nonce(name: string): Uint8Array;
@@ -112,6 +113,7 @@ export function walletOf(home: WalletKeys, { chainId, backend }: WalletOptions):
     name: home.name,
     account: printAccount(owner.sender),
     id: owner.sender,
+    publicKey: home.owner.publicKey,
     sign: (draft, window) => signed(owner, draft, window),
     nonce: (name) => derive(owner.seed, `nonce/${name}`).slice(0, 16),
     countersign: (terms) => owner.keys.sign(listingBytes(chainId, terms)),

@@ -1,4 +1,5 @@
 // What the audit of a household's bills reports (light-clients 5).
+import type { Notice } from '../notices/notices.js';
 
 /** The unit of each thing that can differ. Money is in base units, and a price per kWh. */
 export const SUBJECTS = {
@@ -18,6 +19,14 @@ export const SUBJECTS = {
   totalExportWh: 'energy',
   totals: 'money',
   balance: 'money',
+  locked: 'money',
+  arrears: 'money',
+  owed: 'money',
+  transferred: 'money',
+  paidForEnergy: 'money',
+  corrected: 'money',
+  arrearsPaid: 'money',
+  debited: 'money',
   pooledWh: 'energy',
   sharedWh: 'energy',
   bidWh: 'energy',
@@ -49,39 +58,11 @@ export interface Difference {
   readonly isByOwnNotes?: true;
 }
 
-/** A change of a bill or a balance that is no alarm, but that the owner should know of. */
-export type Notice =
-  | { readonly kind: 'corrected'; readonly startMs: bigint; readonly amount: bigint }
-  | {
-      readonly kind: 'overruled';
-      readonly startMs: bigint;
-      readonly ownWh: bigint;
-      readonly billedWh: bigint;
-    }
-  | {
-      readonly kind: 'gap' | 'redeem' | 'transfer' | 'forfeit' | 'handling';
-      readonly amount: bigint;
-    }
-  /** The balance is short by this amount, which an omission may explain. */
-  | { readonly kind: 'unexplained'; readonly amount: bigint }
-  /**
-   * No node has the changes since the last step, in which the balance moved by this amount.
-   * `withheld`: the centre has to keep them.
-   */
-  | { readonly kind: 'reopened' | 'withheld'; readonly sinceMs: bigint; readonly amount: bigint }
-  /** The records or blocks of this time expired before the home could read them. */
-  | {
-      readonly kind: 'expired';
-      readonly sinceMs: bigint;
-      readonly untilMs: bigint;
-      readonly amount: bigint;
-    };
-
 /** Why a check could not be made. */
 export type Omission =
   /** The home did not sign both readings of the period, or the bill uses an estimate. */
   | 'meter'
-  /** Another program or an aggregator placed the order, or it bought a resold contract. */
+  /** No node has shown who signed the order, or it bought a resold contract. */
   | 'order'
   /** A period was unwound after a fault of the chain. */
   | 'unwound'

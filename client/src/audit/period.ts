@@ -1,10 +1,8 @@
-// Audits one delivery period of a household over proved leaves, and says what it adds to the
-// running totals and the balance (light-clients 5.1 to 5.3).
-import type { PeriodIndex } from '../../../core/src/amount.js';
+// Reads a household's bill of one delivery period from proved leaves, and checks it (light-clients
+// 5.1, 5.2).
+import { largest, type PeriodIndex } from '../../../core/src/amount.js';
 import type { AccountId } from '../../../core/src/ids.js';
 import type { MarketConfig } from '../../../core/src/markets.js';
-import { MAX_PERIODS_AHEAD } from '../../../core/src/limits.js';
-import { periodTimes } from '../../../state/src/boundary/timing.js';
 import { hasTrait } from '../../../core/src/mechanismTraits.js';
 import { supports } from '../../../core/src/rules.js';
 import { netOf } from '../../../core/src/totals.js';
@@ -20,72 +18,43 @@ import {
 } from '../../../state/src/schema.js';
 import { TIE_POSITIONS } from '../../../state/src/ties/tables.js';
 import { addTiePosition, billOf } from '../../../state/src/totals/totals.js';
+import type { NoticeKind } from '../notices/notices.js';
 import { readContracts } from './contracts.js';
 import { joinReports, type Report } from './difference.js';
 import { checkBids, checkEnergy, type OwnPeriod } from './own.js';
 import { checkRecord, type SettledPeriod, sumContracts } from './record.js';
 
-export interface PeriodQuery {
+interface PeriodQuery {
   readonly account: AccountId;
   /** With the parameters of the period. */
   readonly market: MarketConfig;
   readonly period: PeriodIndex;
   /** Of the household's contracts, as a node lists them. */
   readonly indexes: readonly bigint[];
-  readonly own: OwnPeriod;
-  /** When the books were opened, in chain ms. */
-  readonly sinceMs: bigint;
-  /** See `Books.delegatedMs`. */
-  readonly delegatedMs: bigint;
 }
 
 export interface PeriodBill {
-  readonly version: number;
   /** Income is positive. */
   readonly net: bigint;
   /** The part of `net` whose money has not moved yet. */
   readonly unpaid: bigint;
-  readonly importWh: bigint;
-  readonly exportWh: bigint;
-  /** By how much the money of a correction may differ from its record (settlement 3.5c). */
-  readonly tolerance: bigint;
+  /** The most by which a correction may pay less than its record says (settlement 3.5c). */
+  readonly withheld: bigint;
 }
 
-export type PeriodResult =
-  | { readonly status: 'unsettled' | 'busy' | 'faulty' }
-  | {
-      readonly status: 'settled';
-      readonly bill: PeriodBill;
-      readonly report: Report;
-      /** Bids or payments for it may be older than the books. */
-      readonly isInherited: boolean;
-    };
-
-/** The first moment at which a household can have bid or paid for a period. */
-function findFirstMs({ market, contracts }: SettledPeriod, period: PeriodIndex): bigint {
-  const { opens, deliveryStart, deliveryEnd } = periodTimes(market, period);
-  if (hasTrait(market.mechanism, 'sharesByMeter')) return deliveryEnd;
-  const listedMs = deliveryStart - BigInt(MAX_PERIODS_AHEAD) * market.periodMs;
-  return contracts.some((one) => one.isNegotiated) ? listedMs : opens;
-}
-
-function computeBill(settled: SettledPeriod): PeriodBill {
+export function computeBill(settled: SettledPeriod): PeriodBill {
   const { market, record, first, position, tied, contracts } = settled;
-  const { version, importWh, exportWh } = record;
   const subsidy = sumContracts(contracts, (one) => one.subsidy);
   return {
-    version,
-    importWh,
-    exportWh,
     net: netOf(addTiePosition(billOf(market, record, position), tied)) + subsidy,
     unpaid: sumContracts(contracts, (one) => (one.isUnpaid ? one.energyMoney - one.fees : 0n)),
-    tolerance: version > 1 ? first.penalty + first.penaltyShare : 0n,
+    withheld: record.version > 1 ? first.penalty - record.penalty + first.penaltyShare : 0n,
   };
 }
 
 export function readSettled(
   leaves: Leaves,
-  query: Pick<PeriodQuery, 'account' | 'market' | 'period' | 'indexes'>,
+  query: PeriodQuery,
 ): SettledPeriod | 'unsettled' | 'busy' | 'faulty' {
   const { read, chain } = leaves;
   const { account, market, period, indexes } = query;
@@ -108,25 +77,38 @@ export function readSettled(
   return { market, record, first: old ?? record, position, tied, contracts };
 }
 
-export function auditPeriod(leaves: Leaves, query: PeriodQuery): PeriodResult {
-  const { account, market, period, own } = query;
-  const settled = readSettled(leaves, query);
-  if (typeof settled === 'string') return { status: settled };
+export interface BillQuery {
+  readonly account: AccountId;
+  readonly period: PeriodIndex;
+  readonly own: OwnPeriod;
+  /** A correction changes no contract, so the orders are checked with the first version. */
+  readonly checksOrders: boolean;
+  /** Why the home may lack one of the household's signatures for the period. */
+  readonly unseen: NoticeKind | undefined;
+}
+
+/** Without all signatures, a trade that they do not cover is a warning of what it has cost. */
+function checkOrders(settled: SettledPeriod, query: BillQuery): Partial<Report> {
+  const { market, record } = settled;
+  const { own, unseen, period } = query;
+  const report = checkBids(settled, own.orders);
+  if (unseen === undefined || !report.differences?.length) return report;
+  const { retail, feedIn } = market.params;
+  const gridOnly = record.exportWh * feedIn - record.importWh * retail;
+  const amount = largest(gridOnly - computeBill(settled).net, 0n);
+  const notices = amount > 0n ? [{ kind: unseen, atMs: period * market.periodMs, amount }] : [];
+  return { omissions: ['order'], notices };
+}
+
+/** A bill follows from the period's terms, the home's meter, and the orders that were signed. */
+export function checkBill(leaves: Leaves, settled: SettledPeriod, query: BillQuery): Report {
+  const { account, period, own } = query;
   const meter = leaves.read(ACCOUNTS, account)?.partner;
-  const isInherited = query.sinceMs > 0n && findFirstMs(settled, period) < query.sinceMs;
-  const isDelegated = periodTimes(market, period).opens < query.delegatedMs;
-  const bids = checkBids(settled, isDelegated ? undefined : own.orders);
   const report = joinReports([
     { differences: checkRecord(settled) },
     meter ? checkEnergy(leaves, settled, { meter, period, own }) : { omissions: ['meter'] },
-    isInherited && bids.differences?.length ? { omissions: ['earlier'] } : bids,
+    query.checksOrders ? checkOrders(settled, query) : {},
   ]);
-  const startMs = period * market.periodMs;
-  const differences = report.differences.map((one) => ({ ...one, startMs }));
-  return {
-    status: 'settled',
-    isInherited,
-    bill: computeBill(settled),
-    report: { ...report, differences },
-  };
+  const startMs = period * settled.market.periodMs;
+  return { ...report, differences: report.differences.map((one) => ({ ...one, startMs })) };
 }

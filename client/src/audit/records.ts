@@ -21,6 +21,10 @@ export class Records<T> {
     return text === undefined ? undefined : (readTaggedJson(text) as T);
   }
 
+  list(): T[] {
+    return [...this.#texts.values()].map((text) => readTaggedJson(text) as T);
+  }
+
   /** Returns false if the value is in memory only: a full disk must not stop trading. */
   put(name: string, value: T): boolean {
     const text = writeTaggedJson(value);

@@ -2,13 +2,7 @@
 import { MONEY_MORE, printMinimal } from '../../../core/src/decimal.js';
 import type { Writing } from '../agent/sentences.js';
 import { timeText } from '../events.js';
-import {
-  type Difference,
-  type Notice,
-  type Omission,
-  type Subject,
-  SUBJECTS,
-} from './difference.js';
+import { type Difference, type Omission, type Subject, SUBJECTS } from './difference.js';
 import type { ValueFormats } from '../notices/wording.js';
 
 export interface Units extends Writing {
@@ -33,6 +27,14 @@ const NAMES: Readonly<Record<Subject, string>> = {
   totalExportWh: 'the running total of energy fed in',
   totals: 'the running total of the bills',
   balance: 'the balance',
+  locked: 'the locked money',
+  arrears: 'the sum of the arrears',
+  owed: 'what others owe, less the arrears,',
+  transferred: 'the money transferred to other accounts',
+  paidForEnergy: 'the money paid for energy',
+  corrected: 'the money taken by corrections',
+  arrearsPaid: 'the money taken for arrears',
+  debited: 'the money taken under the name of a credit',
   pooledWh: "this home's energy in the tally",
   sharedWh: "this home's share of the pool",
   bidWh: "this home's bid in the tally",
@@ -48,7 +50,7 @@ const NAMES: Readonly<Record<Subject, string>> = {
 
 export const OMISSIONS: Readonly<Record<Omission, string>> = {
   meter: 'the energy is an estimate, or this home did not sign both readings, as after a start',
-  order: 'another program or an aggregator placed the order, or the energy was resold',
+  order: 'no node has shown who signed the order, or the energy was resold',
   unwound: 'the chain parked or unwound the period',
   events: "the node is older than this program, or has dropped the account's history",
   earlier: 'money moved for a period from before the checks began, or whose record has expired',
@@ -88,57 +90,4 @@ export function describeDifference(difference: Difference, units: Units): string
   const relation = isLimit ? 'against a limit of' : 'instead of';
   const figures = `${format(found)} ${relation} ${format(expected)}`;
   return `${NAMES[subject]}${when} is ${figures}, a difference of ${gap}`;
-}
-
-const LOSSES = {
-  redeem: 'was paid out by the trading centre',
-  transfer: 'was transferred to another account',
-  handling: 'was charged as the handling fee of a contract',
-  forfeit: 'was forfeited for a sealed bid',
-  unexplained: 'is missing from the balance, and could not be checked: ask your operator',
-};
-
-const describeAmount = (amount: bigint, units: Units): string =>
-  amount < 0n ? `charged ${formatMoney(-amount, units)}` : `credited ${formatMoney(amount, units)}`;
-
-/** All corrected periods make one sentence, because a late reading can correct a whole day. */
-export function describeNotices(notices: readonly Notice[], units: Units): string[] {
-  const corrected = notices.filter((one) => one.kind === 'corrected');
-  const sum = corrected.reduce((all, { amount }) => all + amount, 0n);
-  const [first] = corrected;
-  const periods = corrected.length === 1 ? 'the period' : `${corrected.length} periods`;
-  const when = first && `${periods} from ${formatStart(first.startMs, units)}`;
-  const lines = when ? [`a correction of ${when} ${describeAmount(sum, units)}`] : [];
-  for (const notice of notices) {
-    if (notice.kind === 'corrected') continue;
-    if (notice.kind === 'overruled')
-      lines.push(
-        `an estimate or a correction bills ${formatEnergy(notice.billedWh)} for the period from ` +
-          `${formatStart(notice.startMs, units)}, where this home read ` +
-          formatEnergy(notice.ownWh),
-      );
-    else if (notice.kind === 'gap')
-      lines.push(
-        `the correction of a long gap in the readings ${describeAmount(notice.amount, units)}`,
-      );
-    else if (notice.kind === 'expired')
-      lines.push(
-        'records expired while this home was away, so the bills from ' +
-          `${formatStart(notice.sinceMs, units)} to ${formatStart(notice.untilMs, units)} ` +
-          `could not be checked: they ${describeAmount(notice.amount, units)}`,
-      );
-    else if (notice.kind === 'withheld')
-      lines.push(
-        `no node shows the blocks since ${formatStart(notice.sinceMs, units)}, although they ` +
-          'have not expired, so what they booked could not be checked: they ' +
-          `${describeAmount(notice.amount, units)}. Ask your operator why`,
-      );
-    else if (notice.kind === 'reopened')
-      lines.push(
-        `no node has the blocks since ${formatStart(notice.sinceMs, units)} any more, so what ` +
-          `they booked could not be checked: they ${describeAmount(notice.amount, units)}`,
-      );
-    else lines.push(`${formatMoney(-notice.amount, units)} ${LOSSES[notice.kind]}`);
-  }
-  return lines;
 }

@@ -34,7 +34,8 @@ import { VERIFIERS } from '../../../state/src/verification/dutyTables.js';
 import type { Keep } from '../agent/keep.js';
 import type { Parcel } from '../agent/outbox.js';
 import type { Wallet } from '../agent/wallet.js';
-import { type Auditor, fetchIndexes } from '../audit/auditor.js';
+import type { Auditor } from '../audit/auditor.js';
+import { fetchIndexes } from '../audit/journal.js';
 import { readSettled } from '../audit/period.js';
 import { Records } from '../audit/records.js';
 import { addProvedRules } from '../audit/rules.js';
@@ -228,10 +229,7 @@ export class Countersigner {
   #findOrders(market: MarketConfig, period: PeriodIndex, nowMs: bigint) {
     const { books, notes } = this.#options.auditor;
     const { opens } = periodTimes(market, period);
-    const firstMs = largest(
-      notes.delegatedMs,
-      largest(books?.delegatedMs ?? 0n, books?.sinceMs ?? nowMs),
-    );
+    const firstMs = largest(notes.delegatedMs, books?.signedSinceMs ?? nowMs);
     return firstMs > 0n && opens < firstMs
       ? undefined
       : notes.findOrders(period, market.periodMs, nowMs);

@@ -21,6 +21,8 @@ export const NOTICE_LEVELS = {
   metersLeft: 'notice',
   neighbourLeft: 'notice',
   forfeit: 'warning',
+  resale: 'warning',
+  estimated: 'warning',
   gap: 'warning',
   claims: 'warning',
   parked: 'warning',

@@ -11,6 +11,7 @@ import { bytes, hash, list } from '../../../rpc/src/methods/forms.js';
 import { leafProof } from '../../../rpc/src/methods/proof.js';
 import type { Difference } from '../audit/difference.js';
 import { readTaggedJson } from '../../../rpc/src/protocol/taggedJson.js';
+import { type ReleasedInput, repeatReleasedStep } from '../audit/released.js';
 import { runStep, type StepInput } from '../audit/step.js';
 import { type CheckInput, runCheck } from '../confirm/check.js';
 import { evidence, type KnownChain, lastHeader } from './evidence.js';
@@ -100,7 +101,9 @@ export async function repeatFinding(given: Finding, known: KnownChain): Promise<
       (leaves) =>
         given.form === TALLY_FORM
           ? runCheck(leaves, header, input)
-          : runStep(leaves, header.height, input)?.report,
+          : 'commitments' in input
+            ? runStep(leaves, header.height, input)?.report
+            : { differences: repeatReleasedStep(leaves, input as ReleasedInput) },
       { chain, header },
       async () => given.leaves,
     );

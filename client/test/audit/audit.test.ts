@@ -4,7 +4,8 @@ import { test } from 'node:test';
 import { SECOND_SEED } from '../../../test/seed.js';
 import { MemoryKeep } from '../../src/agent/keep.js';
 import { OwnNotes } from '../../src/audit/ownNotes.js';
-import { auditSeed, Tally } from './replay.js';
+import { Tally } from './household.js';
+import { auditSeed } from './replay.js';
 
 /** Each of these once raised a false alarm. */
 const SEEDS = [
@@ -18,16 +19,16 @@ const PINNED = { highestVersion: 8, omitted: ['bondByBid', 'minPenaltyPpm'] } as
 test(`light-clients 5.3: the histories of seed ${SECOND_SEED} raise no alarm`, async () => {
   const tally = new Tally();
   for (const countersigns of [false, true])
-    assert.deepEqual((await auditSeed(SECOND_SEED, tally, { countersigns })).falseAlarms, []);
+    assert.deepEqual(await auditSeed(SECOND_SEED, tally, { countersigns }), []);
   assert.ok(tally.has('balances reconciled'));
 });
 
 test('light-clients 5.3: honest histories raise no alarm', async () => {
   const tally = new Tally();
   for (const seed of SEEDS)
-    assert.deepEqual((await auditSeed(seed, tally, PINNED)).falseAlarms, [], `seed ${seed}`);
+    assert.deepEqual(await auditSeed(seed, tally, PINNED), [], `seed ${seed}`);
   for (const seed of [60001, 60017, 80016, 81046, 83156]) {
-    const { falseAlarms } = await auditSeed(seed, tally, { countersigns: true, ...PINNED });
+    const falseAlarms = await auditSeed(seed, tally, { countersigns: true, ...PINNED });
     assert.deepEqual(falseAlarms, [], `seed ${seed} with countersignatures`);
   }
   for (const name of [
@@ -39,18 +40,11 @@ test('light-clients 5.3: honest histories raise no alarm', async () => {
     assert.ok(tally.has(name), name);
 });
 
-test('light-clients 5.2: a price without a known limit is reported as not checked', async () => {
-  assert.equal(
-    (await auditSeed(1075, new Tally(), { lie: 'trade', ...PINNED })).lie,
-    'not checked',
-  );
-});
-
 test('light-clients 5.2: the note of a sealed bid limits no trade without its reveal', () => {
-  const notes = new OwnNotes(new Uint8Array(20) as never, new MemoryKeep());
+  const notes = new OwnNotes(new Uint8Array(20) as never, new MemoryKeep(), () => []);
   const bid = { period: 1n, side: 'buy', energyWh: 5n, price: 7n };
-  notes.noteTx('seal', 'sealBid', { period: 1n } as never);
+  notes.noteTx({ id: 'seal', kind: 'sealBid', body: { period: 1n } as never, untilMs: 0n });
   assert.equal(notes.findOrders(1n, 900_000n, 0n), undefined);
-  notes.noteTx('reveal', 'revealBid', bid as never);
+  notes.noteTx({ id: 'reveal', kind: 'revealBid', body: bid as never, untilMs: 0n });
   assert.deepEqual(notes.findOrders(1n, 900_000n, 0n)?.ids, ['seal', 'reveal']);
 });

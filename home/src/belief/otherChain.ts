@@ -1,7 +1,12 @@
 // What a home finds out about a chain that does not continue the one that it has verified: the
 // evidence, the block that its owner may accept, and what the account holds there.
-import { fetchChanges } from '../../../client/src/audit/auditor.js';
-import { readSums, type SumsQuery } from '../../../client/src/audit/sums.js';
+import {
+  computeWorth,
+  type Figures,
+  type FiguresQuery,
+  readFigures,
+} from '../../../client/src/audit/figures.js';
+import { fetchChanges } from '../../../client/src/audit/journal.js';
 import type { Link } from '../../../client/src/nodes.js';
 import {
   createProvider,
@@ -68,15 +73,15 @@ export const fetchOtherTip = ({ link, genesis, policy }: Inquiry) =>
     ignoreRefusal,
   );
 
-export interface Owner extends Pick<SumsQuery, 'account'> {
+export interface Owner extends Pick<FiguresQuery, 'account'> {
   readonly chain: Chain;
   /** What the home has verified last. */
-  readonly sums: ReturnType<typeof readSums> | undefined;
+  readonly sums: Figures | undefined;
 }
 
 const formatSums = (sums: Owner['sums']): Holdings | undefined =>
   sums && {
-    balance: `${sums.balance}`,
+    balance: `${computeWorth(sums)}`,
     importWh: `${sums.totalImportWh}`,
     exportWh: `${sums.totalExportWh}`,
   };
@@ -92,7 +97,7 @@ export async function describeOtherChain(
   const found = await fetchChanges(link, printAccount(account), header.height).catch(ignoreRefusal);
   const owed = typeof found === 'object' ? found : { claims: [] };
   const after = await proven(
-    (leaves) => readSums(leaves, { ...owed, account }),
+    (leaves) => readFigures(leaves, { ...owed, account }),
     { chain, header },
     (keys, height) => askLeaves(link, height, keys),
   ).catch(ignoreRefusal);

@@ -1,5 +1,5 @@
 // Runs the audit of a home's bills and its turns as a verifier beside its trading, and tells the
-// owner what they find: an alarm that stands until the owner dismisses it, corrections, missing
+// owner what they find: an alarm that stands until the owner dismisses it, notices, missing
 // signatures, and what could not be checked.
 import { existsSync, renameSync } from 'node:fs';
 import { join } from 'node:path';
@@ -12,7 +12,7 @@ import type { Checked } from '../../../client/src/confirm/reading.js';
 import { readTaggedJson, writeTaggedJson } from '../../../rpc/src/protocol/taggedJson.js';
 import {
   describeDifference,
-  describeNotices,
+  formatMoney,
   OMISSIONS,
   type Units,
 } from '../../../client/src/audit/sentences.js';
@@ -118,10 +118,6 @@ export class Auditing {
   #agreedMs: number | undefined;
   #waitingSinceMs: number | undefined;
   #trouble = 'the chain is still settling';
-  /** The newest loss that no check could explain. It is a warning for a day. */
-  #loss: { readonly atMs: number; readonly text: string } | undefined;
-  /** The time that could not be checked after an absence. The status shows it for a day. */
-  #expired: { readonly atMs: number; readonly text: string } | undefined;
   /** The alarm could not be written, so the next step finds it again. */
   #isUnsaved = false;
   /** The height at which the books were last compared with the chain. */
@@ -151,11 +147,9 @@ export class Auditing {
     const { clock } = this.#options.home;
     if (!this.#hasBills) return undefined;
     const { agreedMs, omissions } = this.checks;
-    const expired =
-      this.#expired && clock.now() - this.#expired.atMs < DAY_MS ? [this.#expired.text] : [];
     return {
       balanceAt: agreedMs === undefined ? null : timeText(clock.wallAt(agreedMs)),
-      notChecked: [...expired, ...omissions.map((omission) => OMISSIONS[omission])],
+      notChecked: omissions.map((omission) => OMISSIONS[omission]),
     };
   }
 
@@ -179,7 +173,7 @@ export class Auditing {
     } finally {
       this.#isRunning = false;
     }
-    this.#warnIfOverdue(Number(known.timeMs));
+    this.#warnIfOverdue(known);
     this.#confirming.warn();
   }
 
@@ -207,38 +201,20 @@ export class Auditing {
 
   /** Returns whether another step would get further. */
   async #step(): Promise<boolean> {
-    const { belief, auditor, events, signer } = this.#options;
+    const { belief, auditor, signer } = this.#options;
     const verified = await belief.newest(Number.POSITIVE_INFINITY);
     const step = await auditor.audit(verified.header);
     const { differences, notices, omissions } = step.report;
-    const isWithheld = notices.some(({ kind }) => kind === 'withheld');
-    const expired = notices.filter(({ kind }) => kind === 'expired');
-    if (differences.length > 0 || isWithheld || expired.length > 0) signer.taint();
+    const isUnseen = notices.some(({ kind }) => kind === 'withheld' || kind === 'expired');
+    if (differences.length > 0 || isUnseen) signer.taint();
     if (differences.length > 0) await this.raise(step, verified);
-    this.#options.notices.add(
-      notices.flatMap((one) =>
-        one.kind === 'redeem'
-          ? [{ kind: 'payout', atMs: verified.header.time, amount: -one.amount }]
-          : [],
-      ),
-    );
+    this.#options.notices.add(notices.filter(({ kind, amount }) => kind !== 'expired' || amount));
     auditor.commit(step);
     const timeMs = Number(verified.header.time);
-    const losses = notices.filter(({ kind }) =>
-      ['unexplained', 'reopened', 'withheld'].includes(kind),
-    );
-    for (const text of describeNotices(expired, this.#units))
-      this.#expired = { atMs: timeMs, text };
-    for (const text of describeNotices(losses, this.#units)) {
-      if (events.standing.has('uncheckedBills')) events.tell('warning', 'money', text);
-      this.#loss = { atMs: timeMs, text };
-    }
-    const shown = notices.filter((one) => !losses.includes(one));
-    for (const text of describeNotices(shown, this.#units)) events.tell('news', 'money', text);
     this.#noteOmissions(omissions, timeMs);
     const isBlind = omissions.includes('events');
     this.#trouble = isBlind ? OMISSIONS.events : 'the chain is still settling';
-    if (step.books?.reconciledMs === verified.header.time && !isBlind) {
+    if (step.isCompared && !isBlind) {
       this.#billsHeight = verified.header.height;
       if (!this.#last?.isCountersigned) this.#waitingSinceMs = undefined;
     }
@@ -277,16 +253,19 @@ export class Auditing {
     }
   }
 
-  #warnIfOverdue(nowMs: number): void {
-    const { events, home } = this.#options;
+  #warnIfOverdue({ timeMs, profile }: Known): void {
+    const { events, home, auditor } = this.#options;
+    const nowMs = Number(timeMs);
     const sinceMs = this.#waitingSinceMs ?? nowMs;
-    const loss = this.#loss && nowMs - this.#loss.atMs < DAY_MS ? this.#loss.text : undefined;
+    const { cash = 0n, arrears = 0n } = auditor.books?.figures ?? {};
+    const fall = cash - arrears - (profile.available + profile.locked - profile.arrears);
+    const loss =
+      fall > 0n ? `The balance has fallen by ${formatMoney(fall, this.#units)} since. ` : '';
     events.condition(
       'uncheckedBills',
-      loss !== undefined || nowMs - sinceMs > OVERDUE_PERIODS * this.#periodMs,
-      loss ??
-        `the bills since ${timeText(home.clock.wallAt(sinceMs))} could not be checked: ` +
-          `${this.#trouble}. Tell your operator if this lasts`,
+      nowMs - sinceMs > OVERDUE_PERIODS * this.#periodMs,
+      `the bills since ${timeText(home.clock.wallAt(sinceMs))} could not be checked: ` +
+        `${this.#trouble}. ${loss}Tell your operator if this lasts`,
     );
   }
 

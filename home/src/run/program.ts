@@ -353,7 +353,7 @@ class Parts {
     const findOwner = () => ({
       account: wallet.id,
       chain: home.chain,
-      sums: auditor.books?.expected,
+      sums: auditor.books?.figures,
     });
     return openBelief({ ...around, verify: backend.verify, checkpoint, findOwner });
   }
@@ -426,9 +426,10 @@ class Parts {
 /** Returns the wallet that notes what the home signs. */
 function openChecks(loaded: Loaded, nodes: Nodes) {
   const { home, keep, paths, backend } = loaded;
-  const auditor = new Auditor({ account: loaded.wallet.id, home, keep, nodes });
-  const wallet = auditor.notes.watch(loaded.wallet);
   const { verify } = backend;
+  const { id: account, publicKey } = loaded.wallet;
+  const auditor = new Auditor({ account, publicKey, verify, home, keep, nodes });
+  const wallet = auditor.notes.watch(loaded.wallet);
   const signer = new Countersigner({ wallet: loaded.wallet, home, nodes, keep, auditor, verify });
   const resetChecks = (): void => {
     auditor.reset();

@@ -139,8 +139,9 @@ export class Signers {
       ask: (question) => question(this.#link),
       askAnother: async () => undefined,
     };
-    const auditor = new Auditor({ account: wallet.id, home, nodes, keep });
     const { verify } = this.#options;
+    const { id: account, publicKey } = wallet;
+    const auditor = new Auditor({ account, publicKey, verify, home, nodes, keep });
     const signer = new Countersigner({ wallet, home, nodes, keep, auditor, verify });
     this.#homes.push({ wallet, auditor, signer });
     return auditor.notes.watch(wallet);

@@ -9,11 +9,11 @@ import { equalBytes, keyText } from '../../../core/src/bytes.js';
 import { type AccountId, printAccount } from '../../../core/src/ids.js';
 import { readLine } from '../../../core/src/line.js';
 import { readLineAccount } from '../../../core/src/receipt.js';
-import { decodeTx } from '../../../core/src/tx.js';
+import { decodeTx, type Tx } from '../../../core/src/tx.js';
 import { PARKED } from '../../../state/src/parking/tables.js';
 import { ACCOUNTS, ARREARS } from '../../../state/src/schema.js';
 import { NOTED } from '../../../state/src/totals/tables.js';
-import { account, accountText, flag, integer, list, signed, stated, text } from './forms.js';
+import { account, accountText, bytes, flag, integer, list, signed, stated, text } from './forms.js';
 import { refused } from './hide.js';
 import { readReceipts } from './lines.js';
 import { method } from './method.js';
@@ -39,25 +39,53 @@ const change = z.object({
 });
 type Change = z.output<typeof change>;
 
+const lock = change.omit({ type: true }).extend({ amount: signed('change of the locked money') });
+const signedTx = z.object({
+  bytes: bytes('the transaction'),
+  key: bytes("the sender's public key, if the sender is an aggregator").optional(),
+});
+
 interface IndexedBlock {
   readonly byAccount: ReadonlyMap<string, readonly Uint8Array[]>;
+  /** The transactions that can cost each household money. */
+  readonly bySigner: ReadonlyMap<string, readonly IndexedTx[]>;
   /** The centres' corrections of readings. */
   readonly corrections: readonly { readonly meter: AccountId; readonly endMs: bigint }[];
   readonly receipts: number;
   readonly size: number;
 }
 
-function listCorrections(view: NodeView, height: bigint, receipts: readonly Receipt[]) {
-  // A correction has no event unless it also corrects a gap, so only few blocks have to be decoded.
-  const mayCorrect = ({ code, lines }: Receipt): boolean =>
-    code === 'OK' &&
-    (lines.length === 0 || lines.some((line) => readLineAccount(line, 'gapCorrection')));
-  if (!receipts.some(mayCorrect)) return [];
+interface IndexedTx {
+  readonly bytes: Uint8Array;
+  readonly aggregator: AccountId | undefined;
+}
+
+/** The households whose signature or mandate a transaction carries. */
+function listSigners(tx: Tx): readonly AccountId[] {
+  const { kind, body, sender } = tx;
+  if (kind === 'list' || kind === 'listWithSource') return [body.seller, body.buyer];
+  if (kind === 'orderFor' || kind === 'sealFor' || kind === 'revealFor') return [body.account];
+  return 'period' in body || ['transfer', 'offerPoints', 'mandate'].includes(kind) ? [sender] : [];
+}
+
+function indexTxs(view: NodeView, height: bigint, receipts: readonly Receipt[]) {
+  const bySigner = new Map<string, IndexedTx[]>();
+  const corrections: IndexedBlock['corrections'][number][] = [];
+  const applied = new Set(receipts.flatMap(({ id, code }) => (code === 'OK' ? keyText(id) : [])));
+  if (applied.size === 0) return { bySigner, corrections };
   const { txs } = present(decodeBlock(blockBytesOf(view, height)), 'a stored block decodes');
-  return txs.flatMap((bytes) => {
-    const tx = decodeTx(view.chain.chainId, bytes);
-    return tx?.kind === 'correct' ? [tx.body] : [];
-  });
+  for (const tx of txs.map((one) => decodeTx(view.chain.chainId, one))) {
+    if (tx === undefined || !applied.has(keyText(tx.id))) continue;
+    if (tx.kind === 'correct') corrections.push(tx.body);
+    for (const signer of listSigners(tx)) {
+      const own = bySigner.get(keyText(signer)) ?? [];
+      bySigner.set(keyText(signer), own);
+      // The copy lets the rest of the block be freed.
+      const aggregator = tx.kind.endsWith('For') ? tx.sender : undefined;
+      own.push({ bytes: Uint8Array.from(tx.bytes), aggregator });
+    }
+  }
+  return { bySigner, corrections };
 }
 
 function indexBlock(view: NodeView, height: bigint): IndexedBlock {
@@ -73,8 +101,14 @@ function indexBlock(view: NodeView, height: bigint): IndexedBlock {
     lines.push(Uint8Array.from(line));
     size++;
   }
-  const corrections = listCorrections(view, height, receipts);
-  return { byAccount, corrections, receipts: receipts.length, size };
+  const { bySigner, corrections } = indexTxs(view, height, receipts);
+  return {
+    byAccount,
+    bySigner,
+    corrections,
+    receipts: receipts.length,
+    size: size + bySigner.size,
+  };
 }
 
 const findIndex = keptFor(() => ({ blocks: new Map<bigint, IndexedBlock>(), size: 0 }));
@@ -93,11 +127,12 @@ function readIndexed(view: NodeView, height: bigint): IndexedBlock {
   return block;
 }
 
-function describeLine(bytes: Uint8Array, height: bigint): Change {
-  const { kind, fields } = present(readLine(bytes), 'a stored event is of a known kind');
+function describeLine(line: Uint8Array, height: bigint): Change & { locked: bigint } {
+  const { kind, fields } = present(readLine(line), 'a stored event is of a known kind');
   const { type = kind, market, period, available = 0n, locked = 0n } = fields;
   const amount = (available as bigint) + (locked as bigint);
-  return { height, type: String(type), market: String(market), period: period as bigint, amount };
+  const where = { height, market: String(market), period: period as bigint };
+  return { ...where, type: String(type), amount, locked: locked as bigint };
 }
 
 function listClaims(view: NodeView, creditor: AccountId) {
@@ -129,18 +164,26 @@ function scanChanges(view: NodeView, of: AccountId, after: bigint, withNotes: bo
     .slice(-MAX_PARKED);
   const notes = withNotes ? listNotes(view, of) : [];
   const changes: Change[] = [];
+  const locks: z.output<typeof lock>[] = [];
+  const txs: z.output<typeof signedTx>[] = [];
   const correctedMs: bigint[] = [];
   let [reached, receipts] = [after, 0];
   return scanBlocks(view, () => {
-    const isFull = changes.length >= MAX_CHANGES || receipts >= MAX_RECEIPTS;
+    const most = Math.max(changes.length, locks.length, txs.length);
+    const isFull = most >= MAX_CHANGES || receipts >= MAX_RECEIPTS;
     if (isFull || reached >= at.height || reached >= after + MAX_BLOCKS)
-      return { changes, correctedMs, ...claims, parked, notes, reached, at };
+      return { changes, locks, signed: txs, correctedMs, ...claims, parked, notes, reached, at };
     const block = readIndexed(view, reached + 1n);
     reached++;
     receipts += block.receipts;
     for (const line of block.byAccount.get(keyText(of)) ?? []) {
-      const one = describeLine(line, reached);
-      if (one.amount !== 0n || one.type === 'settlement') changes.push(one);
+      const { locked, type, ...one } = describeLine(line, reached);
+      if (one.amount !== 0n || type === 'settlement') changes.push({ ...one, type });
+      if (locked !== 0n) locks.push({ ...one, amount: locked });
+    }
+    for (const { bytes: tx, aggregator } of block.bySigner.get(keyText(of)) ?? []) {
+      const key = aggregator && view.world().get(ACCOUNTS, aggregator)?.publicKey;
+      txs.push({ bytes: tx, ...(key && { key }) });
     }
     for (const { meter: other, endMs } of block.corrections)
       if (meter !== undefined && equalBytes(meter, other)) correctedMs.push(endMs);
@@ -162,6 +205,12 @@ export const accountChangeMethods = {
     }),
     result: stated({
       changes: list(change),
+      locks: list(lock).describe('absent in release 0.9.0').optional(),
+      signed: list(signedTx)
+        .describe(
+          "the household's orders, listings, mandates and payments; absent in release 0.9.0",
+        )
+        .optional(),
       correctedMs: list(integer('chain ms')).describe(
         "the times of the meter's readings that a centre has sent a correction for",
       ),

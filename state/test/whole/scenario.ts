@@ -45,6 +45,8 @@ export interface ScenarioOptions {
   readonly hasDepartures?: boolean | undefined;
   /** Leaves out newer market parameters, so that an old seed draws the history that it did. */
   readonly omitted?: readonly ParamName[] | undefined;
+  /** The number of blocks before the last periods are settled. Default: 150 to 260. */
+  readonly length?: number | undefined;
   /** For `drawHistory`. */
   readonly skipsChecks?: boolean;
 }
@@ -119,9 +121,9 @@ function drawBlocks(
     hasTwin && run.at.chain.consensus.nodeRetentionDays > 0,
   );
   const outageRate = random.pick([0, 0, 0.005, 0.02]);
-  const length = isLarge ? random.between(25, 40) : random.between(150, 260);
+  const { length = isLarge ? random.between(25, 40) : random.between(150, 260) } = options;
   // The last blocks of a history start nothing new.
-  const finishing = isLarge ? 5 : 20;
+  const finishing = length < 150 ? 5 : 20;
   const busy = setup.markets
     .map(({ config }) => config)
     .filter(({ id }) => setup.busy.includes(id));

@@ -8,6 +8,7 @@ import { formatSmallMoney } from '../show/smallMoney.js';
 import { useMy, useTold } from '../source/live.js';
 import { hrefOf } from '../source/route.js';
 import { maySeeAlarms } from '../source/who.js';
+import { FirstDifference } from './difference.js';
 import { Notices } from './notices.js';
 
 const words = selectWords(homeNotesPart, 'attention');
@@ -70,7 +71,7 @@ export function Attention() {
         const subject = maySeeAlarms() ? SUBJECTS[about] : undefined;
         return (
           <p key={about} class="note alarm">
-            <b>{title}</b> {text}{' '}
+            <b>{title}</b> {text} {about === 'wrongBill' && subject && <FirstDifference />}
             {subject && <a href={hrefOf('settings', [subject])}>{linkWords()[subject]}</a>}
           </p>
         );

@@ -3,10 +3,11 @@ import type { JSX } from 'preact';
 import { SUBJECTS } from '../../../../client/src/audit/difference.js';
 import type { MyMethods } from '../../../../home/src/methodTypes.js';
 import { recoveryPart } from '../../../../messages/generated/recovery.js';
+import { FORMATS } from '../../kit/difference.js';
 import { sentenceOf } from '../../kit/refusalNote.js';
 import { Section } from '../../kit/section.js';
 import { selectWords } from '../../show/language.js';
-import { clock, energy, money, price, shortDay } from '../../show/numbers.js';
+import { clock, energy, money, shortDay } from '../../show/numbers.js';
 import { my } from '../../source/call.js';
 import { hrefOf } from '../../source/route.js';
 import { saveFile } from '../../source/save.js';
@@ -20,14 +21,6 @@ type Chain = NonNullable<Alarms['chain']>;
 const words = selectWords(recoveryPart, 'alarm');
 const reasons = selectWords(recoveryPart, 'omissions');
 const subjects = selectWords(recoveryPart, 'subjects');
-
-/** A wrong bill can be off by less than a cent. */
-const FORMATS = {
-  count: (count: string): string => count,
-  energy: (wh: string): string => energy(wh, 3),
-  money: (units: string): string => money(units, 4),
-  price: (units: string): string => price(units, 4),
-};
 
 interface ActionsProps {
   readonly file: Bill['file'];

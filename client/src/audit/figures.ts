@@ -8,9 +8,23 @@ import { type Amounts, netOf } from '../../../core/src/totals.js';
 import type { Leaves } from '../../../rpc/src/methods/read.js';
 import { ARREARS, BALANCES } from '../../../state/src/schema.js';
 import { TOTALS } from '../../../state/src/totals/tables.js';
-import type { Sums } from './books.js';
 
-export interface SumsQuery {
+export interface Figures {
+  /** Available and locked money. */
+  readonly cash: bigint;
+  readonly locked: bigint;
+  /** What others owe to the household, and what it owes. */
+  readonly claims: bigint;
+  readonly arrears: bigint;
+  /** The running totals of all markets. Income is positive. */
+  readonly totals: bigint;
+  readonly totalImportWh: bigint;
+  readonly totalExportWh: bigint;
+}
+
+export const computeWorth = ({ cash, claims, arrears }: Figures): bigint => cash + claims - arrears;
+
+export interface FiguresQuery {
   readonly account: AccountId;
   /** The debts that others owe to the account, as a node lists them. */
   readonly claims: readonly { readonly debtor: string; readonly number: bigint }[];
@@ -18,7 +32,7 @@ export interface SumsQuery {
   readonly moreOwed?: bigint | undefined;
 }
 
-export function readSums({ read, chain }: Leaves, query: SumsQuery): Sums {
+export function readFigures({ read, chain }: Leaves, query: FiguresQuery): Figures {
   const { account, claims, moreOwed = 0n } = query;
   const { available = 0n, locked = 0n, arrears = 0n } = read(BALANCES, account) ?? {};
   const owed = claims.map(({ debtor, number }) => {
@@ -32,7 +46,10 @@ export function readSums({ read, chain }: Leaves, query: SumsQuery): Sums {
   const sum = (pick: (amounts: Amounts) => bigint): bigint =>
     sumOf(records.map(({ added, back }) => pick(added) - pick(back)));
   return {
-    balance: available + locked - arrears + sumOf(owed) + (isFull ? moreOwed : 0n),
+    cash: available + locked,
+    locked,
+    claims: sumOf(owed) + (isFull ? moreOwed : 0n),
+    arrears,
     totals: sum(netOf),
     totalImportWh: sum((one) => one.importWh),
     totalExportWh: sum((one) => one.exportWh),

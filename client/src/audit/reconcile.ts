@@ -1,0 +1,200 @@
+// Compares the books with the chain's figures, and continues from those (light-clients 5.3).
+import { largest, least, MAX_AMOUNT, sumOf } from '../../../core/src/amount.js';
+import { computeCorrectionMoney } from '../../../core/src/gapCorrection.js';
+import type { AccountId } from '../../../core/src/ids.js';
+import { supports } from '../../../core/src/rules.js';
+import { HOUR_MS } from '../../../core/src/time.js';
+import type { Leaves } from '../../../rpc/src/methods/read.js';
+import { GAP_CORRECTIONS } from '../../../state/src/meters/tables.js';
+import type { Notice } from '../notices/notices.js';
+import { NO_ALLOWANCE } from './allowance.js';
+import { addBilled, type Books, type Movements, NO_MOVEMENTS } from './books.js';
+import { type Difference, joinReports, type Report } from './difference.js';
+import { computeWorth, type Figures } from './figures.js';
+import { compareWithMeter, readDevice, watchEstimates } from './meter.js';
+import { markOwn } from './own.js';
+import type { Commitment } from './ownNotes.js';
+import type { Context } from './periodAccount.js';
+import { type Expected, verifyDebits, verifyFigures } from './verify.js';
+
+/** No proof shows that a debtor cannot pay, so a claim that stands this long is a warning. */
+const CLAIM_PATIENCE_MS = 12n * BigInt(HOUR_MS);
+
+export const readGaps = ({ read, chain }: Leaves, account: AccountId) =>
+  (supports(chain.version, 'squaresGaps') && read(GAP_CORRECTIONS, account)?.corrections) || [];
+
+/** The one correction of a long gap has no records from which it could be recomputed. */
+function addGaps({ leaves, account, books }: Context): Pick<Books, 'moved' | 'gapHeight'> {
+  const { moved, gapHeight } = books;
+  const gaps = readGaps(leaves, account).filter(({ height }) => height > gapHeight);
+  if (gaps.length === 0) return { moved, gapHeight };
+  const money = sumOf(gaps.map(computeCorrectionMoney));
+  const billed = addBilled(moved.billed, {
+    owed: money - moved.corrections,
+    totals: money,
+    totalImportWh: sumOf(gaps.map((gap) => gap.importWh - gap.estimatedWh)),
+    totalExportWh: sumOf(gaps.map((gap) => gap.exportWh)),
+  });
+  const warnings =
+    money < 0n ? [{ kind: 'gap', atMs: leaves.timeMs, amount: -money } as const] : [];
+  return {
+    moved: { ...moved, billed, unproved: 'gap', notices: [...moved.notices, ...warnings] },
+    gapHeight: gaps.at(-1)?.height ?? gapHeight,
+  };
+}
+
+/** Finds a signed payment of its amount for each transfer. A signature serves once. */
+function matchTransfers(books: Books, commitments: readonly Commitment[]) {
+  const spent = books.spent.filter((id) => commitments.some((one) => one.id === id));
+  const open = commitments
+    .filter(({ pays, untilMs }) => pays && untilMs >= books.reconciledMs)
+    .toSorted((a, b) => Number(a.untilMs - b.untilMs));
+  let signed = 0n;
+  for (const amount of books.moved.transfers) {
+    const payment = open.find((one) => one.amount === amount && !spent.includes(one.id));
+    if (payment === undefined) continue;
+    spent.push(payment.id);
+    signed += amount;
+  }
+  return { spent, signed };
+}
+
+/** Judges the debits outside all periods. */
+function judgeOutside({ leaves, books }: Context, signedTransfers: bigint): Report {
+  const { moved, figures, signedSinceMs, reconciledMs } = books;
+  const allowance = {
+    ...NO_ALLOWANCE,
+    transfers: signedTransfers,
+    // `verifyFigures` holds both to the debts that they change.
+    corrections: moved.unproved === 'gap' ? MAX_AMOUNT : 0n,
+    arrears: moved.unproved ? MAX_AMOUNT : figures.arrears + moved.billed.unpaid,
+  };
+  const atMs = leaves.timeMs;
+  const verdicts = verifyDebits({ accepted: {}, pending: moved.debits }, allowance);
+  return joinReports(
+    verdicts.map(({ rule, excess: amount, difference }): Partial<Report> => {
+      if (rule.by === 'operator') return { notices: [{ kind: rule.notice, atMs, amount }] };
+      if (difference === undefined) return {};
+      // An offer of points can be older than the books, and an older node shows no signatures.
+      const isUnseen = signedSinceMs > reconciledMs || amount <= books.knownLocked;
+      return rule.by === 'signed' && difference.subject === 'transferred' && isUnseen
+        ? { notices: [{ kind: 'earlier', atMs, amount }] }
+        : { differences: markOwn([difference]) };
+    }),
+  );
+}
+
+/** Locked money of no open period: listings and offers of points hold it until they end. */
+function explainLocks({ leaves, books }: Context, found: Figures, all: readonly Commitment[]) {
+  const sumLocks = (some: readonly Commitment[]): bigint =>
+    sumOf(some.map(({ locks, amount }) => (locks ? amount : 0n)));
+  const held = sumOf(books.periods.map(({ state, held }) => (state === 'open' ? held : 0n)));
+  const running = sumLocks(all.filter(({ untilMs }) => untilMs >= books.reconciledMs));
+  const loose = largest(found.locked - held, 0n);
+  const known = books.knownLocked;
+  // An older node does not list locks.
+  const excess = books.signedSinceMs > books.reconciledMs ? 0n : loose - known - running;
+  // An outage or a parked period can hold a lock beyond its end.
+  const isUnproved = books.moved.unproved === 'parked' || excess <= sumLocks(all) - running;
+  const isWarning = excess > 0n && isUnproved;
+  return {
+    maxLocked: found.locked - (isWarning ? 0n : excess),
+    knownLocked:
+      books.signedSinceMs > books.reconciledMs ? loose : least(loose, known + largest(excess, 0n)),
+    notices: isWarning ? [{ kind: 'parked', atMs: leaves.timeMs, amount: excess } as const] : [],
+  };
+}
+
+function watchClaims({ leaves: { timeMs }, books }: Context, { claims }: Figures) {
+  const amount = claims - books.knownClaims;
+  const atMs = books.owedSinceMs ?? timeMs;
+  if (amount > 0n && timeMs - atMs < CLAIM_PATIENCE_MS)
+    return { state: { owedSinceMs: atMs }, notices: [] };
+  const notices: Notice[] = amount > 0n ? [{ kind: 'claims', atMs, amount }] : [];
+  return { state: { owedSinceMs: undefined, knownClaims: claims }, notices };
+}
+
+function computeExpected(
+  { figures, prepaid }: Books,
+  moved: Movements,
+): Omit<Expected, 'maxLocked'> {
+  const { billed, cash, repaid, debits } = moved;
+  return {
+    cash: figures.cash + cash,
+    owed: figures.claims - figures.arrears + billed.owed - repaid,
+    maxArrears: largest(figures.arrears + billed.unpaid - (debits['arrears-paid'] ?? 0n), 0n),
+    totals: figures.totals + billed.totals - prepaid,
+    totalImportWh: figures.totalImportWh + billed.totalImportWh,
+    totalExportWh: figures.totalExportWh + billed.totalExportWh,
+  };
+}
+
+/** Splits the one balance of release 0.9.0 as the chain's figures suggest. */
+function splitMigrated(books: Books, found: Figures): Books {
+  const cash = found.cash - books.moved.cash;
+  const owed = computeWorth(books.figures) - cash;
+  const { moved, figures } = books;
+  return {
+    ...books,
+    isMigrated: false,
+    figures: { ...figures, cash, claims: largest(owed, 0n), arrears: largest(-owed, 0n) },
+    moved: { ...moved, unproved: moved.unproved ?? 'earlier' },
+    knownLocked: found.locked,
+    knownClaims: found.claims,
+  };
+}
+
+/** Where a bill could not be recomputed, new debts are a warning with their amount. */
+function warnOfDebts({ moved, reconciledMs }: Books, differences: readonly Difference[]): Notice[] {
+  const amount = differences
+    .filter(({ subject }) => subject === 'owed')
+    .map(({ expected, found }) => expected - found)
+    .reduce(largest, 0n);
+  return moved.unproved && amount > 0n
+    ? [{ kind: moved.unproved, atMs: reconciledMs, amount }]
+    : [];
+}
+
+export function reconcile(
+  given: Context,
+  found: Figures,
+  commitments: readonly Commitment[],
+): { readonly books: Books; readonly report: Report; readonly isAgreed: boolean } {
+  const { leaves, account } = given;
+  const whole = given.books.isMigrated ? splitMigrated(given.books, found) : given.books;
+  const books = { ...whole, ...addGaps({ ...given, books: whole }) };
+  const context = { ...given, books };
+  const { moved } = books;
+  const { spent, signed } = matchTransfers(books, commitments);
+  const outside = judgeOutside(context, signed);
+  const locks = explainLocks(context, found, commitments);
+  const expected = { ...computeExpected(books, moved), maxLocked: locks.maxLocked };
+  const { certain, ofBills } = verifyFigures(expected, found);
+  const claims = watchClaims(context, found);
+  const now = { figures: found, device: readDevice(leaves, account), timeMs: leaves.timeMs };
+  const { meter, notices } = compareWithMeter(books.meter, now);
+  const estimated = watchEstimates(books.estimates, moved.billed.estimated, leaves.timeMs);
+  const report = joinReports([
+    outside,
+    { differences: markOwn(moved.unproved ? certain : [...certain, ...ofBills]) },
+    { notices: [...moved.notices, ...warnOfDebts(books, ofBills)] },
+    { notices: [...locks.notices, ...claims.notices, ...notices, ...estimated.notices] },
+  ]);
+  // What the totals still lack of the prepaid money, they may lose later.
+  const lacking = largest(found.totals - expected.totals, 0n);
+  const next: Books = {
+    ...books,
+    ...claims.state,
+    reconciledMs: leaves.timeMs,
+    figures: found,
+    moved: NO_MOVEMENTS,
+    periods: books.periods.map((one) => (one.state === 'open' ? one : { ...one, held: 0n })),
+    knownLocked: locks.knownLocked,
+    prepaid: moved.unproved ? books.prepaid : least(books.prepaid, lacking),
+    spent,
+    meter,
+    estimates: estimated.estimates,
+  };
+  const isAgreed = ofBills.length + report.differences.length + report.notices.length === 0;
+  return { books: next, report, isAgreed };
+}

@@ -1,0 +1,27 @@
+// The findings that homes of release 0.9.0 have saved.
+import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
+import { test } from 'node:test';
+import { brotliDecompressSync } from 'node:zlib';
+import { readGenesis } from '../../../state/src/genesis/genesis.js';
+import { judgeFinding } from '../../src/verify/findingVerdict.js';
+
+interface Figure {
+  readonly subject: string;
+  readonly expected: string;
+  readonly found: string;
+}
+
+const selectFigures = (all: readonly Figure[]) =>
+  all.map(({ subject, expected, found }) => [subject, expected, found]);
+
+test("light-clients 5.4: a finding of release 0.9.0 shows that release's differences", async () => {
+  const stored = readFileSync('test/released/f79d9970/homes/findings.json.br');
+  const findings = JSON.parse(brotliDecompressSync(stored).toString());
+  assert.equal(findings.length, 5);
+  for (const { lie, finding, genesis, differences } of findings) {
+    const verdict = await judgeFinding(finding, readGenesis(JSON.parse(genesis)));
+    assert.ok('differences' in verdict, `${lie}: ${verdict.status}`);
+    assert.deepEqual(selectFigures(verdict.differences), selectFigures(differences), lie);
+  }
+});

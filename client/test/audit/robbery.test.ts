@@ -1,0 +1,55 @@
+// A few seeds of the generated thefts. main.ts runs more.
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { SECOND_SEED } from '../../../test/seed.js';
+import { NO_ALLOWANCE } from '../../src/audit/allowance.js';
+import { type Rule, RULES } from '../../src/audit/verify.js';
+import { Tally } from './household.js';
+import { type Honest, rob, robSeed, runHonestly } from './robbery.js';
+import type { Theft } from './thefts.js';
+
+test(`light-clients 5.3: the thefts of seed ${SECOND_SEED} are reported`, async () => {
+  const [tally, tried] = [new Tally(), new Tally()];
+  const families = ['entry', 'entry', 'field', 'command', 'forgery'] as const;
+  for (const seed of [SECOND_SEED, SECOND_SEED + 1])
+    assert.deepEqual(await robSeed(seed, tally, { tried, families }), []);
+  assert.ok(tally.size > 0);
+});
+
+/** Each rule needs a victim with money, at a place where nothing else catches the debit. */
+const MAX_SEEDS = 30;
+const MAX_PLACES = 4;
+
+test('light-clients 5.3: without its rule, a debit is not reported at once', async (t) => {
+  Object.assign(NO_ALLOWANCE, { anything: 1n << 100n });
+  t.after(() => Reflect.deleteProperty(NO_ALLOWANCE, 'anything'));
+  const isCaught = async (honest: Honest, theft: Theft): Promise<boolean> => {
+    const { home } = await rob(honest, theft, theft.index);
+    if (theft.name !== 'redeem') return (home?.alarms.length ?? 0) > 0;
+    return home?.notices.some(({ kind }) => kind === 'payout') === true;
+  };
+  const isNeeded = async (honest: Honest, rule: Rule, theft: Theft): Promise<boolean> => {
+    if (!(await isCaught(honest, theft))) return false;
+    const old = { ...rule };
+    Object.assign(rule, { by: 'recomputed', limit: 'anything' });
+    try {
+      return !(await isCaught(honest, theft));
+    } finally {
+      Object.assign(rule, old);
+    }
+  };
+  const open = new Map(Object.entries(RULES));
+  for (let seed = 1; seed <= MAX_SEEDS && open.size > 0; seed++) {
+    const honest = await runHonestly(seed, true);
+    if (honest === undefined) continue;
+    t.diagnostic(`seed ${seed}: ${open.size} rules left`);
+    for (const [type, rule] of open) {
+      const places = honest.thefts.filter(
+        ({ family, name }) => family === 'entry' && name === type,
+      );
+      for (const theft of honest.victim.random.shuffle(places).slice(0, MAX_PLACES))
+        if (open.has(type) && (await isNeeded(honest, rule, theft))) open.delete(type);
+    }
+  }
+  assert.deepEqual([...open.keys()], [], 'no theft needs these rules');
+});
