@@ -30,8 +30,9 @@ export interface Table<K, V> {
   /**
    * A leaf's owners are the households whose account or meter is in its key or value. With `key`,
    * the value does not count. With `trade`, the parties of the trade with the same key count too.
+   * With `tally`, the owners are the verifiers of the tally with the same key.
    */
-  readonly ownedBy?: 'key' | 'trade' | undefined;
+  readonly ownedBy?: 'key' | 'trade' | 'tally' | undefined;
   /** The keys name nobody, so everybody may learn that one has no leaf. */
   readonly isAbsencePublic?: boolean | undefined;
   readonly name: string;

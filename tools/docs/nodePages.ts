@@ -34,6 +34,7 @@ const READERS: Readonly<Record<Visibility, string>> = {
 const OWNERS = {
   key: ' Only the household in the key owns it.',
   trade: ' The parties of the trade own it.',
+  tally: " The verifiers of the period's tally own it.",
 } as const;
 
 export function state(): Page {

@@ -15,7 +15,6 @@ import { type Hash, sha256 } from '../../../core/src/hash.js';
 import type { Header } from '../../../core/src/header.js';
 import { type AccountId, parseAccount } from '../../../core/src/ids.js';
 import { MAX_LEAF_BYTES } from '../../../core/src/limits.js';
-import type { MarketConfig } from '../../../core/src/markets.js';
 import { hasPool } from '../../../core/src/mechanismTraits.js';
 import { CHAIN_DAY_MS, CHAIN_HOUR_MS } from '../../../core/src/time.js';
 import { type AncestorProof, type BlockId, verifyDescent } from '../../../light/src/history.js';
@@ -32,6 +31,7 @@ import {
   TALLY_NUMBERS,
 } from '../../../state/src/confirmation/tables.js';
 import { isItemised } from '../../../state/src/confirmation/tallies.js';
+import { readReviewedTerms } from '../../../state/src/markets/bilateral/reviewedTerms.js';
 import { checkAmounts } from '../../../state/src/markets/bilateral/terms.js';
 import { findPeriodVersion } from '../../../state/src/versions/versions.js';
 import {
@@ -97,7 +97,8 @@ export function findTally({ read, chain, timeMs }: Leaves, number: bigint) {
 
 export type FoundTally = NonNullable<ReturnType<typeof findTally>>;
 
-function checkTerms(market: MarketConfig, { terms }: Pick<Tally, 'terms'>): Difference[] {
+function checkTerms({ read }: Leaves, { key, market, tally }: FoundTally): Difference[] {
+  const terms = readReviewedTerms(read, key, tally);
   const forbidden = terms.filter((one) => checkAmounts(market, one) !== undefined);
   return compareExactly('terms', 0n, BigInt(forbidden.length));
 }
@@ -152,7 +153,7 @@ function checkTally(leaves: Leaves, account: AccountId, input: TallyInput): Part
     { differences: compareExactly('verifiers', 0n, BigInt(picked)) },
   ];
   const isDrawn = picked === 0 && drawn.includes(index);
-  if (isDrawn) reports.push({ differences: checkTerms(market, tally) });
+  if (isDrawn) reports.push({ differences: checkTerms(leaves, found) });
   const hasItems = isItemised({ get: leaves.read }, market, period);
   const settled = readSettled(leaves, { account, market, period, indexes: input.indexes });
   if (settled === 'busy') throw new ProtocolError('NOT_READY', 'the chain is still settling');
@@ -194,7 +195,7 @@ export function runCheck(given: Leaves, header: Header, input: CheckInput): Repo
       marketOf(leaves.chain, key.market, key.period),
       leaves.read(TALLIES, key),
     ];
-    const found = market && tally ? checkTerms(market, tally) : [];
+    const found = market && tally ? checkTerms(leaves, { key, market, tally }) : [];
     const startMs = key.period * (market?.periodMs ?? 0n);
     return joinReports([{ differences: found.map((one) => ({ ...one, startMs })) }]);
   }

@@ -1,9 +1,12 @@
 // The answers of one node, as the server of rpc takes them: bound to what the node shows of itself,
 // with what a caller may not see left out.
 import { isAnonymous } from '../../../core/src/anonymity.js';
+import { decode } from '../../../core/src/codec/codec.js';
 import type { AccountId } from '../../../core/src/ids.js';
+import { MAX_LEAF_BYTES } from '../../../core/src/limits.js';
 import type { Method, Methods } from '../server/method.js';
 import type { NodePort } from '../server/ports.js';
+import { ROSTERS, TALLIES } from '../../../state/src/confirmation/tables.js';
 import { ACCOUNTS, TRADES } from '../../../state/src/schema.js';
 import { readValue } from '../../../state/src/sheets/prove.js';
 import { readerOf } from '../../../state/src/world.js';
@@ -28,6 +31,13 @@ export function served(view: NodeView): Served {
     tradeAt(key) {
       const newest = view.stateOf(view.tip().height);
       return newest && readValue(newest, TRADES.kind, key);
+    },
+    listVerifiers(key) {
+      const newest = view.stateOf(view.tip().height);
+      const bytes = newest && readValue(newest, TALLIES.kind, key);
+      const tally = bytes && decode(TALLIES.value, bytes, { maxBytes: MAX_LEAF_BYTES });
+      const roster = tally?.roster && view.world().get(ROSTERS, tally.roster.number);
+      return (tally?.verifiers ?? []).flatMap((i) => roster?.candidates[i]?.account ?? []);
     },
     isAnonymous: (market) => isAnonymous(view.chain, market),
     overseesTrade(account) {

@@ -167,6 +167,8 @@ export interface Meters {
   meterOf(participant: Uint8Array): Uint8Array | undefined;
   /** The leaf of a trade, in which its parties stand. */
   tradeAt?(key: Uint8Array): Uint8Array | undefined;
+  /** The households that were drawn for the tally with this key. */
+  listVerifiers?(key: Uint8Array): readonly Uint8Array[];
   /** Whether the market is anonymous; without a market, whether any is. */
   isAnonymous?(market: string | undefined): boolean;
   /** The DSO signs and curtails contracts, and the regulator judges them. */
@@ -235,7 +237,8 @@ export class Sight {
     if (visibility === 'trading' && this.trader(undefined)) return true;
     if (visibility === 'home' && !this.#isOfHome) return true;
     const trade = ownedBy === 'trade' ? this.#meters.tradeAt?.(key) : undefined;
-    const parts = (ownedBy === 'key' ? [key] : [key, value, trade]).filter(
+    const verifiers = ownedBy === 'tally' ? (this.#meters.listVerifiers?.(key) ?? []) : undefined;
+    const parts = (verifiers ?? (ownedBy === 'key' ? [key] : [key, value, trade])).filter(
       (part) => part instanceof Uint8Array,
     );
     return this.#ids.some((id) => parts.some((part) => holds(part, id)));

@@ -37,7 +37,7 @@ import {
   LOSSES,
   PERIOD_ROUNDS,
 } from '../markets/reputation/tables.js';
-import { CONTRACTS as NEGOTIATED } from '../markets/bilateral/tables.js';
+import { CONTRACTS as NEGOTIATED, REVIEWED_TERMS } from '../markets/bilateral/tables.js';
 import { payArrears } from '../ledger/arrears.js';
 import { endedChanges } from '../changes/change.js';
 import { endedOffers } from '../points/offers.js';
@@ -139,6 +139,7 @@ function* listExpiredTallies(
       yield () => world.delete(TALLY_NUMBERS, number);
     yield* removals(world, TALLY_ROWS, periodGroup(key));
     yield* removals(world, ARRIVALS, periodGroup(key));
+    if (world.get(REVIEWED_TERMS, key) !== undefined) yield () => world.delete(REVIEWED_TERMS, key);
     yield () => world.delete(TALLIES, key);
   }
 }

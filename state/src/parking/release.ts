@@ -14,6 +14,7 @@ import {
   LISTED,
   LISTINGS,
   CONTRACTS as NEGOTIATED,
+  REVIEWED_TERMS,
   RIGHTS,
   rightGroup,
 } from '../markets/bilateral/tables.js';
@@ -232,6 +233,8 @@ function* dropTally(step: MarketStep): Iterable<Action> {
   if (tally?.number !== undefined) return;
   yield* dropGroup(step, TALLY_ROWS, periodGroup(key));
   yield* dropGroup(step, ARRIVALS, periodGroup(key));
+  if (step.world.get(REVIEWED_TERMS, key) !== undefined)
+    yield () => step.world.delete(REVIEWED_TERMS, key);
   if (tally !== undefined) yield () => step.world.delete(TALLIES, key);
 }
 

@@ -11,7 +11,6 @@ import type { TxOf } from '../../../../core/src/tx.js';
 import type { VerifySignature } from '../../../../core/src/vote.js';
 import { periodTimes } from '../../boundary/timing.js';
 import { type Chain, marketWith } from '../../chain.js';
-import { submitForReview } from '../../confirmation/signatures.js';
 import { ACCOUNTS, PERIODS } from '../../schema.js';
 import { LISTED, LISTING_SOURCES } from './tables.js';
 import type { CheckContext, Writes } from '../../tx/context.js';
@@ -20,6 +19,7 @@ import type { World } from '../../world.js';
 import { checkRoom } from '../../tx/standing.js';
 import { committeeFor } from './duty.js';
 import { countListed, putListing } from './listing.js';
+import { submitTerms } from './reviewedTerms.js';
 import { checkBothFunds, checkTerms } from './terms.js';
 
 type ListingTx = TxOf<'list'> | TxOf<'listWithSource'>;
@@ -97,7 +97,7 @@ export const list = (context: CheckContext, tx: ListingTx): ErrorCode | Writes =
       buyerLock: NO_MONEY,
       contracts: [],
     });
-    submitForReview(context, terms);
+    submitTerms(context, market, terms);
     for (const account of parties) countListed(world, account, 1);
     const key = { market: market.id, period: terms.period };
     const period = openPeriod(world, market, key);

@@ -23,6 +23,7 @@ import {
   side,
 } from '../../../../core/src/fields.js';
 import type { AccountId } from '../../../../core/src/ids.js';
+import { MAX_REVIEWED_TERMS } from '../../../../core/src/countersigningLimits.js';
 import { MAX_LISTING_PERIODS, MAX_VALIDATORS } from '../../../../core/src/limits.js';
 import { listingFields } from '../../../../core/src/listing.js';
 import { contractSource } from '../../../../core/src/sources.js';
@@ -159,6 +160,20 @@ export const DUTIES = table({
   about: 'key: market id. The validators that verify in the current period of a bilateral market.',
 });
 
+export const REVIEWED_TERMS = table({
+  kind: 56,
+  broughtBy: 9,
+  visibility: 'meter',
+  ownedBy: 'tally',
+  key: keyOf({ market, period }),
+  value: record('reviewed terms', {
+    terms: list(record('terms of a listing', { count: u32, energyWh, price }), MAX_REVIEWED_TERMS),
+  }),
+  about:
+    'key: market, period. With `poolCounterparty`, the terms that the blank entries of the ' +
+    "period's tally stand for (confirmation 8).",
+});
+
 export const BILATERAL_TABLES = [
   OFFERS,
   LISTINGS,
@@ -167,4 +182,5 @@ export const BILATERAL_TABLES = [
   RIGHTS,
   DUTIES,
   LISTING_SOURCES,
+  REVIEWED_TERMS,
 ] as const;
