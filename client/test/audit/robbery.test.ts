@@ -42,7 +42,6 @@ test('light-clients 5.3: without its rule, a debit is not reported at once', asy
   for (let seed = 1; seed <= MAX_SEEDS && open.size > 0; seed++) {
     const honest = await runHonestly(seed, true);
     if (honest === undefined) continue;
-    t.diagnostic(`seed ${seed}: ${open.size} rules left`);
     for (const [type, rule] of open) {
       const places = honest.thefts.filter(
         ({ family, name }) => family === 'entry' && name === type,

@@ -108,7 +108,8 @@ function createEntryTheft(victim: Victim, type: EntryType, index: number): Theft
       const wrap = (ledger: Ledger, [line]: Row[], call: (line: Row) => unknown) => {
         call(line);
         const most = ledger.balance(account).available;
-        const isPlace = fitsAfter(type, line.kind, line.fields[0]) && equalBytes(line.account, account);
+        const isPlace =
+          fitsAfter(type, line.kind, line.fields[0]) && equalBytes(line.account, account);
         if (amount !== undefined || !isPlace || most < 2n * cent) return;
         amount = victim.isWhole ? most : random.magnitude(2n * cent, most);
         takeBy(ledger, type, victim, amount);
