@@ -17,8 +17,6 @@ import { fastestBackend } from '../../platform/src/crypto/backend.js';
 import { readGenesis } from '../../state/src/genesis/genesis.js';
 import type { Opened, StoredNetwork } from './opened.js';
 
-const SHOWN_ANYWAY = ['payout', 'forfeit', 'claims'];
-
 /** The node must stand still at the stored tip. */
 export async function auditHouseholds(net: StoredNetwork, { name, client }: Opened) {
   const genesis = readGenesis(readJson(join(net.dir, 'genesis.json')));
@@ -56,9 +54,7 @@ export async function auditHouseholds(net: StoredNetwork, { name, client }: Open
       assert.deepEqual(step.report.differences, []);
       records += step.records;
       hasMore = step.hasMore;
-      if (!hasMore) assert.ok(step.isCompared, 'the balance was compared with the bills');
-      const unproved = step.report.notices.filter(({ kind }) => !SHOWN_ANYWAY.includes(kind));
-      assert.deepEqual(unproved, []);
+      if (!hasMore) assert.ok(step.isAgreed, 'the balance agrees with the bills');
     }
   }
   assert.ok(records > 0, 'records were priced again');

@@ -7,6 +7,7 @@ import { computeSharedAmounts } from '../../../core/src/shared.js';
 import { splitTraded } from '../../../core/src/traded.js';
 import { halfCost } from '../../../market/src/settle/rules.js';
 import { handlingOf } from '../../../state/src/markets/bilateral/terms.js';
+import { hasRights } from '../../../state/src/markets/bilateral/sellOn.js';
 import { computeBond } from '../../../state/src/markets/bonds.js';
 import type { Settlement } from '../../../state/src/schema.js';
 import { type Connection, limitOf } from '../../../state/src/tx/locks.js';
@@ -38,7 +39,7 @@ export function computeSignedAllowance(
 ): Allowance {
   if (orders === undefined) return NO_ALLOWANCE;
   const { params, mechanism } = market;
-  const { bids, unlimited, undone = [], tieQuotes = [], prices = [], listed = 0n } = orders;
+  const { bids, unlimited, tieQuotes = [], prices = [], listed = 0n } = orders;
   const offers = [...bids, ...tieQuotes];
   const price = [...offers.map((one) => one.price), ...prices].reduce(largest, params.retail);
   const connectionWh = limitOf(connection, market, 'buy') + limitOf(connection, market, 'sell');
@@ -55,7 +56,7 @@ export function computeSignedAllowance(
     bonds,
     handling,
     locks: bonds + handling + LOCK_FACTOR * value * largest(listed, 1n),
-    transfers: undone.includes('resale') ? value : 0n,
+    transfers: hasRights(market) ? value : 0n,
     // A call and a tie are paid before delivery.
     energy: value,
     fees: sumOf(tieQuotes.map((one) => one.energyWh)) * params.retail,
@@ -82,21 +83,12 @@ function computeEnergyCost({ market, record, contracts, tied }: SettledPeriod): 
   return bought + (tied?.side === 'buy' ? tied.amount : 0n);
 }
 
-export interface Versions {
-  /** The record's versions from the last one that the books have not seen, or else the first. */
-  readonly records: readonly Settlement[];
-  /** The first version is older than the books, so its charges were paid before. */
-  readonly isPaidBefore: boolean;
-}
-
-/** What a bill that has passed `checkBill` allows. */
+/** What a bill allows. `records` are all versions of its settlement record. */
 export function computeBillAllowance(
   settled: SettledPeriod,
-  versions: Versions,
+  records: readonly Settlement[],
 ): Partial<Allowance> {
   const { first, tied, contracts } = settled;
-  const { records, isPaidBefore } = versions;
-  const once = (amount: bigint): bigint => (isPaidBefore ? 0n : amount);
   const contracted = sumContracts(
     contracts,
     (one) => halfCost(one.energyWh, one.priceTwice) + one.subsidy,
@@ -105,11 +97,11 @@ export function computeBillAllowance(
   const turnover = sumOf(records.map(sumTurnover)) + BigInt(records.length) * contracted;
   return {
     energy: computeEnergyCost(settled),
-    sharedEnergy: once(computeSharedAmounts(first.shared).boughtMoney),
-    gridCharge: once(first.gridCharge),
+    sharedEnergy: computeSharedAmounts(first.shared).boughtMoney,
+    gridCharge: first.gridCharge,
     fees: records.map((one): bigint => one.fees).reduce(largest) + (tied?.fees ?? 0n),
-    penalty: once(first.penalty),
-    fine: once(-least(first.reward, 0n)),
+    penalty: first.penalty,
+    fine: -least(first.reward, 0n),
     corrections: records.length > 1 ? turnover : 0n,
   };
 }

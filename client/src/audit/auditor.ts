@@ -19,16 +19,16 @@ import type { Notice } from '../notices/notices.js';
 import { proven } from '../verify/proven.js';
 import { addChanges, type Books, formatKey, type PeriodAccount } from './books.js';
 import { joinReports, type Report } from './difference.js';
-import { computeWorth } from './figures.js';
+import type { Figures } from './figures.js';
 import { fetchChanges, fetchIndexes } from './journal.js';
-import { migrateBooks, type ReleasedBooks } from './released.js';
-import { NOTES_MS, OwnNotes } from './ownNotes.js';
+import { dropReleasedNotes, migrateBooks, type ReleasedBooks } from './released.js';
+import { type Mandate, NOTES_MS, OwnNotes } from './ownNotes.js';
 import { isOverdue, type PeriodInput } from './periodAccount.js';
 import { Records } from './records.js';
 import { type Household, noteSigned } from './signatures.js';
 import { runStep, type StepInput } from './step.js';
 
-export interface AuditorOptions extends Omit<Household, 'chainId'> {
+export interface AuditorOptions extends Omit<Household, 'chain'> {
   /** Its markets may change while it runs. */
   readonly home: { readonly chain: Chain };
   readonly nodes: Pick<Nodes, 'ask' | 'askAnother'>;
@@ -90,7 +90,7 @@ export class Auditor {
     this.#stored = new Records(keep, 'audit/books');
     this.#earlier = new Records(keep, 'audit/account/');
     const stored = this.#stored.get('') ?? undefined;
-    this.#books = stored && 'expected' in stored ? migrateBooks(stored, keep) : stored;
+    this.#books = stored && 'expected' in stored ? migrateBooks(stored) : stored;
   }
 
   get books(): Books | undefined {
@@ -114,7 +114,12 @@ export class Auditor {
     // After a repair of its clock, a chain has undone the settlements of the annulled blocks.
     if (header.time < (this.#books?.timeMs ?? 0n)) this.reset();
     const step = await nodes.ask((node) => this.#runAt(node, header));
-    if (isBlind(step) && step.input.isCurrent) return this.#bridgeGap(step, header);
+    if (isBlind(step) && step.input.isCurrent) {
+      const bridged = await this.#bridgeGap(step, header);
+      if (bridged.input.books !== undefined || bridged.books === undefined) return bridged;
+      const notices = await nodes.ask((node) => this.#adoptMandate(node, header));
+      return { ...bridged, report: joinReports([bridged.report, { notices }]) };
+    }
     if (step.report.differences.length === 0 && !isBlind(step)) return step;
     // One node can lack the journal of an honest chain, or list a wrong one.
     const other = await nodes.askAnother((node) => this.#runAt(node, header));
@@ -166,13 +171,14 @@ export class Auditor {
       (one) => !(isStored && one.state !== 'open' && this.#earlier.put(formatKey(one), one)),
     );
     this.#books = { ...books, periods };
-    if (books.timeMs / DAY !== wasDay) this.#dropOld(books.timeMs);
+    if (isStored && books.timeMs / DAY !== wasDay) this.#dropOld(books.timeMs);
   }
 
   #dropOld(nowMs: bigint): void {
     const { markets } = this.#options.home.chain;
     const { readings, orders, commitments, mandates } = this.notes;
     const limitMs = nowMs - NOTES_MS;
+    dropReleasedNotes(this.#options.keep);
     readings.dropWhere((endMs) => BigInt(endMs) < limitMs);
     orders.dropWhere((period) =>
       markets.every(
@@ -232,12 +238,17 @@ export class Auditor {
     });
   }
 
-  /** A mandate that is older than the books is taken as given, like the opening balance. */
-  async #adoptMandate(node: Asked, header: Header): Promise<void> {
-    if (!supports(header.version, 'mandate')) return;
+  /** Takes a mandate that is older than the books from the chain. Warns of one that is unknown. */
+  async #adoptMandate(node: Asked, header: Header): Promise<Notice[]> {
+    if (!supports(header.version, 'mandate')) return [];
     const { account } = this.#options;
     const mandate = await this.#prove({ node, header }, ({ read }) => read(MANDATES, account));
-    if (mandate !== undefined) this.notes.noteMandate(`${header.height}`, mandate);
+    if (mandate === undefined || mandate.untilMs <= header.time - NOTES_MS) return [];
+    const listTerms = (): Set<string> => new Set(this.notes.mandates.list().map(formatMandate));
+    const known = listTerms().size;
+    this.notes.noteMandate(`${header.height}`, mandate);
+    const values = { until: { unit: 'time', value: `${mandate.untilMs}` } } as const;
+    return listTerms().size > known ? [{ kind: 'mandate', atMs: header.time, values }] : [];
   }
 
   /** Takes the node's journal into the books. */
@@ -246,8 +257,7 @@ export class Auditor {
     const old = this.#books;
     const blank = { account, books: undefined, periods: [], commitments: [], claims: [] };
     const found = await fetchChanges(node, account, old?.height ?? header.height, !old);
-    if (old === undefined || old.isMigrated || found === 'pruned')
-      await this.#adoptMandate(node, header);
+    if (old === undefined || old.isMigrated) await this.#adoptMandate(node, header);
     // The books wait for a node that is updated. Pruned blocks do not come back.
     if (typeof found === 'string')
       return [{ ...blank, isCurrent: found === 'pruned' }, { omissions: ['events'] }];
@@ -263,8 +273,7 @@ export class Auditor {
       const hasAllNotes = !changes.some(({ type }) => type === 'settlement');
       return [{ ...blank, claims, moreOwed, notes, isCurrent: isCurrent && hasAllNotes }, {}];
     }
-    const { chainId } = this.#options.home.chain;
-    noteSigned({ ...this.#options, chainId }, this.notes, signed ?? []);
+    noteSigned({ ...this.#options, chain: this.#options.home.chain }, this.notes, signed ?? []);
     const height = least(reached, header.height);
     const own = changes.filter((one) => one.height <= height);
     const findAccount = (key: string): PeriodAccount | undefined =>
@@ -315,9 +324,14 @@ export class Auditor {
   }
 }
 
+const computeFree = ({ cash, locked, arrears }: Figures): bigint => cash - locked - arrears;
+
+const formatMandate = (one: Mandate): string =>
+  [one.aggregator, one.market, one.energyWh, one.sellFrom, one.buyUpTo, one.untilMs].join();
+
 /** The time between the old books and the new ones, of which no node has shown the journal. */
 const describeGap = (old: Books, { figures }: Books): Notice => ({
   kind: 'withheld',
   atMs: old.reconciledMs,
-  amount: largest(computeWorth(old.figures) - computeWorth(figures), 0n),
+  amount: largest(computeFree(old.figures) - computeFree(figures), 0n),
 });

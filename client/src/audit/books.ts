@@ -15,8 +15,9 @@ export const NO_BILL = {
   owed: 0n,
   /** The most that the household may still owe. */
   unpaid: 0n,
-  /** What the grid has charged for estimates. */
+  /** What the grid has charged for estimates, and for those that a reading has since corrected. */
   estimated: 0n,
+  corrected: 0n,
   totals: 0n,
   totalImportWh: 0n,
   totalExportWh: 0n,
@@ -35,9 +36,11 @@ export interface PeriodAccount extends PeriodRef {
   readonly credits: bigint;
   /** The money that is locked for it. */
   readonly held: bigint;
-  /** How many versions of its record the journal has reported, and the one that was checked. */
-  readonly reported: number;
+  /** What resales have paid. No bill has it. */
+  readonly resaleGains: bigint;
+  /** The version of its record that was checked, and the penalty of the first. */
   readonly version: number;
+  readonly firstPenalty: bigint;
   /** What the books have counted of its bill. */
   readonly billed: Billed;
 }
@@ -57,6 +60,8 @@ export interface Movements {
   readonly notices: readonly Notice[];
   /** Why a bill could not be recomputed. */
   readonly unproved?: NoticeKind | undefined;
+  /** The journal entries of such bills. */
+  readonly unprovedMoney: { readonly credits: bigint; readonly debits: bigint };
 }
 
 export const NO_MOVEMENTS: Movements = {
@@ -67,6 +72,7 @@ export const NO_MOVEMENTS: Movements = {
   corrections: 0n,
   repaid: 0n,
   notices: [],
+  unprovedMoney: { credits: 0n, debits: 0n },
 };
 
 export interface Books {
@@ -123,6 +129,7 @@ export const addBilled = (a: Billed, b: Partial<Billed>, sign = 1n): Billed => (
   owed: a.owed + sign * (b.owed ?? 0n),
   unpaid: a.unpaid + largest(sign * (b.unpaid ?? 0n), -a.unpaid),
   estimated: a.estimated + sign * (b.estimated ?? 0n),
+  corrected: a.corrected + sign * (b.corrected ?? 0n),
   totals: a.totals + sign * (b.totals ?? 0n),
   totalImportWh: a.totalImportWh + sign * (b.totalImportWh ?? 0n),
   totalExportWh: a.totalExportWh + sign * (b.totalExportWh ?? 0n),
@@ -137,7 +144,8 @@ export const openAccount = ({ market, period }: PeriodRef): PeriodAccount => ({
   pending: {},
   credits: 0n,
   held: 0n,
-  reported: 0,
+  resaleGains: 0n,
+  firstPenalty: 0n,
   version: 0,
   billed: NO_BILL,
 });
@@ -169,11 +177,12 @@ function addToPeriod(account: PeriodAccount, { type, amount }: Change): PeriodAc
     return { ...account, held, pending };
   }
   const unread = { ...account, isUnread: true };
-  if (type === 'settlement') return { ...unread, reported: account.reported + 1 };
+  if (type === 'settlement') return unread;
   if (amount < 0n)
     return { ...unread, pending: addDebit(account.pending, parseType(type), -amount) };
-  // No bill has the gain of a resale.
-  return type === 'transfer' ? unread : { ...unread, credits: account.credits + amount };
+  return type === 'transfer'
+    ? { ...unread, resaleGains: account.resaleGains + amount }
+    : { ...unread, credits: account.credits + amount };
 }
 
 function addOutside(moved: Movements, { type, amount }: Change): Movements {

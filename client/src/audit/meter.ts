@@ -38,19 +38,29 @@ export interface MeterCheck {
   readonly excess?: Required<Pick<Notice, 'atMs' | 'amount' | 'energyWh'>> | undefined;
 }
 
-/** Estimates that no reading has corrected, and since when the home has known of any. */
+/** The charges for estimates that no reading has corrected. */
 export interface Estimates {
   readonly amount: bigint;
+  /** The part of them that the home has known of since `atMs`. Corrections take from it first. */
+  readonly oldest: bigint;
   readonly atMs: bigint;
 }
 
 /** An estimate follows from data that the chain has since replaced, so it cannot be recomputed. */
-export function watchEstimates(old: Estimates | undefined, change: bigint, timeMs: bigint) {
-  const { atMs = timeMs } = old ?? {};
-  const amount = (old?.amount ?? 0n) + change;
-  const isDue = amount > 0n && timeMs - atMs > PATIENCE_MS;
-  const notices: Notice[] = isDue ? [{ kind: 'estimated', atMs, amount }] : [];
-  return { estimates: amount > 0n && !isDue ? { amount, atMs } : undefined, notices };
+export function watchEstimates(
+  old: Estimates | undefined,
+  { estimated, corrected }: { readonly estimated: bigint; readonly corrected: bigint },
+  timeMs: bigint,
+): { readonly estimates: Estimates | undefined; readonly notices: readonly Notice[] } {
+  const amount = (old?.amount ?? 0n) + estimated - corrected;
+  const oldest = (old?.oldest ?? 0n) - corrected;
+  if (amount <= 0n) return { estimates: undefined, notices: [] };
+  if (old === undefined || oldest <= 0n)
+    return { estimates: { amount, oldest: amount, atMs: timeMs }, notices: [] };
+  const { atMs } = old;
+  return timeMs - atMs > PATIENCE_MS
+    ? { estimates: undefined, notices: [{ kind: 'estimated', atMs, amount }] }
+    : { estimates: { amount, oldest, atMs }, notices: [] };
 }
 
 export function readDevice({ read }: Leaves, account: AccountId): string | undefined {

@@ -5,6 +5,7 @@ import type { Side } from '../../../core/src/fields.js';
 import type { AccountId } from '../../../core/src/ids.js';
 import { hasTrait } from '../../../core/src/mechanismTraits.js';
 import { supports } from '../../../core/src/rules.js';
+import { halfCost } from '../../../market/src/settle/rules.js';
 import type { Leaves } from '../../../rpc/src/methods/read.js';
 import { hasRights } from '../../../state/src/markets/bilateral/sellOn.js';
 import { findRegisterRange } from '../../../state/src/meters/periods.js';
@@ -119,11 +120,7 @@ function checkTies({ market, tied }: SettledPeriod, quotes: readonly OwnBid[]): 
     : [];
 }
 
-function checkSide(
-  { market, contracts }: SettledPeriod,
-  orders: OwnOrders,
-  side: Side,
-): Difference[] {
+function checkSide({ market, contracts }: SettledPeriod, orders: OwnOrders, side: Side) {
   const { mechanism, params } = market;
   const { unlimited, prices = [] } = orders;
   const bids = orders.bids.filter((one) => one.side === side);
@@ -139,27 +136,43 @@ function checkSide(
   // An order that names no price accepts the grid's.
   const grid = unlimited.includes('price') ? [side === 'buy' ? params.retail : params.feedIn] : [];
   const limits = [...bids.map(({ price }) => price), ...prices, ...grid];
-  if (limits.length === 0) return found;
+  if (limits.length === 0) return { differences: found, overpaid: 0n };
   const limit = limits.reduce((a, b) => (side === 'buy' ? largest(a, b) : least(a, b)));
-  const worse = traded.find(({ priceTwice, isResold }) =>
-    side === 'buy' ? priceTwice > 2n * limit && !isResold : priceTwice < 2n * limit,
+  const worse = traded.filter(({ priceTwice }) =>
+    side === 'buy' ? priceTwice > 2n * limit : priceTwice < 2n * limit,
   );
-  if (worse === undefined) return found;
-  const price = side === 'buy' ? (worse.priceTwice + 1n) / 2n : worse.priceTwice / 2n;
-  return [...found, { subject: 'price', expected: limit, found: price, isLimit: true }];
+  // A resold contract keeps its price, and a transfer settles the difference.
+  const resold = worse.filter(({ isResold }) => isResold && side === 'buy' && hasRights(market));
+  const overpaid = sumContracts(resold, (one) =>
+    halfCost(one.energyWh, one.priceTwice - 2n * limit),
+  );
+  const wrong = worse.find((one) => !resold.includes(one));
+  if (wrong === undefined) return { differences: found, overpaid };
+  const price = side === 'buy' ? (wrong.priceTwice + 1n) / 2n : wrong.priceTwice / 2n;
+  const difference: Difference = { subject: 'price', expected: limit, found: price, isLimit: true };
+  return { differences: [...found, difference], overpaid };
 }
 
-/** A household trades no more than it has bid, and at no worse a price. */
-export function checkBids(settled: SettledPeriod, orders = NO_ORDERS): Partial<Report> {
+/**
+ * A household trades no more than it has bid, and at no worse a price. `overpaid` is what resold
+ * contracts cost beyond that price.
+ */
+export function checkBids(
+  settled: SettledPeriod,
+  orders = NO_ORDERS,
+): Partial<Report> & { readonly overpaid: bigint } {
   const { market, contracts } = settled;
-  const differences = [
-    ...checkSide(settled, orders, 'buy'),
-    ...checkSide(settled, orders, 'sell'),
+  const { differences, overpaid } = checkSide(settled, orders, 'buy');
+  const others = [
+    ...checkSide(settled, orders, 'sell').differences,
     ...checkTies(settled, orders.tieQuotes ?? []),
   ];
-  // Taking a resold contract lifts the limits above, even if the chain refused it.
-  const isResold =
-    contracts.some((one) => one.isResold && one.side === 'buy') ||
-    (contracts.length > 0 && hasRights(market) && orders.unlimited.includes('energy'));
-  return { differences: markOwn(differences), omissions: isResold ? ['order'] : [] };
+  // Taking a resold contract lifts the limit of the energy, even if the chain refused it.
+  const isUnlimited =
+    contracts.length > 0 && hasRights(market) && orders.unlimited.includes('energy');
+  return {
+    differences: markOwn([...differences, ...others]),
+    omissions: isUnlimited ? ['order'] : [],
+    overpaid,
+  };
 }

@@ -48,7 +48,7 @@ export function computeBill(settled: SettledPeriod): PeriodBill {
   return {
     net: netOf(addTiePosition(billOf(market, record, position), tied)) + subsidy,
     unpaid: sumContracts(contracts, (one) => (one.isUnpaid ? one.energyMoney - one.fees : 0n)),
-    withheld: record.version > 1 ? first.penalty - record.penalty + first.penaltyShare : 0n,
+    withheld: record.version > 1 ? first.penalty - record.penalty + record.penaltyShare : 0n,
   };
 }
 
@@ -83,6 +83,8 @@ export interface BillQuery {
   readonly own: OwnPeriod;
   /** A correction changes no contract, so the orders are checked with the first version. */
   readonly checksOrders: boolean;
+  /** What resales have paid to the household in the period. */
+  readonly resaleGains: bigint;
   /** Why the home may lack one of the household's signatures for the period. */
   readonly unseen: NoticeKind | undefined;
 }
@@ -91,12 +93,18 @@ export interface BillQuery {
 function checkOrders(settled: SettledPeriod, query: BillQuery): Partial<Report> {
   const { market, record } = settled;
   const { own, unseen, period } = query;
-  const report = checkBids(settled, own.orders);
+  const { overpaid, ...found } = checkBids(settled, own.orders);
+  const atMs = period * market.periodMs;
+  const loss = overpaid - query.resaleGains;
+  const report = {
+    ...found,
+    notices: loss > 0n ? [{ kind: 'resale', atMs, amount: loss } as const] : [],
+  };
   if (unseen === undefined || !report.differences?.length) return report;
   const { retail, feedIn } = market.params;
   const gridOnly = record.exportWh * feedIn - record.importWh * retail;
   const amount = largest(gridOnly - computeBill(settled).net, 0n);
-  const notices = amount > 0n ? [{ kind: unseen, atMs: period * market.periodMs, amount }] : [];
+  const notices = amount > 0n ? [{ kind: unseen, atMs, amount }] : [];
   return { omissions: ['order'], notices };
 }
 

@@ -7,26 +7,35 @@ import type { MarketConfig } from '../../../core/src/markets.js';
 import { hasTrait } from '../../../core/src/mechanismTraits.js';
 import { supports } from '../../../core/src/rules.js';
 import { DAY_MS } from '../../../core/src/time.js';
-import { netOf } from '../../../core/src/totals.js';
 import type { Leaves } from '../../../rpc/src/methods/read.js';
 import { goneBy, periodTimes } from '../../../state/src/boundary/timing.js';
 import { marketOf } from '../../../state/src/chain.js';
 import type { EntryType } from '../../../state/src/ledger/ledger.js';
-import { ACCOUNTS, OLD_SETTLEMENTS, PERIODS, type Settlement } from '../../../state/src/schema.js';
-import { billOf } from '../../../state/src/totals/totals.js';
+import {
+  ACCOUNTS,
+  METERS,
+  OLD_SETTLEMENTS,
+  PERIODS,
+  type Settlement,
+} from '../../../state/src/schema.js';
 import { findPeriodVersion } from '../../../state/src/versions/versions.js';
-import type { NoticeKind } from '../notices/notices.js';
+import type { Notice, NoticeKind } from '../notices/notices.js';
 import {
   type Allowance,
   computeBillAllowance,
   computeSignedAllowance,
   NO_ALLOWANCE,
-  type Versions,
 } from './allowance.js';
-import { addDebit, type Billed, type Books, NO_BILL, type PeriodAccount } from './books.js';
-import { joinReports, type Omission, type PeriodRef, type Report } from './difference.js';
+import { addDebit, type Billed, type Books, type Movements, type PeriodAccount } from './books.js';
+import {
+  compareWithLimit,
+  joinReports,
+  type Omission,
+  type PeriodRef,
+  type Report,
+} from './difference.js';
 import type { BilledEnd } from './meter.js';
-import { computeOwnEnergy, type OwnPeriod } from './own.js';
+import { computeOwnEnergy, markOwn, type OwnPeriod } from './own.js';
 import { NOTES_MS } from './ownNotes.js';
 import { checkBill, computeBill, readSettled } from './period.js';
 import type { SettledPeriod } from './record.js';
@@ -55,6 +64,8 @@ export interface Explained {
   readonly prepaid?: bigint;
   /** Locked money that a warning has reported. */
   readonly reportedLock?: bigint;
+  /** The money that has moved for a bill that cannot be recomputed. */
+  readonly unprovedMoney?: Movements['unprovedMoney'];
 }
 
 interface Period extends Context {
@@ -65,8 +76,10 @@ interface Period extends Context {
   readonly signed: Allowance;
 }
 
-/** A period without a bill is given up this long after its end. */
-export const OVERDUE_MS = 2n * BigInt(DAY_MS);
+/** A period whose money has not all moved is given up this long after its end. */
+const OVERDUE_MS = 2n * BigInt(DAY_MS);
+/** More corrections of one period than this allow no further debit. */
+const MAX_VERSIONS = 64;
 
 const isBilled = (type: EntryType): boolean => RULES[type].by === 'recomputed';
 const isPrepaid = (type: EntryType): boolean => ['transfer', 'forfeit', 'handling'].includes(type);
@@ -91,35 +104,29 @@ function findUnseen(period: Period, isNegotiated: boolean): NoticeKind | undefin
   return isEarlier ? 'earlier' : undefined;
 }
 
-/** A signature allows these debits, but does not prove that they were due. */
-function findSignedWarning(type: EntryType, { orders }: OwnPeriod): NoticeKind | undefined {
-  // No proof shows whether the home or the chain has lost the reveal.
-  if (type === 'forfeit') return 'forfeit';
-  // Whoever takes an offer signs only its id.
-  return type === 'transfer' && orders?.unlimited.includes('energy') ? 'resale' : undefined;
-}
+/**
+ * A signature allows these debits, but does not prove that they were due: no proof shows who has
+ * lost a reveal, or the price of an offer that was taken.
+ */
+const WARNINGS: Partial<Record<EntryType, NoticeKind>> = { forfeit: 'forfeit', transfer: 'resale' };
 
-function judgeDebits(period: Period, account: PeriodAccount, allowance: Allowance): Explained {
-  const { market, startMs } = period;
+const warn = (kind: NoticeKind | undefined, { startMs }: Period, amount: bigint): Notice[] =>
+  kind && amount > 0n ? [{ kind, atMs: startMs, amount }] : [];
+
+/** Without the allowance of a `bill`, only signatures explain a payment. */
+function judgeDebits(period: Period, account: PeriodAccount, bill?: Partial<Allowance>): Explained {
+  const { market, startMs, signed } = period;
   const unseen = findUnseen(period, hasTrait(market.mechanism, 'negotiatesContracts'));
   let { accepted } = account;
-  const reports = verifyDebits(account, allowance).map((verdict): Partial<Report> => {
+  const reports = verifyDebits(account, { ...signed, ...bill }).map((verdict): Partial<Report> => {
     const { type, rule, excess, difference } = verdict;
     const amount = account.pending[type] ?? 0n;
-    // Before the bill, only a signature explains a payment.
-    const needsSignature = rule.by === 'signed' || account.reported === 0;
-    const isUnproved = needsSignature && unseen !== undefined && excess > 0n;
+    const isUnproved = (rule.by === 'signed' || !bill) && unseen !== undefined && excess > 0n;
     accepted = addDebit(accepted, type, isUnproved || type === 'lock' ? amount : amount - excess);
-    const kind = findSignedWarning(type, period.input.own);
-    const notices =
-      kind && amount > excess ? [{ kind, atMs: startMs, amount: amount - excess }] : [];
-    if (!isUnproved) {
-      const basis = needsSignature && { isByOwnNotes: true as const };
-      return { notices, differences: difference ? [{ ...difference, startMs, ...basis }] : [] };
-    }
-    // A payment for energy is judged again with its bill.
-    const more = isBilled(type) ? [] : [{ kind: unseen, atMs: startMs, amount: excess }];
-    return { notices: [...notices, ...more], omissions: ['order'] };
+    const notices = warn(WARNINGS[type], period, amount - excess);
+    if (isUnproved)
+      return { notices: [...notices, ...warn(unseen, period, excess)], omissions: ['order'] };
+    return { notices, differences: difference ? markOwn([{ ...difference, startMs }]) : [] };
   });
   return {
     account: { ...account, accepted, pending: {} },
@@ -130,72 +137,67 @@ function judgeDebits(period: Period, account: PeriodAccount, allowance: Allowanc
 
 /** Takes a period's money as it has moved. The warning counts the home's export as income. */
 function giveUp(period: Period, account: PeriodAccount, kind: NoticeKind): Explained {
-  const { input, market, startMs } = period;
+  const { leaves, input, market } = period;
   const isFirst = account.state !== 'unproved' && account.version === 0;
-  const exportWh = isFirst ? (computeOwnEnergy(input.own)?.exportWh ?? 0n) : 0n;
-  const isMoney = (type: EntryType): boolean => type !== 'lock';
-  const earlier = isFirst ? sumDebits(account.accepted, isBilled) : 0n;
-  const income = account.version === 0 || account.state === 'unproved' ? account.credits : 0n;
-  const amount =
-    sumDebits(account.pending, isMoney) + earlier + exportWh * market.params.feedIn - income;
-  const { held } = account;
-  const loss = largest(amount, 0n) + held;
+  const meter = leaves.read(ACCOUNTS, period.account)?.partner;
+  const isOwnMarket = meter && leaves.read(METERS, meter)?.market === market.id;
+  const own =
+    isFirst && isOwnMarket && kind !== 'earlier' ? computeOwnEnergy(input.own) : undefined;
+  const { held, pending, accepted } = account;
+  const debits =
+    sumDebits(pending, (type) => type !== 'lock') + (isFirst ? sumDebits(accepted, isBilled) : 0n);
+  const credits = account.version === 0 || account.state === 'unproved' ? account.credits : 0n;
+  const loss = largest(debits + (own?.exportWh ?? 0n) * market.params.feedIn - credits, 0n) + held;
   const omission: Omission = kind === 'parked' ? 'unwound' : 'earlier';
   return {
     account: { ...account, state: 'unproved', pending: {}, credits: 0n, held: 0n },
     unproved: kind,
+    unprovedMoney: { credits, debits },
     reportedLock: held,
-    prepaid: sumDebits(account.pending, isPrepaid),
-    report: {
-      notices: loss > 0n ? [{ kind, atMs: startMs, amount: loss }] : [],
-      omissions: [omission],
-    },
+    prepaid: sumDebits(pending, isPrepaid),
+    report: { notices: warn(kind, period, loss), omissions: [omission] },
   };
 }
 
-function explainUnsettled(period: Period, account: PeriodAccount): Explained {
-  const { leaves, market, index, startMs } = period;
-  if (index <= (goneBy(market, leaves.timeMs) ?? -1n)) return giveUp(period, account, 'expired');
-  const judged = judgeDebits(period, { ...account, reported: 0 }, period.signed);
-  const kept = { ...judged.account, reported: account.reported };
-  if (leaves.timeMs <= startMs + market.periodMs + OVERDUE_MS) return { ...judged, account: kept };
-  // After an outage, the chain keeps a period open for late readings.
-  const isOpen = leaves.read(PERIODS, { market: market.id, period: index }) !== undefined;
-  const paid = sumDebits(kept.accepted, isBilled) - kept.credits;
-  const amount = largest(paid, 0n) + (isOpen ? kept.held : 0n);
-  const notices = amount > 0n ? [{ kind: 'parked', atMs: startMs, amount } as const] : [];
+const isLate = ({ leaves, startMs, market }: Period): boolean =>
+  leaves.timeMs > startMs + market.periodMs + OVERDUE_MS;
+
+/** Ends the wait for an overdue period. It warns of its lock and of the money that is `due`. */
+function closeOverdue(period: Period, explained: Explained, due: bigint): Explained {
+  const { account, report = {} } = explained;
   return {
-    ...judged,
-    account: { ...kept, state: 'finished', held: 0n },
-    reportedLock: isOpen ? kept.held : 0n,
-    report: joinReports([judged.report ?? {}, { notices }]),
+    ...explained,
+    account: { ...account, state: 'finished', held: 0n },
+    reportedLock: account.held,
+    report: joinReports([
+      report,
+      { notices: warn('parked', period, largest(due, 0n) + account.held) },
+    ]),
   };
 }
 
-function readVersions(period: Period, { record }: SettledPeriod, reported: number): Versions {
-  const { leaves, account, market, index } = period;
-  const before = Math.max(record.version - reported, 0);
-  const records: Settlement[] = [];
-  for (let version = Math.max(before, 1); version < record.version; version++) {
-    const key = { market: market.id, period: index, account, version: BigInt(version) };
-    records.push(leaves.read(OLD_SETTLEMENTS, key) ?? record);
-  }
-  return { records: [...records, record], isPaidBefore: before > 0 };
-}
-
-/** What the bill adds to the running totals. */
-function computeTotals(period: Period, settled: SettledPeriod, versions: Versions): Billed {
+function explainUnsettled(period: Period, old: PeriodAccount): Explained {
   const { leaves, market, index } = period;
-  if (!supports(findPeriodVersion(leaves.chain, market, index), 'keepsTotals')) return NO_BILL;
-  const { record, position } = settled;
-  const before = versions.isPaidBefore ? versions.records[0] : undefined;
-  const computeNet = (one: Settlement): bigint => netOf(billOf(market, one, position));
-  return {
-    ...NO_BILL,
-    totals: before ? computeNet(record) - computeNet(before) : computeBill(settled).net,
-    totalImportWh: record.importWh - (before?.importWh ?? 0n),
-    totalExportWh: record.exportWh - (before?.exportWh ?? 0n),
-  };
+  if (index <= (goneBy(market, leaves.timeMs) ?? -1n)) return giveUp(period, old, 'expired');
+  const judged = judgeDebits(period, old);
+  if (!isLate(period)) return judged;
+  // After an outage, the chain keeps a period open for late readings. Only then it may hold locks.
+  const isOpen = leaves.read(PERIODS, { market: market.id, period: index }) !== undefined;
+  const account = { ...judged.account, held: isOpen ? judged.account.held : 0n };
+  const paid = sumDebits(account.accepted, isBilled) - account.credits;
+  return closeOverdue(period, { ...judged, account }, paid);
+}
+
+/** Oldest first. Only the newest one is checked. */
+function readVersions(
+  { leaves, account, market, index }: Period,
+  record: Settlement,
+): Settlement[] {
+  const older = Array.from({ length: Math.min(record.version, MAX_VERSIONS) - 1 }, (_, i) => {
+    const key = { market: market.id, period: index, account, version: BigInt(i + 1) };
+    return leaves.read(OLD_SETTLEMENTS, key) ?? record;
+  });
+  return [...older, record];
 }
 
 /** What was paid before the bill has to fit the bill too. */
@@ -210,61 +212,103 @@ function reopenPayments(account: PeriodAccount): PeriodAccount {
   return { ...account, accepted, pending };
 }
 
-function explainSettled(period: Period, old: PeriodAccount, settled: SettledPeriod): Explained {
-  const { leaves, books, market, index, startMs, input } = period;
-  const { record, contracts, tied } = settled;
-  const versions = readVersions(period, settled, old.reported);
-  const allowance = { ...period.signed, ...computeBillAllowance(settled, versions) };
-  const judged = judgeDebits(period, { ...reopenPayments(old), reported: 1 }, allowance);
-  const isNegotiated = contracts.some((one) => one.isNegotiated);
-  const isNew = record.version !== old.version;
-  const unseen = findUnseen(period, isNegotiated);
-  const checksOrders = old.version === 0 && !versions.isPaidBefore;
-  const query = { account: period.account, period: index, own: input.own, unseen, checksOrders };
+/** What a bill adds to the figures, after its debits are `accepted`. */
+function computeBilled(
+  period: Period,
+  settled: SettledPeriod,
+  account: PeriodAccount,
+): Omit<Billed, 'unpaid'> {
+  const { leaves, market, index } = period;
+  const { record } = settled;
   const { net, unpaid, withheld } = computeBill(settled);
-  const { accepted, credits } = judged.account;
-  const paid = sumDebits(accepted, isBilled);
-  const { energy, sharedEnergy, gridCharge, fees, penalty, fine, corrections } = allowance;
-  const charges = energy + sharedEnergy + gridCharge + fees + penalty + fine + corrections;
-  // A call and a tie are paid before delivery, so those entries may be older than the books.
-  const isPaidEarly = tied !== undefined || market.params.payment === 'contract';
-  const isOlder = books.sinceMs > 0n && findFirstMs(period, tied !== undefined) < books.sinceMs;
-  const isInherited = versions.isPaidBefore || (isPaidEarly && isOlder);
-  const billed = {
-    ...computeTotals(period, settled, versions),
-    owed: isInherited ? 0n : net - unpaid - withheld - credits + paid,
-    unpaid: largest(charges - paid, 0n),
-    estimated: record.quality === 'substitute' ? record.gridCharge : 0n,
-  };
-  const isOpen = contracts.some((one) => one.isUnpaid) || (tied?.pendingWh ?? 0n) > 0n;
-  const { end } = input.own;
+  const hasTotals = supports(findPeriodVersion(leaves.chain, market, index), 'keepsTotals');
+  const isEstimate = record.quality === 'substitute';
+  const estimated = largest<bigint>(account.billed.estimated, isEstimate ? record.gridCharge : 0n);
   return {
-    account: {
-      ...judged.account,
-      billed: { ...billed, totals: billed.totals - withheld },
-      reported: old.reported,
-      version: record.version,
-      state: isOpen ? 'open' : 'finished',
-      held: isOpen ? old.held : 0n,
-    },
-    report: joinReports([isNew ? checkBill(leaves, settled, query) : {}, judged.report ?? {}]),
-    unproved: isInherited ? 'earlier' : undefined,
-    prepaid: judged.prepaid ?? 0n,
-    end: !isNew
-      ? undefined
-      : {
-          endMs: startMs + market.periodMs,
-          own: end?.isAmbiguous ? undefined : end,
-          isMetered: record.quality !== 'substitute',
-          prices: { retail: market.params.retail, feedIn: market.params.feedIn },
-        },
+    owed: net - unpaid - withheld - account.credits + sumDebits(account.accepted, isBilled),
+    estimated,
+    corrected: isEstimate ? 0n : estimated,
+    totals: hasTotals ? net - withheld : 0n,
+    totalImportWh: hasTotals ? record.importWh : 0n,
+    totalExportWh: hasTotals ? record.exportWh : 0n,
   };
 }
 
+/** A correction may keep the first penalty, so that has to be the one that was checked. */
+function checkFirstPenalty(
+  period: Period,
+  { record, first }: SettledPeriod,
+  old: PeriodAccount,
+): Partial<Report> {
+  if (record.version === 1) return {};
+  if (old.version === 0) return { notices: warn('earlier', period, first.penalty) };
+  const differences = compareWithLimit('penalty', old.firstPenalty, first.penalty);
+  return { differences: markOwn(differences.map((one) => ({ ...one, startMs: period.startMs }))) };
+}
+
+function explainSettled(period: Period, old: PeriodAccount, settled: SettledPeriod): Explained {
+  const { leaves, books, market, index, startMs, input } = period;
+  const { record, first, contracts, tied } = settled;
+  const allowance = computeBillAllowance(settled, readVersions(period, record));
+  const judged = judgeDebits(period, reopenPayments(old), allowance);
+  const unseen = findUnseen(
+    period,
+    contracts.some((one) => one.isNegotiated),
+  );
+  const { own } = input;
+  const query = {
+    account: period.account,
+    period: index,
+    own,
+    unseen,
+    checksOrders: old.version === 0,
+    resaleGains: old.resaleGains,
+  };
+  const isNew = record.version !== old.version;
+  const checks = isNew
+    ? [checkBill(leaves, settled, query), checkFirstPenalty(period, settled, old)]
+    : [];
+  // A call and a tie are paid before delivery, so those entries may be older than the books.
+  const isPaidEarly = tied !== undefined || market.params.payment === 'contract';
+  const isInherited =
+    isPaidEarly && books.sinceMs > 0n && findFirstMs(period, tied !== undefined) < books.sinceMs;
+  const billed = computeBilled(period, settled, judged.account);
+  const unpaid = sumOf(Object.values(allowance)) - sumDebits(judged.account.accepted, isBilled);
+  const isOpen = contracts.some((one) => one.isUnpaid) || (tied?.pendingWh ?? 0n) > 0n;
+  const end = {
+    endMs: startMs + market.periodMs,
+    own: own.end?.isAmbiguous ? undefined : own.end,
+    isMetered: record.quality !== 'substitute',
+    prices: { retail: market.params.retail, feedIn: market.params.feedIn },
+  };
+  const explained: Explained = {
+    ...judged,
+    account: {
+      ...judged.account,
+      billed: { ...billed, owed: isInherited ? 0n : billed.owed, unpaid: largest(unpaid, 0n) },
+      version: record.version,
+      firstPenalty: first.penalty,
+      state: isOpen ? 'open' : 'finished',
+      held: isOpen ? old.held : 0n,
+    },
+    report: joinReports([...checks, judged.report ?? {}]),
+    unproved: isInherited ? 'earlier' : undefined,
+    end: isNew ? end : undefined,
+  };
+  return isOpen && isLate(period)
+    ? closeOverdue(period, explained, computeBill(settled).unpaid)
+    : explained;
+}
+
+/** The period was billed before the books began, or so long ago that they have dropped it. */
+function isBilledEarlier({ books, market, index }: Period, { version }: PeriodAccount): boolean {
+  const keptMs = NOTES_MS + BigInt(market.params.correctionDays) * BigInt(DAY_MS);
+  const isDropped = index * market.periodMs < books.reconciledMs - keptMs;
+  return version === 0 && (periodTimes(market, index).settle <= books.sinceMs || isDropped);
+}
+
 export const isOverdue = (account: PeriodAccount, periodMs: bigint, nowMs: bigint): boolean =>
-  account.state === 'open' &&
-  account.version === 0 &&
-  (account.period + 1n) * periodMs + OVERDUE_MS < nowMs;
+  account.state === 'open' && (account.period + 1n) * periodMs + OVERDUE_MS < nowMs;
 
 export function explainPeriod(
   context: Context,
@@ -278,7 +322,7 @@ export function explainPeriod(
     const differences = verifyDebits(account, NO_ALLOWANCE).flatMap((one) => one.difference ?? []);
     return {
       account: { ...account, pending: {}, held: 0n, state: 'finished' },
-      report: { differences },
+      report: { differences: markOwn(differences) },
     };
   }
   const index = given.period as PeriodIndex;
@@ -287,7 +331,7 @@ export function explainPeriod(
   const period = { ...context, market, index, input, signed, startMs: index * market.periodMs };
   // A new lock needs no leaves of its period.
   if (!given.isUnread && !isOverdue(given, market.periodMs, leaves.timeMs))
-    return judgeDebits(period, account, signed);
+    return judgeDebits(period, account);
   const settled = readSettled(leaves, {
     account: id,
     market,
@@ -295,7 +339,10 @@ export function explainPeriod(
     indexes: input.indexes,
   });
   if (settled === 'busy') return { account: { ...given, isUnread: true } };
-  if (settled === 'faulty' || given.state === 'unproved') return giveUp(period, account, 'parked');
+  if (settled === 'faulty') return giveUp(period, account, 'parked');
+  if (settled !== 'unsettled' && isBilledEarlier(period, given))
+    return giveUp(period, account, 'earlier');
+  if (given.state === 'unproved') return giveUp(period, account, 'parked');
   return settled === 'unsettled'
     ? explainUnsettled(period, account)
     : explainSettled(period, account, settled);

@@ -2,14 +2,18 @@
 import { largest, least, MAX_AMOUNT, sumOf } from '../../../core/src/amount.js';
 import { computeCorrectionMoney } from '../../../core/src/gapCorrection.js';
 import type { AccountId } from '../../../core/src/ids.js';
+import type { MarketConfig } from '../../../core/src/markets.js';
+import { takesMeters } from '../../../core/src/mechanismTraits.js';
 import { supports } from '../../../core/src/rules.js';
 import { HOUR_MS } from '../../../core/src/time.js';
 import type { Leaves } from '../../../rpc/src/methods/read.js';
 import { GAP_CORRECTIONS } from '../../../state/src/meters/tables.js';
+import { ACCOUNTS } from '../../../state/src/schema.js';
+import { limitOf } from '../../../state/src/tx/locks.js';
 import type { Notice } from '../notices/notices.js';
 import { NO_ALLOWANCE } from './allowance.js';
 import { addBilled, type Books, type Movements, NO_MOVEMENTS } from './books.js';
-import { type Difference, joinReports, type Report } from './difference.js';
+import { joinReports, type Report } from './difference.js';
 import { computeWorth, type Figures } from './figures.js';
 import { compareWithMeter, readDevice, watchEstimates } from './meter.js';
 import { markOwn } from './own.js';
@@ -19,6 +23,8 @@ import { type Expected, verifyDebits, verifyFigures } from './verify.js';
 
 /** No proof shows that a debtor cannot pay, so a claim that stands this long is a warning. */
 const CLAIM_PATIENCE_MS = 12n * BigInt(HOUR_MS);
+
+const OPEN_PERIODS = 6n;
 
 export const readGaps = ({ read, chain }: Leaves, account: AccountId) =>
   (supports(chain.version, 'squaresGaps') && read(GAP_CORRECTIONS, account)?.corrections) || [];
@@ -84,23 +90,40 @@ function judgeOutside({ leaves, books }: Context, signedTransfers: bigint): Repo
   );
 }
 
+/** Orders for the whole connection, in as many periods as are open at one time. */
+function computeUsualLock({ read, chain }: Leaves, account: AccountId): bigint {
+  const connection = read(ACCOUNTS, account) ?? { pMaxImportW: 0n, pMaxExportW: 0n };
+  const computeValue = (market: MarketConfig): bigint =>
+    largest(limitOf(connection, market, 'buy'), limitOf(connection, market, 'sell')) *
+    market.params.retail;
+  return OPEN_PERIODS * chain.markets.filter(takesMeters).map(computeValue).reduce(largest, 0n);
+}
+
 /** Locked money of no open period: listings and offers of points hold it until they end. */
-function explainLocks({ leaves, books }: Context, found: Figures, all: readonly Commitment[]) {
+function explainLocks(
+  { leaves, account, books }: Context,
+  found: Figures,
+  all: readonly Commitment[],
+) {
   const sumLocks = (some: readonly Commitment[]): bigint =>
     sumOf(some.map(({ locks, amount }) => (locks ? amount : 0n)));
   const held = sumOf(books.periods.map(({ state, held }) => (state === 'open' ? held : 0n)));
   const running = sumLocks(all.filter(({ untilMs }) => untilMs >= books.reconciledMs));
   const loose = largest(found.locked - held, 0n);
   const known = books.knownLocked;
-  // An older node does not list locks.
-  const excess = books.signedSinceMs > books.reconciledMs ? 0n : loose - known - running;
+  if (books.signedSinceMs > books.reconciledMs) {
+    // An older node does not list locks, so only the size of the connection limits them.
+    const amount = loose - largest(known, running + computeUsualLock(leaves, account));
+    const notices = amount > 0n ? [{ kind: 'earlier', atMs: leaves.timeMs, amount } as const] : [];
+    return { maxLocked: found.locked, knownLocked: loose, notices };
+  }
+  const excess = loose - known - running;
   // An outage or a parked period can hold a lock beyond its end.
   const isUnproved = books.moved.unproved === 'parked' || excess <= sumLocks(all) - running;
   const isWarning = excess > 0n && isUnproved;
   return {
     maxLocked: found.locked - (isWarning ? 0n : excess),
-    knownLocked:
-      books.signedSinceMs > books.reconciledMs ? loose : least(loose, known + largest(excess, 0n)),
+    knownLocked: least(loose, known + largest(excess, 0n)),
     notices: isWarning ? [{ kind: 'parked', atMs: leaves.timeMs, amount: excess } as const] : [],
   };
 }
@@ -144,15 +167,23 @@ function splitMigrated(books: Books, found: Figures): Books {
   };
 }
 
-/** Where a bill could not be recomputed, new debts are a warning with their amount. */
-function warnOfDebts({ moved, reconciledMs }: Books, differences: readonly Difference[]): Notice[] {
-  const amount = differences
-    .filter(({ subject }) => subject === 'owed')
-    .map(({ expected, found }) => expected - found)
-    .reduce(largest, 0n);
-  return moved.unproved && amount > 0n
-    ? [{ kind: moved.unproved, atMs: reconciledMs, amount }]
-    : [];
+/** Where a bill could not be recomputed, a failed comparison is a warning of the largest loss. */
+function warnOfUnproved({ leaves, books }: Context, expected: Expected, found: Figures): Notice[] {
+  const { unproved, unprovedMoney } = books.moved;
+  const { credits, debits } = unprovedMoney;
+  const { retail = 0n, feedIn = 0n } =
+    books.meter.newest?.prices ?? leaves.chain.markets[0]?.params ?? {};
+  const newDebts = expected.owed - (found.claims - found.arrears);
+  const newClaims = largest(-newDebts, 0n);
+  const amount = [
+    newDebts,
+    // The running totals have income that was not paid.
+    found.totals - expected.totals - books.prepaid - (credits - debits) + newDebts,
+    (found.totalExportWh - expected.totalExportWh) * feedIn - credits - newClaims,
+    // They lack energy that was billed, which would hide it from the comparison with the meter.
+    (expected.totalImportWh - found.totalImportWh) * retail - credits,
+  ].reduce(largest);
+  return unproved && amount > 0n ? [{ kind: unproved, atMs: books.reconciledMs, amount }] : [];
 }
 
 export function reconcile(
@@ -173,11 +204,16 @@ export function reconcile(
   const claims = watchClaims(context, found);
   const now = { figures: found, device: readDevice(leaves, account), timeMs: leaves.timeMs };
   const { meter, notices } = compareWithMeter(books.meter, now);
-  const estimated = watchEstimates(books.estimates, moved.billed.estimated, leaves.timeMs);
+  const estimated = watchEstimates(books.estimates, moved.billed, leaves.timeMs);
   const report = joinReports([
     outside,
     { differences: markOwn(moved.unproved ? certain : [...certain, ...ofBills]) },
-    { notices: [...moved.notices, ...warnOfDebts(books, ofBills)] },
+    {
+      notices: [
+        ...moved.notices,
+        ...(ofBills.length > 0 ? warnOfUnproved(context, expected, found) : []),
+      ],
+    },
     { notices: [...locks.notices, ...claims.notices, ...notices, ...estimated.notices] },
   ]);
   // What the totals still lack of the prepaid money, they may lose later.

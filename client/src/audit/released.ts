@@ -5,12 +5,11 @@ import { parseAccount } from '../../../core/src/ids.js';
 import type { Leaves } from '../../../rpc/src/methods/read.js';
 import { marketOf } from '../../../state/src/chain.js';
 import type { Keep } from '../agent/keep.js';
-import { type Books, formatKey, NO_MOVEMENTS, openAccount } from './books.js';
+import { type Books, formatKey, NO_MOVEMENTS } from './books.js';
 import { compareExactly, type Difference, type PeriodRef } from './difference.js';
 import { computeWorth, readFigures } from './figures.js';
 import { markOwn } from './own.js';
 import { checkBill, computeBill, readSettled } from './period.js';
-import { Records } from './records.js';
 import { addProvedRules } from './rules.js';
 import { checkTariffs, type StepInput } from './step.js';
 
@@ -41,11 +40,9 @@ export interface ReleasedBooks
 }
 
 /** The new books continue at the same height, so no block goes unchecked. */
-export function migrateBooks(old: ReleasedBooks, keep: Keep): Books {
+export function migrateBooks(old: ReleasedBooks): Books {
   const { height, timeMs, reconciledMs, prepaid, tariffs, correctedMs, gapHeight } = old;
   const { balance, ...totals } = old.expected;
-  new Records(keep, 'audit/period/').dropWhere(() => true);
-  keep.drop(['audit/mandate']);
   const unread = old.periods.filter(({ isUnread, bill }) => isUnread && bill === undefined);
   const cash = balance + sumOf(unread.map(({ moved, counted }) => moved - counted));
   return {
@@ -57,7 +54,7 @@ export function migrateBooks(old: ReleasedBooks, keep: Keep): Books {
     figures: { ...totals, cash, locked: 0n, claims: 0n, arrears: 0n },
     isMigrated: true,
     moved: NO_MOVEMENTS,
-    periods: unread.map((one) => ({ ...openAccount(one), isUnread: true })),
+    periods: [],
     knownLocked: 0n,
     knownClaims: 0n,
     prepaid,
@@ -67,6 +64,12 @@ export function migrateBooks(old: ReleasedBooks, keep: Keep): Books {
     gapHeight,
     meter: {},
   };
+}
+
+export function dropReleasedNotes(keep: Keep): void {
+  const names = [...keep.entries()].map(([name]) => name);
+  const old = names.filter((name) => name === 'audit/mandate' || name.startsWith('audit/period/'));
+  if (old.length > 0) keep.drop(old);
 }
 
 export interface ReleasedInput extends Omit<StepInput, 'books' | 'commitments'> {
@@ -95,7 +98,7 @@ export function repeatReleasedStep(given: Leaves, input: ReleasedInput): Differe
       continue;
     }
     const checksOrders = own.orders !== undefined;
-    const query = { account, period, own, checksOrders, unseen: undefined };
+    const query = { account, period, own, checksOrders, unseen: undefined, resaleGains: 0n };
     differences.push(...checkBill(leaves, settled, query).differences);
     const { net, unpaid, withheld } = computeBill(settled);
     expected.balance += net + old.extra - unpaid - withheld - old.counted;

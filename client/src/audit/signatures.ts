@@ -2,15 +2,16 @@
 // household has signed or mandated (light-clients 5.2). Another program with the home's key, or an
 // aggregator, may have sent them.
 import { equalBytes, toHex } from '../../../core/src/bytes.js';
-import type { Hash } from '../../../core/src/hash.js';
 import { type AccountId, accountIdOf, type PublicKey } from '../../../core/src/ids.js';
 import { listingBytes } from '../../../core/src/listing.js';
 import { decodeTx, type Tx, type TxOf } from '../../../core/src/tx.js';
 import type { VerifySignature } from '../../../core/src/vote.js';
+import { periodTimes } from '../../../state/src/boundary/timing.js';
+import { type Chain, marketOf } from '../../../state/src/chain.js';
 import { type Mandate, NO_ORDERS, type OwnNotes } from './ownNotes.js';
 
 export interface Household {
-  readonly chainId: Hash;
+  readonly chain: Chain;
   readonly account: AccountId;
   /** The home's own. The key on the chain proves nothing, because a centre can replace it. */
   readonly publicKey: PublicKey;
@@ -25,7 +26,8 @@ export interface ShownTx {
 
 type MandatedTx = TxOf<'orderFor'> | TxOf<'sealFor'> | TxOf<'revealFor'>;
 
-function isWithin(mandate: Mandate, { sender, body, kind, validFrom }: MandatedTx): boolean {
+function isWithin({ chain }: Household, mandate: Mandate, { sender, body }: MandatedTx): boolean {
+  const market = marketOf(chain, body.market, body.period);
   const limit = body.side === 'sell' ? mandate.sellFrom : mandate.buyUpTo;
   const price = 'price' in body ? body.price : limit;
   return (
@@ -35,18 +37,19 @@ function isWithin(mandate: Mandate, { sender, body, kind, validFrom }: MandatedT
     limit !== undefined &&
     price !== undefined &&
     (body.side === 'sell' ? price >= limit : price <= limit) &&
-    // A bid that was sealed in time may still be revealed.
-    (kind === 'revealFor' || validFrom < mandate.untilMs)
+    market !== undefined &&
+    periodTimes(market, body.period).opens < mandate.untilMs
   );
 }
 
 function isSigned(household: Household, notes: OwnNotes, tx: Tx, key?: Uint8Array): boolean {
-  const { chainId, account, publicKey, verify } = household;
+  const { account, publicKey, verify } = household;
+  const { chainId } = household.chain;
   if (equalBytes(tx.sender, account)) return verify(publicKey, tx.signedBytes, tx.signature);
   if (tx.kind === 'list' || tx.kind === 'listWithSource')
     return verify(publicKey, listingBytes(chainId, tx.body), tx.body.signature);
   if (tx.kind !== 'orderFor' && tx.kind !== 'sealFor' && tx.kind !== 'revealFor') return false;
-  const isMandated = notes.mandates.list().some((mandate) => isWithin(mandate, tx));
+  const isMandated = notes.mandates.list().some((mandate) => isWithin(household, mandate, tx));
   if (!equalBytes(tx.body.account, account) || !isMandated) return false;
   const aggregator = key as PublicKey | undefined;
   if (
@@ -61,7 +64,7 @@ function isSigned(household: Household, notes: OwnNotes, tx: Tx, key?: Uint8Arra
 
 export function noteSigned(household: Household, notes: OwnNotes, shown: readonly ShownTx[]): void {
   for (const { bytes, key } of shown) {
-    const tx = decodeTx(household.chainId, bytes);
+    const tx = decodeTx(household.chain.chainId, bytes);
     if (tx === undefined) continue;
     const id = toHex(tx.id);
     const period = 'period' in tx.body ? tx.body.period : undefined;

@@ -129,10 +129,13 @@ function addExplained(books: Books, all: readonly Explained[]): Books {
     if (end !== undefined && end.endMs >= (newest?.endMs ?? 0n)) newest = end;
   }
   const notices = [...books.moved.notices, ...all.flatMap(({ report }) => report?.notices ?? [])];
+  const sumUnproved = (side: 'credits' | 'debits'): bigint =>
+    sumOf([books.moved, ...all].map(({ unprovedMoney }) => unprovedMoney?.[side] ?? 0n));
+  const unprovedMoney = { credits: sumUnproved('credits'), debits: sumUnproved('debits') };
   return {
     ...books,
     periods: all.map(({ account }) => account),
-    moved: { ...books.moved, billed, unproved, notices },
+    moved: { ...books.moved, billed, unproved, notices, unprovedMoney },
     prepaid: books.prepaid + sumOf(all.map(({ prepaid = 0n }) => prepaid)),
     knownLocked: books.knownLocked + sumOf(all.map(({ reportedLock = 0n }) => reportedLock)),
     meter: { ...books.meter, newest },

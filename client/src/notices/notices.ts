@@ -22,6 +22,7 @@ export const NOTICE_LEVELS = {
   neighbourLeft: 'notice',
   forfeit: 'warning',
   resale: 'warning',
+  mandate: 'warning',
   estimated: 'warning',
   gap: 'warning',
   claims: 'warning',

@@ -13,6 +13,7 @@ import { supports } from '../../../core/src/rules.js';
 import type { Tx } from '../../../core/src/tx.js';
 import type { FakeView } from '../../../node/test/fakeView.js';
 import { served } from '../../../rpc/src/methods/serve.js';
+import type { ResultOf } from '../../../rpc/src/client/typedClient.js';
 import { toJson } from '../../../rpc/src/protocol/encode.js';
 import { ACCOUNTS } from '../../../state/src/schema.js';
 import type { Built } from '../../../state/src/transition.js';
@@ -35,14 +36,23 @@ export const OWN_KEY = {
   verify: (_: Uint8Array, __: Uint8Array, signature: Uint8Array) => signature[0] !== FORGED,
 };
 
+export type Journal = ResultOf<'account_changes'>;
+
 /** A node as a household's link reaches it. */
-export function linkTo(view: FakeView, account: AccountId): Link {
+export function linkTo(
+  view: FakeView,
+  account: AccountId,
+  alter?: (journal: Journal) => Journal,
+): Link {
   const { methods } = served(view);
   const session = { scopes: new Set(['read']), accounts: new Set([printAccount(account)]) };
   const call = async (name: string, params: unknown) => {
     const method = methods[name];
     if (method === undefined) throw new ProtocolError('NOT_FOUND', name);
-    return toJson(await method.call({ session } as never, method.params.parse(params) as never));
+    const result = toJson(
+      await method.call({ session } as never, method.params.parse(params) as never),
+    );
+    return alter && name === 'account_changes' ? alter(result as Journal) : result;
   };
   return { name: 'v1', call, callAny: call } as unknown as Link;
 }
@@ -59,6 +69,8 @@ export class Household {
   readonly notices: Notice[] = [];
   /** Another program signs with the household's key, so the home has only the node's list. */
   hasSecondProgram = false;
+  /** What a cheating node makes of the journal. */
+  alterJournal = (journal: Journal): Journal => journal;
   readonly #keep = new MemoryKeep();
   readonly #totals = new Map<string, Amounts>();
   readonly #corrections = new Map<string, bigint>();
@@ -97,7 +109,7 @@ export class Household {
       },
     };
     const nodes = new Nodes({
-      links: [linkTo(view, account)],
+      links: [linkTo(view, account, (journal) => this.alterJournal(journal))],
       now: () => 0,
       events: new HomeEvents(),
     });

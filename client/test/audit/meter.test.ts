@@ -53,10 +53,12 @@ test('light-clients 5.2a: small excesses add up to a notice', () => {
 });
 
 test('light-clients 5.2a: an estimate is a warning unless a reading corrects it in a day', () => {
-  const { estimates } = watchEstimates(undefined, 700n, 0n);
-  assert.deepEqual(watchEstimates(estimates, 0n, 24n * HOUR).notices, []);
-  assert.deepEqual(watchEstimates(estimates, -700n, 25n * HOUR).notices, []);
-  assert.deepEqual(watchEstimates(estimates, 50n, 25n * HOUR).notices, [
-    { kind: 'estimated', atMs: 0n, amount: 750n },
-  ]);
+  const { estimates } = watchEstimates(undefined, { estimated: 700n, corrected: 0n }, 0n);
+  const watch = (estimated: bigint, corrected: bigint, hours: bigint) =>
+    watchEstimates(estimates, { estimated, corrected }, hours * HOUR).notices;
+  assert.deepEqual(
+    [watch(0n, 0n, 24n), watch(0n, 700n, 25n), watch(900n, 700n, 25n)],
+    [[], [], []],
+  );
+  assert.deepEqual(watch(50n, 100n, 25n), [{ kind: 'estimated', atMs: 0n, amount: 650n }]);
 });

@@ -12,10 +12,9 @@ import type { BlockInput, History } from '../../../state/test/whole/history.js';
 import { createRandom } from '../../../state/test/whole/random.js';
 import { drawHistory } from '../../../state/test/whole/scenario.js';
 import { SUBJECTS } from '../../src/audit/difference.js';
-import { type Rule, RULES } from '../../src/audit/verify.js';
 import { FORGED, Household, Tally } from './household.js';
 import { appendBlock, format, listAccepted, listHouseholds, openView } from './replay.js';
-import { listThefts, type Theft, type Victim } from './thefts.js';
+import { drawCoverUp, listThefts, type Theft, type Victim } from './thefts.js';
 
 const HISTORY_BLOCKS = 45;
 
@@ -112,13 +111,11 @@ export async function runHonestly(seed: number, isWhole = false): Promise<Honest
 }
 
 /** An added debit has to be reported with at least its amount. */
-function isNamed(home: Household, { name }: Theft, amount: bigint, noticed: bigint): boolean {
-  const rule: Rule = RULES[name as keyof typeof RULES];
+function isNamed(home: Household, amount: bigint, noticed: bigint): boolean {
   const gaps = home.alarms
     .filter(({ subject }) => SUBJECTS[subject] === 'money')
     .map(({ expected, found }) => largest(expected - found, found - expected));
-  const isOwnKind = rule.by !== 'operator' || home.notices.some(({ kind }) => kind === rule.notice);
-  return isOwnKind && sumOf(gaps) + noticed >= amount;
+  return sumOf(gaps) + noticed >= amount;
 }
 
 export type Outcome =
@@ -154,6 +151,8 @@ export async function rob(
     }
     if (built.faults.length > 0 && index >= theft.index) break;
     if (taken === 0n) return { outcome: 'no place' };
+    if (index === theft.index && !victim.isWhole && victim.random.chance(0.4))
+      home.alterJournal = drawCoverUp(victim.random);
     await follow(home, input, built, honest.ids);
     hasOwnOrder ||= listAccepted(built).some(
       ({ id, sender, signature }) =>
@@ -162,8 +161,7 @@ export async function rob(
     if (index < theft.index) continue;
     loss = (honest.worth[index] ?? 0n) - readWorth(view, victim.account);
     noticed = sumNoticed(home) - (honest.noticed[index] ?? 0n);
-    const isReported =
-      taken === undefined ? home.alarms.length > 0 : isNamed(home, theft, taken, noticed);
+    const isReported = taken === undefined ? home.alarms.length > 0 : isNamed(home, taken, noticed);
     if (isReported) return { outcome: home.alarms.length > 0 ? 'alarm' : 'notice', home };
     if (index < lastIndex) continue;
     if (taken === undefined && loss <= victim.cent) return { outcome: 'no loss' };

@@ -17,7 +17,7 @@ import { encodeDraft } from '../../../state/test/whole/generators.js';
 import type { BlockInput } from '../../../state/test/whole/history.js';
 import type { Random } from '../../../state/test/whole/random.js';
 import { RULES } from '../../src/audit/verify.js';
-import { FORGED } from './household.js';
+import { FORGED, type Journal } from './household.js';
 import { appendBlock, listAccepted } from './replay.js';
 
 // biome-ignore lint/suspicious/noExplicitAny: a theft handles the rows of any table
@@ -273,4 +273,29 @@ export function listThefts(victim: Victim, view: FakeView, input: BlockInput, in
     if (events.some(({ kind, fields }) => fitsAfter(type, kind, fields.type)))
       thefts.push(createEntryTheft(victim, type, index));
   return { built, thefts };
+}
+
+/** How a node can hide a theft in the journal, or give the home a reason to excuse it. */
+export function drawCoverUp(random: Random): (journal: Journal) => Journal {
+  const label = random.pick(Object.keys(RULES));
+  const back = random.pick([1n, 3n, 200n, 5000n]);
+  const isDebit = ({ amount }: { amount: string }): boolean => BigInt(amount) < 0n;
+  const moveBack = (one: Journal['changes'][number]) => ({
+    ...one,
+    period: `${largest(BigInt(one.period) - back, 1n)}`,
+  });
+  const alter = random.pick<(all: Journal['changes']) => Journal['changes']>([
+    (all) => all.filter((one) => !isDebit(one)),
+    (all) => all.filter(({ type }) => type !== 'settlement'),
+    (all) => all.map((one) => (isDebit(one) ? { ...one, type: label } : one)),
+    (all) => all.map((one) => (isDebit(one) ? moveBack(one) : one)),
+    (all) => [...all, ...all.map((one) => ({ ...moveBack(one), type: 'settlement', amount: '0' }))],
+    (all) => all,
+  ]);
+  const isOlder = random.chance(0.3);
+  return ({ locks, signed, ...journal }) => ({
+    ...journal,
+    ...(!isOlder && { locks, signed }),
+    changes: alter(journal.changes),
+  });
 }
