@@ -13,6 +13,8 @@ import { type Debits, RULES } from './verify.js';
 export const NO_BILL = {
   /** Income that has not been paid, less charges that have not. */
   owed: 0n,
+  /** The most by which corrections may pay less than their records say. */
+  withheld: 0n,
   /** The most that the household may still owe. */
   unpaid: 0n,
   /** What the grid has charged for estimates, and for those that a reading has since corrected. */
@@ -98,6 +100,8 @@ export interface Books {
   readonly owedSinceMs?: bigint | undefined;
   /** Fees, forfeits and resales that are paid, and enter the running totals at some later time. */
   readonly prepaid: bigint;
+  /** Shares of penalties that a later correction may still take back (settlement 3.5c). */
+  readonly withheld: bigint;
   /** The ids of the signed payments that have explained a transfer. */
   readonly spent: readonly string[];
   /** The prices of each market's period that was running at `timeMs`. */
@@ -127,6 +131,7 @@ export const addDebit = (debits: Debits, type: EntryType, amount: bigint): Debit
 
 export const addBilled = (a: Billed, b: Partial<Billed>, sign = 1n): Billed => ({
   owed: a.owed + sign * (b.owed ?? 0n),
+  withheld: a.withheld + sign * (b.withheld ?? 0n),
   unpaid: a.unpaid + largest(sign * (b.unpaid ?? 0n), -a.unpaid),
   estimated: a.estimated + sign * (b.estimated ?? 0n),
   corrected: a.corrected + sign * (b.corrected ?? 0n),

@@ -212,23 +212,26 @@ function reopenPayments(account: PeriodAccount): PeriodAccount {
   return { ...account, accepted, pending };
 }
 
+const keepsTotals = ({ leaves, market, index }: Period): boolean =>
+  supports(findPeriodVersion(leaves.chain, market, index), 'keepsTotals');
+
 /** What a bill adds to the figures, after its debits are `accepted`. */
 function computeBilled(
   period: Period,
   settled: SettledPeriod,
   account: PeriodAccount,
 ): Omit<Billed, 'unpaid'> {
-  const { leaves, market, index } = period;
   const { record } = settled;
   const { net, unpaid, withheld } = computeBill(settled);
-  const hasTotals = supports(findPeriodVersion(leaves.chain, market, index), 'keepsTotals');
+  const hasTotals = keepsTotals(period);
   const isEstimate = record.quality === 'substitute';
   const estimated = largest<bigint>(account.billed.estimated, isEstimate ? record.gridCharge : 0n);
   return {
-    owed: net - unpaid - withheld - account.credits + sumDebits(account.accepted, isBilled),
+    owed: net - unpaid - account.credits + sumDebits(account.accepted, isBilled),
+    withheld,
     estimated,
     corrected: isEstimate ? 0n : estimated,
-    totals: hasTotals ? net - withheld : 0n,
+    totals: hasTotals ? net : 0n,
     totalImportWh: hasTotals ? record.importWh : 0n,
     totalExportWh: hasTotals ? record.exportWh : 0n,
   };
@@ -277,7 +280,7 @@ function explainSettled(period: Period, old: PeriodAccount, settled: SettledPeri
   const isOpen = contracts.some((one) => one.isUnpaid) || (tied?.pendingWh ?? 0n) > 0n;
   const end = {
     endMs: startMs + market.periodMs,
-    own: own.end?.isAmbiguous ? undefined : own.end,
+    own: own.end?.isAmbiguous || !keepsTotals(period) ? undefined : own.end,
     isMetered: record.quality !== 'substitute',
     prices: { retail: market.params.retail, feedIn: market.params.feedIn },
   };

@@ -138,15 +138,15 @@ function watchClaims({ leaves: { timeMs }, books }: Context, { claims }: Figures
 }
 
 function computeExpected(
-  { figures, prepaid }: Books,
+  { figures, prepaid, withheld }: Books,
   moved: Movements,
 ): Omit<Expected, 'maxLocked'> {
   const { billed, cash, repaid, debits } = moved;
   return {
     cash: figures.cash + cash,
-    owed: figures.claims - figures.arrears + billed.owed - repaid,
+    owed: figures.claims - figures.arrears + billed.owed - repaid - withheld,
     maxArrears: largest(figures.arrears + billed.unpaid - (debits['arrears-paid'] ?? 0n), 0n),
-    totals: figures.totals + billed.totals - prepaid,
+    totals: figures.totals + billed.totals - prepaid - withheld,
     totalImportWh: figures.totalImportWh + billed.totalImportWh,
     totalExportWh: figures.totalExportWh + billed.totalExportWh,
   };
@@ -178,7 +178,7 @@ function warnOfUnproved({ leaves, books }: Context, expected: Expected, found: F
   const amount = [
     newDebts,
     // The running totals have income that was not paid.
-    found.totals - expected.totals - books.prepaid - (credits - debits) + newDebts,
+    found.totals - expected.totals - books.prepaid - books.withheld - (credits - debits) + newDebts,
     (found.totalExportWh - expected.totalExportWh) * feedIn - credits - newClaims,
     // They lack energy that was billed, which would hide it from the comparison with the meter.
     (expected.totalImportWh - found.totalImportWh) * retail - credits,
@@ -193,7 +193,8 @@ export function reconcile(
 ): { readonly books: Books; readonly report: Report; readonly isAgreed: boolean } {
   const { leaves, account } = given;
   const whole = given.books.isMigrated ? splitMigrated(given.books, found) : given.books;
-  const books = { ...whole, ...addGaps({ ...given, books: whole }) };
+  const withheld = whole.withheld + whole.moved.billed.withheld;
+  const books = { ...whole, ...addGaps({ ...given, books: whole }), withheld };
   const context = { ...given, books };
   const { moved } = books;
   const { spent, signed } = matchTransfers(books, commitments);
@@ -216,8 +217,10 @@ export function reconcile(
     },
     { notices: [...locks.notices, ...claims.notices, ...notices, ...estimated.notices] },
   ]);
-  // What the totals still lack of the prepaid money, they may lose later.
-  const lacking = largest(found.totals - expected.totals, 0n);
+  // What the chain has not taken of the withheld and the prepaid money, it may take later.
+  const surplus = largest(found.claims - found.arrears - expected.owed, 0n);
+  const unused = largest(least(withheld, surplus), 0n);
+  const lacking = largest(found.totals - expected.totals - unused, 0n);
   const next: Books = {
     ...books,
     ...claims.state,
@@ -227,6 +230,7 @@ export function reconcile(
     periods: books.periods.map((one) => (one.state === 'open' ? one : { ...one, held: 0n })),
     knownLocked: locks.knownLocked,
     prepaid: moved.unproved ? books.prepaid : least(books.prepaid, lacking),
+    withheld: unused,
     spent,
     meter,
     estimates: estimated.estimates,

@@ -58,6 +58,7 @@ export function migrateBooks(old: ReleasedBooks): Books {
     knownLocked: 0n,
     knownClaims: 0n,
     prepaid,
+    withheld: 0n,
     spent: [],
     tariffs,
     correctedMs,

@@ -86,6 +86,7 @@ function openBooks(leaves: Leaves, { account, figures, height, notes }: Opening)
     knownLocked: figures.locked,
     knownClaims: figures.claims,
     prepaid: sumOf(losses),
+    withheld: 0n,
     spent: [],
     tariffs: [],
     correctedMs: [],

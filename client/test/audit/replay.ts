@@ -76,8 +76,9 @@ function noteActs(home: Household, accepted: readonly Tx[], acts: Set<string>): 
 function listFalse(home: Household, acts: ReadonlySet<string>): string[] {
   const unfounded = home.notices.filter(({ kind }) => {
     if (NOTICE_LEVELS[kind] !== 'notice') return false;
-    // An estimate that no reading has corrected also bills more than the meter.
-    if (kind === 'overbilled') return !home.omissions.has('meter') && !acts.has('correct');
+    // An estimate that no reading has corrected, or a parked period, also differs from the meter.
+    const hasCause = home.omissions.has('meter') || home.omissions.has('unwound');
+    if (kind === 'overbilled') return !hasCause && !acts.has('correct');
     return !ACTS[kind]?.some((act) => acts.has(act));
   });
   return [...home.alarms, ...unfounded].map(

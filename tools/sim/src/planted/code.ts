@@ -291,7 +291,7 @@ const IN_SYNC: readonly CodeBug[] = [
     room: 'sync',
     breaks: 'consensus 8.1: the certificate of a block is checked before it is taken',
     file: 'node/src/engine/synced.js',
-    edits: [['return commitRefusal(certificate,', 'return void commitRefusal(certificate,']],
+    edits: [['= commitRefusal(certificate,', '= void commitRefusal(certificate,']],
     checks: ['node/test/sync'],
   },
   {
