@@ -19,7 +19,7 @@ export async function bundlePage(name: 'console' | 'member' | 'start'): Promise<
       style: `${SOURCES}${name}/style.css`,
       ...(name === 'member' && { worker: `${DIST}web/src/member/check/worker.js` }),
     },
-    alias: { msgpackr: `${DIST}web/src/belief/unpack.js` },
+    alias: { 'msgpackr/unpack': `${DIST}web/src/belief/unpack.js` },
     entryNames: '[name]-[hash]',
     chunkNames: 'part-[hash]',
     outdir: out,

@@ -29,7 +29,7 @@ async function bundleText(entry: string): Promise<{ text: string; metafile: Meta
     ...FOR_BROWSERS,
     plugins: [...FOR_BROWSERS.plugins, EMBEDDED_FONTS],
     entryPoints: [entry],
-    alias: { msgpackr: `${COMPILED}belief/unpack.js` },
+    alias: { 'msgpackr/unpack': `${COMPILED}belief/unpack.js` },
     format: 'iife',
     // PDFKit names its colour profile by this address, but holds the profile in its code.
     define: { 'import.meta.url': '"file:///"' },

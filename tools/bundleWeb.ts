@@ -114,7 +114,7 @@ async function bundleBillCheck(out: string): Promise<{ metafile: Metafile; link:
     ...FOR_BROWSERS,
     plugins: [LEAN_TABLES, FETCHED_FONTS],
     entryPoints: { bill: `${ROOM}belief/bill.js`, pdf: `${ROOM}belief/pdf.js` },
-    alias: { msgpackr: READER },
+    alias: { 'msgpackr/unpack': READER },
     entryNames: '[name]-[hash]',
     outdir: out,
   });
@@ -142,7 +142,7 @@ export async function bundleDesk(main: string, out: string): Promise<Metafile> {
       ...FOR_BROWSERS,
       plugins: [LEAN_TABLES, SINGLE_ICONS, bills.link],
       entryPoints,
-      alias: { msgpackr: READER },
+      alias: { 'msgpackr/unpack': READER },
       entryNames: '[name]-[hash]',
       chunkNames: 'part-[hash]',
       outdir: out,

@@ -18,7 +18,7 @@ export const leastNoticeField = record('least notice', {
 });
 export type LeastNotice = ValueOf<typeof leastNoticeField>;
 
-export const findNoticeDays = ({ days, next }: LeastNotice, timeMs: bigint): number =>
+const findNoticeDays = ({ days, next }: LeastNotice, timeMs: bigint): number =>
   next !== undefined && next.fromMs <= timeMs ? next.days : days;
 
 /** The earliest start of a change that is approved at `timeMs`, or at any later time. */

@@ -297,7 +297,7 @@ export const PACKAGES: readonly PackageRule[] = [
     instead: 'import it in web only',
   },
   {
-    name: /^(@noble\/|@scure\/|msgpackr$)/,
+    name: /^(@noble\/|@scure\/|msgpackr(\/unpack)?$)/,
     by: /^(core|market\/src\/seal\.ts$|tools\/bench|test|[a-z/]+\/test\/)/,
     instead: 'use the wrappers in core/src (hash, codec, ids, ed25519)',
   },

@@ -1,7 +1,7 @@
 // Canonical bytes (conventions "Bytes"): MessagePack arrays of fixed fields, behind a schema.
 // Reading: size limit, scan, decode, schema check. Because the scanner admits one encoding per
 // value only, encode(decode(b)) = b holds for whatever passes (property-tested).
-import { Unpackr } from 'msgpackr';
+import { Unpackr } from 'msgpackr/unpack';
 import { assert } from '../assert.js';
 import { ProtocolError } from '../errors.js';
 import { scan } from './scan.js';

@@ -19,6 +19,7 @@ import {
 import { type HomeEvents, timeText } from '../../../client/src/events.js';
 import type { Known, Trading } from '../../../client/src/trading/trading.js';
 import { formatFinding } from '../../../client/src/verify/findingForms.js';
+import { MAX_REPORTED_DIFFERENCES } from '../../../core/src/alarmLimits.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { takesMeters } from '../../../core/src/mechanismTraits.js';
 import { DAY_MS, HOUR_MS } from '../../../core/src/time.js';
@@ -70,7 +71,6 @@ export interface Checks {
   readonly confirmation?: Confirmation | undefined;
 }
 
-const MAX_LISTED = 10;
 /** These differences need not concern the home's own bill. */
 const OF_OTHERS: readonly Difference['subject'][] = [
   'poolWh',
@@ -274,7 +274,10 @@ export class Auditing {
     const { paths, belief, home } = this.#options;
     const old = readAlarm(paths.alarm);
     const count = (old?.count ?? 0) + report.differences.length;
-    const differences = [...(old?.differences ?? []), ...report.differences].slice(0, MAX_LISTED);
+    const differences = [...(old?.differences ?? []), ...report.differences].slice(
+      0,
+      MAX_REPORTED_DIFFERENCES,
+    );
     const file = old?.file ?? join(paths.findings, `bill-${verified.header.height}.json`);
     this.#isUnsaved = true;
     try {

@@ -169,7 +169,7 @@ test('a page that checks statements is small', async () => {
   );
   const [bundle] = outputFiles;
   assert.ok(
-    gzipSync(bundle?.contents ?? '').length < 50_000,
+    gzipSync(bundle?.contents ?? '').length < 48_000,
     `${gzipSync(bundle?.contents ?? '').length} bytes`,
   );
 });
