@@ -95,6 +95,8 @@ export interface Books {
   readonly periods: readonly PeriodAccount[];
   /** Locked money that is older than the books, or was reported. */
   readonly knownLocked: bigint;
+  /** The most that was locked outside open periods on the day of the last comparison. */
+  readonly mostLoose?: bigint | undefined;
   /** Claims that are older than the books or were reported, and since when there are more. */
   readonly knownClaims: bigint;
   readonly owedSinceMs?: bigint | undefined;

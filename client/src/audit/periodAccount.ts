@@ -13,6 +13,7 @@ import { marketOf } from '../../../state/src/chain.js';
 import type { EntryType } from '../../../state/src/ledger/ledger.js';
 import {
   ACCOUNTS,
+  CLOSED,
   METERS,
   OLD_SETTLEMENTS,
   PERIODS,
@@ -304,10 +305,13 @@ function explainSettled(period: Period, old: PeriodAccount, settled: SettledPeri
 }
 
 /** The period was billed before the books began, or so long ago that they have dropped it. */
-function isBilledEarlier({ books, market, index }: Period, { version }: PeriodAccount): boolean {
+function isBilledEarlier(period: Period, { version }: PeriodAccount): boolean {
+  const { leaves, books, market, index } = period;
+  // An outage postpones the settlement.
+  const settledMs = leaves.read(CLOSED, { market: market.id, period: index })?.settleAtMs ?? 0n;
   const keptMs = NOTES_MS + BigInt(market.params.correctionDays) * BigInt(DAY_MS);
   const isDropped = index * market.periodMs < books.reconciledMs - keptMs;
-  return version === 0 && (periodTimes(market, index).settle <= books.sinceMs || isDropped);
+  return version === 0 && (settledMs <= books.sinceMs || isDropped);
 }
 
 export const isOverdue = (account: PeriodAccount, periodMs: bigint, nowMs: bigint): boolean =>

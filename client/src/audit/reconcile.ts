@@ -5,7 +5,7 @@ import type { AccountId } from '../../../core/src/ids.js';
 import type { MarketConfig } from '../../../core/src/markets.js';
 import { takesMeters } from '../../../core/src/mechanismTraits.js';
 import { supports } from '../../../core/src/rules.js';
-import { HOUR_MS } from '../../../core/src/time.js';
+import { DAY_MS, HOUR_MS } from '../../../core/src/time.js';
 import type { Leaves } from '../../../rpc/src/methods/read.js';
 import { GAP_CORRECTIONS } from '../../../state/src/meters/tables.js';
 import { ACCOUNTS } from '../../../state/src/schema.js';
@@ -24,6 +24,7 @@ import { type Expected, verifyDebits, verifyFigures } from './verify.js';
 /** No proof shows that a debtor cannot pay, so a claim that stands this long is a warning. */
 const CLAIM_PATIENCE_MS = 12n * BigInt(HOUR_MS);
 
+const DAY = BigInt(DAY_MS);
 const OPEN_PERIODS = 6n;
 
 export const readGaps = ({ read, chain }: Leaves, account: AccountId) =>
@@ -115,15 +116,19 @@ function explainLocks(
     // An older node does not list locks, so only the size of the connection limits them.
     const amount = loose - largest(known, running + computeUsualLock(leaves, account));
     const notices = amount > 0n ? [{ kind: 'earlier', atMs: leaves.timeMs, amount } as const] : [];
-    return { maxLocked: found.locked, knownLocked: loose, notices };
+    return { maxLocked: found.locked, knownLocked: loose, mostLoose: loose, notices };
   }
   const excess = loose - known - running;
   // An outage or a parked period can hold a lock beyond its end.
   const isUnproved = books.moved.unproved === 'parked' || excess <= sumLocks(all) - running;
   const isWarning = excess > 0n && isUnproved;
+  // A release can name another period than its lock did, so a fall counts only after a whole day.
+  const isNewDay = leaves.timeMs / DAY > books.reconciledMs / DAY;
+  const mostLoose = largest(books.mostLoose ?? known, loose);
   return {
+    mostLoose: isNewDay ? loose : mostLoose,
     maxLocked: found.locked - (isWarning ? 0n : excess),
-    knownLocked: least(loose, known + largest(excess, 0n)),
+    knownLocked: least(isNewDay ? mostLoose : found.locked, known + largest(excess, 0n)),
     notices: isWarning ? [{ kind: 'parked', atMs: leaves.timeMs, amount: excess } as const] : [],
   };
 }
@@ -229,6 +234,7 @@ export function reconcile(
     moved: NO_MOVEMENTS,
     periods: books.periods.map((one) => (one.state === 'open' ? one : { ...one, held: 0n })),
     knownLocked: locks.knownLocked,
+    mostLoose: locks.mostLoose,
     prepaid: moved.unproved ? books.prepaid : least(books.prepaid, lacking),
     withheld: unused,
     spent,
