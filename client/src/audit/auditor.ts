@@ -287,7 +287,7 @@ export class Auditor {
       ...addChanges(old, own, (key) => this.#earlier.get(key)),
       height,
       correctedMs: [...new Set([...old.correctedMs, ...found.correctedMs])].slice(-MAX_CORRECTED),
-      signedSinceMs: isOlderNode ? header.time + 1n : old.signedSinceMs,
+      ...(isOlderNode && { signedSinceMs: header.time + 1n, unlistedHeight: undefined }),
     };
     const periods = await this.#listPeriods(node, books, header);
     const commitments = this.notes.commitments.list();

@@ -86,6 +86,8 @@ export interface Books {
   readonly sinceMs: bigint;
   /** From this chain ms on, nodes have shown all that the household signed. */
   readonly signedSinceMs: bigint;
+  /** The height of that time, if the household had no open listing then. */
+  readonly unlistedHeight?: bigint | undefined;
   /** At the last comparison. */
   readonly figures: Figures;
   /** The figures are those of release 0.9.0, which counted claims and arrears as cash. */

@@ -22,6 +22,8 @@ export interface OwnContract {
   /** Twice the price, so that the mean of two quotes is whole. */
   readonly priceTwice: bigint;
   readonly isNegotiated: boolean;
+  /** The block that made it from a listing, or 0. */
+  readonly madeHeight: bigint;
   readonly isReplacement: boolean;
   /** Its first buyer has sold it on. It keeps its price, and a transfer settled the difference. */
   readonly isResold: boolean;
@@ -43,6 +45,7 @@ interface Terms {
   readonly wheeling: bigint;
   readonly deliveredWh?: bigint;
   readonly kind?: string;
+  readonly place?: bigint;
   readonly isResold?: boolean;
   readonly congestion?: bigint;
   readonly subsidy?: bigint;
@@ -72,6 +75,7 @@ function readTerms(leaves: Leaves, market: MarketConfig, key: TradeKey): Terms |
     buyTwice: 2n * trade.price,
     wheeling: wheelingOf(market),
     kind: origin?.kind ?? 'trade',
+    place: origin?.place ?? 0n,
     isResold: origin?.after !== undefined,
   };
 }
@@ -89,6 +93,7 @@ function describeContract(terms: Terms, side: Side, deliveredWh: bigint): OwnCon
     deliveredWh,
     isUnpaid,
     isNegotiated: kind !== 'trade',
+    madeHeight: terms.isResold ? 0n : (terms.place ?? 0n) >> 32n,
     isReplacement: kind === 'replacement',
     isResold: terms.isResold === true,
     energyMoney: (isSeller ? 1n : -1n) * halfCost(deliveredWh, priceTwice),

@@ -96,12 +96,13 @@ function findFirstMs({ market, index }: Period, isNegotiated: boolean): bigint {
 }
 
 /** Why the home may lack a signature that the household has given for the period. */
-function findUnseen(period: Period, isNegotiated: boolean): NoticeKind | undefined {
-  const { books, input, startMs } = period;
+function findUnseen(period: Period, mayBeListedEarlier: boolean): NoticeKind | undefined {
+  const { books, input, startMs, market } = period;
   if (input.own.orders?.isUnproved) return 'withheld';
   if (startMs < books.reconciledMs - NOTES_MS) return 'expired';
+  if (!mayBeListedEarlier && hasTrait(market.mechanism, 'negotiatesContracts')) return undefined;
   const { signedSinceMs } = books;
-  const isEarlier = signedSinceMs > 0n && findFirstMs(period, isNegotiated) < signedSinceMs;
+  const isEarlier = signedSinceMs > 0n && findFirstMs(period, mayBeListedEarlier) < signedSinceMs;
   return isEarlier ? 'earlier' : undefined;
 }
 
@@ -255,10 +256,10 @@ function explainSettled(period: Period, old: PeriodAccount, settled: SettledPeri
   const { record, first, contracts, tied } = settled;
   const allowance = computeBillAllowance(settled, readVersions(period, record));
   const judged = judgeDebits(period, reopenPayments(old), allowance);
-  const unseen = findUnseen(
-    period,
-    contracts.some((one) => one.isNegotiated),
+  const mayBeListedEarlier = contracts.some(
+    (one) => one.isNegotiated && one.madeHeight <= (books.unlistedHeight ?? one.madeHeight),
   );
+  const unseen = findUnseen(period, mayBeListedEarlier);
   const { own } = input;
   const query = {
     account: period.account,

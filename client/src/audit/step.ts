@@ -11,6 +11,7 @@ import { DAY_MS } from '../../../core/src/time.js';
 import { netOf } from '../../../core/src/totals.js';
 import type { Leaves } from '../../../rpc/src/methods/read.js';
 import { marketOf } from '../../../state/src/chain.js';
+import { LISTED } from '../../../state/src/markets/bilateral/tables.js';
 import { PARKED } from '../../../state/src/parking/tables.js';
 import { CURSOR, type PeriodKey } from '../../../state/src/schema.js';
 import { NOTED } from '../../../state/src/totals/tables.js';
@@ -80,6 +81,7 @@ function openBooks(leaves: Leaves, { account, figures, height, notes }: Opening)
     reconciledMs: timeMs,
     sinceMs: isNew ? 0n : timeMs,
     signedSinceMs: timeMs,
+    unlistedHeight: read(LISTED, account)?.listings ? undefined : height,
     figures,
     moved: NO_MOVEMENTS,
     periods: [],

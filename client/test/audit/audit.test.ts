@@ -35,7 +35,7 @@ test('light-clients 5.3: honest histories raise no alarm', async () => {
     'tallies checked whole',
     'records priced again',
     'balances reconciled',
-    'shown: corrected',
+    'shown: correctedReading',
   ])
     assert.ok(tally.has(name), name);
 });
