@@ -4,6 +4,7 @@ import { largest, least } from '../../../core/src/amount.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import type { Header } from '../../../core/src/header.js';
 import { printAccount } from '../../../core/src/ids.js';
+import { MAX_PERIODS_AHEAD } from '../../../core/src/limits.js';
 import { hasTrait } from '../../../core/src/mechanismTraits.js';
 import { supports } from '../../../core/src/rules.js';
 import { DAY_MS } from '../../../core/src/time.js';
@@ -64,6 +65,8 @@ interface Source {
 const MAX_PERIODS = 12;
 const MAX_CORRECTED = 256;
 const DAY = BigInt(DAY_MS);
+/** No chain takes an order for a period that is further ahead. */
+const NOTED_AHEAD = 2n * BigInt(MAX_PERIODS_AHEAD);
 /** An outage can hold a lock this long beyond its end, and cause a warning instead of an alarm. */
 const COMMITMENT_KEPT_MS = 35n * DAY;
 
@@ -183,7 +186,7 @@ export class Auditor {
     orders.dropWhere((period) =>
       markets.every(
         ({ periodMs }) =>
-          BigInt(period) * periodMs < limitMs || BigInt(period) * periodMs > 2n * nowMs,
+          BigInt(period) * periodMs < limitMs || BigInt(period) > nowMs / periodMs + NOTED_AHEAD,
       ),
     );
     commitments.dropWhere(

@@ -114,6 +114,8 @@ export interface Books {
   readonly correctedMs: readonly bigint[];
   /** Of the newest correction of a long gap. */
   readonly gapHeight: bigint;
+  /** Whether the household's energy counted as green at the last comparison. */
+  readonly isGreen?: boolean;
   readonly meter: MeterCheck;
   readonly estimates?: Estimates | undefined;
 }

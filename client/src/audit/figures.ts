@@ -4,9 +4,11 @@ import { equalBytes } from '../../../core/src/bytes.js';
 import { type AccountId, parseAccount } from '../../../core/src/ids.js';
 import { MAX_LISTED_CLAIMS } from '../../../core/src/limits.js';
 import { supports } from '../../../core/src/rules.js';
+import { isGreenSource } from '../../../core/src/sources.js';
 import { type Amounts, netOf } from '../../../core/src/totals.js';
 import type { Leaves } from '../../../rpc/src/methods/read.js';
-import { ARREARS, BALANCES } from '../../../state/src/schema.js';
+import { ACCOUNTS, ARREARS, BALANCES } from '../../../state/src/schema.js';
+import { SOURCES } from '../../../state/src/sources/tables.js';
 import { TOTALS } from '../../../state/src/totals/tables.js';
 
 export interface Figures {
@@ -30,6 +32,13 @@ export interface FiguresQuery {
   readonly claims: readonly { readonly debtor: string; readonly number: bigint }[];
   /** The sum of those that it has not listed. It counts only after a full list of true ones. */
   readonly moreOwed?: bigint | undefined;
+}
+
+/** The operator vouches for the source. Rewards and fines of green energy have a factor. */
+export function readIsGreen({ read, chain }: Leaves, account: AccountId): boolean {
+  const history = supports(chain.version, 'source') ? read(SOURCES, account) : undefined;
+  if (history === undefined) return read(ACCOUNTS, account)?.green === true;
+  return isGreenSource(history.changes.at(-1)?.value ?? history.before);
 }
 
 export function readFigures({ read, chain }: Leaves, query: FiguresQuery): Figures {

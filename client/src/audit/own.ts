@@ -91,13 +91,13 @@ export function checkEnergy(
     return { notices: loss.amount > 0n ? [{ kind, atMs: startMs, ...loss }] : [] };
   };
   const isEstimate = record.quality === 'substitute';
-  if (own.isOverruled && !isEstimate)
-    return report('correctedReading', ownEnergy ?? { importWh: 0n, exportWh: first.exportWh });
   // An estimate stands until a reading corrects it. meter.ts reports one that stays.
-  if (isEstimate || ownEnergy === undefined || !isRead) return { omissions: ['meter'] };
-  const isEnded = read(METERS, meter)?.market === '';
-  if (replacedMs >= startMs || isEnded) return report('meterExchange', ownEnergy);
-  if (counted?.spread) return { omissions: ['meter'] };
+  if (isEstimate) return { omissions: ['meter'] };
+  const known = ownEnergy ?? { importWh: 0n, exportWh: first.exportWh };
+  if (own.isOverruled) return report('correctedReading', known);
+  if ((replacedMs > 0n && replacedMs >= startMs) || read(METERS, meter)?.market === '')
+    return { ...report('meterExchange', known), omissions: ownEnergy ? [] : ['meter'] };
+  if (ownEnergy === undefined || !isRead || counted?.spread) return { omissions: ['meter'] };
   return { differences: markOwn(compareEnergy(ownEnergy, record)) };
 }
 

@@ -95,15 +95,16 @@ function checkOrders(settled: SettledPeriod, query: BillQuery): Partial<Report> 
   const { own, unseen, period } = query;
   const { overpaid, ...found } = checkBids(settled, own.orders);
   const atMs = period * market.periodMs;
-  const loss = overpaid - query.resaleGains;
+  const { retail, feedIn } = market.params;
+  const gridOnly = record.exportWh * feedIn - record.importWh * retail;
+  const amount = largest(gridOnly - computeBill(settled).net, 0n);
+  const isUnlimited = found.omissions?.includes('order');
+  const loss = largest(overpaid, isUnlimited ? amount : 0n) - query.resaleGains;
   const report = {
     ...found,
     notices: loss > 0n ? [{ kind: 'resale', atMs, amount: loss } as const] : [],
   };
   if (unseen === undefined || !report.differences?.length) return report;
-  const { retail, feedIn } = market.params;
-  const gridOnly = record.exportWh * feedIn - record.importWh * retail;
-  const amount = largest(gridOnly - computeBill(settled).net, 0n);
   const notices = amount > 0n ? [{ kind: unseen, atMs, amount }] : [];
   return { omissions: ['order'], notices };
 }

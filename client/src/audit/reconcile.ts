@@ -14,7 +14,7 @@ import type { Notice } from '../notices/notices.js';
 import { NO_ALLOWANCE } from './allowance.js';
 import { addBilled, type Books, type Movements, NO_MOVEMENTS } from './books.js';
 import { joinReports, type Report } from './difference.js';
-import { computeWorth, type Figures } from './figures.js';
+import { computeWorth, type Figures, readIsGreen } from './figures.js';
 import { compareWithMeter, readDevice, watchEstimates } from './meter.js';
 import { markOwn } from './own.js';
 import type { Commitment } from './ownNotes.js';
@@ -142,6 +142,13 @@ function watchClaims({ leaves: { timeMs }, books }: Context, { claims }: Figures
   return { state: { owedSinceMs: undefined, knownClaims: claims }, notices };
 }
 
+function watchSource({ leaves, books, account }: Context) {
+  const isGreen = readIsGreen(leaves, account);
+  const values = { source: { unit: 'text', value: isGreen ? 'green' : 'other' } } as const;
+  const notice: Notice = { kind: 'source', atMs: leaves.timeMs, values };
+  return { isGreen, notices: books.isGreen === !isGreen ? [notice] : [] };
+}
+
 function computeExpected(
   { figures, prepaid, withheld }: Books,
   moved: Movements,
@@ -208,6 +215,7 @@ export function reconcile(
   const expected = { ...computeExpected(books, moved), maxLocked: locks.maxLocked };
   const { certain, ofBills } = verifyFigures(expected, found);
   const claims = watchClaims(context, found);
+  const source = watchSource(context);
   const now = { figures: found, device: readDevice(leaves, account), timeMs: leaves.timeMs };
   const { meter, notices } = compareWithMeter(books.meter, now);
   const estimated = watchEstimates(books.estimates, moved.billed, leaves.timeMs);
@@ -221,6 +229,7 @@ export function reconcile(
       ],
     },
     { notices: [...locks.notices, ...claims.notices, ...notices, ...estimated.notices] },
+    { notices: source.notices },
   ]);
   // What the chain has not taken of the withheld and the prepaid money, it may take later.
   const surplus = largest(found.claims - found.arrears - expected.owed, 0n);
@@ -238,6 +247,7 @@ export function reconcile(
     prepaid: moved.unproved ? books.prepaid : least(books.prepaid, lacking),
     withheld: unused,
     spent,
+    isGreen: source.isGreen,
     meter,
     estimates: estimated.estimates,
   };

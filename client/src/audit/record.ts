@@ -2,6 +2,7 @@
 // functions that settlement uses (light-clients 5.1). Where an amount depends on other households,
 // only its limit is checked.
 import { largest, least, type Money, sumOf, type WattHour } from '../../../core/src/amount.js';
+import { FULL_CREDIT } from '../../../core/src/draw.js';
 import type { Side } from '../../../core/src/fields.js';
 import { applyNetting, computeGridOnly, extractGridTerms } from '../../../core/src/gridOnly.js';
 import { type MarketConfig, wheelingOf } from '../../../core/src/markets.js';
@@ -151,8 +152,9 @@ function checkPenalty({ market, record, first, contracts }: SettledPeriod): Diff
     findMissing('buy', record.importWh) +
     sumContracts(contracts, (one) => (one.isReplacement ? one.energyWh : 0n));
   const priceTwice = contracts.reduce((most, one) => largest(most, one.priceTwice), 0n);
+  const credit = Math.min(record.credit, FULL_CREDIT);
   const limit = largest(
-    penaltyOf(penaltyRatio(record.credit, 0, params), priceTwice, record.shortfallWh),
+    penaltyOf(penaltyRatio(credit, 0, params), priceTwice, record.shortfallWh),
     computeMinPenaltyPrice(params) * record.shortfallWh,
   );
   return [

@@ -23,7 +23,7 @@ import {
   type PeriodRef,
   type Report,
 } from './difference.js';
-import { type Figures, type FiguresQuery, readFigures } from './figures.js';
+import { type Figures, type FiguresQuery, readFigures, readIsGreen } from './figures.js';
 import { readDevice } from './meter.js';
 import type { Commitment } from './ownNotes.js';
 import { type Context, type Explained, explainPeriod, type PeriodInput } from './periodAccount.js';
@@ -93,6 +93,7 @@ function openBooks(leaves: Leaves, { account, figures, height, notes }: Opening)
     tariffs: [],
     correctedMs: [],
     gapHeight: readGaps(leaves, account).at(-1)?.height ?? 0n,
+    isGreen: readIsGreen(leaves, account),
     meter: { device: readDevice(leaves, account) },
   };
 }

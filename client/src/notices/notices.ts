@@ -11,6 +11,7 @@ export const NOTICE_LEVELS = {
   correctedReading: 'notice',
   meterExchange: 'notice',
   overbilled: 'notice',
+  source: 'notice',
   marketTerms: 'notice',
   sharingTariff: 'notice',
   leastNotice: 'notice',

@@ -62,6 +62,7 @@ export const listHouseholds = (view: FakeView, random: Random): AccountId[] =>
 const ACTS: Partial<Record<NoticeKind, readonly string[]>> = {
   payout: ['redeem'],
   correctedReading: ['correct'],
+  source: ['source'],
   meterExchange: ['bindMeter', 'bindHashedMeter', 'replaceMeter', 'unbindMeter'],
 };
 

@@ -115,7 +115,19 @@ function isNamed(home: Household, amount: bigint, noticed: bigint): boolean {
   const gaps = home.alarms
     .filter(({ subject }) => SUBJECTS[subject] === 'money')
     .map(({ expected, found }) => largest(expected - found, found - expected));
-  return sumOf(gaps) + noticed >= amount;
+  return sumOf(gaps) + largest(noticed, 0n) >= amount;
+}
+
+/** The block lacks an order of the victim, or a payment to it, that the honest one has. */
+function hasLostTx({ ids, victim }: Honest, { candidates }: BlockInput, built: Built): boolean {
+  const accepted = new Set(listAccepted(built).map(({ id }) => toHex(id)));
+  const isVictim = (one: unknown) => one instanceof Uint8Array && equalBytes(one, victim.account);
+  return candidates.some(
+    ({ id, sender, body }) =>
+      ids.has(toHex(id)) &&
+      !accepted.has(toHex(id)) &&
+      [sender, ...Object.values(body)].some(isVictim),
+  );
 }
 
 export type Outcome =
@@ -139,6 +151,8 @@ export async function rob(
   let taken: bigint | undefined;
   /** The chain has taken a signed transaction of the victim that it would have refused. */
   let hasOwnOrder = false;
+  /** The first loss came with or after the refusal of a transaction that the honest chain took. */
+  let isPrevented = false;
   let [loss, noticed] = [0n, 0n];
   for (const [index, input] of history.blocks.entries()) {
     let built: Built;
@@ -159,6 +173,7 @@ export async function rob(
         equalBytes(sender, victim.account) && signature[0] !== FORGED && !honest.ids.has(toHex(id)),
     );
     if (index < theft.index) continue;
+    isPrevented ||= loss <= victim.cent && hasLostTx(honest, input, built);
     loss = (honest.worth[index] ?? 0n) - readWorth(view, victim.account);
     noticed = sumNoticed(home) - (honest.noticed[index] ?? 0n);
     const isReported = taken === undefined ? home.alarms.length > 0 : isNamed(home, taken, noticed);
@@ -166,8 +181,8 @@ export async function rob(
     if (index < lastIndex) continue;
     if (taken === undefined && loss <= victim.cent) return { outcome: 'no loss' };
     // SECURITY.md: a centre can keep a household from trading, which leaves it with the grid.
-    if (taken === undefined && noticed <= 0n && readTraded(view, victim.account) < honest.tradedWh)
-      return { outcome: 'lost trade' };
+    const hasLostTrade = isPrevented || readTraded(view, victim.account) < honest.tradedWh;
+    if (taken === undefined && noticed <= 0n && hasLostTrade) return { outcome: 'lost trade' };
     if (taken === undefined && noticed <= 0n && hasOwnOrder) return { outcome: 'own order' };
     // A lock of a running listing or of an unsettled period is reported when that has ended.
     if (
