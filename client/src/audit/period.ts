@@ -97,9 +97,13 @@ function checkOrders(settled: SettledPeriod, query: BillQuery): Partial<Report> 
   const atMs = period * market.periodMs;
   const { retail, feedIn } = market.params;
   const gridOnly = record.exportWh * feedIn - record.importWh * retail;
-  const amount = largest(gridOnly - computeBill(settled).net, 0n);
+  // A trade can cause a penalty or a fine, and still leave a lower bill than the grid's.
+  const sanctions = record.penalty + largest(-record.reward, 0n);
+  const amount = largest(gridOnly - computeBill(settled).net, sanctions);
   const isUnlimited = found.omissions?.includes('order');
-  const loss = largest(overpaid, isUnlimited ? amount : 0n) - query.resaleGains;
+  const loss = isUnlimited
+    ? largest(largest(overpaid, amount) - query.resaleGains, sanctions)
+    : overpaid - query.resaleGains;
   const report = {
     ...found,
     notices: loss > 0n ? [{ kind: 'resale', atMs, amount: loss } as const] : [],

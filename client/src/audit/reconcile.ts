@@ -2,22 +2,23 @@
 import { largest, least, MAX_AMOUNT, sumOf } from '../../../core/src/amount.js';
 import { computeCorrectionMoney } from '../../../core/src/gapCorrection.js';
 import type { AccountId } from '../../../core/src/ids.js';
+import { MAX_PERIODS_AHEAD } from '../../../core/src/limits.js';
 import type { MarketConfig } from '../../../core/src/markets.js';
-import { takesMeters } from '../../../core/src/mechanismTraits.js';
+import { hasTrait, takesMeters } from '../../../core/src/mechanismTraits.js';
 import { supports } from '../../../core/src/rules.js';
 import { DAY_MS, HOUR_MS } from '../../../core/src/time.js';
 import type { Leaves } from '../../../rpc/src/methods/read.js';
 import { GAP_CORRECTIONS } from '../../../state/src/meters/tables.js';
 import { ACCOUNTS } from '../../../state/src/schema.js';
 import { limitOf } from '../../../state/src/tx/locks.js';
-import type { Notice } from '../notices/notices.js';
+import type { Notice, NoticeKind } from '../notices/notices.js';
 import { NO_ALLOWANCE } from './allowance.js';
 import { addBilled, type Books, type Movements, NO_MOVEMENTS } from './books.js';
 import { joinReports, type Report } from './difference.js';
 import { computeWorth, type Figures, readIsGreen } from './figures.js';
 import { compareWithMeter, readDevice, watchEstimates } from './meter.js';
 import { markOwn } from './own.js';
-import type { Commitment } from './ownNotes.js';
+import { type Commitment, NOTES_MS } from './ownNotes.js';
 import type { Context } from './periodAccount.js';
 import { type Expected, verifyDebits, verifyFigures } from './verify.js';
 
@@ -100,6 +101,15 @@ function computeUsualLock({ read, chain }: Leaves, account: AccountId): bigint {
   return OPEN_PERIODS * chain.markets.filter(takesMeters).map(computeValue).reduce(largest, 0n);
 }
 
+/** A listing that was open when the books began can lock money for all its periods at once. */
+const mayHaveOlderListing = ({ chain }: Leaves, books: Books): boolean =>
+  books.unlistedHeight === undefined &&
+  chain.markets.some(
+    ({ mechanism, periodMs }) =>
+      hasTrait(mechanism, 'negotiatesContracts') &&
+      books.reconciledMs < books.signedSinceMs + BigInt(MAX_PERIODS_AHEAD) * periodMs + NOTES_MS,
+  );
+
 /** Locked money of no open period: listings and offers of points hold it until they end. */
 function explainLocks(
   { leaves, account, books }: Context,
@@ -120,8 +130,9 @@ function explainLocks(
   }
   const excess = loose - known - running;
   // An outage or a parked period can hold a lock beyond its end.
-  const isUnproved = books.moved.unproved === 'parked' || excess <= sumLocks(all) - running;
-  const isWarning = excess > 0n && isUnproved;
+  const isParked = books.moved.unproved === 'parked' || excess <= sumLocks(all) - running;
+  const kind: NoticeKind = isParked ? 'parked' : 'earlier';
+  const isWarning = excess > 0n && (isParked || mayHaveOlderListing(leaves, books));
   // A release can name another period than its lock did, so a fall counts only after a whole day.
   const isNewDay = leaves.timeMs / DAY > books.reconciledMs / DAY;
   const mostLoose = largest(books.mostLoose ?? known, loose);
@@ -129,7 +140,7 @@ function explainLocks(
     mostLoose: isNewDay ? loose : mostLoose,
     maxLocked: found.locked - (isWarning ? 0n : excess),
     knownLocked: least(isNewDay ? mostLoose : found.locked, known + largest(excess, 0n)),
-    notices: isWarning ? [{ kind: 'parked', atMs: leaves.timeMs, amount: excess } as const] : [],
+    notices: isWarning ? [{ kind, atMs: leaves.timeMs, amount: excess }] : [],
   };
 }
 

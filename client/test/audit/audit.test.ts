@@ -31,6 +31,11 @@ test('light-clients 5.3: honest histories raise no alarm', async () => {
     const falseAlarms = await auditSeed(seed, tally, { countersigns: true, ...PINNED });
     assert.deepEqual(falseAlarms, [], `seed ${seed} with countersignatures`);
   }
+  assert.deepEqual(
+    await auditSeed(400007, tally, { length: 60 }),
+    [],
+    'a listing before the books',
+  );
   for (const name of [
     'tallies checked whole',
     'records priced again',

@@ -16,6 +16,23 @@ test(`light-clients 5.3: the thefts of seed ${SECOND_SEED} are reported`, async 
   assert.ok(tally.size > 0);
 });
 
+/** The home once missed each of these thefts. */
+const MISSED_ONCE = [
+  [300013, 'source'],
+  [300084, 'unbindMeter'],
+  [300164, 'order'],
+] as const;
+
+test('light-clients 5.3: thefts that a home once missed are reported', async () => {
+  for (const [seed, name] of MISSED_ONCE) {
+    const honest = await runHonestly(seed, true);
+    const outcomes = [];
+    for (const theft of honest?.thefts.filter((one) => one.name === name).slice(0, 3) ?? [])
+      outcomes.push((await rob(honest as Honest, theft)).outcome);
+    assert.ok(outcomes.includes('notice') && !outcomes.includes('MISSED'), `${seed}: ${outcomes}`);
+  }
+});
+
 /** Each rule needs a victim with money, at a place where nothing else catches the debit. */
 const MAX_SEEDS = 30;
 const MAX_PLACES = 4;

@@ -18,6 +18,8 @@ import { drawCoverUp, listThefts, type Theft, type Victim } from './thefts.js';
 
 const HISTORY_BLOCKS = 45;
 
+type Noticed = ReadonlyMap<string, bigint>;
+
 function readWorth(view: FakeView, account: AccountId): bigint {
   const { available = 0n, locked = 0n, arrears = 0n } = view.world().get(BALANCES, account) ?? {};
   const debts = view.world().entries(ARREARS);
@@ -40,13 +42,22 @@ async function follow(home: Household, input: BlockInput, built: Built, honestId
   await home.look(built, new Tally());
 }
 
-/** The amounts of a home's notices, and of those that only wait for their deadline. */
-function sumNoticed({ notices, books }: Household): bigint {
+/** The amount of each notice of a home, and of those that only wait for their deadline. */
+function listNoticed({ notices, books }: Household): Noticed {
   const owed = (books?.figures.claims ?? 0n) - (books?.knownClaims ?? 0n);
-  const waiting =
-    (books?.meter.excess?.amount ?? 0n) + largest(owed, 0n) + (books?.estimates?.amount ?? 0n);
-  return sumOf(notices.map(({ amount }) => amount || 1n)) + waiting;
+  const noticed = new Map([
+    ['excess', books?.meter.excess?.amount ?? 0n],
+    ['owed', largest(owed, 0n)],
+    ['estimates', books?.estimates?.amount ?? 0n],
+  ]);
+  for (const { kind, atMs, amount } of notices)
+    noticed.set(`${kind} ${atMs}`, (noticed.get(`${kind} ${atMs}`) ?? 0n) + (amount || 1n));
+  return noticed;
 }
+
+/** What the robbed home reports beyond the honest one. */
+const sumNew = (robbed: Noticed, honest: Noticed | undefined): bigint =>
+  sumOf([...robbed].map(([key, amount]) => largest(amount - (honest?.get(key) ?? 0n), 0n)));
 
 export interface Honest {
   readonly history: History;
@@ -56,7 +67,7 @@ export interface Honest {
   readonly ids: Set<string>;
   /** After each block. */
   readonly worth: readonly bigint[];
-  readonly noticed: readonly bigint[];
+  readonly noticed: readonly Noticed[];
   /** At the end. */
   readonly tradedWh: bigint;
   readonly knownLocked: bigint | undefined;
@@ -89,7 +100,7 @@ export async function runHonestly(seed: number, isWhole = false): Promise<Honest
     ids: new Set<string>(),
     thefts: [] as Theft[],
     worth: [] as bigint[],
-    noticed: [] as bigint[],
+    noticed: [] as Noticed[],
   };
   for (const [index, input] of history.blocks.entries()) {
     const isOpen = home.books !== undefined;
@@ -98,7 +109,7 @@ export async function runHonestly(seed: number, isWhole = false): Promise<Honest
     await follow(home, input, built, run.ids);
     if (isOpen && index < HISTORY_BLOCKS) run.thefts.push(...thefts);
     run.worth.push(readWorth(view, account));
-    run.noticed.push(sumNoticed(home));
+    run.noticed.push(listNoticed(home));
   }
   return {
     history,
@@ -115,7 +126,7 @@ function isNamed(home: Household, amount: bigint, noticed: bigint): boolean {
   const gaps = home.alarms
     .filter(({ subject }) => SUBJECTS[subject] === 'money')
     .map(({ expected, found }) => largest(expected - found, found - expected));
-  return sumOf(gaps) + largest(noticed, 0n) >= amount;
+  return sumOf(gaps) + noticed >= amount;
 }
 
 /** The block lacks an order of the victim, or a payment to it, that the honest one has. */
@@ -135,6 +146,7 @@ export type Outcome =
   | 'no loss'
   | 'lost trade'
   | 'own order'
+  | 'suspended'
   | 'still locked'
   | 'alarm'
   | 'notice'
@@ -175,15 +187,18 @@ export async function rob(
     if (index < theft.index) continue;
     isPrevented ||= loss <= victim.cent && hasLostTx(honest, input, built);
     loss = (honest.worth[index] ?? 0n) - readWorth(view, victim.account);
-    noticed = sumNoticed(home) - (honest.noticed[index] ?? 0n);
+    noticed = sumNew(listNoticed(home), honest.noticed[index]);
     const isReported = taken === undefined ? home.alarms.length > 0 : isNamed(home, taken, noticed);
     if (isReported) return { outcome: home.alarms.length > 0 ? 'alarm' : 'notice', home };
     if (index < lastIndex) continue;
     if (taken === undefined && loss <= victim.cent) return { outcome: 'no loss' };
     // SECURITY.md: a centre can keep a household from trading, which leaves it with the grid.
     const hasLostTrade = isPrevented || readTraded(view, victim.account) < honest.tradedWh;
-    if (taken === undefined && noticed <= 0n && hasLostTrade) return { outcome: 'lost trade' };
-    if (taken === undefined && noticed <= 0n && hasOwnOrder) return { outcome: 'own order' };
+    const isSilent = taken === undefined && noticed === 0n;
+    if (isSilent && hasLostTrade) return { outcome: 'lost trade' };
+    if (isSilent && hasOwnOrder) return { outcome: 'own order' };
+    // A suspension ends the shares of penalties. The home shows it, but not through its audit.
+    if (isSilent && theft.name === 'suspend') return { outcome: 'suspended' };
     // A lock of a running listing or of an unsettled period is reported when that has ended.
     if (
       taken !== undefined &&
