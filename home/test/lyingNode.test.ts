@@ -39,9 +39,13 @@ async function checkWrongBill(
   const repeated = await repeat(alarm?.file ?? '');
   assert.deepEqual([repeated.code, repeated.finding], ['CHECK_FAILED', 'bill']);
   assert.equal(repeated.differences[0].found, String(alarm?.differences[0]?.found));
+  const agreedAt = ann.status.audit?.balanceAt;
+  await community.advanceBy(periodMs);
+  assert.equal(ann.status.audit?.balanceAt, agreedAt, 'nothing agrees while the alarm stands');
   assert.match((await runCommand([home], ['home', 'dismiss', '--dir', dir])).out, /is dismissed/);
   await community.advanceBy(periodMs);
   assert.deepEqual(ann.status.attention, []);
+  assert.notEqual(ann.status.audit?.balanceAt, agreedAt);
 }
 
 async function checkRewrite(scene: Scene, manner: Manner) {

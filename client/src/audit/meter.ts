@@ -38,7 +38,7 @@ export interface MeterCheck {
   readonly excess?: Required<Pick<Notice, 'atMs' | 'amount' | 'energyWh'>> | undefined;
 }
 
-/** The charges for estimates that no reading has corrected. */
+/** The charges and the unpaid export of estimates that no reading has corrected. */
 export interface Estimates {
   readonly amount: bigint;
   /** The part of them that the home has known of since `atMs`. Corrections take from it first. */

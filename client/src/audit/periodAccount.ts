@@ -227,7 +227,10 @@ function computeBilled(
   const { net, unpaid, withheld } = computeBill(settled);
   const hasTotals = keepsTotals(period);
   const isEstimate = record.quality === 'substitute';
-  const estimated = largest<bigint>(account.billed.estimated, isEstimate ? record.gridCharge : 0n);
+  const exportWh = computeOwnEnergy(period.input.own)?.exportWh ?? 0n;
+  const unpaidExport = largest(exportWh - record.exportWh, 0n) * period.market.params.feedIn;
+  const cost = isEstimate ? record.gridCharge + unpaidExport : 0n;
+  const estimated = largest<bigint>(account.billed.estimated, cost);
   return {
     owed: net - unpaid - account.credits + sumDebits(account.accepted, isBilled),
     withheld,

@@ -121,7 +121,10 @@ function explainLocks(
   const held = sumOf(books.periods.map(({ state, held }) => (state === 'open' ? held : 0n)));
   const running = sumLocks(all.filter(({ untilMs }) => untilMs >= books.reconciledMs));
   const loose = largest(found.locked - held, 0n);
-  const known = books.knownLocked;
+  // A day after nodes began to list all locks, those that were taken on trust are reported once.
+  const reviewMs = books.signedSinceMs + DAY;
+  const isReviewed = books.reconciledMs <= reviewMs && reviewMs < leaves.timeMs;
+  const known = isReviewed ? 0n : books.knownLocked;
   if (books.signedSinceMs > books.reconciledMs) {
     // An older node does not list locks, so only the size of the connection limits them.
     const amount = loose - largest(known, running + computeUsualLock(leaves, account));
@@ -132,7 +135,7 @@ function explainLocks(
   // An outage or a parked period can hold a lock beyond its end.
   const isParked = books.moved.unproved === 'parked' || excess <= sumLocks(all) - running;
   const kind: NoticeKind = isParked ? 'parked' : 'earlier';
-  const isWarning = excess > 0n && (isParked || mayHaveOlderListing(leaves, books));
+  const isWarning = excess > 0n && (isParked || isReviewed || mayHaveOlderListing(leaves, books));
   // A release can name another period than its lock did, so a fall counts only after a whole day.
   const isNewDay = leaves.timeMs / DAY > books.reconciledMs / DAY;
   const mostLoose = largest(books.mostLoose ?? known, loose);

@@ -6,7 +6,7 @@ import { NO_ALLOWANCE } from '../../src/audit/allowance.js';
 import { type Rule, RULES } from '../../src/audit/verify.js';
 import { Tally } from './household.js';
 import { type Honest, rob, robSeed, runHonestly } from './robbery.js';
-import type { Theft } from './thefts.js';
+import { poseAsOlderNode, type Theft } from './thefts.js';
 
 test(`light-clients 5.3: the thefts of seed ${SECOND_SEED} are reported`, async () => {
   const [tally, tried] = [new Tally(), new Tally()];
@@ -21,6 +21,7 @@ const MISSED_ONCE = [
   [300013, 'source'],
   [300084, 'unbindMeter'],
   [300164, 'order'],
+  [520060, 'correct'],
 ] as const;
 
 test('light-clients 5.3: thefts that a home once missed are reported', async () => {
@@ -31,6 +32,18 @@ test('light-clients 5.3: thefts that a home once missed are reported', async () 
       outcomes.push((await rob(honest as Honest, theft)).outcome);
     assert.ok(outcomes.includes('notice') && !outcomes.includes('MISSED'), `${seed}: ${outcomes}`);
   }
+});
+
+test('light-clients 5.3: a lock that an older node has hidden is reported later', async () => {
+  const honest = (await runHonestly(520078, true)) ?? assert.fail();
+  const theft = honest.thefts.find(({ name, index }) => name === 'lock' && index === 5);
+  const hidden = { ...(theft ?? assert.fail()), coverUp: poseAsOlderNode };
+  // Less than the household's usual orders lock.
+  Object.assign(honest.victim, { isWhole: false });
+  Object.assign(honest.victim.random, { magnitude: () => 500n * honest.victim.cent });
+  Object.assign(honest.victim.random, { chance: () => true });
+  const { outcome, home } = await rob(honest, hidden);
+  assert.deepEqual([outcome, home?.notices.at(-1)?.kind], ['notice', 'earlier']);
 });
 
 /** Each rule needs a victim with money, at a place where nothing else catches the debit. */

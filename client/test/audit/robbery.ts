@@ -4,6 +4,7 @@ import { largest, sumOf } from '../../../core/src/amount.js';
 import { equalBytes, toHex } from '../../../core/src/bytes.js';
 import { MONEY_MORE } from '../../../core/src/decimal.js';
 import type { AccountId } from '../../../core/src/ids.js';
+import { readLine } from '../../../core/src/line.js';
 import type { FakeView } from '../../../node/test/fakeView.js';
 import { ARREARS, BALANCES } from '../../../state/src/schema.js';
 import { TOTALS } from '../../../state/src/totals/tables.js';
@@ -35,6 +36,11 @@ function readTraded(view: FakeView, account: AccountId): bigint {
     totals.map(({ added, back }) => added.soldWh + added.boughtWh - back.soldWh - back.boughtWh),
   );
 }
+
+const countTrades = ({ receipts }: Built, account: AccountId): number =>
+  receipts
+    .flatMap(({ lines }) => lines.flatMap((line) => readLine(line) ?? []))
+    .filter((event) => event.kind === 'trade' && equalBytes(event.account, account)).length;
 
 /** The home signs the readings of the honest history, whatever the chain does with them. */
 async function follow(home: Household, input: BlockInput, built: Built, honestIds: Set<string>) {
@@ -70,6 +76,7 @@ export interface Honest {
   readonly noticed: readonly Noticed[];
   /** At the end. */
   readonly tradedWh: bigint;
+  readonly trades: number;
   readonly knownLocked: bigint | undefined;
   readonly alarms: readonly string[];
 }
@@ -101,6 +108,7 @@ export async function runHonestly(seed: number, isWhole = false): Promise<Honest
     thefts: [] as Theft[],
     worth: [] as bigint[],
     noticed: [] as Noticed[],
+    trades: 0,
   };
   for (const [index, input] of history.blocks.entries()) {
     const isOpen = home.books !== undefined;
@@ -110,6 +118,7 @@ export async function runHonestly(seed: number, isWhole = false): Promise<Honest
     if (isOpen && index < HISTORY_BLOCKS) run.thefts.push(...thefts);
     run.worth.push(readWorth(view, account));
     run.noticed.push(listNoticed(home));
+    run.trades += countTrades(built, account);
   }
   return {
     history,
@@ -165,7 +174,7 @@ export async function rob(
   let hasOwnOrder = false;
   /** The first loss came with or after the refusal of a transaction that the honest chain took. */
   let isPrevented = false;
-  let [loss, noticed] = [0n, 0n];
+  let [loss, noticed, trades] = [0n, 0n, 0];
   for (const [index, input] of history.blocks.entries()) {
     let built: Built;
     try {
@@ -178,12 +187,13 @@ export async function rob(
     if (built.faults.length > 0 && index >= theft.index) break;
     if (taken === 0n) return { outcome: 'no place' };
     if (index === theft.index && !victim.isWhole && victim.random.chance(0.4))
-      home.alterJournal = drawCoverUp(victim.random);
+      home.alterJournal = theft.coverUp ?? drawCoverUp(victim.random);
     await follow(home, input, built, honest.ids);
     hasOwnOrder ||= listAccepted(built).some(
       ({ id, sender, signature }) =>
         equalBytes(sender, victim.account) && signature[0] !== FORGED && !honest.ids.has(toHex(id)),
     );
+    trades += countTrades(built, victim.account);
     if (index < theft.index) continue;
     isPrevented ||= loss <= victim.cent && hasLostTx(honest, input, built);
     loss = (honest.worth[index] ?? 0n) - readWorth(view, victim.account);
@@ -193,7 +203,8 @@ export async function rob(
     if (index < lastIndex) continue;
     if (taken === undefined && loss <= victim.cent) return { outcome: 'no loss' };
     // SECURITY.md: a centre can keep a household from trading, which leaves it with the grid.
-    const hasLostTrade = isPrevented || readTraded(view, victim.account) < honest.tradedWh;
+    const hasLostTrade =
+      isPrevented || trades < honest.trades || readTraded(view, victim.account) < honest.tradedWh;
     const isSilent = taken === undefined && noticed === 0n;
     if (isSilent && hasLostTrade) return { outcome: 'lost trade' };
     if (isSilent && hasOwnOrder) return { outcome: 'own order' };

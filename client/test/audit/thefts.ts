@@ -30,6 +30,8 @@ export interface Theft {
   readonly index: number;
   /** Builds that block. `amount` is present if the theft has taken just that. */
   readonly build: (view: FakeView, input: BlockInput) => { built: Built; amount?: bigint };
+  /** Default: one is drawn for some thefts. */
+  readonly coverUp?: (journal: Journal) => Journal;
 }
 
 export interface Victim {
@@ -275,6 +277,8 @@ export function listThefts(victim: Victim, view: FakeView, input: BlockInput, in
   return { built, thefts };
 }
 
+export const poseAsOlderNode = ({ locks, signed, ...journal }: Journal): Journal => journal;
+
 /** How a node can hide a theft in the journal, or give the home a reason to excuse it. */
 export function drawCoverUp(random: Random): (journal: Journal) => Journal {
   const label = random.pick(Object.keys(RULES));
@@ -293,9 +297,8 @@ export function drawCoverUp(random: Random): (journal: Journal) => Journal {
     (all) => all,
   ]);
   const isOlder = random.chance(0.3);
-  return ({ locks, signed, ...journal }) => ({
-    ...journal,
-    ...(!isOlder && { locks, signed }),
+  return (journal) => ({
+    ...(isOlder ? poseAsOlderNode(journal) : journal),
     changes: alter(journal.changes),
   });
 }

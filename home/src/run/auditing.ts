@@ -201,7 +201,7 @@ export class Auditing {
 
   /** Returns whether another step would get further. */
   async #step(): Promise<boolean> {
-    const { belief, auditor, signer } = this.#options;
+    const { belief, auditor, signer, events } = this.#options;
     const verified = await belief.newest(Number.POSITIVE_INFINITY);
     const step = await auditor.audit(verified.header);
     const { differences, notices, omissions } = step.report;
@@ -218,7 +218,8 @@ export class Auditing {
       this.#billsHeight = verified.header.height;
       if (!this.#last?.isCountersigned) this.#waitingSinceMs = undefined;
     }
-    if (step.isAgreed) this.#agreedMs = timeMs;
+    // After an alarm the books go on from the chain's wrong balance.
+    if (step.isAgreed && !events.standing.has('wrongBill')) this.#agreedMs = timeMs;
     return step.hasMore;
   }
 
