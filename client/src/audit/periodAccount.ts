@@ -120,7 +120,10 @@ function judgeDebits(period: Period, account: PeriodAccount, bill?: Partial<Allo
   const { market, startMs, signed } = period;
   const unseen = findUnseen(period, hasTrait(market.mechanism, 'negotiatesContracts'));
   let { accepted } = account;
-  const reports = verifyDebits(account, { ...signed, ...bill }).map((verdict): Partial<Report> => {
+  // What a tie or a resale pays before delivery can stay locked until the bill.
+  const locks = signed.locks + account.credits + account.resaleGains;
+  const allowance = { ...signed, locks, ...bill };
+  const reports = verifyDebits(account, allowance).map((verdict): Partial<Report> => {
     const { type, rule, excess, difference } = verdict;
     const amount = account.pending[type] ?? 0n;
     const isUnproved = (rule.by === 'signed' || !bill) && unseen !== undefined && excess > 0n;

@@ -36,6 +36,8 @@ test('light-clients 5.3: honest histories raise no alarm', async () => {
     [],
     'a listing before the books',
   );
+  for (const seed of [530024, 530130])
+    assert.deepEqual(await auditSeed(seed, tally, { length: 60 }), [], `locked income, ${seed}`);
   for (const name of [
     'tallies checked whole',
     'records priced again',
