@@ -87,6 +87,8 @@ test('home bill: what neighbours and grid had of a day, up to what is settled', 
   const short = { importWh: 0n, exportWh: 1000n, soldWh: 2000n, boughtWh: 700n };
   bill.take(0n, { ...line, ...short, startMs: day + 72 * HOUR });
   assert.match((await run(...at, '2024-10-07')).out, /grid +sold 0 kWh, bought 0.3 kWh\n/);
+  bill.take(0n, { ...line, startMs: day + 96 * HOUR, money: -4000n });
+  assert.match((await run(...at, '2024-10-08')).out, /together +you pay 0\.00 CNY\n/);
   assert.match((await run(...at, '2099-10-01')).out, /no period of this day has been settled/);
   // This bill drops the first hour of the day, whose rest must not pass for the whole.
   bill.take(0n, { ...line, startMs: day + 40 * 24 * HOUR + HOUR });

@@ -87,6 +87,38 @@ test('the page says what a close waits for after an outage', { skip: noBrowser }
   await asked;
 });
 
+test('the page tells a proved alarm from a mere claim', { skip: noBrowser }, async (t) => {
+  const browser = await openBrowser();
+  t.after(() => browser.close());
+  const page = await browser.newPage({ locale: 'en' });
+  await page.addInitScript(site.signInScript);
+  await page.goto(`${site.url}console/#/alarms`);
+  await page.getByText('No home has reported an alarm').waitFor();
+  // alarms.test.ts gets such a list from a real home and a lying node.
+  const claimed = {
+    currency: 'EUR',
+    priceDecimals: 4,
+    differences: [{ subject: 'fees', expected: '0', found: `${EURO}`, isLimit: false }],
+  };
+  const alarm = { account: 'bb1', sinceMs: 0, claimed };
+  const verdict = { ...claimed, status: 'bill', height: '7', account: 'bb1' };
+  const result = [
+    { ...alarm, name: NAME, member: 1, verdict },
+    { ...alarm, account: 'bb2', name: 'Member 2' },
+  ];
+  await page.route('**/api/alarms_list', (route) => route.fulfill({ json: result }));
+  await page.reload();
+  const readSection = (hasText: string) => page.locator('section', { hasText }).innerText();
+  assert.match(
+    await readSection(NAME),
+    /wrong figure.*a difference of 1\.00\sEUR.*Refund any money/s,
+  );
+  assert.match(
+    await readSection('Member 2'),
+    /unverified.*1\.00\sEUR.*Refund nothing on the claim/s,
+  );
+});
+
 test('a top-up that is repeated is issued once', async () => {
   const topUp = { id: 1, amount: '12.50', reference: 'ab'.repeat(16) };
   await site.call('members_topUp', topUp);

@@ -7,6 +7,7 @@ import { test } from 'node:test';
 import * as home from '../../cli/src/commands/home.js';
 import { buildStatement } from '../../bills/src/statement/build.js';
 import { clientOfHome } from '../../operator/src/connection/ownHome.js';
+import * as statement from '../../cli/src/commands/statement.js';
 import * as verify from '../../cli/src/commands/verify.js';
 import { runCommand } from '../../cli/test/run.js';
 import { LIES, type LieName } from '../../client/test/audit/lies.js';
@@ -15,6 +16,7 @@ import { SECOND_SEED } from '../../test/seed.js';
 import { readOtherChain } from '../src/belief/conflict.js';
 import { homePaths } from '../src/folder/paths.js';
 import { readAlarm } from '../src/run/auditing.js';
+import { bookPoints } from './balanceScene.js';
 import {
   MARKETS,
   type Manner,
@@ -128,6 +130,19 @@ test('light-clients 5.5: busbar verify refuses a statement at wrong grid prices'
   const { code, out } = await check();
   assert.equal(code, 'BAD_PROOF');
   assert.match(out, /gridCredit: the file says .* at least .* at the grid prices of market spot/);
+});
+
+test('light-clients 4.7: busbar statement says when a payout has no proof yet', async (t) => {
+  const { community, dir } = await openScene(t, 'metered', 'tree');
+  const day = new Date(Number(community.nowMs)).toISOString().slice(0, 10);
+  const args = ['statement', '--dir', dir, '--month', day.slice(0, 7), '--zone', 'UTC'];
+  bookPoints(community, 'redeem', 5n);
+  const early = await runCommand([statement], args);
+  assert.match(early.out, /not listed +the newest booking/, early.message);
+  community.view.block(community.nowMs + 1n);
+  const { out } = await runCommand([statement], args);
+  assert.match(out, /Payout by the operator +.5\.00/);
+  assert.doesNotMatch(out, /not listed/);
 });
 
 test('a home that has lost the chain seals no bid that it could not reveal', async (t) => {

@@ -30,6 +30,15 @@ test('light-clients 5.4: pages say what a finding proves', { skip: noBrowser }, 
   const note = tab.locator('.note.alarm', { hasText: 'The chain holds a wrong figure' });
   assert.match(await note.innerText(), fee);
   assert.ok((await note.innerText()).includes(ann.account));
+  // Only the home without an alarm speaks of a saving.
+  const saving = tab.getByText(/with the grid alone/).first();
+  await tab.goto(linkTo({ url: bob.url ?? '', token, view: 'today' }));
+  await saving.waitFor();
+  const annToken = readFileSync(homePaths(dir).token, 'utf8').trim();
+  await tab.goto(linkTo({ url: ann.url ?? '', token: annToken, view: 'today' }));
+  await tab.getByText(/on your account/).waitFor();
+  await tab.waitForLoadState('networkidle');
+  assert.equal(await saving.count(), 0);
   await tab.close();
 
   const verifier = await VerifierPage.open(t, browser);

@@ -1,7 +1,7 @@
 // `busbar home bill`: what a day came to for a household, in words that it uses.
 import type { Command } from 'commander';
 import { KEPT_BILL_DAYS } from '../../../client/src/trading/bill.js';
-import { divHalfAway } from '../../../core/src/amount.js';
+import { divHalfAway, magnitude } from '../../../core/src/amount.js';
 import { printFixed, printMinimal } from '../../../core/src/decimal.js';
 import { dayBill } from '../../../home/src/dayBill.js';
 import { ENERGY_DECIMALS } from '../../../operator/src/connection/client.js';
@@ -57,22 +57,22 @@ function bill({ dir, day: given, json }: BillOptions): void {
   if (money === 0n && gridOnly === 0n)
     return printLine(`${day}: no period of this day has been settled`);
   const kWh = ({ sold, bought }: typeof neighbours) => `sold ${sold} kWh, bought ${bought} kWh`;
-  const sum = (text: string): string =>
-    text.startsWith('-') ? `you pay ${text.slice(1)} ${currency}` : `you get ${text} ${currency}`;
+  const sum = (value: bigint): string =>
+    `you ${value < 0n ? 'pay' : 'get'} ${inMoney(magnitude(value))} ${currency}`;
   printLine(`Bill for ${day}`);
   printLine(`neighbours  ${kWh(neighbours)}`);
   if (found.grid !== null) printLine(`grid        ${kWh(found.grid)}`);
-  printLine(`together    ${sum(found.money)}`);
-  printLine(`grid alone  ${sum(found.gridOnly)}`);
+  printLine(`together    ${sum(money)}`);
+  printLine(`grid alone  ${sum(gridOnly)}`);
   if (substituted.periods > 0)
     printLine(
       `estimated   ${formatCount(substituted.periods, 'period has', 'periods have')} no reading ` +
-        `yet; until it arrives, ${sum(found.substituted.money)} for that time`,
+        `yet; until it arrives, ${sum(substituted.money)} for that time`,
     );
   if (corrected.periods > 0)
     printLine(
       `corrected   ${formatCount(corrected.periods, 'period was', 'periods were')} corrected, so ` +
-        `${sum(found.corrected.cameBack)} more than first billed`,
+        `${sum(corrected.money)} more than first billed`,
     );
   if (substituted.periods + corrected.periods > 0)
     printLine(`For the times and reasons, run: busbar meter gaps --dir ${dir}`);

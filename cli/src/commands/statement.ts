@@ -2,6 +2,7 @@
 // table or JSON, each figure with its proof.
 import type { Command } from 'commander';
 import { fetchStatement } from '../../../bills/src/statement/fetch.js';
+import { findJournalRange } from '../../../bills/src/statement/balance.js';
 import { checkStatement } from '../../../bills/src/statement/check.js';
 import { describeCorrection } from '../../../bills/src/statement/correctionText.js';
 import { edgesOf } from '../../../bills/src/statement/compose.js';
@@ -11,6 +12,7 @@ import { limitToMeter, STAGES, splitSum } from '../../../bills/src/statement/par
 import { spanWritten } from '../../../bills/src/statement/dates.js';
 import { written } from '../../../bills/src/statement/numbers.js';
 import { localText, rowsOf } from '../../../bills/src/statement/span.js';
+import { largest } from '../../../core/src/amount.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { messages } from '../../../messages/generated/en/statement.js';
 import { LANGUAGES } from '../../../messages/generated/languages.js';
@@ -94,6 +96,28 @@ async function statement(given: string | undefined, options: StatementOptions): 
   const at = localText(span.zone, Number(seal.timeMs + BigInt(built.community.aheadMs)));
   const by = `${seal.signers} ${seal.signers === 1 ? 'validator' : 'validators'}`;
   printLine(`proved       block ${seal.height} of ${at}, signed by ${by}`);
+  if (built.balance !== undefined && (await hasUnprovedEntry(client, built, seal.height)))
+    printLine(
+      'not listed   the newest booking has no proof until the next block: try again shortly',
+    );
+}
+
+/** Only a later block proves an event, so the balance ends before the entries from `height` on. */
+async function hasUnprovedEntry(
+  client: AccountAt['client'],
+  statement: Statement,
+  height: bigint,
+): Promise<boolean> {
+  const { fromMs, toMs } = findJournalRange(statement);
+  const span = { from: String(largest(fromMs, 0n)), to: String(toMs) };
+  const page = await client
+    .call('account_journal', { account: statement.account, ...span })
+    .catch((error: unknown) => {
+      // The blocks may have expired, and then none of them is the newest.
+      if (error instanceof ProtocolError) return undefined;
+      throw error;
+    });
+  return BigInt(page?.entries[0]?.height ?? 0) >= height;
 }
 
 /** undefined: no genesis file is there, or no proof. Throws BAD_PROOF where the node told wrong. */

@@ -66,6 +66,7 @@ export async function reportFinding(
   if (!isConfirmed) return;
   throw new (asJson ? ReportedFailure : ProtocolError)(
     found.kind === 'bill' ? 'CHECK_FAILED' : 'CONFLICT',
-    "the file repeats the home's finding: show this file to the operator and to your neighbours",
+    'the file is intact, and the check finds the same fault as the home. ' +
+      'Show this file to the operator and to your neighbours',
   );
 }

@@ -29,7 +29,10 @@ export function nameNeighbour({ account, nickname }: NamedNeighbour): string {
 
 export function describeConfirmation(confirmation: Confirmation): string {
   const { signers, neighbours, confirmed, settled, countedBy } = confirmation;
-  const signed = `${signers} of ${formatCount(neighbours, 'neighbour')} signed the same history`;
+  const signed =
+    neighbours === 0
+      ? 'the home has seen no signature of a neighbour yet'
+      : `${signers} of ${formatCount(neighbours, 'neighbour')} signed the same history`;
   const source =
     countedBy === 'home' ? 'by signatures that this home verified' : "by the operator's count";
   return settled === 0

@@ -9,6 +9,7 @@ import { Section } from '../../kit/section.js';
 import { Trouble } from '../../kit/trouble.js';
 import { dayStart, money, monthStart } from '../../show/numbers.js';
 import { isMetered } from '../../show/withoutTrading.js';
+import { hasAlarm } from '../../source/attention.js';
 import { useMy, useTold } from '../../source/live.js';
 import { hrefOf } from '../../source/route.js';
 import { hasResidualSharing, maySetUp, who } from '../../source/who.js';
@@ -84,7 +85,9 @@ function OwnDay({ first }: { readonly first: MyHomeAnswer }) {
   const { periods: days = [] } = useMy('my_periods', before, MONTH_EVERY_MS).value ?? {};
   const { periods = [] } = day.value ?? {};
   const month = { days, today: periods, todayMs: fromMs };
-  const [savedToday, savedThisMonth] = [savedIn(periods), savedInMonth(month)];
+  // A saving follows from the bills that an alarm disputes.
+  const savings = hasAlarm.value ? [] : [savedIn(periods), savedInMonth(month)];
+  const [savedToday, savedThisMonth] = savings;
   const history = market && meterReported && (
     <History nowMs={nowMs} periodMs={Number(market.periodMs)} />
   );
@@ -92,7 +95,7 @@ function OwnDay({ first }: { readonly first: MyHomeAnswer }) {
     <>
       <div class={flow === null && meterReported ? undefined : 'half'}>
         <Trouble of={day.trouble} />
-        {day.value !== undefined && (isPrepaid || !meterReported) && (
+        {day.value !== undefined && !hasAlarm.value && (isPrepaid || !meterReported) && (
           <Sentence saved={savedToday} hasMeter={meterReported} />
         )}
         <Loss saved={savedToday} bills={periods} />
