@@ -1,6 +1,6 @@
 // The most that a household may be debited for each purpose: by what it has signed, and by the
 // bills that its home has recomputed (light-clients 5.3).
-import { largest, least, sumOf } from '../../../core/src/amount.js';
+import { largest, least, MAX_AMOUNT, sumOf } from '../../../core/src/amount.js';
 import { type MarketConfig, wheelingOf } from '../../../core/src/markets.js';
 import { hasTrait } from '../../../core/src/mechanismTraits.js';
 import { computeSharedAmounts } from '../../../core/src/shared.js';
@@ -56,7 +56,8 @@ export function computeSignedAllowance(
     bonds,
     handling,
     locks: bonds + handling + LOCK_FACTOR * value * largest(listed, 1n),
-    transfers: hasRights(market) ? value : 0n,
+    // The taker of a resold contract signs no price. Each such payment is a warning.
+    transfers: !hasRights(market) ? 0n : unlimited.includes('energy') ? MAX_AMOUNT : value,
     // A call and a tie are paid before delivery.
     energy: value,
     fees: sumOf(tieQuotes.map((one) => one.energyWh)) * params.retail,

@@ -165,7 +165,7 @@ export class Auditor {
   commit({ books, resets, isCompared }: AuditedStep): void {
     if (books === undefined || resets !== this.#resets) return;
     this.#refusedMs = undefined;
-    const wasDay = (this.#books?.reconciledMs ?? 0n) / DAY;
+    const previousMs = this.#books?.reconciledMs ?? 0n;
     this.#books = books;
     if (!isCompared) return;
     // The books are stored with their finished periods first, so that a kill loses nothing.
@@ -174,10 +174,11 @@ export class Auditor {
       (one) => !(isStored && one.state !== 'open' && this.#earlier.put(formatKey(one), one)),
     );
     this.#books = { ...books, periods };
-    if (isStored && books.timeMs / DAY !== wasDay) this.#dropOld(books.timeMs);
+    if (isStored && books.timeMs / DAY !== previousMs / DAY)
+      this.#dropOld(books.timeMs, previousMs);
   }
 
-  #dropOld(nowMs: bigint): void {
+  #dropOld(nowMs: bigint, previousMs: bigint): void {
     const { markets } = this.#options.home.chain;
     const { readings, orders, commitments, mandates } = this.notes;
     const limitMs = nowMs - NOTES_MS;
@@ -189,8 +190,9 @@ export class Auditor {
           BigInt(period) * periodMs < limitMs || BigInt(period) > nowMs / periodMs + NOTED_AHEAD,
       ),
     );
+    // After an outage, the next comparison still needs them to explain the locks.
     commitments.dropWhere(
-      (id) => (commitments.get(id)?.untilMs ?? 0n) < nowMs - COMMITMENT_KEPT_MS,
+      (id) => (commitments.get(id)?.untilMs ?? 0n) < previousMs - COMMITMENT_KEPT_MS,
     );
     mandates.dropWhere((id) => (mandates.get(id)?.untilMs ?? 0n) < limitMs);
     this.#earlier.dropWhere((key) => {

@@ -83,7 +83,12 @@ export function checkEnergy(
   );
   const ownEnergy = range.startMs === startMs ? computeOwnEnergy(own) : undefined;
   // Under older rules, a correction that names another market leaves the record as it is.
-  const followsRegisters = supports(findPeriodVersion(chain, market, period), 'correctsByMeter');
+  // They also did not extend a meter's first period in a market.
+  const version = findPeriodVersion(chain, market, period);
+  const followsRegisters = supports(
+    version,
+    range.startMs === startMs ? 'correctsByMeter' : 'keepsEnrolments',
+  );
   const differences = counted && followsRegisters ? compareEnergy(counted, record) : [];
   if (differences.length > 0) return { differences };
   const report = (kind: NoticeKind, known: Energy): Partial<Report> => {
@@ -133,8 +138,9 @@ function checkSide({ market, contracts }: SettledPeriod, orders: OwnOrders, side
   const limitWh = mayAddUp ? sumOf(energies) : energies.reduce((a, b) => largest(a, b), 0n);
   const tradedWh = sumContracts(traded, (one) => one.energyWh);
   const found = unlimited.includes('energy') ? [] : compareWithLimit('tradedWh', limitWh, tradedWh);
-  // An order that names no price accepts the grid's.
-  const grid = unlimited.includes('price') ? [side === 'buy' ? params.retail : params.feedIn] : [];
+  // An order that names no price accepts the grid's, which a clearing may round down to the tick.
+  const gridPrice = side === 'buy' ? params.retail : params.feedIn - (params.feedIn % params.tick);
+  const grid = unlimited.includes('price') ? [gridPrice] : [];
   const limits = [...bids.map(({ price }) => price), ...prices, ...grid];
   if (limits.length === 0) return { differences: found, overpaid: 0n };
   const limit = limits.reduce((a, b) => (side === 'buy' ? largest(a, b) : least(a, b)));

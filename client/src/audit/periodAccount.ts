@@ -265,7 +265,8 @@ function explainSettled(period: Period, old: PeriodAccount, settled: SettledPeri
   const mayBeListedEarlier = contracts.some(
     (one) => one.isNegotiated && one.madeHeight <= (books.unlistedHeight ?? one.madeHeight),
   );
-  const unseen = findUnseen(period, mayBeListedEarlier);
+  // A quote for a tie can be signed as far ahead as a listing.
+  const unseen = findUnseen(period, mayBeListedEarlier || tied !== undefined);
   const { own } = input;
   const query = {
     account: period.account,

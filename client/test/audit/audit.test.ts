@@ -13,6 +13,17 @@ const SEEDS = [
   42068,
 ];
 
+/** So did these, in histories of 60 blocks. */
+const SHORT_SEEDS = [
+  [400007, 'a listing before the books'],
+  [530024, 'the income of a resale stays locked'],
+  [530130, 'the income of a tie stays locked'],
+  [540001, 'a move to another market before an upgrade'],
+  [540318, 'an outage of 53 days'],
+  [540352, 'a taken offer far above the retail price'],
+  [540429, 'a quote for a tie before the books'],
+] as const;
+
 /** The pinned seeds show their cases only under these rules, and without these parameters. */
 const PINNED = { highestVersion: 8, omitted: ['bondByBid', 'minPenaltyPpm'] } as const;
 
@@ -31,13 +42,9 @@ test('light-clients 5.3: honest histories raise no alarm', async () => {
     const falseAlarms = await auditSeed(seed, tally, { countersigns: true, ...PINNED });
     assert.deepEqual(falseAlarms, [], `seed ${seed} with countersignatures`);
   }
-  assert.deepEqual(
-    await auditSeed(400007, tally, { length: 60 }),
-    [],
-    'a listing before the books',
-  );
-  for (const seed of [530024, 530130])
-    assert.deepEqual(await auditSeed(seed, tally, { length: 60 }), [], `locked income, ${seed}`);
+  assert.deepEqual(await auditSeed(560040, tally, {}), [], 'a price rounded down to the tick');
+  for (const [seed, name] of SHORT_SEEDS)
+    assert.deepEqual(await auditSeed(seed, tally, { length: 60 }), [], name);
   for (const name of [
     'tallies checked whole',
     'records priced again',
