@@ -146,6 +146,9 @@ const BESIDE: Readonly<Record<string, readonly string[]>> = {
   'sim grid out': [],
   // Without a figure it only lists them.
   'figures out': ['004-1'],
+  // Without days it only shows the notice.
+  'market notice': ['30'],
+  'market notice days': [],
   'meter bind': ['--public-key', KEY],
   'meter describe': ['--key-holder', 'home'],
   'flex k': ['--g', '1'],

@@ -216,12 +216,13 @@ async function erase({ site, centre, genesis }: Street, { id, account }: Home | 
   await site.call('members_erase', { id, force: true });
 }
 
-/** The home says where its knowledge begins, and checks its bills again from there. */
+/** The home has lost no money, says that records have expired, and checks its bills again. */
 async function checkReturn(home: JoinedHome) {
   await home.start();
-  await home.waitForStatus(/bills from 2031-01\S+ to 2033-01\S+ could not be checked/);
+  await home.waitForStatus(/"notChecked":\[[^\]]*whose record has expired/);
   const { attention } = await home.waitForAudit();
-  for (const text of attention) assert.match(text, /the meter has sent no value/);
+  for (const text of attention)
+    assert.match(text, /the meter has sent no value|Meters that have left your market .*: 2\./);
   const show = (month: string) => home.run('statement', '--dir', 'home', '--month', month);
   await assert.rejects(show('2031-02'), /history within reach begins on 2031-12/);
   assert.match(await show('2032-12'), /proved +block/);

@@ -55,6 +55,11 @@ export async function addValidators(centre: Computer): Promise<Neighbours> {
   const fir = await joinMachine(centre, 'fir');
   await waitForBlocks(centre, [oak, elm, ash]);
   await centre.type('neighbours: promote', /validators/, { add: '--yes oak elm ash' });
+  // A new set of validators begins a few blocks after its proposal.
+  await until('four validators', async () => {
+    const { validators } = await centre.client.call('chain_validators', {});
+    return validators.length === 4;
+  });
   const [id] = await centre.type('validators: validator replace', /\b[0-9a-f]{8}/, YES);
   await approve(id, [oak, ash]);
   await until('the new validator', async () =>

@@ -76,7 +76,8 @@ async function useEnergyUntilParked(centre: Computer, { home }: Computer): Promi
       exportKwh: Number(METER.export),
     });
     await jumpTo(centre, endMs);
-    return (await countParked(centre)) >= 2;
+    // The books of a month close with the first bill after it.
+    return (await countParked(centre)) >= 2 && endMs > MONTH_END_MS;
   });
 }
 
