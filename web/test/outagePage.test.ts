@@ -48,7 +48,9 @@ test('one banner names the bond until its deadline', { skip: noBrowser }, async 
   assert.doesNotMatch(await banners.innerText(), /forfeit|Nothing is lost/);
 
   isCut = false;
-  await community.advanceUntil('no warning', () => ann.status.attention.length === 0);
+  const hasOnlyForfeit = () => /^A sealed bid [^\n]*$/.test(ann.status.attention.join('\n'));
+  await community.advanceUntil('only the notice of the forfeit', hasOnlyForfeit);
+  assert.match(`${ann.status.attention}`, /0\.935 CNY/);
   const losses = await community.advanceUntil('the bill', () => ann.status.today.losses);
   assert.deepEqual(losses, [{ cause: 'forfeited', amount: '0.94' }]);
   await tab.getByText(/worse off today/).waitFor();
