@@ -30,6 +30,7 @@ import { LABELS, ORIGINS } from '../../../state/src/certificates/tables.js';
 import { READING_BATCHES } from '../../../state/src/boundary/tables.js';
 import { SHEET_SEED } from '../../../state/src/sheets/tables.js';
 import { decodeBlock } from '../../../core/src/block.js';
+import { decodeTx } from '../../../core/src/tx.js';
 import { SIGNATURE_BYTES } from '../../../core/src/ed25519.js';
 
 const OPTIONS = {
@@ -137,19 +138,22 @@ const leaks = (
   [...texts].flatMap(([method, text]) => foundIn(text, planted).map((name) => `${method} ${name}`));
 
 /** What would let a household compute the salts of events (light-clients 4.2a). */
-function listSecrets(view: FakeView): Record<string, string> {
+function listSecrets(view: FakeView, own?: string): Record<string, string> {
   const all: Uint8Array[] = [present(view.world().get(SHEET_SEED, ''), 'a secret').secret];
   for (let height = 1n; height <= view.tip().height; height++) {
     const [first] = view.receiptsOf(height) ?? [];
     if (first !== undefined) all.push(present(first.secret, 'events are salted'));
     const block = present(decodeBlock(present(view.blockBytes(height), 'bytes')), 'a block');
-    all.push(...block.txs.map((tx) => tx.subarray(-SIGNATURE_BYTES)));
+    // A household knows the signatures that it has made.
+    const isOthers = (tx: Uint8Array): boolean =>
+      printAccount(present(decodeTx(view.chain.chainId, tx), 'a transaction').sender) !== own;
+    all.push(...block.txs.filter(isOthers).map((tx) => tx.subarray(-SIGNATURE_BYTES)));
   }
   return Object.fromEntries(all.map((bytes, index) => [`secret ${index}`, toHex(bytes)]));
 }
 
 test('a household sees nothing of its neighbours in any answer or event', async () => {
-  const { calls, walk, view } = await started();
+  const { calls, walk, view, coal } = await started();
   assert.deepEqual(Object.keys(calls).sort(), Object.keys(METHODS).sort(), 'say how to call it');
   const all = leaks(await walk('operator'), { ...METER, ...HOME });
   // What the operator sees shows that the walk would find it.
@@ -162,7 +166,8 @@ test('a household sees nothing of its neighbours in any answer or event', async 
   ])
     assert.ok(all.includes(known), `${known} of ${all.join(', ')}`);
   const secrets = listSecrets(view);
-  assert.deepEqual(leaks(await walk('home'), { ...METER, ...HOME, ...secrets }), []);
+  const unknown = listSecrets(view, coal);
+  assert.deepEqual(leaks(await walk('home'), { ...METER, ...HOME, ...unknown }), []);
   assert.deepEqual(leaks(await walk('program'), { ...METER, ...secrets }), []);
 });
 
