@@ -116,7 +116,10 @@ test('approved and withdrawn terms are announced once, with old value, new value
   newer.propose(3n * PERIODS_A_DAY, { retail: 400n });
   newer.look();
   newer.send('withdrawTerms', { market: 'spot', period: 3n * PERIODS_A_DAY });
-  assert.match(`${newer.look()}`, /from 1970-01-04.* is withdrawn.* 0\.3 EUR.kWh instead of 0\.4/);
+  assert.match(
+    `${newer.look()}`,
+    /from 1970-01-04.* is withdrawn.* 0\.3 EUR.kWh instead of the planned 0\.4/,
+  );
 });
 
 test('markets that open and close are announced, and so is a move of the own meter', () => {
