@@ -76,8 +76,7 @@ async function useEnergyUntilParked(centre: Computer, { home }: Computer): Promi
       exportKwh: Number(METER.export),
     });
     await jumpTo(centre, endMs);
-    // The books of a month close with the first bill after it.
-    return (await countParked(centre)) >= 2 && endMs > MONTH_END_MS;
+    return (await countParked(centre)) >= 2;
   });
 }
 
@@ -92,8 +91,12 @@ export async function retryParked(centre: Computer, home: Computer): Promise<voi
   await centre.start();
   await propose(centre, 'parked-periods: retry');
   await until('the settlement', async () => (await countParked(centre)) === 0);
-  // Periods whose readings came after a jump have later deadlines.
-  await jumpTo(centre, Date.now() + 8 * PERIOD_MS);
+  // Each jump postpones the deadlines of periods. Last month closes with the first bill after it.
+  const first = { market: 'spot', period: String(MONTH_END_MS / PERIOD_MS) };
+  await until('the first bill of this month', async () => {
+    await jumpTo(centre, Date.now() + PERIOD_MS);
+    return (await centre.client.call('market_period', first)).phase === 'settled';
+  });
   await centre.openConsole();
 }
 
@@ -108,6 +111,7 @@ export async function useHome(home: Computer): Promise<void> {
   await home.type('home: meter gaps', /periods? measured/);
   await home.type('home: account journal', /grid-purchase/);
   await home.type('trading: --only-local', /not with other regions/);
+  await home.type('statement: verify balance.json', /available [\d.]+ EUR/, { cwd: 'busbar/home' });
 }
 
 export async function keepBooks(centre: Computer): Promise<void> {
