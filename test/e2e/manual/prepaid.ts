@@ -81,6 +81,7 @@ async function useEnergyUntilParked(centre: Computer, { home }: Computer): Promi
 }
 
 export async function retryParked(centre: Computer, home: Computer): Promise<void> {
+  const { account } = (await centre.site.call('members_get', { id: 1 })).details;
   await useEnergyUntilParked(centre, home);
   await centre.type('parked-periods: busbar parked', /spot .* settle/);
   await centre.stop();
@@ -91,11 +92,11 @@ export async function retryParked(centre: Computer, home: Computer): Promise<voi
   await centre.start();
   await propose(centre, 'parked-periods: retry');
   await until('the settlement', async () => (await countParked(centre)) === 0);
-  // Each jump postpones the deadlines of periods. Last month closes with the first bill after it.
-  const first = { market: 'spot', period: String(MONTH_END_MS / PERIOD_MS) };
-  await until('the first bill of this month', async () => {
+  // Each jump postpones the deadlines of periods, so no fixed time closes last month.
+  await until('the close of last month', async () => {
     await jumpTo(centre, Date.now() + PERIOD_MS);
-    return (await centre.client.call('market_period', first)).phase === 'settled';
+    const asked = { account, at: [String(MONTH_END_MS)] };
+    return (await centre.client.call('account_totals', asked)).lines[0]?.closed;
   });
   await centre.openConsole();
 }
