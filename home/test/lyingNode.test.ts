@@ -30,13 +30,16 @@ import {
 async function checkWrongBill(
   { community, chain, ann, bob, dir, periodMs, repeat }: Scene,
   lie: LieName,
+  mechanism: Mechanism,
 ) {
   chain.lie = lie;
   await community.advanceUntil('the lie', () => chain.toldMs, periodMs / 3);
   // A trade is billed two or three periods after it is made.
   await community.advanceBy((lie === 'trade' ? 4 : 1) * periodMs);
   assert.match(ann.status.attention.join(), /^a bill is wrong: .* a difference of .*busbar verify/);
-  assert.deepEqual(bob.status.attention, []);
+  // In `call`, the buyer has paid the true price of the altered contract.
+  if (lie === 'trade' && mechanism === 'call') assert.match(`${bob.status.attention}`, /is wrong/);
+  else assert.deepEqual(bob.status.attention, []);
   const alarm = readAlarm(homePaths(dir).alarm);
   const repeated = await repeat(alarm?.file ?? '');
   assert.deepEqual([repeated.code, repeated.finding], ['CHECK_FAILED', 'bill']);
@@ -76,7 +79,7 @@ for (const [index, [mechanism, layout]] of CASES.entries()) {
   test(`light-clients 5.1: ${mechanism} on ${layout}, lie "${lie}"`, async (t) => {
     const scene = await openScene(t, mechanism, layout);
     if (lie === 'admits' || lie === 'denies') await checkRewrite(scene, lie);
-    else await checkWrongBill(scene, lie);
+    else await checkWrongBill(scene, lie, mechanism);
   });
 }
 
