@@ -5,6 +5,14 @@ import type { EndpointFile } from '../../../lab/src/network/files.js';
 
 const SPANS = ['busbar_build_seconds', 'busbar_execute_seconds', 'busbar_disk_write_seconds'];
 
+/** Returns undefined if the node refuses, because its clients have used up their share of time. */
+export async function fetchMetrics(url: string, token?: string): Promise<string | undefined> {
+  const headers = { authorization: `Bearer ${token}` };
+  const response = await fetch(new URL('/metrics', url), { headers });
+  const text = await response.text();
+  return response.ok ? text : undefined;
+}
+
 export class NodeWatch {
   readonly node: EndpointFile;
   height = 0;
@@ -23,11 +31,8 @@ export class NodeWatch {
   }
 
   async #read(): Promise<void> {
-    const headers = { authorization: `Bearer ${this.node.token}` };
-    const response = await fetch(new URL('/metrics', this.node.rpc), { headers });
-    const text = await response.text();
-    // A node whose clients have used up their share of its time refuses; the next reading counts.
-    if (!response.ok) return;
+    const text = await fetchMetrics(this.node.rpc, this.node.token);
+    if (text === undefined) return;
     const findValue = (name: string): number =>
       Number(present(new RegExp(`^${name}(?:\\{.*\\})? (\\S+)$`, 'm').exec(text)?.[1], name));
     const busyMs = SPANS.reduce((sum, span) => sum + 1000 * findValue(`${span}_sum`), 0);

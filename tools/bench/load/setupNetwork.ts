@@ -21,7 +21,7 @@ import { BusbarUnderLoad, type LoadAccount } from './busbar.js';
 import { type RunningCommand, startCommand } from './command.js';
 import { type LoadedNetwork, post, sodium, type Submission } from './offer.js';
 
-const FOUNDING = '--name Bench --country AT --market call --feed-in 0.08 --retail 0.30 --no-open';
+const FOUNDING = '--name Bench --country AT --feed-in 0.08 --retail 0.30 --no-open';
 const LOCAL = '--port 0 --host 127.0.0.1 --no-service --json';
 const NEIGHBOURS = ['machine-2', 'machine-3', 'machine-4'];
 /** Fewer than `senderQuota` allows the centre to have pending. */
@@ -33,6 +33,16 @@ interface Centre {
   readonly publicKey: PublicKey;
 }
 
+export const listSetupArguments = (dir: string, answers: string): string[] => [
+  'setup',
+  '--dir',
+  dir,
+  ...`${answers} ${LOCAL}`.split(' '),
+];
+
+export const formatFounding = (market: 'call' | 'metered'): string =>
+  `${FOUNDING} --market ${market}${market === 'metered' ? ' --price 0.19' : ''}`;
+
 /** The console would do this, but this build cannot open the register of an older one. */
 function inviteNeighbour({ dir, chainId, publicKey }: Centre, label: string): string {
   const { dataDir, listen: address } = loadOptions(dir);
@@ -42,7 +52,7 @@ function inviteNeighbour({ dir, chainId, publicKey }: Centre, label: string): st
   return MACHINE_INVITATION.print({ chainId, centre: { publicKey, address }, secret });
 }
 
-async function sendAll(network: LoadedNetwork, txs: readonly Submission[]): Promise<void> {
+export async function sendAll(network: LoadedNetwork, txs: readonly Submission[]): Promise<void> {
   for (let at = 0; at < txs.length; at += SENT_AT_ONCE) {
     const part = txs.slice(at, at + SENT_AT_ONCE);
     await post(present(network.targets[0], 'the centre'), `[${part.map(({ call }) => call)}]`);
@@ -50,7 +60,7 @@ async function sendAll(network: LoadedNetwork, txs: readonly Submission[]): Prom
   }
 }
 
-async function admitHomes(network: BusbarUnderLoad, centre: LoadAccount): Promise<void> {
+export async function admitHomes(network: BusbarUnderLoad, centre: LoadAccount): Promise<void> {
   const admit = ({ key: { publicKey } }: LoadAccount): Submission =>
     network.signAs(centre, 'admit', {
       market: '',
@@ -89,9 +99,9 @@ export async function startSetupNetwork(
   program: string,
 ): Promise<LoadedNetwork> {
   const setUp = (name: string, args: string): Promise<RunningCommand> =>
-    startCommand([program, 'setup', '--dir', join(parent, name), ...`${args} ${LOCAL}`.split(' ')]);
+    startCommand([program, ...listSetupArguments(join(parent, name), args)]);
   const dir = join(parent, 'centre');
-  const first = await setUp('centre', FOUNDING);
+  const first = await setUp('centre', formatFounding('call'));
   const chainId = fromHex(JSON.parse(first.output).chainId) as Hash;
   const key = await openSigner({ key: keyFileOf(loadOptions(dir)) }, false);
   const joining = NEIGHBOURS.map((name) => {
