@@ -4,7 +4,8 @@
 //       [--against DIR] [--restart] [--profile FILE] [--by-method]
 // `--against` repeats each run with the centre and homes of that built checkout. `--restart`
 // restarts the centre before the last period, which is then reported apart. `--profile` writes a
-// CPU profile of the centre for the other periods of this checkout's last run.
+// CPU profile of the centre for the other periods of this checkout's last run; profiling adds to
+// its CPU time.
 //
 // The centre has one core, and all homes share a process on the other. Two periods warm up, and
 // the second measured one has a checkpoint. The homes start with the bills of the day before, as on

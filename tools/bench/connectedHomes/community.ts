@@ -41,16 +41,13 @@ export async function checkIdle(pid: number): Promise<boolean> {
   return readMainThreadMs(pid) - beforeMs < IDLE_CPU_SHARE * POLL_MS;
 }
 
-function createFolder(parent: string): string {
-  const dir = mkdtempSync(join(parent, 'busbar-homes-'));
-  process.once('exit', () => rmSync(dir, { recursive: true, force: true, maxRetries: 5 }));
-  return dir;
-}
+const createFolder = (parent: string): string => mkdtempSync(join(parent, 'busbar-homes-'));
 
 export class Community {
   readonly centre: Centre;
   readonly homes: Control<HomesCommands>;
   readonly #build: string;
+  readonly #centreDir = createFolder(tmpdir());
   /** In memory, because a home that waits for the disk would hold up all others. */
   readonly #homesDir = createFolder('/dev/shm');
   readonly #socket = join(this.#homesDir, 'homes.sock');
@@ -63,8 +60,9 @@ export class Community {
   constructor(build: string) {
     this.#build = build;
     const getOffsetMs = (): number => this.#offsetMs;
-    this.centre = new Centre({ build, dir: createFolder(tmpdir()), getOffsetMs });
+    this.centre = new Centre({ build, dir: this.#centreDir, getOffsetMs });
     this.homes = createControl(this.#socket);
+    process.once('exit', this.#removeFolders);
   }
 
   get nowMs(): number {
@@ -134,4 +132,15 @@ export class Community {
   async stopHomes(): Promise<void> {
     await this.#process?.stop();
   }
+
+  async close(): Promise<void> {
+    await this.centre.stop();
+    process.off('exit', this.#removeFolders);
+    this.#removeFolders();
+  }
+
+  readonly #removeFolders = (): void => {
+    for (const dir of [this.#centreDir, this.#homesDir])
+      rmSync(dir, { recursive: true, force: true, maxRetries: 5 });
+  };
 }

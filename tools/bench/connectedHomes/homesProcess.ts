@@ -3,6 +3,7 @@
 //   node --expose-gc homesProcess.js BUILD SOCKET OFFSET_MS
 import { subscribe } from 'node:diagnostics_channel';
 import type { Socket } from 'node:net';
+import { monitorEventLoopDelay } from 'node:perf_hooks';
 import type { Trading } from '../../../client/src/trading/trading.js';
 import { HOME_ANSWER_MS } from '../../../core/src/limits.js';
 import type { DiaryLine } from '../../../home/src/folder/diary.js';
@@ -19,7 +20,7 @@ export interface HomesState {
   readonly dropped: number;
   /** Connections that ended before the centre sent a byte. */
   readonly unanswered: number;
-  /** Requests under way. */
+  /** Pending timeouts of requests and retries. */
   readonly awaited: number;
   /** Chain ms at which the first home has something to do. */
   readonly dueMs: number;
@@ -43,7 +44,10 @@ const clock: Clock = {
 };
 
 const sockets: Socket[] = [];
-subscribe('net.client.socket', (message) => sockets.push((message as { socket: Socket }).socket));
+subscribe('net.client.socket', (message) => {
+  const { socket } = message as { socket: Socket };
+  socket.once('connect', () => sockets.push(socket));
+});
 
 const { startHome } = await importFrom<typeof import('../../../home/src/run/program.js')>(
   build,
@@ -70,7 +74,13 @@ function countWarning({ weight, text }: DiaryLine): void {
   warnings[pattern] = (warnings[pattern] ?? 0) + 1;
 }
 
-const isAwaited = (one: LongTimeout): boolean => one.ms === HOME_ANSWER_MS && !deadlines.has(one);
+const delays = monitorEventLoopDelay({ resolution: 20 });
+delays.enable();
+
+/** Shorter and longer timeouts of a home repeat forever. */
+const MIN_AWAITED_MS = 10_000;
+const isAwaited = (one: LongTimeout): boolean =>
+  one.ms >= MIN_AWAITED_MS && one.ms <= HOME_ANSWER_MS && !deadlines.has(one);
 
 const commands = {
   async start(plan: HomePlan): Promise<void> {
@@ -95,6 +105,12 @@ const commands = {
       awaited: [...timeouts.values()].filter(isAwaited).length,
       dueMs: Math.min(Number.MAX_SAFE_INTEGER, ...[...traders].map((one) => one.findDueMs())),
     };
+  },
+  /** Since the last call. Long stalls mean that this process, not the centre, was the limit. */
+  takeLongestStallMs(): number {
+    const ms = delays.max / 1e6;
+    delays.reset();
+    return ms;
   },
   measureLiveBytes(): number {
     globalThis.gc?.();

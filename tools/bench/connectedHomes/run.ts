@@ -44,8 +44,9 @@ async function measureRestart(community: Community, period: number, homes: numbe
     measureSpan(community, period, 1),
     waitForHomes(),
   ]);
-  // The counters of the new process start at zero.
-  const before = { ...last, mainThreadMs: 0, centreMs: 0, metrics: new Map() };
+  // The counters of the new process start at zero, and the restart itself ends all connections.
+  const dropped = last.dropped + last.open;
+  const before = { ...last, dropped, mainThreadMs: 0, centreMs: 0, metrics: new Map() };
   return { span: { first: period, periods: 1, before, after }, backMs };
 }
 
@@ -82,7 +83,7 @@ async function measure(community: Community, options: RunOptions, enter: (stage:
     ["centre's CPU for a small block, ms", blockMs],
     ["centre's memory, MiB", centreMib[0]],
     ["centre's peak memory, MiB", centreMib[1]],
-    ["a home's live memory without its code, kB", liveBytes / homes / 1000],
+    ['live heap and buffers of a home, kB', liveBytes / homes / 1000],
   ];
   if (restart === undefined) return rows;
   const back: Row = ['all homes connected after, s', restart.backMs / 1000];
@@ -104,6 +105,6 @@ export async function measureRun(options: RunOptions): Promise<readonly Row[]> {
     stage = next;
   });
   clearInterval(timer);
-  await community.centre.stop();
+  await community.close();
   return rows;
 }

@@ -10,6 +10,8 @@ export interface Usage extends HomesState {
   readonly mainThreadMs: number;
   readonly centreMs: number;
   readonly homesMs: number;
+  /** Of the homes' process, since the last reading. */
+  readonly longestStallMs: number;
   readonly metrics: ReadonlyMap<string, number>;
 }
 
@@ -37,6 +39,7 @@ export async function readUsage({ centre, homes, homesPid }: Community): Promise
     mainThreadMs: readMainThreadMs(centre.pid),
     centreMs: cpuUsOf(centre.pid) / 1000,
     homesMs: cpuUsOf(homesPid) / 1000,
+    longestStallMs: await homes('takeLongestStallMs'),
     ...(await homes('readState')),
   };
 }
@@ -75,5 +78,6 @@ export function describeUsage(span: Span, homes: number, isByMethod: boolean): R
     ['requests refused with RPC_LIMIT', sumGrowth(span, REQUESTS, '"RPC_LIMIT"')],
     ['connections refused', sumGrowth(span, 'busbar_homes_refused_total') + grown('unanswered')],
     ['connections dropped', grown('dropped')],
+    ["longest stall of the homes' process, s", span.after.longestStallMs / 1000],
   ];
 }
