@@ -122,6 +122,7 @@ function madeEvents(view: NodeView, height: bigint): EventsOfBlock | undefined {
   const { head, hash } = headerOf(view, height);
   const { tag: _, ...fields } = head;
   const header: ChainEvent = { topic: 'headers', about: '', data: { hash, ...fields } };
+  const headers = [header];
   const blockPart = once(() => {
     const block = present(decodeBlock(blockBytesOf(view, height)), 'a stored block decodes');
     const ids = block.txs.map((tx) => txIdOf(view.chain.chainId, tx));
@@ -135,8 +136,7 @@ function madeEvents(view: NodeView, height: bigint): EventsOfBlock | undefined {
   });
   return {
     height,
-    upTo: (last) =>
-      last === 'headers' ? [header] : last === 'blocks' ? blockPart().events : all(),
+    upTo: (last) => (last === 'headers' ? headers : last === 'blocks' ? blockPart().events : all()),
   };
 }
 

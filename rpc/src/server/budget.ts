@@ -20,9 +20,17 @@ export interface Timing {
   cpuMs?(): number;
 }
 
+/** Asking the system takes as long as a small request, so an answer is good for this long. */
+const CPU_READING_MS = 2;
+const lastReading = { atMs: Number.NEGATIVE_INFINITY, cpuMs: 0 };
+
 function readProcessCpuMs(): number {
-  const { user, system } = process.cpuUsage();
-  return (user + system) / 1000;
+  const nowMs = performance.now();
+  if (nowMs - lastReading.atMs >= CPU_READING_MS) {
+    const { user, system } = process.cpuUsage();
+    Object.assign(lastReading, { atMs: nowMs, cpuMs: (user + system) / 1000 });
+  }
+  return lastReading.cpuMs + nowMs - lastReading.atMs;
 }
 
 const realTiming: Timing = {
@@ -41,7 +49,7 @@ export function startStopwatch(timing: Timing = realTiming): Stopwatch {
   return () => {
     const passedMs = timing.now() - startMs;
     // The processor time includes other threads.
-    const workedMs = Math.min(passedMs, readCpuMs() - startCpuMs);
+    const workedMs = Math.max(0, Math.min(passedMs, readCpuMs() - startCpuMs));
     return [workedMs, passedMs - workedMs];
   };
 }
@@ -63,13 +71,23 @@ export interface Pace {
 
 const USED_UP = "this client has used up its share of the node's processing time";
 
-/** What all clients of a server share. */
+/** What one budget has used and the share has not paid yet. */
+interface Debt {
+  /** The level of the share at which it is paid. */
+  levelMs: number;
+}
+
+/**
+ * What all clients of a server share. Passing time pays an equal part of every debt, so one number,
+ * the level, stands for all payments, and a call costs the same however many clients there are.
+ */
 export class Share {
   readonly timing: Timing;
   /** Of the event loop. */
   readonly percent: number;
-  /** Those with something that is not paid for. */
-  readonly users = new Set<Budget>();
+  /** The open debts with the level that each had when it was listed, the lowest last. */
+  readonly #open: { readonly debt: Debt; readonly levelMs: number }[] = [];
+  #levelMs = 0;
   #paidAt: number;
 
   constructor(timing: Timing = realTiming, percent = RPC_SHARE_PERCENT) {
@@ -78,17 +96,49 @@ export class Share {
     this.#paidAt = timing.now();
   }
 
-  /** The time since the last call pays for what was used: an equal part each, the modest first. */
-  pay(stalledMs = 0): void {
+  get debtors(): number {
+    return this.#open.length;
+  }
+
+  charge(debt: Debt, ms: number, stalledMs: number): void {
+    this.#pay(stalledMs);
+    const isOpen = debt.levelMs > this.#levelMs;
+    debt.levelMs = Math.max(debt.levelMs, this.#levelMs) + ms;
+    if (!isOpen) this.#list(debt);
+  }
+
+  measure(debt: Debt): number {
+    this.#pay(0);
+    return Math.max(0, debt.levelMs - this.#levelMs);
+  }
+
+  #list(debt: Debt): void {
+    const { levelMs } = debt;
+    if (levelMs <= this.#levelMs) return;
+    let [low, high] = [0, this.#open.length];
+    while (low < high) {
+      const middle = (low + high) >> 1;
+      if ((this.#open[middle] as Debt).levelMs > levelMs) low = middle + 1;
+      else high = middle;
+    }
+    this.#open.splice(low, 0, { debt, levelMs });
+  }
+
+  #pay(stalledMs: number): void {
     const now = this.timing.now();
     let leftMs = (Math.max(0, now - this.#paidAt - stalledMs) * this.percent) / 100;
     this.#paidAt = now;
-    const users = [...this.users].sort((a, b) => a.usedMs - b.usedMs);
-    for (const [i, user] of users.entries()) {
-      const paidMs = Math.min(user.usedMs, leftMs / (users.length - i));
-      leftMs -= paidMs;
-      user.usedMs -= paidMs;
-      if (user.usedMs === 0) this.users.delete(user);
+    for (let lowest = this.#open.at(-1); lowest !== undefined; lowest = this.#open.at(-1)) {
+      const neededMs = (lowest.levelMs - this.#levelMs) * this.debtors;
+      if (neededMs > leftMs) {
+        this.#levelMs += leftMs / this.debtors;
+        return;
+      }
+      leftMs -= neededMs;
+      this.#levelMs = lowest.levelMs;
+      this.#open.pop();
+      // It may have grown since it was listed.
+      this.#list(lowest.debt);
     }
   }
 }
@@ -97,8 +147,8 @@ export class Share {
 export class Budget implements Pace {
   readonly #share: Share;
   readonly #isExempt: boolean;
-  /** Of the loop's time, and not paid for yet. Who was quiet may take RPC_BURST_MS at once. */
-  usedMs = 0;
+  /** Who was quiet may take RPC_BURST_MS at once. */
+  readonly #debt: Debt = { levelMs: 0 };
   #waiting = 0;
   #last: Promise<unknown> = Promise.resolve();
   #lastWork: Promise<unknown> = Promise.resolve();
@@ -122,18 +172,14 @@ export class Budget implements Pace {
   }
 
   spend(ms: number, stalledMs = 0): void {
-    if (this.#isExempt) return;
-    this.#share.pay(stalledMs);
-    this.usedMs += ms;
-    this.#share.users.add(this);
+    if (!this.#isExempt) this.#share.charge(this.#debt, ms, stalledMs);
   }
 
   /** Until it has something left, as things stand; 0: it has. */
   waitMs(): number {
-    const { users, percent } = this.#share;
-    this.#share.pay();
-    const overMs = this.usedMs - RPC_BURST_MS;
-    return overMs < 0 ? 0 : Math.ceil(((overMs + 1) * users.size * 100) / percent);
+    const overMs = this.#share.measure(this.#debt) - RPC_BURST_MS;
+    const { debtors, percent } = this.#share;
+    return overMs < 0 ? 0 : Math.ceil(((overMs + 1) * debtors * 100) / percent);
   }
 
   /** Whether who comes now need not wait. */

@@ -6,7 +6,7 @@ import { RPC_MAX_SUBSCRIPTIONS } from '../../../core/src/limits.js';
 import { type Budget, Slices } from './budget.js';
 import { drained, isFull, type Reader } from './drain.js';
 import { toJson } from '../protocol/encode.js';
-import { type ChainEvent, type EventsOfBlock, TOPICS, type Topic } from '../protocol/events.js';
+import { type ChainEvent, TOPICS, type Topic } from '../protocol/events.js';
 import type { EventCursor, Filter, Subscriber } from './method.js';
 import type { NodePort } from './ports.js';
 
@@ -27,10 +27,11 @@ export interface Subscriptions extends Subscriber {
 
 interface Subscription {
   readonly id: string;
-  readonly filters: readonly Filter[];
+  /** Of its filters. */
+  readonly names: readonly string[];
   /** Of the filters, the one whose events come last in a block. */
   readonly lastTopic: Topic;
-  /** The last event that was sent or passed over. */
+  /** The next event that may be sent. */
   height: bigint;
   index: number;
 }
@@ -45,10 +46,28 @@ function dataText(event: ChainEvent): string {
   return text;
 }
 
-const wants = (filters: readonly Filter[], event: ChainEvent): boolean =>
-  filters.some(
-    ({ topic, about }) => topic === event.topic && (about === undefined || about === event.about),
-  );
+/** For a list of events, the indexes of those of each topic, and of each subject in it. */
+const indexes = new WeakMap<readonly ChainEvent[], Map<string, number[]>>();
+
+const nameFilter = (topic: Topic, about: string | undefined): string =>
+  about === undefined ? topic : `${topic}:${about}`;
+
+function indexEvents(events: readonly ChainEvent[]): ReadonlyMap<string, readonly number[]> {
+  const byName = indexes.get(events) ?? new Map<string, number[]>();
+  if (indexes.has(events)) return byName;
+  for (const [index, { topic, about }] of events.entries())
+    for (const name of [topic, nameFilter(topic, about)])
+      if (byName.get(name)?.push(index) === undefined) byName.set(name, [index]);
+  indexes.set(events, byName);
+  return byName;
+}
+
+/** The indexes of the events that a subscription wants, in ascending order. */
+function listWanted({ names }: Subscription, events: readonly ChainEvent[]): readonly number[] {
+  const byName = indexEvents(events);
+  if (names.length === 1) return byName.get(names[0] as string) ?? [];
+  return [...new Set(names.flatMap((name) => byName.get(name) ?? []))].sort((a, b) => a - b);
+}
 
 const lastTopicOf = (filters: readonly Filter[]): Topic =>
   TOPICS.findLast((topic) => filters.some((filter) => filter.topic === topic)) ?? TOPICS[0];
@@ -60,8 +79,10 @@ export function createSubscriptions(needs: SubscriptionNeeds): Subscriptions {
   let next = 1;
   let pumping = false;
   let stop: (() => void) | undefined;
+  const isBehind = (): boolean =>
+    [...active.values()].some(({ height }) => height <= needs.port.finalHeight());
   const poke = (): void => {
-    if (pumping || active.size === 0) return;
+    if (pumping || !isBehind()) return;
     pumping = true;
     void pump(needs, active)
       .catch((error: unknown) => {
@@ -71,8 +92,7 @@ export function createSubscriptions(needs: SubscriptionNeeds): Subscriptions {
       })
       .then(() => {
         pumping = false;
-        const behind = [...active.values()].some((s) => s.height < needs.port.finalHeight());
-        if (behind) setImmediate(poke);
+        if (isBehind()) setImmediate(poke);
       });
   };
   return {
@@ -86,8 +106,13 @@ export function createSubscriptions(needs: SubscriptionNeeds): Subscriptions {
         });
       const start = from ?? endOf(needs.port, needs.port.finalHeight());
       checkKept(needs.port, start);
-      const lastTopic = lastTopicOf(filters);
-      const subscription: Subscription = { id: String(next++), filters, lastTopic, ...start };
+      const subscription: Subscription = {
+        id: String(next++),
+        names: filters.map(({ topic, about }) => nameFilter(topic, about)),
+        lastTopic: lastTopicOf(filters),
+        height: start.height,
+        index: start.index + 1,
+      };
       active.set(subscription.id, subscription);
       stop ??= needs.port.onFinal(poke);
       // After the answer to this call.
@@ -127,66 +152,54 @@ function checkKept(port: SubscriptionNeeds['port'], from: EventCursor): void {
   );
 }
 
-/** Brings every subscription to the newest final block. */
+/**
+ * Brings every subscription to the newest final block. It waits only through `slices`: all
+ * connections begin in one tick, and any other wait would charge each for the work of the others.
+ */
 async function pump(needs: SubscriptionNeeds, active: Map<string, Subscription>): Promise<void> {
-  const slices = new Slices(needs.budget);
+  const { port, reader, budget } = needs;
+  const slices = new Slices(budget);
+  // A subscription waits for its turn however long that takes.
+  const pace = budget.withoutRefusal;
   try {
     for (const subscription of [...active.values()])
-      if (!(await advance({ needs, active, slices }, subscription))) return;
+      while (active.has(subscription.id) && subscription.height <= port.finalHeight()) {
+        if (slices.isFull() || !slices.isFree()) await slices.next();
+        const unpacking = port.unpackEvents?.(subscription.height, subscription.lastTopic, pace);
+        if (unpacking !== undefined) await slices.without(unpacking);
+        if (isFull(reader) && !(await slices.without(drained(reader)))) return;
+        if (!active.has(subscription.id)) break;
+        const block = port.events(subscription.height);
+        if (block === undefined && subscription.height > 0n) {
+          active.clear();
+          return reader.drop('this node no longer keeps the blocks after this cursor');
+        }
+        sendEvents({ needs, slices }, subscription, block?.upTo(subscription.lastTopic) ?? []);
+      }
   } finally {
     slices.end();
   }
 }
 
-interface Pump {
-  readonly needs: SubscriptionNeeds;
-  readonly active: ReadonlyMap<string, Subscription>;
-  readonly slices: Slices;
-}
-
-/** Sends what one subscription has not seen; false where the connection is over. */
-async function advance(pump: Pump, subscription: Subscription): Promise<boolean> {
-  const { port, reader, budget } = pump.needs;
-  // A subscription waits for its turn however long that takes.
-  const pace = budget.withoutRefusal;
-  while (pump.active.has(subscription.id) && subscription.height <= port.finalHeight()) {
-    const unpacking = port.unpackEvents?.(subscription.height, subscription.lastTopic, pace);
-    if (unpacking !== undefined) await pump.slices.without(unpacking);
-    const block = port.events(subscription.height);
-    if (block === undefined && subscription.height > 0n) {
-      reader.drop('this node no longer keeps the blocks after this cursor');
-      return false;
-    }
-    if (block !== undefined && !(await sendBlock(pump, { subscription, block }))) return false;
-    if (subscription.height >= port.finalHeight()) break;
-    subscription.height += 1n;
-    subscription.index = -1;
-    await pump.slices.next();
+/** Sends what is left of a block, or as much of it as the slice and the reader allow. */
+function sendEvents(
+  { needs, slices }: { readonly needs: SubscriptionNeeds; readonly slices: Slices },
+  subscription: Subscription,
+  events: readonly ChainEvent[],
+): void {
+  const wanted = listWanted(subscription, events).filter((index) => index >= subscription.index);
+  const isFor = wanted.length > 0 ? needs.filter?.() : undefined;
+  for (const index of wanted) {
+    const event = events[index] as ChainEvent;
+    if (isFor?.(event) !== false)
+      needs.send(
+        `{"jsonrpc":"2.0","method":"event","params":{"subscription":"${subscription.id}",` +
+          `"cursor":"${cursorText({ height: subscription.height, index })}",` +
+          `"topic":"${event.topic}","data":${dataText(event)}}}`,
+      );
+    subscription.index = index + 1;
+    if (slices.isFull() || isFull(needs.reader)) return;
   }
-  return true;
-}
-
-/** Sends what is left of a block; false where the connection is over. */
-async function sendBlock(
-  { needs, active, slices }: Pump,
-  at: { readonly subscription: Subscription; readonly block: EventsOfBlock },
-): Promise<boolean> {
-  const { subscription, block } = at;
-  const events = block.upTo(subscription.lastTopic);
-  const isFor = needs.filter?.();
-  while (subscription.index + 1 < events.length) {
-    if (slices.isFull()) await slices.next();
-    if (isFull(needs.reader) && !(await slices.without(drained(needs.reader)))) return false;
-    if (!active.has(subscription.id)) return true;
-    subscription.index += 1;
-    const event = events[subscription.index] as ChainEvent;
-    if (!wants(subscription.filters, event)) continue;
-    if (isFor?.(event) === false) continue;
-    needs.send(
-      `{"jsonrpc":"2.0","method":"event","params":{"subscription":"${subscription.id}",` +
-        `"cursor":"${cursorText(subscription)}","topic":"${event.topic}",` +
-        `"data":${dataText(event)}}}`,
-    );
-  }
-  return true;
+  subscription.height += 1n;
+  subscription.index = 0;
 }

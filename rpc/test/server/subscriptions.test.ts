@@ -6,7 +6,8 @@ import { RPC_MAX_UNREAD_BYTES } from '../../../core/src/limits.js';
 import { until } from '../../../test/support/until.js';
 import type { NodePort } from '../../src/server/ports.js';
 import { createSubscriptions } from '../../src/server/subscriptions.js';
-import { freeBudget } from './fixture.js';
+import { Budget, Share } from '../../src/server/budget.js';
+import { freeBudget, stillTiming } from './fixture.js';
 
 const heavy: Pick<NodePort, 'events' | 'finalHeight' | 'onFinal'> = {
   events: (height) => ({ height, upTo: () => heavyEvents }),
@@ -45,6 +46,48 @@ test('a client that reads slowly is waited for, not buffered for', async () => {
   clearInterval(reading);
   subscriptions.close();
   assert.ok(most < 1.1 * RPC_MAX_UNREAD_BYTES, `${most} bytes were waiting`);
+});
+
+test('each subscriber of a block pays only for its own events, and reads no others', async () => {
+  const timing = stillTiming();
+  const share = new Share(timing);
+  const listeners: (() => void)[] = [];
+  let [height, reads, sent] = [0n, 0, 0];
+  const names = Array.from({ length: 300 }, (_, i) => `home ${i}`);
+  const events = names.map((name) => ({
+    topic: 'account' as const,
+    get about() {
+      reads++;
+      return name;
+    },
+    data: {},
+  }));
+  const port: typeof heavy = {
+    events: (of) => (of > 0n ? { height: of, upTo: () => events } : undefined),
+    finalHeight: () => height,
+    onFinal: (listener) => {
+      listeners.push(listener);
+      return () => undefined;
+    },
+  };
+  const send = () => {
+    sent++;
+    timing.nowMs += 2;
+  };
+  const reader = { isOpen: () => true, drop: () => assert.fail(), waiting: () => 0 };
+  const budgets = names.map((about) => {
+    const budget = new Budget(share);
+    const subscriptions = createSubscriptions({ port, send, reader, budget });
+    subscriptions.subscribe([{ topic: 'account', about }], undefined);
+    return budget;
+  });
+  await new Promise(setImmediate);
+  height = 1n;
+  for (const listener of listeners) listener();
+  await until('all events', () => sent === names.length);
+  await new Promise(setImmediate);
+  assert.equal(budgets.filter((budget) => budget.waitMs() > 0).length, 0);
+  assert.equal(reads, names.length);
 });
 
 test('who is gone before the turn of its call gets no subscription', () => {
