@@ -124,24 +124,28 @@ const rightsOf = (world: World, key: TradeKey): Contract['rights'] =>
     .map(({ key: { id }, value: { energyWh, price, until } }) => ({ id, energyWh, price, until }));
 
 /** Periods with a record in which the account has a position. */
-const withPosition = (world: World, from: typeof PERIODS, account: AccountId) =>
-  world
-    .entries(from)
-    .map(({ key }) => key)
-    .filter((key) => world.get(POSITIONS, { ...key, account }) !== undefined);
+/** Newest first. The positions of other periods are not read: they may be on the disk. */
+function listPositions(
+  world: World,
+  tables: readonly (typeof PERIODS)[],
+  { account, past }: { readonly account: AccountId; readonly past: Past },
+): readonly PeriodKey[] {
+  const keys = tables.flatMap((table) => world.entries(table).map(({ key }) => key));
+  return newestFirst(keys, past).filter((key) => world.get(POSITIONS, { ...key, account }));
+}
 
 function contractsView(view: NodeView, account: AccountId, past: Past) {
   const world = view.world();
   const leaves = leavesAt(view);
   const isOwn = (of: { readonly seller: Uint8Array; readonly buyer: Uint8Array }): boolean =>
     equalBytes(of.seller, account) || equalBytes(of.buyer, account);
-  const keys = [PERIODS, CLOSED].flatMap((table) => withPosition(world, table, account));
+  const keys = listPositions(world, [PERIODS, CLOSED], { account, past });
   const tradesIn = (key: PeriodKey) =>
     listClearedTrades(world, key).flatMap(({ key: at, value }) => {
       const found = isOwn(value) ? tradeOf(leaves, at) : undefined;
       return found === undefined ? [] : [{ trade: { ...found, rights: rightsOf(world, at) } }];
     });
-  const { page, ...next } = pageOfPeriods(newestFirst(keys, past), (key) => [
+  const { page, ...next } = pageOfPeriods(keys, (key) => [
     ...tradesIn(key),
     ...signedOf({ world, leaves }, key, account).map((signed) => ({ signed })),
   ]);
@@ -159,7 +163,7 @@ function contractsView(view: NodeView, account: AccountId, past: Past) {
 function creditView(view: NodeView, account: AccountId, past: Past) {
   const { read, at } = leavesAt(view);
   const owner = read(ACCOUNTS, account) ?? notHere('the account');
-  const keys = newestFirst(withPosition(view.world(), CLOSED, account), past);
+  const keys = listPositions(view.world(), [CLOSED], { account, past });
   const { page, ...next } = pageOfPeriods(keys, (key) => {
     const line = read(SETTLEMENTS, { ...key, account });
     if (line === undefined || line.tradedWh === 0n) return [];
