@@ -2,12 +2,13 @@
 // not hold is named and left alone for a day; one that is away, behind, or passes nothing on is
 // left for another without blame, and asked again soon. (light-clients 3.3)
 import { repeatWhileBusy } from '../../rpc/src/client/busy.js';
-import { isFalse } from '../../rpc/src/client/given.js';
+import { HEADER_METHODS, isFalse } from '../../rpc/src/client/given.js';
 import { type ErrorCode, ProtocolError } from '../../core/src/errors.js';
 import { isUnknownMethod } from '../../rpc/src/client/http.js';
 import type { FollowOptions } from '../../rpc/src/client/follow.js';
 import type { RpcClient } from '../../rpc/src/client/typedClient.js';
 import type { HomeEvents } from './events.js';
+import type { Witnesses } from './verify/witnesses.js';
 
 /** A node that serves homes, as home.json and invitations name it. */
 export interface HomeNode {
@@ -22,6 +23,7 @@ export interface Link extends Pick<RpcClient, 'call' | 'callAny'> {
   /** Of the node. */
   readonly name: string;
   readonly node: HomeNode;
+  readonly witnesses?: Witnesses | undefined;
   /** Events of the chain as this node tells them, over as many connections as it takes. */
   follow(options: Omit<FollowOptions, 'connect'>): () => void;
 }
@@ -225,8 +227,9 @@ export class Nodes {
         `${link.name} needed too many requests or too much time to answer one query`,
       );
     };
-    const { name, node } = link;
-    return { name, node, callAny, call: callAny as Link['call'], follow: (o) => link.follow(o) };
+    const { name, node, witnesses } = link;
+    const follow: Link['follow'] = (options) => link.follow(options);
+    return { name, node, witnesses, callAny, call: callAny as Link['call'], follow };
   }
 
   /** The one that is asked now first; then those that rest least. */
@@ -263,6 +266,7 @@ export class Nodes {
 
   #blame(member: Member, { code, message }: Why): void {
     member.blamed = code;
+    member.link.witnesses?.clear();
     member.restsUntil = this.#options.now() + BLAMED_MS;
     const what = `${member.link.name} sent data that failed verification (${code}: ${message})`;
     this.#options.events.tell(
@@ -286,7 +290,7 @@ type Why = Pick<ProtocolError, 'code' | 'message'>;
 function asToldBy({ name }: Link, method: string, error: unknown): unknown {
   if (!(error instanceof ProtocolError) || !OWN.has(error.code)) return error;
   // Here it is a claim, which is looked into (belief/conflict.ts).
-  if (method === 'light_path' && error.code === 'CONFLICT') return error;
+  if (HEADER_METHODS.includes(method) && error.code === 'CONFLICT') return error;
   return new ProtocolError('RPC_FAULT', `${name} responded with ${error.code}: ${error.message}`);
 }
 

@@ -134,7 +134,7 @@ test('terms that do not read end nothing, and who slept looks at once', async ()
   const trading = new Trading({
     ...{ home: { clock, chain, startMs: 0 }, keep, past: new MeterPast(keep), events },
     state: { ask: async () => ({ value: seen, height: BigInt(++looks), timeMs: 0n }) },
-    outbound: { isAwaited: false, places: async () => [], flush: async () => undefined },
+    outbound: { isAwaited: false, listAwaited: async () => [], flush: async () => undefined },
     agent: { terms, tell: () => undefined, wallet: {} },
     now: () => 0,
   } as unknown as TradingOptions);

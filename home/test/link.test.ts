@@ -15,6 +15,7 @@ import { type Homes, openHomes } from '../../node/src/homes/homes.js';
 import { quietLog, uncounted } from '../../node/test/cluster.js';
 import { FakeView } from '../../node/test/fakeView.js';
 import { PERIOD, person, testGenesis } from '../../state/test/harness.js';
+import { until } from '../../test/support/until.js';
 import { joinChain } from '../src/join/join.js';
 import { createHost } from '../src/link/host.js';
 import type { HomeNode, Link } from '../../client/src/nodes.js';
@@ -182,6 +183,20 @@ test('joining 1.5: strangers have few places, and take none of a home', async ()
   assert.equal(codes.filter((code) => code === 'NOT_ADMITTED').length, HOME_MAX_STRANGERS);
   assert.equal(codes.filter((code) => code === 'RPC_UNREACHABLE').length, 2);
   assert.equal((await (await linkOf('bob', { address })).call('node_status', {})).name, 'v1');
+});
+
+test('joining 1.8: in a large community a home waits for its turn to connect again', async (t) => {
+  const links = await openLinks({ seed: person('ann').seed, nodes: [node()] });
+  ends.push(() => links.close());
+  const [link = assert.fail()] = links.all;
+  links.noteHomes(100);
+  t.mock.method(Math, 'random', () => 0.2);
+  await link.call('chain_parameters', {});
+  await assert.rejects(link.call('tx_submit', { bytes: '00'.repeat(HOME_MAX_TEXT_BYTES) }));
+  const brokenMs = performance.now();
+  await assert.rejects(link.call('chain_parameters', {}), { code: 'RPC_UNREACHABLE' });
+  await until('a new connection', () => link.call('chain_parameters', {}).catch(() => undefined));
+  assert.ok(performance.now() - brokenMs > 0.2 * 100 * 25 - 50);
 });
 
 test('joining 1.6: a home that floods waits for its turn, and its neighbour does not', async () => {

@@ -53,30 +53,45 @@ function createHome(community: Community, name: string, profile: { uses: number;
   return dir;
 }
 
+function feign(
+  methods: Methods,
+  node: { manner: Manner; isPruned: boolean },
+  getView: () => FakeView,
+): Methods {
+  const path = methods.light_path ?? assert.fail();
+  const call: typeof path.call = (context, given) => {
+    const asked = given as { fromHeight: bigint; ancestorHeight?: bigint };
+    if (node.manner === 'withholds' && asked.ancestorHeight !== undefined)
+      throw new ProtocolError('HISTORY_PRUNED', 'not kept');
+    const own = node.manner !== 'admits' && getView().headerBytes(asked.fromHeight);
+    return path.call(context, own ? { ...given, fromHash: headerHash(own) } : given);
+  };
+  const update = methods.light_update ?? assert.fail();
+  const callUpdate: typeof update.call = (context, given) => {
+    const own = node.manner !== 'admits' && getView().headerBytes(given.fromHeight as bigint);
+    const feigned = own && { fromHash: headerHash(own), hasWitness: false };
+    return update.call(context, { ...given, ...feigned });
+  };
+  const changes = methods.account_changes ?? assert.fail();
+  const list: typeof changes.call = (context, given) => {
+    if (node.isPruned) throw new ProtocolError('HISTORY_PRUNED', 'not kept');
+    return changes.call(context, given);
+  };
+  return {
+    ...methods,
+    light_path: { ...path, call },
+    light_update: { ...update, call: callUpdate },
+    account_changes: { ...changes, call: list },
+  };
+}
+
 export async function openScene(t: TestContext, mechanism: Mechanism, layout: string) {
   const node = { manner: 'admits' as Manner, genesis: {}, isPruned: false };
   const wrap = (methods: Methods, genesis: object): Methods => {
-    const path = methods.light_path ?? assert.fail();
     node.genesis = genesis;
-    const call: typeof path.call = (context, given) => {
-      const asked = given as { fromHeight: bigint; ancestorHeight?: bigint };
-      if (node.manner === 'withholds' && asked.ancestorHeight !== undefined)
-        throw new ProtocolError('HISTORY_PRUNED', 'not kept');
-      const own = node.manner !== 'admits' && community.view.headerBytes(asked.fromHeight);
-      return path.call(context, own ? { ...given, fromHash: headerHash(own) } : given);
-    };
-    const changes = methods.account_changes ?? assert.fail();
-    const list: typeof changes.call = (context, given) => {
-      if (node.isPruned) throw new ProtocolError('HISTORY_PRUNED', 'not kept');
-      return changes.call(context, given);
-    };
-    return {
-      ...methods,
-      light_path: { ...path, call },
-      account_changes: { ...changes, call: list },
-    };
+    return feign(methods, node, () => community.view);
   };
-  const community = await Community.open({
+  const community: Community = await Community.open({
     homes: ['ann', 'bob'],
     rate: 'step',
     change: { markets: [describeMarket(mechanism)], layout },

@@ -77,7 +77,10 @@ test('settlement 2.2: an opening that one node refuses goes to the others', asyn
   outbound.add({ kind: 'reveal', id: 'aa', bytes: '00', fromMs: 0, untilMs: 1000 });
   await outbound.flush(1);
   assert.deepEqual([refused, taken], [[], ['tx_submit']]);
-  assert.deepEqual(await outbound.places(), [{ id: 'aa', height: 12n }]);
+  assert.deepEqual(
+    (await outbound.listAwaited()).map(({ id }) => id),
+    ['aa'],
+  );
 });
 
 test('a node of an earlier release lacks a method, and serves as before', async () => {

@@ -6,6 +6,8 @@ import { suite, type TestContext, test } from 'node:test';
 import { served } from '../../rpc/src/methods/serve.js';
 import { METHODS } from '../../rpc/src/methods/table.js';
 import { toHex } from '../../core/src/bytes.js';
+import { decode, encode } from '../../core/src/codec/codec.js';
+import { updateField } from '../../rpc/src/methods/witnessForm.js';
 import { ProtocolError } from '../../core/src/errors.js';
 import { printFixed } from '../../core/src/decimal.js';
 import { type AccountId, printAccount } from '../../core/src/ids.js';
@@ -167,6 +169,21 @@ const lying =
     return { ...methods, [name]: { ...honest, call: tell(honest.call) } };
   };
 
+/** A node of release 0.9.0 has no witnesses. */
+const asReleased =
+  (lie: Lie): Lie =>
+  ({ light_update: _update, light_witness: _witness, ...methods }, genesis) =>
+    lie(methods, genesis);
+
+/** Says of each newer state that nothing in it has changed. */
+const omitter = lying('light_update', (honest) => async ({ attach: _, ...context }, params) => {
+  const answer = (await honest(context, params)) as { readonly bytes: Uint8Array };
+  const { witness, ...update } = decode(updateField, answer.bytes, { maxBytes: 1e6 });
+  const isTold = witness === undefined || params.hasWitness === false;
+  const told = isTold ? witness : { ...witness, tags: Uint8Array.of(5) };
+  return { ...answer, bytes: encode(updateField, { ...update, witness: told }) };
+});
+
 interface Leaf {
   readonly value: Uint8Array | null;
 }
@@ -184,7 +201,7 @@ const stale = lying('light_path', (honest) => async (context, params) => {
 });
 
 /** Says that another header stands where the home has one, and then shows the same. */
-const quarreller = lying('light_path', (honest) => async (context, params) => {
+const quarreller = lying('light_update', (honest) => async (context, params) => {
   const { fromHeight } = params as { readonly fromHeight: bigint };
   if (fromHeight === 0n) return honest(context, params);
   throw new ProtocolError('CONFLICT', 'this node has another header at that height');
@@ -198,7 +215,8 @@ const withholder = lying('tx_submit', () => async () => ({
 }));
 
 async function liars(t: TestContext): Promise<void> {
-  const nodes = { quarreller, forger, stale, withholder, honest: undefined };
+  const released = { forger: asReleased(forger), stale: asReleased(stale) };
+  const nodes = { quarreller, omitter, ...released, withholder, honest: asReleased((all) => all) };
   const community = await opened(t, { nodes });
   const { view } = community;
   const log: string[] = [];
@@ -218,7 +236,7 @@ async function liars(t: TestContext): Promise<void> {
   const named = ann.status.nodes.filter(({ state }) => state.includes('does not hold'));
   assert.deepEqual(
     named.map(({ name }) => name),
-    ['quarreller', 'forger'],
+    ['quarreller', 'omitter', 'forger'],
   );
   assert.ok(log.some((line) => line.startsWith('forger sent data that failed verification')));
   assert.ok(!log.some((line) => /^(stale|withholder|honest) sent data that failed/.test(line)));
@@ -227,7 +245,7 @@ async function liars(t: TestContext): Promise<void> {
 /** Nodes that answer nothing while sealed bids are to be opened. */
 async function atRisk(t: TestContext): Promise<void> {
   const clock = { now: () => 0n };
-  const absent = lying('light_path', (honest) => async (context, params) => {
+  const absent = lying('light_update', (honest) => async (context, params) => {
     const at = clock.now() % PERIOD;
     if (at < 300_000n || at > 600_000n) return honest(context, params);
     throw new ProtocolError('NOT_READY', 'not now');
@@ -241,7 +259,7 @@ async function atRisk(t: TestContext): Promise<void> {
 }
 
 async function withoutNodes(t: TestContext): Promise<void> {
-  const gone = lying('light_path', () => async () => {
+  const gone = lying('light_update', () => async () => {
     throw new ProtocolError('NOT_READY', 'not today');
   });
   const community = await opened(t, { nodes: { gone } });

@@ -37,33 +37,43 @@ export interface Unproved extends LeafKey {
 /** The values of leaves that are proved under one state root, by kind and key. */
 export type ProvedValues = Map<string, Uint8Array | undefined>;
 
+/** Returns a leaf that needs no request. It is verified like any other. */
+export type FindLeaf = (leaf: LeafKey) => GivenLeaf | undefined;
+
 /** Leaves that hold under one state root, and what a run has asked for besides. */
 class Leaves {
   readonly #root: Hash;
   readonly #known: ProvedValues;
+  readonly #find: FindLeaf | undefined;
   readonly missing = new Map<string, LeafKey>();
   unreadable: LeafKey | undefined;
 
-  constructor(root: Hash, known: ProvedValues) {
+  constructor(root: Hash, known: ProvedValues, find: FindLeaf | undefined) {
     this.#root = root;
+    this.#find = find;
     this.#known = known;
   }
 
   /** Takes an answer over; the first of the missing leaves that it does not prove. */
   take(given: readonly GivenLeaf[]): LeafKey | undefined {
-    for (const { kind, key, value, proof } of given) {
-      const claim = { root: this.#root, kind, key, value: value ?? undefined };
-      if (!verifyTreeProof(claim, proof)) return { kind, key };
-      this.#known.set(nameOf({ kind, key }), value ?? undefined);
-    }
+    for (const leaf of given) if (!this.#verify(leaf)) return { kind: leaf.kind, key: leaf.key };
     const [lacking] = [...this.missing].filter(([name]) => !this.#known.has(name));
     this.missing.clear();
     return lacking?.[1];
   }
 
+  #verify({ kind, key, value, proof }: GivenLeaf): boolean {
+    const claim = { root: this.#root, kind, key, value: value ?? undefined };
+    const isProved = verifyTreeProof(claim, proof);
+    if (isProved) this.#known.set(nameOf({ kind, key }), claim.value);
+    return isProved;
+  }
+
   readonly read: ReadLeaf = (table, key) => {
     const leaf = { kind: table.kind, key: table.keyBytes(key) };
     const name = nameOf(leaf);
+    const found = this.#known.has(name) || this.missing.has(name) ? undefined : this.#find?.(leaf);
+    if (found !== undefined && !this.#verify(found)) this.unreadable ??= leaf;
     if (!this.#known.has(name)) {
       this.missing.set(name, leaf);
       if (this.missing.size >= MAX_LIGHT_LEAVES) throw new EnoughAsked();
@@ -92,8 +102,9 @@ export function* prove<T>(
   question: (read: ReadLeaf) => T,
   stateRoot: Hash,
   known: ProvedValues = new Map(),
+  find?: FindLeaf,
 ): Generator<readonly LeafKey[], Proved<T> | Unproved, readonly GivenLeaf[]> {
-  const leaves = new Leaves(stateRoot, known);
+  const leaves = new Leaves(stateRoot, known, find);
   for (;;) {
     const run = attempt(question, leaves.read);
     if (leaves.unreadable !== undefined) return { code: 'BAD_PROOF', ...leaves.unreadable };

@@ -9,7 +9,7 @@ import { hasTrait } from '../../../core/src/mechanismTraits.js';
 import { supports } from '../../../core/src/rules.js';
 import { DAY_MS } from '../../../core/src/time.js';
 import type { GivenLeaf } from '../../../light/src/prove.js';
-import { type Asked, askLeaves } from '../../../rpc/src/client/given.js';
+import type { Asked } from '../../../rpc/src/client/given.js';
 import type { Leaves } from '../../../rpc/src/methods/read.js';
 import { type Chain, marketOf } from '../../../state/src/chain.js';
 import { MANDATES } from '../../../state/src/mandates/tables.js';
@@ -17,9 +17,9 @@ import { readRetention } from '../../../state/src/retention/expiry.js';
 import type { Keep } from '../agent/keep.js';
 import type { Nodes } from '../nodes.js';
 import type { Notice } from '../notices/notices.js';
-import { proven } from '../verify/proven.js';
+import { createLeafSource, proven } from '../verify/proven.js';
 import { addChanges, type Books, formatKey, type PeriodAccount } from './books.js';
-import { joinReports, type Report } from './difference.js';
+import { joinReports, type PeriodRef, type Report } from './difference.js';
 import type { Figures } from './figures.js';
 import { fetchChanges, fetchIndexes } from './journal.js';
 import { dropReleasedNotes, migrateBooks, type ReleasedBooks } from './released.js';
@@ -83,6 +83,7 @@ export class Auditor {
   readonly #earlier: Records<PeriodAccount>;
   #books: Books | undefined;
   #resets = 0;
+  #listed: { readonly query: string; readonly indexes: readonly bigint[] } | undefined;
   /** Since when no node has shown the blocks after the books, in chain ms. */
   #refusedMs: bigint | undefined;
 
@@ -103,6 +104,7 @@ export class Auditor {
   /** After the owner has accepted another history, the books are opened again. */
   reset(): void {
     this.#resets++;
+    this.#listed = undefined;
     if (this.#books === undefined) return;
     this.#books = undefined;
     this.#stored.put('', null);
@@ -215,8 +217,17 @@ export class Auditor {
     );
   }
 
+  /** The countersigner asks right after the audit, so the last response is kept. */
+  async listContracts(node: Asked, { height }: Header, of: PeriodRef): Promise<readonly bigint[]> {
+    const query = `${node.name}/${height}/${formatKey(of)}`;
+    if (this.#listed?.query === query) return this.#listed.indexes;
+    const indexes = await fetchIndexes(node, printAccount(this.#options.account), of);
+    this.#listed = { query, indexes };
+    return indexes;
+  }
+
   async #listPeriods(node: Asked, books: Books, header: Header): Promise<PeriodInput[]> {
-    const { account, home } = this.#options;
+    const { home } = this.#options;
     const periods: PeriodInput[] = [];
     for (const one of this.#listDue(books, header).slice(0, MAX_PERIODS)) {
       const { market, period } = one;
@@ -224,7 +235,7 @@ export class Auditor {
       const hasContracts =
         (one.isUnread || isOverdue(one, periodMs, header.time)) &&
         !hasTrait(marketOf(home.chain, market)?.mechanism, 'sharesByMeter');
-      const indexes = hasContracts ? await fetchIndexes(node, printAccount(account), one) : [];
+      const indexes = hasContracts ? await this.listContracts(node, header, one) : [];
       const ends = [period * periodMs, (period + 1n) * periodMs];
       const [start, end] = ends.map((endMs) => this.notes.readings.get(`${endMs}`));
       const isOverruled = ends.some((endMs) => books.correctedMs.includes(endMs));
@@ -236,11 +247,8 @@ export class Auditor {
 
   #prove<T>({ node, header, fetched }: Source, question: (leaves: Leaves) => T): Promise<T> {
     const { home, prove = proven } = this.#options;
-    return prove(question, { chain: home.chain, header }, async (keys, height) => {
-      const given = await askLeaves(node, height, keys);
-      fetched?.push(...given);
-      return given;
-    });
+    const source = createLeafSource(node, (leaf) => fetched?.push(leaf));
+    return prove(question, { chain: home.chain, header }, source);
   }
 
   /** Takes a mandate that is older than the books from the chain. Warns of one that is unknown. */

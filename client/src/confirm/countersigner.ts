@@ -35,7 +35,6 @@ import type { Keep } from '../agent/keep.js';
 import type { Parcel } from '../agent/outbox.js';
 import type { Wallet } from '../agent/wallet.js';
 import type { Auditor } from '../audit/auditor.js';
-import { fetchIndexes } from '../audit/journal.js';
 import { readSettled } from '../audit/period.js';
 import { Records } from '../audit/records.js';
 import { addProvedRules } from '../audit/rules.js';
@@ -56,7 +55,7 @@ export interface CountersignerOptions {
   readonly home: { readonly chain: Chain };
   readonly nodes: Pick<Nodes, 'ask' | 'askAnother'>;
   readonly keep: Keep;
-  readonly auditor: Pick<Auditor, 'books' | 'notes'>;
+  readonly auditor: Pick<Auditor, 'books' | 'notes' | 'listContracts'>;
   readonly verify: VerifySignature;
 }
 
@@ -267,10 +266,12 @@ export class Countersigner {
     number: bigint,
     { key, tally, market, roster }: FoundTally & { readonly roster: Roster | undefined },
   ): Promise<Checked | undefined> {
-    const { id, account } = this.#options.wallet;
+    const { wallet, auditor } = this.#options;
+    const { id, account } = wallet;
     const isDrawn = roster !== undefined && tally.verifiers.includes(findRosterIndex(roster, id));
     const hasContracts = !hasTrait(market.mechanism, 'sharesByMeter');
-    const indexes = hasContracts ? await fetchIndexes(reader.node, account, key) : [];
+    const { node, block } = reader;
+    const indexes = hasContracts ? await auditor.listContracts(node, block.header, key) : [];
     const query = { account: id, market, period: key.period, indexes };
     if ((await reader.prove((leaves) => readSettled(leaves, query))) === 'busy') return undefined;
     return reader.check({

@@ -9,17 +9,12 @@ import type { Header } from '../../../core/src/header.js';
 import type { TallyPart } from '../../../core/src/tally.js';
 import type { AncestorProof, BlockId } from '../../../light/src/history.js';
 import { type GivenLeaf, nameOf as nameLeaf, type ProvedValues } from '../../../light/src/prove.js';
-import {
-  type Asked,
-  askLeaves,
-  fetchHistoryProof,
-  givenBytes,
-} from '../../../rpc/src/client/given.js';
+import { type Asked, fetchHistoryProof, givenBytes } from '../../../rpc/src/client/given.js';
 import type { Leaves } from '../../../rpc/src/methods/read.js';
 import type { Chain } from '../../../state/src/chain.js';
 import { ROSTERS, type RosterId, type Tally } from '../../../state/src/confirmation/tables.js';
 import type { Report } from '../audit/difference.js';
-import { proven } from '../verify/proven.js';
+import { createLeafSource, proven } from '../verify/proven.js';
 import { type CheckInput, runCheck } from './check.js';
 import { type OwnPart, refuseData, type WholeParts } from './items.js';
 
@@ -50,11 +45,8 @@ export class StateReader {
 
   prove<T>(question: (leaves: Leaves) => T): Promise<T> {
     const state = { chain: this.#chain, header: this.block.header, known: this.#known };
-    return proven(question, state, async (keys, height) => {
-      const leaves = await askLeaves(this.node, height, keys);
-      for (const leaf of leaves) this.#leaves.set(nameLeaf(leaf), leaf);
-      return leaves;
-    });
+    const source = createLeafSource(this.node, (leaf) => this.#leaves.set(nameLeaf(leaf), leaf));
+    return proven(question, state, source);
   }
 
   async check(input: CheckInput): Promise<Checked> {

@@ -188,7 +188,7 @@ export class Bill {
     for (const period of this.#awaited.keys())
       if (Number(period * periodMs) < nowMs - PATIENCE_MS && !this.#parked.has(period))
         this.#awaited.delete(period);
-    // Of the time before it joined a home has no bills: they are no reason to wait for the newest.
+    // A period without a bill is no reason to wait for the newest.
     const next = [...this.#awaited]
       .sort(([a, asked], [b, other]) => asked - other || Number(b - a))
       .slice(0, MOST);

@@ -24,7 +24,7 @@ import { extractSourcing, type OwnAccount, type StoredLimits } from '../agent/ch
 import type { TieNews } from '../agent/ties.js';
 import { periodOf, type ProvenPeriod } from './period.js';
 import { type Billed, billedIn, findParked } from './bill.js';
-import { Outbound, type ToldPlace } from './outbound.js';
+import type { AwaitedTx } from './outbound.js';
 import { hasTrait } from '../../../core/src/mechanismTraits.js';
 
 export type Profile = ReturnType<typeof profileOf>;
@@ -32,7 +32,7 @@ export type Profile = ReturnType<typeof profileOf>;
 export interface Wanted {
   readonly account: AccountId;
   readonly watched: readonly Watched[];
-  readonly places: readonly ToldPlace[];
+  readonly awaited?: readonly AwaitedTx[];
   /** Periods of the market that settles the meter. */
   readonly bills: readonly bigint[];
   /** Periods of that market in which the home has made offers on ties. */
@@ -62,7 +62,7 @@ export interface Seen {
 }
 
 export function lookAt(given: Leaves, wanted: Wanted): Seen {
-  const { account, watched, places, bills, offers = [] } = wanted;
+  const { account, watched, awaited = [], bills, offers = [] } = wanted;
   const { read } = given;
   // What is surely wanted is named first: a question that ends early asks for little at a time.
   read(CURSOR, '');
@@ -73,7 +73,7 @@ export function lookAt(given: Leaves, wanted: Wanted): Seen {
   const chain = marketsIn(given);
   const leaves = { ...given, chain };
   const duty = readDuty(leaves, account);
-  const arrived = Outbound.proven(read, places);
+  const arrived = awaited.filter(({ effect }) => effect(read)).map(({ id }) => id);
   const periods = watched.flatMap(({ market: id, period }) => {
     const market = marketOf(chain, id, period);
     return market === undefined ? [] : [periodOf(leaves, market, { period, account })];

@@ -5,7 +5,6 @@ import { toHex } from '../../../core/src/bytes.js';
 import { HASH_BYTES } from '../../../core/src/hash.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { REPLAY } from '../../../state/src/schema.js';
-import type { ReadLeaf } from '../../../state/src/world.js';
 import {
   isOver,
   Outbox,
@@ -14,24 +13,28 @@ import {
   type Submitted,
 } from '../agent/outbox.js';
 import type { Link, Nodes } from '../nodes.js';
+import type { Effect } from './effects.js';
 
 export interface OutboundOptions
   extends Required<Pick<OutboxOptions, 'now' | 'patienceMs' | 'onRefused'>> {
   readonly nodes: Pick<Nodes, 'ask' | 'leave' | 'tellAll'>;
+  /** By a transaction's bytes. One without an effect is proved by its id. */
+  readonly findEffect?: (bytes: string) => Effect | undefined;
 }
 
 interface Sent {
   readonly id: string;
   readonly untilMs: number;
+  effect: Effect | undefined;
   /** Who said that it took it; undefined: nobody yet. */
   takenBy: string | undefined;
   isRefused: boolean;
 }
 
-/** Where a node says that a transaction is. */
-export interface ToldPlace {
+/** A transaction that a node took, and how the state would show it. */
+export interface AwaitedTx {
   readonly id: string;
-  readonly height: bigint;
+  readonly effect: Effect;
 }
 
 export class Outbound {
@@ -76,7 +79,8 @@ export class Outbound {
     if (this.#sent.has(bytes)) return;
     this.#own.add(id);
     for (const old of this.#own) if (this.#own.size > MOST_OWN) this.#own.delete(old);
-    this.#sent.set(bytes, { id, untilMs, takenBy: undefined, isRefused: false });
+    const effect = this.#options.findEffect?.(bytes);
+    this.#sent.set(bytes, { id, untilMs, effect, takenBy: undefined, isRefused: false });
     this.#outbox.add(parcel);
   }
 
@@ -96,27 +100,24 @@ export class Outbound {
     await this.#outbox.flush(chainNow);
   }
 
-  /** What is awaited, where a node says that it is in a block. */
-  async places(): Promise<readonly ToldPlace[]> {
+  /** Those without an effect of their own are listed once a node says which block has them. */
+  async listAwaited(): Promise<readonly AwaitedTx[]> {
     const awaited = [...this.#sent.values()].filter(({ takenBy }) => takenBy !== undefined);
-    if (awaited.length === 0) return [];
+    const known = awaited.flatMap(({ id, effect }) => (effect ? { id, effect } : []));
+    const others = awaited.filter(({ effect }) => effect === undefined);
+    if (others.length === 0) return known;
     const found = await this.#options.nodes.ask((link) =>
       Promise.all(
-        awaited.map(async ({ id }) => {
+        others.map(async ({ id }) => {
           const { status, height = '' } = await link.call('tx_get', { id });
-          return status === 'final' && HEIGHT.test(height) ? { id, height: BigInt(height) } : [];
+          if (status !== 'final' || !HEIGHT.test(height)) return [];
+          const key = { height: BigInt(height), lastMs: 0n as never };
+          const effect: Effect = (read) => idsIn(read(REPLAY, key)?.ids).includes(id);
+          return { id, effect };
         }),
       ),
     );
-    return found.flat();
-  }
-
-  /** The ids among them that the state has. */
-  static proven(read: ReadLeaf, places: readonly ToldPlace[]): readonly string[] {
-    return places.flatMap(({ id, height }) => {
-      const ids = read(REPLAY, { height, lastMs: 0n as never })?.ids ?? new Uint8Array();
-      return idsIn(ids).includes(id) ? [id] : [];
-    });
+    return [...known, ...found.flat()];
   }
 
   /** It is in the chain. */
@@ -126,6 +127,9 @@ export class Outbound {
   }
 
   async #submit(all: readonly string[]) {
+    // A later transaction may have overwritten its effect.
+    for (const sent of all.map((bytes) => this.#sent.get(bytes)))
+      if (sent?.takenBy !== undefined) sent.effect = undefined;
     const late = all.map((bytes) => this.#sent.get(bytes)?.takenBy).find((by) => by !== undefined);
     if (late !== undefined)
       this.#options.nodes.leave(late, 'accepted a transaction that did not reach the chain');
@@ -167,7 +171,7 @@ const MOST_OWN = 1000;
 /** As nodes write one. */
 const HEIGHT = /^[1-9][0-9]{0,18}$/;
 
-const idsIn = (bytes: Uint8Array): readonly string[] =>
+const idsIn = (bytes: Uint8Array = new Uint8Array()): readonly string[] =>
   Array.from({ length: bytes.length / HASH_BYTES }, (_, i) =>
     toHex(bytes.subarray(i * HASH_BYTES, (i + 1) * HASH_BYTES)),
   );

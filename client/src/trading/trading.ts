@@ -285,11 +285,11 @@ export class Trading {
   async #see(): Promise<Seen> {
     const { home, state, outbound, account } = this.#options;
     const nowMs = home.clock.now();
-    const places = await outbound.places();
+    const awaited = await outbound.listAwaited();
     const watched = this.#agent?.watched(nowMs).slice(0, MOST_WATCHED) ?? [];
     const bills = this.#market ? this.#billsOf(this.#market, nowMs) : [];
     const offers = this.#agent?.listAwaitedOffers(nowMs).slice(-MOST_WATCHED) ?? [];
-    const wanted = { account, watched, places, bills, offers };
+    const wanted = { account, watched, awaited, bills, offers };
     const { value, height, timeMs } = await state.ask((leaves) => lookAt(leaves, wanted));
     const { profile, limits, hasMandate, correction, isCountersigned } = value;
     this.#known = { profile, limits, hasMandate, correction, isCountersigned, height, timeMs };
@@ -298,13 +298,15 @@ export class Trading {
 
   #billsOf(market: MarketConfig, nowMs: number): readonly bigint[] {
     const readMs = this.#known?.profile.meter?.endMs ?? 0n;
-    const due = this.#bill.due(market, nowMs, this.#sinceMs(nowMs));
+    const due = this.#bill.due(market, nowMs, this.#sinceMs(market, nowMs));
     return [...due, ...this.#bill.corrected(market, nowMs, readMs)];
   }
 
-  /** A home that was off for long has the bills of its last day. */
-  #sinceMs(nowMs: number): number {
-    return Math.max(this.#options.home.startMs, nowMs - 86_400_000);
+  /** A home that was off for long has the bills of its last day, and a new one has no earlier. */
+  #sinceMs({ periodMs }: MarketConfig, nowMs: number): number {
+    const enrolledMs = Number((this.#known?.profile.meter?.fromPeriod ?? 0n) * periodMs);
+    const joinedMs = this.#bill.between(0, enrolledMs).length > 0 ? 0 : enrolledMs;
+    return Math.max(this.#options.home.startMs, joinedMs, nowMs - 86_400_000);
   }
 
   #take({ profile, arrived, bills, terms, parking }: Seen): void {

@@ -8,7 +8,13 @@ import type { Header } from '../../../core/src/header.js';
 import { contractKeyOf } from '../../../core/src/listing.js';
 import { isVersion } from '../../../core/src/rules.js';
 import type { LeafKey } from '../../../light/src/leaf.js';
-import { type GivenLeaf, prove, type ProvedValues } from '../../../light/src/prove.js';
+import { type Asked, askLeaves } from '../../../rpc/src/client/given.js';
+import {
+  type FindLeaf,
+  type GivenLeaf,
+  prove,
+  type ProvedValues,
+} from '../../../light/src/prove.js';
 import { type Chain, marketOf } from '../../../state/src/chain.js';
 import { CLOSED } from '../../../state/src/schema.js';
 import type { PeriodIndex } from '../../../core/src/amount.js';
@@ -93,10 +99,26 @@ export interface ProvenState {
 }
 
 /** Gets leaves of a height from a node, which need not be trusted. */
-export type FetchLeaves = (
-  keys: readonly LeafKey[],
-  height: bigint,
-) => Promise<readonly GivenLeaf[]>;
+export interface FetchLeaves {
+  (keys: readonly LeafKey[], height: bigint): Promise<readonly GivenLeaf[]>;
+  /** Returns a leaf that the node has sent already. */
+  readonly find?: (key: LeafKey, height: bigint) => GivenLeaf | undefined;
+}
+
+/** `collect` gets each leaf that a question reads, for a file of evidence. */
+export function createLeafSource(node: Asked, collect?: (leaf: GivenLeaf) => void): FetchLeaves {
+  const note = (leaf: GivenLeaf): GivenLeaf => {
+    collect?.(leaf);
+    return leaf;
+  };
+  const fetchLeaves: FetchLeaves = async (keys, height) =>
+    (await askLeaves(node, height, keys)).map(note);
+  const find: FetchLeaves['find'] = (key, height) => {
+    const leaf = node.witnesses?.findLeaf(height, key);
+    return leaf && note(leaf);
+  };
+  return Object.assign(fetchLeaves, { find });
+}
 
 /** What the question answers in that state. Throws BAD_PROOF, and what the question throws. */
 export async function proven<T>(
@@ -107,7 +129,8 @@ export async function proven<T>(
   const { height, stateRoot, time: timeMs, version } = header;
   // Leaves are as the rules of their block made them, whatever the chain began with.
   const then = isVersion(version) ? { ...chain, version } : chain;
-  const run = prove((read) => question({ read, chain: then, timeMs }), stateRoot, known);
+  const find: FindLeaf = (key) => fetchLeaves.find?.(key, height);
+  const run = prove((read) => question({ read, chain: then, timeMs }), stateRoot, known, find);
   let step = run.next([]);
   while (step.done !== true) step = run.next(await fetchLeaves(step.value, height));
   if (step.value.code === 'ok') return step.value.value;

@@ -1,11 +1,10 @@
 // What the home knows of the state of the chain: the functions that a node answers with, run over
 // leaves with proofs under a believed header (light-clients 4.3). Nothing of it is a node's word.
-import { proven } from './proven.js';
+import { createLeafSource, proven } from './proven.js';
 import type { Leaves } from '../../../rpc/src/methods/read.js';
 import type { Header } from '../../../core/src/header.js';
 import type { Chain } from '../../../state/src/chain.js';
 import type { Nodes } from '../nodes.js';
-import { askLeaves } from '../../../rpc/src/client/given.js';
 
 export interface Proven<T> {
   readonly value: T;
@@ -43,7 +42,7 @@ export class ProvenState {
     const newest = await belief.newest(maxAgeMs);
     const { header } = newest;
     const answer = await nodes.ask((link) =>
-      proven(triedOut(question), { chain, header }, (keys, at) => askLeaves(link, at, keys)),
+      proven(triedOut(question), { chain, header }, createLeafSource(link)),
     );
     const { height, time: timeMs } = header;
     return { value: answer(), height, timeMs };

@@ -29,12 +29,7 @@ import {
 } from './otherChain.js';
 import type { Writing } from '../../../client/src/agent/sentences.js';
 import { ShorterChain, showHeader } from './shorter.js';
-import {
-  createProvider,
-  ForkError,
-  followHeaders,
-  HeaderStore,
-} from '../../../client/src/verify/follower.js';
+import { ForkError, followHeaders, HeaderStore } from '../../../client/src/verify/follower.js';
 import { askWay, fetchHistoryProof } from '../../../rpc/src/client/given.js';
 import { setHeadersAside } from '../folder/trust.js';
 
@@ -212,7 +207,11 @@ export class Belief {
     // Each node starts from a new store: its headers count only once the checks below have passed.
     const store = new HeaderStore(from, this.#believed?.unproved);
     const newest = await followHeaders({
-      provider: { ...createProvider(link), fetchHops: (trusted) => this.#hops(link, trusted) },
+      provider: {
+        fetchHops: (trusted) => this.#hops(link, trusted),
+        fetchHistory: async (height, newer) =>
+          link.witnesses?.findHistory(height, newer) ?? fetchHistoryProof(link, height, newer),
+      },
       store,
       policy,
     }).catch(async (error: unknown) => {
@@ -238,7 +237,7 @@ export class Belief {
 
   async #hops(link: Link, from: TrustedHeader) {
     try {
-      return await askWay(link, from);
+      return await (link.witnesses?.fetchHops(link, from) ?? askWay(link, from));
     } catch (error) {
       const { code } = error as ProtocolError;
       if (code === 'CONFLICT') return this.#contradicted(link, this.#believed);

@@ -2,7 +2,7 @@
 // (light-clients 3.7). One instance watches one attempt to get the newest header from the nodes.
 import { ProtocolError } from '../../../core/src/errors.js';
 import type { TrustedHeader } from '../../../light/src/believe.js';
-import { hasLaterTip } from '../../../rpc/src/client/given.js';
+import { HEADER_METHODS, hasLaterTip } from '../../../rpc/src/client/given.js';
 import type { HomeEvents } from '../../../client/src/events.js';
 import type { Link } from '../../../client/src/nodes.js';
 import { toHex } from '../../../core/src/bytes.js';
@@ -25,11 +25,11 @@ export class ShorterChain {
     this.#trusted = trusted;
   }
 
-  /** Returns the same link, which now notes how the node responds to `light_path`. */
+  /** Returns the same link, which now notes how the node responds to the trusted header. */
   watch(link: Link): Link {
     this.#asked++;
     const call: Link['callAny'] = async (method, params) => {
-      if (method !== 'light_path') return link.callAny(method, params);
+      if (!HEADER_METHODS.includes(method)) return link.callAny(method, params);
       try {
         const path = await link.callAny(method, params);
         this.#isReached = true;

@@ -4,10 +4,12 @@
 import type { RpcClient } from '../../../rpc/src/client/typedClient.js';
 import type { ProtocolError } from '../../../core/src/errors.js';
 import { HOME_ANSWER_MS } from '../../../core/src/limits.js';
+import { HOME_HANDSHAKE_BURST } from '../../../core/src/linkLimits.js';
 import { errorOf } from '../../../rpc/src/client/http.js';
 import { followEvents, type FollowOptions } from '../../../rpc/src/client/follow.js';
 import type { TextStream } from '../../../rpc/src/server/textStream.js';
 import type { HomeNode, Link } from '../../../client/src/nodes.js';
+import { Witnesses } from '../../../client/src/verify/witnesses.js';
 import { createHost, type Host, unreachable } from './host.js';
 import { objectIn, StreamSocket } from './socket.js';
 
@@ -16,6 +18,8 @@ export interface Links {
   readonly all: readonly Link[];
   /** Appends a link to `all`. */
   add(node: HomeNode): Link;
+  /** The more homes a community has, the longer they take turns to connect after a break. */
+  noteHomes(count: number): void;
   close(): Promise<void>;
 }
 
@@ -27,17 +31,26 @@ export interface LinksOptions {
   readonly answerMs?: number;
 }
 
+/** After a node's restart, 40 homes a second come back, and all within a reveal phase. */
+const MS_PER_HOME = 25;
+const MAX_SPREAD_MS = 50_000;
+
 /** Connects with nobody yet. Calls end with the node's refusal, or with RPC_UNREACHABLE. */
 export async function openLinks(options: LinksOptions): Promise<Links> {
   const host = await createHost(options.seed);
   const { nodes, answerMs = HOME_ANSWER_MS } = options;
-  const all = nodes.map((node) => new NodeLink({ host, node, answerMs }));
+  let spreadMs = 0;
+  const common = { host, answerMs, findSpreadMs: (): number => spreadMs };
+  const all = nodes.map((node) => new NodeLink({ ...common, node }));
   const add = (node: HomeNode): Link => {
-    const link = new NodeLink({ host, node, answerMs });
+    const link = new NodeLink({ ...common, node });
     all.push(link);
     return link;
   };
-  return { all, add, close: () => host.close() };
+  const noteHomes = (count: number): void => {
+    spreadMs = count > HOME_HANDSHAKE_BURST ? Math.min(count * MS_PER_HOME, MAX_SPREAD_MS) : 0;
+  };
+  return { all, add, noteHomes, close: () => host.close() };
 }
 
 interface Waiting {
@@ -55,6 +68,7 @@ interface NodeLinkInit {
   readonly host: Host;
   readonly node: HomeNode;
   readonly answerMs: number;
+  readonly findSpreadMs: () => number;
 }
 
 /** A stream with its node, and why it ended. */
@@ -65,16 +79,21 @@ interface Opened {
 
 class NodeLink implements Link {
   readonly node: HomeNode;
+  readonly witnesses = new Witnesses();
   readonly #host: Host;
   readonly #answerMs: number;
+  readonly #findSpreadMs: () => number;
   readonly #waiting = new Map<number, Waiting>();
   #opened: Promise<Opened> | undefined;
+  /** After a break, until it is this home's turn to connect (joining 1.8). */
+  #pause: { readonly error: ProtocolError; isAsked: boolean } | undefined;
   #calls = 0;
 
-  constructor({ host, node, answerMs }: NodeLinkInit) {
+  constructor({ host, node, answerMs, findSpreadMs }: NodeLinkInit) {
     this.node = node;
     this.#host = host;
     this.#answerMs = answerMs;
+    this.#findSpreadMs = findSpreadMs;
   }
 
   get name(): string {
@@ -84,8 +103,7 @@ class NodeLink implements Link {
   readonly call: RpcClient['call'] = (method, params) => this.callAny(method, params) as never;
 
   async callAny(method: string, params: unknown): Promise<unknown> {
-    this.#opened ??= this.#open();
-    const { stream, ended } = await this.#opened;
+    const { stream, ended } = await this.#connect();
     if (ended !== undefined) throw ended;
     this.#calls += 1;
     const id = this.#calls;
@@ -104,23 +122,43 @@ class NodeLink implements Link {
   }
 
   follow(options: Omit<FollowOptions, 'connect'>): () => void {
-    const connect = () => new StreamSocket(this.#host.open(this.node));
+    const connect = () => new StreamSocket(this.#connect().then(() => this.#host.open(this.node)));
     return followEvents({ ...options, connect });
+  }
+
+  #connect(): Promise<Opened> {
+    if (this.#pause === undefined) return (this.#opened ??= this.#open());
+    this.#pause.isAsked = true;
+    return Promise.reject(this.#pause.error);
+  }
+
+  /** Its own timer ends the pause: those of its callers run in step with all other homes. */
+  #wait(error: ProtocolError, ms: number): void {
+    if (ms === 0 || this.#pause !== undefined) return;
+    const pause = { error, isAsked: false };
+    this.#pause = pause;
+    const end = (): void => {
+      this.#pause = undefined;
+      if (pause.isAsked) this.#connect().catch(() => undefined);
+    };
+    setTimeout(end, ms).unref();
   }
 
   async #open(): Promise<Opened> {
     try {
       const stream = await this.#host.open(this.node);
+      // The node may have been updated or restored.
+      this.witnesses.clear();
       const opened: Opened = { stream, ended: undefined };
       const end = (why: ProtocolError): void => {
         if (opened.ended !== undefined) return;
         opened.ended = why;
         this.#fail(why);
       };
-      stream.on('message', (text: string) => {
+      stream.on('message', (text: string, _isBinary: false, bytes?: Uint8Array) => {
         const answer = objectIn(text);
         const refusal = answer
-          ? this.#take(answer as Answer)
+          ? this.#take(answer as Answer, bytes)
           : unreachable(`${this.name} lost its way`);
         if (refusal !== undefined) end(refusal);
       });
@@ -128,22 +166,24 @@ class NodeLink implements Link {
       return opened;
     } catch (error) {
       this.#opened = undefined;
+      this.#wait(error as ProtocolError, this.#findSpreadMs());
       throw error;
     }
   }
 
   /** Gives why the node refuses the connection: such an answer has no id. */
-  #take({ id, result, error }: Answer): ProtocolError | undefined {
+  #take({ id, result, error }: Answer, bytes?: Uint8Array): ProtocolError | undefined {
     const refusal = error && errorOf(error);
     if (id === null) return refusal;
     const waiting = this.#waiting.get(id ?? 0);
-    if (refusal === undefined) waiting?.resolve(result);
+    if (refusal === undefined) waiting?.resolve(bytes ? { ...(result as object), bytes } : result);
     else waiting?.reject(refusal);
     return undefined;
   }
 
   #fail(error: ProtocolError): void {
     this.#opened = undefined;
+    this.#wait(error, Math.random() * this.#findSpreadMs());
     for (const { reject } of [...this.#waiting.values()]) reject(error);
   }
 

@@ -8,7 +8,7 @@ import type { Nodes } from '../../../client/src/nodes.js';
 
 export interface NodeListOptions {
   readonly dir: string;
-  readonly links: Pick<Links, 'all' | 'add'>;
+  readonly links: Pick<Links, 'all' | 'add' | 'noteHomes'>;
   readonly nodes: Pick<Nodes, 'asked' | 'add'>;
   readonly events: Pick<HomeEvents, 'tell'>;
   /** Monotonic ms. */
@@ -16,7 +16,7 @@ export interface NodeListOptions {
 }
 
 /** Wall ms. */
-const AGAIN_MS = 300_000;
+const AGAIN_MS = 900_000;
 const RETRY_MS = 30_000;
 
 export class NodeList {
@@ -33,7 +33,9 @@ export class NodeList {
     if (now() < this.#dueAt || nodes.asked === undefined) return;
     this.#dueAt = now() + AGAIN_MS;
     try {
-      const answer: { readonly nodes?: unknown } | null = await nodes.asked.call('home_nodes', {});
+      const answer: { readonly nodes?: unknown; readonly homes?: unknown } | null =
+        await nodes.asked.call('home_nodes', {});
+      links.noteHomes(Number(answer?.homes));
       for (const told of learnNodes(dir, answer?.nodes)) {
         const known = links.all.map(({ node }) => node);
         if (this.#added >= MAX_LEARNED_NODES || known.some((one) => isSameNode(one, told)))

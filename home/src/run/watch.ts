@@ -20,7 +20,8 @@ export interface AccountWatchOptions {
 
 /** Wall ms: a node that is gone is left to those who ask it, and a quiet one costs little. */
 const RETRY_MS = 15_000;
-const SILENCE_MS = 180_000;
+/** A home's own requests use the same connection, and notice a silent node within a period. */
+const SILENCE_MS = 1_800_000;
 const REFUSED_MS = 60_000;
 /** Between two warnings of one kind. */
 const SAID_MS = 3_600_000;

@@ -4,7 +4,8 @@
 import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { z } from 'zod';
-import type { CallContext, Methods } from '../../../rpc/src/server/method.js';
+import { HEADER_METHODS } from '../../../rpc/src/client/given.js';
+import type { CallContext, Method, Methods } from '../../../rpc/src/server/method.js';
 import { replaceFile } from '../../../platform/src/directory.js';
 import { readTextFile } from '../../../platform/src/textFile.js';
 
@@ -45,8 +46,7 @@ export function readSeenHeights(dataDir: string): Map<string, SeenHeight> {
 /** Returns the methods for homes, which record heights if a restore has asked for that. */
 export function recordSeenHeights(methods: Methods, dataDir: string): Methods {
   const folder = locateSeenHeights(dataDir);
-  const { light_path: path } = methods;
-  if (path === undefined || !isCollectingEvidence(dataDir)) return methods;
+  if (!isCollectingEvidence(dataDir)) return methods;
   const seen = readSeenHeights(dataDir);
   const update = (
     { session }: CallContext,
@@ -59,17 +59,19 @@ export function recordSeenHeights(methods: Methods, dataDir: string): Methods {
       seen.set(account, changed);
     }
   };
+  const record = (method: Method): Method => ({
+    ...method,
+    call(context, params) {
+      const height = params.fromHeight as bigint;
+      const isHigher = (known?: SeenHeight): boolean => height > BigInt(known?.height ?? -1);
+      update(context, (known) => (isHigher(known) ? { height: String(height) } : undefined));
+      return method.call(context, params);
+    },
+  });
+  const recording = Object.entries(methods).filter(([name]) => HEADER_METHODS.includes(name));
   return {
     ...methods,
-    light_path: {
-      ...path,
-      call(context, params) {
-        const height = params.fromHeight as bigint;
-        const isHigher = (known?: SeenHeight): boolean => height > BigInt(known?.height ?? -1);
-        update(context, (known) => (isHigher(known) ? { height: String(height) } : undefined));
-        return path.call(context, params);
-      },
-    },
+    ...Object.fromEntries(recording.map(([name, method]) => [name, record(method)])),
     showHeader: {
       scope: 'read',
       params: signedHeader,

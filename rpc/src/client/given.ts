@@ -15,7 +15,21 @@ import type { ResultOf, RpcClient } from './typedClient.js';
 /** A node, by its name in messages. */
 export interface Asked extends Pick<RpcClient, 'call'> {
   readonly name: string;
+  readonly witnesses?: LeafCache | undefined;
 }
+
+/** Gets leaves with less traffic (light-clients 4.8). Undefined: the node cannot give them so. */
+export interface LeafCache {
+  findLeaf(height: bigint, key: LeafKey): GivenLeaf | undefined;
+  fetchLeaves(
+    node: Asked,
+    height: bigint,
+    keys: readonly LeafKey[],
+  ): Promise<readonly GivenLeaf[] | undefined>;
+}
+
+/** The methods in which a client names the header that it trusts. */
+export const HEADER_METHODS: readonly string[] = ['light_path', 'light_update'];
 
 /** Answers that an honest node does not give. */
 const FALSE: ReadonlySet<ErrorCode> = new Set<ErrorCode>([
@@ -166,6 +180,8 @@ export async function askLeaves(
   height: bigint,
   keys: readonly LeafKey[],
 ): Promise<readonly GivenLeaf[]> {
+  const cached = await link.witnesses?.fetchLeaves(link, height, keys);
+  if (cached !== undefined) return cached;
   const asked = keys.map(({ kind, key }) => ({ kind: String(kind), key: toHex(key) }));
   const { leaves } = await link.call('light_leaves', { height: String(height), leaves: asked });
   return readAnswer(link, () =>

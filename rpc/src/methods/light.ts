@@ -46,7 +46,9 @@ const ancestor = z.object({
 export const lightMethods = {
   light_path: method({
     scope: 'read',
-    precedesReveal: ({ toHeight, ancestorHeight }) => (toHeight ?? ancestorHeight) === undefined,
+    // A home of 0.9.0 also proves that the newest header continues the one that it trusted.
+    precedesReveal: ({ toHeight, ancestorHeight }) =>
+      toHeight === undefined || ancestorHeight !== undefined,
     household: true,
     summary:
       `Returns at most ${MAX_LIGHT_HOPS} headers that take a light client from a trusted ` +
@@ -72,11 +74,8 @@ export const lightMethods = {
       const to = toHeight ?? at.height;
       if (to > at.height) return notHere('that height');
       checkShared(view, fromHeight, fromHash);
-      // Whom the client trusts of long ago is its matter: it counts their signatures itself.
-      const isKept = view.headerBytes(fromHeight + 1n) !== undefined || fromHeight === at.height;
-      const nextSet = await setAt(view, isKept ? fromHeight + 1n : at.height + 1n);
-      const planned = await wayFrom(view, { height: fromHeight, nextSet }, to);
-      const hops = await Promise.all(planned.map((one) => hopOf(view, one)));
+      const { nextSet, ...found } = await findHops(view, fromHeight, to);
+      const hops = found.hops.map(({ head: _, ...hop }) => hop);
       const proved = ancestorHeight !== undefined && {
         ancestor: await proveAncestor(view, ancestorHeight, to),
       };
@@ -121,6 +120,16 @@ export const lightMethods = {
   }),
 };
 
+/** Also returns the set after `from`, and each hop's decoded header. */
+export async function findHops(view: NodeView, from: bigint, to: bigint) {
+  const tip = view.tip().height;
+  // Whom the client trusts of long ago is its matter: it counts their signatures itself.
+  const isKept = view.headerBytes(from + 1n) !== undefined || from === tip;
+  const nextSet = await setAt(view, isKept ? from + 1n : tip + 1n);
+  const planned = await wayFrom(view, { height: from, nextSet }, to);
+  return { nextSet, hops: await Promise.all(planned.map((one) => hopOf(view, one))) };
+}
+
 /** light-clients 1.4. Throws NOT_FOUND, HISTORY_PRUNED. */
 async function proveAncestor(view: NodeView, height: bigint, under: bigint) {
   if (height === 0n || height >= under) return notHere('an ancestor of that height');
@@ -129,7 +138,7 @@ async function proveAncestor(view: NodeView, height: bigint, under: bigint) {
 }
 
 /** A client that trusts another header of that height has to hear it, not to be led on from it. */
-function checkShared(view: NodeView, height: bigint, hashThere: Uint8Array): void {
+export function checkShared(view: NodeView, height: bigint, hashThere: Uint8Array): void {
   if (height > view.tip().height) return notHere('that height');
   if (height > 0n && view.headerBytes(height) === undefined) return;
   const own = height === 0n ? view.chain.chainId : headerOf(view, height).hash;
@@ -174,7 +183,7 @@ async function hopOf(view: NodeView, { height, certificate }: PlannedHop) {
   const { head, bytes: header } = headerOf(view, height);
   // By the roots: they change with the keys of the beacon, too.
   const next = equalBytes(head.setRoot, head.nextSetRoot) ? {} : { next: shownSet(after) };
-  return { header, certificate, ...shownSet(own), ...next };
+  return { head, header, certificate, ...shownSet(own), ...next };
 }
 
 const shownSet = (set: readonly ValidatorView[]) => ({

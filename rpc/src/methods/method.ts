@@ -5,6 +5,11 @@ import type { CallContext, Method } from '../server/method.js';
 import type { Sight } from './sight.js';
 import type { NodeView } from './view.js';
 
+export interface Caller extends CallContext {
+  /** For a result that `forHomes` cannot look into. Absent: the caller sees everything. */
+  readonly sight?: Sight | undefined;
+}
+
 export interface MethodOf<P extends z.ZodObject, R extends z.ZodType>
   extends Pick<Method, 'scope' | 'isVital' | 'precedesReveal' | 'quick' | 'print'> {
   /** A home may ask this over its link to a node, where its key is its token. */
@@ -13,7 +18,7 @@ export interface MethodOf<P extends z.ZodObject, R extends z.ZodType>
   readonly params: P;
   /** Of the whole answer: bigint and bytes for code, decimal strings and hex for clients. */
   readonly result: R;
-  run(view: NodeView, params: z.output<P>, caller: CallContext): z.output<R> | Promise<z.output<R>>;
+  run(view: NodeView, params: z.output<P>, caller: Caller): z.output<R> | Promise<z.output<R>>;
   /**
    * The answer for a token without the scope `operate` (hide.ts); 'same': it tells of no home more
    * than the market publishes.

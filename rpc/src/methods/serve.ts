@@ -101,7 +101,7 @@ function bound(method: AnyMethod, view: NodeView, meters: Meters): Method {
     call(caller, asked) {
       const sight = sightOf(caller.session, meters);
       if (sight !== undefined) method.screen?.(sight, asked);
-      const answer = run(view, asked, caller);
+      const answer = run(view, asked, { ...caller, sight });
       if (sight === undefined) return answer;
       if (answer instanceof Promise) return answer.then((value) => forHomes(value, sight, asked));
       return forHomes(answer, sight, asked);

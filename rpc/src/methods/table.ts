@@ -26,6 +26,7 @@ import { invitationMethods } from './invitation.js';
 import { accountChangeMethods } from './accountChanges.js';
 import { journalMethods } from './journal.js';
 import { lightMethods } from './light.js';
+import { witnessMethods } from './witness.js';
 import { liveReadingMethods } from './liveReadings.js';
 import { mandateMethods } from './mandates.js';
 import { marketMethods } from './market.js';
@@ -71,6 +72,7 @@ const called = {
   ...tieMethods,
   ...proofMethods,
   ...lightMethods,
+  ...witnessMethods,
   ...eventProofMethods,
   ...txMethods,
   ...accountMethods,

@@ -20,6 +20,8 @@ export interface ClientSocket extends Unread {
   readonly readyState: number;
   readonly isPaused: boolean;
   send(text: string): void;
+  /** Only a home's stream has this. */
+  sendWith?(text: string, bytes: Uint8Array): void;
   close(code: number, reason: string): void;
   terminate(): void;
   pause(): void;
@@ -86,13 +88,19 @@ function endWhenGone(
   socket.on('close', () => clearInterval(timer));
 }
 
+function hasRoom({ sockets }: Session, replyBytes: number, most: AheadLimits): boolean {
+  const unread = [...sockets].reduce((sum, one) => sum + one.bufferedAmount, 0);
+  return unread === 0 || unread + replyBytes <= (most.unread ?? Number.POSITIVE_INFINITY);
+}
+
 export function createConnection(socket: ClientSocket, needs: ConnectionNeeds): void {
   const { port, session, patienceMs, most = RPC_AHEAD } = needs;
   let sentBytes = 0;
-  const send = (text: string): void => {
+  const send = (text: string, bytes?: Uint8Array): void => {
     if (socket.readyState !== socket.OPEN) return;
-    sentBytes += Buffer.byteLength(text);
-    socket.send(text);
+    sentBytes += Buffer.byteLength(text) + (bytes?.length ?? 0);
+    if (bytes === undefined) socket.send(text);
+    else socket.sendWith?.(text, bytes);
   };
   const drop = (why: string): void => {
     send(faultText(null, refusal('RPC_LIMIT', why)));
@@ -126,17 +134,17 @@ export function createConnection(socket: ClientSocket, needs: ConnectionNeeds): 
   });
   let [calls, bytes] = [0, 0];
   const isAhead = (): boolean => calls >= most.calls || bytes >= most.bytes || isFull(reader);
-  const hasRoom = (reply: string): boolean => {
-    const unread = [...session.sockets].reduce((sum, one) => sum + one.bufferedAmount, 0);
-    return unread === 0 || unread + reply.length <= (most.unread ?? Number.POSITIVE_INFINITY);
-  };
   const answer = async (text: string): Promise<void> => {
     calls += 1;
     bytes += text.length;
     if (isAhead()) socket.pause();
-    const reply = await needs.dispatch(text, { session, subscriber: subscriptions });
-    if (reply !== undefined && !hasRoom(reply)) return drop('too many responses are unread');
-    if (reply !== undefined) send(reply);
+    let attached: Uint8Array | undefined;
+    const attach = (own: Uint8Array): boolean =>
+      socket.sendWith !== undefined && (attached ??= own) === own;
+    const reply = await needs.dispatch(text, { session, subscriber: subscriptions, attach });
+    if (reply !== undefined && !hasRoom(session, reply.length + (attached?.length ?? 0), most))
+      return drop('too many responses are unread');
+    if (reply !== undefined) send(reply, attached);
     while (isFull(reader)) {
       socket.pause();
       if (!(await drained(reader))) return;

@@ -10,7 +10,7 @@ import {
   RPC_VITAL_US,
 } from '../../../core/src/limits.js';
 import { hasScope } from './access.js';
-import { Slices } from './budget.js';
+import { type Budget, Slices } from './budget.js';
 import { toJson } from '../protocol/encode.js';
 import {
   type CallId,
@@ -131,7 +131,7 @@ function keepIds(requests: readonly unknown[], text: string): void {
 
 interface Work {
   readonly table: Table;
-  readonly context: Required<CallContext>;
+  readonly context: CallContext & { readonly budget: Budget };
   readonly slices: Slices;
   /** When calls are refused whose turn has not come. */
   readonly untilMs: number;

@@ -33,6 +33,8 @@ export interface CallContext {
   readonly subscriber: Subscriber | undefined;
   /** What the call is charged to; absent: the session's `reads`. */
   readonly budget?: Session['reads'];
+  /** Sends bytes with the response, without hex. False: the connection cannot, or has some. */
+  readonly attach?: (bytes: Uint8Array) => boolean;
 }
 
 type Named = Readonly<Record<string, unknown>>;

@@ -1,6 +1,7 @@
 // Texts over a stream of bytes, each after its length (u32): what a WebSocket is to programs beside
 // a node, this is to homes (joining 1). Nothing is read while it is paused, and no more room is
-// taken than the limit, whatever a length says.
+// taken than the limit, whatever a length says. Bytes can follow a text after a zero byte, which
+// JSON never contains.
 import { EventEmitter } from 'node:events';
 import { ProtocolError } from '../../../core/src/errors.js';
 import type { ClientSocket } from './connection.js';
@@ -46,8 +47,8 @@ const partOf = (length: number): Part => ({ bytes: new Uint8Array(length), fille
 const utf8 = new TextDecoder('utf-8', { fatal: true });
 
 /**
- * Emits `message` (text, false), `pong` and `close`, as sockets of `ws` do. Reading begins with the
- * first listener for messages: what came before it is not lost.
+ * Emits `message` (text, false, bytes), `pong` and `close`, as sockets of `ws` do. Reading begins
+ * with the first listener for messages: what came before it is not lost.
  */
 export class TextStream extends EventEmitter implements ClientSocket {
   readonly OPEN = 1;
@@ -82,11 +83,16 @@ export class TextStream extends EventEmitter implements ClientSocket {
   }
 
   send(text: string): void {
+    this.sendWith(text);
+  }
+
+  sendWith(text: string, bytes?: Uint8Array): void {
     if (this.readyState !== this.OPEN) return;
-    const length = Buffer.byteLength(text);
+    const length = Buffer.byteLength(text) + (bytes ? 1 + bytes.length : 0);
     const frame = Buffer.allocUnsafe(HEAD_BYTES + length);
     frame.writeUInt32BE(length);
-    frame.write(text, HEAD_BYTES);
+    const end = HEAD_BYTES + frame.write(text, HEAD_BYTES);
+    if (bytes !== undefined) frame.set(bytes, frame.writeUInt8(0, end));
     try {
       this.#stream.send(frame);
     } catch {
@@ -163,12 +169,13 @@ export class TextStream extends EventEmitter implements ClientSocket {
 
   #finish(bytes: Uint8Array): void {
     this.#body = undefined;
+    const end = bytes.indexOf(0);
     let text: string;
     try {
-      text = utf8.decode(bytes);
+      text = utf8.decode(end < 0 ? bytes : bytes.subarray(0, end));
     } catch {
       return this.terminate('a message is not valid UTF-8');
     }
-    this.emit('message', text, false);
+    this.emit('message', text, false, end < 0 ? undefined : bytes.subarray(end + 1));
   }
 }

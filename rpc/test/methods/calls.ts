@@ -1,13 +1,16 @@
 // Every question that a token can ask of a chain, and all its events: for tests of what it sees.
 import { WebSocket } from 'ws';
 import { toHex } from '../../../core/src/bytes.js';
+import { encode } from '../../../core/src/codec/codec.js';
 import { type AccountId, printAccount } from '../../../core/src/ids.js';
 import { contractIdOf } from '../../../core/src/listing.js';
 import { ACCOUNTS, TABLES, TRADES } from '../../../state/src/schema.js';
 import type { Table } from '../../../state/src/table.js';
 import { TIES } from '../../../state/src/ties/tables.js';
+import { givenBytes } from '../../src/client/given.js';
 import type { MethodName } from '../../src/client/typedClient.js';
 import type { NodeView } from '../../src/methods/view.js';
+import { keysField } from '../../src/methods/witnessForm.js';
 import { TOPICS } from '../../src/protocol/events.js';
 import { asksOf } from './asks.js';
 
@@ -32,6 +35,10 @@ export function callsOf(view: NodeView, meterNumber: string): Readonly<Record<Me
       .entries(table)
       .map(({ key }) => ({ kind: String(table.kind), key: toHex(table.keyBytes(key)) })),
   );
+  const fromGenesis = { fromHeight: '0', fromHash: toHex(chain.chainId) };
+  const witnessed = leaves
+    .filter((_, i) => i % 4 === 0)
+    .map(({ kind, key }) => toHex(encode(keysField, [{ kind: +kind, key: givenBytes(key) }])));
   const txs = heights.flatMap((height) => {
     const { transactions } = asksOf(view).chain_block({ height: BigInt(height) });
     return transactions.map(({ id }) => ({ id: toHex(id) }));
@@ -82,9 +89,11 @@ export function callsOf(view: NodeView, meterNumber: string): Readonly<Record<Me
     chain_committee: ofHeights,
     proof_get: leaves,
     event_proof: places.filter((_, i) => i % 4 === 0),
-    light_path: [{ fromHeight: '0', fromHash: toHex(chain.chainId) }],
+    light_path: [fromGenesis],
     // One rule with proof_get, which is asked for all.
     light_leaves: leaves.filter((_, i) => i % 16 === 0).map((leaf) => ({ leaves: [leaf] })),
+    light_update: witnessed.map((keys) => ({ ...fromGenesis, keys, hasWitness: false })),
+    light_witness: witnessed.map((keys) => ({ keys, height: heights.at(-1) })),
     tx_submit: [{ bytes: '00' }],
     tx_get: txs,
     account_get: both(accounts, { proof: true }),

@@ -214,10 +214,19 @@ test('the reads before a reveal are served when a token has used up its share', 
       () => false,
       ({ code }) => code === 'RPC_LIMIT',
     );
-  for (const method of ['tx_get', 'light_path', 'light_leaves', 'market_period', 'tx_submit'])
+  for (const method of [
+    'tx_get',
+    'light_update',
+    'light_witness',
+    'light_path',
+    'light_leaves',
+    'market_period',
+    'tx_submit',
+  ])
     assert.equal(await isRefused(method), false, method);
   assert.ok(await isRefused('chain_supply'));
-  assert.ok(await isRefused('light_path', { ancestorHeight: '1' }));
+  assert.ok(await isRefused('light_path', { toHeight: '1' }));
+  assert.equal(await isRefused('light_path', { toHeight: '2', ancestorHeight: '1' }), false);
 });
 
 test('another token does not wait for a greedy one, and both in a hurry get the same', async () => {
@@ -236,6 +245,26 @@ test('another token does not wait for a greedy one, and both in a hurry get the 
     Math.abs(served - (other.served - RPC_BURST_MS / 40)) <= 6,
     `${served} ${other.served}`,
   );
+});
+
+test('time pays an equal part of each debt, and what a small one leaves goes to the others', () => {
+  const timing = stillTiming();
+  const share = new Share(timing, 50);
+  const debts = [300, 10, 40].map((ms) => {
+    const debt = { levelMs: 0 };
+    share.charge(debt, ms, 0);
+    return debt;
+  });
+  const measureAfter = (ms: number) => {
+    timing.nowMs += ms;
+    return debts.map((debt) => share.measure(debt));
+  };
+  assert.deepEqual(measureAfter(30), [295, 5, 35]);
+  share.charge(debts[1] ?? assert.fail(), 50, 0);
+  assert.deepEqual(measureAfter(250), [250, 10, 0]);
+  assert.deepEqual(measureAfter(120), [200, 0, 0]);
+  assert.equal(share.debtors, 1);
+  assert.deepEqual([measureAfter(1000), share.debtors], [[0, 0, 0], 0]);
 });
 
 test('fifty clients of a server leave it most of its time', async () => {

@@ -8,8 +8,10 @@ import {
   findRowAddress,
   findRowNumber,
   type ProvenLeaf,
+  type RowAddress,
   type RowPath,
   SALT_BYTES,
+  type SheetLeaf,
   sheetsProofField,
   wrapTreeRoot,
 } from '../../../core/src/sheets.js';
@@ -18,58 +20,77 @@ import type { Table } from '../table.js';
 import { proveTree } from '../tree/prove.js';
 import { findLeaf, rootOf, type TreeNode } from '../tree/tree.js';
 import { LAYOUT, NUMBERS, SHEETS } from './tables.js';
-import type { PastSheet, SheetsVersion } from './version.js';
+import type { PastSheet } from './version.js';
+
+type SheetRows = Pick<PastSheet, 'read' | 'listSiblings'>;
 
 /** The state after one block. */
 export interface PastState {
   readonly tree: TreeNode;
   /** Needed only in the layout `sheets`. */
-  readonly sheets?: SheetsVersion | undefined;
+  readonly sheets?: { open(serial: number, root: Hash): SheetRows } | undefined;
 }
 
-const LAYOUT_PATH = treePath(LAYOUT.kind, new Uint8Array(0));
+export const LAYOUT_PATH = treePath(LAYOUT.kind, new Uint8Array(0));
 
-const hasSheets = (tree: TreeNode): boolean => findLeaf(tree, LAYOUT_PATH) !== undefined;
+export const hasSheets = (tree: TreeNode): boolean => findLeaf(tree, LAYOUT_PATH) !== undefined;
 
 /** The `stateRoot` of a header. */
 export const computeStateRoot = (tree: TreeNode): Hash =>
   hasSheets(tree) ? wrapTreeRoot(rootOf(tree)) : rootOf(tree);
 
-const readTree = (tree: TreeNode, kind: number, key: Uint8Array): Uint8Array | undefined =>
-  findLeaf(tree, treePath(kind, key))?.value;
+/** The paths in the state tree that can decide a key's value. They are the same in every state. */
+export interface Route {
+  readonly path: Hash;
+  /** These three exist only for a key that can have a row. */
+  readonly address?: RowAddress;
+  readonly numberPath?: Hash | undefined;
+  readonly sheetPath?: Hash;
+}
 
-function decodeLeaf<K, V>(tree: TreeNode, table: Table<K, V>, key: Uint8Array): V | undefined {
-  const bytes = readTree(tree, table.kind, key);
+export function findRoute(kind: number, key: Uint8Array): Route {
+  const [path, address] = [treePath(kind, key), findRowAddress(kind, key)];
+  if (address === undefined) return { path };
+  const numberPath = address.owner === 'index' ? undefined : treePath(NUMBERS.kind, address.id);
+  return { path, address, numberPath, sheetPath: treePath(SHEETS.kind, address.sheet) };
+}
+
+function decodeLeaf<K, V>(tree: TreeNode, table: Table<K, V>, path?: Hash): V | undefined {
+  const bytes = path && findLeaf(tree, path)?.value;
   return bytes && decode(table.value, bytes, { maxBytes: MAX_LEAF_BYTES });
 }
 
-/** The way from a key to its row, as far as it leads. */
-interface Way {
-  readonly numberKey?: Uint8Array | undefined;
-  readonly sheetKey?: Uint8Array;
-  readonly row?: { readonly sheet: PastSheet; readonly number: number } | undefined;
+const findNumber = (tree: TreeNode, { address, numberPath }: Route): number | undefined =>
+  address && findRowNumber(address, decodeLeaf(tree, NUMBERS, numberPath));
+
+export interface RowPlace extends SheetLeaf {
+  readonly number: number;
 }
 
-function findWay({ tree, sheets }: PastState, kind: number, key: Uint8Array): Way {
-  const address = findRowAddress(kind, key);
-  if (address === undefined) return {};
-  const numberKey = address.owner === 'index' ? undefined : address.id;
-  const number = findRowNumber(address, numberKey && decodeLeaf(tree, NUMBERS, numberKey));
-  if (number === undefined) return { numberKey };
-  const leaf = decodeLeaf(tree, SHEETS, address.sheet);
-  const sheet = leaf && present(sheets, 'a state with rows has its sheets').open(leaf.serial);
-  return { numberKey, sheetKey: address.sheet, row: sheet && { sheet, number } };
+/** Undefined where the state tree alone decides the key's value. */
+export function findRow(tree: TreeNode, route: Route): RowPlace | undefined {
+  const sheet = decodeLeaf(tree, SHEETS, route.sheetPath);
+  const number = sheet && !findLeaf(tree, route.path) ? findNumber(tree, route) : undefined;
+  return sheet && number !== undefined ? { ...sheet, number } : undefined;
 }
+
+export const openSheet = ({ sheets }: PastState, { serial, root }: RowPlace): SheetRows =>
+  present(sheets, 'a state with rows has its sheets').open(serial, root);
 
 /** The canonical bytes of a key's value; undefined where it is absent. */
-export function readValue(state: PastState, kind: number, key: Uint8Array): Uint8Array | undefined {
-  const leaf = readTree(state.tree, kind, key);
-  if (leaf !== undefined || !hasSheets(state.tree)) return leaf;
-  const { row } = findWay(state, kind, key);
-  return row?.sheet.read(row.number)?.slice(SALT_BYTES);
+export const readValue = (
+  state: PastState,
+  kind: number,
+  key: Uint8Array,
+): Uint8Array | undefined => readRoute(state, findRoute(kind, key));
+
+export function readRoute(state: PastState, route: Route): Uint8Array | undefined {
+  const place = findRow(state.tree, route);
+  if (place === undefined) return findLeaf(state.tree, route.path)?.value;
+  return openSheet(state, place).read(place.number)?.slice(SALT_BYTES);
 }
 
-function proveRow(sheet: PastSheet, number: number): RowPath {
+function proveRow(sheet: SheetRows, number: number): RowPath {
   const siblings: Hash[] = [];
   let bitmap = 0;
   for (const [level, sibling] of sheet.listSiblings(number).entries()) {
@@ -82,19 +103,18 @@ function proveRow(sheet: PastSheet, number: number): RowPath {
 
 /** The proof of what `readValue` gives. */
 export function proveValue(state: PastState, kind: number, key: Uint8Array): Uint8Array {
-  const { tree } = state;
-  const own = proveTree(tree, treePath(kind, key));
+  const [{ tree }, route] = [state, findRoute(kind, key)];
+  const own = proveTree(tree, route.path);
   if (!hasSheets(tree)) return own;
-  const way: Way = readTree(tree, kind, key) === undefined ? findWay(state, kind, key) : {};
-  const proveLeaf = (ofKind: number, ofKey: Uint8Array): ProvenLeaf => ({
-    value: readTree(tree, ofKind, ofKey),
-    proof: proveTree(tree, treePath(ofKind, ofKey)),
-  });
+  const proveLeaf = (path: Hash | undefined): ProvenLeaf | undefined =>
+    path && { value: findLeaf(tree, path)?.value, proof: proveTree(tree, path) };
+  const [isAbsent, place] = [!findLeaf(tree, route.path), findRow(tree, route)];
+  const hasNumber = isAbsent && findNumber(tree, route) !== undefined;
   return encode(sheetsProofField, {
     tag: 'sheets/1',
     own,
-    number: way.numberKey && proveLeaf(NUMBERS.kind, way.numberKey),
-    sheet: way.sheetKey && proveLeaf(SHEETS.kind, way.sheetKey),
-    row: way.row && proveRow(way.row.sheet, way.row.number),
+    number: isAbsent ? proveLeaf(route.numberPath) : undefined,
+    sheet: hasNumber ? proveLeaf(route.sheetPath) : undefined,
+    row: place && proveRow(openSheet(state, place), place.number),
   });
 }

@@ -2,6 +2,7 @@
 // each later block. A version refers only to newer ones, so it is freed with its last reader.
 import { createView } from '../../../core/src/codec/buffer.js';
 import { present } from '../../../core/src/assert.js';
+import { keyText } from '../../../core/src/bytes.js';
 import type { Hash } from '../../../core/src/hash.js';
 import { SHEET_LEVELS } from '../../../core/src/sheets.js';
 import { findReplacedNode, type Replaced } from './change.js';
@@ -15,22 +16,29 @@ export interface Undo {
   readonly removed: ReadonlyMap<number, Sheet>;
 }
 
+/** The hashes of pages by their sheet's root and their number, the last one used at the end. */
+type PageHashes = Map<string, Int32Array>;
+/** Of 8 kB each. All homes of a page prove their rows under the same few roots. */
+const MAX_HASHED_PAGES = 512;
+
 export class SheetsVersion {
   readonly #live: ReadonlyMap<number, Sheet>;
+  readonly #hashed: PageHashes;
   #later: (Undo & { readonly version: SheetsVersion }) | undefined;
 
-  constructor(live: ReadonlyMap<number, Sheet>) {
+  constructor(live: ReadonlyMap<number, Sheet>, hashed: PageHashes = new Map()) {
     this.#live = live;
+    this.#hashed = hashed;
   }
 
   /** Keeps what the next block has replaced or removed, and returns the version after it. */
   advance({ changes, removed }: Undo): SheetsVersion {
-    this.#later = { changes, removed, version: new SheetsVersion(this.#live) };
+    this.#later = { changes, removed, version: new SheetsVersion(this.#live, this.#hashed) };
     return this.#later.version;
   }
 
   /** A sheet that the state tree of this version names, with its later changes, oldest first. */
-  open(serial: number): PastSheet {
+  open(serial: number, root: Hash): PastSheet {
     const undone: Replaced[] = [];
     let sheet = this.#live.get(serial);
     for (let later = this.#later; later !== undefined; later = later.version.#later) {
@@ -38,7 +46,8 @@ export class SheetsVersion {
       if (change !== undefined) undone.push(change);
       sheet ??= later.removed.get(serial);
     }
-    return new PastSheet(present(sheet, 'the sheet of a recent height is kept'), undone);
+    const kept = present(sheet, 'the sheet of a recent height is kept');
+    return new PastSheet(kept, undone, root, this.#hashed);
   }
 }
 
@@ -46,10 +55,14 @@ export class SheetsVersion {
 export class PastSheet {
   readonly #sheet: Sheet;
   readonly #undone: readonly Replaced[];
+  readonly #root: Hash;
+  readonly #hashed: PageHashes;
 
-  constructor(sheet: Sheet, undone: readonly Replaced[]) {
+  constructor(sheet: Sheet, undone: readonly Replaced[], root: Hash, hashed: PageHashes) {
     this.#sheet = sheet;
     this.#undone = undone;
+    this.#root = root;
+    this.#hashed = hashed;
   }
 
   read(number: number): Uint8Array | undefined {
@@ -62,18 +75,27 @@ export class PastSheet {
 
   /** The siblings of a row's path, from the row up. */
   listSiblings(number: number): readonly Hash[] {
-    const page = new Page(number >> PAGE_LEVELS);
+    const name = `${number >> PAGE_LEVELS}/${keyText(this.#root)}`;
+    const hashes = this.#hashed.get(name) ?? this.#hashPage(new Page(number >> PAGE_LEVELS));
+    this.#hashed.delete(name);
+    this.#hashed.set(name, hashes);
+    if (this.#hashed.size > MAX_HASHED_PAGES)
+      this.#hashed.delete(this.#hashed.keys().next().value ?? '');
+    return Array.from({ length: SHEET_LEVELS }, (_, level) => {
+      const node = new Int32Array(HASH_WORDS);
+      if (level >= PAGE_LEVELS) this.#copyUpper(level, (number >> level) ^ 1, node);
+      else copyHash(hashes, ((PAGE_ROWS + (number % PAGE_ROWS)) >> level) ^ 1, node, 0);
+      return viewBytes(node) as Hash;
+    });
+  }
+
+  #hashPage(page: Page): Int32Array {
     for (let slot = 0; slot < PAGE_ROWS; slot++) {
       const row = this.read(page.number * PAGE_ROWS + slot);
       if (row !== undefined) page.write(slot, createView(row), 0, row.length);
     }
     page.rehash();
-    return Array.from({ length: SHEET_LEVELS }, (_, level) => {
-      const node = new Int32Array(HASH_WORDS);
-      if (level >= PAGE_LEVELS) this.#copyUpper(level, (number >> level) ^ 1, node);
-      else copyHash(page.hashes, ((PAGE_ROWS + (number % PAGE_ROWS)) >> level) ^ 1, node, 0);
-      return viewBytes(node) as Hash;
-    });
+    return page.hashes;
   }
 
   #copyUpper(level: number, position: number, out: Int32Array): void {

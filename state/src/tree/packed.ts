@@ -35,6 +35,8 @@ export interface TreeLeaf {
   readonly kind: 'leaf';
   readonly path: Hash;
   readonly value: Uint8Array;
+  /** Only in a partial tree, which may lack the value itself (witness.ts). */
+  readonly valueHash?: Hash;
   readonly hash: HashText;
   readonly size: number;
 }

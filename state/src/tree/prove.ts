@@ -19,6 +19,9 @@ export function proveTree(root: TreeNode, path: Hash): Uint8Array {
   levels.forEach((set, level) => {
     if (set) bitmap[level >> 3] = (bitmap[level >> 3] as number) | (1 << (level & 7));
   });
-  const end = node === null ? undefined : { path: node.path, valueHash: sha256(node.value) };
+  const end =
+    node === null
+      ? undefined
+      : { path: node.path, valueHash: node.valueHash ?? sha256(node.value) };
   return encodeTreeProof({ depth: levels.length, bitmap, siblings, end });
 }

@@ -13,6 +13,7 @@ import {
   HOME_MAX_TEXT_BYTES,
   JOIN_MAX_BYTES,
 } from '../../../../core/src/limits.js';
+import { HOME_HANDSHAKE_BURST } from '../../../../core/src/linkLimits.js';
 import { listListenAddresses } from '../../../../core/src/peerAddress.js';
 import { HOME_PROTOCOL, TextStream } from '../../../../rpc/src/server/textStream.js';
 import { CONNECT_TIMEOUT_MS } from '../limits.js';
@@ -91,11 +92,12 @@ const countingYamux = (limits: WeakMap<object, Allowance>) => () => {
 /** After a power cut all homes behind one address come back at once. */
 const PER_ADDRESS_AND_SECOND = 64;
 /**
- * Whoever finds the port can ask for a handshake, and each takes the event loop 13 ms. Homes that
- * come back at once wait for some minutes. All addresses share this limit, so the many addresses
- * of an IPv6 network get no more handshakes than one.
+ * Whoever finds the port can ask for a handshake, and each takes the event loop up to 13 ms. All
+ * addresses share this limit, so the many addresses of an IPv6 network get no more than one.
  */
-const HANDSHAKES: Rates = { burst: 64, perSecond: 16 };
+const HANDSHAKES: Rates = { burst: HOME_HANDSHAKE_BURST, perSecond: 16 };
+/** Once in this time, a household's handshake does not count. */
+const REFUND_MS = 60_000;
 /** Handshakes under way; each has CONNECT_TIMEOUT_MS. */
 const PENDING = 256;
 
@@ -108,9 +110,28 @@ const connectionManager = {
   reconnectRetries: 0,
 };
 
+function createGater({ isHeard, hasAccount }: HomeHostOptions, heard: Heard) {
+  const handshakes = new Allowance(HANDSHAKES);
+  const refunded = new Set<PeerKey>();
+  return {
+    denyDialPeer: (): boolean => true,
+    denyInboundConnection: (): boolean => !handshakes.take(1),
+    denyInboundEncryptedConnection(peerId: PeerId, raw: RawConnection): boolean {
+      const key = peerKeyOf(peerId);
+      if (key === undefined || !isHeard(key)) return true;
+      if (hasAccount(key) && !refunded.has(key)) {
+        handshakes.give(1);
+        refunded.add(key);
+        setTimeout(() => refunded.delete(key), REFUND_MS).unref();
+      }
+      heard.watch(raw);
+      return false;
+    },
+  };
+}
+
 export async function openHomeHost(options: HomeHostOptions): Promise<HomeHost> {
   const heard = new Heard();
-  const handshakes = new Allowance(HANDSHAKES);
   const limits = new WeakMap<object, Allowance>();
   const host = await createLibp2p({
     start: false,
@@ -119,16 +140,7 @@ export async function openHomeHost(options: HomeHostOptions): Promise<HomeHost> 
     transports: [tcp({ maxConnections: HOME_MAX_CONNECTIONS + PENDING })],
     connectionEncrypters: [noise()],
     streamMuxers: [countingYamux(limits)],
-    connectionGater: {
-      denyDialPeer: () => true,
-      denyInboundConnection: () => !handshakes.take(1),
-      denyInboundEncryptedConnection(peerId: PeerId, raw: RawConnection): boolean {
-        const key = peerKeyOf(peerId);
-        if (key === undefined || !options.isHeard(key)) return true;
-        heard.watch(raw);
-        return false;
-      },
-    },
+    connectionGater: createGater(options, heard),
     connectionManager,
     connectionMonitor: { enabled: false },
   });
