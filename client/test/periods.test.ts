@@ -109,6 +109,14 @@ test('a substitute of days ago is asked for again once a reading has come, a few
   assert.deepEqual([5, 9, 9, 9, 9].map(asked), [[], [5n], [5n], [5n], []]);
 });
 
+test('a new home asks for no bill from before its meter was enrolled', () => {
+  const listDue = (bill: Bill) => bill.due(market, 12 * PERIOD_MS + 1, 0, 8n);
+  assert.deepEqual(listDue(new Bill(new MemoryKeep())), [10n, 9n, 8n]);
+  const older = new Bill(new MemoryKeep());
+  older.take(2n, { startMs: 2 * PERIOD_MS, money: 0n, gridOnly: 0n, soldWh: 0n, boughtWh: 0n });
+  assert.ok(listDue(older).includes(3n), 'an earlier meter may have left bills');
+});
+
 test('terms that do not read end nothing, and who slept looks at once', async () => {
   const clock = { rate: 1, nowMs: 30 * DAY_MS, now: () => clock.nowMs, wallAt: (ms: number) => ms };
   const said: string[] = [];

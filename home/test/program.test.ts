@@ -356,9 +356,34 @@ async function acrossTie(t: TestContext): Promise<void> {
   await community.advanceUntil('a word about a trade across the tie', haveTraded);
 }
 
+async function asksLittle(t: TestContext): Promise<void> {
+  const calls: string[] = [];
+  const count = (name: string, method: Method): Method => ({
+    ...method,
+    call(context, params) {
+      calls.push(name);
+      return method.call(context, params);
+    },
+  });
+  const v1: Lie = (all) =>
+    Object.fromEntries(Object.entries(all).map(([name, one]) => [name, count(name, one)]));
+  const community = await opened(t, { nodes: { v1 }, change: { layout: 'sheets' } });
+  await community.start(community.folder('ann', SUN));
+  await community.start(community.folder('bob', SHADE));
+  const countTrades = () => community.view.world().entries(TRADES).length;
+  await community.advanceUntil('a trade', () => countTrades() > 0);
+  const [before] = [countTrades(), calls.splice(0)];
+  await community.advanceBy(2 * Number(PERIOD));
+  assert.equal(countTrades(), before + 2);
+  assert.ok(!calls.some((name) => /^(light_leaves|light_path|tx_get)$/.test(name)), `${calls}`);
+  const submitted = calls.filter((name) => name === 'tx_submit');
+  assert.equal(submitted.length, 12, 'each reading, seal and reveal is sent once');
+}
+
 suite('the program of a home', { concurrency: true }, () => {
   test('sends what its meter counted, and trades by sealed bids', sealedBids);
   test('ties 4.1: trades across a tie what the neighbours leave', acrossTie);
+  test('light-clients 4.8: trades with witnesses alone', asksLittle);
   test('shares in a metered market', metered);
   test('verification 1: verifies deliveries with proofs, unless its owner declines', verifies);
   test('aggregators 1: places no bid while an aggregator has its mandate', mandated);

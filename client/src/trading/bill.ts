@@ -173,11 +173,12 @@ export class Bill {
     }
   }
 
-  /** Periods whose lines may be there by now. */
-  due(market: MarketConfig, nowMs: number, fromMs: number): readonly bigint[] {
+  /** Periods whose lines may be there by now. `enrolled`: the first one of the home's meter. */
+  due(market: MarketConfig, nowMs: number, fromMs: number, enrolled = 0n): readonly bigint[] {
     const { periodMs } = market;
     const settled = findNewestDue(market, nowMs);
-    const oldest = BigInt(Math.floor(fromMs)) / periodMs;
+    const hadMeter = this.between(0, Number(enrolled * periodMs)).length > 0;
+    const oldest = largest(BigInt(Math.floor(fromMs)) / periodMs, hadMeter ? 0n : enrolled);
     const known = this.#newest ?? oldest - 1n;
     // Where it is above, the clock was ahead.
     const first = known > settled ? oldest : largest(oldest, known + 1n);

@@ -297,16 +297,15 @@ export class Trading {
   }
 
   #billsOf(market: MarketConfig, nowMs: number): readonly bigint[] {
-    const readMs = this.#known?.profile.meter?.endMs ?? 0n;
-    const due = this.#bill.due(market, nowMs, this.#sinceMs(market, nowMs));
+    const meter = this.#known?.profile.meter;
+    const readMs = meter?.endMs ?? 0n;
+    const due = this.#bill.due(market, nowMs, this.#sinceMs(nowMs), meter?.fromPeriod);
     return [...due, ...this.#bill.corrected(market, nowMs, readMs)];
   }
 
-  /** A home that was off for long has the bills of its last day, and a new one has no earlier. */
-  #sinceMs({ periodMs }: MarketConfig, nowMs: number): number {
-    const enrolledMs = Number((this.#known?.profile.meter?.fromPeriod ?? 0n) * periodMs);
-    const joinedMs = this.#bill.between(0, enrolledMs).length > 0 ? 0 : enrolledMs;
-    return Math.max(this.#options.home.startMs, joinedMs, nowMs - 86_400_000);
+  /** A home that was off for long has the bills of its last day. */
+  #sinceMs(nowMs: number): number {
+    return Math.max(this.#options.home.startMs, nowMs - 86_400_000);
   }
 
   #take({ profile, arrived, bills, terms, parking }: Seen): void {

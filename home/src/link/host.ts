@@ -37,7 +37,12 @@ export async function createHost(seed: Uint8Array): Promise<Host> {
     addresses: { listen: [] },
     transports: [createTcp()],
     connectionEncrypters: [noise()],
-    streamMuxers: [createMuxers({ maxInboundStreams: 0, maxOutboundStreams: HOME_MAX_STREAMS })],
+    streamMuxers: [
+      createMuxers(
+        { maxInboundStreams: 0, maxOutboundStreams: HOME_MAX_STREAMS },
+        { isLazy: true },
+      ),
+    ],
     // libp2p refuses private addresses by default in some builds.
     connectionGater: { denyDialMultiaddr: () => false },
     connectionManager,

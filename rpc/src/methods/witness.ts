@@ -21,6 +21,9 @@ const keys = bytes(`the canonical list of at most ${MAX_WITNESS_KEYS} kinds and 
 const describeResult = (what: string) =>
   stated({ bytes: bytes(`${what}; on a home's link it follows the response`).optional() });
 
+/** Most leaves are visible by their key alone, and no value takes that away. */
+const NO_VALUE = new Uint8Array(0);
+
 /** Returns undefined if the caller may not see one of the leaves. */
 function prove(
   { sight }: Caller,
@@ -33,7 +36,8 @@ function prove(
     route: findRoute(leaf.kind, leaf.key),
   }));
   const isHidden = ({ kind, key, route }: (typeof leaves)[number]): boolean =>
-    sight?.leaf({ kind, key, value: readRoute(state, route) ?? null }) === false;
+    sight?.leaf({ kind, key, value: NO_VALUE }) === false &&
+    !sight.leaf({ kind, key, value: readRoute(state, route) ?? null });
   if (leaves.some(isHidden)) return undefined;
   const routes = leaves.map(({ route }) => route);
   return writeWitness(state, routes, earlier);

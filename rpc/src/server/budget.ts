@@ -20,8 +20,8 @@ export interface Timing {
   cpuMs?(): number;
 }
 
-/** Asking the system takes as long as a small request, so an answer is good for this long. */
-const CPU_READING_MS = 2;
+/** Asking the system takes as long as a small request, so a stall shorter than this is charged. */
+const CPU_READING_MS = 8;
 const lastReading = { atMs: Number.NEGATIVE_INFINITY, cpuMs: 0 };
 
 function readProcessCpuMs(): number {
@@ -49,7 +49,8 @@ export function startStopwatch(timing: Timing = realTiming): Stopwatch {
   return () => {
     const passedMs = timing.now() - startMs;
     // The processor time includes other threads.
-    const workedMs = Math.max(0, Math.min(passedMs, readCpuMs() - startCpuMs));
+    const usedMs = passedMs < CPU_READING_MS ? passedMs : readCpuMs() - startCpuMs;
+    const workedMs = Math.max(0, Math.min(passedMs, usedMs));
     return [workedMs, passedMs - workedMs];
   };
 }

@@ -3,7 +3,7 @@
 import { createView } from '../../../core/src/codec/buffer.js';
 import { present } from '../../../core/src/assert.js';
 import { keyText } from '../../../core/src/bytes.js';
-import type { Hash } from '../../../core/src/hash.js';
+import { type Hash, ZERO_HASH } from '../../../core/src/hash.js';
 import { SHEET_LEVELS } from '../../../core/src/sheets.js';
 import { findReplacedNode, type Replaced } from './change.js';
 import { Page, PAGE_LEVELS, PAGE_ROWS } from './page.js';
@@ -81,12 +81,15 @@ export class PastSheet {
     this.#hashed.set(name, hashes);
     if (this.#hashed.size > MAX_HASHED_PAGES)
       this.#hashed.delete(this.#hashed.keys().next().value ?? '');
-    return Array.from({ length: SHEET_LEVELS }, (_, level) => {
-      const node = new Int32Array(HASH_WORDS);
+    const node = new Int32Array(HASH_WORDS);
+    const bytes = viewBytes(node);
+    const siblings: Hash[] = [];
+    for (let level = 0; level < SHEET_LEVELS; level++) {
       if (level >= PAGE_LEVELS) this.#copyUpper(level, (number >> level) ^ 1, node);
       else copyHash(hashes, ((PAGE_ROWS + (number % PAGE_ROWS)) >> level) ^ 1, node, 0);
-      return viewBytes(node) as Hash;
-    });
+      siblings.push(node.some((word) => word !== 0) ? (bytes.slice() as Hash) : ZERO_HASH);
+    }
+    return siblings;
   }
 
   #hashPage(page: Page): Int32Array {

@@ -74,7 +74,8 @@ function compareRows(row: Row, old: Row): Pick<RowWitness, 'bytes' | 'changed' |
   const siblings: Hash[] = [];
   let changed = 0;
   for (const [level, sibling] of row.siblings.entries()) {
-    if (equalBytes(sibling, old.siblings[level] as Hash)) continue;
+    const before = old.siblings[level] as Hash;
+    if (sibling === before || equalBytes(sibling, before)) continue;
     siblings.push(sibling);
     changed |= 1 << level;
   }
