@@ -105,14 +105,14 @@ export function timeSignatures(): () => number {
   };
 }
 
-/** Below a batch a second, transactions are sent one by one. */
+/** Up to a batch a second, transactions are sent one by one. */
 export async function offerFor(
   network: LoadedNetwork,
   rate: number,
   seconds: number,
 ): Promise<LoadFigures> {
   const txs = await network.sign(rate * seconds);
-  const batch = rate < BATCH ? 1 : BATCH;
+  const batch = rate <= BATCH ? 1 : BATCH;
   const { pids, targets } = network;
   await network.takeFinalTimes();
   const cpuBefore = mean(pids.map(cpuUsOf));

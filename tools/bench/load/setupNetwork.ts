@@ -1,5 +1,5 @@
 // Founds a prepaid community with the commands that an operator uses: `setup`, `setup --join` for
-// three neighbours, and `validator promote`. Every setting is what that build's `setup` writes.
+// its neighbours, and `validator promote`. Every setting is what that build's `setup` writes.
 import { execFile } from 'node:child_process';
 import { randomBytes } from 'node:crypto';
 import { join } from 'node:path';
@@ -23,7 +23,6 @@ import { type LoadedNetwork, post, sodium, type Submission } from './offer.js';
 
 const FOUNDING = '--name Bench --country AT --feed-in 0.08 --retail 0.30 --no-open';
 const LOCAL = '--port 0 --host 127.0.0.1 --no-service --json';
-const NEIGHBOURS = ['machine-2', 'machine-3', 'machine-4'];
 /** Fewer than `senderQuota` allows the centre to have pending. */
 const SENT_AT_ONCE = 250;
 
@@ -83,12 +82,12 @@ export async function admitHomes(network: BusbarUnderLoad, centre: LoadAccount):
 
 async function waitForMesh(dirs: readonly string[]): Promise<void> {
   for (const dir of dirs)
-    await until(`${dir} is a validator with three direct links`, async () => {
+    await until(`${dir} is a validator with direct links to all others`, async () => {
       const client = openClient({ dir });
       const { roles } = await client.call('node_status', {});
       const { peers } = await client.call('node_peers', {});
       const direct = peers.filter(({ address }) => !address?.includes('p2p-circuit'));
-      return roles.includes('validator') && direct.length === NEIGHBOURS.length;
+      return roles.includes('validator') && direct.length === dirs.length - 1;
     });
 }
 
@@ -97,18 +96,20 @@ export async function startSetupNetwork(
   parent: string,
   accounts: number,
   program: string,
+  validators = 4,
 ): Promise<LoadedNetwork> {
+  const neighbours = Array.from({ length: validators - 1 }, (_, i) => `machine-${i + 2}`);
   const setUp = (name: string, args: string): Promise<RunningCommand> =>
     startCommand([program, ...listSetupArguments(join(parent, name), args)]);
   const dir = join(parent, 'centre');
   const first = await setUp('centre', formatFounding('call'));
   const chainId = fromHex(JSON.parse(first.output).chainId) as Hash;
   const key = await openSigner({ key: keyFileOf(loadOptions(dir)) }, false);
-  const joining = NEIGHBOURS.map((name) => {
+  const joining = neighbours.map((name) => {
     const invitation = inviteNeighbour({ dir, chainId, publicKey: key.publicKey }, name);
     return setUp(name, `--join ${invitation} --address 127.0.0.1`);
   });
-  const dirs = [dir, ...NEIGHBOURS.map((name) => join(parent, name))];
+  const dirs = [dir, ...neighbours.map((name) => join(parent, name))];
   const keys = Array.from({ length: accounts }, () => sodium.keyPair(randomBytes(32)));
   const connect = (nodes: readonly RunningCommand[]): BusbarUnderLoad =>
     new BusbarUnderLoad({
@@ -121,7 +122,7 @@ export async function startSetupNetwork(
     });
   const founded = connect([first, ...(await Promise.all(joining))]);
   const promote = [program, 'validator', 'promote', '--dir', dir, '--yes'];
-  await promisify(execFile)(process.execPath, promote);
+  if (validators > 1) await promisify(execFile)(process.execPath, promote);
   await admitHomes(founded, { key, id: accountIdOf(chainId, key.publicKey) });
   await founded.stop();
   // This is how their services run them. Only a start sizes the heap for 1,000 households.
