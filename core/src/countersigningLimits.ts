@@ -8,6 +8,10 @@ export const MIN_ROSTER = 3;
 export const MIN_JUDGED_BLOCKS = 48;
 /** The newest periods that one countersignature can confirm. */
 export const MAX_SIGNED_TALLIES = 8192;
+/** A countersignature that adds so many tallies, six hours of a market, weighs as 1 transaction. */
+export const USUAL_SIGNED_TALLIES = 24;
+/** A countersignature weighs one transaction more for so many further tallies. */
+export const TALLIES_PER_WEIGHT = 4;
 /** Neighbours whose countersignatures a home follows and a statement carries. */
 export const MAX_KNOWN_NEIGHBOURS = 16;
 /** A home counts the confirmed periods itself up to so many households, and tallies of two days. */

@@ -177,6 +177,8 @@ const FEATURES = {
       'householdLendsCredit',
       // A household whose meter has ended is on no new roster (confirmation 2).
       'dropsLeavers',
+      // A countersignature weighs by the tallies that it adds (consensus 6.3a).
+      'weighsCountersignatures',
     ],
   },
 } as const satisfies Record<Version, Features<string>>;

@@ -5,7 +5,7 @@ import type { ChainMs, Money } from '../../core/src/amount.js';
 import { present } from '../../core/src/assert.js';
 import { verifyStrict } from '../../core/src/ed25519.js';
 import type { Tx } from '../../core/src/tx.js';
-import { weighTx } from '../../core/src/txWeight.js';
+import { weighTx } from '../../state/src/txWeight.js';
 import { leftOutOf } from '../../state/src/inclusion.js';
 import { TIE_LOCKS } from '../../state/src/ties/tables.js';
 import { Pairs } from '../../state/test/bilateral.js';
@@ -324,5 +324,5 @@ test("consensus 6.3a: a relay's stale transaction is not omitted, and votes add 
     [countOmitted(20n, []), countOmitted(21n, [other]), countOmitted(22n, [])],
     [1, 0, 0],
   );
-  assert.equal(weighTx(waiting), 2);
+  assert.equal(weighTx(village.chain.at, waiting), 2);
 });

@@ -21,7 +21,6 @@ import { appendPeak, rootOfPeaks } from '../../core/src/merkle.js';
 import { receiptRootOf } from '../../core/src/receipt.js';
 import { supports } from '../../core/src/rules.js';
 import { decodeTx, type Tx } from '../../core/src/tx.js';
-import { weighTx } from '../../core/src/txWeight.js';
 import type { BaseState } from './base.js';
 import {
   type BoundaryRequest,
@@ -54,6 +53,7 @@ import { BlockIds } from './tx/replay.js';
 import type { VerifyTx } from './kinds.js';
 import { drawVerifiers } from './verification/deliveries.js';
 import { chainAfter, noteUpgrade } from './versions/versions.js';
+import { weighTx } from './txWeight.js';
 import { type LeafWrite, World } from './world.js';
 import { attributeTo, Fault, isBug, type Unit } from './containment/fault.js';
 import {
@@ -287,7 +287,7 @@ function fillBlock(at: StateAt, request: BuildRequest, supervision: Supervision)
       gapPeriods.push(periods);
       filled += periods;
       room -= tx.bytes.length;
-      weightLeft -= weighTx(tx);
+      weightLeft -= weighTx(at, tx);
     }
   }
   const faults = [...run.parked.flatMap(({ fault }) => fault ?? []), ...dropped];

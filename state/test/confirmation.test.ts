@@ -11,7 +11,9 @@ import { pieceField, tallyOrderField } from '../../market/src/tally/items.js';
 import { CHANGES } from '../src/changes/tables.js';
 import { ROSTERS, TALLY_ROWS } from '../src/confirmation/tables.js';
 import { networkOf } from '../src/draw.js';
+import { leftOutOf } from '../src/inclusion.js';
 import { ACCOUNTS } from '../src/schema.js';
+import { weighTx } from '../src/txWeight.js';
 import { VERIFIERS } from '../src/verification/dutyTables.js';
 import { HOUR, PERIOD, person, QUICK, TestChain } from './harness.js';
 import { describeStreet, nameHomes, SigningStreet } from './signingStreet.js';
@@ -76,6 +78,36 @@ test('confirmation 5: only a volunteer signs, once, and only the newest checkpoi
     ...['NOT_ALLOWED', 'WRONG_PHASE', 'CONFLICT', 'CONFLICT', 'BAD_ENCODING'],
     ...['OK', 'DUPLICATE_TX'],
   ]);
+});
+
+test('consensus 6.3a: from version 9, a countersignature weighs by the tallies it adds', () => {
+  const street = openStreet(4, PERIOD, { format: 8 });
+  const chain = street.test;
+  const [punctual = '', ...late] = street.homes;
+  street.skipTallies(420n);
+  assert.deepEqual(street.send([street.createSignature(punctual)]), ['OK']);
+  const catchUps = late.map((name) => street.createSignature(name));
+  const timeMs = chain.at.parent.timeMs + 1n;
+  const countTaken = (maxTxs: number): number =>
+    chain.build(timeMs, catchUps, { maxTxs }).txs.length;
+  const countOmitted = (): number => {
+    const executed = chain.build(timeMs, catchUps.slice(0, 1));
+    const judged = { at: chain.at, executed, heldMs: () => 0, nowMs: timeMs, ageMs: 0, rate: 1 };
+    const waiting = catchUps.map((tx) => ({ tx, heldMs: 9000 }));
+    return leftOutOf(judged, waiting).length;
+  };
+  assert.deepEqual([countTaken(3), countOmitted()], [3, 2]);
+  chain.upgrade(9);
+  assert.deepEqual([1, 100, 101].map(countTaken), [1, 1, 2], 'one fits under any limit');
+  assert.equal(countOmitted(), 0);
+  const weigh = (name: string, range: object): number =>
+    weighTx(chain.at, street.createSignature(name, range));
+  assert.equal(weigh(punctual, {}), 1, 'what it has signed before is not read again');
+  const ranges = [{ until: 27n }, { until: 28n }, { since: 1n, until: 28n }, { since: 999n }];
+  assert.deepEqual(
+    [...ranges, { until: 1n << 63n }].map((range) => weigh('home 1', range)),
+    [1, 2, 1, 1, 2043],
+  );
 });
 
 test('confirmation 5, 7: with 2 of 20 homes dead, 95 % of the periods are confirmed', (t) => {

@@ -59,6 +59,19 @@ export class SigningStreet {
     return this.test.tx(person(name), 'countersign', body);
   }
 
+  /** Skips tally numbers, as if so many periods had been settled and had expired since. */
+  skipTallies(count: bigint): void {
+    const world = this.test.world();
+    const state = world.get(COUNTERSIGNING, '') ?? assert.fail('no checkpoint');
+    const tallies = state.tallies + count;
+    world.set(COUNTERSIGNING, '', {
+      ...state,
+      tallies,
+      checkpoint: { ...this.checkpoint, tallies },
+    });
+    world.takeOver();
+  }
+
   /** Every third home has a roof. No two homes or periods have the same energy. */
   static findEnergy(home: number, period: bigint) {
     const wh = 100n + ((BigInt(home) * 7919n + period * 104_729n) % 701n);

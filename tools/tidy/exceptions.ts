@@ -33,6 +33,7 @@ export const EXCEPTIONS: readonly Exception[] = [
   exception('number', 'state/src/sheets/drafts.ts', 'the index of a row, below 2^20'),
   exception('number', 'state/src/certificates/share.ts', 'a share in ppm, at most 10^6'),
   exception('number', 'state/src/settlement/poolShares.ts', 'a place in the list of shares'),
+  exception('number', 'state/src/txWeight.ts', 'a count of tallies, at most 8,192'),
   exception('number', 'market/src/settle/sharing.ts', 'units below a sum of credits, exact'),
   exception('unbounded read', 'home/src/folder/notebook.ts', 'a file that Busbar wrote'),
   exception('unbounded read', 'lab/src/demo/notes.ts', 'a file that Busbar wrote'),

@@ -12,7 +12,7 @@ import { type Block, decodeBlock, fitsHeader } from '../../../core/src/block.js'
 import { type ErrorCode, ProtocolError } from '../../../core/src/errors.js';
 import { equalBytes } from '../../../core/src/bytes.js';
 import { MAX_TXS_PER_BLOCK } from '../../../core/src/limits.js';
-import { weighTxs } from '../../../core/src/txWeight.js';
+import { weighTxs } from '../../../state/src/txWeight.js';
 import type { Hash } from '../../../core/src/hash.js';
 import type { PublicKey } from '../../../core/src/ids.js';
 import type {
@@ -319,7 +319,7 @@ export class Loop {
       faults.report(fault.unit.kind === 'tx' ? 'transaction' : 'step', fault);
     const tookMs = clock.monotonicMs() - startedMs;
     this.#needs.counters.took('build', tookMs);
-    const weight = weighTxs(executor.outcomeOf(block.hash)?.txs ?? []);
+    const weight = weighTxs(executor.at, executor.outcomeOf(block.hash)?.txs ?? []);
     this.#pace.built(height, weight, tookMs > chain.consensus.proposeTimeoutMs / 4);
     for (const { tx, code } of refused) mempool.failed(tx.id, code);
     blocks.put(block);

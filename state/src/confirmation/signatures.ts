@@ -8,8 +8,10 @@ import { MAX_REVIEWED_TERMS, MAX_SIGNED_TALLIES } from '../../../core/src/counte
 import type { AccountId } from '../../../core/src/ids.js';
 import type { ListingTerms } from '../../../core/src/listing.js';
 import { CHAIN_DAY_MS } from '../../../core/src/time.js';
+import type { BodyOf } from '../../../core/src/tx.js';
 import { marketOf } from '../chain.js';
 import { grant } from '../points/grants.js';
+import type { PeriodKey } from '../schema.js';
 import type { ApplyContext, CheckContext, TxRule } from '../tx/context.js';
 import { VERIFIERS } from '../verification/dutyTables.js';
 import { keepRecord } from '../verification/households.js';
@@ -21,6 +23,7 @@ import {
   type RosterId,
   TALLIES,
   TALLY_NUMBERS,
+  type Tally,
 } from './tables.js';
 import { countPeriod, drawTally, isCountersigned } from './tallies.js';
 
@@ -29,14 +32,42 @@ function findIndex(world: World, id: RosterId | undefined, account: AccountId): 
   return roster === undefined ? -1 : findRosterIndex(roster, account);
 }
 
-/** Counts the signature for a period if the household is one of its verifiers. */
-function signTally(context: ApplyContext, account: AccountId, number: bigint): void {
+type TallyRange = Pick<BodyOf<'countersign'>, 'since' | 'until'>;
+
+/** The first tally of a range that a household has not signed yet; `until` if there is none. */
+export function findFirstUnsigned(
+  world: World,
+  account: AccountId,
+  { since, until }: TallyRange,
+): bigint {
+  const signed = world.get(COUNTERSIGNATURES, account)?.checkpoint.tallies ?? 0n;
+  return least(largest(largest(since, signed), until - BigInt(MAX_SIGNED_TALLIES)), until);
+}
+
+/** Counts the signature for each period of a range that the household is a verifier of. */
+function signTallies(context: ApplyContext, account: AccountId, range: TallyRange): void {
+  const { world } = context;
+  let roster: bigint | undefined;
+  let index = -1;
+  for (let number = findFirstUnsigned(world, account, range); number < range.until; number++) {
+    const key = world.get(TALLY_NUMBERS, number);
+    const tally = key && world.get(TALLIES, key);
+    if (key === undefined || tally === undefined) continue;
+    if (tally.roster?.number !== roster) {
+      roster = tally.roster?.number;
+      index = findIndex(world, tally.roster, account);
+    }
+    if (tally.verifiers.includes(index) && !tally.signed.includes(index))
+      signTally(context, account, { key, tally, index });
+  }
+}
+
+function signTally(
+  context: ApplyContext,
+  account: AccountId,
+  { key, tally, index }: { readonly key: PeriodKey; readonly tally: Tally; readonly index: number },
+): void {
   const { world, chain } = context;
-  const key = world.get(TALLY_NUMBERS, number);
-  const tally = key && world.get(TALLIES, key);
-  if (key === undefined || tally === undefined) return;
-  const index = findIndex(world, tally.roster, account);
-  if (!tally.verifiers.includes(index) || tally.signed.includes(index)) return;
   const next = { ...tally, signed: [...tally.signed, index] };
   world.set(TALLIES, key, next);
   const { period } = key;
@@ -62,8 +93,7 @@ export const countersign: TxRule<'countersign'> = ({ world, sender }, tx) => {
   if (old?.height === height) return 'DUPLICATE_TX';
   return (context) => {
     const before = context.ledger.balance(account).available;
-    const first = largest(largest(since, old?.tallies ?? 0n), until - BigInt(MAX_SIGNED_TALLIES));
-    for (let number = first; number < until; number++) signTally(context, account, number);
+    signTallies(context, account, tx.body);
     const { publicKey } = sender;
     world.set(COUNTERSIGNATURES, account, { checkpoint, publicKey, tx: Uint8Array.from(tx.bytes) });
     const isFirstOfDay =
