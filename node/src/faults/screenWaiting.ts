@@ -1,11 +1,13 @@
 // Only the proposer executes a transaction before it is in a block. So that the node of its sender
 // also learns that it hits a bug, every node tries those that blocks have left waiting
 // (consensus 5b.1b).
+import { LEAST_BLOCK_TXS } from '../../../core/src/limits.js';
 import type { Tx, TxKind } from '../../../core/src/tx.js';
 import { nextDue } from '../../../state/src/boundary/cursor.js';
 import { Fault } from '../../../state/src/containment/fault.js';
 import { Supervisor } from '../../../state/src/containment/supervisor.js';
 import { simulateTx } from '../../../state/src/tx/perform.js';
+import { weighTx } from '../../../state/src/txWeight.js';
 import type { Executor } from '../engine/executor.js';
 import { type Mempool, takeFirst } from '../mempool/mempool.js';
 import type { FaultLog } from './faultLog.js';
@@ -35,14 +37,17 @@ function dropFailing({ executor, mempool, faults }: ScreenDependencies, txs: rea
   if (nextDue(world, chain, { parentMs: timeMs, upTo: timeMs }) !== undefined) return;
   const env = { world, chain, timeMs, supervisor, verify: isSigned, verifyBeacon: isSigned };
   const failedKinds = new Set<TxKind>();
+  let weight = 0;
   const screen = (tx: Tx): void => {
     const outcome = supervisor.isExhausted ? undefined : simulateTx(env, tx);
+    if (typeof outcome === 'object') weight += weighTx(at, tx);
     if (!(outcome instanceof Fault)) return;
     mempool.refuse(tx.id, 'EXECUTION_FAULT');
     faults.report('transaction', outcome);
     failedKinds.add(tx.kind);
   };
-  for (const tx of txs) screen(tx);
+  // Heavy transactions wait for many blocks, and would all be executed again after each.
+  for (const tx of txs) if (weight < LEAST_BLOCK_TXS) screen(tx);
   if (failedKinds.size === 0) return;
   // A bug in a common kind, such as readings, would otherwise fill the mempool.
   const suspects = [...failedKinds].flatMap((kind) => [
