@@ -179,6 +179,8 @@ const FEATURES = {
       'dropsLeavers',
       // A countersignature weighs by the tallies that it adds (consensus 6.3a).
       'weighsCountersignatures',
+      // `call` with residual sharing moves a household's credit with its bill (consensus 5a.7f).
+      'movesCreditWithBill',
     ],
   },
 } as const satisfies Record<Version, Features<string>>;

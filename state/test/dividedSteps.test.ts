@@ -18,12 +18,15 @@ import { PEAKS } from '../src/meters/tables.js';
 import { PARKED } from '../src/parking/tables.js';
 import { scheduleOf } from '../src/schedules.js';
 import {
+  ACCOUNTS,
   BALANCES,
   CLOSED,
+  CREDITS,
   DELIVERIES,
   PERIODS,
   POSITIONS,
   SETTLEMENTS,
+  SETTLING,
   TRADES,
 } from '../src/schema.js';
 import { periodRules } from '../src/settlement/judge.js';
@@ -32,13 +35,13 @@ import { NOTED, TOTALS } from '../src/totals/tables.js';
 import { assertRestores } from './audit.js';
 import { Pairs } from './bilateral.js';
 import { HOUR, person } from './harness.js';
-import { KEY, type Options, TradedPeriod } from './tradedPeriod.js';
+import { HOMES, KEY, type Options, TradedPeriod } from './tradedPeriod.js';
 import { compareParts, listDividedSteps } from './whole/unwindParts.js';
 
 const SHARES_REST = { params: { residualSharing: true } };
 const MARKETS: readonly (readonly [Mechanism, Options])[] = [
   ['call', { modules: { certificates: true } }],
-  ['call', SHARES_REST],
+  ['call', { params: { residualSharing: true, creditOnly: true } }],
   ['metered', {}],
   ['metered', { countersigns: true }],
   ['uniform', { modules: { credit: true, penalty: true }, ...SHARES_REST }],
@@ -176,6 +179,32 @@ test("consensus 5a.7c: the pool's items are stored in the part after the judgeme
   }
   assert.ok(sums.sell > 0n && sums.buy > 0n);
   assert.deepEqual(world.get(TALLIES, KEY)?.pool, sums);
+});
+
+test('consensus 5a.7f: from version 9, a call moves credits with the bills, and as far', () => {
+  const play = (format: number, upgrades = false) => {
+    const params = { residualSharing: true, creditOnly: true };
+    const run = new TradedPeriod('call', { format, batchSize: 1, isCidSilent: true, params });
+    const account = run.chain.id(person('ann'));
+    let movedIn: number | undefined;
+    run.beforeBlock = () => {
+      const world = run.chain.world();
+      const barrier = world.get(SETTLING, KEY)?.barrier;
+      if (world.get(ACCOUNTS, account)?.credit === 99) movedIn ??= barrier;
+      if (upgrades && barrier === 1 && run.chain.at.chain.version === 8) run.chain.upgrade(9);
+    };
+    const world = run.play().chain.world();
+    const homes = HOMES.map((name) => run.chain.id(person(name))).map((id) => ({
+      line: world.get(SETTLEMENTS, { ...KEY, account: id }),
+      counters: world.get(CREDITS, id),
+    }));
+    return { movedIn, homes };
+  };
+  const old = play(8);
+  assert.deepEqual([old.homes[0]?.line?.shortfallWh, old.homes[0]?.line?.credit], [300n, 99]);
+  assert.equal(old.movedIn, 1, 'before the pairs are paid');
+  assert.deepEqual(play(9), { ...old, movedIn: 4 });
+  assert.deepEqual(play(8, true), old);
 });
 
 test('consensus 5a.7d: unwinding bills a substitute value that is still in a batch', () => {

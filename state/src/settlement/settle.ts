@@ -56,6 +56,8 @@ export interface Contracts extends Closing {
   judge(step: MarketStep, homes: readonly MeteredAccount[]): Results;
   /** Those from an index on, in the order of matching: all, or more than a part takes. */
   unpaid(step: MarketStep, from: bigint): readonly Unpaid[];
+  /** Default: `billHome`. */
+  readonly bill?: Bills['bill'];
   readonly billed?: Bills['billed'];
 }
 
@@ -73,7 +75,7 @@ export function settleContracts(step: MarketStep, contracts: Contracts): StepRes
   if (progress.barrier !== BARRIER.trades)
     return settleHomes(step, {
       first: BARRIER.bills,
-      bill: billHome,
+      bill: contracts.bill ?? billHome,
       billed: contracts.billed,
       closed: contracts.closed,
     });
@@ -128,7 +130,7 @@ export function settleHomes(step: MarketStep, bills: Bills): StepResult {
   return finishPart(step, work, { ...next, ...reached, poolAtBarrier: poolAtBarrier(step) });
 }
 
-function billHome(step: MarketStep, { account, meterId }: Home): bigint {
+export function billHome(step: MarketStep, { account, meterId }: Home): bigint {
   const { world, ledger, chain } = step;
   const { grid, reserve } = chain.system;
   const line = present(world.get(SETTLEMENTS, orderKey(step, account)), 'barrier 0 wrote it');

@@ -6,6 +6,7 @@
 import { type Money, NO_ENERGY, NO_MONEY, price } from '../../../../core/src/amount.js';
 import { present } from '../../../../core/src/assert.js';
 import type { AccountId } from '../../../../core/src/ids.js';
+import { supports } from '../../../../core/src/rules.js';
 import { balanceCash } from '../../../../market/src/call/balance.js';
 import { type MarketStep, periodKey, type StepResult } from '../../boundary/step.js';
 import type { MeteredAccount, Results } from '../../boundary/tables.js';
@@ -25,21 +26,47 @@ import { charge, energyOf, type Home, noteBilledImport, orderKey } from '../../s
 import { routeThroughPool } from '../../settlement/poolShares.js';
 import { chargeFine, dueReward } from '../../settlement/rewards.js';
 import { addShared, type ResidualHome, shareResidual } from '../../settlement/residual.js';
-import { settleContracts, settleHomes } from '../../settlement/settle.js';
+import { billHome, settleContracts, settleHomes } from '../../settlement/settle.js';
+import { findPeriodVersion } from '../../versions/versions.js';
 import { judgeConduct, judgeConductAgain, type TradedBy, tradedBy } from './conduct.js';
 import { deliverByContract, listDeliveries } from './deliveries.js';
 import { billGrid, type GridBill, type GridEnergy, subtractTraded } from '../../ties/gridBill.js';
 import { splitTraded } from '../../../../core/src/traded.js';
 
 export function settle(step: MarketStep): StepResult {
-  if (step.market.params.residualSharing)
-    return settleContracts(step, { judge: judgeAll, unpaid: () => [], billed });
+  if (step.market.params.residualSharing) return settleShared(step);
   const traded = tradedBy(step);
   return settleHomes(step, {
     first: 0,
     bill: (_, home) => balanceHome(step, home, traded),
     billed,
   });
+}
+
+/** Conduct concerns one home at a time, so it need not lengthen the part that judges them all. */
+const movesCreditWithBill = ({ chain, market, due }: MarketStep): boolean =>
+  supports(findPeriodVersion(chain, market, due.period), 'movesCreditWithBill');
+
+function settleShared(step: MarketStep): StepResult {
+  let traded: TradedBy | undefined;
+  const judgeAndBill = (_: MarketStep, home: Home): bigint => {
+    traded ??= tradedBy(step);
+    addConduct(step, home.account, traded);
+    return billHome(step, home);
+  };
+  const bill = movesCreditWithBill(step) ? judgeAndBill : billHome;
+  return settleContracts(step, { judge: judgeAll, unpaid: () => [], bill, billed });
+}
+
+/** Moves the home's credit, and completes its settlement record. */
+function addConduct(step: MarketStep, account: AccountId, traded: TradedBy): void {
+  const { world } = step;
+  const key = orderKey(step, account);
+  const line = present(world.get(SETTLEMENTS, key), 'a judged home has its record');
+  const shortfallWh = judgeConduct(step, account, { energy: line, traded });
+  const { credit } = present(world.get(ACCOUNTS, account), 'a home has its account');
+  if (shortfallWh !== line.shortfallWh || credit !== line.credit)
+    world.set(SETTLEMENTS, key, { ...line, shortfallWh, credit });
 }
 
 function billed(step: MarketStep): number {
@@ -74,7 +101,7 @@ function readHome(step: MarketStep, { account, energy }: MeteredAccount): Metere
 }
 
 function judgeAll(step: MarketStep, fixed: readonly MeteredAccount[]): Results {
-  const traded = tradedBy(step);
+  const traded = movesCreditWithBill(step) ? undefined : tradedBy(step);
   const metered = fixed.map((home) => readHome(step, home));
   const { shared, pairs } = shareResidual(step, metered);
   const homes = metered.map((home, i) => {
@@ -87,7 +114,7 @@ function judgeAll(step: MarketStep, fixed: readonly MeteredAccount[]): Results {
   return routeThroughPool(step, { deliveries: [], pairs, homes });
 }
 
-/** Moves the home's credit, and returns its settlement record. */
+/** Returns the home's settlement record. With `traded` it also moves its credit. */
 function judgeHome(
   step: MarketStep,
   { account, position, energy }: MeteredHome,
@@ -95,9 +122,9 @@ function judgeHome(
     bill,
     traded,
     rewardDue,
-  }: { readonly bill: GridBill; readonly traded: TradedBy; readonly rewardDue: Money },
+  }: { readonly bill: GridBill; readonly traded: TradedBy | undefined; readonly rewardDue: Money },
 ): Settlement {
-  const shortfallWh = judgeConduct(step, account, { energy, traded });
+  const shortfallWh = traded ? judgeConduct(step, account, { energy, traded }) : NO_ENERGY;
   return {
     side: position?.side,
     declaredWh: position?.declaredWh ?? NO_ENERGY,
