@@ -32,7 +32,7 @@ import {
 import { resolutionOf } from '../meters/registers.js';
 import { creditOf, creditRulesOf, endSuspension, keepCredit, toleranceOf } from './credits.js';
 import { advanceWindow, hasCreditWindows } from './creditWindows.js';
-import { routeThroughPool } from './poolShares.js';
+import { numberPairs } from './pool.js';
 import { addShared, type ResidualHome, type Shared, shareResidual } from './residual.js';
 import { type Energy, orderKey } from './homes.js';
 import { declaredOf, dueReward } from './rewards.js';
@@ -121,11 +121,11 @@ export function judgePeriod(
   });
   const findLine = (i: number): SettledLine => present(settled.accounts[i], 'a line per home');
   const rests = parties.map((party, i) => describeResidual(party, findLine(i)));
-  const { shared, pairs } = shareResidual(step, rests, delivered);
+  const { shared, ...pooled } = shareResidual(step, rests, delivered);
   const homes = parties.map((party, i) =>
     keepHome(step, party, { line: findLine(i), shared: shared[i] }),
   );
-  return routeThroughPool(step, { deliveries, pairs, homes });
+  return { deliveries, pairs: numberPairs(step, homes, pooled), homes };
 }
 
 const computeRest = ({ energy, used }: Party): GridEnergy => ({

@@ -15,7 +15,7 @@ import { periodGroup } from '../schema.js';
 import { findGreenRole, makesGreen, selectPeriod } from '../sources/lookUp.js';
 import { readerOf } from '../world.js';
 import { charge, type Unpaid } from './homes.js';
-import { listUnpaidShares } from './poolShares.js';
+import { listUnpaidShares, sumShares } from './poolShares.js';
 
 export interface PoolMember {
   readonly account: AccountId;
@@ -41,21 +41,27 @@ export function describeMember(step: MarketStep, member: PoolMember): MeteredHom
   };
 }
 
-interface Numbering {
-  /** In the order by which the pairs name them. */
-  readonly homes: readonly { readonly account: AccountId }[];
+export interface Pooled {
+  /** They name households by their position among those of the period. */
+  readonly pairs: readonly Pair[];
   readonly firstIndex: bigint;
 }
 
+/** What is stored and paid: the pairs, or with `poolCounterparty` the households' shares. */
 export function numberPairs(
-  pairs: readonly Pair[],
-  { homes, firstIndex }: Numbering,
+  step: MarketStep,
+  homes: Results['homes'],
+  { pairs, firstIndex }: Pooled,
 ): Results['pairs'] {
   const findAccount = (home: number): AccountId => present(homes[home], 'a home').account;
-  return pairs.map(({ seller, buyer, energyWh }, i) => ({
-    index: firstIndex + BigInt(i),
-    pair: { seller: findAccount(seller), buyer: findAccount(buyer), energyWh },
-  }));
+  const shares = step.market.params.poolCounterparty
+    ? sumShares(step, homes, pairs)
+    : pairs.map(({ seller, buyer, energyWh }) => ({
+        seller: findAccount(seller),
+        buyer: findAccount(buyer),
+        energyWh,
+      }));
+  return shares.map((pair, i) => ({ index: firstIndex + BigInt(i), pair }));
 }
 
 /** The pairs from an index on: all, or more than one part of the step takes. */

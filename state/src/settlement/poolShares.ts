@@ -3,9 +3,10 @@
 // for each household and side, so nothing that a household gets depends on a single neighbour.
 import { largest, type Money, type WattHour } from '../../../core/src/amount.js';
 import { present } from '../../../core/src/assert.js';
-import { equalBytes, keyText } from '../../../core/src/bytes.js';
+import { equalBytes } from '../../../core/src/bytes.js';
 import type { AccountId } from '../../../core/src/ids.js';
 import { wheelingOf } from '../../../core/src/markets.js';
+import type { Pair } from '../../../market/src/metered/share.js';
 import { type MarketStep, PART_ACCOUNTS } from '../boundary/step.js';
 import type { Results } from '../boundary/tables.js';
 import { countsCleanEnergy } from '../certificates/clean.js';
@@ -16,52 +17,42 @@ import { makesGreen, selectPeriod } from '../sources/lookUp.js';
 import { charge, orderKey, type Unpaid } from './homes.js';
 import { isPassedOn } from './passedOn.js';
 
-interface Sum {
-  energyWh: bigint;
-  cleanWh: bigint;
-}
+type Homes = Results['homes'];
 
-/** Adds up the pairs of each seller and of each buyer, by the text of its account. */
-function sumPairs(step: MarketStep, { pairs, homes }: Results) {
-  const isCounted = countsCleanEnergy(step.market);
-  const records = new Map(homes.map(({ account, line }) => [keyText(account), line]));
-  const isClean = (pair: Share): boolean =>
-    isCounted &&
-    !equalBytes(pair.seller, pair.buyer) &&
-    makesGreen(selectPeriod(step), pair.seller) &&
-    !isPassedOn(step, pair, (account) => records.get(keyText(account)));
-  const sums = { seller: new Map<string, Sum>(), buyer: new Map<string, Sum>() };
-  for (const { pair } of pairs) {
-    const cleanWh = isClean(pair) ? pair.energyWh : 0n;
-    for (const side of ['seller', 'buyer'] as const) {
-      const sum = sums[side].get(keyText(pair[side])) ?? { energyWh: 0n, cleanWh: 0n };
-      sum.energyWh += pair.energyWh;
-      sum.cleanWh += cleanWh;
-      sums[side].set(keyText(pair[side]), sum);
-    }
-  }
-  return sums;
+function isCleanPair(step: MarketStep, homes: Homes, pair: Pair): boolean {
+  if (pair.seller === pair.buyer) return false;
+  const sold = present(homes[pair.seller], 'a home');
+  const bought = present(homes[pair.buyer], 'a home');
+  const parties = { seller: sold.account, buyer: bought.account };
+  return (
+    makesGreen(selectPeriod(step), sold.account) &&
+    !isPassedOn(step, parties, (account) => (account === sold.account ? sold : bought).line)
+  );
 }
 
 /**
- * Replaces the pairs by shares, where the market has `poolCounterparty`. Sales are numbered first,
- * so that the pool has the sellers' guarantees of origin when it hands them to the buyers.
+ * Adds up the pairs of each seller and of each buyer. Sales come first, so that the pool has the
+ * sellers' guarantees of origin when it hands them to the buyers.
  */
-export function routeThroughPool(step: MarketStep, results: Results): Results {
-  const [first] = results.pairs;
-  if (first === undefined || !step.market.params.poolCounterparty) return results;
+export function sumShares(step: MarketStep, homes: Homes, pairs: readonly Pair[]): Share[] {
   const { pool } = step.chain.system;
-  const sums = sumPairs(step, results);
-  const listShares = (side: 'seller' | 'buyer'): Share[] =>
-    results.homes.flatMap(({ account }) => {
-      const sum = sums[side].get(keyText(account));
-      if (sum === undefined) return [];
-      const [seller, buyer] = side === 'seller' ? [account, pool] : [pool, account];
-      const [energyWh, cleanWh] = [sum.energyWh as WattHour, sum.cleanWh as WattHour];
-      return [{ seller, buyer, energyWh, cleanWh }];
+  const isCounted = countsCleanEnergy(step.market);
+  const isClean = pairs.map((pair) => isCounted && isCleanPair(step, homes, pair));
+  const sumSide = (side: 'seller' | 'buyer'): Share[] => {
+    const shares = homes.map((): Share | undefined => undefined);
+    pairs.forEach((pair, i) => {
+      const { account } = present(homes[pair[side]], 'a home');
+      const before = shares[pair[side]];
+      shares[pair[side]] = {
+        seller: side === 'seller' ? account : pool,
+        buyer: side === 'seller' ? pool : account,
+        energyWh: ((before?.energyWh ?? 0n) + pair.energyWh) as WattHour,
+        cleanWh: ((before?.cleanWh ?? 0n) + (isClean[i] ? pair.energyWh : 0n)) as WattHour,
+      };
     });
-  const shares = [...listShares('seller'), ...listShares('buyer')];
-  return { ...results, pairs: shares.map((pair, i) => ({ index: first.index + BigInt(i), pair })) };
+    return shares.filter((share) => share !== undefined);
+  };
+  return [...sumSide('seller'), ...sumSide('buyer')];
 }
 
 /**

@@ -22,7 +22,6 @@ import {
   share,
 } from '../../../market/src/metered/share.js';
 import type { MarketStep } from '../boundary/step.js';
-import type { Results } from '../boundary/tables.js';
 import { tallyPool } from '../confirmation/itemise.js';
 import * as network from '../markets/reputation/network.js';
 import { CONTRACTS } from '../markets/reputation/tables.js';
@@ -39,7 +38,7 @@ import { TIE_POSITIONS } from '../ties/tables.js';
 import { freeOf } from '../tx/standing.js';
 import { isBarred } from './credits.js';
 import { type Energy, orderKey, type Unpaid } from './homes.js';
-import { describeMember, listUnpaidPairs, numberPairs } from './pool.js';
+import { describeMember, listUnpaidPairs, type Pooled } from './pool.js';
 
 export type Shared = NonNullable<Settlement['shared']>;
 
@@ -53,13 +52,12 @@ export interface ResidualHome {
   readonly penalty?: bigint;
 }
 
-export interface Residual {
+export interface Residual extends Pooled {
   /** By household; undefined: it shared nothing. */
   readonly shared: readonly (Shared | undefined)[];
-  readonly pairs: Results['pairs'];
 }
 
-const NO_RESIDUAL: Residual = { shared: [], pairs: [] };
+const NO_RESIDUAL: Residual = { shared: [], pairs: [], firstIndex: 0n };
 
 /**
  * Shares the households' residual energy. `delivered` is what their contracts have put on the
@@ -81,8 +79,7 @@ export function shareResidual(
     ({ account }) => step.world.get(TIE_POSITIONS, orderKey(step, account))?.pendingWh ?? 0n,
   );
   tallyPool(step, { homes, members, rules, pendingWh, isCut: sumWh(pairs) < sumWh(proposed) });
-  const numbered = numberPairs(pairs, { homes, firstIndex: findFirstIndex(step) });
-  return { shared: sumPairs(pairs, rules), pairs: numbered };
+  return { shared: sumPairs(pairs, rules), pairs, firstIndex: findFirstIndex(step) };
 }
 
 function findShareRules({ world, market, due }: MarketStep): ShareRules {

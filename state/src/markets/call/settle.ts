@@ -23,7 +23,7 @@ import {
 import { keep, rewardAgain } from '../../settlement/again.js';
 import { NO_RESULTS, storeResults } from '../../settlement/batches.js';
 import { charge, energyOf, type Home, noteBilledImport, orderKey } from '../../settlement/homes.js';
-import { routeThroughPool } from '../../settlement/poolShares.js';
+import { numberPairs } from '../../settlement/pool.js';
 import { chargeFine, dueReward } from '../../settlement/rewards.js';
 import { addShared, type ResidualHome, shareResidual } from '../../settlement/residual.js';
 import { billHome, settleContracts, settleHomes } from '../../settlement/settle.js';
@@ -103,7 +103,7 @@ function readHome(step: MarketStep, { account, energy }: MeteredAccount): Metere
 function judgeAll(step: MarketStep, fixed: readonly MeteredAccount[]): Results {
   const traded = movesCreditWithBill(step) ? undefined : tradedBy(step);
   const metered = fixed.map((home) => readHome(step, home));
-  const { shared, pairs } = shareResidual(step, metered);
+  const { shared, ...pooled } = shareResidual(step, metered);
   const homes = metered.map((home, i) => {
     const { account, position, energy, rest } = home;
     const bill = billGrid(step, account, { shared: shared[i], ...rest });
@@ -111,7 +111,7 @@ function judgeAll(step: MarketStep, fixed: readonly MeteredAccount[]): Results {
     const line = judgeHome(step, home, { bill, traded, rewardDue });
     return { account, line: addShared(line, shared[i]), soldWh: 0n, boughtWh: 0n };
   });
-  return routeThroughPool(step, { deliveries: [], pairs, homes });
+  return { deliveries: [], pairs: numberPairs(step, homes, pooled), homes };
 }
 
 /** Returns the home's settlement record. With `traded` it also moves its credit. */

@@ -26,7 +26,6 @@ import { type Pool, tallyPool } from '../../confirmation/itemise.js';
 import { keep } from '../../settlement/again.js';
 import type { Energy, Unpaid } from '../../settlement/homes.js';
 import { describeMember, listUnpaidPairs, numberPairs } from '../../settlement/pool.js';
-import { routeThroughPool } from '../../settlement/poolShares.js';
 import { settleContracts } from '../../settlement/settle.js';
 import { type MarketStep, periodKey, type StepResult } from '../../boundary/step.js';
 import type { MeteredAccount, Results } from '../../boundary/tables.js';
@@ -58,10 +57,9 @@ function shareAll(step: MarketStep, metered: readonly MeteredAccount[]): Results
     const { soldWh, boughtWh } = traded;
     return { account, line: lineOf(step, account, { energy, traded }), soldWh, boughtWh };
   });
-  const pairs = numberPairs(shared.pairs, { homes, firstIndex: 0n });
-  const results = routeThroughPool(step, { deliveries: [], pairs, homes });
-  changePeriod(step.world, periodKey(step), () => ({ trades: results.pairs.length }));
-  return results;
+  const pairs = numberPairs(step, homes, { pairs: shared.pairs, firstIndex: 0n });
+  changePeriod(step.world, periodKey(step), () => ({ trades: pairs.length }));
+  return { deliveries: [], pairs, homes };
 }
 
 /** Whose meter was silent shares nothing, nor who is suspended (market-metered 10). */
