@@ -10,6 +10,8 @@ import { MemoryKeep } from '../src/agent/keep.js';
 import { MeterPast } from '../src/agent/past.js';
 import { Bill, billedIn } from '../src/trading/bill.js';
 import { nextReading } from '../src/trading/readings.js';
+import { windowOf } from '../../state/src/boundary/timing.js';
+import { computeSpreadMs } from '../src/trading/reconnect.js';
 import { Trading, type TradingOptions } from '../src/trading/trading.js';
 import { explainLoss } from '../src/my/loss.js';
 
@@ -115,6 +117,18 @@ test('a new home asks for no bill from before its meter was enrolled', () => {
   const older = new Bill(new MemoryKeep());
   older.take(2n, { startMs: 2 * PERIOD_MS, money: 0n, gridOnly: 0n, soldWh: 0n, boughtWh: 0n });
   assert.ok(listDue(older).includes(3n), 'an earlier meter may have left bills');
+});
+
+test('joining 1.8: homes reconnect in turns, unless they are few or a reveal is urgent', () => {
+  const { startMs, endMs } = windowOf(market, 9n as never, 'reveal') ?? assert.fail();
+  const compute = (meters: number, leftMs = 1e6, rate = 1) => {
+    const clock = { rate, now: () => Number(endMs) - leftMs };
+    return computeSpreadMs({ market, clock, meters, sealed: [{ period: 9n }] });
+  };
+  assert.equal(endMs - startMs, 120_000n);
+  assert.deepEqual([compute(64), compute(200), compute(20_000)], [0, 5000, 48_000]);
+  assert.deepEqual([49_000, 47_000, -1].map((ms) => compute(200, ms)), [5000, 0, 5000]);
+  assert.equal(compute(200, 1e6, 100), 480);
 });
 
 test('terms that do not read end nothing, and who slept looks at once', async () => {

@@ -158,11 +158,16 @@ for (const layout of ['tree', 'sheets'])
   });
 
 test("light-clients 4.8: a household gets no witness of a neighbour's balance", async () => {
-  const { view, node, follow, addBlock, keyOf } = connect('sheets', 'home 1');
+  const { view, node, wire, follow, addBlock, keyOf } = connect('sheets', 'home 1');
+  wire.alter = (update) => ({ ...update, witness: undefined });
   await follow();
   const other = keyOf(BALANCES, 'home 2');
   await assert.rejects(askLeaves(node, 1n, [other]), { code: 'RPC_TOKEN' });
   addBlock();
+  wire.alter = (update) => {
+    assert.deepEqual(update.witness?.values, [], "the layout's leaf is the operator's");
+    return update;
+  };
   await follow();
   const [own] = await askLeaves(node, view.tip().height, [keyOf(BALANCES, 'home 1')]);
   assert.ok(own?.value);

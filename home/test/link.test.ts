@@ -189,14 +189,14 @@ test('joining 1.8: in a large community a home waits for its turn to connect aga
   const links = await openLinks({ seed: person('ann').seed, nodes: [node()] });
   ends.push(() => links.close());
   const [link = assert.fail()] = links.all;
-  links.noteHomes(100);
+  links.findSpreadMs = () => 2500;
   t.mock.method(Math, 'random', () => 0.2);
   await link.call('chain_parameters', {});
   await assert.rejects(link.call('tx_submit', { bytes: '00'.repeat(HOME_MAX_TEXT_BYTES) }));
   const brokenMs = performance.now();
   await assert.rejects(link.call('chain_parameters', {}), { code: 'RPC_UNREACHABLE' });
   await until('a new connection', () => link.call('chain_parameters', {}).catch(() => undefined));
-  assert.ok(performance.now() - brokenMs > 0.2 * 100 * 25 - 50);
+  assert.ok(performance.now() - brokenMs > 0.2 * 2500 - 50);
 });
 
 test('joining 1.6: a home that floods waits for its turn, and its neighbour does not', async () => {

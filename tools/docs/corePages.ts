@@ -4,6 +4,7 @@ import type { Field } from '../../core/src/codec/codec.js';
 import { CODES, type CodeEntry } from '../../core/src/errors.js';
 import * as coreLimits from '../../core/src/limits.js';
 import * as countersigningLimits from '../../core/src/countersigningLimits.js';
+import * as linkLimits from '../../core/src/linkLimits.js';
 import * as programLimits from '../../core/src/programLimits.js';
 import {
   CHAIN_MECHANISMS,
@@ -255,6 +256,9 @@ export function limits(): Page {
     'These limits are the same on every node. Values that a chain can choose are in parameters.md.',
     '',
     ...table(titles, limitRows(coreLimits, file)),
+    "## A home's link",
+    '',
+    ...table(titles, limitRows(linkLimits, 'core/src/linkLimits.ts')),
     "## A member's programs",
     '',
     ...table(titles, limitRows(programLimits, 'core/src/programLimits.ts')),

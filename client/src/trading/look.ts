@@ -16,7 +16,7 @@ import { type Chain, marketOf } from '../../../state/src/chain.js';
 import { isCountersigned } from '../../../state/src/confirmation/tallies.js';
 import { findMandate } from '../../../state/src/mandates/tables.js';
 import { LIMITS } from '../../../state/src/markets/metered/tables.js';
-import { ACCOUNTS, BALANCES, CREDITS, CURSOR } from '../../../state/src/schema.js';
+import { ACCOUNTS, BALANCES, CREDITS, CURSOR, ENROLLED } from '../../../state/src/schema.js';
 import { TIE_POSITIONS } from '../../../state/src/ties/tables.js';
 import { termsIn } from '../../../state/src/versions/versions.js';
 import type { Watched } from '../agent/agent.js';
@@ -32,7 +32,7 @@ export type Profile = ReturnType<typeof profileOf>;
 export interface Wanted {
   readonly account: AccountId;
   readonly watched: readonly Watched[];
-  readonly awaited?: readonly AwaitedTx[];
+  readonly awaited: readonly AwaitedTx[];
   /** Periods of the market that settles the meter. */
   readonly bills: readonly bigint[];
   /** Periods of that market in which the home has made offers on ties. */
@@ -50,6 +50,8 @@ export interface Seen {
   readonly isCountersigned: boolean;
   /** An aggregator may bid for the home in its market. */
   readonly hasMandate: boolean;
+  /** Enrolled in the home's market. */
+  readonly meters: number;
   /** The newest correction of a long gap. */
   readonly correction?: BookedCorrection | undefined;
   readonly periods: readonly ProvenPeriod[];
@@ -62,7 +64,7 @@ export interface Seen {
 }
 
 export function lookAt(given: Leaves, wanted: Wanted): Seen {
-  const { account, watched, awaited = [], bills, offers = [] } = wanted;
+  const { account, watched, awaited, bills, offers = [] } = wanted;
   const { read } = given;
   // What is surely wanted is named first: a question that ends early asks for little at a time.
   read(CURSOR, '');
@@ -92,6 +94,7 @@ export function lookAt(given: Leaves, wanted: Wanted): Seen {
     duty,
     isCountersigned: supports(chain.version, 'countersign') && isCountersigned({ get: read }),
     correction,
+    meters: (own && read(ENROLLED, own.id)?.meters) ?? 0,
     version: chain.version,
     ties: offers.map((period) => {
       const key = { market: profile.market ?? '', period: period as PeriodIndex, account };

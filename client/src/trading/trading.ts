@@ -36,6 +36,7 @@ import { GreenHomes } from './green.js';
 import { OBJECTION, objectionTo } from './objection.js';
 import type { Outbound } from './outbound.js';
 import { nextReading } from './readings.js';
+import { computeSpreadMs } from './reconnect.js';
 import { KnownTies } from './ties.js';
 import { PoolHistory, omitWithheld } from '../agent/pool.js';
 
@@ -107,6 +108,7 @@ export class Trading {
   #wasAwaited = false;
   #hasFallen = false;
   #refusedMs = 0;
+  #meters = 0;
   #sealed: readonly ProvenPeriod['news'][] = [];
   #bondRisk: BondRisk | undefined;
   /** Chain ms: a computer that slept, or whose clock was set, is late by its own count. */
@@ -168,6 +170,11 @@ export class Trading {
       outbound.findDueMs(nowMs, rate),
       this.#agent?.findDueMs(nowMs) ?? Number.POSITIVE_INFINITY,
     );
+  }
+
+  findSpreadMs(): number {
+    const [market, { clock }] = [this.#market, this.#options.home];
+    return market ? computeSpreadMs({ market, clock, meters: this.#meters, sealed: this.#sealed }) : 0;
   }
 
   /** Sees a transaction of the owner through. */
@@ -234,6 +241,7 @@ export class Trading {
       this.#isBlind = false;
       events.condition('noNode', false);
       this.#sealed = seen.periods.filter(({ news }) => news.isSealed).map(({ news }) => news);
+      this.#meters = seen.meters;
       this.#take(seen);
       this.#verify(seen);
       // A busy node may refuse the details of another period, which must not hold up a reveal.

@@ -122,7 +122,7 @@ export class Witnesses implements LeafCache {
       .sort((a, b) => a.age - b.age)
       .slice(0, MAX_WITNESS_KEYS);
     const asked = { fromHeight: `${from.height}`, fromHash: toHex(from.hash) };
-    const params = { ...asked, keys: encodeKeys(keys), hasWitness: base !== undefined };
+    const params = { ...asked, keys: encodeKeys(keys), hasWitness: state.tree !== null };
     const result = await this.#call(() => node.call('light_update', params));
     if (result === undefined) return askWay(node, from);
     return unpack(node, () => {

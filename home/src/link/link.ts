@@ -4,7 +4,6 @@
 import type { RpcClient } from '../../../rpc/src/client/typedClient.js';
 import type { ProtocolError } from '../../../core/src/errors.js';
 import { HOME_ANSWER_MS } from '../../../core/src/limits.js';
-import { HOME_HANDSHAKE_BURST } from '../../../core/src/linkLimits.js';
 import { errorOf } from '../../../rpc/src/client/http.js';
 import { followEvents, type FollowOptions } from '../../../rpc/src/client/follow.js';
 import type { TextStream } from '../../../rpc/src/server/textStream.js';
@@ -18,8 +17,8 @@ export interface Links {
   readonly all: readonly Link[];
   /** Appends a link to `all`. */
   add(node: HomeNode): Link;
-  /** The more homes a community has, the longer they take turns to connect after a break. */
-  noteHomes(count: number): void;
+  /** After a break, a link waits for up to so many ms before it connects again. Default: 0. */
+  findSpreadMs: () => number;
   close(): Promise<void>;
 }
 
@@ -31,26 +30,19 @@ export interface LinksOptions {
   readonly answerMs?: number;
 }
 
-/** After a node's restart, 40 homes a second come back, and all within a reveal phase. */
-const MS_PER_HOME = 25;
-const MAX_SPREAD_MS = 50_000;
-
 /** Connects with nobody yet. Calls end with the node's refusal, or with RPC_UNREACHABLE. */
 export async function openLinks(options: LinksOptions): Promise<Links> {
   const host = await createHost(options.seed);
   const { nodes, answerMs = HOME_ANSWER_MS } = options;
-  let spreadMs = 0;
-  const common = { host, answerMs, findSpreadMs: (): number => spreadMs };
+  const common = { host, answerMs, findSpreadMs: (): number => links.findSpreadMs() };
   const all = nodes.map((node) => new NodeLink({ ...common, node }));
   const add = (node: HomeNode): Link => {
     const link = new NodeLink({ ...common, node });
     all.push(link);
     return link;
   };
-  const noteHomes = (count: number): void => {
-    spreadMs = count > HOME_HANDSHAKE_BURST ? Math.min(count * MS_PER_HOME, MAX_SPREAD_MS) : 0;
-  };
-  return { all, add, noteHomes, close: () => host.close() };
+  const links: Links = { all, add, findSpreadMs: () => 0, close: () => host.close() };
+  return links;
 }
 
 interface Waiting {
@@ -127,7 +119,8 @@ class NodeLink implements Link {
   }
 
   #connect(): Promise<Opened> {
-    if (this.#pause === undefined) return (this.#opened ??= this.#open());
+    if (this.#opened || this.#pause === undefined || this.#findSpreadMs() === 0)
+      return (this.#opened ??= this.#open());
     this.#pause.isAsked = true;
     return Promise.reject(this.#pause.error);
   }

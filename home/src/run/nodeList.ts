@@ -8,7 +8,7 @@ import type { Nodes } from '../../../client/src/nodes.js';
 
 export interface NodeListOptions {
   readonly dir: string;
-  readonly links: Pick<Links, 'all' | 'add' | 'noteHomes'>;
+  readonly links: Pick<Links, 'all' | 'add'>;
   readonly nodes: Pick<Nodes, 'asked' | 'add'>;
   readonly events: Pick<HomeEvents, 'tell'>;
   /** Monotonic ms. */
@@ -33,9 +33,7 @@ export class NodeList {
     if (now() < this.#dueAt || nodes.asked === undefined) return;
     this.#dueAt = now() + AGAIN_MS;
     try {
-      const answer: { readonly nodes?: unknown; readonly homes?: unknown } | null =
-        await nodes.asked.call('home_nodes', {});
-      links.noteHomes(Number(answer?.homes));
+      const answer: { readonly nodes?: unknown } | null = await nodes.asked.call('home_nodes', {});
       for (const told of learnNodes(dir, answer?.nodes)) {
         const known = links.all.map(({ node }) => node);
         if (this.#added >= MAX_LEARNED_NODES || known.some((one) => isSameNode(one, told)))

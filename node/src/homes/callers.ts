@@ -4,7 +4,7 @@
 import { HOME_MAX_CONNECTIONS, HOME_SHARE_PERCENT } from '../../../core/src/limits.js';
 import { type AccountId, printAccount, type PublicKey } from '../../../core/src/ids.js';
 import type { Session, Unread } from '../../../rpc/src/server/access.js';
-import { Budget, Share } from '../../../rpc/src/server/budget.js';
+import { Budget, LenientBudget, Share } from '../../../rpc/src/server/budget.js';
 import { KEYS } from '../../../state/src/schema.js';
 import type { World } from '../../../state/src/world.js';
 
@@ -40,8 +40,8 @@ export class Callers {
   }
 
   #open(account: string): Session {
-    const [reads, vital] = [new Budget(this.#share), new Budget(this.#share)];
-    return { ...sessionOf([account]), reads, vital, reveals: new Budget(this.#share) };
+    const [reads, reveals] = [new LenientBudget(this.#share), new LenientBudget(this.#share)];
+    return { ...sessionOf([account]), reads, reveals, vital: new Budget(this.#share) };
   }
 
   /** Of somebody with an invitation: all of them have one part. */

@@ -55,6 +55,7 @@ export function viewOf(parts: NodeParts, options: ViewOptions): NodeView {
   const { executor, committer, store, mempool, intake, sync } = parts;
   const { genesis, clock, dataDir } = parts.options;
   const snapshots = new Snapshots({ store, dataDir });
+  const findReceipt = createReceiptFinder(parts);
   const view: NodeView = {
     genesis,
     // An upgrade changes it.
@@ -95,7 +96,7 @@ export function viewOf(parts: NodeParts, options: ViewOptions): NodeView {
     runCall: (run, pace) => runCall(run, { view, archive: store.archive, pace }),
     heightOf: (hash) => store.heightOf(hash),
     submitTx: (bytes) => refuseWhileHolding(parts) ?? intake.submit(bytes),
-    txStatus: (id) => txStatus(parts, mempool.refusedWith(id), id),
+    txStatus: (id) => txStatus(parts, mempool.refusedWith(id), id, findReceipt),
     historyPath: (height, count, pace) => committer.history.path(height, count, pace),
     totalLine: (of, pace) =>
       committer.totalLines.newest({ pace, ...of }, executor.world().get(TOTALS, of)?.number ?? 0n),
@@ -143,13 +144,28 @@ function receiptsOf({ store }: NodeParts, height: bigint): readonly Receipt[] | 
   return bytes && decodeReceipts(bytes, true);
 }
 
-function txStatus(parts: NodeParts, refused: ErrorCode | undefined, id: Hash): TxStatus {
+type FindReceipt = (height: bigint, id: Hash) => Receipt | undefined;
+const DECODED_BLOCKS = 8n;
+
+/** All senders of a new block ask for their receipts, so those are decoded once. */
+function createReceiptFinder(parts: NodeParts): FindReceipt {
+  const decoded = new Map<bigint, readonly Receipt[] | undefined>();
+  return (height, id) => {
+    const receipts = decoded.get(height) ?? receiptsOf(parts, height);
+    decoded.set(height, receipts);
+    for (const old of decoded.keys())
+      if (old + DECODED_BLOCKS <= parts.executor.at.parent.height) decoded.delete(old);
+    return receipts?.find((one) => equalBytes(one.id, id));
+  };
+}
+
+function txStatus(parts: NodeParts, refused: ErrorCode | undefined, id: Hash, findReceipt: FindReceipt): TxStatus {
   // First, because the search for an id that is in no block is the slowest.
   if (parts.mempool.has(id)) return { status: 'pending' };
   const location = parts.store.locationOf(id);
   // A block is on the disk a moment before it is the tip: it is final when the state shows it.
   if (location !== undefined && location.height <= parts.executor.at.parent.height) {
-    const receipt = receiptsOf(parts, location.height)?.find((r) => equalBytes(r.id, id));
+    const receipt = findReceipt(location.height, id);
     // Only a transaction of an annulled block can have failed (consensus 5.4b).
     if (receipt && receipt.code !== 'OK')
       return { status: 'rejected', code: receipt.code as ErrorCode };

@@ -123,8 +123,7 @@ const rightsOf = (world: World, key: TradeKey): Contract['rights'] =>
     .entries(RIGHTS, rightGroup(key))
     .map(({ key: { id }, value: { energyWh, price, until } }) => ({ id, energyWh, price, until }));
 
-/** Periods with a record in which the account has a position. */
-/** Newest first. The positions of other periods are not read: they may be on the disk. */
+/** The requested periods with a position, newest first. Other positions may be on the disk. */
 function listPositions(
   world: World,
   tables: readonly (typeof PERIODS)[],

@@ -1,7 +1,6 @@
 // home_invite, home_invitations, home_withdraw: who may join with a one-time key, and who has asked
 // to (joining 2 to 4). The node keeps them; the operator admits with a transaction of his own.
 import { z } from 'zod';
-import { ENROLLED } from '../../../state/src/schema.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { MAX_INVITATIONS } from '../../../core/src/limits.js';
 import { count, integer, list } from './forms.js';
@@ -49,15 +48,8 @@ export const invitationMethods = {
     forHomes: 'same',
     summary: 'Lists the nodes that serve homes, the responding node first.',
     params: z.strictObject({}),
-    result: z.object({
-      nodes: list(homeNode),
-      homes: count('meters enrolled in all markets; absent in release 0.9.0').optional(),
-    }),
-    run(view) {
-      const enrolled = view.chain.markets.map(({ id }) => view.world().get(ENROLLED, id)?.meters);
-      const homes = enrolled.reduce((sum: number, meters = 0) => sum + meters, 0);
-      return { nodes: homePortOf(view).nodes(), homes };
-    },
+    result: z.object({ nodes: list(homeNode) }),
+    run: (view) => ({ nodes: homePortOf(view).nodes() }),
   }),
   home_invitations: method({
     scope: 'operate',

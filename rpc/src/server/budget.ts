@@ -240,6 +240,24 @@ export class Budget implements Pace {
   }
 }
 
+/** A slice and some overrun. */
+const LONG_CHARGE_MS = 2 * SLICE_MS;
+const PARDON_EVERY_MS = 60_000;
+
+/**
+ * A garbage collection, or work that later callers share, falls on whoever is being served. Among
+ * thousands of clients that debt would outlast a reveal phase, so one long charge a minute is cut.
+ */
+export class LenientBudget extends Budget {
+  #pardonedAt = Number.NEGATIVE_INFINITY;
+
+  override spend(ms: number, stalledMs = 0): void {
+    const isPardoned = ms > LONG_CHARGE_MS && this.now() - this.#pardonedAt >= PARDON_EVERY_MS;
+    if (isPardoned) this.#pardonedAt = this.now();
+    super.spend(isPardoned ? LONG_CHARGE_MS : ms, stalledMs);
+  }
+}
+
 /** Long work for a client, in slices between which others have theirs. */
 export class Slices {
   readonly #budget: Budget;

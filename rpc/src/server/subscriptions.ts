@@ -167,7 +167,7 @@ async function pump(needs: SubscriptionNeeds, active: Map<string, Subscription>)
         if (slices.isFull() || !slices.isFree()) await slices.next();
         const unpacking = port.unpackEvents?.(subscription.height, subscription.lastTopic, pace);
         if (unpacking !== undefined) await slices.without(unpacking);
-        if (isFull(reader) && !(await slices.without(drained(reader)))) return;
+        if (isFull(reader) && !(await slices.without(drained(reader)))) return active.clear();
         if (!active.has(subscription.id)) break;
         const block = port.events(subscription.height);
         if (block === undefined && subscription.height > 0n) {

@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { z } from 'zod';
 import { RPC_BURST_MS, RPC_PATIENCE_MS, RPC_SHARE_PERCENT } from '../../../core/src/limits.js';
-import { Budget, Share, startStopwatch, type Timing } from '../../src/server/budget.js';
+import { Budget, LenientBudget, Share, startStopwatch, type Timing } from '../../src/server/budget.js';
 import { createClient } from '../../src/client/typedClient.js';
 import { createDispatch } from '../../src/server/dispatch.js';
 import { type CallContext, type Method } from '../../src/server/method.js';
@@ -265,6 +265,18 @@ test('time pays an equal part of each debt, and what a small one leaves goes to 
   assert.deepEqual(measureAfter(120), [200, 0, 0]);
   assert.equal(share.debtors, 1);
   assert.deepEqual([measureAfter(1000), share.debtors], [[0, 0, 0], 0]);
+});
+
+test('joining 1.6: a home is pardoned one long pause a minute, and no second', () => {
+  const timing = stillTiming();
+  const budget = new LenientBudget(new Share(timing));
+  budget.spend(500);
+  assert.equal(budget.waitMs(), 0);
+  budget.spend(500);
+  assert.ok(budget.waitMs() > 0);
+  timing.nowMs += 60_000;
+  budget.spend(500);
+  assert.equal(budget.waitMs(), 0);
 });
 
 test('fifty clients of a server leave it most of its time', async () => {

@@ -111,11 +111,11 @@ export function writeWitness(
 ): Witness {
   const isInSheets = hasSheets(state.tree);
   const base = earlier && hasSheets(earlier.tree) === isInSheets ? earlier : undefined;
-  const paths = [LAYOUT_PATH];
+  const paths: Hash[] = [];
   for (const { path, numberPath, sheetPath } of routes)
     for (const one of isInSheets ? [path, numberPath, sheetPath] : [path]) if (one) paths.push(one);
   return {
-    ...writeTreeWitness(state.tree, paths, base?.tree ?? null),
+    ...writeTreeWitness(state.tree, paths, base?.tree ?? null, LAYOUT_PATH),
     rows: isInSheets ? writeRows(state, routes, base) : [],
   };
 }

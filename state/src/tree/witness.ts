@@ -35,11 +35,15 @@ const hasSameHash = (node: TreeNode, other: TreeNode): boolean =>
     ? node.hash === other.hash
     : equalBytes(rootOf(node), rootOf(other)));
 
-/** `earlier`: a tree of which the reader has the part for the same paths; null if it has none. */
+/**
+ * `earlier`: a tree of which the reader has the part for the same paths; null if it has none.
+ * `probe`: one more path, of which the witness shows only whether it has a leaf.
+ */
 export function writeTreeWitness(
   root: TreeNode,
   paths: readonly Hash[],
   earlier: TreeNode,
+  probe: Hash,
 ): TreeWitness {
   const tags: number[] = [];
   const hashes: Hash[] = [];
@@ -49,7 +53,7 @@ export function writeTreeWitness(
     hashes.push(...taken);
   };
   const writeLeaf = ({ path, value }: TreeLeaf, old: TreeNode, below: readonly Hash[]): void => {
-    const isAsked = below.some((one) => equalBytes(one, path));
+    const isAsked = below.some((one) => one !== probe && equalBytes(one, path));
     if (isAsked) values.push(value);
     if (!isAsked) add(OTHER_LEAF, path, sha256(value));
     else if (old?.kind === 'leaf' && equalBytes(old.path, path)) add(NEW_VALUE);
@@ -72,7 +76,7 @@ export function writeTreeWitness(
       else writeInner(node, opened(old), below, depth);
     }
   };
-  write(root, earlier, paths, 0);
+  write(root, earlier, [probe, ...paths], 0);
   return { tags: Uint8Array.from(tags), hashes, values };
 }
 
