@@ -11,10 +11,12 @@ import {
   writeFileSync,
 } from 'node:fs';
 import { dirname, resolve } from 'node:path';
+import { needsSync } from './scratch.js';
 import { writeFailed } from './trouble.js';
 
 /** Returns when the names in it are on the disk. */
 export function syncDirectory(path: string): void {
+  if (!needsSync(path)) return;
   const fd = openSync(path, 'r');
   try {
     fsyncSync(fd);
@@ -59,7 +61,7 @@ export function swapText(path: string, text: string): void {
   const fd = openSync(next, 'w', 0o600);
   try {
     writeFileSync(fd, text);
-    fsyncSync(fd);
+    if (needsSync(path)) fsyncSync(fd);
   } finally {
     closeSync(fd);
   }

@@ -7,6 +7,7 @@ import { parseJson } from '../../../core/src/jsonText.js';
 import { MAX_HOME_FILE_BYTES } from '../../../core/src/limits.js';
 import { readTextFile } from '../../../platform/src/textFile.js';
 import { createDirectories, swapText, syncDirectory } from '../../../platform/src/directory.js';
+import { needsSync } from '../../../platform/src/scratch.js';
 
 export const PRIVATE = 0o600;
 
@@ -37,7 +38,7 @@ export function appendDurably(path: string, text: string): void {
     const fd = openSync(path, 'a', PRIVATE);
     try {
       writeFileSync(fd, text);
-      fdatasyncSync(fd);
+      if (needsSync(path)) fdatasyncSync(fd);
     } finally {
       closeSync(fd);
     }

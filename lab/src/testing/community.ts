@@ -1,7 +1,6 @@
 // The validator and the homes of a test on one stepped clock, in a temporary folder.
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { createScratchFolder } from '../../../platform/src/scratch.js';
 import { createClient, type RpcClient } from '../../../rpc/src/client/typedClient.js';
 import { ChainControl, type Saved, type SteppedChain } from '../stepping/control.js';
 import { Snapshots } from '../stepping/snapshots.js';
@@ -21,10 +20,9 @@ export class TestCommunity implements SteppedChain<Meters> {
   readonly homes: RunningHome[] = [];
   /** Aborts when the community is closed, or with the fault after which it cannot go on. */
   readonly ending = new AbortController();
-  readonly #dir = mkdtempSync(join(tmpdir(), 'busbar-test-'));
+  readonly #folder = createScratchFolder('busbar-test-');
   #snapshots: Snapshots<Saved<Meters>> | undefined;
   readonly #log: (line: string) => void;
-  readonly #removeFiles = (): void => rmSync(this.#dir, { recursive: true, force: true });
   readonly #fail = (error: unknown): void => {
     this.ending.abort(error);
     void this.stepper.stop();
@@ -35,8 +33,8 @@ export class TestCommunity implements SteppedChain<Meters> {
     this.#log = log;
     this.stepper = new Stepper(Number(chain.genesis.wallStartMs));
     const { stepper } = this;
-    this.node = new TestNode({ dir: this.#dir, chain, stepper, log, onFatal: this.#fail });
-    process.once('exit', this.#removeFiles);
+    this.node = new TestNode({ dir: this.#folder.path, chain, stepper, log, onFatal: this.#fail });
+    process.once('exit', this.#folder.remove);
   }
 
   get client(): RpcClient {
@@ -53,7 +51,7 @@ export class TestCommunity implements SteppedChain<Meters> {
     await node.start();
     await this.stepper.makeBlock();
     for (const [i, keys] of chain.homes.entries()) {
-      const dir = join(this.#dir, `home-${i + 1}`);
+      const dir = join(this.#folder.path, `home-${i + 1}`);
       const setting = { dir, chain, clock, nodeAddress: node.homesAddress, log: this.#log };
       const home = await startTestHome(keys, setting);
       home.program.failed.catch(this.#fail);
@@ -95,7 +93,7 @@ export class TestCommunity implements SteppedChain<Meters> {
     await Promise.all(this.homes.splice(0).map(({ program }) => program.close()));
     await this.node.stop();
     this.#snapshots?.close();
-    this.#removeFiles();
-    process.off('exit', this.#removeFiles);
+    this.#folder.remove();
+    process.off('exit', this.#folder.remove);
   }
 }

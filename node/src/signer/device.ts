@@ -13,6 +13,7 @@ import {
 import { dirname } from 'node:path';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { syncDirectory } from '../../../platform/src/directory.js';
+import { needsSync } from '../../../platform/src/scratch.js';
 
 export interface Device {
   /** Up to `length` bytes from `offset`; fewer at the end of the file. */
@@ -51,7 +52,7 @@ export function openFileDevice(path: string): Device {
     },
     write: (offset, bytes) => writeFully(fd, bytes, offset),
     // Data and size; the times of the file do not matter.
-    sync: () => fdatasyncSync(fd),
+    sync: needsSync(path) ? () => fdatasyncSync(fd) : () => undefined,
     close: () => closeSync(fd),
   };
 }

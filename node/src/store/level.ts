@@ -8,6 +8,7 @@ import { setImmediate as pause } from 'node:timers/promises';
 import { Level } from 'level';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { syncDirectory } from '../../../platform/src/directory.js';
+import { needsSync } from '../../../platform/src/scratch.js';
 import { refusedBy, writeFailed } from '../../../platform/src/trouble.js';
 import type { Kv, KvEntry, KvRange, KvWrite } from './kv.js';
 
@@ -127,7 +128,7 @@ export async function openLevel(path: string, slice = Number.POSITIVE_INFINITY):
     },
     async write(writes, sync) {
       try {
-        await writeBatch(db, writes, { sync, slice });
+        await writeBatch(db, writes, { sync: sync && needsSync(path), slice });
         if (sync) names.sync();
       } catch (cause) {
         throw writeFailed(path, cause);
