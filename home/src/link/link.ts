@@ -28,11 +28,13 @@ export interface LinksOptions {
   readonly nodes: readonly HomeNode[];
   /** For an answer, ms; tests make it short. */
   readonly answerMs?: number;
+  /** Default: libp2p. */
+  readonly createHost?: ((seed: Uint8Array) => Host) | undefined;
 }
 
 /** Connects with nobody yet. Calls end with the node's refusal, or with RPC_UNREACHABLE. */
 export async function openLinks(options: LinksOptions): Promise<Links> {
-  const host = await createHost(options.seed);
+  const host = await (options.createHost ?? createHost)(options.seed);
   const { nodes, answerMs = HOME_ANSWER_MS } = options;
   const common = { host, answerMs, findSpreadMs: (): number => links.findSpreadMs() };
   const all = nodes.map((node) => new NodeLink({ ...common, node }));

@@ -13,7 +13,7 @@ import { Notebook } from '../folder/notebook.js';
 import { type HomePaths, homePaths } from '../folder/paths.js';
 import { type HomeSettings, readSettings } from '../folder/settings.js';
 import { readNodes } from '../link/knownNodes.js';
-import { type Links, openLinks } from '../link/link.js';
+import { type Links, type LinksOptions, openLinks } from '../link/link.js';
 import { type OwnFunctions, ownFunctions } from '../own.js';
 import type { Sources } from '../sources/sources.js';
 
@@ -34,11 +34,14 @@ export interface LoadedFolder {
   readonly sources: Sources | undefined;
 }
 
-export async function loadFolder(
-  dir: string,
-  password: string | undefined,
-  clock: Clock,
-): Promise<LoadedFolder> {
+export interface LoadOptions extends Pick<LinksOptions, 'createHost'> {
+  readonly dir: string;
+  /** Where the owner chose one. */
+  readonly password?: string | undefined;
+}
+
+export async function loadFolder(options: LoadOptions, clock: Clock): Promise<LoadedFolder> {
+  const { dir, password, createHost } = options;
   const settings = readSettings(dir);
   const isMovedOut = readMoveOut(dir)?.state === 'finished';
   const paths = homePaths(dir);
@@ -80,7 +83,7 @@ export async function loadFolder(
       account: wallet.account,
       settings: planned,
     }));
-  const links = await openLinks({ seed: keys.owner, nodes: readNodes(dir) }).catch((error) => {
+  const links = await openLinks({ seed: keys.owner, nodes: readNodes(dir), createHost }).catch((error) => {
     devices?.close();
     throw error;
   });

@@ -36,7 +36,7 @@ import { Auditing } from './auditing.js';
 import { Gauge } from './gauge.js';
 import { History } from './history.js';
 import { findLiveMarket, LiveSender } from './live.js';
-import { type LoadedFolder, loadFolder } from './load.js';
+import { type LoadedFolder, type LoadOptions, loadFolder } from './load.js';
 import { NodeList } from './nodeList.js';
 import { logEvent, openTrading } from './openTrading.js';
 import { warnOfPort } from './portWarning.js';
@@ -49,10 +49,7 @@ import type { Trading } from '../../../client/src/trading/trading.js';
 import { AccountWatch } from './watch.js';
 import { getTimeZone } from '../../../client/src/timeZone.js';
 
-export interface ProgramOptions {
-  readonly dir: string;
-  /** Where the owner chose one. */
-  readonly password?: string | undefined;
+export interface ProgramOptions extends LoadOptions {
   /** Each line of the log as it is written. */
   readonly echo: (line: DiaryLine) => void;
   /** An MQTT broker that the web UI offers as a default, such as Home Assistant's. */
@@ -97,7 +94,7 @@ export async function startHome(options: ProgramOptions): Promise<Program> {
   makeFolder(paths.state);
   const reception = new Reception();
   const supervisor: Supervisor<Parts> = new Supervisor(dir, async (isRestart) => {
-    const loaded = { ...options, clock, ...(await loadFolder(dir, options.password, clock)) };
+    const loaded = { ...options, clock, ...(await loadFolder(options, clock)) };
     return new Parts(loaded, { reception, door, applySettings, isRestart });
   });
   const { applySettings, pause, failed } = supervisor;

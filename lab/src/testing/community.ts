@@ -52,7 +52,7 @@ export class TestCommunity implements SteppedChain<Meters> {
     await this.stepper.makeBlock();
     for (const [i, keys] of chain.homes.entries()) {
       const dir = join(this.#folder.path, `home-${i + 1}`);
-      const setting = { dir, chain, clock, nodeAddress: node.homesAddress, log: this.#log };
+      const setting = { dir, chain, clock, node, log: this.#log };
       const home = await startTestHome(keys, setting);
       home.program.failed.catch(this.#fail);
       homes.push(home);

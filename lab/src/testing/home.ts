@@ -11,12 +11,14 @@ import { type Program, startHome } from '../../../home/src/run/program.js';
 import type { Clock } from '../../../rpc/src/client/clock.js';
 import type { HomeKeys } from '../network/keys.js';
 import type { TestGenesis } from './genesis.js';
+import { createLocalHost } from './localHost.js';
 import { TestMeter } from './meter.js';
+import type { TestNode } from './node.js';
 
 export interface HomeSetting {
   readonly dir: string;
   readonly chain: TestGenesis;
-  readonly nodeAddress: string;
+  readonly node: Pick<TestNode, 'homesAddress' | 'homeListener'>;
   readonly clock: Clock;
   readonly log: (line: string) => void;
 }
@@ -34,7 +36,7 @@ export interface RunningHome {
 const DAILY_LIMIT = 1000n;
 
 /** Returns the token of a program. */
-function writeFolder(keys: HomeKeys, { dir, chain, nodeAddress }: HomeSetting): string {
+function writeFolder(keys: HomeKeys, { dir, chain, node }: HomeSetting): string {
   const paths = homePaths(dir);
   const { chainId, priceDecimals } = chain.genesis;
   writeKeys(dir, { owner: keys.owner.seed, meter: keys.meter.seed }, undefined);
@@ -44,7 +46,7 @@ function writeFolder(keys: HomeKeys, { dir, chain, nodeAddress }: HomeSetting): 
     name: keys.name,
     port: 0,
     chainId: toHex(chainId),
-    nodes: [{ name: 'centre', publicKey: toHex(chain.centre.publicKey), address: nodeAddress }],
+    nodes: [{ name: 'centre', publicKey: toHex(chain.centre.publicKey), address: node.homesAddress }],
     meter: { kind: 'post' },
   });
   makeFolder(paths.state);
@@ -53,12 +55,17 @@ function writeFolder(keys: HomeKeys, { dir, chain, nodeAddress }: HomeSetting): 
 }
 
 export async function startTestHome(keys: HomeKeys, setting: HomeSetting): Promise<RunningHome> {
-  const { dir, chain, clock, log } = setting;
+  const { dir, chain, node, clock, log } = setting;
   const token = writeFolder(keys, setting);
   const { periodMs } = present(chain.genesis.markets[0], 'the chain has a market');
   const meter = new TestMeter(homePaths(dir), clock, Number(periodMs));
   // Workers take their turns in this order, so the home has the meter's value in its own.
   clock.attach?.(meter);
-  const program = await startHome({ dir, clock, echo: ({ text }) => log(`${keys.name}: ${text}`) });
+  const program = await startHome({
+    dir,
+    clock,
+    echo: ({ text }) => log(`${keys.name}: ${text}`),
+    createHost: (seed) => createLocalHost(seed, () => node.homeListener),
+  });
   return { keys, dir, program, meter, token, url: present(program.url, 'the home has a port') };
 }

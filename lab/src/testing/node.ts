@@ -7,6 +7,7 @@ import { createNodeClock } from '../../../node/src/clock.js';
 import { makeDirectory } from '../../../platform/src/directory.js';
 import { createMetrics } from '../../../node/src/health/metrics.js';
 import { countersOf } from '../../../node/src/health/observe.js';
+import type { HomeListener } from '../../../node/src/homes/homes.js';
 import { type Service, startService } from '../../../node/src/process/service.js';
 import { SteppedClock } from '../../../node/src/stepping/steppedClock.js';
 import { createSteppedNodes } from '../../../node/src/stepping/steppedNodes.js';
@@ -40,6 +41,11 @@ export class TestNode {
     this.#options = options;
     this.dataDir = join(options.dir, 'node');
     makeDirectory(this.dataDir);
+  }
+
+  /** Undefined while the node is stopped. */
+  get homeListener(): HomeListener | undefined {
+    return this.#running?.service.homeListener;
   }
 
   async start(): Promise<void> {

@@ -52,9 +52,14 @@ export interface HomesOptions {
   readonly reviewMs?: number;
 }
 
+/** Takes connections whose keys are already proved. */
+export type HomeListener = Pick<Door, 'enter' | 'listen' | 'leave'>;
+
 export interface Homes {
   /** Where it listens. */
   readonly address: string;
+  /** For homes in this process, which must close their connections before `close`. */
+  readonly listener: HomeListener;
   close(): Promise<void>;
 }
 
@@ -86,6 +91,7 @@ export async function openHomes(options: HomesOptions): Promise<Homes> {
   review.unref();
   return {
     address: host.address,
+    listener: door,
     async close() {
       clearInterval(review);
       await host.close();

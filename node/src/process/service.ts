@@ -127,14 +127,14 @@ export async function startService(options: ServiceOptions): Promise<Service> {
     parts.close(),
   );
   copies.start(() => findCentre(parts));
-  const { rpcUrl, homesAddress } = ports;
+  const { rpcUrl, homesAddress, homeListener } = ports;
   const address = links?.transport.address() ?? '';
   log.info(
     { rpc: rpcUrl, p2p: address, ...(homesAddress && { homes: homesAddress }) },
     'node is up',
   );
   return {
-    ...{ parts, rpcUrl, address, homesAddress },
+    ...{ parts, rpcUrl, address, homesAddress, homeListener },
     async close() {
       stopWatching();
       stopSeeking();

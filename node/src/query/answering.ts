@@ -8,7 +8,7 @@ import { publicKeyOf } from '../../../core/src/ed25519.js';
 import { createRpcServer, type RpcServer } from '../../../rpc/src/server/server.js';
 import { networkOf } from '../../../state/src/draw.js';
 import type { HomePort } from '../homes/homePort.js';
-import type { Homes } from '../homes/homes.js';
+import type { HomeListener, Homes } from '../homes/homes.js';
 import type { Mesh } from '../machines/mesh.js';
 import type { AddressedLinks } from '../net/links.js';
 import type { PeerAddress } from '../net/transport.js';
@@ -54,6 +54,7 @@ export interface Answering {
   readonly rpcUrl: string;
   /** Where it listens for homes. */
   readonly homesAddress: string | undefined;
+  readonly homeListener: HomeListener | undefined;
   close(): Promise<void>;
 }
 
@@ -75,6 +76,7 @@ export async function openPorts(
   return {
     rpcUrl,
     homesAddress: homes?.address,
+    homeListener: homes?.listener,
     async close() {
       await closeHomes();
       await rpc.close();
