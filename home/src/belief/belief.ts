@@ -135,8 +135,8 @@ export class Belief {
     const conflict = events.standing.get('twoHeaders');
     if (conflict !== undefined) throw new ProtocolError('CONFLICT', conflict);
     // Blocks also come while a stepped clock stands still, so there a header's age says nothing.
-    const isRecent = !clock.isStepped && now() - this.#askedAt <= maxAgeMs;
-    if (this.#believed !== undefined && isRecent) return this.#believed;
+    const ageMs = clock.isStepped ? Number.POSITIVE_INFINITY : now() - this.#askedAt;
+    if (this.#believed !== undefined && ageMs <= maxAgeMs) return this.#believed;
     this.#asking ??= this.#ask().finally(() => {
       this.#asking = undefined;
     });
