@@ -26,6 +26,7 @@ import { Nodes } from '../../../client/src/nodes.js';
 import { Phones, type SharedPort } from '../phones/phones.js';
 import { Programs } from '../programs/programs.js';
 import { type OpenDoor, openDoor } from '../serve/door.js';
+import type { Answer } from '../serve/listener.js';
 import type { OfferedBroker } from '../setup/setup.js';
 import { Auditor } from '../../../client/src/audit/auditor.js';
 import { NoticeFile } from './noticeFile.js';
@@ -66,6 +67,8 @@ export interface Program {
   /** Rejects where the program cannot go on. */
   readonly failed: Promise<never>;
   readonly applySettings: ApplySettings;
+  /** Handles a request of the folder's owner, as the home's socket does. */
+  readonly answer: Answer;
   /** Runs `work` while the folder is at rest. The port stays open, and requests wait. */
   readonly pause: (work: () => Promise<void>) => Promise<void>;
   close(): Promise<void>;
@@ -111,6 +114,7 @@ export async function startHome(options: ProgramOptions): Promise<Program> {
     url: door.url,
     failed,
     applySettings,
+    answer,
     pause,
     get status() {
       return getParts().status;

@@ -46,7 +46,9 @@ function writeFolder(keys: HomeKeys, { dir, chain, node }: HomeSetting): string 
     name: keys.name,
     port: 0,
     chainId: toHex(chainId),
-    nodes: [{ name: 'centre', publicKey: toHex(chain.centre.publicKey), address: node.homesAddress }],
+    nodes: [
+      { name: 'centre', publicKey: toHex(chain.centre.publicKey), address: node.homesAddress },
+    ],
     meter: { kind: 'post' },
   });
   makeFolder(paths.state);
@@ -58,10 +60,10 @@ export async function startTestHome(keys: HomeKeys, setting: HomeSetting): Promi
   const { dir, chain, node, clock, log } = setting;
   const token = writeFolder(keys, setting);
   const { periodMs } = present(chain.genesis.markets[0], 'the chain has a market');
-  const meter = new TestMeter(homePaths(dir), clock, Number(periodMs));
+  const meter = new TestMeter((asked) => program.answer(asked), clock, Number(periodMs));
   // Workers take their turns in this order, so the home has the meter's value in its own.
   clock.attach?.(meter);
-  const program = await startHome({
+  const program: Program = await startHome({
     dir,
     clock,
     echo: ({ text }) => log(`${keys.name}: ${text}`),

@@ -1,6 +1,5 @@
 // The meter of a test's home: registers that rise evenly, and are posted to the home program.
-import type { HomePaths } from '../../../home/src/folder/paths.js';
-import { askRunning } from '../../../home/src/serve/door.js';
+import type { Answer } from '../../../home/src/serve/listener.js';
 import type { Clock, ClockWorker } from '../../../rpc/src/client/clock.js';
 
 /** Wh of import and of export. */
@@ -15,13 +14,13 @@ export interface MeterState {
 
 export class TestMeter implements ClockWorker {
   state: MeterState;
-  readonly #paths: HomePaths;
+  readonly #post: Answer;
   readonly #clock: Clock;
   readonly #periodMs: number;
   #postedMs: number | undefined;
 
-  constructor(paths: HomePaths, clock: Clock, periodMs: number) {
-    this.#paths = paths;
+  constructor(post: Answer, clock: Clock, periodMs: number) {
+    this.#post = post;
     this.#clock = clock;
     this.#periodMs = periodMs;
     this.state = { sinceMs: clock.wallMs(), registers: [0n, 0n], perPeriod: [0n, 0n] };
@@ -41,9 +40,10 @@ export class TestMeter implements ClockWorker {
     const nowMs = this.#clock.wallMs();
     if (nowMs !== this.#postedMs) {
       const [importWh, exportWh] = this.#read().map(String);
-      const answer = await askRunning(this.#paths, '/meter', { importWh, exportWh });
+      const text = JSON.stringify({ importWh, exportWh });
+      const { status } = await this.#post({ path: '/meter', text, signature: undefined });
       // A home opens its meter only when it has seen the chain.
-      if (Object.hasOwn(answer ?? {}, 'importWh')) this.#postedMs = nowMs;
+      if (status === 200) this.#postedMs = nowMs;
     }
     return nowMs - (nowMs % this.#periodMs) + this.#periodMs;
   }
