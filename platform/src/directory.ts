@@ -7,6 +7,7 @@ import {
   mkdirSync,
   openSync,
   renameSync,
+  rmSync,
   statSync,
   writeFileSync,
 } from 'node:fs';
@@ -65,6 +66,8 @@ export function swapText(path: string, text: string): void {
   } finally {
     closeSync(fd);
   }
+  // ext4 writes a file to the disk at once if it replaces another.
+  if (!needsSync(path)) rmSync(path, { force: true });
   renameSync(next, path);
   syncDirectory(dirname(path));
 }

@@ -1,6 +1,7 @@
 // Temporary folders whose files need not survive a power cut, so that writes to them skip the sync.
 // Only a new, empty folder with a random name can become one, and only for the thread that creates
-// it: no option, variable or file turns off the syncs of an existing node or home.
+// it: no option, variable or file turns off the syncs of an existing node or home. Another process
+// may find a file missing while it is being replaced.
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve, sep } from 'node:path';
