@@ -16,6 +16,7 @@ test('market-bilateral L2: two homes agree on a contract over real links', async
   const markets = [{ id: 'spot', mechanism: 'bilateral', params }];
   const community = await Community.open({
     ...{ homes: ['ann', 'bob'], rate: 'step', change: { markets } },
+    hasRealIo: true,
     nodes: { v1: undefined, v2: undefined },
   });
   t.after(() => community.close());

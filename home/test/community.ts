@@ -1,6 +1,6 @@
 // A community for tests of the program: a chain in this process whose clock runs or is stepped,
-// nodes that serve homes over real sockets, honest or not, and folders of homes as
-// `busbar home join` leaves them.
+// nodes that serve homes, honest or not, and folders of homes as `busbar home join` leaves them.
+// On a stepped clock, homes are linked in memory and skip disk syncs, as in `busbar/testing`.
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -8,7 +8,8 @@ import { served } from '../../rpc/src/methods/serve.js';
 import { toHex } from '../../core/src/bytes.js';
 import { PROOF_HEIGHTS } from '../../core/src/limits.js';
 import { HomePort } from '../../node/src/homes/homePort.js';
-import { type Homes, openHomes } from '../../node/src/homes/homes.js';
+import { type HomeListener, type Homes, openHomes } from '../../node/src/homes/homes.js';
+import { createScratchFolder, type ScratchFolder } from '../../platform/src/scratch.js';
 import { quietLog, uncounted } from '../../node/test/cluster.js';
 import { FakeView } from '../../node/test/fakeView.js';
 import type { Methods } from '../../rpc/src/server/method.js';
@@ -16,6 +17,7 @@ import { PERIOD, person, REAL, testGenesis } from '../../state/test/harness.js';
 import { present } from '../../core/src/assert.js';
 import { describeSteppedChain, stepView } from '../../node/test/steppedView.js';
 import type { Stepper } from '../../lab/src/stepping/stepper.js';
+import { createLocalHost, type FindListener } from '../../lab/src/testing/localHost.js';
 import { type Look, until } from '../../test/support/until.js';
 import { writeKeys } from '../src/folder/keys.js';
 import { homePaths } from '../src/folder/paths.js';
@@ -30,6 +32,8 @@ export interface CommunityOptions {
   readonly homes: readonly string[];
   /** `step`: the clock stands still, and the homes rest, except in `advanceUntil`. */
   readonly rate: number | 'step';
+  /** Stepped homes use sockets and sync their files, as those on a running clock do. */
+  readonly hasRealIo?: boolean;
   /** Where a stepped chain begins. */
   readonly startMs?: number;
   /** Of the market, chain ms. */
@@ -42,6 +46,7 @@ export interface CommunityOptions {
   readonly nodes: Readonly<Record<string, Lie | undefined>>;
 }
 
+const PREFIX = 'busbar-home-';
 const LISTEN = '/ip4/127.0.0.1/tcp/0';
 /** Wall ms between two looks at whether there is something for a block. */
 const BLOCK_MS = 40;
@@ -53,13 +58,16 @@ const START_MS = 86_400_000n * 20_000n + 43_200_000n;
 
 export class Community {
   readonly view: FakeView;
-  readonly dir = mkdtempSync(join(tmpdir(), 'busbar-home-'));
+  readonly dir: string;
   /** Of the first node. As `view.homes` it answers what joining and recovering ask. */
   homePort: HomePort | undefined;
   /** How many connections have subscribed to events. */
   subscribers = 0;
   readonly #genesis: object;
   readonly #nodes: HomeNode[] = [];
+  /** By the addresses of the nodes. */
+  readonly #listeners = new Map<string, HomeListener>();
+  readonly #scratch: ScratchFolder | undefined;
   readonly #ends: (() => Promise<void>)[] = [];
   readonly #rate: number;
   readonly #wallStartMs = Date.now();
@@ -72,8 +80,11 @@ export class Community {
     change = {},
     offsets = OFFSETS,
     isUnsigned,
+    hasRealIo = rate !== 'step',
     startMs = Number(START_MS),
   }: CommunityOptions) {
+    this.#scratch = hasRealIo ? undefined : createScratchFolder(PREFIX);
+    this.dir = this.#scratch?.path ?? mkdtempSync(join(tmpdir(), PREFIX));
     this.#rate = rate === 'step' ? 1 : rate;
     const clock = { wallStartMs: this.#wallStartMs, chainStartMs: Number(START_MS), rate };
     const times =
@@ -150,6 +161,7 @@ export class Community {
       counters: uncounted,
     });
     this.homePort ??= homePort;
+    this.#listeners.set(homes.address, homes.listener);
     this.#ends.push(() => homes.close());
     this.#nodes.push({ name, publicKey: toHex(person(name).key), address: homes.address });
   }
@@ -177,10 +189,12 @@ export class Community {
     lines: string[] = [],
     more: Partial<ProgramOptions> = {},
   ): Promise<Program> {
+    const findListener: FindListener = ({ address }) => this.#listeners.get(address);
     const program = await startHome({
       dir,
       clock: this.#stepper?.clock,
       echo: ({ text }) => lines.push(text),
+      createHost: this.#scratch && ((seed) => createLocalHost(seed, findListener)),
       ...more,
     });
     this.#ends.unshift(() => program.close());
@@ -191,6 +205,7 @@ export class Community {
     clearInterval(this.#timer);
     await this.#stepper?.stop();
     for (const end of this.#ends) await end();
-    rmSync(this.dir, { recursive: true, force: true });
+    if (this.#scratch !== undefined) this.#scratch.remove();
+    else rmSync(this.dir, { recursive: true, force: true });
   }
 }

@@ -30,7 +30,8 @@ const SHADE = { uses: 0.4, makes: 0 };
 
 async function opened(t: TestContext, change: Partial<CommunityOptions>): Promise<Community> {
   const nodes = { v1: undefined, v2: undefined };
-  const community = await Community.open({ homes: ['ann', 'bob'], rate: 'step', nodes, ...change });
+  const common = { homes: ['ann', 'bob'], rate: 'step', hasRealIo: true, nodes } as const;
+  const community = await Community.open({ ...common, ...change });
   t.after(() => community.close());
   return community;
 }
