@@ -1,6 +1,6 @@
 // Small files that survive a power cut: a reader finds the old text or the new one, whole, and what
 // was written is on the disk when the call returns.
-import { closeSync, fdatasyncSync, openSync, writeFileSync } from 'node:fs';
+import { closeSync, fdatasyncSync, openSync, statSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { parseJson } from '../../../core/src/jsonText.js';
@@ -60,6 +60,8 @@ export function makeFolder(path: string): void {
 /** undefined where there is no such file. Throws FILE_FORMAT. */
 export function readIfThere(path: string): string | undefined {
   try {
+    // A home looks for absent files at every turn, and an exception costs more than this check.
+    if (statSync(path, { throwIfNoEntry: false }) === undefined) return undefined;
     return readTextFile(path, MAX_HOME_FILE_BYTES);
   } catch (cause) {
     const { code } = cause as NodeJS.ErrnoException;

@@ -32,8 +32,10 @@ export const termsForm = z.strictObject({
 export type WrittenTerms = z.output<typeof termsForm>;
 
 /** Throws FILE_FORMAT. */
-export function readTerms(dir: string): WrittenTerms {
-  const path = homePaths(dir).terms;
+export const readTerms = (dir: string): WrittenTerms => readTermsFile(homePaths(dir).terms);
+
+/** Throws FILE_FORMAT. */
+export function readTermsFile(path: string): WrittenTerms {
   const parsed = termsForm.safeParse(readJsonIfThere(path) ?? {});
   if (parsed.success) return parsed.data;
   const [issue] = parsed.error.issues;

@@ -17,8 +17,9 @@ import type { HomeEvents } from '../../../client/src/events.js';
 import { saveMarketTerms } from '../folder/marketTerms.js';
 import { readMoveOut } from '../folder/moveOut.js';
 import type { Notebook } from '../folder/notebook.js';
+import { homePaths } from '../folder/paths.js';
 import type { HomeSettings } from '../folder/settings.js';
-import { readTerms } from '../folder/terms.js';
+import { readTermsFile } from '../folder/terms.js';
 import type { Nodes } from '../../../client/src/nodes.js';
 import type { OwnFunctions } from '../own.js';
 import type { Sources } from '../sources/sources.js';
@@ -103,6 +104,7 @@ export function openTrading(
     return paces.get(market.id);
   };
   const { priceDecimals } = home.chain;
+  const termsPath = homePaths(dir).terms;
   const trading: Trading = new Trading({
     home,
     state,
@@ -124,7 +126,7 @@ export function openTrading(
       isMovingOut: () => readMoveOut(dir) !== undefined,
       terms: () =>
         parseTerms(
-          { ...readTerms(dir), ...(folder.isMovedOut && { paused: true }) },
+          { ...readTermsFile(termsPath), ...(folder.isMovedOut && { paused: true }) },
           priceDecimals,
         ),
       tell: (event) => {
