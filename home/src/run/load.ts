@@ -83,7 +83,8 @@ export async function loadFolder(options: LoadOptions, clock: Clock): Promise<Lo
       account: wallet.account,
       settings: planned,
     }));
-  const links = await openLinks({ seed: keys.owner, nodes: readNodes(dir), createHost }).catch((error) => {
+  const nodes = readNodes(dir);
+  const links = await openLinks({ seed: keys.owner, nodes, createHost }).catch((error) => {
     devices?.close();
     throw error;
   });
