@@ -125,10 +125,13 @@ test('joining 1.8: homes reconnect in turns, unless they are few or a reveal is 
     const clock = { rate, now: () => Number(endMs) - leftMs };
     return computeSpreadMs({ market, clock, meters, sealed: [{ period: 9n }] });
   };
-  assert.equal(endMs - startMs, 120_000n);
-  assert.deepEqual([compute(64), compute(200), compute(20_000)], [0, 5000, 48_000]);
-  assert.deepEqual([49_000, 47_000, -1].map((ms) => compute(200, ms)), [5000, 0, 5000]);
-  assert.equal(compute(200, 1e6, 100), 480);
+  assert.equal(endMs - startMs, 300_000n);
+  assert.deepEqual([compute(64), compute(200), compute(20_000)], [0, 5000, 50_000]);
+  assert.deepEqual(
+    [121_000, 119_000, -1].map((ms) => compute(200, ms)),
+    [5000, 0, 5000],
+  );
+  assert.equal(compute(200, 1e6, 100), 1200);
 });
 
 test('terms that do not read end nothing, and who slept looks at once', async () => {

@@ -20,7 +20,8 @@ export function findEffect(chain: Chain, hex: string): Effect | undefined {
   if (tx?.kind === 'reading')
     return (read) => (meterOf(read, tx.sender)?.meter.endMs ?? 0n) >= tx.body.endMs;
   if (tx?.kind === 'countersign')
-    return (read) => (read(COUNTERSIGNATURES, tx.sender)?.checkpoint.height ?? 0n) >= tx.body.height;
+    return (read) =>
+      (read(COUNTERSIGNATURES, tx.sender)?.checkpoint.height ?? 0n) >= tx.body.height;
   if (tx?.kind !== 'sealBid' && tx?.kind !== 'revealBid') return undefined;
   const { market, period } = tx.body;
   const mechanism = marketOf(chain, market, period)?.mechanism;

@@ -103,8 +103,8 @@ export class Trading {
   #isLooking = false;
   /** The last look has failed. */
   #isBlind = false;
-  /** Something has happened since the look that is under way began. */
-  #isHurried = false;
+  /** The newest block with news since the look that is under way began. */
+  #newsHeight = 0;
   #wasAwaited = false;
   #hasFallen = false;
   #refusedMs = 0;
@@ -174,7 +174,9 @@ export class Trading {
 
   findSpreadMs(): number {
     const [market, { clock }] = [this.#market, this.#options.home];
-    return market ? computeSpreadMs({ market, clock, meters: this.#meters, sealed: this.#sealed }) : 0;
+    return market
+      ? computeSpreadMs({ market, clock, meters: this.#meters, sealed: this.#sealed })
+      : 0;
   }
 
   /** Sees a transaction of the owner through. */
@@ -187,9 +189,10 @@ export class Trading {
     return this.#options.outbound.isOwn(id);
   }
 
-  /** Something that the chain has to hear of, or that happened there. */
-  hurry(): void {
-    this.#isHurried = true;
+  /** Something that the chain has to hear of, or that happened there, at a height if known. */
+  hurry(height = Number.POSITIVE_INFINITY): void {
+    if (height <= (this.#known?.height ?? 0n)) return;
+    this.#newsHeight = Math.max(this.#newsHeight, height);
     this.#lookAt = Number.NEGATIVE_INFINITY;
   }
 
@@ -230,7 +233,7 @@ export class Trading {
   async #look(): Promise<void> {
     const { events, now } = this.#options;
     this.#isLooking = true;
-    this.#isHurried = false;
+    this.#newsHeight = 0;
     this.#dueMs = Number.POSITIVE_INFINITY;
     try {
       const isFirst = this.#agent === undefined;
@@ -251,7 +254,8 @@ export class Trading {
       await this.#meeting?.turn(this.#options.home.clock.now());
       await this.#followTies(seen);
       // What the agent has promised, and has to see to, is known from now on.
-      const pauseMs = isFirst || this.#isHurried ? 0 : this.#pauseAfter(seen);
+      const isHurried = this.#newsHeight > (this.#known?.height ?? 0n);
+      const pauseMs = isFirst || isHurried ? 0 : this.#pauseAfter(seen);
       this.#lookAt = now() + pauseMs;
       this.#dueMs = this.#options.home.clock.now() + pauseMs * this.#options.home.clock.rate;
     } catch (error) {

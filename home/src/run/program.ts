@@ -190,7 +190,7 @@ class Parts {
     this.#watch = new AccountWatch({
       ...{ account: wallet.account, nodes: this.#nodes, events, now: monotonic },
       isOwn: (id) => this.#trading.hasSent(id),
-      onNews: () => this.#trading.hurry(),
+      onNews: (height) => this.#trading.hurry(height),
     });
     this.#gauge = new Gauge({
       ...{ dir, settings: settings.meter, home, keep, past, events },

@@ -13,7 +13,7 @@ export interface AccountWatchOptions {
   /** Whether this program has sent a transaction. */
   readonly isOwn: (id: string) => boolean;
   /** Something is new on the account, or may have been missed. */
-  readonly onNews: () => void;
+  readonly onNews: (height?: number) => void;
   /** Monotonic ms. */
   readonly now: () => number;
 }
@@ -60,7 +60,7 @@ export class AccountWatch {
       onEvent: ({ data }) => this.#take(data),
       // A restored node asks the home for its newest block, and cannot wait for the next period.
       onBreak: () => onNews(),
-      onResume: onNews,
+      onResume: () => onNews(),
       onRefused: () => {
         this.close();
         this.#againAt = now() + REFUSED_MS;
@@ -78,9 +78,9 @@ export class AccountWatch {
   /** A node may say anything. */
   #take(data: unknown): void {
     const { isOwn, onNews } = this.#options;
-    const { type, id, kind } = (data ?? {}) as Readonly<Record<string, unknown>>;
+    const { type, id, kind, height } = (data ?? {}) as Readonly<Record<string, unknown>>;
     if (type === 'transaction' && OF_TRADE.has(kind) && !isOwn(String(id))) this.#warn();
-    onNews();
+    onNews(Number(height) || undefined);
   }
 
   #warn(): void {

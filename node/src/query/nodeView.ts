@@ -159,7 +159,12 @@ function createReceiptFinder(parts: NodeParts): FindReceipt {
   };
 }
 
-function txStatus(parts: NodeParts, refused: ErrorCode | undefined, id: Hash, findReceipt: FindReceipt): TxStatus {
+function txStatus(
+  parts: NodeParts,
+  refused: ErrorCode | undefined,
+  id: Hash,
+  findReceipt: FindReceipt,
+): TxStatus {
   // First, because the search for an id that is in no block is the slowest.
   if (parts.mempool.has(id)) return { status: 'pending' };
   const location = parts.store.locationOf(id);

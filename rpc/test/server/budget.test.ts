@@ -4,7 +4,13 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { z } from 'zod';
 import { RPC_BURST_MS, RPC_PATIENCE_MS, RPC_SHARE_PERCENT } from '../../../core/src/limits.js';
-import { Budget, LenientBudget, Share, startStopwatch, type Timing } from '../../src/server/budget.js';
+import {
+  Budget,
+  LenientBudget,
+  Share,
+  startStopwatch,
+  type Timing,
+} from '../../src/server/budget.js';
 import { createClient } from '../../src/client/typedClient.js';
 import { createDispatch } from '../../src/server/dispatch.js';
 import { type CallContext, type Method } from '../../src/server/method.js';
