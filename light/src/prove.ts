@@ -1,7 +1,7 @@
 // Runs any function that reads leaves of the state over leaves with proofs (light-clients 4.3): it
 // answers what it would answer on a node, and nothing that the state root does not hold. What it
 // still lacks it asks for by `yield`, all at once as far as that can be told.
-import { equalBytes, keyText } from '../../core/src/bytes.js';
+import { keyText } from '../../core/src/bytes.js';
 import { type Field, tryDecode } from '../../core/src/codec/codec.js';
 import type { Hash } from '../../core/src/hash.js';
 import { MAX_LEAF_BYTES, MAX_LIGHT_LEAVES } from '../../core/src/limits.js';
@@ -40,9 +40,6 @@ export type ProvedValues = Map<string, Uint8Array | undefined>;
 /** Returns a leaf that needs no request. It is verified like any other. */
 export type FindLeaf = (leaf: LeafKey) => GivenLeaf | undefined;
 
-/** The root under which a leaf has passed: several questions get the same object from a cache. */
-const passed = new WeakMap<GivenLeaf, Hash>();
-
 /** Leaves that hold under one state root, and what a run has asked for besides. */
 class Leaves {
   readonly #root: Hash;
@@ -65,13 +62,11 @@ class Leaves {
     return lacking?.[1];
   }
 
-  #verify(leaf: GivenLeaf): boolean {
-    const [{ kind, key, value, proof }, root] = [leaf, passed.get(leaf)];
+  #verify({ kind, key, value, proof }: GivenLeaf): boolean {
     const claim = { root: this.#root, kind, key, value: value ?? undefined };
-    if (!(root && equalBytes(root, this.#root)) && !verifyTreeProof(claim, proof)) return false;
-    passed.set(leaf, this.#root);
-    this.#known.set(nameOf(leaf), claim.value);
-    return true;
+    const isProved = verifyTreeProof(claim, proof);
+    if (isProved) this.#known.set(nameOf({ kind, key }), claim.value);
+    return isProved;
   }
 
   readonly read: ReadLeaf = (table, key) => {

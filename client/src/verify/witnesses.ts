@@ -32,8 +32,6 @@ const KEPT_HEADERS = 9;
 interface FollowedKey extends LeafKey {
   /** Headers since it was last read. */
   readonly age: number;
-  /** Its proof, once it was read under this header. */
-  readonly leaf?: GivenLeaf | undefined;
 }
 
 /** The state under one header, as far as the node has shown it. */
@@ -87,15 +85,9 @@ function checkHistory(
 
 /** Returns the ordinary proof of a key, and notes that it was read. */
 function expand({ state, keys }: Pick<Shown, 'state' | 'keys'>, { kind, key }: LeafKey): GivenLeaf {
-  const name = nameOf({ kind, key });
-  const leaf = keys.get(name)?.leaf ?? {
-    kind,
-    key,
-    value: readValue(state, kind, key) ?? null,
-    proof: proveValue(state, kind, key),
-  };
-  keys.set(name, { kind, key, age: 0, leaf });
-  return leaf;
+  keys.set(nameOf({ kind, key }), { kind, key, age: 0 });
+  const value = readValue(state, kind, key) ?? null;
+  return { kind, key, value, proof: proveValue(state, kind, key) };
 }
 
 export class Witnesses implements LeafCache {
@@ -143,10 +135,7 @@ export class Witnesses implements LeafCache {
         hash: headerHash(hop.header),
         history: base && history && checkHistory(base, hop, history),
         state: witness ? state.advance(witness) : new PartialState(),
-        keys: new Map(
-          witness &&
-            keys.map((one) => [nameOf(one), { ...one, age: one.age + 1, leaf: undefined }]),
-        ),
+        keys: new Map(witness && keys.map((one) => [nameOf(one), { ...one, age: one.age + 1 }])),
       };
       if (newest || !base) this.#shown = [newest, base].filter((one) => one !== undefined);
       return { hops, tip: BigInt(result.at.height) };

@@ -2,9 +2,10 @@
 // and that takes the place of a token. What a home has used up of its time is kept while it is away
 // for a moment: else a flood would begin anew with each connection.
 import { HOME_MAX_CONNECTIONS, HOME_SHARE_PERCENT } from '../../../core/src/limits.js';
+import { HOME_BURST_MS } from '../../../core/src/linkLimits.js';
 import { type AccountId, printAccount, type PublicKey } from '../../../core/src/ids.js';
 import type { Session, Unread } from '../../../rpc/src/server/access.js';
-import { Budget, LenientBudget, Share } from '../../../rpc/src/server/budget.js';
+import { Budget, Share } from '../../../rpc/src/server/budget.js';
 import { KEYS } from '../../../state/src/schema.js';
 import type { World } from '../../../state/src/world.js';
 
@@ -16,7 +17,7 @@ const sessionOf = (accounts: readonly string[]) => ({
 
 export class Callers {
   readonly #world: () => World;
-  readonly #share = new Share(undefined, HOME_SHARE_PERCENT);
+  readonly #share = new Share(undefined, HOME_SHARE_PERCENT, HOME_BURST_MS);
   readonly #guests = new Budget(this.#share);
   /** By account; the one that came last is the last. */
   readonly #sessions = new Map<string, Session>();
@@ -40,8 +41,8 @@ export class Callers {
   }
 
   #open(account: string): Session {
-    const [reads, reveals] = [new LenientBudget(this.#share), new LenientBudget(this.#share)];
-    return { ...sessionOf([account]), reads, reveals, vital: new Budget(this.#share) };
+    const [reads, vital] = [new Budget(this.#share), new Budget(this.#share)];
+    return { ...sessionOf([account]), reads, vital, reveals: new Budget(this.#share) };
   }
 
   /** Of somebody with an invitation: all of them have one part. */

@@ -86,14 +86,17 @@ export class Share {
   readonly timing: Timing;
   /** Of the event loop. */
   readonly percent: number;
+  /** What a client that was quiet may take at once. */
+  readonly burstMs: number;
   /** The open debts with the level that each had when it was listed, the lowest last. */
   readonly #open: { readonly debt: Debt; readonly levelMs: number }[] = [];
   #levelMs = 0;
   #paidAt: number;
 
-  constructor(timing: Timing = realTiming, percent = RPC_SHARE_PERCENT) {
+  constructor(timing: Timing = realTiming, percent = RPC_SHARE_PERCENT, burstMs = RPC_BURST_MS) {
     this.timing = timing;
     this.percent = percent;
+    this.burstMs = burstMs;
     this.#paidAt = timing.now();
   }
 
@@ -148,7 +151,6 @@ export class Share {
 export class Budget implements Pace {
   readonly #share: Share;
   readonly #isExempt: boolean;
-  /** Who was quiet may take RPC_BURST_MS at once. */
   readonly #debt: Debt = { levelMs: 0 };
   #waiting = 0;
   #last: Promise<unknown> = Promise.resolve();
@@ -178,7 +180,7 @@ export class Budget implements Pace {
 
   /** Until it has something left, as things stand; 0: it has. */
   waitMs(): number {
-    const overMs = this.#share.measure(this.#debt) - RPC_BURST_MS;
+    const overMs = this.#share.measure(this.#debt) - this.#share.burstMs;
     const { debtors, percent } = this.#share;
     return overMs < 0 ? 0 : Math.ceil(((overMs + 1) * debtors * 100) / percent);
   }
@@ -237,24 +239,6 @@ export class Budget implements Pace {
 
   #describeLimit(): { readonly limit: number; readonly retryAfterMs: number } {
     return { limit: this.#share.percent, retryAfterMs: Math.max(1, this.waitMs()) };
-  }
-}
-
-/** A slice and some overrun. */
-const LONG_CHARGE_MS = 2 * SLICE_MS;
-const PARDON_EVERY_MS = 60_000;
-
-/**
- * A garbage collection, or work that later callers share, falls on whoever is being served. Among
- * thousands of clients that debt would outlast a reveal phase, so one long charge a minute is cut.
- */
-export class LenientBudget extends Budget {
-  #pardonedAt = Number.NEGATIVE_INFINITY;
-
-  override spend(ms: number, stalledMs = 0): void {
-    const isPardoned = ms > LONG_CHARGE_MS && this.now() - this.#pardonedAt >= PARDON_EVERY_MS;
-    if (isPardoned) this.#pardonedAt = this.now();
-    super.spend(isPardoned ? LONG_CHARGE_MS : ms, stalledMs);
   }
 }
 

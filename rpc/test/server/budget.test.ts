@@ -3,14 +3,14 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { z } from 'zod';
-import { RPC_BURST_MS, RPC_PATIENCE_MS, RPC_SHARE_PERCENT } from '../../../core/src/limits.js';
+import { HOME_BURST_MS } from '../../../core/src/linkLimits.js';
 import {
-  Budget,
-  LenientBudget,
-  Share,
-  startStopwatch,
-  type Timing,
-} from '../../src/server/budget.js';
+  HOME_SHARE_PERCENT,
+  RPC_BURST_MS,
+  RPC_PATIENCE_MS,
+  RPC_SHARE_PERCENT,
+} from '../../../core/src/limits.js';
+import { Budget, Share, startStopwatch, type Timing } from '../../src/server/budget.js';
 import { createClient } from '../../src/client/typedClient.js';
 import { createDispatch } from '../../src/server/dispatch.js';
 import { type CallContext, type Method } from '../../src/server/method.js';
@@ -273,16 +273,14 @@ test('time pays an equal part of each debt, and what a small one leaves goes to 
   assert.deepEqual([measureAfter(1000), share.debtors], [[0, 0, 0], 0]);
 });
 
-test('joining 1.6: a home is pardoned one long pause a minute, and no second', () => {
-  const timing = stillTiming();
-  const budget = new LenientBudget(new Share(timing));
-  budget.spend(500);
+test('joining 1.6: one long pause does not make a home wait behind 2,000 others', () => {
+  const share = new Share(stillTiming(), HOME_SHARE_PERCENT, HOME_BURST_MS);
+  for (let i = 0; i < 2000; i++) new Budget(share).spend(20);
+  const budget = new Budget(share);
+  budget.spend(600);
   assert.equal(budget.waitMs(), 0);
-  budget.spend(500);
+  budget.spend(600);
   assert.ok(budget.waitMs() > 0);
-  timing.nowMs += 60_000;
-  budget.spend(500);
-  assert.equal(budget.waitMs(), 0);
 });
 
 test('fifty clients of a server leave it most of its time', async () => {

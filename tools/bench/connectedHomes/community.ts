@@ -79,7 +79,12 @@ export class Community {
     const { steps } = await this.centre.openClient().call('market_period', query);
     this.#stepsMs = [0, ...Object.values(steps).map((atMs) => Number(atMs) % PERIOD_MS)];
     const file = fileURLToPath(new URL('homesProcess.js', import.meta.url));
-    const flags = ['--expose-gc', '--max-old-space-size=12000', '--max-semi-space-size=64'];
+    const flags = [
+      '--expose-gc',
+      '--max-old-space-size=12000',
+      '--max-semi-space-size=256',
+      '--single-threaded-gc',
+    ];
     const args = [...flags, file, this.#build, this.#socket, `${this.#offsetMs}`];
     this.#process = await startCommand(args, /ready/, { core: 1 });
     // An unhandled rejection ends the benchmark.

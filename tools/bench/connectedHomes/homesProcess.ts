@@ -1,5 +1,5 @@
 // The process that runs all home programs of a build. It observes their sockets, timeouts and
-// deadlines, and changes nothing but their clock.
+// deadlines, and changes nothing but their clock and their implementation of SHA-256.
 //   node --expose-gc homesProcess.js BUILD SOCKET OFFSET_MS
 import { subscribe } from 'node:diagnostics_channel';
 import type { Socket } from 'node:net';
@@ -53,6 +53,10 @@ const { startHome } = await importFrom<typeof import('../../../home/src/run/prog
   build,
   'home/src/run/program.js',
 );
+
+// A home on its own machine hashes in JavaScript. Thousands in one process would fall behind.
+type Backend = typeof import('../../../platform/src/crypto/backend.js');
+(await importFrom<Backend>(build, 'platform/src/crypto/backend.js')).openCrypto(console.error);
 
 /** A program does not expose its deadlines, so this collects the objects that know them. */
 async function collectTraders(): Promise<ReadonlySet<Trading>> {
