@@ -12,9 +12,14 @@ test('a home looks again once its subscription is back, as the node may be resto
   const server = new WebSocketServer({ host: '127.0.0.1', port: 0 });
   await once(server, 'listening');
   let connections = 0;
+  const cursors: unknown[] = [];
   server.on('connection', (socket) => {
-    if (++connections === 1) socket.close();
-    else socket.on('message', () => socket.send('{"id":1,"result":{"cursor":"1:0"}}'));
+    connections++;
+    socket.on('message', (text) => {
+      cursors.push(JSON.parse(String(text)).params.cursor);
+      socket.send('{"id":1,"result":{"cursor":"1:0"}}');
+      if (connections === 1) socket.close();
+    });
   });
   const connect = () => new WebSocket(`ws://127.0.0.1:${(server.address() as AddressInfo).port}`);
   const follow = (options: FollowOptions) => followEvents({ ...options, connect, retryMs: 1 });
@@ -32,4 +37,5 @@ test('a home looks again once its subscription is back, as the node may be resto
   watch.turn();
   await until('a third look', () => looks.length >= 3);
   assert.deepEqual(looks, [0, 1, 2]);
+  assert.deepEqual(cursors, [undefined, undefined], 'it asks for no missed events');
 });

@@ -26,6 +26,8 @@ export interface ReadingsOptions {
   readonly maxTxWindowMs: number;
   /** Up to there the chain has refused what the meter showed, chain ms. */
   readonly refusedMs: number;
+  /** Returned again while it is still the next, which saves signing it at every turn. */
+  readonly last?: Reading | undefined;
 }
 
 export interface Reading extends Parcel {
@@ -45,7 +47,7 @@ export const canFollow = (
  * wrong. Once the centre has entered the exchange or the correction, what waited is sent.
  */
 export function nextReading(
-  { past, wallet, market, maxTxWindowMs, refusedMs }: ReadingsOptions,
+  { past, wallet, market, maxTxWindowMs, refusedMs, last }: ReadingsOptions,
   known: ChainRegisters,
   nowMs: number,
 ): Reading | 'fallen' | undefined {
@@ -60,6 +62,7 @@ export function nextReading(
   // The same bytes for a while, so that they can be sent again.
   const fromMs = Math.max(next.endMs, Math.floor(nowMs / maxTxWindowMs) * maxTxWindowMs);
   const untilMs = fromMs + maxTxWindowMs;
+  if (last?.registers === next && last.untilMs === untilMs) return last;
   const signed = wallet.read(market.id, next, { from: BigInt(fromMs), until: BigInt(untilMs) });
   return {
     ...signed,

@@ -35,7 +35,7 @@ import { detailed } from './details.js';
 import { GreenHomes } from './green.js';
 import { OBJECTION, objectionTo } from './objection.js';
 import type { Outbound } from './outbound.js';
-import { nextReading } from './readings.js';
+import { nextReading, type Reading } from './readings.js';
 import { computeSpreadMs } from './reconnect.js';
 import { KnownTies } from './ties.js';
 import { PoolHistory, omitWithheld } from '../agent/pool.js';
@@ -108,6 +108,7 @@ export class Trading {
   #wasAwaited = false;
   #hasFallen = false;
   #refusedMs = 0;
+  #reading: Reading | undefined;
   #meters = 0;
   #sealed: readonly ProvenPeriod['news'][] = [];
   #bondRisk: BondRisk | undefined;
@@ -403,6 +404,7 @@ export class Trading {
     const { home, outbound, keep, past, agent, nodes, createKeys, events } = this.#options;
     const { chain, startMs } = home;
     this.#market = market;
+    this.#reading = undefined;
     // Readings go in order, and after a break too (readings.ts).
     const send = (parcel: Parcel): void => {
       if (parcel.kind !== 'reading') outbound.add(parcel);
@@ -437,10 +439,12 @@ export class Trading {
     this.#hasFallen = false;
     if (this.#market === undefined || !meter?.market) return;
     const { maxTxWindowMs } = home.chain.consensus;
-    const options = { past, wallet: agent.wallet, market: this.#market, maxTxWindowMs };
+    const [market, last] = [this.#market, this.#reading];
+    const options = { past, wallet: agent.wallet, market, maxTxWindowMs, last };
     const next = nextReading({ ...options, refusedMs: this.#refusedMs }, meter, nowMs);
     this.#hasFallen = next === 'fallen';
     if (next === undefined || next === 'fallen') return;
+    this.#reading = next;
     // The next one may be taken, and ends the gap.
     if (outbound.isRefused(next)) this.#refusedMs = next.endMs;
     else outbound.add(next);

@@ -57,6 +57,8 @@ export class AccountWatch {
       topics: [`account:${account}`],
       retryMs: RETRY_MS,
       silenceMs: SILENCE_MS,
+      // The home looks anyway. A restarted node would decode the missed blocks for every home.
+      skipsGaps: true,
       onEvent: ({ data }) => this.#take(data),
       // A restored node asks the home for its newest block, and cannot wait for the next period.
       onBreak: () => onNews(),

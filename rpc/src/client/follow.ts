@@ -35,6 +35,8 @@ export interface FollowOptions {
   readonly topics: readonly string[];
   /** Goes on after this event; undefined: from the next block. */
   readonly cursor?: string | undefined;
+  /** After a break it goes on from the next block, and the events in between are lost. */
+  readonly skipsGaps?: boolean;
   onEvent(event: FollowedEvent): void;
   /** The node refuses the subscription; following has ended. */
   onRefused?(error: ProtocolError): void;
@@ -96,7 +98,7 @@ class Follower {
     let looks = 0;
     now.onopen = () => {
       isOpen = true;
-      const cursor = this.#cursor;
+      const cursor = this.#options.skipsGaps ? undefined : this.#cursor;
       const params = { topics, ...(cursor !== undefined && { cursor }) };
       now.send(requestOf(SUBSCRIBE, 'events_subscribe', params));
     };
