@@ -101,7 +101,7 @@ test('aggregators 2: a bid outside the mandate is refused', async (t) => {
   };
   const asked = { aggregator: node.idOf('agent'), account: node.idOf('seller') };
   const findBar = () => {
-    const wanted = { account: idOf('seller'), watched: [], places: [], bills: [] };
+    const wanted = { account: idOf('seller'), watched: [], bills: [] };
     return ownAccount(lookAt(leavesAt(node.view), wanted as never)).barred;
   };
   assert.equal(await send('orderFor', bid), 'NO_MANDATE');

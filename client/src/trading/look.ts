@@ -32,7 +32,7 @@ export type Profile = ReturnType<typeof profileOf>;
 export interface Wanted {
   readonly account: AccountId;
   readonly watched: readonly Watched[];
-  readonly awaited: readonly AwaitedTx[];
+  readonly awaited?: readonly AwaitedTx[];
   /** Periods of the market that settles the meter. */
   readonly bills: readonly bigint[];
   /** Periods of that market in which the home has made offers on ties. */
@@ -64,7 +64,7 @@ export interface Seen {
 }
 
 export function lookAt(given: Leaves, wanted: Wanted): Seen {
-  const { account, watched, awaited, bills, offers = [] } = wanted;
+  const { account, watched, awaited = [], bills, offers = [] } = wanted;
   const { read } = given;
   // What is surely wanted is named first: a question that ends early asks for little at a time.
   read(CURSOR, '');
