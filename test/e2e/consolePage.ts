@@ -91,7 +91,7 @@ export class ConsolePage {
     this.see(value, this.page.locator('dl > div, .rows > li', { hasText: matchStart(label) }));
 
   readonly drop = async (label: RegExp, name: string, text: string): Promise<void> => {
-    const input = this.page.getByLabel(label).and(this.page.locator(':enabled'));
+    const input = this.page.getByLabel(label).and(this.page.locator('[type=file]:enabled'));
     await input.setInputFiles({ name, mimeType: 'text/plain', buffer: Buffer.from(text) });
   };
 
