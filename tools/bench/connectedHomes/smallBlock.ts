@@ -9,6 +9,8 @@ import type { Centre } from './centre.js';
 import { checkIdle, readMainThreadMs } from './community.js';
 
 const BLOCKS = 9;
+/** A centre that has just made a block is idle for a second before it makes the next. */
+const MIN_SPAN_MS = 1200;
 /** An overloaded centre never becomes idle. */
 const MAX_SPAN_MS = 5000;
 
@@ -20,7 +22,7 @@ export async function measureSmallBlock(centre: Centre, payers: BusbarUnderLoad)
   for (const { call } of transfers) {
     const [startMs, beforeMs] = [performance.now(), readMainThreadMs(pid)];
     await post(present(payers.targets[0], 'the centre'), call);
-    await checkIdle(pid);
+    await sleep(MIN_SPAN_MS);
     while (!(await checkIdle(pid)) && performance.now() - startMs < MAX_SPAN_MS);
     const afterMs = readMainThreadMs(pid);
     await sleep(performance.now() - startMs);
