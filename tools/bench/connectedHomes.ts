@@ -1,15 +1,16 @@
 // Whole home programs trade with a centre from `busbar setup` over libp2p: what a home and period
 // costs each side, and whether every bid is revealed in time. Needs Linux.
 //   npm run bench -- connectedHomes [--homes 20,200] [--periods 4] [--market call|metered]
-//       [--against DIR] [--restart] [--profile FILE] [--by-method]
+//       [--against DIR] [--restart] [--no-checkpoint] [--profile FILE] [--by-method]
 // `--against` repeats each run with the centre and homes of that built checkout. `--restart`
 // restarts the centre before the last period, which is then reported apart. `--profile` writes a
 // CPU profile of the centre for the other periods of this checkout's last run; profiling adds to
 // its CPU time.
 //
 // The centre has one core, and all homes share a process on the other. Two periods warm up, and
-// the second measured one has a checkpoint. The homes start with the bills of the day before, as on
-// any day but their first.
+// the second measured one has a checkpoint, unless `--no-checkpoint` starts the run an hour later.
+// With thousands of homes, a checkpoint stalls their one process for minutes, and they then repeat
+// requests. The homes start with the bills of the day before, as on any day but their first.
 //
 // Time passes at its usual speed while anything happens. Otherwise the clocks skip to just before
 // the next step of the market or deadline of a home. Skipped time refills request budgets and
@@ -29,6 +30,7 @@ const { values } = parseArgs({
     market: { type: 'string', default: 'call' },
     against: { type: 'string' },
     restart: { type: 'boolean', default: false },
+    'no-checkpoint': { type: 'boolean', default: false },
     profile: { type: 'string' },
     'by-method': { type: 'boolean', default: false },
   },
@@ -38,6 +40,7 @@ const common = {
   periods: parseCount('periods', values.periods, [values.restart ? 2 : 1, 24]),
   market: parseChoice('market', values.market, ['call', 'metered']),
   hasRestart: values.restart,
+  hasCheckpoint: !values['no-checkpoint'],
   isByMethod: values['by-method'],
 };
 const build = fileURLToPath(new URL('../../..', import.meta.url));

@@ -51,14 +51,15 @@ export class Community {
   /** In memory, because a home that waits for the disk would hold up all others. */
   readonly #homesDir = createFolder('/dev/shm');
   readonly #socket = join(this.#homesDir, 'homes.sock');
-  #offsetMs = WEEK_MS - (Date.now() % WEEK_MS) + START_MS;
+  #offsetMs: number;
   #process: RunningCommand | undefined;
   #size = 0;
   /** From the start of a period. */
   #stepsMs: readonly number[] = [];
 
-  constructor(build: string) {
+  constructor(build: string, hasCheckpoint: boolean) {
     this.#build = build;
+    this.#offsetMs = WEEK_MS - (Date.now() % WEEK_MS) + START_MS + (hasCheckpoint ? 0 : HOUR_MS);
     const getOffsetMs = (): number => this.#offsetMs;
     this.centre = new Centre({ build, dir: this.#centreDir, getOffsetMs });
     this.homes = createControl(this.#socket);

@@ -13,6 +13,7 @@ export interface RunOptions {
   readonly periods: number;
   readonly market: 'call' | 'metered';
   readonly hasRestart: boolean;
+  readonly hasCheckpoint: boolean;
   readonly isByMethod: boolean;
   readonly profile?: string | undefined;
 }
@@ -95,7 +96,7 @@ async function measure(community: Community, options: RunOptions, enter: (stage:
 const formatTime = (ms: number): string => `${new Date(ms).toISOString().slice(11, 19)} UTC`;
 
 export async function measureRun(options: RunOptions): Promise<readonly Row[]> {
-  const community = new Community(options.build);
+  const community = new Community(options.build, options.hasCheckpoint);
   let stage = 'founding';
   const printProgress = (): void =>
     console.error(`${options.homes} homes at ${formatTime(community.nowMs)}: ${stage}`);
