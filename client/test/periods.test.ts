@@ -11,7 +11,7 @@ import { MeterPast } from '../src/agent/past.js';
 import { Bill, billedIn } from '../src/trading/bill.js';
 import { nextReading } from '../src/trading/readings.js';
 import { windowOf } from '../../state/src/boundary/timing.js';
-import { computeSpreadMs } from '../src/trading/reconnect.js';
+import { computeJitterMs } from '../src/trading/reconnect.js';
 import { Trading, type TradingOptions } from '../src/trading/trading.js';
 import { explainLoss } from '../src/my/loss.js';
 
@@ -123,7 +123,7 @@ test('joining 1.8: homes reconnect in turns, unless they are few or a reveal is 
   const { startMs, endMs } = windowOf(market, 9n as never, 'reveal') ?? assert.fail();
   const compute = (meters: number, leftMs = 1e6, rate = 1) => {
     const clock = { rate, now: () => Number(endMs) - leftMs };
-    return computeSpreadMs({ market, clock, meters, sealed: [{ period: 9n }] });
+    return computeJitterMs({ market, clock, meters, sealed: [{ period: 9n }] });
   };
   assert.equal(endMs - startMs, 300_000n);
   assert.deepEqual([compute(64), compute(200), compute(20_000)], [0, 5000, 50_000]);

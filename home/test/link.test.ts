@@ -189,7 +189,7 @@ test('joining 1.8: in a large community a home waits for its turn to connect aga
   const links = await openLinks({ seed: person('ann').seed, nodes: [node()] });
   ends.push(() => links.close());
   const [link = assert.fail()] = links.all;
-  links.findSpreadMs = () => 2500;
+  links.findJitterMs = () => 2500;
   t.mock.method(Math, 'random', () => 0.2);
   await link.call('chain_parameters', {});
   await assert.rejects(link.call('tx_submit', { bytes: '00'.repeat(HOME_MAX_TEXT_BYTES) }));
@@ -197,6 +197,26 @@ test('joining 1.8: in a large community a home waits for its turn to connect aga
   await assert.rejects(link.call('chain_parameters', {}), { code: 'RPC_UNREACHABLE' });
   await until('a new connection', () => link.call('chain_parameters', {}).catch(() => undefined));
   assert.ok(performance.now() - brokenMs > 0.2 * 2500 - 50);
+});
+
+test('joining 1.8: homes that fail together try again at different times', async (t) => {
+  t.mock.timers.enable({ apis: ['setTimeout'] });
+  const draws = [0, 0.9];
+  t.mock.method(Math, 'random', () => draws.shift() ?? 0);
+  let attempts = 0;
+  const open = () => Promise.reject(new ProtocolError('RPC_UNREACHABLE', `attempt ${++attempts}`));
+  const refusing = () => ({ open, leave() {}, async close() {} });
+  const seed = person('ann').seed;
+  const links = await openLinks({ seed, nodes: [node(), node()], createHost: refusing });
+  links.findJitterMs = () => 1000;
+  const askAll = () => Promise.allSettled(links.all.map((link) => link.call('node_status', {})));
+  const countAttemptsAfter = async (ms: number): Promise<number> => {
+    t.mock.timers.tick(ms);
+    await askAll();
+    return attempts;
+  };
+  assert.deepEqual([await countAttemptsAfter(0), await countAttemptsAfter(499)], [2, 2]);
+  assert.deepEqual([await countAttemptsAfter(1), await countAttemptsAfter(450)], [3, 4]);
 });
 
 test('joining 1.6: a home that floods waits for its turn, and its neighbour does not', async () => {

@@ -83,6 +83,34 @@ test('settlement 2.2: an opening that one node refuses goes to the others', asyn
   );
 });
 
+test('a transaction that the state does not show in time is looked up by its id', async () => {
+  const asked: string[] = [];
+  const nodes = nodesOf({
+    only(method) {
+      asked.push(method);
+      return method === 'tx_get' ? { status: 'final', height: '12' } : { status: 'accepted' };
+    },
+  });
+  let nowMs = 0;
+  const overwritten = (): boolean => false;
+  const outbound = new Outbound({
+    ...{ nodes, now: () => nowMs, patienceMs: 1000, onRefused: () => assert.fail() },
+    findInclusionCheck: () => overwritten,
+  });
+  const id = 'aa'.repeat(32);
+  outbound.add({ kind: 'reveal', id, bytes: '00', fromMs: 0, untilMs: 9000 });
+  await outbound.flush(1);
+  assert.deepEqual(await outbound.listAwaited(), [{ id, check: overwritten }]);
+  assert.deepEqual(asked, ['tx_submit']);
+  nowMs = 5000;
+  await outbound.flush(2);
+  const [byId] = await outbound.listAwaited();
+  assert.deepEqual(asked, ['tx_submit', 'tx_submit', 'tx_get']);
+  const isShownBy = (byte: number) =>
+    byId?.check((() => ({ ids: new Uint8Array(32).fill(byte) })) as never);
+  assert.deepEqual([isShownBy(0xaa), isShownBy(0xbb)], [true, false]);
+});
+
 test('a node of an earlier release lacks a method, and serves as before', async () => {
   const lacking = (): never => {
     throw errorOf({ code: -32601, message: 'unknown method' });

@@ -15,10 +15,11 @@ import { multiaddr } from '@multiformats/multiaddr';
 import { createLibp2p } from 'libp2p';
 import { served } from '../../rpc/src/methods/serve.js';
 import { toHex } from '../../core/src/bytes.js';
+import { HOME_HANDSHAKE_BURST } from '../../core/src/linkLimits.js';
 import { HomePort } from '../src/homes/homePort.js';
 import { type Homes, type HomesOptions, openHomes } from '../src/homes/homes.js';
 import { Allowance } from '../src/net/libp2p/frameLimit.js';
-import { openHomeHost } from '../src/net/libp2p/homeHost.js';
+import { createGater, openHomeHost } from '../src/net/libp2p/homeHost.js';
 import { peerIdOf } from '../src/net/libp2p/keys.js';
 import { quietLog, uncounted } from './cluster.js';
 import { FakeView } from './fakeView.js';
@@ -99,6 +100,27 @@ test('what a quiet connection may send does not add up', () => {
   assert.ok(allowed.take(40) && !allowed.take(1));
   nowMs = 1_000_000;
   assert.ok(allowed.take(10) && !allowed.take(1));
+});
+
+test("joining 1.8: only a household's first handshake in a minute is free", (t) => {
+  t.mock.method(performance, 'now', () => 0);
+  const countAdmitted = (hasAccount: boolean, getName: (attempt: number) => string): number => {
+    const gater = createGater(
+      { isHeard: () => true, hasAccount: () => hasAccount },
+      { watch() {} },
+    );
+    let count = 0;
+    for (; count < 2 * HOME_HANDSHAKE_BURST && !gater.denyInboundConnection(); count++)
+      gater.denyInboundEncryptedConnection(
+        peerIdOf(toHex(person(getName(count)).key)),
+        {} as never,
+      );
+    return count;
+  };
+  assert.deepEqual(
+    [countAdmitted(true, String), countAdmitted(false, String), countAdmitted(true, () => 'ann')],
+    [2 * HOME_HANDSHAKE_BURST, HOME_HANDSHAKE_BURST, HOME_HANDSHAKE_BURST + 1],
+  );
 });
 
 test('nothing is kept of strangers that have gone', async () => {

@@ -75,7 +75,7 @@ export function lookAt(given: Leaves, wanted: Wanted): Seen {
   const chain = marketsIn(given);
   const leaves = { ...given, chain };
   const duty = readDuty(leaves, account);
-  const arrived = awaited.filter(({ effect }) => effect(read)).map(({ id }) => id);
+  const arrived = awaited.filter(({ check }) => check(read)).map(({ id }) => id);
   const periods = watched.flatMap(({ market: id, period }) => {
     const market = marketOf(chain, id, period);
     return market === undefined ? [] : [periodOf(leaves, market, { period, account })];

@@ -13,19 +13,19 @@ import {
   type Submitted,
 } from '../agent/outbox.js';
 import type { Link, Nodes } from '../nodes.js';
-import type { Effect } from './effects.js';
+import type { InclusionCheck } from './inclusion.js';
 
 export interface OutboundOptions
   extends Required<Pick<OutboxOptions, 'now' | 'patienceMs' | 'onRefused'>> {
   readonly nodes: Pick<Nodes, 'ask' | 'leave' | 'tellAll'>;
-  /** By a transaction's bytes. One without an effect is proved by its id. */
-  readonly findEffect?: (bytes: string) => Effect | undefined;
+  /** Takes a transaction's bytes. A transaction without such a check is proved by its id. */
+  readonly findInclusionCheck?: (bytes: string) => InclusionCheck | undefined;
 }
 
 interface Sent {
   readonly id: string;
   readonly untilMs: number;
-  effect: Effect | undefined;
+  check: InclusionCheck | undefined;
   /** Who said that it took it; undefined: nobody yet. */
   takenBy: string | undefined;
   isRefused: boolean;
@@ -34,7 +34,7 @@ interface Sent {
 /** A transaction that a node took, and how the state would show it. */
 export interface AwaitedTx {
   readonly id: string;
-  readonly effect: Effect;
+  readonly check: InclusionCheck;
 }
 
 export class Outbound {
@@ -79,8 +79,8 @@ export class Outbound {
     if (this.#sent.has(bytes)) return;
     this.#own.add(id);
     for (const old of this.#own) if (this.#own.size > MOST_OWN) this.#own.delete(old);
-    const effect = this.#options.findEffect?.(bytes);
-    this.#sent.set(bytes, { id, untilMs, effect, takenBy: undefined, isRefused: false });
+    const check = this.#options.findInclusionCheck?.(bytes);
+    this.#sent.set(bytes, { id, untilMs, check, takenBy: undefined, isRefused: false });
     this.#outbox.add(parcel);
   }
 
@@ -100,11 +100,11 @@ export class Outbound {
     await this.#outbox.flush(chainNow);
   }
 
-  /** Those without an effect of their own are listed once a node says which block has them. */
+  /** A transaction that only its id proves is listed once a node names the block that has it. */
   async listAwaited(): Promise<readonly AwaitedTx[]> {
     const awaited = [...this.#sent.values()].filter(({ takenBy }) => takenBy !== undefined);
-    const known = awaited.flatMap(({ id, effect }) => (effect ? { id, effect } : []));
-    const others = awaited.filter(({ effect }) => effect === undefined);
+    const known = awaited.flatMap(({ id, check }) => (check ? { id, check } : []));
+    const others = awaited.filter(({ check }) => check === undefined);
     if (others.length === 0) return known;
     const found = await this.#options.nodes.ask((link) =>
       Promise.all(
@@ -112,8 +112,8 @@ export class Outbound {
           const { status, height = '' } = await link.call('tx_get', { id });
           if (status !== 'final' || !HEIGHT.test(height)) return [];
           const key = { height: BigInt(height), lastMs: 0n as never };
-          const effect: Effect = (read) => idsIn(read(REPLAY, key)?.ids).includes(id);
-          return { id, effect };
+          const check: InclusionCheck = (read) => idsIn(read(REPLAY, key)?.ids).includes(id);
+          return { id, check };
         }),
       ),
     );
@@ -127,9 +127,9 @@ export class Outbound {
   }
 
   async #submit(all: readonly string[]) {
-    // A later transaction may have overwritten its effect.
+    // A later transaction may have overwritten what the check reads, so the id proves it now.
     for (const sent of all.map((bytes) => this.#sent.get(bytes)))
-      if (sent?.takenBy !== undefined) sent.effect = undefined;
+      if (sent?.takenBy !== undefined) sent.check = undefined;
     const late = all.map((bytes) => this.#sent.get(bytes)?.takenBy).find((by) => by !== undefined);
     if (late !== undefined)
       this.#options.nodes.leave(late, 'accepted a transaction that did not reach the chain');

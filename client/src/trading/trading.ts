@@ -36,7 +36,7 @@ import { GreenHomes } from './green.js';
 import { OBJECTION, objectionTo } from './objection.js';
 import type { Outbound } from './outbound.js';
 import { nextReading, type Reading } from './readings.js';
-import { computeSpreadMs } from './reconnect.js';
+import { computeJitterMs } from './reconnect.js';
 import { KnownTies } from './ties.js';
 import { PoolHistory, omitWithheld } from '../agent/pool.js';
 
@@ -173,10 +173,10 @@ export class Trading {
     );
   }
 
-  findSpreadMs(): number {
+  findJitterMs(): number {
     const [market, { clock }] = [this.#market, this.#options.home];
     return market
-      ? computeSpreadMs({ market, clock, meters: this.#meters, sealed: this.#sealed })
+      ? computeJitterMs({ market, clock, meters: this.#meters, sealed: this.#sealed })
       : 0;
   }
 

@@ -134,7 +134,8 @@ export class Belief {
     const { now, events, clock } = this.#options;
     const conflict = events.standing.get('twoHeaders');
     if (conflict !== undefined) throw new ProtocolError('CONFLICT', conflict);
-    // Blocks also come while a stepped clock stands still, so there a header's age says nothing.
+    // Blocks also come while a stepped clock stands still, so there only a caller that accepts any
+    // age gets the stored header.
     const ageMs = clock.isStepped ? Number.POSITIVE_INFINITY : now() - this.#askedAt;
     if (this.#believed !== undefined && ageMs <= maxAgeMs) return this.#believed;
     this.#asking ??= this.#ask().finally(() => {

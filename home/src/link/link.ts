@@ -18,7 +18,7 @@ export interface Links {
   /** Appends a link to `all`. */
   add(node: HomeNode): Link;
   /** After a break, a link waits for up to so many ms before it connects again. Default: 0. */
-  findSpreadMs: () => number;
+  findJitterMs: () => number;
   close(): Promise<void>;
 }
 
@@ -36,14 +36,14 @@ export interface LinksOptions {
 export async function openLinks(options: LinksOptions): Promise<Links> {
   const host = await (options.createHost ?? createHost)(options.seed);
   const { nodes, answerMs = HOME_ANSWER_MS } = options;
-  const common = { host, answerMs, findSpreadMs: (): number => links.findSpreadMs() };
+  const common = { host, answerMs, findJitterMs: (): number => links.findJitterMs() };
   const all = nodes.map((node) => new NodeLink({ ...common, node }));
   const add = (node: HomeNode): Link => {
     const link = new NodeLink({ ...common, node });
     all.push(link);
     return link;
   };
-  const links: Links = { all, add, findSpreadMs: () => 0, close: () => host.close() };
+  const links: Links = { all, add, findJitterMs: () => 0, close: () => host.close() };
   return links;
 }
 
@@ -62,7 +62,7 @@ interface NodeLinkInit {
   readonly host: Host;
   readonly node: HomeNode;
   readonly answerMs: number;
-  readonly findSpreadMs: () => number;
+  readonly findJitterMs: () => number;
 }
 
 /** A stream with its node, and why it ended. */
@@ -76,18 +76,18 @@ class NodeLink implements Link {
   readonly witnesses = new Witnesses();
   readonly #host: Host;
   readonly #answerMs: number;
-  readonly #findSpreadMs: () => number;
+  readonly #findJitterMs: () => number;
   readonly #waiting = new Map<number, Waiting>();
   #opened: Promise<Opened> | undefined;
   /** After a break, until it is this home's turn to connect (joining 1.8). */
   #pause: { readonly error: ProtocolError; isAsked: boolean } | undefined;
   #calls = 0;
 
-  constructor({ host, node, answerMs, findSpreadMs }: NodeLinkInit) {
+  constructor({ host, node, answerMs, findJitterMs }: NodeLinkInit) {
     this.node = node;
     this.#host = host;
     this.#answerMs = answerMs;
-    this.#findSpreadMs = findSpreadMs;
+    this.#findJitterMs = findJitterMs;
   }
 
   get name(): string {
@@ -121,7 +121,7 @@ class NodeLink implements Link {
   }
 
   #connect(): Promise<Opened> {
-    if (this.#opened || this.#pause === undefined || this.#findSpreadMs() === 0)
+    if (this.#opened || this.#pause === undefined || this.#findJitterMs() === 0)
       return (this.#opened ??= this.#open());
     this.#pause.isAsked = true;
     return Promise.reject(this.#pause.error);
@@ -161,7 +161,8 @@ class NodeLink implements Link {
       return opened;
     } catch (error) {
       this.#opened = undefined;
-      this.#wait(error as ProtocolError, this.#findSpreadMs());
+      // Homes that a node has refused together must not return together.
+      this.#wait(error as ProtocolError, ((1 + Math.random()) / 2) * this.#findJitterMs());
       throw error;
     }
   }
@@ -178,7 +179,7 @@ class NodeLink implements Link {
 
   #fail(error: ProtocolError): void {
     this.#opened = undefined;
-    this.#wait(error, Math.random() * this.#findSpreadMs());
+    this.#wait(error, Math.random() * this.#findJitterMs());
     for (const { reject } of [...this.#waiting.values()]) reject(error);
   }
 

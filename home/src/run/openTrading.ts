@@ -23,7 +23,7 @@ import { readTermsFile } from '../folder/terms.js';
 import type { Nodes } from '../../../client/src/nodes.js';
 import type { OwnFunctions } from '../own.js';
 import type { Sources } from '../sources/sources.js';
-import { findEffect } from '../../../client/src/trading/effects.js';
+import { findInclusionCheck } from '../../../client/src/trading/inclusion.js';
 import { Outbound } from '../../../client/src/trading/outbound.js';
 import { Trading } from '../../../client/src/trading/trading.js';
 
@@ -90,7 +90,7 @@ export function openTrading(
   const outbound = new Outbound({
     nodes,
     now,
-    findEffect: (bytes) => findEffect(home.chain, bytes),
+    findInclusionCheck: (bytes) => findInclusionCheck(home.chain, bytes),
     patienceMs: Math.max(LEAST_PATIENCE_MS, periodMs / home.clock.rate / PATIENCE_PARTS),
     onRefused: ({ kind, about }, code) => {
       events.tell('warning', 'market', describeRefusal(kind, code));

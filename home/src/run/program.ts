@@ -181,7 +181,7 @@ class Parts {
     this.#programs = this.#openPrograms();
     const around = { state, past, nodes: this.#nodes, now: monotonic, note: this.#note };
     this.#trading = openTrading({ ...loaded, wallet }, around);
-    links.findSpreadMs = () => this.#trading.findSpreadMs();
+    links.findJitterMs = () => this.#trading.findJitterMs();
     this.#notices = new NoticeFile({ path: paths.notices, home, events });
     const checks = { auditor, signer, belief, notices: this.#notices };
     this.#auditing = new Auditing({ paths, home, events, ...checks, trading: this.#trading });

@@ -113,7 +113,10 @@ const connectionManager = {
   reconnectRetries: 0,
 };
 
-function createGater({ isHeard, hasAccount }: HomeHostOptions, heard: Heard) {
+export function createGater(
+  { isHeard, hasAccount }: Pick<HomeHostOptions, 'isHeard' | 'hasAccount'>,
+  heard: Pick<Heard, 'watch'>,
+) {
   const handshakes = new Allowance(HANDSHAKES);
   const refunded = new Set<PeerKey>();
   return {

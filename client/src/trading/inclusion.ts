@@ -10,12 +10,12 @@ import type { ReadLeaf } from '../../../state/src/world.js';
 import { ALONE } from './period.js';
 
 /** Whether the state shows that a transaction is in the chain, or is no longer needed. */
-export type Effect = (read: ReadLeaf) => boolean;
+export type InclusionCheck = (read: ReadLeaf) => boolean;
 
 const REVEALED: ReadonlySet<OrderState> = new Set(['revealed', 'traded', 'partly', 'unmatched']);
 
 /** Undefined: only its id proves this transaction. */
-export function findEffect(chain: Chain, hex: string): Effect | undefined {
+export function findInclusionCheck(chain: Chain, hex: string): InclusionCheck | undefined {
   const tx = decodeTx(chain.chainId, fromHex(hex) ?? new Uint8Array());
   if (tx?.kind === 'reading')
     return (read) => (meterOf(read, tx.sender)?.meter.endMs ?? 0n) >= tx.body.endMs;
