@@ -112,6 +112,23 @@ test('light-clients 4.8: keys come with the next header, cheaply if unchanged', 
   assert.ok(bytes < 0.15 * wire.bytes, `${bytes} of ${wire.bytes} bytes`);
 });
 
+for (const layout of ['tree', 'sheets'])
+  test(`light-clients 4.8: a block during the call changes no witness (${layout})`, async (t) => {
+    const { view, plain, node, follow, pay, addBlock, keyOf } = connect(layout);
+    const keys = [keyOf(BALANCES, 'home 1')];
+    await follow();
+    await askLeaves(node, 1n, keys);
+    addBlock([pay('home 1', 'home 2')]);
+    const readPath = view.historyPath.bind(view);
+    t.mock.method(view, 'historyPath', (...args: Parameters<typeof readPath>) => {
+      addBlock([pay('home 1', 'home 3')]);
+      return readPath(...args);
+    });
+    await follow();
+    assert.equal(view.tip().height, 3n);
+    assert.deepEqual(await askLeaves(node, 2n, keys), await askLeaves(plain, 2n, keys));
+  });
+
 const [SAME, NEW_VALUE] = [5, 7];
 
 /** Each way to leave one part of a witness out, and all of it. */

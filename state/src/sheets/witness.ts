@@ -66,7 +66,8 @@ const NO_ROW: Row = {
 
 function loadRow(state: PastState, place: RowPlace): Row {
   const sheet = openSheet(state, place);
-  const bytes = sheet.read(place.number) ?? NO_ROW.bytes;
+  // A copy, because the next block overwrites the row, perhaps before the witness is encoded.
+  const bytes = sheet.read(place.number)?.slice() ?? NO_ROW.bytes;
   return { bytes, siblings: sheet.listSiblings(place.number) };
 }
 

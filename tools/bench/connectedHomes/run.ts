@@ -71,8 +71,9 @@ async function measure(community: Community, options: RunOptions, enter: (stage:
   if (profile) await centre.control('saveProfile', profile);
   const restart = hasRestart ? await measureRestart(community, first + periods, homes) : undefined;
   const liveBytes = (await community.homes('measureLiveBytes')) - emptyBytes;
-  for (const [text, count] of await community.homes('listWarnings'))
-    console.error(`Homes warned ${count} times: ${text}`);
+  const warnings = await community.homes('listWarnings');
+  for (const [text, count] of warnings) console.error(`Homes warned ${count} times: ${text}`);
+  const blamed = warnings.filter(([text]) => text.includes('failed verification'));
   enter('reading the chain');
   await community.stopHomes();
   const describe = async (one: Span): Promise<Row[]> => [
@@ -81,6 +82,7 @@ async function measure(community: Community, options: RunOptions, enter: (stage:
   ];
   const rows: Row[] = [
     ...(await describe(span)),
+    ['responses that failed verification', blamed.reduce((sum, [, count]) => sum + count, 0)],
     ["centre's CPU for a small block, ms", blockMs],
     ["centre's memory, MiB", centreMib[0]],
     ["centre's peak memory, MiB", centreMib[1]],
