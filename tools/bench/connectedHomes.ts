@@ -9,8 +9,9 @@
 //
 // The centre has one core, and all homes share a process on the other. Two periods warm up, and
 // the second measured one has a checkpoint, unless `--no-checkpoint` starts the run an hour later.
-// With thousands of homes, a checkpoint stalls their one process for minutes, and they then repeat
-// requests. The homes start with the bills of the day before, as on any day but their first.
+// No home is drawn as a verifier before the first checkpoint. With thousands of homes, a checkpoint
+// stalls their one process for minutes, and they then repeat requests. The homes start with the
+// bills of the day before, as on any day but their first.
 //
 // Time passes at its usual speed while anything happens. Otherwise the clocks skip to just before
 // the next step of the market or deadline of a home. Skipped time refills request budgets and
