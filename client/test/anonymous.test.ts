@@ -6,7 +6,8 @@ import { test } from 'node:test';
 import type { z } from 'zod';
 import type { PeriodIndex } from '../../core/src/amount.js';
 import { decodeBlock } from '../../core/src/block.js';
-import { toHex } from '../../core/src/bytes.js';
+import { fromHex, toHex } from '../../core/src/bytes.js';
+import { encode } from '../../core/src/codec/codec.js';
 import { ProtocolError } from '../../core/src/errors.js';
 import { parseAccount, printAccount } from '../../core/src/ids.js';
 import { contractIdOf } from '../../core/src/listing.js';
@@ -16,6 +17,7 @@ import { hasTrait } from '../../core/src/mechanismTraits.js';
 import { showTx } from '../../rpc/src/methods/show.js';
 import { served } from '../../rpc/src/methods/serve.js';
 import { METHODS } from '../../rpc/src/methods/table.js';
+import { keysField } from '../../rpc/src/methods/witnessForm.js';
 import { toJson } from '../../rpc/src/protocol/encode.js';
 import { assertFits } from '../../rpc/test/methods/fits.js';
 import { CONTRACTS } from '../../state/src/markets/reputation/tables.js';
@@ -113,11 +115,19 @@ function listCalls({ view }: Village, values: Values): readonly Call[] {
         .entries(table)
         .map(({ keyBytes }) => ({ kind: String(table.kind), key: toHex(keyBytes) })),
     );
+  const witnessed = leaves.map(({ kind, key }) =>
+    toHex(encode(keysField, [{ kind: Number(kind), key: fromHex(key) ?? assert.fail() }])),
+  );
+  const fromGenesis = { fromHeight: '0', fromHash: toHex(view.chain.chainId), hasWitness: false };
   return Object.entries(METHODS).flatMap(([method, { scope, params }]): readonly Call[] => {
     if (!['read', 'trade'].includes(scope) || NOT_READS.test(method)) return [];
     if (method === 'proof_get') return leaves.map((leaf) => [method, leaf]);
     if (method === 'light_leaves')
       return leaves.filter(({ kind }) => kind === '17').map((leaf) => [method, { leaves: [leaf] }]);
+    if (method === 'light_witness')
+      return witnessed.map((keys) => [method, { keys, height: `${view.tip().height}` }]);
+    if (method === 'light_update')
+      return witnessed.map((keys) => [method, { ...fromGenesis, keys }]);
     let all: Record<string, unknown>[] = [{}];
     for (const [name, field] of Object.entries<z.ZodType>(params.shape)) {
       const isOptional = field.safeParse(undefined).success;
@@ -220,7 +230,7 @@ test('without the parameter, the same walk finds the accounts', async () => {
   const { leaks } = await trade('uniform', false);
   const routes = ['account_orders', 'chain_block', 'contract_get', 'events'];
   const more = ['leaf 17', 'leaf 24', 'light_leaves', 'market_book', 'market_period'];
-  for (const route of [...routes, ...more, 'market_quotes'])
+  for (const route of [...routes, ...more, 'market_quotes', 'light_update', 'light_witness'])
     assert.ok(leaks.includes(route), `${route} is not among ${leaks.join(', ')}`);
 });
 

@@ -36,9 +36,9 @@ export function callsOf(view: NodeView, meterNumber: string): Readonly<Record<Me
       .map(({ key }) => ({ kind: String(table.kind), key: toHex(table.keyBytes(key)) })),
   );
   const fromGenesis = { fromHeight: '0', fromHash: toHex(chain.chainId) };
-  const witnessed = leaves
-    .filter((_, i) => i % 4 === 0)
-    .map(({ kind, key }) => toHex(encode(keysField, [{ kind: +kind, key: givenBytes(key) }])));
+  const witnessed = leaves.map(({ kind, key }) =>
+    toHex(encode(keysField, [{ kind: +kind, key: givenBytes(key) }])),
+  );
   const txs = heights.flatMap((height) => {
     const { transactions } = asksOf(view).chain_block({ height: BigInt(height) });
     return transactions.map(({ id }) => ({ id: toHex(id) }));
@@ -92,7 +92,9 @@ export function callsOf(view: NodeView, meterNumber: string): Readonly<Record<Me
     light_path: [fromGenesis],
     // One rule with proof_get, which is asked for all.
     light_leaves: leaves.filter((_, i) => i % 16 === 0).map((leaf) => ({ leaves: [leaf] })),
-    light_update: witnessed.map((keys) => ({ ...fromGenesis, keys, hasWitness: false })),
+    light_update: witnessed
+      .filter((_, i) => i % 4 === 0)
+      .map((keys) => ({ ...fromGenesis, keys, hasWitness: false })),
     light_witness: witnessed.map((keys) => ({ keys, height: heights.at(-1) })),
     tx_submit: [{ bytes: '00' }],
     tx_get: txs,

@@ -5,15 +5,20 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { toHex } from '../../../core/src/bytes.js';
+import { decode } from '../../../core/src/codec/codec.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { printAccount } from '../../../core/src/ids.js';
+import { SALT_BYTES } from '../../../core/src/sheets.js';
 import { FakeView } from '../../../node/test/fakeView.js';
 import { TALLIES } from '../../../state/src/confirmation/tables.js';
 import { REPLAY } from '../../../state/src/schema.js';
+import { witnessField } from '../../../state/src/sheets/witness.js';
 import { person } from '../../../state/test/harness.js';
 import { type Energies, Street } from '../../../state/test/residualStreet.js';
 import { served } from '../../src/methods/serve.js';
+import { keysField, updateField } from '../../src/methods/witnessForm.js';
 import { toJson } from '../../src/protocol/encode.js';
+import { givenBytes } from '../../src/client/given.js';
 import type { Session } from '../../src/server/access.js';
 import { callsOf } from './calls.js';
 
@@ -72,12 +77,23 @@ const OPAQUE = new Set(['proof', 'header', 'headerBytes', 'certificate', 'certif
 const HASH_OR_SIGNATURE = /^([0-9a-f]{64}){1,2}$/;
 const HASH_IN_LEAF = /c420[0-9a-f]{64}/g;
 /** This leaf has the ids of transactions, which are hashes with a secret salt. */
-const OPAQUE_LEAF = `leaf ${REPLAY.kind}`;
+const OPAQUE_LEAF = [`leaf ${REPLAY.kind}`, `witness ${REPLAY.kind}`];
 
 function mask(name: string, value: unknown): unknown {
   if (typeof value !== 'string') return value;
   if (name === 'value') return value.replace(HASH_IN_LEAF, '#');
   return OPAQUE.has(name) || HASH_OR_SIGNATURE.test(value) ? '#' : value;
+}
+
+/** Returns every value that a witness discloses. The rest of it is a proof. */
+function listDisclosed(method: string, { bytes }: { bytes: Uint8Array }) {
+  const limits = { maxBytes: bytes.length };
+  const witness =
+    method === 'light_update'
+      ? decode(updateField, bytes, limits).witness
+      : decode(witnessField, bytes, limits);
+  const rows = (witness?.rows ?? []).flatMap((row) => row.bytes?.subarray(SALT_BYTES) ?? []);
+  return [...(witness?.values ?? []), ...rows].map((value) => ({ value }));
 }
 
 /** By method, or for a leaf by its table: the answers that the roof's owner gets, sorted. */
@@ -98,7 +114,10 @@ async function askEverything({ street, view }: ReturnType<typeof runStreet>) {
     for (const call of calls)
       try {
         const answer = await method.call({ session } as never, method.params.parse(call) as never);
-        add('kind' in call ? `leaf ${call.kind}` : name, answer);
+        if ('keys' in call) {
+          const [leaf] = decode(keysField, givenBytes(`${call.keys}`), { maxBytes: 1000 });
+          add(`witness ${leaf?.kind}`, listDisclosed(name, answer as { bytes: Uint8Array }));
+        } else add('kind' in call ? `leaf ${call.kind}` : name, answer);
       } catch (error) {
         if (!(error instanceof ProtocolError)) throw error;
       }
@@ -116,7 +135,7 @@ async function compareStreets(scene: Scene) {
   assert.ok(first && second && runs[0]);
   const routes = [...new Set([...first.keys(), ...second.keys()])];
   const leaks = routes
-    .filter((route) => route !== OPAQUE_LEAF)
+    .filter((route) => !OPAQUE_LEAF.includes(route))
     .filter((route) => `${first.get(route)}` !== `${second.get(route)}`);
   return { leaks: leaks.sort(), answers: first, street: runs[0].street };
 }
@@ -136,7 +155,7 @@ test('settlement 14: with countersignatures only the tally differs, naming nobod
   assert.ok(answers.has('tally_get'));
   // It counts the pieces into which all energy is cut for its verifiers (confirmation 4).
   for (const route of leaks) {
-    assert.match(route, new RegExp(`^(tally_|leaf ${TALLIES.kind}$)`));
+    assert.match(route, new RegExp(`^(tally_|(leaf|witness) ${TALLIES.kind}$)`));
     for (const id of HOMES.slice(1).map(street.id))
       assert.doesNotMatch(`${answers.get(route)}`, new RegExp(`${toHex(id)}|${printAccount(id)}`));
   }
@@ -148,4 +167,5 @@ for (const mechanism of ['metered', 'uniform'] as const)
     const methods = ['account_deliveries', 'account_journal', 'account_neighbours', 'events'];
     for (const route of [...methods, 'leaf 74', 'leaf 91'])
       assert.ok(leaks.includes(route), `${route} is not among ${leaks.join(', ')}`);
+    assert.match(leaks.join(), /witness \d/);
   });
