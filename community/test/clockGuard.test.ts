@@ -16,6 +16,7 @@ import { archiveSome } from '../../node/src/store/archiving.js';
 import { withStore } from '../../node/src/store/stopped.js';
 import { openClient } from '../../operator/src/connection/client.js';
 import { backUpCommunity } from '../src/backups/backUp.js';
+import { type Attention, listAttention } from '../src/console/attention.js';
 import { importData } from '../src/importing/importData.js';
 import { addMember } from '../src/register/members.js';
 import { savePoint } from '../src/register/points.js';
@@ -54,6 +55,10 @@ async function readReady(): Promise<{ status: string; why?: string }> {
   return (await fetch(`http://127.0.0.1:${port}/ready`)).json() as never;
 }
 
+/** What the overview reports about the node, beside its question about the date. */
+const listNodeAlerts = async (): Promise<readonly Attention[]> =>
+  (await site.useOffice(listAttention)).filter(({ kind }) => /halted|degraded/.test(kind));
+
 const closeDay = (day: string) =>
   site.useOffice(async ({ register, openCentre }) => {
     const rows = POINTS.map((point) => ({ day, point, kwh: { 12: '1' } }));
@@ -82,6 +87,7 @@ test('consensus 5.4a: a start in a wrong year signs, dates and deletes nothing',
   assert.match((await readReady()).why ?? '', /CLOCK_UNCONFIRMED/);
   assert.match(await runBusbar(site.dir, 'why'), /busbar clock confirm/);
   assert.equal((await site.call('clock_get', {})).isUnconfirmed, true);
+  assert.deepEqual(await listNodeAlerts(), []);
   await assert.rejects(site.call('bank_file_create', { kind: 'debit' }), {
     code: 'CLOCK_UNCONFIRMED',
   });
@@ -103,6 +109,7 @@ test('consensus 5.4a: a boot in 1970 waits, and goes on by itself', async () => 
   clock.setAhead(60_000 - Date.now());
   await site.start();
   await waitForCode(site.dir, 'CHAIN_AHEAD');
+  assert.deepEqual(await listNodeAlerts(), []);
   const { height } = await readStatus(site.dir);
   assert.equal((await readReady()).status, 'not ready');
   assert.match(await runBusbar(site.dir, 'why'), /1970-01-01.*continues by itself/s);
@@ -132,6 +139,7 @@ test('consensus 5.4a: a month passes unasked; more needs any one second source',
     assert.ok(Number((await readStatus(site.dir)).time) < Date.now() - 45 * DAY_MS);
     assert.equal((await readReady()).status, 'not ready');
     await confirm();
+    assert.deepEqual(await listNodeAlerts(), []);
     await waitForBlock(site.dir);
     assert.equal(await site.useOffice(({ register }) => isDateTrusted(register)), true);
   }

@@ -1,5 +1,5 @@
-// A community without a terminal: it downloads a backup, restores it ten months later in German,
-// goes on with its invoice numbers, and shows where members find their pages.
+// A community without a terminal: it shows where members find their pages, downloads a backup and
+// stays off for a quarter. Ten months later it is restored in German, and its numbers go on.
 import assert from 'node:assert/strict';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -20,10 +20,15 @@ const [old, next] = [new TestLauncher(join(folder, 'old')), new TestLauncher(joi
 const operator = new ConsolePage(() => old.log + next.log);
 const { step, press, see, fill } = operator;
 const path = join(folder, 'saved.backup');
+const ZONE = 'Europe/Vienna';
+const CHAIN_WORDS = /bl[oö]ck|chain|kette|validator|node|knoten|busbar why|[A-Z]_[A-Z]|UTC/i;
 let browser: Browser;
 let recoveryCode = '';
 
 after(() => Promise.all([browser?.close(), old.stop('SIGKILL'), next.stop('SIGKILL')]));
+
+const waitForToday = (dir: string): Promise<unknown> =>
+  until('a block of today', async () => Number((await readStatus(dir)).time) > Date.now() - DAY_MS);
 
 /** Signs in a browser on the launcher's own machine, and takes the first step through the API. */
 async function begin(launcher: TestLauncher, name: string, answers: object): Promise<void> {
@@ -41,7 +46,7 @@ step('the settings show the address for other devices, and download a backup', a
   browser = await openBrowser();
   operator.page = await operator.open(browser, 'about:blank');
   const { page } = operator;
-  const place = { country: 'AT', zone: 'Europe/Vienna' };
+  const place = { country: 'AT', zone: ZONE };
   await begin(old, 'found', { name: 'Oak Street', market: 'sharing', price: '0.18', ...place });
   recoveryCode = await page.locator('.secret').innerText();
   await page.getByLabel('I have saved the code').check();
@@ -65,6 +70,36 @@ step('the settings show the address for other devices, and download a backup', a
   await old.stop();
 });
 
+step('after a quarter off, the overview asks for the date and raises no alarm', async () => {
+  setClock(82);
+  await old.start();
+  await old.waitForStatus('running');
+  const { page } = operator;
+  await page.goto(`http://localhost:${old.port}/console/`);
+  await operator.signIn();
+  const today = new Date(Date.now()).toLocaleDateString('en-GB', {
+    dateStyle: 'medium',
+    timeZone: ZONE,
+  });
+  const checkCalm = async (): Promise<void> => {
+    await see('Add your members');
+    assert.deepEqual(await page.locator('.alarm, .urgent').allInnerTexts(), []);
+    assert.doesNotMatch(await page.locator('main').innerText(), CHAIN_WORDS);
+  };
+  await checkCalm();
+  await see(`Is today ${today}?`);
+  await press('No');
+  await see('Set the date in that computer’s system settings');
+  await operator.checkFit('date question');
+  const dir = join(old.dir, 'community');
+  assert.ok(Number((await readStatus(dir)).time) < Date.now() - 81 * DAY_MS);
+  await press(`Yes, today is ${today}`);
+  await see('The date is confirmed');
+  await checkCalm();
+  await waitForToday(dir);
+  await old.stop();
+});
+
 step('a late restore asks for the date and the last number, and then goes on', async () => {
   setClock(300);
   operator.page = await browser.newPage({ locale: 'de' });
@@ -80,10 +115,7 @@ step('a late restore asks for the date and the last number, and then goes on', a
   await fill({ 'Ihr Name': OPERATOR.name, Passwort: OPERATOR.password });
   await press('Anmelden');
   const dir = join(next.dir, 'community');
-  await until(
-    'a block of today',
-    async () => Number((await readStatus(dir)).time) > Date.now() - DAY_MS,
-  );
+  await waitForToday(dir);
   await fill({ 'Zuletzt vergebene Nummer': 'RE0041' });
   await see('Die Aufzeichnungen sind bis');
   assert.doesNotMatch(await operator.page.locator('main').innerText(), /bl[oö]ck|kette/i);

@@ -21,6 +21,7 @@ import { summariseData } from '../sharing/completeness.js';
 import { countMembers } from '../register/members.js';
 import { findSettings } from '../register/settings.js';
 import type { Office } from '../register/office.js';
+import { isClockCode, isWaitingForDate } from '../register/trustedDate.js';
 import { listTroubledTies } from './tieOverview.js';
 import { findExpiryDelay } from './retention.js';
 
@@ -66,16 +67,20 @@ async function inspectChain(office: Office): Promise<Findings> {
     listTroubledTies(office),
   ]);
   const { homes } = await summariseBalances(office);
+  // The overview asks about the date by itself, so what only follows from the date is left out.
+  const awaitsDate = isWaitingForDate(office.register, status);
+  const isSoleValidator = machines.every(({ isOwn, isValidator }) => isOwn || !isValidator);
   return {
+    ...(awaitsDate && { oldBackup: false }),
     alarms: await listAlarmReports(office),
     arrears: homes.filter(({ cents }) => cents <= 0n),
     lowBalance: homes.filter(({ cents }) => cents > 0n),
     points: await needsReconciling(office),
     retention: (await findExpiryDelay(office)) !== undefined,
-    halted: status.trouble !== undefined,
+    halted: status.trouble !== undefined && !(awaitsDate && isSoleValidator),
     // That code only records a restore, and asks nothing of the operator.
     degraded: status.degraded
-      .filter((name) => name !== 'BACKUP_FAILING')
+      .filter((name) => name !== 'BACKUP_FAILING' && !isClockCode(name))
       .flatMap((name) => (name === 'SIGN_STATE_ASSERTED' ? [] : { name })),
     parked: parked.periods.length,
     offline: machines.filter(({ isOnline }) => !isOnline),
@@ -120,7 +125,7 @@ function inspectRegister(office: Office, unsent: readonly UnsentLetter[]): Findi
 
 export async function listAttention(office: Office): Promise<Attention[]> {
   const unsent = listUnsent(office.register);
-  const findings = { ...(await inspectChain(office)), ...inspectRegister(office, unsent) };
+  const findings = { ...inspectRegister(office, unsent), ...(await inspectChain(office)) };
   return ATTENTION_KINDS.flatMap((kind) => {
     const found = findings[kind] ?? 0;
     const isList = typeof found === 'object';

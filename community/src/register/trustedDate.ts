@@ -34,6 +34,27 @@ export function isDateTrusted(register: Register): boolean {
   return judgeClock({ nowMs, trustedMs, maxJumpDays: node.maxClockJumpDays }) === undefined;
 }
 
+/** The first block after a confirmation takes about a second; a longer wait has another cause. */
+const RESUME_MS = 60_000;
+
+/**
+ * Whether the node waits for its clock, or has only just been told the date and has no block of
+ * that date yet. `status` is the result of `node_status`.
+ */
+export function isWaitingForDate(
+  register: Register,
+  status: { readonly degraded: readonly string[]; readonly time?: string | undefined },
+): boolean {
+  const node = findGuardedNode(register);
+  if (node === undefined) return false;
+  if (status.degraded.some(isClockCode)) return true;
+  const trustedMs = readTrustedMs(node.dataDir) ?? 0;
+  return trustedMs - Number(status.time) > DAY_MS && register.now() - trustedMs < RESUME_MS;
+}
+
+export const isClockCode = (code: string): boolean =>
+  code === 'CLOCK_UNCONFIRMED' || code === 'CHAIN_AHEAD';
+
 /** Comes before an invoice or a bank file is dated. Throws CLOCK_UNCONFIRMED, CHAIN_AHEAD. */
 export async function checkDate(office: Pick<Office, 'register' | 'client'>): Promise<void> {
   const { register, client } = office;
