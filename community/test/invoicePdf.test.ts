@@ -59,6 +59,16 @@ test('the page gives the reason for no VAT, the debit, arrears, chart and saving
   for (const [name, pattern] of expected) assert.match((await readBack(CASES[name])).text, pattern);
 });
 
+test('a fee is printed like any other line', async () => {
+  const { lines } = createDocument({});
+  const fees = lines.map((line) => ({ ...line, source: 'fees' as const }));
+  for (const language of ['en', 'de', 'zh'] as const)
+    assert.equal(
+      (await readBack({ language, lines: fees })).text,
+      (await readBack({ language, lines })).text,
+    );
+});
+
 test('a preview is marked, and can be neither paid nor booked', async () => {
   const { text, files } = await readBack({ number: '' });
   assert.match(text, /Preview: Invoice/);

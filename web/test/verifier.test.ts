@@ -5,6 +5,7 @@ import { readFileSync } from 'node:fs';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { after, type TestContext, test } from 'node:test';
+import { extractText } from 'unpdf';
 import { formatFingerprint } from '../../bills/src/document/fingerprint.js';
 import type { Printable } from '../../bills/src/document/model.js';
 import { renderBill } from '../../bills/src/sharing/page.js';
@@ -247,6 +248,12 @@ test('a dropped invoice gets its verdict in German and in Chinese', { skip }, as
   await tab.getByRole('combobox').selectOption('zh');
   await tab.locator('.verdict').getByText('单据是否已被冲销或已付款').waitFor();
   assert.doesNotMatch(await tab.locator('.verdict').innerText(), /Gültig|Whether/);
+});
+
+test('the foot of an invoice lets it go to the accountant, and names no file', async () => {
+  const { text } = await extractText(new Uint8Array(await pdf(1)), { mergePages: true });
+  assert.match(text, /Pass it to your accountant unchanged/);
+  assert.doesNotMatch(text, /private|\.html/);
 });
 
 test('without storage the page says so, and compares what is dropped', { skip }, async (t) => {

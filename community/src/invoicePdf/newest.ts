@@ -10,5 +10,6 @@ import { composePdf } from './v3/write.js';
 export const writePdf = (given: Printable, embedded: Embedded): Promise<Uint8Array> =>
   composePdf(given, embedded, {
     version: NEWEST_TEMPLATE,
-    words: pdfMessages[given.document.language],
+    // The verifier names the lines that no proof covers, so the paper does not mark them.
+    words: { ...pdfMessages[given.document.language], unproved: '' },
   });
