@@ -30,12 +30,12 @@ after(() => Promise.all([browser?.close(), old.stop('SIGKILL'), next.stop('SIGKI
 const waitForToday = (dir: string): Promise<unknown> =>
   until('a block of today', async () => Number((await readStatus(dir)).time) > Date.now() - DAY_MS);
 
-/** Signs in a browser on the launcher's own machine, and takes the first step through the API. */
-async function begin(launcher: TestLauncher, name: string, answers: object): Promise<void> {
+/** Signs in a browser on the launcher's own machine, after founding through the API if asked. */
+async function begin(launcher: TestLauncher, founding?: object): Promise<void> {
   await launcher.start(['--allow-host', 'busbar.example']);
   const local = { from: '127.0.0.1', isPlain: true };
   launcher.token = (await launcher.call('claim', { code: await launcher.readCode() }, local)).token;
-  await launcher.call(name, answers, local);
+  if (founding !== undefined) await launcher.call('found', founding, local);
   const { code } = await launcher.call('newCode', {}, local);
   await operator.page.goto(`http://localhost:${launcher.port}/start/`);
   await operator.page.getByRole('textbox').fill(code);
@@ -47,8 +47,9 @@ step('the settings show the address for other devices, and download a backup', a
   operator.page = await operator.open(browser, 'about:blank');
   const { page } = operator;
   const place = { country: 'AT', zone: ZONE };
-  await begin(old, 'found', { name: 'Oak Street', market: 'sharing', price: '0.18', ...place });
+  await begin(old, { name: 'Oak Street', market: 'sharing', price: '0.18', ...place });
   recoveryCode = await page.locator('.secret').innerText();
+  await see('to restore a backup that you have downloaded');
   await page.getByLabel('I have saved the code').check();
   await press('Start the community');
   await operator.signIn(undefined, 'Continue');
@@ -104,12 +105,21 @@ step('a late restore asks for the date and the last number, and then goes on', a
   setClock(300);
   operator.page = await browser.newPage({ locale: 'de' });
   operator.page.setDefaultTimeout(GENEROUS_MS);
-  await begin(next, 'restoreCommunity', { path, recoveryCode, isOldMachineOff: true });
-  await operator.page.getByLabel('Es ist nie ein Nachbarrechner').check();
-  await press('Ohne sie fortfahren');
+  const { page } = operator;
+  await begin(next);
+  await page.getByRole('link', { name: /^Wiederherstellen/ }).click();
+  await page.locator('[href="#restoreCommunity"]').click();
+  await page.getByLabel('Nein, Busbar lief nur auf einem Computer').check();
+  await press('Datei hochladen');
+  await page.getByLabel(/\.backup/).setInputFiles(path);
+  await fill({ Wiederherstellungscode: recoveryCode });
+  await page.locator('[name=isOff]').check();
+  await operator.checkFit('restore');
+  await press('Wiederherstellen');
   await see('Die Gemeinschaft ist wiederhergestellt');
   await see('Die Sicherung ist alt');
-  assert.doesNotMatch(await operator.page.locator('body').innerText(), /block|validator/i);
+  assert.doesNotMatch(await page.locator('body').innerText(), CHAIN_WORDS);
+  assert.doesNotMatch(await page.locator('body').innerText(), /Nachbar/);
   await operator.checkFit('restored');
   await press(/^Ja, heute ist der/);
   await fill({ 'Ihr Name': OPERATOR.name, Passwort: OPERATOR.password });

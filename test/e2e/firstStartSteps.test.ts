@@ -269,13 +269,15 @@ test('a restore from a folder can be taken back while it waits for a neighbour',
   await assertRefused(restore({ path, recoveryCode: recoveryCode.slice(1) }), 'recoveryCode');
   await assertRefused(restore({ path, erasures: 'none' }), 'noErasures');
   await assertRefused(restore({ path: join(root, 'absent') }), 'noBackup');
-  await restore({ path });
+  // The backup knows better than this answer.
+  await restore({ path, hadNeighbours: false });
   const { failure } = await waitFor(successor, (status) => status.failure);
   assert.equal(findReason(failure), 'stillRuns');
   await centre.stop();
   await successor.call('tryAgain');
   const { notes } = await waitFor(successor, ({ stages }) => stages.includes('neighbours'));
   assert.ok(notes.some(({ reason }) => reason === 'errors.firstStart.copyNotAsked'));
+  assert.ok(notes.some(({ reason }) => reason === 'errors.firstStart.hasNeighbours'));
   assert.deepEqual(await successor.call('takeBack'), NO_CHOICE);
   assert.ok(!existsSync(join(successor.dir, 'community')));
 });

@@ -39,6 +39,7 @@ const draft = z.discriminatedUnion('task', [
     task: z.literal('restoreCommunity'),
     source: z.string(),
     homesHost: z.string().nullable().optional(),
+    hadNeighbours: z.boolean().optional(),
   }),
   /** The file could not be read. */
   z.object({ task: z.literal('unknown') }),

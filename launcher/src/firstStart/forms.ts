@@ -32,6 +32,8 @@ export const restoreAnswers = z.strictObject({
   /** Without it, the uploaded file is restored. */
   path: z.string().trim().max(1000).optional(),
   isOldMachineOff: z.boolean(),
+  /** False: the operator says that no neighbour's machine has ever kept a copy. */
+  hadNeighbours: z.boolean().optional(),
   recoveryCode: restoreDecisions.shape.recoveryCode,
   /** The text of the register's newest erasures.txt. */
   erasures: z.string().max(MAX_ERASURES_CHARS).optional(),

@@ -13,9 +13,11 @@ import { findToday } from '../../../community/src/register/community.js';
 import { parseErasures } from '../../../community/src/register/erasureList.js';
 import {
   finishRestore,
+  hasOtherMachines,
   isRestoreUnfinished,
   listFinalityObstacles,
   restoreCommunity,
+  updateRestoreFacts,
 } from '../setup/restore.js';
 import type { RestoreEvent } from '../setup/restoreEvents.js';
 import { takeNewerCopy } from '../setup/takeCopy.js';
@@ -34,7 +36,7 @@ function chooseHomesHost(context: StepContext): string | null {
 /** Throws USAGE, NOT_FOUND, FILE_FORMAT. */
 export function draftRestore(
   context: StepContext,
-  { path, isOldMachineOff, recoveryCode, erasures }: z.output<typeof restoreAnswers>,
+  { path, isOldMachineOff, hadNeighbours, recoveryCode, erasures }: z.output<typeof restoreAnswers>,
 ): DraftOf<'restoreCommunity'> {
   const uploads = locateUploads(context.folders);
   if (!isOldMachineOff) throw new ExplainedError('USAGE', explain('errors.firstStart.oldMachine'));
@@ -51,7 +53,7 @@ export function draftRestore(
     replaceFile(uploads.erasures, erasures);
   }
   const homesHost = chooseHomesHost(context);
-  return { task: 'restoreCommunity', source: path ?? uploads.backup, homesHost };
+  return { task: 'restoreCommunity', source: path ?? uploads.backup, homesHost, hadNeighbours };
 }
 
 function reportEvent(job: Job, event: RestoreEvent): void {
@@ -102,6 +104,22 @@ async function unpack(
   removeUploads(folders);
 }
 
+/**
+ * Acts on the operator's word that there never was a neighbour, and returns true, unless the chain
+ * lists one. Call it after the search for a copy, in which a neighbour that joined after the backup
+ * has had its chance to connect and to hand over the block that admitted it.
+ */
+async function acceptNoNeighbours(job: Job, dir: string): Promise<boolean> {
+  if (await hasOtherMachines(dir)) {
+    job.note(explain('errors.firstStart.hasNeighbours'));
+    return false;
+  }
+  updateRestoreFacts(dir, { awaitsCopy: false });
+  job.withdraw('errors.firstStart.noCopy');
+  job.withdraw('errors.firstStart.copyNotAsked');
+  return true;
+}
+
 /** It can be repeated, and goes on where it stopped. */
 export async function restoreAndStart(
   job: Job,
@@ -121,7 +139,10 @@ export async function restoreAndStart(
       await takeNewerCopy(dir, keys, { report });
       signal.throwIfAborted();
     }
-    if (!(await finishRestore(dir, withoutNeighbours, { acceptsLoss, report, signal })))
+    const isAlone = draft.hadNeighbours === false && (await acceptNoNeighbours(job, dir));
+    const hasListened = isAlone && keys !== undefined;
+    const options = { acceptsLoss, hasListened, report, signal };
+    if (!(await finishRestore(dir, withoutNeighbours, options)))
       job.note(explain('errors.firstStart.otherValidators'));
   }
   await startCommunity(job, async ({ client, register }) => {

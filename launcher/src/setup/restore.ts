@@ -178,6 +178,12 @@ function inspectChain(options: NodeOptions) {
   });
 }
 
+/** Whether the chain of a stopped node lists a neighbour's machine or another validator. */
+export async function hasOtherMachines(dir: string): Promise<boolean> {
+  const { isSoleValidator, neighbours } = await inspectChain(loadOptions(join(dir, 'node.toml')));
+  return !isSoleValidator || neighbours.length > 0;
+}
+
 interface Waiting extends Reporter {
   readonly neighboursMs: number;
   readonly homesMs: number;
@@ -296,6 +302,8 @@ export function recordRegisterCopy(dir: string, registerMs: number): void {
 export interface FinishOptions extends Reporter {
   /** Signs heights again that homes have seen. */
   readonly acceptsLoss?: boolean | undefined;
+  /** `takeNewerCopy` has already waited for neighbours that the backup does not know. */
+  readonly hasListened?: boolean;
   /** For neighbours. */
   readonly waitMs?: number;
   readonly homesMs?: number | undefined;
@@ -305,14 +313,14 @@ export interface FinishOptions extends Reporter {
 
 /** Returns the chain once no neighbour has more of it. Throws NOT_READY. */
 async function askOthers(dir: string, withoutNeighbours: boolean, given: FinishOptions) {
-  const { waitMs = NEIGHBOURS_MS, homesMs = HOMES_MS, report, signal } = given;
+  const { waitMs = NEIGHBOURS_MS, homesMs = HOMES_MS, hasListened, report, signal } = given;
   const config = join(dir, 'node.toml');
   const options = loadOptions(config);
   let chain = await inspectChain(options);
   // The neighbours' blocks may admit further neighbours and homes, or promote neighbours.
   const asked = new Set<string>();
   // The first round also listens for neighbours that the backup does not know.
-  for (let listens = !withoutNeighbours; chain.isSoleValidator; listens = false) {
+  for (let listens = !withoutNeighbours && !hasListened; chain.isSoleValidator; listens = false) {
     const isNew = (key: string): boolean => !asked.has(key);
     const neighbours = withoutNeighbours ? [] : chain.neighbours.filter(isNew);
     const homes = options.homes.listen === undefined ? [] : chain.homes.filter(isNew);

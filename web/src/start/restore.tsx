@@ -80,6 +80,21 @@ const PathField = (): JSX.Element => (
   </Field>
 );
 
+const NeighboursQuestion = (): JSX.Element => (
+  <fieldset>
+    <legend>{words().restore.hadNeighbours}</legend>
+    {(['alone', 'together'] as const).map((answer) => (
+      <label key={answer} class="card">
+        <input type="radio" name="neighbours" value={answer} required />
+        <span>
+          <b>{words().restore[answer]}</b>
+          <small class="quiet below">{words().restore[`${answer}About`]}</small>
+        </span>
+      </label>
+    ))}
+  </fieldset>
+);
+
 export function RestoreCommunity(): JSX.Element {
   const action = useAction();
   const [source, setSource] = useState<'folder' | 'file'>('folder');
@@ -101,6 +116,7 @@ export function RestoreCommunity(): JSX.Element {
     await takeStep('restoreCommunity', {
       path: values.path,
       isOldMachineOff,
+      hadNeighbours: values.neighbours !== 'alone',
       recoveryCode,
       erasures,
     });
@@ -109,6 +125,7 @@ export function RestoreCommunity(): JSX.Element {
   return (
     <Screen title={text.community} about={text.sameAddress} back="#restore">
       <Form onSubmit={(values) => action.run(() => restore(values))}>
+        <NeighboursQuestion />
         <div class="choice field">
           {(['folder', 'file'] as const).map((one) => (
             <button
