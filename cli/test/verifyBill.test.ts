@@ -159,7 +159,7 @@ test('a late index and an interval that shows the member are noted on the page',
   });
   const [exposed] = (await late.issue(late.drafts.slice(0, 1))) as [Bill];
   const html = renderBill(exposed);
-  assert.match(html, /Retroactive index: prices of "spot" were published on 2025-04-03/);
+  assert.match(html, /Retroactive index: prices of "spot" were published on 3 April 2025/);
   assert.match(html, /In at least 2 intervals, fewer than three members/);
   assert.equal((await verify(html)).code, undefined);
 });

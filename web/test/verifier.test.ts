@@ -11,13 +11,14 @@ import type { Printable } from '../../bills/src/document/model.js';
 import { renderBill } from '../../bills/src/sharing/page.js';
 import { NEWEST_TEMPLATE } from '../../bills/src/templates/versions.js';
 import { listForgeries } from '../../cli/test/forgeries.js';
-import { rewritePdf, SealedCommunity } from '../../cli/test/sealedCommunity.js';
+import { changeDocument, rewritePdf, SealedCommunity } from '../../cli/test/sealedCommunity.js';
 import { TestNode } from '../../cli/test/testNode.js';
 import { fetchGenesisCopy } from '../../community/src/billing/genesisCopy.js';
 import { openPrinter } from '../../community/src/billing/printable.js';
 import { bookByHand } from '../../community/src/bank/manual.js';
 import { renderPdf } from '../../community/src/invoicePdf/render.js';
 import { listDocuments } from '../../community/src/invoices/documents.js';
+import { setUpSharing } from '../../community/src/sharing/setUp.js';
 import { decodeBlock } from '../../core/src/block.js';
 import { toHex } from '../../core/src/bytes.js';
 import { decodeTx, type Tx } from '../../core/src/tx.js';
@@ -280,4 +281,21 @@ test('on a web space, its policy stops every request', { skip }, async (t) => {
   await tab.locator('[data-status=validIfCompared]').waitFor();
   assert.equal(await tab.evaluate("fetch('other').then(() => 'sent', () => 'stopped')"), 'stopped');
   assert.deepEqual(paths, ['/check.html']);
+});
+
+test('a German verdict has German figures, days and keys', { skip }, async (t) => {
+  const { base, office } = community;
+  await setUpSharing(register, office.client, { key: 'as-delivered', fallbackKey: 'dynamic' });
+  const day = '2025-04-17';
+  const kwh = { '1C': '38.889', '2C': '7.778', '2G': '70', '3C': '23.333' };
+  for (const [point, noon] of Object.entries(kwh))
+    base.import({ day, point, quantity: 'shared', kwh: { 12: noon } });
+  const printable = await billNextDay(16);
+  const forged = changeDocument(printable, { date: '2025-05-01', grossCents: 123n });
+  const page = await open(t, { locale: 'de' });
+  const [valid, invalid] = await page.check(await renderPdf(printable), await renderPdf(forged));
+  assert.match(valid?.text ?? '', /1C hat 38,889 kWh, der Schlüssel „Nach Verbrauch“ ergibt/);
+  assert.match(invalid?.text ?? '', /„1,23 \(Forderung\)“/);
+  assert.match(invalid?.text ?? '', /„01\.05\.2025“/);
+  assert.doesNotMatch(`${valid?.text} ${invalid?.text}`, /\d{4}-\d\d-\d\d|\d\.\d+ (kWh|EUR)/);
 });

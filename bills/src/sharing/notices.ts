@@ -3,6 +3,8 @@
 import { sharingBillMessages } from '../../../messages/generated/all/sharingBill.js';
 import type { Language } from '../../../messages/generated/languages.js';
 import { fillMessage } from '../../../messages/src/lookup.js';
+import { dayWritten, timeWritten } from '../statement/dates.js';
+import { written } from '../statement/numbers.js';
 import * as v2 from '../templates/v2/notices.js';
 import type { BillBooks } from './books.js';
 
@@ -16,8 +18,34 @@ export interface Notice {
 
 type NoticeMessage = string | ((values: Notice['values']) => string);
 
-export const formatNotice = ({ kind, values }: Notice, language: Language = 'en'): string =>
+const fillNotice = ({ kind, values }: Notice, language: Language): string =>
   fillMessage(sharingBillMessages[language].notices[kind] as NoticeMessage, values);
+
+/** For the terminal, with keys, days and numbers as commands take them. */
+export const formatNotice = (notice: Notice): string => fillNotice(notice, 'en');
+
+function localiseValue(name: string, value: string, language: Language): string {
+  const localiseNumbers = (text: string): string =>
+    text.replace(/-?\d+(?:\.(\d+))?/g, (number: string, decimals = '') =>
+      written(number, decimals.length, language),
+    );
+  if (/^(billed|expected|percent|before|now)$/.test(name)) return localiseNumbers(value);
+  if (/^(from|to|published)$/.test(name)) return dayWritten(language, value);
+  if (name === 'first' && value !== '') return timeWritten(language, value);
+  if (name !== 'key') return value;
+  // A fixed share follows the key, as in "static, 12.5 %".
+  const [key = '', ...share] = value.split(', ');
+  return [sharingBillMessages[language].keyName({ key }), ...share.map(localiseNumbers)].join(', ');
+}
+
+/** For a page, with keys, days and numbers as its language writes them. */
+export function localiseNotice({ kind, values }: Notice, language: Language): string {
+  const entries = Object.entries(values).map(([name, value]) => [
+    name,
+    localiseValue(name, value, language),
+  ]);
+  return fillNotice({ kind, values: Object.fromEntries(entries) }, language);
+}
 
 /** The notices of the newest template and of `busbar verify`. Add or remove a notice here. */
 export const listNotices = (books: BillBooks): Notice[] => v2.listNotices(books);

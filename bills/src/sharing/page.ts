@@ -8,7 +8,7 @@ import * as v3 from '../templates/v3/bill.js';
 import { NEWEST_TEMPLATE, type TemplateVersion } from '../templates/versions.js';
 import type { Bill } from './bill.js';
 import { type BillBooks, openBooks } from './books.js';
-import { formatNotice, listNotices } from './notices.js';
+import { localiseNotice, listNotices } from './notices.js';
 import { BILL_WORDS } from './words.js';
 
 /** Throws BAD_PROOF for a bill that lacks the leaves of its run, days or tariffs. */
@@ -16,7 +16,7 @@ export const renderBill = (bill: Bill, language: Language = 'en'): string =>
   renderBooks(openBooks(bill), language);
 
 function renderBooks(books: BillBooks, language: Language): string {
-  const notices = listNotices(books).map((notice) => formatNotice(notice, language));
+  const notices = listNotices(books).map((notice) => localiseNotice(notice, language));
   const words = BILL_WORDS[language];
   return v2.composeBill(books, { version: NEWEST_TEMPLATE, language, words }, notices);
 }

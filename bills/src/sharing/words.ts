@@ -4,7 +4,7 @@ import { keepPlaceholders } from '../sentences.js';
 
 export const BILL_WORDS = keepPlaceholders(
   (language) => {
-    const { notices: _, ...words } = sharingBillMessages[language];
+    const { notices: _, keyName: __, ...words } = sharingBillMessages[language];
     return words;
   },
   [

@@ -1,7 +1,7 @@
 // Completes the check of a bill or a PDF with what this page's node has, for the page to show.
 import { confirmWithNode, dateAudits } from '../../../bills/src/document/audits.js';
 import type { CheckedDocument } from '../../../bills/src/document/verify.js';
-import { formatNotice, type Notice } from '../../../bills/src/sharing/notices.js';
+import { localiseNotice, type Notice } from '../../../bills/src/sharing/notices.js';
 import type { Caller } from '../../../bills/src/statement/build.js';
 import type { KnownGenesis } from '../../../bills/src/statement/check.js';
 import type { Language } from '../../../bills/src/statement/words.js';
@@ -36,7 +36,7 @@ export async function createVerdict(checked: Checked, asking: Asking): Promise<B
     ? explain('errors.verify.cancelled', cancelledBy)
     : explain('errors.verify.notKnown');
   const limits = [standing, ...checked.limits];
-  const notices = checked.notices.map((notice) => formatNotice(notice, language));
+  const notices = checked.notices.map((notice) => localiseNotice(notice, language));
   const verdict = { summary, faults, unchecked, limits, notices };
   if (faults.length > 0) return verdict;
   // The file's own proofs decide, so the verdict stands without the node.

@@ -4,6 +4,7 @@ import { type JSX, render } from 'preact';
 import { useSentence } from '../console/kit/explained.js';
 import { LanguageChoice } from '../kit/languageChoice.js';
 import { language, loadWords } from '../show/language.js';
+import { unit } from '../show/numbers.js';
 import { Fingerprints } from './fingerprints.js';
 import { payload } from './payload.js';
 import { addFiles, canRemember, entries, forgetAll, memory, progress } from './session.js';
@@ -84,6 +85,9 @@ function App(): JSX.Element {
     </div>
   );
 }
+
+// A file of balances or a finding names no time zone, so its times are the reader's.
+unit.value = { ...unit.value, timeZone: new Intl.DateTimeFormat().resolvedOptions().timeZone };
 
 // A file that misses the box must not replace the page.
 document.addEventListener('dragover', (event) => event.preventDefault());

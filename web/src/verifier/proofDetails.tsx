@@ -7,6 +7,8 @@ import { written } from '../../../bills/src/statement/numbers.js';
 import { printFixed } from '../../../core/src/decimal.js';
 import { explain } from '../../../messages/src/explanation.js';
 import { useSentence } from '../console/kit/explained.js';
+import { formatDecimals } from '../console/kit/explainedValues.js';
+import { formatTime } from '../console/kit/format.js';
 import { language } from '../show/language.js';
 import { statementWords } from '../show/statementWords.js';
 import type { Memory } from './memory.js';
@@ -80,7 +82,7 @@ function Balances(content: Extract<ProofContent, { kind: 'balances' }>): JSX.Ele
       arrears: format(arrears),
     }),
   ]);
-  const time = `${timeWritten(language.value, new Date(wallMs).toISOString())} UTC`;
+  const time = formatTime(wallMs);
   return (
     <>
       <p class="issued">{cleanText(words().proofs.signed({ community: community.name, time }))}</p>
@@ -96,8 +98,8 @@ function Faults({ faults }: { readonly faults: readonly Fault[] }): JSX.Element 
   const lines = faults.slice(0, MAX_FAULTS).map(({ row, field, says, proved }) =>
     words().proofs.fault({
       field: row === undefined ? field : `${row} ${field}`,
-      says: says.slice(0, MAX_SHOWN) || '\u2013',
-      proved,
+      says: formatDecimals(says.slice(0, MAX_SHOWN)) || '\u2013',
+      proved: formatDecimals(proved),
     }),
   );
   return (

@@ -1,7 +1,7 @@
 // What the verifier says about an invoice in which it found no fault.
 import type { Continuity } from '../../../bills/src/document/history.js';
 import type { BillingDocument } from '../../../bills/src/document/model.js';
-import { formatNotice } from '../../../bills/src/sharing/notices.js';
+import { localiseNotice } from '../../../bills/src/sharing/notices.js';
 import { written } from '../../../bills/src/statement/numbers.js';
 import { magnitude } from '../../../core/src/amount.js';
 import { printFixed } from '../../../core/src/decimal.js';
@@ -66,4 +66,4 @@ export const listWarnings = (result: InvoiceResult, judgement: Judgement): strin
 ];
 
 export const listNotes = ({ notices }: InvoiceResult): string[] =>
-  notices.map((notice) => formatNotice(notice, language.value));
+  notices.map((notice) => localiseNotice(notice, language.value));

@@ -32,9 +32,9 @@ export function formatSpan({ from, to }: Readonly<Record<'from' | 'to', string>>
   return findFormat(isWhole ? MONTH : DATE).formatRange(Date.parse(from), Date.parse(to));
 }
 
-/** In the community's time zone. */
-export const formatTime = (ms: number): string =>
-  findFormat({ dateStyle: 'medium', timeStyle: 'short', timeZone: unit.value.timeZone }).format(ms);
+/** By default in the community's time zone. */
+export const formatTime = (ms: number, timeZone: string = unit.value.timeZone): string =>
+  findFormat({ dateStyle: 'medium', timeStyle: 'short', timeZone }).format(ms);
 
 const AGE_UNITS = [
   ['day', DAY_MS],
