@@ -94,7 +94,7 @@ step("a gateway's meter is bound, and its home runs into arrears", async () => {
 
   await sendReading('2025-03-03T00:00Z', 110n);
   await seeArrears(3_00n - 1_00n);
-  await see('The books agree with the chain.');
+  await see('The books agree with the members’ balances.');
   await checkFit('prepaid');
   await goTo('Overview');
   await seeFigure('Prepaid accounts overdrawn', '€2.00');

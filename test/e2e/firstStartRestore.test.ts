@@ -145,5 +145,7 @@ step('a late restore asks for the date and the last number, and then goes on', a
   await operator.checkFit('restored energy');
   await operator.goTo('Einstellungen', 'Sicherungen');
   await see('Die Sicherungen sind');
+  await see('Aufbewahrung');
+  assert.doesNotMatch(await page.locator('main').innerText(), CHAIN_WORDS);
   await operator.checkFit('restored backups');
 });

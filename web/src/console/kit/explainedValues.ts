@@ -11,7 +11,9 @@ const DAY_NAMES = /^(day|date|from|to|until|after|before|first|last|start|on|tar
 const NUMBER_NAMES = new Set(
   `amount balance before billed booked buy creditVat difference energy exported exportKw exportKwh
    factor fee imported importKw importKwh kwh kWh maxKw minKwh money peak percent power previous
-   price recorded sell shown statedSum sum total vat expected is measured proved says share`.split(/\s+/),
+   price recorded sell shown statedSum sum total vat expected is measured proved says share`.split(
+    /\s+/,
+  ),
 );
 
 const isDay = (text: string): boolean =>
