@@ -60,6 +60,7 @@ const COMMANDS = {
   offer: () => import('./commands/offer.js'),
   order: () => import('./commands/order.js'),
   page: () => import('./commands/page.js'),
+  token: () => import('./commands/token.js'),
   parked: () => import('./commands/parked.js'),
   points: () => import('./commands/points.js'),
   appoint: () => import('./commands/appoint.js'),

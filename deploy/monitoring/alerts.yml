@@ -22,15 +22,57 @@ groups:
           description: >-
             Nothing watches your node. On port 9100 the other program is usually node_exporter. Put
             the port of `rpc.port` in the node's node.toml into prometheus.yml.
+      # One outage raises one alert: a rule for a symptom is silent while the node's diagnosis names
+      # a cause that has a rule of its own.
       - alert: BusbarNoBlock
-        expr: busbar_trouble{kind="halted"} == 1
+        expr: >-
+          busbar_trouble{kind="halted"} == 1 unless on (job, instance)
+          busbar_diagnosis{cause=~"CLOCK_.*|CHAIN_AHEAD|SAFETY_ALARM|OWN_FAULT"}
         for: 1m
         labels: { severity: critical }
         annotations:
-          summary: "{{ $labels.node }} reports that the chain has halted"
+          summary: >-
+            {{ $labels.node }} reports that the chain has halted. Missing validators:
+            {{- range printf "busbar_validator_missing{instance=%q} == 1" $labels.instance
+            | query | sortByLabel "validator" }}
+            {{ .Labels.validator }}{{ else }} none{{ end }}
           description: >-
-            Run `busbar why` on this node: it names the missing validators. Restart those first;
-            more than two thirds of the validators must be connected.
+            Trading has stopped, and nothing is lost. Start the missing validators; more than two
+            thirds must be connected. `busbar why` on this node gives the remedy.
+      - alert: BusbarOneFailureFromHalt
+        expr: >-
+          busbar_validator_missing == 1
+          and on (job, instance) busbar_diagnosis{state="degraded", cause="missing"}
+          and on (job, instance) busbar_failures_tolerated <= 0
+        for: 2m
+        labels: { severity: critical }
+        annotations:
+          summary: "{{ $labels.validator }} is missing, and one more failure would halt the chain"
+          description: >-
+            Trading goes on. Ask its owner to start it, and restart no other validator meanwhile.
+            `busbar why` on {{ $labels.node }} says why it does not vote.
+      - alert: BusbarValidatorMissing
+        expr: >-
+          busbar_validator_missing == 1
+          and on (job, instance) busbar_diagnosis{state="degraded", cause="missing"}
+          and on (job, instance) busbar_failures_tolerated > 0
+        for: 15m
+        labels: { severity: warning }
+        annotations:
+          summary: "{{ $labels.validator }} is missing"
+          description: >-
+            Trading goes on, and survives another failure. Ask its owner to start it. `busbar why`
+            on {{ $labels.node }} says why it does not vote.
+      - alert: BusbarNodeFault
+        expr: >-
+          busbar_diagnosis{state="degraded",
+          cause=~"WRONG_CHAIN|CONFIG|CENTRE_MOVED|UNKNOWN_VERSION|HISTORY_.*|centre|clock"}
+        for: 10m
+        labels: { severity: warning }
+        annotations:
+          summary: "{{ $labels.node }} reports a fault: {{ $labels.cause }}"
+          description: >-
+            Blocks still arrive. `busbar why` on this node gives the remedy.
       - alert: BusbarNodeCutOff
         expr: busbar_trouble{kind="cut off"} == 1
         for: 2m
@@ -38,10 +80,12 @@ groups:
         annotations:
           summary: "{{ $labels.node }} is not connected to any other node"
           description: >-
-            Check that its network and firewall allow port 9000, and that the other nodes are
+            Check that its network and firewall allow the port for nodes, and that the other nodes are
             running. `busbar why` reports if the genesis file or the key is the cause.
       - alert: BusbarNodeBehind
-        expr: busbar_trouble{kind="behind"} == 1
+        expr: >-
+          busbar_trouble{kind="behind"} == 1 unless on (job, instance)
+          busbar_diagnosis{cause=~"CLOCK_.*|CHAIN_AHEAD"}
         for: 10m
         labels: { severity: warning }
         annotations:
@@ -51,7 +95,7 @@ groups:
             If it is not, look for `invalid block` in its log and compare its version with the other
             nodes'.
       - alert: BusbarClockOff
-        expr: busbar_degraded{code="CLOCK_OFF"} == 1 or abs(busbar_clock_offset_seconds) > 0.5
+        expr: busbar_degraded{code="CLOCK_OFF"} == 1
         for: 5m
         labels: { severity: warning }
         annotations:
@@ -68,7 +112,7 @@ groups:
           description: >-
             No period ends meanwhile. Run `busbar why` there: it shows both dates and the remedy.
       - alert: BusbarDiskNearlyFull
-        expr: busbar_disk_free_bytes < 0.1 * busbar_disk_size_bytes
+        expr: busbar_disk_low == 1
         for: 10m
         labels: { severity: warning }
         annotations:

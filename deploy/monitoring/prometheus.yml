@@ -9,10 +9,10 @@ rule_files:
 
 scrape_configs:
   - job_name: busbar
-    # A file with a token that has the scope `read`, as in tokens.json of the node, and nothing else.
+    # The file that `busbar token` writes: see docs/operators/monitoring.md.
     authorization:
       credentials_file: token
     static_configs:
-      # The port is rpc.port in node.toml: 9100 after `busbar init`, usually 9400 after `busbar setup`.
-      # Where node_exporter has 9100, Prometheus would scrape it here without an error.
-      - targets: ["127.0.0.1:9100"]
+      # The port is rpc.port in node.toml. `busbar run` and `busbar setup` choose 9400 if it is
+      # free; `busbar init` chooses 9100.
+      - targets: ["127.0.0.1:9400"]

@@ -7,7 +7,6 @@ import type { PublicKey } from '../../core/src/ids.js';
 import type { Tx } from '../../core/src/tx.js';
 import type { VerifySignature } from '../../core/src/vote.js';
 import { createMachine } from '../../consensus/src/machine.js';
-import { networkOf } from '../../state/src/draw.js';
 import { alwaysAdmitted, membersOf } from './net/admitted.js';
 import { BillIndexer } from './billIndex/indexer.js';
 import { openBlockLog } from './backup/blockLog.js';
@@ -166,7 +165,7 @@ function makePeerParts(linked: LinkedParts): PeerParts {
   const { rate } = genesis;
   const { clockGuard } = linked;
   const own = base.signer.publicKey;
-  const nameOf = peerNames(genesis, () => networkOf(base.executor.world()));
+  const nameOf = peerNames(genesis, () => base.executor.world());
   const shared = { ...base, ...options, links, rate, otherChains, heralds, nameOf, clockGuard };
   const outbound = new Outbound({
     ...shared,
@@ -282,7 +281,7 @@ export async function startNode(options: StartOptions): Promise<NodeParts> {
   const heralds = new Heralds({ ...base, ...options, links, pulse });
   const otherChains = new OtherChains({
     ...{ ...base, links, log: options.log, chainId: options.genesis.chainId },
-    nameOf: peerNames(options.genesis, () => networkOf(base.executor.world())),
+    nameOf: peerNames(options.genesis, () => base.executor.world()),
     onOther: (peer) => pulse.forget(peer),
   });
   let retire = options.stop;
@@ -296,7 +295,10 @@ export async function startNode(options: StartOptions): Promise<NodeParts> {
   });
   const witness = new Witness({
     ...{ ...base, ...options, links, chainId: options.genesis.chainId },
-    ...{ ownKey: base.signer.publicKey, nameOf: peerNames(options.genesis) },
+    ...{
+      ownKey: base.signer.publicKey,
+      nameOf: peerNames(options.genesis, () => base.executor.world()),
+    },
   });
   const common = { options, base, links, pulse, keyUse, otherChains, witness, heralds, clockGuard };
   const linked = {

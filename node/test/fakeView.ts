@@ -21,6 +21,7 @@ import { checkTx } from '../../state/src/kinds.js';
 import { person, type Signing, TestChain } from '../../state/test/harness.js';
 import { fastestBackend } from '../../platform/src/crypto/backend.js';
 import type { KeyPair } from '../../core/src/ids.js';
+import { diagnose } from '../src/health/diagnosis.js';
 import { committeeView } from '../src/engine/committee.js';
 import { Forgotten } from '../src/query/forgotten.js';
 import { MemoryKv } from './memoryStore.js';
@@ -199,7 +200,9 @@ export class FakeView implements NodeView {
     return undefined;
   }
   why() {
-    return { blocked: false, causes: [] };
+    const none = { absent: [], faults: [], symptoms: [], notices: [], validators: [] };
+    const diagnosis = diagnose({ ...none, trouble: undefined, blockTime: this.tip().timeMs });
+    return { blocked: false, diagnosis, causes: [] };
   }
   world() {
     return this.test.world();

@@ -31,7 +31,7 @@ test('consensus 3a.6: a connected validator without its sign-state is not counte
     );
   await cluster.stop('v4');
   for (const name of names)
-    await waitFor(name, ({ text, unready }) => !unready && /v4: not connected/.test(text));
+    await waitFor(name, ({ text, unready }) => !unready && /v4.*: not connected/.test(text));
 
   await cluster.stop('v1');
   rmSync(join(cluster.dir, 'v1', 'sign-state'));
@@ -44,7 +44,7 @@ test('consensus 3a.6: a connected validator without its sign-state is not counte
     );
   await waitFor('v1', ({ text }) => /^SIGN_STATE: .*assert-unused --height \d+/.test(text));
   for (const name of ['v2', 'full'])
-    await waitFor(name, ({ text }) => /v1: not voting .* assert-unused/.test(text));
+    await waitFor(name, ({ text }) => /v1.*: not voting .* assert-unused/.test(text));
 
   await cluster.start('v4');
   for (const name of names) await waitFor(name, ({ blocked, unready }) => !blocked && !unready);

@@ -1,6 +1,7 @@
 // `why` names the cause as soon as it is there, and nobody who has nothing to do with it.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { setTimeout } from 'node:timers/promises';
 import { fromHex, toHex } from '../../core/src/bytes.js';
 import { sign } from '../../core/src/ed25519.js';
 import type { Hash } from '../../core/src/hash.js';
@@ -56,11 +57,23 @@ test('without a quorum the chain stands still: why says so at once, the log once
     assert.ok(await cluster.until(isIdle));
     assert.equal(view.why().blocked, false);
     assert.equal(detailOf(view, 'missing'), '', 'a chain that idles waits for nobody');
+    const read = () => view.why().diagnosis;
+    assert.deepEqual([read().state, read().cause, read().tolerated], ['healthy', null, 1n]);
+    const seenMs = () => read().validators.find(({ name }) => name === 'v2')?.since;
+    await setTimeout(2600);
     await cluster.stop('v2');
+    assert.ok(await cluster.until(() => read().state === 'degraded'));
+    assert.match(read().summary, /one more failure would halt/);
+    assert.match(read().cause?.detail ?? '', /^v2 \(since .*Z\): not connected.* 3 can vote$/);
+    assert.ok((seenMs() ?? -1n) >= 0n && (seenMs() ?? 0n) <= view.chainNowMs());
     await cluster.stop('v3');
     assert.ok(await cluster.until(() => view.why().blocked, 1000), 'long before a block is due');
     assert.equal(view.trouble(), 'halted');
     assert.match(detailOf(view, 'missing'), /3 of 4 validators; missing: v[23], v[23]$/);
+    assert.deepEqual(
+      [read().state, read().cause?.code, read().others, read().tolerated],
+      ['halted', 'missing', [], -1n],
+    );
     look();
     assert.equal(warnings.length, 0, 'a moment is no trouble');
     lookOften();
@@ -97,6 +110,12 @@ test('a clock that is off is named, on its own machine and on the others', async
     assert.equal(detailOf(wrong, 'still'), '', 'its own clock tells how long nothing came');
     assert.ok(await cluster.until(() => /clock of v4 is (299|300)/.test(detailOf(right, 'clock'))));
     assert.ok(await cluster.until(() => right.degraded().length === 0));
+    const listCodes = (view: NodeView): string => {
+      const { cause, others } = view.why().diagnosis;
+      return [cause, ...others].map((one) => one?.code).join();
+    };
+    assert.ok(await cluster.until(() => listCodes(wrong) === 'CLOCK_OFF'));
+    assert.ok(await cluster.until(() => listCodes(right) === 'missing'), 'one fault, one cause');
   });
 });
 

@@ -2,6 +2,7 @@
 import type { Command } from 'commander';
 import type { ResultOf } from '../../../rpc/src/client/typedClient.js';
 import { type NodeOptions, openClient } from '../../../operator/src/connection/client.js';
+import { readDiagnosis } from '../../../operator/src/doctor/diagnosis.js';
 import { printJson, printLine } from '../../../platform/src/print.js';
 import { withNode } from '../options/node.js';
 
@@ -66,12 +67,13 @@ function rulesText({ version, next }: ResultOf<'node_status'>['rules']): string 
 }
 
 async function why(options: StatusOptions): Promise<void> {
-  const { blocked, causes, ...rest } = await openClient(options).call('node_why', {});
-  if (options.json === true) return printJson({ blocked, causes, ...rest });
-  const isShort = causes.some(({ code }) => code === 'missing');
-  const made = `blocks are being made${isShort ? ', although some validators are missing' : ''}`;
-  printLine(blocked ? 'no block is being made' : made);
+  const result = await openClient(options).call('node_why', {});
+  if (options.json === true) return printJson(result);
+  const { summary, causes } = readDiagnosis(result);
+  printLine(summary);
   await printFirstBlock(options);
-  for (const { code, detail } of causes) printLine(`  ${code}: ${detail}`);
-  for (const { detail } of rest.notes ?? []) printLine(`note: ${detail}`);
+  // The last of the node's causes says what consensus waits for.
+  const waiting = result.causes.length > 1 || !result.blocked ? result.causes.slice(-1) : [];
+  for (const { code, detail } of [...causes, ...waiting]) printLine(`  ${code}: ${detail}`);
+  for (const { detail } of result.notes ?? []) printLine(`note: ${detail}`);
 }

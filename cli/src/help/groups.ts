@@ -59,6 +59,7 @@ export const TOPICS: readonly HelpTopic[] = [
       'start',
       'status',
       'why',
+      'token',
       'watch',
       'clock',
       'page',

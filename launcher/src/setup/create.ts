@@ -17,6 +17,7 @@ import { ExplainedError } from '../../../messages/src/explainedError.js';
 import { explain } from '../../../messages/src/explanation.js';
 import { checkOptions } from '../../../node/src/config.js';
 import { replaceFile } from '../../../platform/src/directory.js';
+import { createTokensText } from '../../../node/src/query/tokens.js';
 import { writeKeyFile } from '../../../platform/src/keyfile.js';
 import { parseDay } from '../../../bills/src/sharing/calendar.js';
 import { readGenesis } from '../../../state/src/genesis/genesis.js';
@@ -227,8 +228,7 @@ export async function createCommunity(given: NewCommunity): Promise<CreatedCommu
   writeKeyFile(join(dir, options.keys.file), centre, { password, n: SCRYPT_N });
   writeKeyFile(join(dir, 'keys', 'grid.json'), grid, { password, n: SCRYPT_N });
   writeGenesisJson(join(dir, options.genesis), json, true);
-  const token = { token: randomBytes(24).toString('hex'), scopes: ['read', 'trade', 'operate'] };
-  writeText(join(dir, options.rpc.tokens), JSON.stringify([token]), PRIVATE);
+  writeText(join(dir, options.rpc.tokens), createTokensText(), PRIVATE);
   await useRegister(
     dir,
     (register) =>

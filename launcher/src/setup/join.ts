@@ -24,6 +24,7 @@ import { explain } from '../../../messages/src/explanation.js';
 import { loadOptions } from '../../../node/src/config.js';
 import { replaceFile } from '../../../platform/src/directory.js';
 import { askAsGuest } from '../../../node/src/net/libp2p/guest.js';
+import { createTokensText } from '../../../node/src/query/tokens.js';
 import { readKeyFile, writeKeyFile } from '../../../platform/src/keyfile.js';
 import { type Genesis, readGenesis } from '../../../state/src/genesis/genesis.js';
 import { checkUnused, markFinished, prepareFolder, SCRYPT_N } from './create.js';
@@ -136,9 +137,8 @@ export async function joinCommunity(
     ...(votesPort !== undefined && { votes: { port: votesPort } }),
     peers: [{ publicKey: toHex(publicKey), address }],
   };
-  const token = { token: randomBytes(24).toString('hex'), scopes: ['read', 'trade', 'operate'] };
   replaceFile(join(dir, options.genesis), genesis);
-  replaceFile(join(dir, options.rpc.tokens), JSON.stringify([token]));
+  replaceFile(join(dir, options.rpc.tokens), createTokensText());
   replaceFile(join(dir, INVITED), identifyInvitation(invitation));
   replaceFile(join(dir, 'node.toml'), `${stringify(options)}\n`);
   markFinished(dir);

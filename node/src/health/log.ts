@@ -23,7 +23,7 @@ type Level = (typeof LEVELS)[number];
 
 export interface LogOptions {
   /** Name of the node. */
-  readonly name: string;
+  readonly name: string | (() => string);
   readonly level: Level | 'silent';
   /** Default stdout; a file descriptor or path for daemons. */
   readonly destination?: DestinationStream | undefined;
@@ -59,7 +59,8 @@ export function createLogger(options: LogOptions): Logger {
   const { name, level, destination } = options;
   const settings = {
     level,
-    base: { node: name },
+    base: null,
+    mixin: () => ({ node: typeof name === 'string' ? name : name() }),
     timestamp: pino.stdTimeFunctions.isoTime,
     formatters: { level: (label: string) => ({ level: label }) },
   };

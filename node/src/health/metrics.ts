@@ -66,6 +66,14 @@ export const METRICS = {
   busbar_syncing: gauge('1 while the node is behind the other nodes.'),
   busbar_clock_offset_seconds: gauge("This machine's clock minus the median clock of its peers."),
   busbar_clock_offset_ms: gauge('Deprecated name of busbar_clock_offset_seconds, in milliseconds.'),
+  busbar_diagnosis: gauge(
+    "1 for the node's one state and its cause, as in `busbar why`; the cause of healthy is none.",
+    ...['state', 'cause'],
+  ),
+  busbar_validator_missing: gauge('1 while a validator cannot vote, else 0.', 'validator'),
+  busbar_failures_tolerated: gauge(
+    'Further validators that may fail. Negative: so many must return; NaN: this node is cut off.',
+  ),
   busbar_trouble: gauge(
     '1 while this node receives no blocks, by kind: cut off, behind, halted.',
     'kind',
@@ -147,6 +155,7 @@ export const METRICS = {
   busbar_sign_state_ms: inMs('busbar_sign_state_seconds'),
   busbar_store_bytes: gauge('Size of the store on disk.'),
   busbar_disk_free_bytes: gauge('Free space on the disk of the store.'),
+  busbar_disk_low: gauge('1 while less than 10 % and less than 5 GB of that disk are free.'),
   busbar_disk_size_bytes: gauge('Total size of the disk of the store.'),
   busbar_loop_lag_seconds: histogram('Delay of timers in the event loop.'),
   busbar_loop_lag_ms: inMs('busbar_loop_lag_seconds'),
@@ -168,6 +177,8 @@ export type Labels = Readonly<Record<string, string>>;
 export interface Metrics {
   count(name: NamesOf<'counter'>, by?: number, labels?: Labels): void;
   set(name: NamesOf<'gauge'>, value: number, labels?: Labels): void;
+  /** Removes all series of a gauge whose labels come and go. */
+  clear(name: NamesOf<'gauge'>): void;
   observe(name: CountedName, value: number): void;
   /** Under both of its names. */
   took(name: TimeName, ms: number): void;
@@ -178,9 +189,8 @@ export interface Metrics {
 }
 
 /** Every metric of the table is there from the start, at zero where it has no labels. */
-export function createMetrics(node: string): Metrics {
+export function createMetrics(node: string | (() => string)): Metrics {
   const registry = new Registry();
-  registry.setDefaultLabels({ node });
   const made = new Map<string, Counter | Gauge | Histogram>();
   for (const [name, row] of Object.entries(METRICS) as [string, MetricRow][])
     made.set(name, createOne(registry, name, row));
@@ -189,6 +199,7 @@ export function createMetrics(node: string): Metrics {
   return {
     count: (name, by = 1, labels = {}) => (get(name) as Counter).inc(labels, by),
     set: (name, value, labels = {}) => (get(name) as Gauge).set(labels, value),
+    clear: (name) => get(name).reset(),
     observe: (name, value) => (get(name) as Histogram).observe(value),
     took(name, ms) {
       (get(name) as Histogram).observe(ms / 1000);
@@ -200,6 +211,7 @@ export function createMetrics(node: string): Metrics {
     },
     expose() {
       for (const update of updates) update();
+      registry.setDefaultLabels({ node: typeof node === 'string' ? node : node() });
       return registry.metrics();
     },
   };

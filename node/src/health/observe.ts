@@ -1,10 +1,15 @@
 // Binds what the parts count to the table of metrics, and the parts' log to the logger.
-import { statfsSync } from 'node:fs';
+import type { Diagnosis } from '../../../rpc/src/methods/diagnosisForm.js';
+import { networkOf } from '../../../state/src/draw.js';
 import { centresOf } from '../../../state/src/centres/turns.js';
 import { isPaused } from '../../../state/src/parking/hold.js';
 import { PARKED } from '../../../state/src/parking/tables.js';
 import { setConfirmationGauges } from './confirmationGauges.js';
 import { degradedOf } from './degraded.js';
+import { explainLowDisk, measureDisk } from './disk.js';
+import { whyView } from './whyView.js';
+import type { Role } from '../config.js';
+import { rolesIn } from '../roles.js';
 import { endingSoon, NOTICE_DAYS } from './expiry.js';
 import { FAULT_SITES } from '../faults/faultLog.js';
 import type { LogFields, Logger } from './log.js';
@@ -80,13 +85,20 @@ export function countersOf(metrics: Metrics): Counters {
 }
 
 /** Gauges that are read at each scrape; gives what stops the watch on the event loop. */
-export function watchGauges(metrics: Metrics, parts: NodeParts): () => void {
+export function watchGauges(metrics: Metrics, parts: NodeParts, meantFor?: Role): () => void {
+  const roles = rolesIn(networkOf(parts.executor.world()), parts.signer.publicKey);
   const codes = new Set<string>();
   const verifiers = new Set<string>();
   // Prometheus sees the first increase of a counter only if it has seen the 0 before.
   for (const site of FAULT_SITES) metrics.count('busbar_faults_total', 0, { site });
   parts.faults.onReport((site) => metrics.count('busbar_faults_total', 1, { site }));
   const stopUpdating = metrics.beforeScrape(() => {
+    const why = whyView(parts, {
+      degraded: degradedOf(parts),
+      roles,
+      ...(meantFor && { meantFor }),
+    });
+    setDiagnosis(metrics, why.diagnosis);
     setHealth(metrics, parts, codes);
     setParking(metrics, parts);
     const { chain, parent } = parts.executor.at;
@@ -123,19 +135,29 @@ function setParking(metrics: Metrics, { executor }: NodeParts): void {
   }
 }
 
+function setDiagnosis(metrics: Metrics, { state, cause, validators, tolerated }: Diagnosis): void {
+  metrics.clear('busbar_diagnosis');
+  metrics.set('busbar_diagnosis', 1, { state, cause: cause?.code ?? 'none' });
+  metrics.clear('busbar_validator_missing');
+  for (const { name: validator, reason } of validators)
+    if (reason !== 'unknown')
+      metrics.set('busbar_validator_missing', reason === null ? 0 : 1, { validator });
+  metrics.set('busbar_failures_tolerated', Number(tolerated ?? Number.NaN));
+  for (const kind of TROUBLES) metrics.set('busbar_trouble', kind === state ? 1 : 0, { kind });
+  metrics.set('busbar_syncing', state === 'behind' ? 1 : 0);
+}
+
 /** `codes`: those that were told before; what is over goes back to 0. */
 function setHealth(metrics: Metrics, parts: NodeParts, codes: Set<string>): void {
   const { standing, peerClocks, options } = parts;
-  const trouble = standing.trouble();
-  for (const kind of TROUBLES) metrics.set('busbar_trouble', kind === trouble ? 1 : 0, { kind });
-  metrics.set('busbar_syncing', trouble === 'behind' ? 1 : 0);
   const degraded = new Set<string>(degradedOf(parts));
   for (const code of degraded) codes.add(code);
   for (const code of codes) metrics.set('busbar_degraded', degraded.has(code) ? 1 : 0, { code });
   const offsetMs = Number(peerClocks.offsetMs(standing.peers(), options.genesis.rate) ?? 0n);
   metrics.set('busbar_clock_offset_seconds', offsetMs / 1000);
   metrics.set('busbar_clock_offset_ms', offsetMs);
-  const { bavail, blocks, bsize } = statfsSync(options.dataDir);
-  metrics.set('busbar_disk_free_bytes', bavail * bsize);
-  metrics.set('busbar_disk_size_bytes', blocks * bsize);
+  const { freeBytes, sizeBytes } = measureDisk(options.dataDir);
+  metrics.set('busbar_disk_free_bytes', freeBytes);
+  metrics.set('busbar_disk_size_bytes', sizeBytes);
+  metrics.set('busbar_disk_low', explainLowDisk(options.dataDir).length);
 }

@@ -40,9 +40,11 @@ export interface StandingNeeds {
 /** A validator that cannot vote now. */
 export interface Absentee {
   readonly name: string;
-  /** `offline`, or what `findHold` gives on its machine. */
+  /** `offline`, `silent`, or what `findHold` gives on its machine. */
   readonly reason: string;
   readonly isOwn: boolean;
+  /** When this node last saw it able to vote, chain ms; undefined: not since its start. */
+  readonly sinceMs?: bigint | undefined;
 }
 
 export const TROUBLES = ['cut off', 'behind', 'halted'] as const;
@@ -66,6 +68,8 @@ export class Standing {
   #lastFinalMs = Number.NEGATIVE_INFINITY;
   /** Since when these validators, too many, have been absent. */
   #quorumGone: { readonly names: string; readonly sinceMs: number } | undefined;
+  /** When each validator was last able to vote, chain ms, by name. */
+  #seenMs: ReadonlyMap<string, bigint | undefined> = new Map();
   #looks = 0;
   #told: Trouble | undefined;
   #cancel: (() => void) | undefined;
@@ -90,12 +94,12 @@ export class Standing {
   }
 
   /**
-   * Validators that cannot vote: they are connected neither to this node nor to a peer that
-   * forwards their votes, or something holds them back. A full node keeps few links on purpose, so
-   * it misses a validator only if its peers say whom they are connected to.
+   * Returns a test for machines that are connected neither to this node nor to a peer that forwards
+   * their votes. A full node keeps few links on purpose, so it misses a machine only if its peers
+   * say whom they are connected to.
    */
-  absent(): readonly Absentee[] {
-    const { executor, links, otherChains, voters } = this.#needs;
+  createOfflineTest(): (publicKey: PublicKey) => boolean {
+    const { executor, links, otherChains } = this.#needs;
     const { centres, validators } = networkOf(executor.world());
     const members = [...centres, ...validators];
     const here = new Set(this.peers().map(toHex));
@@ -108,13 +112,31 @@ export class Standing {
     const isReached = (key: PublicKey): boolean =>
       otherChains.chainOf(key) === undefined &&
       (here.has(toHex(key)) || lists.some((list) => list?.has(toHex(key))));
-    return validators.flatMap((validator) => {
+    return (publicKey) => !this.#isOwn({ publicKey }) && canTell && !isReached(publicKey);
+  }
+
+  /** Validators that cannot vote: they are offline, or something holds them back. */
+  absent(): readonly Absentee[] {
+    const { executor, voters } = this.#needs;
+    const isOffline = this.createOfflineTest();
+    return networkOf(executor.world()).validators.flatMap((validator) => {
       const { name, publicKey } = validator;
-      const isOwn = this.#isOwn(validator);
-      const isOffline = !isOwn && canTell && !isReached(publicKey);
-      const reason = isOffline ? 'offline' : voters.findHold(toHex(publicKey));
-      return reason === undefined ? [] : [{ name, reason, isOwn }];
+      const [isOwn, sinceMs] = [this.#isOwn(validator), this.#seenMs.get(name)];
+      const reason = isOffline(publicKey) ? 'offline' : voters.findHold(toHex(publicKey));
+      return reason === undefined ? [] : [{ name, reason, isOwn, sinceMs }];
     });
+  }
+
+  #recordPresence(): void {
+    const { executor, clock } = this.#needs;
+    const absent = new Set(this.absent().map(({ name }) => name));
+    const nowMs = clock.chainNowMs();
+    this.#seenMs = new Map(
+      networkOf(executor.world()).validators.map(({ name }) => [
+        name,
+        absent.has(name) ? this.#seenMs.get(name) : nowMs,
+      ]),
+    );
   }
 
   /** More validators are absent than the chain can do without, and no block has come since. */
@@ -172,7 +194,9 @@ export class Standing {
   /** Tells the log once when blocks stop coming, and when they come again. */
   start(): void {
     this.#cancel = this.#needs.timers.after(LOOK_MS, () => {
-      this.#look(this.trouble());
+      const trouble = this.trouble();
+      if (trouble !== 'cut off') this.#recordPresence();
+      this.#look(trouble);
       this.start();
     });
   }

@@ -23,13 +23,15 @@ import type { ClockFault } from './peerClocks.js';
 import { explainHandover } from './centreRole.js';
 import { otherRole } from '../roles.js';
 import { explainAbsentees } from './absentees.js';
+import { diagnose } from './diagnosis.js';
+import { explainLowDisk } from './disk.js';
+import { type Absentee, joinNames, type Trouble } from './standing.js';
 import { explainSnapshotSync, explainExpired } from './snapshotSync.js';
 import { adviseUpgrade } from '../upgrades/advice.js';
+import type { Cause } from '../../../rpc/src/methods/diagnosisForm.js';
 import type { WhyView } from '../../../rpc/src/methods/view.js';
 import { hasRetention } from '../ownRetention.js';
 import { formatCount } from '../../../core/src/plural.js';
-
-type Cause = WhyView['causes'][number];
 
 const MEANS: { readonly [code in ErrorCode]?: string } = {
   SIGN_STATE:
@@ -135,7 +137,7 @@ function clockText(
   { options, executor }: NodeParts,
   { isOwn, offsetMs, peers }: ClockFault,
 ): string {
-  const nameOf = peerNames(options.genesis, () => networkOf(executor.world()));
+  const nameOf = peerNames(options.genesis, () => executor.world());
   const names = peers.map((key) => nameOf(toHex(key))).join(', ');
   const by = (ms: bigint): string => `${(Number(ms) / 1000).toFixed(1)} s`;
   const [more, less] = isOwn ? ['ahead of', 'behind'] : ['behind', 'ahead of'];
@@ -184,7 +186,7 @@ function meaningOf(parts: NodeParts, code: ErrorCode): string {
 /** Peers by the chain that they are on, where it is not this one. */
 function otherChains({ links, otherChains, options, executor }: NodeParts): readonly Cause[] {
   const { genesis } = options;
-  const nameOf = peerNames(genesis, () => networkOf(executor.world()));
+  const nameOf = peerNames(genesis, () => executor.world());
   const names = new Map<string, string[]>();
   for (const key of links.connected()) {
     const chain = otherChains.chainOf(key);
@@ -217,62 +219,70 @@ const CUT_OFF =
   "not connected to any other node of the chain: check this machine's network, and that the " +
   'machines that accept connections are running';
 
-/** Who is away, and how long nothing has come. */
-function absences(parts: NodeParts, isBlocked: boolean): Cause[] {
+/** The absent validators, and with `isBlocked` also those whose vote has not arrived. */
+function listMissing(parts: NodeParts, isBlocked: boolean): readonly Absentee[] {
   const { standing, executor, machine, signer } = parts;
   const { validators } = networkOf(executor.world());
-  const causes: Cause[] = [];
-  const trouble = standing.trouble();
   const absent = standing.absent();
-  if (trouble === 'cut off') causes.push({ code: 'peers', detail: CUT_OFF });
-  if (trouble === 'behind')
-    causes.push({
-      code: 'behind',
-      detail:
-        `this node is at height ${executor.at.parent.height}, other nodes are at ` +
-        `${standing.toldHeight()}`,
-    });
   const { step, missing } = machine.why();
   const isVoting = isBlocked && (step === 'prevote' || step === 'precommit');
   const silent = (isVoting ? missing : [])
     .flatMap((place) => validators[place] ?? [])
     .filter(({ publicKey }) => !equalBytes(publicKey, signer.publicKey))
-    .map(({ name }) => name);
-  const names = [...new Set([...absent.map(({ name }) => name), ...silent])];
-  // Of a node that is cut off nobody knows who else is.
-  if (names.length > 0 && trouble !== 'cut off')
-    causes.push({
-      code: 'missing',
-      detail:
-        `a block needs ${quorumOf(validators.length)} of ` +
-        `${formatCount(validators.length, 'validator')}; ` +
-        `missing: ${names.join(', ')}`,
-    });
-  if (trouble !== 'cut off') causes.push(...explainAbsentees(absent, standing.isQuorumGone()));
+    .filter(({ name }) => !absent.some((one) => one.name === name));
+  return [...absent, ...silent.map(({ name }) => ({ name, reason: 'silent', isOwn: false }))];
+}
+
+/** The causes `missing` and `validator`, which the diagnosis merges into one. */
+function explainMissing(parts: NodeParts, missing: readonly Absentee[]): readonly Cause[] {
+  const { standing, executor } = parts;
+  const { length } = networkOf(executor.world()).validators;
+  if (missing.length === 0) return [];
+  const needed = `${quorumOf(length)} of ${formatCount(length, 'validator')}`;
+  return [
+    { code: 'missing', detail: `a block needs ${needed}; missing: ${joinNames(missing)}` },
+    ...explainAbsentees(standing.absent(), standing.isQuorumGone()),
+  ];
+}
+
+/** How the lack of blocks shows on this node. */
+function listSymptoms({ standing, executor }: NodeParts, trouble?: Trouble): readonly Cause[] {
+  const { height } = executor.at.parent;
+  const causes: Cause[] = [];
+  if (trouble === 'cut off') causes.push({ code: 'peers', detail: CUT_OFF });
+  if (trouble === 'behind') {
+    const detail = `this node is at height ${height}, other nodes are at ${standing.toldHeight()}`;
+    causes.push({ code: 'behind', detail });
+  }
   if (standing.isSilent()) {
     const seconds = standing.silenceMs() / 1000n;
-    const isNew = executor.at.parent.height === 0n;
-    causes.push({ code: 'still', detail: isNew ? 'no block yet' : `no block for ${seconds} s` });
+    const detail = height === 0n ? 'no block yet' : `no block for ${seconds} s`;
+    causes.push({ code: 'still', detail });
   }
   return causes;
 }
 
-/** Centres for which others stand in. Blocks come as before, but somebody has to look after it. */
-function centresAway({ executor }: NodeParts): readonly Cause[] {
+/** Centres for which others stand in: those that are barred, and those that are still offline. */
+function listCentresAway({ executor, standing }: NodeParts): Record<'barred' | 'offline', Cause[]> {
   const world = executor.world();
-  return centresOf(world).away.map(({ name, publicKey }) => {
+  const isOffline = standing.createOfflineTest();
+  const [barred, offline]: [Cause[], Cause[]] = [[], []];
+  for (const { name, publicKey } of centresOf(world).away) {
     const standIn = standInOf(world, publicKey);
     const since = `since block ${standIn?.height}`;
     const account = printAccount(accountIdOf(executor.at.chain.chainId, publicKey));
-    const detail =
-      standIn?.cause === 'evidence'
-        ? `${name} has been barred from proposing blocks ${since} because its key signed ` +
-          'twice. Find and stop any second machine with that key. Then propose its ' +
-          `reinstatement to the validators: busbar reinstate ${account}`
-        : `${name} has been offline ${since}, and other nodes propose blocks in its place. ` +
-          'Start its node: it resumes automatically';
-    return { code: 'centre', detail };
-  });
+    if (standIn?.cause === 'evidence') {
+      const detail =
+        `${name} has been barred from proposing blocks ${since} because its key signed ` +
+        'twice. Find and stop any second machine with that key. Then propose its ' +
+        `reinstatement to the validators: busbar reinstate ${account}`;
+      barred.push({ code: 'centre', detail });
+    } else if (isOffline(publicKey)) {
+      const detail = `${name} has been offline ${since}. Start its node: it resumes automatically`;
+      offline.push({ code: 'centre', detail });
+    }
+  }
+  return { barred, offline };
 }
 
 function roleFault(parts: NodeParts, { roles, meantFor }: WhyOptions): readonly Cause[] {
@@ -288,51 +298,87 @@ export interface WhyOptions {
   readonly meantFor?: Role;
 }
 
-export function whyView(parts: NodeParts, options: WhyOptions): WhyView {
-  const { machine, standing, executor } = parts;
-  // The advice for other causes would have the node catch up, or give up its store.
-  const refusal = parts.refused.explain();
-  if (refusal !== undefined)
-    return { blocked: true, causes: [{ code: 'SAFETY_ALARM', detail: refusal }] };
-  const why = machine.why();
-  const trouble = standing.trouble();
-  const isStopped = trouble === 'cut off' || trouble === 'halted' || standing.isQuorumGone();
-  const blocked = isStopped || why.round > 0;
-  const others = otherChains(parts);
-  const { validators } = networkOf(executor.world());
+function listFaults(parts: NodeParts, options: WhyOptions, isBlocked: boolean): readonly Cause[] {
+  const { validators } = networkOf(parts.executor.world());
   const strangers = validators.filter((v) => parts.otherChains.chainOf(v.publicKey) !== undefined);
   // With a wrong genesis file a sign-state says nothing, and the way out of a lost one does harm.
   const isLost = strangers.length > faultyOf(validators.length);
-  const causes: Cause[] = [...others, ...roleFault(parts, options), ...admission(parts)];
+  const causes: Cause[] = [
+    ...otherChains(parts),
+    ...roleFault(parts, options),
+    ...admission(parts),
+  ];
   for (const code of options.degraded)
     if (code !== 'SIGN_STATE' || !isLost) causes.push({ code, detail: meaningOf(parts, code) });
-  causes.push(...explainDisagreement(parts, blocked), ...explainParking(parts));
+  causes.push(...explainDisagreement(parts, isBlocked), ...explainParking(parts));
   const clock = clockFaultOf(parts);
   if (clock !== undefined && !clock.isOwn)
     causes.push({ code: 'clock', detail: clockText(parts, clock) });
+  return [...causes, ...explainLowDisk(parts.options.dataDir), ...oldBlocks(parts)];
+}
+
+/** What consensus waits for comes last. */
+function describeProgress({ machine }: NodeParts, trouble?: Trouble): readonly Cause[] {
+  const { lastRefusal, waitsFor, height, round, step, votes, quorum } = machine.why();
+  const detail =
+    waitsFor === 'work'
+      ? `idle: block ${height} will be made once there is something to put into it`
+      : `height ${height}, round ${round}, ${step}: ${votes} of ${formatCount(quorum, 'vote')}`;
+  const waiting = { code: waitsFor, detail };
+  if (lastRefusal === undefined || trouble === 'cut off') return [waiting];
+  const refusal = `this node voted for no block (nil) in round ${lastRefusal.round}`;
+  return [{ code: lastRefusal.code, detail: refusal }, waiting];
+}
+
+/** These record something that needs no remedy. */
+const isNotice = ({ code }: Cause): boolean =>
+  code === 'SIGN_STATE_ASSERTED' || code === 'old blocks';
+
+export function whyView(parts: NodeParts, options: WhyOptions): WhyView {
+  const { machine, standing, executor, signer } = parts;
+  const trouble = standing.trouble();
+  const validators = networkOf(executor.world()).validators.map(({ name, publicKey }) => ({
+    name,
+    isOwn: equalBytes(publicKey, signer.publicKey),
+  }));
+  const facts = { trouble, validators, blockTime: executor.at.parent.timeMs };
+  // The advice for other causes would have the node catch up, or give up its store.
+  const refusal = parts.refused.explain();
+  if (refusal !== undefined) {
+    const faults = [{ code: 'SAFETY_ALARM', detail: refusal }];
+    const diagnosis = diagnose({ ...facts, faults, absent: [], symptoms: [], notices: [] });
+    return { blocked: true, diagnosis, causes: faults };
+  }
+  const isStopped = trouble === 'cut off' || trouble === 'halted' || standing.isQuorumGone();
+  const blocked = isStopped || machine.why().round > 0;
+  const { barred, offline } = listCentresAway(parts);
+  const faults = [...listFaults(parts, options, blocked), ...barred];
   // Who has gone on by other rules is not missing.
-  const isVoting = blocked && parts.upgrades.fault === undefined;
-  causes.push(...absences(parts, isVoting), ...centresAway(parts));
-  causes.push(
+  const missing = listMissing(parts, blocked && parts.upgrades.fault === undefined);
+  const symptoms = [...listSymptoms(parts, trouble), ...offline];
+  const notices = [
     ...upgradeAhead(parts),
     ...explainSnapshotSync(parts),
-    ...oldBlocks(parts),
     ...unvotedText(parts),
     ...expiryText(parts),
-  );
-  if (why.lastRefusal !== undefined && trouble !== 'cut off')
-    causes.push({
-      code: why.lastRefusal.code,
-      detail: `this node voted for no block (nil) in round ${why.lastRefusal.round}`,
-    });
-  causes.push({
-    code: why.waitsFor,
-    detail:
-      why.waitsFor === 'work'
-        ? `idle: block ${why.height} will be made once there is something to put into it`
-        : `height ${why.height}, round ${why.round}, ${why.step}: ` +
-          `${why.votes} of ${formatCount(why.quorum, 'vote')}`,
+  ];
+  const diagnosis = diagnose({
+    ...facts,
+    // A late vote proves nothing while blocks come, or while the absent ones explain the halt.
+    absent: trouble === 'halted' && !standing.isQuorumGone() ? missing : standing.absent(),
+    faults: faults.filter((cause) => !isNotice(cause)),
+    symptoms,
+    notices: [...faults.filter(isNotice), ...notices],
   });
+  const causes = [
+    ...faults,
+    // A node that is cut off cannot tell who else is.
+    ...(trouble === 'cut off' ? [] : explainMissing(parts, missing)),
+    ...symptoms,
+    ...notices,
+    ...describeProgress(parts, trouble),
+  ];
   const advice = adviseUpgrade(executor.at.chain.version, parts.upgrades.next?.version);
-  return { blocked, causes, ...(advice && { notes: [{ code: 'rules', detail: advice }] }) };
+  const notes = advice === undefined ? {} : { notes: [{ code: 'rules', detail: advice }] };
+  return { blocked, diagnosis, causes, ...notes };
 }

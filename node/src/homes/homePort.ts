@@ -19,6 +19,7 @@ import type { Genesis } from '../../../state/src/genesis/genesis.js';
 import { KEYS } from '../../../state/src/schema.js';
 import { MARKETS } from '../../../state/src/tables/chain.js';
 import type { World } from '../../../state/src/world.js';
+import { resolveName } from '../health/peerNames.js';
 import { Invitations } from './invitations.js';
 import { recordSeenHeights } from '../backup/seenHeights.js';
 
@@ -63,7 +64,11 @@ export class HomePort implements HomeInvitations {
   }
 
   nodes(): readonly HomeNodeView[] {
-    return [this.own(), ...this.#options.others()];
+    const world = this.#options.world();
+    return [this.own(), ...this.#options.others()].map((node) => ({
+      ...node,
+      name: resolveName(world, node.publicKey as PublicKey, node.name),
+    }));
   }
 
   /** Throws CONFIG. */

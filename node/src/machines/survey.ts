@@ -5,7 +5,7 @@ import { encode } from '../../../core/src/codec/codec.js';
 import type { PublicKey } from '../../../core/src/ids.js';
 import type { NetworkView, Reach } from '../../../rpc/src/methods/networkForm.js';
 import { networkOf } from '../../../state/src/draw.js';
-import { ACCOUNTS, KEYS } from '../../../state/src/schema.js';
+import { peerNames } from '../health/peerNames.js';
 import { findSnapshotSync } from '../health/snapshotSync.js';
 import { probe } from '../net/libp2p/probe.js';
 import { MAX_ANNOUNCED, MAX_LINKS } from '../net/limits.js';
@@ -110,11 +110,10 @@ export class NetworkSurvey {
     const reports = await this.#collect();
     const world = parts.executor.world();
     const { centres, validators } = networkOf(world);
+    const nameOf = peerNames({ centres: [], validators: [] }, () => world);
     const members = [...centres, ...validators].map(({ publicKey }) => toHex(publicKey));
     const machines = [...new Set([...reports.keys(), ...members])].map((key) => {
       const isThis = ({ publicKey }: { readonly publicKey: PublicKey }) => toHex(publicKey) === key;
-      const account = world.get(KEYS, parseKey(key))?.account;
-      const label = account && world.get(ACCOUNTS, account)?.organisation;
       const known = key === transport.self ? directory.describeSelf() : directory.find(key);
       const links = listLinks(reports, key);
       const snapshotSync = reports.get(key)?.snapshotSync;
@@ -122,7 +121,7 @@ export class NetworkSurvey {
       const isOnline = reports.has(key) || links.length > 0;
       return {
         publicKey: parseKey(key),
-        name: [...validators, ...centres].find(isThis)?.name || label || key.slice(0, 8),
+        name: nameOf(key),
         isCentre: centres.some(isThis),
         isValidator,
         isOnline,

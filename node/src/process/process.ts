@@ -22,6 +22,7 @@ import { createLogger, type LogOptions } from '../health/log.js';
 import { createMetrics } from '../health/metrics.js';
 import type { Mates } from '../net/mates.js';
 import { MemoryNetwork } from '../net/memory.js';
+import { resolveName } from '../health/peerNames.js';
 import { countersOf, portLog, watchGauges } from '../health/observe.js';
 import { openFor } from './opening.js';
 import type { RunningParts } from '../parts.js';
@@ -147,6 +148,8 @@ interface Opened {
   readonly genesis: Genesis;
   readonly seed: Uint8Array;
   readonly log: Log;
+  /** For the log and the metrics. The chain's name replaces a placeholder once it is known. */
+  readonly own: { name: string };
 }
 
 async function openFiles(run: ProcessOptions): Promise<Opened> {
@@ -157,10 +160,13 @@ async function openFiles(run: ProcessOptions): Promise<Opened> {
   });
   const genesisFile = options.genesis ?? join(dataDir, 'genesis.json');
   const genesis = openGenesis(genesisFile, dataDir);
-  const log = portLog(createLogger({ name, level: logLevel, destination: run.logTo }));
+  const own = { name };
+  const log = portLog(
+    createLogger({ name: () => own.name, level: logLevel, destination: run.logTo }),
+  );
   for (const parameter of genesis.idle)
     log.warn({ parameter }, 'a genesis parameter has no effect');
-  return { run, genesisFile, genesis, seed: readSeed(run, genesis), log };
+  return { run, genesisFile, genesis, seed: readSeed(run, genesis), log, own };
 }
 
 /** Nodes of one chain find each other in this process. */
@@ -193,15 +199,16 @@ interface InProcess {
 }
 
 async function start(
-  { run, genesisFile, genesis, seed, log }: Opened,
+  { run, genesisFile, genesis, seed, log, own }: Opened,
   { mates, ending, steppedClock }: InProcess,
 ): Promise<Running> {
   const { options, version } = run;
   const { name, dataDir, listen, peers = [] } = options;
-  const metrics = createMetrics(name);
+  const metrics = createMetrics(() => own.name);
   const { host, port, exposed = false, hosts = [], others = [], origins = [] } = options.rpc;
-  const own = run.ownTokens === undefined ? [] : listOwnTokens(run.ownTokens);
-  const tokens = [...readTokens(options.rpc.tokens), ...own];
+  const tokens = readTokens(options.rpc.tokens).concat(
+    run.ownTokens ? listOwnTokens(run.ownTokens) : [],
+  );
   for (const doubt of doubtsOf(tokens)) log.warn({ option: 'rpc.tokens' }, doubt);
   const given: ServiceOptions = {
     name,
@@ -241,7 +248,8 @@ async function start(
   let current: RunningParts;
   const service = await startRestartable(given, ({ parts }) => {
     current = parts;
-    return watchGauges(metrics, parts);
+    followOwnName(parts, own);
+    return watchGauges(metrics, parts, options.role);
   });
   run.onStarted?.(seed, log);
   return {
@@ -249,6 +257,14 @@ async function start(
     getParts: () => current,
     close: () => stopWithin(service, STOP_LIMIT_MS),
   };
+}
+
+function followOwnName(parts: RunningParts, own: Opened['own']): void {
+  const update = (): void => {
+    own.name = resolveName(parts.executor.world(), parts.signer.publicKey, own.name);
+  };
+  update();
+  parts.committer.onFinal(update);
 }
 
 async function stopWithin(service: Pick<Service, 'close'>, limitMs: number): Promise<void> {

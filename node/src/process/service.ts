@@ -44,7 +44,11 @@ export async function startService(options: ServiceOptions): Promise<Service> {
   const workers = options.verifyWorkers ?? defaultWorkers();
   const verifier = createVerifier({ backend, workers });
   log.info({ signatures: backend.name, threads: workers }, 'signature verifier started');
-  const linkLog = new LinkLog(log, peerNames(genesis));
+  let started: NodeParts | undefined;
+  const linkLog = new LinkLog(
+    log,
+    peerNames(genesis, () => started?.executor.world()),
+  );
   const shared = new SharedSnapshot(options.dataDir, log);
   const mesh = new Mesh(options, peersOf(options));
   const guests = new MachineAdmission(options.dataDir, options.genesisText);
@@ -113,7 +117,7 @@ export async function startService(options: ServiceOptions): Promise<Service> {
   });
   // Threads and sockets would keep the process of a start that was refused.
   const parts = await orElse(starting, () => verifier.close());
-  shared.store = parts.store;
+  [started, shared.store] = [parts, parts.store];
   guests.attach(parts);
   if (links !== undefined) mesh.attach(parts, links.transport);
   const stopWatching = watchAdmissions(parts, links?.transport, options.peers);

@@ -31,6 +31,7 @@ import { rolesIn } from '../roles.js';
 import { createDroppedError } from '../store/retention.js';
 import { Snapshots } from '../snapshot/snapshots.js';
 import { findSnapshotSync } from '../health/snapshotSync.js';
+import { resolveName } from '../health/peerNames.js';
 import { whyView } from '../health/whyView.js';
 import { largest } from '../../../core/src/amount.js';
 
@@ -64,6 +65,9 @@ export function viewOf(parts: NodeParts, options: ViewOptions): NodeView {
     },
     upgrade: () => parts.upgrades.next,
     ...options,
+    get name() {
+      return resolveName(executor.world(), parts.signer.publicKey, options.name);
+    },
     // Validators come and go.
     get roles() {
       return rolesIn(networkOf(executor.world()), parts.signer.publicKey);

@@ -1,8 +1,11 @@
 // The file of tokens that the option rpc.tokens names: who may ask the node, and for what.
+import { randomBytes } from 'node:crypto';
+import { chownSync, statSync } from 'node:fs';
 import { z } from 'zod';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { parseJson } from '../../../core/src/jsonText.js';
 import { SCOPES, type TokenEntry } from '../../../rpc/src/server/access.js';
+import { replaceFile } from '../../../platform/src/directory.js';
 import { readTextFile } from '../../../platform/src/textFile.js';
 
 const tokensForm = z.array(
@@ -33,4 +36,25 @@ export function readTokens(path: string | undefined): readonly TokenEntry[] {
     return parsed.data.map(({ accounts, ...entry }) => (accounts ? { ...entry, accounts } : entry));
   const [issue] = parsed.error.issues;
   throw refuseTokens(path, `${issue?.path.join('.') ?? ''}: ${issue?.message ?? 'invalid value'}`);
+}
+
+const drawEntry = (...scopes: TokenEntry['scopes']): TokenEntry => ({
+  token: randomBytes(24).toString('hex'),
+  scopes,
+});
+
+/** The text of a new node's file: the operator's token, and one that only reads. */
+export const createTokensText = (): string =>
+  JSON.stringify([drawEntry('read', 'trade', 'operate'), drawEntry('read')]);
+
+/** Adds a token that only reads if the file has none. Throws CONFIG, STORE_WRITE. */
+export function provideReadToken(path: string): { token: string; isNew: boolean } {
+  const entries = readTokens(path);
+  const found = entries.find(({ scopes, accounts }) => scopes.join() === 'read' && !accounts);
+  if (found !== undefined) return { token: found.token, isNew: false };
+  const [added, { uid, gid }] = [drawEntry('read'), statSync(path)];
+  replaceFile(path, `${JSON.stringify([...entries, added], null, 2)}\n`);
+  // A file that root has replaced must stay readable for the node's user.
+  if (process.getuid?.() === 0) chownSync(path, uid, gid);
+  return { token: added.token, isNew: true };
 }

@@ -1,5 +1,4 @@
 // The two parts with which a node starts from a snapshot, and gets the history before it.
-import { networkOf } from '../../../state/src/draw.js';
 import { peerNames } from '../health/peerNames.js';
 import { HistoryCheck } from '../history/historyCheck.js';
 import type { Foundation, RunningParts } from '../parts.js';
@@ -22,7 +21,7 @@ export function createSnapshotParts(
     if (step !== 'idle' && opened.height !== height) opened = { height, atMs: nowMs };
     return isSyncing() || (step !== 'idle' && nowMs - opened.atMs < DECIDING_MS);
   };
-  const nameOf = peerNames(options.genesis, () => networkOf(base.executor.world()));
+  const nameOf = peerNames(options.genesis, () => base.executor.world());
   const needs = { links, pulse, nameOf, isBusy, ...base, ...options };
   const isOn = options.snapshotSync === true || hasRetention(base.executor);
   return {

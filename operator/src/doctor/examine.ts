@@ -174,18 +174,20 @@ async function chainAndMachine(subject: Subject): Promise<Examined> {
     ...memoryFindings(homes, memoryBytes(), running?.layout ?? genesis.layout),
     ...(speed === undefined ? [] : speedFindings(speed, genesis, homes)),
   ];
+  const isShort = running?.why.diagnosis?.cause?.code === 'missing';
   const machine = [
     ...(speed === undefined ? [] : [speedLine(speed)]),
     ...(disk === undefined ? [] : [diskLine(disk)]),
     clockLine(clock),
   ];
   return {
-    name: options?.name ?? genesis.name,
+    name: running?.status.name ?? options?.name ?? genesis.name,
     isRunning: running !== undefined,
     findings: worstFirst(findings),
     notes: [...listNotes(subject), ...listDateNotes(options, seats.length)],
     lines: [
-      `chain    ${communityLine(seats, consensus)}`,
+      // While validators are missing, a finding says how many more may fail.
+      ...(isShort ? [] : [`chain    ${communityLine(seats, consensus)}`]),
       ...(running?.network ? [`network  ${formatEnglish(running.network.summary)}`] : []),
       `machine  ${machine.join('; ')}`,
       ...(genesis.rate > 1 ? [rateLine(genesis)] : []),

@@ -11,7 +11,7 @@ type Port = SurveyedMachine['peerPort'];
 export interface NetworkVerdict {
   readonly survivesAny: boolean;
   readonly summary: Explanation;
-  /** Validators that are too few, off or held back. `why` and the other checks report these too. */
+  /** Too few validators. The node's diagnosis names those that are missing. */
   readonly validatorAdvice: readonly Explanation[];
   /** Addresses, ports and programs. */
   readonly linkAdvice: readonly Explanation[];
@@ -20,18 +20,10 @@ export interface NetworkVerdict {
 const joinNames = (machines: Machines): string => machines.map(({ name }) => name).join(', ');
 const isUsable = (port: Port): boolean => port !== null && port.reach !== 'unreachable';
 
-function adviseOnValidators(machines: Machines): readonly Explanation[] {
-  const validators = machines.filter(({ isValidator }) => isValidator);
-  const offline = validators.filter(({ isOnline }) => !isOnline);
-  const held = validators.filter(({ hold }) => hold !== null);
-  return [
-    ...(validators.length < MIN_TOLERANT_SET ? [explain('errors.network.fewValidators')] : []),
-    ...(offline.length > 0
-      ? [explain('errors.network.offline', { names: joinNames(offline) })]
-      : []),
-    ...(held.length > 0 ? [explain('errors.network.held', { names: joinNames(held) })] : []),
-  ];
-}
+const adviseOnValidators = (machines: Machines): readonly Explanation[] =>
+  machines.filter(({ isValidator }) => isValidator).length < MIN_TOLERANT_SET
+    ? [explain('errors.network.fewValidators')]
+    : [];
 
 function adviseOnPorts({ name, peerPort, homesPort }: SurveyedMachine): readonly Explanation[] {
   return [peerPort, homesPort].flatMap((one) => {
@@ -48,7 +40,12 @@ function adviseOnLinks(machines: Machines, survivesAny: boolean): readonly Expla
   const isScarce =
     online.filter(({ peerPort }) => isUsable(peerPort)).length < 2 ||
     online.filter(({ homesPort }) => isUsable(homesPort)).length === 1;
-  const needsAddress = !survivesAny && isScarce && online.length > 1 && closed.length > 0;
+  // A validator that is off may be the machine that accepts the others.
+  const isComplete = machines.every(
+    ({ isOnline, isValidator, isCentre }) => isOnline || !(isValidator || isCentre),
+  );
+  const needsAddress =
+    isComplete && !survivesAny && isScarce && online.length > 1 && closed.length > 0;
   return [
     ...online.flatMap(adviseOnPorts),
     ...(needsAddress ? [explain('errors.network.needsAddress', { names: joinNames(closed) })] : []),

@@ -5,6 +5,7 @@ import { MIN_TOLERANT_SET } from '../../../core/src/validators.js';
 import { formatEnglish } from '../../../messages/src/explainedError.js';
 import { addressIn, connectTo } from '../connection/client.js';
 import type { Seat } from './community.js';
+import { readDiagnosis } from './diagnosis.js';
 import { type Finding, fault, warning } from './finding.js';
 import { judgeNetwork, type NetworkVerdict } from './network.js';
 import { DAY_MS } from '../../../core/src/time.js';
@@ -74,9 +75,6 @@ function computeKeptDays({ days, due, hold, firstTime }: NodeRetention): number 
   return Number(days) + Math.max(0, heldMs) / DAY_MS;
 }
 
-/** These say what the node waits for, and what is ahead: nothing is wrong with either. */
-const QUIET: ReadonlySet<string> = new Set(['upgrade', 'work']);
-
 const BUGS = new Set(['PERIOD_PARKED', 'MARKET_PAUSED', 'OWN_FAULT', 'STEP_SUCCEEDS']);
 const BUG_NEXT = 'delete nothing; see docs/operators/parked-periods.md';
 
@@ -113,15 +111,14 @@ function listNetworkFindings({ network, seats }: Running): readonly Finding[] {
   );
 }
 
-function listChainFindings({ status, why }: Running): readonly Finding[] {
-  const isWell = !why.blocked && status.degraded.length === 0 && status.trouble === undefined;
-  // The last cause is what the node waits for now.
-  const causes = why.causes.slice(0, -1).filter(({ code }) => !QUIET.has(code));
-  if (isWell && causes.length === 0) return [];
-  const weigh = why.blocked ? fault : warning;
-  const next = 'see docs/operators/troubleshooting.md';
-  if (causes.length === 0) return [weigh('running', 'the chain is not producing blocks', next)];
-  return causes.map(({ code, detail }) =>
-    weigh('running', `${code}: ${detail}`, BUGS.has(code) ? BUG_NEXT : next),
-  );
+/** The first cause also names the state. An upgrade that is ahead is no fault. */
+function listChainFindings({ why }: Running): readonly Finding[] {
+  const { isStopped, summary, causes } = readDiagnosis(why);
+  return causes
+    .filter(({ code }) => code !== 'upgrade')
+    .map(({ code, detail }, index) => {
+      const next = BUGS.has(code) ? BUG_NEXT : 'see docs/operators/troubleshooting.md';
+      if (index > 0) return warning('running', `${code}: ${detail}`, next);
+      return (isStopped ? fault : warning)('running', `${code}: ${detail} (${summary})`, next);
+    });
 }

@@ -3,6 +3,7 @@ import { z } from 'zod';
 import { LAYOUTS } from '../../../core/src/sheets.js';
 import { centresOf } from '../../../state/src/centres/turns.js';
 import { findLayout } from '../../../state/src/sheets/layout.js';
+import { cause, diagnosis } from './diagnosisForm.js';
 import { bytes, count, flag, hash, integer, list, signed, stated, text } from './forms.js';
 import { method } from './method.js';
 import { networkResult, snapshotSync } from './networkForm.js';
@@ -176,16 +177,12 @@ export const nodeMethods = {
   }),
   node_why: method({
     scope: 'read',
-    summary: 'Explains why no blocks are being made.',
+    summary: "Diagnoses the chain's state, and explains why no blocks are being made.",
     params: none,
     result: stated({
       blocked: flag('whether block production has stopped'),
-      causes: list(
-        z.object({
-          code: text('code of the cause: see errors.md'),
-          detail: text('human-readable explanation'),
-        }),
-      ),
+      diagnosis: diagnosis.optional(),
+      causes: list(cause).describe('everything found, of which one outage can give several'),
       notes: list(
         z.object({ code: text('subject of the note'), detail: text('human-readable explanation') }),
       )

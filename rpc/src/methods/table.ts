@@ -52,6 +52,7 @@ import { sealMethods } from './seals.js';
 import { sessionMethods } from './session.js';
 import { settlementMethods } from './settlement.js';
 import { sharingMethods } from './sharing.js';
+import { signerMethods } from './signers.js';
 import { signatureMethods } from './signatures.js';
 import { tallyMethods } from './tallies.js';
 import { totalsMethods } from './totals.js';
@@ -65,6 +66,7 @@ const called = {
   ...nodeMethods,
   ...registerCopyMethods,
   ...blockMethods,
+  ...signerMethods,
   ...chainEventMethods,
   ...chainMethods,
   ...changeMethods,

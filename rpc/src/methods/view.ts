@@ -20,6 +20,7 @@ import type { World } from '../../../state/src/world.js';
 import type { LiveBatch } from '../../../core/src/liveReadings.js';
 import type { Pace } from '../server/budget.js';
 import type { HomeInvitations } from './invitationForm.js';
+import type { Cause, Diagnosis } from './diagnosisForm.js';
 import type { NetworkView, SnapshotSyncView } from './networkForm.js';
 import type { TradeFact } from './tradeKinds.js';
 
@@ -71,7 +72,8 @@ export interface CommitteeView {
 
 export interface WhyView {
   readonly blocked: boolean;
-  readonly causes: readonly { readonly code: string; readonly detail: string }[];
+  readonly diagnosis: Diagnosis;
+  readonly causes: readonly Cause[];
   /** Advice that is no fault. */
   readonly notes?: WhyView['causes'];
 }

@@ -63,6 +63,7 @@ export function callsOf(view: NodeView, meterNumber: string): Readonly<Record<Me
     node_registerCopies: [{}],
     node_registerCopyPiece: [],
     node_why: [{}],
+    chain_signers: [{}],
     node_compareClock: [{ time: '0' }],
     chain_header: both(ofHeights, { raw: true }),
     chain_block: both(ofHeights, { raw: true }),

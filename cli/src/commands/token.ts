@@ -1,0 +1,40 @@
+// `busbar token`: prints an access token that only reads, for Prometheus and other monitors.
+import { type Command, Option } from 'commander';
+import { ProtocolError } from '../../../core/src/errors.js';
+import { loadOptions } from '../../../node/src/config.js';
+import { provideReadToken } from '../../../node/src/query/tokens.js';
+import { printJson, printLine, printDiagnostic } from '../../../platform/src/print.js';
+
+interface TokenOptions {
+  readonly dir?: string;
+  readonly json?: boolean;
+}
+
+const HELP = `
+The token has the scope read and no other: it sends no transaction and operates nothing. It is in
+the node's file of tokens. If that file has none, the command adds one, which the node accepts after
+its next start.
+
+Example:
+  $ busbar token > token`;
+
+function printToken({ dir, json }: TokenOptions): void {
+  if (dir === undefined) throw new ProtocolError('USAGE', "give the node's folder with --dir");
+  const { tokens } = loadOptions(dir).rpc;
+  if (tokens === undefined)
+    throw new ProtocolError('CONFIG', `${dir}: node.toml names no file of tokens; set rpc.tokens`);
+  const { token, isNew } = provideReadToken(tokens);
+  if (json === true) printJson({ token, needsRestart: isNew });
+  else printLine(token);
+  if (isNew && json !== true)
+    printDiagnostic(`The token was added to ${tokens}: restart the node.`);
+}
+
+export function register(program: Command): void {
+  program
+    .command('token')
+    .addOption(new Option('--dir <dir>', "the node's folder").env('BUSBAR_DIR'))
+    .option('--json', 'one JSON document on stdout')
+    .addHelpText('after', HELP)
+    .action(printToken);
+}

@@ -1,0 +1,34 @@
+// A node's diagnosis for people: `why`, `doctor` and a validator's alerts all print these words.
+import { convertTimes } from '../../../client/src/timeZone.js';
+import type { ResultOf } from '../../../rpc/src/client/typedClient.js';
+import { addGivenName } from '../givenNames.js';
+
+type Why = ResultOf<'node_why'>;
+
+export interface ReadDiagnosis {
+  readonly isStopped: boolean;
+  readonly summary: string;
+  /** The one cause, if there is any, and then what is independent of it. Times are local. */
+  readonly causes: Why['causes'];
+}
+
+function localise({ code, detail }: Why['causes'][number]): Why['causes'][number] {
+  const { timeZone } = Intl.DateTimeFormat().resolvedOptions();
+  const named = detail.replace(/\bmachine-\d+\b/g, addGivenName);
+  return { code, detail: convertTimes(named, timeZone) };
+}
+
+/** A node of release 0.9.0 or earlier has no diagnosis, and ends its causes with what it awaits. */
+export function readDiagnosis({ diagnosis, blocked, causes }: Why): ReadDiagnosis {
+  if (diagnosis === undefined) {
+    const summary = blocked ? 'no block is being made' : 'blocks are being made';
+    return {
+      isStopped: blocked,
+      summary,
+      causes: causes.length > 1 ? causes.slice(0, -1) : blocked ? causes : [],
+    };
+  }
+  const { state, summary, cause, others } = diagnosis;
+  const isStopped = state === 'halted' || state === 'cut off';
+  return { isStopped, summary, causes: [...(cause ? [cause] : []), ...others].map(localise) };
+}
