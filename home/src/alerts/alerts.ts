@@ -9,10 +9,11 @@ import { readSettings } from '../folder/settings.js';
 import { Board, type Due, type Kept, keptForm } from './board.js';
 import { isInvoiced } from '../money/invoiced.js';
 import { type Balance, balanceWarning } from '../money/lasts.js';
-import { CONDITION_NAMES, CONDITIONS } from '../../../client/src/conditions.js';
+import { CONDITION_NAMES } from '../../../client/src/conditions.js';
 import { followMqttSettings } from './homeAssistant/follow.js';
 import type { Sources } from './homeAssistant/figures.js';
 import { oneLine } from './message.js';
+import { ALERTS, type AlertName } from './owner.js';
 import { send } from './send.js';
 import { type AlertSettings, WAYS, type WayName } from './settings.js';
 import { convertTimes } from '../../../client/src/timeZone.js';
@@ -80,7 +81,8 @@ export function startAlerts(options: StartOptions): RunningAlerts {
   const watch = balanceWatch(options);
   const timer = setInterval(watch, BALANCE_EVERY_MS).unref();
   watch();
-  const listStanding = (): ConditionName[] => [...alerts.standing.keys()];
+  const listStanding = (): ConditionName[] =>
+    CONDITION_NAMES.filter((name) => alerts.standing.has(name));
   const leave = sources && followMqttSettings({ dir, account, events, sources, listStanding });
   return {
     look: () => alerts.look(),
@@ -134,7 +136,7 @@ export class Alerts {
   }
 
   /** Free to call whenever it is known; `text` says what happened and what to do. */
-  note(condition: ConditionName, isOn: boolean, text: string): void {
+  note(condition: AlertName, isOn: boolean, text: string): void {
     const nowMs = this.#now();
     this.#board.note(condition, { isOn, text: oneLine(text), nowMs });
     void this.look();
@@ -146,7 +148,7 @@ export class Alerts {
   }
 
   /** What stands, with its words. */
-  get standing(): ReadonlyMap<ConditionName, string> {
+  get standing(): ReadonlyMap<AlertName, string> {
     return this.#board.standing;
   }
 
@@ -221,7 +223,7 @@ export class Alerts {
 }
 
 const wordsOf = ({ condition, isOn }: Due): string =>
-  `${isOn ? '' : 'resolved: '}${CONDITIONS[condition].title}`;
+  `${isOn ? '' : 'resolved: '}${ALERTS[condition].title}`;
 
 /** In the words of a server, for a log or a terminal. */
 export const reasonOf = (error: unknown): string =>

@@ -4,10 +4,10 @@
 // does not answer is asked less and less often, and learns then how things are by that time.
 // Time is told: ms that never go back.
 import { z } from 'zod';
-import type { ConditionName } from '../../../client/src/events.js';
-import { CALM_MS, CONDITION_NAMES, CONDITIONS } from '../../../client/src/conditions.js';
+import { CALM_MS } from '../../../client/src/conditions.js';
+import { ALERT_NAMES, ALERTS, type AlertName } from './owner.js';
 
-const conditionForm = z.enum(CONDITION_NAMES);
+const conditionForm = z.enum(ALERT_NAMES);
 
 /** What outlives the program. */
 export const keptForm = z.object({
@@ -20,7 +20,7 @@ export type Kept = z.output<typeof keptForm>;
 
 export interface Due {
   readonly way: string;
-  readonly condition: ConditionName;
+  readonly condition: AlertName;
   readonly isOn: boolean;
   readonly text: string;
 }
@@ -36,27 +36,27 @@ const FIRST_PAUSE_MS = 60_000;
 const LONGEST_PAUSE_MS = 3_600_000;
 
 export class Board {
-  readonly #noted = new Map<ConditionName, Noted>();
-  readonly #standing: Map<ConditionName, string>;
-  readonly #told: Map<string, Set<ConditionName>>;
+  readonly #noted = new Map<AlertName, Noted>();
+  readonly #standing: Map<AlertName, string>;
+  readonly #told: Map<string, Set<AlertName>>;
   /** Words for what is over. */
-  readonly #endings = new Map<ConditionName, string>();
+  readonly #endings = new Map<AlertName, string>();
   readonly #pauses = new Map<string, { readonly untilMs: number; readonly pauseMs: number }>();
 
   constructor({ standing, told }: Kept = { standing: {}, told: {} }) {
-    this.#standing = new Map(Object.entries(standing) as [ConditionName, string][]);
+    this.#standing = new Map(Object.entries(standing) as [AlertName, string][]);
     this.#told = new Map(Object.entries(told).map(([way, names]) => [way, new Set(names)]));
   }
 
   /** The same again, with whatever words, changes nothing but the words. */
-  note(condition: ConditionName, { isOn, text, nowMs }: Noting): void {
+  note(condition: AlertName, { isOn, text, nowMs }: Noting): void {
     const before = this.#noted.get(condition);
     const sinceMs = before?.isOn === isOn ? before.sinceMs : nowMs;
     this.#noted.set(condition, { isOn, sinceMs, text });
   }
 
   /** Makes a standing condition due again. A channel that has not sent the old text gets both. */
-  renew(condition: ConditionName, text: string): void {
+  renew(condition: AlertName, text: string): void {
     const old = this.#standing.get(condition);
     if (old === undefined) return;
     const channels = [...this.#told.values()];
@@ -69,7 +69,7 @@ export class Board {
   settle(nowMs: number): boolean {
     let changed = false;
     for (const [condition, { isOn, sinceMs, text }] of this.#noted) {
-      const holdMs = isOn ? CONDITIONS[condition].afterMs : CALM_MS;
+      const holdMs = isOn ? ALERTS[condition].afterMs : CALM_MS;
       if (isOn === this.#standing.has(condition) || nowMs - sinceMs < holdMs) continue;
       if (isOn) this.#standing.set(condition, text);
       else this.#standing.delete(condition);
@@ -80,7 +80,7 @@ export class Board {
   }
 
   /** What stands, for people who look. */
-  get standing(): ReadonlyMap<ConditionName, string> {
+  get standing(): ReadonlyMap<AlertName, string> {
     return this.#standing;
   }
 
@@ -96,7 +96,7 @@ export class Board {
   due(way: string, nowMs: number): readonly Due[] {
     if (nowMs < (this.#pauses.get(way)?.untilMs ?? nowMs)) return [];
     const known = this.#told.get(way);
-    return CONDITION_NAMES.flatMap((condition) => {
+    return ALERT_NAMES.flatMap((condition) => {
       const isOn = this.#standing.has(condition);
       if (isOn === (known?.has(condition) ?? false)) return [];
       if ((this.#noted.get(condition)?.isOn ?? isOn) !== isOn) return [];

@@ -1,18 +1,17 @@
 // What a person reads. Words may come from others (names, answers of servers): they stay text, on
 // one line, wherever they end up.
-import type { ConditionName } from '../../../client/src/events.js';
-import { CONDITIONS } from '../../../client/src/conditions.js';
+import { ALERTS, type AlertName } from './owner.js';
 
 export interface Message {
   /** Name of the home. */
   readonly home: string;
   readonly account: string;
   /** `test`: sent by hand, to see whether it arrives. */
-  readonly about: ConditionName | 'test';
+  readonly about: AlertName | 'test';
   readonly isOn: boolean;
   readonly text: string;
   /** Conditions that stand, this one included. */
-  readonly standing: readonly ConditionName[];
+  readonly standing: readonly AlertName[];
 }
 
 const MAX_TEXT = 500;
@@ -25,7 +24,7 @@ export const oneLine = (text: string): string =>
     .slice(0, MAX_TEXT);
 
 export function subjectOf({ home, about, isOn }: Message): string {
-  const title = about === 'test' ? 'Test alert' : CONDITIONS[about].title;
+  const title = about === 'test' ? 'Test alert' : ALERTS[about].title;
   return oneLine(`Busbar ${oneLine(home)}: ${isOn ? '' : 'resolved: '}${title}`);
 }
 

@@ -4,6 +4,7 @@ import { readTrust } from './certificate.js';
 import { announceProblems, nameTopics } from './homeAssistant/discovery.js';
 import { lineOf, type Message } from './message.js';
 import { type MqttServer, publish } from './mqttClient.js';
+import { isNodeFolder } from './owner.js';
 import { type AlertSettings, readSecret } from './settings.js';
 import { SEND_MS } from './webhook.js';
 
@@ -22,7 +23,8 @@ export async function sendMqtt(
   settings: MqttSettings,
 ): Promise<void> {
   const { home, account, about, isOn, standing } = message;
-  const announced = announceProblems({ home, account, prefix: settings.discovery }, standing);
+  const device = { home, account, prefix: settings.discovery, isNode: isNodeFolder(dir) };
+  const announced = announceProblems(device, standing);
   await publish({ ...readServer(dir, settings), timeoutMs: SEND_MS }, [
     // A failure would repeat a delivered alert for ever. The running home reports these denials.
     ...announced.map((one) => ({ ...one, isOptional: about !== 'test' })),

@@ -1,8 +1,7 @@
 // Sends a test message through an alert channel, for the command and the web UI.
 import { ProtocolError } from '../../../core/src/errors.js';
-import { readSettings } from '../folder/settings.js';
 import { reasonOf, standingIn } from './alerts.js';
-import { CONDITION_NAMES } from '../../../client/src/conditions.js';
+import { ALERT_NAMES, isNodeFolder, readOwner } from './owner.js';
 import { send } from './send.js';
 import type { WayName } from './settings.js';
 
@@ -18,7 +17,7 @@ export async function sendTestAlert(
   account: string,
   way: WayName,
 ): Promise<TestOutcome> {
-  const { name, alerts = {} } = readSettings(dir);
+  const { name, alerts } = readOwner(dir);
   if (alerts[way] === undefined)
     throw new ProtocolError('CONFIG', `the alert channel ${way} is not set up: set it up first`);
   const standing = standingIn(dir);
@@ -27,8 +26,8 @@ export async function sendTestAlert(
     account,
     about: 'test',
     isOn: true,
-    text: 'This is a test: alerts from this home reach you',
-    standing: CONDITION_NAMES.filter((condition) => standing[condition] !== undefined),
+    text: `This is a test: alerts from this ${isNodeFolder(dir) ? 'machine' : 'home'} reach you`,
+    standing: ALERT_NAMES.filter((condition) => standing[condition] !== undefined),
   } as const;
   try {
     await send(message, way, { dir, settings: alerts });

@@ -5,9 +5,15 @@ import { join } from 'node:path';
 import type { z } from 'zod';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { writeDurably } from '../folder/durable.js';
-import { readSettings, writeSettings } from '../folder/settings.js';
 import { readCertificates } from './certificate.js';
-import { alertsForm, secretFile, type WayName, writeSecret } from './settings.js';
+import { readOwner, writeChannels } from './owner.js';
+import {
+  type AlertSettings,
+  alertsForm,
+  secretFile,
+  type WayName,
+  writeSecret,
+} from './settings.js';
 
 export type AlertChange = z.input<typeof alertsForm>;
 
@@ -35,8 +41,7 @@ function copyCertificate(dir: string, way: WayName, from: string): string {
 /** Throws USAGE, FILE_FORMAT, STORE_WRITE. */
 export function setUpAlerts(dir: string, change: AlertChange, secret: string | undefined): void {
   checkAlerts(change);
-  const settings = readSettings(dir);
-  const alerts = { ...settings.alerts, ...change };
+  const alerts = { ...readOwner(dir).alerts, ...change } as AlertSettings;
   for (const way of Object.keys(change) as WayName[]) {
     if (secret === undefined) forgetSecret(dir, way);
     else writeSecret(dir, way, secret);
@@ -45,13 +50,12 @@ export function setUpAlerts(dir: string, change: AlertChange, secret: string | u
     const certificateFile = copyCertificate(dir, way, given.certificateFile);
     Object.assign(alerts, { [way]: { ...given, certificateFile } });
   }
-  writeSettings(dir, { ...settings, alerts });
+  writeChannels(dir, alerts);
 }
 
 export function dropAlerts(dir: string, way: WayName): void {
-  const settings = readSettings(dir);
-  const { [way]: _dropped, ...alerts } = settings.alerts ?? {};
-  writeSettings(dir, { ...settings, alerts });
+  const { [way]: _dropped, ...alerts } = readOwner(dir).alerts;
+  writeChannels(dir, alerts);
   forgetSecret(dir, way);
   rmSync(join(dir, nameCertificate(way)), { force: true });
 }

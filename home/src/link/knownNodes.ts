@@ -51,7 +51,9 @@ export function readNodes(dir: string): readonly HomeNode[] {
 /** Stores what a node has answered to `home_nodes`, and returns it. Throws STORE_WRITE. */
 export function learnNodes(dir: string, answer: unknown): readonly HomeNode[] {
   const [told, before] = [parseNodes(answer), readLearned(dir)];
-  if (told.every((node) => before.some((known) => isSameNode(known, node)))) return told;
+  const isKnown = (node: HomeNode): boolean =>
+    before.some((known) => isSameNode(known, node) && known.name === node.name);
+  if (told.every(isKnown)) return told;
   const others = before.filter(({ publicKey }) => !told.some((one) => one.publicKey === publicKey));
   writeJsonDurably(homePaths(dir).nodes, [...told, ...others].slice(0, MAX_LEARNED_NODES));
   return told;

@@ -5,12 +5,12 @@ import { join, resolve } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { readCertificates } from '../alerts/certificate.js';
+import { readOwner } from '../alerts/owner.js';
 import { sendTestAlert } from '../alerts/sendTest.js';
 import { type AlertSettings, readSecret, secretFile, WAYS } from '../alerts/settings.js';
 import { checkAlerts, dropAlerts, setUpAlerts } from '../alerts/setUp.js';
 import { webAddress } from '../alerts/webhook.js';
 import { writeDurably } from '../folder/durable.js';
-import { readSettings } from '../folder/settings.js';
 import type { AlertChannel } from './householdMethods.js';
 import type { SetupKeeper } from './methods.js';
 import { requireBroker, type SetupOptions } from './setup.js';
@@ -74,7 +74,7 @@ function storeUpload(dir: string, certificate: string): string {
 
 function setChannel(dir: string, asked: Asked): void {
   const { channel, certificate } = asked;
-  const { alerts = {} } = readSettings(dir);
+  const { alerts } = readOwner(dir);
   const fields = describeChannel(asked, alerts);
   checkAlerts({ [channel]: fields });
   const isSame = isSameRecipient(asked, alerts);
@@ -95,7 +95,7 @@ export function createAlertMethods(
 ): Pick<SetupKeeper, AlertMethod> {
   const { dir } = options;
   const show = () => ({
-    channels: listChannels(readSettings(dir).alerts ?? {}),
+    channels: listChannels(readOwner(dir).alerts),
     broker: options.broker?.server ?? null,
   });
   return {

@@ -1,10 +1,9 @@
 // The home as a device of Home Assistant's MQTT discovery (docs/households/home-assistant.md). Two
 // documents describe the one device, because `busbar home alerts test` publishes that of the
 // problems without a running home, and must not remove the other entities.
-import type { ConditionName } from '../../../../client/src/events.js';
-import { CONDITION_NAMES, CONDITIONS } from '../../../../client/src/conditions.js';
 import { oneLine } from '../message.js';
 import type { Publication } from '../mqttClient.js';
+import { ALERTS, type AlertName, listAlertNames } from '../owner.js';
 import type { Figures } from './figures.js';
 
 export interface Device {
@@ -13,6 +12,8 @@ export interface Device {
   readonly account: string;
   /** The topic below which Home Assistant looks for devices. */
   readonly prefix: string;
+  /** A node keeps no connection to the broker, so it cannot report whether it is available. */
+  readonly isNode?: boolean;
 }
 
 type Topics = Readonly<Record<'state' | 'message' | 'figures' | 'availability' | 'pause', string>>;
@@ -33,7 +34,8 @@ const retain = (topic: string, value: object): Publication => ({
 });
 
 /** Each component shows the field of its own name in the JSON of `topic`. */
-function describeDevice({ home, account }: Device, topic: string, components: Components): object {
+function describeDevice(device: Device, topic: string, components: Components): object {
+  const { home, account, isNode } = device;
   const entries = Object.entries(components).map(([key, component]) => [
     key,
     {
@@ -45,7 +47,7 @@ function describeDevice({ home, account }: Device, topic: string, components: Co
   return {
     device: { identifiers: [`busbar_${account}`], name: oneLine(`Busbar ${home}`) },
     origin: { name: 'busbar' },
-    availability_topic: nameTopics(account).availability,
+    ...(isNode !== true && { availability_topic: nameTopics(account).availability }),
     state_topic: topic,
     components: Object.fromEntries(entries),
   };
@@ -53,15 +55,16 @@ function describeDevice({ home, account }: Device, topic: string, components: Co
 
 export function announceProblems(
   device: Device,
-  standing: readonly ConditionName[],
+  standing: readonly AlertName[],
 ): readonly Publication[] {
   const { account, prefix } = device;
   const { state } = nameTopics(account);
-  const sensors = CONDITION_NAMES.map((name) => [
+  const names = listAlertNames(device.isNode === true);
+  const sensors = names.map((name) => [
     name,
-    { platform: 'binary_sensor', device_class: 'problem', name: CONDITIONS[name].title },
+    { platform: 'binary_sensor', device_class: 'problem', name: ALERTS[name].title },
   ]);
-  const states = CONDITION_NAMES.map((name) => [name, standing.includes(name) ? 'ON' : 'OFF']);
+  const states = names.map((name) => [name, standing.includes(name) ? 'ON' : 'OFF']);
   const config = describeDevice(device, state, Object.fromEntries(sensors));
   return [
     retain(`${prefix}/device/busbar_${account}/config`, config),
