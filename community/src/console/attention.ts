@@ -13,7 +13,8 @@ import { listSuspended } from '../mandates/mandate.js';
 import { listAlarmReports } from '../members/alarms.js';
 import { listJoinRequests } from '../members/invitations.js';
 import { listSilentMeters } from '../meterChecks/silent.js';
-import { listMachines } from '../neighbours/machines.js';
+import { type Diagnosis, findNodeFault } from '../neighbours/diagnosis.js';
+import { listMachines, type Machine } from '../neighbours/machines.js';
 import { needsReconciling } from '../prepaid/agreement.js';
 import { summariseBalances } from '../prepaid/balances.js';
 import { readCommunity } from '../register/community.js';
@@ -21,7 +22,7 @@ import { summariseData } from '../sharing/completeness.js';
 import { countMembers } from '../register/members.js';
 import { findSettings } from '../register/settings.js';
 import type { Office } from '../register/office.js';
-import { isClockCode, isWaitingForDate } from '../register/trustedDate.js';
+import { isWaitingForDate } from '../register/trustedDate.js';
 import { listTroubledTies } from './tieOverview.js';
 import { findExpiryDelay } from './retention.js';
 
@@ -45,6 +46,8 @@ export interface Attention {
   readonly names: readonly string[];
   /** The oldest billing run that is concerned. */
   readonly run?: number;
+  /** With `halted`, `degraded` or `offline`: the node's state and its one cause. */
+  readonly diagnosis?: Diagnosis;
 }
 
 /** A count, a yes or no, or what is concerned. */
@@ -56,7 +59,23 @@ const MAX_NAMES = 5;
 /** A running console backs up at least weekly. */
 const OLD_BACKUP_MS = 8 * DAY_MS;
 
-async function inspectChain(office: Office): Promise<Findings> {
+function chooseKind({ state, cause }: Diagnosis): AttentionKind {
+  if (state !== 'degraded') return 'halted';
+  return cause?.code === 'missing' ? 'offline' : 'degraded';
+}
+
+/** One outage is one entry, so machines that are offline have their own only without a fault. */
+function inspectNode(fault: Diagnosis | null, machines: readonly Machine[]): Findings {
+  const offline = machines.filter(({ isOnline }) => !isOnline);
+  if (fault === null) return { offline };
+  const kind = chooseKind(fault);
+  if (kind === 'halted') return { halted: true };
+  if (kind === 'offline') return { offline: offline.length > 0 ? offline : true };
+  const causes = [fault.cause ?? [], fault.others].flat();
+  return { degraded: causes.map(({ code }) => ({ name: code })) };
+}
+
+async function inspectChain(office: Office, fault: Diagnosis | null): Promise<Findings> {
   const [status, parked, machines, votes, joinRequests, silent, ties] = await Promise.all([
     office.client.call('node_status', {}),
     office.client.call('market_parked', {}),
@@ -69,7 +88,6 @@ async function inspectChain(office: Office): Promise<Findings> {
   const { homes } = await summariseBalances(office);
   // The overview asks about the date by itself, so what only follows from the date is left out.
   const awaitsDate = isWaitingForDate(office.register, status);
-  const isSoleValidator = machines.every(({ isOwn, isValidator }) => isOwn || !isValidator);
   return {
     ...(awaitsDate && { oldBackup: false }),
     alarms: await listAlarmReports(office),
@@ -77,13 +95,8 @@ async function inspectChain(office: Office): Promise<Findings> {
     lowBalance: homes.filter(({ cents }) => cents > 0n),
     points: await needsReconciling(office),
     retention: (await findExpiryDelay(office)) !== undefined,
-    halted: status.trouble !== undefined && !(awaitsDate && isSoleValidator),
-    // That code only records a restore, and asks nothing of the operator.
-    degraded: status.degraded
-      .filter((name) => name !== 'BACKUP_FAILING' && !isClockCode(name))
-      .flatMap((name) => (name === 'SIGN_STATE_ASSERTED' ? [] : { name })),
     parked: parked.periods.length,
-    offline: machines.filter(({ isOnline }) => !isOnline),
+    ...inspectNode(fault, machines),
     votes: votes.filter(({ ownVote, place }) => !ownVote && place !== 'nowhere').length,
     joinRequests,
     ties,
@@ -125,13 +138,18 @@ function inspectRegister(office: Office, unsent: readonly UnsentLetter[]): Findi
 
 export async function listAttention(office: Office): Promise<Attention[]> {
   const unsent = listUnsent(office.register);
-  const findings = { ...inspectRegister(office, unsent), ...(await inspectChain(office)) };
+  const fault = await findNodeFault(office);
+  const findings = { ...inspectRegister(office, unsent), ...(await inspectChain(office, fault)) };
   return ATTENTION_KINDS.flatMap((kind) => {
     const found = findings[kind] ?? 0;
     const isList = typeof found === 'object';
     const count = isList ? found.length : Number(found);
     const names = isList ? found.slice(0, MAX_NAMES).map(({ name }) => name) : [];
     const oldest = kind === 'unsent' && unsent[0];
-    return count === 0 ? [] : [{ kind, count, names, ...(oldest && { run: oldest.run }) }];
+    const details = {
+      ...(oldest && { run: oldest.run }),
+      ...(fault && chooseKind(fault) === kind && { diagnosis: fault }),
+    };
+    return count === 0 ? [] : [{ kind, count, names, ...details }];
   });
 }

@@ -36,6 +36,12 @@ const META = defineMeta('machines', z.array(invitedMachineSchema));
 export const listInvited = (register: Register): readonly InvitedMachine[] =>
   register.readMeta(META) ?? [];
 
+/** By label: the label, which all machines and alerts use, with the operator's name beside it. */
+export const mapMachineNames = (register: Register): ReadonlyMap<string, string> =>
+  new Map(
+    listInvited(register).map(({ label, name }) => [label, name ? `${label} (${name})` : label]),
+  );
+
 export const findOwnKey = (config: string): PublicKey =>
   readKeyInfo(keyFileOf(loadOptions(config))).publicKey as PublicKey;
 

@@ -1,10 +1,10 @@
-// The network of a community's machines, under the names that the operator gave them.
+// The network of a community's machines, with the names that the operator gave them.
 import { judgeNetwork } from '../../../operator/src/doctor/network.js';
 import type { Office } from '../register/office.js';
-import { listInvited } from './invitations.js';
+import { mapMachineNames } from './invitations.js';
 
 export async function surveyNetwork({ client, register }: Office) {
-  const names = new Map(listInvited(register).map(({ label, name }) => [label, name]));
+  const names = mapMachineNames(register);
   const compare = new Intl.Collator('en', { numeric: true }).compare;
   const machines = [...(await client.call('node_network', {})).machines]
     .sort((a, b) => Number(b.isCentre) - Number(a.isCentre) || compare(a.name, b.name))

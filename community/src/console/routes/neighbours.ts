@@ -4,6 +4,7 @@ import { z } from 'zod';
 import { explain } from '../../../../messages/src/explanation.js';
 import { createIssue } from '../../../../formats/src/files/schemaIssue.js';
 import { judgeAddress, testAddress } from '../../neighbours/addressCheck.js';
+import { findNodeFault } from '../../neighbours/diagnosis.js';
 import { inviteMachine, listOpenInvitations } from '../../neighbours/invitations.js';
 import { suggestAddress, withdrawInvitation } from '../../neighbours/invitations.js';
 import { listMachines, removeMachine } from '../../neighbours/machines.js';
@@ -23,6 +24,8 @@ export const neighboursRoutes = {
     params: z.strictObject({}),
     run: async (office) => ({
       machines: await listMachines(office),
+      /** The node's state and its cause; null: it has no fault to show here. */
+      diagnosis: await findNodeFault(office),
       invitations: listOpenInvitations(office),
       address: suggestAddress(office),
       ipv6: readIpv6(office.config),

@@ -1,8 +1,13 @@
-// The server of the page in which a neighbour votes and browses the chain
+// The server of a neighbour's page, with the chain's state, votes, the explorer and alerts
 // (docs/operators/validators.md). It listens on the loopback interface, to which `busbar run`
 // forwards requests from the network. It needs no register, and signs nothing but votes.
+import { existsSync } from 'node:fs';
+import { dirname, join } from 'node:path';
 import type { FastifyRequest } from 'fastify';
 import { z } from 'zod';
+import { fromHex } from '../../../../core/src/bytes.js';
+import type { Hash } from '../../../../core/src/hash.js';
+import { accountIdOf, printAccount } from '../../../../core/src/ids.js';
 import { publicKeyOf, sign } from '../../../../core/src/ed25519.js';
 import { ProtocolError } from '../../../../core/src/errors.js';
 import { ExplainedError } from '../../../../messages/src/explainedError.js';
@@ -23,6 +28,7 @@ import {
   readParams,
   type ServerOptions,
 } from './app.js';
+import type { MachineAlerts } from './machineAlerts.js';
 import type { ConsoleSetup } from './messages.js';
 import { openNodeClient } from './nodeClient.js';
 import { parseParams } from './params.js';
@@ -39,11 +45,26 @@ function checkOrigin({ headers: { host = '', origin } }: FastifyRequest): void {
   throw new ProtocolError('NOT_ALLOWED', 'open this page with the link from busbar console');
 }
 
-type Session = Pick<ResultOf<'session'>, 'community' | 'currency' | 'priceDecimals'> & {
-  readonly snapshotSync: object | undefined;
-  readonly refusedHeight: string | undefined;
-};
+type Session = Pick<ResultOf<'session'>, 'community' | 'currency' | 'priceDecimals'>;
 type Handlers = ReadonlyMap<string, (params: unknown) => Promise<unknown>>;
+
+const ALERT_METHODS = ['my_alerts', 'my_alert_set', 'my_alert_test', 'my_alert_remove'] as const;
+
+function createAlertHandlers(setup: ConsoleSetup, { log }: ServerOptions): Handlers {
+  const dir = join(dirname(setup.config), 'alerts');
+  const findAccount = (chainId: string): string =>
+    printAccount(accountIdOf(fromHex(chainId) as Hash, publicKeyOf(setup.seed)));
+  const options = { dir, log, findAccount, client: openNodeClient(setup, 'operator') };
+  let opened: Promise<MachineAlerts> | undefined;
+  const open = (): Promise<MachineAlerts> => {
+    opened ??= import('./machineAlerts.js').then((module) => new module.MachineAlerts(options));
+    return opened;
+  };
+  if (existsSync(dir)) void open();
+  return new Map(
+    ALERT_METHODS.map((name) => [name, async (params) => (await open()).handle(name, params)]),
+  );
+}
 
 function createHandlers(setup: ConsoleSetup): Handlers {
   const [{ seed }, client] = [setup, openNodeClient(setup, 'operator')];
@@ -58,17 +79,20 @@ function createHandlers(setup: ConsoleSetup): Handlers {
     ),
     [
       'session',
-      async (): Promise<Session> => {
+      async () => {
         const { name, money } = await client.call('chain_parameters', {});
         const { currency, priceDecimals } = money;
-        const { snapshotSync, refusedHeight } = await client.call('node_status', {});
-        return {
+        const { snapshotSync, refusedHeight, ...own } = await client.call('node_status', {});
+        const session: Session = {
           community: name,
           currency,
           priceDecimals: Number(priceDecimals),
-          snapshotSync,
-          refusedHeight,
         };
+        const { diagnosis } = await client.call('node_why', {});
+        const validator = diagnosis?.validators.find(({ isOwn }) => isOwn);
+        const machine = { name: validator?.name ?? own.name, isValidator: validator !== undefined };
+        const signers = await client.call('chain_signers', {});
+        return { ...session, ...machine, snapshotSync, refusedHeight, diagnosis, signers };
       },
     ],
     [
@@ -93,7 +117,8 @@ function createHandlers(setup: ConsoleSetup): Handlers {
 /** Throws CONFIG if the port is taken. */
 export async function startVotingPage(setup: ConsoleSetup, { log }: ServerOptions): Promise<void> {
   const { dataDir, votes } = loadOptions(setup.config);
-  const [app, send, handlers] = [createApp(log), createSender(log), createHandlers(setup)];
+  const [app, send] = [createApp(log), createSender(log)];
+  const handlers = [...createHandlers(setup), ...createAlertHandlers(setup, { log })];
   const sessions = new Sessions(Date.now, () => '');
   const signUp = (params: unknown): { token: string } => {
     if (redeemVotingLink(dataDir, parseParams(SIGN_UP, params).code))

@@ -1,18 +1,10 @@
-// The channels by which the home alerts its household: set up, test and remove each.
+// The view of the channels by which the home alerts its household.
 import type { JSX } from 'preact';
-import { useState } from 'preact/hooks';
-import type { AlertChannel } from '../../../../home/src/setup/householdMethods.js';
-import { sentenceOf } from '../../kit/refusalNote.js';
-import { Section } from '../../kit/section.js';
 import { Trouble } from '../../kit/trouble.js';
-import type { MyMethods } from '../../../../home/src/methodTypes.js';
 import { my } from '../../source/call.js';
 import { useMy } from '../../source/live.js';
-import { Problem, useAction } from '../settings/fields.js';
-import { ChannelForm } from './form.js';
+import { AlertChannels } from './channels.js';
 import { alertWords } from './words.js';
-
-const CHANNELS = ['mail', 'mqtt', 'webhook'] as const;
 
 export function AlertsView(): JSX.Element {
   const { value, trouble, again } = useMy('my_alerts', {});
@@ -22,100 +14,7 @@ export function AlertsView(): JSX.Element {
       <h1>{say.title}</h1>
       <p class="quiet">{say.why}</p>
       <Trouble of={trouble} />
-      {value !== undefined &&
-        CHANNELS.map((name) => (
-          <Channel
-            key={name}
-            name={name}
-            stored={value.channels.find(({ channel }) => channel === name)}
-            broker={value.broker}
-            onChanged={again}
-          />
-        ))}
+      {value && <AlertChannels listed={value} about={say.about} ask={my} onChanged={again} />}
     </>
-  );
-}
-
-interface ChannelProps {
-  readonly name: AlertChannel['channel'];
-  readonly stored: AlertChannel | undefined;
-  readonly broker: string | null;
-  readonly onChanged: () => void;
-}
-
-type Tested = MyMethods['my_alert_test']['result'];
-
-function describeChannel({ channel, server = '', to = '' }: AlertChannel): string {
-  const { mailTo, mqttTo, webhookSet } = alertWords();
-  return channel === 'mail'
-    ? mailTo({ to, server })
-    : channel === 'mqtt'
-      ? mqttTo({ server })
-      : webhookSet;
-}
-
-function Channel({ name, stored, broker, onChanged }: ChannelProps): JSX.Element {
-  const [isOpen, setOpen] = useState(false);
-  const [tested, setTested] = useState<Tested | 'running'>();
-  const { refused, run } = useAction();
-  const say = alertWords();
-  const test = (): void =>
-    run(async () => {
-      setTested('running');
-      await my('my_alert_test', { channel: name }).then(setTested);
-    });
-  const remove = (): void => {
-    setTested(undefined);
-    run(() => my('my_alert_remove', { channel: name }).then(onChanged));
-  };
-  const onSaved = (): void => {
-    setOpen(false);
-    onChanged();
-    test();
-  };
-  return (
-    <Section title={say.channels[name]}>
-      <p class={stored ? 'wraps' : 'quiet'}>{stored ? describeChannel(stored) : say.about[name]}</p>
-      <div role="status">{tested && !refused && <TestOutcome tested={tested} />}</div>
-      <Problem text={refused && sentenceOf(refused)} />
-      <div class="actions">
-        <button type="button" class="soft" onClick={() => setOpen(true)}>
-          {stored ? say.change : say.setUp}
-        </button>
-        {stored && (
-          <>
-            <button type="button" class="soft" onClick={test}>
-              {say.test}
-            </button>
-            <button type="button" class="soft" onClick={remove}>
-              {say.remove}
-            </button>
-          </>
-        )}
-      </div>
-      {isOpen && (
-        <ChannelForm
-          channel={name}
-          stored={stored}
-          broker={broker}
-          onSaved={onSaved}
-          onClose={() => setOpen(false)}
-        />
-      )}
-    </Section>
-  );
-}
-
-function TestOutcome({ tested }: { readonly tested: Tested | 'running' }): JSX.Element {
-  const say = alertWords();
-  if (tested === 'running') return <p class="note">{say.testing}</p>;
-  if (tested.problem === null) return <p class="note">{say.sent}</p>;
-  return (
-    <p class="note alarm wraps">
-      <b>{say.failed}</b>
-      <span class="small below" lang={tested.isUntrusted ? undefined : 'en'}>
-        {tested.isUntrusted ? say.untrusted : tested.problem}
-      </span>
-    </p>
   );
 }

@@ -4,11 +4,19 @@ import { useState } from 'preact/hooks';
 import type { AlertChannel } from '../../../../home/src/setup/householdMethods.js';
 import { sentenceOf } from '../../kit/refusalNote.js';
 import { Sheet } from '../../kit/sheet.js';
-import { my, type Refused } from '../../source/call.js';
+import type { MyMethods } from '../../../../home/src/methodTypes.js';
+import type { Refused } from '../../source/call.js';
 import { Problem, readField, TextField, takeForm, useAction } from '../settings/fields.js';
 import { alertWords } from './words.js';
 
+/** Rejects with a `Refused`. */
+export type AskAlerts = <Name extends 'my_alert_set' | 'my_alert_test' | 'my_alert_remove'>(
+  name: Name,
+  params: MyMethods[Name]['params'],
+) => Promise<MyMethods[Name]['result']>;
+
 interface FormProps {
+  readonly ask: AskAlerts;
   readonly channel: AlertChannel['channel'];
   readonly stored: AlertChannel | undefined;
   readonly broker: string | null;
@@ -20,10 +28,10 @@ type FieldsProps = Pick<FormProps, 'channel' | 'stored'>;
 
 const MAX_CERTIFICATE_BYTES = 65_536;
 
-async function save(channel: FormProps['channel'], form: FormData): Promise<void> {
+async function save({ ask, channel }: FormProps, form: FormData): Promise<void> {
   const file = form.get('certificate');
   const hasFile = file instanceof File && file.name !== '';
-  await my('my_alert_set', {
+  await ask('my_alert_set', {
     channel,
     server: readField(form, 'server'),
     user: readField(form, 'user'),
@@ -46,14 +54,15 @@ function describeRefusal(channel: FormProps['channel'], refused: Refused): strin
   return field === 'secret' ? wrong.password : wrong.mailbox;
 }
 
-export function ChannelForm({ channel, stored, broker, onSaved, onClose }: FormProps): JSX.Element {
+export function ChannelForm(props: FormProps): JSX.Element {
+  const { channel, stored, broker, onSaved, onClose } = props;
   const isOffered = channel === 'mqtt' && broker !== null;
   const [usesBroker, setUsesBroker] = useState(isOffered && (stored?.server ?? broker) === broker);
   const { isBusy, refused, run } = useAction();
   const say = alertWords();
   const submit = (event: SubmitEvent): void => {
     const form = takeForm(event);
-    run(() => save(channel, form).then(onSaved));
+    run(() => save(props, form).then(onSaved));
   };
   return (
     <Sheet title={say.channels[channel]} onClose={onClose} staysOpen>

@@ -1,8 +1,13 @@
 // Does anything need me? One sentence; below it what is wrong, who wants to join, how meters and
 // nodes are.
-import type { ResultOf } from '../../../../rpc/src/client/typedClient.js';
-import { findMessage } from '../../../../messages/src/lookup.js';
 import { BlockMention } from '../../kit/blockMention.js';
+import {
+  Causes,
+  describeState,
+  healthWords,
+  SignedBlocks,
+  Validators,
+} from '../../kit/diagnosis.js';
 import { Lead } from '../../kit/lead.js';
 import { Section } from '../../kit/section.js';
 import { isOnlySharing } from '../../kit/sharing.js';
@@ -12,7 +17,6 @@ import { attention } from '../../source/attention.js';
 import { liars } from '../../source/leave.js';
 import { useTold } from '../../source/live.js';
 import { hrefOf } from '../../source/route.js';
-import { Blocks } from './blocks.js';
 import { Joining, useInvitations } from './joining.js';
 import { Meters } from './meters.js';
 import { ParkedSteps } from './parked.js';
@@ -20,6 +24,7 @@ import { operateWords } from './words.js';
 import { useNodeClock } from '../market/time.js';
 
 const SLOWLY_MS = 10_000;
+const SIGNERS_MS = 5000;
 
 export function OperateView() {
   const status = useTold('node_status', {});
@@ -29,29 +34,28 @@ export function OperateView() {
   const onlySharing = isOnlySharing();
   const waiting = invitations.filter(({ state }) => state === 'waiting');
   const node = status.value?.value;
-  const causes = causesIn(why.value?.value);
-  const isBlocked = why.value?.value.blocked === true;
-  if (node === undefined || clock === undefined) return <Trouble of={status.trouble} />;
+  const diagnosis = why.value?.value.diagnosis;
+  const signers = useTold('chain_signers', {}, SIGNERS_MS).value?.value;
+  // The last state that the node reported may be wrong by now.
+  if (why.trouble?.code === 'AWAY') return <Lead isWords>{healthWords().states.silent}</Lead>;
+  if (node === undefined || clock === undefined || diagnosis === undefined)
+    return <Trouble of={status.trouble ?? why.trouble} />;
   const ageS = Math.max(0, (clock.now() - Number(node.time)) / clock.rate / 1000);
-  const { well, blocked, needs, lastBlock, why: ofWhy } = operateWords();
+  const { well, needs, lastBlock } = operateWords();
   // The frame shows the home's warnings, and the nodes that failed verification, above this view.
-  const count = causes.length + waiting.length + attention.value.length + liars.value.length;
+  const count =
+    diagnosis.others.length + waiting.length + attention.value.length + liars.value.length;
+  const calm = count > 0 ? needs({ count }) : well;
   return (
     <>
       <Trouble of={status.trouble} />
-      <Lead isWords>{isBlocked ? blocked : count > 0 ? needs({ count }) : well}</Lead>
+      <Lead isWords>{diagnosis.state === 'healthy' ? calm : describeState(diagnosis)}</Lead>
       <p class="quiet">
         <BlockMention height={node.height.final}>
           {lastBlock({ seconds: whole(ageS), height: node.height.final })}
         </BlockMention>
       </p>
-      {causes.length > 0 && (
-        <Section title={ofWhy}>
-          {causes.map((cause) => (
-            <Cause key={cause.detail} cause={cause} />
-          ))}
-        </Section>
-      )}
+      <Causes diagnosis={diagnosis} />
       <ParkedSteps />
       <p class="field">
         <a href={hrefOf('explorer')}>{operateWords().explorer}</a>
@@ -63,31 +67,10 @@ export function OperateView() {
       )}
       {!onlySharing && <Joining invitations={invitations} again={again} />}
       <Meters />
+      <Validators diagnosis={diagnosis} signers={signers} />
       <Nodes height={Number(node.height.final)} />
-      <Blocks height={Number(node.height.final)} />
+      <SignedBlocks signers={signers} Link={BlockMention} />
     </>
-  );
-}
-
-type Why = ResultOf<'node_why'>;
-type CauseOf = Why['causes'][number];
-
-/** What the chain waits for is in the list, too: that is no fault. */
-const WORK: ReadonlySet<string> = new Set([
-  ...['start', 'minBlock', 'work', 'build', 'proposal', 'execution', 'committeeCertificate'],
-  ...['prevotes', 'precommits', 'block', 'apply', 'nothing'],
-]);
-
-const causesIn = (why: Why | undefined): readonly CauseOf[] =>
-  (why?.causes ?? []).filter(({ code }) => !WORK.has(code));
-
-function Cause({ cause: { code, detail } }: { readonly cause: CauseOf }) {
-  const { cause, other } = operateWords();
-  return (
-    <div class="note alarm">
-      <b>{findMessage(cause, code) ?? other}</b>
-      <p class="small">{detail}</p>
-    </div>
   );
 }
 

@@ -2,7 +2,8 @@
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import { CircleCheck, CircleDashed, RefreshCw } from 'lucide-preact';
-import { MIN_TOLERANT_SET, quorumOf } from '../../../../../core/src/validators.js';
+import { MIN_TOLERANT_SET } from '../../../../../core/src/validators.js';
+import { Causes, describeState } from '../../../kit/diagnosis.js';
 import { Section } from '../../../kit/section.js';
 import { Sheet } from '../../../kit/sheet.js';
 import { call, type ResultOf } from '../../kit/api.js';
@@ -27,15 +28,15 @@ const BEHIND_BLOCKS = 20n;
 const quote = (path: string): string =>
   /^[\w./-]+$/.test(path) ? path : `'${path.replaceAll("'", "'\\''")}'`;
 
-function Summary({ machines, dir }: Listing): JSX.Element {
+function Summary({ machines, dir, diagnosis }: Listing): JSX.Element {
   const text = words();
   const validators = machines.filter(({ isValidator }) => isValidator);
   const isShared = validators.length >= MIN_TOLERANT_SET;
   const full = machines.filter(({ role }) => role === 'full');
   const isReady = !isShared && validators.length + full.length >= MIN_TOLERANT_SET;
-  const isHalted = validators.filter((one) => one.isOnline).length < quorumOf(validators.length);
   const others = machines.length - 1;
   const growing = isReady ? text.ready : others > 0 ? text.checked({ count: others }) : text.alone;
+  const calm = isShared ? text.shared({ count: validators.length }) : growing;
   const stages = [
     [text.members, true],
     [text.copy, others > 0],
@@ -43,8 +44,8 @@ function Summary({ machines, dir }: Listing): JSX.Element {
   ] as const;
   return (
     <>
-      <p class="lead">{isShared ? text.shared({ count: validators.length }) : growing}</p>
-      {isHalted && <p class="note alarm">{text.halted}</p>}
+      <p class="lead">{diagnosis ? describeState(diagnosis) : calm}</p>
+      {diagnosis && <Causes diagnosis={diagnosis} />}
       {!isShared && validators.length > 1 && <p class="note">{text.fragile}</p>}
       <ol class="stages" aria-label={text.stages}>
         {stages.map(([{ title, text: detail }, isReached]) => (
@@ -103,9 +104,9 @@ function Machines({ machines }: Listing): JSX.Element {
   const [removed, setRemoved] = useState<Machine>();
   const text = words();
   const tip = machines[0]?.height ?? 0n;
-  const renderName = ({ isOwn, name, role }: Machine) => (
+  const renderName = ({ isOwn, label, name, role }: Machine) => (
     <span class="machine-name">
-      <b>{isOwn ? text.own : name}</b>
+      <b>{isOwn ? `${label} (${text.own})` : name === label ? label : `${label} (${name})`}</b>
       <small class="quiet below">{text.roles[role]}</small>
     </span>
   );

@@ -4,6 +4,7 @@ import type { JSX } from 'preact';
 import type { AttentionKind } from '../../../../../community/src/console/attention.js';
 import { fillMessage } from '../../../../../messages/src/lookup.js';
 import { defer } from '../../../kit/deferred.js';
+import { CauseText, type Diagnosis, describeState } from '../../../kit/diagnosis.js';
 import { Section } from '../../../kit/section.js';
 import { whole } from '../../../show/numbers.js';
 import { hrefOf } from '../../../source/route.js';
@@ -76,6 +77,20 @@ const URGENT: readonly AttentionKind[] = [
 
 type Attention = Query<ResultOf<'attention'>>;
 
+/** The kinds `halted` and `degraded` always come with a diagnosis. */
+const describeKind = (kind: AttentionKind, n: number): string =>
+  kind === 'halted' || kind === 'degraded' ? '' : fillMessage(words().kinds[kind], { n });
+
+const CauseLines = ({ diagnosis }: { readonly diagnosis: Diagnosis }): JSX.Element => (
+  <>
+    {[diagnosis.cause ?? [], diagnosis.others].flat().map((cause) => (
+      <small key={cause.detail} class="quiet below">
+        <CauseText diagnosis={diagnosis} cause={cause} />
+      </small>
+    ))}
+  </>
+);
+
 function AttentionList({ query }: { readonly query: Attention }): JSX.Element {
   const { data } = query;
   return (
@@ -83,13 +98,17 @@ function AttentionList({ query }: { readonly query: Attention }): JSX.Element {
       <Notice of={query} />
       {data?.length === 0 && <p class="quiet">{words().calm}</p>}
       <ul class="rows attention">
-        {data?.map(({ kind, count, names, run }) => (
+        {data?.map(({ kind, count, names, run, diagnosis }) => (
           <li key={kind}>
             <span id={kind}>
               <span class={URGENT.includes(kind) ? 'urgent' : undefined}>
-                {fillMessage(words().kinds[kind], { n: count })}
+                {diagnosis ? describeState(diagnosis) : describeKind(kind, count)}
               </span>
-              {names.length > 0 && <small class="quiet below">{joinNames(names, count)}</small>}
+              {diagnosis ? (
+                <CauseLines diagnosis={diagnosis} />
+              ) : (
+                names.length > 0 && <small class="quiet below">{joinNames(names, count)}</small>
+              )}
             </span>
             <a
               class="button soft"
