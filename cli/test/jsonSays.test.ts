@@ -91,6 +91,7 @@ const REFUSED: ReadonlySet<string> = new Set([
     'backup',
     'doctor',
     'prune',
+    'token',
     'restore',
     'snapshot export',
     'snapshot fetch',

@@ -65,8 +65,8 @@ groups:
             on {{ $labels.node }} says why it does not vote.
       - alert: BusbarNodeFault
         expr: >-
-          busbar_diagnosis{state="degraded",
-          cause=~"WRONG_CHAIN|CONFIG|CENTRE_MOVED|UNKNOWN_VERSION|HISTORY_.*|centre|clock"}
+          busbar_finding{cause=~"WRONG_CHAIN|CONFIG|CENTRE_MOVED|UNKNOWN_VERSION|HISTORY_.*|centre|clock"}
+          and on (job, instance) busbar_diagnosis{state="degraded"}
         for: 10m
         labels: { severity: warning }
         annotations:
@@ -112,7 +112,7 @@ groups:
           description: >-
             No period ends meanwhile. Run `busbar why` there: it shows both dates and the remedy.
       - alert: BusbarDiskNearlyFull
-        expr: busbar_disk_low == 1
+        expr: busbar_finding{cause="disk"}
         for: 10m
         labels: { severity: warning }
         annotations:

@@ -22,7 +22,7 @@ function faultsOf(text: string): readonly string[] {
       faults.push(`${name}${suffix ?? ''}: no such series`);
     else if (row.help.startsWith('Deprecated name')) faults.push(`${name}: an old name`);
     for (const [, label = ''] of labels.matchAll(/(\w+) *=/g))
-      if (label !== 'node' && row?.labels?.includes(label) !== true)
+      if (!['node', 'instance'].includes(label) && row?.labels?.includes(label) !== true)
         faults.push(`${name}: no label ${label}`);
   }
   for (const [, kind = ''] of text.matchAll(/kind=\\?"([^"\\]*)/g))

@@ -70,6 +70,7 @@ export const METRICS = {
     "1 for the node's one state and its cause, as in `busbar why`; the cause of healthy is none.",
     ...['state', 'cause'],
   ),
+  busbar_finding: gauge('1 for that cause, and for each further fault or notice.', 'cause'),
   busbar_validator_missing: gauge('1 while a validator cannot vote, else 0.', 'validator'),
   busbar_failures_tolerated: gauge(
     'Further validators that may fail. Negative: so many must return; NaN: this node is cut off.',
@@ -155,7 +156,6 @@ export const METRICS = {
   busbar_sign_state_ms: inMs('busbar_sign_state_seconds'),
   busbar_store_bytes: gauge('Size of the store on disk.'),
   busbar_disk_free_bytes: gauge('Free space on the disk of the store.'),
-  busbar_disk_low: gauge('1 while less than 10 % and less than 5 GB of that disk are free.'),
   busbar_disk_size_bytes: gauge('Total size of the disk of the store.'),
   busbar_loop_lag_seconds: histogram('Delay of timers in the event loop.'),
   busbar_loop_lag_ms: inMs('busbar_loop_lag_seconds'),

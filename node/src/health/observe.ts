@@ -6,7 +6,7 @@ import { isPaused } from '../../../state/src/parking/hold.js';
 import { PARKED } from '../../../state/src/parking/tables.js';
 import { setConfirmationGauges } from './confirmationGauges.js';
 import { degradedOf } from './degraded.js';
-import { explainLowDisk, measureDisk } from './disk.js';
+import { measureDisk } from './disk.js';
 import { whyView } from './whyView.js';
 import type { Role } from '../config.js';
 import { rolesIn } from '../roles.js';
@@ -135,9 +135,13 @@ function setParking(metrics: Metrics, { executor }: NodeParts): void {
   }
 }
 
-function setDiagnosis(metrics: Metrics, { state, cause, validators, tolerated }: Diagnosis): void {
+function setDiagnosis(metrics: Metrics, diagnosis: Diagnosis): void {
+  const { state, cause, others, validators, tolerated } = diagnosis;
   metrics.clear('busbar_diagnosis');
   metrics.set('busbar_diagnosis', 1, { state, cause: cause?.code ?? 'none' });
+  metrics.clear('busbar_finding');
+  for (const { code } of cause === null ? others : [cause, ...others])
+    metrics.set('busbar_finding', 1, { cause: code });
   metrics.clear('busbar_validator_missing');
   for (const { name: validator, reason } of validators)
     if (reason !== 'unknown')
@@ -159,5 +163,4 @@ function setHealth(metrics: Metrics, parts: NodeParts, codes: Set<string>): void
   const { freeBytes, sizeBytes } = measureDisk(options.dataDir);
   metrics.set('busbar_disk_free_bytes', freeBytes);
   metrics.set('busbar_disk_size_bytes', sizeBytes);
-  metrics.set('busbar_disk_low', explainLowDisk(options.dataDir).length);
 }

@@ -165,7 +165,9 @@ export function SignedBlocks({ signers, Link }: BlocksProps): JSX.Element | null
                 {round !== '0' && `, ${words.rounds({ count: Number(round) + 1 })}`}
               </span>
             </span>
-            <span class="small quiet">{words.signedBy({ names: [...names].sort().join(', ') })}</span>
+            <span class="small quiet">
+              {words.signedBy({ names: [...names].sort().join(', ') })}
+            </span>
           </li>
         ))}
       </ul>
