@@ -39,7 +39,7 @@ test('a gap costs a substitute, a fine and a penalty; the reading brings them ba
   const gaps = () => desk.prints('ann', 'meter', 'gaps');
   const during = await gaps();
   assert.match(during, /^1 period measured, 1 substituted, 0 corrected\n/);
-  assert.match(during, /00:15:00Z to 1970-01-01T00:30:00Z: the meter sent no readings/);
+  assert.match(during, /00:15:00Z to 1970-01-01T00:30:00Z: no readings reached the chain in time/);
   assert.match(
     during,
     /0.4 kWh imported, 0 kWh exported: you pay .* a fine of .* and a penalty of/,

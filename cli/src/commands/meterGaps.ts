@@ -20,6 +20,9 @@ interface GapsOptions extends PageOptions {
 }
 
 const HELP = `
+The chain cannot tell why readings were missing: the meter, the home program or its node may have
+been off. busbar home log shows which.
+
 Single periods are listed for 30 days, unless the market's parameters set another limit. The older
 part of a long gap is shown as one sum, which the next reading corrects at grid prices.
 
@@ -30,7 +33,7 @@ Examples:
 export function registerGaps(meter: Command): void {
   withAccount(meter.command('gaps'))
     .description(
-      'show when a meter sent no readings or stalled, what that cost, and what was refunded',
+      'show when readings were missing or stalled, what that cost, and what was refunded',
     )
     .option(
       '--from <time>',

@@ -74,7 +74,7 @@ export function describeStall(at: Pick<AccountAt, 'parameters'>, stall: Stall): 
 }
 
 const WHY = {
-  silent: 'the meter sent no readings, so an estimate was billed',
+  silent: 'no readings reached the chain in time, so an estimate was billed',
   spread: 'readings were missing, so the total was spread over these periods',
   corrected: 'the operator corrected the meter readings',
 } as const;
