@@ -16,7 +16,8 @@ export const CONDITIONS: Readonly<Record<ConditionName, Condition>> = {
   meterSilent: { title: 'Meter silent', afterMs: 0 },
   balanceLow: { title: 'Balance low', afterMs: 0 },
   bondAtRisk: { title: 'Bond at risk', afterMs: 0 },
-  noNode: { title: 'No node answers', afterMs: 10 * MINUTE_MS },
+  // Every outage, whatever its cause (trading/outage.ts).
+  noNode: { title: 'Trading interrupted', afterMs: 10 * MINUTE_MS },
   twoHeaders: { title: 'Two versions of the chain', afterMs: 0 },
   // The home's only node may be catching up after a restore, which takes minutes.
   shorterChain: { title: 'Chain shorter than before', afterMs: 10 * MINUTE_MS },
@@ -30,6 +31,10 @@ export const CONDITIONS: Readonly<Record<ConditionName, Condition>> = {
   notices: { title: 'Notice about your account', afterMs: 0 },
 };
 export const CONDITION_NAMES = Object.keys(CONDITIONS) as readonly ConditionName[];
+
+/** Why the condition `noNode` stands. */
+export const OUTAGE_CAUSES = ['noNode', 'noBlocks', 'clock', 'other'] as const;
+export type OutageCause = (typeof OUTAGE_CAUSES)[number];
 
 /** Wall ms for which a condition has to be over before that is told. */
 export const CALM_MS = 10 * MINUTE_MS;

@@ -158,7 +158,9 @@ test('terms that do not read end nothing, and who slept looks at once', async ()
   const keep = new MemoryKeep();
   const trading = new Trading({
     ...{ home: { clock, chain, startMs: 0 }, keep, past: new MeterPast(keep), events },
-    state: { ask: async () => ({ value: seen, height: BigInt(++looks), timeMs: 0n }) },
+    state: {
+      ask: async () => ({ value: seen, height: BigInt(++looks), timeMs: BigInt(clock.nowMs) }),
+    },
     outbound: { isAwaited: false, listAwaited: async () => [], flush: async () => undefined },
     agent: { terms, tell: () => undefined, wallet: {} },
     now: () => 0,

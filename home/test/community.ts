@@ -63,6 +63,8 @@ export class Community {
   homePort: HomePort | undefined;
   /** How many connections have subscribed to events. */
   subscribers = 0;
+  /** While this is set, a stepped chain makes no blocks, and its nodes still respond. */
+  isHalted = false;
   readonly #genesis: object;
   readonly #nodes: HomeNode[] = [];
   /** By the addresses of the nodes. */
@@ -98,7 +100,7 @@ export class Community {
       this.#genesis,
       isUnsigned ? { signing: { ...REAL, verify: () => true }, statesKept: PROOF_HEIGHTS } : {},
     );
-    if (rate === 'step') this.#stepper = stepView(this.view);
+    if (rate === 'step') this.#stepper = stepView(this.view, undefined, () => this.isHalted);
     else this.#timer = setInterval(() => this.view.block(this.nowMs), BLOCK_MS);
   }
 

@@ -14,12 +14,18 @@ export const describeSteppedChain = (timeMs: number): object => ({
   consensus: { maxIdleMs: 900_000 },
 });
 
-/** `listTxs` returns further transactions for each block. */
-export function stepView(view: FakeView, listTxs: () => readonly Tx[] = () => []): Stepper {
+/** `listTxs` returns further transactions for each block. A halted chain lets the clock run on. */
+export function stepView(
+  view: FakeView,
+  listTxs: () => readonly Tx[] = () => [],
+  isHalted: () => boolean = () => false,
+): Stepper {
   const stepper = new Stepper(Number(view.tip().timeMs));
   Object.assign(view, { isStepped: true, chainNowMs: () => BigInt(stepper.nowMs) });
   const findDueMs = (): number =>
-    Number(nextBoundaryMs(view.chain, view.tip().timeMs) ?? Number.POSITIVE_INFINITY);
+    isHalted()
+      ? Number.POSITIVE_INFINITY
+      : Number(nextBoundaryMs(view.chain, view.tip().timeMs) ?? Number.POSITIVE_INFINITY);
 
   function makeBlocks(needsBlock: boolean): void {
     const { height, timeMs } = view.tip();
@@ -33,7 +39,7 @@ export function stepView(view: FakeView, listTxs: () => readonly Tx[] = () => []
   stepper.addProcess({
     moveTo: async () => undefined,
     async settle(needsBlock) {
-      makeBlocks(needsBlock);
+      if (!isHalted()) makeBlocks(needsBlock);
       const [chain, height] = [toHex(view.chain.chainId), Number(view.tip().height)];
       return { nodes: [{ chain, height, isWaiting: false, inputs: 0 }], dueMs: findDueMs() + 1 };
     },

@@ -105,6 +105,7 @@ export function App() {
   const isOthers = known?.home !== undefined && known.home.keeper !== 'browser';
   const first = tabs.find((name) => isShown[name]) ?? tabs[0] ?? 'settings';
   const view = Object.hasOwn(LOADED, asked) ? asked : hasToday ? 'today' : first;
+  const hasHome = known?.home !== undefined || isHomeAlone.value;
   // A key is made before there is a link for its account.
   const isFirstKey = view === 'keys' && whoTrouble.value?.code === 'RPC_TOKEN';
   return (
@@ -131,8 +132,8 @@ export function App() {
         <Away />
         {!isFirstKey && <Trouble of={whoTrouble.value} />}
         {known !== undefined && <Doubts />}
-        {known?.home !== undefined && <HomeAttention />}
-        {(known?.home !== undefined || isHomeAlone.value) && <OfflineBalance />}
+        {hasHome && <HomeAttention />}
+        {hasHome && <OfflineBalance />}
         {known !== undefined && view !== 'operate' && <Parked />}
         {keptKey.value !== null && !isOthers && <View name="keyNotice" />}
         {(known !== undefined || isFirstKey) && <View key={known?.home?.account} name={view} />}

@@ -1,9 +1,11 @@
-// What the page of a real home says while it cannot reveal a bid, and afterwards.
+// What the page of a real home says during an outage, and afterwards.
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { ProtocolError } from '../../core/src/errors.js';
+import { MINUTE_MS } from '../../core/src/time.js';
 import { homePaths } from '../../home/src/folder/paths.js';
+import type { HomeStatus } from '../../home/src/run/status.js';
 import { Community, type Lie } from '../../home/test/community.js';
 import { linkTo } from '../../operator/src/connection/showPage.js';
 import { person } from '../../state/test/harness.js';
@@ -44,7 +46,10 @@ test('one banner names the bond until its deadline', { skip: noBrowser }, async 
   assert.equal(await banners.count(), 1);
 
   await community.advanceUntil('the deadline', () => findBond() === undefined);
-  await banners.getByText('No node of your community responds.').waitFor();
+  await banners
+    .getByText(/paused\. No node of your community responds\..*keeps retrying/)
+    .waitFor();
+  assert.match(`${ann.status.attention}`, /no node responds \(centre\).*keeps retrying/);
   assert.doesNotMatch(await banners.innerText(), /forfeit|Nothing is lost/);
 
   isCut = false;
@@ -57,4 +62,53 @@ test('one banner names the bond until its deadline', { skip: noBrowser }, async 
   await tab.locator('p', { hasText: /not revealed in time forfeited \D*0\.94/ }).waitFor();
   await tab.getByRole('link', { name: 'Market', exact: true }).click();
   await tab.getByText(/^Forfeited\..*That cost \D*0\.94/).waitFor();
+});
+
+test('light-clients 3.6a: a halt is one message', { skip: noBrowser }, async (t) => {
+  const change = { consensus: { maxIdleMs: 2 * MINUTE_MS } };
+  const nodes = { v1: undefined, v2: undefined };
+  const community = await Community.open({ homes: ['ann', 'bob'], rate: 'step', change, nodes });
+  t.after(() => community.close());
+  const log: string[] = [];
+  const dir = community.folder('ann', { uses: 0.2, makes: 0 });
+  const ann = await community.start(dir, log);
+  await community.start(community.folder('bob', { uses: 0, makes: 0.5 }));
+  await community.advanceBy(48 * MINUTE_MS);
+  const browser = await openBrowser();
+  t.after(() => browser.close());
+  const tab = await browser.newPage({ locale: 'en', viewport: { width: 390, height: 800 } });
+  const token = readFileSync(homePaths(dir).token, 'utf8').trim();
+  await tab.goto(linkTo({ url: ann.url ?? '', token }));
+  const open = (name: string): Promise<void> =>
+    tab.getByRole('link', { name, exact: true }).click();
+  const listOutages = (): string[] => log.filter((line) => line.includes('trading has paused'));
+  const fetchStatus = async (): Promise<HomeStatus> =>
+    JSON.parse((await ann.answer({ path: '/status', text: '', signature: undefined })).text ?? '');
+  await open('Market');
+
+  // The next block is due at 12:52:30, and the newest one is stale from 12:54.
+  community.isHalted = true;
+  await community.advanceBy(4 * MINUTE_MS + 45_000);
+  assert.deepEqual([(await fetchStatus()).outage, listOutages()], [undefined, []]);
+  await community.advanceBy(15_000);
+  const outage = { cause: 'noBlocks', since: '2024-10-04T12:48:00Z' };
+  const banner = tab.locator('[data-outage=noBlocks]');
+  for (const minutes of [0, 14]) {
+    await community.advanceBy(minutes * MINUTE_MS);
+    const status = await fetchStatus();
+    assert.deepEqual([status.outage, status.attention.length], [outage, 1]);
+    await banner.getByText(/Trading has paused\. .* nothing since 12:48/).waitFor();
+    await tab.locator('.worth h2', { hasText: 'paused' }).waitFor({ state: 'attached' });
+    assert.doesNotMatch((await tab.locator('.worth').textContent()) ?? '', /open|so far/);
+    assert.equal(await tab.locator('[role=status] > .note, .note[role=status]').count(), 1);
+  }
+
+  community.isHalted = false;
+  await community.advanceBy(5000);
+  assert.deepEqual([ann.status.outage, ann.status.attention], [undefined, []]);
+  await banner.waitFor({ state: 'detached' });
+  assert.deepEqual(
+    listOutages().map((line) => line.startsWith('Resolved')),
+    [false, true],
+  );
 });

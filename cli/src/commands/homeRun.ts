@@ -189,15 +189,18 @@ export function readTimeZone(dir: string): string {
 const NAME_WIDTH = 10;
 
 function linesOf(found: HomeStatus): readonly (readonly [name: string, text: string])[] {
-  const { name, isPaused, market, money, today, nodes } = found;
+  const { name, isPaused, market, money, today, nodes, outage } = found;
   const where =
     market === null ? 'the market is not known yet' : `market ${market.id}, ${market.mechanism}`;
   const currency = money === null ? '' : ` ${money.currency}`;
   const { postTo } = found.meter;
   const asked = nodes.find(({ state }) => state === 'asked')?.name;
-  const by = asked === undefined ? '; no node is responding' : `, from node ${asked}`;
+  // The warning about an outage says whether a node responds.
+  const silent = outage === undefined ? '; no node is responding' : '';
+  const by = asked === undefined ? silent : `, from node ${asked}`;
+  const state = outage === undefined ? where : `${where}; trading has paused`;
   const trading = [
-    [name, isPaused ? 'trading is paused; to resume it, run busbar home resume' : where],
+    [name, isPaused ? 'trading is paused; to resume it, run busbar home resume' : state],
     ['today', todayText(today, currency)],
     ['traded', `sold ${today.sold} kWh, bought ${today.bought} kWh today`],
     ['money', describeMoney(found)],

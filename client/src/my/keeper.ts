@@ -18,6 +18,7 @@ import type { Terms } from '../agent/terms.js';
 import { createWishError, findPlace, LEAD_MS } from '../agent/wish.js';
 import type { Billed } from '../trading/bill.js';
 import type { BondRisk } from '../trading/bondRisk.js';
+import type { Outage } from '../trading/outage.js';
 import { DayBook } from './dayBook.js';
 import { addBatteryPlan, describeDevices } from './devices.js';
 import type { Flows } from './flows.js';
@@ -58,6 +59,7 @@ export interface KeeperOptions
   readonly findProgram?: (order: string) => string | undefined;
   readonly news: Pick<NewsBook, 'newest'>;
   readonly attention: () => MyHomeAnswer['attention'];
+  readonly outage?: () => Outage | undefined;
   readonly bondRisk?: () => BondRisk | undefined;
   readonly nodes: () => MyHomeAnswer['nodes'];
   /** undefined: there is no other node. Throws NOT_FOUND, USAGE. */
@@ -86,6 +88,7 @@ export class Keeper implements MyKeeper {
   readonly my_home: MyKeeper['my_home'] = () => {
     const { keeper, name, wallet, chain, clock, market, terms, attention, nodes } = this.#options;
     const { id, mechanism, periodMs, params } = market() ?? {};
+    const outage = this.#options.outage?.();
     const risk = this.#options.bondRisk?.();
     const proved = this.#options.provedBalance?.();
     const pool = params?.residualSharing === true && { residualSharing: true };
@@ -99,6 +102,7 @@ export class Keeper implements MyKeeper {
       flow: this.#flow(),
       meterReported: this.#hasMeterReported(),
       attention: attention(),
+      ...(outage && { outage: { cause: outage.cause, since: whole(outage.sinceMs) } }),
       ...(risk && {
         bondAtRisk: { cause: risk.cause, amount: String(risk.amount), until: whole(risk.untilMs) },
       }),

@@ -23,7 +23,7 @@ import {
 import { BATTERY_WORDS, CAR_WORDS, GENERATOR_WORDS } from '../agent/devices/words.js';
 import { REMARKS } from '../agent/remarks.js';
 import { QUIET_REASONS } from '../agent/sentences.js';
-import { CONDITION_NAMES } from '../conditions.js';
+import { CONDITION_NAMES, OUTAGE_CAUSES } from '../conditions.js';
 import { forfeited, method, news, outcome, requestKey } from './forms.js';
 
 export type { MyNews } from './forms.js';
@@ -94,6 +94,18 @@ const home = z.object({
       text: text('description in English; the web UI uses its own translations'),
     }),
   ).describe("problems that need a person's attention"),
+  outage: z
+    .object({
+      cause: z
+        .enum(OUTAGE_CAUSES)
+        .describe(
+          "no node responds; a node responds, but has no new blocks; the home's clock differs " +
+            "from the nodes'; see the text of `noNode` in `attention`",
+        ),
+      since: integer('time of the newest block for noBlocks, else of the first failure, chain ms'),
+    })
+    .describe('present while trading is interrupted; `attention` then lists `noNode`')
+    .optional(),
   bondAtRisk: z
     .object({
       cause: z

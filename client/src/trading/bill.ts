@@ -115,6 +115,10 @@ export function sharedIn(
 export const findNewestDue = ({ periodMs, params }: MarketConfig, nowMs: number): bigint =>
   (BigInt(Math.floor(nowMs)) - params.readingDeadlineMs) / periodMs - 1n;
 
+/** Returns the chain ms of the next deadline for readings. */
+export const findNextSettlementMs = (market: MarketConfig, nowMs: number): number =>
+  Number((findNewestDue(market, nowMs) + 2n) * market.periodMs + market.params.readingDeadlineMs);
+
 const UNDECIDED = 2n;
 
 export const mayChange = (billed: Billed | undefined): boolean =>

@@ -11,11 +11,14 @@ import {
 import type { Leaves } from '../../../rpc/src/methods/read.js';
 import type { PeriodIndex } from '../../../core/src/amount.js';
 import type { AccountId } from '../../../core/src/ids.js';
+import type { MarketConfig } from '../../../core/src/markets.js';
 import { supports } from '../../../core/src/rules.js';
+import { periodTimes } from '../../../state/src/boundary/timing.js';
 import { type Chain, marketOf } from '../../../state/src/chain.js';
 import { isCountersigned } from '../../../state/src/confirmation/tallies.js';
 import { findMandate } from '../../../state/src/mandates/tables.js';
 import { LIMITS } from '../../../state/src/markets/metered/tables.js';
+import { UNWOUND } from '../../../state/src/parking/tables.js';
 import { ACCOUNTS, BALANCES, CREDITS, CURSOR, ENROLLED } from '../../../state/src/schema.js';
 import { TIE_POSITIONS } from '../../../state/src/ties/tables.js';
 import { termsIn } from '../../../state/src/versions/versions.js';
@@ -37,6 +40,8 @@ export interface Wanted {
   readonly bills: readonly bigint[];
   /** Periods of that market in which the home has made offers on ties. */
   readonly offers?: readonly bigint[];
+  /** Chain ms. */
+  readonly nowMs?: number;
 }
 
 export interface Seen {
@@ -52,6 +57,8 @@ export interface Seen {
   readonly hasMandate: boolean;
   /** Enrolled in the home's market. */
   readonly meters: number;
+  /** The chain ms of the next step that is due in every period; absent: there is none. */
+  readonly stepMs?: number | undefined;
   /** The newest correction of a long gap. */
   readonly correction?: BookedCorrection | undefined;
   readonly periods: readonly ProvenPeriod[];
@@ -90,11 +97,13 @@ export function lookAt(given: Leaves, wanted: Wanted): Seen {
     ? findMandate(read, account, given.timeMs)
     : undefined;
   const parked = own === undefined ? [] : findParked(leaves, own.id, bills);
+  const meters = (own && read(ENROLLED, own.id)?.meters) ?? 0;
   return {
     duty,
     isCountersigned: supports(chain.version, 'countersign') && isCountersigned({ get: read }),
     correction,
-    meters: (own && read(ENROLLED, own.id)?.meters) ?? 0,
+    meters,
+    stepMs: own && meters > 0 ? findStepMs(leaves, own, wanted.nowMs) : undefined,
     version: chain.version,
     ties: offers.map((period) => {
       const key = { market: profile.market ?? '', period: period as PeriodIndex, account };
@@ -110,6 +119,19 @@ export function lookAt(given: Leaves, wanted: Wanted): Seen {
       return billed === undefined ? [] : [{ period, billed }];
     }),
   };
+}
+
+/** A market with meters runs `markReading` for every period that is open (consensus 5a.6b). */
+function findStepMs(leaves: Leaves, market: MarketConfig, nowMs = 0): number | undefined {
+  const { chain, read, timeMs } = leaves;
+  const period = ((timeMs - market.params.readingDeadlineMs / 2n) / market.periodMs) as PeriodIndex;
+  if (marketOf(chain, market.id, period) === undefined) return undefined;
+  const stepMs = Number(periodTimes(market, period).markReading);
+  // The exceptions are read only when they matter, because each costs a proof.
+  if (nowMs < stepMs) return stepMs;
+  const isUnwound =
+    supports(chain.version, 'keepsUnwoundClosed') && read(UNWOUND, { market: market.id, period });
+  return isUnwound || findParked(leaves, market.id, [period]).length > 0 ? undefined : stepMs;
 }
 
 /** The chain with its markets as they are now: since version 5 of the rules they can change. */

@@ -3,6 +3,7 @@
 // ended, or a node tells of its account (watch.ts). An idle home looks once a period,
 // and once more when the period's verifiers are drawn.
 import type { PeriodIndex } from '../../../core/src/amount.js';
+import { present } from '../../../core/src/assert.js';
 import { equalBytes } from '../../../core/src/bytes.js';
 import { encode } from '../../../core/src/codec/codec.js';
 import type { AccountId } from '../../../core/src/ids.js';
@@ -24,31 +25,26 @@ import type { Parcel } from '../agent/outbox.js';
 import type { Past } from '../agent/past.js';
 import type { ProvenState } from '../verify/state.js';
 import type { ProvenPeriod } from './period.js';
-import type { HomeChain } from '../agent/homeChain.js';
-import type { HomeEvents } from '../events.js';
 import { NodeMeeting } from './meeting.js';
-import type { Nodes } from '../nodes.js';
-import { Bill, sharedIn } from './bill.js';
+import { Bill, findNextSettlementMs, sharedIn } from './bill.js';
 import { type BondRisk, describeBondRisk, findBondRisk } from './bondRisk.js';
 import { lookAt, ownAccount, type Seen } from './look.js';
 import { detailed } from './details.js';
 import { GreenHomes } from './green.js';
 import { OBJECTION, objectionTo } from './objection.js';
+import { type Outage, type OutageOptions, OutageWatch } from './outage.js';
 import type { Outbound } from './outbound.js';
 import { nextReading, type Reading } from './readings.js';
 import { computeJitterMs } from './reconnect.js';
 import { KnownTies } from './ties.js';
 import { PoolHistory, omitWithheld } from '../agent/pool.js';
 
-export interface TradingOptions {
-  readonly home: HomeChain;
+export interface TradingOptions extends OutageOptions {
   readonly account: AccountId;
   readonly state: Pick<ProvenState, 'ask'>;
-  readonly nodes: Pick<Nodes, 'ask' | 'tellAll'>;
   readonly outbound: Outbound;
   readonly keep: Keep;
   readonly past: Past;
-  readonly events: HomeEvents;
   /** What the agent is handed besides. */
   readonly agent: Pick<
     HomeOptions,
@@ -66,8 +62,6 @@ export interface TradingOptions {
   readonly isVerifier?: boolean;
   /** Makes the one-time keys of offers on ties; absent: this program makes no such offers. */
   readonly createKeys?: HomeTies['createKeys'];
-  /** Monotonic ms. */
-  readonly now: () => number;
   /** Gets all market terms of the chain whenever they change. */
   readonly onMarketTerms?: (terms: readonly MarketTerms[]) => void;
 }
@@ -93,6 +87,7 @@ export class Trading {
   readonly #pool: PoolHistory;
   readonly #green: GreenHomes;
   readonly #ties: KnownTies;
+  readonly outages: OutageWatch;
   #agent: Agent | undefined;
   #meeting: NodeMeeting | undefined;
   #market: MarketConfig | undefined;
@@ -122,6 +117,7 @@ export class Trading {
     this.#pool = new PoolHistory(options.keep);
     this.#green = new GreenHomes(options.nodes);
     this.#ties = new KnownTies(options);
+    this.outages = new OutageWatch(options);
   }
 
   get known(): Known | undefined {
@@ -149,6 +145,12 @@ export class Trading {
 
   get bondRisk(): BondRisk | undefined {
     return this.#bondRisk;
+  }
+
+  /** Idle homes query the chain rarely, so this hurries the next query if a block is overdue. */
+  checkOutage(): Outage | undefined {
+    if (this.outages.isUnconfirmed && !this.#isLooking) this.hurry();
+    return this.outages.outage;
   }
 
   get bill(): Pick<Bill, 'sum' | 'between'> {
@@ -232,18 +234,17 @@ export class Trading {
   }
 
   async #look(): Promise<void> {
-    const { events, now } = this.#options;
+    const { home, now } = this.#options;
     this.#isLooking = true;
     this.#newsHeight = 0;
     this.#dueMs = Number.POSITIVE_INFINITY;
     try {
-      const isFirst = this.#agent === undefined;
+      const [isFirst, askedMs] = [this.#agent === undefined, home.clock.now()];
       const seen = await this.#see().catch((error: unknown) => {
         this.#isBlind = true;
         throw error;
       });
       this.#isBlind = false;
-      events.condition('noNode', false);
       this.#sealed = seen.periods.filter(({ news }) => news.isSealed).map(({ news }) => news);
       this.#meters = seen.meters;
       this.#take(seen);
@@ -254,6 +255,8 @@ export class Trading {
       for (const { news } of periods) await this.#show(news);
       await this.#meeting?.turn(this.#options.home.clock.now());
       await this.#followTies(seen);
+      const block = { ...present(this.#known, 'it was just verified'), stepMs: seen.stepMs };
+      if (await this.outages.noteBlock(block, askedMs)) this.hurry();
       // What the agent has promised, and has to see to, is known from now on.
       const isHurried = this.#newsHeight > (this.#known?.height ?? 0n);
       const pauseMs = isFirst || isHurried ? 0 : this.#pauseAfter(seen);
@@ -262,16 +265,7 @@ export class Trading {
     } catch (error) {
       if (!(error instanceof ProtocolError)) throw error;
       this.#lookAt = now() + this.#pausesMs.later;
-      const { code, message } = error;
-      // It stands already, with words of its own.
-      if (code === 'CONFLICT') return events.condition('noNode', false);
-      events.condition(
-        'noNode',
-        !events.standing.has('shorterChain'),
-        code === 'NOT_ADMITTED'
-          ? NO_ACCOUNT
-          : `the home cannot verify the current state of the chain: ${message}`,
-      );
+      await this.outages.noteFailure(error);
     } finally {
       this.#isLooking = false;
       this.#warnOfBond();
@@ -289,7 +283,9 @@ export class Trading {
   #warnOfBond(): void {
     if (this.#sealed.length === 0 && this.#bondRisk === undefined) return;
     const { home, events } = this.#options;
-    const [agent, hasNode] = [this.#agent, !events.standing.has('noNode')];
+    // A halt voids the period, and then no bond is lost.
+    const { cause = 'noBlocks' } = this.outages.outage ?? {};
+    const [agent, hasNode] = [this.#agent, cause === 'noBlocks'];
     const risk = agent && findBondRisk(this.#sealed, { home, agent, hasNode });
     this.#bondRisk = risk;
     events.condition('bondAtRisk', risk !== undefined, risk && describeBondRisk(risk, home));
@@ -302,7 +298,7 @@ export class Trading {
     const watched = this.#agent?.watched(nowMs).slice(0, MOST_WATCHED) ?? [];
     const bills = this.#market ? this.#billsOf(this.#market, nowMs) : [];
     const offers = this.#agent?.listAwaitedOffers(nowMs).slice(-MOST_WATCHED) ?? [];
-    const wanted = { account, watched, awaited, bills, offers };
+    const wanted = { account, watched, awaited, bills, offers, nowMs };
     const { value, height, timeMs } = await state.ask((leaves) => lookAt(leaves, wanted));
     const { profile, limits, hasMandate, correction, isCountersigned } = value;
     this.#known = { profile, limits, hasMandate, correction, isCountersigned, height, timeMs };
@@ -468,7 +464,11 @@ export class Trading {
       duty.isWilling && duty.isEligible && !isCountersigned ? this.#market : undefined;
     const drawMs = mayBeDrawn ? computeNextDrawMs(mayBeDrawn, this.#known?.timeMs ?? 0n) : endMs;
     const stepsMs = periods.map(({ nextMs: at }) => at ?? endMs);
-    const nextMs = Math.min(endMs, meetsMs, drawMs, ...stepsMs);
+    // On a running chain, the news of a settlement comes before this time.
+    const seenMs = Math.max(Number(this.#known?.timeMs), nowMs - this.outages.graceMs);
+    const settleMs = this.#market ? findNextSettlementMs(this.#market, seenMs) : endMs;
+    const checkMs = this.outages.outage ? nowMs : settleMs + this.outages.graceMs;
+    const nextMs = Math.min(endMs, meetsMs, drawMs, checkMs, ...stepsMs);
     const awaitsDeadline = ties.some(({ period, timeMs }) => timeMs < Number(period) * periodMs);
     if (outbound.isAwaited || awaitsDeadline || nextMs <= nowMs || periods.some(isUnderWay)) {
       const { soon, later } = this.#pausesMs;
@@ -484,9 +484,6 @@ export class Trading {
 const isUnderWay = ({ news: { phase } }: ProvenPeriod): boolean =>
   phase === 'closing' || phase === 'clearing';
 
-const NO_ACCOUNT =
-  "the chain has no account with this home's key: the key was replaced, or the account was " +
-  "erased after moving out. Ask your operator. Saved statements stay in the home's folder";
 const TROUBLE_MS = 3_600_000;
 
 /** Periods of one look. */

@@ -6,16 +6,21 @@ import type { ChainClock } from '../../../client/src/agent/clock.js';
 import { timeText } from '../../../client/src/events.js';
 import type { Link } from '../../../client/src/nodes.js';
 
+/** Returns a node's clock in chain ms, or NaN if it does not tell it. */
+export async function readNodeClock(link: Link, clock: ChainClock): Promise<number> {
+  const time = `${Math.max(0, Math.floor(clock.now()))}`;
+  const own = { time, uptimeMs: `${Math.round(uptime() * 1000)}` };
+  return Number((await link.call('node_compareClock', own).catch(() => null))?.time);
+}
+
 /** `ifAgreed`: what is wrong if both clocks show the same time. */
 export async function explainClocks(
   link: Link,
   clock: ChainClock,
   ifAgreed: string,
 ): Promise<string> {
-  const ownMs = Math.max(0, Math.floor(clock.now()));
-  const told = { time: `${ownMs}`, uptimeMs: `${Math.round(uptime() * 1000)}` };
-  const response = await link.call('node_compareClock', told).catch(() => null);
-  const [own, other] = [clock.wallAt(ownMs), clock.wallAt(Number(response?.time))];
+  const own = clock.wallAt(Math.max(0, Math.floor(clock.now())));
+  const other = clock.wallAt(await readNodeClock(link, clock));
   // A node of an earlier release does not have the method.
   if (Number.isNaN(new Date(other).getTime()))
     return `check the clock of this computer, which shows ${timeText(own)}`;

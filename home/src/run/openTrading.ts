@@ -12,6 +12,7 @@ import { parseTerms } from '../../../client/src/agent/terms.js';
 import type { Wallet } from '../../../client/src/agent/wallet.js';
 import type { ProvenState } from '../../../client/src/verify/state.js';
 import type { HomeChain } from '../../../client/src/agent/homeChain.js';
+import { readNodeClock } from '../belief/clocks.js';
 import type { RunningDevices } from '../devices/running.js';
 import type { HomeEvents } from '../../../client/src/events.js';
 import { saveMarketTerms } from '../folder/marketTerms.js';
@@ -115,6 +116,7 @@ export function openTrading(
     now,
     nodes,
     account: wallet.id,
+    readNodeClock: (link) => readNodeClock(link, home.clock),
     isVerifier: folder.settings.verify !== false,
     createKeys: () => nodeBackend().keyPair(randomBytes(32)),
     onMarketTerms: (terms) => saveMarketTerms(dir, terms),

@@ -69,6 +69,7 @@ export function keeperOf(options: OwnerOptions): Keeper {
       read: () => termsIn(readTerms(dir), priceDecimals),
       change: (changes) => void changeTerms(dir, written(changes, priceDecimals)),
     },
+    outage: () => trading.checkOutage(),
     bondRisk: () => trading.bondRisk,
     attention: () => [...events.standing].map(([about, text]) => ({ about, text })),
     nodes: () => nodes.standing.map(shownNode),

@@ -1,6 +1,7 @@
 // The program of a household: the one place that knows all its parts. It reads the folder, opens
 // links and meter, and takes turns until it is closed.
 import { existsSync } from 'node:fs';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { Countersigner } from '../../../client/src/confirm/countersigner.js';
 import { takesMeters } from '../../../core/src/mechanismTraits.js';
 import { MONEY_MORE } from '../../../core/src/decimal.js';
@@ -88,6 +89,8 @@ interface Host {
 const STEPPED_ROUNDS = 3;
 /** Chain ms after which a stepped home reads its meter again, to confirm the end of a period. */
 const CONFIRM_MS = 15_000;
+/** Wall ms that `busbar home status` waits for the nodes. */
+const STATUS_WAIT_MS = 2000;
 
 /** Throws what is wrong with the folder, and STORE_LOCKED where the home runs already. */
 export async function startHome(options: ProgramOptions): Promise<Program> {
@@ -247,7 +250,7 @@ class Parts {
         behind === undefined ? this.#gauge.post : this.#gauge.behind.postOf(behind),
       devices: loaded.devices,
       signal: this.#signal,
-      status: () => this.status,
+      status: () => this.#checkStatus(),
       restart: restartBelief,
     });
     events.tell('news', 'program', isRestart ? RESTARTED : `${settings.name} has started`);
@@ -273,6 +276,7 @@ class Parts {
     return statusOf({
       ...{ name: settings.name, account: this.account, home, events, url: this.url },
       isPaused: readTerms(dir).paused,
+      outage: this.#trading.outages.outage,
       trading: { known, bill, bondRisk, market: this.#market },
       audit: this.#auditing.status,
       notices: this.#notices.sentences,
@@ -284,6 +288,17 @@ class Parts {
       signal: this.#signal,
       nodes: this.#nodes.standing,
     });
+  }
+
+  /** An idle home may not have noticed yet that a block is overdue. */
+  async #checkStatus(): Promise<HomeStatus> {
+    if (this.#trading.outages.isUnconfirmed) {
+      this.#trading.checkOutage();
+      const turn = this.#trading.turn().catch(this.#fail);
+      this.#track(turn);
+      await Promise.race([turn, sleep(STATUS_WAIT_MS, undefined, { ref: false })]);
+    }
+    return this.status;
   }
 
   get #market(): MarketConfig | undefined {

@@ -18,7 +18,7 @@ export interface RunningHome {
   readonly post: (behind?: Behind) => Meter['post'];
   readonly devices: Pick<RunningDevices, 'hear' | 'plan'> | undefined;
   readonly signal?: Pick<RunningSignal, 'setUp'>;
-  readonly status: () => HomeStatus;
+  readonly status: () => Promise<HomeStatus>;
   /** Begins again with the checkpoint in the settings. */
   readonly restart: () => void;
 }
@@ -99,7 +99,7 @@ async function answerAt(home: RunningHome, asked: Asked): Promise<Answered> {
     case '/plan':
       return json(devicesOf(home, 'device to plan').plan);
     case '/status':
-      return json(home.status());
+      return json(await home.status());
     case '/trust':
       home.restart();
       return json({});

@@ -13,6 +13,7 @@ import type { ProvedBalance } from '../money/balanceFile.js';
 import type { Balance } from '../../../state/src/tables/accounts.js';
 import type { Counter } from '../meters/counter.js';
 import type { NodeStanding } from '../../../client/src/nodes.js';
+import type { Outage } from '../../../client/src/trading/outage.js';
 import type { Known, Trading } from '../../../client/src/trading/trading.js';
 import { isRealTime, readWallMs } from '../../../client/src/agent/clock.js';
 import { explainLoss, type LossReason } from '../../../client/src/my/loss.js';
@@ -22,6 +23,7 @@ export interface StatusOptions {
   readonly account: string;
   readonly home: HomeChain;
   readonly isPaused: boolean;
+  readonly outage?: Outage | undefined;
   readonly trading: Pick<Trading, 'bondRisk' | 'known' | 'market' | 'bill'>;
   readonly meter: {
     readonly about: string;
@@ -49,6 +51,8 @@ export interface HomeStatus {
   readonly account: string;
   readonly chain: string;
   readonly isPaused: boolean;
+  /** Present while trading is interrupted; `since` is in UTC. */
+  readonly outage?: { readonly cause: Outage['cause']; readonly since: string };
   /** What needs a person, in words. */
   readonly attention: readonly string[];
   /** Currency; null: nothing is known yet. */
@@ -112,9 +116,12 @@ function stateOf({ isAsked, blamed, trouble }: NodeStanding): string {
 export function statusOf(options: StatusOptions): HomeStatus {
   const { name, account, home, isPaused, trading, nodes, events, url, meter, devices } = options;
   const { known, market } = trading;
-  const kept = options.provedBalance;
+  const { provedBalance: kept, outage } = options;
   return {
     ...{ name, account, chain: home.name, isPaused },
+    ...(outage && {
+      outage: { cause: outage.cause, since: timeText(home.clock.wallAt(outage.sinceMs)) },
+    }),
     attention: [
       // The warning about the bond already says that no node responds.
       ...[...events.standing].flatMap(([name, text]) =>

@@ -4,6 +4,7 @@ import { useEffect } from 'preact/hooks';
 import { DAY_MS } from '../../../core/src/time.js';
 import { startPart } from '../../../messages/generated/start.js';
 import { language, selectWords } from '../show/language.js';
+import { hasOutage } from '../source/attention.js';
 import { isAway } from '../source/call.js';
 import { leave, liars } from '../source/leave.js';
 import { check, LOOK_MS, news } from './belief.js';
@@ -31,7 +32,7 @@ export function Doubts() {
   }, []);
   const { lied, split, left, stays, stale, clock, shorter, unproved } = words();
   const { isStale = false, isClockWrong = false, isShorter, newestMs = 0 } = news.value ?? {};
-  const isWaiting = isStale && !isClockWrong && !isShorter && !isAway.value;
+  const isWaiting = isStale && !isClockWrong && !isShorter && !isAway.value && !hasOutage.value;
   return (
     <div role="status">
       {liars.value.map((one) => (

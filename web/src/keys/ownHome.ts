@@ -135,6 +135,7 @@ function keeperOf(options: OwnHomeOptions, { trading, news, terms }: Living): Ke
     flows: { now: () => undefined },
     billed: (fromMs, toMs) => trading.bill.between(fromMs, toMs),
     terms,
+    outage: () => trading.checkOutage(),
     bondRisk: () => trading.bondRisk,
     attention: () => [...events.standing].map(([about, text]) => ({ about, text })),
     nodes: () => [],

@@ -3,11 +3,12 @@ import type { JSX } from 'preact';
 import type { MyHomeAnswer } from '../../../client/src/my/my.js';
 import { homeNotesPart } from '../../../messages/generated/homeNotes.js';
 import { selectWords } from '../show/language.js';
-import { clock } from '../show/numbers.js';
+import { clock, dayStart, shortDay } from '../show/numbers.js';
 import { formatSmallMoney } from '../show/smallMoney.js';
+import { isMetered } from '../show/withoutTrading.js';
 import { useMy, useTold } from '../source/live.js';
 import { hrefOf } from '../source/route.js';
-import { maySeeAlarms } from '../source/who.js';
+import { maySeeAlarms, who } from '../source/who.js';
 import { FirstDifference } from './difference.js';
 import { Notices } from './notices.js';
 
@@ -45,11 +46,37 @@ const SUBJECTS: Readonly<Record<string, 'meter' | 'trust'>> = {
 
 const bondWords = selectWords(homeNotesPart, 'bondAtRisk');
 
-function Bond({ cause, amount, until }: NonNullable<MyHomeAnswer['bondAtRisk']>): JSX.Element {
+const outageWords = selectWords(homeNotesPart, 'outage');
+
+/** A bond that the outage puts at risk replaces the general advice. */
+function Outage({ home }: { readonly home: MyHomeAnswer }): JSX.Element {
+  const { cause = 'noNode', since = home.now } = home.outage ?? {};
+  const say = outageWords();
+  const isToday = Number(since) >= dayStart(Number(home.now));
+  const time = isToday ? clock(since) : `${shortDay(since)} ${clock(since)}`;
+  const bond = home.bondAtRisk?.cause === 'noNode' && describeBond(home.bondAtRisk);
+  const title = who.value?.onlySharing || isMetered.value ? say.titleMetered : say.title;
+  return (
+    <p class="note alarm" data-outage={cause}>
+      <b>{title}</b>{' '}
+      {bond ? bond.join(' ') : cause === 'noBlocks' ? say.noBlocks({ time }) : say[cause]}
+    </p>
+  );
+}
+
+type BondRisk = NonNullable<MyHomeAnswer['bondAtRisk']>;
+
+function describeBond({ cause, amount, until }: BondRisk): readonly [title: string, text: string] {
   const { title, text } = bondWords()[cause];
+  return [title, text({ amount: formatSmallMoney(amount), time: clock(until) })];
+}
+
+function Bond(risk: BondRisk): JSX.Element | null {
+  if (risk.cause === 'noNode') return null;
+  const [title, text] = describeBond(risk);
   return (
     <p class="note alarm">
-      <b>{title}</b> {text({ amount: formatSmallMoney(amount), time: clock(until) })}
+      <b>{title}</b> {text}
     </p>
   );
 }
@@ -63,8 +90,7 @@ export function Attention() {
         if (about === 'notices') return <Notices key={about} />;
         if (about === 'bondAtRisk')
           return home.bondAtRisk && <Bond key={about} {...home.bondAtRisk} />;
-        // The bond's banner already says that no node responds.
-        if (about === home.bondAtRisk?.cause) return null;
+        if (about === 'noNode') return <Outage key={about} home={home} />;
         // Today says that it has never reported.
         if (about === 'meterSilent' && !home.meterReported) return null;
         const { title, text } = words()[about];

@@ -3,6 +3,7 @@
 import type { ComponentType } from 'preact';
 import { isSharing, SharingNote } from '../../kit/sharing.js';
 import { Trouble } from '../../kit/trouble.js';
+import { hasOutage } from '../../source/attention.js';
 import { useTold } from '../../source/live.js';
 import { hrefOf, route } from '../../source/route.js';
 import { who } from '../../source/who.js';
@@ -95,7 +96,7 @@ function One(of: OfMarket) {
     <>
       <Trouble of={trouble} />
       <Worth {...of} />
-      {period !== undefined && isBid && <Clock {...{ period, nowMs }} />}
+      {period !== undefined && isBid && !hasOutage.value && <Clock {...{ period, nowMs }} />}
       {period !== undefined && isBid && isHome && <Ahead {...{ period, nowMs }} />}
       {account !== undefined && isBid && <Orders {...{ market, account, nowMs }} />}
       {period !== undefined &&

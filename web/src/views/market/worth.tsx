@@ -6,6 +6,7 @@ import { hasTrait } from '../../../../core/src/mechanismTraits.js';
 import type { ResultOf } from '../../../../rpc/src/client/typedClient.js';
 import { Seal } from '../../kit/seal.js';
 import { clock, energy, price } from '../../show/numbers.js';
+import { hasOutage } from '../../source/attention.js';
 import { my } from '../../source/call.js';
 import { useAsked, useTold } from '../../source/live.js';
 import { who } from '../../source/who.js';
@@ -70,7 +71,7 @@ export function Worth({ market, account, nowMs }: OfMarket): JSX.Element | null 
             <Seal seal={told.seal} />
           </strong>
           {say.per[leading === 'traded' ? 'shared' : leading]}
-          {isOpen && <span class="quiet"> · {say.provisional}</span>}
+          {isOpen && <span class="quiet"> · {hasOutage.value ? say.paused : say.provisional}</span>}
         </Heading>
         <Breakdown moment={moment} isOpen={isOpen} />
         {hasBids && account !== undefined && (
@@ -102,6 +103,7 @@ interface BreakdownProps {
 function Breakdown({ moment, isOpen }: BreakdownProps): JSX.Element {
   const { agreedWh = 0, sharedWh = 0, gridWh = 0 } = moment.own ?? {};
   const say = worthWords();
+  const undecided = hasOutage.value ? say.paused : say.open;
   const renderRow = (name: PriceName, source: string, wh: number): JSX.Element => (
     <tr>
       <th scope="row">
@@ -109,7 +111,7 @@ function Breakdown({ moment, isOpen }: BreakdownProps): JSX.Element {
         {say.prices[name]}
       </th>
       <td>{Math.abs(wh) >= VISIBLE_WH && <b>{describeFlow(wh, name === 'traded')}</b>}</td>
-      <td>{moment[name] === undefined ? say.open : price(moment[name])}</td>
+      <td>{moment[name] === undefined ? undecided : price(moment[name])}</td>
     </tr>
   );
   return (
