@@ -180,6 +180,14 @@ export class Nodes {
     await Promise.allSettled(this.#order().map(({ link }) => message(this.#endingOf(link))));
   }
 
+  /** After an outage, the failures of nodes that have not been asked since are out of date. */
+  forgetTrouble(): void {
+    for (const member of this.#members) {
+      member.troubleCode = undefined;
+      member.trouble = undefined;
+    }
+  }
+
   /** It is behind, or passes nothing on: another is asked from now on. False: there is none. */
   leave(name: string, why: string): boolean {
     const member = this.#members.find(({ link }) => link.name === name);

@@ -20,7 +20,7 @@ export interface Outage {
 
 export interface OutageOptions {
   readonly home: HomeChain;
-  readonly nodes: Pick<Nodes, 'ask' | 'tellAll' | 'standing'>;
+  readonly nodes: Pick<Nodes, 'ask' | 'tellAll' | 'standing' | 'forgetTrouble'>;
   readonly events: HomeEvents;
   /** Monotonic ms. */
   readonly now: () => number;
@@ -126,6 +126,7 @@ export class OutageWatch {
   }
 
   #end(): void {
+    if (this.#outage !== undefined) this.#options.nodes.forgetTrouble();
     this.#outage = undefined;
     this.#options.events.condition('noNode', false);
   }

@@ -23,6 +23,7 @@ import { NewsFile } from '../folder/newsFile.js';
 import { homePaths } from '../folder/paths.js';
 import { readSettings } from '../folder/settings.js';
 import { readTerms } from '../folder/terms.js';
+import type { HomeEvent, HomeEvents } from '../../../client/src/events.js';
 import { Nodes } from '../../../client/src/nodes.js';
 import { Phones, type SharedPort } from '../phones/phones.js';
 import { Programs } from '../programs/programs.js';
@@ -171,6 +172,7 @@ class Parts {
     const { note } = new Diary(paths.log, echo);
     // Closing the links fails the requests that are under way, which is no reason for a warning.
     events.listen((event) => {
+      if (isSwitchInOutage(event, events)) return;
       if (event.kind === 'told' || !this.#closing.signal.aborted) note(event);
     });
     this.#news = new NewsFile(paths.news);
@@ -466,6 +468,13 @@ const createLiveSender = (
     ...{ node: createRegisterLink(links, state), past, wallet },
     say: (weight, text) => events.tell(weight, 'meter', text),
   });
+
+/** During a halt no transaction arrives, so the home goes from node to node until it ends. */
+const isSwitchInOutage = (event: HomeEvent, { standing }: HomeEvents): boolean =>
+  event.kind === 'told' &&
+  event.weight === 'detail' &&
+  event.about === 'node' &&
+  standing.has('noNode');
 
 function findOnlyMarket({ chain }: HomeChain): MarketConfig | undefined {
   const [first, ...others] = chain.markets.filter(takesMeters);
