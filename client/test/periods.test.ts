@@ -30,6 +30,17 @@ test('a home that has just joined gets its first bill before those that it never
   assert.ok(due.includes(joined), `${joined} is not among ${due.join()}`);
 });
 
+test('periods that a halt left unsettled are polled again, however often that was in vain', () => {
+  const bill = new Bill(new MemoryKeep());
+  const nowMs = 30 * DAY_MS;
+  const halted = BigInt(nowMs / PERIOD_MS);
+  const poll = (periods: number, enrolled = 0n): readonly bigint[] =>
+    bill.due(market, nowMs + periods * PERIOD_MS, nowMs - DAY_MS, enrolled);
+  poll(0);
+  for (let i = 0; i < 50; i++) poll(2, halted);
+  assert.deepEqual(poll(3, halted), [halted + 1n, halted]);
+});
+
 test('a bill by a substitute is asked for again, and corrected', () => {
   const bill = new Bill(new MemoryKeep());
   const [nowMs, money] = [30 * DAY_MS, { gridOnly: 0n, soldWh: 0n, boughtWh: 0n }];

@@ -119,6 +119,10 @@ export const findNewestDue = ({ periodMs, params }: MarketConfig, nowMs: number)
 export const findNextSettlementMs = (market: MarketConfig, nowMs: number): number =>
   Number((findNewestDue(market, nowMs) + 2n) * market.periodMs + market.params.readingDeadlineMs);
 
+/** Returns the chain ms from which the home's present meter is billed. */
+export const findBilledFromMs = (market: MarketConfig | undefined, meter: Since['meter']): number =>
+  Number((meter?.fromPeriod ?? 0n) * (market?.periodMs ?? 0n));
+
 const UNDECIDED = 2n;
 
 export const mayChange = (billed: Billed | undefined): boolean =>
@@ -156,16 +160,30 @@ function read(startMs: number, text: string): Billed {
   };
 }
 
+interface Booked {
+  readonly period: bigint;
+}
+
+/** Where the home's bills begin. */
+interface Since {
+  /** Start of the chain's clock, chain ms. */
+  readonly startMs: number;
+  readonly meter: { readonly endMs: bigint; readonly fromPeriod: bigint } | null | undefined;
+}
+
 export class Bill {
   readonly #keep: Keep;
   readonly #billed = new Map<number, Billed>();
-  /** Periods that ended and are not settled for good, and how often they were asked for. */
+  /** Periods that ended and are not settled for good, and the poll that last asked for each. */
   readonly #awaited = new Map<bigint, number>();
   /** Starts of older periods with a substitute, and how often they were asked for again. */
   readonly #askedAgain = new Map<number, number>();
   /** Periods that were parked when they were last asked for; they are awaited without a limit. */
   readonly #parked = new Set<bigint>();
+  /** Periods that the chain has booked since their bills were last fetched. */
+  readonly #booked = new Set<Booked>();
   #newest: bigint | undefined;
+  #polls = 0;
 
   constructor(keep: Keep) {
     this.#keep = keep;
@@ -175,6 +193,30 @@ export class Bill {
       const startMs = Number(name.slice(NAME.length));
       this.#billed.set(startMs, read(startMs, value));
     }
+  }
+
+  /**
+   * Takes a period that the account's journal names, with the version of its settlement. This finds
+   * what polling has given up or never expects: very late settlements, and corrections.
+   */
+  noteBooked({ periodMs }: MarketConfig, period: bigint, version: number): void {
+    const billed = this.#billed.get(Number(period * periodMs));
+    if (billed === undefined || billed.isUndecided || version > 1) this.#booked.add({ period });
+  }
+
+  /** Pass the result to `forgetBooked` once a node has responded. */
+  listBooked(): readonly Booked[] {
+    return [...this.#booked].slice(0, MOST);
+  }
+
+  forgetBooked(fetched: readonly Booked[]): void {
+    for (const one of fetched) this.#booked.delete(one);
+  }
+
+  /** Lists the periods to poll now: those of the last day, and older ones with a substitute. */
+  listWanted(market: MarketConfig, nowMs: number, { startMs, meter }: Since): readonly bigint[] {
+    const due = this.due(market, nowMs, Math.max(startMs, nowMs - PATIENCE_MS), meter?.fromPeriod);
+    return [...due, ...this.corrected(market, nowMs, meter?.endMs ?? 0n)];
   }
 
   /** Periods whose lines may be there by now. `enrolled`: the first one of the home's meter. */
@@ -190,14 +232,17 @@ export class Bill {
       if (mayChange(this.#billed.get(Number(period * periodMs)))) this.#awaited.set(period, 0);
     this.#newest = settled;
     for (const period of this.#parked) if (!this.#awaited.has(period)) this.#awaited.set(period, 0);
+    // The first poll can come before the meter is enrolled, and then awaits a whole day.
+    const givenUpMs = Math.max(nowMs - PATIENCE_MS, hadMeter ? 0 : Number(enrolled * periodMs));
     for (const period of this.#awaited.keys())
-      if (Number(period * periodMs) < nowMs - PATIENCE_MS && !this.#parked.has(period))
+      if (Number(period * periodMs) < givenUpMs && !this.#parked.has(period))
         this.#awaited.delete(period);
     // A period without a bill is no reason to wait for the newest.
     const next = [...this.#awaited]
       .sort(([a, asked], [b, other]) => asked - other || Number(b - a))
       .slice(0, MOST);
-    for (const [period, asked] of next) this.#awaited.set(period, asked + 1);
+    this.#polls++;
+    for (const [period] of next) this.#awaited.set(period, this.#polls);
     return next.map(([period]) => period);
   }
 

@@ -153,7 +153,7 @@ export class Trading {
     return this.outages.outage;
   }
 
-  get bill(): Pick<Bill, 'sum' | 'between'> {
+  get bill(): Pick<Bill, 'sum' | 'between' | 'noteBooked'> {
     return this.#bill;
   }
 
@@ -211,7 +211,8 @@ export class Trading {
     if (outbound.isAwaited && !this.#wasAwaited)
       this.#lookAt = Math.min(this.#lookAt, now() + this.#pausesMs.soon);
     this.#wasAwaited = outbound.isAwaited;
-    const isDue = now() >= this.#lookAt || nowMs >= this.#dueMs;
+    const hasBooked = !this.#isBlind && this.#bill.listBooked().length > 0;
+    const isDue = now() >= this.#lookAt || nowMs >= this.#dueMs || hasBooked;
     if (!this.#isLooking && isDue) await this.#look();
     await sent;
   }
@@ -296,25 +297,17 @@ export class Trading {
     const nowMs = home.clock.now();
     const awaited = await outbound.listAwaited();
     const watched = this.#agent?.watched(nowMs).slice(0, MOST_WATCHED) ?? [];
-    const bills = this.#market ? this.#billsOf(this.#market, nowMs) : [];
+    const since = { startMs: home.startMs, meter: this.#known?.profile.meter };
+    const booked = this.#bill.listBooked();
+    const due = this.#market ? this.#bill.listWanted(this.#market, nowMs, since) : [];
+    const bills = [...new Set([...booked.map(({ period }) => period), ...due])];
     const offers = this.#agent?.listAwaitedOffers(nowMs).slice(-MOST_WATCHED) ?? [];
     const wanted = { account, watched, awaited, bills, offers, nowMs };
     const { value, height, timeMs } = await state.ask((leaves) => lookAt(leaves, wanted));
     const { profile, limits, hasMandate, correction, isCountersigned } = value;
     this.#known = { profile, limits, hasMandate, correction, isCountersigned, height, timeMs };
+    this.#bill.forgetBooked(booked);
     return value;
-  }
-
-  #billsOf(market: MarketConfig, nowMs: number): readonly bigint[] {
-    const meter = this.#known?.profile.meter;
-    const readMs = meter?.endMs ?? 0n;
-    const due = this.#bill.due(market, nowMs, this.#sinceMs(nowMs), meter?.fromPeriod);
-    return [...due, ...this.#bill.corrected(market, nowMs, readMs)];
-  }
-
-  /** A home that was off for long has the bills of its last day. */
-  #sinceMs(nowMs: number): number {
-    return Math.max(this.#options.home.startMs, nowMs - 86_400_000);
   }
 
   #take({ profile, arrived, bills, terms, parking }: Seen): void {

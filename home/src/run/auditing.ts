@@ -5,6 +5,7 @@ import { existsSync, renameSync } from 'node:fs';
 import { join } from 'node:path';
 import type { HomeChain } from '../../../client/src/agent/homeChain.js';
 import type { AuditedStep, Auditor } from '../../../client/src/audit/auditor.js';
+import { formatKey } from '../../../client/src/audit/books.js';
 import type { Difference, Omission } from '../../../client/src/audit/difference.js';
 import type { Confirmation } from '../../../client/src/confirm/confirmation.js';
 import type { Countersigner } from '../../../client/src/confirm/countersigner.js';
@@ -17,6 +18,7 @@ import {
   type Units,
 } from '../../../client/src/audit/sentences.js';
 import { type HomeEvents, timeText } from '../../../client/src/events.js';
+import { findNewestDue } from '../../../client/src/trading/bill.js';
 import type { Known, Trading } from '../../../client/src/trading/trading.js';
 import { formatFinding } from '../../../client/src/verify/findingForms.js';
 import { MAX_REPORTED_DIFFERENCES } from '../../../core/src/alarmLimits.js';
@@ -45,7 +47,7 @@ export interface AuditingOptions {
   readonly auditor: Auditor;
   readonly signer: Countersigner;
   readonly belief: Pick<Belief, 'newest' | 'fetchWay'>;
-  readonly trading: Pick<Trading, 'known' | 'market' | 'send'>;
+  readonly trading: Pick<Trading, 'known' | 'market' | 'send' | 'bill'>;
 }
 
 /** What the home has found since the owner last dismissed an alarm. */
@@ -211,6 +213,7 @@ export class Auditing {
     this.#options.notices.add(notices.filter(({ kind, amount }) => kind !== 'expired' || amount));
     auditor.commit(step);
     const timeMs = Number(verified.header.time);
+    this.#noteBooked(step, timeMs);
     this.#noteOmissions(omissions, timeMs);
     const isBlind = omissions.includes('events');
     this.#trouble = isBlind ? OMISSIONS.events : 'the chain is still settling';
@@ -221,6 +224,17 @@ export class Auditing {
     // After an alarm the books go on from the chain's wrong balance.
     if (step.isAgreed && !events.standing.has('wrongBill')) this.#agreedMs = timeMs;
     return step.hasMore;
+  }
+
+  /** The audit reads the whole journal, so it learns of every settlement however late it is. */
+  #noteBooked({ input, books }: AuditedStep, timeMs: number): void {
+    const { market, bill } = this.#options.trading;
+    if (market === undefined) return;
+    const explained = new Set(input.periods.map(formatKey));
+    const newest = findNewestDue(market, timeMs);
+    for (const one of books?.periods ?? [])
+      if (one.market === market.id && one.period <= newest && explained.has(formatKey(one)))
+        bill.noteBooked(market, one.period, one.version);
   }
 
   /** Returns whether tallies are left. */
