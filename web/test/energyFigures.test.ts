@@ -134,3 +134,12 @@ test('self-sufficiency counts only the days on which the roof was measured', () 
   const days = [createDay({ importWh: '900' }), createDay({ importWh: '100', roofWh: '300' })];
   assert.equal(computeFigures(days).selfSufficiency, 0.75);
 });
+
+test("energy that waits for its settlement is not the grid's, and is in no percentage", () => {
+  const day = createDay(
+    { importWh: '400', boughtWh: '300' },
+    { state: 'counted', importWh: '200', boughtWh: '50', money: null, isPending: true },
+  );
+  const { usedWh, receivedWh, unsettledWh, local } = computeFigures([day]);
+  assert.deepEqual([usedWh, receivedWh, unsettledWh, local], [600, 300, 200, 0.75]);
+});

@@ -1,7 +1,8 @@
 // What the page of a real home says during an outage, and afterwards.
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
-import { test } from 'node:test';
+import { type TestContext, test } from 'node:test';
+import type { Locator } from 'playwright-core';
 import { ProtocolError } from '../../core/src/errors.js';
 import { MINUTE_MS } from '../../core/src/time.js';
 import { homePaths } from '../../home/src/folder/paths.js';
@@ -64,7 +65,8 @@ test('one banner names the bond until its deadline', { skip: noBrowser }, async 
   await tab.getByText(/^Forfeited\..*That cost \D*0\.94/).waitFor();
 });
 
-test('light-clients 3.6a: a halt is one message', { skip: noBrowser }, async (t) => {
+/** Two homes that have traded from 12:00 to 12:48, and the buyer's page on a phone. */
+async function openStreet(t: TestContext) {
   const change = { consensus: { maxIdleMs: 2 * MINUTE_MS } };
   const nodes = { v1: undefined, v2: undefined };
   const community = await Community.open({ homes: ['ann', 'bob'], rate: 'step', change, nodes });
@@ -81,6 +83,12 @@ test('light-clients 3.6a: a halt is one message', { skip: noBrowser }, async (t)
   await tab.goto(linkTo({ url: ann.url ?? '', token }));
   const open = (name: string): Promise<void> =>
     tab.getByRole('link', { name, exact: true }).click();
+  const findTotal = (name: string): Locator => tab.locator(`[data-total=${name}] dd`);
+  return { community, ann, log, tab, open, findTotal };
+}
+
+test('light-clients 3.6a: a halt, and the totals after it', { skip: noBrowser }, async (t) => {
+  const { community, ann, log, tab, open, findTotal } = await openStreet(t);
   const listOutages = (): string[] => log.filter((line) => line.includes('trading has paused'));
   const fetchStatus = async (): Promise<HomeStatus> =>
     JSON.parse((await ann.answer({ path: '/status', text: '', signature: undefined })).text ?? '');
@@ -102,13 +110,39 @@ test('light-clients 3.6a: a halt is one message', { skip: noBrowser }, async (t)
     assert.doesNotMatch((await tab.locator('.worth').textContent()) ?? '', /open|so far/);
     assert.equal(await tab.locator('[role=status] > .note, .note[role=status]').count(), 1);
   }
+  await open('Today');
+  // Both periods since 12:30 have ended, and the running one has 7 of its 15 minutes.
+  await findTotal('unsettled')
+    .getByText(/^0\.(4\d|50)\skWh/)
+    .waitFor();
+  assert.match(await tab.locator('.legend').innerText(), /Grid 0\.4\skWh\sNot settled yet 0\.5/);
 
   community.isHalted = false;
   await community.advanceBy(5000);
   assert.deepEqual([ann.status.outage, ann.status.attention], [undefined, []]);
+  assert.doesNotMatch(JSON.stringify(ann.status.nodes), /no block/);
   await banner.waitFor({ state: 'detached' });
   assert.deepEqual(
     listOutages().map((line) => line.startsWith('Resolved')),
     [false, true],
   );
+  const during = log.slice(...listOutages().map((line) => log.indexOf(line)));
+  assert.doesNotMatch(during.join(), /switched|meter has/);
+
+  // The operator corrects a period that the home has long had, and no longer polls.
+  await community.advanceBy(20 * MINUTE_MS);
+  const { view } = community;
+  const endMs = BigInt(Date.parse('2024-10-04T12:30Z'));
+  const registers = { endMs, importWh: 600n, exportWh: 0n, reason: 'misread' };
+  const body = { market: 'spot', meter: view.test.id(person('ann meter')), ...registers };
+  view.block(community.nowMs, [view.test.tx(person('centre'), 'correct', body as never)]);
+  await community.advanceBy(10 * MINUTE_MS);
+  await tab.locator('.energy-chart summary').click();
+  await tab.getByRole('row', { name: /^12:15–12:30 0\.400\skWh/ }).waitFor();
+  await open('Bill');
+  const better = await tab.getByText(/better than with the grid alone/).innerText();
+  const [saved] = /\d+\.\d\d/.exec(better) ?? [];
+  assert.equal(ann.status.today.earned, saved);
+  await open('Today');
+  await findTotal('better').getByText(`${saved}`).waitFor();
 });

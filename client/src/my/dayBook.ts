@@ -20,6 +20,10 @@ export function sumDay(startMs: number, periods: readonly MyPeriod[]): MyDay | u
   const shares = known.map(computePeriodShares);
   const sum = (pick: (one: Shares) => number): string =>
     String(shares.reduce((total, one) => total + pick(one), 0));
+  const sumUnsettled = (side: keyof Shares): { unsettled?: string } => {
+    const unsettled = sum((one) => one[side].unsettled ?? 0);
+    return unsettled === '0' ? {} : { unsettled };
+  };
   const made = known.flatMap(({ roofWh }) => (roofWh === undefined ? [] : BigInt(roofWh)));
   const saved = known.flatMap(({ money, gridOnly }) =>
     money === null ? [] : BigInt(money) - BigInt(gridOnly ?? 0),
@@ -40,15 +44,18 @@ export function sumDay(startMs: number, periods: readonly MyPeriod[]): MyDay | u
       battery: sum(({ used }) => used.battery),
       neighbours: sum(({ used }) => used.neighbours),
       grid: sum(({ used }) => used.grid),
+      ...sumUnsettled('used'),
     },
     givenWh: {
       battery: sum(({ given }) => given.battery),
       neighbours: sum(({ given }) => given.neighbours),
       grid: sum(({ given }) => given.grid),
+      ...sumUnsettled('given'),
     },
     storedWh: {
       neighbours: sum(({ stored }) => stored.neighbours),
       grid: sum(({ stored }) => stored.grid),
+      ...sumUnsettled('stored'),
     },
     saved: total(saved),
     ...formatCharges(sumCharges(known)),

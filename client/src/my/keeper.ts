@@ -39,6 +39,7 @@ export interface KeeperOptions
   readonly aside: () => ((startMs: number) => Aside) | undefined;
   /** Bills of the periods that began in a span of chain time. */
   readonly billed: (fromMs: number, toMs: number) => readonly Billed[] | Promise<readonly Billed[]>;
+  readonly billedFromMs?: () => number;
   /** Absent: the keeper knows only the days of which it still has single periods. */
   readonly days?: DayBook;
   readonly readStatement?: (month: string) => Promise<SavedStatement>;
@@ -131,6 +132,7 @@ export class Keeper implements MyKeeper {
       past,
       shown: shown(),
       bills,
+      billedFromMs: this.#options.billedFromMs?.(),
       outlook,
       aside: addBatteryPlan(aside(), steward, nowMs),
     };

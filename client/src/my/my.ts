@@ -166,6 +166,7 @@ const period = z.object({
     })
     .describe('estimate of what the contracts leave of a whole period; missing: settled or unknown')
     .optional(),
+  isPending: flag('present if a single period has begun and waits for its settlement').optional(),
   money: signed('net income, negative for a cost; null: not settled').nullable(),
   gridOnly: signed('net income that trading only with the grid would have given').nullable(),
   ...charges,
@@ -173,6 +174,8 @@ const period = z.object({
     .describe('of a planned period: what the home expects of sharing, if its market shares')
     .optional(),
 });
+
+const unsettled = integer('of periods that wait for their settlement; missing: none').optional();
 
 const day = z.object({
   start: integer('start of the day, chain ms'),
@@ -184,6 +187,7 @@ const day = z.object({
       battery: integer('from the battery'),
       neighbours: integer('from neighbours'),
       grid: integer('from the grid'),
+      unsettled,
     })
     .describe('energy that the home used, by source'),
   givenWh: z
@@ -191,10 +195,11 @@ const day = z.object({
       battery: integer('into the battery'),
       neighbours: integer('to neighbours'),
       grid: integer('to the grid'),
+      unsettled,
     })
     .describe('energy that the home gave, by destination'),
   storedWh: z
-    .object({ neighbours: integer('from neighbours'), grid: integer('from the grid') })
+    .object({ neighbours: integer('from neighbours'), grid: integer('from the grid'), unsettled })
     .describe('imported energy that went into the battery, by source'),
   saved: signed('saving compared with using only the grid; null: not settled').nullable(),
   ...charges,

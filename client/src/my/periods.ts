@@ -18,6 +18,8 @@ export interface PeriodsOptions {
   readonly nowMs: number;
   readonly periodMs: number;
   readonly by: 'day' | undefined;
+  /** The chain settles no period of this home before this chain ms; default: 0. */
+  readonly billedFromMs?: number | undefined;
   readonly past: Past;
   /** What the meter showed last. */
   readonly shown: Registers | undefined;
@@ -55,7 +57,9 @@ export function periodsOf(
   if (by === 'day') return daysIn(options, timeZone).map(shown);
   return singleIn(options).map((period) => {
     const expected = estimateRest(options, period);
-    return { ...shown(period), ...(expected && { expected }) };
+    const isMeasured = period.state === 'counted' || period.state === 'running';
+    const isPending = isMeasured && period.startMs >= (options.billedFromMs ?? 0);
+    return { ...shown(period), ...(expected && { expected }), ...(isPending && { isPending }) };
   });
 }
 

@@ -2,12 +2,15 @@
 // home first, and neighbours come before the grid. These figures are shown, never billed.
 import type { MyPeriod } from './my.js';
 
+/** Until a period is settled, nobody knows the neighbours' part of its import and export. */
+type Parts<Name extends string> = Readonly<Record<Name, number>> & { readonly unsettled?: number };
+
 /** Wh, or W. */
 export interface Shares {
-  readonly used: Readonly<Record<'roof' | 'battery' | 'neighbours' | 'grid', number>>;
-  readonly given: Readonly<Record<'battery' | 'neighbours' | 'grid', number>>;
+  readonly used: Parts<'roof' | 'battery' | 'neighbours' | 'grid'>;
+  readonly given: Parts<'battery' | 'neighbours' | 'grid'>;
   /** The part of `given.battery` that was imported, by where it came from. */
-  readonly stored: Readonly<Record<'neighbours' | 'grid', number>>;
+  readonly stored: Parts<'neighbours' | 'grid'>;
 }
 
 export interface Measured {
@@ -44,8 +47,15 @@ export function computeShares(measured: Measured): Shares {
   };
 }
 
-export const computePeriodShares = (period: MyPeriod): Shares =>
-  computeShares({
+const markUnsettled = <T extends Shares['stored']>(parts: T): T => ({
+  ...parts,
+  neighbours: 0,
+  grid: 0,
+  unsettled: parts.neighbours + parts.grid,
+});
+
+export function computePeriodShares(period: MyPeriod): Shares {
+  const { used, given, stored } = computeShares({
     imported: Number(period.importWh),
     exported: Number(period.exportWh),
     roof: Number(period.roofWh ?? 0),
@@ -53,3 +63,6 @@ export const computePeriodShares = (period: MyPeriod): Shares =>
     sold: Number(period.soldWh),
     bought: Number(period.boughtWh),
   });
+  if (period.isPending !== true) return { used, given, stored };
+  return { used: markUnsettled(used), given: markUnsettled(given), stored: markUnsettled(stored) };
+}

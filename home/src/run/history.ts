@@ -8,6 +8,7 @@ import { periodsOf } from '../../../client/src/my/periods.js';
 import { getTimeZone } from '../../../client/src/timeZone.js';
 import { BalanceFile, type BalanceFileOptions } from '../money/balanceFile.js';
 import type { Gauge } from './gauge.js';
+import { findBilledFromMs } from '../../../client/src/trading/bill.js';
 import type { Trading } from '../../../client/src/trading/trading.js';
 import { type StatementsOptions, Statements } from './statements.js';
 import { takesMeters } from '../../../core/src/mechanismTraits.js';
@@ -39,7 +40,9 @@ export class History {
       const span = { fromMs, toMs, periodMs, nowMs: home.clock.now(), by: undefined };
       const meter = { past, shown: gauge.flows.home.newest, aside: gauge.behind.aside };
       const bills = trading.bill.between(fromMs, toMs);
-      return periodsOf({ ...span, ...meter, bills, outlook: undefined }, { timeZone });
+      const billedFromMs = findBilledFromMs(trading.market, trading.known?.profile.meter);
+      const known = { ...meter, bills, billedFromMs, outlook: undefined };
+      return periodsOf({ ...span, ...known }, { timeZone });
     };
     this.#options = options;
     this.#statements = new Statements(options);

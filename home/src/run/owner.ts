@@ -17,6 +17,7 @@ import type { Programs } from '../programs/programs.js';
 import { getTimeZone } from '../../../client/src/timeZone.js';
 import type { Gauge } from './gauge.js';
 import type { History } from './history.js';
+import { findBilledFromMs } from '../../../client/src/trading/bill.js';
 import type { Trading } from '../../../client/src/trading/trading.js';
 import { readSavedStatement } from './statements.js';
 
@@ -65,6 +66,7 @@ export function keeperOf(options: OwnerOptions): Keeper {
     hasReadings: () => gauge.counter.newest !== undefined || trading.hasReadings,
     shown: () => gauge.flows.home.newest,
     billed: (fromMs, toMs) => trading.bill.between(fromMs, toMs),
+    billedFromMs: () => findBilledFromMs(trading.market, trading.known?.profile.meter),
     terms: {
       read: () => termsIn(readTerms(dir), priceDecimals),
       change: (changes) => void changeTerms(dir, written(changes, priceDecimals)),

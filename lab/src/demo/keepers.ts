@@ -107,6 +107,7 @@ export class Keepers {
         profile.hasPv || profile.devices?.battery ? (ms) => this.#aside(home, ms) : undefined,
       steward: home.devices?.steward,
       billed: bills.between,
+      billedFromMs: () => this.#options.profiles.startMs,
       terms: {
         read: () => home.terms,
         change: (changes) => {

@@ -2,7 +2,7 @@
 // the comparison with the span before.
 import { listEdges, type Span } from './spans.js';
 
-export const SOURCES = ['roof', 'battery', 'neighbours', 'grid'] as const;
+export const SOURCES = ['roof', 'battery', 'neighbours', 'grid', 'unsettled'] as const;
 export type Source = (typeof SOURCES)[number];
 
 /** Wh, never negative. */

@@ -24,6 +24,7 @@ const MARKS: Readonly<Record<Source, string>> = {
   battery: 'M0 4H8',
   neighbours: 'M0 8L8 0',
   grid: 'M4 0V8M0 4H8',
+  unsettled: 'M4 0V8',
 };
 
 /** Once in each drawing that is filled with `paintOf`. */

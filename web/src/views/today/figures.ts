@@ -18,8 +18,8 @@ export const convertPeriod = (period: MyPeriod): EnergyBucket => ({
   ...computePeriodShares(period),
 });
 
-const convertWh = (wh: Readonly<Record<string, string>>): BySource =>
-  Object.fromEntries(Object.entries(wh).map(([source, value]) => [source, Number(value)]));
+const convertWh = (wh: Readonly<Record<string, string | undefined>>): BySource =>
+  Object.fromEntries(Object.entries(wh).map(([source, value]) => [source, Number(value ?? 0)]));
 
 const convertDay = (day: MyDay): EnergyBucket => ({
   startMs: Number(day.start),
@@ -51,6 +51,8 @@ export interface Figures {
   readonly usedWh: number;
   readonly receivedWh: number;
   readonly sharedWh: number;
+  /** Imported and exported in periods that wait for their settlement. */
+  readonly unsettledWh: number;
   /** The parts of the use that came from the roof, and from anywhere but the grid. */
   readonly selfSufficiency: number | undefined;
   readonly local: number | undefined;
@@ -59,18 +61,20 @@ export interface Figures {
   readonly saved: bigint | undefined;
 }
 
-const sumWh = (days: readonly MyDay[], pick: (day: MyDay) => string | null): number =>
-  days.reduce((total, day) => total + Number(pick(day)), 0);
+const sumWh = (days: readonly MyDay[], pick: (day: MyDay) => string | null | undefined): number =>
+  days.reduce((total, day) => total + Number(pick(day) ?? 0), 0);
 
 /** The use by its origin: what the battery gives has the origins of what it was charged with. */
 function traceUse(days: readonly MyDay[]) {
   const chargedWh = sumWh(days, ({ givenWh }) => givenWh.battery);
   const batteryWh = sumWh(days, ({ usedWh }) => usedWh.battery);
-  const trace = (source: 'neighbours' | 'grid'): number =>
+  const trace = (source: 'neighbours' | 'grid' | 'unsettled'): number =>
     sumWh(days, ({ usedWh }) => usedWh[source]) +
     (batteryWh * sumWh(days, ({ storedWh }) => storedWh[source])) / (chargedWh || 1);
   const all = SOURCES.reduce((sum, from) => sum + sumWh(days, ({ usedWh }) => usedWh[from]), 0);
-  return { all, own: all - trace('neighbours') - trace('grid'), local: all - trace('grid') };
+  const known = all - trace('unsettled');
+  const local = known - trace('grid');
+  return { all, known, local, own: local - trace('neighbours') };
 }
 
 export function computeFigures(days: readonly MyDay[]): Figures {
@@ -78,18 +82,22 @@ export function computeFigures(days: readonly MyDay[]): Figures {
   const [use, useWithRoof] = [traceUse(days), traceUse(withRoof)];
   const hasRoof = withRoof.length > 0;
   const sharedWh = sumWh(days, ({ givenWh }) => givenWh.neighbours);
-  const isRoofUnknown = !hasRoof && sharedWh + sumWh(days, ({ givenWh }) => givenWh.grid) > 0;
+  const sumSide = (side: 'usedWh' | 'givenWh' | 'storedWh', part: 'grid' | 'unsettled'): number =>
+    sumWh(days, (day) => day[side][part]);
+  const unsettledOutWh = sumSide('givenWh', 'unsettled');
+  const isRoofUnknown = !hasRoof && sharedWh + sumSide('givenWh', 'grid') + unsettledOutWh > 0;
   const saved = days.flatMap((day) => (day.saved === null ? [] : BigInt(day.saved)));
   return {
     usedWh: use.all,
     sharedWh,
     isRoofUnknown,
+    unsettledWh: sumSide('usedWh', 'unsettled') + sumSide('storedWh', 'unsettled') + unsettledOutWh,
     receivedWh:
       sumWh(days, ({ usedWh }) => usedWh.neighbours) +
       sumWh(days, ({ storedWh }) => storedWh.neighbours),
     madeWh: hasRoof ? sumWh(days, ({ madeWh }) => madeWh) : undefined,
     selfSufficiency: useWithRoof.all > 0 ? useWithRoof.own / useWithRoof.all : undefined,
-    local: use.all > 0 && !isRoofUnknown ? use.local / use.all : undefined,
+    local: use.known > 0 && !isRoofUnknown ? use.local / use.known : undefined,
     saved: saved.length === 0 ? undefined : saved.reduce((a, b) => a + b),
   };
 }

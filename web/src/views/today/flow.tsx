@@ -4,7 +4,7 @@ import { BatteryMedium, House, Sun, UsersRound, UtilityPole } from 'lucide-preac
 import type { MyFlow, MyPeriod } from '../../../../client/src/my/my.js';
 import { todayPart } from '../../../../messages/generated/today.js';
 import { Drawing } from '../../kit/drawing.js';
-import { type Source, sourceNames } from '../../kit/sources.js';
+import { sourceNames } from '../../kit/sources.js';
 import { selectWords } from '../../show/language.js';
 import { power } from '../../show/numbers.js';
 import { estimateNeighboursW } from './shares.js';
@@ -12,6 +12,7 @@ import { estimateNeighboursW } from './shares.js';
 const words = selectWords(todayPart, 'flow');
 
 const ICONS = { roof: Sun, battery: BatteryMedium, neighbours: UsersRound, grid: UtilityPole };
+type Source = keyof typeof ICONS;
 
 interface End {
   readonly source: Source;

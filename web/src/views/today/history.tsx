@@ -12,7 +12,6 @@ import { describeSpan, SpanSwitch } from '../../kit/spanSwitch.js';
 import { Trouble } from '../../kit/trouble.js';
 import { selectWords } from '../../show/language.js';
 import { energy, money, percent, unit } from '../../show/numbers.js';
-import { isMetered } from '../../show/withoutTrading.js';
 import { useMy } from '../../source/live.js';
 import { hrefOf } from '../../source/route.js';
 import { storyOf } from '../trade/story.js';
@@ -60,7 +59,7 @@ export function History({ nowMs, periodMs }: HistoryProps) {
   const isTotalOnly = span.kind === 'day' && !hasPeriods(span.fromMs, nowMs);
   const change = ({ kind, fromMs, toMs }: Span): void =>
     choose(toMs > nowMs ? { kind } : { kind, atMs: fromMs });
-  const { title, more, unsettled, noRoof } = words();
+  const { title, more, noRoof } = words();
   return (
     <Section title={title} isWide aside={<a href={hrefOf('energy')}>{more}</a>}>
       <SpanSwitch span={span} lastMs={nowMs} onChange={change} />
@@ -84,7 +83,6 @@ export function History({ nowMs, periodMs }: HistoryProps) {
               }
             />
           )}
-          {isMetered.value && span.toMs > nowMs && <p class="small quiet">{unsettled}</p>}
           {computeFigures(shown.days).isRoofUnknown && <p class="small quiet">{noRoof}</p>}
         </div>
       </div>
@@ -94,11 +92,13 @@ export function History({ nowMs, periodMs }: HistoryProps) {
 
 function printFigures(figures: Figures) {
   const { madeWh, usedWh, sharedWh, receivedWh, selfSufficiency, local, saved = 0n } = figures;
+  const { unsettledWh } = figures;
   return {
     made: madeWh !== undefined && energy(madeWh),
     used: energy(usedWh),
     shared: (madeWh !== undefined || figures.isRoofUnknown) && energy(sharedWh),
     received: energy(receivedWh),
+    unsettled: unsettledWh > 0 && energy(unsettledWh, unsettledWh < 1000 ? 2 : 1),
     selfSufficiency: selfSufficiency !== undefined && percent(selfSufficiency),
     local: selfSufficiency === undefined && local !== undefined && percent(local),
     better: figures.saved !== undefined && saved >= 0n && money(saved),
@@ -121,7 +121,7 @@ function Totals({ days, earlier, before }: TotalsProps) {
   return (
     <dl class="totals">
       {names.map((name) => (
-        <div key={name}>
+        <div key={name} data-total={name}>
           <dt>{words()[name]}</dt>
           <dd>
             {now[name]}
