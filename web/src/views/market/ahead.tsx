@@ -48,8 +48,8 @@ export function Ahead({ period, nowMs }: AheadProps) {
       <ul class="rows">
         {plans
           .filter(({ by }, i) => i < MOST || by === 'owner')
-          .map((plan) => (
-            <Row key={plan.start} plan={plan} onChange={() => set(plan)} />
+          .map((plan, i, all) => (
+            <Row key={plan.start} plan={plan} before={all[i - 1]} onChange={() => set(plan)} />
           ))}
       </ul>
       <div class="actions">
@@ -67,10 +67,12 @@ const MOST = 4;
 
 interface RowProps {
   readonly plan: MyPlan;
+  /** The row above, whose reason is not repeated. */
+  readonly before: MyPlan | undefined;
   readonly onChange: () => void;
 }
 
-function Row({ plan, onChange }: RowProps) {
+function Row({ plan, before, onChange }: RowProps) {
   const { owner, home, program, until, change, changeOf } = words();
   const byHand = plan.program === undefined ? owner : program({ name: plan.program });
   return (
@@ -78,7 +80,7 @@ function Row({ plan, onChange }: RowProps) {
       <b class="when">{clock(plan.start)}</b>
       <span class="what">
         {planText(plan)}
-        {plan.side === null && plan.why !== null && (
+        {plan.side === null && plan.why !== null && plan.why !== before?.why && (
           <span class="small quiet why">{describeQuiet(plan)}</span>
         )}
         <span class="small quiet why">
