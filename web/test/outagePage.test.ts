@@ -140,6 +140,11 @@ test('light-clients 3.6a: a halt, and the totals after it', { skip: noBrowser },
   await tab.locator('.energy-chart summary').click();
   await tab.getByRole('row', { name: /^12:15–12:30 0\.400\skWh/ }).waitFor();
   await open('Bill');
+  await tab.getByRole('heading', { name: /\d spent, / }).waitFor();
+  // The home has no signed reading of its first period's start, and says so.
+  assert.notDeepEqual(ann.status.audit?.notChecked, []);
+  const sentence = /has recomputed this bill up to .* but could not check every part/;
+  await tab.locator('.recomputed', { hasText: sentence }).waitFor();
   const better = await tab.getByText(/better than with the grid alone/).innerText();
   const [saved] = /\d+\.\d\d/.exec(better) ?? [];
   assert.equal(ann.status.today.earned, saved);

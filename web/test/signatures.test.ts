@@ -33,6 +33,15 @@ test('confirmation 9.3: an owner says that a neighbour has gone', {
     { account: view.test.id(bob), publicKey: bob.key, ...known },
   ]);
   const program = await community.start(dir);
+  const first = await community.advanceUntil('a count', () => program.status.confirmation);
+  assert.equal(first.confirmed, 0);
+  await community.advanceUntil(
+    'a confirmation',
+    () => program.status.confirmation?.confirmed !== 0,
+  );
+  const lateMs = Number(community.nowMs) - Date.parse(first.beginsAt ?? '');
+  assert.ok(lateMs >= 0 && lateMs <= 2 * Number(PERIOD), `${lateMs} ms after the announced time`);
+  assert.equal(program.status.confirmation?.beginsAt, undefined);
   const findWarning = () => program.status.attention.find((text) => text.includes('Bob (bb1'));
   const isDue = () => findWarning() !== undefined && program.status.confirmation?.confirmed !== 0;
   await community.advanceUntil('the warning', isDue, Number(PERIOD));

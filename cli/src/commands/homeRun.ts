@@ -189,7 +189,7 @@ export function readTimeZone(dir: string): string {
 const NAME_WIDTH = 10;
 
 function linesOf(found: HomeStatus): readonly (readonly [name: string, text: string])[] {
-  const { name, isPaused, market, money, today, nodes, outage } = found;
+  const { name, isPaused, market, money, today, nodes, outage, confirmation } = found;
   const where =
     market === null ? 'the market is not known yet' : `market ${market.id}, ${market.mechanism}`;
   const currency = money === null ? '' : ` ${money.currency}`;
@@ -217,7 +217,9 @@ function linesOf(found: HomeStatus): readonly (readonly [name: string, text: str
     ...(found.devices ?? []).map(({ device, text }) => [labelDevice(device), text] as const),
     ['checked', `${checkedText(found)}${by}`],
     ...(found.audit ? [['bills', describeAudit(found.audit)] as const] : []),
-    ...(found.confirmation ? [['signed', describeConfirmation(found.confirmation)] as const] : []),
+    ...(confirmation
+      ? [['signed', describeConfirmation(confirmation, confirmation.beginsAt)] as const]
+      : []),
   ];
 }
 

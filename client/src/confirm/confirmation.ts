@@ -13,6 +13,8 @@ export interface Confirmation {
   readonly signers: number;
   readonly settled: number;
   readonly confirmed: number;
+  /** While none is confirmed: the chain ms before which none can be. */
+  readonly beginsMs?: number | undefined;
   /** Whose figures `settled` and `confirmed` are. Release 0.9.0 lacks it, and has the chain's. */
   readonly countedBy?: 'home' | 'operator' | undefined;
   /** The known neighbours who have not signed for two days. Release 0.9.0 lacks it. */
@@ -27,12 +29,15 @@ export function nameNeighbour({ account, nickname }: NamedNeighbour): string {
   return nickname === '' ? start : `${nickname} (${start})`;
 }
 
-export function describeConfirmation(confirmation: Confirmation): string {
+/** `beginsAt` is `beginsMs` as a text. */
+export function describeConfirmation(confirmation: Confirmation, beginsAt?: string): string {
   const { signers, neighbours, confirmed, settled, countedBy } = confirmation;
   const signed =
     neighbours === 0
       ? 'the home has seen no signature of a neighbour yet'
       : `${signers} of ${formatCount(neighbours, 'neighbour')} signed the same history`;
+  if (beginsAt !== undefined)
+    return `${signed}; confirmations of periods begin at ${beginsAt} at the earliest`;
   const source =
     countedBy === 'home' ? 'by signatures that this home verified' : "by the operator's count";
   return settled === 0

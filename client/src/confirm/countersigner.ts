@@ -443,7 +443,11 @@ export class Countersigner {
       const staysListed = !supports(version, 'dropsLeavers');
       this.neighbours.forgetDeparted(this.#departures, staysListed ? this.#missingAtMs : undefined);
       this.neighbours.forgetUnlisted(announce);
-      return { sinceMs, ...(await this.#countPeriods(reader, state)) };
+      const counts = await this.#countPeriods(reader, state);
+      // Verifiers need a roster first, and sign their periods at the checkpoint after it.
+      const checkpoints = this.neighbours.countSigners(sinceMs).neighbours > 0 ? 1n : 2n;
+      const beginsMs = Number((time / spanMs + checkpoints) * spanMs);
+      return { sinceMs, ...counts, ...(counts.confirmed === 0 && { beginsMs }) };
     });
   }
 }

@@ -60,6 +60,7 @@ export interface KeeperOptions
   readonly findProgram?: (order: string) => string | undefined;
   readonly news: Pick<NewsBook, 'newest'>;
   readonly attention: () => MyHomeAnswer['attention'];
+  readonly audit?: () => MyHomeAnswer['audit'];
   readonly outage?: () => Outage | undefined;
   readonly bondRisk?: () => BondRisk | undefined;
   readonly nodes: () => MyHomeAnswer['nodes'];
@@ -90,6 +91,7 @@ export class Keeper implements MyKeeper {
     const { keeper, name, wallet, chain, clock, market, terms, attention, nodes } = this.#options;
     const { id, mechanism, periodMs, params } = market() ?? {};
     const outage = this.#options.outage?.();
+    const audit = this.#options.audit?.();
     const risk = this.#options.bondRisk?.();
     const proved = this.#options.provedBalance?.();
     const pool = params?.residualSharing === true && { residualSharing: true };
@@ -104,6 +106,7 @@ export class Keeper implements MyKeeper {
       meterReported: this.#hasMeterReported(),
       attention: attention(),
       ...(outage && { outage: { cause: outage.cause, since: whole(outage.sinceMs) } }),
+      ...(audit && { audit }),
       ...(risk && {
         bondAtRisk: { cause: risk.cause, amount: String(risk.amount), until: whole(risk.untilMs) },
       }),

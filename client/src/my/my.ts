@@ -116,6 +116,17 @@ const home = z.object({
     })
     .describe('present while the home cannot reveal a sealed bid')
     .optional(),
+  audit: z
+    .object({
+      since: integer('the home has recomputed no bill from before this time, chain ms'),
+      agreedAt: integer('when the balance last agreed with the bills, chain ms').optional(),
+      hasOmissions: flag('true: it could not check every part of the bills of the last day'),
+      confirmationsBegin: integer(
+        'while neighbours have confirmed no period: the earliest time at which they can, chain ms',
+      ).optional(),
+    })
+    .describe('present if this program recomputes its bills')
+    .optional(),
   provedBalance: z
     .object({
       available: signed('available money'),

@@ -18,6 +18,7 @@ import {
   type Units,
 } from '../../../client/src/audit/sentences.js';
 import { type HomeEvents, timeText } from '../../../client/src/events.js';
+import type { MyHomeAnswer } from '../../../client/src/my/my.js';
 import { findNewestDue } from '../../../client/src/trading/bill.js';
 import type { Known, Trading } from '../../../client/src/trading/trading.js';
 import { formatFinding } from '../../../client/src/verify/findingForms.js';
@@ -152,6 +153,19 @@ export class Auditing {
     return {
       balanceAt: agreedMs === undefined ? null : timeText(clock.wallAt(agreedMs)),
       notChecked: omissions.map((omission) => OMISSIONS[omission]),
+    };
+  }
+
+  /** For the sentence on the web UI's bill; undefined where the chain bills nothing. */
+  get summary(): MyHomeAnswer['audit'] {
+    if (!this.#hasBills) return undefined;
+    const { agreedMs, omissions, confirmation } = this.checks;
+    const beginsMs = confirmation?.beginsMs;
+    return {
+      since: String(this.#options.auditor.books?.sinceMs ?? 0n),
+      ...(agreedMs !== undefined && { agreedAt: String(agreedMs) }),
+      hasOmissions: omissions.length > 0,
+      ...(beginsMs !== undefined && { confirmationsBegin: String(beginsMs) }),
     };
   }
 

@@ -15,6 +15,7 @@ import type { MyHomeAnswer } from '../../../client/src/my/my.js';
 import type { Nodes, NodeStanding } from '../../../client/src/nodes.js';
 import type { Programs } from '../programs/programs.js';
 import { getTimeZone } from '../../../client/src/timeZone.js';
+import type { Auditing } from './auditing.js';
 import type { Gauge } from './gauge.js';
 import type { History } from './history.js';
 import { findBilledFromMs } from '../../../client/src/trading/bill.js';
@@ -34,6 +35,7 @@ export interface OwnerOptions {
   readonly nodes: Nodes;
   readonly history: Pick<History, 'days' | 'balance'>;
   readonly programs: Programs;
+  readonly audit: Pick<Auditing, 'summary'>;
   readonly steward: Steward | undefined;
 }
 
@@ -71,6 +73,7 @@ export function keeperOf(options: OwnerOptions): Keeper {
       read: () => termsIn(readTerms(dir), priceDecimals),
       change: (changes) => void changeTerms(dir, written(changes, priceDecimals)),
     },
+    audit: () => options.audit.summary,
     outage: () => trading.checkOutage(),
     bondRisk: () => trading.bondRisk,
     attention: () => [...events.standing].map(([about, text]) => ({ about, text })),

@@ -91,7 +91,7 @@ export interface HomeStatus {
   /** Absent in `sharing`, and in releases before 0.9.0. */
   readonly audit?: AuditStatus | undefined;
   /** Absent unless households countersign. */
-  readonly confirmation?: Confirmation | undefined;
+  readonly confirmation?: (Confirmation & { readonly beginsAt?: string }) | undefined;
   /** The state that money and market were proven in. */
   readonly proved: { readonly height: string; readonly time: string } | null;
   readonly nodes: readonly { readonly name: string; readonly state: string }[];
@@ -142,11 +142,15 @@ export function statusOf(options: StatusOptions): HomeStatus {
     ...(known?.correction && { correction: summariseCorrection(home, known.correction) }),
     ...(devices && { devices: devices.status }),
     audit: options.audit,
-    confirmation: options.confirmation,
+    confirmation: options.confirmation && addBeginning(home, options.confirmation),
     proved: known === undefined ? null : provedAt(home, known),
     nodes: nodes.map((node) => ({ name: node.name, state: stateOf(node) })),
     url: url ?? null,
   };
+}
+
+function addBeginning({ clock }: HomeChain, of: Confirmation): HomeStatus['confirmation'] {
+  return of.beginsMs === undefined ? of : { ...of, beginsAt: timeText(clock.wallAt(of.beginsMs)) };
 }
 
 function summariseCorrection({ clock, chain }: HomeChain, of: GapCorrection) {

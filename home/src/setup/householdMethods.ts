@@ -112,6 +112,10 @@ const alarms = z.object({
       signers: z.number().describe('those who have signed its history within two days'),
       settled: z.number().describe('the settled periods of yesterday and today, in UTC'),
       confirmed: z.number().describe('those of them that are confirmed'),
+      beginsMs: z
+        .number()
+        .describe('while none is confirmed: the earliest time at which one can be, chain ms')
+        .optional(),
       countedBy: z
         .enum(['home', 'operator'])
         .describe(

@@ -16,6 +16,7 @@ import { Balance } from './balance.js';
 import { CheckFile } from './checkFile.js';
 import { Keep } from './keep.js';
 import { PeriodsOf } from './periods.js';
+import { Recomputed } from './recomputed.js';
 import { beside, isTime, spanOf, startOf } from './span.js';
 import { useToday } from './today.js';
 import { type Billed, useStatement } from './statement.js';
@@ -97,7 +98,7 @@ function Shown({ billed, name, isOpen, aheadMs }: ShownProps) {
   const bare = (amount: string): string => amountText(amount.replace('-', ''));
   return (
     <>
-      <Lead text={({ figure }) => (isDebt ? say.toPay : say.toGet)({ figure, time })}>
+      <Lead text={({ figure }) => (isDebt ? say.spent : say.earned)({ figure, time })}>
         {bare(sum.total)}
       </Lead>
       <p class="quiet">
@@ -106,6 +107,9 @@ function Shown({ billed, name, isOpen, aheadMs }: ShownProps) {
       </p>
       {isOpen && (
         <p class="small quiet">{say.settledUntil({ time: settledUntil.replace('T', ' ') })}</p>
+      )}
+      {who.value?.home !== undefined && (
+        <Recomputed fromMs={startOf(name) - aheadMs} toMs={startOf(beside(name, 1)) - aheadMs} />
       )}
       <Section title={say.madeOf}>
         <Parts statement={statement} />

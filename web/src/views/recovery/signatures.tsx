@@ -8,6 +8,7 @@ import {
   nameNeighbour,
 } from '../../../../client/src/confirm/confirmation.js';
 import { recoveryPart } from '../../../../messages/generated/recovery.js';
+import { describeBeginning } from '../../kit/confirmations.js';
 import { sentenceOf } from '../../kit/refusalNote.js';
 import { selectWords } from '../../show/language.js';
 import { my } from '../../source/call.js';
@@ -38,13 +39,15 @@ function MissingNeighbour({ account, nickname }: NamedNeighbour): JSX.Element {
 }
 
 export function Signatures(confirmation: Confirmation): JSX.Element {
-  const { settled, countedBy, missing = [] } = confirmation;
+  const { neighbours, settled, countedBy, beginsMs, missing = [] } = confirmation;
   const say = words();
   const counted = countedBy === 'home' ? say.verified : say.told;
+  const periods = settled > 0 && counted(confirmation);
   return (
     <>
       <p>
-        {say.signed(confirmation)} {settled > 0 && counted(confirmation)}
+        {neighbours > 0 && say.signed(confirmation)}{' '}
+        {beginsMs === undefined ? periods : describeBeginning(beginsMs)}
       </p>
       {missing.map((one) => (
         <MissingNeighbour key={one.account} {...one} />
