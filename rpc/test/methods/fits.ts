@@ -21,18 +21,26 @@ const closed = (schema: Schema): Schema =>
 
 export const formOf = (schema: Schema): z.ZodType => z.fromJSONSchema(closed(schema) as never);
 
-const { methods } = openRpc(METHODS) as { readonly methods: readonly Told[] };
-const forms = new Map(
-  methods.map(({ name, params, result }) => {
-    const properties = Object.fromEntries(params.map((one) => [one.name, one.schema]));
-    const required = params.filter((one) => one.required).map((one) => one.name);
-    const question = formOf({ type: 'object', properties, required });
-    return [name, { question, answer: formOf(result.schema) }];
-  }),
-);
+type Forms = ReadonlyMap<string, { readonly question: z.ZodType; readonly answer: z.ZodType }>;
+
+function createForms(): Forms {
+  const { methods } = openRpc(METHODS) as { readonly methods: readonly Told[] };
+  return new Map(
+    methods.map(({ name, params, result }) => {
+      const properties = Object.fromEntries(params.map((one) => [one.name, one.schema]));
+      const required = params.filter((one) => one.required).map((one) => one.name);
+      const question = formOf({ type: 'object', properties, required });
+      return [name, { question, answer: formOf(result.schema) }];
+    }),
+  );
+}
+
+/** Created on first use, because many processes load this module and check no answer. */
+let forms: Forms | undefined;
 
 /** `json`: as a client gets it, whatever its token lets it see; to `params`, if they are given. */
 export function assertFits(method: string, json: unknown, params: unknown = undefined): void {
+  forms ??= createForms();
   const { question, answer } = forms.get(method) ?? assert.fail(`no method ${method}`);
   const asked = params === undefined ? undefined : question.safeParse(params);
   for (const { error } of [answer.safeParse(json), asked ?? {}])
