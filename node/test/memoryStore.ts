@@ -29,10 +29,12 @@ export class MemoryKv implements Kv {
 
   async *pages(range: KvRange): AsyncGenerator<readonly KvEntry[]> {
     const found: KvEntry[] = [];
+    // Hex text sorts as its bytes do, so only the keys in the range are decoded.
+    const [from, to] = [toHex(range.from), toHex(range.to)];
     for (const [hex, value] of this.#values) {
+      if (hex < from || hex >= to) continue;
       const key = present(fromHex(hex), 'keys are hex');
-      if (compareBytes(key, range.from) >= 0 && compareBytes(key, range.to) < 0)
-        found.push([key, range.keysOnly === true ? new Uint8Array(0) : value]);
+      found.push([key, range.keysOnly === true ? new Uint8Array(0) : value]);
     }
     found.sort(([a], [b]) => (range.reverse === true ? compareBytes(b, a) : compareBytes(a, b)));
     const wanted = found.slice(0, range.limit);
