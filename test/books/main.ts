@@ -40,6 +40,10 @@ const { rounding } = await import('./checks.js');
 const { successes } = await import('./site.js');
 const { outcomes } = await import('./restoreSteps.js');
 const { createPlan, createRestorePlan, play, shrink } = await import('./year.js');
+const { openCrypto } = await import('../../platform/src/crypto/backend.js');
+
+// Native hashes and commitments, as in the console's own process.
+openCrypto(() => undefined);
 
 async function runSeed(seed: number): Promise<boolean> {
   const drawn = values.restores
