@@ -131,7 +131,7 @@ export function App() {
       <main class="page household">
         <Away />
         {!isFirstKey && <Trouble of={whoTrouble.value} />}
-        {known !== undefined && <Doubts />}
+        {known !== undefined && <Doubts hasDiagnosis={view === 'operate'} />}
         {hasHome && <HomeAttention />}
         {hasHome && <OfflineBalance />}
         {known !== undefined && view !== 'operate' && <Parked />}

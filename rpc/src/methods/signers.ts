@@ -38,7 +38,7 @@ export const signerMethods = {
     scope: 'read',
     summary:
       `Lists the signers of the newest ${LISTED_BLOCKS} blocks, and counts those of the newest ` +
-      `${COUNTED_BLOCKS}. A block keeps only the signatures that completed its quorum first.`,
+      `${COUNTED_BLOCKS}. A node keeps only the first signatures that complete a quorum.`,
     params: z.strictObject({}),
     result: stated({
       blocks: list(

@@ -24,7 +24,8 @@ async function look(): Promise<void> {
   if (verdict.is === 'broken') await leave(verdict.by, verdict.code);
 }
 
-export function Doubts() {
+/** `hasDiagnosis`: the view says itself why no blocks arrive. */
+export function Doubts({ hasDiagnosis }: { readonly hasDiagnosis: boolean }) {
   useEffect(() => {
     void look();
     const timer = setInterval(look, LOOK_MS);
@@ -43,7 +44,7 @@ export function Doubts() {
       {isClockWrong && <p class="note">{clock}</p>}
       {isShorter && <p class="note alarm">{shorter}</p>}
       {Boolean(news.value?.kept.unproved?.length) && <p class="note">{unproved}</p>}
-      {isWaiting && <p class="note">{stale({ time: wallTime(newestMs) })}</p>}
+      {isWaiting && !hasDiagnosis && <p class="note">{stale({ time: wallTime(newestMs) })}</p>}
     </div>
   );
 }

@@ -47,7 +47,8 @@ function describeReason(reason: string): string {
   return findMessage(reasons, reason) ?? reasons.other;
 }
 
-function describeMissing(diagnosis: Diagnosis): string {
+/** Who is missing, what to do, and the margin. */
+function describeMissing(diagnosis: Diagnosis): readonly string[] {
   const words = healthWords();
   const missing = diagnosis.validators.filter(
     ({ reason, isOwn }) => reason !== null && (!isOwn || reason === 'starting'),
@@ -61,7 +62,7 @@ function describeMissing(diagnosis: Diagnosis): string {
   const remedies = missing.map(
     ({ reason }) => findMessage(words.remedies, reason ?? '') ?? words.remedies.other,
   );
-  return [...facts, ...new Set(remedies), describeMargin(diagnosis)].join(' ');
+  return [...facts, [...new Set(remedies)].join(' '), describeMargin(diagnosis)];
 }
 
 interface CauseProps {
@@ -70,7 +71,16 @@ interface CauseProps {
 }
 
 export function CauseText({ diagnosis, cause: { code, detail } }: CauseProps): JSX.Element {
-  if (code === 'missing') return <>{describeMissing(diagnosis)}</>;
+  if (code === 'missing')
+    return (
+      <>
+        {describeMissing(diagnosis).map((line) => (
+          <span key={line} class="below">
+            {line}
+          </span>
+        ))}
+      </>
+    );
   const { causes } = healthWords();
   return (
     <>
@@ -124,7 +134,6 @@ interface ValidatorsProps {
 export function Validators({ diagnosis, signers }: ValidatorsProps): JSX.Element {
   const { validators, quorum } = diagnosis;
   const words = healthWords();
-  const usual = { quorum, percent: percent(Number(quorum) / validators.length) };
   return (
     <Section title={words.validators}>
       <ul class="rows validators">
@@ -140,7 +149,7 @@ export function Validators({ diagnosis, signers }: ValidatorsProps): JSX.Element
           </li>
         ))}
       </ul>
-      {Number(quorum) < validators.length && <p class="small quiet">{words.usualShare(usual)}</p>}
+      {Number(quorum) < validators.length && <p class="small quiet">{words.usualShare({ quorum })}</p>}
     </Section>
   );
 }
