@@ -25,6 +25,8 @@ export async function everyView(page: Page, look: (name: string) => Promise<void
   }
   // A home has always bid for something.
   await open(page, 'market');
+  // A phone folds the orders away.
+  for (const fold of await page.locator('.folded > summary').all()) await fold.click();
   const story = page
     .getByRole('listitem')
     .getByRole('link', { name: /^\d\d:\d\d$/ })

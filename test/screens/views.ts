@@ -82,7 +82,12 @@ export const HOUSEHOLD: readonly View[] = [
     waitsFor: '.seal.proved',
     manual: 'docs/households/today.png',
   },
-  { name: 'household-market', hash: '/market', opensWith: '.worth', waitsFor: '.seal.proved' },
+  {
+    name: 'household-market',
+    hash: '/market',
+    opensWith: '.worth, .day-curve',
+    waitsFor: '.seal.proved, .day-curve',
+  },
   { name: 'household-bill', hash: '/bill', opensWith: '.lead', waitsFor: '.seal.proved' },
   { name: 'household-community', prepare: openCommunity, opensWith: '.drawing' },
 ];

@@ -187,8 +187,11 @@ test('a new home of two, on a phone', { skip: noBrowser }, async (t) => {
     const said = tab.getByText(/^Nothing is settled|three or more homes/);
     assert.match(await said.innerText(), /three or more homes/);
   });
-  await t.test('an open order keeps its price on one line, and its energy', async () => {
+  await t.test('Market has one curve; below it, a price stays on one line', async () => {
     await open('market');
+    await tab.locator('.day-curve .cheap').waitFor();
+    assert.equal(await tab.locator('main svg[role=img]').count(), 1);
+    await tab.locator('.folded > summary').click();
     const order = tab.locator('.pair li', { hasText: '€0.300' });
     assert.match(await order.innerText(), /0\.06\skWh/);
     const { height = 0 } = (await order.getByText('€0.300').boundingBox()) ?? {};

@@ -1,6 +1,7 @@
 // The prices and the home's part that the market's view shows for the periods around now.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { findCheapHours } from '../src/views/market/cheapHours.js';
 import type { MyPeriod } from '../../client/src/my/my.js';
 import { chooseLeadingPrice, listMoments } from '../src/views/market/moments.js';
 
@@ -46,4 +47,11 @@ test('each period has its own sharing price, or none', () => {
     moments.map(({ shared }) => shared),
     [200, 200, 0, 0, undefined],
   );
+});
+
+test('the cheap hours are the longest run of low prices, and a flat curve has none', () => {
+  const find = (...prices: number[]) =>
+    findCheapHours(prices.map((price, i) => ({ startMs: i, endMs: i + 1, price })));
+  assert.deepEqual(find(180, 300, 200, 190, 210, 260), { startMs: 2, endMs: 5, price: 200 });
+  assert.deepEqual([find(300, 299, 300), find()], [undefined, undefined]);
 });

@@ -93,6 +93,7 @@ test('light-clients 3.6a: a halt, and the totals after it', { skip: noBrowser },
   const fetchStatus = async (): Promise<HomeStatus> =>
     JSON.parse((await ann.answer({ path: '/status', text: '', signature: undefined })).text ?? '');
   await open('Market');
+  await tab.locator('.folded > summary').click();
 
   // The next block is due at 12:52:30, and the newest one is stale from 12:54.
   community.isHalted = true;

@@ -28,6 +28,13 @@ import type { NewsBook } from './news.js';
 import { type Aside, checkSpan, periodsOf } from './periods.js';
 import type { SavedStatement } from '../../../bills/src/statement/fetch.js';
 
+interface ExpectedPrice {
+  readonly startMs: number;
+  readonly endMs: number;
+  /** In currency per kWh. */
+  readonly buy: number;
+}
+
 export interface KeeperOptions
   extends HandOptions,
     Pick<MyHomeAnswer, 'keeper' | 'name' | 'chain'> {
@@ -60,6 +67,8 @@ export interface KeeperOptions
   readonly findProgram?: (order: string) => string | undefined;
   readonly news: Pick<NewsBook, 'newest'>;
   readonly attention: () => MyHomeAnswer['attention'];
+  /** Absent: the keeper has no price signal. */
+  readonly listSignal?: () => Promise<readonly ExpectedPrice[]>;
   readonly audit?: () => MyHomeAnswer['audit'];
   readonly outage?: () => Outage | undefined;
   readonly bondRisk?: () => BondRisk | undefined;
@@ -167,6 +176,16 @@ export class Keeper implements MyKeeper {
         highWh: whole(high),
       })),
     };
+  };
+
+  readonly my_prices: MyKeeper['my_prices'] = async () => {
+    const { listSignal, chain } = this.#options;
+    const prices = ((await listSignal?.()) ?? []).map(({ startMs, endMs, buy }) => ({
+      start: String(startMs),
+      end: String(endMs),
+      buy: whole(buy * 10 ** chain.priceDecimals),
+    }));
+    return { prices };
   };
 
   readonly my_plan: MyKeeper['my_plan'] = async () => {

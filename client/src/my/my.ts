@@ -345,6 +345,21 @@ export const MY_METHODS = {
     }),
     result: z.object({ forecasts: list(expected) }),
   }),
+  my_prices: method({
+    scope: 'read',
+    summary:
+      'Returns what the home expects to pay for a kWh in the next 48 hours: its price signal.',
+    params: none,
+    result: z.object({
+      prices: list(
+        z.object({
+          start: integer('start of the quarter of an hour, chain ms'),
+          end: integer('its end, chain ms'),
+          buy: signed('expected price of a drawn kWh, from neighbours and the grid together'),
+        }),
+      ).describe('empty: this program computes no signal'),
+    }),
+  }),
   my_plan: method({
     scope: 'read',
     summary: "Returns the home's orders and plans for the next delivery periods, with reasons.",

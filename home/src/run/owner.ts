@@ -20,6 +20,7 @@ import type { Gauge } from './gauge.js';
 import type { History } from './history.js';
 import { findBilledFromMs } from '../../../client/src/trading/bill.js';
 import type { Trading } from '../../../client/src/trading/trading.js';
+import type { RunningSignal } from './signal.js';
 import { readSavedStatement } from './statements.js';
 
 export interface OwnerOptions {
@@ -35,6 +36,7 @@ export interface OwnerOptions {
   readonly nodes: Nodes;
   readonly history: Pick<History, 'days' | 'balance'>;
   readonly programs: Programs;
+  readonly priceSignal: Pick<RunningSignal, 'listSlots'>;
   readonly audit: Pick<Auditing, 'summary'>;
   readonly steward: Steward | undefined;
 }
@@ -73,6 +75,7 @@ export function keeperOf(options: OwnerOptions): Keeper {
       read: () => termsIn(readTerms(dir), priceDecimals),
       change: (changes) => void changeTerms(dir, written(changes, priceDecimals)),
     },
+    listSignal: () => options.priceSignal.listSlots(),
     audit: () => options.audit.summary,
     outage: () => trading.checkOutage(),
     bondRisk: () => trading.bondRisk,

@@ -225,7 +225,7 @@ class Parts {
       ...{ dir, home, past, events, name: settings.name, wallet },
       ...{ trading: this.#trading, gauge: this.#gauge, news: this.#news, nodes: this.#nodes },
       ...{ history: this.#history, steward: loaded.devices?.steward },
-      ...{ programs: this.#programs, audit: this.#auditing },
+      ...{ programs: this.#programs, audit: this.#auditing, priceSignal: this.#signal },
     };
     const restartBelief = (): void => {
       belief.trustCheckpoint();

@@ -105,6 +105,10 @@ export class RunningSignal {
     return this.#slots.find(({ startMs, endMs }) => startMs <= nowMs && nowMs < endMs);
   }
 
+  async listSlots(): Promise<readonly SignalSlot[]> {
+    return (await this.#compute()).slots;
+  }
+
   /** For `busbar home status`. */
   get attention(): readonly string[] {
     if (this.#failure !== undefined) return [`no price signal: ${this.#failure}`];

@@ -2,6 +2,7 @@
 // a meter, and over bills that are asked for when somebody looks.
 import { toHex } from '../../../core/src/bytes.js';
 import type { MarketConfig } from '../../../core/src/markets.js';
+import { takesMeters } from '../../../core/src/mechanismTraits.js';
 import { HOUR_MS } from '../../../core/src/time.js';
 import type { ChainClock } from '../../../client/src/agent/clock.js';
 import type { AgentEvent } from '../../../client/src/agent/events.js';
@@ -14,6 +15,8 @@ import { MemoryNews } from '../../../client/src/my/news.js';
 import type { Aside } from '../../../client/src/my/periods.js';
 import { showBillAlarm } from '../../../home/src/setup/alarms.js';
 import type { Alarms } from '../../../home/src/setup/householdMethods.js';
+import { CommunitySignal } from '../../../home/src/signal/community.js';
+import type { SignalSlot } from '../../../home/src/signal/signal.js';
 import type { Genesis } from '../../../state/src/genesis/genesis.js';
 import { chainOf } from '../../../state/src/genesis/start.js';
 import type { Home } from './homes.js';
@@ -36,6 +39,9 @@ export class Keepers {
   readonly #options: KeepersOptions;
   readonly #keepers = new Map<string, Keeper>();
   readonly #news = new Map<string, MemoryNews>();
+  readonly #signal = new CommunitySignal({
+    call: (name, params) => this.#options.pool.reader().call(name, params),
+  });
 
   constructor(options: KeepersOptions) {
     this.#options = options;
@@ -73,6 +79,13 @@ export class Keepers {
     return this.#options.signers?.alarms.delete(account) ?? false;
   }
 
+  async #listSignal(member: string): Promise<readonly SignalSlot[]> {
+    const { genesis, market, clock } = this.#options;
+    if (!takesMeters(market)) return [];
+    const terms = { market, terms: [], priceDecimals: genesis.priceDecimals };
+    return (await this.#signal.compute({ nowMs: clock.now(), member, market: terms })).slots;
+  }
+
   #newsOf(home: string): MemoryNews {
     const news = this.#news.get(home) ?? new MemoryNews();
     this.#news.set(home, news);
@@ -107,6 +120,7 @@ export class Keepers {
         profile.hasPv || profile.devices?.battery ? (ms) => this.#aside(home, ms) : undefined,
       steward: home.devices?.steward,
       billed: bills.between,
+      listSignal: () => this.#listSignal(wallet.account),
       billedFromMs: () => this.#options.profiles.startMs,
       terms: {
         read: () => home.terms,

@@ -1,6 +1,7 @@
 // What is energy worth here, now and next? The price with one's own part in it, how the next one is
 // decided, own orders, and prices over time. What only one mechanism has stands in its own file.
-import type { ComponentType } from 'preact';
+import type { ComponentType, JSX } from 'preact';
+import { useState } from 'preact/hooks';
 import { isSharing, SharingNote } from '../../kit/sharing.js';
 import { Trouble } from '../../kit/trouble.js';
 import { hasOutage } from '../../source/attention.js';
@@ -13,6 +14,7 @@ import { Bilateral } from './bilateral/bilateral.js';
 import { Book } from './book.js';
 import { Clock } from './clock.js';
 import { Curve } from './curve.js';
+import { DayCurve, describeFolded } from './dayCurve.js';
 import { LastShared } from './lastShared.js';
 import { Orders } from './orders.js';
 import { Path } from './path.js';
@@ -43,7 +45,7 @@ export function MarketView() {
       {isSharing(market) ? (
         <SharingNote />
       ) : (
-        <One key={market.id} {...{ market, account, nowMs }} />
+        <Layout key={market.id} {...{ market, account, nowMs }} />
       )}
     </>
   );
@@ -79,6 +81,24 @@ const OWN: Readonly<Record<string, readonly ComponentType<OfPeriod>[]>> = {
 function focusOf({ mechanism, periodMs, offsets }: Market, nowMs: number): string | undefined {
   if (!hasTrait(mechanism, 'tradesAtOnce')) return undefined;
   return String(Math.floor((nowMs - Number(offsets.gate)) / Number(periodMs)) + 1);
+}
+
+/** Decided once: turning a phone must not close a form. */
+const IS_PHONE = '(max-width: 600px)';
+
+function Layout(of: OfMarket): JSX.Element {
+  const [isPhone] = useState(() => matchMedia(IS_PHONE).matches);
+  const [isOpen, setOpen] = useState(false);
+  if (!isPhone) return <One {...of} />;
+  return (
+    <>
+      <DayCurve {...of} />
+      <details class="folded" onToggle={({ currentTarget }) => setOpen(currentTarget.open)}>
+        <summary>{describeFolded()}</summary>
+        {isOpen && <One {...of} />}
+      </details>
+    </>
+  );
 }
 
 function One(of: OfMarket) {

@@ -12,7 +12,7 @@ const SPANS = { day: 1, week: 7, month: 31 } as const;
 type Span = keyof typeof SPANS;
 
 /** The same list until there is another answer; undefined: there is none yet. */
-function usePoints({ id, periodMs }: Market, span: Span): readonly Point[] | undefined {
+export function usePoints({ id, periodMs }: Market, span: Span): readonly Point[] | undefined {
   const lengthMs = Number(periodMs);
   const periods = String(Math.min(MAX_PERIODS, Math.ceil((SPANS[span] * DAY_MS) / lengthMs)));
   // A node reads so much at a time: who asks again gets more.
