@@ -41,6 +41,6 @@ test('a demo that begins at noon shows roof and meter for the same hours', async
   const span = { from: BigInt(day.startMs), to: BigInt(endMs) };
   const { periods = [] } = (await keepers.of('ann')?.my_periods(span)) ?? {};
   const { madeWh, givenWh, usedWh } = sumDay(day.startMs, periods) ?? assert.fail('no periods');
-  assert.ok(Number(givenWh.grid) > 0);
-  assert.equal(Number(madeWh), Number(givenWh.grid) + Number(usedWh.roof));
+  assert.ok(Number(givenWh.unsettled) > 0);
+  assert.equal(Number(madeWh), Number(givenWh.unsettled) + Number(usedWh.roof));
 });
