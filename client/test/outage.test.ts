@@ -18,13 +18,14 @@ interface Scene {
   readonly nowMs: number;
   readonly nodeClockMs?: number;
   readonly rate?: number;
+  readonly trouble?: string;
 }
 
-function openWatch({ heights, nowMs, nodeClockMs = nowMs, rate = 1 }: Scene) {
+function openWatch({ heights, nowMs, nodeClockMs = nowMs, rate = 1, trouble }: Scene) {
   const links = Object.entries(heights).map(([name, height]) => {
     const callAny = async (): Promise<object> => {
       if (height === undefined) throw new ProtocolError('RPC_UNREACHABLE', `${name} is off`);
-      return { height: { final: `${height}` }, time: '0' };
+      return { height: { final: `${height}` }, time: '0', trouble };
     };
     return { name, callAny } as unknown as Link;
   });
@@ -55,6 +56,17 @@ test('light-clients 3.6a: a home leaves a cut-off node; a claim hides no halt', 
   assert.deepEqual([nodes.asked?.name, events.standing.size], ['ahead', 0]);
   assert.equal(await watch.noteBlock(BLOCK, 200_000), false);
   assert.deepEqual(watch.outage, { cause: 'noBlocks', sinceMs: 0 });
+});
+
+test('a bond is at risk behind a node that is cut off, but not in a halt', async () => {
+  for (const trouble of ['halted', 'cut off']) {
+    const { watch } = openWatch({ heights: { v1: 7 }, nowMs: 200_000, trouble });
+    await watch.noteBlock(BLOCK, 200_000);
+    assert.deepEqual(
+      [watch.outage?.cause, watch.mayMissBlocks],
+      ['noBlocks', trouble !== 'halted'],
+    );
+  }
 });
 
 test('the cause of a failure does not depend on which node was asked last', async () => {

@@ -63,7 +63,9 @@ test('an outage that grows and ends gives one alert for each stage', async (t) =
   assert.match(await hold(20, { absent: two, trouble: 'halted' }), /^.*No blocks arrive.*$/);
   assert.match(await hold(20, {}), /^.*resolved: No blocks arrive.*$/);
   const faults = [{ code: 'disk', detail: 'only 0.1 GB are free' }];
-  assert.match(await hold(20, { faults }), /^.*Fault on this machine.* 0\.1 GB are free$/);
+  assert.match(await hold(20, { absent: one }), /^.*Validator missing.*$/);
+  assert.match(await hold(20, { absent: one, faults }), /^.*Fault found.* 0\.1 GB are free$/);
+  assert.match(await hold(20, { absent: one }), /^.*resolved: Fault found.*$/);
   const notices = [{ code: 'vote', detail: '' }];
-  assert.match(await hold(1, { faults, notices }), /^Busbar machine-2: Vote wanted.*$/);
+  assert.match(await hold(1, { absent: one, notices }), /^Busbar machine-2: Vote wanted.*$/);
 });

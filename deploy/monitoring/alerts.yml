@@ -27,7 +27,7 @@ groups:
       - alert: BusbarNoBlock
         expr: >-
           busbar_trouble{kind="halted"} == 1 unless on (job, instance)
-          busbar_diagnosis{cause=~"CLOCK_.*|CHAIN_AHEAD|SAFETY_ALARM|OWN_FAULT"}
+          busbar_diagnosis{cause=~"CLOCK_UNCONFIRMED|CHAIN_AHEAD|SAFETY_ALARM|OWN_FAULT"}
         for: 1m
         labels: { severity: critical }
         annotations:
@@ -42,7 +42,8 @@ groups:
       - alert: BusbarOneFailureFromHalt
         expr: >-
           busbar_validator_missing == 1
-          and on (job, instance) busbar_diagnosis{state="degraded", cause="missing"}
+          and on (job, instance) busbar_finding{cause="missing"}
+          and on (job, instance) busbar_diagnosis{state="degraded"}
           and on (job, instance) busbar_failures_tolerated <= 0
         for: 2m
         labels: { severity: critical }
@@ -54,7 +55,8 @@ groups:
       - alert: BusbarValidatorMissing
         expr: >-
           busbar_validator_missing == 1
-          and on (job, instance) busbar_diagnosis{state="degraded", cause="missing"}
+          and on (job, instance) busbar_finding{cause="missing"}
+          and on (job, instance) busbar_diagnosis{state="degraded"}
           and on (job, instance) busbar_failures_tolerated > 0
         for: 15m
         labels: { severity: warning }

@@ -59,6 +59,8 @@ export class OutageWatch {
   /** Chain ms after which the home should ask for a newer block. */
   #deadlineMs = Number.POSITIVE_INFINITY;
   #surveyedAt = Number.NEGATIVE_INFINITY;
+  /** In the last survey, every node that responded was cut off or behind by its own account. */
+  #areNodesAside = false;
   /** The verified height at which each node last claimed to have a newer block. */
   readonly #claims = new Map<string, bigint>();
 
@@ -68,6 +70,11 @@ export class OutageWatch {
 
   get outage(): Outage | undefined {
     return this.#outage;
+  }
+
+  /** During an outage: the rest of the chain may be making blocks without this home. */
+  get mayMissBlocks(): boolean {
+    return this.#outage !== undefined && (this.#outage.cause !== 'noBlocks' || this.#areNodesAside);
   }
 
   /** The next block is overdue, and the home has not asked for it since. */
@@ -147,13 +154,16 @@ export class OutageWatch {
   async #survey(): Promise<readonly NodeReport[]> {
     const { nodes, home, now, readNodeClock } = this.#options;
     const reports: NodeReport[] = [];
+    let areAside = true;
     await nodes.tellAll(async (link) => {
-      const { height, time } = await link.call('node_status', {});
+      const { height, time, trouble } = await link.call('node_status', {});
+      areAside &&= trouble === 'cut off' || trouble === 'behind';
       const aheadMs = Number(await readNodeClock?.(link)) - home.clock.now();
       const block = { height: BigInt(height.final), timeMs: BigInt(time) };
       reports.push({ name: link.name, ...block, aheadMs: aheadMs || 0 });
     });
     this.#surveyedAt = now();
+    this.#areNodesAside = areAside;
     return reports;
   }
 

@@ -285,8 +285,7 @@ export class Trading {
     if (this.#sealed.length === 0 && this.#bondRisk === undefined) return;
     const { home, events } = this.#options;
     // A halt voids the period, and then no bond is lost.
-    const { cause = 'noBlocks' } = this.outages.outage ?? {};
-    const [agent, hasNode] = [this.#agent, cause === 'noBlocks'];
+    const [agent, hasNode] = [this.#agent, !this.outages.mayMissBlocks];
     const risk = agent && findBondRisk(this.#sealed, { home, agent, hasNode });
     this.#bondRisk = risk;
     events.condition('bondAtRisk', risk !== undefined, risk && describeBondRisk(risk, home));

@@ -72,7 +72,11 @@ function inspectNode(fault: Diagnosis | null, machines: readonly Machine[]): Fin
   if (kind === 'halted') return { halted: true };
   if (kind === 'offline') return { offline: offline.length > 0 ? offline : true };
   const causes = [fault.cause ?? [], fault.others].flat();
-  return { degraded: causes.map(({ code }) => ({ name: code })) };
+  const hasMissing = causes.some(({ code }) => code === 'missing');
+  return {
+    offline: hasMissing ? [] : offline,
+    degraded: causes.map(({ code }) => ({ name: code })),
+  };
 }
 
 async function inspectChain(office: Office, fault: Diagnosis | null): Promise<Findings> {

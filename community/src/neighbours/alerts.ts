@@ -1,9 +1,7 @@
 // Notifies the owner of a neighbour's machine of its node's diagnosis, by a home's alert channels.
 import { Alerts } from '../../../home/src/alerts/alerts.js';
 import { type NodeCondition, readOwner } from '../../../home/src/alerts/owner.js';
-import type { ResultOf } from '../../../rpc/src/client/typedClient.js';
-
-type Diagnosis = NonNullable<ResultOf<'node_why'>['diagnosis']>;
+import type { Diagnosis } from './diagnosis.js';
 
 interface NodeAlertsOptions {
   readonly dir: string;
@@ -19,27 +17,34 @@ export function openNodeAlerts(options: NodeAlertsOptions): Alerts {
   return new Alerts({ ...options, home: read().name, timeZone, settings: () => read().alerts });
 }
 
-function classify({ state, cause }: Diagnosis): NodeCondition | undefined {
-  if (state === 'halted' || state === 'cut off') return 'chainStopped';
-  if (cause === null) return undefined;
-  return cause.code === 'missing' ? 'validatorMissing' : 'machineFault';
-}
+/** How a lack of blocks shows; `chainStopped` reports these. */
+const SYMPTOMS: ReadonlySet<string> = new Set(['missing', 'peers', 'still']);
 
-/** One outage is one alert. An alert that was sent is resolved only once its fault is over. */
+/**
+ * One outage is one alert: while no blocks arrive, no other alert begins. An alert that was sent is
+ * resolved only once its own fault is known to be over.
+ */
 export function noteDiagnosis(alerts: Alerts, diagnosis: Diagnosis): void {
-  const { summary, cause, others, validators } = diagnosis;
-  const state = summary.replace(/^./, (first) => first.toUpperCase());
-  const current = classify(diagnosis);
-  const mayPersist = {
-    chainStopped: false,
-    validatorMissing: validators.some(({ reason, isOwn }) => reason !== null && !isOwn),
-    machineFault: cause !== null,
+  const { state, summary, cause, others, notices } = diagnosis;
+  const causes = cause === null ? [] : [cause, ...others];
+  const isStopped = state === 'halted' || state === 'cut off';
+  const opening = summary.replace(/^./, (first) => first.toUpperCase());
+  const describe = (found: typeof cause | undefined): string =>
+    found ? `${opening}. ${found.detail}` : opening;
+  alerts.note('chainStopped', isStopped, describe(cause));
+  const noteFault = (name: NodeCondition, found: typeof cause | undefined): void => {
+    const mayHold = found !== undefined || state === 'cut off';
+    alerts.note(name, mayHold && (!isStopped || alerts.standing.has(name)), describe(found));
   };
-  for (const name of ['chainStopped', 'validatorMissing', 'machineFault'] as const) {
-    const isOn = name === current || (mayPersist[name] && alerts.standing.has(name));
-    alerts.note(name, isOn, cause === null ? state : `${state}. ${cause.detail}`);
-  }
-  const isVoteWanted = others.some(({ code }) => code === 'vote');
+  noteFault(
+    'validatorMissing',
+    causes.find(({ code }) => code === 'missing'),
+  );
+  noteFault(
+    'machineFault',
+    causes.find(({ code }) => !SYMPTOMS.has(code)),
+  );
+  const isVoteWanted = notices.some(({ code }) => code === 'vote');
   const ask = "A proposal awaits this validator's vote: open the page of this machine";
   alerts.note('voteWanted', isVoteWanted, isVoteWanted ? ask : 'No proposal awaits its vote');
 }

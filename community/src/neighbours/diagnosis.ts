@@ -8,8 +8,7 @@ export type Diagnosis = NonNullable<ResultOf<'node_why'>['diagnosis']>;
 
 /** The overview has an entry or a question of its own for each of these. */
 const isShownElsewhere = (code: string): boolean =>
-  isClockCode(code) ||
-  ['BACKUP_FAILING', 'PERIOD_PARKED', 'MARKET_PAUSED', 'SIGN_STATE_ASSERTED'].includes(code);
+  isClockCode(code) || ['BACKUP_FAILING', 'PERIOD_PARKED', 'MARKET_PAUSED'].includes(code);
 
 /** Returns null while the diagnosis has no fault that the console does not show otherwise. */
 export async function findNodeFault({ client, register }: Office): Promise<Diagnosis | null> {
@@ -19,9 +18,7 @@ export async function findNodeFault({ client, register }: Office): Promise<Diagn
   ]);
   if (diagnosis?.cause == null) return null;
   const awaitsDate = isWaitingForDate(register, status);
-  const isFault = ({ code }: { readonly code: string }): boolean =>
-    code === 'missing' || code === 'disk' || status.degraded.includes(code);
-  const [cause, ...others] = [diagnosis.cause, ...diagnosis.others.filter(isFault)].filter(
+  const [cause, ...others] = [diagnosis.cause, ...diagnosis.others].filter(
     ({ code }) => !isShownElsewhere(code) && !(awaitsDate && code === 'still'),
   );
   const isOnlyOwn = diagnosis.validators.every(({ isOwn }) => isOwn);
@@ -31,5 +28,5 @@ export async function findNodeFault({ client, register }: Office): Promise<Diagn
     ...one,
     name: names.get(one.name) ?? one.name,
   }));
-  return { ...diagnosis, cause, others, validators };
+  return { ...diagnosis, cause, others, notices: [], validators };
 }

@@ -16,7 +16,7 @@ import { type AlertSettings, alertsForm } from './settings.js';
 const NODE_CONDITIONS = {
   chainStopped: { title: 'No blocks arrive', afterMs: MINUTE_MS },
   validatorMissing: { title: 'Validator missing', afterMs: 10 * MINUTE_MS },
-  machineFault: { title: 'Fault on this machine', afterMs: 10 * MINUTE_MS },
+  machineFault: { title: 'Fault found', afterMs: 10 * MINUTE_MS },
   voteWanted: { title: 'Vote wanted', afterMs: 0 },
 } as const;
 export type NodeCondition = keyof typeof NODE_CONDITIONS;

@@ -82,13 +82,13 @@ export function diagnose(given: Findings): Diagnosis {
   const others = [
     ...(hasHidden ? [describeMissing(findings, tolerated)] : []),
     ...faults.filter((fault) => fault !== cause && !isExplainedBy(absent, fault)),
-    ...notices,
   ];
   return {
     state: trouble ?? (cause === undefined ? 'healthy' : 'degraded'),
     summary: summarise(findings, tolerated),
     cause: cause ?? null,
     others,
+    notices: [...notices],
     validators: validators.map(({ name, isOwn }) => {
       const found = absent.find((one) => one.name === name);
       const reason = found?.reason ?? (isCutOff && !isOwn ? 'unknown' : null);

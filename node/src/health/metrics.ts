@@ -70,7 +70,7 @@ export const METRICS = {
     "1 for the node's one state and its cause, as in `busbar why`; the cause of healthy is none.",
     ...['state', 'cause'],
   ),
-  busbar_finding: gauge('1 for that cause, and for each further fault or notice.', 'cause'),
+  busbar_finding: gauge('1 for that cause, and for each further fault.', 'cause'),
   busbar_validator_missing: gauge('1 while a validator cannot vote, else 0.', 'validator'),
   busbar_failures_tolerated: gauge(
     'Further validators that may fail. Negative: so many must return; NaN: this node is cut off.',

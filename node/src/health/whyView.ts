@@ -345,8 +345,8 @@ export function whyView(parts: NodeParts, options: WhyOptions): WhyView {
   // The advice for other causes would have the node catch up, or give up its store.
   const refusal = parts.refused.explain();
   if (refusal !== undefined) {
-    const faults = [{ code: 'SAFETY_ALARM', detail: refusal }];
-    const diagnosis = diagnose({ ...facts, faults, absent: [], symptoms: [], notices: [] });
+    const [faults, absent] = [[{ code: 'SAFETY_ALARM', detail: refusal }], standing.absent()];
+    const diagnosis = diagnose({ ...facts, faults, absent, symptoms: [], notices: [] });
     return { blocked: true, diagnosis, causes: faults };
   }
   const isStopped = trouble === 'cut off' || trouble === 'halted' || standing.isQuorumGone();
@@ -362,13 +362,16 @@ export function whyView(parts: NodeParts, options: WhyOptions): WhyView {
     ...unvotedText(parts),
     ...expiryText(parts),
   ];
+  const progress = describeProgress(parts, trouble);
+  // In a halt, the reason for a nil vote may be the only clue.
+  const clues = trouble === 'halted' && !standing.isQuorumGone() ? progress.slice(0, -1) : [];
   const diagnosis = diagnose({
     ...facts,
     // A late vote proves nothing while blocks come, or while the absent ones explain the halt.
     absent: trouble === 'halted' && !standing.isQuorumGone() ? missing : standing.absent(),
     faults: faults.filter((cause) => !isNotice(cause)),
     symptoms,
-    notices: [...faults.filter(isNotice), ...notices],
+    notices: [...faults.filter(isNotice), ...notices, ...clues],
   });
   const causes = [
     ...faults,
@@ -376,7 +379,7 @@ export function whyView(parts: NodeParts, options: WhyOptions): WhyView {
     ...(trouble === 'cut off' ? [] : explainMissing(parts, missing)),
     ...symptoms,
     ...notices,
-    ...describeProgress(parts, trouble),
+    ...progress,
   ];
   const advice = adviseUpgrade(executor.at.chain.version, parts.upgrades.next?.version);
   const notes = advice === undefined ? {} : { notes: [{ code: 'rules', detail: advice }] };

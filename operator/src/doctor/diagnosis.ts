@@ -1,11 +1,11 @@
-// A node's diagnosis for people: `why`, `doctor` and a validator's alerts all print these words.
+// A node's diagnosis for people: the words that `why` and `doctor` print.
 import { convertTimes } from '../../../client/src/timeZone.js';
 import type { ResultOf } from '../../../rpc/src/client/typedClient.js';
 import { addGivenName } from '../givenNames.js';
 
 type Why = ResultOf<'node_why'>;
 
-export interface ReadDiagnosis {
+interface ReadDiagnosis {
   readonly isStopped: boolean;
   readonly summary: string;
   /** The one cause, if there is any, and then what is independent of it. Times are local. */
@@ -28,7 +28,11 @@ export function readDiagnosis({ diagnosis, blocked, causes }: Why): ReadDiagnosi
       causes: causes.length > 1 ? causes.slice(0, -1) : blocked ? causes : [],
     };
   }
-  const { state, summary, cause, others } = diagnosis;
+  const { state, summary, cause, others, notices } = diagnosis;
   const isStopped = state === 'halted' || state === 'cut off';
-  return { isStopped, summary, causes: [...(cause ? [cause] : []), ...others].map(localise) };
+  return {
+    isStopped,
+    summary,
+    causes: [...(cause ? [cause] : []), ...others, ...notices].map(localise),
+  };
 }

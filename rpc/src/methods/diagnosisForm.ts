@@ -3,7 +3,7 @@
 import { z } from 'zod';
 import { count, flag, integer, list, signed, text } from './forms.js';
 
-export const NODE_STATES = ['healthy', 'degraded', 'behind', 'cut off', 'halted'] as const;
+const NODE_STATES = ['healthy', 'degraded', 'behind', 'cut off', 'halted'] as const;
 
 export const cause = z.object({
   code: text('code of the cause: see errors.md'),
@@ -30,7 +30,8 @@ export const diagnosis = z
       .describe('healthy, degraded: blocks arrive, without or with a fault; otherwise they do not'),
     summary: text('the state in English'),
     cause: cause.nullable().describe('the one cause and its remedy; null: the state is healthy'),
-    others: list(cause).describe('further faults and notices that do not follow from the cause'),
+    others: list(cause).describe('further faults that do not follow from the cause'),
+    notices: list(cause).describe('what is no fault, such as a proposal that awaits a vote'),
     validators: list(validator),
     quorum: count('validators that a block needs'),
     tolerated: signed(

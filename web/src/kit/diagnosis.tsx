@@ -96,7 +96,7 @@ export function CauseText({ diagnosis, cause: { code, detail } }: CauseProps): J
 
 /** Stands below the state: the one cause or the margin, and then what is independent of it. */
 export function Causes({ diagnosis }: { readonly diagnosis: Diagnosis }): JSX.Element {
-  const { cause, others } = diagnosis;
+  const { cause, others, notices } = diagnosis;
   return (
     <div class="diagnosis" role="status" data-state={diagnosis.state}>
       {cause === null ? (
@@ -106,7 +106,7 @@ export function Causes({ diagnosis }: { readonly diagnosis: Diagnosis }): JSX.El
           <CauseText diagnosis={diagnosis} cause={cause} />
         </p>
       )}
-      {others.map((other) => (
+      {[...others, ...notices].map((other) => (
         <p key={other.detail} class="note">
           <CauseText diagnosis={diagnosis} cause={other} />
         </p>
