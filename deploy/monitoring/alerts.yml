@@ -82,8 +82,8 @@ groups:
         annotations:
           summary: "{{ $labels.node }} is not connected to any other node"
           description: >-
-            Check that its network and firewall allow the port for nodes, and that the other nodes are
-            running. `busbar why` reports if the genesis file or the key is the cause.
+            Ask whether the centre, or another machine that accepts connections, is running. Then
+            check this machine's network. `busbar why` reports a wrong genesis file or key.
       - alert: BusbarNodeBehind
         expr: >-
           busbar_trouble{kind="behind"} == 1 unless on (job, instance)

@@ -66,14 +66,17 @@ function rulesText({ version, next }: ResultOf<'node_status'>['rules']): string 
   return `version ${version}${ahead}`;
 }
 
+/** In a halt, only a round that has begun says anything; an idle node has not tried yet. */
+const IN_ROUND = /^(proposal|execution|committeeCertificate|prevotes|precommits|block)$/;
+
 async function why(options: StatusOptions): Promise<void> {
   const result = await openClient(options).call('node_why', {});
   if (options.json === true) return printJson(result);
-  const { summary, causes } = readDiagnosis(result);
+  const { isStopped, summary, causes } = readDiagnosis(result);
   printLine(summary);
   await printFirstBlock(options);
   // The last of the node's causes says what consensus waits for.
-  const waiting = result.causes.length > 1 || !result.blocked ? result.causes.slice(-1) : [];
+  const waiting = result.causes.slice(-1).filter(({ code }) => !isStopped || IN_ROUND.test(code));
   for (const { code, detail } of [...causes, ...waiting]) printLine(`  ${code}: ${detail}`);
   for (const { detail } of result.notes ?? []) printLine(`note: ${detail}`);
 }

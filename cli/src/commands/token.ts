@@ -1,4 +1,6 @@
 // `busbar token`: prints an access token that only reads, for Prometheus and other monitors.
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
 import { type Command, Option } from 'commander';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { loadOptions } from '../../../node/src/config.js';
@@ -20,6 +22,11 @@ Example:
 
 function printToken({ dir, json }: TokenOptions): void {
   if (dir === undefined) throw new ProtocolError('USAGE', "give the node's folder with --dir");
+  if (!existsSync(join(dir, 'node.toml')))
+    throw new ProtocolError(
+      'NOT_FOUND',
+      `${dir} has no node.toml: give a node's folder with --dir`,
+    );
   const { tokens } = loadOptions(dir).rpc;
   if (tokens === undefined)
     throw new ProtocolError('CONFIG', `${dir}: node.toml names no file of tokens; set rpc.tokens`);

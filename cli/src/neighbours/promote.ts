@@ -103,7 +103,10 @@ export function promoteMachines(
       return propose(actor, tx, options);
     // A sole validator's own vote decides, so there is no approval to wait for.
     await submitAndPrint(actor, tx, { ...options, wait: true });
-    printDiagnostic('The community now has four validators. One neighbour at a time may be off.');
+    printDiagnostic(
+      'The community now has four validators. One neighbour at a time may be off. The centre ' +
+        'may be off only once a neighbour has run busbar setup --address NAME.',
+    );
     // Restored from an older backup, the centre could believe that it still decides alone.
     if (loadOptions(office.config).console === undefined) return;
     await backUpCommunity(office).catch((error: unknown) => {

@@ -216,8 +216,8 @@ function admission({ executor, options, signer, standing }: NodeParts): readonly
 }
 
 const CUT_OFF =
-  "not connected to any other node of the chain: check this machine's network, and that the " +
-  'machines that accept connections are running';
+  'no other node is connected. Ask whether the centre, or another machine that accepts ' +
+  "connections, is running; otherwise check this machine's network";
 
 /** The absent validators, and with `isBlocked` also those whose vote has not arrived. */
 function listMissing(parts: NodeParts, isBlocked: boolean): readonly Absentee[] {

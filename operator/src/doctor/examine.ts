@@ -35,7 +35,7 @@ import {
 } from './machine.js';
 import { portFindings } from './ports.js';
 import { formatEnglish } from '../../../messages/src/explainedError.js';
-import { askRunning, type Running, runningFindings } from './running.js';
+import { askRunning, hasOutage, type Running, runningFindings } from './running.js';
 
 export interface Wish {
   /** node.toml of a node on this machine. */
@@ -174,7 +174,6 @@ async function chainAndMachine(subject: Subject): Promise<Examined> {
     ...memoryFindings(homes, memoryBytes(), running?.layout ?? genesis.layout),
     ...(speed === undefined ? [] : speedFindings(speed, genesis, homes)),
   ];
-  const isShort = running?.why.diagnosis?.cause?.code === 'missing';
   const machine = [
     ...(speed === undefined ? [] : [speedLine(speed)]),
     ...(disk === undefined ? [] : [diskLine(disk)]),
@@ -186,9 +185,7 @@ async function chainAndMachine(subject: Subject): Promise<Examined> {
     findings: worstFirst(findings),
     notes: [...listNotes(subject), ...listDateNotes(options, seats.length)],
     lines: [
-      // While validators are missing, a finding says how many more may fail.
-      ...(isShort ? [] : [`chain    ${communityLine(seats, consensus)}`]),
-      ...(running?.network ? [`network  ${formatEnglish(running.network.summary)}`] : []),
+      ...describeChain(subject, seats),
       `machine  ${machine.join('; ')}`,
       ...(genesis.rate > 1 ? [rateLine(genesis)] : []),
     ],
@@ -197,6 +194,17 @@ async function chainAndMachine(subject: Subject): Promise<Examined> {
       ...{ speed, disk, memoryBytes: memoryBytes(), clock },
     },
   };
+}
+
+/** During an outage the diagnosis says how many more failures the chain survives. */
+function describeChain({ genesis, options, running }: Subject, seats: readonly Seat[]): string[] {
+  if (running !== undefined && hasOutage(running)) return [];
+  const isOld = running === undefined && options !== undefined;
+  const line = `chain    ${communityLine(seats, genesis.consensus)}`;
+  return [
+    isOld ? `${line} (at genesis; only a running node knows of later changes)` : line,
+    ...(running?.network ? [`network  ${formatEnglish(running.network.summary)}`] : []),
+  ];
 }
 
 /** Only a running node knows whether its chain was upgraded since the genesis file. */

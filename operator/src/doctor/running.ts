@@ -98,10 +98,15 @@ export const runningFindings = (running: Running): readonly Finding[] => [
   ...listNetworkFindings(running),
 ];
 
-function listNetworkFindings({ network, seats }: Running): readonly Finding[] {
+export const hasOutage = ({ why }: Running): boolean =>
+  readDiagnosis(why).isStopped || why.diagnosis?.cause?.code === 'missing';
+
+function listNetworkFindings(running: Running): readonly Finding[] {
+  const { network, seats } = running;
   if (network === undefined) return [];
-  // With fewer validators every one is needed anyway, which another finding says.
-  const what = seats.length < MIN_TOLERANT_SET || network.survivesAny ? undefined : network.summary;
+  // With fewer validators every one is needed anyway. That, or an outage, is another finding.
+  const isSaid = seats.length < MIN_TOLERANT_SET || hasOutage(running);
+  const what = isSaid || network.survivesAny ? undefined : network.summary;
   return network.linkAdvice.map((advice) =>
     warning(
       'addresses',

@@ -25,7 +25,7 @@ async function look(): Promise<void> {
 }
 
 /** `hasDiagnosis`: the view says itself why no blocks arrive. */
-export function Doubts({ hasDiagnosis }: { readonly hasDiagnosis: boolean }) {
+export function Doubts({ hasDiagnosis = false }: { readonly hasDiagnosis?: boolean }) {
   useEffect(() => {
     void look();
     const timer = setInterval(look, LOOK_MS);

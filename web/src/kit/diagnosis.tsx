@@ -149,7 +149,9 @@ export function Validators({ diagnosis, signers }: ValidatorsProps): JSX.Element
           </li>
         ))}
       </ul>
-      {Number(quorum) < validators.length && <p class="small quiet">{words.usualShare({ quorum })}</p>}
+      {Number(quorum) < validators.length && (
+        <p class="small quiet">{words.usualShare({ quorum })}</p>
+      )}
     </Section>
   );
 }

@@ -2,7 +2,7 @@
 import { z } from 'zod';
 import { EXPLORER_QUERIES as QUERIES } from '../../explorer/queries.js';
 import type { ChainSource } from '../../explorer/source.js';
-import { mapMachineNames } from '../../neighbours/invitations.js';
+import { listInvited } from '../../neighbours/invitations.js';
 import { readCommunity } from '../../register/community.js';
 import { listMembers } from '../../register/members.js';
 import type { Office } from '../../register/office.js';
@@ -19,7 +19,7 @@ const TRADE_UNITS = { price: CHAIN_PRICE, amount: CHAIN_MONEY };
 const addNames =
   <Params, Result>(query: (source: ChainSource, params: Params) => Result) =>
   ({ client, register }: Office, params: Params): Result => {
-    const machines = mapMachineNames(register);
+    const machines = new Map(listInvited(register).map(({ label, name }) => [label, name]));
     const given = { members: listMembers(register), machines, zone: readCommunity(register).zone };
     return query({ client, given }, params);
   };

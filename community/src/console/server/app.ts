@@ -47,6 +47,7 @@ export function describeCaller({ headers, socket }: FastifyRequest): Caller {
   return {
     token: /^Bearer (\S{1,100})$/i.exec(headers.authorization ?? '')?.[1] ?? '',
     address: ((isLocal && forwarded) || peer).slice(0, 64),
+    isBackground: 'busbar-background' in headers,
     isProtected: protocol === undefined ? isLocal : protocol === 'https',
     isDirect: (isLocal || peer === socket.localAddress) && !forwarded && protocol === undefined,
   };

@@ -31,6 +31,8 @@ import { type ConsoleOffice, findRoute, perform } from './perform.js';
 import { Counter, type Session, Sessions } from './sessions.js';
 
 export interface Caller {
+  /** The page has made the request by itself, to stay up to date. */
+  readonly isBackground?: boolean;
   readonly token: string;
   readonly address: string;
   /** Whether the connection stays on this machine or came through a TLS proxy. */
@@ -111,8 +113,8 @@ export class Requests {
   }
 
   /** Throws RPC_TOKEN. */
-  requireSession({ token }: Caller): Session {
-    const session = this.#sessions.find(token);
+  requireSession({ token, isBackground }: Caller): Session {
+    const session = this.#sessions.find(token, isBackground);
     if (session === undefined)
       throw new ExplainedError('RPC_TOKEN', explain('errors.console.signIn'));
     return session;

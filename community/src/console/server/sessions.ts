@@ -36,10 +36,11 @@ export class Sessions {
     return token;
   }
 
-  find(token: string): Session | undefined {
+  /** A request that a page makes by itself does not keep its session from expiring. */
+  find(token: string, isBackground = false): Session | undefined {
     const session = this.#open.get(hashToken(token));
     if (session === undefined || !this.#isValid(session)) return undefined;
-    session.usedMs = this.#now();
+    if (!isBackground) session.usedMs = this.#now();
     return session;
   }
 

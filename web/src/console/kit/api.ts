@@ -52,8 +52,9 @@ export const connection = {
   answer: undefined as ((name: RouteName, params: unknown) => Promise<unknown>) | undefined,
 };
 
-async function post(name: string, body: BodyInit, type: string): Promise<Response> {
-  const headers = { authorization: `Bearer ${connection.token.value}`, 'content-type': type };
+async function post(name: string, body: BodyInit, type: string, more = {}): Promise<Response> {
+  const authorization = `Bearer ${connection.token.value}`;
+  const headers = { authorization, 'content-type': type, ...more };
   const request = { method: 'POST', headers, body };
   const response = await fetch(connection.base + name, request).catch(() => undefined);
   if (response?.ok) return response;
@@ -62,8 +63,8 @@ async function post(name: string, body: BodyInit, type: string): Promise<Respons
   throw failure;
 }
 
-const postJson = (name: string, params: unknown): Promise<Response> =>
-  post(name, writeTaggedJson(params), 'application/json');
+const postJson = (name: string, params: unknown, headers = {}): Promise<Response> =>
+  post(name, writeTaggedJson(params), 'application/json', headers);
 
 /** For the requests of the server itself, such as signing in. */
 export const callServer = async <Result>(name: string, params: unknown = {}): Promise<Result> =>
@@ -94,6 +95,18 @@ export async function call<Name extends RouteName>(
 ): Promise<ResultOf<Name>> {
   if (connection.answer) return (await connection.answer(name, params)) as ResultOf<Name>;
   return readTaggedJson(await (await request(name, params, onProgress)).text()) as ResultOf<Name>;
+}
+
+/** Repeats a query without keeping the session from expiring. Throws Failure. */
+export async function callInBackground<Name extends RouteName>(
+  name: Name,
+  params: ParamsOf<Name>,
+): Promise<ResultOf<Name>> {
+  const headers = { 'busbar-background': '1' };
+  let response = await postJson(name, params, headers);
+  while (response.status === STILL_RUNNING)
+    response = await postJson('job', { job: (await response.json()).job }, headers);
+  return readTaggedJson(await response.text()) as ResultOf<Name>;
 }
 
 /** Saves the file that a route returns as a `Download`. Throws Failure. */

@@ -3,7 +3,7 @@ import { signal } from '@preact/signals';
 import { useEffect, useState } from 'preact/hooks';
 import { explain } from '../../../../messages/src/explanation.js';
 import { writeTaggedJson } from '../../../../rpc/src/protocol/taggedJson.js';
-import { call, Failure, type ParamsOf, type Progress } from './api.js';
+import { call, callInBackground, Failure, type ParamsOf, type Progress } from './api.js';
 import type { ResultOf, RouteName } from './api.js';
 
 /** Rises after every action, which makes all visible queries load again. */
@@ -58,6 +58,28 @@ export function useQuery<Name extends RouteName>(
     };
   }, [key, version]);
   return state?.key === key ? state : { isBusy: params !== undefined };
+}
+
+const REFRESH_MS = 15_000;
+
+/** For what changes by itself. A failure replaces the data, which may be wrong by then. */
+export function useLiveQuery<Name extends RouteName>(
+  name: Name,
+  params: ParamsOf<Name>,
+): Query<ResultOf<Name>> {
+  const query = useQuery(name, params);
+  const [fresh, setFresh] = useState<{ after: typeof query; query: typeof query }>();
+  useEffect(() => {
+    const show = (next: typeof query): void => setFresh({ after: query, query: next });
+    const refresh = (): Promise<void> =>
+      callInBackground(name, params).then(
+        (data) => show({ isBusy: false, data }),
+        (error) => show({ isBusy: false, failure: toFailure(error) }),
+      );
+    const timer = setInterval(() => document.hidden || query.isBusy || refresh(), REFRESH_MS);
+    return () => clearInterval(timer);
+  }, [query]);
+  return fresh?.after === query ? fresh.query : query;
 }
 
 export interface Action extends Status {

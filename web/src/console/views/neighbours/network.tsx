@@ -84,7 +84,7 @@ export function Network(): JSX.Element {
   const renderName = (machine: Machine) => (
     <span class="machine-name">
       <b>
-        {(data?.machines.indexOf(machine) ?? 0) + 1} · {machine.name}
+        {(data?.machines.indexOf(machine) ?? 0) + 1} · {machine.title}
       </b>
       <small class="quiet below">{describeReach(machine)}</small>
       {machine.snapshotSync && <SnapshotProgress {...machine.snapshotSync} />}

@@ -11,7 +11,7 @@ import { hrefOf } from '../../../source/route.js';
 import type { ResultOf } from '../../kit/api.js';
 import { Heading } from '../../kit/controls.js';
 import { formatAge, formatCents } from '../../kit/format.js';
-import { type Query, useQuery } from '../../kit/hooks.js';
+import { type Query, useLiveQuery, useQuery } from '../../kit/hooks.js';
 import { Notice } from '../../kit/notice.js';
 import { session } from '../../kit/session.js';
 import {
@@ -179,7 +179,7 @@ const Markets = defer(async () => (await import('../energy/market.js')).Markets)
 
 export function OverviewView(): JSX.Element {
   const query = useQuery('billing_runs', { onlyNewest: true });
-  const attention = useQuery('attention', {});
+  const attention = useLiveQuery('attention', {});
   return (
     <>
       <ClockNotice />
