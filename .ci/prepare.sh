@@ -57,6 +57,9 @@ install_programs() {
   # MQTT is tested with a real broker.
   command -v mosquitto >/dev/null || install_packages mosquitto ||
     declare_missing mosquitto "mosquitto could not be installed: its tests are skipped"
+  # The shipped alert rules are tested in a real Prometheus.
+  command -v prometheus >/dev/null || install_packages prometheus ||
+    declare_missing prometheus "prometheus could not be installed: its test is skipped"
 }
 
 # Installs Python packages into .cache/NAME. Python compiles only the modules that a test loads.

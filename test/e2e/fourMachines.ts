@@ -8,7 +8,7 @@ import { createSignUpLink } from '../../community/src/access/operators.js';
 import { OPERATOR, TestConsole } from '../../community/test/console.js';
 import { changeSettings } from '../../home/src/folder/settings.js';
 import { loadOptions } from '../../node/src/config.js';
-import { openClient } from '../../operator/src/connection/client.js';
+import { addressIn, connectTo } from '../../operator/src/connection/client.js';
 import type { RpcClient } from '../../rpc/src/client/typedClient.js';
 import { until } from '../support/until.js';
 import { type Machine, Namespaces } from './namespaces.js';
@@ -18,6 +18,7 @@ export interface Host {
   readonly machine: Machine;
   readonly dir: string;
   readonly client: RpcClient;
+  readonly rpcUrl: string;
 }
 
 export interface Household {
@@ -42,6 +43,12 @@ export class FourMachines {
   #namespaces: Namespaces | undefined;
   #street: Machine | undefined;
   #site: TestConsole | undefined;
+  readonly #hasUsualPorts: boolean;
+
+  /** `hasUsualPorts`: the neighbours get the default ports, so `openClient` cannot reach them. */
+  constructor({ hasUsualPorts = false } = {}) {
+    this.#hasUsualPorts = hasUsualPorts;
+  }
 
   /** The centre's console, signed in. */
   get site(): TestConsole {
@@ -65,14 +72,18 @@ export class FourMachines {
     this.#namespaces ??= await Namespaces.open(this.folder);
     const machine = await this.#namespaces.add(name);
     const dir = join(this.folder, name);
-    const args = [...listArgs(machine), '--dir', dir, '--port', '0', '--no-service', '--json'];
+    const isUsual = this.#hasUsualPorts && name !== 'centre';
+    const ports = isUsual ? [] : ['--port', '0'];
+    const args = [...listArgs(machine), '--dir', dir, ...ports, '--no-service', '--json'];
     machine.start('setup', ...args);
     await until(
       () => `the report of ${name}:\n${machine.log}`,
       () => machine.log.includes('"runs"'),
     );
-    await machine.expose(loadOptions(dir).rpc.port);
-    const host = { machine, dir, client: openClient({ dir }) };
+    const { port } = loadOptions(dir).rpc;
+    const rpcUrl = `http://127.0.0.1:${await machine.expose(port, isUsual ? 0 : port)}`;
+    const client = connectTo({ ...addressIn(dir, undefined), url: rpcUrl });
+    const host = { machine, dir, client, rpcUrl };
     this.hosts.push(host);
     return host;
   }

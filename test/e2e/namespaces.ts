@@ -3,7 +3,7 @@
 import { type ChildProcess, execFileSync, spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 import { writeFileSync } from 'node:fs';
-import { connect, createServer, type Server } from 'node:net';
+import { type AddressInfo, connect, createServer, type Server } from 'node:net';
 import { join } from 'node:path';
 import { PROGRAM } from '../../operator/src/installation.js';
 
@@ -70,8 +70,12 @@ export class Machine {
 
   /** Starts `busbar` here. */
   start(...args: readonly string[]): ChildProcess {
-    const command = [...this.#wrapper, process.execPath, PROGRAM, ...args];
-    const child = spawn('nsenter', [...enter(this.#holder), ...command]);
+    return this.spawn([process.execPath, PROGRAM, ...args]);
+  }
+
+  /** Starts any program here. */
+  spawn(command: readonly string[]): ChildProcess {
+    const child = spawn('nsenter', [...enter(this.#holder), ...this.#wrapper, ...command]);
     for (const stream of [child.stdout, child.stderr])
       stream.on('data', (text) => {
         this.log += text;
@@ -92,8 +96,8 @@ export class Machine {
     return output;
   }
 
-  /** Lets the test reach a loopback port of this machine, by default under the same number. */
-  async expose(port: number, outerPort = port): Promise<void> {
+  /** Lets the test reach a loopback port of this machine, and returns the outer port; 0: any. */
+  async expose(port: number, outerPort = port): Promise<number> {
     const path = join(this.#folder, `${this.name}-${port}.sock`);
     const tunnel = [process.execPath, '-e', TUNNEL, path, String(port)];
     const child = spawn('nsenter', [...enter(this.#holder), ...tunnel]);
@@ -105,6 +109,7 @@ export class Machine {
     });
     this.#tunnels.push({ child, server });
     await once(server.listen(outerPort, '127.0.0.1'), 'listening');
+    return (server.address() as AddressInfo).port;
   }
 
   /** The cable goes first, so that, as after a power cut, no peer is told that a socket closed. */
