@@ -198,7 +198,10 @@ test('consensus 8.5i: growing to four validators that dial out keeps every bill'
     [summary, ...advice].map(({ reason, values }) => [reason, values.names]),
     [
       ['errors.network.stopsBlocks', 'centre'],
-      ['errors.network.needsAddress', NAMES.join(', ')],
+      [
+        'errors.network.needsAddress',
+        NAMES.map((name, i) => `machine-${i + 5} (${name})`).join(', '),
+      ],
     ],
   );
   // A node that never saw its promotion would take its sign-state for lost (consensus 8.3).

@@ -129,7 +129,9 @@ async function readConsole() {
 async function checkValidator(name: Name, truth: Truth): Promise<void> {
   const own = find(name);
   const { title, why, alerts } = describeExpected(name, truth);
-  const missing: string[] = 'missing' in truth ? [...truth.missing] : [];
+  // A machine that is cut off knows of nobody, but suggests asking about the centre.
+  const hinted = truth.state === 'cut off' ? ['centre'] : [];
+  const missing: string[] = 'missing' in truth ? [...truth.missing] : hinted;
   await expectSoon(`Prometheus on ${name}`, () => own.listAlerts(), alerts);
   const hasNote = truth.state !== 'well' && truth.state !== 'down';
   const notes = hasNote ? [missing] : [];

@@ -96,6 +96,8 @@ test('every view says that nobody answers, and guesses no other cause', {
     await open(name);
     await tab.locator('main h1, main h2').first().waitFor();
   }
+  // The heading may still have been that of the view before.
+  await tab.getByRole('link', { name: 'Earlier' }).waitFor();
   await tab.context().setOffline(true);
   const away = tab.getByText('This address does not respond');
   await away.waitFor();
