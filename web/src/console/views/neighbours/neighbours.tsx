@@ -106,7 +106,7 @@ function Machines({ machines }: Listing): JSX.Element {
   const tip = machines[0]?.height ?? 0n;
   const renderName = ({ isOwn, label, name, role }: Machine) => (
     <span class="machine-name">
-      <b>{isOwn ? `${label} (${text.own})` : name === label ? label : `${label} (${name})`}</b>
+      <b>{isOwn ? text.own : name === label ? label : `${label} (${name})`}</b>
       <small class="quiet below">{text.roles[role]}</small>
     </span>
   );
