@@ -74,7 +74,7 @@ test('consensus 5.4a: a home on another computer confirms the date after a downt
   await waitForCode(site.dir, 'CLOCK_UNCONFIRMED');
   // On the node's own computer, the home program has the same clock.
   void home.startBesideNode('home', 'start', '--details', '--no-open');
-  await home.waitForLog(/its clock agrees with this computer's/);
+  await home.waitForLog(/a node responds, but has no block newer/);
   assert.doesNotMatch(site.log, /a home.*confirmed the date/);
   await home.stop();
   home.setClock(3);

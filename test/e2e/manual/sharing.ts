@@ -1,10 +1,11 @@
 // A `sharing` community bills a month, and then has each accident of a single machine.
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
-import { mkdirSync, readdirSync, renameSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { formatToday, setClock, waitForCode } from '../../../community/test/wrongClock.js';
 import { DAY_MS } from '../../../core/src/time.js';
+import { connectTo } from '../../../operator/src/connection/client.js';
 import { until } from '../../support/until.js';
 import { Computer } from './computer.js';
 
@@ -70,6 +71,12 @@ export async function billMonth(centre: Computer): Promise<void> {
   await centre.type('verifier: --rpc', /has it too/, { fill: { URL: url, TOKEN: token } });
   assert.match(await doctor.finish(), /^centre runs/m);
   await centre.type('troubleshooting: why', /blocks are being made/);
+  await centre.type('monitoring: busbar token', /^$/);
+  const monitor = connectTo({
+    url,
+    token: readFileSync(join(centre.home, 'token'), 'utf8').trim(),
+  });
+  assert.deepEqual((await monitor.call('session_get', {})).scopes, ['read']);
 }
 
 export async function losePassword(centre: Computer): Promise<void> {
