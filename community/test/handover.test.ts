@@ -118,7 +118,13 @@ before(async () => {
   );
   await closeDay('2025-03-03');
   for (const _ of [1, 2]) {
-    clock.jumpTo(Date.now() + 1.5 * DAY_MS);
+    const laterMs = Date.now() + 1.5 * DAY_MS;
+    clock.jumpTo(laterMs);
+    // A transaction is dated by the newest block, so one from before the jump would expire.
+    await waitUntil('a block of the new time', async () => {
+      const { time } = await openClient({ dir: old.dir }).call('node_status', {});
+      return Number(time) >= laterMs;
+    });
     await run(old.dir, 'retention', 'invoiced', '2999-01-01', '--wait');
   }
   await waitUntil('expiry', async () => (await run(old.dir, 'retention')).firstHeight !== '1');

@@ -12,6 +12,7 @@ import { publicKeyOf } from '../../core/src/ed25519.js';
 import type { Hash } from '../../core/src/hash.js';
 import { parseAccount } from '../../core/src/ids.js';
 import { MACHINE_INVITATION } from '../../core/src/joining.js';
+import { findState } from '../../node/src/backup/state.js';
 import { MachineInvitations } from '../../node/src/machines/invitations.js';
 import { MIN_SNAPSHOT_HEIGHT } from '../../node/src/snapshot/snapshotStart.js';
 import { submitTx } from '../../operator/src/signing/submit.js';
@@ -115,6 +116,8 @@ const readBills = (run: number): Promise<string[]> =>
 test('joining 5.2: an invitation admits one machine to its own chain, until it ends', async () => {
   const joinAs = (text: string, dir: string) =>
     joinCommunity(readInvitation(text), { dir: findPath(dir), rpcPort: 0 });
+  // The node's first restore point would otherwise compete with those that this test makes.
+  await until('a restore point', () => findState(join(site.dir, 'data'), 'saved')?.points[0]);
   const text = await invite('Guest');
   assert.throws(() => readInvitation(text.slice(0, -1)), { code: 'USAGE' });
   await site.useOffice(backUpIfDue);

@@ -115,7 +115,7 @@ test('a market without the parameters of setup gets them by the listed proposals
   assert.deepEqual(await community.site.call('settings_missing', {}), { switches: [], others: [] });
 
   const change = async (proposal: string, fromDay: string) => {
-    await runListed(community, proposal, '--from', fromDay);
+    await runListed(community, proposal, '--from', fromDay, '--wait');
     await community.advanceTo(Date.parse(fromDay) + 60_000);
     return listOthers(community);
   };

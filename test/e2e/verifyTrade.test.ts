@@ -200,8 +200,11 @@ test('programs without a cast verify a trade, also after the validators change',
     assert.equal(event.kind === 'trade' && event.fields.counterparty, account);
   };
   await verify(1);
-  const [order] = await buyer.home.getOrders({ count: 1, to: new Date(Date.now() + 900_000) });
-  assert.deepEqual([order?.state, order?.filledKwh, order?.filledPrice], ['filled', '1.5', '0.15']);
+  const order = await until("the home's next turn, which updates its order", async () => {
+    const [last] = await buyer.home.getOrders({ count: 1, to: new Date(Date.now() + 900_000) });
+    return last?.state !== 'revealed' && last;
+  });
+  assert.deepEqual([order.state, order.filledKwh, order.filledPrice], ['filled', '1.5', '0.15']);
   await promoteNeighbours(site);
   // The new validators sign from the second block after the change.
   await phases.step();

@@ -50,7 +50,7 @@ test('a payout is on the page, and its proofs verify offline', { skip: noBrowser
   await verifier.confirmFingerprint();
   const [, ofBalance] = await verifier.read();
   assert.equal(ofBalance?.status, 'valid');
-  assert.match(ofBalance.text, /28 June 2026.*110\.00.CNY available/s);
+  assert.match(ofBalance.text, /28 Jun 2026, \d\d:\d\d\. .*110\.00.CNY available/s);
   const [ofPage, ...altered] = await verifier.check(
     page,
     page.replace('>110.00<', '>150.00<'),
