@@ -27,7 +27,7 @@ export class HomeViews {
   static async open({ street }: FourMachines, { dir }: Household, browser: Browser) {
     const printed = await street.run('home', 'page', '--dir', dir, '--no-open');
     const url = new URL(/http\S+/.exec(printed)?.[0] ?? assert.fail(printed));
-    url.port = String(await street.expose(Number(url.port)));
+    url.port = String(await street.expose(Number(url.port), 0));
     return new HomeViews(street, dir, await openPage(browser, url.href));
   }
 
