@@ -130,7 +130,12 @@ test('a phone with the code gets in until it is removed; nobody else learns a th
   assert.match((await post(address, { token })).text, new RegExp(SECRET));
   assert.match((await again.keeper.my_phones({})).phones[0]?.name ?? '', /^A 'nna <b>x{1,40}$/);
   await again.keeper.my_phone_remove({ id: phone });
-  await assert.rejects(post(address, { token }), 'the last phone is out: the door is shut');
+  // The port closes on a timer. A request that arrives before then must be refused.
+  await until('the port closes after the last phone is removed', async () => {
+    const answer = await post(address, { token }).catch(() => undefined);
+    assert.ok(answer === undefined || (answer.status >= 400 && !answer.text.includes(SECRET)));
+    return answer === undefined;
+  });
   await assert.rejects(async () => again.keeper.my_phone_remove({ id: phone }), {
     code: 'NOT_FOUND',
   });

@@ -479,7 +479,8 @@ step('an auditor reads the energy, the reports and the journal, and changes noth
   const others = buttons.filter((text) => !/\.pdf$|^Show all/.test(text));
   assert.deepEqual([others, fields], [['Annual statement'], 1]);
   await goTo('Prices');
-  await see('Membership');
+  // The member's page names the fees too, but not their terms.
+  await see('€10.00 once');
   assert.deepEqual(await ui.listControls(), [[], 0]);
   await goTo('Invoices');
   await fill({ Month: '4' });

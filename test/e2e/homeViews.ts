@@ -47,14 +47,19 @@ export class HomeViews {
 
   async #readAmount(view: string, text: RegExp): Promise<string> {
     await this.#page.getByRole('link', { name: view, exact: true }).click();
-    return readCents(await this.#page.getByText(text).first().innerText());
+    const found = this.#page.getByText(text).first();
+    await found.waitFor().catch(async (cause) => {
+      const shown = await this.#page.locator('body').innerText();
+      throw new Error(`${view} of the ${this.name} shows no amount:\n${shown}`, { cause });
+    });
+    return readCents(await found.innerText());
   }
 
   /** What the household has saved today, by each source, and what it has spent or earned. */
   async readAmounts() {
     const { sum } = JSON.parse(await this.#run('statement', '--json', '--no-neighbours'));
     const { today } = JSON.parse(await this.#run('home', 'status', '--json'));
-    const onBill = await this.#readAmount('Bill', /than with the grid alone/);
+    const onBill = await this.#readAmount('Bill', /(better|worse) than with the grid alone/);
     const totalOnBill = await this.#readAmount('Bill', /\d (spent|earned), /);
     const onToday = await this.#readAmount('Today', /(better|worse) off today/);
     return {

@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { after, test } from 'node:test';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Browser, Page } from 'playwright-core';
-import { MINUTE_MS } from '../../core/src/time.js';
+import { DAY_MS, HOUR_MS, MINUTE_MS } from '../../core/src/time.js';
 import { readNodes } from '../../home/src/link/knownNodes.js';
 import { addressIn, connectTo } from '../../operator/src/connection/client.js';
 import { linkTo } from '../../operator/src/connection/showPage.js';
@@ -37,8 +37,9 @@ const WEBHOOK = `require('node:http').createServer((request, response) =>
 ).listen(8000, '127.0.0.1');`;
 
 process.env.TZ = 'UTC';
-// All periods of the test fall on one day, from about 06:00 UTC.
-const clock = new SharedClock((Date.now() - 6 * 60 * MINUTE_MS) % (24 * 60 * MINUTE_MS));
+// All periods of the test fall on one day, from about 06:00 UTC. That day is yesterday, because
+// the browser keeps the real time and refuses blocks from its future.
+const clock = new SharedClock((Date.now() % DAY_MS) + 18 * HOUR_MS);
 const community = new FourMachines({ hasUsualPorts: true });
 const views = new Map<Name, ValidatorViews>();
 const homes: HomeViews[] = [];
