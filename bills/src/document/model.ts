@@ -6,6 +6,7 @@ import type { VatStatus } from '../../../market/src/sharing/invoice.js';
 import type { Language } from '../../../messages/generated/languages.js';
 import type { Bill } from '../sharing/bill.js';
 import type { Statement } from '../statement/form.js';
+import type { Letter } from './letter.js';
 import type { SealProof } from './seal.js';
 
 /** What is not known is the empty string. */
@@ -149,6 +150,8 @@ export const MAX_EMBEDDED_GENESIS_CHARS = 64 * 1024;
 /** All that a PDF is made from. The same input gives the same bytes. */
 export interface Printable {
   readonly document: BillingDocument;
+  /** Absent for a preview, and for the documents of release 0.9.0 and earlier. */
+  readonly letter?: Letter | undefined;
   /** Only of a preview: an issued document takes the days of its chart from its proof. */
   readonly days: readonly ChartDay[];
   /** Absent for a preview, and once the values behind the document are deleted. */

@@ -142,7 +142,8 @@ function checkAmounts({ document, proof }: DocumentInputs, trust?: Trust): Check
   return { statement, faults: [...differences, ...faults, ...wrongVat], unchecked: [], added };
 }
 
-export interface SealedInputs extends Pick<Printable, 'document' | 'footer' | 'logo' | 'seal'> {
+export interface SealedInputs
+  extends Pick<Printable, 'document' | 'letter' | 'footer' | 'logo' | 'seal'> {
   /** The document as the file holds it, with the fields that this release does not draw. */
   readonly json: unknown;
 }
