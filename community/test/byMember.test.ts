@@ -9,6 +9,7 @@ import { listOrders } from '../src/bank/orders.js';
 import { listDocuments, findDocument } from '../src/invoices/documents.js';
 import { startCommunity } from './billedCommunity.js';
 import { createIban } from './bankAccount.js';
+import { readMail } from './readLetters.js';
 import type { Route } from '../src/console/route.js';
 import { addsUp, hasRightVat } from '../../bills/src/document/compare.js';
 import { auditCommunity } from '../src/billing/audit.js';
@@ -102,8 +103,8 @@ async function start(t: TestContext, hasFee = true) {
     async send() {
       releaseHeld(register);
       await sendRun(office, { run: 1 });
-      const mails = server.got.splice(0).map((mail) => mail.replaceAll('=\r\n', ''));
-      return new Map(mails.map((mail) => [Number(/m(\d+)@/.exec(mail)?.[1]), mail]));
+      const mails = await Promise.all(server.got.splice(0).map(readMail));
+      return new Map(mails.map(({ to, text }) => [Number(/m(\d+)@/.exec(`${to}`)?.[1]), text]));
     },
     collect() {
       const files = [createDebitFile(register), createPayoutFile(register)];
@@ -151,7 +152,10 @@ test('ten members with a yearly fee get ten mails, and one bank transaction each
   assert.equal(listUnsent(register).length, 10);
   const mails = await send();
   assert.equal(mails.size, 10);
-  assert.match(mails.get(1) ?? '', /Hello Member 1!\s+Invoice 1-0001: we will collect 37\.20/);
+  assert.match(
+    mails.get(1) ?? '',
+    /Hello Member 1!\s+You used 100\.0 kWh.*We will collect 37\.20/s,
+  );
   assert.deepEqual(
     collect()
       .map(({ member }) => member)
@@ -240,7 +244,10 @@ test('after a reissue each member has one balance, announced and collected as on
   // 63.00 for the energy that member 7 sold falls to 6.00, and 25.20 for what they bought to 14.40.
   assert.deepEqual(mails.get(7)?.match(/collect \S+/g), ['collect 46.20']);
   assert.deepEqual(mails.get(9)?.match(/collect \S+/g), ['collect 57.00']);
-  assert.deepEqual([readBalance(7).debitCents, readBalance(3).transfer?.cents], [4620n, 2640n]);
+  assert.deepEqual(
+    [readBalance(7).parts[0]?.cents, readBalance(3).transfer?.cents],
+    [4620n, 2640n],
+  );
   const owed = listBalances(register, findToday(register)).find(
     ({ account }) => account === 'receivable',
   );
@@ -254,20 +261,11 @@ test('after a reissue each member has one balance, announced and collected as on
   const [order = assert.fail(), other] = collect().filter(({ member }) => member === 7);
   assert.deepEqual([before.length, order.cents, other, listOpen()], [2, 4620n, undefined, []]);
   markOrder(register, { endToEndId: order.endToEndId, isReturned: true, code: 'AM04' });
-  assert.deepEqual([listOpen(), readBalance(7).returnedCents], [before, 4620n]);
-  assert.deepEqual(summariseBank(register).returned, { count: 1, cents: 4620n });
-});
-
-test('a total covers neither another run of that day nor what was sent before', async (t) => {
-  const { register, call, close, send } = await start(t);
-  await close();
-  await send();
-  await call('fees_addLine', { member: 3, text: 'Key', amount: '5.00', isImmediate: true });
-  await close('2025-01-02');
-  const totals = listDocuments(register, { member: 3 }).map(
-    ({ document }) => document.payment.total,
+  assert.deepEqual(
+    [listOpen(), readBalance(7).hasReturn, readBalance(7).undated],
+    [before, true, ['debit']],
   );
-  assert.deepEqual(totals, [undefined, undefined, undefined]);
+  assert.deepEqual(summariseBank(register).returned, { count: 1, cents: 4620n });
 });
 
 test('a reissue keeps the transfer that a reminder has asked for', async (t) => {
@@ -292,14 +290,17 @@ test('a debt that a new self-billing note settles is not shown as arrears', asyn
   assert.deepEqual([arrearsCents, payment.offsetCents], [0n, -500n]);
 });
 
-test('a mail names the sum that one debit can take with the invoices of other runs', async (t) => {
+test('a mail names the sum that one debit takes with the invoices of other runs', async (t) => {
   const { office, close, send, collect, correctPrices } = await start(t, false);
   await close();
-  assert.doesNotMatch((await send()).get(1) ?? '', /at most/);
+  assert.match((await send()).get(1) ?? '', /collect 25\.20/);
   await close('2025-01-02');
   await correctPrices('0.10', '0.21');
   await reissueDocuments(office, WRONG_PRICE);
-  assert.match((await send()).get(1) ?? '', /collect 12\.00.*at most 37\.20/s);
+  assert.match(
+    (await send()).get(1) ?? '',
+    /difference is 13\.20.*your balance is 37\.20.*collect 37\.20/s,
+  );
   await sendRun(office, { run: 2 });
   assert.equal(collect().find(({ member }) => member === 1)?.cents, 3720n);
 });

@@ -14,6 +14,7 @@ import {
   writeMailSettings,
 } from '../src/register/mailSettings.js';
 import { listUnsent } from '../src/mail/unsent.js';
+import { readMail } from './readLetters.js';
 import { createDay, MARKUP, startCommunity } from './billedCommunity.js';
 
 const RUN = { run: 1 };
@@ -58,8 +59,9 @@ test('each member gets one mail, also from two sendings at once', async (t) => {
   );
   assert.deepEqual(one.match(/(?<=filename=)\S+/g), ['1-0001-M1.pdf', '1-0001-C-M1.pdf']);
   assert.doesNotMatch(one.split('\r\n\r\n')[0] ?? '', /^Bcc/m);
-  assert.doesNotMatch(one, /text\/html/);
-  assert.match(two, /Rechnung 1-0002: Bitte .*1,32 \w+ bis zum 29\. Januar 2026/);
+  const [{ html }, { text }] = await Promise.all([readMail(one), readMail(two)]);
+  assert.deepEqual([html.includes('<b>'), html.includes('&lt;b&gt;&amp;')], [false, true]);
+  assert.match(text, /Bitte .*1,32 \w+ bis zum 29\. Januar 2026/);
   const [ownLink, otherLink] = [2, 1].map((id) => findLink(register, id)?.token ?? assert.fail());
   assert.deepEqual([two.includes(`${ownLink}`), two.includes(`${otherLink}`)], [true, false]);
   assert.equal(listStates(), 'mailed,mailed,mailed,print');

@@ -19,7 +19,6 @@ import { listDocuments, saveDocuments } from '../src/invoices/documents.js';
 import { releaseHeld } from '../src/invoices/held.js';
 import { completeDrafts, saveRunDocuments } from '../src/invoices/issue.js';
 import { listDocumentRows, summariseRuns } from '../src/invoices/overview.js';
-import { composeLetter } from '../src/mail/letter.js';
 import { printReminders, recordPrinted, sendReminders } from '../src/mail/reminders.js';
 import { markSent } from '../src/mail/send.js';
 import { writeMailSettings } from '../src/register/mailSettings.js';
@@ -213,7 +212,6 @@ test('a netted prosumer has one transaction, which the documents announce', asyn
   ];
   const text = await readText(await renderPdf({ document, days: [], footer: '' }));
   assert.match(text, /You pay 5\.69 .*Set off within your account .15\.65 .*collect 5\.69 EUR/);
-  assert.match(composeLetter(register, documents.slice(0, 2), undefined).text, /collect 5\.69 EUR/);
   assert.deepEqual(listTexts(createEInvoice(document), 'ram:DuePayableAmount'), ['5.69']);
   assert.match(createEpcPayload(transferred) ?? '', /\nEUR5\.69\n/);
 });

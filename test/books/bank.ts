@@ -186,6 +186,7 @@ export async function createFile(books: Books, wish: ParamsOf<'bank_plan'>) {
 export async function submitFile(books: Books, id: number) {
   const xml = readText(await books.site.call('bank_file_download', { id }));
   const orders = books.bank.submit(xml);
+  await books.post.read();
   books.site.trace.push(
     `  orders ${orders.map((one) => `${one.endToEndId} ${one.cents} ${one.date}`)}`,
   );
@@ -194,6 +195,18 @@ export async function submitFile(books: Books, id: number) {
     books.purposes.set(order, { kind: 'order', endToEndId: order.endToEndId });
   }
   return { orders, xml };
+}
+
+/** Deletes in online banking those of the files that the bank has not begun, and returns them. */
+export function stopFiles(
+  { bank, files }: Books,
+  given: readonly ResultOf<'bank_files'>[number][],
+) {
+  const listWaiting = (id: number) =>
+    bank.waiting.filter(({ blockId }) => files.get(blockId) === id);
+  const ids = given.filter(({ id, count }) => listWaiting(id).length === count).map(({ id }) => id);
+  bank.waiting = bank.waiting.filter(({ blockId }) => !ids.includes(files.get(blockId) ?? 0));
+  return ids;
 }
 
 /** The console knows all bookings. */
@@ -214,10 +227,12 @@ export async function submitFiles(books: Books, random: Random, waitsForNotice =
 export async function execute(books: Books, random: Random, isAll = true): Promise<MockBooking[]> {
   const days = books.bank.waiting.map(({ date }) => parseDay(date));
   if (days.length === 0) return [];
+  await books.post.tellAll();
   await books.passDays(Math.max(0, (isAll ? Math.max(...days) : Math.min(...days)) - findToday()));
   const bookings = books.bank.execute({ isSingly: random.chance(0.2) });
-  for (const order of bookings.flatMap(({ payments }) => payments as MockOrder[]))
-    findPayer(books, order).paidCents += order.cents;
+  const orders = bookings.flatMap(({ payments }) => payments as MockOrder[]);
+  for (const order of orders) findPayer(books, order).paidCents += order.cents;
   books.site.trace.push(`  the bank executes ${bookings.map(({ cents }) => cents)}`);
+  books.post.settle(orders);
   return bookings;
 }

@@ -4,6 +4,7 @@ import { type MockBooking, MockBank, type MockPayment } from '../../community/te
 import { createIban } from '../../community/test/monthFiles.js';
 import type { Random } from '../../state/test/whole/random.js';
 import { always, formatDay, type Model, type Person } from './model.js';
+import type { Post } from './post.js';
 import { findToday, type Site } from './site.js';
 
 export const OPENING_CENTS = 250_000n;
@@ -66,6 +67,8 @@ export abstract class Books<Own extends Model = Model> {
   readonly firstCounts = new Map<string, number>();
   /** Makes names, texts and references unique. */
   serial = 0;
+  /** The year opens it before its first step. */
+  post!: Post;
   /** The ledger as the last check saw it. */
   pastLines: readonly string[] = [];
 
@@ -112,7 +115,7 @@ export abstract class Books<Own extends Model = Model> {
     const details = {
       address: `Side Road ${id}\n1010 Town`,
       iban: this.changeIban(payer),
-      vatId: `ATU1000000${id % 10}`,
+      vatId: id % 4 === 2 ? '' : `ATU1000000${id % 10}`,
       mail: id % 2 === 0 ? `m${id}@example.org` : '',
       ...(hasMandate && { mandate: `MANDATE-${id}`, mandateDate: formatDay(findToday() - 9) }),
     };

@@ -1,4 +1,5 @@
 // Fees, free lines and cancellations, in either kind of community.
+import { stopFiles } from './bank.js';
 import type { Random } from '../../state/test/whole/random.js';
 import { type Books, formatCents, type Step } from './books.js';
 import { type Fee, formatDay, SharingModel } from './model.js';
@@ -101,8 +102,9 @@ export const CHARGE_STEPS: Record<string, Step> = {
     const [row] = random.one(rows);
     if (row === undefined) return;
     const target = random.chance(0.3) && row.run > 0 ? { run: row.run } : { number: row.number };
-    if (random.chance(0.3)) await site.call('billing_previewReissue', target);
-    const wish = { ...target, reason: 'Wrong details' };
+    const preview = random.chance(0.3) && (await site.call('billing_previewReissue', target));
+    const stoppedFiles = preview ? stopFiles(books, preview.waitingFiles) : [];
+    const wish = { ...target, reason: 'Wrong details', stoppedFiles };
     await site.call('billing_reissue', { ...wish, includesUnchanged: row.member % 2 === 0 });
   },
 };

@@ -37,6 +37,16 @@ export const FAULTS: Readonly<Record<string, Fault>> = {
       isSame: (a, b) => a.day === b.day && agree(a.iban, b.iban), takesFirst: true });
     merger.mergePairs(BY_ID, `,
   ],
+  'letter-ignores-file': ['letters/plans', /ordersOf.get\(member\) \?\? \[\]/, '[]'],
+  'paid-called-open': ['letters/plans', /knownDay >= day/, 'true'],
+  'letter-without-balance': [
+    'letters/issue',
+    /return \{ ...printed, documents,/,
+    '$& balanceCents: sumCents(documents),',
+  ],
+  'correction-in-own-pdf': ['letters/issue', /encloses && /, 'false && '],
+  'change-not-told': ['letters/told', /return unannounced.length > 0/, 'return false'],
+  'file-takes-one-run': ['bank/sepa', /addressees\?.has\(open.member\) === true/, 'false'],
   'skipped-statement': ['bank/agreement', /listGaps\(register, id, chain\)/, '[]'],
   'return-without-id': ['bank/matchOrders', /if \(mandate \+ iban === ''\)/, 'if (true)'],
   'debit-after-return': ['mandates/mandate', /code === '' \? 'active' : 'suspended'/, "'active'"],

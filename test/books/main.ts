@@ -37,6 +37,7 @@ if (values.fault !== undefined) plantFault(values.fault);
 // A fault changes a module while it loads.
 const { ROUTES } = await import('../../community/src/console/routeTable.js');
 const { rounding } = await import('./checks.js');
+const { tallies } = await import('./post.js');
 const { successes } = await import('./site.js');
 const { outcomes } = await import('./restoreSteps.js');
 const { createPlan, createRestorePlan, play, shrink } = await import('./year.js');
@@ -76,7 +77,12 @@ console.log(`${count - failed.length} of ${count} seeds passed`);
 console.log(
   `${rounding.beyond} of ${rounding.members} comparisons exceeded a cent a document by rounding`,
 );
+console.log(
+  `Read ${tallies.mails} mails, ${tallies.pdfs} PDFs and ${tallies.notices} notices; ` +
+    `${tallies.payments} debits and payouts were compared with them`,
+);
 for (const [outcome, times] of outcomes) console.log(`${outcome}: ${times}`);
 if (failed.length > 0) console.log(`Repeat one with --from SEED --seeds 1: ${failed.join(', ')}`);
 if (values.tour) console.log(`Operations that never ran: ${neverRun.join(', ') || 'none'}`);
-process.exit(failed.length > 0 || (values.tour && neverRun.length > 0) ? 1 : 0);
+const isIdle = count > 1 && tallies.pdfs * tallies.payments === 0;
+process.exit(failed.length > 0 || isIdle || (values.tour && neverRun.length > 0) ? 1 : 0);

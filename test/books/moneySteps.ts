@@ -145,6 +145,7 @@ const BANK_STEPS: Record<string, Step> = {
     if (isPartlyDone) return;
     const code = level === 'order' && order.cents > 0n ? pickCode(random) : 'FF01';
     const report = books.bank.reject(orders, code, level);
+    books.post.settle(orders, true);
     noteCode(books, order, code);
     if (level !== 'order' || random.chance(0.7)) return drop(books, report, 'status.xml');
     return books.site.call('bank_order_mark', {

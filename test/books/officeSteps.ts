@@ -8,7 +8,6 @@ import { readGenesisFile } from '../../node/src/process/genesisFile.js';
 import { signUp } from '../../community/src/access/operators.js';
 import type { Route } from '../../community/src/console/route.js';
 import { ROUTES, type RouteName } from '../../community/src/console/routeTable.js';
-import { mailServer } from '../../home/test/alertServers.js';
 import { person } from '../../state/test/harness.js';
 import type { Random } from '../../state/test/whole/random.js';
 import { catchUp } from './bank.js';
@@ -62,8 +61,9 @@ export const OFFICE_STEPS: Record<string, Step> = {
   },
   async handOut(books, random) {
     const rows = await books.site.call('billing_documents', {});
-    const numbers = random.some(rows, 0.8).map(({ number }) => number);
-    if (numbers.length > 0) await books.site.call('billing_markSent', { numbers });
+    const members = random.some([...new Set(rows.map(({ member }) => member))], 0.8);
+    const own = rows.filter(({ member }) => members.includes(member));
+    await books.post.handOver(own.map(({ number }) => number));
   },
   async print(books, random) {
     const row = await pickDocument(books, random);
@@ -102,26 +102,18 @@ export const RARE_STEPS: Record<string, Step> = {
     const { site } = books;
     const rows = await site.call('billing_documents', {});
     const [row] = random.one(rows.filter(({ mail, run }) => mail === 'waiting' && run > 0));
-    const server = await mailServer({ authOptional: true, disableReverseLookup: true });
-    const port = Number(server.address.split(':')[1]);
-    await site.call('mail_setSettings', {
-      host: '127.0.0.1',
-      port,
-      security: 'none',
-      from: 'office@example.org',
-    });
     const texts = await site.call('mail_texts', { language: 'en' });
     await site.call('mail_setTexts', { ...texts, language: 'en', closing: 'Yours, {community}' });
     await site.call('mail_test', {});
     if (row !== undefined) {
-      await site.call('mail_send', { run: row.run });
+      await site.call('billing_zip', { run: row.run, toPrint: true, asLetters: true });
+      await books.post.sendLetters();
       await site.call('mail_resend', { number: row.number });
-      await site.call('billing_zip', { run: row.run, toPrint: true });
+      await books.post.read();
     }
     await books.passDays(30);
     await catchUp(books, random);
     await site.attempt('reminders_send', {}, ['NOT_FOUND']);
-    await server.stop();
   },
   async openOwnPage(books, random) {
     const { site } = books;

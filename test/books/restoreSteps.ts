@@ -171,6 +171,7 @@ export const RESTORE_STEPS: Record<string, Step<RestoreBooks>> = {
     const source = random.chance(0.85) ? random.pick(site.copies) : undefined;
     const losesDisk = source !== undefined && random.chance(0.25);
     const loss = { source, losesDisk, hasRecoveryCopy: !losesDisk && random.chance(0.2) };
+    await books.post.prepareLoss();
     const issued = site.listReleased();
     await site.restore(loss);
     count('restores');

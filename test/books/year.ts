@@ -1,10 +1,19 @@
 // Plans a random year, plays it, and shortens the plan of a year that failed.
+import assert from 'node:assert/strict';
 import { COMMUNITY } from '../../community/test/monthFiles.js';
 import { PrepaidSite } from '../../community/test/prepaidSite.js';
 import { DAY_MS } from '../../core/src/time.js';
 import { createRandom, type Random } from '../../state/test/whole/random.js';
 import { ACCIDENT_STEPS } from './accidentSteps.js';
-import { catchUp, execute, readStatement, submitFiles, writeStatement } from './bank.js';
+import {
+  catchUp,
+  createFile,
+  execute,
+  readStatement,
+  submitFile,
+  submitFiles,
+  writeStatement,
+} from './bank.js';
 import type { Books, Step } from './books.js';
 import { CHAIN_STEPS, RARE_CHAIN_STEPS } from './chainSteps.js';
 import { CHARGE_STEPS } from './chargeSteps.js';
@@ -13,6 +22,7 @@ import { IMPORT_STEPS, RARE_IMPORT_STEPS } from './importSteps.js';
 import { formatDay, PrepaidModel, parseDay, SharingModel } from './model.js';
 import { MONEY_STEPS, RARE_MONEY_STEPS } from './moneySteps.js';
 import { OFFICE_STEPS, RARE_STEPS } from './officeSteps.js';
+import { Post } from './post.js';
 import { PREPAID_STEPS, PrepaidBooks, RARE_PREPAID_STEPS } from './prepaid.js';
 import { RestorableSite } from './restorableSite.js';
 import {
@@ -44,6 +54,30 @@ const ROUTINE: Record<string, Step> = {
     await books.close(books.model.lastDay + QUARTER_DAYS, random);
     await checkCharges(books);
     await MONEY_STEPS.collect?.(books, random);
+  },
+  /** A month by the checklist. Nothing changes after its letters, so no notice is needed. */
+  async followChecklist(books, random) {
+    const { site, model, post } = books;
+    await execute(books, random);
+    await books.prepareClose(model.lastDay + 1);
+    writeStatement(books, random);
+    await catchUp(books, random);
+    if (books.isRestored) await site.call('bank_hold_lift', {});
+    await post.tellAll();
+    await books.close(model.lastDay + 1, random);
+    const { run = 0 } = (await site.call('billing_runs', {})).runs[0] ?? {};
+    const told = (await site.call('billing_documents', { run })).filter(
+      ({ mail }) => mail !== 'needless',
+    );
+    await post.sendLetters();
+    const isHeld = (await site.call('bank_summary', {})).isHeld;
+    for (const kind of ['debit', 'payout'] as const) {
+      const file = await createFile(books, { kind, run, waitsForNotice: true });
+      const notices = await site.call('notices_list', {});
+      const needless = notices.filter(({ member }) => told.some((row) => row.member === member));
+      if (!isHeld) assert.deepEqual(needless, [], 'the files hold what the letters announced');
+      if (file !== undefined) await submitFile(books, file.id);
+    }
   },
   /** Only the calendar moves on: a prepaid chain would have to bill those days. */
   async wait(books, random) {
@@ -118,6 +152,7 @@ export function createPlan(seed: number, { isWhole, isTour }: PlanOptions): Plan
         steps.splice(random.below(steps.length), 0, [name, random.next()]);
   for (let run = 0; run < (seed % 3 === 0 ? 0 : RUNS); run++)
     steps.splice(random.below(steps.length), 0, ['withdrawStatement', random.next()]);
+  steps.push(['followChecklist', random.next()]);
   return { seed, kind, steps };
 }
 
@@ -135,7 +170,9 @@ export function createRestorePlan(seed: number): Plan {
   const names = Array.from({ length: RUNS - 1 }, () => ['close', ...draw(), 'wait']).flat();
   for (let left = 1 + random.below(2); left > 0; left--)
     names.splice(1 + random.below(names.length), 0, 'restore');
-  const steps = [...names, 'close'].map((name) => [name, random.next()] as const);
+  const steps = [...names, 'close', 'followChecklist'].map(
+    (name) => [name, random.next()] as const,
+  );
   return { seed, kind: 'restores', steps };
 }
 
@@ -177,9 +214,14 @@ async function begin(books: Books, { kind }: Plan, random: Random): Promise<void
 /** Collects what the last run billed, and compares every account with the truth. */
 async function end(books: Books, random: Random): Promise<void> {
   await catchUp(books, random);
-  await submitFiles(books, random);
-  await execute(books, random);
-  await catchUp(books, random);
+  // What a waiting file held too much or too little is settled by the next.
+  for (let round = 0; round < 2; round++) {
+    await submitFiles(books, random);
+    await execute(books, random);
+    await catchUp(books, random);
+  }
+  await books.post.tellAll();
+  books.post.checkNothingExpected();
   await checkAccounts(books);
   checkStep(books);
   await checkReports(books);
@@ -209,10 +251,12 @@ export async function play(plan: Plan): Promise<Failure | undefined> {
     ...rare,
   } as Record<string, Step>;
   let played = 0;
+  books.post = await Post.open(books);
   try {
     const { byMember = ['on', 'changing', 'off', 'on', 'off'][plan.seed % 5] } = plan;
     const setBilling = (billsByMember: boolean) =>
       books.site.call('billing_setSchedule', { billsByMember });
+    books.post.isByMember = byMember === 'on';
     await setBilling(byMember !== 'off');
     if (byMember === 'off') await books.site.call('bank_setNetting', { isOn: false });
     await begin(books, plan, random);
@@ -231,6 +275,7 @@ export async function play(plan: Plan): Promise<Failure | undefined> {
     if (error instanceof NamedGap) return undefined;
     return { error: error as Error, played, trace: books.site.trace };
   } finally {
+    await books.post.stop();
     await books.site.stop();
   }
 }

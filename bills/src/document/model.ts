@@ -93,7 +93,7 @@ export interface BillingDocument {
   readonly prepaidCents: bigint;
   /** `grossCents` less `prepaidCents`. */
   readonly dueCents: bigint;
-  /** What the member still owed from earlier documents on `date`. It is shown and not added. */
+  /** What was open of earlier documents on `date`, and in no bank file. It is not added. */
   readonly arrearsCents: bigint;
   readonly payment: {
     readonly means: PaymentMeans;
@@ -106,7 +106,7 @@ export interface BillingDocument {
      * absent from the documents of release 0.7.0.
      */
     readonly offsetCents?: bigint;
-    /** What the member's unsent documents of this run and date leave open together. */
+    /** Only of release 0.9.0: what the member's documents of one run and date left open. */
     readonly total?: {
       readonly cents: bigint;
       readonly means: PaymentMeans;
@@ -152,6 +152,8 @@ export interface Printable {
   readonly document: BillingDocument;
   /** Absent for a preview, and for the documents of release 0.9.0 and earlier. */
   readonly letter?: Letter | undefined;
+  /** The letter's other documents that this PDF shows. They are sealed with the same logo. */
+  readonly enclosed?: readonly Enclosure[] | undefined;
   /** Only of a preview: an issued document takes the days of its chart from its proof. */
   readonly days: readonly ChartDay[];
   /** Absent for a preview, and once the values behind the document are deleted. */
@@ -165,8 +167,12 @@ export interface Printable {
   /** The text of the genesis file, unless it is large or private. Anybody could have written it. */
   readonly genesis?: string | undefined;
   /** The document that had cancelled this one when the PDF was made. */
-  readonly cancellation?: Pick<Printable, 'document' | 'footer' | 'logo' | 'seal'> | undefined;
+  readonly cancellation?:
+    | Pick<Printable, 'document' | 'letter' | 'footer' | 'logo' | 'seal'>
+    | undefined;
 }
+
+export type Enclosure = Pick<Printable, 'document' | 'proof' | 'footer' | 'seal'>;
 
 /** For payment details and codes: the payer's bank compares their name with the holder's. */
 export function addressToHolder(request: PaymentRequest): PaymentRequest {

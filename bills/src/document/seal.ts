@@ -39,6 +39,8 @@ export const readSealProof = (json: unknown): SealProof => shaped(SEAL_PROOF, js
 export interface SealedContent {
   /** A `BillingDocument`, or the JSON of one: both give the same hash. */
   readonly document: unknown;
+  /** A `Letter` or its JSON; undefined for a document without one. */
+  readonly letter?: unknown;
   readonly footer: string;
   /** The picture as the PDF embeds it. */
   readonly logo?: Uint8Array | undefined;
@@ -50,8 +52,9 @@ export const encodeSorted = (value: unknown): string =>
     typeof inner === 'bigint' || typeof inner === 'number' ? `${inner}` : sortFields(name, inner),
   );
 
-export function hashDocument(salt: Uint8Array, { document, footer, logo }: SealedContent): Hash {
-  const content = { document, footer, logo: logo === undefined ? '' : toHex(sha256(logo)) };
+export function hashDocument(salt: Uint8Array, sealed: SealedContent): Hash {
+  const { document, letter, footer, logo } = sealed;
+  const content = { document, letter, footer, logo: logo === undefined ? '' : toHex(sha256(logo)) };
   return hashSalted(salt, utf8ToBytes(encodeSorted(content)));
 }
 

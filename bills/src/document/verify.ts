@@ -152,8 +152,9 @@ export interface DocumentInputs extends SealedInputs, Pick<Printable, 'proof' | 
   readonly cancellation?: SealedInputs | undefined;
 }
 
-const checkSeal = ({ json, footer, logo, seal }: SealedInputs, trust: Trust | undefined) =>
-  seal && verifySeal({ document: json, footer, logo }, seal, trust ?? createSelfTrust(seal));
+const checkSeal = ({ json, letter, footer, logo, seal }: SealedInputs, trust: Trust | undefined) =>
+  seal &&
+  verifySeal({ document: json, letter, footer, logo }, seal, trust ?? createSelfTrust(seal));
 
 /** A cancellation is sealed like any document, and names the one that it cancels. */
 function checkCancellation({ document, cancellation }: DocumentInputs, trust?: Trust): Findings {

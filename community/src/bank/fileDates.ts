@@ -20,12 +20,15 @@ export function openNoticeDays(register: Register): (item: OpenItem) => number {
   };
 }
 
-export function findEarliestDebitDay(register: Register, items: readonly OpenItem[]): number {
+/** `noticeDays` are those of the items to collect. */
+export function computeDebitDay(today: number, noticeDays: readonly number[]): number {
   // The debtor's bank needs a debit one bank day ahead, and our own bank takes a day to pass it on.
-  const earliest = findBankDay(findToday(register) + 1) + 1;
-  const days = items.map(openNoticeDays(register));
-  return findBankDay(days.reduce((a, b) => Math.max(a, b), earliest));
+  const earliest = findBankDay(today + 1) + 1;
+  return findBankDay(noticeDays.reduce((a, b) => Math.max(a, b), earliest));
 }
+
+export const findEarliestDebitDay = (register: Register, items: readonly OpenItem[]): number =>
+  computeDebitDay(findToday(register), items.map(openNoticeDays(register)));
 
 /** The bank day after the debits that bring the money: those in a file, and `debits`. */
 export function proposePayoutDay(register: Register, debits: readonly OpenItem[]): number {

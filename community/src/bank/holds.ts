@@ -30,6 +30,8 @@ export interface Holds {
   readonly fileCents: bigint;
   /** The highest level of a reminder that named it; 0 without one. */
   readonly reminderLevel: number;
+  /** Why no file could take it even if nothing held or netted the member's items. */
+  readonly ownHindrance: Hindrance | undefined;
 }
 
 /** SQL for a row of `bank_orders` whose item was cancelled or settled after its file was made. */
@@ -112,18 +114,20 @@ export function applyHolds<Open extends Item>(
       .flatMap((own) => [...computeRests(own, readWrittenOff)]),
   );
   const readRest = ({ number, cents }: Item): bigint => rests.get(number) ?? cents;
+  // A reminder asks for a transfer, so a debit could come on top of one.
+  const selectOwnHindrance = ({ hindrance, cents, number }: Item): Hindrance | undefined =>
+    hindrance ?? (cents > 0n && levels.has(number) ? 'transfer' : undefined);
   function selectHindrance(item: Item): Hindrance | undefined {
     if (item.state === 'inFile') return item.hindrance;
     const rest = readRest(item);
-    const first = held.get(item.member) ?? (rest === 0n ? 'netted' : item.hindrance);
-    if (first !== undefined) return first;
-    // A reminder asks for a transfer, so a debit could come on top of one.
-    if (rest > 0n) return levels.has(item.number) ? 'transfer' : undefined;
+    const first = held.get(item.member) ?? (rest === 0n ? 'netted' : selectOwnHindrance(item));
+    if (first !== undefined || rest > 0n) return first;
     return free.get(item.member)?.some((other) => readRest(other) > 0n) ? 'owes' : undefined;
   }
   return items.map((item) => ({
     fileCents: readRest(item),
     reminderLevel: levels.get(item.number) ?? 0,
+    ownHindrance: selectOwnHindrance(item),
     ...item,
     hindrance: selectHindrance(item),
   }));

@@ -60,25 +60,37 @@ interface DocumentRow extends Pick<Debt, 'number' | 'run' | 'member' | 'cents' |
 }
 
 /** A view makes several requests for this, and parsing whole documents would take too long. */
-const OPEN_DOCUMENTS = `SELECT number, run, member, reference, day, dueDay, sentMs,
+const selectOpenDocuments = (
+  where: string,
+): string => `SELECT number, run, member, reference, day, dueDay, sentMs,
   openCents AS cents,
   json_extract(data, '$.currency', '$.payment.means', '$.member.number', '$.member.name',
     '$.side') AS texts
-  FROM ${OPEN_AMOUNTS} CROSS JOIN documents ON number = item WHERE ${IS_RELEASED} ORDER BY id`;
+  FROM ${OPEN_AMOUNTS} CROSS JOIN documents ON number = item WHERE ${where} ORDER BY id`;
 
-/** A cancellation asks for nothing. The total of its date says how and when its rest is paid. */
-const TOTAL = `SELECT dueDay, data ->> '$.payment.total.means' AS means FROM documents
+interface Terms {
+  readonly means: PaymentMeans;
+  readonly dueDay: number;
+}
+
+const OF_LETTER = 'SELECT dueDay, means FROM document_letters WHERE document = ?';
+/** Release 0.9.0 stated them in the total of a member's documents of one run and date. */
+const OF_TOTAL = `SELECT dueDay, data ->> '$.payment.total.means' AS means FROM documents
   WHERE member = ? AND +run = ? AND day = ? AND means IS NOT NULL ORDER BY id DESC`;
 
-function listDocumentDebts(register: Register, members: Members): Debt[] {
+/** How and when the rest of a document is paid that asks for nothing, such as a cancellation. */
+const findTerms = (register: Register, row: DocumentRow): Terms | undefined =>
+  register.get<Terms>(OF_LETTER, row.number) ??
+  register.get<Terms>(OF_TOTAL, row.member, row.run, row.day);
+
+function listDocumentDebts(register: Register, members: Members, where: string): Debt[] {
   const findState = openStates(register);
   const readMandate = openMandates(register);
-  return register.all<DocumentRow>(OPEN_DOCUMENTS).map((row) => {
+  return register.all<DocumentRow>(selectOpenDocuments(where)).map((row) => {
     const { number, run, reference, sentMs } = row;
     const [currency, ownMeans, billedNumber, billedName, side] = JSON.parse(row.texts);
-    const own: { means: PaymentMeans; dueDay: number } = { means: ownMeans, dueDay: row.dueDay };
-    const { means, dueDay } =
-      (ownMeans === 'none' && register.get<typeof own>(TOTAL, row.member, run, row.day)) || own;
+    const own: Terms = { means: ownMeans, dueDay: row.dueDay };
+    const { means, dueDay } = (ownMeans === 'none' && findTerms(register, row)) || own;
     const [cents, dueDate] = [BigInt(row.cents), formatDay(dueDay)];
     const member = members.get(row.member);
     const state = findState({ day: row.day, dueDay, sentMs, openCents: cents });
@@ -117,7 +129,7 @@ const OTHER_ITEMS = `SELECT item AS number, kind, label, member, day,
 /** The register of a prepaid market notes the chain's currency when opening items are entered. */
 export const CURRENCY_META = defineMeta('currency', z.string());
 
-function findCurrency(register: Register): string {
+export function findCurrency(register: Register): string {
   const sql = "SELECT data ->> '$.currency' AS currency FROM documents ORDER BY id DESC LIMIT 1";
   const billed = register.get<{ currency: string }>(sql)?.currency;
   return findSettings(register)?.currency ?? billed ?? register.readMeta(CURRENCY_META) ?? 'EUR';
@@ -149,10 +161,10 @@ function listOtherDebts(register: Register): Debt[] {
   });
 }
 
-function computeOpenItems(register: Register): readonly OpenItem[] {
+function computeOpenItems(register: Register, where = IS_RELEASED): readonly OpenItem[] {
   const todayDay = findToday(register);
   const members = new Map(listMembers(register).map((member) => [member.id, member]));
-  const debts = [...listDocumentDebts(register, members), ...listOtherDebts(register)];
+  const debts = [...listDocumentDebts(register, members, where), ...listOtherDebts(register)];
   const ofDebts = `NOT isCancelled AND endToEndId IN
     (SELECT "order" FROM order_parts WHERE item IN (SELECT value FROM json_each(?)))`;
   const byItem = new Map<string, Order[]>(debts.map(({ number }) => [number, []]));
@@ -173,6 +185,10 @@ function computeOpenItems(register: Register): readonly OpenItem[] {
   });
   return applyHolds(register, items);
 }
+
+/** With the documents that wait for a backup, as the items will be once those are released. */
+export const listComingItems = (register: Register): readonly OpenItem[] =>
+  computeOpenItems(register, '1');
 
 const recallOpenItems = recallUntilChange(computeOpenItems);
 

@@ -6,6 +6,7 @@ import { type Explanation, explain } from '../../../messages/src/explanation.js'
 import { formatDay, parseDay } from '../../../bills/src/sharing/calendar.js';
 import { findToday, readCommunity } from '../register/community.js';
 import type { Register } from '../register/database.js';
+import { listAddressees } from '../invoices/letterTables.js';
 import { findBankDay } from './bankDays.js';
 import { type BankFile, loadBankFile } from './batches.js';
 import { isCreditorId, readIban } from '../../../formats/src/bank/iban.js';
@@ -26,7 +27,7 @@ import { groupOrders, saveOrderParts } from './orderParts.js';
 import { sumCents } from '../../../formats/src/bank/cents.js';
 
 export interface FileOptions {
-  /** Only the documents of this run; otherwise everything that is open. */
+  /** Only what the letters of this run announce; otherwise everything that is open. */
   readonly run?: number | undefined;
   /** Only the open item of this number. */
   readonly item?: string | undefined;
@@ -62,15 +63,22 @@ const MAX_DAYS_AHEAD = 366;
 const MAX_CENTS = 99_999_999_999n;
 const MAX_TEXT_CHARS = 140;
 
-const isInScope = ({ run, item }: FileOptions, open: OpenItem): boolean =>
-  open.state !== 'inFile' &&
-  (run === undefined || open.run === run) &&
-  (item === undefined || open.number === item);
+/** The items that are in no file yet. A run's letters also cover their members' earlier items. */
+export function listItemsInScope(register: Register, { run, item }: FileOptions): OpenItem[] {
+  const addressees = run === undefined ? undefined : listAddressees(register, run);
+  const isOfRun = (open: OpenItem): boolean =>
+    run === undefined ||
+    open.run === run ||
+    (addressees?.has(open.member) === true && open.kind !== 'payout' && (open.run ?? 0) < run);
+  return listOpenItems(register).filter(
+    (open) => open.state !== 'inFile' && isOfRun(open) && open.number === (item ?? open.number),
+  );
+}
 
 /** What a new file would hold. */
 export function planFile(register: Register, kind: BatchKind, options: FileOptions = {}): FilePlan {
   const isDebit = kind === 'debit';
-  const inScope = listOpenItems(register).filter((item) => isInScope(options, item));
+  const inScope = listItemsInScope(register, options);
   const isIncluded = ({ hindrance }: OpenItem): boolean =>
     hindrance === undefined ||
     (hindrance === 'transfer' && isDebit && options.includesTransfers === true);
@@ -194,10 +202,7 @@ export interface CreatedFile extends BankFile {
 
 function createFile(register: Register, kind: BatchKind, options: FileOptions): CreatedFile {
   return register.transact(() => {
-    postSetOffs(
-      register,
-      listOpenItems(register).filter((item) => isInScope(options, item)),
-    );
+    postSetOffs(register, listItemsInScope(register, options));
     const plan = planFile(register, kind, options);
     checkPlan(plan, kind);
     checkObstacles(plan.obstacles, options.acceptsObstacles);

@@ -6,6 +6,8 @@ import { IS_WAITING } from './entries.js';
 import { listOpenItems, type OpenItem } from './openItems.js';
 import { groupOrders } from './orderParts.js';
 import { isCentreId } from './payees.js';
+import { listItemsInScope } from './sepa.js';
+import { readStatementAge, type StatementAge } from './statementAge.js';
 import { areFilesHeld } from '../register/restoreHold.js';
 import { listOwed } from '../ledger/balances.js';
 
@@ -34,6 +36,7 @@ export interface BankSummary {
   readonly toIssue: Tally;
   /** The day of the latest entry of any statement. */
   readonly lastEntryDate: string | undefined;
+  readonly statement: StatementAge;
   /** After a restore, no file is created until the operator has checked the open items. */
   readonly isHeld: boolean;
 }
@@ -47,7 +50,9 @@ export function summariseBank(register: Register, run?: number): BankSummary {
   const items = listOpenItems(register, run);
   const count = (test: (item: OpenItem) => boolean): Tally => tally(items.filter(test));
   const isReady = ({ state, hindrance }: OpenItem): boolean => state !== 'inFile' && !hindrance;
-  const ready = items.filter(isReady).map(({ fileCents: cents }) => ({ cents }));
+  const ready = listItemsInScope(register, { run })
+    .filter(isReady)
+    .map(({ fileCents: cents }) => ({ cents }));
   const entries = register.get<{ unmatched?: number; day?: number }>(
     `SELECT count(*) AS unmatched, (SELECT max(day) FROM bank_entries) AS day
      FROM bank_entries WHERE ${IS_WAITING}`,
@@ -66,6 +71,7 @@ export function summariseBank(register: Register, run?: number): BankSummary {
     unmatched: entries?.unmatched ?? 0,
     toIssue: tally(register.all("SELECT cents FROM bank_entries WHERE state = 'due'")),
     lastEntryDate: entries?.day === undefined ? undefined : formatDay(entries.day),
+    statement: readStatementAge(register),
     isHeld: areFilesHeld(register),
   };
 }

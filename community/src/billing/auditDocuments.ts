@@ -18,6 +18,7 @@ import { formatEnglish } from '../../../messages/src/explainedError.js';
 import type { Explanation } from '../../../messages/src/explanation.js';
 import { SEALS } from '../../../state/src/seals/tables.js';
 import { findCancellation } from '../invoices/cancellations.js';
+import { findLetter } from '../invoices/letterTables.js';
 import { listDocuments, type StoredDocument } from '../invoices/documents.js';
 import { listRestorePoints } from '../invoices/restorePoints.js';
 import { type DocumentRun, listDocumentRuns } from '../invoices/runTable.js';
@@ -192,7 +193,8 @@ function findSealFaults(register: Register, id: number): string[] {
   const sealed = listSealedDocuments(register, id);
   const faults = sealed.flatMap(({ document: number, position, salt }) => {
     const stored = listDocuments(register, { number, includesHeld: true })[0];
-    const item = hashDocument(salt, { document: stored?.document, footer, logo });
+    const letter = findLetter(register, number);
+    const item = hashDocument(salt, { document: stored?.document, letter, footer, logo });
     const isSealed = equalBytes(item, items[position] ?? new Uint8Array(0));
     return isSealed ? [] : [`document ${number} is not the one that was sealed`];
   });

@@ -5,6 +5,9 @@ import { listDefects, type PdfDefect } from '../invoicePdf/defects.js';
 import { hashIssued, listQuestions, type Question } from '../invoices/closeChecks.js';
 import { type Community, readCommunity } from '../register/community.js';
 import type { Register } from '../register/database.js';
+import { readStatementAge, type StatementAge } from '../bank/statementAge.js';
+import { readMemberBalances } from '../ledger/balances.js';
+import { compareWithLastRun, type RunComparison } from './comparison.js';
 import type { ShareDifference } from '../invoices/rehearsal.js';
 import type { Issued } from '../invoices/issue.js';
 import type { BillingDocument } from '../../../bills/src/document/model.js';
@@ -65,6 +68,9 @@ export interface BillingPreview {
   readonly currency: string;
   readonly rows: readonly PreviewRow[];
   readonly sums: PreviewAmounts;
+  readonly statement: StatementAge;
+  /** The run before, and what is far from it. */
+  readonly previous: RunComparison | undefined;
   readonly findings: readonly BillingFinding[];
   readonly differences: readonly ShareDifference[];
   readonly communityWarnings: readonly CommunityWarning[];
@@ -110,7 +116,11 @@ function sumAmounts(issued: readonly Issued[]): PreviewAmounts {
 const hasCategory = (document: BillingDocument, ...categories: readonly string[]): boolean =>
   document.vat.some(({ category }) => categories.includes(category));
 
-function createRow(own: readonly Issued[], { newMembers }: Rehearsal): PreviewRow {
+function createRow(
+  own: readonly Issued[],
+  { newMembers }: Rehearsal,
+  balanceCents: bigint,
+): PreviewRow {
   const { id, number, name, address, mail, iban, vatId } = (own[0] as Issued).member;
   const all = listAll(own);
   const documents = own.flatMap(({ isCorrection, documents: some }) =>
@@ -126,7 +136,7 @@ function createRow(own: readonly Issued[], { newMembers }: Rehearsal): PreviewRo
     noName: name.trim() === '',
     notRegistered: newMembers.includes(id),
     noAddress: address === '',
-    noIban: iban === '' && documents.some(({ means }) => means === 'payout'),
+    noIban: iban === '' && balanceCents + sumAmounts(own).dueCents < 0n,
     noVatId:
       vatId === '' && all.some((one) => one.side === 'credits' && hasCategory(one, 'S', 'AE')),
   });
@@ -161,7 +171,8 @@ export function presentRehearsal(
   const byMember = new Map<number, Issued[]>();
   for (const one of issued)
     byMember.set(one.member.id, [...(byMember.get(one.member.id) ?? []), one]);
-  const rows = [...byMember.values()].map((own) => createRow(own, rehearsal));
+  const balances = readMemberBalances(register);
+  const rows = [...byMember].map(([id, own]) => createRow(own, rehearsal, balances.get(id) ?? 0n));
   return {
     from: formatDay(rehearsal.firstDay),
     to: formatDay(rehearsal.lastDay),
@@ -169,6 +180,8 @@ export function presentRehearsal(
     rows,
     findings,
     sums: sumAmounts(issued),
+    statement: readStatementAge(register),
+    previous: compareWithLastRun(register, rehearsal),
     differences,
     communityWarnings: listCommunityWarnings(community, listAll(issued)),
     defects: listDefects(listAll(issued)),

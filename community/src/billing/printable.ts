@@ -1,6 +1,8 @@
 // Collects what the PDF of an issued document shows and embeds, in any market.
-import type { Printable } from '../../../bills/src/document/model.js';
+import { listEnclosed } from '../../../bills/src/document/letter.js';
+import type { Enclosure, Printable } from '../../../bills/src/document/model.js';
 import { findDocument, type StoredDocument } from '../invoices/documents.js';
+import { findLetter } from '../invoices/letterTables.js';
 import { type DocumentRun, selectDocumentRun } from '../invoices/runTable.js';
 import { chooseKindOfRun } from '../kinds/choose.js';
 import type { LoadProof, Reader } from '../kinds/kind.js';
@@ -44,20 +46,31 @@ export async function openPrinter(office: Reader, run: number): Promise<Printer>
   };
   const loadSeal = openSeals(office, run);
   const genesis = await fetchGenesisCopy(office);
+  async function loadSealed(stored: StoredDocument) {
+    const [{ document }, proof] = [stored, await loadOwnProof(stored)];
+    const hops = (proof?.kind === 'bill' ? proof.bill : proof?.statement)?.proof.hops;
+    return { document, proof, hops, ...common, ...(await loadSeal(document, hops)) };
+  }
   return {
     async load(stored) {
+      const { hops, ...own } = await loadSealed(stored);
       const { document } = stored;
-      const proof = await loadOwnProof(stored);
-      const hops = (proof?.kind === 'bill' ? proof.bill : proof?.statement)?.proof.hops;
-      const own = { ...common, ...(await loadSeal(document, hops)) };
+      const letter = findLetter(register, document.number);
+      const enclosed: Enclosure[] = [];
+      for (const { number } of letter ? listEnclosed(letter, document.number) : []) {
+        // Retention may have deleted it.
+        const other = findDocument(register, number);
+        if (other !== undefined) enclosed.push(await loadSealed(other));
+      }
       const by = findCancellation(register, document.number);
       const cancelling = by === undefined ? undefined : findDocument(register, by)?.document;
       const cancellation = cancelling && {
         document: cancelling,
+        letter: findLetter(register, cancelling.number),
         footer: '',
         ...(await loadSeal(cancelling, hops)),
       };
-      return { document, days: [], proof, ...own, genesis, cancellation };
+      return { ...own, letter, ...(letter && { enclosed }), days: [], genesis, cancellation };
     },
   };
 }

@@ -4,15 +4,20 @@ import type { BillingDocument } from '../../../bills/src/document/model.js';
 import { sumOf } from '../../../core/src/amount.js';
 import { ExplainedError } from '../../../messages/src/explainedError.js';
 import { type Explanation, explain } from '../../../messages/src/explanation.js';
+import { type Batch, cancelBatch, listBatches } from '../bank/batches.js';
+import { HAS_ITEM } from '../bank/orderParts.js';
+import { isPending, listOrders } from '../bank/orders.js';
 import { type Cancelling, cancelDocument, type Redraft } from '../invoices/cancellations.js';
 import { saveDocuments } from '../invoices/documents.js';
 import { redraftFees } from '../fees/issue.js';
 import { completeDrafts, type Issued } from '../invoices/issue.js';
+import { issueLetters } from '../letters/issue.js';
 import { openNumbering } from '../invoices/numbering.js';
 import { listDocumentRuns, selectDocumentRun } from '../invoices/runTable.js';
 import { chooseKindOfRun } from '../kinds/choose.js';
 import type { PreparedReissue, Reader } from '../kinds/kind.js';
 import { findToday, readCommunity } from '../register/community.js';
+import type { Register } from '../register/database.js';
 import type { Member } from '../register/members.js';
 import { checkDate } from '../register/trustedDate.js';
 import { explainFinding } from '../sharing/days.js';
@@ -51,6 +56,8 @@ export interface ReissueResult {
   readonly unchanged: number;
   /** Whether `reissue` may be false. */
   readonly canOnlyCancel: boolean;
+  /** The bank files that hold a cancelled document, and that no statement has shown yet. */
+  readonly waitingFiles: readonly Batch[];
   /** All cancelled documents, and all new ones with the cancellations, in the order of issue. */
   readonly cancelled: readonly string[];
   readonly documents: readonly string[];
@@ -186,6 +193,16 @@ function reissueCases(
   };
 }
 
+function listWaitingFiles(register: Register, cancelled: readonly string[]): Batch[] {
+  const ids = cancelled.flatMap((number) =>
+    listOrders(register, HAS_ITEM, number).flatMap((order) =>
+      isPending(order) ? order.batch : [],
+    ),
+  );
+  const waiting = new Set(ids);
+  return waiting.size === 0 ? [] : listBatches(register).filter(({ id }) => waiting.has(id));
+}
+
 /** Throws USAGE. */
 function readReason({ reason = '', dryRun }: ReissueWish): string {
   const text = reason.normalize('NFC').replace(/\s+/g, ' ').trim();
@@ -205,6 +222,7 @@ async function cancelAndReissue(office: Reader, wish: ReissueWish): Promise<Reis
     prepared.set(number, await chooseKindOfRun(register, number).prepareReissue(office, run, wish));
   }
   const work = (): ReissueResult => {
+    for (const id of wish.stoppedFiles ?? []) cancelBatch(register, id);
     // A member may have been edited meanwhile.
     const cases = listCases(register, wish);
     const opened = [...prepared].map(([run, open]) => ({
@@ -219,12 +237,16 @@ async function cancelAndReissue(office: Reader, wish: ReissueWish): Promise<Reis
     );
     if (rows.length + unchanged === 0)
       throw new ExplainedError('NOT_FOUND', explain('errors.reissue.nothing'));
+    const cancelled = rows.flatMap((row) => row.cancelled);
+    const waitingFiles = listWaitingFiles(register, cancelled);
+    issueLetters(register);
     const findings = opened.flatMap((one) => one.findings);
     return {
       rows,
       unchanged,
       canOnlyCancel: wish.number !== undefined && cases.every(({ runs }) => runs.length === 0),
-      cancelled: rows.flatMap(({ cancelled }) => cancelled),
+      waitingFiles,
+      cancelled,
       documents: rows.flatMap(({ cancellations, reissued }) => [...cancellations, ...reissued]),
       findings: ['gap', 'provisional'].flatMap((kind) =>
         findings

@@ -19,6 +19,8 @@ export interface ReissueWish extends ReissueConsent {
   readonly reissue?: boolean | undefined;
   /** With `billsByMember`, a run's documents otherwise stay where nothing on them would change. */
   readonly includesUnchanged?: boolean | undefined;
+  /** The ids of bank files that the bank will not execute. They are cancelled first. */
+  readonly stoppedFiles?: readonly number[] | undefined;
 }
 
 /** A document that is neither cancelled nor a cancellation, and the runs whose days it bills. */

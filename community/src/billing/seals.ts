@@ -9,6 +9,7 @@ import { explainError } from '../../../messages/src/explainedError.js';
 import { type Explanation, explain } from '../../../messages/src/explanation.js';
 import { readTaggedJson } from '../../../rpc/src/protocol/taggedJson.js';
 import { SEALS } from '../../../state/src/seals/tables.js';
+import { findLetter } from '../invoices/letterTables.js';
 import { saveSeal } from '../invoices/sealTables.js';
 import { findLogo, readCommunity } from '../register/community.js';
 import type { Register } from '../register/database.js';
@@ -42,7 +43,8 @@ function createSeal(register: Register, logo: Uint8Array | undefined): void {
   const rows = all.filter((row) => row.footer === footer);
   const documents = rows.map(({ number, data }) => {
     const salt = randomBytes(HASH_BYTES);
-    const item = hashDocument(salt, { document: readTaggedJson(data), footer, logo });
+    const [document, letter] = [readTaggedJson(data), findLetter(register, number)];
+    const item = hashDocument(salt, { document, letter, footer, logo });
     return { number, salt, item };
   });
   const firstDay = Math.min(...rows.map(({ day }) => day));

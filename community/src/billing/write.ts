@@ -43,6 +43,19 @@ export function selectDocument(register: Register, number: string): StoredDocume
   throw new ExplainedError('NOT_READY', explain('errors.billing.documentHeld', { number }));
 }
 
+/** Leaves out the documents that the PDF of another one among them shows. */
+export function selectOwnPdfs(
+  register: Register,
+  all: readonly StoredDocument[],
+): StoredDocument[] {
+  const numbers = new Set(all.map(({ document }) => document.number));
+  const sql = 'SELECT shownIn FROM document_letters WHERE document = ?1 AND shownIn != ?1';
+  return all.filter(
+    ({ document }) =>
+      !numbers.has(register.get<{ shownIn: string }>(sql, document.number)?.shownIn ?? ''),
+  );
+}
+
 async function* printAll(office: Reader, run: number, all: readonly StoredDocument[]) {
   const printer = await openPrinter(office, run);
   // The set would have cancelled documents without those that replace them.
@@ -80,14 +93,23 @@ export async function writeRunFiles(
   return { run, files };
 }
 
-/** Returns a path, as `writeZip`. `numbers` selects documents. Throws NOT_FOUND, NOT_READY. */
+interface ZipWish {
+  readonly run: number;
+  /** Otherwise all documents of the run. */
+  readonly numbers?: ReadonlySet<string> | undefined;
+  /** Only the PDFs that a mail would carry. */
+  readonly asLetters?: boolean | undefined;
+}
+
+/** Returns a path, as `writeZip`. Throws NOT_FOUND, NOT_READY. */
 export async function zipRun(
   office: Reader,
-  { run, numbers }: { readonly run: number; readonly numbers?: ReadonlySet<string> | undefined },
+  { run, numbers, asLetters }: ZipWish,
 ): Promise<string> {
-  const all = listDocuments(office.register, { run }).filter(
+  const chosen = listDocuments(office.register, { run }).filter(
     ({ document }) => numbers?.has(document.number) ?? true,
   );
+  const all = asLetters === true ? selectOwnPdfs(office.register, chosen) : chosen;
   async function* listFiles(): AsyncIterable<PdfFile> {
     for await (const { file } of printAll(office, run, all)) yield file;
   }

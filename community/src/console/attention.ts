@@ -8,6 +8,7 @@ import { summariseBank } from '../bank/summary.js';
 import { listOpenVotes } from './votes.js';
 import { countTroubledMails } from '../invoices/overview.js';
 import { listDocumentRuns } from '../invoices/runTable.js';
+import { listNotices } from '../letters/told.js';
 import { listUnsent, type UnsentLetter } from '../mail/unsent.js';
 import { listSuspended } from '../mandates/mandate.js';
 import { listAlarmReports } from '../members/alarms.js';
@@ -29,7 +30,7 @@ import { findExpiryDelay } from './retention.js';
 /** In the order of urgency. */
 const ATTENTION_KINDS = [
   ...(['halted', 'degraded', 'alarms', 'parked', 'oldBackup', 'returned'] as const),
-  ...(['mails', 'offline'] as const),
+  ...(['notices', 'mails', 'offline'] as const),
   ...(['backupFailing', 'backupDamage'] as const),
   ...(['missingStatements', 'bankDifference', 'missingOrders'] as const),
   ...(['suspended', 'unsent', 'retention'] as const),
@@ -132,6 +133,7 @@ function inspectRegister(office: Office, unsent: readonly UnsentLetter[]): Findi
     bankDifference: accounts.some(({ unexplainedCents }) => unexplainedCents !== 0n),
     missingOrders: countMissingOrders(register),
     toIssue: bank.toIssue.count,
+    notices: listNotices(register).map(({ member }) => member),
     mails: countTroubledMails(register),
     oldBackup: runs.length > 0 && backupAgeMs > OLD_BACKUP_MS,
     backupFailing: continuous?.problem !== undefined,

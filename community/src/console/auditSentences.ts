@@ -71,6 +71,8 @@ const DETAILS: Readonly<Record<Exclude<Action, 'unknown'>, RegExp>> = {
   mail_test: /^$/,
   mail_send: /^run (?<run>\d+)(?:, (?<again>again))?$/,
   mail_resend: /^(?<number>.+)$/,
+  notices_send: /^$/,
+  notices_markTold: /^member (?<member>\d+)$/,
   mandate_save: /^member (?<member>\d+)$/,
   mandate_revoke: /^member (?<member>\d+)$/,
   mandate_resume: /^member (?<member>\d+)$/,

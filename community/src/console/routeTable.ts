@@ -21,6 +21,7 @@ import { metersRoutes } from './routes/meters.js';
 import { neighboursRoutes } from './routes/neighbours.js';
 import { overviewRoutes } from './routes/overview.js';
 import { pointsRoutes } from './routes/points.js';
+import { noticeRoutes } from './routes/notices.js';
 import { reminderRoutes } from './routes/reminders.js';
 import { reissueRoutes } from './routes/reissue.js';
 import { reportsRoutes } from './routes/reports.js';
@@ -55,6 +56,7 @@ export const ROUTES = {
   ...neighboursRoutes,
   ...overviewRoutes,
   ...pointsRoutes,
+  ...noticeRoutes,
   ...reminderRoutes,
   ...reissueRoutes,
   ...reportsRoutes,

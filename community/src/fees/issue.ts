@@ -14,6 +14,7 @@ import {
   type Issuing,
   selectLanguage,
 } from '../invoices/issue.js';
+import { issueLetters } from '../letters/issue.js';
 import { openNumbering } from '../invoices/numbering.js';
 import { findInterruptedRun, listDocumentRuns } from '../invoices/runTable.js';
 import type { Register } from '../register/database.js';
@@ -339,6 +340,7 @@ export function issueFreeLine(issuing: Omit<Issuing, 'run'>, member: Member, id:
     );
     for (const document of issued.flatMap(({ documents }) => documents))
       saveDocument(register, member.id, document);
+    issueLetters(register);
     record();
     return number;
   });

@@ -1,6 +1,6 @@
-// The attachment from which a PDF is drawn again: its document, footer, logo and seal, its
-// cancellation and the genesis file. Anybody may have written it, so every field is checked and
-// bounded before it is drawn.
+// The attachment from which a PDF is drawn again: its document, letter, footer, logo and seal, its
+// cancellation, its enclosures and the genesis file. Anybody may have written it, so every field is
+// checked and bounded before it is drawn.
 import { z } from 'zod';
 import {
   type BillingDocument,
@@ -8,6 +8,8 @@ import {
   MAX_EMBEDDED_GENESIS_CHARS,
   type Printable,
 } from '../../../bills/src/document/model.js';
+import { type Letter, MOVEMENT_KINDS } from '../../../bills/src/document/letter.js';
+import { PART_KINDS } from '../../../bills/src/document/plan.js';
 import { encodeSorted, readSealProof } from '../../../bills/src/document/seal.js';
 import type { DocumentInputs, SealedInputs } from '../../../bills/src/document/verify.js';
 import { isBill, readBill } from '../../../bills/src/sharing/bill.js';
@@ -87,28 +89,53 @@ const document = z.object({
   remarks: z.array(text),
 } satisfies Fields<BillingDocument>);
 
+const letter = z.strictObject({
+  date: day,
+  balanceCents: integer,
+  parts: z.array(z.strictObject({ kind: z.enum(PART_KINDS), cents: integer, date: day })),
+  statementDate: day.exactOptional(),
+  documents: z.array(z.strictObject({ number: text, cents: integer, shownIn: text })),
+  previousCents: integer,
+  movements: z.array(z.strictObject({ kind: z.enum(MOVEMENT_KINDS), cents: integer, date: day })),
+  account: z.strictObject({ iban: text, mandate: text, mandateDate: day.or(z.literal('')) }),
+} satisfies Fields<Letter>);
+
 const sealed = z.strictObject({
   document,
+  letter: letter.optional(),
   footer: text,
   logo: text.optional(),
   seal: z.unknown().optional(),
 });
 
+const enclosure = sealed
+  .omit({ letter: true, logo: true })
+  .extend({ proof: z.string().optional() });
+
 const inputs = sealed.extend({
+  enclosed: z.array(enclosure).optional(),
   genesis: text.max(MAX_EMBEDDED_GENESIS_CHARS).optional(),
   cancellation: sealed.optional(),
 });
 
-const formatSealed = ({ document, footer, logo, seal }: Omit<SealedInputs, 'json'>): object => ({
-  document,
-  footer,
-  logo: logo && toHex(logo),
-  seal,
+const formatSealed = (given: Omit<SealedInputs, 'json'>): object => ({
+  document: given.document,
+  letter: given.letter,
+  footer: given.footer,
+  logo: given.logo && toHex(given.logo),
+  seal: given.seal,
 });
+
+export const formatProof = (proof: Printable['proof']): string | undefined =>
+  proof && JSON.stringify(proof.kind === 'bill' ? proof.bill : proof.statement);
 
 export function formatInputs(given: Omit<Printable, 'days'>): string {
   const cancellation = given.cancellation && formatSealed(given.cancellation);
-  return encodeSorted({ ...formatSealed(given), genesis: given.genesis, cancellation });
+  const enclosed = given.enclosed?.map(({ document, footer, seal, proof }) => ({
+    ...formatSealed({ document, footer, seal }),
+    proof: formatProof(proof),
+  }));
+  return encodeSorted({ ...formatSealed(given), genesis: given.genesis, cancellation, enclosed });
 }
 
 const PNG_HEADER = 8;
@@ -148,29 +175,47 @@ function readProof(given: string): Printable['proof'] {
   return { kind: 'statement', statement: readStatement(json) };
 }
 
+function checkLength(characters: number): void {
+  if (characters > MAX_DOCUMENT_CHARS)
+    throw new ProtocolError('TOO_LARGE', `${INPUTS_FILE}: over ${MAX_DOCUMENT_CHARS} characters`);
+}
+
 function readSealed(data: z.infer<typeof sealed>, raw: unknown): SealedInputs {
   const json = (raw as { document: unknown }).document;
-  if (JSON.stringify(json).length + data.footer.length > MAX_DOCUMENT_CHARS)
-    throw new ProtocolError('TOO_LARGE', `${INPUTS_FILE}: over ${MAX_DOCUMENT_CHARS} characters`);
+  checkLength(JSON.stringify(json).length + data.footer.length);
   const logo = data.logo === undefined ? undefined : (fromHex(data.logo) ?? refuse('logo'));
   if (logo !== undefined && !isPreparedLogo(logo)) refuse('logo');
   return {
     json,
     document: data.document,
+    letter: data.letter,
     footer: data.footer,
     logo,
     seal: data.seal === undefined ? undefined : readSealProof(data.seal),
   };
 }
 
+export interface PdfInputs extends DocumentInputs {
+  /** Each has the letter and the logo of the PDF's own document. */
+  readonly enclosed: readonly DocumentInputs[];
+}
+
 /** Throws FILE_FORMAT and TOO_LARGE. */
-export function readInputs(given: string, proof: string | undefined): DocumentInputs {
+export function readInputs(given: string, proof: string | undefined): PdfInputs {
   const raw = parseJson(given, 'the document');
   const { data, error } = inputs.safeParse(raw);
   if (data === undefined) return refuse(error?.issues[0]?.path.join('.') || 'the document');
-  const { cancellation } = raw as { cancellation: unknown };
+  const { cancellation, enclosed = [] } = raw as { cancellation: unknown; enclosed?: unknown[] };
+  const own = readSealed(data, raw);
+  checkLength(encodeSorted([own.letter, data.enclosed?.map((one) => one.document)]).length);
   return {
-    ...readSealed(data, raw),
+    ...own,
+    enclosed: (data.enclosed ?? []).map((one, i) => ({
+      ...readSealed(one, enclosed[i]),
+      letter: own.letter,
+      logo: own.logo,
+      proof: one.proof === undefined ? undefined : readProof(one.proof),
+    })),
     genesis: data.genesis,
     cancellation: data.cancellation && readSealed(data.cancellation, cancellation),
     proof: proof === undefined ? undefined : readProof(proof),

@@ -2,12 +2,8 @@
 // from them, and compares (docs/households/sharing-bill.md). Commands and browsers both run it.
 import { zlibSync } from 'fflate';
 import type { BillingDocument } from '../../../bills/src/document/model.js';
-import {
-  type CheckedDocument,
-  type DocumentInputs,
-  type Trust,
-  verifyDocument,
-} from '../../../bills/src/document/verify.js';
+import type { CheckedDocument, Trust } from '../../../bills/src/document/verify.js';
+import { verifyLetter } from '../../../bills/src/document/verifyLetter.js';
 import {
   parseTemplateVersion,
   type TemplateVersion,
@@ -16,7 +12,7 @@ import { equalBytes } from '../../../core/src/bytes.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { type Explanation, explain } from '../../../messages/src/explanation.js';
 import { E_INVOICE_FILE, INPUTS_FILE, PROOF_FILE, TEMPLATE_ENTRY } from './attachments.js';
-import { readInputs } from './inputs.js';
+import { type PdfInputs, readInputs } from './inputs.js';
 import { writePdf } from './newest.js';
 import { findAttachment, findInformation, type PdfObjects, readObjects } from './objects.js';
 import * as v2 from './v2/file.js';
@@ -41,7 +37,7 @@ const isSameFile = (given: PdfObjects, drawn: PdfObjects): boolean =>
 
 interface Given {
   readonly file: PdfObjects;
-  readonly inputs: DocumentInputs;
+  readonly inputs: PdfInputs;
   readonly texts: Pick<v2.Embedded, 'inputs' | 'proof'>;
 }
 
@@ -83,13 +79,15 @@ export async function openPdf(bytes: Uint8Array): Promise<OpenedPdf | Undrawable
   // Template 2 would draw a cancelled invoice with its payment code, and ignore a holder.
   if (template === 2 && (inputs.cancellation ?? inputs.document.community.holder) !== undefined)
     return 'foreign';
+  // Both would ignore a letter, and print the document's own amount instead of the plan.
+  if (template < 4 && (inputs.letter !== undefined || inputs.enclosed.length > 0)) return 'foreign';
   return { file, template, inputs, texts: { inputs: text, proof } };
 }
 
 /** Throws as `verifyDocument` does. */
 export async function verifyOpenedPdf(given: OpenedPdf, trust?: Trust): Promise<CheckedPdf> {
   const { inputs, template } = given;
-  const checked = verifyDocument(inputs, trust);
+  const checked = verifyLetter(inputs, inputs.enclosed, trust);
   // The chart of a faulty proof could be of any size.
   const page: Explanation[] =
     checked.faults.length > 0 ? [] : await compareFile(given, PDF_WRITERS[template]);

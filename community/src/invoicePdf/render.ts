@@ -9,7 +9,7 @@ const deflate = (bytes: Uint8Array): Uint8Array =>
 /** The same input gives the same bytes. Throws as `checkLogo` does. */
 export async function renderPdf(given: Printable): Promise<Uint8Array> {
   // The libraries and fonts are loaded only by a process that prints.
-  const [{ writePdf }, { formatInputs }, { prepareLogo }] = await Promise.all([
+  const [{ writePdf }, { formatInputs, formatProof }, { prepareLogo }] = await Promise.all([
     import('./newest.js'),
     import('./inputs.js'),
     import('./logo.js'),
@@ -18,7 +18,7 @@ export async function renderPdf(given: Printable): Promise<Uint8Array> {
   const printable = logo && seal === undefined ? { ...given, logo: prepareLogo(logo) } : given;
   return writePdf(printable, {
     inputs: (proof ?? seal) && formatInputs(printable),
-    proof: proof && JSON.stringify(proof.kind === 'bill' ? proof.bill : proof.statement),
+    proof: formatProof(proof),
     deflate,
   });
 }

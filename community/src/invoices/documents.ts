@@ -5,7 +5,7 @@ import { selectOpenCents, listOpenLedgerItems } from '../ledger/balances.js';
 import { appendDocument, type DocumentPosting } from '../ledger/document.js';
 import { settleAccount } from '../ledger/settle.js';
 import { IS_RELEASED } from './held.js';
-import { announceOffset, announceTotal } from './netting.js';
+import { announceOffset } from './netting.js';
 import type { Register } from '../register/database.js';
 import type { BillingDocument } from '../../../bills/src/document/model.js';
 import { readSetting } from '../register/settingTable.js';
@@ -34,15 +34,13 @@ function insertDocument(register: Register, member: number, document: BillingDoc
     register.run('INSERT INTO document_corrections VALUES (?, ?)', corrected.number, number);
 }
 
-const isBlank = ({ lines, grossCents, payment }: BillingDocument): boolean =>
-  grossCents === 0n &&
-  lines.every(({ netCents }) => netCents === 0n) &&
-  payment.total === undefined;
+export const isBlank = ({ lines, grossCents }: BillingDocument): boolean =>
+  grossCents === 0n && lines.every(({ netCents }) => netCents === 0n);
 
 /**
  * Posts new documents, uses their members' credit, nets them if that is set, and stores each with
  * what is left to pay. Inside the caller's transaction. A cancellation names its original in
- * `cancels`, and comes before the reissue.
+ * `cancels`, and comes before the reissue. The caller then issues the members' letters.
  */
 export function saveDocuments(register: Register, postings: readonly DocumentPosting[]): void {
   for (const posting of postings) appendDocument(register, posting);
@@ -51,9 +49,6 @@ export function saveDocuments(register: Register, postings: readonly DocumentPos
   for (const member of new Set(netted)) settleAccount(register, member, { nets: true });
   const billsByMember = readSetting(register, 'billsByMember');
   const numbers = new Set(postings.map(({ document }) => document.number));
-  const last = new Map(
-    postings.map(({ member, document }) => [`${member} ${document.run}`, document]),
-  );
   for (const { member, document, cancels } of postings) {
     const isJoined = billsByMember && cancels === undefined;
     let issued = announceOffset(register, member, document);
@@ -65,8 +60,6 @@ export function saveDocuments(register: Register, postings: readonly DocumentPos
       const leftCents = largest(0n, sumOf(earlier.map(({ openCents }) => openCents)));
       issued = { ...issued, arrearsCents: least(issued.arrearsCents, leftCents) };
     }
-    if (isJoined && last.get(`${member} ${document.run}`) === document)
-      issued = announceTotal(register, member, issued);
     insertDocument(register, member, issued);
     if (isJoined && isBlank(issued))
       register.run("INSERT INTO document_mails VALUES (?, 'needless', '')", issued.number);

@@ -5,12 +5,13 @@ import type { Language } from '../../../bills/src/statement/words.js';
 import type { DocumentPosting } from '../ledger/document.js';
 import { selectMeans } from './hindrance.js';
 import { createReference } from '../../../formats/src/bank/reference.js';
-import { listOpenBalances } from '../ledger/balances.js';
+import { listOpenLedgerItems } from '../ledger/balances.js';
+import { selectItemsInFile } from '../ledger/inFile.js';
 import { renewHold } from '../register/restoreHold.js';
 import { type Community, readCommunity } from '../register/community.js';
 import type { Register } from '../register/database.js';
 import type { Member } from '../register/members.js';
-import { OPEN_CENTS, saveDocuments } from './documents.js';
+import { saveDocuments } from './documents.js';
 import type { BillingDocument, ChartDay } from '../../../bills/src/document/model.js';
 import { type DocumentRun, saveDocumentRun } from './runTable.js';
 import { ExplainedError } from '../../../messages/src/explainedError.js';
@@ -45,10 +46,15 @@ export const selectLanguage = (community: Community, member: Member): Language =
 
 /** What the community owes the member is set against it. */
 function computeArrears({ register, run }: Issuing, member: Member): bigint {
-  const sql = `SELECT SUM(${OPEN_CENTS}) AS cents FROM documents WHERE member = ? AND run < ?`;
-  const billed = BigInt(register.get<{ cents?: number }>(sql, member.id, run)?.cents ?? 0);
-  const others = listOpenBalances(register, member.id).map(({ openCents }) => openCents);
-  return largest(billed + sumOf(others), 0n);
+  const sql = 'SELECT 1 FROM documents WHERE number = ? AND run >= ?';
+  const earlier = listOpenLedgerItems(register, { member: member.id }).filter(
+    ({ item, kind }) => kind !== 'payout' && register.get(sql, item, run) === undefined,
+  );
+  const inFile = selectItemsInFile(
+    register,
+    earlier.map(({ item }) => item),
+  );
+  return largest(sumOf(earlier.map((one) => (inFile.has(one.item) ? 0n : one.openCents))), 0n);
 }
 
 /** Arrears appear on the first document only, and not on a correction. */

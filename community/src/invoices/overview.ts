@@ -50,6 +50,8 @@ export interface DocumentRow
   readonly cancelledBy: string | undefined;
   /** The cancelled documents in whose place it stands. */
   readonly replaces: readonly string[];
+  /** The document whose PDF shows this one too, and is sent in its place. */
+  readonly shownIn: string | undefined;
   readonly mail: MailState;
   /** Why a mail failed or is uncertain: an SMTP code such as 550, an error code, or `restored`. */
   readonly mailReason: string;
@@ -61,7 +63,7 @@ export interface DocumentRow
 interface Row
   extends Pick<
     DocumentRow,
-    'number' | 'run' | 'member' | 'sentMs' | 'reminderLevel' | 'cancelledBy'
+    'number' | 'run' | 'member' | 'sentMs' | 'reminderLevel' | 'cancelledBy' | 'shownIn'
   > {
   readonly day: number;
   readonly dueDay: number;
@@ -86,6 +88,8 @@ const SELECT = `SELECT number, run, member, dueCents, reason,
   (SELECT group_concat(corrected) FROM document_corrections AS c
     WHERE c.document = number) AS corrects,
   day, dueDay, grossCents, sentMs, ${OPEN_CENTS} AS openCents,
+  (SELECT shownIn FROM document_letters AS letter
+    WHERE letter.document = number AND shownIn != number) AS shownIn,
   ${MAIL_STATE},
   (SELECT group_concat(c.document) FROM document_corrections AS c
     WHERE corrected = number) AS correctedBy,
@@ -133,6 +137,7 @@ function convertRow(row: Row, findState: FindState): DocumentRow {
     cancels: cancels ?? undefined,
     cancelledBy: row.cancelledBy,
     replaces: (replaces ?? []).map((one: { number: string }) => one.number),
+    shownIn: row.shownIn,
     mail: selectMailState(row),
     mailReason: row.reason ?? '',
     reminderLevel: row.reminderLevel,

@@ -1,114 +1,152 @@
-// The text of the mail that carries a member's documents. It is plain text, so names stay text.
-import { magnitude, sumOf } from '../../../core/src/amount.js';
+// The mails that carry a member's documents or a changed payment plan, as text and as HTML.
+import { listProvedDays } from '../../../bills/src/document/chart.js';
+import type { BillingDocument, Printable } from '../../../bills/src/document/model.js';
+import { describePart, describeStatement, type Wording } from '../../../bills/src/document/plan.js';
 import { dayWritten, spanWritten } from '../../../bills/src/statement/dates.js';
-import { type BillingDocument, computePayableCents } from '../../../bills/src/document/model.js';
+import { written } from '../../../bills/src/statement/numbers.js';
+import { magnitude, sumOf } from '../../../core/src/amount.js';
+import { printFixed } from '../../../core/src/decimal.js';
 import { mailMessages } from '../../../messages/generated/all/mail.js';
+import { planMessages } from '../../../messages/generated/all/plan.js';
 import type { Language } from '../../../messages/generated/languages.js';
-import { fillMessage } from '../../../messages/src/lookup.js';
+import { findCurrency } from '../bank/openItems.js';
+import { selectLanguage } from '../invoices/issue.js';
 import { formatMoney } from '../invoices/words.js';
-import type { Mail } from './smtp.js';
+import type { MemberPlan } from '../letters/plans.js';
+import { isStillTrue, type Notice } from '../letters/told.js';
+import { readCommunity } from '../register/community.js';
 import type { Register } from '../register/database.js';
+import type { Member } from '../register/members.js';
+import { composeBody, type Paragraph } from './body.js';
+import type { Mail } from './smtp.js';
 import { fillMailTexts } from './texts.js';
-import { readOpenCents, findItem, listOpenLedgerItems } from '../ledger/balances.js';
-import { readSetting } from '../register/settingTable.js';
-import { selectItemsInFile } from '../ledger/inFile.js';
 
-type Letter = Pick<Mail, 'subject' | 'text'>;
+type Text = Pick<Mail, 'subject' | 'text' | 'html'>;
+type Locale = Pick<BillingDocument, 'language' | 'currency'>;
 
-const formatAmount = ({ language, currency }: BillingDocument, cents: bigint): string =>
-  formatMoney(language, magnitude(cents), currency);
+const createWording = ({ language, currency }: Locale): Wording => ({
+  words: planMessages[language],
+  formatMoney: (cents) => formatMoney(language, cents, currency),
+  formatDate: (date) => dayWritten(language, date),
+});
 
-function nameDocument({ language, number, corrects, side }: BillingDocument): string {
-  return `${mailMessages[language][corrects.length > 0 ? 'correction' : side]} ${number}`;
-}
-
-/** What is paid of one document, or of the `total` that it states. */
-function describePayment(
-  document: BillingDocument,
-  total?: BillingDocument['payment']['total'],
-): string {
-  const { language, payment, community } = document;
-  const { cents, means } = total ?? { cents: computePayableCents(document), means: payment.means };
-  const words = mailMessages[language];
-  const values = {
-    amount: formatAmount(document, cents),
-    day: dayWritten(language, document.dueDate),
-  };
-  const lines = [
-    `${total ? words.total : nameDocument(document)}: ${fillMessage(words[means], values)}`,
-  ];
-  if (!total && payment.offsetCents)
-    lines.push(
-      words.offset({
-        amount: formatAmount(document, payment.offsetCents),
-        total: formatAmount(document, document.dueCents),
-      }),
-    );
-  if (means === 'transfer' && community.holder) lines.push(`${words.holder}: ${community.holder}`);
-  if (means === 'transfer' && community.iban !== '') lines.push(`IBAN: ${community.iban}`);
-  if (means === 'transfer') lines.push(`${words.reference}: ${payment.reference}`);
-  return lines.join('\n');
-}
-
-/** The mail asks for one amount if its documents are those of a total, and still add up to it. */
-function describeDocuments(register: Register, documents: readonly BillingDocument[]): string[] {
-  return documents.flatMap((document) => {
-    const { number, cancels, language, date } = document;
-    if (cancels !== undefined)
-      return mailMessages[language].cancels({ number, original: cancels.number });
-    const ofDate = documents.filter((other) => other.date === date);
-    const cents = sumOf(ofDate.map((other) => readOpenCents(register, other.number)));
-    const last = ofDate.at(-1);
-    if (last?.payment.total?.cents !== cents) return describePayment(document);
-    const amount = formatMoney(language, document.dueCents, document.currency);
-    const line = `${nameDocument(document)}: ${amount}`;
-    return last === document ? [line, describePayment(last, last.payment.total)] : line;
-  });
-}
-
-/** A debit file over all runs also takes the member's other open items, earlier or later. */
-function describeJointDebit(register: Register, documents: readonly BillingDocument[]): string[] {
-  const debited = documents.find(({ payment }) => (payment.total ?? payment).means === 'debit');
-  const member = debited && findItem(register, debited.number)?.member;
-  if (!debited || member === undefined || !readSetting(register, 'billsByMember')) return [];
-  const open = listOpenLedgerItems(register, { member }).filter(({ openCents }) => openCents > 0n);
-  const inFile = selectItemsInFile(
-    register,
-    open.map(({ item }) => item),
-  );
-  const free = open.filter(({ item }) => !inFile.has(item));
-  if (free.every(({ item }) => documents.some(({ number }) => number === item))) return [];
-  const amount = formatAmount(debited, sumOf(free.map(({ openCents }) => openCents)));
-  return [mailMessages[debited.language].jointDebit({ amount })];
-}
-
-/** `documents` are one member's of one run, and there is at least one. */
-export function composeLetter(
+/** For a debit this is the pre-notification, so it names the mandate and the creditor. */
+function describePlan(
   register: Register,
-  documents: readonly BillingDocument[],
-  link: string | undefined,
-): Letter {
-  const first = documents[0] as BillingDocument;
-  const { language, community, member, arrearsCents } = first;
+  { member, plan }: { readonly member: Member; readonly plan: Omit<MemberPlan, 'firstFile'> },
+  locale: Locale,
+): Paragraph[] {
+  const [wording, words] = [createWording(locale), mailMessages[locale.language]];
+  const { holder, iban, creditorId } = readCommunity(register);
+  const has = (kind: RegExp): boolean => plan.parts.some((part) => kind.test(part.kind));
+  const sentences = plan.parts.map((part) => describePart(plan, part, wording));
+  const transfer = [
+    holder && `${words.holder}: ${holder}`,
+    iban && `IBAN: ${iban}`,
+    `${words.reference}: ${plan.reference}`,
+  ];
+  const details = [
+    has(/debit/i) &&
+      member.mandate &&
+      words.mandate({ mandate: member.mandate, creditor: creditorId }),
+    ...(has(/transfer/i) ? transfer : []),
+  ];
+  return [
+    { strong: sentences.join('\n') || wording.words.nothing },
+    details.filter(Boolean).join('\n'),
+  ];
+}
+
+/** The energy is that of the chart, which only an invoice or a self-billing note has. */
+function describeEnergy(pages: readonly Printable[], language: Language): string[] {
+  const page = pages.find(({ document, proof }) => proof && document.corrects.length === 0);
+  const days = page === undefined ? [] : listProvedDays(page);
+  const sums = [
+    ['bought', days.reduce((sum, day) => sum + day.sharedImportWh, 0)],
+    ['sold', days.reduce((sum, day) => sum + day.sharedExportWh, 0)],
+  ] as const;
+  return sums
+    .filter(([, wh]) => wh > 0)
+    .map(([side, wh]) =>
+      mailMessages[language][side]({ kwh: written(printFixed(BigInt(wh), 3), 1, language) }),
+    );
+}
+
+function describeSum(sum: 'run' | 'reissued' | 'balance', cents: bigint, locale: Locale): string {
+  const { language, currency } = locale;
+  const amount = formatMoney(language, magnitude(cents), currency);
+  return mailMessages[language][sum]({ side: cents < 0n ? 'credit' : 'debt', amount });
+}
+
+export interface Outgoing {
+  readonly member: Member;
+  /** What the PDFs show, oldest letter first. There is at least one. */
+  readonly pages: readonly Printable[];
+  /** As the books stand now. */
+  readonly plan: MemberPlan;
+  readonly link: string | undefined;
+}
+
+/** The mail repeats the plan of its newest letter, or says that another one applies by now. */
+export function composeLetter(register: Register, outgoing: Outgoing): Text & { told: MemberPlan } {
+  const { member, pages, plan, link } = outgoing;
+  const { letter, document: newest } = pages.at(-1) as Printable;
+  const documents = pages.flatMap((page) =>
+    [page, ...(page.enclosed ?? [])].map(({ document }) => document),
+  );
+  const first = documents.find(({ corrects }) => corrects.length === 0) ?? newest;
+  const { language, community } = first;
   const words = mailMessages[language];
   const { subject, opening, closing } = fillMailTexts(register, language, {
-    name: member.name,
+    name: first.member.name,
     community: community.name,
     period: spanWritten(language, first.from, first.to),
   });
-  const paragraphs = [
+  const isTrue = letter !== undefined && isStillTrue(letter, plan);
+  const main = documents.find(({ number }) => number === letter?.documents[0]?.number);
+  const told = isTrue
+    ? { ...plan, parts: letter.parts, reference: main?.payment.reference ?? plan.reference }
+    : plan;
+  const cents = sumOf(documents.map(({ dueCents }) => dueCents));
+  const cancelled = documents.flatMap(({ cancels }) => cancels?.number ?? []).join(', ');
+  const isPlain = told.parts.length === 1 && cents === plan.balanceCents && cancelled === '';
+  const body = composeBody(language, [
     opening,
-    ...new Set(documents.flatMap(({ reason }) => (reason ? words.reason({ reason }) : []))),
-    ...describeDocuments(register, documents),
-    ...(arrearsCents > 0n ? [words.arrears({ amount: formatAmount(first, arrearsCents) })] : []),
-    ...describeJointDebit(register, documents),
-    ...(link === undefined ? [] : [`${words.link}\n${link}`]),
+    [
+      cancelled && words.cancels({ numbers: cancelled }),
+      ...new Set(documents.flatMap(({ reason }) => (reason ? words.reason({ reason }) : []))),
+    ]
+      .join(' ')
+      .trim(),
+    [
+      ...describeEnergy(pages, language),
+      describeSum(cancelled === '' ? 'run' : 'reissued', cents, first),
+      ...(cents === plan.balanceCents ? [] : [describeSum('balance', plan.balanceCents, first)]),
+    ].join(' '),
+    isTrue || (letter === undefined && isPlain) ? '' : words.changed,
+    ...describePlan(register, { member, plan: told }, first),
+    isPlain ? '' : describeStatement(told, letter?.previousCents ?? 0n, createWording(first)),
+    link === undefined ? '' : { text: words.link, link },
     closing,
-  ];
-  return { subject, text: `${paragraphs.join('\n\n')}\n` };
+  ]);
+  return { subject, ...body, told };
 }
 
-export function composeTest(language: Language, community: string): Letter {
+export function composeNotice(register: Register, notice: Notice): Text {
+  const community = readCommunity(register);
+  const [language, { name }] = [selectLanguage(community, notice.member), notice.member];
+  const words = mailMessages[language];
+  const values = { name, community: community.name, period: '' };
+  const body = composeBody(language, [
+    words.greeting({ name }),
+    words.notice,
+    ...describePlan(register, notice, { language, currency: findCurrency(register) }),
+    fillMailTexts(register, language, values).closing,
+  ]);
+  return { subject: words.noticeSubject(values), ...body };
+}
+
+export function composeTest(language: Language, community: string): Text {
   const { testSubject, test } = mailMessages[language];
   return { subject: `${community}: ${testSubject}`, text: `${test}\n` };
 }

@@ -7,7 +7,11 @@ import type { Office } from '../register/office.js';
 import { listDocuments, type StoredDocument } from '../invoices/documents.js';
 import { listDocumentRows, type MailState } from '../invoices/overview.js';
 import { openPrinter, type Printer, selectReleasedRun } from '../billing/printable.js';
-import { printDocument, selectDocument } from '../billing/write.js';
+import type { Printable } from '../../../bills/src/document/model.js';
+import { type PdfFile, renderFile, selectDocument, selectOwnPdfs } from '../billing/write.js';
+import { findLastEntry } from '../invoices/letterTables.js';
+import { type MemberPlan, openPlans } from '../letters/plans.js';
+import { recordLettersTold, recordTold } from '../letters/told.js';
 import { readCommunity } from '../register/community.js';
 import type { Register } from '../register/database.js';
 import { findMember } from '../register/members.js';
@@ -25,7 +29,7 @@ export interface SendReport extends Readonly<Record<Delivery['state'], number>> 
   readonly error: string;
 }
 
-const NOTHING_SENT: SendReport = { mailed: 0, failed: 0, uncertain: 0, left: 0, error: '' };
+export const NOTHING_SENT: SendReport = { mailed: 0, failed: 0, uncertain: 0, left: 0, error: '' };
 
 function isLoopback(url: string): boolean {
   return /^((.+\.)?localhost|127(\.\d+){3}|\[::1\])$/.test(new URL(url).hostname);
@@ -56,13 +60,27 @@ interface Sending {
   readonly chainId: string;
   /** Whether a document is still to be mailed. */
   isDue(stored: StoredDocument): boolean;
+  readPlan(member: number): MemberPlan;
+}
+
+/** Reading the plans takes all open items, so it is repeated only after a new entry or file. */
+function watchPlans(register: Register): Sending['readPlan'] {
+  let known: { readonly version: string; readonly read: Sending['readPlan'] } | undefined;
+  return (member) => {
+    const files = register.get('SELECT max(id), sum(isCancelled) FROM bank_batches');
+    const version = JSON.stringify([findLastEntry(register), files]);
+    if (known?.version !== version) known = { version, read: openPlans(register) };
+    return known.read(member);
+  };
 }
 
 /** Undefined if another sending, or an edit, came first. */
 async function mailMember(sending: Sending, documents: readonly StoredDocument[]) {
   const { register, publicUrl } = sending.office;
-  const pdfs = [];
-  for (const stored of documents) pdfs.push(await printDocument(sending.printer, stored));
+  const [pages, pdfs] = [[] as Printable[], [] as PdfFile[]];
+  for (const stored of selectOwnPdfs(register, documents))
+    pages.push(await sending.printer.load(stored));
+  for (const page of pages) pdfs.push(await renderFile(page));
   const claim = register.transact(() => {
     const member = findMember(register, documents[0]?.member ?? 0);
     if (!member?.mail || !documents.every(sending.isDue)) return undefined;
@@ -71,14 +89,18 @@ async function mailMember(sending: Sending, documents: readonly StoredDocument[]
   });
   if (claim === undefined) return undefined;
   const { member, link } = claim;
-  const letter = composeLetter(
-    register,
-    documents.map(({ document }) => document),
-    link && formatLink(publicUrl, link, sending.chainId),
-  );
+  const { told, ...letter } = composeLetter(register, {
+    member,
+    pages,
+    plan: sending.readPlan(member.id),
+    link: link && formatLink(publicUrl, link, sending.chainId),
+  });
   const to = { name: member.name, address: member.mail };
   const delivery = await sending.mailer.send({ to, pdfs, ...letter });
-  recordMail(register, documents, delivery);
+  register.transact(() => {
+    recordMail(register, documents, delivery);
+    if (delivery.state === 'mailed') recordTold(register, member.id, told);
+  });
   return delivery;
 }
 
@@ -117,8 +139,9 @@ async function mailDocuments(
   if (byMember.size === 0) return NOTHING_SENT;
   const printer = await openPrinter(office, run);
   const { chainId } = await office.client.call('chain_parameters', {});
+  const readPlan = watchPlans(office.register);
   return sendEach(office, [...byMember.values()], (mailer, own) =>
-    mailMember({ office, mailer, printer, chainId, isDue }, own),
+    mailMember({ office, mailer, printer, chainId, isDue, readPlan }, own),
   );
 }
 
@@ -156,6 +179,7 @@ export function resendDocument(office: MailOffice, number: string): Promise<Send
 /** Records that documents were handed over, or that an uncertain mail did arrive. */
 export function markSent(register: Register, numbers: readonly string[]): void {
   register.transact(() => {
+    recordLettersTold(register, numbers);
     for (const number of numbers) {
       selectDocument(register, number);
       register.run("DELETE FROM document_mails WHERE document = ? AND state != 'mailed'", number);

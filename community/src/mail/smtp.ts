@@ -8,6 +8,7 @@ export interface Mail {
   readonly to: { readonly name: string; readonly address: string };
   readonly subject: string;
   readonly text: string;
+  readonly html?: string;
   readonly pdfs: readonly { readonly name: string; readonly bytes: Uint8Array }[];
 }
 
@@ -82,7 +83,7 @@ export async function openMailer(settings: MailSettings, community: Community): 
       explain('errors.mail.serverUnusable', { host, port, message, isUntrusted }),
     );
   }
-  async function send({ to, subject, text, pdfs }: Mail): Promise<Delivery> {
+  async function send({ to, subject, text, html, pdfs }: Mail): Promise<Delivery> {
     try {
       await transport.sendMail({
         from: { name: toOneLine(community.name), address: settings.from },
@@ -90,6 +91,7 @@ export async function openMailer(settings: MailSettings, community: Community): 
         ...(community.mail !== '' && { replyTo: { name: '', address: community.mail } }),
         subject: toOneLine(subject),
         text,
+        ...(html !== undefined && { html }),
         headers: { 'Auto-Submitted': 'auto-generated' },
         attachments: pdfs.map(({ name, bytes }) => ({
           filename: name,

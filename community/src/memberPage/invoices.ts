@@ -5,6 +5,7 @@ import { explain } from '../../../messages/src/explanation.js';
 import type { MemberContext } from '../register/office.js';
 import { findCancellation } from '../invoices/cancellations.js';
 import { listDocuments, type StoredDocument } from '../invoices/documents.js';
+import { selectItemsInFile } from '../ledger/inFile.js';
 import { openStates } from '../invoices/state.js';
 import { parseDay } from '../../../bills/src/sharing/calendar.js';
 import type { BillingDocument, Printable } from '../../../bills/src/document/model.js';
@@ -23,7 +24,8 @@ export interface InvoiceRow
   /** The part of `grossCents` that comes from lines which its proof does not cover. */
   readonly feeCents: bigint;
   readonly openCents: bigint;
-  readonly state: 'open' | 'overdue' | 'paid';
+  /** `ordered`: the bank has the debit or payout. */
+  readonly state: 'open' | 'ordered' | 'overdue' | 'paid';
 }
 
 /** The newest first. `listDocuments` leaves out the runs that are not yet backed up. */
@@ -36,6 +38,9 @@ export function listOwnInvoices({ register, member }: MemberContext): InvoiceRow
     const state = findState({ day: parseDay(date), dueDay: parseDay(dueDate), sentMs, openCents });
     // The member is not late with a payout, nor with a debit that the community has to collect.
     const isLate = state === 'overdue' && openCents > 0n && payment.means === 'transfer';
+    const isOverpaid = document.cancels === undefined && openCents * document.dueCents < 0n;
+    const isOrdered = openCents !== 0n && selectItemsInFile(register, [number]).size > 0;
+    const unpaid = isOrdered ? 'ordered' : isLate ? 'overdue' : 'open';
     return {
       number,
       date,
@@ -52,7 +57,7 @@ export function listOwnInvoices({ register, member }: MemberContext): InvoiceRow
       isCorrection: corrects.length > 0,
       isCancellation: document.cancels !== undefined,
       isCancelled: findCancellation(register, number) !== undefined,
-      state: state === 'paid' ? state : isLate ? 'overdue' : 'open',
+      state: state === 'paid' || isOverpaid ? 'paid' : unpaid,
     };
   });
   return rows.reverse();

@@ -19,6 +19,7 @@ import { REGISTER_TABLES } from '../register/schema.js';
 import { ORDER_PARTS } from '../bank/orderParts.js';
 import { POINT_NAMES } from '../register/pointNames.js';
 import { PROOF_TABLES } from '../invoices/proofTables.js';
+import { LETTER_TABLES } from '../invoices/letterTables.js';
 
 export const EXTENSIONS: readonly RegisterExtension[] = [
   REGISTER_TABLES,
@@ -40,4 +41,5 @@ export const EXTENSIONS: readonly RegisterExtension[] = [
   DAY_RESULTS,
   IMPORT_TABLES,
   PROOF_TABLES,
+  LETTER_TABLES,
 ];

@@ -7,6 +7,7 @@ import type { Parameters } from '../../../operator/src/connection/client.js';
 import { reconcilePoints } from '../bank/reconcilePoints.js';
 import type { Office } from '../register/office.js';
 import { completeDrafts, type Issued, saveRunDocuments } from '../invoices/issue.js';
+import { issueLetters } from '../letters/issue.js';
 import type { BillingFinding, Rehearsal } from '../invoices/rehearsal.js';
 import { listDocumentRuns, takeSeries } from '../invoices/runTable.js';
 import { type CloseConsent, checkConsent } from '../invoices/closeChecks.js';
@@ -188,6 +189,7 @@ export async function closePrepaidRun(
     const { issued } = issueRun(register, collected, day);
     checkConsent(register, { issued }, wish);
     saveRunDocuments(register, { run, firstDay, lastDay, day, stage: 'closed' }, issued);
+    issueLetters(register);
     recordPrepaidEnergy(register, collected, issued);
     for (const { member } of issued.filter(({ documents }) => documents[0]?.source !== 'fees'))
       register.run(

@@ -4,6 +4,7 @@ import { findLocalDay, formatDay, parseDay } from '../../../bills/src/sharing/ca
 import type { BillingDocument } from '../../../bills/src/document/model.js';
 import { SHARING_DAYS, type SharingDay } from '../../../state/src/markets/sharing/tables.js';
 import { saveRunDocuments } from '../invoices/issue.js';
+import { issueLetters } from '../letters/issue.js';
 import { awaitCurrentNode } from '../../../operator/src/connection/currentNode.js';
 import { markMailsUncertain, takeSeries } from '../invoices/runTable.js';
 import {
@@ -294,8 +295,10 @@ async function freezeNext(books: Books, actor: Actor, options: CloseOptions, las
     const { findings, differences, issued } = frozen;
     check();
     if (options.dryRun !== true && closed === undefined) checkConsent(register, frozen, options);
-    if (options.dryRun !== true)
+    if (options.dryRun !== true) {
       saveRunDocuments(register, { ...span, day: issueDay, stage: 'frozen' }, issued);
+      issueLetters(register);
+    }
     frozen.record();
     if (closed !== undefined) markMailsUncertain(register, run);
     const outcome = options.dryRun === true ? 'dry-run' : 'closed';

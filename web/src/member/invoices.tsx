@@ -1,20 +1,16 @@
-// The member's invoices with their state and seal, how to pay them, and a prepaid balance.
+// The member's invoices with their state and seal.
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import { FileSearch, CircleDashed, FileDown, ShieldAlert } from 'lucide-preact';
 import { DAY_MS } from '../../../core/src/time.js';
 import { download } from '../console/kit/api.js';
 import { formatCents, formatDate, formatMonth } from '../console/kit/format.js';
-import { useAction, useQuery } from '../console/kit/hooks.js';
+import { useAction } from '../console/kit/hooks.js';
 import { Notice } from '../console/kit/notice.js';
-import { defer } from '../kit/deferred.js';
 import { Sheet } from '../kit/sheet.js';
-import { money } from '../show/numbers.js';
 import { type Home, type Invoice, report } from './books.js';
 import { words } from './invoiceWords.js';
 import { magnitude } from '../../../core/src/amount.js';
-
-const QrCode = defer(async () => (await import('../kit/qrCode.js')).QrCode);
 
 const ICONS = {
   proved: FileSearch,
@@ -44,72 +40,6 @@ function Seal({ invoice: { number, isCancellation }, home }: RowProps): JSX.Elem
         </Sheet>
       )}
     </>
-  );
-}
-
-interface TransferProps {
-  readonly payee: Pick<Home['community'], 'name' | 'holder' | 'iban'>;
-  readonly reference: string;
-}
-
-const group = (text: string): string => text.replace(/\s/g, '').replace(/.{4}(?=.)/g, '$& ');
-
-function Transfer({ payee, reference }: TransferProps): JSX.Element {
-  const rows = [
-    [words().payee, payee.holder || payee.name],
-    ['IBAN', group(payee.iban) || words().askIban],
-    [words().reference, group(reference)],
-  ];
-  return (
-    <dl class="transfer">
-      {rows.map(([name, value]) => (
-        <div key={name}>
-          <dt>{name}</dt>
-          <dd>{value}</dd>
-        </div>
-      ))}
-    </dl>
-  );
-}
-
-/** One balance, with one button for all that the member must transfer. */
-function Payment({ home }: { readonly home: Home }): JSX.Element | null {
-  const [isOpen, open] = useState(false);
-  const code = useQuery('member_payment', isOpen ? {} : undefined).data?.code;
-  const { cents, transfer, ...parts } = home.owed;
-  const ways = (['debit', 'returned', 'payout'] as const).filter(
-    (way) => parts[`${way}Cents`] > 0n,
-  );
-  if (cents === 0n && transfer === undefined && ways.length === 0) return null;
-  const pay = words().pay({ amount: formatCents(transfer?.cents ?? 0n) });
-  return (
-    <div>
-      <p>
-        <b>
-          {words()[cents < 0n ? 'youGet' : 'youOwe']({ amount: formatCents(magnitude(cents)) })}
-        </b>
-      </p>
-      {ways.map((way) => (
-        <p key={way} class={`small ${way === 'returned' ? 'alarm' : 'quiet'}`}>
-          {words()[way]({ amount: formatCents(parts[`${way}Cents`]) })}
-        </p>
-      ))}
-      {transfer && (
-        <div class="pay">
-          <button type="button" onClick={() => open(true)}>
-            {pay}
-          </button>
-          <span class="small quiet">{words().due({ date: formatDate(transfer.dueDate) })}</span>
-        </div>
-      )}
-      {transfer && isOpen && (
-        <Sheet title={pay} onClose={() => open(false)}>
-          <Transfer payee={home.community} reference={transfer.reference} />
-          {code && <QrCode text={code} label={words().scan} />}
-          {code && <p class="small quiet">{words().scan}</p>}
-        </Sheet>
-      )}
-    </div>
   );
 }
 
@@ -189,7 +119,6 @@ export function Invoices({ home }: { readonly home: Home }): JSX.Element {
       <header>
         <h2>{words().title}</h2>
       </header>
-      <Payment home={home} />
       {home.invoices.length === 0 && <p class="quiet">{words().none}</p>}
       <ul>
         {shown.map((invoice) => (
@@ -201,19 +130,6 @@ export function Invoices({ home }: { readonly home: Home }): JSX.Element {
           {words().all}
         </button>
       )}
-    </section>
-  );
-}
-
-export function Balance({ home }: { readonly home: Home }): JSX.Element | null {
-  const { balance, community } = home;
-  if (balance === undefined) return null;
-  return (
-    <section class="section balance">
-      <h2>{words().balance}</h2>
-      <p class={`amount ${balance.units < 0n ? 'alarm' : ''}`}>{money(balance.units)}</p>
-      <p class="small quiet">{words().topUp}</p>
-      <Transfer payee={community} reference={balance.reference} />
     </section>
   );
 }

@@ -14,8 +14,9 @@ import { CheckFailure, Checks } from './checks.js';
 import { EnergyView } from './energy.js';
 import { EvccSettings } from './evcc.js';
 import { Findings } from './findings.js';
-import { Balance, Invoices } from './invoices.js';
+import { Invoices } from './invoices.js';
 import { forgetLink } from './link.js';
+import { Balance, Payment } from './payment.js';
 import { Prices } from './prices.js';
 
 const words = selectWords(memberPart, 'page');
@@ -98,6 +99,10 @@ function Content({ home }: { readonly home: Home }): JSX.Element {
             </p>
           ))}
         </div>
+        <div class="money">
+          <Balance home={home} />
+          <Payment home={home} />
+        </div>
         {range === undefined ? (
           <p class="lead words energy">
             <strong>{words().empty}</strong>{' '}
@@ -108,7 +113,6 @@ function Content({ home }: { readonly home: Home }): JSX.Element {
         )}
         <div class="beside">
           <SpareHint />
-          <Balance home={home} />
           <Invoices home={home} />
           <Prices home={home} />
           <EvccSettings home={home} />

@@ -4,6 +4,8 @@ import { cancelBatch, confirmBatch, listBatches } from '../../bank/batches.js';
 import { createDebitFile, createPayoutFile, planFile } from '../../bank/sepa.js';
 import { tally } from '../../bank/summary.js';
 import { handOutBankFile } from '../../billing/handOut.js';
+import { sendNotices } from '../../mail/notices.js';
+import { ProtocolError } from '../../../../core/src/errors.js';
 import { checkDate } from '../../register/trustedDate.js';
 import { Download, defineAction, defineQuery } from '../route.js';
 import { acceptsObstacles, runFilter } from './fields.js';
@@ -25,6 +27,10 @@ const ofFile = ofRun.extend({
     .optional()
     .describe('Leaves out the debits of unsent invoices, which otherwise count as sent today.'),
 });
+
+function ignoreRefusal(error: unknown): void {
+  if (!(error instanceof ProtocolError)) throw error;
+}
 
 export const bankFileRoutes = {
   bank_plan: defineQuery({
@@ -81,7 +87,8 @@ export const bankFileRoutes = {
     },
   }),
   bank_file_download: defineAction({
-    summary: 'Returns a SEPA file for the bank, with the same bytes every time.',
+    summary:
+      'Returns a SEPA file for the bank, with the same bytes every time. Mails the due notices.',
     scope: 'bank',
     isStable: true,
     params: z.strictObject({ id }),
@@ -89,6 +96,8 @@ export const bankFileRoutes = {
     isLong: true,
     async run(office, params) {
       const { name, xml } = await handOutBankFile(office, params.id);
+      // The file is due whatever the mail server does. A notice that fails stays listed.
+      await sendNotices(office).catch(ignoreRefusal);
       return new Download(name, 'application/xml', Buffer.from(xml));
     },
   }),

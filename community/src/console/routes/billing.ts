@@ -183,15 +183,19 @@ export const billingRoutes = {
         .boolean()
         .optional()
         .describe('Only the documents of members without a mail address.'),
+      asLetters: z
+        .boolean()
+        .optional()
+        .describe('Leaves out the corrections and cancellations that another PDF shows.'),
     }),
     isLong: true,
     describe: ({ run }) => `run ${run}`,
-    async run(office, { run, toPrint }) {
+    async run(office, { run, toPrint, asLetters }) {
       const rows = listDocumentRows(office.register, { run }).filter(
         ({ mail }) => mail === 'print',
       );
       const numbers = toPrint === true ? new Set(rows.map(({ number }) => number)) : undefined;
-      const path = await zipRun(office, { run, numbers });
+      const path = await zipRun(office, { run, numbers, asLetters });
       return new FileDownload(`invoices-run-${run}.zip`, 'application/zip', path);
     },
   }),

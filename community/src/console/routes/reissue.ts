@@ -5,6 +5,8 @@ import { sealAndBackUp } from '../../billing/runs.js';
 import { defineAction, defineQuery } from '../route.js';
 import { documentNumber } from './billing.js';
 
+const MAX_STOPPED_FILES = 1000;
+
 const target = z.strictObject({
   number: documentNumber.optional().describe('A document. Give this or `run`.'),
   run: z.int().positive().optional(),
@@ -32,6 +34,11 @@ export const reissueRoutes = {
         .boolean()
         .optional()
         .describe('False only cancels, which a document of fees allows.'),
+      stoppedFiles: z
+        .array(z.int().min(0))
+        .max(MAX_STOPPED_FILES)
+        .optional()
+        .describe('The `waitingFiles` that the bank will not execute. They are cancelled first.'),
       allowGaps: z.boolean().optional(),
       allowProvisional: z.boolean().optional(),
     }),

@@ -11,6 +11,7 @@ import { type Action, useAction, useQuery } from '../../kit/hooks.js';
 import { Notice } from '../../kit/notice.js';
 import { session } from '../../kit/session.js';
 import { WaitingFiles } from './files.js';
+import { Notices } from './notices.js';
 import { Obstacles, useAcceptance } from './obstacles.js';
 import { hindranceWords } from './reasons.js';
 import { groupByMember } from '../../kit/byMember.js';
@@ -187,6 +188,7 @@ export function Collect({ run }: RunProps): JSX.Element {
         {run === undefined && session.value?.isSharing === false && <Requests />}
         <NewFile kind="debit" run={run} />
         <NewFile kind="payout" run={run} />
+        <Notices />
         <WaitingFiles run={run} />
       </div>
       <p class="bank-nothing quiet">{words().nothing}</p>

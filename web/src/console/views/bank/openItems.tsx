@@ -23,9 +23,13 @@ type Row = readonly [Item, ...Item[]];
 
 const needsAttention = ({ state }: Item): boolean => state === 'returned' || state === 'overdue';
 
-/** The item that speaks for a member's row. */
-const selectMain = (items: Row): Item =>
-  items.find(needsAttention) ?? items.find(({ state }) => state !== 'inFile') ?? items[0];
+/** The item that speaks for a member's row has the sign of their balance. */
+function selectMain(all: Row): Item {
+  const balance = sumOf(all.map(({ cents }) => cents));
+  const items = all.filter(({ cents }) => cents * balance >= 0n);
+  const free = items.find(({ state }) => state !== 'inFile');
+  return items.find(needsAttention) ?? free ?? items[0] ?? all[0];
+}
 
 type Kind = ParamsOf<'bank_settle'>['kind'];
 

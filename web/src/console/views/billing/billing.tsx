@@ -117,6 +117,9 @@ function OpenMonth({ status }: { readonly status: Status }): JSX.Element {
   const steps = useSteps(status, undefined);
   const action = useAction();
   const [preview, setPreview] = useState<Preview>();
+  // The import's result and the payments to assign stay in view once the step is done.
+  const [wasDue, setDue] = useState(false);
+  if (!wasDue && steps.statement.state === 'now') setDue(true);
   const { next } = status;
   const load = () =>
     action.run(async (onProgress) =>
@@ -137,6 +140,7 @@ function OpenMonth({ status }: { readonly status: Status }): JSX.Element {
     close: { ...steps.close, state: next?.isOver ? 'now' : 'later' },
   } as const;
   const parts = {
+    statement: wasDue && <MatchStep />,
     data: steps.data.state === 'now' && !preview?.findings.some(({ kind }) => kind === 'gap') && (
       <a href={hrefOf('data')}>{words().toData}</a>
     ),

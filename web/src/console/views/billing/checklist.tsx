@@ -1,18 +1,19 @@
-// Where a month stands: six steps from meter data to matched payments. The overview shows them
-// short, and the billing view with their controls.
+// Where a month stands: seven steps from the bank statement to matched payments. The overview shows
+// them short, and the billing view with their controls.
 import type { ComponentChildren, JSX } from 'preact';
 import { Check } from 'lucide-preact';
 import type { ResultOf } from '../../kit/api.js';
 import { formatCents, formatDate, formatMonth, formatSpan } from '../../kit/format.js';
 import { useQuery } from '../../kit/hooks.js';
 import { session } from '../../kit/session.js';
+import { describeStatement } from './comparison.js';
 import { words } from './words.js';
 import { type DocumentRow, listLetters } from './letters.js';
 
 export type Status = ResultOf<'billing_runs'>;
 export type Run = Status['runs'][number];
 
-const STEP_NAMES = ['data', 'preview', 'close', 'send', 'collect', 'match'] as const;
+const STEP_NAMES = ['statement', 'data', 'preview', 'close', 'send', 'collect', 'match'] as const;
 export type StepName = (typeof STEP_NAMES)[number];
 
 export interface Step {
@@ -71,7 +72,11 @@ function describeRun(
     charges: formatCents(run.chargesCents),
     credits: formatCents(-run.creditsCents),
   });
-  const before = { data: createStep(true, words().dataClosed), preview: createStep(true, totals) };
+  const before = {
+    statement: createStep(true, ''),
+    data: createStep(true, words().dataClosed),
+    preview: createStep(true, totals),
+  };
   if (run.stage !== 'released') {
     const close = createStep(false, run.stage === 'frozen' ? words().interrupted : words().held);
     return { ...before, close, send: LATER, collect: LATER, match: LATER };
@@ -119,13 +124,15 @@ function useDataStep({ next }: Status, isWanted: boolean): Step {
 
 /** `run` undefined stands for the open month. */
 export function useSteps(status: Status, run: Run | undefined): Steps {
-  const bank = useQuery('bank_summary', run && { run: run.run });
+  const bank = useQuery('bank_summary', { run: run?.run });
   const data = useDataStep(status, run === undefined);
   const rows = useQuery('billing_documents', run && { run: run.run }).data ?? [];
   if (run !== undefined) return describeRun(run, rows, bank.data);
   const { next } = status;
   const isWaiting = next !== undefined && !next.isOver;
+  const statement = bank.data?.statement;
   return {
+    statement: statement ? createStep(!statement.isDue, describeStatement(statement)) : LATER,
     data,
     preview: {
       state: data.state === 'done' && !isWaiting ? 'now' : 'later',

@@ -14,7 +14,7 @@ import { Reminded } from '../bank/reminded.js';
 import { ReissueSheet, type ReissueTarget, reissueWords } from './reissue.js';
 import { useSearch } from './search.js';
 import { words } from './words.js';
-import { type DocumentRow, type Letter, isStanding, listLetters } from './letters.js';
+import { type DocumentRow, type Letter, isStanding, listLetters, listPdfs } from './letters.js';
 import { SendReport } from './send.js';
 import { Sheet } from '../../../kit/sheet.js';
 
@@ -42,7 +42,7 @@ type Payment = Pick<Letter, 'state' | 'openCents' | 'grossCents'>;
 const PaymentBadge = ({ state, openCents, grossCents }: Payment): JSX.Element => (
   <>
     <Badge tone={TONES[state] ?? 'open'}>
-      {words().states[openCents < 0n ? 'toPayOut' : state]}
+      {words().states[openCents < 0n ? (grossCents > 0n ? 'credit' : 'toPayOut') : state]}
     </Badge>{' '}
     {openCents !== 0n && openCents !== grossCents && (
       <small class="quiet">{formatCents(magnitude(openCents))}</small>
@@ -171,7 +171,7 @@ const listColumns = (action: Action, open: (member: number) => void): Column<Let
     isMinor: true,
     render: ({ documents }) => (
       <div class="document-links">
-        {documents.filter(isStanding).map(({ number }) => (
+        {listPdfs(documents).map(({ number }) => (
           <PdfButton key={number} number={number} action={action} />
         ))}
       </div>

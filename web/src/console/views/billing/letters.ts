@@ -16,6 +16,12 @@ export interface Letter
 export const isStanding = ({ cancels, cancelledBy }: DocumentRow): boolean =>
   (cancels ?? cancelledBy) === undefined;
 
+/** The standing documents, without those that another one's PDF shows. */
+export function listPdfs(documents: readonly DocumentRow[]): DocumentRow[] {
+  const standing = documents.filter(isStanding);
+  return standing.filter(({ shownIn }) => !standing.some(({ number }) => number === shownIn));
+}
+
 /** A letter has the first of these states that any of its documents has. */
 const STATES = ['overdue', 'closed', 'sent'] as const;
 const MAILS = ['failed', 'uncertain', 'waiting', 'print', 'mailed', 'handedOver'] as const;

@@ -8,6 +8,7 @@ import { type Column, Table } from '../../kit/controls.js';
 import { formatCents, formatDate } from '../../kit/format.js';
 import { useAction } from '../../kit/hooks.js';
 import { Notice } from '../../kit/notice.js';
+import { Comparison, describeStatement } from './comparison.js';
 import { Differences } from './differences.js';
 import { useSearch } from './search.js';
 import { words } from './words.js';
@@ -163,6 +164,10 @@ export function PreviewPart(props: {
         {words().previewSpan({ from: formatDate(preview.from), to: formatDate(preview.to) })} ·{' '}
         {words().negative}
       </p>
+      <p class={preview.statement.isDue ? 'note' : 'small quiet'}>
+        {describeStatement(preview.statement)}
+      </p>
+      {preview.previous && <Comparison previous={preview.previous} />}
       <Differences differences={preview.differences} />
       <Remarks preview={preview} />
       {search}

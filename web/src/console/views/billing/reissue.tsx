@@ -6,7 +6,7 @@ import { selectWords } from '../../../show/language.js';
 import { call, type ParamsOf, type Progress, type ResultOf } from '../../kit/api.js';
 import { type Column, Table } from '../../kit/controls.js';
 import { Explained } from '../../kit/explained.js';
-import { formatCents } from '../../kit/format.js';
+import { formatCents, formatDate } from '../../kit/format.js';
 import { FormSheet, Input, type Values } from '../../kit/formSheet.js';
 import { useQuery } from '../../kit/hooks.js';
 import { Notice } from '../../kit/notice.js';
@@ -59,6 +59,30 @@ function Findings({ findings }: Pick<Preview, 'findings'>): JSX.Element {
   );
 }
 
+/** The letters depend on the answer, so there is no default. */
+function FileQuestion({ id, kind, cents, date }: Preview['waitingFiles'][number]): JSX.Element {
+  const words = reissueWords();
+  return (
+    <fieldset class="note reissue-file">
+      <legend>{words.file({ kind, amount: formatCents(cents), date: formatDate(date) })}</legend>
+      {(['fileStopped', 'fileRuns'] as const).map((answer) => (
+        <label key={answer}>
+          <input type="radio" name={`file${id}`} value={answer} required /> {words[answer]}
+        </label>
+      ))}
+    </fieldset>
+  );
+}
+
+const readAnswers = ({ reason = '', gap, provisional, ...files }: Values, preview?: Preview) => ({
+  reason,
+  allowGaps: gap !== undefined,
+  allowProvisional: provisional !== undefined,
+  stoppedFiles: preview?.waitingFiles
+    .map(({ id }) => id)
+    .filter((id) => files[`file${id}`] === 'fileStopped'),
+});
+
 interface ReissueProps {
   readonly target: ReissueTarget;
   /** Gets the number of new documents, and why they wait for a backup. */
@@ -73,18 +97,9 @@ export function ReissueSheet({ target: given, onDone, onClose }: ReissueProps): 
   const query = useQuery('billing_previewReissue', target);
   const { data } = query;
   const [onlyCancels, setOnlyCancels] = useState(false);
-  const submit = async (
-    { reason = '', gap, provisional }: Values,
-    onProgress: (progress: Progress) => void,
-  ) => {
-    const consent = { allowGaps: gap !== undefined, allowProvisional: provisional !== undefined };
-    onDone(
-      await call(
-        'billing_reissue',
-        { ...target, ...consent, reason, reissue: !onlyCancels },
-        onProgress,
-      ),
-    );
+  const submit = async (values: Values, onProgress: (progress: Progress) => void) => {
+    const wish = { ...target, ...readAnswers(values, data), reissue: !onlyCancels };
+    onDone(await call('billing_reissue', wish, onProgress));
   };
   const title = target.number === undefined ? words.ofRun : `${words.verb}: ${target.number}`;
   return (
@@ -100,6 +115,9 @@ export function ReissueSheet({ target: given, onDone, onClose }: ReissueProps): 
       {data === undefined && <Notice of={query} />}
       {data && (
         <>
+          {data.waitingFiles.map((file) => (
+            <FileQuestion key={file.id} {...file} />
+          ))}
           <Findings findings={data.findings} />
           {data.canOnlyCancel && (
             <label class="switch field">

@@ -83,14 +83,14 @@ export function SendPart({ run: { run, mails } }: { readonly run: Run }): JSX.El
           )}
         {renderButton(
           words().downloadAll,
-          (report) => download('billing_zip', { run }, report),
+          (report) => download('billing_zip', { run, asLetters: true }, report),
           'download',
         )}
         {canMail &&
           mails.print > 0 &&
           renderButton(
             words().downloadPrint({ count: countLetters(rows, 'print') }),
-            (onProgress) => download('billing_zip', { run, toPrint: true }, onProgress),
+            (report) => download('billing_zip', { run, toPrint: true, asLetters: true }, report),
             'download',
           )}
         {mails.print + mails.uncertain + toMail > 0 &&

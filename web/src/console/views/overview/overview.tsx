@@ -38,6 +38,7 @@ const VIEW_BY_KIND: Readonly<Record<AttentionKind, string>> = {
   votes: 'tariffs',
   mails: 'billing',
   unsent: 'billing',
+  notices: 'bank',
   suspended: 'members',
   ties: 'ties',
   oldBackup: 'backups',

@@ -1,0 +1,33 @@
+// How recent the books' knowledge of payments is.
+import { formatDay } from '../../../bills/src/sharing/calendar.js';
+import { findToday } from '../register/community.js';
+import type { Register } from '../register/database.js';
+import { listOpenItems } from './openItems.js';
+
+/** An older statement does not show whether a member has paid. */
+export const MAX_STATEMENT_AGE_DAYS = 7;
+
+export interface StatementAge {
+  /** The last day that a statement covers; undefined before the first. */
+  readonly date: string | undefined;
+  readonly ageDays: number;
+  /** It is old or missing, and something is open that may have been paid since. */
+  readonly isDue: boolean;
+}
+
+/** A CSV export or a notification covers the days up to its last entry. */
+export const findStatementDay = (register: Register): number | undefined =>
+  register.get<{ day?: number }>(
+    `SELECT max(day) AS day FROM (SELECT max(lastDay) AS day FROM bank_statements
+       UNION ALL SELECT max(day) FROM bank_entries)`,
+  )?.day;
+
+export function readStatementAge(register: Register): StatementAge {
+  const day = findStatementDay(register);
+  const ageDays = day === undefined ? 0 : Math.max(0, findToday(register) - day);
+  const isOld = day === undefined || ageDays > MAX_STATEMENT_AGE_DAYS;
+  const mayBePaid = listOpenItems(register).some(
+    ({ cents, state }) => cents > 0n || state === 'inFile',
+  );
+  return { date: day === undefined ? day : formatDay(day), ageDays, isDue: isOld && mayBePaid };
+}

@@ -1,0 +1,50 @@
+// The letter of each document, and the payment plan that each member was last told
+// (docs/operators/invoices.md).
+import type { Letter } from '../../../bills/src/document/letter.js';
+import type { PlanPart } from '../../../bills/src/document/plan.js';
+import { readTaggedJson } from '../../../rpc/src/protocol/taggedJson.js';
+import type { Register } from '../register/database.js';
+import type { RegisterExtension } from '../register/extension.js';
+
+// Each document has a copy of its letter, because retention deletes documents one by one.
+// `lastEntry` is the newest ledger entry at the time. `means` and `dueDay` hold for a debt on a
+// document that asks for nothing itself. No file before `firstFile` executes a part of a plan.
+const FIRST_SCHEMA = `
+CREATE TABLE document_letters (
+  document TEXT PRIMARY KEY REFERENCES documents (number) ON DELETE CASCADE,
+  shownIn TEXT NOT NULL, means TEXT NOT NULL, dueDay INTEGER NOT NULL, lastEntry INTEGER NOT NULL,
+  firstFile INTEGER NOT NULL DEFAULT 0, data TEXT
+) STRICT;
+CREATE TABLE told_plans (
+  member INTEGER PRIMARY KEY REFERENCES members ON DELETE CASCADE, lastEntry INTEGER NOT NULL,
+  firstFile INTEGER NOT NULL, data TEXT NOT NULL
+) STRICT;
+`;
+
+export const LETTER_TABLES: RegisterExtension = { name: 'letters', migrations: [FIRST_SCHEMA] };
+
+/** Undefined for the documents of release 0.9.0 and earlier. */
+export function findLetter(register: Register, number: string): Letter | undefined {
+  const sql = 'SELECT data FROM document_letters WHERE document = ?';
+  const data = register.get<{ data?: string }>(sql, number)?.data;
+  return data === undefined ? undefined : (readTaggedJson(data) as Letter);
+}
+
+/** Undefined until the member has been given a letter or a notice. */
+export function findToldParts(register: Register, member: number): readonly PlanPart[] | undefined {
+  const row = register.get<{ data: string }>(
+    'SELECT data FROM told_plans WHERE member = ?',
+    member,
+  );
+  return row && (readTaggedJson(row.data) as Pick<Letter, 'parts'>).parts;
+}
+
+/** The members who have a letter in that run. */
+export function listAddressees(register: Register, run: number): Set<number> {
+  const sql = 'SELECT member FROM documents JOIN document_letters ON document = number';
+  const rows = register.all<{ member: number }>(`${sql} WHERE run = ?`, run);
+  return new Set(rows.map(({ member }) => member));
+}
+
+export const findLastEntry = (register: Register): number =>
+  register.get<{ id?: number }>('SELECT max(id) AS id FROM ledger_entries')?.id ?? 0;
