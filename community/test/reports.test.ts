@@ -24,7 +24,7 @@ import { settleItem } from '../src/ledger/post.js';
 import { eraseMember } from '../src/office/erase.js';
 import { openRegister } from '../src/office/openRegister.js';
 import type { Register } from '../src/register/database.js';
-import { exportMemberList } from '../src/register/exportList.js';
+import { exportMemberList } from '../src/office/exportList.js';
 import { mergeMembers } from '../src/importing/importMembers.js';
 import { readMemberList } from '../src/importing/memberList.js';
 import { DETAIL_NAMES, findMember, listMembers } from '../src/register/members.js';

@@ -12,7 +12,7 @@ import { listUnrecordedRuns, recordEarlierRuns } from '../../prepaid/energySums.
 import { fetchMarketHistory } from '../../prepaid/marketHistory.js';
 import { findLogo, findToday, readCommunity } from '../../register/community.js';
 import type { Register } from '../../register/database.js';
-import { exportMemberList } from '../../register/exportList.js';
+import { exportMemberList } from '../../office/exportList.js';
 import { findMember, type Member } from '../../register/members.js';
 import type { Office } from '../../register/office.js';
 import { readSetting } from '../../register/settingTable.js';

@@ -4,9 +4,9 @@ import { formatDay } from '../../../bills/src/sharing/calendar.js';
 import { csvText } from '../../../formats/src/files/csvOut.js';
 import { tablesMessages } from '../../../messages/generated/all/tables.js';
 import type { Language } from '../../../messages/generated/languages.js';
-import type { Register } from './database.js';
-import { DETAIL_NAMES, listMembers } from './members.js';
-import { listMemberPoints, type Point } from './points.js';
+import type { Register } from '../register/database.js';
+import { DETAIL_NAMES, listMembers } from '../register/members.js';
+import { listMemberPoints, type Point } from '../register/points.js';
 
 const PERCENT_DECIMALS = 4;
 const formatPercent = (ppm: bigint): string => `${printMinimal(ppm, PERCENT_DECIMALS)}%`;
