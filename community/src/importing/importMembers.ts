@@ -7,8 +7,8 @@ import { type Explanation, explain } from '../../../messages/src/explanation.js'
 import type { Register } from '../register/database.js';
 import { listEditedHolds, planHoldEdit } from '../register/editHolds.js';
 import { MAX_NAMESAKES } from '../register/limits.js';
-import { explainField } from '../register/memberFields.js';
-import type { Findings, ListEntry, ListedPoint, MemberList } from './memberList.js';
+import { explainField, HOLDER_PARTS } from '../register/memberFields.js';
+import type { Findings, ListEntry, ListedHolder, ListedPoint, MemberList } from './memberList.js';
 import {
   addMember,
   DETAIL_NAMES,
@@ -47,7 +47,7 @@ export interface MemberImport extends Findings {
 interface Person {
   readonly line: number;
   details: Partial<MemberDetails>;
-  holder?: string | undefined;
+  holder: ListedHolder;
   /** Of the row that gave the address. */
   addressCells: ListEntry['addressCells'];
   readonly points: (ListedPoint & { readonly line: number })[];
@@ -55,6 +55,11 @@ interface Person {
 
 const listDifferences = (a: Partial<MemberDetails>, b: Partial<MemberDetails>) =>
   DETAIL_NAMES.filter((name) => a[name] && b[name] && a[name] !== b[name]);
+
+const isSameHolder = (listed: ListedHolder, holder: ListedHolder): boolean =>
+  HOLDER_PARTS.every(
+    (part) => !listed[part] || normaliseName(listed[part]) === normaliseName(holder[part]),
+  );
 
 const identifyPoint = ({ id, direction }: ListedPoint): string =>
   `${direction} ${normalisePoint(id)}`;
@@ -116,16 +121,17 @@ function groupRows(
       warnings.push(explain('errors.members.nameDiffers', values));
     }
     if (person === undefined) {
-      person = { line, details, addressCells, points: [] };
+      person = { line, details, holder: {}, addressCells, points: [] };
       groups.set(key, [...alike, person]);
       people.push(person);
     }
     if (!person.details.address) person.addressCells = addressCells;
-    person.holder ??= entry.holder;
-    if (entry.holder && normaliseName(entry.holder) !== normaliseName(person.holder))
-      warnings.push(
-        explainInLine(line, explain('errors.members.otherHolder', { name: person.holder ?? '' })),
-      );
+    const holder = { ...entry.holder, ...person.holder };
+    if (isSameHolder(entry.holder, holder)) person.holder = holder;
+    else {
+      const name = holder.name ?? person.details.name ?? '';
+      warnings.push(explainInLine(line, explain('errors.members.otherHolder', { name })));
+    }
     person.details = { ...person.details, ...details };
     person.points.push(...points.map((point) => ({ ...point, line })));
   }
@@ -237,11 +243,17 @@ export function checkRegister(register: Register): Findings {
   };
 }
 
-/** The register's part of `applyList`. `changeHolder` returns whether the holder was another. */
+export interface HolderChange {
+  readonly isChanged: boolean;
+  /** Why a part of the listed holder is left out. */
+  readonly faults: readonly Explanation[];
+}
+
+/** The register's part of `applyList`. */
 export function mergeMembers(
   register: Register,
   list: MemberList,
-  changeHolder: (member: Member, name: string) => boolean = () => false,
+  changeHolder?: (member: Member, listed: ListedHolder) => HolderChange,
 ): MemberImport {
   const [warnings, errors] = [[...list.warnings, ...list.doubts], [...list.errors]];
   const omissions = new Omissions();
@@ -276,7 +288,9 @@ export function mergeMembers(
     const points = planPoints(register, person, member.id);
     for (const plan of points) plans.push(plan);
     const changes: string[] = old && points.length > 0 ? [...fields, 'points'] : fields;
-    if (person.holder && changeHolder(member, person.holder) && old) changes.push('holder');
+    const holder = changeHolder?.(member, person.holder);
+    if (holder?.isChanged && old) changes.push('holder');
+    for (const why of holder?.faults ?? []) warnings.push(explainInLine(line, why));
     const status = old === undefined ? 'new' : changes.length > 0 ? 'changed' : 'unchanged';
     return { number: member.number, name: member.name, status, changes };
   };

@@ -19,11 +19,15 @@ import {
 import { listDoubts } from './listDoubts.js';
 import {
   ACCOUNT,
+  createHolderReader,
   createPartReader,
   DIRECTIONS,
   FIELDS,
   type Field,
   type FieldReader,
+  HOLDER_COLUMNS,
+  HOLDER_PARTS,
+  type HolderPart,
   IBAN,
   LANGUAGE,
   MAIL,
@@ -47,13 +51,14 @@ import {
 import type { NewPoint } from '../register/points.js';
 
 export type ListedPoint = Omit<NewPoint, 'member' | 'row'>;
+export type ListedHolder = Partial<Record<HolderPart, string>>;
 
 /** One row. It has only the fields whose cells are filled. */
 export interface ListEntry {
   readonly line: number;
   readonly details: Partial<MemberDetails>;
   /** Of the bank account. */
-  readonly holder?: string | undefined;
+  readonly holder: ListedHolder;
   readonly points: readonly ListedPoint[];
   /** The filled cells of which the address is made. */
   readonly addressCells: ReadonlyMap<ListColumn, string>;
@@ -182,8 +187,16 @@ class RowReader implements Findings {
         return cell === '' ? [] : [[this.#findColumn(field), cell] as const];
       }),
     );
-    const holder = text('holder')?.replace(/\s+/g, ' ');
+    const holder = this.#readHolder(row);
     return { line: row.line, details, holder, points: this.#readPoints(row), addressCells };
+  }
+
+  #readHolder(row: Row): ListedHolder {
+    const read = (part: HolderPart): string | undefined =>
+      part === 'name'
+        ? this.#read(row, 'holder', TEXT, this.errors)?.replace(/\s+/g, ' ')
+        : this.#read(row, HOLDER_COLUMNS[part], createHolderReader(part), this.warnings);
+    return dropEmpty(Object.fromEntries(HOLDER_PARTS.map((part) => [part, read(part)])));
   }
 
   #readPoints(row: Row): ListedPoint[] {

@@ -60,7 +60,8 @@ export function requireMandate(register: Register, member: number): Mandate {
   throw new ExplainedError('NOT_FOUND', explain('errors.mandates.noMember'));
 }
 
-function checkHolder(given: Holder): Holder {
+/** Returns it with the country's code and a compact BIC. Throws USAGE. */
+export function checkHolder(given: Holder): Holder {
   const { street, postcode, town } = given;
   const holder = {
     ...given,

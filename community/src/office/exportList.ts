@@ -4,7 +4,9 @@ import { formatDay } from '../../../bills/src/sharing/calendar.js';
 import { csvText } from '../../../formats/src/files/csvOut.js';
 import { tablesMessages } from '../../../messages/generated/all/tables.js';
 import type { Language } from '../../../messages/generated/languages.js';
+import { findStoredHolder } from '../mandates/mandate.js';
 import type { Register } from '../register/database.js';
+import { HOLDER_COLUMNS, HOLDER_PARTS } from '../register/memberFields.js';
 import { DETAIL_NAMES, listMembers } from '../register/members.js';
 import { listMemberPoints, type Point } from '../register/points.js';
 
@@ -25,13 +27,21 @@ export function exportMemberList(register: Register, language: Language): string
     formatPercent(point.fractionPpm),
     String(point.rank),
   ];
-  const titles = [...DETAIL_NAMES, ...POINT_FIELDS].map((field) => memberColumns[field]);
+  // Programs may read the columns by their position, so new ones go to the end.
+  const fields = [
+    ...DETAIL_NAMES,
+    ...POINT_FIELDS,
+    ...HOLDER_PARTS.map((one) => HOLDER_COLUMNS[one]),
+  ];
+  const titles = fields.map((field) => memberColumns[field]);
   const rows = register.read(() =>
     listMembers(register).flatMap((member) => {
       const points = listMemberPoints(register, member.id);
+      const holder = findStoredHolder(register, member.id);
       return (points.length > 0 ? points : [undefined]).map((point) => [
         ...DETAIL_NAMES.map((name) => member[name]),
         ...(point === undefined ? POINT_FIELDS.map(() => '') : listPointCells(point)),
+        ...HOLDER_PARTS.map((part) => holder?.[part] ?? ''),
       ]);
     }),
   );

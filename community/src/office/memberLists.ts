@@ -3,14 +3,14 @@
 import { isDeepStrictEqual } from 'node:util';
 import { z } from 'zod';
 import { ExplainedError } from '../../../messages/src/explainedError.js';
-import { explain } from '../../../messages/src/explanation.js';
-import { saveHolder } from '../mandates/changes.js';
+import { type Explanation, explain } from '../../../messages/src/explanation.js';
+import { checkHolder, saveHolder } from '../mandates/changes.js';
 import { findStoredHolder, type Holder } from '../mandates/mandate.js';
 import { defineMeta, type Register } from '../register/database.js';
-import { type MemberImport, mergeMembers } from '../importing/importMembers.js';
+import { type HolderChange, type MemberImport, mergeMembers } from '../importing/importMembers.js';
 import { LAST_LIST_NAME } from '../importing/importTables.js';
 import { findLastClosedDay } from '../register/memberFacts.js';
-import type { MemberList } from '../importing/memberList.js';
+import { dropEmpty, type ListedHolder, type MemberList } from '../importing/memberList.js';
 import {
   findMember,
   listMembers,
@@ -59,22 +59,39 @@ function takeSnapshot(register: Register, { secret: _, ...details }: Member): Sn
 }
 
 /** Lists often repeat the member as the holder, also with the surname first. */
-function changeHolder(register: Register, member: Member, listed: string): boolean {
+function renameHolder(stored: Holder, member: Member, listed: string | undefined): Holder {
   const sortWords = (name: string): string => normaliseName(name).split(/[ ,]+/).sort().join();
-  const stored = findStoredHolder(register, member.id) ?? NO_HOLDER;
-  if (sortWords(listed) === sortWords(stored.name || member.name)) return false;
+  if (!listed || sortWords(listed) === sortWords(stored.name || member.name)) return stored;
   const name = sortWords(listed) === sortWords(member.name) ? '' : listed;
   // The stored address was the previous holder's.
-  saveHolder(register, member.id, { ...NO_HOLDER, name, bic: stored.bic });
-  return true;
+  return { ...NO_HOLDER, name, bic: stored.bic };
+}
+
+/** An address or a BIC that no bank would take is left out, and the rest is saved. */
+function changeHolder(register: Register, member: Member, listed: ListedHolder): HolderChange {
+  if (Object.keys(listed).length === 0) return { isChanged: false, faults: [] };
+  const { name, bic, ...address } = listed;
+  const stored = { ...(findStoredHolder(register, member.id) ?? NO_HOLDER) };
+  let holder = renameHolder(stored, member, name);
+  const faults: Explanation[] = [];
+  for (const part of [address, dropEmpty({ bic })])
+    try {
+      holder = checkHolder({ ...holder, ...part });
+    } catch (error) {
+      if (!(error instanceof ExplainedError)) throw error;
+      faults.push(explain('errors.members.holderLeftOut', { isBic: part !== address }));
+    }
+  const isChanged = !isDeepStrictEqual(holder, stored);
+  if (isChanged) saveHolder(register, member.id, holder);
+  return { isChanged, faults };
 }
 
 /** Call it inside `rehearse`, or inside `transact` and throw if there are errors. */
 export function applyList(register: Register, list: MemberList): MemberImport {
   const takeAll = (): Snapshot[] => listMembers(register).map((one) => takeSnapshot(register, one));
   const old = new Map(takeAll().map((snapshot) => [snapshot.details.id, snapshot]));
-  const result = mergeMembers(register, list, (member, name) =>
-    changeHolder(register, member, name),
+  const result = mergeMembers(register, list, (member, listed) =>
+    changeHolder(register, member, listed),
   );
   const changes = takeAll()
     .map((after) => ({ before: old.get(after.details.id), after }))

@@ -6,6 +6,15 @@ export const REGISTER_BUSY_MS = 60_000;
 export const BACKUP_BUSY_MS = 600_000;
 /** Characters in a name, an address or another field of a member. */
 export const MAX_FIELD_CHARS = 500;
+/** Characters in each part of an account's holder. Name and address are limited by ISO 20022. */
+export const MAX_HOLDER_CHARS = {
+  name: 70,
+  street: 70,
+  postcode: 16,
+  town: 35,
+  country: 60,
+  bic: 14,
+} as const;
 /** Size of a member list, bytes. */
 export const MAX_MEMBER_FILE_BYTES = 16 * 1024 * 1024;
 /** Rows and columns of a member list. */

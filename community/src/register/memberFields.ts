@@ -10,7 +10,7 @@ import { readIban } from '../../../formats/src/bank/iban.js';
 import { MAX_NUMBER_CHARS, splitPlainNumber } from '../../../formats/src/table/number.js';
 import { hasSeveralPoints } from '../../../formats/src/table/pointNumber.js';
 import { words } from '../../../formats/src/table/wordList.js';
-import { MAX_FIELD_CHARS, MAX_RANK } from './limits.js';
+import { MAX_FIELD_CHARS, MAX_HOLDER_CHARS, MAX_RANK } from './limits.js';
 import { VAT_STATUSES, type VatStatus } from './members.js';
 import { WHOLE_PPM } from './points.js';
 
@@ -33,6 +33,11 @@ const COLUMN_NAMES = {
   iban: 'iban',
   holder: `account holder, account owner, kontoinhaber, kontoinhaberin, abweichender kontoinhaber,
     titulaire du compte, rekeninghouder, titular de la cuenta, 账户持有人, 开户名`,
+  holderStreet: 'holder street, kontoinhaber straße, kontoinhaber strasse, 持有人街道',
+  holderPostcode: 'holder postcode, kontoinhaber plz, 持有人邮编',
+  holderTown: 'holder town, kontoinhaber ort, 持有人城市',
+  holderCountry: 'holder country, kontoinhaber land, 持有人国家',
+  holderBic: 'holder bic, kontoinhaber bic, 持有人 bic',
   mandate:
     'mandate, mandate reference, mandat, mandatsreferenz, sepa mandat, mandaat, rum, 扣款授权',
   mandateDate: `mandate date, mandatsdatum, mandat datum, datum des mandats, mandat vom,
@@ -63,6 +68,19 @@ export type Field = keyof typeof COLUMN_NAMES;
 export const FIELDS = Object.keys(COLUMN_NAMES) as readonly Field[];
 
 export const POINT_COLUMNS = ['point', 'consumptionPoint', 'generationPoint'] as const;
+
+/** The column for each part of a bank account's holder. */
+export const HOLDER_COLUMNS = {
+  name: 'holder',
+  street: 'holderStreet',
+  postcode: 'holderPostcode',
+  town: 'holderTown',
+  country: 'holderCountry',
+  bic: 'holderBic',
+} as const;
+
+export type HolderPart = keyof typeof HOLDER_COLUMNS;
+export const HOLDER_PARTS = Object.keys(HOLDER_COLUMNS) as readonly HolderPart[];
 
 export const PERCENT_SIGN = /%|(in )?(percent|prozent|procent)/i;
 
@@ -125,6 +143,15 @@ export const TEXT: FieldReader<string> = {
   expected: explain('errors.register.aText', { max: MAX_FIELD_CHARS }),
   read: (text) => (text.length > MAX_FIELD_CHARS || /[^\P{Cc}\n\t]/u.test(text) ? undefined : text),
 };
+
+/** Reads a part of a holder's address or the BIC, which a bank file takes as one short line. */
+export const createHolderReader = (part: HolderPart): FieldReader<string> => ({
+  expected: explain('errors.register.aText', { max: MAX_HOLDER_CHARS[part] }),
+  read(text) {
+    const line = text.replace(/\s+/g, ' ');
+    return line.length > MAX_HOLDER_CHARS[part] ? undefined : TEXT.read(line);
+  },
+});
 
 export const MAIL: FieldReader<string> = {
   expected: explain('errors.register.aMailAddress'),

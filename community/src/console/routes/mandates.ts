@@ -8,11 +8,11 @@ import {
   saveHolder,
 } from '../../mandates/changes.js';
 import { findLastDebitDay, findStoredHolder, listMandateEvents } from '../../mandates/mandate.js';
+import { MAX_HOLDER_CHARS } from '../../register/limits.js';
 import { defineAction, defineQuery } from '../route.js';
 import { memberId } from './fields.js';
 
 const ofMember = z.strictObject({ member: memberId });
-/** The lengths are those of ISO 20022. */
 const createText = (maxChars: number) =>
   z
     .string()
@@ -41,12 +41,12 @@ export const mandateRoutes = {
     summary: "Sets the holder of a member's bank account, where that is someone else.",
     scope: 'members',
     params: ofMember.extend({
-      name: createText(70),
-      street: createText(70),
-      postcode: createText(16),
-      town: createText(35),
-      country: createText(60),
-      bic: createText(14),
+      name: createText(MAX_HOLDER_CHARS.name),
+      street: createText(MAX_HOLDER_CHARS.street),
+      postcode: createText(MAX_HOLDER_CHARS.postcode),
+      town: createText(MAX_HOLDER_CHARS.town),
+      country: createText(MAX_HOLDER_CHARS.country),
+      bic: createText(MAX_HOLDER_CHARS.bic),
     }),
     describe,
     needsPassword: true,
