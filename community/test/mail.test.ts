@@ -103,6 +103,29 @@ test('a refused address stops no other mail, and is tried again', async (t) => {
   assert.deepEqual([got.length, listStates()], [2, 'mailed,mailed,mailed,print']);
 });
 
+test('both addresses get a mail, and one that is refused is reported', async (t) => {
+  const refusal = Object.assign(new Error('no such user'), { responseCode: 550 });
+  const recipients: string[] = [];
+  const { register, office, edit, got, listStates } = await start(t, {
+    onRcptTo: ({ address }, _, done) =>
+      done(address.startsWith('gone') ? refusal : void recipients.push(address)),
+  });
+  edit(1, { mail: 'one@example.org, partner@example.org' });
+  edit(2, { mail: 'gone@example.org, two@example.org' });
+  const { mailed, failed, error } = await sendRun(office, RUN);
+  assert.deepEqual(recipients, ['one@example.org', 'partner@example.org', 'two@example.org']);
+  assert.doesNotMatch(got[0]?.split('\r\n\r\n')[0] ?? '', /^Bcc/m);
+  assert.deepEqual([mailed, failed, listStates()], [2, 0, 'mailed,mailed,mailed,print']);
+  assert.match(error, /^gone@example.org: 550 no such user/);
+  assert.deepEqual(
+    listDocumentRows(register).map(({ mailReason }) => mailReason),
+    ['', '', '550', ''],
+  );
+  assert.equal((await sendRun(office, RUN)).mailed, 0, 'the other address gets no second mail');
+  edit(2, { mail: 'gone@example.org, gone.too@example.org' });
+  assert.equal((await resendDocument(office, '1-0002')).failed, 1);
+});
+
 test('the password goes only to its own server, encrypted, and is never shown', async (t) => {
   const { register, office, got, settings, listStates } = await start(t, {
     onAuth: ({ password }, _, done) =>

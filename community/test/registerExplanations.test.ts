@@ -40,7 +40,8 @@ test('the findings of a member list are worded for a command and for a page', (t
   const findings = [...warnings, ...errors];
   assert.deepEqual(findings.map(formatEnglish), [
     'column "column 7" is left out: 1 cell, in line 2',
-    'line 4: E-Mail "none": expected one mail address; it is left out',
+    'line 4: E-Mail "none": expected a mail address, or up to 5 with commas between them; ' +
+      'it is left out',
     'line 4: Ab "soon": expected an unambiguous date since 1970, such as 2026-04-01 (see --dates)',
     'lines 2 and 3: one member number with different name, mail',
     'line 4: metering point A (consumption) is already held on some of these days: give the ' +

@@ -3,7 +3,7 @@ import type { Register } from '../register/database.js';
 import { addErasedLayouts } from './erasedLayouts.js';
 import type { RegisterExtension } from '../register/extension.js';
 import { findLastClosedDay } from '../register/memberFacts.js';
-import type { Member } from '../register/members.js';
+import { listMailAddresses, type Member } from '../register/members.js';
 import { listMemberPoints, normalisePoint } from '../register/points.js';
 import {
   deleteSavedProfile,
@@ -69,7 +69,7 @@ function createMentionTest(register: Register, member: Member): (value: object) 
   const name = splitWords(member.name);
   const parts = name.filter(({ length }) => length >= MIN_NAME_PART_CHARS);
   const ids = listMemberPoints(register, member.id).flatMap(({ id }) => [id, normalisePoint(id)]);
-  const phrases = [member.name, member.mail, member.iban, ...ids]
+  const phrases = [member.name, ...listMailAddresses(member), member.iban, ...ids]
     .map((text) => join(splitWords(text)))
     .filter((phrase) => phrase.trim() !== '');
   return (value) =>

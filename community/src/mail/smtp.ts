@@ -3,8 +3,10 @@ import { ExplainedError } from '../../../messages/src/explainedError.js';
 import { explain } from '../../../messages/src/explanation.js';
 import type { Community } from '../register/community.js';
 import type { MailSettings } from '../register/mailSettings.js';
+import { listMailAddresses } from '../register/members.js';
 
 export interface Mail {
+  /** `address` may hold several, as a member's `mail` does. The name goes with the first. */
   readonly to: { readonly name: string; readonly address: string };
   readonly subject: string;
   readonly text: string;
@@ -13,6 +15,7 @@ export interface Mail {
 }
 
 export interface Delivery {
+  /** `mailed` with a reason: the server refused one of several addresses. */
   readonly state: 'mailed' | 'failed' | 'uncertain';
   /** An SMTP code or an error code. The server's own words may contain an address. */
   readonly reason: string;
@@ -29,6 +32,8 @@ export interface Mailer {
 interface SmtpError extends NodeJS.ErrnoException {
   readonly responseCode?: number;
   readonly command?: string;
+  readonly recipient?: string;
+  readonly response?: string;
 }
 
 const CONNECT_MS = 30_000;
@@ -49,6 +54,17 @@ function judgeFailure({ code, responseCode, command, syscall, message }: SmtpErr
     reason: String(responseCode ?? code ?? ''),
     canContinue: isCertain && isOfMail,
     message: toOneLine(message).slice(0, MAX_MESSAGE_CHARS),
+  };
+}
+
+/** A mail that one address has accepted has left, and a second attempt would repeat it there. */
+function judgeSuccess(refusals: readonly SmtpError[] = []): Delivery {
+  const complaints = refusals.map(({ recipient, response }) => `${recipient}: ${response}`);
+  return {
+    state: 'mailed',
+    reason: String(refusals[0]?.responseCode ?? refusals[0]?.code ?? ''),
+    canContinue: true,
+    message: toOneLine(complaints.join('; ')).slice(0, MAX_MESSAGE_CHARS),
   };
 }
 
@@ -85,9 +101,12 @@ export async function openMailer(settings: MailSettings, community: Community): 
   }
   async function send({ to, subject, text, html, pdfs }: Mail): Promise<Delivery> {
     try {
-      await transport.sendMail({
+      const { rejectedErrors } = await transport.sendMail({
         from: { name: toOneLine(community.name), address: settings.from },
-        to: { name: toOneLine(to.name), address: to.address },
+        to: listMailAddresses({ mail: to.address }).map((address, i) => ({
+          name: i === 0 ? toOneLine(to.name) : '',
+          address,
+        })),
         ...(community.mail !== '' && { replyTo: { name: '', address: community.mail } }),
         subject: toOneLine(subject),
         text,
@@ -99,7 +118,7 @@ export async function openMailer(settings: MailSettings, community: Community): 
           contentType: 'application/pdf',
         })),
       });
-      return { state: 'mailed', reason: '', canContinue: true, message: '' };
+      return judgeSuccess(rejectedErrors);
     } catch (error) {
       return judgeFailure(error as SmtpError);
     }

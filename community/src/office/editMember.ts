@@ -28,6 +28,7 @@ import {
   addMember,
   DETAIL_NAMES,
   findMemberByNumber,
+  listMailAddresses,
   listMembers,
   type Member,
   type MemberDetails,
@@ -64,7 +65,9 @@ export function listMatchingMembers(register: Register, text: string): Member[] 
   return listMembers(register).filter(
     ({ id, name, mail, account }) =>
       holders.has(id) ||
-      [name, mail, account].some((one) => one !== '' && normaliseName(one) === normaliseName(text)),
+      [name, account, ...listMailAddresses({ mail })].some(
+        (one) => one !== '' && normaliseName(one) === normaliseName(text),
+      ),
   );
 }
 

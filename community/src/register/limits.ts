@@ -6,6 +6,8 @@ export const REGISTER_BUSY_MS = 60_000;
 export const BACKUP_BUSY_MS = 600_000;
 /** Characters in a name, an address or another field of a member. */
 export const MAX_FIELD_CHARS = 500;
+/** Mail addresses of one member. */
+export const MAX_MAIL_ADDRESSES = 5;
 /** Characters in each part of an account's holder. Name and address are limited by ISO 20022. */
 export const MAX_HOLDER_CHARS = {
   name: 70,

@@ -10,7 +10,7 @@ import { readIban } from '../../../formats/src/bank/iban.js';
 import { MAX_NUMBER_CHARS, splitPlainNumber } from '../../../formats/src/table/number.js';
 import { hasSeveralPoints } from '../../../formats/src/table/pointNumber.js';
 import { words } from '../../../formats/src/table/wordList.js';
-import { MAX_FIELD_CHARS, MAX_HOLDER_CHARS, MAX_RANK } from './limits.js';
+import { MAX_FIELD_CHARS, MAX_HOLDER_CHARS, MAX_MAIL_ADDRESSES, MAX_RANK } from './limits.js';
 import { VAT_STATUSES, type VatStatus } from './members.js';
 import { WHOLE_PPM } from './points.js';
 
@@ -153,9 +153,23 @@ export const createHolderReader = (part: HolderPart): FieldReader<string> => ({
   },
 });
 
+const isMailAddress = (text: string): boolean => /^[^\s@]+@[^\s@]+\.[^\s@]+$/.test(text);
+
+/** Reads one address or several, and joins them as `listMailAddresses` expects. */
 export const MAIL: FieldReader<string> = {
-  expected: explain('errors.register.aMailAddress'),
-  read: (text) => (TEXT.read(text) && /^[^\s@]+@[^\s@]+\.[^\s@]+$/.test(text) ? text : undefined),
+  expected: explain('errors.register.aMailAddress', { max: MAX_MAIL_ADDRESSES }),
+  read(text) {
+    if (!TEXT.read(text)) return undefined;
+    const parts = text.split(/\s+\/\s+|[\s,;，；、]+/).filter(Boolean);
+    // A single address may contain a comma or a semicolon.
+    if (!parts.every(isMailAddress)) return isMailAddress(text) ? text : undefined;
+    const all = parts.filter(
+      (one, i) => parts.findIndex((other) => other.toLowerCase() === one.toLowerCase()) === i,
+    );
+    return all.length > 0 && all.length <= MAX_MAIL_ADDRESSES
+      ? TEXT.read(all.join(', '))
+      : undefined;
+  },
 };
 
 export const IBAN: FieldReader<string> = {

@@ -17,6 +17,7 @@ export interface MemberDetails {
   readonly name: string;
   /** Its lines are separated by line feeds. */
   readonly address: string;
+  /** Several addresses are joined by a comma and a space. */
   readonly mail: string;
   readonly iban: string;
   /** The reference of the direct debit mandate, and the day it was signed as YYYY-MM-DD. */
@@ -104,6 +105,9 @@ export function addMember(
     return { id, ...details, secret };
   });
 }
+
+export const listMailAddresses = ({ mail }: Pick<Member, 'mail'>): string[] =>
+  mail.split(', ').filter(Boolean);
 
 /** A new group or VAT status holds for the open days, unless it is recorded. Throws CONFLICT. */
 export function updateMember(register: Register, member: Member): void {

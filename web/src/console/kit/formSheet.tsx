@@ -29,13 +29,15 @@ interface InputProps {
   readonly name: string;
   readonly value?: string | undefined;
   readonly hint?: string | undefined;
-  readonly type?: 'text' | 'email' | 'date' | 'decimal';
+  readonly type?: 'text' | 'emails' | 'date' | 'decimal';
   readonly isRequired?: boolean;
 }
 
 export function Input(props: InputProps): JSX.Element {
   const { label, name, value = '', hint, type = 'text', isRequired = false } = props;
-  const kind: object = type === 'decimal' ? { inputMode: 'decimal' } : { type };
+  // A browser's own check of an email field refuses addresses with a semicolon between them.
+  const inputMode = type === 'emails' ? 'email' : type;
+  const kind: object = type === 'decimal' || type === 'emails' ? { inputMode } : { type };
   return (
     <Field label={label} hint={hint}>
       <input name={name} defaultValue={value} required={isRequired} autocomplete="off" {...kind} />

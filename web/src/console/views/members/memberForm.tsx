@@ -94,7 +94,7 @@ function DetailFields({ details }: { readonly details: Partial<Page['details']> 
       <div class="fields">
         <Input {...bind('name')} isRequired />
         <Input {...bind('number')} hint={isNew ? words().numberHint : ''} isRequired={!isNew} />
-        <Input {...bind('mail')} type="email" />
+        <Input {...bind('mail')} type="emails" hint={words().mailHint} />
         <Select {...bind('language')} options={{ '': words().usual, ...LANGUAGE_NAMES }} />
       </div>
       <Field label={fields.address}>
