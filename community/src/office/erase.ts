@@ -17,7 +17,7 @@ import { REGISTER_BUSY_MS } from '../register/limits.js';
 import { NEEDS_SCRUB_META } from '../register/settings.js';
 import { EXTENSIONS } from './extensions.js';
 import { listRefundObstacles } from './refundPeriod.js';
-import { listMembers, type Member } from '../register/members.js';
+import { listMailAddresses, listMembers, type Member } from '../register/members.js';
 import { listMemberPoints, normalisePoint } from '../register/points.js';
 import { listSavedProfiles } from '../importing/savedProfiles.js';
 import {
@@ -104,9 +104,12 @@ function findSources(register: Register, member: Member): Source[] {
       ...[normalisePoint(id), member.id],
     ) === undefined;
   const ids = listMemberPoints(register, member.id).map(({ id }) => id);
-  const texts = [member.name, member.iban, member.mail, ...ids.filter(isOwn)].filter(
-    (text) => text.length >= MIN_SEARCH_CHARS,
-  );
+  const texts = [
+    member.name,
+    member.iban,
+    ...listMailAddresses(member),
+    ...ids.filter(isOwn),
+  ].filter((text) => text.length >= MIN_SEARCH_CHARS);
   return listSources(register).filter((source) => {
     if (withValues.has(source.id) || texts.some((text) => source.name.includes(text))) return true;
     const path = locateSource(register, source.hash);
