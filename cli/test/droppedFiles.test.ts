@@ -3,7 +3,10 @@ import assert from 'node:assert/strict';
 import { readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { type TestContext, test } from 'node:test';
-import { findMandate } from '../../community/src/mandates/mandate.js';
+import { saveHolder } from '../../community/src/mandates/changes.js';
+import { findMandate, findStoredHolder } from '../../community/src/mandates/mandate.js';
+import { editMember, selectMember } from '../../community/src/office/editMember.js';
+import { exportMemberList } from '../../community/src/office/exportList.js';
 import { eraseMember } from '../../community/src/office/erase.js';
 import { importList, previewList } from '../../community/src/office/listUploads.js';
 import { describeLastList, withdrawList } from '../../community/src/office/memberLists.js';
@@ -18,6 +21,7 @@ import { listPoints } from '../../community/src/register/points.js';
 import { listSources } from '../../community/src/register/sources.js';
 import { findSourceFault } from '../../community/src/sharing/auditSources.js';
 import { locateProfiles } from '../../formats/src/table/profiles.js';
+import { LANGUAGES } from '../../messages/generated/languages.js';
 import { createCommunity, formatExport } from './importCommunity.js';
 import { searchFiles } from './registerFolder.js';
 import { changeSettings } from '../../community/src/register/settingTable.js';
@@ -54,6 +58,76 @@ test('a German Excel list names the account holder, without a warning', (t) => {
   assert.deepEqual([...holders, find('71').mandateDate], ['Verwaltung', 'Haus Ost', '2026-01-11']);
   assert.equal(preview('71;Haus Süd;Verwaltung;;').changesPayment, false);
   assert.equal(preview('71;Haus Süd;Verein;;').changesPayment, true);
+});
+
+function importCsv({ register, write }: ReturnType<typeof createCommunity>, text: string) {
+  const upload = { name: 'list.csv', path: write('list.csv', text) };
+  return importList(register, upload, { columns: [], mayChangePayment: true });
+}
+
+const HOLDER = { name: '=Pia', street: 'Weg 1', postcode: '03000', town: 'Bern', country: 'CH' };
+
+test('an exported list brings its account holders into another community', (t) => {
+  const own = createCommunity(t, { points: ['P1', 'P2', 'P3'] });
+  const holders = [{ ...HOLDER, bic: 'UBSWCHZH80A' }, { ...HOLDER, name: '', bic: '' }, undefined];
+  for (const [i, holder] of holders.entries()) if (holder) saveHolder(own.register, i + 1, holder);
+  for (const language of LANGUAGES) {
+    const list = exportMemberList(own.register, language);
+    const other = createCommunity(t, { points: [] });
+    assert.deepEqual(importCsv(other, list).warnings, []);
+    const copied = [1, 2, 3].map((id) => findStoredHolder(other.register, id));
+    assert.deepEqual(structuredClone(copied), holders);
+    assert.ok(importCsv(own, list).members.every(({ status }) => status === 'unchanged'));
+  }
+});
+
+test("a holder's address stays with the holder, and a wrong one is left out", (t) => {
+  const own = createCommunity(t);
+  const stored = { ...HOLDER, bic: '' };
+  saveHolder(own.register, 1, stored);
+  const titles = 'Member number,Name,Account holder,Holder town,Holder country,Holder BIC';
+  const apply = (cells: string) => {
+    const { warnings, changesPayment } = importCsv(own, `${titles}\nM1,Member 1,${cells}\n`);
+    return [{ ...findStoredHolder(own.register, 1) }, warnings.length, changesPayment];
+  };
+  assert.deepEqual(apply(',,Schweiz,'), [stored, 0, false]);
+  assert.deepEqual(apply(',,Nowhere,wrong'), [stored, 2, false]);
+  assert.deepEqual(apply(`,${'x'.repeat(36)},,`), [stored, 1, false]);
+  assert.deepEqual(apply(',Thun,,'), [{ ...stored, town: 'Thun' }, 0, true]);
+  const bare = { name: 'Kim', street: '', postcode: '', town: '', country: '', bic: '' };
+  assert.deepEqual(apply('Kim,Basel,,'), [bare, 1, true]);
+});
+
+test('a member has several mail addresses, from a list or a form', (t) => {
+  const own = createCommunity(t);
+  const { register } = own;
+  const both = 'kim@example.org, pia@example.org';
+  for (const mark of ['; ', ',', ' ', '\n', ' / ', '，', '; KIM@example.org;']) {
+    const cell = `"${both.replace(', ', mark)}"`;
+    assert.deepEqual(importCsv(own, `Member number,Name,Email\n9,Kim,${cell}\n`).warnings, []);
+    assert.equal(selectMember(register, 'pia@example.org').mail, both, mark);
+  }
+  const edit = (mail: string): string =>
+    editMember(register, { member: selectMember(register, '9'), pairs: [`mail=${mail}`] }).mail;
+  assert.equal(edit('a@example.org;b@example.org;'), 'a@example.org, b@example.org');
+  const many = [...'abcdef'].map((name) => `${name}@example.org`).join();
+  for (const wrong of ['a@example.org, b', 'a@example.org\nBcc: b@example.org', ';', many])
+    assert.throws(() => edit(wrong), { code: 'USAGE' }, wrong);
+  edit(both);
+  const rows = 'ts,point,direction,kwh\n2026-06-15T10:00Z,P1,consumption,1\n';
+  importData(register, [own.write('pia@example.org.csv', rows)]);
+  assert.equal(eraseMember(register, selectMember(register, '9'), true).sourceFiles, 1);
+});
+
+test('the code page of a Windows file is noted only until a profile reads it', (t) => {
+  const { register, write } = createCommunity(t);
+  const isNoted = (day: number, options = {}): boolean => {
+    const text = formatExport('Zeit;Zählpunkt;Verbrauch (kWh)', 'P1;1', `${day}.06.2026`);
+    const file = write(`${day}.csv`, Buffer.from(text, 'latin1'));
+    const { notes } = importData(register, [file], options).files[0] ?? assert.fail();
+    return notes.includes('not UTF-8: read as windows-1252');
+  };
+  assert.deepEqual([isNoted(15, { saveProfile: 'portal' }), isNoted(16)], [true, false]);
 });
 
 test('a cell with two metering points is never stored as one', (t) => {

@@ -324,7 +324,7 @@ test('reminders rise in level, and only for what the member should have paid', a
 test('a reminder is mailed once, and a refused one is not recorded', async (t) => {
   const bank = new BankAccount(t);
   const { register } = bank;
-  const mails = ['one@example.org', 'refused@example.org', ''];
+  const mails = ['one@example.org, partner@example.org', 'refused@example.org', ''];
   const members = mails.map((mail, n) => addPayer(register, n + 1, { mandate: '', mail }));
   close(
     register,
@@ -352,6 +352,7 @@ test('a reminder is mailed once, and a refused one is not recorded', async (t) =
   assert.equal(server.got.length, 1);
   const mail = (server.got[0] ?? '').replaceAll('=\r\n', '');
   assert.match(mail, /Subject: .*Payment reminder.*10\.00 EUR by 3 June 2025.*Reference: RF/s);
+  assert.match(mail, /^To: .*<one@example.org>,\s+partner@example.org/m);
   assert.match(mail, /filename=reminder-2025-05-20\.pdf/);
   recordPrinted(register, { isWithoutMail: true });
   assert.deepEqual(

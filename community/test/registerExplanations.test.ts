@@ -49,7 +49,8 @@ test('the findings of a member list are worded for a command and for a page', (t
   ]);
   assert.deepEqual(findings.map(formatGerman), [
     'Die Spalte „Spalte 7“ wird ausgelassen: 1 Zelle in Zeile 2.',
-    'Zeile 4: E-Mail „none“: Erwartet wird genau eine E-Mail-Adresse. Der Wert wird ausgelassen.',
+    'Zeile 4: E-Mail „none“: Erwartet wird eine E-Mail-Adresse oder bis zu 5, durch Kommas ' +
+      'getrennt. Der Wert wird ausgelassen.',
     'Zeile 4: Ab „soon“: Erwartet wird ein eindeutiges Datum ab 1970, etwa 2026-04-01 (siehe ' +
       '„Reihenfolge im Datum“).',
     'Die Zeilen 2 und 3 haben dieselbe Mitgliedsnummer, aber verschiedene Angaben bei ' +

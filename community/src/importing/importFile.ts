@@ -332,7 +332,11 @@ function judgeRereading(
 
 function listNotes(plan: Plan, findings: readonly Explanation[]): Explanation[] {
   const { file, known, kept, replaces } = plan;
-  const notes = [...file.notes, ...findings, ...plan.notes];
+  // A profile has recognised the file's titles, so the code page is no longer a guess.
+  const ofFile = file.notes.filter(
+    ({ reason }) => reason !== 'errors.files.readAsCodePage' || file.reading?.profile === undefined,
+  );
+  const notes = [...ofFile, ...findings, ...plan.notes];
   if (replaces !== undefined)
     notes.push(kept.size > 0 ? replaces : explain('errors.meterImport.earlierStays'));
   if (kept.size > 0 && known?.withdrawnMs !== undefined)
