@@ -47,7 +47,7 @@ function drawEnergy(sheet: Sheet, printing: Printing, statement: AnnualStatement
   drawMonths(sheet, language, statement);
 }
 
-function drawDocuments(sheet: Sheet, printing: Printing, statement: AnnualStatement): void {
+export function drawDocuments(sheet: Sheet, printing: Printing, statement: AnnualStatement): void {
   const { language, currency } = printing;
   const { pdf: words, energy } = reportsMessages[language];
   const { kinds } = tablesMessages[language].journal;
@@ -77,7 +77,7 @@ function drawDocuments(sheet: Sheet, printing: Printing, statement: AnnualStatem
   drawNote(sheet, words.documentsHint);
 }
 
-function drawAccount(sheet: Sheet, printing: Printing, statement: AnnualStatement): void {
+export function drawAccount(sheet: Sheet, printing: Printing, statement: AnnualStatement): void {
   const { language, currency } = printing;
   const words = reportsMessages[language].pdf;
   const { kinds } = tablesMessages[language].journal;
