@@ -53,7 +53,7 @@ export interface DocumentRow
   /** The document whose PDF shows this one too, and is sent in its place. */
   readonly shownIn: string | undefined;
   readonly mail: MailState;
-  /** Why a mail failed or is uncertain: an SMTP code such as 550, an error code, or `restored`. */
+  /** Why a mail or one address failed, or is uncertain: a code such as 550, or `restored`. */
   readonly mailReason: string;
   /** The highest level of a reminder that named it; 0 without one. */
   readonly reminderLevel: number;

@@ -70,9 +70,10 @@ const print =
 function Report({ report }: { readonly report: ResultOf<'reminders_send'> }): JSX.Element {
   const missed = report.failed + report.uncertain + report.left;
   return (
-    <p class={missed > 0 ? 'note alarm' : 'note'} role="status">
+    <p class={missed > 0 || report.error ? 'note alarm' : 'note'} role="status">
       {words().mailed({ n: report.mailed })}{' '}
       {missed > 0 && `${words().notMailed({ n: missed })} ${report.error}`}
+      {missed === 0 && report.error && `${words().addressRefused} ${report.error}`}
     </p>
   );
 }

@@ -39,7 +39,7 @@ function describeKind({ side, corrects, cancels, replaces }: DocumentRow): strin
 type Payment = Pick<Letter, 'state' | 'openCents' | 'grossCents'>;
 
 /** After a reissue or a set-off, what is open differs from the total, even in its sign. */
-const PaymentBadge = ({ state, openCents, grossCents }: Payment): JSX.Element => (
+export const PaymentBadge = ({ state, openCents, grossCents }: Payment): JSX.Element => (
   <>
     <Badge tone={TONES[state] ?? 'open'}>
       {words().states[openCents < 0n ? (grossCents > 0n ? 'credit' : 'toPayOut') : state]}
@@ -87,9 +87,12 @@ function PdfButton({
   );
 }
 
-const MailBadge = ({ mail }: Pick<Letter, 'mail'>): JSX.Element => (
-  <Badge tone={TONES[mail] ?? 'open'}>{words().mails[mail]}</Badge>
-);
+export const MailBadge = ({ mail, mailReason }: Pick<Letter, 'mail' | 'mailReason'>): JSX.Element =>
+  mail === 'mailed' && mailReason !== '' ? (
+    <Badge tone="alarm">{words().partlyMailed}</Badge>
+  ) : (
+    <Badge tone={TONES[mail] ?? 'open'}>{words().mails[mail]}</Badge>
+  );
 
 /** One member's documents, the newest first. Cancelled ones and their cancellations are folded. */
 export function DocumentList({ rows }: { readonly rows: readonly DocumentRow[] }): JSX.Element {

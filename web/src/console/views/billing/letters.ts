@@ -11,6 +11,7 @@ export interface Letter
     'member' | 'name' | 'grossCents' | 'openCents' | 'state' | 'mail' | 'reminderLevel'
   > {
   readonly documents: readonly DocumentRow[];
+  readonly mailReason: string;
 }
 
 export const isStanding = ({ cancels, cancelledBy }: DocumentRow): boolean =>

@@ -20,9 +20,10 @@ export function SendReport({
   if (report === undefined) return null;
   const missed = report.failed + report.uncertain + report.left;
   return (
-    <p class={missed > 0 ? 'note alarm' : 'note'} role="status">
+    <p class={missed > 0 || report.error ? 'note alarm' : 'note'} role="status">
       {words().mailed({ count: report.mailed })}{' '}
       {missed > 0 && `${words().notMailed({ count: missed })} ${report.error}`}
+      {missed === 0 && report.error && `${words().addressRefused} ${report.error}`}
     </p>
   );
 }
