@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { after, before, test } from 'node:test';
+import { extractText } from 'unpdf';
 import { zipSync } from 'fflate';
 import { listAuditEntries } from '../src/access/auditLog.js';
 import { type DayRows, formatRows } from '../../cli/test/sharingCommunity.js';
@@ -313,6 +314,29 @@ test('the upkeep stores the days that are missing', async () => {
   assert.deepEqual(await listStoredCorrections(), [1, 2, 4]);
 });
 
+async function checkReadableExport(id: number, secret: string): Promise<void> {
+  await site.call('mandate_save', { member: id, name: 'Pia', town: 'Bern', country: 'CH' });
+  await site.call('members_save', { id, details: { language: 'de' } });
+  const pdf = new Uint8Array(await site.download('members_export', { id, format: 'pdf' }));
+  const text = (await extractText(pdf, { mergePages: true })).text.replace(/\s+/g, ' ');
+  const { details, points } = await site.call('members_get', { id });
+  const documents = await site.call('billing_documents', { member: id });
+  assert.ok(points.length > 0 && documents.length > 0);
+  for (const part of [
+    'Ihre Daten',
+    `Mitgliedsnummer ${details.number}`,
+    'Kontoinhaber Pia Bern CH',
+    'Messwerte von 31 Tagen',
+    'Ihre abgerechnete Energie',
+    'Endsaldo',
+    '36 Monate',
+    ...points.map((point) => point.id),
+    ...documents.map(({ number }) => number),
+  ])
+    assert.ok(text.includes(part), `${part} is missing in: ${text}`);
+  assert.ok(!text.includes(secret) && !text.includes('Member 2'));
+}
+
 test("a member's link, supplier, export and erasure", async () => {
   const id = 1;
   const { url, expiresMs } = await site.call('members_issueLink', { id });
@@ -326,6 +350,7 @@ test("a member's link, supplier, export and erasure", async () => {
   assert.deepEqual([bare.linkExpiresMs, bare.supplier], [undefined, undefined]);
   const exported = JSON.parse(String(await site.download('members_export', { id })));
   assert.equal(exported.member.name, ODD_NAME);
+  await checkReadableExport(id, exported.member.secret);
   assert.equal((await site.call('members_previewErasure', { id })).days, 31);
   await assert.rejects(site.call('members_erase', { id }), { code: 'NOT_READY' });
   assert.deepEqual(await listStoredCorrections(), [id, 2, 4]);

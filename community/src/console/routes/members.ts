@@ -294,13 +294,25 @@ const registerRoutes = {
     summary: 'Exports all that the register holds about a member.',
     scope: 'members',
     isStable: true,
-    params: one,
+    params: one.extend({
+      format: z
+        .enum(['json', 'pdf'])
+        .default('json')
+        .describe("The PDF is in the member's language, without interval values and the secret."),
+    }),
     isLong: true,
     // The export holds the member's secret.
     needsPassword: true,
     describe: describeOne,
-    run({ register }, params) {
-      const json = JSON.stringify(exportMember(register, requireMember(register, params.id)));
+    async run({ register, client }, params) {
+      const member = requireMember(register, params.id);
+      if (params.format === 'pdf') {
+        // The libraries and fonts are loaded only by a thread that prints.
+        const { createMemberPdf } = await import('../../office/exportMemberPdf.js');
+        const pdf = await createMemberPdf({ register, client }, member);
+        return new Download(`member-${params.id}.pdf`, 'application/pdf', pdf);
+      }
+      const json = JSON.stringify(exportMember(register, member));
       return new Download(`member-${params.id}.json`, 'application/json', Buffer.from(`${json}\n`));
     },
   }),
