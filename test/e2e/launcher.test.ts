@@ -303,6 +303,24 @@ step(
   noBrowser,
 );
 
+step(
+  "an invitation from http://localhost has the launcher's encrypted address",
+  async () => {
+    // The launcher learns its address from a browser that is signed in on another device.
+    const host = `192.0.2.7:${centre.port}`;
+    await centre.call('state', {}, { headers: { host, origin: `https://${host}` } });
+    const page = await openPage();
+    await page.addInitScript(site.signInScript);
+    await page.goto(`http://localhost:${centre.port}/console/#/access`);
+    await page.getByRole('button', { name: 'Invite an auditor' }).click();
+    const link = new URL(await page.getByRole('dialog').locator('code').innerText());
+    assert.equal(link.origin, `https://${host}`);
+    await page.getByText('This link opens only in your own network').waitFor();
+    await page.close();
+  },
+  noBrowser,
+);
+
 step('after three sudden ends the page says so, and a clean stop forgets them', async () => {
   // The present run does not count if it has lasted five minutes.
   for (let i = 0; i < 4 && (await home.call('state')).problem === undefined; i++) {

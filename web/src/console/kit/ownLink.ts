@@ -5,6 +5,9 @@ import { connection } from './api.js';
 const findPageOrigin = (): string | undefined =>
   location.protocol === 'https:' && location.pathname === '/console/' ? location.origin : undefined;
 
+const isLoopback = (url: string): boolean =>
+  /^(localhost|127\.0\.0\.1|\[::1\])$/.test(new URL(url).hostname);
+
 /** Without a public address, the server names its loopback port. */
 export function rebaseLink(link: string, origin: string | undefined = findPageOrigin()): string {
   const { hostname, pathname, hash } = new URL(link);
@@ -28,12 +31,25 @@ async function fetchLauncherHeader(name: string): Promise<string | null> {
 /** Asks `busbar run`, because an operator at its own machine uses an address that others cannot. */
 export async function fetchOwnAddress(): Promise<OwnAddress> {
   const origin = findPageOrigin();
-  const isLoopback = /^(localhost|127\.0\.0\.1|\[::1\])$/.test(location.hostname);
-  if (origin !== undefined && !isLoopback) return { kind: 'network', origin };
+  if (origin !== undefined && !isLoopback(origin)) return { kind: 'network', origin };
   const address = await fetchLauncherHeader('busbar-launcher');
   if (address?.startsWith('https:')) return { kind: 'network', origin: decodeURI(address) };
   if (address === 'unknown') return { kind: 'container', origin: location.origin };
   return { kind: 'local', origin };
+}
+
+export interface SharedLink {
+  readonly url: string;
+  /** Who can open it. With `container`, as with `local`, only this computer can. */
+  readonly reach: OwnAddress['kind'] | 'public';
+}
+
+/** Gives a link for another person the address that reaches furthest. */
+export async function shareLink(link: string): Promise<SharedLink> {
+  if (!isLoopback(link)) return { url: link, reach: 'public' };
+  const { kind, origin } = await fetchOwnAddress();
+  const url = rebaseLink(link, origin);
+  return { url, reach: kind === 'network' && isLoopback(url) ? 'local' : kind };
 }
 
 /** Where a proxy probably reaches the pages; empty if only the operator can know. */

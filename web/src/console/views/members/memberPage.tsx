@@ -12,7 +12,8 @@ import { call, download } from '../../kit/api.js';
 import { Heading } from '../../kit/controls.js';
 import { formatDate, formatTime } from '../../kit/format.js';
 import { useAction, useQuery } from '../../kit/hooks.js';
-import { fetchOwnAddress, rebaseLink } from '../../kit/ownLink.js';
+import { LinkReach } from '../../kit/linkReach.js';
+import { type SharedLink, shareLink } from '../../kit/ownLink.js';
 import { Notice } from '../../kit/notice.js';
 import { session } from '../../kit/session.js';
 import { FreeLines } from '../fees/freeLines.js';
@@ -138,17 +139,15 @@ function Points({ points }: Pick<Page, 'points'>): JSX.Element {
 
 function PersonalLink({ page: { id, linkExpiresMs } }: Pick<PartProps, 'page'>): JSX.Element {
   const action = useAction();
-  const [url, setUrl] = useState('');
+  const [link, setLink] = useState<SharedLink>();
+  const url = link?.url ?? '';
   const [isCopied, setCopied] = useState(false);
-  const show = (next: string): void => {
-    setUrl(next);
+  const show = (next?: SharedLink): void => {
+    setLink(next);
     setCopied(false);
   };
-  const issue = async () => {
-    const { origin } = await fetchOwnAddress();
-    show(rebaseLink((await call('members_issueLink', { id })).url, origin));
-  };
-  const revoke = () => call('members_revokeLink', { id }).then(() => show(''));
+  const issue = async () => show(await shareLink((await call('members_issueLink', { id })).url));
+  const revoke = () => call('members_revokeLink', { id }).then(() => show());
   const copy = () => navigator.clipboard.writeText(url).then(() => setCopied(true));
   const hasLink = linkExpiresMs !== undefined;
   return (
@@ -156,9 +155,10 @@ function PersonalLink({ page: { id, linkExpiresMs } }: Pick<PartProps, 'page'>):
       <p class="quiet">
         {words().linkHint} {hasLink && words().valid({ time: formatTime(linkExpiresMs) })}
       </p>
-      {url && (
+      {link && (
         <div class="handover">
-          <QrCode text={url} label={words().link} />
+          <LinkReach reach={link.reach} />
+          {['public', 'network'].includes(link.reach) && <QrCode text={url} label={words().link} />}
           <input
             readOnly
             aria-label={words().link}
@@ -189,12 +189,14 @@ function PersonalLink({ page: { id, linkExpiresMs } }: Pick<PartProps, 'page'>):
 
 function Privacy({ page: { id }, open }: PartProps): JSX.Element {
   const action = useAction();
-  const save = () => action.run(() => download('members_export', { id }));
+  const save = (format: 'pdf' | 'json') => () =>
+    action.run(() => download('members_export', { id, format }));
   return (
     <Section title={words().privacy}>
       <p class="quiet">{words().exportHint}</p>
       <div class="actions">
-        <SoftButton text={words().export} onClick={save} />
+        <SoftButton text={words().exportPdf} onClick={save('pdf')} />
+        <SoftButton text={words().export} onClick={save('json')} />
         <SoftButton text={sheetWords().erase} onClick={() => open('erase')} />
       </div>
       <Notice of={action} />

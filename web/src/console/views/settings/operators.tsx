@@ -5,7 +5,8 @@ import { Section } from '../../../kit/section.js';
 import { Sheet } from '../../../kit/sheet.js';
 import { call, type ResultOf } from '../../kit/api.js';
 import { useAction } from '../../kit/hooks.js';
-import { rebaseLink } from '../../kit/ownLink.js';
+import { LinkReach } from '../../kit/linkReach.js';
+import { type SharedLink, shareLink } from '../../kit/ownLink.js';
 import { Notice } from '../../kit/notice.js';
 import { session } from '../../kit/session.js';
 import { Command } from '../neighbours/invite.js';
@@ -15,7 +16,7 @@ type Props = Pick<ResultOf<'settings_get'>, 'operators' | 'auditors' | 'invitati
 
 export function Operators({ operators, auditors, invitations }: Props): JSX.Element {
   const action = useAction();
-  const [link, setLink] = useState<string>();
+  const [link, setLink] = useState<SharedLink>();
   const renderButton = (label: string, work: () => Promise<unknown>): JSX.Element => (
     <button
       key={label}
@@ -55,15 +56,16 @@ export function Operators({ operators, auditors, invitations }: Props): JSX.Elem
       <div class="actions save">
         {(['treasurer', 'auditor'] as const).map((role) =>
           renderButton(words().invite[role], async () =>
-            setLink(rebaseLink((await call('settings_invite', { role })).link)),
+            setLink(await shareLink((await call('settings_invite', { role })).link)),
           ),
         )}
       </div>
       <Notice of={action} />
       {link !== undefined && (
         <Sheet title={words().invitation} onClose={() => setLink(undefined)} staysOpen>
-          <p>{link.startsWith('https:') ? words().sendLink : words().openLinkHere}</p>
-          <Command text={link} />
+          <p>{words().sendLink}</p>
+          <Command text={link.url} />
+          <LinkReach reach={link.reach} />
         </Sheet>
       )}
     </Section>
