@@ -471,7 +471,7 @@ step('an auditor reads the energy, the reports and the journal, and changes noth
 
   assert.equal(await ui.page.getByLabel(/bank statement/).count(), 0);
   await openMember(nameMember(1));
-  await see('Account statement');
+  await see('Show all (4)', findSection('Invoices'));
   await ui.page.getByRole('button', { name: 'Annual statement' }).waitFor();
   await checkFit('member after a year');
   await seeFigure('Direct debits', 'active');

@@ -12,7 +12,7 @@ import { Notice } from '../../kit/notice.js';
 
 const words = selectWords(consolePart, 'membersAccount');
 
-const FIRST_ROWS = 8;
+const FIRST_ROWS = 4;
 
 const Entry = ({ text, date, bankDate, item }: ResultOf<'ledger_account'>[number]): JSX.Element => (
   <>
