@@ -48,6 +48,7 @@ export function Input(props: InputProps): JSX.Element {
 interface SelectProps extends Pick<InputProps, 'label' | 'name' | 'value' | 'hint' | 'isRequired'> {
   /** The text of each value. */
   readonly options: Readonly<Record<string, string>>;
+  readonly onChange?: (value: string) => void;
 }
 
 /** A required one begins empty, so that nobody submits its first option by mistake. */
@@ -58,9 +59,14 @@ export const Select = ({
   hint,
   options,
   isRequired = false,
+  onChange,
 }: SelectProps): JSX.Element => (
   <Field label={label} hint={hint}>
-    <select name={name} required={isRequired}>
+    <select
+      name={name}
+      required={isRequired}
+      onChange={({ currentTarget }) => onChange?.(currentTarget.value)}
+    >
       {isRequired && <option value="">–</option>}
       {Object.entries(options).map(([option, text]) => (
         <option key={option} value={option} selected={option === value}>

@@ -9,6 +9,7 @@ import { formatDate } from '../../kit/format.js';
 import { FormSheet, Input, readDecimal, Select, type Values } from '../../kit/formSheet.js';
 import { useQuery } from '../../kit/hooks.js';
 import { Notice } from '../../kit/notice.js';
+import { session } from '../../kit/session.js';
 import { readSigned, writeSigned, writeCents } from '../../kit/signed.js';
 import { PERCENT_DECIMALS } from '../tariffs/tariffTable.js';
 import { describeFee, type Fee, feeWords } from './words.js';
@@ -38,8 +39,18 @@ const saveFee = (values: Values, id: number | undefined) =>
     until: values.until || undefined,
   });
 
+/** Parts of a year or month count by days, so a fee from a later day would be an odd amount. */
+function proposeFirstDay({ firstOpenDay, closedUntil }: SheetProps['list'], per: string): string {
+  if (per === 'month' && closedUntil === undefined) return `${firstOpenDay.slice(0, 7)}-01`;
+  if (per !== 'year') return firstOpenDay;
+  // In January, December may still be open, and its year must not be charged in arrears.
+  const today = session.value?.today ?? '';
+  return `${(today > firstOpenDay ? today : firstOpenDay).slice(0, 4)}-01-01`;
+}
+
 function FeeSheet({ list, fee, onClose }: SheetProps): JSX.Element {
   const words = feeWords();
+  const [per, setPer] = useState<string>(fee?.per ?? 'year');
   const names = [...new Set([...list.groups, fee?.group ?? ''])].filter(Boolean);
   const groups = Object.fromEntries([['', words.allGroups], ...names.map((name) => [name, name])]);
   return (
@@ -67,7 +78,7 @@ function FeeSheet({ list, fee, onClose }: SheetProps): JSX.Element {
           type="decimal"
           value={fee && writeSigned(fee.vatPpm, PERCENT_DECIMALS)}
         />
-        <Select label={words.period} name="per" value={fee?.per ?? 'year'} options={words.per} />
+        <Select label={words.period} name="per" value={per} options={words.per} onChange={setPer} />
         <Select label={words.counted} name="each" value={fee?.each} options={words.each} />
         <Select label={words.payers} name="members" value={fee?.members} options={words.members} />
         {(names.length > 1 || fee?.group) && (
@@ -77,7 +88,7 @@ function FeeSheet({ list, fee, onClose }: SheetProps): JSX.Element {
           label={words.from}
           name="from"
           type="date"
-          value={fee?.from ?? list.firstOpenDay}
+          value={fee?.from ?? proposeFirstDay(list, per)}
           isRequired
         />
         <Input label={words.until} name="until" type="date" value={fee?.until} />
