@@ -209,9 +209,37 @@ step('the second month: a late correction, and a member who moves out', async ()
   assert.equal(sumCents(retry, RETURNED), files.computeCents(RETURNED, 30));
 });
 
+step('a record folds documents, a fee begins in January, a phone has the list first', async () => {
+  await openMember(files.nameMember(CORRECTED));
+  const [invoices, pdf] = [ui.findSection('Invoices'), { name: /\.pdf$/ }];
+  await invoices.locator('summary').nth(1).waitFor();
+  assert.equal(await invoices.getByRole('button').count(), 0);
+  await invoices.locator('summary').last().click();
+  assert.equal(await invoices.getByRole('button', pdf).count(), 1);
+  assert.match(String(await save('Export as PDF')), /^%PDF/);
+
+  await goTo('Prices');
+  await press('Add a fee');
+  const from = page.getByLabel('Holds from');
+  assert.match(await from.inputValue(), /^\d{4}-01-01$/);
+  await ui.fill({ Charged: 'month' });
+  assert.equal(await from.inputValue(), `${files.YEAR}-06-01`);
+  await ui.fill({ 'Holds from': '2031-02-03', Charged: 'year' });
+  assert.equal(await from.inputValue(), '2031-02-03');
+  await press('Cancel');
+
+  await goTo('Bank');
+  await page.setViewportSize({ width: 390, height: 900 });
+  const list = await page.getByRole('button', { name: 'Open items' }).boundingBox();
+  assert.ok(Number(list?.y) < Number((await ui.findSection('From the bank').boundingBox())?.y));
+  await page.setViewportSize({ width: 1280, height: 900 });
+});
+
 step("a member's link opens their page, until it is revoked", async () => {
   await openMember(files.MARKUP_NAME);
   await press(/^(Show|Create) link$/);
+  await see('This link opens only on the computer that runs Busbar.');
+  assert.equal(await page.locator('.handover svg').count(), 0, 'no phone could use a QR code');
   const own = await ui.open(
     browser,
     await page.getByRole('textbox', { name: 'Personal link' }).inputValue(),
