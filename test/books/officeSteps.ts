@@ -212,6 +212,7 @@ export const RARE_STEPS: Record<string, Step> = {
     const asked = { ...days, acceptsObstacles: needsConsent };
     await site.call('reports_annual', { ...asked, language: 'de' });
     await site.call('reports_statement', { ...asked, member });
+    await site.call('members_export', { id: member, format: 'pdf' });
     if (books.model.lastDay >= books.model.firstDay) await site.call('reports_statements', asked);
   },
 };

@@ -197,7 +197,6 @@ async function erase(books: SharingBooks, random: Random): Promise<void> {
   );
   if (isPending) assert.notDeepEqual(obstacles, [], 'an erasure waits for a pending correction');
   await site.call('members_export', { id: payer.id });
-  await site.call('members_export', { id: payer.id, format: 'pdf' });
   await site.call('members_erase', { id: payer.id, force: true });
   payer.isErased = true;
   model.holds = model.holds.filter(({ member }) => member !== payer.id);
