@@ -6,30 +6,26 @@ import { decideVerdict } from '../../bills/src/document/verify.js';
 import { knownGenesis } from '../../bills/src/statement/known.js';
 import { FLAT_TARIFF } from '../../cli/test/sharingCommunity.js';
 import { readTariffFile } from '../../formats/src/prices/tariffFile.js';
-import { mailServer } from '../../home/test/alertServers.js';
 import { importStatement } from '../src/bank/importStatement.js';
 import { createDebitFile, createPayoutFile } from '../src/bank/sepa.js';
 import { openPrinter } from '../src/billing/printable.js';
 import { reissueDocuments } from '../src/billing/reissue.js';
 import { previewBilling } from '../src/billing/runs.js';
-import { sealDocuments } from '../src/billing/seals.js';
 import { verifyPdf } from '../src/invoicePdf/redraw.js';
 import { renderPdf } from '../src/invoicePdf/render.js';
 import { findDocument } from '../src/invoices/documents.js';
-import { releaseHeld } from '../src/invoices/held.js';
 import { listNoticeRows, sendNotices } from '../src/mail/notices.js';
-import { sendRun } from '../src/mail/send.js';
 import { readOwnBalance } from '../src/memberPage/balance.js';
 import { writeCommunity } from '../src/register/community.js';
-import { writeMailSettings } from '../src/register/mailSettings.js';
 import { findMember } from '../src/register/members.js';
 import { changeSettings } from '../src/register/settingTable.js';
 import { publishTariff } from '../src/sharing/publishPrices.js';
 import { setUpSharing } from '../src/sharing/setUp.js';
 import { createIban } from './bankAccount.js';
 import { startCommunity } from './billedCommunity.js';
+import { openMailbox } from './mailbox.js';
 import { MockBank } from './mockBank.js';
-import { readAccount, readAnnouncements, readMail, readPdfText } from './readLetters.js';
+import { readAccount, readAnnouncements } from './readLetters.js';
 
 const [ANNA, BEN, CLARA, ROOF] = [1, 2, 3, 4];
 const POINTS = ['annaC', 'benC', 'claraC', 'roofG'];
@@ -56,11 +52,7 @@ async function start(t: TestContext) {
     const mandate = id <= BEN && { mandate: `M-${id}`, mandateDate: '2025-01-01' };
     edit(id, { mail: `m${id}@example.org`, iban: id === CLARA ? '' : createIban(id), ...mandate });
   }
-  const server = await mailServer({ authOptional: true, disableReverseLookup: true });
-  t.after(() => server.stop());
-  const port = Number(server.address.split(':')[1]);
-  const account = { user: '', allowSelfSigned: false, from: 'office@example.org' };
-  writeMailSettings(register, { host: '127.0.0.1', port, security: 'none', ...account });
+  const { receive, send } = await openMailbox(t, office);
   const deliver = (day: string, kwh: readonly number[], version?: string) =>
     community.import(
       ...POINTS.map((point, i) => ({
@@ -70,21 +62,6 @@ async function start(t: TestContext) {
         ...(version && { version }),
       })),
     );
-  async function receive() {
-    const mails = await Promise.all(server.got.splice(0).map(readMail));
-    return new Map(mails.map((mail) => [Number(/m(\d+)@/.exec(`${mail.to}`)?.[1]), mail]));
-  }
-  async function send(run: number) {
-    await sealDocuments(office);
-    releaseHeld(register);
-    await sendRun(office, { run });
-    const mails = await receive();
-    return async (member: number) => {
-      const { text, pdfs } = mails.get(member) ?? assert.fail(`no mail to ${member}`);
-      const [{ bytes } = assert.fail()] = pdfs;
-      return { text, pdfs, page: await readPdfText(bytes) };
-    };
-  }
   deliver('2025-11-30', [40, 40, 20, 100]);
   await community.close('2025-11-30');
   return {

@@ -19,7 +19,7 @@ import { findBarriers } from './everyView.js';
 import { Installed } from './installed.js';
 import { hasCaddy, startCaddy } from './tlsProxy.js';
 
-const [CORRECTED, LEAVER, RETURNED] = [7, 8, 9];
+const [CORRECTED, LEAVER, RETURNED, REVOKING] = [7, 8, 9, 10];
 
 const installed = new Installed();
 const processes: ChildProcess[] = [];
@@ -70,6 +70,7 @@ const findRow = (n: number) => ui.findRow(files.nameMember(n));
 async function billMonth(month: string): Promise<files.Transfer[]> {
   await press('Show the preview');
   await findRow(1).waitFor();
+  if (month === 'May') await see(/^The run before .*: members paid/);
   await findBarriers(page, 'the preview');
   await press(`Close ${month} ${files.YEAR}`);
   await press(/^Send \d+ by email$/);
@@ -137,6 +138,7 @@ step('the first month: from the one-time link to invoices and a debit file', asy
   await importReport('april.csv', files.formatReport(`${files.YEAR}-04-01`, 30));
   await goTo('Invoices');
   await see('30 of 30 days are complete.');
+  await see('No bank statement has been read yet.');
   const debit = await billMonth('April');
   april = { debit, payout: files.listTransfers(String(await save('Create payout file'))) };
 
@@ -203,10 +205,37 @@ step('the second month: a late correction, and a member who moves out', async ()
   const successor = page.getByRole('row').filter({ hasText: 'Member 21' });
   await see(`€${(files.computeCents(LEAVER, 21) / 100).toFixed(2)}`, successor);
 
+  const both = files.computeCents(RETURNED, 30) + files.computeCents(RETURNED, 31);
+  assert.equal(sumCents(debit, RETURNED), both, 'the letter has announced the returned debit too');
+});
+
+step('a reissue asks about the waiting file, and a dropped debit is told', async () => {
+  await press(files.nameMember(REVOKING));
+  await press(/^Reissue /);
+  await ui.fill({ Reason: 'Wrong address' });
+  await see(/^The debit file of .* holds these documents/);
+  assert.equal(await page.locator('dialog form:invalid').count(), 1, 'there is no default');
+  await findBarriers(page, 'the question about the file');
+  await page.getByLabel(/^Yes: I have not uploaded it/).check();
+  await press('Cancel and reissue');
+  await see(/^2 documents were issued/);
+  await page.keyboard.press('Escape');
+  await press('Send 1 by email');
+  await see(/Emails sent: 1\b/);
+
+  await openMember(files.nameMember(REVOKING));
+  await press('Revoke mandate');
+  await ui.seeFigure('Direct debits', 'revoked');
+  await goTo('Overview');
+  await see('Members who must be told of a changed payment: 1');
   await goTo('Bank');
+  await page.locator('.bank-notices summary').click();
+  await see(/Please transfer/);
   await see('Returned before and now tried again: 1.');
-  const retry = files.listTransfers(String(await save('Create debit file')));
-  assert.equal(sumCents(retry, RETURNED), files.computeCents(RETURNED, 30));
+  const before = recipients.length;
+  const again = files.listTransfers(String(await save('Create debit file')));
+  assert.deepEqual([sumCents(again, REVOKING), recipients.length - before], [0, 1]);
+  await page.locator('.bank-notices').waitFor({ state: 'detached' });
 });
 
 step('a record folds documents, a fee begins in January, a phone has the list first', async () => {

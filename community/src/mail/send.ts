@@ -74,13 +74,18 @@ function watchPlans(register: Register): Sending['readPlan'] {
   };
 }
 
+const rankPage = ({ letter, document }: Printable): number =>
+  letter?.documents.findIndex(({ number }) => number === document.number) ?? 0;
+
 /** Undefined if another sending, or an edit, came first. */
 async function mailMember(sending: Sending, documents: readonly StoredDocument[]) {
   const { register, publicUrl } = sending.office;
   const [pages, pdfs] = [[] as Printable[], [] as PdfFile[]];
   for (const stored of selectOwnPdfs(register, documents))
     pages.push(await sending.printer.load(stored));
-  for (const page of pages) pdfs.push(await renderFile(page));
+  // A mail program opens the first attachment, so that has the account.
+  for (const page of [...pages].sort((a, b) => rankPage(a) - rankPage(b)))
+    pdfs.push(await renderFile(page));
   const claim = register.transact(() => {
     const member = findMember(register, documents[0]?.member ?? 0);
     if (!member?.mail || !documents.every(sending.isDue)) return undefined;
