@@ -216,7 +216,7 @@ step('a reissue asks about the waiting file, and a dropped debit is told', async
   await see(/^The debit file of .* holds these documents/);
   assert.equal(await page.locator('dialog form:invalid').count(), 1, 'there is no default');
   await findBarriers(page, 'the question about the file');
-  await page.getByLabel(/^Yes: I have not uploaded it/).check();
+  await page.getByLabel(/Yes: I have not uploaded it/).check();
   await press('Cancel and reissue');
   await see(/^2 documents were issued/);
   await page.keyboard.press('Escape');
