@@ -60,6 +60,9 @@ install_programs() {
   # The shipped alert rules are tested in a real Prometheus.
   command -v prometheus >/dev/null || install_packages prometheus ||
     declare_missing prometheus "prometheus could not be installed: its test is skipped"
+  # The exported journal is added up by real accounting software.
+  command -v hledger >/dev/null || install_packages hledger ||
+    declare_missing hledger "hledger could not be installed: its test is skipped"
 }
 
 # Installs Python packages into .cache/NAME. Python compiles only the modules that a test loads.

@@ -27,6 +27,7 @@ const EXPECTED_SKIPS: readonly ExpectedSkip[] = [
   expectWithout('nginx', /^nginx is not installed/),
   expectWithout('mosquitto', /^mosquitto is not installed/),
   expectWithout('prometheus', /^prometheus is not installed/),
+  expectWithout('hledger', /^hledger is not installed/),
   expectWithout('systemd', /^systemd-analyze is not installed/),
   expectWithout('rust', /native module/),
   expectWithout('python', /^python3 makes no pseudo-terminal|^no Python that makes a virtual/),

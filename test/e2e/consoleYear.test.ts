@@ -273,7 +273,7 @@ step('June: a skipped statement is noticed, and a transfer is split by hand', as
   await see('A statement is missing between');
   await see('It changed the balance by €121.70.');
   await checkFit('skipped statement');
-  await goTo('Overview', 'Energy');
+  await goTo('Overview', 'Annual accounts');
   await press('Annual report');
   await see(/a difference of .121\.70/, findDialog());
   await checkFit('incomplete report');
@@ -435,8 +435,6 @@ step('an auditor reads the energy, the reports and the journal, and changes noth
   await seeFigure('Bank balance', '€913.76');
   await seeFigure('Shared', 'kWh');
   await checkFit('overview');
-
-  await goTo('Overview', 'Energy');
   for (const [label, value] of Object.entries({
     Generated: '5,840',
     Used: '5,475',
@@ -447,9 +445,11 @@ step('an auditor reads the energy, the reports and the journal, and changes noth
     'Write-offs': '€16.50',
     'Bank charges': '€3.00',
     Result: '€416.00',
-  }))
+  })) {
+    await goTo('Overview', value.startsWith('€') ? 'Annual accounts' : 'Energy');
     await seeFigure(label, value);
-  await checkFit('energy');
+  }
+  await checkFit('annual accounts');
   assert.match(String(await save('Annual report')), /^%PDF/);
   assert.equal(Object.keys(unzipSync(await save('Members’ statements'))).length, 6);
 
@@ -457,7 +457,7 @@ step('an auditor reads the energy, the reports and the journal, and changes noth
   await press('Journal');
   await see('€913.76', findRow('Bank'));
   await checkFit('journal');
-  await fill({ From: '2024-12-01', Format: 'CSV' });
+  await fill({ From: '2024-12-01', To: '2026-12-31', Format: 'CSV' });
   const rows = String(await save('Download the journal'))
     .trim()
     .split(/\r?\n/);

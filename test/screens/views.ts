@@ -26,6 +26,7 @@ export const OPEN_MONTH: readonly View[] = [
 export const CLOSED_MONTH: readonly View[] = [
   describeConsole('overview', '.checklist .button', { manual: 'docs/operators/console.png' }),
   describeConsole('energy', '.energy-view .drawing'),
+  describeConsole('accounts', '.asset-change', { hasNoPicture: true }),
   describeConsole('members', '.roster'),
   describeConsole('members/1', '.facts', { name: 'console-member' }),
   describeConsole('tariffs', '.tariffs .section'),

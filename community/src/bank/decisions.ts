@@ -5,7 +5,7 @@ import { ExplainedError } from '../../../messages/src/explainedError.js';
 import { explain } from '../../../messages/src/explanation.js';
 import { referenceOf, referencesIn } from '../../../bills/src/payment/reference.js';
 import { haveSameSign } from '../../../formats/src/bank/cents.js';
-import { memberAccount } from '../ledger/accounts.js';
+import { type Category, memberAccount } from '../ledger/accounts.js';
 import { findItem } from '../ledger/balances.js';
 import { selectItem } from '../ledger/entries.js';
 import type { Register } from '../register/database.js';
@@ -39,8 +39,10 @@ export type Target =
   | { readonly kind: 'order'; readonly endToEndId: string }
   /** `points` pays for points that were issued or redeemed already, and issues none. */
   | { readonly kind: 'member' | 'topup' | 'points'; readonly member: number }
-  /** `ignore` is other income or expense. `duplicate` is no money: another entry reported it. */
-  | { readonly kind: 'charges' | 'ignore' | 'duplicate' };
+  /** Other income or expense, or VAT that was settled with the tax office. */
+  | { readonly kind: 'ignore'; readonly category?: Category | 'vatSettled' | undefined }
+  /** `duplicate` is no money: another entry reported it. */
+  | { readonly kind: 'charges' | 'duplicate' };
 
 const UNDONE: Outcome = { state: 'unmatched', reason: 'undone' };
 
@@ -108,7 +110,7 @@ function decide(register: Register, entry: Entry, target: Target): Outcome {
       postAssignment(register, entry, { kind: 'charge', account: 'bankCharges' });
       return { state: 'booked', reason: 'charges' };
     case 'ignore':
-      postAssignment(register, entry, { kind: 'ignored', account: 'other' });
+      postAssignment(register, entry, { kind: 'ignored', account: target.category ?? 'other' });
       return { state: 'ignored' };
     case 'duplicate':
       return dismissEntry(register, entry);

@@ -1,4 +1,5 @@
-// The journal for the accountant: the ledger's entries as a table (docs/operators/ledger.md).
+// The journal as booked: the ledger's entries as a table (docs/operators/ledger.md). Scripts rely
+// on its rows and columns. accountJournal.ts has the layout for accounting software.
 import { sumOf } from '../../../core/src/amount.js';
 import { printFixed, printMinimal } from '../../../core/src/decimal.js';
 import { ExplainedError } from '../../../messages/src/explainedError.js';
@@ -50,7 +51,7 @@ interface Row {
   readonly prepaidCents?: bigint;
 }
 
-const findDocumentNumber = ({ source }: LedgerEntry): string | undefined =>
+export const findDocumentNumber = ({ source }: LedgerEntry): string | undefined =>
   /^document (.+)/.exec(source)?.[1];
 
 const MONEY_ACCOUNTS: readonly Account[] = ['unassigned', 'cash', 'transit', 'writeOffs'];
@@ -85,7 +86,7 @@ function listRows(entry: LedgerEntry): Row[] {
     }));
 }
 
-interface Party {
+export interface Party {
   readonly item?: string | undefined;
   readonly number?: string | undefined;
   readonly name?: string | undefined;
@@ -113,7 +114,7 @@ function listRowItems(register: Register, { item, entry }: Row, returned?: strin
 }
 
 /** Names are not in the ledger: they come from the document, the member or the bank entry. */
-function createPartyFinder(register: Register): (row: Row) => Party {
+export function createPartyFinder(register: Register): (row: Row) => Party {
   const members = new Map(listMembers(register).map((member) => [member.id, member]));
   const documents = new Map<string, Party | undefined>();
   return (row) => {
@@ -139,12 +140,12 @@ function createPartyFinder(register: Register): (row: Row) => Party {
   };
 }
 
-const toAmount = (cents: bigint | undefined): Cell =>
+export const toAmount = (cents: bigint | undefined): Cell =>
   cents === undefined ? '' : { decimal: printFixed(cents, 2) };
 
 const formatRate = (ratePpm: bigint): string => `${printMinimal(ratePpm, 4)} %`;
 
-function nameTax(words: Words, tax: string): string {
+export function nameTax(words: Words, tax: string): string {
   const { category, ratePpm } = parseTax(tax);
   return category === 'S' ? formatRate(ratePpm) : words.categories[category];
 }
@@ -195,10 +196,16 @@ function sumUnassigned(entries: readonly LedgerEntry[]): Map<number, bigint> {
   return sums;
 }
 
+/** Throws USAGE. */
+export function parseJournalDays({ from, to }: JournalOptions): [first: number, last: number] {
+  const [first, last] = [parseDay(from), parseDay(to)];
+  if (first > last) throw new ExplainedError('USAGE', explain('errors.bank.daysReversed'));
+  return [first, last];
+}
+
 /** A header row, and the rows of the entries booked in those days. Throws USAGE. */
 export function createJournal(register: Register, options: JournalOptions): JournalRows {
-  const [first, last] = [parseDay(options.from), parseDay(options.to)];
-  if (first > last) throw new ExplainedError('USAGE', explain('errors.bank.daysReversed'));
+  const [first, last] = parseJournalDays(options);
   const words = tablesMessages[options.language].journal;
   const toDate = (day: number | undefined): string => (day === undefined ? '' : formatDay(day));
   return register.read(() => {

@@ -202,8 +202,8 @@ export const BANK_TABLES: RegisterExtension = {
     }
     register.run('DELETE FROM bank_imports WHERE firstDay < ?', invoicesBeforeDay);
     register.run('DELETE FROM bank_withdrawn WHERE withdrawnDay < ?', invoicesBeforeDay);
-    // Ignored entries concern other people than members, and no invoice needs them.
-    const isStale = "state IN ('ignored', 'duplicate') AND reason != 'erased' AND day < ?";
+    // A dismissed entry is no booking, so the books do not need its details.
+    const isStale = "state = 'duplicate' AND reason != 'erased' AND day < ?";
     register.run(`${FORGET_PAYER} WHERE ${isStale}`, valuesBeforeDay);
   },
 };

@@ -1,16 +1,26 @@
 // The ledger's accounts (docs/operators/ledger.md). Debits are positive: a member's account is
 // positive while they owe, and `sales` is negative.
 
-/** `other` is bank money that concerns no member. `transit` has not reached a statement yet. */
-export const FIXED_ACCOUNTS = [
-  ...(['cash', 'transit', 'unassigned', 'points', 'sales', 'fees', 'purchases'] as const),
-  ...(['writeOffs', 'bankCharges', 'other', 'opening'] as const),
+/** What the operator can book bank money as that concerns no member, other than as `other`. */
+export const CATEGORIES = [
+  ...(['insurance', 'administration', 'advice', 'equipment', 'taxes'] as const),
+  ...(['grants', 'interest'] as const),
 ];
+export type Category = (typeof CATEGORIES)[number];
+
+export type ResultAccount =
+  | ('sales' | 'fees' | 'purchases' | 'writeOffs' | 'bankCharges' | 'other')
+  | Category;
+
+/** `transit` has not reached a statement yet. `vatSettled` went to or came from the tax office. */
+type FixedAccount =
+  | ResultAccount
+  | ('cash' | 'transit' | 'unassigned' | 'points' | 'vatSettled' | 'opening');
 
 /** A member's or a bank account's id, or a VAT rate in parts of a million, follows the colon. */
 export type NumberedAccountKind = 'member' | 'pointsDue' | 'bank' | 'vat' | 'inputVat';
-export type AccountKind = (typeof FIXED_ACCOUNTS)[number] | NumberedAccountKind;
-export type Account = (typeof FIXED_ACCOUNTS)[number] | `${NumberedAccountKind}:${number | bigint}`;
+export type AccountKind = FixedAccount | NumberedAccountKind;
+export type Account = FixedAccount | `${NumberedAccountKind}:${number | bigint}`;
 
 /** The other centre of a tie has a negative id. */
 export const memberAccount = (member: number): Account => `member:${member}`;

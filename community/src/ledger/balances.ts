@@ -1,6 +1,7 @@
 // Balances of accounts and open amounts of items, each a sum over the ledger's lines.
 import type { Register } from '../register/database.js';
 import type { Account } from './accounts.js';
+import { type Basis, selectCountedBy } from './countedDay.js';
 import type { Item } from './entries.js';
 import { readSetting } from '../register/settingTable.js';
 
@@ -24,7 +25,7 @@ export const readOpenCents = (register: Register, item: string): bigint =>
     register.get<{ cents: number }>(`SELECT ${selectOpenCents('?')} AS cents`, item)?.cents ?? 0,
   );
 
-/** With `lastDay`, at the end of that day. */
+/** With `lastDay`, as booked by the end of that day. */
 export function readBalance(register: Register, account: Account, lastDay?: number): bigint {
   const sql = `SELECT sum(cents) AS cents FROM ledger_lines
     WHERE account = ?1 AND (?2 IS NULL OR ${BOOKED_BY})`;
@@ -48,15 +49,18 @@ interface ItemFilter {
   readonly member?: number | undefined;
   /** What was open at the end of this day. */
   readonly lastDay?: number | undefined;
+  /** Counts the entries as reports do, and not on their own days. */
+  readonly by?: Basis;
 }
 
 /** Oldest first. */
 export function listOpenLedgerItems(register: Register, filter: ItemFilter = {}): OpenLedgerItem[] {
   const lines = filter.member === undefined ? '?1 IS NULL' : "account = 'member:' || ?1";
+  const days = filter.by === undefined ? BOOKED_BY : selectCountedBy(filter.by, '?2', true);
   const rows = register.all<ItemRow & { openCents: number }>(
     `SELECT ledger_items.*, openCents FROM (
        SELECT item, sum(cents) AS openCents FROM ledger_lines
-       WHERE item IS NOT NULL AND ${lines} AND (?2 IS NULL OR ${BOOKED_BY})
+       WHERE item IS NOT NULL AND ${lines} AND (?2 IS NULL OR ${days})
        GROUP BY item HAVING openCents != 0
      ) CROSS JOIN ledger_items USING (item) ORDER BY day, ledger_items.rowid`,
     ...[filter.member, filter.lastDay],

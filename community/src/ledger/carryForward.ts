@@ -1,7 +1,8 @@
 // Retention in the ledger: one entry of opening balances replaces the expired years. It keeps the
-// balance of every account and the open amount of every item.
+// balance of every account as reports read it, and the open amount of every item.
 import type { Register } from '../register/database.js';
 import { appendEntry, type Line } from './entries.js';
+import { selectVatTransfers } from './inputVat.js';
 
 const EXPIRED = 'SELECT id FROM ledger_entries WHERE day < ?';
 
@@ -10,8 +11,10 @@ export function carryForward(register: Register, beforeDay: number): void {
   if (register.get(`${EXPIRED} LIMIT 1`, beforeDay) === undefined) return;
   const lines = register
     .all<Line>(
-      `SELECT account, item, sum(cents) AS cents FROM ledger_lines WHERE entry IN (${EXPIRED})
-       GROUP BY account, item HAVING sum(cents) != 0`,
+      `SELECT account, item, sum(cents) AS cents FROM (
+         SELECT entry, account, item, cents FROM ledger_lines
+         UNION ALL ${selectVatTransfers(register)}
+       ) WHERE entry IN (${EXPIRED}) GROUP BY account, item HAVING sum(cents) != 0`,
       beforeDay,
     )
     .map((line) => ({ ...line, cents: BigInt(line.cents) }));

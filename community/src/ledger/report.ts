@@ -2,7 +2,15 @@
 import { sumOf } from '../../../core/src/amount.js';
 import type { VatCategory } from '../../../bills/src/document/model.js';
 import type { Register } from '../register/database.js';
-import { type Account, findAccountHolder, splitAccount } from './accounts.js';
+import {
+  type Account,
+  CATEGORIES,
+  type Category,
+  findAccountHolder,
+  splitAccount,
+} from './accounts.js';
+import { type Basis, selectCountedBy, selectCountedDay } from './countedDay.js';
+import { selectUndeductedVat, selectVatTransfers } from './inputVat.js';
 
 export interface VatSum {
   /** `charges` has the VAT that the community owes, and `credits` its input VAT. */
@@ -17,18 +25,22 @@ export interface VatSum {
 export interface LedgerSummary {
   readonly salesCents: bigint;
   readonly feesCents: bigint;
+  /** With `undeductedVatCents`. */
   readonly purchasesCents: bigint;
+  /** The VAT on purchases of days for which the community deducts none. */
+  readonly undeductedVatCents: bigint;
   readonly writeOffCents: bigint;
   readonly bankChargesCents: bigint;
   readonly otherCents: bigint;
+  /** The parts of `otherCents` that are not 0. */
+  readonly categories: readonly { readonly category: Category | 'other'; readonly cents: bigint }[];
   readonly vat: readonly VatSum[];
 }
 
 export interface ReportSpan {
   readonly firstDay: number;
   readonly lastDay: number;
-  /** By `delivery`, an entry with a delivery period counts on the last day of that period. */
-  readonly by: 'booking' | 'delivery';
+  readonly by: Basis;
 }
 
 export const formatTax = (category: VatCategory, ratePpm: bigint): string =>
@@ -62,24 +74,34 @@ function listVatSums(sums: readonly Sum[]): VatSum[] {
 }
 
 export function summariseLedger(register: Register, span: ReportSpan): LedgerSummary {
-  const day = span.by === 'booking' ? 'day' : 'coalesce(lastDay, day)';
+  const isInSpan = `${selectCountedDay(span.by)} BETWEEN ? AND ?`;
   const sums = register.all<Sum>(
     `SELECT account, tax, sum(cents) AS cents
      FROM ledger_lines INDEXED BY ledger_lines_of_result CROSS JOIN ledger_entries ON entry = id
      WHERE item IS NULL AND account != 'unassigned' AND account NOT GLOB 'bank:*'
-       AND ${day} BETWEEN ? AND ? AND kind != 'carryForward'
+       AND ${isInSpan} AND kind != 'carryForward'
      GROUP BY account, tax`,
     ...[span.firstDay, span.lastDay],
   );
   const add = (account: Account): bigint =>
     sumOf(sums.filter((sum) => sum.account === account).map(({ cents }) => BigInt(cents)));
+  const undeducted = register.get<{ cents?: number }>(
+    `SELECT sum(cents) AS cents FROM (${selectUndeductedVat(register)} AND ${isInSpan})`,
+    ...[span.firstDay, span.lastDay],
+  );
+  const undeductedVatCents = BigInt(undeducted?.cents ?? 0);
+  const categories = [...CATEGORIES, 'other' as const]
+    .map((category) => ({ category, cents: -add(category) }))
+    .filter(({ cents }) => cents !== 0n);
   return {
     salesCents: -add('sales'),
     feesCents: -add('fees'),
-    purchasesCents: add('purchases'),
+    purchasesCents: add('purchases') + undeductedVatCents,
+    undeductedVatCents,
     writeOffCents: add('writeOffs'),
     bankChargesCents: add('bankCharges'),
-    otherCents: -add('other'),
+    otherCents: sumOf(categories.map(({ cents }) => cents)),
+    categories,
     vat: listVatSums(sums),
   };
 }
@@ -92,11 +114,18 @@ export interface Balance {
 }
 
 /** At the end of `lastDay`, without accounts that stand at 0. */
-export function listBalances(register: Register, lastDay: number): Balance[] {
+export function listBalances(
+  register: Register,
+  lastDay: number,
+  by: Basis = 'booking',
+): Balance[] {
   const rows = register.all<Sum>(
-    `SELECT account, sum(cents) AS cents FROM ledger_lines
-     WHERE entry NOT IN (SELECT id FROM ledger_entries WHERE day > ?)
-     GROUP BY account HAVING sum(cents) != 0`,
+    `SELECT account, sum(cents) AS cents FROM (
+       SELECT account, sum(cents) AS cents FROM ledger_lines
+       WHERE ${selectCountedBy(by, '?1')} GROUP BY account
+       UNION ALL SELECT account, cents FROM (${selectVatTransfers(register)})
+         CROSS JOIN ledger_entries ON id = entry WHERE ${selectCountedDay(by)} <= ?1
+     ) GROUP BY account HAVING sum(cents) != 0`,
     lastDay,
   );
   const sums = new Map<Balance['account'], bigint>();

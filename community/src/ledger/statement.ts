@@ -1,7 +1,9 @@
 // A member's account statement: the lines on their account, with the running balance.
 import { formatDay } from '../../../bills/src/sharing/calendar.js';
+import type { tablesMessages } from '../../../messages/generated/all/tables.js';
 import type { Register } from '../register/database.js';
 import { memberAccount } from './accounts.js';
+import { selectBankEntry, selectCountedDay } from './countedDay.js';
 import { type EntryKind, IS_LIVE } from './entries.js';
 
 export interface AccountLine {
@@ -20,12 +22,7 @@ export interface AccountLine {
 type Row = Pick<AccountLine, 'entry' | 'kind' | 'item'> &
   Record<'day' | 'cents', number> & { reverses?: number; bankDay?: number };
 
-const BANK_DAY = `SELECT day FROM bank_entries WHERE id = CASE
-  WHEN source GLOB 'assign *' THEN CAST(substr(source, 8) AS INTEGER)
-  WHEN source GLOB 'order *' THEN
-    (SELECT settledBy FROM bank_orders WHERE endToEndId = substr(source, 7))
-  WHEN source GLOB 'return *' THEN
-    (SELECT returnedBy FROM bank_orders WHERE endToEndId = substr(source, 8)) END`;
+const BANK_DAY = `SELECT day FROM bank_entries WHERE id = ${selectBankEntry('ledger_entries')}`;
 
 /** Oldest first. Set-offs are left out, because they move nothing to or from the account. */
 export function listAccountLines(register: Register, member: number): AccountLine[] {
@@ -42,4 +39,44 @@ export function listAccountLines(register: Register, member: number): AccountLin
     const line = { entry, date: formatDay(day), kind, item, cents, balanceCents, isReversal };
     return bankDay === day ? line : { ...line, bankDate: formatDay(bankDay) };
   });
+}
+
+/** Like `listAccountLines`, but a payment has the bank's day, and what was undone is left out. */
+export function listCountedLines(register: Register, member: number): AccountLine[] {
+  const rows = register.all<Row>(
+    `SELECT entry, ${selectCountedDay('booking')} AS day, kind, item, cents, reverses
+     FROM ledger_lines CROSS JOIN ledger_entries ON id = entry
+     WHERE account = ? AND kind != 'offset' ORDER BY 2, kind != 'carryForward', entry`,
+    memberAccount(member),
+  );
+  const [all, undone] = [
+    new Set(rows.map((row) => row.entry)),
+    new Set(rows.map((row) => row.reverses)),
+  ];
+  let balanceCents = 0n;
+  return rows
+    .filter(({ entry, reverses = 0 }) => !undone.has(entry) && !all.has(reverses))
+    .map(({ entry, day, kind, item, reverses, ...row }) => {
+      const [cents, isReversal] = [BigInt(row.cents), reverses !== undefined];
+      balanceCents += cents;
+      return { entry, date: formatDay(day), kind, item, cents, balanceCents, isReversal };
+    });
+}
+
+type Words = (typeof tablesMessages)['en']['journal'];
+
+/** `paidCents` is what the member paid with the whole entry, which tells a debit from a payout. */
+export function nameEntryKind(words: Words, kind: EntryKind, paidCents: bigint): string {
+  if (kind !== 'order' || paidCents === 0n) return words.kinds[kind];
+  return paidCents > 0n ? words.directDebit : words.payout;
+}
+
+/** One order can settle invoices and self-billing notes, so a line's own sign does not name it. */
+export function createLineNamer(words: Words, lines: readonly AccountLine[]) {
+  const sums = new Map<number, bigint>();
+  for (const { entry, cents } of lines) sums.set(entry, (sums.get(entry) ?? 0n) + cents);
+  return ({ entry, kind, isReversal }: AccountLine): string => {
+    const cents = sums.get(entry) ?? 0n;
+    return nameEntryKind(words, kind, isReversal ? cents : -cents);
+  };
 }

@@ -15,6 +15,10 @@ const communitySchema = z.object({
   /** ISO 3166-1 alpha-2. */
   country: z.string(),
   vatId: z.string(),
+  /** Whether the small-business exemption from VAT applies; undefined until somebody says. */
+  isSmallBusiness: z.boolean().optional(),
+  /** From this day, as 2026-04-30, it deducts input VAT even if its invoices show no VAT. */
+  inputVatFrom: z.string().optional(),
   iban: z.string(),
   bic: z.string(),
   /** The name under which the bank keeps the account, if it is not `name`. */

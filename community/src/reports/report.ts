@@ -3,15 +3,11 @@
 import { sumOf } from '../../../core/src/amount.js';
 import { formatDay } from '../../../market/src/sharing/dates.js';
 import { listOpenLedgerItems, listOwed } from '../ledger/balances.js';
-import {
-  type LedgerSummary,
-  listBalances,
-  type ReportSpan,
-  summariseLedger,
-} from '../ledger/report.js';
+import { type LedgerSummary, type ReportSpan, summariseLedger } from '../ledger/report.js';
 import { findToday } from '../register/community.js';
 import type { Register } from '../register/database.js';
 import { listMembers } from '../register/members.js';
+import { type Assets, readAssets } from './assets.js';
 import {
   computeTypicalDay,
   type DatedEnergy,
@@ -74,6 +70,7 @@ export interface Report {
   readonly balances: Readonly<
     Record<'bank' | 'cash' | 'receivable' | 'payable' | 'points' | 'unassigned', bigint>
   >;
+  readonly assets: Assets;
   readonly openItems: readonly OpenItemRow[];
 }
 
@@ -134,19 +131,18 @@ export function summariseEnergy(
   };
 }
 
-function readBalances(register: Register, lastDay: number, items: readonly OpenItemRow[]) {
-  const all = listBalances(register, lastDay);
-  const add = (kinds: RegExp): bigint =>
-    sumOf(all.map(({ account, cents }) => (kinds.test(account) ? cents : 0n)));
+function readBalances(register: Register, { rows }: Assets, items: readonly OpenItemRow[]) {
+  const add = (...positions: readonly string[]): bigint =>
+    sumOf(rows.map((row) => (positions.includes(row.position) ? row.closingCents : 0n)));
   const owed = items.map(({ member, openCents: cents }) => ({ member, cents }));
   const open = listOwed(register, owed).map(({ cents }) => cents);
   return {
-    bank: add(/^(bank:|transit$)/),
-    cash: add(/^cash$/),
+    bank: add('bank', 'transit'),
+    cash: add('cash'),
     receivable: sumOf(open.filter((cents) => cents > 0n)),
     payable: -sumOf(open.filter((cents) => cents < 0n)),
-    points: -add(/^points/),
-    unassigned: -add(/^unassigned$/),
+    points: -add('points'),
+    unassigned: -add('unassigned'),
   };
 }
 
@@ -158,8 +154,8 @@ export function createReport(register: Register, span: ReportSpan): Report {
     const costs = ledger.writeOffCents + ledger.bankChargesCents;
     const resultCents = marginCents + ledger.feesCents + ledger.otherCents - costs;
     const names = new Map(listMembers(register).map(({ id, name }) => [id, name]));
-    const lastDay = Math.min(span.lastDay, findToday(register));
-    const openItems = listOpenLedgerItems(register, { lastDay }).map(
+    const assets = readAssets(register, span);
+    const openItems = listOpenLedgerItems(register, span).map(
       ({ item, label, kind, member, day, openCents }): OpenItemRow => ({
         item,
         label: kind === 'credit' ? '' : label || item,
@@ -175,8 +171,9 @@ export function createReport(register: Register, span: ReportSpan): Report {
       typicalDay: computeTypicalDay(register, span),
       members,
       money: { ...ledger, marginCents, resultCents },
-      balanceDate: formatDay(lastDay),
-      balances: readBalances(register, lastDay, openItems),
+      balanceDate: formatDay(Math.min(span.lastDay, findToday(register))),
+      balances: readBalances(register, assets, openItems),
+      assets,
       openItems,
     };
   });

@@ -31,6 +31,11 @@ import type { Report } from './report.js';
 
 const LETTERHEAD_BOTTOM = 36;
 
+function startPage(sheet: Sheet): void {
+  sheet.addPage();
+  sheet.y = PAGE.top - 7;
+}
+
 function drawEnergy(sheet: Sheet, printing: Printing, { energy, typicalDay }: Report): void {
   const { language } = printing;
   const words = reportsMessages[language].energy;
@@ -74,25 +79,37 @@ function drawMoney(sheet: Sheet, printing: Printing, { money, by }: Report): voi
     cells: [label, formatCents(printing, cents)],
     isSum,
   });
+  const { categories } = reportsMessages[language];
   const others = [
-    [words.writeOffs, -money.writeOffCents],
-    [words.bankCharges, -money.bankChargesCents],
-    [words.other, money.otherCents],
-  ] as const;
+    [words.writeOffs, -money.writeOffCents] as const,
+    [words.bankCharges, -money.bankChargesCents] as const,
+    ...money.categories.map(
+      ({ category, cents }) =>
+        [category === 'other' ? words.other : categories[category], cents] as const,
+    ),
+  ];
   drawHeading(sheet, words.title, 60);
   drawTable(sheet, {
     widths: [35],
-    head: [words.net, currency],
+    head: ['', currency],
     rows: [
       createRow(words.sales, money.salesCents),
-      createRow(words.purchases, -money.purchasesCents),
+      createRow(words.purchases, money.undeductedVatCents - money.purchasesCents),
+      ...(money.undeductedVatCents === 0n
+        ? []
+        : [createRow(words.undeductedVat, -money.undeductedVatCents)]),
       createRow(words.margin, money.marginCents, true),
       createRow(words.fees, money.feesCents),
       ...others.flatMap(([label, cents]) => (cents === 0n ? [] : createRow(label, cents))),
       createRow(words.result, money.resultCents, true),
     ],
   });
-  drawNote(sheet, words.basis[by]);
+  drawNote(sheet, `${words.net} ${words.basis[by]}`);
+}
+
+function drawVat(sheet: Sheet, printing: Printing, { money }: Report): void {
+  const { language, currency } = printing;
+  const words = reportsMessages[language].money;
   if (money.vat.length === 0) return;
   drawHeading(sheet, words.vat);
   drawTable(sheet, {
@@ -106,29 +123,49 @@ function drawMoney(sheet: Sheet, printing: Printing, { money, by }: Report): voi
       return { cells: [words.sides[side], rate, ...amounts] };
     }),
   });
+  if (money.undeductedVatCents !== 0n)
+    drawNote(
+      sheet,
+      words.undeductedHint({ amount: formatMoney(printing, money.undeductedVatCents) }),
+    );
 }
 
-function drawBalances(sheet: Sheet, printing: Printing, report: Report): void {
+function drawAssets(sheet: Sheet, printing: Printing, report: Report): void {
   const { language, currency } = printing;
-  const words = reportsMessages[language].balances;
-  const { balances, openItems, balanceDate } = report;
-  const counts: Readonly<Record<string, number>> = {
-    receivable: openItems.filter(({ openCents }) => openCents > 0n).length,
-    payable: openItems.filter(({ openCents }) => openCents < 0n).length,
-  };
-  drawHeading(sheet, words.title({ day: dayWritten(language, balanceDate) }), 40);
+  const words = reportsMessages[language].assets;
+  const { assets, money, balanceDate } = report;
+  const [opening, closing] = [
+    dayWritten(language, assets.openingDate),
+    dayWritten(language, balanceDate),
+  ];
+  const createRow = (label: string, amounts: readonly bigint[], isSum = false) => ({
+    cells: [label, ...amounts.map((cents) => formatCents(printing, cents))],
+    isSum,
+  });
+  drawHeading(sheet, words.title, 70);
   drawTable(sheet, {
-    widths: [30, 35],
-    head: ['', words.items, currency],
-    rows: (Object.keys(balances) as (keyof Report['balances'])[])
-      .filter((name) => name === 'bank' || name in counts || balances[name] !== 0n)
-      .map((name) => ({
-        cells: [
-          words.accounts[name],
-          String(counts[name] ?? ''),
-          formatCents(printing, balances[name]),
-        ],
-      })),
+    widths: [40, 40],
+    head: [currency, opening, closing],
+    rows: [
+      ...assets.rows.map((row) =>
+        createRow(words.positions[row.position], [row.openingCents, row.closingCents]),
+      ),
+      createRow(words.net, [assets.openingCents, assets.closingCents], true),
+    ],
+  });
+  drawNote(sheet, words.hint);
+  drawHeading(sheet, words.change);
+  drawTable(sheet, {
+    widths: [35],
+    head: ['', currency],
+    rows: [
+      createRow(words.netOn({ day: opening }), [assets.openingCents]),
+      ...(assets.broughtInCents === 0n
+        ? []
+        : [createRow(words.broughtIn, [assets.broughtInCents])]),
+      createRow(reportsMessages[language].money.result, [money.resultCents]),
+      createRow(words.netOn({ day: closing }), [assets.closingCents], true),
+    ],
   });
   for (const text of formatCaveats(printing.caveats.filter(isDiscrepancy), language))
     drawNote(sheet, text);
@@ -139,8 +176,7 @@ function drawMembers(sheet: Sheet, printing: Printing, { members, energy }: Repo
   const words = reportsMessages[language].energy;
   if (members.length === 0) return;
   // On pages of their own, they can be left out of the copies for the meeting.
-  sheet.addPage();
-  sheet.y = PAGE.top - 7;
+  startPage(sheet);
   drawHeading(sheet, `${words.byMember} (kWh)`);
   const grossCents = members.reduce((sum, row) => sum + row.grossCents, 0n);
   const listCells = (label: string, row: Parameters<typeof listEnergyCells>[1], cents: bigint) => [
@@ -174,8 +210,11 @@ export function createReportPdf(printing: Printing, report: Report): Promise<Uin
     drawTitle(sheet, title, words.subtitle(dates));
     drawCaveats(sheet, language, printing.caveats);
     drawEnergy(sheet, printing, report);
+    // An auditor gets the accounts on one page.
+    if (report.energy.months.length > 0) startPage(sheet);
     drawMoney(sheet, printing, report);
-    drawBalances(sheet, printing, report);
+    drawAssets(sheet, printing, report);
+    drawVat(sheet, printing, report);
     drawMembers(sheet, printing, report);
   });
 }

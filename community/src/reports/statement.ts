@@ -1,7 +1,6 @@
 // A member's annual statement: their energy, their documents and their account over a span of days.
 import { formatDay } from '../../../market/src/sharing/dates.js';
-import { type AccountLine, listAccountLines } from '../ledger/statement.js';
-import { memberAccount } from '../ledger/accounts.js';
+import { type AccountLine, listCountedLines } from '../ledger/statement.js';
 import { findToday } from '../register/community.js';
 import type { Register } from '../register/database.js';
 import { listMembers, type Member } from '../register/members.js';
@@ -68,7 +67,7 @@ export function createStatement(register: Register, member: Member, span: Days):
   return register.read(() => {
     const energy = readMemberEnergy(register, member.id, span);
     const closingDate = formatDay(Math.min(span.lastDay, findToday(register)));
-    const all = listAccountLines(register, member.id).filter(({ date }) => date <= closingDate);
+    const all = listCountedLines(register, member.id).filter(({ date }) => date <= closingDate);
     return {
       ...energy,
       member,
@@ -84,10 +83,9 @@ export function createStatement(register: Register, member: Member, span: Days):
 /** Those with energy, a document or a booking in the span. */
 export function listStatementMembers(register: Register, span: Days): Member[] {
   const [energy, amounts] = [sumByMember(register, span), sumAmounts(register, span)];
-  const sql = `SELECT 1 FROM ledger_lines CROSS JOIN ledger_entries ON id = entry
-    WHERE account = ? AND day BETWEEN ? AND ? LIMIT 1`;
+  const [from, to] = [formatDay(span.firstDay), formatDay(span.lastDay)];
   const hasBooking = (id: number): boolean =>
-    register.get(sql, memberAccount(id), span.firstDay, span.lastDay) !== undefined;
+    listCountedLines(register, id).some(({ date }) => date >= from && date <= to);
   return listMembers(register).filter(
     ({ id }) => energy.has(id) || amounts.has(id) || hasBooking(id),
   );

@@ -9,6 +9,7 @@ import { prepareLogo } from '../invoicePdf/logo.js';
 import { formatCents, formatMoney } from '../invoicePdf/v2/presentation.js';
 import { PAGE, type Sheet } from '../invoicePdf/v2/sheet.js';
 import { creditItem } from '../ledger/accounts.js';
+import { createLineNamer } from '../ledger/statement.js';
 import {
   createPdf,
   drawCaveats,
@@ -80,8 +81,8 @@ export function drawDocuments(sheet: Sheet, printing: Printing, statement: Annua
 export function drawAccount(sheet: Sheet, printing: Printing, statement: AnnualStatement): void {
   const { language, currency } = printing;
   const words = reportsMessages[language].pdf;
-  const { kinds } = tablesMessages[language].journal;
   const { from, closingDate, openingCents, closingCents, lines } = statement;
+  const nameLine = createLineNamer(tablesMessages[language].journal, lines);
   if (lines.length === 0 && openingCents === 0n) return;
   const createBalance = (day: string, label: string, cents: bigint) => ({
     cells: [dayWritten(language, day), label, '', '', formatCents(printing, cents)],
@@ -98,7 +99,7 @@ export function drawAccount(sheet: Sheet, printing: Printing, statement: AnnualS
       ...lines.map((line) => ({
         cells: [
           dayWritten(language, line.date),
-          line.isReversal ? words.reversal({ kind: kinds[line.kind] }) : kinds[line.kind],
+          line.isReversal ? words.reversal({ kind: nameLine(line) }) : nameLine(line),
           line.item === creditItem(statement.member.id) ? '' : line.item,
           formatCents(printing, line.cents),
           formatCents(printing, line.balanceCents),

@@ -8,7 +8,15 @@ import type { TestConsole } from '../../../community/test/console.js';
 /** A view has loaded once no request was under way for this long. */
 const QUIET_MS = 700;
 /** The views that the menu does not link to. */
-const INNER_VIEWS = ['energy', 'backups', 'access', 'experts', 'neighbours', 'explorer'];
+const INNER_VIEWS = [
+  'energy',
+  'accounts',
+  'backups',
+  'access',
+  'experts',
+  'neighbours',
+  'explorer',
+];
 const BANK_TABS = '.bank .section > .choice button';
 
 export interface View {

@@ -16,6 +16,7 @@ const VIEWS: Readonly<Record<ViewName, () => Promise<ComponentType>>> = {
   overview: async () => (await import('./views/overview/overview.js')).OverviewView,
   alarms: async () => (await import('./views/overview/alarms.js')).AlarmsView,
   energy: async () => (await import('./views/energy/energy.js')).EnergyView,
+  accounts: async () => (await import('./views/energy/accounts.js')).AccountsView,
   members: async () => (await import('./views/members/members.js')).MembersView,
   data: async () => (await import('./views/data/data.js')).MeterDataView,
   tariffs: async () => (await import('./views/tariffs/tariffs.js')).TariffsView,

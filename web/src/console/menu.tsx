@@ -9,7 +9,7 @@ import { session } from './kit/session.js';
 
 /** A place opens with its first tab, and has its name. */
 const JOBS = [
-  { Icon: House, tabs: ['overview', 'energy'] },
+  { Icon: House, tabs: ['overview', 'energy', 'accounts'] },
   { Icon: UsersRound, tabs: ['members'] },
   { Icon: CalendarDays, tabs: ['data'] },
   { Icon: Tag, tabs: ['tariffs'] },

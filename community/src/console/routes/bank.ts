@@ -2,6 +2,7 @@
 import { z } from 'zod';
 import { LANGUAGES } from '../../../../messages/generated/languages.js';
 import { backUpCommunity } from '../../backups/backUp.js';
+import { createAccountJournal } from '../../bank/accountJournal.js';
 import { listBookings } from '../../bank/bookings.js';
 import { bookByHand, MANUAL_KINDS } from '../../bank/manual.js';
 import { createJournal, writeJournalCsv, writeJournalXlsx } from '../../bank/journal.js';
@@ -96,6 +97,17 @@ export const bankRoutes = {
     params: z.strictObject({
       ...dayRange,
       format: z.enum(['csv', 'xlsx']),
+      layout: z
+        .enum(['entries', 'accounts'])
+        .optional()
+        .describe(
+          '`accounts`: a row for each account, on the day on which reports count it. ' +
+            'Default: `entries`, as they were booked.',
+        ),
+      by: z
+        .enum(['delivery', 'booking'])
+        .optional()
+        .describe('With `accounts`, as in `reports_get`. Default: `delivery`.'),
       hasCaveats: z
         .boolean()
         .optional()
@@ -105,7 +117,7 @@ export const bankRoutes = {
     describe: ({ from, to }) => `${from} to ${to}`,
     isLong: true,
     isExport: true,
-    async run(office, { format, hasCaveats, ...options }) {
+    async run(office, { format, hasCaveats, layout, by = 'delivery', ...options }) {
       const { register, client } = office;
       const { currency } = (await client.call('chain_parameters', {})).money;
       const span = { firstDay: parseDay(options.from), lastDay: parseDay(options.to) };
@@ -113,7 +125,8 @@ export const bankRoutes = {
         (hasCaveats ?? readSetting(register, 'asksWhenUnsure'))
           ? formatCaveats(await listCaveats(office, span), options.language)
           : [];
-      const rows = createJournal(register, { ...options, currency, caveats });
+      const create = layout === 'accounts' ? createAccountJournal : createJournal;
+      const rows = create(register, { ...options, by, currency, caveats });
       const name = `journal-${options.from}-${options.to}.${format}`;
       return format === 'csv'
         ? new Download(name, 'text/csv', writeJournalCsv(rows, options.language))

@@ -14,6 +14,7 @@ import { listUnmatched, searchTargets } from '../../bank/suggestions.js';
 import { previewFile } from '../../bank/previewFile.js';
 import { withdrawImport } from '../../bank/withdrawImport.js';
 import { readUpload } from '../../importing/uploads.js';
+import { CATEGORIES } from '../../ledger/accounts.js';
 import { defineAction, defineQuery } from '../route.js';
 import { uploadId } from './fields.js';
 
@@ -30,7 +31,14 @@ const target = z.discriminatedUnion('kind', [
   z.strictObject({ kind: z.literal('batch'), batch: id }),
   z.strictObject({ kind: z.literal('order'), endToEndId }),
   z.strictObject({ kind: z.enum(['member', 'topup', 'points']), member: id }),
-  z.strictObject({ kind: z.enum(['charges', 'ignore', 'duplicate']) }),
+  z.strictObject({ kind: z.enum(['charges', 'duplicate']) }),
+  z.strictObject({
+    kind: z.literal('ignore'),
+    category: z
+      .enum([...CATEGORIES, 'vatSettled'])
+      .optional()
+      .describe('The account of this other income or expense.'),
+  }),
 ]);
 const source = z
   .string()

@@ -15,7 +15,7 @@ import {
 import { saveImport } from '../../bank/imports.js';
 import { importOpeningList, previewOpeningList } from '../../ledger/openingList.js';
 import { listBalances } from '../../ledger/report.js';
-import { listAccountLines } from '../../ledger/statement.js';
+import { createLineNamer, listAccountLines } from '../../ledger/statement.js';
 import { findToday } from '../../register/community.js';
 import type { Office } from '../../register/office.js';
 import { readUpload } from '../../importing/uploads.js';
@@ -54,8 +54,10 @@ export const ledgerRoutes = {
     params: z.strictObject({ member: memberId, language }),
     run({ register }, params) {
       const words = tablesMessages[params.language].journal;
-      return listAccountLines(register, params.member).map((line) => {
-        const kind = words.kinds[line.kind];
+      const lines = listAccountLines(register, params.member);
+      const nameLine = createLineNamer(words, lines);
+      return lines.map((line) => {
+        const kind = nameLine(line);
         const item = line.item === creditItem(params.member) ? '' : line.item;
         return { ...line, item, text: line.isReversal ? words.reversal({ kind }) : kind };
       });

@@ -65,6 +65,10 @@ const details = z.strictObject({
   address: lines(MAX_FIELD_CHARS),
   country: identifier((text) => /^[A-Z]{2}$/.test(text), 'country'),
   vatId: identifier((text) => /^[A-Z]{2}[A-Z0-9.+*-]{2,24}$/.test(text), 'vatId'),
+  isSmallBusiness: z.boolean().describe('Whether the small-business exemption from VAT applies.'),
+  inputVatFrom: z
+    .union([z.literal(''), z.iso.date()])
+    .describe('From this day, reports deduct input VAT even if the invoices show no VAT.'),
   iban: identifier((text) => readIban(text) !== undefined, 'iban'),
   bic: identifier(isBic, 'bic'),
   creditorId: identifier(isCreditorId, 'creditorId'),

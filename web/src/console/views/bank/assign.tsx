@@ -5,14 +5,15 @@ import { consolePart } from '../../../../../messages/generated/console.js';
 import { Sheet } from '../../../kit/sheet.js';
 import { selectWords } from '../../../show/language.js';
 import { call, type ParamsOf, type ResultOf } from '../../kit/api.js';
-import { Field } from '../../kit/controls.js';
+import { Field, Form } from '../../kit/controls.js';
 import { formatCents } from '../../kit/format.js';
-import { FormSheet, Input, type Values } from '../../kit/formSheet.js';
+import { FormSheet, Input, Select, type Values } from '../../kit/formSheet.js';
 import { useQuery } from '../../kit/hooks.js';
 import { Notice } from '../../kit/notice.js';
 import { readCents } from '../../kit/signed.js';
 
 const words = selectWords(consolePart, 'bankUnmatched');
+const categoryWords = selectWords(consolePart, 'bankCategories');
 
 export type Entry = ResultOf<'bank_unmatched'>[number];
 export type Target = ParamsOf<'bank_assign'>['target'];
@@ -59,20 +60,34 @@ interface SearchProps extends Omit<ChoicesProps, 'choices'> {
   readonly onClose: () => void;
 }
 
+type Category = Extract<Target, { kind: 'ignore' }>['category'];
+
+function OtherEntry({ isBusy, onChoose }: Omit<ChoicesProps, 'choices'>): JSX.Element {
+  const book = ({ category }: Values): void =>
+    onChoose({ kind: 'ignore', ...(category !== 'other' && { category: category as Category }) });
+  return (
+    <Form onSubmit={book}>
+      <div class="bank-form">
+        <Select label={words().category} name="category" options={categoryWords()} />
+        <button type="submit" class="soft" disabled={isBusy}>
+          {words().ignore}
+        </button>
+      </div>
+    </Form>
+  );
+}
+
 export function TargetSearch({ onClose, ...props }: SearchProps): JSX.Element {
   const { entry } = props;
   const [search, setSearch] = useState('');
   const query = useQuery('bank_targets', { entry: entry.id, search });
-  const kinds = [
-    'charges',
-    'ignore',
-    ...(entry.mayBeRepeat ? (['duplicate'] as const) : []),
-  ] as const;
+  const kinds = ['charges', ...(entry.mayBeRepeat ? (['duplicate'] as const) : [])] as const;
   return (
     <Sheet title={nameEntry(entry)} onClose={onClose}>
       <div class="bank-choices">
         <Choices choices={kinds.map((kind) => ({ target: { kind }, name: '' }))} {...props} />
       </div>
+      <OtherEntry {...props} />
       <Field label={words().search} hint={entry.cents > 0n ? words().sendBack : undefined}>
         <input
           type="search"

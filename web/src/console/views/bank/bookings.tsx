@@ -11,18 +11,22 @@ import { Notice } from '../../kit/notice.js';
 
 const words = selectWords(consolePart, 'bankBookings');
 const itemWords = selectWords(consolePart, 'bankOpenItems');
+const categoryWords = selectWords(consolePart, 'bankCategories');
 
 type Booking = ResultOf<'bank_bookings'>[number];
 
-function State({ state }: Booking): JSX.Element {
+function State({ state, category = 'other' }: Booking): JSX.Element {
+  if (category !== 'other') return <span class="wraps">{categoryWords()[category]}</span>;
   const calm = ['booked', 'issued', 'cash', 'offset', 'batch', 'charges', 'points'].includes(state)
     ? 'good'
     : 'open';
   return <Badge tone={state === 'returned' ? 'alarm' : calm}>{words()[state]}</Badge>;
 }
 
-const Numbers = ({ numbers }: Booking): JSX.Element => (
-  <bdi>{numbers.replace(/\bCREDIT-\d+/g, itemWords().credit)}</bdi>
+const Numbers = ({ numbers, text }: Booking): JSX.Element => (
+  <bdi class={text ? 'wraps' : undefined}>
+    {text || numbers.replace(/\bCREDIT-\d+/g, itemWords().credit)}
+  </bdi>
 );
 
 export function Bookings(): JSX.Element {

@@ -3,7 +3,7 @@ import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import { consolePart } from '../../../../../messages/generated/console.js';
 import { language, selectWords } from '../../../show/language.js';
-import { download } from '../../kit/api.js';
+import { download, type ParamsOf } from '../../kit/api.js';
 import { Field, Form, Table } from '../../kit/controls.js';
 import { formatCents } from '../../kit/format.js';
 import { useAction, useQuery } from '../../kit/hooks.js';
@@ -57,22 +57,38 @@ function Balances(): JSX.Element {
   );
 }
 
-function JournalForm(): JSX.Element {
+/** In January, the year that has just ended. */
+function proposeDays(today: string): Readonly<Record<'from' | 'to', string>> {
+  const year = Number(today.slice(0, 4));
+  if (today.slice(5, 7) !== '01') return { from: `${year}-01-01`, to: today };
+  return { from: `${year - 1}-01-01`, to: `${year - 1}-12-31` };
+}
+
+type Request = ParamsOf<'bank_journal'>;
+
+/** Without `span`, it asks for the days. */
+export function JournalForm(props: { span?: Pick<Request, 'from' | 'to' | 'by'> }): JSX.Element {
   const action = useAction();
-  const today = session.value?.today ?? '';
-  const save = ({ from = '', to = '', format }: Readonly<Record<string, string>>): void => {
-    const params = { from, to, format: format as 'csv' | 'xlsx', language: language.value };
+  const days = proposeDays(session.value?.today ?? '');
+  const save = (values: Readonly<Record<string, string>>): void => {
+    const params = { ...values, ...props.span, language: language.value } as Request;
     void action.run((show) => download('bank_journal', { ...params, hasCaveats: true }, show));
   };
   return (
     <Form onSubmit={save} isReading>
       <p>{words().about}</p>
       <div class="bank-form">
-        <Field label={words().from}>
-          <input type="date" name="from" required defaultValue={`${today.slice(0, 4)}-01-01`} />
-        </Field>
-        <Field label={words().to}>
-          <input type="date" name="to" required defaultValue={today} />
+        {props.span === undefined &&
+          (['from', 'to'] as const).map((end) => (
+            <Field key={end} label={words()[end]}>
+              <input type="date" name={end} required defaultValue={days[end]} />
+            </Field>
+          ))}
+        <Field label={words().layout}>
+          <select name="layout">
+            <option value="accounts">{words().byAccount}</option>
+            <option value="entries">{words().asBooked}</option>
+          </select>
         </Field>
         <Field label={words().format}>
           <select name="format">

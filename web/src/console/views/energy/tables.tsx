@@ -1,4 +1,4 @@
-// The tables of the view "Energy": months, members, income, VAT and the open items.
+// The tables of the views "Energy" and "Annual accounts".
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import { Section } from '../../../kit/section.js';
@@ -115,16 +115,23 @@ const Amounts = ({ rows }: { readonly rows: readonly Amount[] }): JSX.Element =>
 
 export function Income({ money }: Report): JSX.Element {
   const texts = words().money;
+  const undeducted: Amount[] = [[texts.undeductedVat, -money.undeductedVatCents]];
   const others: Amount[] = [
     [texts.writeOffs, -money.writeOffCents],
     [texts.bankCharges, -money.bankChargesCents],
-    [texts.other, money.otherCents],
+    ...money.categories.map(
+      ({ category, cents }): Amount => [
+        category === 'other' ? texts.other : words().categories[category],
+        cents,
+      ],
+    ),
   ];
   return (
     <Amounts
       rows={[
         [texts.sales, money.salesCents],
-        [texts.purchases, -money.purchasesCents],
+        [texts.purchases, money.undeductedVatCents - money.purchasesCents],
+        ...undeducted.filter(([, cents]) => cents !== 0n),
         [texts.margin, money.marginCents, true],
         [texts.fees, money.feesCents],
         ...others.filter(([, cents]) => cents !== 0n),
@@ -134,7 +141,7 @@ export function Income({ money }: Report): JSX.Element {
   );
 }
 
-export function Vat({ money: { vat } }: Report): JSX.Element {
+export function Vat({ money: { vat, undeductedVatCents } }: Report): JSX.Element {
   const texts = words().money;
   const columns: Column<(typeof vat)[number]>[] = [
     { title: texts.side, render: ({ side }) => <span class="wraps">{texts.sides[side]}</span> },
@@ -160,18 +167,65 @@ export function Vat({ money: { vat } }: Report): JSX.Element {
         findKey={({ side, category, ratePpm }) => `${side} ${category} ${ratePpm}`}
         empty={words().view.nothingBilled}
       />
+      {undeductedVatCents !== 0n && (
+        <p class="small quiet">
+          {texts.undeductedHint({ amount: formatCents(undeductedVatCents) })}
+        </p>
+      )}
     </Section>
   );
 }
 
-export function Balances({ balances, balanceDate }: Report): JSX.Element {
-  const texts = words().balances;
-  const rows = (Object.keys(balances) as (keyof Report['balances'])[])
-    .filter((name) => ['bank', 'receivable', 'payable'].includes(name) || balances[name] !== 0n)
-    .map((name): Amount => [texts.accounts[name], balances[name]]);
+/** Opening assets plus result equal closing assets. */
+export function Change({ assets, money, balanceDate }: Report): JSX.Element {
+  const texts = words().assets;
+  const broughtIn: Amount[] = [[`+ ${texts.broughtIn}`, assets.broughtInCents]];
+  const terms: Amount[] = [
+    [texts.netOn({ day: formatDate(assets.openingDate) }), assets.openingCents],
+    ...broughtIn.filter(([, cents]) => cents !== 0n),
+    [`+ ${words().money.result}`, money.resultCents],
+    [`= ${texts.netOn({ day: formatDate(balanceDate) })}`, assets.closingCents],
+  ];
   return (
-    <Section title={texts.title({ day: formatDate(balanceDate) })}>
-      <Amounts rows={rows} />
+    <dl class="energy-figures asset-change">
+      {terms.map(([label, cents]) => (
+        <div key={label}>
+          <dt>{label}</dt>
+          <dd>{formatCents(cents)}</dd>
+        </div>
+      ))}
+    </dl>
+  );
+}
+
+export function Assets({ assets, balanceDate }: Report): JSX.Element {
+  const texts = words().assets;
+  const { openingCents, closingCents } = assets;
+  const total = { label: texts.net, openingCents, closingCents };
+  const rows = assets.rows.map((row) => ({ ...row, label: texts.positions[row.position] }));
+  const show = (row: typeof total, text: string) => (row === total ? <b>{text}</b> : text);
+  const createColumn = (date: string, field: 'openingCents' | 'closingCents') => ({
+    title: formatDate(date),
+    render: (row: typeof total) => show(row, formatCents(row[field])),
+    isNumber: true,
+  });
+  return (
+    <Section title={texts.title}>
+      <Table
+        label={texts.title}
+        rows={[...rows, total]}
+        columns={[
+          {
+            title: texts.position,
+            render: (row) => <span class="wraps">{show(row, row.label)}</span>,
+          },
+          createColumn(assets.openingDate, 'openingCents'),
+          createColumn(balanceDate, 'closingCents'),
+        ]}
+        findKey={({ label }) => label}
+        empty=""
+      />
+      <p class="small quiet">{texts.hint}</p>
     </Section>
   );
 }

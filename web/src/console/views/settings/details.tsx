@@ -8,22 +8,38 @@ import { useAction, useQuery } from '../../kit/hooks.js';
 import { Notice } from '../../kit/notice.js';
 import { SaveForm } from './saveForm.js';
 import { words } from './words.js';
-import { readDecimal, type Values, writeDecimal } from '../../kit/formSheet.js';
+import { readDecimal, Select, type Values, writeDecimal } from '../../kit/formSheet.js';
 import { PERCENT_DECIMALS } from '../tariffs/tariffTable.js';
 
 type Settings = ResultOf<'settings_get'>;
+
+const SmallBusiness = ({ value }: { readonly value: boolean | undefined }): JSX.Element => (
+  <Select
+    label={words().fields.isSmallBusiness}
+    name="isSmallBusiness"
+    value={String(value ?? '')}
+    options={{
+      ...(value === undefined && { '': '–' }),
+      true: words().exempt,
+      false: words().notExempt,
+    }}
+  />
+);
 
 export function Details({ details }: Pick<Settings, 'details'>): JSX.Element {
   const { fields, optional, creditorHint, holderHint, senderHint } = words();
   const renderInput = (name: keyof typeof fields, hint?: string, type = 'text'): JSX.Element => (
     <Field label={fields[name]} hint={hint}>
-      <input name={name} type={type as 'text'} defaultValue={String(details[name])} />
+      <input name={name} type={type as 'text'} defaultValue={String(details[name] ?? '')} />
     </Field>
   );
   // Only what has changed is sent, so that the audit log names it.
   const save = (values: Readonly<Record<string, string>>) => {
-    const all = Object.entries({ ...values, dueDays: Number(values.dueDays) });
-    const changed = all.filter(([name, value]) => details[name as keyof typeof fields] !== value);
+    const isSmallBusiness = values.isSmallBusiness && values.isSmallBusiness === 'true';
+    const all = Object.entries({ ...values, isSmallBusiness, dueDays: Number(values.dueDays) });
+    const changed = all.filter(
+      ([name, value]) => (details[name as keyof typeof fields] ?? '') !== value,
+    );
     return call('settings_save', Object.fromEntries(changed));
   };
   return (
@@ -33,6 +49,8 @@ export function Details({ details }: Pick<Settings, 'details'>): JSX.Element {
         {renderInput('name')}
         {renderInput('mail', undefined, 'email')}
         {renderInput('vatId', optional)}
+        <SmallBusiness value={details.isSmallBusiness} />
+        {renderInput('inputVatFrom', words().inputVatHint, 'date')}
         {renderInput('iban')}
         {renderInput('holder', holderHint)}
         {renderInput('creditorId', creditorHint)}
