@@ -11,10 +11,12 @@ import { sumOf } from '../../core/src/amount.js';
 import { createFlatPrice } from '../../core/src/sharingTariff.js';
 import { parseDay } from '../../bills/src/sharing/calendar.js';
 import { LANGUAGES } from '../../messages/generated/languages.js';
+import { formatEnglish } from '../../messages/src/explainedError.js';
 import { importStatement } from '../src/bank/importStatement.js';
 import { listCaveats } from '../src/billing/caveats.js';
 import { bankRoutes } from '../src/console/routes/bank.js';
-import { findToday } from '../src/register/community.js';
+import { previewBilling } from '../src/billing/runs.js';
+import { findToday, writeCommunity } from '../src/register/community.js';
 import { changeSettings } from '../src/register/settingTable.js';
 import { reissueDocuments } from '../src/billing/reissue.js';
 import type { OperatorContext } from '../src/console/route.js';
@@ -186,7 +188,7 @@ test('the open items are those of the last day', async (t) => {
   const day = parseDay('2026-01-20');
   settleItem(register, { item, cents, day, from: 'cash', kind: 'cash', source: 'hand 1' });
   const [none, unpaid, paid] = ['14', '19', '20'].map((last) =>
-    report(register, YEAR.from, `2026-01-${last}`),
+    createReport(register, { firstDay: 0, lastDay: parseDay(`2026-01-${last}`), by: 'booking' }),
   );
   assert.deepEqual(none?.openItems, []);
   assert.ok(unpaid?.openItems.some((one) => one.item === item && one.name === 'Member 2'));
@@ -319,6 +321,29 @@ test('the figures of a report need no node, and say what was not checked', async
   const wish = { ...YEAR, by: 'delivery', language: 'en' } as const;
   const { caveats } = await reportsRoutes.reports_get.run(office as never, wish);
   assert.match(caveats.join(), /did not answer/);
+});
+
+test('treasurer-liable-without-vat: the preview and a member list ask about VAT', async (t) => {
+  const tariff = 'from = 2025-01-01\n[[group]]\nname = "standard"\nbuy = "0.20"\nsell = "0.10"\n';
+  const { community, register, office, edit } = await startCommunity(t, { tariff });
+  community.import(...createDay('2025-03-30'));
+  const ask = async () => (await previewBilling(office, { to: '2025-03-30' })).vatQuestions;
+  assert.deepEqual(await ask(), { asksSmallBusiness: true, untaxedProducers: [] });
+  edit(ROOF, { vat: 'liable' });
+  writeCommunity(register, { isSmallBusiness: false });
+  assert.deepEqual(await ask(), { asksSmallBusiness: false, untaxedProducers: ['Member 1'] });
+
+  const rows =
+    'Name;VAT ID;VAT status\nSample Ltd;ATU12345675;\nShop Ltd;ATU12345676;liable\nAnna;;';
+  const list = readMemberList(community.write(rows));
+  const merge = () => register.transact(() => mergeMembers(register, list));
+  const { questions, warnings } = merge();
+  assert.deepEqual([questions.length, warnings], [1, []]);
+  assert.match(
+    questions.map(formatEnglish).join(),
+    /Sample Ltd has a VAT number but no VAT status/,
+  );
+  assert.deepEqual(merge().questions, []);
 });
 
 test('the exported member list is imported again without a change or a loss', async (t) => {

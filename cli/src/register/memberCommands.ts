@@ -77,6 +77,7 @@ function printPreview({ columns, profile, isRemembered }: MemberList, result: Me
     { title: 'change', of: ({ status, changes }) => changes.join(', ') || status },
   ]);
   for (const note of result.notes) printLine(`note: ${formatEnglish(note)}`);
+  for (const question of result.questions) printLine(`note: ${formatEnglish(question)}`);
   for (const warning of result.warnings) printLine(`warning: ${formatEnglish(warning)}`);
   for (const error of result.errors) printLine(`error: ${formatEnglish(error)}`);
   const counts = ['new', 'changed', 'unchanged'].map(
@@ -116,6 +117,7 @@ export async function runMemberImport(file: string, options: ImportOptions): Pro
       ...result,
       omitted: result.omitted.map(({ column, ...rest }) => ({ column: column.title, ...rest })),
       notes: result.notes.map(formatEnglish),
+      questions: result.questions.map(formatEnglish),
       warnings: result.warnings.map(formatEnglish),
       errors: result.errors.map(formatEnglish),
     });

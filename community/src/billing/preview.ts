@@ -12,6 +12,7 @@ import type { ShareDifference } from '../invoices/rehearsal.js';
 import type { Issued } from '../invoices/issue.js';
 import type { BillingDocument } from '../../../bills/src/document/model.js';
 import type { BillingFinding, Rehearsal } from '../invoices/rehearsal.js';
+import { listVatQuestions, type VatQuestions } from './vatQuestions.js';
 
 /**
  * `noName` stops the close. `notRegistered`: the close adds the home to the register under its name
@@ -74,6 +75,7 @@ export interface BillingPreview {
   readonly findings: readonly BillingFinding[];
   readonly differences: readonly ShareDifference[];
   readonly communityWarnings: readonly CommunityWarning[];
+  readonly vatQuestions: VatQuestions;
   readonly defects: readonly PdfDefect[];
   readonly obstacles: readonly CloseObstacle[];
   readonly questions: readonly Question[];
@@ -184,6 +186,7 @@ export function presentRehearsal(
     previous: compareWithLastRun(register, rehearsal),
     differences,
     communityWarnings: listCommunityWarnings(community, listAll(issued)),
+    vatQuestions: listVatQuestions(community, issued),
     defects: listDefects(listAll(issued)),
     questions: listQuestions(rehearsal),
     hash: hashIssued(issued),

@@ -40,6 +40,8 @@ export interface MemberChange {
 export interface MemberImport extends Findings {
   readonly members: readonly MemberChange[];
   readonly notes: readonly Explanation[];
+  /** What the list leaves open. It stops no import. */
+  readonly questions: readonly Explanation[];
   readonly omitted: readonly Omission[];
 }
 
@@ -249,6 +251,15 @@ export interface HolderChange {
   readonly faults: readonly Explanation[];
 }
 
+/** A member is private by default, which is seldom right for one with a VAT number. */
+function askVatStatus({ line, details }: Person, old: Member | undefined): Explanation[] {
+  const isNewId = details.vatId !== undefined && details.vatId !== old?.vatId;
+  if (!isNewId || details.vat !== undefined || (old?.vat ?? 'private') !== 'private') return [];
+  return [
+    explainInLine(line, explain('errors.members.vatStatusOpen', { name: details.name ?? '' })),
+  ];
+}
+
 /** The register's part of `applyList`. */
 export function mergeMembers(
   register: Register,
@@ -264,6 +275,7 @@ export function mergeMembers(
   const unlisted = existing.filter(({ number }) => !numbers.has(number));
   const byName = groupBy(unlisted, ({ name }) => normaliseName(name));
   const plans: PointPlan[] = [];
+  const questions: Explanation[] = [];
   const merge = (person: Person): MemberChange => {
     const { line, details } = person;
     const key = normaliseName(details.name);
@@ -282,6 +294,7 @@ export function mergeMembers(
           explain('errors.members.renamed', { number: old.number, name: old.name }),
         ),
       );
+    questions.push(...askVatStatus(person, old));
     const member = old ? { ...old, ...details } : addMember(register, { name: '', ...details });
     const fields = DETAIL_NAMES.filter((name) => old !== undefined && old[name] !== member[name]);
     if (fields.length > 0) updateMember(register, member);
@@ -301,6 +314,7 @@ export function mergeMembers(
   return {
     members,
     notes: [...list.notes, ...omissions.list().map(explainOmission)],
+    questions,
     omitted: [...list.omitted, ...omissions.list()],
     warnings: [...warnings, ...whole.warnings],
     errors: [...errors, ...whole.errors],

@@ -146,7 +146,7 @@ function OpenMonth({ status }: { readonly status: Status }): JSX.Element {
     ),
     preview:
       next && preview ? (
-        <PreviewPart preview={preview} to={next.to} />
+        <PreviewPart preview={preview} to={next.to} reload={load} />
       ) : (
         next && renderLoader(words().showPreview)
       ),

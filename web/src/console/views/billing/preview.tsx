@@ -11,6 +11,7 @@ import { Notice } from '../../kit/notice.js';
 import { Comparison, describeStatement } from './comparison.js';
 import { Differences } from './differences.js';
 import { useSearch } from './search.js';
+import { VatQuestions } from './vatQuestions.js';
 import { words } from './words.js';
 
 export type Preview = ResultOf<'billing_preview'>;
@@ -123,6 +124,7 @@ export function PreviewPart(props: {
   readonly preview: Preview;
   /** The last day that was asked for. */
   readonly to: string;
+  readonly reload: () => unknown;
 }): JSX.Element {
   const { preview, to } = props;
   const action = useAction();
@@ -170,6 +172,11 @@ export function PreviewPart(props: {
       {preview.previous && <Comparison previous={preview.previous} />}
       <Differences differences={preview.differences} />
       <Remarks preview={preview} />
+      <VatQuestions
+        {...preview.vatQuestions}
+        names={joinNames(preview.vatQuestions.untaxedProducers)}
+        onAnswer={props.reload}
+      />
       {search}
       <div class="long-table">
         <Table

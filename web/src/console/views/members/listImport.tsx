@@ -251,7 +251,10 @@ export function ListImport(): JSX.Element {
             ))}
           </dl>
           <Findings title={words().errors} texts={shown.preview.errors} isError />
-          <Findings title={words().warnings} texts={shown.preview.warnings} />
+          <Findings
+            title={words().warnings}
+            texts={[...shown.preview.warnings, ...shown.preview.questions]}
+          />
           <Findings title={words().notes} texts={shown.preview.notes} />
           <Columns {...shown} onChoose={(choices) => action.run(() => show(choices))} />
           <Changes members={shown.preview.members} />
