@@ -25,7 +25,8 @@ export type Purpose =
   | { readonly kind: 'member'; readonly parts: readonly (readonly [member: number, bigint])[] }
   | { readonly kind: 'order'; readonly endToEndId: string }
   | { readonly kind: 'topup'; readonly member: number }
-  | { readonly kind: 'ignore' | 'charges' };
+  | { readonly kind: 'ignore'; readonly category?: 'insurance' | 'grants' | 'vatSettled' }
+  | { readonly kind: 'charges' };
 
 export interface Statement {
   readonly date: string;

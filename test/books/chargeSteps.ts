@@ -34,7 +34,7 @@ export function drawFee(books: Books, random: Random): Omit<Fee, 'id'> {
     name: `Fee ${++books.serial}`,
     per,
     from,
-    vat: random.pick(RATES),
+    vat: random.pick(RATES) * books.model.vatFactor,
     cents: 100 + random.below(4000),
     each: knowsPoints && per !== 'once' && random.chance(0.4) ? 'point' : 'member',
     members: knowsPoints ? random.pick(['all', 'all', 'withMeter'] as const) : 'all',
@@ -59,7 +59,11 @@ export const CHARGE_STEPS: Record<string, Step> = {
     if (random.chance(0.7))
       return saveFee(
         books,
-        { ...fee, cents: 100 + random.below(4000), vat: random.pick(RATES) },
+        {
+          ...fee,
+          cents: 100 + random.below(4000),
+          vat: random.pick(RATES) * books.model.vatFactor,
+        },
         fee.id,
       );
     await books.site.call('fees_remove', { id: fee.id });
@@ -80,7 +84,7 @@ export const CHARGE_STEPS: Record<string, Step> = {
     const line = {
       member: random.pick(members).id,
       cents: random.pick([2500, 333, -500]),
-      vat: random.pick(RATES),
+      vat: random.pick(RATES) * model.vatFactor,
     };
     const { id, number } = await site.call('fees_addLine', {
       member: line.member,

@@ -185,7 +185,7 @@ export async function checkReports(books: Books): Promise<void> {
   );
   const lost = -readSum(books, `${LOST} AND account IN ('sales', 'fees', 'purchases')`);
   assert.equal(
-    money.salesCents + money.feesCents - money.purchasesCents,
+    money.salesCents + money.feesCents - money.purchasesCents + money.undeductedVatCents,
     billed + lost,
     'the report',
   );

@@ -54,6 +54,8 @@ export const FAULTS: Readonly<Record<string, Fault>> = {
   'write-off-paid-out': ['ledger/settle', /AND kind = 'writeOff' GROUP/, 'AND 0 GROUP'],
   'debit-beside-unassigned': ['bank/holds', /findDoubtfulMembers\(register\)/, '[]'],
   'credit-unused': ['ledger/settle', /nets \|\| canOffset\(credit, debt\)/, 'nets'],
+  'payment-on-day-of-assignment': ['ledger/countedDay', /\$\{selectBankDay\(of\)\}/, 'NULL'],
+  'input-vat-deducted': ['ledger/inputVat', /'lastDay IS NULL'/, "'1'"],
   'undo-rewrites-past': [
     'ledger/post',
     /appendReversal\(register, entry\);/,

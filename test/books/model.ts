@@ -77,6 +77,8 @@ export abstract class Model {
   readonly people: Person[] = [];
   holds: Hold[] = [];
   fees: Fee[] = [];
+  /** 0 in a community that charges no VAT. Each drawn rate on charges is multiplied by it. */
+  vatFactor = 1;
   readonly lines = new Map<number, { member: number; cents: number; vat: number }>();
   readonly firstDay: number;
   /** The last billed day. */

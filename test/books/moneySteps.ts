@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import { MockBank, type MockOrder } from '../../community/test/mockBank.js';
 import { createIban } from '../../community/test/monthFiles.js';
 import type { Random } from '../../state/test/whole/random.js';
+import { choosePurpose } from './annualAccounts.js';
 import {
   assignAll,
   BLOCKING_CODES,
@@ -104,7 +105,8 @@ const BANK_STEPS: Record<string, Step> = {
   async strangerPays(books, random) {
     const kind = random.pick(['ignore', 'charges'] as const);
     const cents = random.amount(1n, 5000n) * (kind === 'charges' ? -1n : 1n);
-    const booking = bookPayment(books, { cents, name: 'Somebody', text: 'Other' }, { kind });
+    const purpose = choosePurpose(kind, cents);
+    const booking = bookPayment(books, { cents, name: 'Somebody', text: 'Other' }, purpose);
     if (random.chance(0.5)) return;
     await drop(books, books.bank.writeCsv([booking]), 'export.csv');
     noteReported(books, [booking]);

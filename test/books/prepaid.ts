@@ -41,7 +41,7 @@ export class PrepaidBooks extends Books<PrepaidModel> {
     this.#random = createRandom(random.next());
     this.model.creditVat = random.pick([13, 20]);
     const terms = {
-      vatPercent: random.pick(['0', '20']),
+      vatPercent: `${random.pick([0, 20]) * this.model.vatFactor}`,
       creditVatPercent: `${this.model.creditVat}`,
     };
     await this.site.call('billing_setTerms', terms);

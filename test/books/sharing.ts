@@ -140,7 +140,7 @@ export class SharingBooks extends Books<SharingModel> {
     });
     const tariff = {
       from,
-      vat: random.pick([0, 10, 20]),
+      vat: random.pick([0, 10, 20]) * this.model.vatFactor,
       creditVat: random.pick([13, 20]),
       groups: { standard: drawGroup(), reduced: drawGroup() },
     };

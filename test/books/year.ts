@@ -14,6 +14,7 @@ import {
   submitFiles,
   writeStatement,
 } from './bank.js';
+import { checkAnnualAccounts } from './annualAccounts.js';
 import type { Books, Step } from './books.js';
 import { CHAIN_STEPS, RARE_CHAIN_STEPS } from './chainSteps.js';
 import { CHARGE_STEPS } from './chargeSteps.js';
@@ -225,6 +226,7 @@ async function end(books: Books, random: Random): Promise<void> {
   await checkAccounts(books);
   checkStep(books);
   await checkReports(books);
+  await checkAnnualAccounts(books, random);
   if ((await books.site.call('retention_get', {})).firstDay) count('years with expired blocks');
   if (!(books instanceof PrepaidBooks)) return;
   await books.checkPoints(random);
@@ -241,6 +243,7 @@ export interface Failure {
 export async function play(plan: Plan): Promise<Failure | undefined> {
   const random = createRandom(plan.seed + 1);
   const books = await startBooks(plan, random);
+  if (plan.seed % 4 === 3) books.model.vatFactor = 0;
   const { own, rare } = KINDS[plan.kind];
   const steps = {
     ...ROUTINE,
