@@ -169,7 +169,7 @@ const FEATURES = {
     ],
   },
   9: {
-    kinds: ['leastNotice', 'withdrawTerms'],
+    kinds: ['leastNotice', 'withdrawTerms', 'feeList'],
     rules: [
       // The state sums the meters that join and leave each market (settlement 1.5a).
       'countsTurnover',

@@ -1,6 +1,7 @@
 // The transactions that tie issued documents and their audit to the chain (settlement 13). They
 // name no member: a seal is the Merkle root of salted hashes.
 import { records, u32, u64 } from './codec/codec.js';
+import { feeRates } from './feeList.js';
 import { hash, market } from './fields.js';
 
 /** What an auditor has checked, and with which result. */
@@ -21,4 +22,6 @@ export const SEAL_BODIES = records({
   signAudit: AUDIT_FIELDS,
   /** The books need no block from before this chain time any more (retention 2). */
   markInvoiced: { market, untilMs: u64 },
+  /** All rates that are in force from now on (settlement 13.4). */
+  feeList: { market, rates: feeRates },
 });

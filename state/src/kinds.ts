@@ -28,7 +28,7 @@ import { sign } from './markets/reputation/sign.js';
 import { sharingDay, sharingPoints } from './markets/sharing/days.js';
 import { correctIndex, sharingIndex, sharingTariff } from './markets/sharing/prices.js';
 import { sharingInvoices, sharingRun, sharingSources } from './markets/sharing/runs.js';
-import { sealDocuments, signAudit } from './seals/rules.js';
+import { feeList, sealDocuments, signAudit } from './seals/rules.js';
 import { approve, proposing, withdrawProposal } from './changes/change.js';
 import { evidence } from './centres/evidence.js';
 import { reclaim } from './centres/reclaim.js';
@@ -183,6 +183,7 @@ const RULES: Rules = {
   sealDocuments,
   signAudit,
   markInvoiced,
+  feeList,
   retention: proposing('retention'),
 };
 

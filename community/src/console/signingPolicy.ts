@@ -27,6 +27,7 @@ const ALWAYS_ALLOWED: ReadonlySet<TxKind> = new Set([
   ...(['sharingInvoices', 'sharingSources', 'sharingRun'] as const),
   'correctIndex',
   'sealDocuments',
+  'feeList',
   'markInvoiced',
 ]);
 

@@ -147,6 +147,7 @@ const BODIES: Readonly<Record<TxKind, Closeness>> = {
   sealDocuments: 'public',
   signAudit: 'public',
   markInvoiced: 'public',
+  feeList: 'public',
   retention: 'public',
 };
 

@@ -1,10 +1,20 @@
-// sealDocuments and signAudit (settlement 13).
+// sealDocuments, signAudit and feeList (settlement 13).
 import { equalBytes } from '../../../core/src/bytes.js';
+import { identifyRate, MAX_KEPT_FEE_RATES } from '../../../core/src/feeList.js';
 import { MAX_AUDITORS, MAX_SEALED_DOCUMENTS } from '../../../core/src/limits.js';
+import { supports } from '../../../core/src/rules.js';
+import { PPM } from '../../../core/src/amount.js';
 import { SHARING_BOOKS } from '../markets/sharing/tables.js';
 import { NETWORK } from '../schema.js';
 import { isCentre, isFormerCentre, type TxRule } from '../tx/context.js';
-import { AUDITS, SEAL_COUNT, SEALS, type SignedAudit } from './tables.js';
+import {
+  AUDITS,
+  FEE_LIST,
+  type PublishedRate,
+  SEAL_COUNT,
+  SEALS,
+  type SignedAudit,
+} from './tables.js';
 
 export const sealDocuments: TxRule<'sealDocuments'> = (context, { body: { root, count } }) => {
   const { world, timeMs } = context;
@@ -15,6 +25,30 @@ export const sealDocuments: TxRule<'sealDocuments'> = (context, { body: { root, 
     const number = (world.get(SEAL_COUNT, '')?.seals ?? 0) + 1;
     world.set(SEALS, { root }, { number, count, sealedMs: timeMs });
     world.set(SEAL_COUNT, '', { seals: number });
+    if (!supports(context.chain.version, 'feeList')) return;
+    const fees = world.get(FEE_LIST, '');
+    if (!fees?.hasSeal) world.set(FEE_LIST, '', { hasSeal: true, rates: fees?.rates ?? [] });
+  };
+};
+
+export const feeList: TxRule<'feeList'> = (context, { body }) => {
+  const { world, timeMs } = context;
+  if (!isCentre(context)) return 'NOT_ALLOWED';
+  const given = new Map(body.rates.map((rate) => [identifyRate(rate), rate]));
+  if (given.size < body.rates.length || body.rates.some(({ vatPpm }) => vatPpm > PPM))
+    return 'PARAM_RANGE';
+  return () => {
+    const { hasSeal = false, rates: old = [] } = world.get(FEE_LIST, '') ?? {};
+    const fresh = new Map(given);
+    const rates = old.map((one): PublishedRate => {
+      const isKept = one.withdrawnMs !== undefined || fresh.delete(identifyRate(one.rate));
+      return isKept ? one : { ...one, withdrawnMs: timeMs };
+    });
+    for (const rate of fresh.values())
+      rates.push({ rate, publishedMs: timeMs, withdrawnMs: undefined, isInitial: !hasSeal });
+    let excess = rates.length - MAX_KEPT_FEE_RATES;
+    const kept = rates.filter(({ withdrawnMs }) => withdrawnMs === undefined || excess-- <= 0);
+    world.set(FEE_LIST, '', { hasSeal, rates: kept });
   };
 };
 

@@ -1,5 +1,6 @@
-// Kinds 235 to 237 of the state: seals of documents, and signed audits (settlement 13).
-import { list, record, u32, type ValueOf } from '../../../core/src/codec/codec.js';
+// Kinds 235 to 237 and 239 of the state: seals, signed audits and fees (settlement 13).
+import { bool, list, optional, record, u32, type ValueOf } from '../../../core/src/codec/codec.js';
+import { feeRate, MAX_KEPT_FEE_RATES } from '../../../core/src/feeList.js';
 import { account, chainMs, hash, role } from '../../../core/src/fields.js';
 import { MAX_AUDITORS } from '../../../core/src/limits.js';
 import { AUDIT_FIELDS } from '../../../core/src/seals.js';
@@ -31,4 +32,20 @@ export const AUDITS = single(
   'The newest audit that each auditor has signed, oldest first (settlement 13.2).',
 );
 
-export const SEAL_TABLES = [SEALS, SEAL_COUNT, AUDITS] as const;
+const publishedRate = record('published rate', {
+  rate: feeRate,
+  publishedMs: chainMs,
+  withdrawnMs: optional(chainMs),
+  /** It was published before the first seal of this rules version. */
+  isInitial: bool,
+});
+export type PublishedRate = ValueOf<typeof publishedRate>;
+
+export const FEE_LIST = single(
+  { kind: 239, broughtBy: 9, visibility: 'public' },
+  'fee list',
+  record('fee list', { hasSeal: bool, rates: list(publishedRate, MAX_KEPT_FEE_RATES) }),
+  'The rates of fees, in force and withdrawn, oldest first (settlement 13.4).',
+);
+
+export const SEAL_TABLES = [SEALS, SEAL_COUNT, AUDITS, FEE_LIST] as const;

@@ -1,8 +1,9 @@
 // A naive model of seals and audits follows the accepted transactions, and the state must agree
 // with it after each block that has one (settlement 13).
 import { toHex } from '../../../core/src/bytes.js';
+import { identifyRate } from '../../../core/src/feeList.js';
 import { ACCOUNTS } from '../../src/schema.js';
-import { AUDITS, SEALS } from '../../src/seals/tables.js';
+import { AUDITS, FEE_LIST, SEALS } from '../../src/seals/tables.js';
 import { ensure } from './history.js';
 import type { Check, Observed } from './observed.js';
 import { NOBODY } from '../../src/forget/references.js';
@@ -12,6 +13,14 @@ export class SealCheck implements Check {
   readonly #audits = new Map<string, string>();
 
   checkBlock({ built, world }: Observed): void {
+    const fees = built.txs.findLast((tx) => tx.kind === 'feeList')?.body.rates.map(identifyRate);
+    if (fees !== undefined) {
+      const inForce = (world.get(FEE_LIST, '')?.rates ?? [])
+        .filter(({ withdrawnMs }) => withdrawnMs === undefined)
+        .map(({ rate }) => identifyRate(rate));
+      const isNewest = inForce.sort().join(' ') === fees.sort().join(' ');
+      ensure(isNewest, 'seals', () => 'the rates in force are not those of the last fee list');
+    }
     const txs = built.txs.filter((tx) => tx.kind === 'sealDocuments' || tx.kind === 'signAudit');
     if (txs.length === 0) return;
     for (const tx of txs) {

@@ -5,7 +5,24 @@ import { SHARING_BOOKS } from '../../src/markets/sharing/tables.js';
 import { SEAL_COUNT } from '../../src/seals/tables.js';
 import type { Generators } from './scene.js';
 
-export const SEAL_GENERATORS: Generators<'sealDocuments' | 'signAudit'> = {
+export const SEAL_GENERATORS: Generators<'sealDocuments' | 'signAudit' | 'feeList'> = {
+  feeList: {
+    rate: 0.03,
+    draw(scene) {
+      const { random } = scene;
+      const rates = Array.from({ length: random.pick([0, 1, 2, 3]) }, () => ({
+        fee: random.pick([1, 2]),
+        per: 'month' as const,
+        isPerPoint: false,
+        firstDay: 0,
+        lastDay: 30,
+        cents: random.pick([200n, -100n]),
+        vatPpm: random.chance(0.05) ? 2_000_000n : 0n,
+      }));
+      const sender = random.chance(0.1) ? scene.pickAccount() : scene.pickCentre();
+      return [[sender, { market: '', rates }]];
+    },
+  },
   sealDocuments: {
     rate: 0.03,
     draw(scene) {
