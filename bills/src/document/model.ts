@@ -24,6 +24,18 @@ export interface Party {
 /** UNCL 5305: standard rate, exempt, reverse charge, not subject to VAT. */
 export type VatCategory = 'S' | 'E' | 'AE' | 'O';
 
+/** What a verifier needs to recompute a fee from the published list (settlement 13.4). */
+export interface FeeBasis {
+  /** The fee's number in that list. */
+  readonly fee: number;
+  /** Empty unless the fee counts by metering point. */
+  readonly point: string;
+  /** The billed days, each span with its rate before VAT. */
+  readonly spans: readonly { readonly from: string; readonly to: string; readonly cents: bigint }[];
+  /** Of a correction: what earlier documents billed for these days. */
+  readonly billedCents?: bigint;
+}
+
 export interface DocumentLine {
   /** In the document's language. */
   readonly text: string;
@@ -40,8 +52,10 @@ export interface DocumentLine {
   readonly netCents: bigint;
   readonly vatCategory: VatCategory;
   readonly vatPpm: bigint;
-  /** `fees`: a fee or free line on an invoice for energy, whose proof does not cover it. */
+  /** `fees`: a fee or free line on an invoice for energy, which its bill or statement lacks. */
   readonly source?: 'fees';
+  /** Of a listed fee. Absent from a free line, and in release 0.9.0 and earlier. */
+  readonly basis?: FeeBasis;
 }
 
 /** One for each category and rate, computed on the sum of its lines (EN 16931, BR-S-08). */
@@ -62,7 +76,7 @@ export interface BillingDocument {
   readonly run: number;
   /** `charges`: the community sells. `credits`: the member sells; the community bills itself. */
   readonly side: 'charges' | 'credits';
-  /** `fees`: it has fees of the register's list and free lines, which no proof covers. */
+  /** `fees`: it has only listed fees and free lines, and neither a bill nor a statement. */
   readonly source?: 'fees' | undefined;
   /** The documents that this one corrects; empty for an original. */
   readonly corrects: readonly { readonly number: string; readonly date: string }[];

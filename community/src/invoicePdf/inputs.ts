@@ -34,6 +34,13 @@ const category = z.enum(['S', 'E', 'AE', 'O']);
 const party = { name: text, address: text, country: text, vatId: text, iban: text, mail: text };
 const named = z.object({ number: text, date: day });
 
+const basis = z.object({
+  fee: text.regex(/^\d{1,9}$/).transform(Number),
+  point: text,
+  spans: z.array(z.object({ from: day, to: day, cents: integer })),
+  billedCents: integer.exactOptional(),
+});
+
 const line = z.object({
   text,
   detail: text,
@@ -44,6 +51,7 @@ const line = z.object({
   vatCategory: category,
   vatPpm: rate,
   source: z.literal('fees').exactOptional(),
+  basis: basis.exactOptional(),
 } satisfies Fields<DocumentLine>);
 
 const means = z.enum(['debit', 'transfer', 'payout', 'none']);
