@@ -3,7 +3,6 @@
 // asynchronously, while the reader of interval data is synchronous; so the sheet goes through
 // fflate and saxes (`npm run bench -- intervals`).
 import { posix } from 'node:path';
-import { StringDecoder } from 'node:string_decoder';
 import { MAX_INFLATED_BYTES, MAX_INTERVAL_FILE_BYTES } from '../../../core/src/limits.js';
 import { DAY_MS } from '../../../core/src/time.js';
 import { ExplainedError } from '../../../messages/src/explainedError.js';
@@ -169,9 +168,9 @@ function* readSheet(workbook: Workbook, entry: ZipEntry): Generator<Row> {
         rows.push(hasTextNumber ? { line, cells, hasTextNumber } : { line, cells });
     },
   });
-  const decoder = new StringDecoder('utf8');
+  const decoder = new TextDecoder();
   for (const piece of entry.inflate()) {
-    stream.write(decoder.write(piece));
+    stream.write(decoder.decode(piece, { stream: true }));
     yield* rows.splice(0);
   }
   stream.end();
