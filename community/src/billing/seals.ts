@@ -15,6 +15,7 @@ import { findLogo, readCommunity } from '../register/community.js';
 import type { Register } from '../register/database.js';
 import type { Office } from '../register/office.js';
 import { publishAll, readLeaf } from '../sharing/books.js';
+import { publishFees } from '../sharing/publishFees.js';
 
 /** A frozen run can still be abandoned, and its documents with it. */
 const UNSEALED = `FROM documents LEFT JOIN document_runs USING (run)
@@ -88,6 +89,8 @@ export async function sealDocuments(office: Sealer): Promise<Explanation | undef
   try {
     const { version } = await client.call('chain_parameters', {});
     if (!supports(Number(version), 'sealDocuments')) return undefined;
+    // A document's proof must find its fees wherever it finds its seal.
+    await publishFees(office);
     if (hasUnsealedDocuments(register)) {
       const given = findLogo(register);
       const logo = given && (await import('../invoicePdf/logo.js')).prepareLogo(given);

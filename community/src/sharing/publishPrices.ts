@@ -33,6 +33,7 @@ import { createCalendars } from './days.js';
 import { findUnfinishedRun, listRuns } from './frozen.js';
 import { checkConflicts, compareIndex } from './indexComparison.js';
 import { recordLatePrices } from './pendingCorrections.js';
+import { publishFees } from './publishFees.js';
 import { holdBooks } from './lock.js';
 
 export interface PublishedTariff {
@@ -81,6 +82,7 @@ export function publishTariff(
     await publishAll(actor, [{ tx, what: explain('errors.sharing.items.tariff'), isPublished }]);
     if (isNew) recordLatePrices(register, tariff.fromDay);
     saveFees();
+    await publishFees({ register, client: actor.client, openCentre: async () => actor });
     const lastDay = listRuns(register).at(-1)?.lastDay ?? -1;
     return {
       number,

@@ -9,6 +9,7 @@ import { findTariff } from '../../../../market/src/sharing/invoice.js';
 import { ExplainedError } from '../../../../messages/src/explainedError.js';
 import { explain } from '../../../../messages/src/explanation.js';
 import { sealAndBackUp } from '../../billing/runs.js';
+import { sealDocuments } from '../../billing/seals.js';
 import { addFreeLine, listFreeLines, withdrawFreeLine } from '../../fees/freeLines.js';
 import { issueFreeLine } from '../../fees/issue.js';
 import { listFees, NO_END, removeFee, saveFee } from '../../fees/list.js';
@@ -136,7 +137,10 @@ export const feesRoutes = {
         firstDay,
         lastDay: parseOptional(until) ?? NO_END,
       };
-      return { id: saveFee(office.register, given, { id: old, changeDay }) };
+      const saved = saveFee(office.register, given, { id: old, changeDay });
+      // This publishes the list. If it fails, the fee is saved, and the hourly upkeep tries again.
+      await sealDocuments(office);
+      return { id: saved };
     },
   }),
   fees_remove: defineAction({
@@ -145,7 +149,10 @@ export const feesRoutes = {
     params: z.strictObject({ id }),
     needsPassword: true,
     describe: ({ id: fee }) => `fee ${fee}`,
-    run: ({ register }, { id: fee }) => removeFee(register, fee),
+    async run(office, { id: fee }) {
+      removeFee(office.register, fee);
+      await sealDocuments(office);
+    },
   }),
   fees_member: defineQuery({
     summary: 'Returns the days of a membership for which fees are billed.',
