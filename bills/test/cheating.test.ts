@@ -12,6 +12,7 @@ import type { Bill } from '../src/sharing/bill.js';
 import { compareBill } from '../src/sharing/compare.js';
 import { nameLeaf } from '../src/sharing/leaves.js';
 import { renderBill } from '../src/sharing/page.js';
+import { isRaise } from '../src/sharing/raises.js';
 import { type CheckedBill, findBill, verifyBill } from '../src/sharing/verify.js';
 import {
   type Conduct,
@@ -286,6 +287,11 @@ const CHEATS: readonly Cheat[] = [
       ),
   },
   {
+    what: 'Publishes a higher tariff after the days have passed',
+    by: [MEMBER, 'raised'],
+    late: (operator) => operator.publishTariff(createTariff(FIRST_DAY, 20_000n)),
+  },
+  {
     what: 'Leaves a member out for a day, and shortens their membership',
     by: [NOTE, 'partOfRun'],
     readings: (days) => leaveOutMember(days.slice(1, 2)),
@@ -294,11 +300,6 @@ const CHEATS: readonly Cheat[] = [
     what: "Lowers a member's participation factor everywhere",
     by: [NOTE, 'factor'],
     readings: (days) => setFactor(days, 500_000n),
-  },
-  {
-    what: 'Publishes a higher tariff after the days have passed',
-    by: [NOTE, 'retroactiveTariff'],
-    late: (operator) => operator.publishTariff(createTariff(FIRST_DAY, 20_000n)),
   },
   {
     what: 'Changes to a key whose shares members cannot check',
@@ -393,6 +394,7 @@ async function findCatcher(cheat: Partial<Cheat>): Promise<Finding | undefined> 
   }
   const failed = new Set(bills.flatMap(({ checked }) => checked.faults.map(({ check }) => check)));
   if (failed.size > 0) return [MEMBER, [...failed].join(' ')];
+  if (bills.some(({ checked }) => checked.unchecked.some(isRaise))) return [MEMBER, 'raised'];
   const usual = key === 'priority' ? ['shareNotChecked'] : [];
   const note = listNotes(bills).find((kind) => !usual.includes(kind));
   if (note !== undefined) return [NOTE, note];

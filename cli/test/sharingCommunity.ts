@@ -73,6 +73,8 @@ export interface CommunityOptions
   readonly currency?: string;
   /** The rules version of the chain. */
   readonly format?: number;
+  /** The time of its first block. */
+  readonly startMs?: bigint;
 }
 
 export class SharingCommunity {
@@ -105,7 +107,7 @@ export class SharingCommunity {
       modules: [sharing, audit],
       keys: ['centre', 'v1'],
     });
-    node.view.block(1000n);
+    node.view.block(options.startMs ?? 1000n);
     const actor = await openActor({ dir: node.dir, key: node.file('centre.json') });
     const community = new SharingCommunity(node, actor, intervalMs, genesis);
     const { register } = community;

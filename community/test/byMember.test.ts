@@ -169,10 +169,7 @@ test('ten members with a yearly fee get ten mails, and one bank transaction each
   const { bytes } = await printDocument(await openPrinter(office, 1), read('1-0001'));
   const checked = await verifyPdf(bytes, knownGenesis(view.genesis, view.tip().timeMs));
   assert.ok(typeof checked !== 'string');
-  assert.deepEqual(
-    [checked.faults, checked.unchecked.map(({ reason }) => reason)],
-    [[], ['errors.verify.feeLine']],
-  );
+  assert.deepEqual([checked.faults, checked.unchecked.map(({ reason }) => reason)], [[], []]);
   assert.deepEqual((await auditCommunity(office)).faults, []);
 });
 

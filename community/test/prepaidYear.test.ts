@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { listFreeLines } from '../src/fees/freeLines.js';
+import { verifyPdf } from '../src/invoicePdf/redraw.js';
 import { listDocuments } from '../src/invoices/documents.js';
 import { selectDocumentRun } from '../src/invoices/runTable.js';
 import { prepareRedraft } from '../src/prepaid/redraft.js';
@@ -29,6 +30,14 @@ test('a year is billed, cancelled and reissued, and the points still agree', asy
   // Each of 70 hours has 4 kWh between neighbours at 0.18, and 6 kWh from the grid at 0.30.
   assert.deepEqual(await listTotals(flat), [17_640n + 600n]);
   assert.deepEqual(await listTotals(roof), [-5040n, 600n]);
+  // One has its fee on the invoice for energy, and the other on an invoice of its own.
+  for (const { number, grossCents } of await site.call('billing_documents', {})) {
+    if (grossCents < 0n) continue;
+    const checked = await verifyPdf((await site.call('billing_pdf', { number })).bytes);
+    assert.ok(typeof checked !== 'string');
+    const open = checked.unchecked.filter(({ reason }) => reason !== 'errors.verify.setOff');
+    assert.deepEqual([checked.faults, open, checked.sums[0]?.unprovedCents], [[], [], 0n]);
+  }
   const closed = await site.call('points_compare', {});
   assert.deepEqual(closed.differences, [{ kind: 'unbilled', cents: 360n }]);
 

@@ -75,6 +75,16 @@ export const OFFICE_STEPS: Record<string, Step> = {
     const genesis = readGenesisFile(join(site.register.dir, 'genesis.json'));
     const checked = await verifyPdf(bytes, knownGenesis(genesis, BigInt(Date.now())));
     assert.deepEqual(typeof checked === 'string' ? checked : checked.faults, [], row.number);
+    if (typeof checked === 'string') return;
+    // Each listed fee follows from the published list, however often that has changed.
+    const { lines } = checked.document;
+    const unproved = checked.unchecked.filter(({ reason, values }) =>
+      reason === 'errors.verify.noProof' && checked.document.source === 'fees'
+        ? lines.some(({ basis }) => basis)
+        : reason === 'errors.verify.feeLine' &&
+          lines.some((one) => one.basis && one.text === values.text),
+    );
+    assert.deepEqual(unproved, [], row.number);
   },
 };
 

@@ -63,6 +63,14 @@ export function listCheckpoints(way: Way, leaves: Leaves, ancestors: Ancestors):
   }));
 }
 
+/** The rules version under which the document was sealed, if the PDF proves that block. */
+export function findSealVersion(history: History, ancestors: Ancestors): number | undefined {
+  const own = history.checkpoints.find(({ seal }) => seal === history.seal);
+  return ancestors
+    .map(({ header }) => decodeHeader(bytesOf(header, 'seal.ancestors')))
+    .find((header) => header !== undefined && Number(header.time) === own?.sealedMs)?.version;
+}
+
 function areInConflict(a: Checkpoint, b: Checkpoint): boolean {
   const order = a.seal - b.seal;
   if (order !== 0) return a.root === b.root || order * (a.sealedMs - b.sealedMs) < 0;

@@ -1,14 +1,16 @@
 // A member's check of a whole document against its proof and its seal
 // (docs/households/sharing-bill.md). Whether a page shows that document is the caller's check.
 import { isValidIBAN } from 'ibantools';
-import { magnitude } from '../../../core/src/amount.js';
+import { magnitude, sumOf } from '../../../core/src/amount.js';
 import { toHex } from '../../../core/src/bytes.js';
 import { printFixed } from '../../../core/src/decimal.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { headerHash } from '../../../core/src/header.js';
 import { supports } from '../../../core/src/rules.js';
 import { type Explanation, explain } from '../../../messages/src/explanation.js';
+import { FEE_LIST } from '../../../state/src/seals/tables.js';
 import { listBillTariffs } from '../sharing/books.js';
+import type { PriceRaise } from '../sharing/raises.js';
 import { type CheckedBill, verifyBill } from '../sharing/verify.js';
 import {
   type Checked,
@@ -20,10 +22,12 @@ import { bytesOf, type Statement } from '../statement/form.js';
 import { type Anchor, type Audit, listAudits } from './audits.js';
 import { addsUp, compareWithBill, compareWithStatement, hasRightVat } from './compare.js';
 import { splitBill } from './fromBill.js';
-import type { History } from './history.js';
+import { findSealVersion, type History } from './history.js';
+import { computeCarriedCents } from './letter.js';
 import type { BillingDocument, Printable } from './model.js';
-import { verifySeal } from './seal.js';
-import { listFeeLines } from './feeLines.js';
+import { type CheckedFees, checkFees, computeLineGross } from './publishedFees.js';
+import { type CheckedSeal, encodeSorted, verifySeal } from './seal.js';
+import { listFeeLines, removeFeeLines } from './feeLines.js';
 
 export type Trust = KnownGenesis | KnownHeader;
 
@@ -41,7 +45,19 @@ export const decideVerdict = ({ faults, unchecked }: Findings): Verdict => {
   return unchecked.length > 0 ? 'partly-verified' : 'valid';
 };
 
+/** How far the total of one document is proved. Each amount includes VAT, and has no sign. */
+export interface DocumentSums extends Pick<BillingDocument, 'number' | 'currency'> {
+  readonly totalCents: bigint;
+  readonly unprovedCents: bigint;
+  /** What prices that changed after their days began cost the member. */
+  readonly raisedCents: bigint;
+}
+
 export interface CheckedDocument extends Findings {
+  /** One entry for each document of the file. */
+  readonly sums: readonly DocumentSums[];
+  /** What stands beside the verdict and does not change it, such as the carried balance. */
+  readonly notes: readonly Explanation[];
   /** What release 0.7.0 left open in its documents and on its chains. It changes no verdict. */
   readonly limits: readonly Explanation[];
   readonly anchor: Anchor;
@@ -126,7 +142,9 @@ function checkAmounts({ document, proof }: DocumentInputs, trust?: Trust): Check
       ...compareWithBill(document, proof.bill.invoice, listBillTariffs(bill.books)),
     ];
     // The document's own seal is checked in its place.
-    const unchecked = bill.unchecked.filter(({ reason }) => reason !== 'errors.verify.reissue');
+    const unchecked = bill.unchecked
+      .filter(({ reason }) => reason !== 'errors.verify.reissue')
+      .filter((one) => !bill.raises.some(({ explanation }) => explanation === one));
     return { bill, faults, unchecked, added: [] };
   }
   const vat = hasRightVat(document) || document.corrects.length > 0;
@@ -168,6 +186,52 @@ function checkCancellation({ document, cancellation }: DocumentInputs, trust?: T
   };
 }
 
+function checkListedFees(inputs: DocumentInputs, seal?: CheckedSeal, trust?: Trust): CheckedFees {
+  const { document, proof } = inputs;
+  const lines = document.source === 'fees' ? document.lines : listFeeLines(document);
+  const own = proof?.kind === 'bill' ? proof.bill : proof?.statement.community;
+  const aheadMs = BigInt((trust && 'genesis' in trust ? trust.community : own)?.aheadMs ?? 0);
+  const rates = (seal?.sealed && seal.leaves.find(FEE_LIST, '')?.rates) || [];
+  return checkFees({ ...document, lines }, { rates, aheadMs });
+}
+
+/** Releases up to 0.9.0 called such a document valid, and a new print keeps that verdict. */
+function listTariffRaises(inputs: DocumentInputs, bill?: CheckedBill, history?: History) {
+  const { document, letter, seal } = inputs;
+  if (bill === undefined || document.cancels !== undefined) return [];
+  const sealed = history && findSealVersion(history, seal?.ancestors ?? []);
+  if (letter === undefined && !supports(sealed ?? bill.header.version, 'feeList')) return [];
+  // A side without an amount has no document, as when producers now get nothing.
+  const sides = splitBill(bill.books.bill.invoice).map(({ side }) => side);
+  return bill.raises.filter(({ side }) => side === document.side || !sides.includes(side));
+}
+
+interface Unproved {
+  /** Whether the proof leaves the amounts for energy open. */
+  readonly isWhole: boolean;
+  readonly lines: BillingDocument['lines'];
+  readonly raises: readonly PriceRaise[];
+}
+
+function sumDocument(document: BillingDocument, unproved: Unproved): DocumentSums {
+  const { number, currency, grossCents } = document;
+  const lines = unproved.lines.map(computeLineGross);
+  const energy = unproved.isWhole ? [removeFeeLines(document).grossCents] : [];
+  return {
+    number,
+    currency,
+    totalCents: magnitude(grossCents),
+    unprovedCents: sumOf([...energy, ...lines].map(magnitude)),
+    raisedCents: sumOf(unproved.raises.map(({ cents }) => cents)),
+  };
+}
+
+function listCarried({ letter, document }: DocumentInputs): Explanation[] {
+  const cents = letter === undefined ? 0n : computeCarriedCents(letter);
+  const amount = `${printFixed(magnitude(cents), 2)} ${document.currency}`;
+  return cents === 0n ? [] : [explain('errors.verify.carried', { amount, isOwed: cents > 0n })];
+}
+
 /**
  * Without `trust` the inputs are compared only with each other. Throws FILE_FORMAT, WRONG_CHAIN,
  * BAD_PROOF and the codes of light-clients 3.4.
@@ -179,6 +243,11 @@ export function verifyDocument(inputs: DocumentInputs, trust?: Trust): CheckedDo
   const cancellation = checkCancellation(inputs, trust);
   const way = bill ?? statement ?? seal;
   if (way === undefined) throw new ProtocolError('FILE_FORMAT', 'this document has no proof');
+  const fees = checkListedFees(inputs, seal, trust);
+  const raises = [...listTariffRaises(inputs, bill, seal?.history), ...fees.raises];
+  // A document of fees alone has no proof but the published list.
+  const isFees = document.source === 'fees' && inputs.proof === undefined;
+  const open = isFees && fees.unproved.length < document.lines.length ? [] : amounts.unchecked;
   const faults = [...amounts.faults, ...cancellation.faults];
   if (!addsUp(document)) faults.push(explain('errors.verify.sums'));
   const isSameChain = toHex(way.header.chainId) === inputs.seal?.chainId;
@@ -195,7 +264,7 @@ export function verifyDocument(inputs: DocumentInputs, trust?: Trust): CheckedDo
     !supports(way.header.version, 'sealDocuments') &&
     (isBooked || (statement !== undefined && !document.cancels && !document.replaces));
   const accounts = document.dueCents > 0n ? listOtherAccounts(inputs) : [];
-  const fromAccount = listAccountAmounts(inputs);
+  const fromAccount = inputs.letter === undefined ? listAccountAmounts(inputs) : [];
   // Only the documents of that release lack this field, and an upgrade keeps their verdict.
   const keepsVerdict =
     (isReleased || document.payment.offsetCents === undefined) && !document.payment.total;
@@ -208,10 +277,11 @@ export function verifyDocument(inputs: DocumentInputs, trust?: Trust): CheckedDo
     ...(unpriced ?? []),
   ];
   const unchecked = [
+    ...raises.map(({ explanation }) => explanation),
     ...accounts.map((iban) => explain('errors.verify.otherAccount', { iban })),
     ...(isReleased ? [] : missing),
-    ...amounts.unchecked,
-    ...listFeeLines(document).map(({ text, netCents }) =>
+    ...open,
+    ...(isFees && open.length > 0 ? [] : fees.unproved).map(({ text, netCents }) =>
       explain('errors.verify.feeLine', { text, amount: printFixed(netCents, 2) }),
     ),
     ...(keepsVerdict ? [] : fromAccount),
@@ -222,6 +292,43 @@ export function verifyDocument(inputs: DocumentInputs, trust?: Trust): CheckedDo
   const audits = leaves === undefined ? [] : listAudits(leaves, anchor);
   const by = inputs.cancellation?.document;
   const cancelledBy = by && { number: by.number, date: by.date };
-  const history = seal?.history;
-  return { faults, unchecked, limits, anchor, audits, bill, statement, history, cancelledBy };
+  const lines = [...added, ...fees.unproved];
+  const sums = [sumDocument(document, { isWhole: !isFees && open.length > 0, lines, raises })];
+  const notes = [...listCarried(inputs), ...fees.notes];
+  const proofs = { anchor, audits, bill, statement, history: seal?.history };
+  return { faults, unchecked, limits, sums, notes, cancelledBy, ...proofs };
+}
+
+function dropRepeats<T>(all: readonly T[]): T[] {
+  return [...new Map(all.map((one) => [encodeSorted(one), one])).values()];
+}
+
+/** The findings of a file's main document and of those that it encloses. */
+export function mergeChecked(
+  main: CheckedDocument,
+  enclosed: readonly CheckedDocument[],
+): CheckedDocument {
+  const join = <T>(read: (one: CheckedDocument) => readonly T[]): T[] =>
+    dropRepeats([main, ...enclosed].flatMap(read));
+  return {
+    ...main,
+    faults: join(({ faults }) => faults),
+    unchecked: join(({ unchecked }) => unchecked),
+    limits: join(({ limits }) => limits),
+    sums: join(({ sums }) => sums),
+    notes: join(({ notes }) => notes),
+  };
+}
+
+/** Says how much of a partly verified file is unproved. A raised price names its own amount. */
+export function describeUnproved(sums: readonly DocumentSums[]): Explanation | undefined {
+  const [first] = sums;
+  const add = (field: keyof DocumentSums & `${string}Cents`): bigint =>
+    sumOf(sums.map((one) => one[field]));
+  if (first === undefined || (add('unprovedCents') === 0n && add('raisedCents') > 0n))
+    return undefined;
+  const format = (cents: bigint): string => `${printFixed(cents, 2)} ${first.currency}`;
+  const [amount, total] = [format(add('unprovedCents')), format(add('totalCents'))];
+  if (add('unprovedCents') === 0n) return explain('errors.verify.totalProved', { total });
+  return explain('errors.verify.unprovedSum', { amount, total });
 }

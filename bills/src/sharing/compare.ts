@@ -5,6 +5,7 @@ import { printMinimal } from '../../../core/src/decimal.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { formatInterval } from '../../../market/src/sharing/dates.js';
 import type { Direction } from '../../../market/src/sharing/model.js';
+import type { Explanation } from '../../../messages/src/explanation.js';
 import type { BillBooks } from './books.js';
 
 interface FileValue {
@@ -145,5 +146,18 @@ export function compareBill(books: BillBooks, file: readonly FileSeries[]): Comp
   throw new ProtocolError(
     'NOT_FOUND',
     `nothing was compared: the file has no values of ${points.join(' or ')} from ${from} to ${to}`,
+  );
+}
+
+/** Delivered shares follow from no key, but the member's own download can confirm them. */
+export function dropCompared(
+  unchecked: readonly Explanation[],
+  series: readonly ComparedSeries[] = [],
+): Explanation[] {
+  const shares = series.filter(({ quantity }) => quantity === 'shared');
+  const isCompared = shares.length > 0 && shares.every((one) => one.compared === one.intervals);
+  return unchecked.filter(
+    ({ reason, values }) =>
+      !(isCompared && reason === 'errors.verify.share' && values.key === 'as-delivered'),
   );
 }

@@ -7,6 +7,8 @@ import { dayWritten, timeWritten } from '../statement/dates.js';
 import { written } from '../statement/numbers.js';
 import * as v2 from '../templates/v2/notices.js';
 import type { BillBooks } from './books.js';
+import { formatDay } from './calendar.js';
+import { readTariffs } from './leaves.js';
 
 type NoticeKind = keyof (typeof sharingBillMessages)['en']['notices'];
 
@@ -48,4 +50,14 @@ export function localiseNotice({ kind, values }: Notice, language: Language): st
 }
 
 /** The notices of the newest template and of `busbar verify`. Add or remove a notice here. */
-export const listNotices = (books: BillBooks): Notice[] => v2.listNotices(books);
+export function listNotices(books: BillBooks): Notice[] {
+  const { kind, revisions } = books.bill.invoice;
+  const notices = v2.listNotices(books);
+  if (kind === 'correction') return notices;
+  const count = revisions?.[0]?.after.tariffs;
+  const [first, ...later] = readTariffs(books.leaves, books.key, count ? Number(count) : undefined);
+  // `setup` dates the first tariff back, which raises no price.
+  const isKept = first !== undefined && later.every(({ fromDay }) => fromDay !== first.fromDay);
+  const from = isKept ? formatDay(first.fromDay) : '';
+  return notices.filter((one) => one.kind !== 'retroactiveTariff' || one.values.from !== from);
+}

@@ -43,6 +43,7 @@ import {
 import { findMissingPrice } from './missingPrice.js';
 import { listNotices, type Notice } from './notices.js';
 import { BILL_TEMPLATES } from './page.js';
+import { listRaises, type PriceRaise } from './raises.js';
 import { addVatDays } from './revision.js';
 import { checkRevisions, type RevisionFindings } from './revised.js';
 import { type Explanation, explain } from '../../../messages/src/explanation.js';
@@ -59,6 +60,8 @@ export interface CheckedBill extends Way {
   readonly faults: readonly BillFault[];
   /** The bill is only partly verified if there is one. */
   readonly unchecked: readonly Explanation[];
+  /** From rules version 9, `unchecked` names them too. */
+  readonly raises: readonly PriceRaise[];
   /** The leaf that holds its hash. A reissue has none. */
   readonly booking: (RunKey & { readonly leaf: BillLeaf }) | undefined;
   readonly notices: readonly Notice[];
@@ -114,13 +117,17 @@ export function verifyBill(found: FoundBill, known: KnownGenesis | KnownHeader):
   const notices = listNotices(books);
   const isStrict = supports(way.header.version, 'sealDocuments') || revisions !== undefined;
   const keys = notices.flatMap((one) => (one.kind === 'shareNotChecked' ? [one.values.key] : []));
+  const raises = faults.length > 0 ? [] : listRaises(books, opened);
+  // Earlier releases called such bills valid, with a note.
+  const named = supports(way.header.version, 'feeList') ? raises : [];
   const unchecked = [
+    ...new Set(named.map(({ explanation }) => explanation)),
     ...(kind === 'reissue' ? [explain('errors.verify.reissue')] : []),
     ...(revised?.unchecked ?? []),
     ...(isStrict ? keys.map((key = '') => explain('errors.verify.share', { key })) : []),
   ];
   const booking = booked?.leaf && { ...books.key, leaf: booked.leaf };
-  return { ...way, books, faults, unchecked, notices, booking };
+  return { ...way, books, faults, unchecked, raises, notices, booking };
 }
 
 /** A correction of release 0.7.0 names no run, and that release called it valid on its chains. */

@@ -67,7 +67,7 @@ For a bill or an invoice, --rpc asks a neighbour's node whether it has the same 
 has audited it. The node's answers are verified against the genesis file.
 
 Exit status: 0 if it is valid; 1 if it is not; 3 if no fault was found, but a part of a bill or an
-invoice follows from no proof.
+invoice follows from no proof, or a price was raised after its days began.
 
 Examples:
   $ busbar verify invoice.pdf --genesis genesis.json
@@ -98,6 +98,7 @@ export function register(program: Command): void {
       "for a statement: fail unless most of the home's known neighbours signed its history",
     )
     .option('--json', 'one JSON document on stdout')
+    .option('--previous <file>', 'for a PDF: an earlier invoice, to notice a changed bank account')
     .option('--against <file>', "for a sharing bill: your own download of the meter's values");
   addDataOptions(command).addHelpText('after', HELP).action(verify);
 }

@@ -2,8 +2,11 @@
 // (docs/households/sharing-bill.md).
 import { printMinimal } from '../../../core/src/decimal.js';
 import { listAudits } from '../../../bills/src/document/audits.js';
-import type { Explanation } from '../../../messages/src/explanation.js';
-import { compareBill, type ComparedSeries } from '../../../bills/src/sharing/compare.js';
+import {
+  compareBill,
+  type ComparedSeries,
+  dropCompared,
+} from '../../../bills/src/sharing/compare.js';
 import { formatNotice } from '../../../bills/src/sharing/notices.js';
 import {
   type CheckedBill,
@@ -40,6 +43,8 @@ export const isPdfFile = (file: string): boolean =>
 export interface BillOptions extends DataOptions, AskOptions {
   /** The member's own download from the DSO. */
   readonly against?: string;
+  /** An earlier invoice as a PDF. */
+  readonly previous?: string;
 }
 
 export interface Comparison {
@@ -65,19 +70,6 @@ export function compareFile(
 
 export const countDiffering = (against: Comparison | undefined): number =>
   against?.series.flatMap((one) => one.differences).length ?? 0;
-
-/** Delivered shares follow from no key, but the member's own download can confirm them. */
-export function dropCompared(
-  unchecked: readonly Explanation[],
-  against: Comparison | undefined,
-): Explanation[] {
-  const shares = against?.series.filter(({ quantity }) => quantity === 'shared') ?? [];
-  const isCompared = shares.length > 0 && shares.every((one) => one.compared === one.intervals);
-  return unchecked.filter(
-    ({ reason, values }) =>
-      !(isCompared && reason === 'errors.verify.share' && values.key === 'as-delivered'),
-  );
-}
 
 export function printComparison({ series, notes }: Comparison): void {
   for (const {
@@ -143,7 +135,7 @@ export async function reportBill(
   const outcome = {
     what: 'bill',
     faults: faults.map(({ explanation }) => explanation),
-    unchecked: dropCompared(checked.unchecked, against),
+    unchecked: dropCompared(checked.unchecked, against?.series),
     differing: countDiffering(against),
   } as const;
   const verdict = decideOutcome(outcome);

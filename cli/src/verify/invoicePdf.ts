@@ -1,23 +1,21 @@
 // `busbar verify` for an invoice as a PDF (docs/households/sharing-bill.md).
 import { formatFingerprint } from '../../../bills/src/document/fingerprint.js';
 import { computePayableCents } from '../../../bills/src/document/model.js';
-import type { Trust } from '../../../bills/src/document/verify.js';
+import { describeUnproved, type Trust } from '../../../bills/src/document/verify.js';
+import { dropCompared } from '../../../bills/src/sharing/compare.js';
 import { formatNotice } from '../../../bills/src/sharing/notices.js';
+import { isRaise } from '../../../bills/src/sharing/raises.js';
 import { verifyPdf } from '../../../community/src/invoicePdf/redraw.js';
-import { magnitude } from '../../../core/src/amount.js';
+import { magnitude, sumOf } from '../../../core/src/amount.js';
+import { equalBytes } from '../../../core/src/bytes.js';
 import { printFixed } from '../../../core/src/decimal.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { readBytes } from '../../../formats/src/files/read.js';
 import { formatEnglish } from '../../../messages/src/explainedError.js';
+import { explain } from '../../../messages/src/explanation.js';
 import { MAX_STATEMENT_BYTES } from '../../../operator/src/files/statementFile.js';
 import { printJson, printLine } from '../../../platform/src/print.js';
-import {
-  type BillOptions,
-  compareFile,
-  countDiffering,
-  dropCompared,
-  printComparison,
-} from './billFile.js';
+import { type BillOptions, compareFile, countDiffering, printComparison } from './billFile.js';
 import {
   decideOutcome,
   describeIssued,
@@ -101,6 +99,15 @@ function printValid({ undrawn, limits, document }: PdfReport, trust: Trust | und
   else printLine(limits.length === 0 ? 'valid' : 'valid      except for what is not proved');
 }
 
+/** `isOpen` is false once the member's own download has confirmed all that was unproved. */
+function formatSums({ sums }: PdfReport, isOpen: boolean): object {
+  if (sums.length === 0) return {};
+  return {
+    unprovedCents: String(isOpen ? sumOf(sums.map((one) => one.unprovedCents)) : 0n),
+    raisedCents: String(sumOf(sums.map((one) => one.raisedCents))),
+  };
+}
+
 async function checkFile(file: string, trust: Trust | undefined): Promise<PdfReport> {
   const bytes = readBytes(file, MAX_STATEMENT_BYTES);
   const checked = await verifyPdf(bytes, trust);
@@ -108,6 +115,23 @@ async function checkFile(file: string, trust: Trust | undefined): Promise<PdfRep
     return (await import('./undrawnPdf.js')).checkUndrawnPdf(file, bytes, trust);
   const { document } = checked;
   return { ...checked, document: { ...document, dueCents: computePayableCents(document) } };
+}
+
+/** Throws USAGE for an earlier invoice that is not valid, or is of another community. */
+async function compareAccounts(
+  { document, anchor }: PdfReport,
+  file: string,
+  trust: Trust | undefined,
+): Promise<string[]> {
+  const earlier = await checkFile(file, trust && 'genesis' in trust ? trust : undefined);
+  const isSameChain = equalBytes(earlier.anchor.way.header.chainId, anchor.way.header.chainId);
+  if (!isSameChain || earlier.faults.length > 0 || earlier.undrawn?.faults[0] !== undefined)
+    throw new ProtocolError('USAGE', `--previous: ${file} is no valid invoice of this community`);
+  const previous = earlier.document.community?.iban ?? earlier.undrawn?.account;
+  const iban = document.community?.iban;
+  if (!previous || !iban || previous === iban) return [];
+  const { number } = earlier.document;
+  return [formatEnglish(explain('errors.verify.changedAccount', { number, previous, iban }))];
 }
 
 /**
@@ -126,7 +150,7 @@ export async function reportPdf(
   const against =
     bill && options.against !== undefined ? compareFile(bill, options.against, options) : undefined;
   const standing = await findStanding(report, trust, options);
-  const unchecked = dropCompared(report.unchecked, against);
+  const unchecked = dropCompared(report.unchecked, against?.series);
   const outcome = {
     what: 'invoice',
     faults: [...report.faults, ...standing.faults],
@@ -136,7 +160,11 @@ export async function reportPdf(
   const faults = [...outcome.faults.map(formatEnglish), ...(undrawn?.faults ?? [])];
   const verdict = faults.length > 0 ? 'invalid' : decideOutcome(outcome);
   const unproved = [...unchecked.map(formatEnglish), ...listUnproved(report, trust)];
-  const notes = bill?.notices.map((notice) => formatNotice(notice)) ?? [];
+  const notes = [...report.notes.map(formatEnglish), ...(bill?.notices.map(formatNotice) ?? [])];
+  const { previous } = options;
+  const warnings = previous === undefined ? [] : await compareAccounts(report, previous, trust);
+  const raised = unchecked.filter(isRaise).map(formatEnglish);
+  const sum = verdict === 'partly-verified' ? describeUnproved(report.sums) : undefined;
   if (options.json === true) {
     const { number, currency, grossCents, dueCents } = report.document;
     const { header, signers } = anchor.way;
@@ -148,7 +176,9 @@ export async function reportPdf(
       cancelledBy: report.cancelledBy,
       faults,
       unproved,
+      ...formatSums(report, unchecked.length > 0),
       notes,
+      warnings,
       against,
       invoice: bill?.books.bill.invoice,
       statement: statement?.proved,
@@ -161,7 +191,13 @@ export async function reportPdf(
     printStanding(standing);
     if (report.cancelledBy === undefined) printLine(`not known  ${NOT_KNOWN}`);
     printSome('note', [...new Set(notes)]);
-    printSome('not proved', unproved);
+    printSome('warning', warnings);
+    printSome('raised', raised);
+    printSome(
+      'not proved',
+      unproved.filter((line) => !raised.includes(line)),
+    );
+    if (sum !== undefined) printLine(`amounts    ${formatEnglish(sum)}`);
     if (against !== undefined) printComparison(against);
     printSome('wrong', faults);
     if (verdict === 'valid') printValid(report, trust);

@@ -64,7 +64,14 @@ export async function checkUndrawnPdf(
   const { eInvoice, proof, others, text, template } = await readInvoicePdf(file, bytes);
   const claims = readClaims(eInvoice);
   const { compared, ...checked } = checkProof(proof, claims, trust);
-  const report = { ...checked, document: readTotals(claims), limits: [], audits: [] };
+  const report = {
+    ...checked,
+    document: readTotals(claims),
+    limits: [],
+    audits: [],
+    sums: [],
+    notes: [],
+  };
   // Release 0.7.0 knew no chain that seals, so a forger cannot pass a page off as one of its.
   if (template > 1 || supports(checked.anchor.way.header.version, 'sealDocuments'))
     return { ...report, faults: [...report.faults, explain('errors.verify.savedAgain')] };

@@ -13,7 +13,7 @@ import type { Hash } from '../../../core/src/hash.js';
 import { decodeHeader, type Header, headerHash } from '../../../core/src/header.js';
 import { inclusionPath } from '../../../core/src/merkle.js';
 import type { BlockId } from '../../../light/src/history.js';
-import { AUDITS, SEALS } from '../../../state/src/seals/tables.js';
+import { AUDITS, FEE_LIST, SEALS } from '../../../state/src/seals/tables.js';
 import { findSealedDocument, readSeal } from '../invoices/sealTables.js';
 import type { Reader } from '../kinds/kind.js';
 import { Cache } from '../register/cache.js';
@@ -27,6 +27,9 @@ export type LoadSeal = (document: BillingDocument, hops?: Hops) => Promise<Seale
 const MAX_EARLIER_SEALS = 12;
 /** The block of the run's proofs, and a newer one for what the node can no longer prove there. */
 const MAX_CACHED_BLOCKS = 2;
+
+const AUDIT = nameLeaf(AUDITS, '');
+const FEES = nameLeaf(FEE_LIST, '');
 
 const SEALED = 'seals JOIN document_seals ON seal = seals.id JOIN documents ON number = document';
 const OF_RUN = `SELECT DISTINCT root FROM ${SEALED} WHERE run = ?`;
@@ -61,7 +64,7 @@ class SealProver {
   }
 
   /** Undefined if the block lacks the seal `own`. Earlier seals that it lacks are left out. */
-  async prove(own: Hash, earlier: readonly Hash[]) {
+  async prove(own: Hash, earlier: readonly Hash[], more: readonly LeafName[]) {
     if (this.#leaves.find(SEALS, { root: own }) === undefined) return undefined;
     const roots = [own, ...earlier];
     await this.load(roots);
@@ -71,7 +74,7 @@ class SealProver {
     for (const timeMs of times)
       if (!this.#ancestors.has(timeMs))
         this.#ancestors.set(timeMs, await fetchAncestor(this.#office, timeMs, this.#tip));
-    const names = [...roots.map((root) => nameLeaf(SEALS, { root })), nameLeaf(AUDITS, '')];
+    const names = [...roots.map((root) => nameLeaf(SEALS, { root })), ...more];
     return {
       leaves: names.flatMap((name) => this.#leaves.findLeaf(name) ?? []),
       ancestors: [...times].flatMap((timeMs) => this.#ancestors.get(timeMs) ?? []),
@@ -94,16 +97,17 @@ export function openSeals(office: Reader, run: number): LoadSeal {
   const provers = new Cache<Promise<SealProver>>(MAX_CACHED_BLOCKS);
   const fetchHops = async (): Promise<Hops> =>
     (await wayBeyond(client, await client.call('chain_parameters', {}), 0n)).hops;
-  return async ({ number }, given) => {
+  return async ({ number, lines }, given) => {
     const sealed = findSealedDocument(register, number);
     if (sealed === undefined) return undefined;
     const { root, items, footer, logo } = readSeal(register, sealed.seal);
+    const more = lines.some(({ basis }) => basis !== undefined) ? [AUDIT, FEES] : [AUDIT];
     const prove = async (hops: Hops) => {
       const tip = readTip(hops);
       const prover = await provers.share(register, { key: Number(tip.height) }, () =>
-        new SealProver(office, tip).load(listRoots(OF_RUN, run), [nameLeaf(AUDITS, '')]),
+        new SealProver(office, tip).load(listRoots(OF_RUN, run), [AUDIT, FEES]),
       );
-      const proved = await prover.prove(root, listRoots(OF_MEMBER, number, sealed.seal));
+      const proved = await prover.prove(root, listRoots(OF_MEMBER, number, sealed.seal), more);
       return proved && { chainId: toHex(tip.chainId), hops, ...proved };
     };
     const proved =

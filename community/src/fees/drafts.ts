@@ -1,6 +1,6 @@
 // Words fees and free lines as the lines of a document, and adds their VAT.
 import { MICRO } from '../../../bills/src/document/fromBill.js';
-import type { DocumentLine } from '../../../bills/src/document/model.js';
+import type { DocumentLine, FeeBasis } from '../../../bills/src/document/model.js';
 import {
   listBreakdowns,
   selectUntaxedCategory,
@@ -15,7 +15,7 @@ import { invoiceMessages } from '../../../messages/generated/all/invoice.js';
 import type { Language } from '../../../messages/generated/languages.js';
 import type { Draft } from '../invoices/issue.js';
 import { formatMoney } from '../invoices/words.js';
-import type { DueItem, FeeItem, FeePiece } from './due.js';
+import type { DueItem, FeePiece } from './due.js';
 import type { FreeLine } from './freeLines.js';
 
 export interface Locale {
@@ -33,8 +33,18 @@ const findHull = (spans: readonly DaySpan[]): DaySpan => ({
   lastDay: Math.max(...spans.map(({ lastDay }) => lastDay)),
 });
 
+const createBasis = ({ series, point, pieces }: DueItem): FeeBasis => ({
+  fee: series,
+  point,
+  spans: pieces.map(({ firstDay, lastDay, rateCents }) => ({
+    from: formatDay(firstDay),
+    to: formatDay(lastDay),
+    cents: rateCents,
+  })),
+});
+
 function wordItem(
-  item: FeeItem,
+  item: DueItem,
   { language }: Locale,
   { span, more }: { readonly span: DaySpan; readonly more: string },
 ): DatedLine {
@@ -50,6 +60,7 @@ function wordItem(
     ...ONE_PIECE,
     netCents: item.cents,
     vatPpm: item.vatPpm,
+    basis: createBasis(item),
     span,
   };
 }
@@ -73,8 +84,9 @@ export function wordCharges(items: readonly DueItem[], locale: Locale): DatedLin
   }
   return [...groups.values()].map((group): DatedLine => {
     const first = group[0] as DueItem;
-    const item = { ...first, cents: sumOf(group.map(({ cents }) => cents)) };
-    const span = findHull(group.flatMap(({ pieces }) => pieces));
+    const pieces = group.flatMap((one) => one.pieces);
+    const item = { ...first, pieces, cents: sumOf(group.map(({ cents }) => cents)) };
+    const span = findHull(pieces);
     if (first.per === 'once' || isWhole(first)) {
       const line = wordItem(item, locale, { span, more: '' });
       const months = BigInt(group.length) * MICRO;
@@ -89,7 +101,8 @@ export function wordCharges(items: readonly DueItem[], locale: Locale): DatedLin
   });
 }
 
-export interface ItemChange extends FeeItem {
+/** `cents` is the difference, and `pieces` are all that is due now. */
+export interface ItemChange extends DueItem {
   readonly issuedCents: bigint;
   readonly documents: readonly string[];
 }
@@ -103,7 +116,8 @@ export function wordChange(change: ItemChange, locale: Locale, day: number): Dat
     due: formatMoney(language, issuedCents + cents, currency),
     billed: formatMoney(language, issuedCents, currency),
   });
-  return wordItem(change, locale, { span, more });
+  const basis = { ...createBasis(change), billedCents: issuedCents };
+  return { ...wordItem(change, locale, { span, more }), basis };
 }
 
 export const wordFreeLine = ({ text, cents, vatPpm, day }: FreeLine): DatedLine => ({

@@ -88,6 +88,7 @@ function listPending(
   const closed = new Map([...computeUntil(closedDay)].filter(([key]) => issued.has(key)));
   const changes = [...subtractItems(closed, issued)].map(([key, change]) => ({
     ...change,
+    pieces: closed.get(key)?.pieces ?? [],
     issuedCents: issued.get(key)?.cents ?? 0n,
     documents: stored.get(key)?.documents ?? [],
   }));
@@ -206,7 +207,12 @@ export interface FeeRun extends DaySpan, FeeChoice {
 
 /** The document that a lost run would have had for the fees that were entered again after it. */
 function draftAssumed(issuing: Issuing, billing: Billing): readonly Issued[] {
-  const changes = billing.assumed.map((item) => ({ ...item, issuedCents: 0n, documents: [] }));
+  const changes = billing.assumed.map((item) => ({
+    ...item,
+    pieces: [],
+    issuedCents: 0n,
+    documents: [],
+  }));
   return draftMember(issuing, { ...billing, ...NO_FEES, changes, lines: [], takeNumber: () => '' })
     .issued;
 }

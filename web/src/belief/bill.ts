@@ -24,7 +24,17 @@ export async function checkBillText(
     const faults = checked.faults.map(({ explanation }) => explanation);
     const anchor = { way: checked, booking };
     const audits = listAudits(books.leaves, anchor);
-    const all = { summary, faults, unchecked, limits: [], notices, anchor, audits };
+    const all = {
+      summary,
+      faults,
+      unchecked,
+      limits: [],
+      sums: [],
+      notes: [],
+      notices,
+      anchor,
+      audits,
+    };
     return await createVerdict(all, asking);
   } catch (error) {
     if (!(error instanceof ProtocolError)) throw error;

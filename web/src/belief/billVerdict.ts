@@ -1,6 +1,6 @@
 // Completes the check of a bill or a PDF with what this page's node has, for the page to show.
 import { confirmWithNode, dateAudits } from '../../../bills/src/document/audits.js';
-import type { CheckedDocument } from '../../../bills/src/document/verify.js';
+import { type CheckedDocument, describeUnproved } from '../../../bills/src/document/verify.js';
 import { localiseNotice, type Notice } from '../../../bills/src/sharing/notices.js';
 import type { Caller } from '../../../bills/src/statement/build.js';
 import type { KnownGenesis } from '../../../bills/src/statement/check.js';
@@ -35,7 +35,8 @@ export async function createVerdict(checked: Checked, asking: Asking): Promise<B
   const standing = cancelledBy
     ? explain('errors.verify.cancelled', cancelledBy)
     : explain('errors.verify.notKnown');
-  const limits = [standing, ...checked.limits];
+  const sum = unchecked.length > 0 ? describeUnproved(checked.sums) : undefined;
+  const limits = [...(sum ? [sum] : []), standing, ...checked.limits, ...checked.notes];
   const notices = checked.notices.map((notice) => localiseNotice(notice, language));
   const verdict = { summary, faults, unchecked, limits, notices };
   if (faults.length > 0) return verdict;
