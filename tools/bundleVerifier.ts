@@ -1,13 +1,14 @@
 // Bundles the verifier (docs/households/verifier.md): one HTML file that holds its script, worker,
 // style, fonts and licences, under a policy that forbids every request.
 import { createHash } from 'node:crypto';
-import { readFileSync, writeFileSync } from 'node:fs';
-import { basename } from 'node:path';
+import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { basename, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { build, type Metafile, type Plugin } from 'esbuild';
 import { resolvePackageFile } from '../community/src/invoicePdf/assetFiles.js';
 import { listAssets } from '../community/src/invoicePdf/assets.js';
 import { assert, present } from '../core/src/assert.js';
+import { locateProfiles } from '../formats/src/table/profiles.js';
 import { verifierMessages } from '../messages/generated/all/verifier.js';
 import { programVersion, VERIFIER_FILE } from '../operator/src/installation.js';
 import { FOR_BROWSERS } from './bundleWeb.js';
@@ -24,15 +25,35 @@ const EMBEDDED_FONTS: Plugin = {
     })),
 };
 
+const IN_FORMATS = /[/\\]formats[/\\]src[/\\].*\.js$/;
+
+/** Lets the readers of meter data run in the worker. Other code must not see a global `Buffer`. */
+const METER_READERS: Plugin = {
+  name: 'meter readers',
+  setup({ onLoad, onResolve }) {
+    onResolve(
+      { filter: /^node:(buffer|fs|module|path|url|zlib)$|\/textFile\.js$/ },
+      ({ importer }) =>
+        IN_FORMATS.test(importer) ? { path: `${COMPILED}verifier/nodeModules.js` } : undefined,
+    );
+    onLoad({ filter: IN_FORMATS }, ({ path }) => ({
+      contents: `import { Buffer } from 'buffer';\n${readFileSync(path, 'utf8')}`,
+    }));
+  },
+};
+
+const listProfiles = (folder = locateProfiles('meters')): string[] =>
+  readdirSync(folder).flatMap((name) => (name.endsWith('.toml') ? [join(folder, name)] : []));
+
 async function bundleText(entry: string): Promise<{ text: string; metafile: Metafile }> {
   const { outputFiles, metafile } = await build({
     ...FOR_BROWSERS,
-    plugins: [...FOR_BROWSERS.plugins, EMBEDDED_FONTS],
+    plugins: [...FOR_BROWSERS.plugins, EMBEDDED_FONTS, METER_READERS],
     entryPoints: [entry],
     alias: { 'msgpackr/unpack': `${COMPILED}belief/unpack.js` },
     format: 'iife',
     // PDFKit names its colour profile by this address, but holds the profile in its code.
-    define: { 'import.meta.url': '"file:///"' },
+    define: { 'import.meta.url': '"file:///"', 'import.meta.resolve': 'String' },
     write: false,
   });
   return { text: present(outputFiles[0], 'an entry point has an output').text, metafile };
@@ -64,7 +85,9 @@ export async function bundleVerifier(): Promise<Metafile> {
     version: programVersion(),
     licences: `${readFileSync('LICENSE', 'utf8')}\n${libraries}`,
     worker: worker.text,
-    assets: Object.fromEntries(fonts.map((path) => [basename(path), readFileSync(path, 'base64')])),
+    assets: Object.fromEntries(
+      [...fonts, ...listProfiles()].map((path) => [basename(path), readFileSync(path, 'base64')]),
+    ),
   });
   const policy = [
     "default-src 'none'",

@@ -55,6 +55,7 @@ export const EXCEPTIONS: readonly Exception[] = [
   exception('unbounded read', 'community/src/office/erase.ts', 'a file that Busbar wrote'),
   exception('unbounded read', 'community/src/console/server/app.ts', 'a file that Busbar wrote'),
   exception('unbounded read', 'community/src/console/server/rpcHttp.ts', 'a file that we wrote'),
+  exception('dead file', 'web/src/verifier/nodeModules.ts', 'the bundler puts it in place'),
   exception('unbounded read', 'operator/src/installation.ts', 'a file of the package'),
   exception('unbounded read', 'community/src/invoicePdf/assetFiles.ts', 'a file of the package'),
   exception('unbounded read', 'cli/src/commands/verifier.ts', 'a file of the package'),

@@ -128,10 +128,11 @@ export const WAYS: Readonly<Record<Room, readonly Way[]>> = {
     { to: 'bills' },
     { to: 'community', from: /^web\/src\/(console|member)\//, types: true },
     { to: 'community', from: /^web\/src\/views\/explorer\//, only: /\/explorer\/queries\.ts$/ },
+    { to: 'formats', from: /^web\/src\/verifier\/checkDownload\.ts$/, only: /\/recognise\.ts$/ },
     { to: 'launcher', from: /^web\/src\/start\//, types: true },
     {
       to: 'community',
-      from: /^web\/src\/(belief\/pdf|verifier\/check)\.ts$/,
+      from: /^web\/src\/(belief\/pdf|verifier\/check(Download)?)\.ts$/,
       only: /\/invoicePdf\/redraw\.ts$/,
     },
     { to: 'client' },

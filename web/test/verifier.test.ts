@@ -1,7 +1,7 @@
 // The verifier's HTML file in Chromium, from a disk and without a network: true and forged
 // invoices, another community, a rewritten chain, and files that are no invoices.
 import assert from 'node:assert/strict';
-import { readFileSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { after, type TestContext, test } from 'node:test';
@@ -11,17 +11,28 @@ import type { Printable } from '../../bills/src/document/model.js';
 import { renderBill } from '../../bills/src/sharing/page.js';
 import { NEWEST_TEMPLATE } from '../../bills/src/templates/versions.js';
 import { listForgeries } from '../../cli/test/forgeries.js';
-import { changeDocument, rewritePdf, SealedCommunity } from '../../cli/test/sealedCommunity.js';
+import {
+  changeDocument,
+  rewritePdf,
+  SealedCommunity,
+  TARIFF,
+} from '../../cli/test/sealedCommunity.js';
+import { formatRows, HOUR_MS } from '../../cli/test/sharingCommunity.js';
 import { TestNode } from '../../cli/test/testNode.js';
 import { fetchGenesisCopy } from '../../community/src/billing/genesisCopy.js';
 import { openPrinter } from '../../community/src/billing/printable.js';
 import { bookByHand } from '../../community/src/bank/manual.js';
 import { renderPdf } from '../../community/src/invoicePdf/render.js';
 import { listDocuments } from '../../community/src/invoices/documents.js';
+import { addFreeLine } from '../../community/src/fees/freeLines.js';
+import { writeCommunity } from '../../community/src/register/community.js';
+import { changeSettings } from '../../community/src/register/settingTable.js';
+import { publishTariff } from '../../community/src/sharing/publishPrices.js';
 import { setUpSharing } from '../../community/src/sharing/setUp.js';
 import { decodeBlock } from '../../core/src/block.js';
 import { toHex } from '../../core/src/bytes.js';
 import { decodeTx, type Tx } from '../../core/src/tx.js';
+import { readTariffFile } from '../../formats/src/prices/tariffFile.js';
 import { openClient } from '../../operator/src/connection/client.js';
 import { VERIFIER_FILE } from '../../operator/src/installation.js';
 import { testGenesis } from '../../state/test/harness.js';
@@ -232,6 +243,37 @@ test('a wrong file gets its cause', { skip }, async (t) => {
   assert.equal(await page.tab.locator('.fingerprint').count(), 0);
 });
 
+test('a download is compared with the invoices, in either order', { skip }, async (t) => {
+  const createDownload = (noon: string): string =>
+    formatRows([{ day: '2025-04-02', point: '1C', kwh: { 12: noon } }], HOUR_MS);
+  const page = await openAgain(t);
+  const [alone] = await page.check(createDownload('50'));
+  assert.match(alone?.text ?? '', /^Meter values read[\s\S]*Nothing was compared yet/);
+  const [agreeing, other] = await page.check(await pdf(1), await pdf(2));
+  assert.deepEqual([agreeing?.status, other?.status], ['valid', 'valid']);
+  assert.match(agreeing?.text ?? '', /1C \(consumption\) agrees with your file in 24 of 48/);
+  assert.doesNotMatch(other?.text ?? '', /your file/);
+  await page.check(createDownload('25'));
+  const [download, differing] = await page.read();
+  assert.match(download?.text ?? '', /compared with one invoice/);
+  assert.equal(differing?.status, 'differs');
+  assert.match(differing.text, /once, first at .* 12:00: the invoice has 50 kWh, and your file 25/);
+});
+
+test("the page reads each profile's sample, in any format and code page", { skip }, async (t) => {
+  const folder = 'formats/profiles/meters';
+  const names = readdirSync(folder).filter((name) => !name.endsWith('.toml'));
+  assert.ok(names.some((name) => name.endsWith('.xlsx')));
+  const rows = formatRows([{ day: '2025-04-02', point: 'Zähler € 1C', kwh: {} }], HOUR_MS);
+  const western = Buffer.from(rows.replaceAll('€', '\x80'), 'latin1');
+  const page = await open(t);
+  const shown = await page.check(western, ...names.map((one) => readFileSync(`${folder}/${one}`)));
+  const refused = shown.flatMap(({ status, text }, i) =>
+    status === 'download' ? [] : [`${names[i - 1]}: ${text}`],
+  );
+  assert.deepEqual(refused, []);
+});
+
 test('a dropped invoice gets its verdict in German and in Chinese', { skip }, async (t) => {
   const page = await open(t, { locale: 'de' });
   const { tab } = page;
@@ -298,4 +340,32 @@ test('a German verdict has German figures, days and keys', { skip }, async (t) =
   assert.match(invalid?.text ?? '', /„1,23 \(Forderung\)“/);
   assert.match(invalid?.text ?? '', /„01\.05\.2025“/);
   assert.doesNotMatch(`${valid?.text} ${invalid?.text}`, /\d{4}-\d\d-\d\d|\d\.\d+ (kWh|EUR)/);
+});
+
+test('a raised price, an unproved line and another account are named', { skip }, async (t) => {
+  const { base, office } = community;
+  await setUpSharing(register, office.client, { key: 'dynamic' });
+  changeSettings(register, { billsByMember: true });
+  writeCommunity(register, { iban: 'AT710000000000007000' });
+  const moved = await renderPdf(await billNextDay(17));
+  node.view.block(BigInt(Date.parse('2025-05-05')));
+  const dearer = TARIFF.replace('2025-01-01', '2025-04-19').replace('0.20', '0.30');
+  await publishTariff(register, base.actor, readTariffFile(base.write(dearer, 'toml')));
+  addFreeLine(register, { member: 1, text: 'Key', cents: 500n, vatPpm: 0n });
+  const raised = await renderPdf(await billNextDay(18));
+  const page = await open(t, { locale: 'de' });
+  await page.check(await pdf(15));
+  await page.confirmFingerprint();
+  await page.tab.reload();
+  const [second, first] = await page.check(raised, moved);
+  assert.deepEqual([first?.status, second?.status], ['otherAccount', 'raised']);
+  assert.match(first?.text ?? '', /15-0001 nannte AT61 1904 3002 3457 3201, diese nennt AT71 0000/);
+  for (const sentence of [
+    /Nicht nachgewiesen: 5,00 EUR der Summe von 19,00 EUR\./,
+    /Am 05\.05\.2025 .* netto 0,30 EUR statt 0,20 EUR\. .* kostet Sie 4,66 EUR\./,
+    /In Rechnung 17-0001 war er 0,20*\sEUR, in dieser ist er 0,30*\sEUR/,
+  ])
+    assert.match(second?.text ?? '', sentence);
+  assert.doesNotMatch(second?.text ?? '', /Bankkonto/);
+  await findBarriers(page.tab, 'a raised price and another account');
 });

@@ -1,5 +1,5 @@
-// The fonts of a PDF, which the verifier's file holds. tools/bundleVerifier.ts puts this module in
-// the place of community/src/invoicePdf/assetFiles.ts.
+// The fonts of a PDF and the profiles of meter data, which the verifier's file holds.
+// tools/bundleVerifier.ts puts this module in the place of community/src/invoicePdf/assetFiles.ts.
 import { present } from '../../../core/src/assert.js';
 
 /** In base64, by file name. */

@@ -16,6 +16,7 @@ import { ProtocolError } from '../../../core/src/errors.js';
 import { explain } from '../../../messages/src/explanation.js';
 import { type GenesisOptions, readGenesis } from '../../../state/src/genesis/genesis.js';
 import { checkProofs, isProofText } from './checkProofs.js';
+import { checkDownload } from './checkDownload.js';
 import { checkFinding } from './checkFinding.js';
 import type { Community, Result, Task } from './results.js';
 
@@ -72,7 +73,7 @@ async function checkPdf(task: Task): Promise<Result> {
   if (opened === 'template1') return { kind: 'obstacle', cause: opened };
   const trusted = findTrust(opened.inputs, task);
   const checked = await verifyAtAnyAge(opened, trusted?.known);
-  const { document, faults, unchecked, limits, cancelledBy, history } = checked;
+  const { document, faults, unchecked, limits, sums, notes, cancelledBy, history } = checked;
   const { header } = checked.anchor.way;
   return {
     kind: 'invoice',
@@ -80,6 +81,8 @@ async function checkPdf(task: Task): Promise<Result> {
     faults,
     unchecked,
     limits,
+    sums,
+    notes,
     cancelledBy,
     history,
     chainId: toHex(header.chainId),
@@ -91,7 +94,8 @@ async function checkPdf(task: Task): Promise<Result> {
   };
 }
 
-async function checkText({ file, communities }: Task): Promise<Result> {
+async function checkText(task: Task): Promise<Result> {
+  const { file, communities } = task;
   if (file.size > MAX_GENESIS_BYTES) return { kind: 'obstacle', cause: 'tooLarge' };
   const text = await file.text();
   if (isFindingText(text)) return checkFinding(text, communities);
@@ -101,7 +105,7 @@ async function checkText({ file, communities }: Task): Promise<Result> {
   if (/"busbar-(bill|statement|proof)\//.test(text))
     return { kind: 'obstacle', cause: 'statement' };
   const isGenesis = /^\s*\{/.test(text) && text.includes('"validators"');
-  return { kind: 'obstacle', cause: isGenesis ? 'badGenesis' : 'otherFile' };
+  return isGenesis ? { kind: 'obstacle', cause: 'badGenesis' } : checkDownload(task);
 }
 
 function describeError(error: unknown): Result {

@@ -4,9 +4,16 @@ import {
   compareHistories,
   extendHistory,
 } from '../../../bills/src/document/history.js';
+import type { BillingDocument } from '../../../bills/src/document/model.js';
 import { decideVerdict, type Verdict } from '../../../bills/src/document/verify.js';
 import type { KnownInvoice, Memory } from './memory.js';
 import type { InvoiceResult, Result } from './results.js';
+
+function listPrices({ side, corrects, lines }: BillingDocument): string[] {
+  if (side !== 'charges' || corrects.length > 0) return [];
+  const prices = lines.flatMap(({ unit, unitPrice }) => (unit === 'kWh' && unitPrice) || []);
+  return [...new Set(prices)].sort();
+}
 
 /** Undefined for a file that proves no history. */
 export function describeInvoice(result: Result): KnownInvoice | undefined {
@@ -19,6 +26,8 @@ export function describeInvoice(result: Result): KnownInvoice | undefined {
     number,
     member: member.number,
     printedMs,
+    iban: document.community.iban,
+    prices: listPrices(document),
     cancels: [...(cancels ? [cancels] : []), ...replaces].map((one) => one.number),
     history: { ...history, checkpoints: [...history.checkpoints] },
   };
@@ -90,6 +99,29 @@ export interface Judgement {
   readonly comparisons: readonly Comparison[];
   /** The number of a document that cancels or replaces it. */
   readonly cancelledBy: string | undefined;
+  /** The last earlier invoice, if it had another account of the community. */
+  readonly otherAccount: KnownInvoice | undefined;
+  /** The member's last earlier invoice, if it had other prices, and the prices of this one. */
+  readonly otherPrices: readonly [KnownInvoice, readonly string[]] | undefined;
+}
+
+function findChanges(
+  own: KnownInvoice | undefined,
+  all: readonly KnownInvoice[],
+): Pick<Judgement, 'otherAccount' | 'otherPrices'> {
+  // A cancellation repeats the account and the prices of an old invoice.
+  const earlier = all
+    .filter((one) => one.chainId === own?.chainId && one.history.seal < own.history.seal)
+    .filter(({ cancels }) => cancels.length === 0)
+    .sort((a, b) => a.history.seal - b.history.seal);
+  const paid = earlier.findLast(({ iban }) => iban);
+  const priced = earlier.findLast(({ member, prices }) => member === own?.member && prices?.[0]);
+  const prices = own?.prices ?? [];
+  const isRepriced = priced !== undefined && prices[0] && `${priced.prices}` !== `${prices}`;
+  return {
+    otherAccount: own?.iban && paid?.iban !== own.iban ? paid : undefined,
+    otherPrices: isRepriced ? [priced, prices] : undefined,
+  };
 }
 
 /** `shown`: the invoices on the page, of which the browser remembers none that is in conflict. */
@@ -124,5 +156,9 @@ export function judgeInvoice(
   const cancelling =
     result.cancelledBy ?? all.find(({ cancels }) => cancels.includes(result.document.number));
   const isCompared = community?.isCompared === true;
-  return { status: decide(), isCompared, comparisons, cancelledBy: cancelling?.number };
+  const changes = findChanges(result.document.cancels ? undefined : own, [
+    ...memory.invoices,
+    ...shown,
+  ]);
+  return { status: decide(), isCompared, comparisons, cancelledBy: cancelling?.number, ...changes };
 }

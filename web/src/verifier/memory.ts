@@ -1,5 +1,5 @@
 // What the verifier remembers in the browser: communities, and the history of verified invoices.
-// It keeps no name of a member and no amount. Later releases must go on reading this form.
+// It keeps no name of a member and no total. Later releases must go on reading this form.
 import { z } from 'zod';
 import { keep, kept } from '../source/kept.js';
 import type { Community } from './results.js';
@@ -17,6 +17,10 @@ const invoice = z.object({
   /** The member's number, because several may use one browser. */
   member: z.string(),
   printedMs: z.number(),
+  /** The community's. Release 0.9.0 kept neither this nor the prices. */
+  iban: z.string().optional(),
+  /** Those of a kWh on an invoice for charges, sorted. */
+  prices: z.array(z.string()).optional(),
   /** The numbers of the documents that it cancels or replaces. */
   cancels: z.array(z.string()),
   history: z.object({ seal: z.number(), isLegacy: z.boolean(), checkpoints: z.array(checkpoint) }),

@@ -3,10 +3,12 @@ import type { DatedAudit } from '../../../bills/src/document/audits.js';
 import type { History } from '../../../bills/src/document/history.js';
 import type { BillingDocument } from '../../../bills/src/document/model.js';
 import type { CheckedDocument } from '../../../bills/src/document/verify.js';
+import type { ComparedSeries } from '../../../bills/src/sharing/compare.js';
 import type { Notice } from '../../../bills/src/sharing/notices.js';
 import type * as form from '../../../bills/src/statement/form.js';
 import type { AccountBalance } from '../../../client/src/verify/balanceProof.js';
 import type { FindingVerdict } from '../../../client/src/verify/findingVerdict.js';
+import type { Explanation } from '../../../messages/src/explanation.js';
 
 /** A genesis file, and what follows from it. */
 export interface Community {
@@ -16,7 +18,9 @@ export interface Community {
 }
 
 export interface Task {
-  readonly file: Blob;
+  readonly file: File;
+  /** For a download of meter values: the invoices without faults, by their place on the page. */
+  readonly invoices?: readonly { readonly id: number; readonly file: File }[];
   /** For an invoice that carries no genesis file. */
   readonly communities: readonly Community[];
 }
@@ -29,7 +33,10 @@ export type Obstacle =
   | ('badGenesis' | 'template1' | 'newer' | 'failed');
 
 export interface InvoiceResult
-  extends Pick<CheckedDocument, 'faults' | 'unchecked' | 'limits' | 'cancelledBy'> {
+  extends Pick<
+    CheckedDocument,
+    'faults' | 'unchecked' | 'limits' | 'sums' | 'notes' | 'cancelledBy'
+  > {
   readonly kind: 'invoice';
   readonly document: BillingDocument;
   readonly chainId: string;
@@ -74,10 +81,20 @@ export interface FindingResult {
   readonly verdict: FindingVerdict | undefined;
 }
 
+/** The member's own meter values. */
+export interface DownloadResult {
+  readonly kind: 'download';
+  /** One for each invoice of which it covers an interval. */
+  readonly comparisons: readonly { readonly id: number; readonly series: ComparedSeries[] }[];
+  /** What the reader left out or assumed. */
+  readonly notes: readonly Explanation[];
+}
+
 export type Result =
+  | DownloadResult
   | ProofResult
   | InvoiceResult
   | FindingResult
   | { readonly kind: 'genesis'; readonly community: Community }
   | { readonly kind: 'forgery'; readonly cause: Forgery }
-  | { readonly kind: 'obstacle'; readonly cause: Obstacle };
+  | { readonly kind: 'obstacle'; readonly cause: Obstacle; readonly why?: Explanation };

@@ -1,12 +1,15 @@
 // What the verifier says about an invoice in which it found no fault.
 import type { Continuity } from '../../../bills/src/document/history.js';
 import type { BillingDocument } from '../../../bills/src/document/model.js';
+import type { ComparedSeries } from '../../../bills/src/sharing/compare.js';
 import { localiseNotice } from '../../../bills/src/sharing/notices.js';
+import { isRaise } from '../../../bills/src/sharing/raises.js';
 import { written } from '../../../bills/src/statement/numbers.js';
 import { magnitude } from '../../../core/src/amount.js';
 import { printFixed } from '../../../core/src/decimal.js';
 import { billPart } from '../../../messages/generated/bill.js';
 import { type Explanation, explain } from '../../../messages/src/explanation.js';
+import { formatDecimals } from '../console/kit/explainedValues.js';
 import { formatDate } from '../console/kit/format.js';
 import { language, selectWords } from '../show/language.js';
 import type { Judgement } from './judge.js';
@@ -51,7 +54,7 @@ export function listUnchecked(
   const isClosed = judgement.cancelledBy !== undefined || document.cancels !== undefined;
   const isFirst = history !== undefined && judgement.comparisons.length === 0;
   return [
-    ...[...unchecked, ...limits].map(formatFinding),
+    ...[...unchecked.filter((one) => !isRaise(one)), ...limits].map(formatFinding),
     ...describeHistory(judgement, 'unknown'),
     ...describeHistory(judgement, 'sealKept'),
     ...(history === undefined ? [words().history.unsealed] : []),
@@ -60,10 +63,44 @@ export function listUnchecked(
   ];
 }
 
+export const groupIban = (iban: string): string => iban.replace(/.{4}(?=.)/g, '$& ');
+
+/** What could cost the member money, although the file has no fault. */
+export function listAlarms({ unchecked, document }: InvoiceResult, judgement: Judgement) {
+  const alarms = unchecked.filter(isRaise);
+  if (judgement.otherAccount === undefined) return alarms;
+  const { number, iban = '' } = judgement.otherAccount;
+  const accounts = { previous: groupIban(iban), iban: groupIban(document.community.iban) };
+  return [explain('errors.verify.changedAccount', { number, ...accounts }), ...alarms];
+}
+
 export const listWarnings = (result: InvoiceResult, judgement: Judgement): string[] => [
   ...describeHistory(judgement, 'rewritten'),
   ...result.audits.filter(({ faults }) => faults > 0).map((one) => billWords().audited(one)),
 ];
 
-export const listNotes = ({ notices }: InvoiceResult): string[] =>
-  notices.map((notice) => localiseNotice(notice, language.value));
+export function listNotes({ notices, document }: InvoiceResult, judgement: Judgement): string[] {
+  const notes = notices.map((notice) => localiseNotice(notice, language.value));
+  if (judgement.otherPrices === undefined) return notes;
+  const [{ number, prices: before = [] }, now] = judgement.otherPrices;
+  const format = (prices: readonly string[]): string =>
+    `${formatDecimals(prices.join(' / '))}\u00a0${document.currency}`;
+  return [words().otherPrices({ number, before: format(before), now: format(now) }), ...notes];
+}
+
+/** How one series of an invoice compares with the member's download. */
+export function describeCompared(series: ComparedSeries): string {
+  const { point, direction, quantity, intervals, compared, differences } = series;
+  const { download } = words();
+  const kind = quantity === 'shared' ? quantity : direction;
+  const counts = { series: download.series({ point, kind }), intervals, compared };
+  const [first] = differences;
+  if (first === undefined) return download[compared > 0 ? 'agrees' : 'missing'](counts);
+  return download.differs({
+    ...counts,
+    count: differences.length,
+    time: `${formatDate(first.interval.slice(0, 10))} ${first.interval.slice(11, 16)}`,
+    billed: formatDecimals(first.billKwh),
+    measured: formatDecimals(first.fileKwh),
+  });
+}

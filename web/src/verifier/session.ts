@@ -1,5 +1,6 @@
 // The files on the verifier's page, and what the member's actions do to them and to the memory.
 import { batch, computed, signal } from '@preact/signals';
+import type { ComparedSeries } from '../../../bills/src/sharing/compare.js';
 import { areInConflict, describeInvoice, keepConsistent } from './judge.js';
 import {
   eraseMemory,
@@ -62,6 +63,31 @@ function updateMemory(change: (stored: Memory) => Memory = (stored) => stored): 
 
 let nextId = 0;
 
+/** Reads each download again, in the time zone of the invoices that are now on the page. */
+async function compareDownloads(all: Entry[]): Promise<void> {
+  const invoices = all
+    .filter(({ result }) => result.kind === 'invoice' && result.faults.length === 0)
+    .map(({ id, file }) => ({ id, file }));
+  if (invoices.length === 0) return;
+  for (const [i, { id, file, result }] of all.entries())
+    if (result.kind === 'download' || (result.kind === 'obstacle' && result.why !== undefined))
+      all[i] = { id, file, result: await runCheck({ file, communities: [], invoices }) };
+}
+
+/** What the downloads on the page have of an invoice's meter values. */
+export const listCompared = (id: number): ComparedSeries[] =>
+  entries.value
+    .flatMap(({ result }) => (result.kind === 'download' ? result.comparisons : []))
+    .flatMap((one) => (one.id === id ? one.series : []))
+    .filter(
+      (one, _, all) =>
+        one.compared > 0 ||
+        !all.some((other) => other.compared > 0 && nameSeries(other) === nameSeries(one)),
+    );
+
+const nameSeries = ({ point, direction, quantity }: ComparedSeries): string =>
+  `${point} ${direction} ${quantity}`;
+
 async function checkFiles(files: readonly File[]): Promise<void> {
   const all = [...entries.value];
   const listKnown = (): Community[] => [...readCommunities(), ...listCommunities(all)];
@@ -82,6 +108,7 @@ async function checkFiles(files: readonly File[]): Promise<void> {
     if (communities.some(({ chainId }) => chainId === result.chainId))
       all[i] = { ...entry, result: await runCheck({ file, communities }) };
   }
+  await compareDownloads(all);
   batch(() => {
     entries.value = all;
     updateMemory();

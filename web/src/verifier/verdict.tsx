@@ -4,19 +4,26 @@ import {
   Ban,
   FileKey,
   FileQuestionMark,
+  Gauge,
   ShieldAlert,
   ShieldQuestionMark,
 } from 'lucide-preact';
 import type { ComponentChildren, JSX } from 'preact';
+import { describeUnproved } from '../../../bills/src/document/verify.js';
+import { type ComparedSeries, dropCompared } from '../../../bills/src/sharing/compare.js';
+import { isRaise } from '../../../bills/src/sharing/raises.js';
 import { useSentence } from '../console/kit/explained.js';
 import { formatSpan } from '../console/kit/format.js';
 import { FindingDetails, findingWords } from '../kit/finding.js';
 import { type Judgement, judgeInvoice } from './judge.js';
 import { judgeProof, ProofDetails } from './proofDetails.js';
-import type { FindingResult, InvoiceResult } from './results.js';
+import type { DownloadResult, FindingResult, InvoiceResult } from './results.js';
 import {
+  describeCompared,
   describeHistory,
   describeIssued,
+  groupIban,
+  listAlarms,
   listChecked,
   listNotes,
   listUnchecked,
@@ -25,6 +32,7 @@ import {
 import {
   acceptRewrite,
   type Entry,
+  listCompared,
   memory,
   progress,
   shownInvoices,
@@ -37,6 +45,10 @@ const LOOKS = {
   valid: [BadgeCheck, 'good'],
   validIfCompared: [ShieldQuestionMark, 'open'],
   'partly-verified': [ShieldQuestionMark, 'open'],
+  raised: [ShieldAlert, 'bad'],
+  differs: [ShieldAlert, 'bad'],
+  otherAccount: [ShieldAlert, 'open'],
+  download: [Gauge, 'open'],
   cancelled: [Ban, 'open'],
   noGenesis: [FileQuestionMark, 'open'],
   obstacle: [FileQuestionMark, 'open'],
@@ -101,7 +113,7 @@ function Facts({ result }: { readonly result: InvoiceResult }): JSX.Element {
   const { facts } = words();
   const rows = [
     [facts.issuer, community.name],
-    ['IBAN', community.iban.replace(/.{4}(?=.)/g, '$& ')],
+    ['IBAN', groupIban(community.iban)],
     [facts.addressee, member.name],
     [facts.period, from <= to ? formatSpan({ from, to }) : ''],
     [facts.account, result.account ?? ''],
@@ -123,41 +135,83 @@ function Facts({ result }: { readonly result: InvoiceResult }): JSX.Element {
 interface InvoiceProps {
   readonly file: File;
   readonly result: InvoiceResult;
+  /** With the member's downloads on the page. */
+  readonly compared: readonly ComparedSeries[];
 }
 
-function Accepted(props: InvoiceProps & { readonly judgement: Judgement }): JSX.Element {
-  const { file, result, judgement } = props;
-  const { status, isCompared, cancelledBy } = judgement;
+type AcceptedProps = InvoiceProps & { readonly judgement: Judgement };
+
+const isDiffering = ({ differences }: ComparedSeries): boolean => differences.length > 0;
+
+/** The heading names what matters most. */
+function selectStatus({ result, judgement, compared }: AcceptedProps): FrameProps['status'] {
+  const { status, isCompared, cancelledBy, otherAccount } = judgement;
+  if (cancelledBy !== undefined) return 'cancelled';
+  if (compared.some(isDiffering)) return 'differs';
+  if (result.unchecked.some(isRaise)) return 'raised';
+  if (status !== 'valid') return status;
+  if (!isCompared) return 'validIfCompared';
+  return otherAccount === undefined ? status : 'otherAccount';
+}
+
+function Accepted(props: AcceptedProps): JSX.Element {
+  const { file, result, judgement, compared } = props;
+  const { isCompared, cancelledBy } = judgement;
   const { lists } = words();
-  const unchecked = listUnchecked(result, judgement, useSentence());
-  const shown = status === 'valid' && !isCompared ? 'validIfCompared' : status;
+  const format = useSentence();
+  const describe = (fits: (one: ComparedSeries) => boolean): string[] =>
+    compared.filter(fits).map(describeCompared);
+  const unchecked = [
+    ...(isCompared ? [] : [words().uncompared]),
+    ...listUnchecked(result, judgement, format),
+    ...describe((one) => one.compared === 0),
+  ];
+  const warnings = [
+    ...describe(isDiffering),
+    ...listAlarms(result, judgement).map(format),
+    ...listWarnings(result, judgement),
+  ];
+  const agreeing = describe((one) => one.compared > 0 && !isDiffering(one));
+  const sum = result.unchecked.length > 0 ? describeUnproved(result.sums) : undefined;
   return (
-    <Frame status={cancelledBy === undefined ? shown : 'cancelled'} file={file}>
+    <Frame status={selectStatus(props)} file={file}>
       <p class="issued">{cleanText(describeIssued(result.document))}</p>
+      {sum && <p class="issued">{cleanText(endSentence(format(sum)))}</p>}
       {cancelledBy !== undefined && (
         <p>{cleanText(words().cancelledBy({ number: cancelledBy }))}</p>
       )}
-      <Facts result={result} />
+      {result.notes.map(format).map((note) => (
+        <p key={note}>{cleanText(endSentence(note))}</p>
+      ))}
       <div class="alarm">
-        <List title={lists.warnings} lines={listWarnings(result, judgement)} />
+        <List title={lists.warnings} lines={warnings} />
       </div>
-      <List title={lists.checked} lines={listChecked(result, judgement)} />
-      <List
-        title={lists.unchecked}
-        lines={isCompared ? unchecked : [words().uncompared, ...unchecked]}
-      />
-      <List title={lists.notes} lines={listNotes(result)} />
+      <Facts result={result} />
+      <List title={lists.checked} lines={[...listChecked(result, judgement), ...agreeing]} />
+      <List title={lists.unchecked} lines={unchecked} />
+      <List title={lists.notes} lines={listNotes(result, judgement)} />
+    </Frame>
+  );
+}
+
+function Download(props: { readonly file: File; readonly result: DownloadResult }): JSX.Element {
+  const { comparisons, notes } = props.result;
+  return (
+    <Frame status="download" file={props.file}>
+      <p>{words().download.read({ count: comparisons.length })}</p>
+      <List title={words().lists.notes} lines={notes.map(useSentence())} />
     </Frame>
   );
 }
 
 /** The figures of an invoice that is refused are not shown, because they may be anybody's. */
-function Invoice({ file, result }: InvoiceProps): JSX.Element {
+function Invoice({ file, result: given, compared }: InvoiceProps): JSX.Element {
+  const result = { ...given, unchecked: dropCompared(given.unchecked, compared) };
   const judgement = judgeInvoice(result, memory.value, shownInvoices.value);
   const { status } = judgement;
   const formatFinding = useSentence();
   if (status === 'valid' || status === 'partly-verified')
-    return <Accepted file={file} result={result} judgement={judgement} />;
+    return <Accepted file={file} result={result} judgement={judgement} compared={compared} />;
   const isRewritten = status === 'rewritten';
   return (
     <Frame status={status} file={file}>
@@ -218,8 +272,11 @@ function Finding({
   );
 }
 
-export function Verdict({ entry: { file, result } }: { readonly entry: Entry }): JSX.Element {
-  if (result.kind === 'invoice') return <Invoice file={file} result={result} />;
+export function Verdict({ entry: { id, file, result } }: { readonly entry: Entry }): JSX.Element {
+  const format = useSentence();
+  if (result.kind === 'invoice')
+    return <Invoice file={file} result={result} compared={listCompared(id)} />;
+  if (result.kind === 'download') return <Download file={file} result={result} />;
   if (result.kind === 'proof') {
     const status = judgeProof(result, memory.value);
     return (
@@ -241,6 +298,9 @@ export function Verdict({ entry: { file, result } }: { readonly entry: Entry }):
     <Frame status={result.kind === 'forgery' ? 'invalid' : 'obstacle'} file={file}>
       <p>{words().causes[result.cause]}</p>
       {result.kind === 'forgery' && <p>{words().advice.invalid}</p>}
+      {result.kind === 'obstacle' && result.why && (
+        <p class="small quiet">{cleanText(format(result.why))}</p>
+      )}
     </Frame>
   );
 }
