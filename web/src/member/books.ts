@@ -37,6 +37,10 @@ function saveMemory(own: Memory): Memory {
   return memory;
 }
 
+export const hasUnprovedFees = ({ number, feeCents }: Invoice): boolean =>
+  feeCents !== 0n &&
+  !report.value.memory.invoices.some((one) => one.number === number && one.hasProvedFees);
+
 let worker: Worker | undefined;
 
 export function stopCheck(): void {
@@ -60,7 +64,7 @@ export function startCheck(home: Home): void {
   const visit = { chain: linkedChain.value, member: home.member.id, invoices, memory };
   const task: Task = {
     token: connection.token.value,
-    visit: { ...visit, isSharing: home.isSharing, nowMs: Date.now() },
+    visit: { ...visit, isSharing: home.isSharing, iban: home.community.iban, nowMs: Date.now() },
   };
   worker.postMessage(task);
 }

@@ -4,21 +4,30 @@ import { useEffect, useState } from 'preact/hooks';
 import { ShieldAlert } from 'lucide-preact';
 import { fillMessage } from '../../../messages/src/lookup.js';
 import { memberPart } from '../../../messages/generated/member.js';
+import { Explained } from '../console/kit/explained.js';
 import { formatCents, formatDate, formatTime } from '../console/kit/format.js';
 import { Sheet } from '../kit/sheet.js';
 import { selectWords } from '../show/language.js';
 import { acceptBooks, type Home, report, saveEvidence } from './books.js';
-import { type Finding, isLostHistory, listOpenFindings } from './check/memory.js';
+import { type Finding, isLostHistory, isWarning, listOpenFindings } from './check/memory.js';
 
 const words = selectWords(memberPart, 'findings');
 
+type Message = string | ((values: object) => string);
+
 export function FindingText({ finding }: { readonly finding: Finding }): JSX.Element {
-  const { kind, invoice, foundMs } = finding;
+  const { kind, invoice, foundMs, accounts, details = [] } = finding;
   const facts =
     invoice && `${formatDate(invoice.date)}, ${formatCents(BigInt(invoice.grossCents))}`;
+  const values = { invoice: `${invoice?.number} (${facts})`, ...accounts };
   return (
     <>
-      {fillMessage(words()[kind], { invoice: `${invoice?.number} (${facts})` })}{' '}
+      {fillMessage(words()[kind] as Message, values)}{' '}
+      {details.map((text) => (
+        <span key={JSON.stringify(text)} class="below">
+          <Explained text={text} />
+        </span>
+      ))}
       <small class="when">{formatTime(foundMs)}</small>
     </>
   );
@@ -39,6 +48,7 @@ export function Findings({ home }: { readonly home?: Home | undefined }): JSX.El
   const isUndecided =
     isPatient && report.value.state === 'running' && findings.every(isLostHistory);
   if (findings.length === 0 || isUndecided) return null;
+  const isIntact = findings.every(isWarning);
   const accept = (): void => {
     ask(false);
     if (home) acceptBooks(home);
@@ -47,7 +57,7 @@ export function Findings({ home }: { readonly home?: Home | undefined }): JSX.El
     <section class="note alarm findings" role="alert">
       <h2 class="sign">
         <ShieldAlert aria-hidden="true" />
-        <b>{words().title}</b>
+        <b>{words()[isIntact ? 'warning' : 'title']}</b>
       </h2>
       <ul>
         {findings.map((finding) => (
@@ -56,7 +66,7 @@ export function Findings({ home }: { readonly home?: Home | undefined }): JSX.El
           </li>
         ))}
       </ul>
-      <p>{words().advice}</p>
+      <p>{words()[isIntact ? 'ask' : 'advice']}</p>
       <div class="actions">
         <button type="button" onClick={saveEvidence}>
           {words().save}

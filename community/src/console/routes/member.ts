@@ -1,5 +1,6 @@
 // The requests of a member's personal page. No parameter names a member: the link alone does.
 import { z } from 'zod';
+import { listFeeLines } from '../../../../bills/src/document/feeLines.js';
 import { fetchGenesisText } from '../../../../operator/src/connection/genesisText.js';
 import { DAY_MS } from '../../../../core/src/time.js';
 import { explain } from '../../../../messages/src/explanation.js';
@@ -67,9 +68,12 @@ export const memberRoutes = {
   member_proof: defineMemberQuery({
     params: INVOICE,
     async run(context, { number }) {
-      const { document, proof } = await loadOwnInvoice(context, number);
+      const { document, proof, seal } = await loadOwnInvoice(context, number);
       // A cancellation carries its original's proof, which the page would take for a false one.
-      return { proof: document.cancels === undefined ? proof : undefined };
+      if (document.cancels !== undefined) return { proof: undefined, fees: undefined };
+      const lines = document.source === 'fees' ? document.lines : listFeeLines(document);
+      const fees = seal && { lines, hops: seal.hops, leaves: seal.leaves };
+      return { proof, fees: lines.length > 0 ? fees : undefined };
     },
   }),
   member_genesis: defineMemberQuery({

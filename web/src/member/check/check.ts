@@ -11,17 +11,21 @@ import {
   type Finding,
   type InvoiceFacts,
   isLostHistory,
+  isWarning,
   type KnownInvoice,
   listOpenFindings,
   type Memory,
 } from './memory.js';
-import { verifyInvoice } from './invoice.js';
+import { verifyFees } from './fees.js';
+import { type Proved, verifyInvoice } from './invoice.js';
 
 export interface Visit {
   /** The chain id that the link names; empty if the link was cut short. */
   readonly chain: string;
   readonly member: number;
   readonly isSharing: boolean;
+  /** The community's; empty if it has none. */
+  readonly iban?: string;
   /** As the page shows them. */
   readonly invoices: readonly InvoiceFacts[];
   readonly memory: Memory;
@@ -29,7 +33,11 @@ export interface Visit {
 }
 
 /** `unproved`: the server gave no proof, as after the values behind an old invoice are deleted. */
-export type SealKind = 'proved' | 'unproved' | 'broken';
+export type SealKind = 'proved' | 'unproved' | 'broken' | 'raised';
+
+interface Outcome extends Partial<Pick<Proved, 'raises'>>, Pick<KnownInvoice, 'hasProvedFees'> {
+  readonly seal: SealKind;
+}
 
 export interface Report {
   /** `failed`: the server did not give what the check needs. */
@@ -71,6 +79,7 @@ class Check {
     const { chain, invoices } = this.#visit;
     // This needs nothing from the server, which therefore cannot hold it up.
     this.#compareInvoices();
+    this.#compareAccount();
     const known = await fetchGenesis(this.#call);
     const own = toHex(known.chainId);
     if ([chain, this.memory.chain].some((id) => id !== '' && id !== own)) {
@@ -100,7 +109,7 @@ class Check {
     return (
       isSharing &&
       !this.#hasSwitched &&
-      listOpenFindings(this.memory).every(isLostHistory) &&
+      listOpenFindings(this.memory).every((one) => isLostHistory(one) || isWarning(one)) &&
       !Object.values(this.seals).includes('broken') &&
       this.memory.invoices.every(isSafe)
     );
@@ -115,13 +124,22 @@ class Check {
         ...one,
         isVerified: this.seals[one.number] === 'proved',
       })),
-      findings: findings.map((one): Finding => ({ end: 'harmless', ...one })),
+      findings: findings.map(
+        (one): Finding => (isWarning(one) ? one : { end: 'harmless', ...one }),
+      ),
     };
   }
 
-  #record(finding: Pick<Finding, 'kind' | 'invoice' | 'chain'>): void {
+  #record(finding: Omit<Finding, 'foundMs' | 'header' | 'end'>): void {
     const { header } = this.memory;
     this.memory = addFinding(this.memory, { ...finding, header, foundMs: this.#visit.nowMs });
+  }
+
+  #compareAccount(): void {
+    const [{ iban }, previous] = [this.#visit, this.memory.iban];
+    if (!iban || iban === previous) return;
+    if (previous === undefined) this.memory = { ...this.memory, iban };
+    else this.#record({ kind: 'account', accounts: { previous, iban } });
   }
 
   #compareInvoices(): void {
@@ -162,8 +180,9 @@ class Check {
     if (isChanged) return 'broken';
     // A closed run never changes on the chain, so an intact history proves the invoice again.
     if (before?.isVerified && this.#isIntact) return 'proved';
-    const seal = await this.#verify(facts, known);
-    const invoice = { ...facts, member, isVerified: seal === 'proved' && this.#isIntact };
+    const { seal, raises = [], ...fees } = await this.#verify(facts, known);
+    const invoice = { ...facts, ...fees, member, isVerified: seal === 'proved' && this.#isIntact };
+    if (raises.length > 0) this.#record({ kind: 'raised', invoice, details: raises });
     if (seal === 'broken') this.#record({ kind: 'invalid', invoice });
     if (before === undefined || invoice.isVerified) {
       const others = this.memory.invoices.filter((one) => !isThis(one));
@@ -172,21 +191,40 @@ class Check {
     return seal;
   }
 
-  async #verify(facts: InvoiceFacts, known: KnownGenesis): Promise<SealKind> {
+  async #verify(facts: InvoiceFacts, known: KnownGenesis): Promise<Outcome> {
     const given = await this.#call('member_proof', { number: facts.number }).catch(() => undefined);
-    if (given?.proof === undefined) return 'unproved';
-    let under: ReturnType<typeof verifyInvoice>;
+    let energy: ReturnType<typeof verifyInvoice> | undefined;
+    let fees: ReturnType<typeof verifyFees> | undefined;
     try {
-      under = verifyInvoice(facts, given.proof, known);
+      energy = given?.proof && verifyInvoice(facts, given.proof, known);
+      fees = given?.fees && verifyFees(facts, given.fees, known);
     } catch (error) {
-      if (error instanceof ProtocolError) return 'broken';
+      if (error instanceof ProtocolError) return { seal: 'broken' };
       throw error;
     }
-    if (under === 'unproved' || under === 'broken') return under;
-    // Signatures alone would also fit a proof from another version of the chain.
-    if (BigInt(under.height) > (this.#tip?.header.height ?? 0n)) await this.#advance(known);
-    const relation = await compareHistory(this.#call, this.#tip, under);
-    return relation === 'contained' ? 'proved' : 'broken';
+    const proofs = [energy, fees].filter((one) => typeof one === 'object');
+    for (const under of proofs) {
+      // Signatures alone would also fit a proof from another version of the chain.
+      if (BigInt(under.height) > (this.#tip?.header.height ?? 0n)) await this.#advance(known);
+      const relation = await compareHistory(this.#call, this.#tip, under);
+      if (relation !== 'contained') return { seal: 'broken' };
+    }
+    const hasProvedFees = fees?.isWhole === true;
+    const isProved = energy !== undefined || (hasProvedFees && facts.feeCents === undefined);
+    return {
+      seal: typeof energy === 'string' ? energy : isProved ? 'proved' : 'unproved',
+      raises: proofs.flatMap(({ raises }) => raises),
+      ...(hasProvedFees && { hasProvedFees }),
+    };
+  }
+
+  /** The seal of an invoice with a raised price says so, also once the finding is dismissed. */
+  listSeals(): Report['seals'] {
+    const seals = { ...this.seals };
+    for (const { kind, invoice } of this.memory.findings)
+      if (kind === 'raised' && invoice && seals[invoice.number] === 'proved')
+        seals[invoice.number] = 'raised';
+    return seals;
   }
 }
 
@@ -200,7 +238,7 @@ export async function checkBooks(
   const report = (state: Report['state']): Report => ({
     state,
     memory: check.memory,
-    seals: { ...check.seals },
+    seals: check.listSeals(),
   });
   try {
     await check.run(() => onProgress(report('running')));

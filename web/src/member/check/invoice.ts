@@ -4,6 +4,7 @@ import { toHex } from '../../../../core/src/bytes.js';
 import { splitBill } from '../../../../bills/src/document/fromBill.js';
 import type { DocumentProof } from '../../../../bills/src/document/model.js';
 import type { Bill } from '../../../../bills/src/sharing/bill.js';
+import { isRaise } from '../../../../bills/src/sharing/raises.js';
 import { verifyBill } from '../../../../bills/src/sharing/verify.js';
 import {
   checkStatement,
@@ -13,7 +14,15 @@ import {
 import type { FigureName } from '../../../../bills/src/statement/figures.js';
 import type { Statement } from '../../../../bills/src/statement/form.js';
 import { digitsOf } from '../../../../bills/src/statement/numbers.js';
+import type { Explanation } from '../../../../messages/src/explanation.js';
 import type { InvoiceFacts, KnownHeader } from './memory.js';
+
+/** The header under which a proof holds, and the prices that changed after their days began. */
+export interface Proved extends Pick<KnownHeader, 'height' | 'hash'> {
+  readonly raises: readonly Explanation[];
+}
+
+type CheckedWay = Way & { readonly unchecked?: readonly Explanation[] };
 
 /** The findings that leave a revised amount without any check. */
 const NOT_RECOMPUTED: readonly string[] = [
@@ -25,7 +34,7 @@ function checkBill(
   facts: InvoiceFacts,
   bill: Bill,
   known: KnownGenesis,
-): Way | 'unproved' | undefined {
+): CheckedWay | 'unproved' | undefined {
   const checked = verifyBill({ json: bill }, known);
   const { invoice } = checked.books.bill;
   const part = splitBill(invoice).find(({ number }) => number === facts.number);
@@ -39,7 +48,11 @@ function checkBill(
   if (!fits || checked.faults.length > 0) return undefined;
   // No run holds the total of a reissue, so only its recomputation proves it.
   const isRecomputed = !checked.unchecked.some(({ reason }) => NOT_RECOMPUTED.includes(reason));
-  return checked.booking !== undefined || isRecomputed ? checked : 'unproved';
+  if (checked.booking === undefined && !isRecomputed) return 'unproved';
+  const isOthers = (one: Explanation): boolean =>
+    checked.raises.some(({ side, explanation }) => explanation === one && side !== part.side) &&
+    splitBill(invoice).length > 1;
+  return { ...checked, unchecked: checked.unchecked.filter((one) => !isOthers(one)) };
 }
 
 /** The figures of a statement that each side settles, with the sign of what the member pays. */
@@ -69,15 +82,15 @@ export function verifyInvoice(
   facts: InvoiceFacts,
   proof: DocumentProof,
   known: KnownGenesis,
-): Pick<KnownHeader, 'height' | 'hash'> | 'unproved' | 'broken' {
+): Proved | 'unproved' | 'broken' {
   // A chain of older rules keeps no totals, so its statements have no proofs.
   if (proof.kind === 'statement' && proof.statement.proof.marks.length === 0) return 'unproved';
-  const way =
+  const way: CheckedWay | 'unproved' | undefined =
     proof.kind === 'bill'
       ? checkBill(facts, proof.bill, known)
       : checkPrepaid(facts, proof.statement, known);
   if (way === 'unproved') return way;
-  return way === undefined
-    ? 'broken'
-    : { height: String(way.header.height), hash: toHex(way.hash) };
+  if (way === undefined) return 'broken';
+  const raises = way.unchecked?.filter(isRaise) ?? [];
+  return { height: String(way.header.height), hash: toHex(way.hash), raises };
 }

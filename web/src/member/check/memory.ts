@@ -1,4 +1,5 @@
 // What a browser remembers of the books between visits, and what it has found wrong with them.
+import type { Explanation } from '../../../../messages/src/explanation.js';
 import type { ResultOf } from '../../console/kit/api.js';
 
 /** A verified header with its signatures, in hex: evidence that anybody can check. */
@@ -17,7 +18,7 @@ export interface InvoiceFacts {
   readonly to: string;
   readonly side: 'charges' | 'credits';
   readonly grossCents: string;
-  /** What fees have added to it, if anything. No proof covers that, and the page says so. */
+  /** What fees have added to it, if anything. */
   readonly feeCents?: string;
   /** What a prepaid market has settled of it. */
   readonly prepaidCents: string;
@@ -44,9 +45,19 @@ export interface KnownInvoice extends InvoiceFacts {
   readonly member: number;
   /** Its proof held under an ancestor of the remembered header. */
   readonly isVerified: boolean;
+  /** All its fees follow from the published list. */
+  readonly hasProvedFees?: boolean;
 }
 
-export type FindingKind = 'shorter' | 'altered' | 'otherChain' | 'vanished' | 'changed' | 'invalid';
+export type FindingKind =
+  | 'shorter'
+  | 'altered'
+  | 'otherChain'
+  | 'vanished'
+  | 'changed'
+  | 'invalid'
+  | 'raised'
+  | 'account';
 
 export interface Finding {
   readonly kind: FindingKind;
@@ -55,6 +66,10 @@ export interface Finding {
   readonly invoice?: KnownInvoice | undefined;
   readonly header?: KnownHeader | undefined;
   readonly chain?: string | undefined;
+  /** Of `raised`: the earlier prices and the difference. */
+  readonly details?: readonly Explanation[] | undefined;
+  /** Of `account`: the community's IBAN as it was remembered, and as it is now. */
+  readonly accounts?: { readonly previous: string; readonly iban: string } | undefined;
   /**
    * `recovered`: a shorter chain has caught up. `harmless`: blocks are lost, but the invoices are
    * proved again. `dismissed`: the member has accepted it.
@@ -65,6 +80,8 @@ export interface Finding {
 export interface Memory {
   /** The chain id in hex; empty before the first visit. */
   readonly chain: string;
+  /** The community's, as the page first showed it or the member last accepted it. */
+  readonly iban?: string | undefined;
   readonly header?: KnownHeader | undefined;
   readonly invoices: readonly KnownInvoice[];
   readonly findings: readonly Finding[];
@@ -79,7 +96,8 @@ export const listOpenFindings = ({ findings }: Memory): Finding[] =>
 export function addFinding(memory: Memory, finding: Finding): Memory {
   const { kind, invoice } = finding;
   // An invalid invoice stays invalid, and its seal goes on saying so.
-  const known = kind === 'invalid' ? memory.findings : listOpenFindings(memory);
+  const known =
+    kind === 'invalid' || kind === 'raised' ? memory.findings : listOpenFindings(memory);
   if (known.some((one) => one.kind === kind && one.invoice?.number === invoice?.number))
     return memory;
   return { ...memory, findings: [...memory.findings, finding] };
@@ -87,6 +105,9 @@ export function addFinding(memory: Memory, finding: Finding): Memory {
 
 export const isLostHistory = ({ kind }: Finding): boolean =>
   kind === 'shorter' || kind === 'altered';
+
+/** The books are intact, but the member should know before paying. */
+export const isWarning = ({ kind }: Finding): boolean => kind === 'raised' || kind === 'account';
 
 /** Adds the findings that another tab has stored since `memory` was read. */
 export function keepFindings(memory: Memory, stored: Memory): Memory {
@@ -105,5 +126,6 @@ export function dismissFindings(memory: Memory): Memory {
   const invoices = memory.invoices
     .filter(({ number }) => !open.some(({ invoice }) => invoice?.number === number))
     .map((one) => ({ ...one, isVerified: one.isVerified && !isHistoryLost }));
-  return { ...memory, header: isHistoryLost ? undefined : memory.header, invoices, findings };
+  const iban = open.find(({ accounts }) => accounts)?.accounts?.iban ?? memory.iban;
+  return { ...memory, iban, header: isHistoryLost ? undefined : memory.header, invoices, findings };
 }
