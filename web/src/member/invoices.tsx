@@ -8,7 +8,7 @@ import { formatCents, formatDate, formatMonth } from '../console/kit/format.js';
 import { useAction } from '../console/kit/hooks.js';
 import { Notice } from '../console/kit/notice.js';
 import { Sheet } from '../kit/sheet.js';
-import { type Home, type Invoice, report } from './books.js';
+import { hasUnprovedFees, type Home, type Invoice, report } from './books.js';
 import { words } from './invoiceWords.js';
 import { magnitude } from '../../../core/src/amount.js';
 
@@ -17,6 +17,7 @@ const ICONS = {
   unproved: CircleDashed,
   waiting: CircleDashed,
   broken: ShieldAlert,
+  raised: ShieldAlert,
 };
 const FIRST_ROWS = 6;
 
@@ -99,7 +100,7 @@ function Row({ invoice, home }: RowProps): JSX.Element {
         <FileDown />
       </button>
       <div class="more">
-        {invoice.feeCents !== 0n && !isCancellation && (
+        {hasUnprovedFees(invoice) && !isCancellation && (
           <p class="small quiet">{words().fees({ amount: formatCents(invoice.feeCents) })}</p>
         )}
         <Notice of={action} />
