@@ -279,3 +279,28 @@ test("the member's page proves fees, and reports a raise and another account", a
   const fees = await visit(3, NO_MEMORY, IBAN);
   assert.deepEqual(Object.values(fees.seals), ['proved', 'proved', 'raised']);
 });
+
+test('a chain of rules version 8 goes on billing, and keeps its verdicts', async (t) => {
+  const tariff = formatTariff('2025-01-01', '0.12', '0.12');
+  const older = await SharingCommunity.start({ members: [['1C'], ['2G']], tariff, format: 8 });
+  t.after(() => older.stop());
+  const { register, actor, node } = older;
+  const office = { register, client: actor.client, openCentre: async () => actor };
+  changeSettings(register, { billsByMember: true });
+  const route: Route = ROUTES.fees_save;
+  await route.run(office as never, route.params.parse({ ...FEE, amount: '30' }));
+  node.view.block(BigInt(Date.parse('2025-05-05')));
+  const dearer = older.write(formatTariff('2025-04-01', '0.15', '0.12'), 'toml');
+  await publishTariff(register, actor, readTariffFile(dearer));
+  older.import(...['1C', '2G'].map((point) => ({ day: '2025-04-01', point, kwh: { 12: '96' } })));
+  await older.close('2025-04-01');
+  assert.equal(await sealDocuments(office), undefined);
+  const { load } = await openPrinter(office, 1);
+  const printable = await load(listDocuments(register)[0] ?? assert.fail());
+  const inputs = { ...printable, cancellation: undefined, json: printable.document };
+  const listReasons = (letter: Printable['letter']): string[] =>
+    verifyDocument({ ...inputs, letter }).unchecked.map(({ reason }) => reason);
+  assert.deepEqual(listReasons(undefined), ['errors.verify.feeLine']);
+  const letter = { documents: [], balanceCents: 0n, ...printable.letter };
+  assert.equal(listReasons(letter)[0], 'errors.verify.raisedPrice', 'only with a letter');
+});
