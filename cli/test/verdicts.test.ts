@@ -166,7 +166,7 @@ test('a fee that the published list does not give stays unproved', () => {
 });
 
 test('a letter takes the account out of the verdict, and names the carried balance', () => {
-  const { number, dueCents, payment } = honest.document;
+  const { dueCents, payment } = honest.document;
   const total = { cents: 5000n, means: 'transfer', mandate: '' } as const;
   const document = {
     ...honest.document,
@@ -175,8 +175,8 @@ test('a letter takes the account out of the verdict, and names the carried balan
   };
   const inputs = { ...honest, cancellation: undefined, document, json: honest.document };
   const carry = (cents: bigint) => {
-    const own = { documents: [{ number, cents: dueCents }], balanceCents: dueCents + cents };
-    return verifyDocument({ ...inputs, letter: { ...honest.letter, ...own } }, known);
+    const letter = { ...(honest.letter ?? assert.fail()), balanceCents: dueCents + cents };
+    return verifyDocument({ ...inputs, letter }, known);
   };
   const describeCarried = (cents: bigint): string[] =>
     carry(cents).notes.flatMap((one) => /carries over [^T]*/.exec(formatEnglish(one)) ?? []);
@@ -301,6 +301,5 @@ test('a chain of rules version 8 goes on billing, and keeps its verdicts', async
   const listReasons = (letter: Printable['letter']): string[] =>
     verifyDocument({ ...inputs, letter }).unchecked.map(({ reason }) => reason);
   assert.deepEqual(listReasons(undefined), ['errors.verify.feeLine']);
-  const letter = { documents: [], balanceCents: 0n, ...printable.letter };
-  assert.equal(listReasons(letter)[0], 'errors.verify.raisedPrice', 'only with a letter');
+  assert.equal(listReasons(printable.letter)[0], 'errors.verify.raisedPrice', 'only with a letter');
 });

@@ -47,7 +47,7 @@ async function start(t: TestContext) {
   goTo('2025-12-03');
   changeSettings(register, { billsByMember: true });
   await setUpSharing(register, office.client, { closedDays: 'correct' });
-  writeCommunity(register, { creditorId: 'AT61ZZZ01234567890' });
+  writeCommunity(register, { creditorId: 'AT61ZZZ01234567890', isSmallBusiness: true });
   for (const id of [ANNA, BEN, CLARA, ROOF]) {
     const mandate = id <= BEN && { mandate: `M-${id}`, mandateDate: '2025-01-01' };
     edit(id, { mail: `m${id}@example.org`, iban: id === CLARA ? '' : createIban(id), ...mandate });
@@ -94,6 +94,7 @@ test('after a reissue the letter names the debit that is on its way, and the ref
     'debit 800 2025-12-17',
     'debit 800 2025-12-17',
   ]);
+  assert.match(first.page, /Exempt from VAT under the scheme for small businesses/);
   assert.deepEqual(readPage(ANNA).undated, []);
   const file = createDebitFile(register);
   bank.submit(file.xml);

@@ -97,6 +97,8 @@ export interface BillingDocument {
     readonly creditorId: string;
     /** Of the bank account, if the bank does not keep it under `name`. From template 3. */
     readonly holder?: string;
+    /** It is exempt from VAT as a small business. From template 4. */
+    readonly isSmallBusiness?: boolean | undefined;
   };
   readonly member: Party & { readonly number: string; readonly vat: VatStatus };
   readonly lines: readonly DocumentLine[];

@@ -24,6 +24,7 @@ import { addsUp, compareWithBill, compareWithStatement, hasRightVat } from './co
 import { splitBill } from './fromBill.js';
 import { findSealVersion, type History } from './history.js';
 import { computeCarriedCents } from './letter.js';
+import { isTransfer } from './plan.js';
 import type { BillingDocument, Printable } from './model.js';
 import { type CheckedFees, checkFees, computeLineGross } from './publishedFees.js';
 import { type CheckedSeal, encodeSorted, verifySeal } from './seal.js';
@@ -263,7 +264,8 @@ export function verifyDocument(inputs: DocumentInputs, trust?: Trust): CheckedDo
   const isReleased =
     !supports(way.header.version, 'sealDocuments') &&
     (isBooked || (statement !== undefined && !document.cancels && !document.replaces));
-  const accounts = document.dueCents > 0n ? listOtherAccounts(inputs) : [];
+  const asksForMoney = document.dueCents > 0n || inputs.letter?.parts.some(isTransfer);
+  const accounts = asksForMoney ? listOtherAccounts(inputs) : [];
   const fromAccount = inputs.letter === undefined ? listAccountAmounts(inputs) : [];
   // Only the documents of that release lack this field, and an upgrade keeps their verdict.
   const keepsVerdict =

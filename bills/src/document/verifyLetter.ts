@@ -1,13 +1,27 @@
 // A member's check of all documents that one PDF shows, and of the sums of their letter.
-import { explain } from '../../../messages/src/explanation.js';
-import { isLetterBalanced, listEnclosed } from './letter.js';
-import { type CheckedDocument, type DocumentInputs, type Trust, verifyDocument } from './verify.js';
+import { largest, sumOf } from '../../../core/src/amount.js';
+import { printFixed } from '../../../core/src/decimal.js';
+import { type Explanation, explain } from '../../../messages/src/explanation.js';
+import { computeCarriedCents, isLetterBalanced, type Letter, listEnclosed } from './letter.js';
+import {
+  type CheckedDocument,
+  type DocumentInputs,
+  mergeChecked,
+  type Trust,
+  verifyDocument,
+} from './verify.js';
 
-const mergeChecked = (main: CheckedDocument, all: CheckedDocument[]): CheckedDocument => ({
-  ...main,
-  faults: [main, ...all].flatMap(({ faults }) => faults),
-  unchecked: [main, ...all].flatMap(({ unchecked }) => unchecked),
-});
+/** A plan that adds up could still collect too much, and promise the rest back. */
+function listExcess(letter: Letter, currency: string): Explanation[] {
+  const sumDebts = (rows: readonly { readonly cents: bigint }[]): bigint =>
+    sumOf(rows.map(({ cents }) => largest(cents, 0n)));
+  const cents = sumDebts(
+    letter.parts.filter(({ kind }) => kind === 'debit' || kind === 'transfer'),
+  );
+  const owedCents = sumDebts([...letter.documents, { cents: computeCarriedCents(letter) }]);
+  const amount = `${printFixed(cents - owedCents, 2)} ${currency}`;
+  return cents > owedCents ? [explain('errors.verify.planExceeds', { amount })] : [];
+}
 
 /** `enclosed` have the letter of `own`. Throws as `verifyDocument` does. */
 export function verifyLetter(
@@ -34,7 +48,11 @@ export function verifyLetter(
     .filter((number) => !proved.some((one) => one.document.number === number))
     .map((number) => explain('errors.verify.enclosedUnproved', { number }));
   return mergeChecked(
-    { ...first, unchecked: [...first.unchecked, ...unproved] },
+    {
+      ...first,
+      unchecked: [...first.unchecked, ...unproved],
+      notes: [...first.notes, ...listExcess(letter, document.currency)],
+    },
     proved.map((one) => verifyDocument(one, trust)),
   );
 }

@@ -79,9 +79,12 @@ const document = z.object({
   to: day,
   language: z.enum(LANGUAGES),
   currency: text,
-  community: z.object({ ...party, creditorId: text, holder: text.exactOptional() } satisfies Fields<
-    BillingDocument['community']
-  >),
+  community: z.object({
+    ...party,
+    creditorId: text,
+    holder: text.exactOptional(),
+    isSmallBusiness: z.literal(true).exactOptional(),
+  } satisfies Fields<BillingDocument['community']>),
   member: z.object({ ...party, number: text, vat: z.enum(VAT_STATUSES) } satisfies Fields<
     BillingDocument['member']
   >),

@@ -71,7 +71,17 @@ export function completeDrafts(
     date: formatDay(day),
     dueDate: formatDay(day + community.dueDays),
     language: selectLanguage(community, member),
-    community: { name, address, country, vatId, iban, mail, creditorId, ...(holder && { holder }) },
+    community: {
+      name,
+      address,
+      country,
+      vatId,
+      iban,
+      mail,
+      creditorId,
+      ...(holder && { holder }),
+      ...(community.isSmallBusiness && { isSmallBusiness: true }),
+    },
   };
   // Neighbours share their country. A document outlives an erasure, so it holds no mail address,
   // and only the bank details that its payment uses.
