@@ -121,7 +121,7 @@ test('an erased member still counts in the corrections of the others', async (t)
   assert.equal((await community.verifyBills(1)).length, 2);
   const { faults, unchecked } = await community.audit();
   assert.deepEqual(faults, []);
-  assert.match(unchecked.join(), /1-0003 are erased.*source files are not kept/);
+  assert.match(unchecked.join(), /1-0003 are erased.*extracts were read/);
 });
 
 test('a move that is entered after the close corrects both holders', async (t) => {

@@ -153,7 +153,7 @@ test('the code brings back every row and file, and the copy has no password', as
   writeMailSettings(register, { ...MAIL, ...secured, password: 'mail secret' });
   register.transact(() => {
     register.run(
-      "INSERT INTO sources VALUES (1, ?, x'', 'a.csv', 'csv', '{}', 1, 1, NULL, NULL)",
+      "INSERT INTO sources VALUES (1, ?, x'', 'a.csv', 'csv', '{}', 1, 1, NULL, NULL, NULL)",
       hash,
     );
     storeSourceFile(register, hash, source);

@@ -26,6 +26,7 @@ import { readMemberList } from '../src/importing/memberList.js';
 import { listMemberPoints } from '../src/register/points.js';
 import { moveOut, requireMember } from '../src/office/memberForm.js';
 import { publishTariff } from '../src/sharing/publishPrices.js';
+import { findPendingCorrection } from '../src/sharing/pendingCorrections.js';
 import { setUpSharing } from '../src/sharing/setUp.js';
 import { RUN_TABLES } from '../src/sharing/tables.js';
 import { startCommunity } from './billedCommunity.js';
@@ -331,6 +332,35 @@ test('a key with a first day reaches closed days, at once where they are reissue
   assert.deepEqual(corrected, ['M1', 'M3']);
   assert.deepEqual([PRODUCER, A, B].map(billed), [-3400n, 2400n, 1680n]);
   await site.check();
+});
+
+test('a reissue that has billed all changes leaves no correction pending', async (t) => {
+  const site = await start(t, { members: [['roofG'], ['aC'], ['bC']] });
+  const { community, register, edit } = site;
+  community.import(...createDays([DAY_1, DAY_2], ['roofG', 'aC', 'bC']));
+  await community.close(DAY_1);
+  const changes = [
+    () => site.publish(writeTariff('0.20', REDUCED)),
+    () => edit(A, 'group=reduced', `since=${DAY_1}`),
+    () =>
+      community.import({
+        day: DAY_1,
+        point: 'aC',
+        kwh: { 12: '1' },
+        version: '2026-01-09T00:00:00Z',
+      }),
+    () => site.publish(writeTariff('0.25', REDUCED)),
+  ];
+  for (const change of changes) {
+    await change();
+    assert.notEqual(findPendingCorrection(register, A), undefined);
+    await site.reissue({ run: 1 });
+    assert.equal(findPendingCorrection(register, A), undefined);
+  }
+  moveOut(register, { id: A, day: DAY_1 });
+  assert.equal(findPendingCorrection(register, A), undefined);
+  eraseMember(register, requireMember(register, A), true);
+  assert.equal((await community.close(DAY_2)).correctionCents, 0n);
 });
 
 for (const order of ['move, wait', 'move, force', 'erase, move', 'move, reissue'])

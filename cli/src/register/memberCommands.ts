@@ -19,7 +19,7 @@ import {
 import { locateRegister, type Register } from '../../../community/src/register/database.js';
 import { editMember, selectMember } from '../../../community/src/office/editMember.js';
 import {
-  deleteMember,
+  previewErasure,
   type Erasure,
   eraseMember,
   listBackups,
@@ -234,6 +234,9 @@ async function listRemains(register: Register, member: Member, erasure: Erasure,
   });
   return [
     ...erasure.retained,
+    ...(erasure.sourceFiles === 0
+      ? []
+      : ["the other members' values in the source files, as extracts"]),
     ...backups,
     ...listCopies(register),
     ...listInvitations(register, member),
@@ -261,7 +264,7 @@ export const runMemberErase = (
       ? eraseMember(register, member, options.force, {
           skipsDelays: !readSetting(register, 'delaysErasure'),
         })
-      : register.rehearse(() => deleteMember(register, member));
+      : previewErasure(register, member);
     const { points, days, sourceFiles, profiles } = erasure;
     const remains = await listRemains(register, member, erasure, erased);
     const { number } = member;

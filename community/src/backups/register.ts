@@ -21,7 +21,7 @@ import {
 } from '../register/erasureList.js';
 import { BACKUP_BUSY_MS } from '../register/limits.js';
 import { hasRegister, openRegister, useRegister } from '../office/openRegister.js';
-import { listSources, locateSource } from '../register/sources.js';
+import { listKeptHashes, locateSource } from '../register/sources.js';
 
 /** A file of the backup, under its name in the restored folder. */
 interface BackupFile {
@@ -62,7 +62,7 @@ export async function holdLock<Result>(
 
 /** The register's files other than its database. */
 export function listFilesBeside(register: Register): BackupFile[] {
-  const sources = listSources(register).map(({ hash }) => locateSource(register, hash));
+  const sources = listKeptHashes(register).map((hash) => locateSource(register, hash));
   return [locateRegister(register.dir).erasures, ...sources]
     .filter((path) => existsSync(path))
     .map((path) => ({ name: relative(register.dir, path), from: { path } }));

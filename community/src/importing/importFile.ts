@@ -39,6 +39,7 @@ import {
   sortFindings,
 } from './importQuestions.js';
 import { listImplausible, recordNightGeneration } from './plausibility.js';
+import { storeExtract } from '../register/extracts.js';
 import { normalisePoint } from '../register/points.js';
 import { markRevised, removeValues } from './removeValues.js';
 import { listSpreadFormats, saveReading, setSpreading } from './savedProfiles.js';
@@ -220,7 +221,7 @@ function planImport(
 /** Returns the source's id, and whether its copy exists. */
 function storePlan(register: Register, plan: Plan, hash: Uint8Array, readerOptions: string) {
   const { file, known, replaces, spared } = plan;
-  const add = "INSERT INTO sources VALUES (NULL, ?, ?, '', '', '', ?, 0, NULL, NULL)";
+  const add = "INSERT INTO sources VALUES (NULL, ?, ?, '', '', '', ?, 0, NULL, NULL, NULL)";
   const source = known?.id ?? register.run(add, hash, randomBytes(SALT_BYTES), register.now()).id;
   if (replaces !== undefined) removeValues(register, source, spared);
   const saved = replaces === undefined ? plan.changed : [...plan.kept.values()];
@@ -250,10 +251,11 @@ function storePlan(register: Register, plan: Plan, hash: Uint8Array, readerOptio
   const isDropped = known?.name === '' && !isStored;
   register.run(
     `UPDATE sources SET name = ?, format = ?, options = ?, reading = ?, isStored = ?,
-       withdrawnMs = NULL WHERE id = ?`,
+       withdrawnMs = NULL, extract = NULL WHERE id = ?`,
     ...[file.name, file.format, readerOptions, JSON.stringify(reading), Number(isStored), source],
   );
   if (isDropped) register.run(`${DROP_SOURCES} WHERE id = ?`, source);
+  if (!isStored && (plan.hasErased || known?.extract !== undefined)) storeExtract(register, source);
   register.run('DELETE FROM withdrawn_points WHERE source = ?', source);
   return { source, isStored };
 }

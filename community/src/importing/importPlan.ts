@@ -1,4 +1,5 @@
 // Works out what a file would change in the register, without writing.
+import { parseDay } from '../../../bills/src/sharing/calendar.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { explainInFile } from '../../../formats/src/files/fileError.js';
 import type { IntervalFile, IntervalSeries } from '../../../formats/src/intervals/series.js';
@@ -139,6 +140,8 @@ export interface Selection {
   readonly notes: readonly Explanation[];
   /** Whether `kept` and `unheld` are all that the file holds. */
   readonly isCovered: boolean;
+  /** Whether values of erased members were left out. */
+  readonly hasErased: boolean;
 }
 
 /** With more series than this, one query for all points is faster than one for each. */
@@ -162,6 +165,16 @@ export function createHolderLookUp(
   };
 }
 
+/** The first and last days on which each point stands billed to erased members. */
+function openErased(register: Register): (point: PointName) => (readonly [number, number])[] {
+  const spans = new Map<string, (readonly [number, number])[]>();
+  for (const { id, direction, from, to } of register.listErasedSpans()) {
+    const name = `${direction} ${normalisePoint(id)}`;
+    spans.set(name, [...(spans.get(name) ?? []), [parseDay(from), parseDay(to)]]);
+  }
+  return ({ id, direction }) => spans.get(`${direction} ${normalisePoint(id)}`) ?? [];
+}
+
 /** Sorts a file's data into what the register keeps and what it does not. */
 export function selectDeliveries(
   register: Register,
@@ -174,23 +187,32 @@ export function selectDeliveries(
   const notes: Explanation[] = [];
   const firstKeptDay = readFirstKeptDay(register);
   const ownPoints = new Set([...own.values()].map(({ id }) => id));
-  let [isCovered, hasDeletedDays] = [true, false];
+  const listErased = openErased(register);
+  let [isCovered, hasDeletedDays, hasErased] = [true, false, false];
   for (const series of file.series) {
     const { point: id, direction } = series;
     const holders = findHolders(id).filter((point) => point.direction === direction);
     const noteUnknown = (): void => {
       unknown.set(`${direction} ${id}`, { id, direction, isOutsideDates: holders.length > 0 });
     };
-    if (holders.length === 0) noteUnknown();
-    if (holders.length === 0 && !keepUnknown && !ownPoints.has(normalisePoint(id))) {
+    const erased = listErased({ id, direction });
+    const isStranger = holders.length === 0 && erased.length === 0;
+    if (isStranger) noteUnknown();
+    if (isStranger && !keepUnknown && !ownPoints.has(normalisePoint(id))) {
       isCovered = false;
       continue;
     }
     const admits = (day: number, key: string): boolean => {
-      const isHeld = holders.some((holder) => coversDay(holder, day));
-      if (!isHeld) noteUnknown();
+      const isBilled = erased.some(([first, last]) => first <= day && day <= last);
+      // A successor without a first day does not get the erased member's values.
+      const isHeld = holders.some(
+        (holder) => coversDay(holder, day) && !(isBilled && holder.firstDay === undefined),
+      );
+      const isErased = !isHeld && erased.some(([, last]) => day <= last);
+      if (!isHeld && !isErased) noteUnknown();
+      hasErased ||= isErased;
       hasDeletedDays ||= day < firstKeptDay;
-      if (day >= firstKeptDay && (isHeld || keepUnknown)) return true;
+      if (day >= firstKeptDay && (isHeld || (keepUnknown && !isErased))) return true;
       if (own.has(key)) unheldKeys.add(key);
       else isCovered = false;
       return own.has(key);
@@ -206,12 +228,13 @@ export function selectDeliveries(
     isCovered &&= days.size > 0;
   }
   if (hasDeletedDays) notes.push(explain('errors.meterImport.deletedDays'));
+  if (hasErased) notes.push(explain('errors.meterImport.erasedValues'));
   const unheld: Deliveries = new Map();
   for (const key of unheldKeys) {
     unheld.set(key, all.get(key) as DayDelivery);
     all.delete(key);
   }
-  return { kept: all, unheld, unknown: [...unknown.values()], notes, isCovered };
+  return { kept: all, unheld, unknown: [...unknown.values()], notes, isCovered, hasErased };
 }
 
 function nameFile<Result>({ name: file }: IntervalFile, work: () => Result): Result {

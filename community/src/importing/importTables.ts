@@ -120,7 +120,7 @@ function dropWithdrawn(register: Register, where: string, value: number): void {
 
 export const IMPORT_TABLES: RegisterExtension = {
   name: 'imports',
-  migrations: [FIRST_SCHEMA],
+  migrations: [FIRST_SCHEMA, 'ALTER TABLE sources ADD COLUMN extract BLOB;'],
   eraseMember,
   applyRetention(register, { valuesBeforeDay }) {
     register.run(

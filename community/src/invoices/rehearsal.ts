@@ -15,8 +15,9 @@ export type FindingKind =
 /**
  * `adjusted`: the DSO's shares do not add up. `incomplete`: the fallback key stands in for them.
  * `otherKey`, `closedKey`: the key is not the DSO's, on open days and on closed ones.
+ * `erased`: as `closedKey`, on days that count an erased member's values as they were billed.
  */
-export type DifferenceCause = 'adjusted' | 'incomplete' | 'otherKey' | 'closedKey';
+export type DifferenceCause = 'adjusted' | 'incomplete' | 'otherKey' | 'closedKey' | 'erased';
 
 /** One direction of a member who is billed other shares than the DSO booked. */
 export interface ShareDifference {

@@ -22,11 +22,14 @@ import { listMemberPoints, normalisePoint } from '../register/points.js';
 import { listSavedProfiles } from '../importing/savedProfiles.js';
 import {
   DROP_SOURCES,
+  findKeptHash,
   listSources,
   locateSource,
   type Source,
   sweepSourceFiles,
 } from '../register/sources.js';
+import { storeExtract } from '../register/extracts.js';
+import { findSourceFault } from '../sharing/auditSources.js';
 import { recordErasedAccounts } from './erasedAccounts.js';
 
 export interface KnownBackup {
@@ -117,9 +120,8 @@ function findSources(register: Register, member: Member): Source[] {
   });
 }
 
-/** Deletes the member's rows, inside a transaction. Files follow in `scrubRegister`. */
-export function deleteMember(register: Register, member: Member): Erasure {
-  const sources = findSources(register, member);
+/** Files follow in `scrubRegister`. */
+function deleteRows(register: Register, member: Member, sources: readonly Source[]): Erasure {
   const points = listMemberPoints(register, member.id).length;
   const sql = `SELECT count(DISTINCT day) AS days FROM ${OF_MEMBER}`;
   const days = register.get<{ days: number }>(sql, member.id)?.days ?? 0;
@@ -130,11 +132,27 @@ export function deleteMember(register: Register, member: Member): Erasure {
   const profiles = saved.filter((name) => !left.has(name));
   register.run(`DELETE FROM ${OF_MEMBER}`, member.id);
   register.run('DELETE FROM members WHERE id = ?', member.id);
-  for (const { id } of sources) register.run(`${DROP_SOURCES} WHERE id = ?`, id);
+  for (const { id } of sources) register.run(`${DROP_SOURCES}, extract = NULL WHERE id = ?`, id);
   register.writeMeta(NEEDS_SCRUB_META, true);
-  const sourceFiles = sources.filter(({ isStored }) => isStored === 1).length;
+  const sourceFiles = sources.filter(findKeptHash).length;
   const originals = [...new Set(sources.map(({ name }) => findOriginal(name)))];
   return { points, days, sourceFiles, profiles, retained, originals: originals.filter(Boolean) };
+}
+
+/** Changes nothing. */
+export const previewErasure = (register: Register, member: Member): Erasure =>
+  register.rehearse(() => deleteRows(register, member, findSources(register, member)));
+
+/** Inside a transaction. The others' values in the member's source files are kept as extracts. */
+export function deleteMember(register: Register, member: Member): Erasure {
+  const sources = findSources(register, member);
+  // An extract vouches for the register's values, so they must be those of the file.
+  const checked = sources.filter(
+    (source) => findKeptHash(source) && findSourceFault(register, source) === undefined,
+  );
+  const erasure = deleteRows(register, member, sources);
+  for (const { id } of checked) storeExtract(register, id);
+  return erasure;
 }
 
 /** The file, or the archive that held it; empty if it is gone. */

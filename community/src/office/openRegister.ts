@@ -7,6 +7,7 @@ import { explain } from '../../../messages/src/explanation.js';
 import { makeFolder } from '../../../formats/src/files/write.js';
 import { handOverRegister, loadSqlite, locateRegister, Register } from '../register/database.js';
 import { createBilledLookUp } from '../sharing/billedValues.js';
+import { listAllErasedSpans } from '../sharing/revisions.js';
 import { applyErasures } from './erase.js';
 import { EXTENSIONS } from './extensions.js';
 import { applyRetention } from './retention.js';
@@ -90,6 +91,7 @@ export function openRegister(dir: string, options: OpenOptions = {}): Register {
   }
   const register = new Register(locateRegister(dir).database, options.now ?? Date.now);
   register.createBilledLookUp = () => createBilledLookUp(register);
+  register.listErasedSpans = () => listAllErasedSpans(register);
   try {
     migrate(register);
     if (options.skipsUpkeep === true) return register;

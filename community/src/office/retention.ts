@@ -31,7 +31,7 @@ function deleteValues(register: Register, beforeDay: number): void {
   const lastDay = register.get<{ day?: number }>(sql, beforeDay)?.day;
   if (lastDay === undefined) return;
   register.run(
-    `${DROP_SOURCES} WHERE id IN (SELECT source FROM deliveries WHERE day < ?)`,
+    `${DROP_SOURCES}, extract = NULL WHERE id IN (SELECT source FROM deliveries WHERE day < ?)`,
     beforeDay,
   );
   register.run('DELETE FROM deliveries WHERE day < ?', beforeDay);

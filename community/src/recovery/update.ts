@@ -13,7 +13,7 @@ import { seal } from '../../../node/src/registerCopy/sealing.js';
 import { readBoundedFile } from '../../../platform/src/textFile.js';
 import { locateRegister, type Register } from '../register/database.js';
 import { computeErasureMark, findErasures } from '../register/erasureList.js';
-import { listSources, locateSource } from '../register/sources.js';
+import { listKeptHashes, locateSource } from '../register/sources.js';
 import { findRecoveryKey } from './code.js';
 import {
   COPY_FORMAT,
@@ -91,9 +91,9 @@ async function sealRegister(register: Register, sealer: Sealer, community: Commu
     for (const json of dumpRows(register, table))
       rows.push({ table, pieces: await sealer.add(json) });
   const sources: CopyIndex['sources'][number][] = [];
-  for (const source of listSources(register)) {
-    const [hash, path] = [toHex(source.hash), locateSource(register, source.hash)];
-    if (source.isStored === 1 && existsSync(path))
+  for (const kept of listKeptHashes(register)) {
+    const [hash, path] = [toHex(kept), locateSource(register, kept)];
+    if (existsSync(path))
       sources.push({
         hash,
         pieces: await sealer.add(`source ${hash}`, () => readBoundedFile(path)),

@@ -85,6 +85,9 @@ export type BilledLookUp = (series: {
   readonly day: number;
 }) => readonly bigint[];
 
+/** `from` and `to` are written as 2026-04-01. */
+export type ErasedSpan = Readonly<Record<'id' | 'direction' | 'from' | 'to', string>>;
+
 /**
  * Rows come back with NULL as `undefined`, blobs as `Uint8Array`, and integers as `number`, or as
  * `bigint` beyond 2^53; `BigInt(value)` is exact for both. Numbers that are bound must be integers.
@@ -97,6 +100,8 @@ export class Register {
   afterWrite: () => void = () => {};
   /** `openRegister` sets it, because billing depends on the register and not the reverse. */
   createBilledLookUp: () => BilledLookUp = () => () => [];
+  /** Likewise: the points and days that stand billed to erased members. */
+  listErasedSpans: () => readonly ErasedSpan[] = () => [];
   readonly #path: string;
   readonly #database: Sqlite.DatabaseSyncInstance;
   readonly #statements = new Map<string, Sqlite.StatementSyncInstance>();

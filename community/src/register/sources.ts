@@ -1,5 +1,6 @@
 // The files that values were imported from. A copy of each is kept under its SHA-256, unless it
-// holds data that the register must not keep; the hash stays in either case.
+// holds data that the register must not keep; the hash stays in either case. After an erasure, an
+// extract takes the place of the copy (extracts.ts).
 import { existsSync, readdirSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { makeDirectory, syncDirectory } from '../../../platform/src/directory.js';
@@ -23,6 +24,8 @@ export interface Source {
   readonly importedMs: number;
   /** 1 if the copy exists. */
   readonly isStored: number;
+  /** SHA-256 of the extract that is kept instead of the copy. */
+  readonly extract: Uint8Array | undefined;
   /** A `SourceReading` as JSON. Undefined if release 0.7.0 or an earlier one read the file. */
   readonly reading: string | undefined;
   /** A withdrawn source has no values. Its row stays, because closed runs may have published it. */
@@ -91,7 +94,17 @@ export const listSources = (register: Register): Source[] =>
 export const locateSource = (register: Register, hash: Uint8Array): string =>
   join(locateRegister(register.dir).sources, Buffer.from(hash).toString('hex'));
 
-/** Call it inside the transaction that sets `isStored`, so that no sweep runs in between. */
+/** The hash of the copy, or else of the extract. */
+export const findKeptHash = ({ isStored, hash, extract }: Source): Uint8Array | undefined =>
+  isStored === 1 ? hash : extract;
+
+/** Two sources may have the same extract. */
+export function listKeptHashes(register: Register): Uint8Array[] {
+  const hashes = listSources(register).flatMap((source) => findKeptHash(source) ?? []);
+  return [...new Map(hashes.map((hash) => [Buffer.from(hash).toString('hex'), hash])).values()];
+}
+
+/** Call it inside the transaction that records the file, so that no sweep runs in between. */
 export function storeSourceFile(register: Register, hash: Uint8Array, bytes: Uint8Array): void {
   const { sources } = locateRegister(register.dir);
   const path = locateSource(register, hash);
@@ -114,8 +127,7 @@ export function sweepSourceFiles(register: Register): void {
   const { sources } = locateRegister(register.dir);
   if (!existsSync(sources)) return;
   register.transact(() => {
-    const stored = listSources(register).filter(({ isStored }) => isStored === 1);
-    const kept = new Set(stored.map(({ hash }) => locateSource(register, hash)));
+    const kept = new Set(listKeptHashes(register).map((hash) => locateSource(register, hash)));
     for (const name of readdirSync(sources))
       if (!kept.has(join(sources, name))) rmSync(join(sources, name), { force: true });
     syncDirectory(sources);

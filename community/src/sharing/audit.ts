@@ -3,7 +3,7 @@
 import { equalBytes, toHex } from '../../../core/src/bytes.js';
 import { DIRECTIONS } from '../../../core/src/sharing.js';
 import { commitDay, commitInvoice, hashSalted } from '../../../core/src/sharingCommitments.js';
-import { allocateShares, computeExpectedShare } from '../../../market/src/sharing/allocate.js';
+import { allocateShares } from '../../../market/src/sharing/allocate.js';
 import {
   computeInvoice,
   findTariff,
@@ -28,9 +28,10 @@ import {
 } from '../register/points.js';
 import { isRevised } from '../importing/removeValues.js';
 import { readFirstKeptDay } from '../register/settings.js';
-import { listSources } from '../register/sources.js';
+import { findKeptHash, listSources } from '../register/sources.js';
 import { LIVE_SOURCE, readDay } from '../register/values.js';
 import { findDoubleMeters } from './auditMeters.js';
+import { exceedsSums, listFalseShares } from './auditShares.js';
 import { findSourceFault } from './auditSources.js';
 import { type Books, fetchPrices, isSameValue, readLeaf } from './books.js';
 import { hasSameValues, listUnbilledDays, selectPrices } from './corrections.js';
@@ -87,39 +88,31 @@ interface Auditing extends AuditReport {
   readonly prices: Prices;
   readonly points: readonly Point[];
   readonly members: ReadonlySet<number>;
+  /** The numbers of the erased members' invoices. */
+  readonly erased: string[];
   readonly findCalendar: (day: number) => LocalDay;
 }
 
 const namePoint = ({ id, direction }: PointName): string => `${id} (${direction})`;
 
-/** Without the erased points, a share can only be compared with what the sums give. */
 function auditShares(audit: Auditing, sums: FrozenSums, points: readonly FrozenPoint[]): void {
   const { key, consumption, generation } = sums;
   const isWhole = points.length === consumption.count + generation.count;
-  const shares = isWhole ? allocateShares(key, points) : undefined;
-  const followsFromSums = (point: FrozenPoint): boolean =>
-    point.shared.every((shared, i) => {
-      const expected = computeExpectedShare(
-        key,
-        { ...point, measured: point.measured[i] ?? 0n },
-        {
-          consumption: consumption.measured[i] ?? 0n,
-          shared: consumption.shared[i] ?? 0n,
-          generation: generation.measured[i] ?? 0n,
-        },
-      );
-      return expected === undefined || shared === expected || shared === expected + 1n;
-    });
   const [first] = points;
   const rounding = { roundsFromDay: audit.books.settings.roundsFromDay, day: first?.day ?? 0, key };
   const rounded = isWhole ? addResolutions(points, rounding) : points;
   if (first && rounded.some(({ resolution }, i) => resolution !== points[i]?.resolution))
     audit.faults.push(`${formatDay(first.day)}: the values were not rounded to their resolution`);
-  for (const [i, point] of points.entries())
-    if (!(shares ? isSameList(shares[i]?.shared, point.shared) : followsFromSums(point)))
-      audit.faults.push(
-        `${formatDay(point.day)}: the shares of ${namePoint(point)} do not follow from the key`,
-      );
+  if (first && !isWhole && exceedsSums(sums, points))
+    audit.faults.push(`${formatDay(first.day)}: the members have more energy than the day's sums`);
+  const shares = isWhole ? allocateShares(key, points) : undefined;
+  const wrong = shares
+    ? points.filter((point, i) => !isSameList(shares[i]?.shared, point.shared))
+    : listFalseShares(sums, points);
+  for (const point of wrong)
+    audit.faults.push(
+      `${formatDay(point.day)}: the shares of ${namePoint(point)} do not follow from the key`,
+    );
 }
 
 interface AuditedDay {
@@ -295,14 +288,7 @@ async function auditDays(audit: Auditing, run: Run, onProgress?: OnProgress): Pr
     audit.unchecked.push(
       `${name}: values replaced since await their correction (${pending.join(', ')})`,
     );
-  if (erased.length === 0) return;
-  const others = ['dynamic', 'static'].includes(run.key)
-    ? "the others' shares were compared with the public sums only"
-    : `the others' shares under the key ${run.key} were not recomputed`;
-  audit.unchecked.push(
-    `${name}: the values and amounts behind ${erased.map(({ data }) => data.number).join(', ')} ` +
-      `are erased, so their commitments stay closed and could hide a false sum; ${others}`,
-  );
+  audit.erased.push(...erased.map(({ data }) => data.number));
 }
 
 /** Its commitments cannot be opened, but recomputed days must still give the published sums. */
@@ -363,13 +349,19 @@ function auditSources(audit: Auditing, onProgress?: OnProgress): void {
   const sources = listSources(register).filter(
     ({ withdrawnMs, isStored }) => withdrawnMs === undefined || isStored === 1,
   );
-  const stored = sources.filter(({ isStored }) => isStored === 1);
+  const stored = sources.filter((source) => findKeptHash(source) !== undefined);
   for (const [i, source] of stored.entries()) {
     const fault = findSourceFault(register, source);
-    if (fault !== undefined) audit.faults.push(`${source.name}: ${fault}`);
+    if (fault !== undefined) audit.faults.push(`${source.name || `import ${source.id}`}: ${fault}`);
     audit.checked.files++;
     onProgress?.('reading the source files', i + 1, stored.length);
   }
+  const extracts = stored.filter(({ isStored }) => isStored === 0).length;
+  if (extracts > 0)
+    audit.unchecked.push(
+      `${extracts} of ${sources.length} source files held values of erased members, so their ` +
+        'extracts were read instead, whose hashes are not on the chain',
+    );
   if (stored.length < sources.length)
     audit.unchecked.push(
       `${sources.length - stored.length} of ${sources.length} source files are not kept (after ` +
@@ -384,6 +376,7 @@ export async function auditBooks(books: Books, onProgress?: OnProgress): Promise
     books,
     faults: [],
     unchecked: [],
+    erased: [],
     prices: await fetchPrices(books),
     checked: { runs: 0, days: 0, commitments: 0, invoices: 0, files: 0 },
     points: listPoints(register),
@@ -401,6 +394,12 @@ export async function auditBooks(books: Books, onProgress?: OnProgress): Promise
     if (run.isClosed || run.run <= published) await auditRun(audit, run, onProgress);
     else audit.unchecked.push(`run ${run.run}: its close was interrupted`);
   }
+  if (audit.erased.length > 0)
+    audit.unchecked.push(
+      `the values behind ${audit.erased.join(', ')} are erased, so their commitments stay closed ` +
+        "and their energy is taken from the public sums; the others' shares and invoices were " +
+        'recomputed',
+    );
   auditSources(audit, onProgress);
   const { checked, faults, unchecked } = audit;
   return { checked, faults, unchecked };

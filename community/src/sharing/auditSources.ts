@@ -1,4 +1,5 @@
 // The part of the audit that ties the register's values to the files that were imported.
+import { constants } from 'node:buffer';
 import { equalBytes } from '../../../core/src/bytes.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { MAX_INTERVAL_FILE_BYTES } from '../../../core/src/limits.js';
@@ -7,6 +8,7 @@ import { readBytes } from '../../../formats/src/files/read.js';
 import { recodeAsReleased } from '../../../formats/src/files/text.js';
 import { readIntervalBytes } from '../../../formats/src/intervals/read.js';
 import type { Register } from '../register/database.js';
+import { listExtractLines } from '../register/extracts.js';
 import { Calendar } from '../importing/delivery.js';
 import { hashFile } from '../importing/importFile.js';
 import { addSeries, type Deliveries, readOwnDeliveries } from '../importing/importPlan.js';
@@ -19,9 +21,9 @@ import {
   type Source,
 } from '../register/sources.js';
 
-function readCopy(register: Register, source: Source): Uint8Array {
-  const bytes = readBytes(locateSource(register, source.hash), MAX_INTERVAL_FILE_BYTES);
-  if (!equalBytes(hashFile(bytes), source.hash))
+function readCopy(register: Register, hash: Uint8Array, maxBytes: number): Uint8Array {
+  const bytes = readBytes(locateSource(register, hash), maxBytes);
+  if (!equalBytes(hashFile(bytes), hash))
     throw new ProtocolError('CHECK_FAILED', 'the copy was changed after its import');
   return bytes;
 }
@@ -50,10 +52,22 @@ function compareSource(register: Register, source: Source, bytes: Uint8Array): s
   );
 }
 
-/** Reads a stored file again. Returns how the register differs from it, or undefined. */
+function compareExtract(register: Register, source: number, hash: Uint8Array): string | undefined {
+  // The extract of a compressed file may be larger than any file that can be imported.
+  const bytes = readCopy(register, hash, constants.MAX_STRING_LENGTH);
+  const kept = Buffer.from(bytes).toString().trimEnd().split('\n');
+  const held = listExtractLines(register, source);
+  const line = kept.find((one, i) => one !== held[i]) ?? held[kept.length];
+  const series = line?.split(',', 4).join(' ');
+  return series && `the register differs from the file's extract at ${series}`;
+}
+
+/** Reads a stored file or its extract again. Returns how the register differs, if it does. */
 export function findSourceFault(register: Register, source: Source): string | undefined {
   try {
-    const bytes = readCopy(register, source);
+    if (source.isStored === 0 && source.extract !== undefined)
+      return compareExtract(register, source.id, source.extract);
+    const bytes = readCopy(register, source.hash, MAX_INTERVAL_FILE_BYTES);
     const fault = compareSource(register, source, bytes);
     if (fault === undefined || parseReading(source).asReleased !== true) return fault;
     const faults: string[] = [];

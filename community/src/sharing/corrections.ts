@@ -1,6 +1,6 @@
 // Values, holders, settings and keys that changed after their run closed. One such change moves the
 // shares of every member, so the whole day is allocated again (docs/operators/sharing.md).
-import { largest, PPM, sumOf } from '../../../core/src/amount.js';
+import { PPM, sumOf } from '../../../core/src/amount.js';
 import { DIRECTIONS } from '../../../core/src/sharing.js';
 import { sumDayOpenings } from '../../../core/src/sharingCommitments.js';
 import { allocateShares } from '../../../market/src/sharing/allocate.js';
@@ -37,11 +37,13 @@ import {
   listVersions,
   type Run,
   readDayPoints,
+  readPendingSums,
   readSums,
 } from './frozen.js';
 import type { Prices } from './invoices.js';
 import { listErasedSpans } from './revisions.js';
 import { addResolutions } from './resolution.js';
+import { balanceStandIns, createStandIns } from './standIns.js';
 import { findFirstCorrectableRun, listAdoptions } from '../invoices/adoptions.js';
 import { findDatedKey, readSettings, type Settings, selectDayKey } from '../register/settings.js';
 
@@ -57,13 +59,15 @@ export interface TouchedDay extends DayVersion {
   readonly lookUp: LookUpValues;
   readonly calendar: LocalDay;
   readonly sums: FrozenSums;
+  /** `sums` with what had changed for erased members before their erasure, if anything had. */
+  readonly pendingSums: FrozenSums | undefined;
   /** That of `sums`, unless another is dated, or the DSO's shares replace the fallback key. */
   readonly key: SharingKey;
   readonly roundsFromDay: number | undefined;
   readonly before: readonly FrozenPoint[];
   /** With the values and holders in force. */
   readonly after: readonly FrozenPoint[];
-  /** The numbers of the points that differ; without any, the day needs no correction. */
+  /** The numbers of the points that differ. */
   readonly points: readonly string[];
   readonly sources: ReadonlySet<number>;
 }
@@ -204,6 +208,7 @@ export function* readTouchedDays(
       lookUp,
       calendar,
       sums,
+      pendingSums: readPendingSums(register, version),
       key,
       roundsFromDay: settings.roundsFromDay,
       before,
@@ -214,6 +219,9 @@ export function* readTouchedDays(
   }
 }
 
+export const needsCorrection = ({ points, pendingSums }: TouchedDay): boolean =>
+  points.length > 0 || pendingSums !== undefined;
+
 /** The touched days that the next run corrects. */
 export function* listChangedDays(
   register: Register,
@@ -221,40 +229,7 @@ export function* listChangedDays(
   versions?: readonly DayVersion[],
 ): Generator<TouchedDay> {
   for (const touched of readTouchedDays(register, findCalendar, versions))
-    if (touched.points.length > 0) yield touched;
-}
-
-/**
- * Erased members still count in the others' shares. For each direction, one stand-in takes what
- * the day's sums hold beyond the remaining points. It exists only in memory.
- */
-function createStandIns({ day, sums, before }: TouchedDay): FrozenPoint[] {
-  return DIRECTIONS.flatMap((direction) => {
-    const side = before.filter((point) => point.direction === direction);
-    const all = sums[direction];
-    const count = all.count - side.length;
-    if (count <= 0) return [];
-    const subtract = (field: 'measured' | 'shared'): bigint[] =>
-      all[field].map((sum, i) => largest(sum - sumOf(side.map((one) => one[field][i] ?? 0n)), 0n));
-    const [measured, shared] = [subtract('measured'), subtract('shared')];
-    const ranks = Number(all.rank) - side.reduce((sum, { rank }) => sum + rank, 0);
-    return {
-      id: '',
-      member: 0,
-      day,
-      direction,
-      key: sums.key,
-      group: 0,
-      factorPpm: PPM,
-      fractionPpm: all.fractionPpm - sumOf(side.map((one) => one.fractionPpm)),
-      rank: Math.round(ranks / count),
-      metered: measured,
-      measured,
-      shared,
-      delivered: shared,
-      blinding: new Uint8Array(0),
-    };
-  });
+    if (needsCorrection(touched)) yield touched;
 }
 
 export function sumPoints(
@@ -275,8 +250,10 @@ export function sumPoints(
 
 /** The new version of a day. Its sums stay in the register: the chain never sees them. */
 export function allocateAgain(changed: TouchedDay): { sums: FrozenSums; points: FrozenPoint[] } {
-  const { sums: old, key, before, after, calendar } = changed;
-  const all = addResolutions([...after, ...createStandIns(changed)], changed);
+  const { day, sums: billedSums, pendingSums: old = billedSums, key, before, after } = changed;
+  const { calendar } = changed;
+  const rounded = addResolutions([...after, ...createStandIns(day, old, before)], changed);
+  const all = key === 'as-delivered' ? balanceStandIns(rounded, billedSums) : rounded;
   const shares = allocateShares(key, all);
   // One stand-in for several members is inexact, so unchanged intervals keep their shares.
   const billed = new Map(before.map((point) => [namePoint(point), point]));
@@ -285,12 +262,16 @@ export function allocateAgain(changed: TouchedDay): { sums: FrozenSums; points: 
     after.length !== before.length || after.some(({ member }, i) => member !== olds[i]?.member);
   const hasOtherSteps = olds.some((old, i) => old?.resolution !== all[i]?.resolution);
   const hasOtherSettings =
-    key !== old.key || after.some((point, i) => !hasSameSettings(point, olds[i] ?? point));
+    key !== old.key ||
+    old.consumption.fractionPpm !== billedSums.consumption.fractionPpm ||
+    old.consumption.rank !== billedSums.consumption.rank ||
+    after.some((point, i) => !hasSameSettings(point, olds[i] ?? point));
   const isChanged = calendar.clockMinutes.map(
     (_, at) =>
       hasOtherHolders ||
       hasOtherSettings ||
       hasOtherSteps ||
+      DIRECTIONS.some((side) => old[side].measured[at] !== billedSums[side].measured[at]) ||
       after.some(
         ({ metered, delivered }, i) =>
           metered[at] !== olds[i]?.metered[at] || delivered?.[at] !== olds[i]?.delivered?.[at],

@@ -52,7 +52,8 @@ export interface ComparedDay {
 function findCause({ key }: FrozenPoint, { runKey, closed }: ComparedDay): DifferenceCause {
   if (key === 'as-delivered') return 'adjusted';
   if (runKey === 'as-delivered') return 'incomplete';
-  return closed === undefined ? 'otherKey' : 'closedKey';
+  if (closed === undefined) return 'otherKey';
+  return closed.erasedPoints > 0 ? 'erased' : 'closedKey';
 }
 
 function removeAccepted(

@@ -46,6 +46,7 @@ import {
   allocateAgain,
   hasSameValues,
   listCorrectedRuns,
+  needsCorrection,
   readTouchedDays,
   sumPoints,
   type TouchedDay,
@@ -226,7 +227,7 @@ function freezeTouchedDays(freezing: Freezing): void {
   let done = 0;
   for (const touched of readTouchedDays(register, findCalendar, versions)) {
     const { day, calendar, key, lookUp, sums, before, billedIn } = touched;
-    const isChanged = touched.points.length > 0;
+    const isChanged = needsCorrection(touched);
     const points = isChanged ? correctDay(freezing, touched) : before;
     const erasedPoints = sums.consumption.count + sums.generation.count - before.length;
     const source = { calendar, key, lookUp, findings };

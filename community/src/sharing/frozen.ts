@@ -149,11 +149,22 @@ export function listAcceptedShares(register: Register, point: FrozenPoint): Diff
   });
 }
 
-/** Undefined once retention has deleted the day. */
-export function readSums(register: Register, { run, day }: DayVersion): FrozenSums | undefined {
-  const sql = 'SELECT sums FROM run_days WHERE day = ? AND run = ?';
+function selectSums(register: Register, table: string, { run, day }: DayVersion) {
+  const sql = `SELECT sums FROM ${table} WHERE day = ? AND run = ?`;
   const row = register.get<{ sums: Uint8Array }>(sql, day, run);
   return row && decode(daySums, row.sums, { maxBytes: MAX_TX_BYTES });
+}
+
+/** Undefined once retention has deleted the day. */
+export const readSums = (register: Register, version: DayVersion): FrozenSums | undefined =>
+  selectSums(register, 'run_days', version);
+
+export const readPendingSums = (register: Register, version: DayVersion): FrozenSums | undefined =>
+  selectSums(register, 'pending_sums', version);
+
+export function savePendingSums(register: Register, { run, day }: DayVersion, sums: FrozenSums) {
+  const sql = 'INSERT OR REPLACE INTO pending_sums VALUES (?, ?, ?)';
+  register.run(sql, day, run, encode(daySums, sums));
 }
 
 type PointRow = Omit<FrozenPoint, 'metered' | 'delivered' | 'measured' | 'shared'> & {

@@ -44,6 +44,7 @@ import { listRuns, listTouchedDays, type Run } from './frozen.js';
 import { listInvoices, saveInvoice } from './invoices.js';
 import { explainMarketErrors } from './marketErrors.js';
 import { countTariffsInForce } from './memberCorrections.js';
+import { recordReissuedFacts } from './pendingCorrections.js';
 import { readBilledState, saveRevision } from './revisions.js';
 import { openPointNames } from '../register/pointNames.js';
 
@@ -144,6 +145,7 @@ function createRedraft(
         { member: member.id, run: run.run, byRun, isCorrection: false },
         state,
       );
+    recordReissuedFacts(register, member.id, run);
     const deducted = listDeductions(pricing, { member: member.id, run }, kept);
     const revisions = [{ run: String(run.run), after: state }];
     const amounts = combineRevisions(revisions, deducted);

@@ -107,6 +107,9 @@ export function listErasedSpans(register: Register, run: number): PointSpan[] {
   });
 }
 
+export const listAllErasedSpans = (register: Register): PointSpan[] =>
+  listRuns(register).flatMap(({ run }) => listErasedSpans(register, run));
+
 /**
  * The point-days from which a member recomputes a correction or a reissue, as their runs committed
  * them. `member` is the holder of that time. Those that were erased or deleted since are missing.

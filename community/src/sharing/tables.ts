@@ -11,7 +11,7 @@ import { findSettings, FIRST_KEPT_DAY_META, readFirstKeptDay } from '../register
 import { listValueDays, readDayValues } from '../register/values.js';
 import { findUnfinishedRun, listRuns, readMemberPoints } from './frozen.js';
 import { findSupplier, listInvoices, listReissues } from './invoices.js';
-import { findPendingCorrection } from './pendingCorrections.js';
+import { findPendingCorrection, keepChangesInSums } from './pendingCorrections.js';
 import { listUnbilledDays } from './corrections.js';
 
 /**
@@ -115,6 +115,19 @@ CREATE TRIGGER point_settings_changed AFTER INSERT ON points BEGIN
 END;
 `;
 
+// `pending_sums` has a closed day's sums with the changes of members who were erased before a close
+// could correct that day. `reissued_facts` has a digest of the facts from which a reissue billed.
+const ERASURE_SCHEMA = `
+CREATE TABLE pending_sums (
+  day INTEGER NOT NULL, run INTEGER NOT NULL, sums BLOB NOT NULL, PRIMARY KEY (day, run),
+  FOREIGN KEY (day, run) REFERENCES run_days ON DELETE CASCADE
+) STRICT;
+CREATE TABLE reissued_facts (
+  member INTEGER NOT NULL REFERENCES members ON DELETE CASCADE, run INTEGER NOT NULL,
+  digest TEXT NOT NULL, PRIMARY KEY (member, run)
+) STRICT;
+`;
+
 /** The first day after the last run, or before any run the chosen day or the first with a value. */
 export function findFirstOpenDay(register: Register): number | undefined {
   const last = listRuns(register).at(-1);
@@ -189,10 +202,19 @@ function listRetained(register: Register, { id: member }: Member): string[] {
 
 export const RUN_TABLES: RegisterExtension = {
   name: 'runs',
-  migrations: [FIRST_SCHEMA, ACCEPTED_SHARES_SCHEMA, RESOLUTION_SCHEMA, REVISIONS_SCHEMA],
+  migrations: [
+    FIRST_SCHEMA,
+    ACCEPTED_SHARES_SCHEMA,
+    RESOLUTION_SCHEMA,
+    REVISIONS_SCHEMA,
+    ERASURE_SCHEMA,
+  ],
   listObstacles,
   exportMember,
-  eraseMember: listRetained,
+  eraseMember(register, member) {
+    if (findSettings(register) !== undefined) keepChangesInSums(register, member.id);
+    return listRetained(register, member);
+  },
   findFirstNeededDay: (register) =>
     findSettings(register) &&
     (findUnfinishedRun(register)?.firstDay ?? findFirstUnbilledDay(register)),

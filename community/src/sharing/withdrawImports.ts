@@ -160,7 +160,7 @@ export function previewWithdrawal(register: Register, ids: readonly number[]): W
 }
 
 /** The copy of a file stays only if a run has published its hash. */
-const MARK_WITHDRAWN = `UPDATE sources SET withdrawnMs = ?,
+const MARK_WITHDRAWN = `UPDATE sources SET withdrawnMs = ?, extract = NULL,
   reading = json_remove(reading,
     '$.mapping', '$.point', '$.sheet', '$.otherNames', '$.isConfirmed'),
   isStored = isStored AND id IN (SELECT source FROM run_sources)

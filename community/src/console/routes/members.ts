@@ -26,7 +26,7 @@ import {
 } from '../../members/homesAddress.js';
 import { listRoster } from '../roster.js';
 import { countHolders } from '../../recovery/status.js';
-import { deleteMember, eraseMember, listBackups, listObstacles } from '../../office/erase.js';
+import { eraseMember, listBackups, listObstacles, previewErasure } from '../../office/erase.js';
 import { describeMember, exportMember } from '../../office/exportMember.js';
 import { checkRegister } from '../../importing/importMembers.js';
 import { MAX_FIELD_CHARS } from '../../register/limits.js';
@@ -324,8 +324,7 @@ const registerRoutes = {
     async run({ register, config, client }, params) {
       const member = requireMember(register, params.id);
       const forgetsAccount = member.account !== '' && (await hasRetention(client));
-      const erasure = register.rehearse(() => deleteMember(register, member));
-      const { points, days, sourceFiles, profiles } = erasure;
+      const { points, days, sourceFiles, profiles } = previewErasure(register, member);
       const backups = listBackups(register).length;
       const [copies, obstacles] = [countHolders(config), listObstacles(register, member)];
       return { points, days, sourceFiles, profiles, backups, copies, obstacles, forgetsAccount };

@@ -142,7 +142,8 @@ export function EraseSheet({ page, onClose }: SheetProps): JSX.Element {
       onSubmit={erase}
     >
       {data === undefined && <Notice of={query} />}
-      {data && <p>{words.deleted({ days: data.days, files: data.sourceFiles })}</p>}
+      {data && <p>{words.deleted({ days: data.days })}</p>}
+      {data && data.sourceFiles > 0 && <p>{words.sourcesReplaced({ files: data.sourceFiles })}</p>}
       {data?.profiles.map((name) => (
         <p key={name}>{words.profileDeleted({ name })}</p>
       ))}
