@@ -68,6 +68,12 @@ export const FAULTS: Readonly<Record<string, Fault>> = {
     'if (!isPosted(register, change) && !isCash(change))',
   ],
   'erase-after-move': ['sharing/corrections', /erased.has\(namePoint\(point\)\)/, 'false'],
+  'erased-share-stays': [
+    'sharing/standIns',
+    /figures.map\(\(figure\) => figure\[point.direction\]\)/,
+    'point.shared',
+  ],
+  'erased-change-lost': ['sharing/pendingCorrections', /if \(sums !== undefined\)/, 'if (false)'],
   'late-entry-gaps': [
     'sharing/freeze',
     /if \(old === undefined \|\| \(isReplaced/,

@@ -130,9 +130,9 @@ export abstract class Model {
   }
 }
 
-export type Key = 'dynamic' | 'static' | 'priority';
+export type Key = 'dynamic' | 'static' | 'priority' | 'as-delivered';
 
-function measure(wh: number, factor: number): number {
+export function measure(wh: number, factor: number): number {
   const [scaled, unit] = [wh * factor, 100 * STEP_WH];
   return Math.ceil((scaled - unit / 2) / unit) * STEP_WH;
 }
@@ -142,6 +142,8 @@ export class SharingModel extends Model {
   readonly key: Dated<Key> = always('dynamic');
   /** By point and day: the energy of two hours. */
   readonly values = new Map<string, readonly number[]>();
+  /** Likewise: the shares that the DSO has booked. */
+  readonly shares = new Map<string, readonly number[]>();
   /** What stood billed to a member when they were erased. */
   readonly erasedHolds: Hold[] = [];
 
@@ -158,6 +160,8 @@ export class SharingModel extends Model {
     const users = holds.filter(({ point }) => !isGeneration(point));
     const generated = sum(holds.filter(({ point }) => isGeneration(point)).map(read));
     const key = findOn(this.key, day);
+    if (key === 'as-delivered')
+      return exact(this.shares.get(`${wanted.point} ${day}`)?.[hour] ?? NaN);
     const shareOf = (hold: Hold): Fraction => {
       if (key === 'static') {
         const steps = Math.floor((generated * hold.fraction) / (100 * STEP_WH));

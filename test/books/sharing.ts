@@ -19,7 +19,7 @@ import {
 } from './model.js';
 import { findToday } from './site.js';
 
-const HOURS = [12, 13];
+export const HOURS = [12, 13];
 /** With fractions of at most 15 %, these never add up to more than the whole. */
 const MAX_CONSUMPTION_POINTS = 6;
 
@@ -91,37 +91,39 @@ export class SharingBooks extends Books<SharingModel> {
     this.delivered = lastDay;
   }
 
+  /** Imports a file with the energy of the two hours, by point and day. Returns its number. */
+  async importFile(quantity: string, energy: Delivery['values']): Promise<number | undefined> {
+    const version = new Date(Date.UTC(2020, 0) + ++this.serial * 1000).toISOString();
+    const rows = [...energy].flatMap(([key, values]) => {
+      const [point = '', day] = key.split(' ');
+      const { startMs, clockMinutes } = createLocalDay('Europe/Vienna', Number(day), HOUR_MS);
+      const direction = isGeneration(point) ? 'generation' : 'consumption';
+      return clockMinutes.map((minute, i) => {
+        const kwh = ((values[HOURS.indexOf(minute / 60)] ?? 0) / 1000).toFixed(3);
+        const time = new Date(startMs + i * HOUR_MS).toISOString();
+        return [time, point, direction, quantity, kwh, version, 60];
+      });
+    });
+    if (rows.length === 0) return undefined;
+    const text = `ts,point,direction,quantity,kwh,version,minutes\n${rows.join('\n')}\n`;
+    const uploads = [this.site.upload('values.csv', text)];
+    const [file] = await this.site.call('data_import', { uploads, reading: { accept: ['jump'] } });
+    assert.deepEqual(file?.questions, []);
+    return file?.source;
+  }
+
   /** Draws new values, which replace any earlier ones. */
   async deliver(points: readonly string[], days: readonly number[]): Promise<void> {
-    const version = new Date(Date.UTC(2020, 0) + ++this.serial * 1000).toISOString();
     const drawn = new Map<string, readonly number[]>();
-    const rows = days.flatMap((day) => {
-      const { startMs, clockMinutes } = createLocalDay('Europe/Vienna', day, HOUR_MS);
-      return points.flatMap((point) => {
+    for (const day of days)
+      for (const point of points) {
         const most = isGeneration(point) ? 9000 : 5000;
         const values = HOURS.map(() => STEP_WH * this.#random.below(most));
         this.model.values.set(`${point} ${day}`, values);
         drawn.set(`${point} ${day}`, values);
-        const direction = isGeneration(point) ? 'generation' : 'consumption';
-        return clockMinutes.map((minute, i) => {
-          const kwh = ((values[HOURS.indexOf(minute / 60)] ?? 0) / 1000).toFixed(3);
-          return [
-            new Date(startMs + i * HOUR_MS).toISOString(),
-            point,
-            direction,
-            kwh,
-            version,
-            60,
-          ];
-        });
-      });
-    });
-    if (rows.length === 0) return;
-    const text = `ts,point,direction,kwh,version,minutes\n${rows.join('\n')}\n`;
-    const uploads = [this.site.upload('values.csv', text)];
-    const [file] = await this.site.call('data_import', { uploads, reading: { accept: ['jump'] } });
-    assert.deepEqual(file?.questions, []);
-    if (file?.source !== undefined) this.deliveries.push({ id: file.source, values: drawn });
+      }
+    const id = await this.importFile('metered', drawn);
+    if (id !== undefined) this.deliveries.push({ id, values: drawn });
   }
 
   async addPoint({ id }: Payer, end: string, from: number, random: Random): Promise<string> {
@@ -177,7 +179,7 @@ export class SharingBooks extends Books<SharingModel> {
   }
 }
 
-async function erase(books: SharingBooks, random: Random): Promise<void> {
+export async function erase(books: SharingBooks, random: Random): Promise<void> {
   const { site, model } = books;
   const isConsumer = ({ id }: Payer) =>
     model.holds.every(({ member, point }) => member !== id || !isGeneration(point));
@@ -196,6 +198,8 @@ async function erase(books: SharingBooks, random: Random): Promise<void> {
     ({ member, to }) => member !== payer.id || to < model.lastDay,
   );
   if (isPending) assert.notDeepEqual(obstacles, [], 'an erasure waits for a pending correction');
+  // The others' shares follow a change of the member's values that no close has seen.
+  for (const { point, to } of random.chance(0.5) ? billed : []) await books.deliver([point], [to]);
   await site.call('members_export', { id: payer.id });
   await site.call('members_erase', { id: payer.id, force: true });
   payer.isErased = true;

@@ -19,6 +19,7 @@ import type { Books, Step } from './books.js';
 import { CHAIN_STEPS, RARE_CHAIN_STEPS } from './chainSteps.js';
 import { CHARGE_STEPS } from './chargeSteps.js';
 import { checkAccounts, checkCharges, checkReports, checkStep } from './checks.js';
+import { ERASURE_STEPS } from './erasureSteps.js';
 import { IMPORT_STEPS, RARE_IMPORT_STEPS } from './importSteps.js';
 import { formatDay, PrepaidModel, parseDay, SharingModel } from './model.js';
 import { MONEY_STEPS, RARE_MONEY_STEPS } from './moneySteps.js';
@@ -153,6 +154,7 @@ export function createPlan(seed: number, { isWhole, isTour }: PlanOptions): Plan
         steps.splice(random.below(steps.length), 0, [name, random.next()]);
   for (let run = 0; run < (seed % 3 === 0 ? 0 : RUNS); run++)
     steps.splice(random.below(steps.length), 0, ['withdrawStatement', random.next()]);
+  if (kind === 'sharing') steps.push(['correctErasedDay', random.next()]);
   steps.push(['followChecklist', random.next()]);
   return { seed, kind, steps };
 }
@@ -250,6 +252,7 @@ export async function play(plan: Plan): Promise<Failure | undefined> {
     ...TROUBLE_STEPS,
     ...SHARED,
     ...IMPORT_STEPS,
+    ...ERASURE_STEPS,
     ...own,
     ...rare,
   } as Record<string, Step>;
