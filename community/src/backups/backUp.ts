@@ -28,6 +28,7 @@ import { findSettings } from '../register/settings.js';
 import { isDateTrusted } from '../register/trustedDate.js';
 import { createPrefix, findDevice, isContinuous, locateFolder } from './claim.js';
 import { type BackupOffice, explainProblem, removeBackup, saveContinuous } from './continuous.js';
+import { beginDownload } from './offsite.js';
 import { backUpRegister } from './register.js';
 import {
   type Backup,
@@ -161,10 +162,12 @@ export async function writeDownload({ config, register }: BackupOffice) {
   const name = `${createPrefix(options)}${formatStamp(register.now())}.backup`;
   const [file, password] = [join(uploads, name), findKeptPassword(keyFileOf(options))];
   makeFolder(uploads);
+  const recordDownload = beginDownload(register);
   // The download may never arrive, so it releases no document.
   await backUpRegister({ config, file, dir: register.dir, releases: false }, (files) =>
     saveBackup(file, { config, password, register: files, hasBlocks: true }),
   );
+  recordDownload();
   return { name, file };
 }
 

@@ -1,6 +1,7 @@
 // What needs the operator, gathered from every subject for the console's first view.
 import { DAY_MS } from '../../../core/src/time.js';
 import { listBackups } from '../backups/backUp.js';
+import { hasRecentDownload } from '../backups/offsite.js';
 import { computeAgeMs } from '../backups/rotation.js';
 import { listAccountBalances } from '../bank/agreement.js';
 import { countMissingOrders } from '../bank/orderMarks.js';
@@ -138,7 +139,7 @@ function inspectRegister(office: Office, unsent: readonly UnsentLetter[]): Findi
     oldBackup: runs.length > 0 && backupAgeMs > OLD_BACKUP_MS,
     backupFailing: continuous?.problem !== undefined,
     backupDamage: continuous?.damage !== undefined,
-    sameDisk: runs.length > 0 && isOnSameDisk,
+    sameDisk: runs.length > 0 && isOnSameDisk && !hasRecentDownload(register),
   };
 }
 

@@ -5,6 +5,7 @@ import { loadOptions } from '../../../../node/src/config.js';
 import { backUpCommunity, listBackups, writeDownload } from '../../backups/backUp.js';
 import { acceptFolder } from '../../backups/claim.js';
 import { checkBackupFolder, listDisks, setBackupFolder } from '../../backups/folder.js';
+import { findOffsiteBackup, hasRecentDownload } from '../../backups/offsite.js';
 import { isInFuture } from '../../backups/rotation.js';
 import { formatLocalUrl } from '../../office/open.js';
 import { checkReach } from '../../office/reach.js';
@@ -27,7 +28,15 @@ export const backupsRoutes = {
         ageMs: Math.max(0, nowMs - one.madeMs),
         isInFuture: isInFuture(one, nowMs),
       }));
-      return { ...place, backups: aged, encryption: readEncryption(office) };
+      return {
+        ...place,
+        backups: aged,
+        encryption: readEncryption(office),
+        /** The newest backup that has left this computer. */
+        offsite: findOffsiteBackup(office, { backups, ...place }),
+        /** Whether a download of the last 35 days has all documents and bank files. */
+        hasRecentDownload: hasRecentDownload(office.register),
+      };
     },
   }),
   backups_create: defineAction({

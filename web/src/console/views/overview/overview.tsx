@@ -127,7 +127,7 @@ function AttentionList({ query }: { readonly query: Attention }): JSX.Element {
 
 function Figures(): JSX.Element {
   const bank = useQuery('bank_summary', {}).data;
-  const backups = useQuery('backups_list', {}).data?.backups;
+  const { backups, offsite } = useQuery('backups_list', {}).data ?? {};
   const members = session.value?.members;
   const isPrepaid = session.value?.isSharing === false;
   const points = useQuery('points_balances', isPrepaid ? {} : undefined).data;
@@ -143,6 +143,10 @@ function Figures(): JSX.Element {
       words().backup,
       backups &&
         (backups[0]?.isInFuture === false ? formatAge(backups[0].ageMs) : words().noBackup),
+    ],
+    [
+      words().offsite({ kind: offsite?.kind ?? 'none' }),
+      backups && (offsite ? formatAge(offsite.ageMs) : words().noBackup),
     ],
   ] as const;
   return (
