@@ -27,6 +27,7 @@ import { matchBatch, matchOrder } from './matchOrders.js';
 import { requireOrder } from './orderMarks.js';
 import { listOrders } from './orders.js';
 import { postEntries } from './postEntries.js';
+import { matchRun } from './runOrders.js';
 import { reviewTransit } from './transit.js';
 import { findProvisionalTwin, joinTwins } from './twins.js';
 import { reverseAssignment, withdrawEntry } from './unpost.js';
@@ -35,6 +36,8 @@ import { HAS_ITEM } from './orderParts.js';
 export type Target =
   | { readonly kind: 'document'; readonly number: string }
   | { readonly kind: 'batch'; readonly batch: number }
+  /** The debits or payouts of a run, from a file that the register lacks. */
+  | { readonly kind: 'run'; readonly run: number }
   /** Its execution or its return. */
   | { readonly kind: 'order'; readonly endToEndId: string }
   /** `points` pays for points that were issued or redeemed already, and issues none. */
@@ -120,6 +123,11 @@ function decide(register: Register, entry: Entry, target: Target): Outcome {
       if (outcome !== undefined) return outcome;
       throw new ExplainedError('CONFLICT', explain('errors.bank.notOrder', { id }));
     }
+    case 'run': {
+      const outcome = matchRun(register, entry, target.run);
+      if (outcome !== undefined) return outcome;
+      throw new ExplainedError('CONFLICT', explain('errors.bank.notRunSum', { run: target.run }));
+    }
     case 'batch': {
       const outcome = matchBatch(register, entry, target.batch);
       if (outcome !== undefined) return outcome;
@@ -148,7 +156,7 @@ export function assignEntries(register: Register, ids: readonly number[], target
       saveOutcome(register, id, outcome);
     }
     // The return of an order that has just been recovered may be waiting.
-    if (hasLost) matchWaitingEntries(register);
+    if (hasLost || target.kind === 'run') matchWaitingEntries(register);
     // A dismissed entry may have counted towards an opening balance or a gap.
     if (target.kind === 'duplicate') postEntries(register, () => UNDONE);
     reviewTransit(register);

@@ -6,6 +6,7 @@ import type { Register } from '../register/database.js';
 import { listAccountBalances } from './agreement.js';
 import { type Entry, IS_WAITING, listEntries } from './entries.js';
 import { listWithdrawalObstacles, listWithdrawn } from './imports.js';
+import { explainLostFiles, listMembersOfLostFiles } from './lostFiles.js';
 import { createPartyFinder, type Parties } from './parties.js';
 
 function listMembersOf({ scores, quoted, onlyEqual }: Parties, { member }: Entry): number[] {
@@ -25,7 +26,10 @@ function mapDoubts(register: Register, where: string): [Entry, number[]][] {
 
 /** The members to or from whom unassigned money may have gone. */
 export const findDoubtfulMembers = (register: Register): Set<number> =>
-  new Set(mapDoubts(register, '1').flatMap(([, members]) => members));
+  new Set([
+    ...mapDoubts(register, '1').flatMap(([, members]) => members),
+    ...listMembersOfLostFiles(register),
+  ]);
 
 /** What may change the items of any member. */
 export function listBankObstacles(register: Register): Explanation[] {
@@ -41,6 +45,7 @@ export function listBankObstacles(register: Register): Explanation[] {
     .filter(([, members]) => members.length === 0)
     .map(([{ day, cents }]) => ({ day: formatDay(day), amount: printFixed(cents, 2) }));
   return [
+    ...explainLostFiles(register),
     ...ofAccounts,
     ...listWithdrawalObstacles(register),
     ...unnamed.map((values) => explain('errors.bank.unnamedEntry', values)),

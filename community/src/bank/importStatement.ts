@@ -24,6 +24,7 @@ import {
   takeRemapped,
   takeWithdrawn,
 } from './imports.js';
+import { recordKeptFile } from './keptFiles.js';
 import { type Homes, matchEntry, matchWaitingEntries } from './match.js';
 import { mergeReports } from './mergeReports.js';
 import { applyRejection, describeMismatch, type MismatchedPayout } from './orderMarks.js';
@@ -51,7 +52,7 @@ export interface ImportOptions extends FileOptions {
 const COUNTS = [
   ...(['booked', 'returned', 'rejected', 'topups', 'unmatched', 'unconfirmed', 'known'] as const),
   ...(['notBooked', 'otherCurrency', 'otherAccount', 'unclear'] as const),
-  ...(['unknownOrder', 'repeatedFile', 'payeeMismatch'] as const),
+  ...(['unknownOrder', 'repeatedFile', 'payeeMismatch', 'recovered'] as const),
 ];
 export type ImportCount = (typeof COUNTS)[number];
 
@@ -199,13 +200,14 @@ export function recordFile(
   contents: BankFileContents,
   options: ImportOptions,
 ): ImportResult {
-  const { reports, rejections, unbalancedLines, mismatches = [] } = contents;
+  const { reports, rejections, unbalancedLines, mismatches = [], orderFiles = [] } = contents;
   const afterEntry = readLastId(register, 'bank_entries');
   const afterStatement = readLastId(register, 'bank_statements');
   const marked = new Set(listMarked(register));
+  const kept = orderFiles.flatMap((file) => recordKeptFile(register, file));
   const rejected = rejections.flatMap((rejection) => applyRejection(register, rejection));
   const marks = listMarked(register).filter((id) => !marked.has(id));
-  if (rejected.length > 0) matchWaitingEntries(register, options.homes);
+  if (kept.length + rejected.length > 0) matchWaitingEntries(register, options.homes);
   const otherAccounts = new Set<string>();
   const read = reports.flatMap((report): ImportCount[] => {
     const account = findAccount(register, report, options.isOwnAccount === true);
@@ -217,7 +219,7 @@ export function recordFile(
   });
   noteImport(register, contents, { afterEntry, afterStatement, marks });
   const counts = Object.fromEntries(COUNTS.map((name) => [name, 0])) as Record<ImportCount, number>;
-  for (const name of [...rejected, ...read]) counts[name]++;
+  for (const name of [...kept, ...rejected, ...read]) counts[name]++;
   counts.payeeMismatch = mismatches.length;
   const leftOut = reports.flatMap((report) => report.leftOut);
   return {

@@ -1,5 +1,6 @@
 // Matches a bank entry with the direct debits and payouts that the community itself ordered.
 import { absCents, haveSameSign, sumCents } from '../../../formats/src/bank/cents.js';
+import { findFileId } from '../../../formats/src/bank/orderFile.js';
 import { findItem, readOpenCents, listOpenLedgerItems } from '../ledger/balances.js';
 import type { Item } from '../ledger/entries.js';
 import { isStopCode } from '../mandates/reasonCodes.js';
@@ -8,10 +9,10 @@ import { readAccountHolder } from './accountHolder.js';
 import { payItem, postAssignment } from './assignments.js';
 import { type Entry, findEntry, IS_WAITING, listEntries, type Outcome } from './entries.js';
 import { isBookedAsTransfer } from './orderPostings.js';
-import { BY_HAND, listOrders, type Order, updateOrder } from './orders.js';
+import { BY_HAND, listOrders, type Order, saveOrder, updateOrder } from './orders.js';
 import { findPayee } from './payees.js';
 import { differ, MAX_SHIFT_DAYS } from './repeats.js';
-import { HAS_ITEM, type OrderPart, saveOrderParts } from './orderParts.js';
+import { HAS_ITEM, type OrderPart } from './orderParts.js';
 import { sumOf } from '../../../core/src/amount.js';
 import { createNumberSearch } from './quotedItems.js';
 
@@ -46,7 +47,7 @@ export function findOrderById(register: Register, entry: Entry): Order | undefin
 }
 
 /** An order's end-to-end id is its item's number, with a hyphen for a space, and an attempt. */
-export function findItemOfId(register: Register, { endToEndId }: Entry) {
+export function findItemOfId(register: Register, { endToEndId }: Pick<Entry, 'endToEndId'>) {
   const [, number] = /^(.+)\.\d+$/.exec(endToEndId.toUpperCase()) ?? [];
   if (number === undefined) return undefined;
   return findItem(register, number) ?? findItem(register, number.replace('-', ' '));
@@ -91,34 +92,32 @@ export function saveLostOrder(
   item: Pick<Item, 'item' | 'member'>,
 ): Order | undefined {
   if (entry.isReturn || !hasOrderId(entry) || findOrderById(register, entry)) return undefined;
-  const [kind, endToEndId] = [
-    entry.cents > 0n ? 'debit' : 'payout',
-    entry.endToEndId.toUpperCase(),
-  ] as const;
-  const messageId = `lost ${kind} ${entry.day}`;
+  const id = { endToEndId: entry.endToEndId.toUpperCase(), member: item.member, day: entry.day };
+  const parts = listLostParts(register, entry, item);
+  return storeLostOrder(register, { item: item.item, ...id }, parts);
+}
+
+/** Stores it in a cancelled file of its day. */
+export function storeLostOrder(
+  register: Register,
+  { endToEndId, item, member, day }: Pick<Order, 'endToEndId' | 'item' | 'member' | 'day'>,
+  parts: readonly OrderPart[],
+): Order {
+  const kind = sumCents(parts) > 0n ? 'debit' : 'payout';
+  const messageId = `lost ${kind} ${day}`;
   register.run(
     `INSERT OR IGNORE INTO bank_batches
        (messageId, kind, createdMs, day, community, isCancelled, isBackedUp)
      VALUES (?, ?, ?, ?, ?, 1, 1)`,
-    ...[
-      messageId,
-      kind,
-      register.now(),
-      entry.day,
-      JSON.stringify(readAccountHolder(register, kind)),
-    ],
+    ...[messageId, kind, register.now(), day, JSON.stringify(readAccountHolder(register, kind))],
   );
-  const payee = findPayee(register, item.member);
-  const signed = kind === 'debit' ? payee : undefined;
-  register.run(
-    `INSERT INTO bank_orders
-       (endToEndId, batch, item, member, cents, name, iban, mandate, mandateDate, text)
-     SELECT ?, id, ?, ?, ?, '', ?, ?, ?, '' FROM bank_batches WHERE messageId = ?`,
-    ...[endToEndId, item.item, item.member, entry.cents, payee?.iban ?? ''],
-    ...[signed?.mandate ?? '', signed?.mandateDate ?? '', messageId],
-  );
-  saveOrderParts(register, endToEndId, listLostParts(register, entry, item));
-  return listOrders(register, 'endToEndId = ?', endToEndId)[0];
+  const batch = findBatchOfMessage(register, messageId) as number;
+  const payee = findPayee(register, member);
+  const { mandate = '', mandateDate = '' } = (kind === 'debit' && payee) || {};
+  const account = { name: '', iban: payee?.iban ?? '', mandate, mandateDate };
+  const order = { endToEndId, batch, item, member, text: '', details: '{}', ...account };
+  saveOrder(register, order, parts);
+  return listOrders(register, 'endToEndId = ?', endToEndId)[0] as Order;
 }
 
 /** The orders that the entry may return, by mandate or IBAN and by amount; the latest first. */
@@ -245,11 +244,13 @@ export function matchOrderOfItem(register: Register, entry: Entry, item: string)
     : undefined;
 }
 
+const findBatchOfMessage = (register: Register, messageId: string): number | undefined =>
+  register.get<{ id: number }>('SELECT id FROM bank_batches WHERE messageId = ?', messageId)?.id;
+
 /** Banks repeat the id of the message, or that of its payment block, which adds ".0". */
 export function findBatchById(register: Register, text: string): number | undefined {
-  const [messageId] = /BB\d{8}[0-9A-F]{8}/.exec(text) ?? [];
-  const sql = 'SELECT id FROM bank_batches WHERE messageId = ?';
-  return messageId === undefined ? undefined : register.get<{ id: number }>(sql, messageId)?.id;
+  const messageId = findFileId(text);
+  return messageId === undefined ? undefined : findBatchOfMessage(register, messageId);
 }
 
 export const findBatch = (register: Register, { batchId, endToEndId, text }: Entry) =>

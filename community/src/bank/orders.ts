@@ -1,9 +1,11 @@
 // Orders are the transactions of the files that go to the bank. An order is pending until a
 // statement settles or returns it; its payments on the document follow from these two entries.
+import { sumCents } from '../../../formats/src/bank/cents.js';
 import type { Register, SqlValue } from '../register/database.js';
 import type { BankAddress } from '../mandates/address.js';
 import { recordReturn } from '../mandates/changes.js';
 import { findEntry } from './entries.js';
+import { type OrderPart, saveOrderParts } from './orderParts.js';
 import { postOrder } from './orderPostings.js';
 
 /** The earlier values of what has changed about a mandate. */
@@ -67,6 +69,35 @@ export const listOrders = (register: Register, where: string, ...values: SqlValu
       ...values,
     )
     .map((order) => ({ ...order, cents: BigInt(order.cents) }));
+
+/** The item's number and the attempt. That is no count: restores and retention remove attempts. */
+export function createOrderId(register: Register, item: string): string {
+  const stem = item.replace(' ', '-');
+  // An order that was recovered after a restore may settle another item than the one in its id.
+  const where = "item = ?1 OR (endToEndId > ?2 || '.' AND endToEndId < ?2 || '/')";
+  const attempts = listOrders(register, where, item, stem).map(({ endToEndId }) =>
+    Number(endToEndId.split('.').at(-1)),
+  );
+  return `${stem}.${Math.max(0, ...attempts) + 1}`;
+}
+
+type NewOrder = Pick<
+  Order,
+  | ('endToEndId' | 'batch' | 'item' | 'member' | 'text' | 'details')
+  | ('name' | 'iban' | 'mandate' | 'mandateDate')
+>;
+
+export function saveOrder(register: Register, order: NewOrder, parts: readonly OrderPart[]): void {
+  const { endToEndId, batch, member, name, iban, mandate, mandateDate, text, details } = order;
+  register.run(
+    `INSERT INTO bank_orders
+       (endToEndId, batch, item, member, cents, name, iban, mandate, mandateDate, text, details)
+     VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)`,
+    ...[endToEndId, batch, order.item, member, sumCents(parts)],
+    ...[name, iban, mandate, mandateDate, text, details],
+  );
+  saveOrderParts(register, endToEndId, parts);
+}
 
 export const isPending = ({ isCancelled, settledBy, returnedBy }: Order): boolean =>
   isCancelled === 0 && settledBy === undefined && returnedBy === undefined;

@@ -46,7 +46,8 @@ export interface PaymentsPreview extends ImportResult {
 }
 
 export interface FilePreview {
-  readonly kind: FileKind;
+  /** `orders`: one of the community's own debit or payout files. */
+  readonly kind: FileKind | 'orders';
   readonly table?: TablePreview | undefined;
   readonly result?: PaymentsPreview;
   readonly openings?: OpeningImport;
@@ -107,7 +108,11 @@ export function previewFile(
   }
   try {
     const contents = readBankFile(register, opened, options.currency);
-    const all = contents.reports.flatMap(({ entries }) => entries.map(({ whole }) => whole));
+    const booked = contents.reports.flatMap(({ entries }) => entries.map(({ whole }) => whole));
+    const ordered = (contents.orderFiles ?? []).flatMap(({ day, orders }) =>
+      orders.map((order) => ({ day, ...order })),
+    );
+    const all = booked.length > 0 ? booked : ordered;
     const [own, named] = [listOwnIbans(register), (table && contents.reports[0]?.accounts) ?? []];
     const result = {
       ...register.rehearse(() => recordFile(register, contents, options)),
@@ -124,7 +129,7 @@ export function previewFile(
       unknownAccount:
         own.length === 0 || named.some((iban) => own.includes(iban)) ? undefined : named[0],
     };
-    return { kind: contents.kind, table, result };
+    return { kind: all === ordered && all.length > 0 ? 'orders' : contents.kind, table, result };
   } catch (error) {
     if (table === undefined || !(error instanceof ExplainedError)) throw error;
     return { kind: 'table', table, error: error.explanation };

@@ -27,6 +27,7 @@ import {
 } from '../../../formats/src/bank/statusReport.js';
 import { isComplete, type MappingDraft } from '../../../formats/src/bank/mapping.js';
 import { type BankExport, openExport } from '../../../formats/src/bank/openExport.js';
+import { type OrderFile, readOrderFile } from '../../../formats/src/bank/orderFile.js';
 import type { Transaction } from '../../../formats/src/bank/transaction.js';
 import { createFileError } from '../../../formats/src/files/fileError.js';
 import { readBytes } from '../../../formats/src/files/read.js';
@@ -72,6 +73,8 @@ export interface BankFileContents extends OpenedFile {
   readonly reports: readonly Report[];
   readonly rejections: readonly Rejection[];
   readonly mismatches?: readonly PayeeMismatch[];
+  /** The community's own debit and payout files. */
+  readonly orderFiles?: readonly OrderFile[];
 }
 
 /** On a weekend, a bank's balance already holds what it books on its next business day. */
@@ -171,10 +174,12 @@ export function readBankFile(
   const messages = mapMessages(name, bytes, (message) => {
     const rejections = readRejections(message);
     const mismatches = rejections ? readPayeeMismatches(message) : [];
+    const orderFile = readOrderFile(message);
     return {
       rejections,
       mismatches,
-      statements: rejections ? [] : readStatements(message, context),
+      orderFile,
+      statements: rejections || orderFile ? [] : readStatements(message, context),
     };
   });
   const statements = messages.flatMap((message) => message.statements);
@@ -185,6 +190,7 @@ export function readBankFile(
     reports: statements.map(convertStatement),
     rejections: messages.flatMap(({ rejections }) => rejections ?? []),
     mismatches: messages.flatMap(({ mismatches }) => mismatches),
+    orderFiles: messages.flatMap(({ orderFile }) => orderFile ?? []),
     unbalancedLines: [],
   };
 }

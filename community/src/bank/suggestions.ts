@@ -8,6 +8,7 @@ import { listMembers } from '../register/members.js';
 import { createRepeatTest } from './agreement.js';
 import type { Target } from './decisions.js';
 import { type Entry, type EntryReason, IS_WAITING, listEntries, requireEntry } from './entries.js';
+import { isOfLostFile } from './lostFiles.js';
 import {
   findOrdersOfSum,
   hasOrderId,
@@ -20,10 +21,11 @@ import { createPartyFinder, type Parties } from './parties.js';
 import { findPayee } from './payees.js';
 import { listPointsDue } from './pointsDue.js';
 import { MAX_SHIFT_DAYS } from './repeats.js';
+import { listFittingRuns } from './runOrders.js';
 
 export interface Suggestion {
   readonly target: Target;
-  /** The member's; empty for a file. */
+  /** The member's; empty for a file or run. */
   readonly name: string;
   /** Of the item or the order. */
   readonly number?: string;
@@ -33,7 +35,7 @@ export interface Suggestion {
 
 export interface UnmatchedEntry extends Pick<Entry, 'id' | 'cents' | 'name' | 'iban' | 'text'> {
   readonly date: string;
-  readonly reason: EntryReason | 'notOnStatement';
+  readonly reason: EntryReason | 'notOnStatement' | 'lostFile';
   /** It may repeat another entry, and can be dismissed. */
   readonly mayBeRepeat: boolean;
   /** The entry from which the operator split it. */
@@ -131,6 +133,9 @@ function createRanking(register: Register) {
     const files = (entry.iban === '' ? batches : [])
       .filter(({ batch }) => findOrdersOfSum(register, batch, entry.cents))
       .map(({ batch }): Candidate => ({ target: { kind: 'batch', batch }, score: 5 }));
+    const runs = (isOfLostFile(register, entry) ? listFittingRuns(register, entry) : []).map(
+      (run): Candidate => ({ target: { kind: 'run', run }, score: 5 }),
+    );
     // Assigning such an entry as a top-up would issue its points a second time.
     const earlier = pointsDue
       .filter(({ cents }) => cents === entry.cents)
@@ -159,6 +164,7 @@ function createRanking(register: Register) {
       rateItems(entry, items, parties),
       rateOrders(entry, orders, parties),
       files,
+      runs,
       earlier,
       accounts,
     ]
@@ -177,6 +183,7 @@ export function listUnmatched(register: Register): UnmatchedEntry[] {
   const mayBeRepeat = createRepeatTest(register);
   return entries.map((entry) => {
     const { id, cents, name, iban, text, state, parent } = entry;
+    const reason = isOfLostFile(register, entry) ? 'lostFile' : (entry.reason ?? 'unknown');
     return {
       id,
       cents,
@@ -184,7 +191,7 @@ export function listUnmatched(register: Register): UnmatchedEntry[] {
       iban,
       text,
       date: formatDay(entry.day),
-      reason: state === 'unconfirmed' ? 'notOnStatement' : (entry.reason ?? 'unknown'),
+      reason: state === 'unconfirmed' ? 'notOnStatement' : reason,
       mayBeRepeat: mayBeRepeat(entry),
       splitFrom: entry.isSplitOff ? parent : undefined,
       suggestions: state === 'unconfirmed' ? [] : rankTargets(entry),

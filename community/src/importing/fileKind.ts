@@ -16,7 +16,7 @@ import { findField } from '../register/memberFields.js';
 export type FileKind = 'meters' | 'members' | 'prices' | 'bank';
 
 const MARKS: readonly (readonly [FileKind, RegExp])[] = [
-  ['bank', /BkToCstmr|CstmrPmtStsRpt|^:60F:/m],
+  ['bank', /BkToCstmr|Cstmr(PmtStsRpt|DrctDbtInitn|CdtTrfInitn)|^:60F:/m],
   ['prices', /Publication_MarketDocument|"marketprice"/],
   ['meters', /MSCONS:|ConsumptionRecord|ValidatedMeteredData|IntervalBlock|"interval_reading"/],
 ];

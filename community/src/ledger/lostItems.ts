@@ -12,6 +12,12 @@ import { readSetting } from '../register/settingTable.js';
 const NAME = /^LOST(\d+)-\d+-\d+$/;
 const ALL = "SELECT item FROM ledger_items WHERE item GLOB 'LOST*' AND kind = 'opening'";
 
+/** Undefined for any other item. */
+export function findLostRun(item: string): number | undefined {
+  const run = NAME.exec(item)?.[1];
+  return run === undefined ? undefined : Number(run);
+}
+
 /** Inside the caller's transaction. */
 export function postLostDocuments(register: Register, postings: readonly DocumentPosting[]): void {
   const counts = new Map<number, number>();

@@ -9,6 +9,7 @@ import type { Office } from '../register/office.js';
 import { completeDrafts, type Issued, saveRunDocuments } from '../invoices/issue.js';
 import { issueLetters } from '../letters/issue.js';
 import type { BillingFinding, Rehearsal } from '../invoices/rehearsal.js';
+import { noteReplacements } from '../invoices/replacements.js';
 import { listDocumentRuns, takeSeries } from '../invoices/runTable.js';
 import { type CloseConsent, checkConsent } from '../invoices/closeChecks.js';
 import { openNumbering } from '../invoices/numbering.js';
@@ -144,7 +145,8 @@ function issueRun(register: Register, collected: Collected, day: number): Rehear
   }
   const fees = draftFees(issuing, { ...collected, takeNumber, earlier: issued });
   fees.record();
-  return { ...collected, currency, issued: fees.issued, findings, newMembers };
+  const noted = noteReplacements(register, collected.lastDay, fees.issued);
+  return { ...collected, currency, issued: noted, findings, newMembers };
 }
 
 /** Stores nothing. Throws USAGE, NOT_SUPPORTED. */

@@ -14,6 +14,10 @@ const META = defineMeta('bankHold', holdSchema);
 export const areFilesHeld = (register: Register): boolean =>
   register.readMeta(META)?.isHeld === true;
 
+/** Of the last restore, if there was any. */
+export const findRestoreDay = (register: Register): number | undefined =>
+  register.readMeta(META)?.restoreDay;
+
 /** Inside the transaction of a restore. */
 export function holdFiles(register: Register): void {
   register.writeMeta(META, { restoreDay: findToday(register), isHeld: true });

@@ -17,6 +17,7 @@ import type { Language } from '../../../messages/generated/languages.js';
 import type { Explanation } from '../../../messages/src/explanation.js';
 import { draftFees, type FeeChoice, type RunFees } from '../fees/issue.js';
 import { openNumbering } from '../invoices/numbering.js';
+import { noteReplacements } from '../invoices/replacements.js';
 import { postLostDocuments } from '../ledger/lostItems.js';
 import { readCommunity } from '../register/community.js';
 import type { Register } from '../register/database.js';
@@ -130,5 +131,6 @@ export function freezeWithDocuments(
     recordDeferral(register, plan.run, plan.skipsCorrections === true);
     accept();
   };
-  return { issued: fees.issued, assumed: fees.assumed, doubts, record, ...found };
+  const noted = noteReplacements(register, plan.lastDay, fees.issued);
+  return { issued: noted, assumed: fees.assumed, doubts, record, ...found };
 }

@@ -29,6 +29,7 @@ const endToEndId = z.string().regex(/^[A-Z0-9.-]{1,35}$/);
 const target = z.discriminatedUnion('kind', [
   z.strictObject({ kind: z.literal('document'), number: z.string().regex(/^[A-Z0-9 -]{1,35}$/) }),
   z.strictObject({ kind: z.literal('batch'), batch: id }),
+  z.strictObject({ kind: z.literal('run'), run: id }),
   z.strictObject({ kind: z.literal('order'), endToEndId }),
   z.strictObject({ kind: z.enum(['member', 'topup', 'points']), member: id }),
   z.strictObject({ kind: z.enum(['charges', 'duplicate']) }),
@@ -154,7 +155,7 @@ export const bankStatementRoutes = {
     run: ({ register }, params) => searchTargets(register, params.entry, params.search),
   }),
   bank_assign: defineAction({
-    summary: 'Assigns bank entries to a document, a file, an order, a member or an account.',
+    summary: 'Assigns bank entries to a document, a file, a run, an order, a member or an account.',
     scope: 'bank',
     isStable: true,
     params: z.strictObject({

@@ -22,6 +22,8 @@ type Suggestion = Entry['suggestions'][number];
 function describe(entry: Entry, { target, name, number = '', cents }: Suggestion): string {
   const isBack = cents !== undefined && cents > 0n !== entry.cents > 0n;
   const order = isBack ? 'returnOf' : entry.cents > 0n ? 'debitOf' : 'payoutOf';
+  if (target.kind === 'run')
+    return words()[entry.cents > 0n ? 'debitsOfRun' : 'payoutsOfRun']({ run: target.run });
   const { kind } = target;
   const what =
     kind === 'document' ? number : kind === 'order' ? words()[order]({ number }) : words()[kind];

@@ -27,7 +27,7 @@ export interface Dropped extends ResultOf<'bank_preview'> {
   readonly choices: Choices;
 }
 
-const CALM: readonly Count[] = ['booked', 'topups', 'unmatched', 'known', 'notBooked'];
+const CALM: readonly Count[] = ['booked', 'topups', 'unmatched', 'known', 'notBooked', 'recovered'];
 const MAX_LINES_SHOWN = 20;
 const FIRST_PAYMENTS = 5;
 
