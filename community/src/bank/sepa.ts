@@ -11,9 +11,10 @@ import { findBankDay } from './bankDays.js';
 import { type BankFile, loadBankFile } from './batches.js';
 import { isCreditorId, readIban } from '../../../formats/src/bank/iban.js';
 import { listOpenItems, type OpenItem } from './openItems.js';
-import { listOrders, type OrderDetails } from './orders.js';
+import { createOrderId, type OrderDetails, saveOrder } from './orders.js';
 import { findEarliestDebitDay, proposePayoutDay } from './fileDates.js';
 import { listBankObstacles } from './doubts.js';
+import { checkNoLostFile } from './lostFiles.js';
 import { checkObstacles, postSetOffs } from './holds.js';
 import { readAccountHolder } from './accountHolder.js';
 import { transliterateAddress } from '../mandates/address.js';
@@ -23,7 +24,7 @@ import { toSepaName, toSepaText } from '../../../formats/src/bank/sepaText.js';
 import type { AccountHolder, BatchKind } from './pain.js';
 import { findPayee, isCentreId, type Payee } from './payees.js';
 import { areFilesHeld } from '../register/restoreHold.js';
-import { groupOrders, saveOrderParts } from './orderParts.js';
+import { groupOrders } from './orderParts.js';
 import { sumCents } from '../../../formats/src/bank/cents.js';
 
 export interface FileOptions {
@@ -148,15 +149,6 @@ interface NewBatch {
   readonly community: AccountHolder;
 }
 
-/** Not a count, because a restore and retention can each remove earlier attempts. */
-const findLastAttempt = (register: Register, item: string): number =>
-  Math.max(
-    0,
-    ...listOrders(register, 'item = ?', item).map(({ endToEndId }) =>
-      Number(endToEndId.split('.').at(-1)),
-    ),
-  );
-
 function addOrder(
   register: Register,
   batch: NewBatch,
@@ -167,7 +159,6 @@ function addOrder(
   const { number, reference, member } = item;
   // The other centre would take a payment that quotes a payout's number for a returned one.
   const isCentre = isCentreId(member);
-  const endToEndId = `${number.replace(' ', '-')}.${findLastAttempt(register, number) + 1}`;
   const numbers = items.map((one) => one.number).join(' ');
   const name = toSepaName(
     mandate.holder,
@@ -178,20 +169,22 @@ function addOrder(
     bic: mandate.bic || undefined,
     amendment: cents > 0n ? findAmendment(register, mandate, batch.community) : undefined,
   };
-  register.run(
-    `INSERT INTO bank_orders
-       (endToEndId, batch, item, member, cents, name, iban, mandate, mandateDate, text, details)
-     VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)`,
-    ...[endToEndId, batch.id, number, member, cents],
-    ...[name, mandate.iban, ...(cents > 0n ? [mandate.reference, mandate.signed] : ['', ''])],
-    toSepaText(reference === number || isCentre ? reference : `${reference} / ${numbers}`)
-      .slice(0, MAX_TEXT_CHARS)
-      .trim(),
-    JSON.stringify(details),
-  );
-  saveOrderParts(
+  const text = reference === number || isCentre ? reference : `${reference} / ${numbers}`;
+  const order = {
+    endToEndId: createOrderId(register, number),
+    batch: batch.id,
+    item: number,
+    member,
+    name,
+    iban: mandate.iban,
+    mandate: cents > 0n ? mandate.reference : '',
+    mandateDate: cents > 0n ? mandate.signed : '',
+    text: toSepaText(text).slice(0, MAX_TEXT_CHARS).trim(),
+    details: JSON.stringify(details),
+  };
+  saveOrder(
     register,
-    endToEndId,
+    order,
     items.map((one) => ({ item: one.number, cents: one.cents })),
   );
 }
@@ -204,6 +197,7 @@ function createFile(register: Register, kind: BatchKind, options: FileOptions): 
   return register.transact(() => {
     postSetOffs(register, listItemsInScope(register, options));
     const plan = planFile(register, kind, options);
+    checkNoLostFile(register);
     checkPlan(plan, kind);
     checkObstacles(plan.obstacles, options.acceptsObstacles);
     const day = chooseDay(plan, options.date);
