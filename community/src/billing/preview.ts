@@ -1,4 +1,6 @@
 // Presents what a run would issue: one row for each member, and what the operator should fix first.
+import type { Explanation } from '../../../messages/src/explanation.js';
+import { explainLostFiles } from '../bank/lostFiles.js';
 import { sumOf } from '../../../core/src/amount.js';
 import { formatDay } from '../../../bills/src/sharing/calendar.js';
 import { listDefects, type PdfDefect } from '../invoicePdf/defects.js';
@@ -77,6 +79,8 @@ export interface BillingPreview {
   readonly communityWarnings: readonly CommunityWarning[];
   readonly vatQuestions: VatQuestions;
   readonly defects: readonly PdfDefect[];
+  /** The unassigned sums of bank files that a restored register lacks. */
+  readonly lostFiles: readonly Explanation[];
   readonly obstacles: readonly CloseObstacle[];
   readonly questions: readonly Question[];
   /** A close that is given it issues these documents or none. */
@@ -188,6 +192,7 @@ export function presentRehearsal(
     communityWarnings: listCommunityWarnings(community, listAll(issued)),
     vatQuestions: listVatQuestions(community, issued),
     defects: listDefects(listAll(issued)),
+    lostFiles: explainLostFiles(register),
     questions: listQuestions(rehearsal),
     hash: hashIssued(issued),
     obstacles: listTrue<CloseObstacle>({

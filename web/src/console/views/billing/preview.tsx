@@ -9,6 +9,7 @@ import { formatCents, formatDate } from '../../kit/format.js';
 import { useAction } from '../../kit/hooks.js';
 import { Notice } from '../../kit/notice.js';
 import { Comparison, describeStatement } from './comparison.js';
+import { LostFiles } from '../bank/lostFiles.js';
 import { Differences } from './differences.js';
 import { useSearch } from './search.js';
 import { VatQuestions } from './vatQuestions.js';
@@ -170,6 +171,7 @@ export function PreviewPart(props: {
         {describeStatement(preview.statement)}
       </p>
       {preview.previous && <Comparison previous={preview.previous} />}
+      <LostFiles bookings={preview.lostFiles} />
       <Differences differences={preview.differences} />
       <Remarks preview={preview} />
       <VatQuestions
