@@ -15,6 +15,7 @@ const RESTORE_FAULTS: Readonly<Record<string, Fault>> = {
     /listRestorePoints\(register\).length === 0/,
     'true',
   ],
+  'lost-file-collected-again': ['bank/lostFiles', /if \(state !== 'unmatched' \|\|/, 'if (true ||'],
   'lost-reissue-ignored': ['sharing/lostSeals', /if \(!isOpen\)/, 'if (true)'],
   'invoice-before-backup': [
     'invoices/documents',

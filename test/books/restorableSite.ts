@@ -11,6 +11,7 @@ import { listDocuments } from '../../community/src/invoices/documents.js';
 import { readRecoveryCode } from '../../community/src/recovery/code.js';
 import { updateCopy } from '../../community/src/recovery/update.js';
 import { defineMeta } from '../../community/src/register/database.js';
+import { readOrders } from '../../community/test/mockBank.js';
 import { finishRestore, restoreCommunity } from '../../launcher/src/setup/restore.js';
 import { fetchCopy, isWorthTaking, takeCopy } from '../../launcher/src/setup/takeCopy.js';
 import { findNewestHeight } from '../../node/src/backup/logFile.js';
@@ -18,6 +19,7 @@ import { locateChain } from '../../node/src/backup/repository.js';
 import { openCopyFiles } from '../../node/src/registerCopy/files.js';
 import { copyFolder } from '../support/copyFolder.js';
 import { until } from '../support/until.js';
+import { readText } from './books.js';
 import { createSharing, type Running, Site, startCommunity } from './site.js';
 
 /** The bank's statements stand for the other actions. */
@@ -48,6 +50,8 @@ export class RestorableSite extends Site {
   readonly copies: string[] = [];
   /** What members hold, by number. */
   readonly papers = new Map<string, { member: number; run: number; cents: bigint }>();
+  /** The bank files that the treasurer has downloaded, by the ids of their payment blocks. */
+  readonly keptFiles = new Map<string, string>();
   code = '';
   isReplaying = false;
   readonly #root: string;
@@ -84,6 +88,8 @@ export class RestorableSite extends Site {
     if (isNoted) this.entered = this.notes.push({ name, given: given as object });
     try {
       const result = await super.call(name, given, member);
+      if (name === 'bank_file_download')
+        this.keptFiles.set(readOrders(readText(result))[0]?.blockId ?? '', readText(result));
       const isEmpty =
         name === 'billing_reissue' && (result as { rows: readonly unknown[] }).rows.length === 0;
       if (isNoted && isEmpty && this.notes.pop()) this.entered = this.notes.length;

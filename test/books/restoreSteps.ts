@@ -4,9 +4,10 @@ import assert from 'node:assert/strict';
 import { existsSync } from 'node:fs';
 import { fetchTariffs, openBooks } from '../../community/src/sharing/books.js';
 import { rehearseRun } from '../../community/src/sharing/rehearse.js';
+import type { MockPayment } from '../../community/test/mockBank.js';
 import { DAY_MS } from '../../core/src/time.js';
-import type { Random } from '../../state/test/whole/random.js';
-import { catchUp, drop, execute, writeStatement } from './bank.js';
+import { createRandom, type Random } from '../../state/test/whole/random.js';
+import { catchUp, drop, execute, submitFiles, writeStatement } from './bank.js';
 import { formatCents, type Step } from './books.js';
 import { drawFee, saveFee } from './chargeSteps.js';
 import { checkAccounts } from './checks.js';
@@ -103,6 +104,50 @@ async function enterAgain(books: RestoreBooks, random: Random): Promise<void> {
 const isDocument = ({ name }: Note): boolean =>
   name === 'fees_addLine' || name === 'billing_reissue';
 
+/** The unassigned sums of files that the register lacks, by the bank's own record. */
+async function listLostSums({ site, bank }: RestoreBooks) {
+  const sql = "SELECT 1 FROM bank_batches WHERE messageId || '.0' = ?";
+  const lost = bank.bookings.filter(({ blockId }) => blockId && !site.register.get(sql, blockId));
+  return (await site.call('bank_unmatched', {})).flatMap((entry) => {
+    const sum = lost.find(({ date, cents }) => date === entry.date && cents === entry.cents);
+    return sum && entry.iban === '' ? { entry, sum } : [];
+  });
+}
+
+/** A hasty treasurer confirms the open items, and accepts every obstacle. */
+async function checkNothingRepeated(books: RestoreBooks, orders: readonly MockPayment[]) {
+  const { site, byIban } = books;
+  const ids = orders.map(({ iban = '' }) => byIban.get(iban)?.id);
+  await site.call('bank_hold_lift', {});
+  const wish = { kind: 'debit', includesTransfers: true, acceptsObstacles: true } as const;
+  const file = await site.attempt('bank_file_create', wish, ['NOT_READY', 'NOT_FOUND']);
+  assert.equal(file, undefined, 'nothing is collected while a lost file is unassigned');
+  for (const { member, name, state, hindrance } of await site.call('bank_items', {}))
+    if (ids.includes(member) && state !== 'inFile')
+      assert.match(String(hindrance), /unassigned|outdated/, `${name} may have paid`);
+}
+
+/** By the kept file or by the offered run. `catchUp` asks the bank for the details of the rest. */
+async function explainLostSums(books: RestoreBooks, random: Random): Promise<void> {
+  const { site } = books;
+  const sums = await listLostSums(books);
+  const debits = sums.flatMap(({ sum }) => (sum.cents > 0n ? sum.payments : []));
+  if (debits.length > 0) await checkNothingRepeated(books, debits);
+  for (const { sum } of sums) {
+    const { entry } = (await listLostSums(books)).find((one) => one.sum === sum) ?? {};
+    const run = entry?.suggestions.find(({ target }) => target.kind === 'run')?.target;
+    if (entry && run && random.chance(0.5)) {
+      await site.call('bank_assign', { entries: [entry.id], target: run });
+      count('lost files explained by their run');
+    } else if (entry && random.chance(0.8)) {
+      await drop(books, site.keptFiles.get(sum.blockId ?? '') ?? assert.fail('a kept file'));
+      const ofFile = 'SELECT id FROM bank_batches ORDER BY id DESC';
+      books.files.set(sum.blockId ?? '', site.register.get<{ id: number }>(ofFile)?.id ?? 0);
+      count('lost files read again');
+    }
+  }
+}
+
 async function readBankAgain(books: RestoreBooks, random: Random): Promise<void> {
   const { site } = books;
   await execute(books, random);
@@ -122,6 +167,7 @@ async function readBankAgain(books: RestoreBooks, random: Random): Promise<void>
     count(`years that ended at ${gap.reason}`);
     throw new NamedGap();
   }
+  await explainLostSums(books, createRandom(books.serial));
   await catchUp(books, random);
   await checkAccounts(books);
   await site.call('bank_hold_lift', {});
@@ -150,6 +196,46 @@ async function reissueRun({ site, isRestored }: RestoreBooks, random: Random): P
     );
 }
 
+async function restore(books: RestoreBooks, random: Random, given?: string): Promise<void> {
+  const { site } = books;
+  const source = given ?? (random.chance(0.85) ? random.pick(site.copies) : undefined);
+  const losesDisk = source !== undefined && random.chance(0.25);
+  const loss = { source, losesDisk, hasRecoveryCopy: !losesDisk && random.chance(0.2) };
+  await books.post.prepareLoss();
+  const issued = site.listReleased();
+  await site.restore(loss);
+  count('restores');
+  site.trace.push(
+    `  restored ${site.entered} of ${site.notes.length} notes: ${JSON.stringify(loss)}`,
+  );
+  // Later copies have blocks that the chain has given up, and would have been restored instead.
+  if (losesDisk) site.copies.length = site.copies.indexOf(source) + 1;
+  if (source === undefined || loss.hasRecoveryCopy) assert.deepEqual(site.listReleased(), issued);
+  [books.pastLines, books.isRestored] = [[], true];
+  await site.goToDay(findToday());
+  const [first] = await site.call('restore_report', {});
+  assert.match(String(first?.values.time), /UTC$/, 'the report dates the register');
+  const lacking = site.notes.slice(site.entered);
+  for (const note of losesDisk ? lacking : []) note.isOffChain = true;
+  if (lacking.some((note) => isDocument(note) && !note.isOffChain))
+    assert.ok((await listReasons(books)).includes('errors.restore.seals'), 'lost seals are named');
+  const newer = (await site.call('restore_report', {})).find(({ values }) => values.point);
+  if (!losesDisk && site.listReleased().length < issued.length) assert.ok(newer, 'a newer point');
+  await enterAgain(books, random);
+  await site.call('backups_create', {});
+  const isRecent = Date.now() - Date.parse(String(newer?.values.time)) < 89 * DAY_MS;
+  if (isRecent) assert.ok(existsSync(String(newer?.values.point)), 'that point is kept');
+  if ((await listReasons(books)).includes('errors.restore.numbers')) {
+    const last = [...site.papers.keys()]
+      .filter((number) => /^R\d\d-/.test(number))
+      .sort()
+      .at(-1);
+    await site.call('restore_confirmNumber', { last: last ?? '' });
+  }
+  await readBankAgain(books, random);
+  await site.call('backups_create', {});
+}
+
 export const RESTORE_STEPS: Record<string, Step<RestoreBooks>> = {
   charge,
   reissueRun,
@@ -166,46 +252,24 @@ export const RESTORE_STEPS: Record<string, Step<RestoreBooks>> = {
     assert.deepEqual(site.listReleased(), before, 'the new documents wait, and no others');
     await site.call('backups_create', {});
   },
-  async restore(books, random) {
-    const { site } = books;
-    const source = random.chance(0.85) ? random.pick(site.copies) : undefined;
-    const losesDisk = source !== undefined && random.chance(0.25);
-    const loss = { source, losesDisk, hasRecoveryCopy: !losesDisk && random.chance(0.2) };
-    await books.post.prepareLoss();
-    const issued = site.listReleased();
-    await site.restore(loss);
-    count('restores');
-    site.trace.push(
-      `  restored ${site.entered} of ${site.notes.length} notes: ${JSON.stringify(loss)}`,
-    );
-    // Later copies have blocks that the chain has given up, and would have been restored instead.
-    if (losesDisk) site.copies.length = site.copies.indexOf(source) + 1;
-    if (source === undefined || loss.hasRecoveryCopy) assert.deepEqual(site.listReleased(), issued);
-    [books.pastLines, books.isRestored] = [[], true];
-    await site.goToDay(findToday());
-    const [first] = await site.call('restore_report', {});
-    assert.match(String(first?.values.time), /UTC$/, 'the report dates the register');
-    const lacking = site.notes.slice(site.entered);
-    for (const note of losesDisk ? lacking : []) note.isOffChain = true;
-    if (lacking.some((note) => isDocument(note) && !note.isOffChain))
-      assert.ok(
-        (await listReasons(books)).includes('errors.restore.seals'),
-        'lost seals are named',
-      );
-    const newer = (await site.call('restore_report', {})).find(({ values }) => values.point);
-    if (!losesDisk && site.listReleased().length < issued.length) assert.ok(newer, 'a newer point');
-    await enterAgain(books, random);
-    await site.call('backups_create', {});
-    const isRecent = Date.now() - Date.parse(String(newer?.values.time)) < 89 * DAY_MS;
-    if (isRecent) assert.ok(existsSync(String(newer?.values.point)), 'that point is kept');
-    if ((await listReasons(books)).includes('errors.restore.numbers')) {
-      const last = [...site.papers.keys()]
-        .filter((number) => /^R\d\d-/.test(number))
-        .sort()
-        .at(-1);
-      await site.call('restore_confirmNumber', { last: last ?? '' });
-    }
-    await readBankAgain(books, random);
-    await site.call('backups_create', {});
+  restore: (books, random) => restore(books, random),
+  /** The bank books each file as one sum, and the restored download is from before the run. */
+  async loseBankFiles(books, random) {
+    const { site, model } = books;
+    await site.call('backups_setEncryption', { code: site.code });
+    await site.keepCopy(true);
+    const readWarning = async () => [
+      (await site.call('backups_list', {})).offsite?.kind,
+      (await site.call('attention', {})).some(({ kind }) => kind === 'sameDisk'),
+    ];
+    assert.deepEqual(await readWarning(), ['download', false]);
+    await books.close(model.lastDay + 1 + random.below(3), random);
+    assert.deepEqual(await readWarning(), ['download', true], 'the download lacks that run');
+    handOut(books);
+    await catchUp(books, random);
+    await submitFiles(books, random);
+    await execute(books, random);
+    writeStatement(books, random, { hasDetails: false });
+    await restore(books, random, site.copies.at(-1));
   },
 };

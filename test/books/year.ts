@@ -173,9 +173,10 @@ export function createRestorePlan(seed: number): Plan {
   const names = Array.from({ length: RUNS - 1 }, () => ['close', ...draw(), 'wait']).flat();
   for (let left = 1 + random.below(2); left > 0; left--)
     names.splice(1 + random.below(names.length), 0, 'restore');
-  const steps = [...names, 'close', 'followChecklist'].map(
-    (name) => [name, random.next()] as const,
-  );
+  const steps = [...names, 'close'].map((name) => [name, random.next()] as const);
+  // Drawn last, and for every second year, so that known faults keep their seeds.
+  if (seed % 2 === 1) steps.push(['loseBankFiles', random.next()]);
+  steps.push(['followChecklist', random.next()]);
   return { seed, kind: 'restores', steps };
 }
 
