@@ -28,7 +28,7 @@ const LATER = '2025-07-01T00:00:00Z';
 type Day = readonly (readonly number[])[];
 
 const BILLED: Day = Array(5).fill([80, 80, 40, 75, 25]);
-/** Ben's share rises, falls, and exceeds his billed use; then generation falls, and is left over. */
+/** Ben's share rises, falls, and exceeds his billed use; then generation falls, and rises. */
 const CORRECTED: Day = [
   [5, 80, 40, 75, 25],
   [280, 80, 40, 75, 25],

@@ -1,10 +1,7 @@
 // When a backup last left this computer (docs/operators/backup.md).
 import { z } from 'zod';
 import { DAY_MS } from '../../../core/src/time.js';
-import { loadOptions } from '../../../node/src/config.js';
-import { openCopyFiles } from '../../../node/src/registerCopy/files.js';
 import { defineMeta, type Register } from '../register/database.js';
-import type { BackupOffice } from './continuous.js';
 import { type Backup, isInFuture } from './rotation.js';
 
 /** `newest` names the last document and bank file that the download holds. */
@@ -43,15 +40,12 @@ export interface OffsiteBackup {
   readonly ageMs: number;
 }
 
-/** The newest one, if there is any. */
+/** The newest one, if there is any. `copies` are those that neighbours hold. */
 export function findOffsiteBackup(
-  { config, register }: BackupOffice,
+  register: Register,
   list: { readonly isOnSameDisk: boolean; readonly backups: readonly Backup[] },
+  copies: readonly { readonly madeMs: number }[],
 ): OffsiteBackup | undefined {
-  const holders = Object.values(openCopyFiles(loadOptions(config).dataDir).holders.read());
-  const copies = holders.flatMap(({ held, state }) =>
-    held?.pieces && state !== 'incomplete' ? held : [],
-  );
   const label = (kind: OffsiteBackup['kind'], some: readonly { readonly madeMs: number }[]) =>
     some.map(({ madeMs }) => ({ kind, madeMs, ageMs: Math.max(0, register.now() - madeMs) }));
   return [

@@ -1,5 +1,5 @@
-// A register that was lost may have billed the days that its restored backup bills now. Members then
-// get two documents for those days, so the second says that it replaces the first.
+// A register that was lost may have billed the days that its restored backup bills now. Members
+// then get two documents for them, so the second says that it replaces the first.
 import { invoiceMessages } from '../../../messages/generated/all/invoice.js';
 import type { Register } from '../register/database.js';
 import { findRestoreDay } from '../register/restoreHold.js';

@@ -57,6 +57,12 @@ export async function readRecoveryStatus(office: Office): Promise<RecoveryStatus
   return { codeMadeMs: findRecoveryKey(register)?.madeMs, failure: own.failure, holders };
 }
 
+/** The whole copies that machines had when they were last heard. */
+export function listHeldCopies(config: string): { readonly madeMs: number }[] {
+  const records = Object.values(openCopyFiles(loadOptions(config).dataDir).holders.read());
+  return records.flatMap(({ held, state }) => (held?.pieces && state !== 'incomplete' ? held : []));
+}
+
 /** The machines, removed ones included, that had any copy when they were last heard. */
 export function countHolders(config: string): number {
   const records = Object.values(openCopyFiles(loadOptions(config).dataDir).holders.read());

@@ -1,5 +1,5 @@
-// The part of the audit that recomputes the shares of a day on which members have been erased. Their
-// values are gone, so the others' shares are recomputed from what the sums leave for them.
+// The part of the audit that recomputes the shares of a day on which members have been erased.
+// Their values are gone, so the others' shares are recomputed from what the sums leave for them.
 import { least, magnitude, sumOf } from '../../../core/src/amount.js';
 import { DIRECTIONS } from '../../../core/src/sharing.js';
 import { allocateShares, computeExpectedShare } from '../../../market/src/sharing/allocate.js';
@@ -21,7 +21,7 @@ function listTotals(sums: FrozenSums, side: readonly FrozenPoint[], direction: D
   });
 }
 
-/** Lets the key divide those totals among the remaining points, with one point on the other side. */
+/** Divides those totals among the remaining points by the key, with one point opposite them. */
 function divideTotals(sums: FrozenSums, side: readonly FrozenPoint[]): (readonly bigint[])[] {
   const [first] = side;
   if (first === undefined) return [];
@@ -76,7 +76,7 @@ export const listFalseShares = (sums: FrozenSums, points: readonly FrozenPoint[]
     ),
   );
 
-/** Whether the remaining points have more energy than the sums, which would hide a negative value. */
+/** Whether the remaining points exceed the sums, which would hide a negative value. */
 export const exceedsSums = (sums: FrozenSums, points: readonly FrozenPoint[]): boolean =>
   DIRECTIONS.some((direction) => {
     const side = points.filter((point) => point.direction === direction);

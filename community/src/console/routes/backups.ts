@@ -10,6 +10,7 @@ import { isInFuture } from '../../backups/rotation.js';
 import { formatLocalUrl } from '../../office/open.js';
 import { checkReach } from '../../office/reach.js';
 import { readEncryption, startEncrypting, stopEncrypting } from '../../recovery/encryption.js';
+import { listHeldCopies } from '../../recovery/status.js';
 import { defineAction, defineQuery, FileDownload } from '../route.js';
 
 const none = z.strictObject({});
@@ -22,6 +23,7 @@ export const backupsRoutes = {
     params: none,
     run(office) {
       const { backups, ...place } = listBackups(office);
+      const copies = listHeldCopies(office.config);
       const nowMs = office.register.now();
       const aged = backups.map((one) => ({
         ...one,
@@ -33,7 +35,7 @@ export const backupsRoutes = {
         backups: aged,
         encryption: readEncryption(office),
         /** The newest backup that has left this computer. */
-        offsite: findOffsiteBackup(office, { backups, ...place }),
+        offsite: findOffsiteBackup(office.register, { backups, ...place }, copies),
         /** Whether a download of the last 35 days has all documents and bank files. */
         hasRecentDownload: hasRecentDownload(office.register),
       };
