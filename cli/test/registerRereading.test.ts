@@ -92,7 +92,10 @@ test('erasure finds a name inside a workbook', async (t) => {
   });
   assert.ok((await json('import', write('a.xlsx', workbook))).files[0].isStored);
   await json('members', 'erase', 'M2', '--yes');
-  assert.deepEqual(readdirSync(locateRegister(dir).sources), []);
+  const { sources } = locateRegister(dir);
+  const extracts = listSources(register).map(({ extract = [] }) => Buffer.from(extract));
+  assert.deepEqual(readdirSync(sources), [extracts[0]?.toString('hex')]);
+  assert.deepEqual(searchFiles(sources, 'Marked'), []);
 });
 
 test('a point that is held again keeps the settings that are not given', async (t) => {
