@@ -180,8 +180,10 @@ test('a letter takes the account out of the verdict, and names the carried balan
   };
   const describeCarried = (cents: bigint): string[] =>
     carry(cents).notes.flatMap((one) => /carries over [^T]*/.exec(formatEnglish(one)) ?? []);
-  assert.equal(verifyDocument({ ...inputs, letter: undefined }, known).unchecked.length, 3);
-  assert.deepEqual(carry(700n).unchecked, []);
+  const countAmounts = ({ unchecked }: ReturnType<typeof carry>): number =>
+    unchecked.filter(({ reason }) => /\.(arrears|setOff|total)$/.test(reason)).length;
+  assert.equal(countAmounts(verifyDocument({ ...inputs, letter: undefined }, known)), 3);
+  assert.equal(countAmounts(carry(700n)), 0);
   assert.deepEqual([700n, -1465n, 0n].map(describeCarried), [
     ['carries over a debt of 7.00 EUR. '],
     ['carries over a credit of 14.65 EUR. '],

@@ -62,20 +62,6 @@ async function assertValid(all: readonly Printable[]): Promise<string> {
   return printed;
 }
 
-/** A refund is set off against the member's open invoice, and nothing else is left unproved. */
-async function assertRecomputed(corrections: readonly Printable[]): Promise<string> {
-  const isSetOff = (one: Printable): boolean => one.document.payment.offsetCents !== 0n;
-  const plain = corrections.filter((one) => !isSetOff(one));
-  let printed = plain.length > 0 ? await assertValid(plain) : '';
-  for (const printable of corrections.filter(isSetOff)) {
-    const { code, out } = await verify(printable);
-    assert.equal(code, 'PARTLY_VERIFIED', out);
-    assert.deepEqual(out.match(/^not proved \S+ \S+/gm), ['not proved the set-off']);
-    printed += out;
-  }
-  return printed;
-}
-
 test('a true invoice ends in a plain "valid", whichever compressor wrote it', async () => {
   assert.match(
     await assertValid(firstRun),
@@ -165,7 +151,7 @@ test('settlement 13.2: a second person signs an audit, and a node shows it', asy
   assert.match((await community.verify(renderBill(readBill(later as Printable)))).out, signed);
 });
 
-test('arrears and a set-off are partly verified, unless the bill gives it', async (t) => {
+test('arrears and a set-off lower no verdict, and the carried balance is named', async (t) => {
   const own = await SealedCommunity.start();
   t.after(() => own.base.stop());
   const { register } = own.base;
@@ -174,13 +160,11 @@ test('arrears and a set-off are partly verified, unless the bill gives it', asyn
     if (member === 2) bookByHand(register, { number: document.number, kind: 'cash' });
   await own.close('2025-04-03');
   const describe = async (printable: Printable): Promise<string> => {
-    const { verdict, unproved } = JSON.parse(
-      (await own.verify(await renderPdf(printable), '--json')).out,
-    );
-    return [verdict, ...unproved].join(': ');
+    const { code, out } = await own.verify(await renderPdf(printable));
+    return [code ?? 'valid', ...(/(?<=carries over ).*? EUR/.exec(out) ?? [])].join(': ');
   };
   const [late, ...netted] = (await own.print(2)).slice(0, 3) as [Printable, ...Printable[]];
-  assert.match(await describe(late), /^partly-verified: the arrears of 18\.67 EUR/);
+  assert.equal(await describe(late), 'valid: a debt of 18.67 EUR');
   for (const printable of netted) {
     assert.notEqual(printable.document.payment.offsetCents, 0n);
     assert.equal(await describe(printable), 'valid');
@@ -191,7 +175,8 @@ test('arrears and a set-off are partly verified, unless the bill gives it', asyn
   releaseHeld(register);
   await sealDocuments(own.office);
   const reissued = (await own.print(1)).at(-1) as Printable;
-  assert.match(await describe(reissued), /^partly-verified: the set-off of 1\.00 EUR/);
+  assert.equal(reissued.document.payment.offsetCents, 100n);
+  assert.match(await describe(reissued), /^valid: a debt of/);
 });
 
 test('a node with another history of the same chain does not confirm an invoice', async (t) => {
@@ -211,7 +196,7 @@ test('a member recomputes a correction of the price', async () => {
   const cheaper = readTariffFile(base.write(TARIFF.replace('0.20', '0.12'), 'toml'));
   await publishTariff(register, base.actor, cheaper);
   const corrections = await community.close('2025-04-03');
-  const out = await assertRecomputed(corrections);
+  const out = await assertValid(corrections);
   assert.match(
     out,
     /^note +Corrects run 1, which had billed you 18\.67 EUR in all and now bills 11\.20/m,
@@ -252,10 +237,7 @@ test('a member recomputes corrections of VAT and of the holder', async () => {
     corrections.map((one) => one.document.member.number),
     ['M2', 'M3', 'M4'],
   );
-  assert.match(
-    await assertRecomputed(corrections),
-    /^note +3C is newly billed to you from 2025-04-02/m,
-  );
+  assert.match(await assertValid(corrections), /^note +3C is newly billed to you from 2025-04-02/m);
   const { committed = [] } = readBill(corrections[2] as Printable);
   assert.deepEqual(
     committed.map(({ day }) => day),

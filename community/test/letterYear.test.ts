@@ -71,7 +71,8 @@ test('each consumer gets one PDF a run, and the bank books the amount on it', as
     const orders = [createDebitFile, createPayoutFile].flatMap((create) =>
       bank.submit(create(register, { run }).xml),
     );
-    for (let id = 1; id <= MEMBERS.length; id++) {
+    // The reissue changes nothing for the member who only sells.
+    for (let id = 1; id <= (run === 6 ? PROSUMER : MEMBERS.length); id++) {
       const { pdfs, page } = await open(id);
       const hasTwo = id === PROSUMER || (id === BUSINESS && (isLate || run === 6));
       assert.equal(pdfs.length, hasTwo ? 2 : 1, `the PDFs of ${id} in run ${run}`);

@@ -2,7 +2,6 @@
 import assert from 'node:assert/strict';
 import { type TestContext, test } from 'node:test';
 import type { Printable } from '../../bills/src/document/model.js';
-import { decideVerdict } from '../../bills/src/document/verify.js';
 import { knownGenesis } from '../../bills/src/statement/known.js';
 import { FLAT_TARIFF } from '../../cli/test/sharingCommunity.js';
 import { readTariffFile } from '../../formats/src/prices/tariffFile.js';
@@ -195,7 +194,8 @@ test('corrections are part of one verified PDF, which shows the balance', async 
     const page = await (await openPrinter(office, 2)).load(stored);
     const bytes = await renderPdf({ ...page, ...change(page) });
     const checked = await verifyPdf(bytes, knownGenesis(view.genesis, view.tip().timeMs));
-    return typeof checked === 'string' ? checked : decideVerdict(checked);
+    if (typeof checked === 'string' || checked.faults.length > 0) return 'invalid';
+    return checked.unchecked.map(({ reason }) => reason.split('.').at(-1)).join();
   };
   const verdicts = [
     await judge(() => ({})),
@@ -206,7 +206,8 @@ test('corrections are part of one verified PDF, which shows the balance', async 
       enclosed: enclosed.map((one) => ({ ...one, document: { ...one.document, remarks: ['x'] } })),
     })),
   ];
-  assert.deepEqual(verdicts, ['valid', 'partly-verified', 'invalid', 'invalid', 'invalid']);
+  // A correction that the neighbours' values caused cannot be recomputed by its member.
+  assert.deepEqual(verdicts, ['otherShares', 'enclosedUnproved', 'invalid', 'invalid', 'invalid']);
 });
 
 test('a member is told when the bank is going to do something else', async (t) => {

@@ -16,6 +16,10 @@ export function describeStatement({ date, ageDays, isDue }: Statement): string {
   return [age || words().noStatement, isDue && words().statementDue].filter(Boolean).join(' ');
 }
 
+export const StatementNote = (statement: Statement): JSX.Element => (
+  <p class={statement.isDue ? 'note' : 'small quiet'}>{describeStatement(statement)}</p>
+);
+
 /** `price` is in hundredths of a cent. */
 const formatPrice = (price: number): string =>
   new Intl.NumberFormat(language.value, {

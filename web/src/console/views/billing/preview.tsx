@@ -8,7 +8,7 @@ import { type Column, Table } from '../../kit/controls.js';
 import { formatCents, formatDate } from '../../kit/format.js';
 import { useAction } from '../../kit/hooks.js';
 import { Notice } from '../../kit/notice.js';
-import { Comparison, describeStatement } from './comparison.js';
+import { Comparison, StatementNote } from './comparison.js';
 import { LostFiles } from '../bank/lostFiles.js';
 import { Differences } from './differences.js';
 import { useSearch } from './search.js';
@@ -167,9 +167,7 @@ export function PreviewPart(props: {
         {words().previewSpan({ from: formatDate(preview.from), to: formatDate(preview.to) })} ·{' '}
         {words().negative}
       </p>
-      <p class={preview.statement.isDue ? 'note' : 'small quiet'}>
-        {describeStatement(preview.statement)}
-      </p>
+      <StatementNote {...preview.statement} />
       {preview.previous && <Comparison previous={preview.previous} />}
       <LostFiles bookings={preview.lostFiles} />
       <Differences differences={preview.differences} />
