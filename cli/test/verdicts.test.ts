@@ -154,6 +154,7 @@ test('a fee that the published list does not give stays unproved', () => {
     'days to come': change({ spans: [{ from: '2030-03-01', to: '2030-03-31', cents: 200n }] }),
     'endless days': change({ spans: [{ from: '2025-04-01', to: '9999-12-31', cents: 200n }] }),
     'a refund that is taken back': change({ billedCents: -700n }, 900n),
+    'other days than the printed ones': [{ ...fee, detail: '1 April 2025' }],
     'the same days twice': [fee, fee],
   };
   for (const [what, fees] of Object.entries(forgeries)) {

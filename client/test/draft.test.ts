@@ -13,7 +13,8 @@ import { assertProperty } from '../../test/property.js';
 import { bodyIn } from '../src/my/draft.js';
 
 const BY_HAND = TX_KINDS.filter(
-  (kind) => !['sealBid', 'revealBid', 'reading', 'terms', 'feeder', 'evidence'].includes(kind),
+  (kind) =>
+    !['sealBid', 'revealBid', 'reading', 'terms', 'feeder', 'feeList', 'evidence'].includes(kind),
 ).filter((kind) => !(kind in SHARING_BODIES) && !kind.startsWith('tie'));
 
 test('the JSON form of every body is read as what it was', () => {

@@ -12,7 +12,11 @@ import { reissueDocuments } from '../src/billing/reissue.js';
 import { previewBilling } from '../src/billing/runs.js';
 import { verifyPdf } from '../src/invoicePdf/redraw.js';
 import { renderPdf } from '../src/invoicePdf/render.js';
-import { findDocument } from '../src/invoices/documents.js';
+import { findDocument, listDocuments } from '../src/invoices/documents.js';
+import { findLetter } from '../src/invoices/letterTables.js';
+import { sealDocuments } from '../src/billing/seals.js';
+import { writeTaggedJson } from '../../rpc/src/protocol/taggedJson.js';
+import type { Letter } from '../../bills/src/document/letter.js';
 import { listNoticeRows, sendNotices } from '../src/mail/notices.js';
 import { readOwnBalance } from '../src/memberPage/balance.js';
 import { writeCommunity } from '../src/register/community.js';
@@ -207,7 +211,38 @@ test('corrections are part of one verified PDF, which shows the balance', async 
     })),
   ];
   // A correction that the neighbours' values caused cannot be recomputed by its member.
-  assert.deepEqual(verdicts, ['otherShares', 'enclosedUnproved', 'invalid', 'invalid', 'invalid']);
+  assert.deepEqual(verdicts, ['otherShares', 'notEnclosed', 'invalid', 'invalid', 'invalid']);
+});
+
+test('a sealed letter that asks for more than its proved documents is not valid', async (t) => {
+  const { community, register, office } = await start(t);
+  const invent = (number: string, change: (letter: Letter) => Partial<Letter>) => {
+    const letter = findLetter(register, number) ?? assert.fail();
+    const parts = letter.parts.map((part) => ({ ...part, cents: part.cents + 5000n }));
+    const data = { ...letter, parts, balanceCents: letter.balanceCents + 5000n };
+    const sql = 'UPDATE document_letters SET data = ? WHERE document = ?';
+    register.run(sql, writeTaggedJson({ ...data, ...change(data) }), number);
+  };
+  const add = (number: string) => (letter: Letter) => ({
+    documents: [...letter.documents, { number, cents: 5000n, shownIn: number }],
+  });
+  invent('1-0001', add('1-0099'));
+  invent('1-0002', add('1-0002'));
+  invent('1-0003', ({ parts, date }) => ({
+    parts: [...parts, { kind: 'kept', cents: -5000n, date }],
+    balanceCents: 400n,
+  }));
+  await sealDocuments(office);
+  const [printer, { view }] = [await openPrinter(office, 1), community.node];
+  const found = [];
+  for (const stored of listDocuments(register)) {
+    const bytes = await renderPdf(await printer.load(stored));
+    const checked = await verifyPdf(bytes, knownGenesis(view.genesis, view.tip().timeMs));
+    assert.ok(typeof checked !== 'string');
+    found.push([...checked.faults, ...checked.unchecked].map(({ reason }) => reason).join());
+  }
+  const reasons = ['notEnclosed', 'otherLetter', 'planExceeds'];
+  assert.deepEqual(found, [...reasons.map((reason) => `errors.verify.${reason}`), '']);
 });
 
 test('a member is told when the bank is going to do something else', async (t) => {
@@ -228,7 +263,7 @@ test('a member is told when the bank is going to do something else', async (t) =
   assert.equal((await sendNotices(office)).mailed, 2);
   const notices = await receive();
   assert.deepEqual(listSaid(notices.get(ANNA)?.text), ['orderedDebit 500 2025-12-31']);
-  assert.deepEqual(listSaid(notices.get(BEN)?.text), ['transfer 800 2026-01-12']);
+  assert.deepEqual(listSaid(notices.get(BEN)?.text), ['requested 800 2025-12-17']);
   assert.deepEqual(listNoticeRows(register), []);
 });
 

@@ -61,6 +61,8 @@ export abstract class Books<Own extends Model = Model> {
   stated = 0;
   /** The date of the newest statement that the console has read. */
   statementDate = '';
+  /** The last day of the newest CSV export that it has read. */
+  exportDate = '';
   /** The bookings that the console has been shown. */
   readonly shown = new Set<MockBooking>();
   readonly notifiedSingly = new Map<MockBooking, boolean>();

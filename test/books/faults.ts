@@ -48,6 +48,7 @@ export const FAULTS: Readonly<Record<string, Fault>> = {
   'correction-in-own-pdf': ['letters/issue', /encloses && /, 'false && '],
   'change-not-told': ['letters/told', /return unannounced.length > 0/, 'return false'],
   'file-takes-one-run': ['bank/sepa', /addressees\?.has\(open.member\) === true/, 'false'],
+  'fee-unproved': ['billing/seals', /await publishFees\(office\);/, ''],
   'skipped-statement': ['bank/agreement', /listGaps\(register, id, chain\)/, '[]'],
   'return-without-id': ['bank/matchOrders', /if \(mandate \+ iban === ''\)/, 'if (true)'],
   'debit-after-return': ['mandates/mandate', /code === '' \? 'active' : 'suspended'/, "'active'"],

@@ -84,5 +84,5 @@ console.log(
 for (const [outcome, times] of outcomes) console.log(`${outcome}: ${times}`);
 if (failed.length > 0) console.log(`Repeat one with --from SEED --seeds 1: ${failed.join(', ')}`);
 if (values.tour) console.log(`Operations that never ran: ${neverRun.join(', ') || 'none'}`);
-const isIdle = count > 1 && tallies.pdfs * tallies.payments === 0;
+const isIdle = count > 1 && tallies.mails * tallies.pdfs * tallies.payments === 0;
 process.exit(failed.length > 0 || isIdle || (values.tour && neverRun.length > 0) ? 1 : 0);

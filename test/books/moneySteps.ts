@@ -109,6 +109,7 @@ const BANK_STEPS: Record<string, Step> = {
     const booking = bookPayment(books, { cents, name: 'Somebody', text: 'Other' }, purpose);
     if (random.chance(0.5)) return;
     await drop(books, books.bank.writeCsv([booking]), 'export.csv');
+    books.exportDate = booking.date;
     noteReported(books, [booking]);
   },
   async sendBack(books, random) {

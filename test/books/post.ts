@@ -1,7 +1,7 @@
 // What the members are told. Mails go through a real SMTP server, and paper is handed over. Their
 // text is compared with the ledger, and with what the bank then takes or pays.
 import assert from 'node:assert/strict';
-import type { MockBank, MockBooking, MockOrder } from '../../community/test/mockBank.js';
+import type { MockBank, MockOrder } from '../../community/test/mockBank.js';
 import {
   type Announced,
   readAccount,
@@ -24,7 +24,7 @@ interface Books {
   readonly bank: MockBank;
   readonly byIban: ReadonlyMap<string, Payer>;
   readonly members: readonly Payer[];
-  readonly shown: ReadonlySet<MockBooking>;
+  readonly exportDate: string;
   readonly statementDate: string;
   readonly isRestored: boolean;
 }
@@ -100,7 +100,7 @@ export class Post {
 
   /** For a text that was written just now. `newCents` is what no earlier letter has asked for. */
   async #checkCurrent(member: number, parts: readonly Announced[], newCents: bigint) {
-    const { site, bank, byIban, isRestored, statementDate, shown } = this.#books;
+    const { site, bank, byIban, isRestored, statementDate, exportDate } = this.#books;
     if (parts.every(({ kind }) => kind !== 'unclear'))
       assert.equal(sumCents(parts), this.#readBalance(member), `the text to ${member} adds up`);
     const waiting = this.#sumOrders(bank.waiting).filter(({ payer }) => payer.id === member);
@@ -110,9 +110,7 @@ export class Post {
         `${member} is not told of the ${order.cents} that the bank has for ${order.date}`,
       );
     if (sumCents(parts.filter(({ kind }) => kind === 'transfer')) <= newCents) return;
-    const knownDay = Math.max(
-      ...[statementDate, ...[...shown].map(({ date }) => date)].map(parseDay),
-    );
+    const knownDay = parseDay(exportDate > statementDate ? exportDate : statementDate);
     const unassigned = await site.call('bank_unmatched', {});
     assert.ok(
       findToday() - knownDay <= MAX_STATEMENT_DAYS &&
@@ -162,7 +160,7 @@ export class Post {
     for (const raw of this.#server.got.splice(0)) {
       const { to, subject, text, html, pdfs } = await readMail(raw);
       const member = Number(/^m(\d+)@/.exec(to[0] ?? '')?.[1]);
-      if (!/your bill|change to your payment/.test(subject)) continue;
+      if (/Test mail|eminder/.test(subject)) continue;
       const parts = this.#hear(member, pdfs.length > 0 ? 'mail' : 'notice', text);
       tallies[pdfs.length > 0 ? 'mails' : 'notices']++;
       assert.deepEqual(readAnnouncements(html.replace(/<.*?>/g, ' ')), parts, 'HTML and text');

@@ -25,6 +25,10 @@ function replaceLines(document: BillingDocument, given: readonly Line[]): Billin
 export const listFeeLines = ({ lines }: BillingDocument): DocumentLine[] =>
   lines.filter(({ source }) => source === 'fees');
 
+/** Also the lines of a document that has only fees and free lines. */
+export const listAllFeeLines = (document: BillingDocument): readonly DocumentLine[] =>
+  document.source === 'fees' ? document.lines : listFeeLines(document);
+
 /** The caller chooses the means of payment again. */
 export const addFeeLines = (document: BillingDocument, fees: readonly Line[]): BillingDocument =>
   replaceLines(document, [

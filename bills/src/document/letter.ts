@@ -9,7 +9,7 @@ export interface LetterDocument {
   readonly number: string;
   /** Its `dueCents`. */
   readonly cents: bigint;
-  /** The document whose PDF shows it. That is its own number unless it is enclosed. */
+  /** The document whose PDF shows it. That is its own number if it has a PDF of its own. */
   readonly shownIn: string;
 }
 
@@ -47,6 +47,13 @@ export const isLetterBalanced = (letter: Letter): boolean =>
   letter.previousCents + sumCents(letter.movements) === computeCarriedCents(letter) &&
   sumCents(letter.parts) === letter.balanceCents;
 
-/** The documents that the PDF of `number` shows besides its own. */
+/**
+ * The other documents whose proofs the PDF of `number` carries: those that it shows, and for the
+ * PDF with the account all that add to the amount.
+ */
 export const listEnclosed = ({ documents }: Letter, number: string): LetterDocument[] =>
-  documents.filter((one) => one.shownIn === number && one.number !== number);
+  documents.filter(
+    (one) =>
+      one.number !== number &&
+      (one.shownIn === number || (documents[0]?.number === number && one.cents > 0n)),
+  );

@@ -168,7 +168,7 @@ export interface Printable {
   readonly document: BillingDocument;
   /** Absent for a preview, and for the documents of release 0.9.0 and earlier. */
   readonly letter?: Letter | undefined;
-  /** The letter's other documents that this PDF shows. They are sealed with the same logo. */
+  /** The letter's other documents that this PDF proves. They are sealed with the same logo. */
   readonly enclosed?: readonly Enclosure[] | undefined;
   /** Only of a preview: an issued document takes the days of its chart from its proof. */
   readonly days: readonly ChartDay[];

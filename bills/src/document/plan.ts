@@ -4,8 +4,8 @@ import { magnitude } from '../../../core/src/amount.js';
 import type { Messages } from '../../../messages/generated/plan.js';
 
 /**
- * In the order of their sentences. The bank has the `ordered` ones. A `requestedTransfer` was asked
- * for before and may have been made since. An `otherPayout` is of points that the member asked for,
+ * In the order of their sentences. The bank has the `ordered` ones. A `requestedTransfer` is of an
+ * earlier letter, and may have been made. An `otherPayout` is of points that the member asked for,
  * or is made without a bank file. Credit is `waiting` until the member has paid, and `kept` without
  * an account to pay it to. `unclear` waits for a bank entry to be assigned.
  */
@@ -28,6 +28,8 @@ export interface PaymentPlan {
   /** The member's account, which is the sum of `parts`. */
   readonly balanceCents: bigint;
   readonly parts: readonly PlanPart[];
+  /** What a transfer quotes: that of the oldest item to transfer, from which money goes on. */
+  readonly reference?: string | undefined;
   /** The last day that a bank statement covers; absent before the first. */
   readonly statementDate?: string | undefined;
 }

@@ -6,10 +6,12 @@ import type { FeeRate } from '../../../core/src/feeList.js';
 import { DAY_MS } from '../../../core/src/time.js';
 import { countFeeParts, findPeriod, PARTS_PER_PERIOD } from '../../../market/src/fees.js';
 import { type Explanation, explain } from '../../../messages/src/explanation.js';
+import type { Language } from '../../../messages/generated/languages.js';
 import type { PublishedRate } from '../../../state/src/seals/tables.js';
 import { formatDay, parseDay } from '../sharing/calendar.js';
 import { countFrom } from '../sharing/leaves.js';
 import type { PriceRaise } from '../sharing/raises.js';
+import { spanWritten } from '../statement/dates.js';
 import type { BillingDocument, DocumentLine, FeeBasis } from './model.js';
 
 /** Ten years of twenty fees. Further lines stay unproved, so a forged file costs little. */
@@ -21,7 +23,10 @@ export interface FeeSource {
   readonly aheadMs: bigint;
 }
 
-export type FeeDocument = Pick<BillingDocument, 'date' | 'currency' | 'cancels' | 'lines'>;
+export type FeeDocument = Pick<
+  BillingDocument,
+  'date' | 'language' | 'currency' | 'cancels' | 'lines'
+>;
 
 export interface CheckedFees {
   readonly unproved: readonly DocumentLine[];
@@ -142,6 +147,21 @@ function hasAmount(netCents: bigint, { billedCents = 0n }: FeeBasis, days: reado
 const countBasisDays = ({ spans }: FeeBasis): number =>
   spans.reduce((sum, { from, to }) => sum + Math.max(1, parseDay(to) - parseDay(from) + 1), 0);
 
+/** The proved days must be the printed ones. A correction prints their whole month or year. */
+function printsDays(
+  { detail, basis }: DocumentLine,
+  days: readonly FeeDay[],
+  language: Language,
+): boolean {
+  const [first] = days;
+  if (first === undefined || first.rate.per === 'once') return days.length <= 1;
+  const all = days.map(({ day }) => day).sort((a, b) => a - b);
+  const own = { firstDay: all[0] as number, lastDay: all.at(-1) as number };
+  const span = basis?.billedCents === undefined ? own : findPeriod(first.rate.per, own.firstDay);
+  const written = spanWritten(language, formatDay(span.firstDay), formatDay(span.lastDay));
+  return own.lastDay <= span.lastDay && detail.split(' · ').includes(written);
+}
+
 /** Give it only the fees and free lines of a document. */
 export function checkFees(document: FeeDocument, source: FeeSource): CheckedFees {
   const { cancels, currency } = document;
@@ -154,11 +174,14 @@ export function checkFees(document: FeeDocument, source: FeeSource): CheckedFees
     const { basis, netCents, detail, text } = line;
     budget -= basis === undefined ? 0 : countBasisDays(basis);
     const days = basis && budget >= 0 && listFeeDays(line, basis, { rates: source.rates, today });
+    // A point counts as it is printed, so that no part of its id passes for another point.
+    const point = basis?.point && detail.split(' · ')[0];
     const isNew = ({ rate, day }: FeeDay): boolean =>
-      billed.size < billed.add(`${rate.fee} ${rate.per === 'once' || day} ${basis?.point}`).size;
+      billed.size < billed.add(`${rate.fee} ${rate.per === 'once' || day} ${point}`).size;
     const isProved =
       days &&
-      detail.includes(basis.point) &&
+      point?.endsWith(basis.point) &&
+      printsDays(line, days, document.language) &&
       hasAmount(cancels ? -netCents : netCents, basis, days) &&
       days.every(isNew);
     if (!isProved) found.unproved.push(line);

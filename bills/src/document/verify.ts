@@ -28,7 +28,7 @@ import { isTransfer } from './plan.js';
 import type { BillingDocument, Printable } from './model.js';
 import { type CheckedFees, checkFees, computeLineGross } from './publishedFees.js';
 import { type CheckedSeal, encodeSorted, verifySeal } from './seal.js';
-import { listFeeLines, removeFeeLines } from './feeLines.js';
+import { listAllFeeLines, removeFeeLines } from './feeLines.js';
 
 export type Trust = KnownGenesis | KnownHeader;
 
@@ -189,7 +189,7 @@ function checkCancellation({ document, cancellation }: DocumentInputs, trust?: T
 
 function checkListedFees(inputs: DocumentInputs, seal?: CheckedSeal, trust?: Trust): CheckedFees {
   const { document, proof } = inputs;
-  const lines = document.source === 'fees' ? document.lines : listFeeLines(document);
+  const lines = listAllFeeLines(document);
   const own = proof?.kind === 'bill' ? proof.bill : proof?.statement.community;
   const aheadMs = BigInt((trust && 'genesis' in trust ? trust.community : own)?.aheadMs ?? 0);
   const rates = (seal?.sealed && seal.leaves.find(FEE_LIST, '')?.rates) || [];

@@ -1,8 +1,14 @@
 // A member's check of all documents that one PDF shows, and of the sums of their letter.
-import { largest, sumOf } from '../../../core/src/amount.js';
+import { largest, magnitude, sumOf } from '../../../core/src/amount.js';
 import { printFixed } from '../../../core/src/decimal.js';
 import { type Explanation, explain } from '../../../messages/src/explanation.js';
-import { computeCarriedCents, isLetterBalanced, type Letter, listEnclosed } from './letter.js';
+import {
+  computeCarriedCents,
+  isLetterBalanced,
+  type Letter,
+  type LetterDocument,
+  listEnclosed,
+} from './letter.js';
 import {
   type CheckedDocument,
   type DocumentInputs,
@@ -23,6 +29,28 @@ function listExcess(letter: Letter, currency: string): Explanation[] {
   return cents > owedCents ? [explain('errors.verify.planExceeds', { amount })] : [];
 }
 
+/** Whether the letter adds up, and lists each of the file's documents once, for one member. */
+function isSound(
+  letter: Letter,
+  own: DocumentInputs,
+  enclosed: readonly DocumentInputs[],
+): boolean {
+  const listNumbers = (all: readonly { readonly number: string }[]): string[] =>
+    all.map(({ number }) => number);
+  const given = listNumbers(enclosed.map(({ document }) => document));
+  const listed = listNumbers(listEnclosed(letter, own.document.number));
+  const fits = ({ document: { number, dueCents, member, currency } }: DocumentInputs): boolean =>
+    letter.documents.some((one) => one.number === number && one.cents === dueCents) &&
+    member.number === own.document.member.number &&
+    currency === own.document.currency;
+  return (
+    isLetterBalanced(letter) &&
+    new Set(listNumbers(letter.documents)).size === letter.documents.length &&
+    [own, ...enclosed].every(fits) &&
+    listed.filter((number) => given.includes(number)).join() === given.join()
+  );
+}
+
 /** `enclosed` have the letter of `own`. Throws as `verifyDocument` does. */
 export function verifyLetter(
   own: DocumentInputs,
@@ -32,27 +60,32 @@ export function verifyLetter(
   const { letter, document } = own;
   const first = verifyDocument(own, trust);
   if (letter === undefined && enclosed.length === 0) return first;
-  const listed = letter ? listEnclosed(letter, document.number).map(({ number }) => number) : [];
-  const given = enclosed.map((one) => one.document.number);
-  const isListed = ({ document: { number, dueCents } }: DocumentInputs): boolean =>
-    letter?.documents.some((one) => one.number === number && one.cents === dueCents) === true;
-  const isSound =
-    letter !== undefined &&
-    isLetterBalanced(letter) &&
-    [own, ...enclosed].every(isListed) &&
-    listed.filter((number) => given.includes(number)).join() === given.join();
-  if (!isSound)
+  if (letter === undefined || !isSound(letter, own, enclosed))
     return { ...first, faults: [...first.faults, explain('errors.verify.otherLetter')] };
   const proved = enclosed.filter(({ proof, seal }) => (proof ?? seal) !== undefined);
-  const unproved = listed
-    .filter((number) => !proved.some((one) => one.document.number === number))
-    .map((number) => explain('errors.verify.enclosedUnproved', { number }));
+  const showsAccount = letter.documents[0]?.number === document.number;
+  const others = letter.documents.filter(
+    ({ number, shownIn }) =>
+      (showsAccount || shownIn === document.number) &&
+      ![own, ...proved].some((one) => one.document.number === number),
+  );
+  const describe = ({ number, cents }: LetterDocument): Explanation =>
+    explain('errors.verify.notEnclosed', {
+      number,
+      amount: `${printFixed(magnitude(cents), 2)} ${document.currency}`,
+      isOwed: cents > 0n,
+    });
+  // A credit in another PDF only lowers what this one asks for.
+  const isOpen = ({ cents, shownIn }: LetterDocument): boolean =>
+    cents > 0n || shownIn === document.number;
+  const unchecked = [
+    ...first.unchecked,
+    ...others.filter(isOpen).map(describe),
+    ...listExcess(letter, document.currency),
+  ];
+  const notes = [...first.notes, ...others.filter((one) => !isOpen(one)).map(describe)];
   return mergeChecked(
-    {
-      ...first,
-      unchecked: [...first.unchecked, ...unproved],
-      notes: [...first.notes, ...listExcess(letter, document.currency)],
-    },
+    { ...first, unchecked, notes },
     proved.map((one) => verifyDocument(one, trust)),
   );
 }

@@ -30,7 +30,6 @@ import { findListedPayout } from './pointLedger.js';
 import { listNumberedItems, listReferencedItems } from './quotedItems.js';
 import { reviewTransit } from './transit.js';
 import { isProved } from './twins.js';
-import { findLetter } from '../invoices/letterTables.js';
 import { findDocument } from '../invoices/documents.js';
 import { findReferences } from '../../../formats/src/bank/reference.js';
 
@@ -62,7 +61,6 @@ function matchItem(register: Register, entry: Entry, item: Item): Outcome {
   const asksForMoney =
     item.cents > 0n ||
     openCents > 0n ||
-    findLetter(register, item.item)?.parts.some(({ kind }) => kind === 'transfer') === true ||
     findDocument(register, item.item)?.document.payment.total?.means === 'transfer';
   const fits = entry.cents > 0n ? asksForMoney : entry.cents >= openCents;
   return fits ? payItems(register, entry, [item]) : leaveUnmatched('amount');

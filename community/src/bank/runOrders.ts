@@ -7,6 +7,7 @@ import { listOpenLedgerItems } from '../ledger/balances.js';
 import type { Item } from '../ledger/entries.js';
 import { findLostRun } from '../ledger/lostItems.js';
 import { openMandates } from '../mandates/mandate.js';
+import { groupByMember } from '../register/byMember.js';
 import type { Register } from '../register/database.js';
 import { findMember } from '../register/members.js';
 import type { Entry, Outcome } from './entries.js';
@@ -33,11 +34,9 @@ function listRunItems(register: Register, { cents, day }: Entry): RunItem[] {
   });
 }
 
-function groupByMember(items: readonly RunItem[]): RunItem[][] {
-  const groups = new Map<number, RunItem[]>();
-  for (const item of items) groups.set(item.member, [item, ...(groups.get(item.member) ?? [])]);
-  return [...groups.values()];
-}
+/** Each member's items, the newest first. */
+const listByMember = (items: readonly RunItem[]): RunItem[][] =>
+  [...groupByMember(items).values()].map((own) => own.reverse());
 
 /** A file holds one run or all that was open, and may have set off a member's two sides. */
 function findOrders(register: Register, entry: Entry, items: readonly RunItem[], run: number) {
@@ -48,7 +47,7 @@ function findOrders(register: Register, entry: Entry, items: readonly RunItem[],
         register,
         some.filter(({ cents }) => isAlong(cents)),
       ),
-      groupByMember(some).filter((own) => isAlong(sumCents(own))),
+      listByMember(some).filter((own) => isAlong(sumCents(own))),
     ])
     .find((orders) => sumOf(orders.map(sumCents)) === entry.cents);
 }

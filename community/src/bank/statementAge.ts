@@ -1,6 +1,6 @@
 // How recent the books' knowledge of payments is.
 import { formatDay } from '../../../bills/src/sharing/calendar.js';
-import { findToday } from '../register/community.js';
+import { findToday, readCommunity } from '../register/community.js';
 import type { Register } from '../register/database.js';
 import { listOpenItems } from './openItems.js';
 
@@ -15,12 +15,16 @@ export interface StatementAge {
   readonly isDue: boolean;
 }
 
-/** A CSV export or a notification covers the days up to its last entry. */
+/** A CSV export covers the days up to its last entry. A notification shows only some entries. */
+const LAST_DAY = `SELECT max(day) AS day FROM bank_accounts JOIN (
+    SELECT account, max(lastDay) AS day FROM bank_statements GROUP BY account
+    UNION ALL SELECT bankAccount, max(day) FROM bank_entries
+      WHERE statement IS NULL AND parent IS NULL AND format != '054' GROUP BY bankAccount
+  ) ON account = id WHERE iban = ?`;
+
+/** Of the account that the invoices name. */
 export const findStatementDay = (register: Register): number | undefined =>
-  register.get<{ day?: number }>(
-    `SELECT max(day) AS day FROM (SELECT max(lastDay) AS day FROM bank_statements
-       UNION ALL SELECT max(day) FROM bank_entries)`,
-  )?.day;
+  register.get<{ day?: number }>(LAST_DAY, readCommunity(register).iban)?.day;
 
 export function readStatementAge(register: Register): StatementAge {
   const day = findStatementDay(register);

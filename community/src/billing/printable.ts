@@ -58,9 +58,9 @@ export async function openPrinter(office: Reader, run: number): Promise<Printer>
       const letter = findLetter(register, document.number);
       const enclosed: Enclosure[] = [];
       for (const { number } of letter ? listEnclosed(letter, document.number) : []) {
-        // Retention may have deleted it.
+        // Retention may have deleted it, and another run has its proofs under another block.
         const other = findDocument(register, number);
-        if (other !== undefined) enclosed.push(await loadSealed(other));
+        if (other?.document.run === document.run) enclosed.push(await loadSealed(other));
       }
       const by = findCancellation(register, document.number);
       const cancelling = by === undefined ? undefined : findDocument(register, by)?.document;

@@ -104,6 +104,7 @@ const letter = z.strictObject({
   date: day,
   balanceCents: integer,
   parts: z.array(z.strictObject({ kind: z.enum(PART_KINDS), cents: integer, date: day })),
+  reference: text.exactOptional(),
   statementDate: day.exactOptional(),
   documents: z.array(z.strictObject({ number: text, cents: integer, shownIn: text })),
   previousCents: integer,

@@ -2,9 +2,11 @@
 // (docs/operators/invoices.md).
 import type { Letter } from '../../../bills/src/document/letter.js';
 import type { PlanPart } from '../../../bills/src/document/plan.js';
+import { encodeSorted } from '../../../bills/src/document/seal.js';
 import { readTaggedJson } from '../../../rpc/src/protocol/taggedJson.js';
 import type { Register } from '../register/database.js';
 import type { RegisterExtension } from '../register/extension.js';
+import type { Member } from '../register/members.js';
 
 // Each document has a copy of its letter, because retention deletes documents one by one.
 // `lastEntry` is the newest ledger entry at the time. `means` and `dueDay` hold for a debt on a
@@ -19,9 +21,21 @@ CREATE TABLE told_plans (
   member INTEGER PRIMARY KEY REFERENCES members ON DELETE CASCADE, lastEntry INTEGER NOT NULL,
   firstFile INTEGER NOT NULL, data TEXT NOT NULL
 ) STRICT;
+CREATE INDEX bank_orders_by_member ON bank_orders (member, batch);
 `;
 
-export const LETTER_TABLES: RegisterExtension = { name: 'letters', migrations: [FIRST_SCHEMA] };
+function exportMember(register: Register, { id }: Member): unknown {
+  const sql = `SELECT letter.data FROM documents JOIN document_letters AS letter ON document = number
+    WHERE member = ? GROUP BY letter.data ORDER BY min(id)`;
+  const issued = register.all<{ data: string }>(sql, id).map(({ data }) => readTaggedJson(data));
+  return JSON.parse(encodeSorted({ issued, lastTold: findToldParts(register, id) }));
+}
+
+export const LETTER_TABLES: RegisterExtension = {
+  name: 'letters',
+  migrations: [FIRST_SCHEMA],
+  exportMember,
+};
 
 /** Undefined for the documents of release 0.9.0 and earlier. */
 export function findLetter(register: Register, number: string): Letter | undefined {

@@ -1,5 +1,6 @@
 // A register that was lost may have billed the days that its restored backup bills now. Members
 // then get two documents for them, so the second says that it replaces the first.
+import type { BillingDocument } from '../../../bills/src/document/model.js';
 import { invoiceMessages } from '../../../messages/generated/all/invoice.js';
 import type { Register } from '../register/database.js';
 import { findRestoreDay } from '../register/restoreHold.js';
@@ -12,11 +13,12 @@ export function noteReplacements(
   issued: readonly Issued[],
 ): readonly Issued[] {
   if (lastDay >= (findRestoreDay(register) ?? -Infinity)) return issued;
-  return issued.map((one) => ({
-    ...one,
-    documents: one.documents.map((document) => ({
-      ...document,
-      reason: invoiceMessages[document.language].replacesEarlier,
-    })),
-  }));
+  const addReason = (document: BillingDocument): BillingDocument => ({
+    ...document,
+    reason: invoiceMessages[document.language].replacesEarlier,
+  });
+  // A correction does not replace the invoice of its days.
+  return issued.map((one) =>
+    one.isCorrection ? one : { ...one, documents: one.documents.map(addReason) },
+  );
 }

@@ -41,13 +41,21 @@ export function listAccountLines(register: Register, member: number): AccountLin
   });
 }
 
-/** Like `listAccountLines`, but a payment has the bank's day, and what was undone is left out. */
-export function listCountedLines(register: Register, member: number): AccountLine[] {
+/**
+ * Like `listAccountLines`, but a payment has the bank's day, and what was undone is left out. With
+ * `afterEntry`, the account begins at 0 after that entry.
+ */
+export function listCountedLines(
+  register: Register,
+  member: number,
+  afterEntry = 0,
+): AccountLine[] {
   const rows = register.all<Row>(
     `SELECT entry, ${selectCountedDay('booking')} AS day, kind, item, cents, reverses
      FROM ledger_lines CROSS JOIN ledger_entries ON id = entry
-     WHERE account = ? AND kind != 'offset' ORDER BY 2, kind != 'carryForward', entry`,
-    memberAccount(member),
+     WHERE account = ? AND entry > ? AND kind != 'offset'
+     ORDER BY 2, kind != 'carryForward', entry`,
+    ...[memberAccount(member), afterEntry],
   );
   const [all, undone] = [
     new Set(rows.map((row) => row.entry)),

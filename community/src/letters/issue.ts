@@ -10,11 +10,12 @@ import { isBlank } from '../invoices/documents.js';
 import { selectMeans } from '../invoices/hindrance.js';
 import { findLastEntry } from '../invoices/letterTables.js';
 import { readCommunity } from '../register/community.js';
+import { groupByMember } from '../register/byMember.js';
 import type { Register } from '../register/database.js';
 import { findMember, type Member } from '../register/members.js';
 import { readSetting } from '../register/settingTable.js';
 import { listMovements } from './movements.js';
-import { groupByMember, type MemberPlan, openPlans } from './plans.js';
+import { type MemberPlan, openPlans } from './plans.js';
 
 /** An earlier release may have sealed a document that still waits for a backup. */
 const NEW_DOCUMENTS = `SELECT member, data FROM held_documents
@@ -57,7 +58,7 @@ function composeLetter(
   documents: readonly LetterDocument[],
   plan: MemberPlan,
 ): Letter {
-  const { firstFile: _file, reference: _reference, ...printed } = plan;
+  const { firstFile: _, ...printed } = plan;
   const numbers = documents.map(({ number }) => number);
   const movements = listMovements(register, id, numbers);
   const previousCents = plan.balanceCents - sumCents(documents) - sumCents(movements);
@@ -84,7 +85,7 @@ export function issueLetters(register: Register): void {
       );
     return { id, member, documents };
   });
-  const readPlan = openPlans(register, listComingItems(register));
+  const readPlan = openPlans(register, { items: listComingItems(register), isLetter: true });
   for (const { documents, ...addressee } of letters) {
     const plan = readPlan(addressee.id);
     const data = writeTaggedJson(composeLetter(register, addressee, documents, plan));

@@ -1,6 +1,6 @@
 // What has moved a member's account since their last letter, apart from their new documents.
 import type { Movement } from '../../../bills/src/document/letter.js';
-import { type AccountLine, listAccountLines } from '../ledger/statement.js';
+import { type AccountLine, listCountedLines } from '../ledger/statement.js';
 import type { Register } from '../register/database.js';
 
 /** More movements are added up by kind, so that the account stays on the first page. */
@@ -32,19 +32,6 @@ function addUp<Row extends { readonly cents: bigint }>(
   return [...sums.values()].filter(({ cents }) => cents !== 0n);
 }
 
-/** An entry that was undone before the member saw it is left out, with its reversal. */
-function dropUndone(entries: readonly AccountLine[]): AccountLine[] {
-  const left = new Set(entries);
-  for (const reversal of entries.filter(({ isReversal }) => isReversal)) {
-    const undone = [...left].find(
-      ({ kind, cents, isReversal }) =>
-        !isReversal && kind === reversal.kind && cents === -reversal.cents,
-    );
-    if (undone !== undefined && left.delete(undone)) left.delete(reversal);
-  }
-  return [...left];
-}
-
 /** `numbers` are the member's new documents. Oldest first, each on the bank's day. */
 export function listMovements(
   register: Register,
@@ -54,17 +41,14 @@ export function listMovements(
   const last = register.get<{ entry?: number }>(LAST_LETTER, member, JSON.stringify(numbers));
   const isOfDocument = ({ item, kind }: AccountLine): boolean =>
     numbers.includes(item) && kind !== 'writeOff';
-  const lines = listAccountLines(register, member).filter(
-    (line) =>
-      line.entry > (last?.entry ?? 0) && line.kind !== 'carryForward' && !isOfDocument(line),
+  const lines = listCountedLines(register, member, last?.entry).filter(
+    (line) => line.kind !== 'carryForward' && !isOfDocument(line),
   );
-  const movements = dropUndone(addUp(lines, ({ entry }) => entry))
-    .map((line) => ({
-      kind: selectKind(line),
-      date: line.bankDate ?? line.date,
-      cents: line.cents,
-    }))
-    .sort((a, b) => a.date.localeCompare(b.date));
+  const movements = addUp(lines, ({ entry }) => entry).map((line) => ({
+    kind: selectKind(line),
+    date: line.date,
+    cents: line.cents,
+  }));
   return addUp(movements, ({ kind, date }) =>
     movements.length > MAX_MOVEMENTS ? kind : kind + date,
   );

@@ -20,6 +20,7 @@ import { findToldParts } from '../invoices/letterTables.js';
 import { openMandates } from '../mandates/mandate.js';
 import { findToday, readCommunity } from '../register/community.js';
 import type { Register } from '../register/database.js';
+import { groupByMember } from '../register/byMember.js';
 import { findMember } from '../register/members.js';
 import { areFilesHeld } from '../register/restoreHold.js';
 
@@ -29,8 +30,6 @@ const PAYOUT_DAYS = 7;
 export interface MemberPlan extends PaymentPlan {
   /** The first bank file that may execute a part of the plan. */
   readonly firstFile: number;
-  /** Of the oldest item to transfer. Money that quotes it goes on to the others. */
-  readonly reference: string | undefined;
 }
 
 /** What holds for all members. */
@@ -48,15 +47,6 @@ interface Books {
 /** A part of the balance, with the day by which it is due. */
 interface Piece extends Pick<PlanPart, 'kind' | 'cents'> {
   readonly day: number;
-  readonly isReminded?: boolean;
-}
-
-export function groupByMember<Row extends { readonly member: number }>(
-  rows: readonly Row[],
-): Map<number, Row[]> {
-  const groups = new Map<number, Row[]>(rows.map(({ member }) => [member, []]));
-  for (const row of rows) groups.get(row.member)?.push(row);
-  return groups;
 }
 
 /** One part for each bank file. The member has asked for a payout of points themselves. */
@@ -113,16 +103,11 @@ function reviewTransfers(books: Books, member: number, pieces: readonly Piece[])
   if (requested.length === 0) return [...pieces];
   const sql = 'SELECT max(dueDay) AS day FROM reminders WHERE member = ?';
   const remindedDay = register.get<{ day?: number }>(sql, member)?.day ?? 0;
-  const told = findToldParts(register, member);
-  const toldDays = told?.filter(isTransfer).map(({ date }) => parseDay(date)) ?? [];
+  const told = findToldParts(register, member)?.filter(isTransfer) ?? [];
+  const toldDays = told.map(({ date }) => parseDay(date));
   const day = Math.max(remindedDay, ...toldDays, ...requested.map((piece) => piece.day));
-  // A debit that was announced has become a transfer, for example with a revoked mandate.
-  const isNew =
-    told?.some(({ kind }) => kind === 'debit' || kind === 'orderedDebit') &&
-    toldDays.length === 0 &&
-    requested.every((piece) => !piece.isReminded);
   const changes: Omit<Piece, 'cents'> =
-    isNew || knownDay >= day
+    knownDay >= day
       ? { kind: 'transfer', day: today + dueDays }
       : { kind: 'requestedTransfer', day };
   return pieces.map((piece) => (requested.includes(piece) ? { ...piece, ...changes } : piece));
@@ -161,7 +146,6 @@ function listParts(
       kind: selectKind(books, item),
       cents: item.fileCents,
       day: books.findNoticeDay(item),
-      isReminded: item.reminderLevel > 0,
     }),
   );
   const isOutdated =
@@ -179,13 +163,21 @@ function listParts(
 
 const IS_WAITING_ORDER = 'NOT isCancelled AND settledBy IS NULL AND +returnedBy IS NULL';
 
+interface PlanOptions {
+  /** By default the open items of released documents. */
+  readonly items?: readonly OpenItem[];
+  /** Only a new letter gives a member a new day for an overdue transfer. */
+  readonly isLetter?: boolean;
+}
+
 /** Returns a function for the plan of a member, as the books stand now. */
 export function openPlans(
   register: Register,
-  all: readonly OpenItem[] = listOpenItems(register),
+  { items: all = listOpenItems(register), isLetter = false }: PlanOptions = {},
 ): (member: number) => MemberPlan {
   const [today, statementDay] = [findToday(register), findStatementDay(register)];
   const isKnown =
+    isLetter &&
     today - (statementDay ?? 0) <= MAX_STATEMENT_AGE_DAYS &&
     listBankObstacles(register).length === 0;
   const books = {
@@ -210,7 +202,7 @@ export function openPlans(
       parts: listParts(books, member, { items, orders }),
       ...(statementDay !== undefined && { statementDate: formatDay(statementDay) }),
       firstFile: Math.min(lastFile + 1, ...orders.map(({ batch }) => batch)),
-      reference: oldest?.reference,
+      ...(oldest && { reference: oldest.reference }),
     };
   };
 }

@@ -6,9 +6,10 @@ import { readTaggedJson, writeTaggedJson } from '../../../rpc/src/protocol/tagge
 import { listOrders } from '../bank/orders.js';
 import { IS_CANCELLED, IS_NEEDLESS } from '../invoices/cancellations.js';
 import { findLastEntry } from '../invoices/letterTables.js';
+import { groupByMember } from '../register/byMember.js';
 import type { Register } from '../register/database.js';
 import { listMembers, type Member } from '../register/members.js';
-import { groupByMember, listOrderedParts, type MemberPlan, openPlans } from './plans.js';
+import { listOrderedParts, type MemberPlan, openPlans } from './plans.js';
 
 /** A debit is announced for a day "or shortly after", which is at most this much later. */
 const MAX_DELAY_DAYS = 5;
@@ -133,6 +134,10 @@ function isDropped(told: PlanPart, plan: PaymentPlan): boolean {
   return !isSettled && !plan.parts.some(follows);
 }
 
+/** The documents of release 0.9.0 announce their own payments, but no second attempt. */
+const HAS_OWN_ANNOUNCEMENT = `SELECT 1 FROM documents WHERE member = ?1 AND sentMs IS NOT NULL
+  AND NOT EXISTS (SELECT 1 FROM bank_orders WHERE member = ?1 AND +returnedBy IS NOT NULL) LIMIT 1`;
+
 export interface Notice {
   readonly member: Member;
   readonly plan: MemberPlan;
@@ -151,9 +156,7 @@ export function listNotices(register: Register): Notice[] {
     // A letter that is still to be sent tells the member anyway.
     if (unsent !== undefined && unsent.lastEntry > (told?.lastEntry ?? -1))
       return pairOff(readParts(unsent), unannounced).unannounced.length > 0;
-    // The documents of release 0.9.0 announce their own payments.
-    const isEarlier = 'SELECT 1 FROM documents WHERE member = ? AND sentMs IS NOT NULL LIMIT 1';
-    if (told === undefined && register.get(isEarlier, id) !== undefined) return false;
+    if (told === undefined && register.get(HAS_OWN_ANNOUNCEMENT, id) !== undefined) return false;
     return unannounced.length > 0 || left.some((part) => isDropped(part, plan));
   };
   return listMembers(register)

@@ -103,12 +103,16 @@ export function composeLetter(register: Register, outgoing: Outgoing): Text & { 
     period: spanWritten(language, first.from, first.to),
   });
   const isTrue = letter !== undefined && isStillTrue(letter, plan);
-  const main = documents.find(({ number }) => number === letter?.documents[0]?.number);
-  const told = isTrue
-    ? { ...plan, parts: letter.parts, reference: main?.payment.reference ?? plan.reference }
-    : plan;
-  const cents = sumOf(documents.map(({ dueCents }) => dueCents));
-  const cancelled = documents.flatMap(({ cancels }) => cancels?.number ?? []).join(', ');
+  const told = isTrue ? { ...plan, parts: letter.parts } : plan;
+  // A letter counts whole, also where only one of its PDFs is sent again.
+  const amounts = pages.flatMap(
+    ({ letter: own, document: { number, dueCents } }) =>
+      own?.documents ?? { number, cents: dueCents },
+  );
+  const cents = sumOf([...new Map(amounts.map((one) => [one.number, one.cents])).values()]);
+  const cancelled = [...new Set(documents.flatMap(({ cancels }) => cancels?.number ?? []))].join(
+    ', ',
+  );
   const isPlain = told.parts.length === 1 && cents === plan.balanceCents && cancelled === '';
   const body = composeBody(language, [
     opening,

@@ -12,6 +12,7 @@ import { type PdfFile, renderFile, selectDocument, selectOwnPdfs } from '../bill
 import { findLastEntry } from '../invoices/letterTables.js';
 import { type MemberPlan, openPlans } from '../letters/plans.js';
 import { recordLettersTold, recordTold } from '../letters/told.js';
+import { groupByMember } from '../register/byMember.js';
 import { readCommunity } from '../register/community.js';
 import type { Register } from '../register/database.js';
 import { findMember } from '../register/members.js';
@@ -69,7 +70,8 @@ function watchPlans(register: Register): Sending['readPlan'] {
   return (member) => {
     const files = register.get('SELECT max(id), sum(isCancelled) FROM bank_batches');
     const version = JSON.stringify([findLastEntry(register), files]);
-    if (known?.version !== version) known = { version, read: openPlans(register) };
+    if (known?.version !== version)
+      known = { version, read: openPlans(register, { isLetter: true }) };
     return known.read(member);
   };
 }
@@ -139,8 +141,7 @@ async function mailDocuments(
   { run, isDue }: Pick<Sending, 'isDue'> & { readonly run: number },
 ): Promise<SendReport> {
   readMailSettings(office.register);
-  const byMember = new Map<number, StoredDocument[]>();
-  for (const one of documents) byMember.set(one.member, [...(byMember.get(one.member) ?? []), one]);
+  const byMember = groupByMember(documents);
   if (byMember.size === 0) return NOTHING_SENT;
   const printer = await openPrinter(office, run);
   const { chainId } = await office.client.call('chain_parameters', {});

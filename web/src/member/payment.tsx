@@ -1,12 +1,7 @@
 // The member's balance and payment plan, with which their page opens, and a prepaid balance.
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
-import {
-  describePart,
-  describeStatement,
-  type PlanPart,
-  type Wording,
-} from '../../../bills/src/document/plan.js';
+import { describePart, type PlanPart, type Wording } from '../../../bills/src/document/plan.js';
 import { magnitude } from '../../../core/src/amount.js';
 import { planPart } from '../../../messages/generated/plan.js';
 import { formatCents, formatDate } from '../console/kit/format.js';
@@ -54,7 +49,7 @@ function describePlan(owed: Home['owed']): string[] {
     return words()[part.cents > 0n ? 'debit' : 'payout']({ amount });
   };
   if (owed.parts.length === 0) return [wording.words.nothing];
-  return [...owed.parts.map(describe), describeStatement(owed, owed.balanceCents, wording)];
+  return owed.parts.map(describe);
 }
 
 /** One balance, with one button for all that the member must transfer. */

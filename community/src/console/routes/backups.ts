@@ -5,7 +5,7 @@ import { loadOptions } from '../../../../node/src/config.js';
 import { backUpCommunity, listBackups, writeDownload } from '../../backups/backUp.js';
 import { acceptFolder } from '../../backups/claim.js';
 import { checkBackupFolder, listDisks, setBackupFolder } from '../../backups/folder.js';
-import { findOffsiteBackup, hasRecentDownload } from '../../backups/offsite.js';
+import { findOffsiteBackup } from '../../backups/offsite.js';
 import { isInFuture } from '../../backups/rotation.js';
 import { formatLocalUrl } from '../../office/open.js';
 import { checkReach } from '../../office/reach.js';
@@ -36,8 +36,6 @@ export const backupsRoutes = {
         encryption: readEncryption(office),
         /** The newest backup that has left this computer. */
         offsite: findOffsiteBackup(office.register, { backups, ...place }, copies),
-        /** Whether a download of the last 35 days has all documents and bank files. */
-        hasRecentDownload: hasRecentDownload(office.register),
       };
     },
   }),

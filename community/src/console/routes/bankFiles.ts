@@ -87,8 +87,7 @@ export const bankFileRoutes = {
     },
   }),
   bank_file_download: defineAction({
-    summary:
-      'Returns a SEPA file for the bank, with the same bytes every time. Mails the due notices.',
+    summary: 'Returns a SEPA file, with the same bytes every time, and mails the due notices.',
     scope: 'bank',
     isStable: true,
     params: z.strictObject({ id }),

@@ -1,6 +1,6 @@
 // The requests of a member's personal page. No parameter names a member: the link alone does.
 import { z } from 'zod';
-import { listFeeLines } from '../../../../bills/src/document/feeLines.js';
+import { listAllFeeLines } from '../../../../bills/src/document/feeLines.js';
 import { fetchGenesisText } from '../../../../operator/src/connection/genesisText.js';
 import { DAY_MS } from '../../../../core/src/time.js';
 import { explain } from '../../../../messages/src/explanation.js';
@@ -71,8 +71,13 @@ export const memberRoutes = {
       const { document, proof, seal } = await loadOwnInvoice(context, number);
       // A cancellation carries its original's proof, which the page would take for a false one.
       if (document.cancels !== undefined) return { proof: undefined, fees: undefined };
-      const lines = document.source === 'fees' ? document.lines : listFeeLines(document);
-      const fees = seal && { lines, hops: seal.hops, leaves: seal.leaves };
+      const lines = listAllFeeLines(document);
+      const fees = seal && {
+        lines,
+        language: document.language,
+        hops: seal.hops,
+        leaves: seal.leaves,
+      };
       return { proof, fees: lines.length > 0 ? fees : undefined };
     },
   }),

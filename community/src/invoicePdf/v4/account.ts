@@ -10,6 +10,7 @@ import {
 import {
   describePart,
   describeStatement,
+  isTransfer,
   selectHeadline,
   type Wording,
 } from '../../../../bills/src/document/plan.js';
@@ -18,7 +19,13 @@ import { sumOf } from '../../../../core/src/amount.js';
 import { pdfMessages } from '../../../../messages/generated/all/pdf.js';
 import { planMessages } from '../../../../messages/generated/all/plan.js';
 import { drawPayment } from '../v2/payment.js';
-import { findTitle, formatCents, formatMoney, listCancellationNotes } from '../v2/presentation.js';
+import {
+  findTitle,
+  formatCents,
+  formatInGroups,
+  formatMoney,
+  listCancellationNotes,
+} from '../v2/presentation.js';
 import { BODY, COLOURS, HEADING, PAGE, type Sheet, SMALL, STRONG } from '../v2/sheet.js';
 import { drawLines, drawTotals } from '../v2/table.js';
 
@@ -46,12 +53,13 @@ export function createRequest(page: LetterPage): PaymentRequest | undefined {
   if (part === undefined || !showsAccount(page)) return undefined;
   const { iban, mandate, mandateDate } = letter.account;
   const means = part.kind === 'debit' || part.kind === 'transfer' ? part.kind : 'payout';
+  const reference = (means === 'transfer' && letter.reference) || document.payment.reference;
   return addressToHolder({
     ...document,
     member: { ...document.member, iban },
     dueDate: part.date,
     dueCents: part.cents,
-    payment: { means, reference: document.payment.reference, mandate, mandateDate },
+    payment: { means, reference, mandate, mandateDate },
   });
 }
 
@@ -68,6 +76,10 @@ export function drawPlan(sheet: Sheet, page: LetterPage): void {
   const others = letter.parts.filter((part) => part !== first);
   if (others.length > 0) sheet.y += 2;
   for (const part of others) sheet.writeParagraph(describePart(letter, part, wording), BODY);
+  if (first?.kind !== 'transfer' && others.some(isTransfer)) {
+    const [iban, reference] = [document.community.iban, letter.reference ?? ''].map(formatInGroups);
+    sheet.writeParagraph(`IBAN ${iban} · ${sheet.words.reference} ${reference}`, BODY);
+  }
   if (isPlain(page)) return;
   sheet.y += 1;
   sheet.writeParagraph(describeStatement(letter, letter.previousCents, wording), SMALL);
@@ -98,9 +110,17 @@ function drawRow(sheet: Sheet, [label, amount]: readonly [string, string], style
 const nameDocument = ({ words }: Sheet, document: BillingDocument): string =>
   `${findTitle(document, words)} ${document.number}`;
 
-export function drawAccount(sheet: Sheet, { document, letter, enclosed = [] }: LetterPage): void {
+/** The corrections and cancellations that the page shows below its own document. */
+export function listShown({ document, letter, enclosed = [] }: LetterPage): BillingDocument[] {
+  const isShown = ({ number }: BillingDocument): boolean =>
+    letter.documents.some((one) => one.number === number && one.shownIn === document.number);
+  return enclosed.map((one) => one.document).filter(isShown);
+}
+
+export function drawAccount(sheet: Sheet, page: LetterPage): void {
+  const { document, letter } = page;
   const { account, movements } = pdfMessages[document.language];
-  const shown = [document, ...enclosed.map((one) => one.document)];
+  const shown = [document, ...listShown(page)];
   const labelDocument = (number: string): string => {
     const found = shown.find((one) => one.number === number);
     return found === undefined ? account.separate({ number }) : nameDocument(sheet, found);

@@ -31,6 +31,7 @@ import {
   drawSection,
   isPlain,
   type LetterPage,
+  listShown,
   showsAccount,
 } from './account.js';
 
@@ -97,7 +98,7 @@ function explainPayment({ document, letter, cancellation }: LetterPage, words: P
 }
 
 function drawBody(sheet: Sheet, page: LetterPage, words: PdfWords): void {
-  const { document, enclosed = [] } = page;
+  const { document } = page;
   if (showsAccount(page) && !isPlain(page)) {
     drawPlan(sheet, page);
     drawAccount(sheet, page);
@@ -112,7 +113,7 @@ function drawBody(sheet: Sheet, page: LetterPage, words: PdfWords): void {
     drawPlan(sheet, page);
     drawAccountLine(sheet, page);
   }
-  for (const { document: other } of enclosed) {
+  for (const other of listShown(page)) {
     // The reason of a reissue is the same on all its documents.
     drawSection(sheet, other.reason === document.reason ? { ...other, reason: undefined } : other);
     sheet.writeParagraph(other.remarks.join('\n'), SMALL);

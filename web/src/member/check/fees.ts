@@ -14,14 +14,14 @@ export type GivenFees = NonNullable<ResultOf<'member_proof'>['fees']>;
 /** `isWhole`: no line is left unproved. Throws as `verifyInvoice` does. */
 export function verifyFees(
   facts: InvoiceFacts,
-  { lines, hops, leaves }: GivenFees,
+  { lines, language, hops, leaves }: GivenFees,
   known: KnownGenesis,
 ): Proved & { readonly isWhole: boolean } {
   const way = verifyHeaders({ what: 'invoice', chainId: toHex(known.chainId), hops }, known);
   verifyLeaves(leaves, way.header.stateRoot);
   const rates = new Leaves().add(leaves).find(FEE_LIST, '')?.rates ?? [];
   const { currency, aheadMs } = known.community;
-  const document = { date: facts.date, currency, lines };
+  const document = { date: facts.date, language, currency, lines };
   const { unproved, raises } = checkFees(document, { rates, aheadMs: BigInt(aheadMs) });
   // VAT is rounded once for each rate, and not for each line.
   const rest = sumOf(lines.map(computeLineGross)) - BigInt(facts.feeCents ?? facts.grossCents);

@@ -83,7 +83,7 @@ function Due({ due, obstacles }: Pick<List, 'due' | 'obstacles'>): JSX.Element {
   const action = useAction();
   const [report, setReport] = useState<ResultOf<'reminders_send'>>();
   const canMail = useQuery('mail_settings', {}).data?.settings !== undefined;
-  const lastDate = useQuery('bank_summary', {}).data?.lastEntryDate;
+  const lastDate = useQuery('bank_summary', {}).data?.statement.date;
   const mails = canMail ? due.filter(({ hasMail }) => hasMail).length : 0;
   const send =
     (member?: number): Work =>
