@@ -6,6 +6,7 @@ import { knownGenesis } from '../../bills/src/statement/known.js';
 import { FLAT_TARIFF } from '../../cli/test/sharingCommunity.js';
 import { readTariffFile } from '../../formats/src/prices/tariffFile.js';
 import { importStatement } from '../src/bank/importStatement.js';
+import { listDebitedWithoutMandate } from '../src/bank/orderMarks.js';
 import { createDebitFile, createPayoutFile } from '../src/bank/sepa.js';
 import { openPrinter } from '../src/billing/printable.js';
 import { reissueDocuments } from '../src/billing/reissue.js';
@@ -112,7 +113,7 @@ test('after a reissue the letter names the debit that is on its way, and the ref
 
   await reissueDocuments(office, wish);
   const { text, page, pdfs } = await (await send(1))(ANNA);
-  const said = ['payout -320 2025-12-29', 'orderedDebit 800 2025-12-17'];
+  const said = ['orderedDebit 800 2025-12-17', 'refund -320'];
   assert.deepEqual([listSaid(text), listSaid(page), pdfs.length], [said, said, 1]);
   assert.match(page, /You receive 3\.20.*Cancellation 1-0005.*Cancels 1-0001/);
   assert.deepEqual(readAccount(page), { rows: [800n, 480n, -800n], balanceCents: 480n });
@@ -123,10 +124,7 @@ test('after a reissue the letter names the debit that is on its way, and the ref
     .submit(createPayoutFile(register).xml)
     .find(({ iban }) => iban === createIban(ANNA));
   assert.equal(refund?.cents, -320n);
-  assert.deepEqual(
-    listNoticeRows(register).map(({ member }) => member),
-    [],
-  );
+  assert.deepEqual(listSaid(listNoticeRows(register)[0]?.text), ['orderedPayout -320 2025-12-17']);
 });
 
 test('a reissue that stops the waiting file announces the new debit alone', async (t) => {
@@ -136,7 +134,9 @@ test('a reissue that stops the waiting file announces the new debit alone', asyn
   goTo('2025-12-08');
   await setPrice('0.12');
   await reissueDocuments(office, { run: 1, reason: 'Wrong price', stoppedFiles: [id] });
-  assert.deepEqual(listSaid((await (await send(1))(ANNA)).page), ['debit 480 2025-12-22']);
+  const { text, page } = await (await send(1))(ANNA);
+  assert.deepEqual(listSaid(page), ['debit 480 2025-12-22']);
+  assert.match(text, /replaces the debit that we had announced for 17 December 2025 \(8\.00/);
   const { cents, date } = createDebitFile(register);
   assert.deepEqual([cents, date, listNoticeRows(register)], [960n, '2025-12-22', []]);
 });
@@ -264,7 +264,9 @@ test('a member is told when the bank is going to do something else', async (t) =
   const notices = await receive();
   assert.deepEqual(listSaid(notices.get(ANNA)?.text), ['orderedDebit 500 2025-12-31']);
   assert.deepEqual(listSaid(notices.get(BEN)?.text), ['requested 800 2025-12-17']);
-  assert.deepEqual(listNoticeRows(register), []);
+  assert.deepEqual([listNoticeRows(register), listDebitedWithoutMandate(register)], [[], []]);
+  edit(ANNA, { mandate: '' });
+  assert.equal(listDebitedWithoutMandate(register)[0]?.id, ANNA);
 });
 
 test('the preview points out a price and an amount that are far from the run before', async (t) => {

@@ -121,10 +121,11 @@ test('without the file, the run is offered, and its returns are recognised', asy
   assert.deepEqual(listOpen(), ['2 suspended']);
 });
 
-test('a kept file that comes before its run or its booking is not repeated', async (t) => {
+test('a kept file waits for its run, and is not repeated before its booking', async (t) => {
   const { register, debits, payouts, drop, execute, close, listOpen } = await loseFiles(t);
-  drop(debits);
+  assert.throws(() => drop(debits), { code: 'NOT_READY' }, 'it would count as credit');
   await close();
+  drop(debits);
   assert.equal(drop(payouts).recovered, 1);
   assert.throws(() => createDebitFile(register), { code: 'NOT_FOUND' });
   assert.throws(() => createPayoutFile(register), { code: 'NOT_FOUND' });
@@ -133,7 +134,8 @@ test('a kept file that comes before its run or its booking is not repeated', asy
 });
 
 test("a foreign or changed file, or one with a stranger's order, stores nothing", async (t) => {
-  const { register, debits, drop, edit } = await loseFiles(t);
+  const { register, debits, drop, edit, close } = await loseFiles(t);
+  await close();
   const refusals = [
     [debits.replace('<MsgId>BB', '<MsgId>XX'), /Busbar did not write/],
     [debits.replace('Ccy="EUR">', 'Ccy="EUR">1'), /changed or damaged/],

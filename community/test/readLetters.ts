@@ -20,6 +20,8 @@ const SENTENCES = {
   payout: [-1n, `We will transfer ${AMOUNT} to you by ${DATE}`],
   orderedDebit: [1n, `direct debit of ${AMOUNT} (?:on|for) ${DATE}`],
   orderedPayout: [-1n, `transfer of ${AMOUNT} to you (?:on|for) ${DATE}`],
+  refund: [-1n, `we will pay you back ${AMOUNT}`],
+  rest: [1n, `we will collect the remaining ${AMOUNT}`],
   requested: [1n, `earlier amount of ${AMOUNT} is payable by transfer, due on ${DATE}`],
   credit: [-1n, `(?:[Yy]our credit (?:is|of) |We will transfer (?=[^u]*u\\.))${AMOUNT}`],
   unclear: [0n, `a new order for ${AMOUNT}`],

@@ -111,7 +111,9 @@ export const RARE_STEPS: Record<string, Step> = {
   async mail(books, random) {
     const { site } = books;
     const rows = await site.call('billing_documents', {});
-    const [row] = random.one(rows.filter(({ mail, run }) => mail === 'waiting' && run > 0));
+    const isMailed = ({ member }: (typeof rows)[number]) =>
+      member % 2 === 0 && books.members.some(({ id }) => id === member);
+    const [row] = random.one(rows.filter((one) => isMailed(one) && one.run > 0));
     const texts = await site.call('mail_texts', { language: 'en' });
     await site.call('mail_setTexts', { ...texts, language: 'en', closing: 'Yours, {community}' });
     await site.call('mail_test', {});

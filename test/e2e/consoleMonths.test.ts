@@ -138,7 +138,7 @@ step('the first month: from the one-time link to invoices and a debit file', asy
   await importReport('april.csv', files.formatReport(`${files.YEAR}-04-01`, 30));
   await goTo('Invoices');
   await see('30 of 30 days are complete.');
-  await see('No bank statement has been read yet.');
+  await see(/^No bank statement has been read yet/);
   const debit = await billMonth('April');
   april = { debit, payout: files.listTransfers(String(await save('Create payout file'))) };
 

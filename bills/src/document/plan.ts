@@ -4,14 +4,15 @@ import { magnitude } from '../../../core/src/amount.js';
 import type { Messages } from '../../../messages/generated/plan.js';
 
 /**
- * In the order of their sentences. The bank has the `ordered` ones. A `requestedTransfer` is of an
- * earlier letter, and may have been made. An `otherPayout` is of points that the member asked for,
- * or is made without a bank file. Credit is `waiting` until the member has paid, and `kept` without
- * an account to pay it to. `unclear` waits for a bank entry to be assigned.
+ * In the order of their sentences. The bank has the `ordered` ones, and a `difference` follows once
+ * they are booked. A `requestedTransfer` is of an earlier letter, and may have been made. An
+ * `otherPayout` is of points that the member asked for, or is made without a bank file. Credit is
+ * `waiting` until the member has paid, and `kept` without an account to pay it to. `unclear` waits
+ * for a bank entry to be assigned.
  */
 export const PART_KINDS = [
   ...(['orderedDebit', 'orderedPayout', 'debit', 'transfer', 'payout'] as const),
-  ...(['requestedTransfer', 'otherPayout', 'waiting', 'kept', 'unclear'] as const),
+  ...(['difference', 'requestedTransfer', 'otherPayout', 'waiting', 'kept', 'unclear'] as const),
 ];
 export type PartKind = (typeof PART_KINDS)[number];
 
@@ -46,7 +47,9 @@ export interface Headline {
 
 /** The one amount with which a letter opens. */
 export function selectHeadline({ parts, balanceCents }: PaymentPlan): Headline {
-  const part = parts.find(({ kind }) => ['debit', 'transfer', 'payout'].includes(kind));
+  const part = parts.find(({ kind }) =>
+    ['debit', 'transfer', 'payout', 'difference'].includes(kind),
+  );
   if (part !== undefined)
     return { label: part.cents > 0n ? 'youPay' : 'youReceive', cents: magnitude(part.cents), part };
   if (balanceCents === 0n) return { label: 'nothingDue', cents: 0n };
@@ -63,6 +66,7 @@ export function describePart(plan: PaymentPlan, part: PlanPart, wording: Wording
   return wording.words.parts[part.kind]({
     amount: wording.formatMoney(magnitude(part.cents)),
     date: wording.formatDate(part.date),
+    side: part.cents < 0n ? 'credit' : 'debt',
     when: part.date < plan.date ? 'past' : 'coming',
   });
 }

@@ -22,7 +22,7 @@ function listExcess(letter: Letter, currency: string): Explanation[] {
   const sumDebts = (rows: readonly { readonly cents: bigint }[]): bigint =>
     sumOf(rows.map(({ cents }) => largest(cents, 0n)));
   const cents = sumDebts(
-    letter.parts.filter(({ kind }) => kind === 'debit' || kind === 'transfer'),
+    letter.parts.filter(({ kind }) => ['debit', 'transfer', 'difference'].includes(kind)),
   );
   const owedCents = sumDebts([...letter.documents, { cents: computeCarriedCents(letter) }]);
   const amount = `${printFixed(cents - owedCents, 2)} ${currency}`;

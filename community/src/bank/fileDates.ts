@@ -20,6 +20,23 @@ export function openNoticeDays(register: Register): (item: OpenItem) => number {
   };
 }
 
+const NEWEST_LETTER = `SELECT day, letter.dueDay, sentMs FROM documents
+  JOIN document_letters AS letter ON document = number WHERE member = ?
+    AND number NOT IN (SELECT document FROM document_mails WHERE state = 'needless')
+  ORDER BY id DESC LIMIT 1`;
+
+/** As `openNoticeDays`, but a member's newest letter announces the debit of older items too. */
+export function openDebitDays(register: Register): (item: OpenItem) => number {
+  const [{ zone }, today] = [readCommunity(register), findToday(register)];
+  const findNoticeDay = openNoticeDays(register);
+  return (item) => {
+    type Row = { day: number; dueDay: number; sentMs?: number };
+    const letter = register.get<Row>(NEWEST_LETTER, item.member);
+    const sentDay = letter?.sentMs === undefined ? today : findLocalDay(zone, letter.sentMs);
+    return Math.max(findNoticeDay(item), letter ? computeNoticeDay(letter, sentDay) : 0);
+  };
+}
+
 /** `noticeDays` are those of the items to collect. */
 export function computeDebitDay(today: number, noticeDays: readonly number[]): number {
   // The debtor's bank needs a debit one bank day ahead, and our own bank takes a day to pass it on.
@@ -28,7 +45,7 @@ export function computeDebitDay(today: number, noticeDays: readonly number[]): n
 }
 
 export const findEarliestDebitDay = (register: Register, items: readonly OpenItem[]): number =>
-  computeDebitDay(findToday(register), items.map(openNoticeDays(register)));
+  computeDebitDay(findToday(register), items.map(openDebitDays(register)));
 
 /** The bank day after the debits that bring the money: those in a file, and `debits`. */
 export function proposePayoutDay(register: Register, debits: readonly OpenItem[]): number {

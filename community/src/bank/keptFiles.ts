@@ -6,11 +6,12 @@ import { findPayoutReference } from '../../../formats/src/bank/payoutReference.j
 import { present } from '../../../core/src/assert.js';
 import { ExplainedError } from '../../../messages/src/explainedError.js';
 import { explain } from '../../../messages/src/explanation.js';
-import { memberAccount } from '../ledger/accounts.js';
+import { creditItem, memberAccount } from '../ledger/accounts.js';
 import { findItem, listOpenLedgerItems } from '../ledger/balances.js';
 import { selectItem } from '../ledger/entries.js';
 import { findToday } from '../register/community.js';
 import type { Register } from '../register/database.js';
+import { findRestoreDay } from '../register/restoreHold.js';
 import { listEntries } from './entries.js';
 import { findBatchById, findItemOfId } from './matchOrders.js';
 import { HAS_ITEM, type OrderPart } from './orderParts.js';
@@ -62,7 +63,7 @@ function divideOrder(register: Register, order: FileOrder, member: number): Orde
   return [...parts].map(([item, cents]) => ({ item, cents }));
 }
 
-/** Throws NOT_FOUND. */
+/** Throws NOT_FOUND, NOT_READY. */
 function placeOrder(register: Register, order: FileOrder) {
   const { endToEndId: id, name, cents } = order;
   const number = findPayoutReference(id.replace('-', ' '));
@@ -71,8 +72,17 @@ function placeOrder(register: Register, order: FileOrder) {
   if (number !== undefined)
     throw new ExplainedError('NOT_FOUND', explain('errors.bank.payoutOfFile', { number, name }));
   const member = findOrderMember(register, order);
-  if (member !== undefined) return { member, parts: divideOrder(register, order, member) };
-  throw new ExplainedError('NOT_FOUND', explain('errors.bank.memberOfFile', { id, name }));
+  if (member === undefined)
+    throw new ExplainedError('NOT_FOUND', explain('errors.bank.memberOfFile', { id, name }));
+  const parts = divideOrder(register, order, member);
+  // The money of a run that is not closed again would count as credit, and be paid back.
+  const isEarly =
+    findItemOfId(register, order) === undefined &&
+    parts.some(({ item }) => item === creditItem(member)) &&
+    register.get('SELECT 1 FROM documents WHERE day >= ?', findRestoreDay(register) ?? 0) ===
+      undefined;
+  if (isEarly) throw new ExplainedError('NOT_READY', explain('errors.bank.runOfFile', { id }));
+  return { member, parts };
 }
 
 /** Undefined if a statement has already brought the order back. */

@@ -4,9 +4,19 @@ import { formatDay } from '../../../bills/src/sharing/calendar.js';
 import { ExplainedError } from '../../../messages/src/explainedError.js';
 import { explain } from '../../../messages/src/explanation.js';
 import type { PayeeMismatch, Rejection } from '../../../formats/src/bank/statusReport.js';
+import { openMandates } from '../mandates/mandate.js';
+import { findMember, type Member } from '../register/members.js';
+import { findToday } from '../register/community.js';
 import type { Register } from '../register/database.js';
 import { findBatchById, isUnreturned, isUnsettled } from './matchOrders.js';
-import { BY_HAND, listOrders, type Order, selectStatementDay, updateOrder } from './orders.js';
+import {
+  BY_HAND,
+  isPending,
+  listOrders,
+  type Order,
+  selectStatementDay,
+  updateOrder,
+} from './orders.js';
 import { MAX_SHIFT_DAYS } from './repeats.js';
 import { reviewTransit } from './transit.js';
 
@@ -133,3 +143,13 @@ export const listMissingOrders = (register: Register): Pick<Order, 'member' | 'd
 
 export const countMissingOrders = (register: Register): number =>
   listMissingOrders(register).length;
+
+/** The members whose mandate has ended while a debit waits for its day. */
+export function listDebitedWithoutMandate(register: Register): Member[] {
+  const readMandate = openMandates(register);
+  const orders = listOrders(register, 'cents > 0 AND day >= ?', findToday(register));
+  const ids = new Set(orders.filter(isPending).map(({ member }) => member));
+  return [...ids]
+    .flatMap((id) => findMember(register, id) ?? [])
+    .filter((member) => readMandate(member).state !== 'active');
+}

@@ -4,7 +4,7 @@ import { listBackups } from '../backups/backUp.js';
 import { hasRecentDownload } from '../backups/offsite.js';
 import { computeAgeMs } from '../backups/rotation.js';
 import { listAccountBalances } from '../bank/agreement.js';
-import { countMissingOrders } from '../bank/orderMarks.js';
+import { countMissingOrders, listDebitedWithoutMandate } from '../bank/orderMarks.js';
 import { summariseBank } from '../bank/summary.js';
 import { listOpenVotes } from './votes.js';
 import { countTroubledMails } from '../invoices/overview.js';
@@ -31,7 +31,7 @@ import { findExpiryDelay } from './retention.js';
 /** In the order of urgency. */
 const ATTENTION_KINDS = [
   ...(['halted', 'degraded', 'alarms', 'parked', 'oldBackup', 'returned'] as const),
-  ...(['notices', 'mails', 'offline'] as const),
+  ...(['endedMandates', 'notices', 'mails', 'offline'] as const),
   ...(['backupFailing', 'backupDamage'] as const),
   ...(['missingStatements', 'bankDifference', 'missingOrders'] as const),
   ...(['suspended', 'unsent', 'retention'] as const),
@@ -134,6 +134,7 @@ function inspectRegister(office: Office, unsent: readonly UnsentLetter[]): Findi
     bankDifference: accounts.some(({ unexplainedCents }) => unexplainedCents !== 0n),
     missingOrders: countMissingOrders(register),
     toIssue: bank.toIssue.count,
+    endedMandates: listDebitedWithoutMandate(register),
     notices: listNotices(register).map(({ member }) => member),
     mails: countTroubledMails(register),
     oldBackup: runs.length > 0 && backupAgeMs > OLD_BACKUP_MS,

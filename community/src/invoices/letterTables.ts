@@ -21,12 +21,11 @@ CREATE TABLE told_plans (
   member INTEGER PRIMARY KEY REFERENCES members ON DELETE CASCADE, lastEntry INTEGER NOT NULL,
   firstFile INTEGER NOT NULL, data TEXT NOT NULL
 ) STRICT;
-CREATE INDEX bank_orders_by_member ON bank_orders (member, batch);
 `;
 
 function exportMember(register: Register, { id }: Member): unknown {
-  const sql = `SELECT letter.data FROM documents JOIN document_letters AS letter ON document = number
-    WHERE member = ? GROUP BY letter.data ORDER BY min(id)`;
+  const sql = `SELECT letter.data FROM documents JOIN document_letters AS letter
+    ON document = number WHERE member = ? GROUP BY letter.data ORDER BY min(id)`;
   const issued = register.all<{ data: string }>(sql, id).map(({ data }) => readTaggedJson(data));
   return JSON.parse(encodeSorted({ issued, lastTold: findToldParts(register, id) }));
 }

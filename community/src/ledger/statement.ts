@@ -42,8 +42,8 @@ export function listAccountLines(register: Register, member: number): AccountLin
 }
 
 /**
- * Like `listAccountLines`, but a payment has the bank's day, and what was undone is left out. With
- * `afterEntry`, the account begins at 0 after that entry.
+ * Like `listAccountLines`, but a payment has the bank's day and a document its last billed day, and
+ * what was undone is left out. With `afterEntry`, the account begins at 0 after that entry.
  */
 export function listCountedLines(
   register: Register,
@@ -51,7 +51,7 @@ export function listCountedLines(
   afterEntry = 0,
 ): AccountLine[] {
   const rows = register.all<Row>(
-    `SELECT entry, ${selectCountedDay('booking')} AS day, kind, item, cents, reverses
+    `SELECT entry, ${selectCountedDay('delivery')} AS day, kind, item, cents, reverses
      FROM ledger_lines CROSS JOIN ledger_entries ON id = entry
      WHERE account = ? AND entry > ? AND kind != 'offset'
      ORDER BY 2, kind != 'carryForward', entry`,

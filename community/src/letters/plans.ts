@@ -8,10 +8,11 @@ import {
   type PlanPart,
 } from '../../../bills/src/document/plan.js';
 import { formatDay, parseDay } from '../../../bills/src/sharing/calendar.js';
+import { least } from '../../../core/src/amount.js';
 import { sumCents } from '../../../formats/src/bank/cents.js';
 import { findBankDay } from '../bank/bankDays.js';
 import { listBankObstacles } from '../bank/doubts.js';
-import { computeDebitDay, openNoticeDays } from '../bank/fileDates.js';
+import { computeDebitDay, openDebitDays, openNoticeDays } from '../bank/fileDates.js';
 import { listOpenItems, type OpenItem } from '../bank/openItems.js';
 import { listOrders, type Order } from '../bank/orders.js';
 import { findStatementDay, MAX_STATEMENT_AGE_DAYS } from '../bank/statementAge.js';
@@ -40,6 +41,7 @@ interface Books {
   /** After a restore, until the operator has compared the open items with the bank. */
   readonly isHeld: boolean;
   readonly findNoticeDay: (item: OpenItem) => number;
+  readonly findDebitDay: (item: OpenItem) => number;
   /** All payments up to this day are known; undefined without a recent, complete statement. */
   readonly knownDay: number | undefined;
 }
@@ -61,7 +63,7 @@ export function listOrderedParts(orders: readonly Order[]): PlanPart[] {
   return [...parts.values()];
 }
 
-function selectCreditKind({ hindrance, kind }: Pick<OpenItem, 'hindrance' | 'kind'>): PartKind {
+function selectCreditKind({ hindrance, kind }: OpenItem): PartKind {
   if (hindrance === undefined || hindrance === 'owes')
     return kind === 'payout' ? 'otherPayout' : 'payout';
   return hindrance === 'currency' || hindrance === 'ownAddress' ? 'otherPayout' : 'kept';
@@ -74,26 +76,36 @@ function selectKind({ isHeld }: Books, item: OpenItem): PartKind {
   return item.cents > 0n ? 'debit' : selectCreditKind(item);
 }
 
+function createPiece(books: Books, item: OpenItem, cents: bigint): Piece {
+  const kind = selectKind(books, item);
+  const findDay = isTransfer({ kind }) ? books.findNoticeDay : books.findDebitDay;
+  return { kind, cents, day: findDay(item) };
+}
+
 /**
  * A waiting file holds a document that was cancelled or settled since. The member's items are set
- * off once the file is booked, and only the difference is then collected or paid.
+ * off once a statement shows the file, so the difference has no date yet.
  */
-function computeDifference(
+function divideDifference(
   books: Books,
   member: number,
   { items, orders }: { readonly items: readonly OpenItem[]; readonly orders: readonly Order[] },
 ): Piece[] {
-  const { register, findNoticeDay, today } = books;
-  const cents = sumCents(items) - sumCents(orders);
-  const free = items.filter(({ state }) => state !== 'inFile');
-  const day = Math.max(today, ...free.map(findNoticeDay), ...orders.map((order) => order.day + 1));
-  // Credit is set off against the oldest debts, so the newest one remains.
-  const debt = free.findLast((item) => item.cents > 0n);
-  if (cents > 0n) return [{ kind: debt ? selectKind(books, debt) : 'debit', cents, day }];
-  const payee = findMember(register, member);
+  const { register, today } = books;
+  let rest = sumCents(items) - sumCents(orders);
+  const pieces: Piece[] = [];
+  // Credit is set off against the oldest debts, so the newest ones remain.
+  for (const item of [...items].reverse()) {
+    const cents = item.state === 'inFile' ? 0n : least(rest, item.cents);
+    if (cents <= 0n) continue;
+    const piece = createPiece(books, item, cents);
+    pieces.push(piece.kind === 'debit' ? { ...piece, kind: 'difference' } : piece);
+    rest -= cents;
+  }
+  const payee = rest < 0n ? findMember(register, member) : undefined;
   const mandate = payee && openMandates(register)(payee);
-  const hindrance = findHindrance({ cents, currency: 'EUR' }, mandate);
-  return [{ kind: selectCreditKind({ hindrance, kind: 'credit' }), cents, day }];
+  const isKept = rest < 0n && findHindrance({ cents: rest, currency: 'EUR' }, mandate);
+  return [...pieces, { kind: isKept ? 'kept' : 'difference', cents: rest, day: today }];
 }
 
 /** A transfer is asked for again only if a statement shows that it was not made in time. */
@@ -141,17 +153,11 @@ function listParts(
   own: { readonly items: readonly OpenItem[]; readonly orders: readonly Order[] },
 ): PlanPart[] {
   const free = own.items.filter(({ state, fileCents }) => state !== 'inFile' && fileCents !== 0n);
-  const pieces = free.map(
-    (item): Piece => ({
-      kind: selectKind(books, item),
-      cents: item.fileCents,
-      day: books.findNoticeDay(item),
-    }),
-  );
+  const pieces = free.map((item) => createPiece(books, item, item.fileCents));
   const isOutdated =
     free.some(({ hindrance }) => hindrance === 'outdated') ||
     sumCents(pieces) + sumCents(own.orders) !== sumCents(own.items);
-  const all = isOutdated ? computeDifference(books, member, own) : pieces;
+  const all = isOutdated ? divideDifference(books, member, own) : pieces;
   const isInDoubt = books.isHeld || free.some(({ hindrance }) => hindrance === 'unassigned');
   const known = isInDoubt ? { ...books, knownDay: undefined } : books;
   const lastOrderDay = Math.max(0, ...own.orders.map(({ day }) => day));
@@ -185,6 +191,7 @@ export function openPlans(
     today,
     dueDays: readCommunity(register).dueDays,
     findNoticeDay: openNoticeDays(register),
+    findDebitDay: openDebitDays(register),
     isHeld: areFilesHeld(register),
     knownDay: isKnown ? statementDay : undefined,
   };

@@ -127,6 +127,15 @@ export function findAnnouncement(
   return told && isAnnouncedBy(told, takeEarliest(part)) ? told : undefined;
 }
 
+/** The debits and payouts that the member still expects, and that `plan` no longer has. */
+export function listReplaced(register: Register, member: number, plan: PaymentPlan): PlanPart[] {
+  const told = register.get<Row>('SELECT * FROM told_plans WHERE member = ?', member);
+  if (told === undefined || plan.parts.some(({ kind }) => kind === 'unclear')) return [];
+  const { left } = pairOff(listExpected(register, told), plan.parts);
+  // Without a bank file, the operator may have made the payment by hand.
+  return left.filter((part) => isOrdered(part) || part.date >= plan.date);
+}
+
 /** A payment that is in no file yet is told when its file is made, with its final date. */
 function isDropped(told: PlanPart, plan: PaymentPlan): boolean {
   const isSettled = plan.balanceCents === 0n && (told.cents < 0n || told.date < plan.date);

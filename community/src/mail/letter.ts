@@ -13,7 +13,7 @@ import { findCurrency } from '../bank/openItems.js';
 import { selectLanguage } from '../invoices/issue.js';
 import { formatMoney } from '../invoices/words.js';
 import type { MemberPlan } from '../letters/plans.js';
-import { isStillTrue, type Notice } from '../letters/told.js';
+import { isStillTrue, listReplaced, type Notice } from '../letters/told.js';
 import { readCommunity } from '../register/community.js';
 import type { Register } from '../register/database.js';
 import type { Member } from '../register/members.js';
@@ -51,8 +51,16 @@ function describePlan(
       words.mandate({ mandate: member.mandate, creditor: creditorId }),
     ...(has(/transfer/i) ? transfer : []),
   ];
+  const replaced = listReplaced(register, member.id, plan).map(({ cents, date }) =>
+    words.replaced({
+      side: cents < 0n ? 'credit' : 'debt',
+      amount: wording.formatMoney(magnitude(cents)),
+      date: wording.formatDate(date),
+    }),
+  );
   return [
     { strong: sentences.join('\n') || wording.words.nothing },
+    replaced.join(' '),
     details.filter(Boolean).join('\n'),
   ];
 }
@@ -114,6 +122,8 @@ export function composeLetter(register: Register, outgoing: Outgoing): Text & { 
     ', ',
   );
   const isPlain = told.parts.length === 1 && cents === plan.balanceCents && cancelled === '';
+  // A balance that includes an order would read as if that were still owed.
+  const hasOrder = told.parts.some(({ kind }) => kind.startsWith('ordered'));
   const body = composeBody(language, [
     opening,
     [
@@ -125,7 +135,9 @@ export function composeLetter(register: Register, outgoing: Outgoing): Text & { 
     [
       ...describeEnergy(pages, language),
       describeSum(cancelled === '' ? 'run' : 'reissued', cents, first),
-      ...(cents === plan.balanceCents ? [] : [describeSum('balance', plan.balanceCents, first)]),
+      ...(cents === plan.balanceCents || hasOrder
+        ? []
+        : [describeSum('balance', plan.balanceCents, first)]),
     ].join(' '),
     isTrue || (letter === undefined && isPlain) ? '' : words.changed,
     ...describePlan(register, { member, plan: told }, first),

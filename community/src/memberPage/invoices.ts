@@ -39,8 +39,10 @@ export function listOwnInvoices({ register, member }: MemberContext): InvoiceRow
     // The member is not late with a payout, nor with a debit that the community has to collect.
     const isLate = state === 'overdue' && openCents > 0n && payment.means === 'transfer';
     const isOverpaid = document.cancels === undefined && openCents * document.dueCents < 0n;
-    const isOrdered = openCents !== 0n && selectItemsInFile(register, [number]).size > 0;
-    const unpaid = isOrdered ? 'ordered' : isLate ? 'overdue' : 'open';
+    // The order of a cancelled document pays the one that replaces it.
+    const replaced = document.replaces?.map((one) => one.number) ?? [];
+    const isOrdered = selectItemsInFile(register, openCents === 0n ? replaced : [number]).size > 0;
+    const own = state === 'paid' || isOverpaid ? 'paid' : isLate ? 'overdue' : 'open';
     return {
       number,
       date,
@@ -57,7 +59,7 @@ export function listOwnInvoices({ register, member }: MemberContext): InvoiceRow
       isCorrection: corrects.length > 0,
       isCancellation: document.cancels !== undefined,
       isCancelled: findCancellation(register, number) !== undefined,
-      state: state === 'paid' || isOverpaid ? 'paid' : unpaid,
+      state: isOrdered && !isOverpaid ? 'ordered' : own,
     };
   });
   return rows.reverse();

@@ -64,7 +64,8 @@ export async function billMonth(centre: Computer): Promise<void> {
   assert.ok(readdirSync(join(centre.home, 'bills')).length >= 2);
   await centre.type('register: members retention', /36/);
   const [{ number } = assert.fail()] = await centre.site.call('billing_documents', { run: 1 });
-  centre.write('invoice.pdf', await centre.site.download('billing_pdf', { number }));
+  const pdf = await centre.site.download('billing_pdf', { number });
+  for (const file of ['invoice.pdf', 'last-invoice.pdf']) centre.write(file, pdf);
   centre.write('genesis.json', centre.read('busbar/community/genesis.json'));
   await centre.type('verifier: --against', /^compared +AT/m);
   const { url, token } = centre.rpc;

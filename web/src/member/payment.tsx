@@ -44,6 +44,8 @@ function Transfer({ payee, reference }: TransferProps): JSX.Element {
 function describePlan(owed: Home['owed']): string[] {
   const wording: Wording = { words: planWords(), formatMoney: formatCents, formatDate };
   const describe = (part: PlanPart): string => {
+    const isCurrent = part.kind === 'requestedTransfer' && part.date >= owed.date;
+    if (isCurrent) return describePart(owed, { ...part, kind: 'transfer' }, wording);
     if (!owed.undated.includes(part.kind)) return describePart(owed, part, wording);
     const amount = formatCents(magnitude(part.cents));
     return words()[part.cents > 0n ? 'debit' : 'payout']({ amount });

@@ -50,10 +50,12 @@ export const isPlain = ({ letter: { documents, parts } }: LetterPage): boolean =
 export function createRequest(page: LetterPage): PaymentRequest | undefined {
   const { document, letter } = page;
   const { part } = selectHeadline(letter);
-  if (part === undefined || !showsAccount(page)) return undefined;
+  if (part === undefined || part.kind === 'difference' || !showsAccount(page)) return undefined;
   const { iban, mandate, mandateDate } = letter.account;
   const means = part.kind === 'debit' || part.kind === 'transfer' ? part.kind : 'payout';
-  const reference = (means === 'transfer' && letter.reference) || document.payment.reference;
+  // A payout of several items quotes only one of them.
+  const own = isPlain(page) ? document.payment.reference : '';
+  const reference = (means === 'transfer' && letter.reference) || own;
   return addressToHolder({
     ...document,
     member: { ...document.member, iban },
@@ -73,7 +75,7 @@ export function drawPlan(sheet: Sheet, page: LetterPage): void {
   };
   const [request, { part: first }] = [createRequest(page), selectHeadline(letter)];
   if (request !== undefined) drawPayment(sheet, request);
-  const others = letter.parts.filter((part) => part !== first);
+  const others = letter.parts.filter((part) => part !== first || request === undefined);
   if (others.length > 0) sheet.y += 2;
   for (const part of others) sheet.writeParagraph(describePart(letter, part, wording), BODY);
   if (first?.kind !== 'transfer' && others.some(isTransfer)) {

@@ -78,7 +78,12 @@ function selectAmount(page: LetterPage, words: PdfWords): { label: string; cents
 
 function drawTitle(sheet: Sheet, page: LetterPage, words: PdfWords): void {
   const y = sheet.y + 11;
-  const [title, { label, cents }] = [nameTitle(page, words), selectAmount(page, words)];
+  const { label, cents } = selectAmount(page, words);
+  // Beside an amount that is not the document's own, its title would mislead.
+  const isWhole = showsAccount(page) && !isPlain(page);
+  const title = isWhole
+    ? pdfMessages[page.document.language].account.letter
+    : nameTitle(page, words);
   const large = { size: 22, isBold: true };
   sheet.write(title, { x: PAGE.left, y }, sheet.shrink(title, 100, large));
   sheet.write(label, { x: PAGE.right, y: y - 8 }, { ...SMALL, size: 9, align: 'right' });

@@ -13,7 +13,8 @@ type Previous = NonNullable<ResultOf<'billing_preview'>['previous']>;
 
 export function describeStatement({ date, ageDays, isDue }: Statement): string {
   const age = date ? words().statementAge({ date: formatDate(date), days: ageDays }) : '';
-  return [age || words().noStatement, isDue && words().statementDue].filter(Boolean).join(' ');
+  const advice = isDue ? words().statementDue : !date && words().noStatementNeeded;
+  return [age || words().noStatement, advice].filter(Boolean).join(' ');
 }
 
 export const StatementNote = (statement: Statement): JSX.Element => (

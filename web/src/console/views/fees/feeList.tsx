@@ -95,7 +95,8 @@ function FeeSheet({ list, fee, onClose }: SheetProps): JSX.Element {
       </div>
 
       <p class="note">
-        {words.rules} {list.closedUntil && words.closed({ day: formatDate(list.closedUntil) })}
+        {words.rules} {list.closedUntil && words.closed({ day: formatDate(list.closedUntil) })}{' '}
+        {list.closedUntil && words.backdated}
       </p>
     </FormSheet>
   );

@@ -39,6 +39,7 @@ const VIEW_BY_KIND: Readonly<Record<AttentionKind, string>> = {
   mails: 'billing',
   unsent: 'billing',
   notices: 'bank',
+  endedMandates: 'bank',
   suspended: 'members',
   ties: 'ties',
   oldBackup: 'backups',
