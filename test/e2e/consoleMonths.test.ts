@@ -230,7 +230,7 @@ step('a reissue asks about the waiting file, and a dropped debit is told', async
   await see('Members who must be told of a changed payment: 1');
   await goTo('Bank');
   await page.locator('.bank-notices summary').click();
-  await see(/is payable by transfer/);
+  await see(/ist per Überweisung zu zahlen/);
   await see('Returned before and now tried again: 1.');
   const before = recipients.length;
   const again = files.listTransfers(String(await save('Create debit file')));

@@ -76,11 +76,12 @@ async function goOn(community: Community, kind: string, format: number): Promise
     .run('verify', 'new.pdf', '--dir', community.dir, '--json')
     .catch((error) => error.stdout || assert.fail(error));
   const { valid, verdict, unproved, document } = JSON.parse(verified);
-  // From rules version 7, the mention of the unpaid invoice counts as not proved.
-  // Billing by member, from 0.9.0, also puts the prepaid community's fee on the invoice.
-  const reason = format >= 8 && kind === 'prepaid' ? /^the line .* of 0\.97 / : /^the arrears/;
-  const isPartly = format >= 7 && verdict === 'partly-verified' && unproved.length === 1;
-  assert.ok(valid || (isPartly && reason.test(unproved[0])), verified.slice(0, 500));
+  // These chains publish no fees. Billing by member, from 0.9.0, puts the prepaid community's fee
+  // on the invoice, and before that the letter counts the fee's own invoice.
+  const reason = format >= 8 ? /^the line .* of 0\.97 / : /^(the letter also counts )?2-0006,/;
+  const findings = unproved.filter((text: string) => format >= 7 || !text.includes('has no seal'));
+  const isPartly = kind === 'prepaid' && verdict === 'partly-verified' && findings.length === 1;
+  assert.ok(valid || (isPartly && reason.test(findings[0])), verified.slice(0, 500));
   const settled = BigInt(document.grossCents) - BigInt(document.dueCents);
   assert.equal(kind === 'sharing' ? BigInt(document.dueCents) : settled, expected);
 

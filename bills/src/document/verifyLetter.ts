@@ -51,6 +51,16 @@ function isSound(
   );
 }
 
+/** The finding that speaks of "this document" says which enclosed one it means. */
+function nameUnproved(number: string, checked: CheckedDocument): CheckedDocument {
+  const unchecked = checked.unchecked.map((finding) =>
+    finding.reason === 'errors.verify.noProof'
+      ? explain('errors.verify.ofEnclosed', { number, finding })
+      : finding,
+  );
+  return { ...checked, unchecked };
+}
+
 /** `enclosed` have the letter of `own`. Throws as `verifyDocument` does. */
 export function verifyLetter(
   own: DocumentInputs,
@@ -86,6 +96,6 @@ export function verifyLetter(
   const notes = [...first.notes, ...others.filter((one) => !isOpen(one)).map(describe)];
   return mergeChecked(
     { ...first, unchecked, notes },
-    proved.map((one) => verifyDocument(one, trust)),
+    proved.map((one) => nameUnproved(one.document.number, verifyDocument(one, trust))),
   );
 }
