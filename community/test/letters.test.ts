@@ -214,7 +214,7 @@ test('corrections are part of one verified PDF, which shows the balance', async 
   assert.deepEqual(verdicts, ['otherShares', 'notEnclosed', 'invalid', 'invalid', 'invalid']);
 });
 
-test('a sealed letter that asks for more than its proved documents is not valid', async (t) => {
+test('the verifier names what a sealed letter asks for beyond its proved documents', async (t) => {
   const { community, register, office } = await start(t);
   const invent = (number: string, change: (letter: Letter) => Partial<Letter>) => {
     const letter = findLetter(register, number) ?? assert.fail();
@@ -239,7 +239,10 @@ test('a sealed letter that asks for more than its proved documents is not valid'
     const bytes = await renderPdf(await printer.load(stored));
     const checked = await verifyPdf(bytes, knownGenesis(view.genesis, view.tip().timeMs));
     assert.ok(typeof checked !== 'string');
-    found.push([...checked.faults, ...checked.unchecked].map(({ reason }) => reason).join());
+    const notes = checked.notes.filter(({ reason }) => reason.endsWith('planExceeds'));
+    found.push(
+      [...checked.faults, ...checked.unchecked, ...notes].map(({ reason }) => reason).join(),
+    );
   }
   const reasons = ['notEnclosed', 'otherLetter', 'planExceeds'];
   assert.deepEqual(found, [...reasons.map((reason) => `errors.verify.${reason}`), '']);

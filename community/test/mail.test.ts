@@ -87,7 +87,12 @@ test('what was cancelled before it left is not sent, nor its cancellation', asyn
   const { waiting, print, uncertain } = summariseRuns(register)[0]?.mails ?? assert.fail();
   assert.deepEqual([waiting, print, uncertain], [5, 1, 0]);
   await sendRun(office, { ...RUN, includesUncertain: true });
-  assert.deepEqual(unfold(got.join()).match(/(?<=filename=)\S+(?=-M\d)/g), mailed);
+  assert.deepEqual(
+    unfold(got.join())
+      .match(/(?<=filename=)\S+(?=-M\d)/g)
+      ?.sort(),
+    mailed,
+  );
 });
 
 test('a refused address stops no other mail, and is tried again', async (t) => {

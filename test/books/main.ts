@@ -1,6 +1,6 @@
 // Plays random years of the back office against a model (docs/developers/testing.md).
 //
-//   npm run sim -- books [--from 0] [--seeds 20] [--whole] [--tour] [--fault NAME|all]
+//   npm run sim -- books [--from 0] [--seeds 20] [--whole] [--tour] [--fault NAME|all] [--silent]
 //                        [SEED ...] [--restores] [--shrink SECONDS] [--by-member on|off|changing]
 import { parseArgs } from 'node:util';
 import { plantFault, searchFaults } from './faults.js';
@@ -24,6 +24,7 @@ const { values, positionals } = parseArgs({
     whole: { type: 'boolean', default: false },
     tour: { type: 'boolean', default: false },
     restores: { type: 'boolean', default: false },
+    silent: { type: 'boolean', default: false },
     shrink: { type: 'string', default: '120' },
     'by-member': { type: 'string' },
     fault: { type: 'string' },
@@ -50,7 +51,7 @@ async function runSeed(seed: number): Promise<boolean> {
   const drawn = values.restores
     ? createRestorePlan(seed)
     : createPlan(seed, { isWhole: values.whole, isTour: values.tour });
-  const plan = { ...drawn, byMember: values['by-member'] };
+  const plan = { ...drawn, byMember: values['by-member'], isSilent: values.silent };
   const first = await play(plan);
   const outcome = first ? `FAILED: ${first.error.message}` : 'passed';
   console.log(`seed ${seed}, ${plan.kind}, ${plan.steps.length} steps: ${outcome}`);
@@ -84,5 +85,5 @@ console.log(
 for (const [outcome, times] of outcomes) console.log(`${outcome}: ${times}`);
 if (failed.length > 0) console.log(`Repeat one with --from SEED --seeds 1: ${failed.join(', ')}`);
 if (values.tour) console.log(`Operations that never ran: ${neverRun.join(', ') || 'none'}`);
-const isIdle = count > 1 && tallies.mails * tallies.pdfs * tallies.payments === 0;
+const isIdle = count > 1 && !values.silent && tallies.mails * tallies.pdfs * tallies.payments === 0;
 process.exit(failed.length > 0 || isIdle || (values.tour && neverRun.length > 0) ? 1 : 0);

@@ -54,6 +54,8 @@ export class Post {
   /** The debits and payouts that each member still expects. */
   readonly #expected = new Map<number, Announced[]>();
   readonly #compared = new Set<MockOrder>();
+  /** Nothing is then sent or read, and a handed-over letter is only marked. */
+  isSilent = false;
   /** Whether all letters of the year were issued with billing by member. */
   isByMember = false;
 
@@ -158,6 +160,7 @@ export class Post {
   /** Reads the mails that have arrived. */
   async read(newCents: ReadonlyMap<number, bigint> = new Map()): Promise<void> {
     for (const raw of this.#server.got.splice(0)) {
+      if (this.isSilent) continue;
       const { to, subject, text, html, pdfs } = await readMail(raw);
       const member = Number(/^m(\d+)@/.exec(to[0] ?? '')?.[1]);
       if (/Test mail|eminder/.test(subject)) continue;
@@ -186,7 +189,7 @@ export class Post {
       ({ number, sentMs }) => numbers.includes(number) && sentMs === undefined,
     );
     for (const { number, member, shownIn } of due) {
-      if (shownIn !== undefined) continue;
+      if (shownIn !== undefined || this.isSilent) continue;
       const { bytes } = await site.call('billing_pdf', { number });
       const plan = await this.#readPdf(member, number, bytes);
       if (plan !== undefined) this.#hear(member, `letter ${number}`, plan);
@@ -211,8 +214,9 @@ export class Post {
     }
   }
 
-  /** Does all that the console asks for, and returns the members who got a notice. */
-  async tellAll(): Promise<number[]> {
+  /** Does all that the console asks for. */
+  async tellAll(): Promise<void> {
+    if (this.isSilent) return;
     const { site } = this.#books;
     await this.sendLetters();
     const notices = await site.call('notices_list', {});
@@ -227,11 +231,11 @@ export class Post {
     }
     await site.call('notices_send', {});
     await this.read();
-    return notices.map(({ member }) => member);
   }
 
   /** The bank has executed or rejected these orders. */
   settle(orders: readonly MockOrder[], isRejected = false): void {
+    if (this.isSilent) return;
     const fresh = orders.filter((order) => !this.#compared.has(order));
     for (const order of fresh) this.#compared.add(order);
     for (const { payer, ...order } of this.#sumOrders(fresh)) {

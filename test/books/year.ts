@@ -60,6 +60,7 @@ const ROUTINE: Record<string, Step> = {
   /** A month by the checklist. Nothing changes after its letters, so no notice is needed. */
   async followChecklist(books, random) {
     const { site, model, post } = books;
+    if (post.isSilent) return;
     await execute(books, random);
     await books.prepareClose(model.lastDay + 1);
     writeStatement(books, random);
@@ -107,6 +108,8 @@ export interface Plan {
   readonly kind: keyof typeof KINDS;
   /** `changing`: the treasurer turns billing by member on and off during the year. */
   readonly byMember?: string | undefined;
+  /** For a year that is kept for an older fault: no letter is sent or read. */
+  readonly isSilent?: boolean;
   readonly steps: readonly (readonly [name: string, seed: number])[];
 }
 
@@ -263,6 +266,7 @@ export async function play(plan: Plan): Promise<Failure | undefined> {
     const { byMember = ['on', 'changing', 'off', 'on', 'off'][plan.seed % 5] } = plan;
     const setBilling = (billsByMember: boolean) =>
       books.site.call('billing_setSchedule', { billsByMember });
+    books.post.isSilent = plan.isSilent === true;
     books.post.isByMember = byMember === 'on';
     await setBilling(byMember !== 'off');
     if (byMember === 'off') await books.site.call('bank_setNetting', { isOn: false });

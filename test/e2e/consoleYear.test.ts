@@ -392,7 +392,7 @@ async function invite(button: string, name: string): Promise<void> {
   await signIn(name, 'Continue');
 }
 
-step('October: a write-off; a second treasurer closes, and can then erase', async () => {
+step('October: a write-off; a second treasurer closes, and erases', async () => {
   await comeBackOn('2025-10-06');
   await readStatement();
   await see('first reminder', findRow(nameMember(6)));
@@ -406,9 +406,9 @@ step('October: a write-off; a second treasurer closes, and can then erase', asyn
 
   await openMember(nameMember(5));
   await press('Erase');
-  await see(/correction from .* is pending/i);
+  await see('Erase for good', findDialog());
+  assert.doesNotMatch(await findDialog().innerText(), /is pending/, 'the reissue has billed it');
   await press('Cancel');
-
   await invite('Invite a treasurer', SECOND_TREASURER);
   await billQuarter('2025-07-01', '2025-09-30');
   await openMember(nameMember(5));

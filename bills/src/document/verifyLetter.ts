@@ -17,7 +17,10 @@ import {
   verifyDocument,
 } from './verify.js';
 
-/** A plan that adds up could still collect too much, and promise the rest back. */
+/**
+ * A plan can collect more than the balance, and promise the rest back. Without netting an honest
+ * one does too, so this is named like the carried balance.
+ */
 function listExcess(letter: Letter, currency: string): Explanation[] {
   const sumDebts = (rows: readonly { readonly cents: bigint }[]): bigint =>
     sumOf(rows.map(({ cents }) => largest(cents, 0n)));
@@ -88,12 +91,12 @@ export function verifyLetter(
   // A credit in another PDF only lowers what this one asks for.
   const isOpen = ({ cents, shownIn }: LetterDocument): boolean =>
     cents > 0n || shownIn === document.number;
-  const unchecked = [
-    ...first.unchecked,
-    ...others.filter(isOpen).map(describe),
+  const unchecked = [...first.unchecked, ...others.filter(isOpen).map(describe)];
+  const notes = [
+    ...first.notes,
+    ...others.filter((one) => !isOpen(one)).map(describe),
     ...listExcess(letter, document.currency),
   ];
-  const notes = [...first.notes, ...others.filter((one) => !isOpen(one)).map(describe)];
   return mergeChecked(
     { ...first, unchecked, notes },
     proved.map((one) => nameUnproved(one.document.number, verifyDocument(one, trust))),
