@@ -58,7 +58,9 @@ export interface Mix {
 /** Each seed leaves out some rare kinds and favours others, which finds more than an even mix. */
 export function drawMix(random: Random, countersigns = false, expires = false): Mix {
   const newest = { ...CONFIRMATION_GENERATORS, ...(!expires && RETENTION_GENERATORS) };
-  const kinds = TX_KINDS.filter((kind) => countersigns || !(kind in newest));
+  // The other seeds keep the histories in which they once found a fault.
+  const isNew = (kind: TxKind): boolean => kind in newest || kind === 'feeList';
+  const kinds = TX_KINDS.filter((kind) => countersigns || !isNew(kind));
   const rates = kinds.map((kind): [TxKind, number] => {
     const { rate } = GENERATORS[kind];
     return [kind, rate >= 0.5 ? rate : rate * random.pick([0, 1, 1, 1, 4])];
