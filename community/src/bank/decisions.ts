@@ -42,10 +42,11 @@ export type Target =
   | { readonly kind: 'order'; readonly endToEndId: string }
   /** `points` pays for points that were issued or redeemed already, and issues none. */
   | { readonly kind: 'member' | 'topup' | 'points'; readonly member: number }
-  /** Other income or expense, or VAT that was settled with the tax office. */
-  | { readonly kind: 'ignore'; readonly category?: Category | 'vatSettled' | undefined }
-  /** `duplicate` is no money: another entry reported it. */
-  | { readonly kind: 'charges' | 'duplicate' };
+  /** `duplicate` is no money: another entry reported it. Only `ignore` has a category. */
+  | {
+      readonly kind: 'charges' | 'ignore' | 'duplicate';
+      readonly category?: Category | 'vatSettled' | undefined;
+    };
 
 const UNDONE: Outcome = { state: 'unmatched', reason: 'undone' };
 

@@ -1,6 +1,8 @@
 // The Bank view: files from the bank, its balance, and what the operator decides about an entry.
 import { z } from 'zod';
 import { createMappingSchema } from '../../../../formats/src/bank/mapping.js';
+import { createIssue } from '../../../../formats/src/files/schemaIssue.js';
+import { explain } from '../../../../messages/src/explanation.js';
 import { listAccountBalances } from '../../bank/agreement.js';
 import { assignEntries, splitEntry, undoEntry } from '../../bank/decisions.js';
 import { listImports } from '../../bank/imports.js';
@@ -32,14 +34,18 @@ const target = z.discriminatedUnion('kind', [
   z.strictObject({ kind: z.literal('run'), run: id }),
   z.strictObject({ kind: z.literal('order'), endToEndId }),
   z.strictObject({ kind: z.enum(['member', 'topup', 'points']), member: id }),
-  z.strictObject({ kind: z.enum(['charges', 'duplicate']) }),
-  z.strictObject({
-    kind: z.literal('ignore'),
-    category: z
-      .enum([...CATEGORIES, 'vatSettled'])
-      .optional()
-      .describe('The account of this other income or expense.'),
-  }),
+  z
+    .strictObject({
+      kind: z.enum(['charges', 'ignore', 'duplicate']),
+      category: z
+        .enum([...CATEGORIES, 'vatSettled'])
+        .optional()
+        .describe('With `ignore`: the account of this other income or expense.'),
+    })
+    .refine(
+      ({ kind, category }) => kind === 'ignore' || category === undefined,
+      createIssue(explain('errors.bank.categoryUnused')),
+    ),
 ]);
 const source = z
   .string()

@@ -62,7 +62,7 @@ interface SearchProps extends Omit<ChoicesProps, 'choices'> {
   readonly onClose: () => void;
 }
 
-type Category = Extract<Target, { kind: 'ignore' }>['category'];
+type Category = Extract<Target, { category?: unknown }>['category'];
 
 function OtherEntry({ isBusy, onChoose }: Omit<ChoicesProps, 'choices'>): JSX.Element {
   const book = ({ category }: Values): void =>

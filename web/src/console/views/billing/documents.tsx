@@ -87,7 +87,10 @@ function PdfButton({
   );
 }
 
-export const MailBadge = ({ mail, mailReason }: Pick<Letter, 'mail' | 'mailReason'>): JSX.Element =>
+export const MailBadge = ({
+  mail,
+  mailReason,
+}: Pick<Letter, 'mail' | 'mailReason'>): JSX.Element =>
   mail === 'mailed' && mailReason !== '' ? (
     <Badge tone="alarm">{words().partlyMailed}</Badge>
   ) : (
