@@ -112,7 +112,8 @@ test('after a reissue the letter names the debit that is on its way, and the ref
   );
 
   await reissueDocuments(office, wish);
-  const { text, page, pdfs } = await (await send(1))(ANNA);
+  const { subject, text, page, pdfs } = await (await send(1))(ANNA);
+  assert.equal(subject, `${first.subject} (corrected)`);
   const said = ['orderedDebit 800 2025-12-17', 'refund -320'];
   assert.deepEqual([listSaid(text), listSaid(page), pdfs.length], [said, said, 1]);
   assert.match(page, /You receive 3\.20.*Cancellation 1-0005.*Cancels 1-0001/);

@@ -26,8 +26,8 @@ export async function openMailbox(t: TestContext, office: Office) {
     await sendRun(office, { run });
     const mails = await receive();
     return async (member: number) => {
-      const { text, pdfs } = mails.get(member) ?? assert.fail(`no mail to ${member}`);
-      return { text, pdfs, page: await readPdfText(pdfs[0]?.bytes ?? assert.fail()) };
+      const { subject, text, pdfs } = mails.get(member) ?? assert.fail(`no mail to ${member}`);
+      return { subject, text, pdfs, page: await readPdfText(pdfs[0]?.bytes ?? assert.fail()) };
     };
   }
   return { receive, send };

@@ -145,7 +145,11 @@ export function composeLetter(register: Register, outgoing: Outgoing): Text & { 
     link === undefined ? '' : { text: words.link, link },
     closing,
   ]);
-  return { subject, ...body, told };
+  return {
+    subject: cancelled === '' ? subject : words.reissuedSubject({ subject }),
+    ...body,
+    told,
+  };
 }
 
 export function composeNotice(register: Register, notice: Notice): Text {
