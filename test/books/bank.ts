@@ -1,6 +1,7 @@
 // The treasurer's routine with the bank: files go out, statements come in, and what the console
 // could not match is assigned as it really is.
 import assert from 'node:assert/strict';
+import { listBatches } from '../../community/src/bank/batches.js';
 import type { ParamsOf, ResultOf } from '../../community/src/console/routeTable.js';
 import type {
   MockBank,
@@ -139,17 +140,26 @@ async function assign(books: Books, entry: Entry, purpose: Purpose): Promise<voi
     });
 }
 
+/** Of two files with the same sum and day, the one that the console does not know as booked. */
+function findSum({ bank, files, site }: Books, entry: Entry): MockBooking | undefined {
+  const sums = bank.bookings.filter(
+    ({ date, cents, blockId }) => blockId && date === entry.date && cents === entry.cents,
+  );
+  const booked = listBatches(site.register).flatMap(({ id, state }) =>
+    state === 'booked' ? id : [],
+  );
+  return sums.find(({ blockId = '' }) => !booked.includes(files.get(blockId) ?? 0)) ?? sums[0];
+}
+
 export async function assignAll(books: Books, random: Random): Promise<void> {
-  const { site, bank } = books;
+  const { site } = books;
   for (let explained = 0, tries = 0; ; tries++) {
     const [entry] = await site.call('bank_unmatched', {});
     if (entry === undefined) return;
     const text = `${entry.date} ${entry.cents} ${entry.text} (${entry.reason})`;
     assert.ok(tries < 100 && entry.reason !== 'notOnStatement', `the entry ${text} stays listed`);
     const purpose = findPurpose(books, entry);
-    const sum = bank.bookings.find(
-      ({ date, cents, blockId }) => blockId && date === entry.date && cents === entry.cents,
-    );
+    const sum = findSum(books, entry);
     if (books.isRestored && (purpose?.kind === 'order' || entry.reason === 'lost')) {
       const own = { kind: 'member', member: books.byIban.get(entry.iban)?.id ?? 0 } as const;
       const target = entry.suggestions[0]?.target ?? own;

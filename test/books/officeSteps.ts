@@ -4,6 +4,7 @@ import assert from 'node:assert/strict';
 import { dirname, join } from 'node:path';
 import { knownGenesis } from '../../bills/src/statement/known.js';
 import { verifyPdf } from '../../community/src/invoicePdf/redraw.js';
+import { listDocuments } from '../../community/src/invoices/documents.js';
 import { readGenesisFile } from '../../node/src/process/genesisFile.js';
 import { signUp } from '../../community/src/access/operators.js';
 import type { Route } from '../../community/src/console/route.js';
@@ -33,6 +34,34 @@ export function listViews({ model }: Books): RouteName[] {
 async function pickDocument({ site, members }: Books, random: Random) {
   const rows = await site.call('billing_documents', {});
   return random.one(rows.filter(({ member }) => members.some(({ id }) => id === member)))[0];
+}
+
+async function verifyDocument({ site, model }: Books, number: string): Promise<void> {
+  const { bytes } = await site.call('billing_pdf', { number });
+  // The prepaid community has no consensus, and so no certificates.
+  if (!(model instanceof SharingModel)) return;
+  const genesis = readGenesisFile(join(site.register.dir, 'genesis.json'));
+  const checked = await verifyPdf(bytes, knownGenesis(genesis, BigInt(Date.now())));
+  assert.deepEqual(typeof checked === 'string' ? checked : checked.faults, [], number);
+  if (typeof checked === 'string') return;
+  // Each listed fee follows from the published list, however often that has changed.
+  const { lines } = checked.document;
+  const unproved = checked.unchecked.filter(({ reason, values }) =>
+    reason === 'errors.verify.noProof' && checked.document.source === 'fees'
+      ? lines.some(({ basis }) => basis)
+      : reason === 'errors.verify.feeLine' &&
+        lines.some((one) => one.basis && one.text === values.text),
+  );
+  assert.deepEqual(unproved, [], number);
+}
+
+/** Few of the documents that are printed at random have a fee. */
+export async function verifyLastFee(books: Books): Promise<void> {
+  const last = listDocuments(books.site.register).findLast(
+    ({ member, document }) =>
+      document.lines.some(({ basis }) => basis) && books.members.some(({ id }) => id === member),
+  );
+  if (last !== undefined) await verifyDocument(books, last.document.number);
 }
 
 async function findStandingNumber({ site, members }: Books): Promise<string> {
@@ -67,24 +96,7 @@ export const OFFICE_STEPS: Record<string, Step> = {
   },
   async print(books, random) {
     const row = await pickDocument(books, random);
-    if (row === undefined) return;
-    const { site, model } = books;
-    const { bytes } = await site.call('billing_pdf', { number: row.number });
-    // The prepaid community has no consensus, and so no certificates.
-    if (!(model instanceof SharingModel)) return;
-    const genesis = readGenesisFile(join(site.register.dir, 'genesis.json'));
-    const checked = await verifyPdf(bytes, knownGenesis(genesis, BigInt(Date.now())));
-    assert.deepEqual(typeof checked === 'string' ? checked : checked.faults, [], row.number);
-    if (typeof checked === 'string') return;
-    // Each listed fee follows from the published list, however often that has changed.
-    const { lines } = checked.document;
-    const unproved = checked.unchecked.filter(({ reason, values }) =>
-      reason === 'errors.verify.noProof' && checked.document.source === 'fees'
-        ? lines.some(({ basis }) => basis)
-        : reason === 'errors.verify.feeLine' &&
-          lines.some((one) => one.basis && one.text === values.text),
-    );
-    assert.deepEqual(unproved, [], row.number);
+    if (row !== undefined) await verifyDocument(books, row.number);
   },
 };
 

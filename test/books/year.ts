@@ -23,7 +23,7 @@ import { ERASURE_STEPS } from './erasureSteps.js';
 import { IMPORT_STEPS, RARE_IMPORT_STEPS } from './importSteps.js';
 import { formatDay, PrepaidModel, parseDay, SharingModel } from './model.js';
 import { MONEY_STEPS, RARE_MONEY_STEPS } from './moneySteps.js';
-import { OFFICE_STEPS, RARE_STEPS } from './officeSteps.js';
+import { OFFICE_STEPS, RARE_STEPS, verifyLastFee } from './officeSteps.js';
 import { Post } from './post.js';
 import { PREPAID_STEPS, PrepaidBooks, RARE_PREPAID_STEPS } from './prepaid.js';
 import { RestorableSite } from './restorableSite.js';
@@ -233,6 +233,7 @@ async function end(books: Books, random: Random): Promise<void> {
   checkStep(books);
   await checkReports(books);
   await checkAnnualAccounts(books, random);
+  if (!books.post.isSilent) await verifyLastFee(books);
   if ((await books.site.call('retention_get', {})).firstDay) count('years with expired blocks');
   if (!(books instanceof PrepaidBooks)) return;
   await books.checkPoints(random);
