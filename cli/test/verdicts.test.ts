@@ -51,12 +51,12 @@ const MONTHLY_20 = '[[group.fees]]\nname = "Service"\nper = "month"\namount = "2
 const formatTariff = (from: string, buy: string, sell: string): string =>
   `from = ${from}\n[[group]]\nname = "standard"\nbuy = "${buy}"\nsell = "${sell}"\n`;
 
-// The community is set up after its first month, and dates its first tariff back.
+// The community is set up late in its first month, and dates its first tariff back.
 const community = await SharingCommunity.start({
   members: [['1C'], ['2G'], []],
   tariff: formatTariff('2025-01-01', '0.12', '0.12'),
   currency: 'EUR',
-  startMs: BigInt(Date.parse('2025-05-05')),
+  startMs: BigInt(Date.parse('2025-04-28')),
 });
 after(() => community.stop());
 const { register, actor, node } = community;
@@ -116,6 +116,7 @@ function describe(printable: Printable | undefined): string {
   return [decideVerdict(checked), ...findings].join('\n');
 }
 
+moveTo('2025-05-05');
 await saveFee({ amount: '2' });
 const april = await bill('2025-04-01', '2025-04-30');
 const honest = april[0]?.[0] ?? assert.fail();

@@ -27,6 +27,9 @@ import { publishTariff } from '../src/sharing/publishPrices.js';
 import { setUpSharing } from '../src/sharing/setUp.js';
 import { createIban } from './bankAccount.js';
 import { startCommunity } from './billedCommunity.js';
+import { releaseHeld } from '../src/invoices/held.js';
+import { openPlans } from '../src/letters/plans.js';
+import { composeLetter } from '../src/mail/letter.js';
 import { openMailbox } from './mailbox.js';
 import { MockBank } from './mockBank.js';
 import { readAccount, readAnnouncements } from './readLetters.js';
@@ -126,6 +129,22 @@ test('after a reissue the letter names the debit that is on its way, and the ref
     .find(({ iban }) => iban === createIban(ANNA));
   assert.equal(refund?.cents, -320n);
   assert.deepEqual(listSaid(listNoticeRows(register)[0]?.text), ['orderedPayout -320 2025-12-17']);
+});
+
+test('a mail says that the plan has changed if it carries only the older account', async (t) => {
+  const { register, office, setPrice } = await start(t);
+  await setPrice('0.12');
+  await reissueDocuments(office, { run: 1, reason: 'Wrong price' });
+  await sealDocuments(office);
+  releaseHeld(register);
+  const { load } = await openPrinter(office, 1);
+  const [original, cancellation] = listDocuments(register, { member: ANNA });
+  const pages = [await load(original ?? assert.fail()), await load(cancellation ?? assert.fail())];
+  const member = findMember(register, ANNA) ?? assert.fail();
+  const plan = openPlans(register)(ANNA);
+  const { text } = composeLetter(register, { member, pages, plan, link: undefined });
+  assert.match(text, /has changed since the attachment/);
+  assert.deepEqual(listSaid(text), ['debit 480 2025-12-17']);
 });
 
 test('a reissue that stops the waiting file announces the new debit alone', async (t) => {

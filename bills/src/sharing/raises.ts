@@ -4,13 +4,17 @@ import { divHalfAway, sumOf } from '../../../core/src/amount.js';
 import { printFixed, printMinimal } from '../../../core/src/decimal.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { SHARING_PRICE_DECIMALS } from '../../../core/src/sharingTariff.js';
+import { DAY_MS } from '../../../core/src/time.js';
 import { findTariff, type Invoice, type InvoiceLine } from '../../../market/src/sharing/invoice.js';
 import { type Explanation, explain } from '../../../messages/src/explanation.js';
 import type { BilledState } from './bill.js';
 import type { BillBooks, BookDay } from './books.js';
 import { findLocalDay, formatDay } from './calendar.js';
-import { readIndexes, readTariffs } from './leaves.js';
+import { readIndexes, readRun, readTariffs } from './leaves.js';
 import { computeState } from './revision.js';
+
+/** `busbar setup` publishes one price, and the operator then adds VAT, time bands or groups. */
+const SETUP_MS = BigInt(14 * DAY_MS);
 
 type Side = 'charges' | 'credits';
 
@@ -42,15 +46,18 @@ interface Change {
 function listChanges({ bill, leaves, key }: BillBooks, billed: Billed): Change[] {
   const { run, state, billedTariffs = 0 } = billed;
   const tariffs = readTariffs(leaves, { market: key.market, run }, Number(state.tariffs));
+  const { publishedTariffs } = readRun(leaves, { market: key.market, run });
+  const setupEndMs = (tariffs[0]?.publishedMs ?? 0n) + SETUP_MS;
   const changes: Change[] = [];
   for (const day of billed.days) {
     const { day: number, startMs } = day.calendar;
-    // The first version that holds on a day replaces no price, however late it came.
-    const first = tariffs.find(({ fromDay }) => fromDay <= number);
-    if (first === undefined) continue;
+    const isInTime = (one: Tariff): boolean => one.publishedMs + BigInt(bill.aheadMs) <= startMs;
+    // A day that began without a price gets its first one when its run is closed.
+    const hadPrice = tariffs.some((one) => one.fromDay <= number && isInTime(one));
+    const isKnown = (one: Tariff): boolean =>
+      !hadPrice || isInTime(one) || one.publishedMs <= setupEndMs;
     const known = tariffs.filter(
-      (one, i) =>
-        one === first || i < billedTariffs || one.publishedMs + BigInt(bill.aheadMs) <= startMs,
+      (one, i) => i < billedTariffs || (i < publishedTariffs && isKnown(one)),
     );
     const [now, earlier] = [findTariff(tariffs, number), findTariff(known, number)];
     if (now === earlier) continue;

@@ -95,10 +95,14 @@ export interface Outgoing {
   readonly link: string | undefined;
 }
 
-/** The mail repeats the plan of its newest letter, or says that another one applies by now. */
+/** A reissue's letter can span two runs, and then only one of their mails has its account. */
+const showsPlan = ({ letter, document }: Printable): boolean =>
+  letter?.documents[0]?.number === document.number;
+
+/** The mail repeats the newest plan that it carries, or says that another one applies by now. */
 export function composeLetter(register: Register, outgoing: Outgoing): Text & { told: MemberPlan } {
   const { member, pages, plan, link } = outgoing;
-  const { letter, document: newest } = pages.at(-1) as Printable;
+  const { letter, document: newest } = (pages.findLast(showsPlan) ?? pages.at(-1)) as Printable;
   const documents = pages.flatMap((page) =>
     [page, ...(page.enclosed ?? [])].map(({ document }) => document),
   );
