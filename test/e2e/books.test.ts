@@ -39,6 +39,7 @@ const FOUND_AFTER_RESTORES = {
   4272: 'a lost payout is not suggested as the return of a later debit',
   5151: 'the return of a lost debit is not taken for that of a smaller one with a charge',
   5260: 'a correction of three runs rounds each of them',
+  841044: 'a kept file is read although its adopted items are set off',
 };
 test('the years that once failed after a restore agree with the model', () =>
   play('--silent', '--restores', '--by-member', 'off', ...Object.keys(FOUND_AFTER_RESTORES)));
