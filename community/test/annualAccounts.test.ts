@@ -181,6 +181,16 @@ test('treasurer-input-vat: a community deducts VAT only once it charges some', (
   }
 });
 
+test('VAT on an invoice that ends in the next year leaves this year alone', (t) => {
+  const { register, debtor, goTo, bill, report } = openBooks(t, '2026-12-03');
+  bill('2026-11');
+  goTo('2027-01-05');
+  const lines = [createLine({ netCents: 1200n, vatPpm: 200_000n, vatCategory: 'S' })];
+  const days = { from: '2026-11-01', to: '2027-10-31', date: '2027-01-05', dueDate: '2027-01-05' };
+  addDocument(register, debtor, { number: 'R-FEE', cents: 1200n, lines, ...days });
+  assert.equal(report().money.undeductedVatCents, 200n);
+});
+
 test('treasurer-journal: an expense has one row, and an invoice one for each account', (t) => {
   const { register, goTo, bill, assign, exportJournal } = readDecember(t);
   undoEntry(register, assign(-8900n, { kind: 'ignore' }));

@@ -35,6 +35,7 @@ import { openStatements } from '../src/prepaid/proofs.js';
 import { parseAccount } from '../../core/src/ids.js';
 import { printDocument } from '../src/billing/write.js';
 import { readChainFacts } from '../src/bank/prepaid.js';
+import { readIssueHistory } from '../src/bank/topups.js';
 import { recordRestore, selectDocumentRun } from '../src/invoices/runTable.js';
 import { referenceOf } from '../../bills/src/payment/reference.js';
 import { releaseBlocks } from '../src/billing/expiry.js';
@@ -171,6 +172,12 @@ test('a payment whose issue has expired is not issued again without the operator
     listEntries(site.office.register, '1').map(({ state }) => state),
     ['issued'],
   );
+});
+
+test('a search for issues may begin exactly where the blocks have expired', async () => {
+  const actor = await site.office.openCentre();
+  const history = await readIssueHistory(actor, ['2026-04-04'], { allowsExpired: true });
+  assert.equal(history.fromMs, history.toChainTime(Date.parse('2026-04-03')));
 });
 
 test('the audit finds a stored statement that was changed', async () => {

@@ -19,6 +19,7 @@ import { sealDocuments } from '../src/billing/seals.js';
 import { writeTaggedJson } from '../../rpc/src/protocol/taggedJson.js';
 import type { Letter } from '../../bills/src/document/letter.js';
 import { listNoticeRows, sendNotices } from '../src/mail/notices.js';
+import { resendDocument } from '../src/mail/send.js';
 import { readOwnBalance } from '../src/memberPage/balance.js';
 import { writeCommunity } from '../src/register/community.js';
 import { findMember } from '../src/register/members.js';
@@ -145,6 +146,18 @@ test('a mail says that the plan has changed if it carries only the older account
   const { text } = composeLetter(register, { member, pages, plan, link: undefined });
   assert.match(text, /has changed since the attachment/);
   assert.deepEqual(listSaid(text), ['debit 480 2025-12-17']);
+});
+
+test('a letter that is mailed again says that its transfer may have been made', async (t) => {
+  const { register, office, send, receive } = await start(t);
+  assert.deepEqual(listSaid((await (await send(1))(CLARA)).text), ['transfer 400 2025-12-17']);
+  await resendDocument(
+    office,
+    listDocuments(register, { member: CLARA })[0]?.document.number ?? '',
+  );
+  const { text } = (await receive()).get(CLARA) ?? assert.fail();
+  assert.deepEqual(listSaid(text), ['requested 400 2025-12-17']);
+  assert.doesNotMatch(text, /has changed/);
 });
 
 test('a reissue that stops the waiting file announces the new debit alone', async (t) => {

@@ -33,7 +33,11 @@ async function withdraw(books: SharingBooks, delivery: Delivery): Promise<void> 
         places.filter((one) => one.point === point).map(({ day }) => day),
       );
   };
-  const isBlocked = gaps.some((key) => parseKey(key).day <= model.lastDay);
+  const isBlocked = gaps
+    .map(parseKey)
+    .some(
+      ({ point, day }) => day <= model.lastDay && books.joinedAfter.get(point) !== model.lastDay,
+    );
   const { obstacle } = await site.call('data_previewWithdrawal', params);
   assert.equal(obstacle !== undefined, isBlocked, 'billed values need a replacement');
   if (isBlocked) {

@@ -177,8 +177,12 @@ export class Post {
       let plan: string | undefined;
       for (const [i, { bytes }] of pdfs.entries())
         plan = (await this.#readPdf(member, numbers[i] ?? '', bytes)) ?? plan;
-      if (plan !== undefined && !text.includes('has changed since'))
-        assert.deepEqual(readAnnouncements(plan), parts, `the PDF and the mail to ${member}`);
+      if (plan === undefined || text.includes('has changed since')) continue;
+      // A later mail of the same letter calls its transfer an earlier one.
+      const [printed, mailed] = [readAnnouncements(plan), parts].map((all) =>
+        all.map((one) => (one.kind === 'requested' ? { ...one, kind: 'transfer' } : one)),
+      );
+      assert.deepEqual(printed, mailed, `the PDF and the mail to ${member}`);
     }
   }
 

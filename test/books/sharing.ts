@@ -64,6 +64,8 @@ export interface Delivery {
 export class SharingBooks extends Books<SharingModel> {
   /** Oldest first. */
   readonly deliveries: Delivery[] = [];
+  /** The last closed day when a point joined late. Only the next close bills its earlier days. */
+  readonly joinedAfter = new Map<string, number>();
   /** The last day for which the DSO has delivered values. */
   delivered = this.model.lastDay;
   #random = createRandom(0);
@@ -283,6 +285,7 @@ export const SHARING_STEPS: Record<string, Step<SharingBooks>> = {
       await assert.rejects(early, { code: 'CHECK_FAILED' }, 'closed days are checked for gaps');
     }
     await books.deliver([point], listDays(from, books.delivered));
+    books.joinedAfter.set(point, model.lastDay);
   },
   async replaceValues(books, random) {
     const [day, point] = [

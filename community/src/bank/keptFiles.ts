@@ -9,10 +9,9 @@ import { explain } from '../../../messages/src/explanation.js';
 import { creditItem, memberAccount } from '../ledger/accounts.js';
 import { findItem, listOpenLedgerItems } from '../ledger/balances.js';
 import { selectItem } from '../ledger/entries.js';
-import { listLostItems } from '../ledger/lostItems.js';
 import { findToday } from '../register/community.js';
 import type { Register } from '../register/database.js';
-import { findRestoreDay } from '../register/restoreHold.js';
+import { findRestoreDay, isBilledAgain } from '../register/restoreHold.js';
 import { listEntries } from './entries.js';
 import { findBatchById, findItemOfId } from './matchOrders.js';
 import { HAS_ITEM, type OrderPart } from './orderParts.js';
@@ -76,11 +75,10 @@ function placeOrder(register: Register, order: FileOrder) {
   if (member === undefined)
     throw new ExplainedError('NOT_FOUND', explain('errors.bank.memberOfFile', { id, name }));
   const parts = divideOrder(register, order, member);
-  // The money of a run that is not closed again would count as credit, and be paid back. The
-  // items of an adopted run have no numbers, and may be set off against each other.
+  // The money of a run that is not closed again would count as credit, and be paid back.
   const isEarly =
     findItemOfId(register, order) === undefined &&
-    !listLostItems(register, member).some((item) => item.cents === cents) &&
+    !isBilledAgain(register) &&
     parts.some(({ item }) => item === creditItem(member)) &&
     register.get('SELECT 1 FROM documents WHERE day >= ?', findRestoreDay(register) ?? 0) ===
       undefined;

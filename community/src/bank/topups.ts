@@ -35,7 +35,8 @@ export async function readIssueHistory(
   const toChainTime = await createClock(actor);
   const oldestMs = days.reduce((min, day) => Math.min(min, parseDay(day)), Date.now());
   const neededMs = toChainTime(oldestMs - DAY_MS);
-  const isExcused = allowsExpired && neededMs < (await fetchHistory(actor.client)).expiredMs;
+  const { expiredMs } = await fetchHistory(actor.client);
+  const isExcused = allowsExpired && expiredMs > 0n && neededMs <= expiredMs;
   if (days.length > 0 && !isExcused) await requireHistory(actor.client, neededMs);
   const fromMs = await skipExpired(actor.client, toChainTime(oldestMs - SEARCH_MARGIN_MS));
   return { ...(await readAudit(actor.client, fromMs)), toChainTime };

@@ -19,7 +19,11 @@ function selectIsDeducted(register: Register): string {
   const { inputVatFrom } = readCommunity(register);
   const spans = register
     .all<{ firstDay: number; year: string }>(TAXED_YEARS)
-    .map(({ firstDay, year }) => `lastDay BETWEEN ${firstDay} AND ${parseDay(`${year}-12-31`)}`);
+    .map(({ firstDay, year }) => {
+      // An invoice may begin in the year before, whose result must not change.
+      const from = Math.max(firstDay, parseDay(`${year}-01-01`));
+      return `lastDay BETWEEN ${from} AND ${parseDay(`${year}-12-31`)}`;
+    });
   const declared = inputVatFrom ? [`lastDay >= ${parseDay(inputVatFrom)}`] : [];
   return `(${['lastDay IS NULL', ...spans, ...declared].join(' OR ')})`;
 }

@@ -1,7 +1,13 @@
 // The mails that carry a member's documents or a changed payment plan, as text and as HTML.
 import { listProvedDays } from '../../../bills/src/document/chart.js';
 import type { BillingDocument, Printable } from '../../../bills/src/document/model.js';
-import { describePart, describeStatement, type Wording } from '../../../bills/src/document/plan.js';
+import {
+  describePart,
+  describeStatement,
+  type PaymentPlan,
+  type PlanPart,
+  type Wording,
+} from '../../../bills/src/document/plan.js';
 import { dayWritten, spanWritten } from '../../../bills/src/statement/dates.js';
 import { written } from '../../../bills/src/statement/numbers.js';
 import { magnitude, sumOf } from '../../../core/src/amount.js';
@@ -99,6 +105,14 @@ export interface Outgoing {
 const showsPlan = ({ letter, document }: Printable): boolean =>
   letter?.documents[0]?.number === document.number;
 
+/** A transfer that an earlier mail has asked for may have been made since. */
+const repeatParts = (letter: PaymentPlan, plan: PaymentPlan): PlanPart[] =>
+  letter.parts.map((part) =>
+    part.kind === 'transfer' && plan.parts.every(({ kind }) => kind !== 'transfer')
+      ? { ...part, kind: 'requestedTransfer' }
+      : part,
+  );
+
 /** The mail repeats the newest plan that it carries, or says that another one applies by now. */
 export function composeLetter(register: Register, outgoing: Outgoing): Text & { told: MemberPlan } {
   const { member, pages, plan, link } = outgoing;
@@ -115,7 +129,7 @@ export function composeLetter(register: Register, outgoing: Outgoing): Text & { 
     period: spanWritten(language, first.from, first.to),
   });
   const isTrue = letter !== undefined && isStillTrue(letter, plan);
-  const told = isTrue ? { ...plan, parts: letter.parts } : plan;
+  const told = isTrue ? { ...plan, parts: repeatParts(letter, plan) } : plan;
   // A letter counts whole, also where only one of its PDFs is sent again.
   const amounts = pages.flatMap(
     ({ letter: own, document: { number, dueCents } }) =>

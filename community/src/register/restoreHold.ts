@@ -7,6 +7,8 @@ import { defineMeta, type Register } from './database.js';
 const holdSchema = z.object({
   restoreDay: z.number(),
   isHeld: z.boolean(),
+  /** Whether a run that ended before the restore has been closed or adopted since. */
+  isBilledAgain: z.boolean().optional(),
 });
 
 const META = defineMeta('bankHold', holdSchema);
@@ -18,6 +20,9 @@ export const areFilesHeld = (register: Register): boolean =>
 export const findRestoreDay = (register: Register): number | undefined =>
   register.readMeta(META)?.restoreDay;
 
+export const isBilledAgain = (register: Register): boolean =>
+  register.readMeta(META)?.isBilledAgain === true;
+
 /** Inside the transaction of a restore. */
 export function holdFiles(register: Register): void {
   register.writeMeta(META, { restoreDay: findToday(register), isHeld: true });
@@ -27,7 +32,7 @@ export function holdFiles(register: Register): void {
 export function renewHold(register: Register, lastDay: number): void {
   const hold = register.readMeta(META);
   if (hold !== undefined && lastDay < hold.restoreDay)
-    register.writeMeta(META, { ...hold, isHeld: true });
+    register.writeMeta(META, { ...hold, isHeld: true, isBilledAgain: true });
 }
 
 export function liftHold(register: Register): void {
