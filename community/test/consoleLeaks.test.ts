@@ -131,7 +131,8 @@ test('only the listed actions work without the password', () => {
     fees_setMembership fees_withdrawLine
     mail_resend mail_send mail_test members_exportList members_invite
     members_issueLink members_revokeLink members_setSupplier members_withdrawInvitation
-    neighbours_withdraw points_reconcile reminders_pdf reminders_print reminders_send
+    neighbours_withdraw notices_markTold notices_send
+    points_reconcile reminders_pdf reminders_print reminders_send
     reminders_withdraw reports_annual reports_catchUp reports_setSupplier reports_statement
     reports_statements restore_dismiss settings_withdrawInvitations tokens_revoke`;
   const unguarded = ALL.filter(([, route]) => route.describe && !route.needsPassword);

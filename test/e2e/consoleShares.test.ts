@@ -17,6 +17,7 @@ test("the console bills the DSO's shares, or asks", { skip: noBrowser }, async (
   t.after(() => site.stop());
   const list = await site.upload('members.csv', `name,address,point,direction\n${MEMBERS}`);
   await site.call('members_importList', { upload: list, columns: [], mayChangePayment: true });
+  await site.call('settings_save', { isSmallBusiness: true });
   const workbook = createWorkbook({ Energiedaten: formatEdaSheet(YEAR) });
   // The workbook's generation is the same all day and night.
   await site.call('data_import', {
