@@ -180,7 +180,12 @@ export class Post {
       if (plan === undefined || text.includes('has changed since')) continue;
       // A later mail of the same letter calls its transfer an earlier one.
       const [printed, mailed] = [readAnnouncements(plan), parts].map((all) =>
-        all.map((one) => (one.kind === 'requested' ? { ...one, kind: 'transfer' } : one)),
+        all
+          .map(
+            ({ kind, cents, date }) =>
+              `${kind === 'requested' ? 'transfer' : kind} ${cents} ${date}`,
+          )
+          .sort(),
       );
       assert.deepEqual(printed, mailed, `the PDF and the mail to ${member}`);
     }

@@ -210,7 +210,10 @@ async function restore(books: RestoreBooks, random: Random, given?: string): Pro
   );
   // Later copies have blocks that the chain has given up, and would have been restored instead.
   if (losesDisk) site.copies.length = site.copies.indexOf(source) + 1;
-  if (source === undefined || loss.hasRecoveryCopy) assert.deepEqual(site.listReleased(), issued);
+  // A backup with the documents of a later run is kept, where the recovery copy has adopted it.
+  const findLastRun = (all: typeof issued) => Math.max(0, ...all.map(([, { run }]) => run));
+  const takesCopy = loss.hasRecoveryCopy && findLastRun(site.listReleased()) <= findLastRun(issued);
+  if (source === undefined || takesCopy) assert.deepEqual(site.listReleased(), issued);
   [books.pastLines, books.isRestored] = [[], true];
   await site.goToDay(findToday());
   const [first] = await site.call('restore_report', {});
