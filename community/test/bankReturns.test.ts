@@ -271,3 +271,14 @@ test("erasure reaches an unassigned entry from the member's former account", (t)
   eraseMember(register, member, true);
   assert.doesNotMatch(JSON.stringify(register.all('SELECT * FROM bank_entries')), /Joint|AT\d\d/);
 });
+
+test('the return of an unknown debit does not take a set-off for its payment', (t) => {
+  const books = new BankAccount(t);
+  const { register } = books;
+  changeSettings(register, { netsDocuments: true });
+  const { member, number, reference } = books.bill(1, 1230n);
+  addDocument(register, member, { number: '1-0001-C', cents: -140n });
+  assert.deepEqual(books.listOpen(number), [1090n]);
+  const counts = books.read([{ amount: '-15.30', text: reference, returnCode: 'AM04' }]);
+  assert.deepEqual([counts, readBalance(register, 'bankCharges')], [{ unmatched: 1 }, 0n]);
+});

@@ -38,9 +38,13 @@ export type Homes = ReadonlyMap<string, string>;
 
 const leaveUnmatched = (reason: EntryReason): Outcome => ({ state: 'unmatched', reason });
 
-/** Takes back a payment that was made without an order. */
+const SET_OFF = `SELECT sum(cents) AS cents FROM ledger_lines
+  CROSS JOIN ledger_entries ON id = entry WHERE item = ? AND kind = 'offset'`;
+
+/** Takes back a payment that was made without an order. A set-off is no such payment. */
 function matchReversal(register: Register, entry: Entry, item: Item): Outcome {
-  const paidCents = item.cents - readOpenCents(register, item.item);
+  const setOffCents = BigInt(register.get<{ cents?: number }>(SET_OFF, item.item)?.cents ?? 0);
+  const paidCents = item.cents + setOffCents - readOpenCents(register, item.item);
   if (!haveSameSign(-entry.cents, paidCents)) return leaveUnmatched('reversal');
   const cents = isReturnOf(entry.cents, paidCents) && entry.returnCode ? -paidCents : entry.cents;
   if (absCents(cents) > absCents(paidCents)) return leaveUnmatched('amount');
