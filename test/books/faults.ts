@@ -49,6 +49,7 @@ export const FAULTS: Readonly<Record<string, Fault>> = {
   'change-not-told': ['letters/told', /return unannounced.length > 0/, 'return false'],
   'file-takes-one-run': ['bank/sepa', /addressees\?.has\(open.member\) === true/, 'false'],
   'fee-unproved': ['billing/seals', /await publishFees\(office\);/, ''],
+  'raise-called-valid': ['../../bills/src/sharing/raises', /cents <= 0n/, 'true'],
   'skipped-statement': ['bank/agreement', /listGaps\(register, id, chain\)/, '[]'],
   'return-without-id': ['bank/matchOrders', /if \(mandate \+ iban === ''\)/, 'if (true)'],
   'debit-after-return': ['mandates/mandate', /code === '' \? 'active' : 'suspended'/, "'active'"],

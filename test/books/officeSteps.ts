@@ -36,14 +36,15 @@ async function pickDocument({ site, members }: Books, random: Random) {
   return random.one(rows.filter(({ member }) => members.some(({ id }) => id === member)))[0];
 }
 
-async function verifyDocument({ site, model }: Books, number: string): Promise<void> {
+/** Returns the reasons for which it is only partly verified. */
+export async function verifyDocument({ site, model }: Books, number: string): Promise<string[]> {
   const { bytes } = await site.call('billing_pdf', { number });
   // The prepaid community has no consensus, and so no certificates.
-  if (!(model instanceof SharingModel)) return;
+  if (!(model instanceof SharingModel)) return [];
   const genesis = readGenesisFile(join(site.register.dir, 'genesis.json'));
   const checked = await verifyPdf(bytes, knownGenesis(genesis, BigInt(Date.now())));
   assert.deepEqual(typeof checked === 'string' ? checked : checked.faults, [], number);
-  if (typeof checked === 'string') return;
+  if (typeof checked === 'string') return [];
   // Each listed fee follows from the published list, however often that has changed.
   const { lines } = checked.document;
   const unproved = checked.unchecked.filter(({ reason, values }) =>
@@ -53,6 +54,7 @@ async function verifyDocument({ site, model }: Books, number: string): Promise<v
         lines.some((one) => one.basis && one.text === values.text),
   );
   assert.deepEqual(unproved, [], number);
+  return checked.unchecked.map(({ reason }) => reason);
 }
 
 /** Few of the documents that are printed at random have a fee. */

@@ -1,6 +1,7 @@
 // A community that shares its DSO's values, and the facts that are entered late or wrongly.
 import assert from 'node:assert/strict';
 import { createLocalDay } from '../../bills/src/sharing/calendar.js';
+import { listDocuments } from '../../community/src/invoices/documents.js';
 import { HOUR_MS } from '../../core/src/time.js';
 import { createRandom, type Random } from '../../state/test/whole/random.js';
 import { catchUp } from './bank.js';
@@ -17,6 +18,7 @@ import {
   STEP_WH,
   type Tariff,
 } from './model.js';
+import { verifyDocument } from './officeSteps.js';
 import { findToday } from './site.js';
 
 export const HOURS = [12, 13];
@@ -136,9 +138,9 @@ export class SharingBooks extends Books<SharingModel> {
     return point;
   }
 
-  async publishTariff(from: number, random: Random): Promise<void> {
+  async publishTariff(from: number, random: Random, leastCents = 8): Promise<void> {
     const drawGroup = () => ({
-      buy: [8 + random.below(15), 8 + random.below(15)],
+      buy: [leastCents + random.below(15), leastCents + random.below(15)],
       sell: 5 + random.below(8),
       monthlyFee: random.pick([0, 0, 250]),
     });
@@ -208,6 +210,24 @@ export async function erase(books: SharingBooks, random: Random): Promise<void> 
   model.holds = model.holds.filter(({ member }) => member !== payer.id);
   model.erasedHolds.push(...billed);
 }
+
+/** Bills a past day at prices above all others that a year draws. */
+async function raisePrices(books: SharingBooks, random: Random): Promise<void> {
+  const day = books.model.lastDay + 1;
+  await books.prepareClose(day);
+  await books.publishTariff(day, random, 100);
+  await books.close(day, random);
+  await checkCharges(books);
+  const { run = 0 } = (await books.site.call('billing_runs', {})).runs[0] ?? {};
+  const invoices = listDocuments(books.site.register, { run }).filter(({ document }) =>
+    document.lines.some(({ unit, unitPrice }) => unit === 'kWh' && Number(unitPrice) >= 1),
+  );
+  const { number } = random.one(invoices)[0]?.document ?? assert.fail('nobody bought energy');
+  const reasons = await verifyDocument(books, number);
+  assert.ok(reasons.includes('errors.verify.raisedPrice'), `${number} hides a raised price`);
+}
+
+export const LAST_TOUR_STEPS: Record<string, Step<SharingBooks>> = { raisePrices };
 
 export const SHARING_STEPS: Record<string, Step<SharingBooks>> = {
   erase,

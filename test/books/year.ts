@@ -35,7 +35,7 @@ import {
   type RestoreBooks,
   count,
 } from './restoreSteps.js';
-import { RARE_SHARING_STEPS, SHARING_STEPS, SharingBooks } from './sharing.js';
+import { LAST_TOUR_STEPS, RARE_SHARING_STEPS, SHARING_STEPS, SharingBooks } from './sharing.js';
 import { TROUBLE_STEPS } from './troubleSteps.js';
 import { findToday, Site, setClock, startSharing } from './site.js';
 
@@ -159,6 +159,7 @@ export function createPlan(seed: number, { isWhole, isTour }: PlanOptions): Plan
     steps.splice(random.below(steps.length), 0, ['withdrawStatement', random.next()]);
   if (kind === 'sharing') steps.push(['correctErasedDay', random.next()]);
   steps.push(['followChecklist', random.next()]);
+  if (kind === 'sharing' && isTour) steps.push(['raisePrices', random.next()]);
   return { seed, kind, steps };
 }
 
@@ -260,6 +261,7 @@ export async function play(plan: Plan): Promise<Failure | undefined> {
     ...ERASURE_STEPS,
     ...own,
     ...rare,
+    ...LAST_TOUR_STEPS,
   } as Record<string, Step>;
   let played = 0;
   books.post = await Post.open(books);
