@@ -166,6 +166,9 @@ test('a payment whose issue has expired is not issued again without the operator
   assert.equal(await site.call('bank_topups_issue', {}), 0);
   const [{ id, reason, suggestions } = assert.fail()] = await site.call('bank_unmatched', {});
   assert.deepEqual([reason, suggestions.map(({ target }) => target.kind)], ['expired', ['points']]);
+  const target = { kind: 'charges', category: 'insurance' } as const;
+  const assign = async () => site.call('bank_assign', { entries: [id], target });
+  await assert.rejects(assign, /has a category/);
   await site.call('bank_assign', { entries: [id], target: { kind: 'topup', member: ann } });
   await site.call('bank_topups_issue', {});
   assert.deepEqual(

@@ -11,7 +11,7 @@ import { findItem, listOpenLedgerItems } from '../ledger/balances.js';
 import { selectItem } from '../ledger/entries.js';
 import { findToday } from '../register/community.js';
 import type { Register } from '../register/database.js';
-import { findRestoreDay, isBilledAgain } from '../register/restoreHold.js';
+import { hasBilledSinceRestore } from '../register/restoreHold.js';
 import { listEntries } from './entries.js';
 import { findBatchById, findItemOfId } from './matchOrders.js';
 import { HAS_ITEM, type OrderPart } from './orderParts.js';
@@ -78,10 +78,8 @@ function placeOrder(register: Register, order: FileOrder) {
   // The money of a run that is not closed again would count as credit, and be paid back.
   const isEarly =
     findItemOfId(register, order) === undefined &&
-    !isBilledAgain(register) &&
-    parts.some(({ item }) => item === creditItem(member)) &&
-    register.get('SELECT 1 FROM documents WHERE day >= ?', findRestoreDay(register) ?? 0) ===
-      undefined;
+    !hasBilledSinceRestore(register) &&
+    parts.some(({ item }) => item === creditItem(member));
   if (isEarly) throw new ExplainedError('NOT_READY', explain('errors.bank.runOfFile', { id }));
   return { member, parts };
 }

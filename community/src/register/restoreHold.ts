@@ -20,8 +20,11 @@ export const areFilesHeld = (register: Register): boolean =>
 export const findRestoreDay = (register: Register): number | undefined =>
   register.readMeta(META)?.restoreDay;
 
-export const isBilledAgain = (register: Register): boolean =>
-  register.readMeta(META)?.isBilledAgain === true;
+/** An adopted run has no new documents, and a run that ends after the restore renews no hold. */
+export const hasBilledSinceRestore = (register: Register): boolean =>
+  register.readMeta(META)?.isBilledAgain === true ||
+  register.get('SELECT 1 FROM documents WHERE day >= ?', findRestoreDay(register) ?? 0) !==
+    undefined;
 
 /** Inside the transaction of a restore. */
 export function holdFiles(register: Register): void {
