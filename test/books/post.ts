@@ -191,6 +191,14 @@ export class Post {
     }
   }
 
+  /** A letter may be handed over after the bank has booked the very order that it announces. */
+  #dropBooked(member: number): void {
+    const booked = this.#sumOrders([...this.#compared]).filter(({ payer }) => payer.id === member);
+    const isBooked = (part: Announced) =>
+      parseDay(part.date) < findToday() && booked.some((order) => fits(part, order));
+    this.#expected.set(member, this.#expected.get(member)?.filter((part) => !isBooked(part)) ?? []);
+  }
+
   /** Reads what is then marked as handed over. */
   async handOver(numbers: readonly string[]): Promise<void> {
     const { site } = this.#books;
@@ -201,7 +209,9 @@ export class Post {
       if (shownIn !== undefined || this.isSilent) continue;
       const { bytes } = await site.call('billing_pdf', { number });
       const plan = await this.#readPdf(member, number, bytes);
-      if (plan !== undefined) this.#hear(member, `letter ${number}`, plan);
+      if (plan === undefined) continue;
+      this.#hear(member, `letter ${number}`, plan);
+      this.#dropBooked(member);
     }
     if (numbers.length > 0) await site.call('billing_markSent', { numbers: [...numbers] });
   }
