@@ -2,6 +2,7 @@
 // state machine, so that everything after it follows from the wrong value and is signed as usual.
 import { equalBytes } from '../../../core/src/bytes.js';
 import type { AccountId } from '../../../core/src/ids.js';
+import { TERMS } from '../../../state/src/markets/neighbourhood/tables.js';
 import { CONTRACTS as SIGNED } from '../../../state/src/markets/reputation/tables.js';
 import { BALANCES, SETTLEMENTS, TRADES } from '../../../state/src/schema.js';
 import { TOTALS } from '../../../state/src/totals/tables.js';
@@ -46,9 +47,11 @@ export const LIES = {
   /** One unit less for the seller, on each Wh. */
   trade({ world, table, key, value }, { victim }) {
     const isNew =
-      (table === TRADES || table === SIGNED) &&
+      (table === TRADES || table === SIGNED || table === TERMS) &&
       world.get(table as typeof TRADES, key) === undefined;
     if (!isNew || !equalBytes(value.seller, victim)) return;
+    // A neighbourhood market keeps the seller's price apart, and it must not exceed the buyer's.
+    if (table === TERMS) return value.sellPrice > 1n ? { ...value, sellPrice: 1n } : undefined;
     return table === TRADES
       ? value.price > 1n
         ? { ...value, price: 1n }
