@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { test } from 'node:test';
 import { listAuditEntries } from '../../community/src/access/auditLog.js';
 import { locateRegister } from '../../community/src/register/database.js';
+import { listHolders, savePoint } from '../../community/src/register/points.js';
 import { findFirstShareDay } from '../../community/src/register/settings.js';
 import { FolderWatcher } from '../../community/src/importing/watchFolder.js';
 import { withdrawImports } from '../../community/src/sharing/withdrawImports.js';
@@ -71,6 +72,12 @@ test('a closed day is corrected after a withdrawal, but is left with no gap', as
     assert.throws(() => withdrawImports(register, [2]), /run 1 is being closed/);
   });
   assert.throws(() => withdrawImports(register, [1]), /roofG was billed for 2025-05-01/);
+  // No import could fill a day that the point has left, and its correction needs no values.
+  register.rehearse(() => {
+    const [roof] = listHolders(register, 'roofG');
+    savePoint(register, { ...(roof ?? assert.fail()), firstDay: parseDay(next) });
+    assert.deepEqual(withdrawImports(register, [1]).closedDays, [day]);
+  });
   assert.deepEqual(withdrawImports(register, [2]).closedDays, [day]);
   assert.equal((await community.verifyBills()).length, 2);
   const pending = await community.audit();

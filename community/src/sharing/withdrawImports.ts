@@ -5,7 +5,13 @@ import { ExplainedError } from '../../../messages/src/explainedError.js';
 import { type Explanation, explain } from '../../../messages/src/explanation.js';
 import type { Register } from '../register/database.js';
 import { describeImport, type ImportEntry, listSourceDays } from '../importing/importList.js';
-import { listPoints, normalisePoint, type PointName } from '../register/points.js';
+import {
+  coversDay,
+  listHolders,
+  listPoints,
+  normalisePoint,
+  type PointName,
+} from '../register/points.js';
 import { removeValues } from '../importing/removeValues.js';
 import { listSavedProfiles } from '../importing/savedProfiles.js';
 import { type Source, sweepSourceFiles } from '../register/sources.js';
@@ -110,6 +116,12 @@ function listRemains(
   };
 }
 
+/** Such a day needs no values, and takes none. A point that was deleted stays as it was billed. */
+function hasLeft(register: Register, { id, direction, day }: SeriesDay): boolean {
+  const holders = listHolders(register, id).filter((point) => point.direction === direction);
+  return holders.length > 0 && !holders.some((point) => coversDay(point, day));
+}
+
 /** Only reads. Throws NOT_FOUND. */
 export function previewWithdrawal(register: Register, ids: readonly number[]): Withdrawal {
   return register.read(() => {
@@ -144,7 +156,7 @@ export function previewWithdrawal(register: Register, ids: readonly number[]): W
         const billed = findBilled(series);
         if (billed.length > 0) closedDays.add(date);
         // A correction would count the gap as 0, which is a guess.
-        if (gaps.some((slot) => (billed[slot] ?? 0n) > 0n))
+        if (gaps.some((slot) => (billed[slot] ?? 0n) > 0n) && !hasLeft(register, series))
           obstacle ??= explain('errors.meterImport.billedGap', { point: id, day: date });
       }
     }
