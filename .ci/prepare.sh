@@ -38,7 +38,16 @@ install_packages() {
   [ "$(id -u)" = 0 ] && command -v apt-get >/dev/null || return 1
   [ -n "${has_package_lists:-}" ] || apt-get -qq update || return 1
   has_package_lists=yes
-  apt-get -qq install -y --no-install-recommends "$@" >/dev/null
+  DEBIAN_FRONTEND=noninteractive apt-get -qq install -y --no-install-recommends "$@" >/dev/null
+}
+
+# Installs PACKAGE, then stops and disables the SERVICE that Debian starts with it. The tests run
+# their own servers, on loopback.
+install_server() {
+  local package=$1 service=$2
+  install_packages "$package" || return 1
+  service "$service" stop >/dev/null 2>&1 || true
+  update-rc.d "$service" disable >/dev/null 2>&1 || true
 }
 
 install_programs() {
@@ -57,6 +66,11 @@ install_programs() {
   # MQTT is tested with a real broker.
   command -v mosquitto >/dev/null || install_packages mosquitto ||
     declare_missing mosquitto "mosquitto could not be installed: its tests are skipped"
+  # The inbox is tested with real IMAP and FTPS servers.
+  command -v dovecot >/dev/null || install_server dovecot-imapd dovecot ||
+    declare_missing dovecot "dovecot could not be installed: the tests of IMAP are skipped"
+  command -v vsftpd >/dev/null || install_server vsftpd vsftpd ||
+    declare_missing vsftpd "vsftpd could not be installed: the tests of FTPS are skipped"
   # The shipped alert rules are tested in a real Prometheus.
   command -v prometheus >/dev/null || install_packages prometheus ||
     declare_missing prometheus "prometheus could not be installed: its test is skipped"

@@ -26,6 +26,8 @@ const EXPECTED_SKIPS: readonly ExpectedSkip[] = [
   expectWithout('caddy', /^caddy is not installed/),
   expectWithout('nginx', /^nginx is not installed/),
   expectWithout('mosquitto', /^mosquitto is not installed/),
+  expectWithout('dovecot', /^dovecot is not installed/),
+  expectWithout('vsftpd', /^vsftpd is not installed/),
   expectWithout('prometheus', /^prometheus is not installed/),
   expectWithout('hledger', /^hledger is not installed/),
   expectWithout('systemd', /^systemd-analyze is not installed/),
