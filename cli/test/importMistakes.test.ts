@@ -13,7 +13,7 @@ import { addMember, findMember } from '../../community/src/register/members.js';
 import { listSources } from '../../community/src/register/sources.js';
 import { listSavedProfiles } from '../../community/src/importing/savedProfiles.js';
 import { changeSettings } from '../../community/src/register/settingTable.js';
-import { FolderWatcher } from '../../community/src/importing/watchFolder.js';
+import { FolderWatcher } from '../../community/src/inbox/watchFolder.js';
 import { withdrawImports } from '../../community/src/sharing/withdrawImports.js';
 import type { Mapping } from '../../formats/src/portal/mapping.js';
 import { createProfile } from '../../formats/src/portal/profile.js';
@@ -199,7 +199,7 @@ test('--point gives overlapping files to one point only if each is named alone',
   }
   const watcher = new FolderWatcher(folder);
   const poll = () => watcher.poll(register, { point: 'P1' });
-  assert.equal((poll() ?? poll())?.questioned.length, 1);
+  assert.equal(((await poll()) ?? (await poll()))?.questioned.length, 1);
   await json('import', b, '--point', 'P2');
   const { files } = await json('import', folder, '--point', 'P2');
   const isNoted = ({ notes }: { notes: string[] }) => /--point was not applied/.test(notes.join());
@@ -221,7 +221,7 @@ test('a year that is mistyped into the past is questioned', (t) => {
 const EMPTY_FLAT = formatExport('Start;Consumption (kWh)', '0,001');
 
 for (const isAsking of [true, false])
-  test(`equal files for two points are two imports (questions: ${isAsking})`, (t) => {
+  test(`equal files for two points are two imports (questions: ${isAsking})`, async (t) => {
     const points = ['P1', 'P2', 'P3'];
     const { register, write, sumWh, listFaults } = createCommunity(t, { points, isAsking });
     const read = (name: string, point?: string) =>
@@ -237,7 +237,7 @@ for (const isAsking of [true, false])
     read('flat-2.csv', 'P3');
     assert.deepEqual(listSums(), [4, 0, 4], 'the same name corrects the point');
     const watcher = new FolderWatcher(dirname(write('inbox/flat-4.csv', EMPTY_FLAT)));
-    for (let i = 0; i < 2; i++) watcher.poll(register, { point: 'P2' });
+    for (let i = 0; i < 2; i++) await watcher.poll(register, { point: 'P2' });
     assert.deepEqual(listSums(), [4, 4, 4]);
     withdrawImports(register, [second?.source ?? 0]);
     eraseMember(register, findMember(register, 1) ?? assert.fail(), true);

@@ -5,7 +5,7 @@ import { test } from 'node:test';
 import { importData } from '../../community/src/importing/importData.js';
 import { addMember } from '../../community/src/register/members.js';
 import { listSavedProfiles } from '../../community/src/importing/savedProfiles.js';
-import { FolderWatcher } from '../../community/src/importing/watchFolder.js';
+import { FolderWatcher } from '../../community/src/inbox/watchFolder.js';
 import { createCommunity, formatCurve, formatExport, typeLines } from './importCommunity.js';
 import { formatValues, readMetered, searchFiles } from './registerFolder.js';
 
@@ -67,11 +67,11 @@ test('a watched file waits for a profile; deleting that changes no import', asyn
   const { root, register, write, run, json, sumWh, listFaults } = createCommunity(t);
   const waiting = write('in/P2.csv', formatExport('Beginn;Verbrauch', '200'));
   const watcher = new FolderWatcher(join(root, 'in'));
-  const poll = () => watcher.poll(register, {})?.questioned.length;
-  assert.deepEqual([poll(), poll(), poll()], [undefined, 1, undefined]);
+  const poll = async () => (await watcher.poll(register, {}))?.questioned.length;
+  assert.deepEqual([await poll(), await poll(), await poll()], [undefined, 1, undefined]);
   const first = write('P1.csv', formatExport('Beginn;Verbrauch', '250'));
   await json('import', first, '--unit', 'Wh', '--save-profile', 'portal');
-  assert.deepEqual([poll(), poll(), sumWh('P2')], [0, undefined, 800]);
+  assert.deepEqual([await poll(), await poll(), sumWh('P2')], [0, undefined, 800]);
   const toml = write('portal.toml', (await run('import', '--show-profile', 'portal')).out);
   await json('import', '--delete-profile', 'portal');
   assert.deepEqual((await json('import', '--list-profiles')).profiles, []);

@@ -7,7 +7,7 @@ import { listAuditEntries } from '../../community/src/access/auditLog.js';
 import { locateRegister } from '../../community/src/register/database.js';
 import { listHolders, savePoint } from '../../community/src/register/points.js';
 import { findFirstShareDay } from '../../community/src/register/settings.js';
-import { FolderWatcher } from '../../community/src/importing/watchFolder.js';
+import { FolderWatcher } from '../../community/src/inbox/watchFolder.js';
 import { withdrawImports } from '../../community/src/sharing/withdrawImports.js';
 import { parseDay } from '../../bills/src/sharing/calendar.js';
 import { createCommunity, formatCurve } from './importCommunity.js';
@@ -29,7 +29,10 @@ test('a withdrawal is previewed, holds against a folder, and is undone by name',
   assert.equal(listAuditEntries(register)[0]?.details, 'imports 2');
   assert.equal(readdirSync(locateRegister(dir).sources).length, 1);
   const watcher = new FolderWatcher(join(root, 'in'));
-  assert.equal(watcher.poll(register, {}) ?? watcher.poll(register, {})?.values.new, 0);
+  assert.equal(
+    (await watcher.poll(register, {})) ?? (await watcher.poll(register, {}))?.values.new,
+    0,
+  );
   assert.match((await run('import', join(root, 'in'), '--unit', 'kWh')).out, /was withdrawn/);
   assert.deepEqual([sumWh('P1'), listFaults()], [96_000, []]);
   await json('import', wrong);

@@ -10,7 +10,7 @@ import { Calendar, storeLiveValues } from '../../community/src/importing/deliver
 import { importFile } from '../../community/src/importing/importFile.js';
 import { addMember } from '../../community/src/register/members.js';
 import { savePoint } from '../../community/src/register/points.js';
-import { FolderWatcher } from '../../community/src/importing/watchFolder.js';
+import { FolderWatcher } from '../../community/src/inbox/watchFolder.js';
 import { assertProperty } from '../../test/property.js';
 import {
   createRegisterFolder,
@@ -134,17 +134,17 @@ test('the value in force does not depend on the order of arrival', async (t) => 
   await assertProperty(holds, { numRuns: 50 });
 });
 
-test('a watched folder waits for files to be complete, and for their members', (t) => {
+test('a watched folder waits for files to be complete, and for their members', async (t) => {
   const { root, dir, register, member, write } = createCommunity(t);
   const text = formatValues({ AT001: DAY, AT002: DAY });
   const file = write('in/a.csv', text.slice(0, 500));
   write('in/b.csv.part', text);
   const watcher = new FolderWatcher(join(root, 'in'));
-  const poll = () => watcher.poll(register, {})?.values.new;
-  assert.equal(poll(), undefined);
+  const poll = async () => (await watcher.poll(register, {}))?.values.new;
+  assert.equal(await poll(), undefined);
   appendFileSync(file, text.slice(500));
-  assert.deepEqual([poll(), poll(), poll()], [undefined, 96, undefined]);
+  assert.deepEqual([await poll(), await poll(), await poll()], [undefined, 96, undefined]);
   assert.equal(existsSync(locateRegister(dir).sources), false);
   savePoint(register, { id: 'AT002', direction: 'consumption', member });
-  assert.deepEqual([poll(), poll()], [96, undefined]);
+  assert.deepEqual([await poll(), await poll()], [96, undefined]);
 });

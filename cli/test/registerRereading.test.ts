@@ -11,7 +11,7 @@ import { addMember } from '../../community/src/register/members.js';
 import { normalisePoint, savePoint } from '../../community/src/register/points.js';
 import { hasRegister } from '../../community/src/office/openRegister.js';
 import { listSources } from '../../community/src/register/sources.js';
-import { FolderWatcher } from '../../community/src/importing/watchFolder.js';
+import { FolderWatcher } from '../../community/src/inbox/watchFolder.js';
 import { findSourceFault } from '../../community/src/sharing/auditSources.js';
 import { createRegisterFolder, formatValues, readMetered, searchFiles } from './registerFolder.js';
 
@@ -58,7 +58,10 @@ test('a folder does not undo the options with which one of its files was read', 
   await json('import', file, '--unit', 'Wh');
   await json('import', join(root, 'in'));
   const watcher = new FolderWatcher(join(root, 'in'));
-  assert.equal(watcher.poll(register, {}) ?? watcher.poll(register, {})?.files.length, 1);
+  assert.equal(
+    (await watcher.poll(register, {})) ?? (await watcher.poll(register, {}))?.files.length,
+    1,
+  );
   assert.equal(readNoon(), 200_000n);
   await json('import', file);
   assert.equal(readNoon(), 200_000_000n);

@@ -14,7 +14,7 @@ import { messages } from '../../messages/generated/en/errors.js';
 import { type Explanation, formatExplanation } from '../../messages/src/explanation.js';
 import { closeBilling } from '../src/billing/runs.js';
 import { Jobs } from '../src/console/server/jobs.js';
-import { UPKEEP } from '../src/console/server/messages.js';
+import { BACKGROUND } from '../src/console/server/messages.js';
 import { startTestConsole, type TestConsole } from './console.js';
 
 const ODD_NAME = '<b>&"=1+1';
@@ -307,7 +307,7 @@ test('the upkeep stores the days that are missing', async () => {
   await site.useOffice(async ({ register, config }) => {
     register.run('DELETE FROM day_results');
     const jobs = new Jobs({ config, seed: new Uint8Array(32) });
-    const outcome = await jobs.start({ name: UPKEEP, params: {}, operator: '' }).outcome;
+    const outcome = await jobs.start({ name: BACKGROUND, params: 'upkeep', operator: '' }).outcome;
     await jobs.close();
     assert.equal(outcome.kind, 'json', JSON.stringify(outcome));
   });

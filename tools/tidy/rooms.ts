@@ -253,9 +253,14 @@ export const PACKAGES: readonly PackageRule[] = [
     instead: 'import it in node/src/net/libp2p/ and home/src/link/ only, behind what they export',
   },
   {
-    name: /^nodemailer$/,
+    name: /^nodemailer($|\/)/,
     by: /^(home\/src\/alerts|community\/src\/mail)\//,
     instead: 'import it in home/src/alerts and community/src/mail only',
+  },
+  {
+    name: /^(imapflow|basic-ftp)$/,
+    by: /^community\/src\/inbox\//,
+    instead: 'import it in community/src/inbox only',
   },
   {
     name: /^hyparquet-writer$/,

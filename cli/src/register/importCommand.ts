@@ -26,7 +26,7 @@ import { useRegister } from '../../../community/src/office/openRegister.js';
 import { listSavedProfiles } from '../../../community/src/importing/savedProfiles.js';
 import { readProfile } from '../../../formats/src/portal/profile.js';
 import { readSettings } from '../../../community/src/register/settings.js';
-import { FolderWatcher } from '../../../community/src/importing/watchFolder.js';
+import { FolderWatcher } from '../../../community/src/inbox/watchFolder.js';
 import { quoteForShell } from '../../../launcher/src/setup/defaultDir.js';
 import { importAsking, needsMapping } from './importDialog.js';
 import { printTotals } from './importPreview.js';
@@ -104,7 +104,7 @@ function printQuestioned({ name, questions, totals }: QuestionReport, zone: stri
       (options.includes('--yes') ? '--yes' : options[0]),
   );
   // A member of an archive cannot be named.
-  const path = quoteForShell(/^.*?\.zip(?=\/)/i.exec(name)?.[0] ?? name);
+  const path = quoteForShell(/^.*?\.(zip|gz)(?=\/)/i.exec(name)?.[0] ?? name);
   const command = `busbar import ${path} ${[...new Set(choices)].join(' ')}`;
   printLine(`Check the totals, then run for example: ${command}`);
   printLine('Add the options that you gave this time. In a terminal, the command asks.');
@@ -144,14 +144,14 @@ function addProgress(options: ImportOptions): ImportOptions {
 async function watch(register: Register, folder: string, options: ImportCommandOptions) {
   readSettings(register);
   const watcher = new FolderWatcher(folder);
-  watcher.poll(register, options);
+  await watcher.poll(register, options);
   const stop = new AbortController();
   void untilSignal().then(() => stop.abort());
   printDiagnostic(`watching ${folder} every ${options.every} s; stop with Ctrl+C`);
   const { signal } = stop;
   while (await sleep(options.every * 1000, true, { signal }).catch(() => false)) {
     try {
-      const report = watcher.poll(register, addProgress(options));
+      const report = await watcher.poll(register, addProgress(options));
       if (report !== undefined) {
         showReport(register, report, options);
         prepareConsole(register);

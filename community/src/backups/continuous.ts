@@ -92,7 +92,7 @@ function storeFiles(session: Session, earlier: readonly StoredFile[] = []) {
   const check = (): void => checkRegister(session);
   const { files, isLogOnly } = storeDatabase(register, { chunks: saving.chunks, earlier, check });
   // The imported files come second, so that none is missing which the database names.
-  const others = saving.storeFiles([...own, ...listFilesBeside(register)]);
+  const others = saving.storeFiles([...own, ...listFilesBeside(register, options)]);
   return { manifest: { ...others, files: [...others.files, ...files] }, isLogOnly };
 }
 

@@ -5,9 +5,10 @@ import { setTimeout } from 'node:timers/promises';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { DATA } from '../../../node/src/backup/files.js';
 import { findSource, listPointPaths } from '../../../node/src/backup/findSource.js';
-import { findBackupKey } from '../../../node/src/backup/lock.js';
+import { findBackupKey, findClosedLock } from '../../../node/src/backup/lock.js';
 import type { Unlocked } from '../../../node/src/backup/manifest.js';
 import { findNewestErasures, listRelated } from '../../../node/src/backup/related.js';
+import { loadOptions, type NodeOptions } from '../../../node/src/config.js';
 import { makeFolder } from '../../../formats/src/files/write.js';
 import { listHeld, releaseHeld } from '../invoices/held.js';
 import { recordRestore } from '../invoices/runTable.js';
@@ -60,10 +61,11 @@ export async function holdLock<Result>(
   }
 }
 
-/** The register's files other than its database. */
-export function listFilesBeside(register: Register): BackupFile[] {
+/** The register's files other than its database. Its passwords go only into an encrypted backup. */
+export function listFilesBeside(register: Register, { dataDir }: NodeOptions): BackupFile[] {
+  const { erasures, passwords } = locateRegister(register.dir);
   const sources = listKeptHashes(register).map((hash) => locateSource(register, hash));
-  return [locateRegister(register.dir).erasures, ...sources]
+  return [erasures, ...(findClosedLock(dataDir) === undefined ? [] : [passwords]), ...sources]
     .filter((path) => existsSync(path))
     .map((path) => ({ name: relative(register.dir, path), from: { path } }));
 }
@@ -93,7 +95,7 @@ export async function backUpRegister<Result>(
       chmodSync(copy, 0o600);
       const result = await save([
         { name: relative(dir, database), from: { path: copy } },
-        ...listFilesBeside(register),
+        ...listFilesBeside(register, loadOptions(config)),
       ]);
       if (from.releases !== false) releaseHeld(register, held);
       return result;

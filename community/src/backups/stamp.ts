@@ -13,8 +13,9 @@ function stampFile(path: string | undefined): string {
 
 /** `dir` is the folder that has the register. */
 export function computeStamp(config: string, options: NodeOptions, dir: string): string {
-  const { database, log, erasures } = locateRegister(dir);
+  const { database, log, erasures, passwords } = locateRegister(dir);
   const ofNode = locateNodeFiles(config, options).map(([, path]) => path);
-  const paths = [config, database, log, erasures, locateState(options.dataDir, 'key'), ...ofNode];
+  const key = locateState(options.dataDir, 'key');
+  const paths = [config, database, log, erasures, passwords, key, ...ofNode];
   return createHash('sha256').update(paths.map(stampFile).join()).digest('hex');
 }

@@ -20,7 +20,7 @@ export function openNoticeDays(register: Register): (item: OpenItem) => number {
   };
 }
 
-const NEWEST_LETTER = `SELECT day, letter.dueDay, sentMs FROM documents
+const NEWEST_LETTER = `SELECT day, letter.dueDay, mailDay, sentMs FROM documents
   JOIN document_letters AS letter ON document = number WHERE member = ?
     AND number NOT IN (SELECT document FROM document_mails WHERE state = 'needless')
   ORDER BY id DESC LIMIT 1`;
@@ -30,10 +30,11 @@ export function openDebitDays(register: Register): (item: OpenItem) => number {
   const [{ zone }, today] = [readCommunity(register), findToday(register)];
   const findNoticeDay = openNoticeDays(register);
   return (item) => {
-    type Row = { day: number; dueDay: number; sentMs?: number };
+    type Row = { day: number; dueDay: number; mailDay: number; sentMs?: number };
     const letter = register.get<Row>(NEWEST_LETTER, item.member);
     const sentDay = letter?.sentMs === undefined ? today : findLocalDay(zone, letter.sentMs);
-    return Math.max(findNoticeDay(item), letter ? computeNoticeDay(letter, sentDay) : 0);
+    const letterDay = letter ? computeNoticeDay(letter, Math.max(sentDay, letter.mailDay)) : 0;
+    return Math.max(findNoticeDay(item), letterDay);
   };
 }
 

@@ -25,6 +25,7 @@ import { MAX_SHIFT_DAYS } from './repeats.js';
 import { type Audit, type PointChange, submitChanges } from './submitChanges.js';
 import { issueTopups, planTopups } from './topups.js';
 import { type Tally, tally } from './summary.js';
+import { checkStatementsApproved } from './mailedStatements.js';
 import { matchWaitingEntries } from './match.js';
 import { reverseAssignment } from './unpost.js';
 import { fetchFirstWholeDay } from '../register/history.js';
@@ -111,11 +112,12 @@ export async function markIssuedTopups(office: Office) {
   return { actor, plan: { ...plan, found }, openCount: found.length };
 }
 
-/** Returns how many were issued now. */
+/** Returns how many were issued now. Throws NOT_READY while a mailed statement is unapproved. */
 export async function issueDueTopups(office: Office): Promise<number> {
   const due = await markIssuedTopups(office);
   if (due === undefined) return 0;
   const { actor, plan, openCount } = due;
+  checkStatementsApproved(office.register);
   let done = 0;
   await issueTopups({ actor, register: office.register }, plan, ({ entry }) => {
     markIssued(office, entry);

@@ -15,6 +15,7 @@ import { createOrderId, type OrderDetails, saveOrder } from './orders.js';
 import { findEarliestDebitDay, proposePayoutDay } from './fileDates.js';
 import { listBankObstacles } from './doubts.js';
 import { checkNoLostFile } from './lostFiles.js';
+import { checkStatementsApproved } from './mailedStatements.js';
 import { checkObstacles, postSetOffs } from './holds.js';
 import { readAccountHolder } from './accountHolder.js';
 import { transliterateAddress } from '../mandates/address.js';
@@ -198,6 +199,7 @@ function createFile(register: Register, kind: BatchKind, options: FileOptions): 
     const plan = planFile(register, kind, options);
     checkNoLostFile(register);
     checkPlan(plan, kind);
+    if (kind === 'payout') checkStatementsApproved(register);
     checkObstacles(plan.obstacles, options.acceptsObstacles);
     const day = chooseDay(plan, options.date);
     // Banks refuse a message id that they know, and a restored register would repeat a counter.

@@ -168,8 +168,12 @@ export const isProposed = ({ source }: BankExport): boolean =>
   source === 'titles' || source === 'guess';
 
 /** Throws FILE_FORMAT, TOO_LARGE, NOT_FOUND. */
-export function openBankFile(register: Register, { file, mapping }: FileOptions): OpenedFile {
-  const [name, bytes] = [basename(file), readBytes(file, MAX_BANK_STATEMENT_BYTES)];
+export function openBankFile(
+  register: Register,
+  { file, mapping }: FileOptions,
+  bytes: Uint8Array = readBytes(file, MAX_BANK_STATEMENT_BYTES),
+): OpenedFile {
+  const name = basename(file);
   const table = isCamt(name, bytes)
     ? undefined
     : openExport(name, bytes, {

@@ -6,7 +6,7 @@ import { listHeld } from '../invoices/held.js';
 import { type RunSummary, summariseRuns } from '../invoices/overview.js';
 import type { Rehearsal } from '../invoices/rehearsal.js';
 import { findInterruptedRun, listDocumentRuns } from '../invoices/runTable.js';
-import { findPeriodEnd, hasEarlierDays, type SpanWish } from '../invoices/span.js';
+import { findPeriodEnd, hasEarlierDays, type PreviewWish } from '../invoices/span.js';
 import { chooseKind } from '../kinds/choose.js';
 import type { CloseResult, CloseWish, Reader } from '../kinds/kind.js';
 import { findLogo, findToday, readCommunity } from '../register/community.js';
@@ -63,11 +63,11 @@ export async function readBillingStatus(
   });
 }
 
-const rehearse = async (office: Reader, wish: SpanWish): Promise<Rehearsal> =>
+const rehearse = async (office: Reader, wish: PreviewWish): Promise<Rehearsal> =>
   (await chooseKind(office)).rehearse(office, wish);
 
 /** Changes nothing. Throws USAGE, and NOT_FOUND for missing members, values, tariffs or prices. */
-export async function previewBilling(office: Reader, wish: SpanWish): Promise<BillingPreview> {
+export async function previewBilling(office: Reader, wish: PreviewWish): Promise<BillingPreview> {
   const { register } = office;
   const rehearsal = await rehearse(office, wish);
   return presentRehearsal(rehearsal, register, {
@@ -79,7 +79,7 @@ export async function previewBilling(office: Reader, wish: SpanWish): Promise<Bi
 /** A member's document as the run would issue it, without number, reference and proof. */
 export async function previewDocument(
   office: Reader,
-  wish: SpanWish & { readonly member: number; readonly place: number },
+  wish: PreviewWish & { readonly member: number; readonly place: number },
 ): Promise<Printable> {
   const { issued } = await rehearse(office, wish);
   const own = issued

@@ -25,6 +25,12 @@ import { countMembers } from '../register/members.js';
 import { findSettings } from '../register/settings.js';
 import type { Office } from '../register/office.js';
 import { isWaitingForDate } from '../register/trustedDate.js';
+import { listDueFiles } from '../approval/approve.js';
+import { listSilentPoints } from '../inbox/silentPoints.js';
+import { lacksPassword, listSources } from '../inbox/sources.js';
+import { listWaiting } from '../inbox/waiting.js';
+import { showMailSettings } from '../register/mailSettings.js';
+import { type FailingJob, nameSourceJob } from './jobStates.js';
 import { listTroubledTies } from './tieOverview.js';
 import { findExpiryDelay } from './retention.js';
 
@@ -33,10 +39,12 @@ const ATTENTION_KINDS = [
   ...(['halted', 'degraded', 'alarms', 'parked', 'oldBackup', 'returned'] as const),
   ...(['endedMandates', 'notices', 'mails', 'offline'] as const),
   ...(['backupFailing', 'backupDamage'] as const),
+  ...(['mailPassword', 'sourcePasswords', 'jobs', 'bankFiles'] as const),
   ...(['missingStatements', 'bankDifference', 'missingOrders'] as const),
   ...(['suspended', 'unsent', 'retention'] as const),
   ...(['arrears', 'lowBalance', 'points'] as const),
   ...(['ties', 'noDetails', 'noMembers', 'joinRequests', 'votes', 'silent', 'gaps'] as const),
+  ...(['inbox', 'silentPoints'] as const),
   ...(['unmatched', 'toIssue', 'overdue', 'corrections', 'sameDisk'] as const),
 ];
 export type AttentionKind = (typeof ATTENTION_KINDS)[number];
@@ -144,10 +152,33 @@ function inspectRegister(office: Office, unsent: readonly UnsentLetter[]): Findi
   };
 }
 
-export async function listAttention(office: Office): Promise<Attention[]> {
+function inspectAutomation(register: Office['register'], failing: readonly FailingJob[]): Findings {
+  const mail = showMailSettings(register);
+  const locked = listSources(register).filter((source) => lacksPassword(register, source));
+  const isExplained = ({ name }: FailingJob): boolean =>
+    locked.some(({ id }) => nameSourceJob(id) === name);
+  return {
+    mailPassword: mail !== undefined && mail.user !== '' && !mail.hasPassword,
+    sourcePasswords: locked.map(({ label }) => ({ name: label })),
+    jobs: failing.filter((job) => !isExplained(job)).length,
+    bankFiles: listDueFiles(register).length,
+    inbox: listWaiting(register).length,
+    silentPoints: listSilentPoints(register),
+  };
+}
+
+/** `failing` are the background jobs whose last attempt has failed. */
+export async function listAttention(
+  office: Office,
+  failing: readonly FailingJob[] = [],
+): Promise<Attention[]> {
   const unsent = listUnsent(office.register);
   const fault = await findNodeFault(office);
-  const findings = { ...inspectRegister(office, unsent), ...(await inspectChain(office, fault)) };
+  const findings = {
+    ...inspectRegister(office, unsent),
+    ...inspectAutomation(office.register, failing),
+    ...(await inspectChain(office, fault)),
+  };
   return ATTENTION_KINDS.flatMap((kind) => {
     const found = findings[kind] ?? 0;
     const isList = typeof found === 'object';

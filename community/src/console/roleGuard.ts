@@ -8,6 +8,8 @@ const ALWAYS_ALLOWED: ReadonlySet<string> = new Set([
   'backups_create',
   'bank_journal',
   'clock_confirm',
+  'inbox_removeSource',
+  'mail_stop',
   'members_erase',
   'members_export',
   'members_revokeLink',
@@ -23,6 +25,7 @@ const ALWAYS_ALLOWED: ReadonlySet<string> = new Set([
 
 /** These reach members or the bank without a transaction, so no validator could refuse them. */
 const LEAVES_MACHINE: ReadonlySet<string> = new Set([
+  'approval_give',
   'bank_file_create',
   'bank_file_download',
   'billing_close',

@@ -12,12 +12,14 @@ import { clockRoutes } from './routes/clock.js';
 import { dataRoutes } from './routes/data.js';
 import { explorerRoutes } from './routes/explorer.js';
 import { feesRoutes } from './routes/fees.js';
+import { inboxRoutes } from './routes/inbox.js';
 import { ledgerRoutes } from './routes/ledger.js';
 import { mailRoutes } from './routes/mail.js';
 import { mandateRoutes } from './routes/mandates.js';
 import { memberRoutes } from './routes/member.js';
 import { membersRoutes } from './routes/members.js';
 import { metersRoutes } from './routes/meters.js';
+import { monthRoutes } from './routes/month.js';
 import { neighboursRoutes } from './routes/neighbours.js';
 import { overviewRoutes } from './routes/overview.js';
 import { pointsRoutes } from './routes/points.js';
@@ -47,12 +49,14 @@ export const ROUTES = {
   ...dataRoutes,
   ...explorerRoutes,
   ...feesRoutes,
+  ...inboxRoutes,
   ...ledgerRoutes,
   ...mailRoutes,
   ...mandateRoutes,
   ...memberRoutes,
   ...membersRoutes,
   ...metersRoutes,
+  ...monthRoutes,
   ...neighboursRoutes,
   ...overviewRoutes,
   ...pointsRoutes,

@@ -1,5 +1,5 @@
-// Tells what a dropped file looks like, so that a view can point to the one where it belongs.
-// It only advises: no import depends on it.
+// Tells what a file looks like, so that a view can point to the one where it belongs, and the inbox
+// can choose an importer. That importer still decides by itself whether it can read the file.
 import { ProtocolError } from '../../../core/src/errors.js';
 import { MAX_INTERVAL_FILE_BYTES } from '../../../core/src/limits.js';
 import { attempt } from '../../../formats/src/files/fileError.js';
@@ -53,13 +53,18 @@ function recogniseTables(tables: readonly Table[]): FileKind | undefined {
   return hasDays ? 'meters' : undefined;
 }
 
-/** Undefined if the file resembles nothing. Throws NOT_FOUND, TOO_LARGE. */
-export function recogniseFile(path: string): FileKind | undefined {
+/** Undefined if the file resembles nothing. */
+export function recogniseBytes(name: string, bytes: Uint8Array): FileKind | undefined {
   const kind = attempt(() => {
-    const bytes = readBytes(path, MAX_INTERVAL_FILE_BYTES);
-    const text = isZip(bytes) ? undefined : openText(path, bytes);
+    const text = isZip(bytes) ? undefined : openText(name, bytes);
     const marked = MARKS.find(([, mark]) => mark.test(text?.start ?? ''));
-    return marked?.[0] ?? recogniseTables(text?.listTables() ?? listTables(path, bytes));
+    return marked?.[0] ?? recogniseTables(text?.listTables() ?? listTables(name, bytes));
   });
   return kind instanceof ProtocolError ? undefined : kind;
+}
+
+/** Undefined also if the file cannot be read. */
+export function recogniseFile(path: string): FileKind | undefined {
+  const bytes = attempt(() => readBytes(path, MAX_INTERVAL_FILE_BYTES));
+  return bytes instanceof ProtocolError ? undefined : recogniseBytes(path, bytes);
 }

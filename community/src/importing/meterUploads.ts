@@ -1,5 +1,5 @@
 // Imports the meter data that an operator drops on the console, and says what became of each file.
-import { listCauses } from '../../../formats/src/files/fileError.js';
+import { listCauses, omitFileName } from '../../../formats/src/files/fileError.js';
 import { explainFormat } from '../../../formats/src/intervals/formatNames.js';
 import type { Inspection } from '../../../formats/src/intervals/inspect.js';
 import type { Direction } from '../../../market/src/sharing/model.js';
@@ -56,12 +56,7 @@ export interface DroppedFile {
 
 /** The page shows the file's name above the cause. */
 const omitFile = (upload: Upload, explanation: Explanation): Explanation =>
-  hideFolder(
-    upload,
-    explanation.reason === 'errors.files.inFile'
-      ? (explanation.values.why as Explanation)
-      : explanation,
-  );
+  hideFolder(upload, omitFileName(explanation));
 
 function describeUpload(
   { imports, refused, questioned }: ReturnType<typeof importFiles>,
@@ -183,7 +178,7 @@ export function listHeldPoints(register: Register): HeldPoint[] {
 
 /** A name keeps its archive and loses the folders above that. */
 export const omitFolders = (name: string): string =>
-  name.replace(/^.*?[/\\](?=[^/\\]*(\.zip\/|$))/i, '');
+  name.replace(/^.*?[/\\](?=[^/\\]*(\.(zip|gz)\/|$))/i, '');
 
 /** The newest imports before an id. */
 export function listImportPage(register: Register, before: number | undefined) {

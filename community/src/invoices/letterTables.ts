@@ -23,6 +23,10 @@ CREATE TABLE told_plans (
 ) STRICT;
 `;
 
+// The notice of an approved run's debits counts from the day on which its last mail is expected to
+// leave, so that all its letters announce one date.
+const MAIL_DAY = 'ALTER TABLE document_letters ADD mailDay INTEGER NOT NULL DEFAULT 0';
+
 function exportMember(register: Register, { id }: Member): unknown {
   const sql = `SELECT letter.data FROM documents JOIN document_letters AS letter
     ON document = number WHERE member = ? GROUP BY letter.data ORDER BY min(id)`;
@@ -32,7 +36,7 @@ function exportMember(register: Register, { id }: Member): unknown {
 
 export const LETTER_TABLES: RegisterExtension = {
   name: 'letters',
-  migrations: [FIRST_SCHEMA],
+  migrations: [FIRST_SCHEMA, MAIL_DAY],
   exportMember,
 };
 

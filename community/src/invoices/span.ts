@@ -14,6 +14,11 @@ export interface SpanWish {
   readonly from?: string | undefined;
 }
 
+export interface PreviewWish extends SpanWish {
+  /** Counts the index prices that were fetched, and that an approval would publish. */
+  readonly usesFetchedPrices?: boolean | undefined;
+}
+
 function refuse(why: Explanation): never {
   throw new ExplainedError('USAGE', why);
 }

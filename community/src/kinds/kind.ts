@@ -5,7 +5,7 @@ import type { CloseConsent } from '../invoices/closeChecks.js';
 import type { StoredDocument } from '../invoices/documents.js';
 import type { Rehearsal } from '../invoices/rehearsal.js';
 import type { DocumentRun } from '../invoices/runTable.js';
-import type { SpanWish } from '../invoices/span.js';
+import type { PreviewWish, SpanWish } from '../invoices/span.js';
 import type { Coverage, PriceList, SpanEnergy } from '../memberData/model.js';
 import type { Balance, ChainFacts } from '../memberData/prepaid.js';
 import type { SpareHours } from '../memberData/spareHours.js';
@@ -58,7 +58,7 @@ export interface CommunityKind {
   /** The runs that the chain has and a restored register lacks. */
   findRunsOnChain(office: Reader): Promise<RunsOnChain>;
   /** Computes what a close would issue, and changes nothing. */
-  rehearse(office: Reader, wish: SpanWish): Promise<Rehearsal>;
+  rehearse(office: Reader, wish: PreviewWish): Promise<Rehearsal>;
   close(office: Office, wish: CloseWish): Promise<CloseResult>;
   /** The runs whose days an energy document bills. */
   listBilledRuns(register: Register, stored: StoredDocument): number[];

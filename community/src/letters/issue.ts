@@ -6,6 +6,7 @@ import { parseDay } from '../../../bills/src/sharing/calendar.js';
 import { sumCents } from '../../../formats/src/bank/cents.js';
 import { readTaggedJson, writeTaggedJson } from '../../../rpc/src/protocol/taggedJson.js';
 import { listComingItems } from '../bank/openItems.js';
+import { APPROVAL_META } from '../invoices/approvalState.js';
 import { isBlank } from '../invoices/documents.js';
 import { selectMeans } from '../invoices/hindrance.js';
 import { findLastEntry } from '../invoices/letterTables.js';
@@ -71,6 +72,8 @@ export function issueLetters(register: Register): void {
   if (rows.length === 0) return;
   const [lastEntry, { dueDays }] = [findLastEntry(register), readCommunity(register)];
   const encloses = readSetting(register, 'billsByMember');
+  const approval = register.readMeta(APPROVAL_META);
+  const mailDay = approval?.stage === 'closing' ? approval.mailDay : 0;
   const letters = [...groupByMember(rows)].map(([id, own]) => {
     const all = own.map(({ data }) => readTaggedJson(data) as BillingDocument);
     const [member, { currency, date }] = [findMember(register, id), all[0] as BillingDocument];
@@ -79,9 +82,9 @@ export function issueLetters(register: Register): void {
     // The open items take the terms of a cancellation from these rows.
     for (const { number, shownIn } of documents)
       register.run(
-        `INSERT INTO document_letters (document, shownIn, means, dueDay, lastEntry)
-         VALUES (?, ?, ?, ?, ?)`,
-        ...[number, shownIn, means, parseDay(date) + dueDays, lastEntry],
+        `INSERT INTO document_letters (document, shownIn, means, dueDay, lastEntry, mailDay)
+         VALUES (?, ?, ?, ?, ?, ?)`,
+        ...[number, shownIn, means, parseDay(date) + dueDays, lastEntry, mailDay],
       );
     return { id, member, documents };
   });

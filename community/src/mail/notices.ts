@@ -1,11 +1,12 @@
 // Tells members of a payment plan that changed after their last letter (docs/operators/bank.md).
 import { ExplainedError } from '../../../messages/src/explainedError.js';
 import { explain } from '../../../messages/src/explanation.js';
-import { listNotices, recordTold } from '../letters/told.js';
+import type { NewMail } from '../invoices/mailQueue.js';
+import { listNotices, type Notice, recordTold } from '../letters/told.js';
 import type { Register } from '../register/database.js';
 import type { Office } from '../register/office.js';
 import { composeNotice } from './letter.js';
-import { NOTHING_SENT, type SendReport, sendEach } from './send.js';
+import { type PrepareMail, queueAndSend, type SendReport } from './queue.js';
 
 export interface NoticeRow {
   /** The member's `id`. */
@@ -24,20 +25,30 @@ export const listNoticeRows = (register: Register): NoticeRow[] =>
     text: composeNotice(register, notice).text,
   }));
 
-/** A notice stays listed until the server accepts it: a repeat does no harm. Throws NOT_READY. */
-export async function sendNotices(
-  office: Pick<Office, 'register' | 'onProgress'>,
-): Promise<SendReport> {
+/** Prepares queued notices. One that may have left stays listed, for the operator to repeat. */
+export function openNotices(register: Register): PrepareMail {
+  let due: readonly Notice[] | undefined;
+  return async (mail) => {
+    due ??= listNotices(register);
+    const notice = due.find(({ member }) => member.id === mail.member && member.mail !== '');
+    if (notice === undefined) return undefined;
+    const to = { name: notice.member.name, address: notice.member.mail };
+    return {
+      begin: () => ({ to, pdfs: [], ...composeNotice(register, notice) }),
+      end({ state }) {
+        if (state === 'mailed') recordTold(register, mail.member, notice.plan);
+      },
+    };
+  };
+}
+
+/** Throws NOT_READY. */
+export function sendNotices(office: Pick<Office, 'register' | 'onProgress'>): Promise<SendReport> {
   const { register } = office;
-  const due = listNotices(register).filter(({ member }) => member.mail !== '');
-  if (due.length === 0) return NOTHING_SENT;
-  return sendEach(office, due, async (mailer, notice) => {
-    const { id, name, mail } = notice.member;
-    const text = composeNotice(register, notice);
-    const delivery = await mailer.send({ to: { name, address: mail }, pdfs: [], ...text });
-    if (delivery.state === 'mailed') register.transact(() => recordTold(register, id, notice.plan));
-    return delivery;
-  });
+  const mails = listNotices(register).flatMap(({ member: { id, mail } }): NewMail[] =>
+    mail === '' ? [] : [{ kind: 'notice', member: id, item: '', isForced: 0 }],
+  );
+  return queueAndSend(office, mails, openNotices(register));
 }
 
 /** For a member who was told by post or by phone. Throws NOT_FOUND. */

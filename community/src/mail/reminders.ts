@@ -1,5 +1,6 @@
 // Words reminders in each member's language, and mails or prints them (docs/operators/invoices.md).
 import { present } from '../../../core/src/assert.js';
+import { ProtocolError } from '../../../core/src/errors.js';
 import { dayWritten } from '../../../bills/src/statement/dates.js';
 import { sumCents } from '../../../formats/src/bank/cents.js';
 import { mailMessages } from '../../../messages/generated/all/mail.js';
@@ -12,15 +13,16 @@ import {
 import type { PdfFile } from '../billing/write.js';
 import type { ReminderLetter } from '../invoicePdf/reminder.js';
 import { selectLanguage } from '../invoices/issue.js';
+import type { NewMail } from '../invoices/mailQueue.js';
 import type { Reminder } from '../invoices/reminderTable.js';
 import { formatMoney } from '../invoices/words.js';
 import { findLogo, readCommunity } from '../register/community.js';
 import type { Register } from '../register/database.js';
 import { findMember, type Member } from '../register/members.js';
 import type { Office } from '../register/office.js';
-import { type SendReport, sendEach } from './send.js';
+import { type Attempt, type PrepareMail, queueAndSend, type SendReport } from './queue.js';
 import { readMailSettings } from '../register/mailSettings.js';
-import type { Delivery, Mail, Mailer } from './smtp.js';
+import type { Mail } from './smtp.js';
 import { fillMailTexts } from './texts.js';
 
 /** It has today's address and account, also when it is printed again. */
@@ -80,23 +82,43 @@ async function renderLetters(
 }
 
 /** As with an invoice, the attempt is on disk before its mail leaves. */
-async function mailReminder(
+async function prepareReminder(
   register: Register,
-  mailer: Mailer,
   reminder: Reminder,
-): Promise<Delivery | undefined> {
+): Promise<Attempt | undefined> {
   const member = findMember(register, reminder.member);
   if (!member?.mail) return undefined;
   const letter = wordReminder(register, reminder, member);
   const pdfs = [await renderLetters(register, [letter])];
-  const id = recordReminder(register, reminder, 'uncertain');
-  if (id === undefined) return undefined;
   const to = { name: member.name, address: member.mail };
-  const delivery = await mailer.send({ to, pdfs, ...composeMail(letter) });
-  const sql = "UPDATE reminders SET delivery = 'mailed' WHERE id = ?";
-  if (delivery.state === 'mailed') register.transact(() => register.run(sql, id));
-  if (delivery.state === 'failed') withdrawReminder(register, id);
-  return delivery;
+  let id: number | undefined;
+  return {
+    begin() {
+      id = recordReminder(register, reminder, 'uncertain');
+      return id === undefined ? undefined : { to, pdfs, ...composeMail(letter) };
+    },
+    end({ state }) {
+      if (state === 'mailed')
+        register.run("UPDATE reminders SET delivery = 'mailed' WHERE id = ?", id);
+      else if (state !== 'uncertain') withdrawReminder(register, present(id, 'the mail was begun'));
+    },
+  };
+}
+
+/**
+ * Prepares queued reminders as the books stand now. One that the books no longer allow is dropped,
+ * and is listed again once they do.
+ */
+export function openReminders(register: Register): PrepareMail {
+  return async ({ member, isForced }) => {
+    let due: Reminder | undefined;
+    try {
+      [due] = prepareReminders(register, (one) => one.member === member, isForced === 1);
+    } catch (error) {
+      if (!(error instanceof ProtocolError) || error.code === 'STORE_WRITE') throw error;
+    }
+    return due && prepareReminder(register, due);
+  };
 }
 
 interface ReminderOptions {
@@ -118,7 +140,13 @@ export async function sendReminders(
     ({ member, hasMail }) => hasMail && member === (only ?? member),
     acceptsObstacles,
   );
-  return sendEach(office, due, (mailer, reminder) => mailReminder(register, mailer, reminder));
+  const isForced = Number(acceptsObstacles === true);
+  const mails = due.map(
+    ({ member }): NewMail => ({ kind: 'reminder', member, item: '', isForced }),
+  );
+  return queueAndSend(office, mails, ({ member }) =>
+    prepareReminder(register, due.find((one) => one.member === member) as Reminder),
+  );
 }
 
 /** Records reminders that go by post, and returns their ids. Throws NOT_FOUND, NOT_READY. */

@@ -5,34 +5,25 @@ import { explain } from '../../../messages/src/explanation.js';
 import { formatLink, issueLink } from '../access/links.js';
 import type { Office } from '../register/office.js';
 import { listDocuments, type StoredDocument } from '../invoices/documents.js';
-import { listDocumentRows, type MailState } from '../invoices/overview.js';
+import { type DocumentRow, listDocumentRows } from '../invoices/overview.js';
 import { openPrinter, type Printer, selectReleasedRun } from '../billing/printable.js';
 import type { Printable } from '../../../bills/src/document/model.js';
 import { type PdfFile, renderFile, selectDocument, selectOwnPdfs } from '../billing/write.js';
 import { findLastEntry } from '../invoices/letterTables.js';
+import type { NewMail } from '../invoices/mailQueue.js';
 import { type MemberPlan, openPlans } from '../letters/plans.js';
 import { recordLettersTold, recordTold } from '../letters/told.js';
-import { groupByMember } from '../register/byMember.js';
 import { readCommunity } from '../register/community.js';
 import type { Register } from '../register/database.js';
 import { findMember } from '../register/members.js';
 import { composeLetter, composeTest } from './letter.js';
 import { readMailSettings } from '../register/mailSettings.js';
-import { type Delivery, type Mailer, openMailer } from './smtp.js';
+import { type Attempt, type PrepareMail, queueAndSend, type SendReport } from './queue.js';
+import { type Delivery, type Mail, openMailer } from './smtp.js';
 
 type MailOffice = Pick<Office, 'register' | 'client' | 'publicUrl' | 'onProgress'>;
 
-/** It counts mails; a member gets one with all their documents of the run. */
-export interface SendReport extends Readonly<Record<Delivery['state'], number>> {
-  /** Not tried, because the server stopped working. Sending again continues with them. */
-  readonly left: number;
-  /** The server's last complaint; empty if there was none. */
-  readonly error: string;
-}
-
-export const NOTHING_SENT: SendReport = { mailed: 0, failed: 0, uncertain: 0, left: 0, error: '' };
-
-function isLoopback(url: string): boolean {
+export function isLoopback(url: string): boolean {
   return /^((.+\.)?localhost|127(\.\d+){3}|\[::1\])$/.test(new URL(url).hostname);
 }
 
@@ -56,11 +47,8 @@ function recordSent(register: Register, number: string): void {
 
 interface Sending {
   readonly office: MailOffice;
-  readonly mailer: Mailer;
   readonly printer: Printer;
   readonly chainId: string;
-  /** Whether a document is still to be mailed. */
-  isDue(stored: StoredDocument): boolean;
   readPlan(member: number): MemberPlan;
 }
 
@@ -79,8 +67,40 @@ function watchPlans(register: Register): Sending['readPlan'] {
 const rankPage = ({ letter, document }: Printable): number =>
   letter?.documents.findIndex(({ number }) => number === document.number) ?? 0;
 
-/** Undefined if another sending, or an edit, came first. */
-async function mailMember(sending: Sending, documents: readonly StoredDocument[]) {
+const isUnsent = ({ sentMs, mail }: DocumentRow, includesUncertain: boolean): boolean =>
+  sentMs === undefined &&
+  (mail === 'waiting' || mail === 'failed' || (mail === 'uncertain' && includesUncertain));
+
+/** The documents that a queued mail would carry now. */
+function listDue(register: Register, { kind, member, item, isForced }: NewMail): StoredDocument[] {
+  if (kind === 'document')
+    return listDocuments(register, { member }).filter(({ document }) => document.number === item);
+  const filter = { run: Number(item), member };
+  const rows = listDocumentRows(register, filter).filter((row) => isUnsent(row, isForced === 1));
+  const numbers = new Set(rows.map(({ number }) => number));
+  return listDocuments(register, filter).filter(({ document }) => numbers.has(document.number));
+}
+
+const joinNumbers = (documents: readonly StoredDocument[]): string =>
+  JSON.stringify(documents.map(({ document }) => document.number));
+
+/** Returns a function that restores the documents' mail states. */
+function rememberStates(register: Register, documents: readonly StoredDocument[]): () => void {
+  const from = 'FROM document_mails WHERE document IN (SELECT value FROM json_each(?))';
+  const numbers = joinNumbers(documents);
+  const rows = register.all<Record<string, string>>(`SELECT * ${from}`, numbers);
+  return () => {
+    register.run(`DELETE ${from}`, numbers);
+    for (const { document, state, reason } of rows)
+      register.run('INSERT INTO document_mails VALUES (?, ?, ?)', document, state, reason);
+  };
+}
+
+async function prepareLetter(
+  sending: Sending,
+  mail: NewMail,
+  documents: readonly StoredDocument[],
+): Promise<Attempt> {
   const { register, publicUrl } = sending.office;
   const [pages, pdfs] = [[] as Printable[], [] as PdfFile[]];
   for (const stored of selectOwnPdfs(register, documents))
@@ -88,98 +108,83 @@ async function mailMember(sending: Sending, documents: readonly StoredDocument[]
   // A mail program opens the first attachment, so that has the account.
   for (const page of [...pages].sort((a, b) => rankPage(a) - rankPage(b)))
     pdfs.push(await renderFile(page));
-  const claim = register.transact(() => {
-    const member = findMember(register, documents[0]?.member ?? 0);
-    if (!member?.mail || !documents.every(sending.isDue)) return undefined;
+  let [undo, tell] = [(): void => undefined, (): void => undefined];
+  function begin(): Mail | undefined {
+    const member = findMember(register, mail.member);
+    // Another sending, or an edit, may have come first.
+    if (!member?.mail || joinNumbers(listDue(register, mail)) !== joinNumbers(documents))
+      return undefined;
+    undo = rememberStates(register, documents);
     recordMail(register, documents, { state: 'uncertain', reason: '' });
-    return { member, link: isLoopback(publicUrl) ? undefined : issueLink(register, member.id) };
-  });
-  if (claim === undefined) return undefined;
-  const { member, link } = claim;
-  const { told, ...letter } = composeLetter(register, {
-    member,
-    pages,
-    plan: sending.readPlan(member.id),
-    link: link && formatLink(publicUrl, link, sending.chainId),
-  });
-  const to = { name: member.name, address: member.mail };
-  const delivery = await sending.mailer.send({ to, pdfs, ...letter });
-  register.transact(() => {
-    recordMail(register, documents, delivery);
-    if (delivery.state === 'mailed') recordTold(register, member.id, told);
-  });
-  return delivery;
-}
-
-/** `send` resolves with undefined if its mail is no longer due. Throws NOT_READY. */
-export async function sendEach<Item>(
-  { register, onProgress }: Pick<Office, 'register' | 'onProgress'>,
-  items: readonly Item[],
-  send: (mailer: Mailer, item: Item) => Promise<Delivery | undefined>,
-): Promise<SendReport> {
-  const mailer = await openMailer(readMailSettings(register), readCommunity(register));
-  const report = { ...NOTHING_SENT, left: items.length };
-  try {
-    for (const item of items) {
-      const delivery = await send(mailer, item);
-      report.left--;
-      onProgress?.('sending mails', items.length - report.left, items.length);
-      if (delivery === undefined) continue;
-      report[delivery.state]++;
-      report.error = delivery.message || report.error;
-      if (!delivery.canContinue) break;
-    }
-    return report;
-  } finally {
-    mailer.close();
+    const link = isLoopback(publicUrl) ? undefined : issueLink(register, member.id);
+    const { told, ...letter } = composeLetter(register, {
+      member,
+      pages,
+      plan: sending.readPlan(member.id),
+      link: link && formatLink(publicUrl, link, sending.chainId),
+    });
+    tell = () => recordTold(register, member.id, told);
+    return { to: { name: member.name, address: member.mail }, pdfs, ...letter };
   }
+  function end(delivery: Delivery): void {
+    if (delivery.state === 'deferred') undo();
+    else recordMail(register, documents, delivery);
+    if (delivery.state === 'mailed') tell();
+  }
+  return { begin, end };
 }
 
-async function mailDocuments(
-  office: MailOffice,
-  documents: readonly StoredDocument[],
-  { run, isDue }: Pick<Sending, 'isDue'> & { readonly run: number },
-): Promise<SendReport> {
-  readMailSettings(office.register);
-  const byMember = groupByMember(documents);
-  if (byMember.size === 0) return NOTHING_SENT;
-  const printer = await openPrinter(office, run);
-  const { chainId } = await office.client.call('chain_parameters', {});
-  const readPlan = watchPlans(office.register);
-  return sendEach(office, [...byMember.values()], (mailer, own) =>
-    mailMember({ office, mailer, printer, chainId, isDue, readPlan }, own),
+/** Prepares queued letters and single documents. */
+export function openLetters(office: MailOffice): PrepareMail {
+  const [sendings, readPlan] = [new Map<number, Sending>(), watchPlans(office.register)];
+  return async (mail) => {
+    const documents = listDue(office.register, mail);
+    const run = documents[0]?.document.run;
+    if (run === undefined) return undefined;
+    const sending = sendings.get(run) ?? {
+      office,
+      printer: await openPrinter(office, run),
+      chainId: (await office.client.call('chain_parameters', {})).chainId,
+      readPlan,
+    };
+    sendings.set(run, sending);
+    return prepareLetter(sending, mail, documents);
+  };
+}
+
+interface RunOptions {
+  readonly run: number;
+  readonly includesUncertain?: boolean | undefined;
+}
+
+/** One for each member who has a mail address and unsent documents of the run. */
+export function listLetterMails(register: Register, options: RunOptions): NewMail[] {
+  const { run, includesUncertain = false } = options;
+  const members = listDocumentRows(register, { run }).flatMap((row) =>
+    isUnsent(row, includesUncertain) ? row.member : [],
   );
+  const [item, isForced] = [String(run), Number(includesUncertain)];
+  return [...new Set(members)].map((member) => ({ kind: 'letter', member, item, isForced }));
 }
 
 /**
  * Mails what has not left yet, and with `includesUncertain` also what may have. Throws NOT_FOUND,
  * and NOT_READY without a backup or a working server.
  */
-export function sendRun(
-  office: MailOffice,
-  options: { readonly run: number; readonly includesUncertain?: boolean | undefined },
-): Promise<SendReport> {
+export function sendRun(office: MailOffice, options: RunOptions): Promise<SendReport> {
   const { register } = office;
   const { run } = selectReleasedRun(register, options.run);
-  const rows = listDocumentRows(register, { run });
-  const doubtful = rows.filter(({ mail }) => mail === 'uncertain' && options.includesUncertain);
-  const isDue = ({ member, document }: StoredDocument): boolean => {
-    const row = listDocumentRows(register, { run, member }).find(
-      ({ number }) => number === document.number,
-    );
-    const due: MailState[] = ['waiting', 'failed'];
-    if (doubtful.some(({ number }) => number === document.number)) due.push('uncertain');
-    return row !== undefined && row.sentMs === undefined && due.includes(row.mail);
-  };
-  return mailDocuments(office, listDocuments(register, { run }).filter(isDue), { run, isDue });
+  readMailSettings(register);
+  return queueAndSend(office, listLetterMails(register, { ...options, run }), openLetters(office));
 }
 
 /** Mails one document, whatever happened before. Throws NOT_FOUND, NOT_READY. */
 export function resendDocument(office: MailOffice, number: string): Promise<SendReport> {
-  const stored = selectDocument(office.register, number);
-  if (!findMember(office.register, stored.member)?.mail)
+  const { member } = selectDocument(office.register, number);
+  if (!findMember(office.register, member)?.mail)
     throw new ExplainedError('NOT_FOUND', explain('errors.mail.noAddress', { number }));
-  return mailDocuments(office, [stored], { run: stored.document.run, isDue: () => true });
+  const mail = { kind: 'document', member, item: number, isForced: 1 } as const;
+  return queueAndSend(office, [mail], openLetters(office));
 }
 
 /** Records that documents were handed over, or that an uncertain mail did arrive. */

@@ -1,9 +1,14 @@
-// Hands mails to the community's SMTP server, and says whether one that failed may have left.
+// Hands mails to the community's SMTP server over one connection. Of a mail that fails, it says
+// whether it may have left, and whether a later attempt can succeed (RFC 5321, 4.2.1).
+import { Readable } from 'node:stream';
+import type SMTPConnection from 'nodemailer/lib/smtp-connection';
 import { ExplainedError } from '../../../messages/src/explainedError.js';
 import { explain } from '../../../messages/src/explanation.js';
+import type { MailPause } from '../invoices/mailQueue.js';
 import type { Community } from '../register/community.js';
 import type { MailSettings } from '../register/mailSettings.js';
 import { listMailAddresses } from '../register/members.js';
+import { cleanReply } from '../register/passwords.js';
 
 export interface Mail {
   /** `address` may hold several, as a member's `mail` does. The name goes with the first. */
@@ -15,12 +20,15 @@ export interface Mail {
 }
 
 export interface Delivery {
-  /** `mailed` with a reason: the server refused one of several addresses. */
-  readonly state: 'mailed' | 'failed' | 'uncertain';
+  /**
+   * `mailed` with a reason: the server refused one of several addresses. `deferred`: the mail has
+   * not left, and may be tried again as it is.
+   */
+  readonly state: 'mailed' | 'failed' | 'uncertain' | 'deferred';
   /** An SMTP code or an error code. The server's own words may contain an address. */
   readonly reason: string;
-  /** Whether the fault lies with this mail alone, so that others are worth sending. */
-  readonly canContinue: boolean;
+  /** Other mails are worth sending only if this is `recipient`. */
+  readonly cause: MailPause['cause'];
   readonly message: string;
 }
 
@@ -36,63 +44,134 @@ interface SmtpError extends NodeJS.ErrnoException {
   readonly response?: string;
 }
 
+type Refusal = Omit<SmtpError, 'name'>;
+
 const CONNECT_MS = 30_000;
 /** A server may scan a mail for minutes before it accepts it. */
 const ANSWER_MS = 300_000;
-const MAX_MESSAGE_CHARS = 300;
-const CODES_BEFORE_DATA: readonly unknown[] = ['EDNS', 'ETLS', 'EAUTH', 'EENVELOPE'];
+const CLOSING = 421;
+/** Some providers report a sender's quota with a permanent code, as Gmail does with 550 5.4.5. */
+const SENDING_LIMIT =
+  /\b5\.4\.5\b|\b(send(ing)?|rate|daily|hourly) (limit|quota)|too many (messages|e?-?mails)/i;
 
 const toOneLine = (text: string): string => text.replace(/[\p{Cc}\u2028\u2029]+/gu, ' ').trim();
 
-/** Only a refusal, or a fault before the mail was handed over, is certain. */
-function judgeFailure({ code, responseCode, command, syscall, message }: SmtpError): Delivery {
-  const isRefused = (responseCode ?? 0) >= 400;
-  const isCertain = isRefused || syscall === 'connect' || CODES_BEFORE_DATA.includes(code);
+const isTemporary = ({ responseCode = 0, response = '' }: SmtpError): boolean =>
+  (responseCode >= 400 && responseCode < 500) || SENDING_LIMIT.test(response);
+
+/** Once the mail was handed over, only a refusal shows that it has not left. */
+function judgeFailure(error: SmtpError, isHandedOver: boolean): Omit<Delivery, 'message'> {
+  const { code, responseCode, command, response = '' } = error;
+  const reason = String(responseCode ?? code ?? '');
+  if (isHandedOver && (responseCode ?? 0) < 400)
+    return { state: 'uncertain', reason, cause: 'server' };
   const isOfMail = code === 'EMESSAGE' || (code === 'EENVELOPE' && command !== 'MAIL FROM');
-  return {
-    state: isCertain ? 'failed' : 'uncertain',
-    reason: String(responseCode ?? code ?? ''),
-    canContinue: isCertain && isOfMail,
-    message: toOneLine(message).slice(0, MAX_MESSAGE_CHARS),
-  };
+  if (isOfMail && !isTemporary(error)) return { state: 'failed', reason, cause: 'recipient' };
+  if (isOfMail && responseCode !== CLOSING && !SENDING_LIMIT.test(response))
+    return { state: 'deferred', reason, cause: 'recipient' };
+  return { state: 'deferred', reason, cause: isTemporary(error) ? 'limit' : 'server' };
 }
 
 /** A mail that one address has accepted has left, and a second attempt would repeat it there. */
-function judgeSuccess(refusals: readonly SmtpError[] = []): Delivery {
+function judgeSuccess(refusals: readonly Refusal[]): Delivery {
   // Nodemailer refuses a malformed address itself, so that one has no response.
   const complaints = refusals.map((one) => `${one.recipient}: ${one.response ?? one.message}`);
   return {
     state: 'mailed',
     reason: String(refusals[0]?.responseCode ?? refusals[0]?.code ?? ''),
-    canContinue: true,
-    message: toOneLine(complaints.join('; ')).slice(0, MAX_MESSAGE_CHARS),
+    cause: 'recipient',
+    message: cleanReply(complaints.join('; '), ''),
   };
 }
 
-/** Connects and signs in once, so that wrong settings show before any mail. Throws NOT_READY. */
-export async function openMailer(settings: MailSettings, community: Community): Promise<Mailer> {
-  const { createTransport } = await import('nodemailer');
+/** A lost connection is reported as an event, and not to the command that is under way. */
+function runCommand<Result>(
+  connection: SMTPConnection,
+  command: (done: (error?: Error | null, result?: Result) => void) => void,
+): Promise<Result | undefined> {
+  const { promise, resolve, reject } = Promise.withResolvers<Result | undefined>();
+  connection.once('error', reject);
+  command((error, result) => (error ? reject(error) : resolve(result)));
+  return promise.finally(() => connection.off('error', reject));
+}
+
+/** Nodemailer's pool is not used, because it signs in again after every refused address. */
+async function signIn(settings: MailSettings): Promise<SMTPConnection> {
+  const { default: Connection } = await import('nodemailer/lib/smtp-connection');
   const { host, port, security, user, password } = settings;
-  // No pool: it would send a mail again by itself after a lost connection.
-  const transport = createTransport({
+  const connection = new Connection({
     host,
     port,
     secure: security === 'tls',
     requireTLS: security === 'starttls',
     ignoreTLS: security === 'none',
     tls: { rejectUnauthorized: !settings.allowSelfSigned },
-    ...(user !== '' && { auth: { user, pass: password } }),
     connectionTimeout: CONNECT_MS,
     greetingTimeout: CONNECT_MS,
     socketTimeout: ANSWER_MS,
+  });
+  // A connection that fails while it is idle refuses the next command.
+  connection.on('error', () => undefined);
+  try {
+    await runCommand(connection, (done) => connection.connect(done));
+    if (user !== '' && connection.allowsAuth)
+      await runCommand(connection, (done) => connection.login({ user, pass: password }, done));
+    return connection;
+  } catch (error) {
+    connection.close();
+    throw error;
+  }
+}
+
+async function composeMessage(mail: Mail, from: string, community: Community) {
+  const { default: MailComposer } = await import('nodemailer/lib/mail-composer');
+  const { to, subject, text, html, pdfs } = mail;
+  const message = new MailComposer({
+    from: { name: toOneLine(community.name), address: from },
+    to: listMailAddresses({ mail: to.address }).map((address, i) => ({
+      name: i === 0 ? toOneLine(to.name) : '',
+      address,
+    })),
+    ...(community.mail !== '' && { replyTo: { name: '', address: community.mail } }),
+    subject: toOneLine(subject),
+    text,
+    ...(html !== undefined && { html }),
+    headers: { 'Auto-Submitted': 'auto-generated' },
+    attachments: pdfs.map(({ name, bytes }) => ({
+      filename: name,
+      content: Buffer.from(bytes),
+      contentType: 'application/pdf',
+    })),
     disableFileAccess: true,
     disableUrlAccess: true,
+  }).compile();
+  const malformed = message
+    .getRefusedAddresses()
+    .to.map(
+      (recipient): Refusal => ({ recipient, message: 'Invalid recipient', code: 'EENVELOPE' }),
+    );
+  return { envelope: message.getEnvelope(), bytes: await message.build(), malformed };
+}
+
+/**
+ * Connects and signs in, so that wrong settings show before any mail. If the server refuses that
+ * only for now, the mailer defers every mail. Throws NOT_READY.
+ */
+export async function openMailer(settings: MailSettings, community: Community): Promise<Mailer> {
+  const { host, port, user, password } = settings;
+  const describe = (error: SmtpError, isHandedOver = false): Delivery => ({
+    ...judgeFailure(error, isHandedOver),
+    message: cleanReply(error.message, password),
   });
+  if (user !== '' && password === '')
+    throw new ExplainedError('NOT_READY', explain('errors.mail.noPassword', { host }));
+  let connection: SMTPConnection;
   try {
-    await transport.verify();
+    connection = await signIn(settings);
   } catch (error) {
-    transport.close();
-    const { message } = judgeFailure(error as SmtpError);
+    const delivery = describe(error as SmtpError);
+    if (delivery.cause === 'limit') return { send: async () => delivery, close: () => undefined };
+    const { message } = delivery;
     // Nodemailer replaces the code of a TLS error, so only its words identify it.
     const isUntrusted = /certificate/.test(message) && !settings.allowSelfSigned;
     throw new ExplainedError(
@@ -100,29 +179,20 @@ export async function openMailer(settings: MailSettings, community: Community): 
       explain('errors.mail.serverUnusable', { host, port, message, isUntrusted }),
     );
   }
-  async function send({ to, subject, text, html, pdfs }: Mail): Promise<Delivery> {
+  async function send(mail: Mail): Promise<Delivery> {
+    const { envelope, bytes, malformed } = await composeMessage(mail, settings.from, community);
+    const content = Readable.from([bytes], { objectMode: false });
     try {
-      const { rejectedErrors } = await transport.sendMail({
-        from: { name: toOneLine(community.name), address: settings.from },
-        to: listMailAddresses({ mail: to.address }).map((address, i) => ({
-          name: i === 0 ? toOneLine(to.name) : '',
-          address,
-        })),
-        ...(community.mail !== '' && { replyTo: { name: '', address: community.mail } }),
-        subject: toOneLine(subject),
-        text,
-        ...(html !== undefined && { html }),
-        headers: { 'Auto-Submitted': 'auto-generated' },
-        attachments: pdfs.map(({ name, bytes }) => ({
-          filename: name,
-          content: Buffer.from(bytes),
-          contentType: 'application/pdf',
-        })),
-      });
-      return judgeSuccess(rejectedErrors);
+      const sent = await runCommand<{ readonly rejectedErrors?: readonly SmtpError[] | undefined }>(
+        connection,
+        (done) => connection.send(envelope, content, done),
+      );
+      return judgeSuccess([...(sent?.rejectedErrors ?? []), ...malformed]);
     } catch (error) {
-      return judgeFailure(error as SmtpError);
+      const delivery = describe(error as SmtpError, content.readableDidRead);
+      await runCommand(connection, (done) => connection.reset(done)).catch(() => undefined);
+      return delivery;
     }
   }
-  return { send, close: () => transport.close() };
+  return { send, close: () => (connection.destroyed ? undefined : connection.quit()) };
 }

@@ -13,12 +13,14 @@ export interface UnsentLetter {
   readonly name: string;
 }
 
-/** Oldest first. A mail that failed or may have arrived is reported on its own. */
+/** Oldest first. It leaves out mails that are queued, have failed or may have arrived. */
 export const listUnsent = (register: Register): UnsentLetter[] =>
   register.all<UnsentLetter>(
     `SELECT documents.number, run, name FROM documents JOIN members ON members.id = member
      WHERE documents.id IN (SELECT min(id) FROM documents WHERE sentMs IS NULL AND ${IS_RELEASED}
        AND documents.number NOT IN (SELECT document FROM document_mails)
+       AND NOT EXISTS (SELECT 1 FROM mail_queue AS queued WHERE queued.member = documents.member
+         AND kind = 'letter' AND item = CAST(run AS TEXT))
        AND NOT ${IS_NEEDLESS} GROUP BY +run, iif(?, member, id))
      ORDER BY documents.id`,
     Number(readSetting(register, 'billsByMember')),

@@ -13,6 +13,7 @@ import {
   locateBackupErasures,
 } from '../register/erasureList.js';
 import type { Obstacle } from '../register/extension.js';
+import { forgetFiles, hasCopy, locateCopy, sweepCopies } from '../register/inboxTables.js';
 import { REGISTER_BUSY_MS } from '../register/limits.js';
 import { NEEDS_SCRUB_META } from '../register/settings.js';
 import { EXTENSIONS } from './extensions.js';
@@ -94,6 +95,34 @@ function containsAny(path: string, texts: readonly string[]): boolean {
   return false;
 }
 
+/** The texts by which a file mentions the member. */
+function listTraces(register: Register, member: Member): string[] {
+  const isOwn = (id: string): boolean =>
+    register.get(
+      'SELECT 1 FROM points WHERE point = ? AND member != ?',
+      ...[normalisePoint(id), member.id],
+    ) === undefined;
+  const ids = listMemberPoints(register, member.id).map(({ id }) => id);
+  return [member.name, member.iban, ...listMailAddresses(member), ...ids.filter(isOwn)].filter(
+    (text) => text.length >= MIN_SEARCH_CHARS,
+  );
+}
+
+/** The inbox's copies that mention the member are dropped, and never taken in again. */
+function forgetInboxFiles(register: Register, member: Member): void {
+  const texts = listTraces(register, member);
+  // A successor's point is searched too, because its waiting values may be the member's.
+  const ids = listMemberPoints(register, member.id).map(({ id }) => id);
+  const all = [...texts, ...ids.filter((id) => id.length >= MIN_SEARCH_CHARS)];
+  const sql = `SELECT 1 FROM sources WHERE hash = ?2 AND id IN (SELECT source FROM ${OF_MEMBER})`;
+  forgetFiles(register, (file) => {
+    const listed = `${file.name} ${file.sender} ${file.reason}`.toLowerCase();
+    if (all.some((text) => listed.includes(text.toLowerCase()))) return true;
+    if (register.get(sql, member.id, file.hash) !== undefined) return true;
+    return hasCopy(register, file) && containsAny(locateCopy(register, file), all);
+  });
+}
+
 /** Files with the member's values, and those that only mention the member. */
 function findSources(register: Register, member: Member): Source[] {
   const rows = register.all<{ source: number }>(
@@ -101,18 +130,7 @@ function findSources(register: Register, member: Member): Source[] {
     member.id,
   );
   const withValues = new Set(rows.map(({ source }) => source));
-  const isOwn = (id: string): boolean =>
-    register.get(
-      'SELECT 1 FROM points WHERE point = ? AND member != ?',
-      ...[normalisePoint(id), member.id],
-    ) === undefined;
-  const ids = listMemberPoints(register, member.id).map(({ id }) => id);
-  const texts = [
-    member.name,
-    member.iban,
-    ...listMailAddresses(member),
-    ...ids.filter(isOwn),
-  ].filter((text) => text.length >= MIN_SEARCH_CHARS);
+  const texts = listTraces(register, member);
   return listSources(register).filter((source) => {
     if (withValues.has(source.id) || texts.some((text) => source.name.includes(text))) return true;
     const path = locateSource(register, source.hash);
@@ -150,6 +168,7 @@ export function deleteMember(register: Register, member: Member): Erasure {
   const checked = sources.filter(
     (source) => findKeptHash(source) && findSourceFault(register, source) === undefined,
   );
+  forgetInboxFiles(register, member);
   const erasure = deleteRows(register, member, sources);
   for (const { id } of checked) storeExtract(register, id);
   return erasure;
@@ -157,13 +176,14 @@ export function deleteMember(register: Register, member: Member): Erasure {
 
 /** The file, or the archive that held it; empty if it is gone. */
 function findOriginal(name: string): string {
-  const path = /^.*?\.zip(?=\/)/i.exec(name)?.[0] ?? name;
+  const path = /^.*?\.(zip|gz)(?=\/)/i.exec(name)?.[0] ?? name;
   return path !== '' && existsSync(path) ? path : '';
 }
 
 /** Removes deleted data from the disk. False if another process holds on to the log. */
 export function scrubRegister(register: Register): boolean {
   sweepSourceFiles(register);
+  sweepCopies(register);
   rmSync(locateRegister(register.dir).backupCopy, { recursive: true, force: true });
   register.vacuum();
   // The continuous backup empties the log too, once it is long.

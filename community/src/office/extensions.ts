@@ -21,6 +21,10 @@ import { RULE_TABLES } from '../bank/rules.js';
 import { POINT_NAMES } from '../register/pointNames.js';
 import { PROOF_TABLES } from '../invoices/proofTables.js';
 import { LETTER_TABLES } from '../invoices/letterTables.js';
+import { MAIL_QUEUE } from '../invoices/mailQueue.js';
+import { INBOX_TABLES } from '../register/inboxTables.js';
+import { MAIL_PASSWORD } from '../register/mailSettings.js';
+import { FETCHED_PRICES } from '../sharing/fetchedPrices.js';
 
 export const EXTENSIONS: readonly RegisterExtension[] = [
   REGISTER_TABLES,
@@ -44,4 +48,8 @@ export const EXTENSIONS: readonly RegisterExtension[] = [
   PROOF_TABLES,
   LETTER_TABLES,
   RULE_TABLES,
+  MAIL_PASSWORD,
+  MAIL_QUEUE,
+  INBOX_TABLES,
+  FETCHED_PRICES,
 ];

@@ -19,7 +19,13 @@ export interface NodeFile {
   keys?: { grid?: string };
   rpc?: { port?: number };
   homes?: { listen?: string; address?: string };
-  console?: { port?: number; url?: string; backups?: string; continuousBackups?: boolean };
+  console?: {
+    port?: number;
+    url?: string;
+    backups?: string;
+    continuousBackups?: boolean;
+    sources?: { prices?: { preset?: string } };
+  };
 }
 
 /** Returns whether `edit` changed anything; only then is the file rewritten. Throws CONFIG. */

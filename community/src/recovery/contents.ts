@@ -40,7 +40,6 @@ export const LOCAL_TABLES: readonly string[] = [
 ];
 export const SEQUENCES = 'sqlite_sequence';
 const BATCH_ROWS = 256;
-const WITHOUT_MAIL_PASSWORD = "iif(name = 'mail', json_set(value, '$.password', ''), value) || ''";
 
 export const quoteName = (name: string): string => `"${name.replaceAll('"', '""')}"`;
 
@@ -63,10 +62,9 @@ function listColumns(register: Register, table: string): { name: string; isBlob:
 /** Yields the rows as JSON, in batches whose bounds stay when other rows come and go. */
 export function* dumpRows(register: Register, table: string): Generator<string> {
   const columns = listColumns(register, table);
-  const values = columns.map(({ name, isBlob }) => {
-    if (table === 'meta' && name === '"value"') return WITHOUT_MAIL_PASSWORD;
-    return isBlob ? `iif(${name} IS NULL, NULL, hex(${name}))` : name;
-  });
+  const values = columns.map(({ name, isBlob }) =>
+    isBlob ? `iif(${name} IS NULL, NULL, hex(${name}))` : name,
+  );
   const from = `FROM ${quoteName(table)}`;
   const select = `SELECT json_group_array(json_array(${values.join()})) AS json ${from}`;
   const read = (sql: string, ...bounds: bigint[]): string =>

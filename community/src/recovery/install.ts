@@ -9,7 +9,6 @@ import type { RecoveryKeys } from '../../../node/src/registerCopy/sealing.js';
 import { readBoundedFile } from '../../../platform/src/textFile.js';
 import { clearCalls } from '../access/apiCalls.js';
 import { recordRestore } from '../invoices/runTable.js';
-import { MAIL_META } from '../register/mailSettings.js';
 import { applyErasures } from '../office/erase.js';
 import { migrate, useRegister } from '../office/openRegister.js';
 import { locateRegister, type Register } from '../register/database.js';
@@ -51,7 +50,6 @@ function readContent({ folder, keys }: FetchedCopy, pieces: readonly string[]): 
  */
 function replaceRows(register: Register, { schema, rows }: CopyIndex, fetched: FetchedCopy): void {
   const own = LOCAL_TABLES.map((table) => ({ table, batches: [...dumpRows(register, table)] }));
-  const ownMail = register.readMeta(MAIL_META);
   for (const { type, name } of readSchema(register))
     register.exec(`DROP ${type} IF EXISTS ${quoteName(name)}`);
   for (const { type, sql } of schema) if (type === 'table') register.exec(sql);
@@ -63,9 +61,6 @@ function replaceRows(register: Register, { schema, rows }: CopyIndex, fetched: F
   migrate(register);
   for (const { table, batches } of own)
     for (const json of batches) insertRows(register, table, json);
-  const mail = register.readMeta(MAIL_META);
-  if (mail !== undefined && mail.host === ownMail?.host && mail.user === ownMail.user)
-    register.writeMeta(MAIL_META, { ...mail, password: ownMail.password });
 }
 
 function listErasedMarks(register: Register, prefixes: readonly string[]): string[] {
@@ -76,7 +71,7 @@ function listErasedMarks(register: Register, prefixes: readonly string[]): strin
     .filter((mark) => erased.has(mark.slice(0, 2 * ERASURE_PREFIX_BYTES)));
 }
 
-/** Creates the register if there is none. Its operators and its mail password stay. */
+/** Creates the register if there is none. Its operators and its passwords stay. */
 export async function installCopy(dir: string, fetched: FetchedCopy): Promise<void> {
   const index = JSON.parse(readContent(fetched, fetched.copy.summary.index).toString());
   const { sources, erasures } = index as CopyIndex;

@@ -37,6 +37,9 @@ export const locateRegister = (dir: string) => ({
   sources: join(dir, 'register', 'sources'),
   uploads: join(dir, 'register', 'uploads'),
   erasures: join(dir, 'register', 'erasures.txt'),
+  passwords: join(dir, 'register', 'passwords.json'),
+  inbox: join(dir, 'register', 'inbox'),
+  jobs: join(dir, 'register', 'jobs.json'),
   backupCopy: join(dir, 'register', 'backup.part'),
 });
 

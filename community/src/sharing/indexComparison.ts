@@ -17,7 +17,7 @@ import { readChainBooks } from './chainRuns.js';
 import { listRuns } from './frozen.js';
 import { formatPrice, questionIndexLevel } from './priceDoubts.js';
 
-const listSlots = (parts: readonly IndexPart[]): Slot[] =>
+export const listSlots = (parts: readonly IndexPart[]): Slot[] =>
   parts.flatMap(({ startMs, intervalMs, prices }) =>
     prices.map((price, i) => ({
       startMs: startMs + i * intervalMs,
@@ -148,7 +148,7 @@ export interface PriceSummary {
   readonly highest: bigint;
 }
 
-function summarise(slots: readonly Slot[]): PriceSummary | undefined {
+export function summarisePrices(slots: readonly Slot[]): PriceSummary | undefined {
   const [first, last] = [slots[0], slots.at(-1)];
   if (first === undefined || last === undefined) return undefined;
   let [lowest, highest, weighted, totalMs] = [first.price, first.price, 0n, 0n];
@@ -174,7 +174,7 @@ function createCurve(slots: readonly Slot[], { fromMs, untilMs }: PriceSummary):
     groups[step].push(slot);
   }
   return groups
-    .flatMap((group) => summarise(group) ?? [])
+    .flatMap((group) => summarisePrices(group) ?? [])
     .map((one) => ({ startMs: one.fromMs, endMs: one.untilMs, price: one.mean }));
 }
 
@@ -194,12 +194,12 @@ function questionJump(now: PriceSummary, before: PriceSummary, currency: string)
 export function previewIndex(books: Books, series: PriceSeries, comparison: IndexComparison) {
   const { currency, zone } = books.settings;
   const { given, published, fresh, correctable, final, advice } = comparison;
-  const file = summarise(given) as PriceSummary;
+  const file = summarisePrices(given) as PriceSummary;
   const overlapping = published.filter(
     ({ startMs, endMs }) => startMs < file.untilMs && endMs > file.fromMs,
   );
   const recentMs = (published.at(-1)?.endMs ?? 0) - COMPARED_MS;
-  const compared = summarise(
+  const compared = summarisePrices(
     overlapping.length > 0 ? overlapping : published.filter(({ endMs }) => endMs > recentMs),
   );
   const implausible = questionIndexLevel(file, currency);

@@ -2,7 +2,7 @@
 import { findLocalDay, parseDay } from '../../../bills/src/sharing/calendar.js';
 import { bytesOf } from '../../../operator/src/signing/submit.js';
 import type { BillingFinding, Rehearsal } from '../invoices/rehearsal.js';
-import { parseLastDay, type SpanWish } from '../invoices/span.js';
+import { type PreviewWish, parseLastDay } from '../invoices/span.js';
 import type { Register } from '../register/database.js';
 import { listMembers } from '../register/members.js';
 import { coversDay, listHolders } from '../register/points.js';
@@ -12,6 +12,7 @@ import { type Books, fetchPrices } from './books.js';
 import { selectFirstDay } from './close.js';
 import type { Finding, OnProgress } from './days.js';
 import { freezeWithDocuments } from './documents.js';
+import { listUnpublished } from './fetchedPrices.js';
 import type { RunPlan } from './freeze.js';
 import { listRuns } from './frozen.js';
 import { listUnexplainedSeals } from './lostSeals.js';
@@ -49,12 +50,15 @@ function groupFindings(register: Register, findings: readonly Finding[]): Billin
 /** Throws NOT_FOUND for missing members, values, tariffs or prices, and USAGE. */
 export async function rehearseRun(
   books: Books,
-  wish: SpanWish & { readonly onProgress?: OnProgress | undefined },
+  wish: PreviewWish & { readonly onProgress?: OnProgress | undefined },
 ): Promise<Rehearsal> {
   const { register, client, settings } = books;
   const askedDay = parseLastDay(wish);
   const chainId = bytesOf((await client.call('chain_parameters', {})).chainId);
-  const prices = await addSupplierIndexes(books, await fetchPrices(books));
+  const published = await addSupplierIndexes(books, await fetchPrices(books));
+  const fetched = wish.usesFetchedPrices ? await listUnpublished(books, askedDay) : [];
+  const indexes = [...published.indexes, ...fetched].sort((a, b) => a.startMs - b.startMs);
+  const prices = fetched.length > 0 ? { ...published, indexes } : published;
   const today = findLocalDay(settings.zone, register.now());
   const isOver = askedDay < today;
   const defers = (await listUnexplainedSeals(books)).length > 0;

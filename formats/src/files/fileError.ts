@@ -35,3 +35,9 @@ export const listCauses = (explanation: Explanation): Explanation[] => [
     typeof value === 'object' ? [value].flat().flatMap(listCauses) : [],
   ),
 ];
+
+/** The cause alone, for a page that shows the file's name beside it. */
+export const omitFileName = (explanation: Explanation): Explanation =>
+  explanation.reason === 'errors.files.inFile'
+    ? (explanation.values.why as Explanation)
+    : explanation;

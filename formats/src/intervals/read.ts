@@ -1,7 +1,8 @@
-// The one reader of interval data (docs/reference/sources.md): walks files, folders and ZIP
-// files, and yields the series of each file in turn.
+// The one reader of interval data (docs/reference/sources.md): walks files, folders, ZIP and
+// gzip files, and yields the series of each file in turn.
 import { readdirSync, realpathSync, type Stats, statSync } from 'node:fs';
 import { basename, join } from 'node:path';
+import { gunzipSync } from 'node:zlib';
 import { ProtocolError } from '../../../core/src/errors.js';
 import {
   MAX_ARCHIVE_DEPTH,
@@ -22,7 +23,13 @@ import { createFileError, explainInFile } from '../files/fileError.js';
 export interface ReadOptions extends DataOptions {
   /** Called for each file that cannot be read, in place of throwing its error. */
   readonly onSkipped?: (name: string, error: ProtocolError) => void;
+  /** Of an archive and those inside it, in place of the usual ones. */
+  readonly limits?: ArchiveLimits | undefined;
 }
+
+export type ArchiveLimits = Readonly<Budget>;
+
+const USUAL_LIMITS: ArchiveLimits = { entries: MAX_INTERVAL_FILES, bytes: MAX_INFLATED_BYTES };
 
 /** A file that has been found, but not yet loaded. */
 interface Source {
@@ -81,6 +88,10 @@ export function* listDataFiles(
   }
 }
 
+/** The same for a file in memory. */
+export const unpackFile = ({ name, bytes }: DataFile, options: ReadOptions): Iterable<DataFile> =>
+  readSource({ name, load: () => bytes }, options, 0, { entries: 0, bytes: 0 });
+
 function listSources(path: string, sources: Source[], visited: Set<string>): void {
   const addFailure = (code: 'NOT_FOUND' | 'FILE_FORMAT' | 'TOO_LARGE', why: Explanation): void => {
     sources.push({ name: path, load: () => refuse(code, path, why) });
@@ -126,10 +137,12 @@ function* readSource(
   let members: readonly Source[] = [];
   try {
     const bytes = load();
-    if (isZip(bytes) && !isWorkbook(name, bytes)) {
+    const isPacked = isGzip(bytes);
+    if (isPacked || (isZip(bytes) && !isWorkbook(name, bytes))) {
       if (depth === MAX_ARCHIVE_DEPTH)
         refuse('TOO_LARGE', name, explain('errors.intervals.archiveTooDeep', { depth }));
-      members = listMembers(name, bytes, budget);
+      const list = isPacked ? listGzipMember : listMembers;
+      members = list({ name, bytes }, budget, options.limits ?? USUAL_LIMITS);
     } else file = { name, bytes };
   } catch (error) {
     skip(name, error, options);
@@ -138,7 +151,36 @@ function* readSource(
   for (const member of members) yield* readSource(member, options, depth + 1, budget);
 }
 
-function listMembers(archive: string, bytes: Uint8Array, budget: Budget): Source[] {
+const isGzip = (bytes: Uint8Array): boolean => bytes[0] === 0x1f && bytes[1] === 0x8b;
+
+/** A gzip file is an archive of one file, which has its name without the ending. */
+function listGzipMember(
+  { name, bytes }: DataFile,
+  budget: Budget,
+  limits: ArchiveLimits,
+): Source[] {
+  const maxOutputLength = Math.max(
+    1,
+    Math.min(MAX_INTERVAL_FILE_BYTES, limits.bytes - budget.bytes),
+  );
+  try {
+    const unpacked = gunzipSync(bytes, { maxOutputLength });
+    budget.bytes += unpacked.length;
+    return [{ name: `${name}/${basename(name).replace(/\.gz$/i, '')}`, load: () => unpacked }];
+  } catch (error) {
+    if ((error as NodeJS.ErrnoException).code !== 'ERR_BUFFER_TOO_LARGE')
+      refuse('FILE_FORMAT', name, explain('errors.intervals.gzipDamaged'));
+    budget.bytes += maxOutputLength;
+    const why = explain('errors.intervals.archiveTooLarge', { maxBytes: limits.bytes });
+    return refuse('TOO_LARGE', name, maxOutputLength < MAX_INTERVAL_FILE_BYTES ? why : TOO_LONG);
+  }
+}
+
+function listMembers(
+  { name: archive, bytes }: DataFile,
+  budget: Budget,
+  limits: ArchiveLimits,
+): Source[] {
   const entries = listZipEntries(archive, bytes).filter(
     ({ name }) => !SYSTEM_FILE.test(basename(name)),
   );
@@ -148,14 +190,10 @@ function listMembers(archive: string, bytes: Uint8Array, budget: Budget): Source
     refuse('FILE_FORMAT', archive, explain('errors.intervals.otherOfficeFile'));
   budget.entries += entries.length;
   budget.bytes += entries.reduce((sum, { size }) => sum + size, 0);
-  if (budget.entries > MAX_INTERVAL_FILES)
-    refuse(
-      'TOO_LARGE',
-      archive,
-      explain('errors.intervals.tooManyFiles', { max: MAX_INTERVAL_FILES }),
-    );
-  if (budget.bytes > MAX_INFLATED_BYTES) {
-    const why = explain('errors.intervals.archiveTooLarge', { maxBytes: MAX_INFLATED_BYTES });
+  if (budget.entries > limits.entries)
+    refuse('TOO_LARGE', archive, explain('errors.intervals.tooManyFiles', { max: limits.entries }));
+  if (budget.bytes > limits.bytes) {
+    const why = explain('errors.intervals.archiveTooLarge', { maxBytes: limits.bytes });
     refuse('TOO_LARGE', archive, why);
   }
   return entries

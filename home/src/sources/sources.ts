@@ -44,12 +44,19 @@ function readKey(dir: string, keyFile: string | undefined): string {
   throw new ProtocolError('NOT_FOUND', `${path} should hold the source's key`);
 }
 
-async function fetchSeries(source: Source, dir: string, nowMs: number): Promise<Series> {
-  const hourMs = nowMs - (nowMs % HOUR_MS);
+/** Of its errors, only a ProtocolError is sure not to quote the source's key. */
+export async function requestSeries(
+  source: Source,
+  {
+    dir,
+    startMs,
+    endMs,
+  }: { readonly dir: string; readonly startMs: number; readonly endMs: number },
+): Promise<Series> {
   const key = readKey(dir, source.keyFile);
   const url = source.url
-    .replaceAll('{startMs}', String(hourMs - source.backMs))
-    .replaceAll('{endMs}', String(hourMs + AHEAD_MS))
+    .replaceAll('{startMs}', String(startMs))
+    .replaceAll('{endMs}', String(endMs))
     .replaceAll('{key}', key);
   const client = new JsonClient({ certificateFile: source.certificateFile }, dir, [url]);
   const json = await client.get(url).catch((error: unknown) => {
@@ -57,7 +64,13 @@ async function fetchSeries(source: Source, dir: string, nowMs: number): Promise<
     if (key === '' || !(error instanceof ProtocolError)) throw error;
     throw new ProtocolError(error.code, error.message.replaceAll(key, '{key}'));
   });
-  const series = readSeries(json, source);
+  return readSeries(json, source);
+}
+
+async function fetchSeries(source: Source, dir: string, nowMs: number): Promise<Series> {
+  const hourMs = nowMs - (nowMs % HOUR_MS);
+  const [startMs, endMs] = [hourMs - source.backMs, hourMs + AHEAD_MS];
+  const series = await requestSeries(source, { dir, startMs, endMs });
   if (series.some(({ endMs }) => endMs > nowMs)) return series;
   throw new ProtocolError('NOT_FOUND', 'the response has no value for the coming hours');
 }

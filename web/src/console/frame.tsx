@@ -19,6 +19,7 @@ const VIEWS: Readonly<Record<ViewName, () => Promise<ComponentType>>> = {
   accounts: async () => (await import('./views/energy/accounts.js')).AccountsView,
   members: async () => (await import('./views/members/members.js')).MembersView,
   data: async () => (await import('./views/data/data.js')).MeterDataView,
+  inbox: async () => (await import('./views/inbox/inbox.js')).InboxView,
   tariffs: async () => (await import('./views/tariffs/tariffs.js')).TariffsView,
   billing: async () => (await import('./views/billing/billing.js')).BillingView,
   bank: async () => (await import('./views/bank/bank.js')).BankView,

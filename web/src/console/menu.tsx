@@ -11,7 +11,7 @@ import { session } from './kit/session.js';
 const JOBS = [
   { Icon: House, tabs: ['overview', 'energy', 'accounts'] },
   { Icon: UsersRound, tabs: ['members'] },
-  { Icon: CalendarDays, tabs: ['data'] },
+  { Icon: CalendarDays, tabs: ['data', 'inbox'] },
   { Icon: Tag, tabs: ['tariffs'] },
   { Icon: ReceiptText, tabs: ['billing'] },
   { Icon: Landmark, tabs: ['bank', 'points', 'ties'] },

@@ -35,6 +35,16 @@ const span = {
   from: day.optional().describe('Lets the first run begin later than the first values.'),
 };
 
+export const closeOptions = {
+  date: day.optional().describe('The date of the documents. Default: today.'),
+  allowGaps: z.boolean().optional().describe('Closes despite the obstacle `gap`: missing values.'),
+  allowProvisional: z.boolean().optional().describe('Closes despite the obstacle `provisional`.'),
+  allowDifferences: z
+    .boolean()
+    .optional()
+    .describe("Closes although shares differ from the DSO's."),
+};
+
 export const billingRoutes = {
   billing_runs: defineQuery({
     summary: 'Lists the billing runs, and names the period that is billed next.',
@@ -67,7 +77,9 @@ export const billingRoutes = {
     isLong: true,
     describe: ({ member }) => `member ${member}`,
     async run(office, params) {
-      const { name, bytes } = await renderFile(await previewDocument(office, params));
+      const { name, bytes } = await renderFile(
+        await previewDocument(office, { ...params, usesFetchedPrices: true }),
+      );
       return new Download(name, PDF, bytes);
     },
   }),
@@ -77,19 +89,7 @@ export const billingRoutes = {
     isStable: true,
     params: z.strictObject({
       ...span,
-      date: day.optional().describe('The date of the documents. Default: today.'),
-      allowGaps: z
-        .boolean()
-        .optional()
-        .describe('Closes despite the obstacle `gap`: missing values.'),
-      allowProvisional: z
-        .boolean()
-        .optional()
-        .describe('Closes despite the obstacle `provisional`.'),
-      allowDifferences: z
-        .boolean()
-        .optional()
-        .describe("Closes although shares differ from the DSO's."),
+      ...closeOptions,
       allowUnconfirmed: z
         .boolean()
         .optional()

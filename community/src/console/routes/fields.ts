@@ -57,3 +57,8 @@ export const ENERGY_UNITS = {
   bought: `From neighbours. ${MICRO_KWH}`,
   sold: `To neighbours. ${MICRO_KWH}`,
 };
+
+export const indexName = z
+  .string()
+  .regex(/^[\w.-]{1,32}$/)
+  .describe('The name by which tariffs refer to the series.');

@@ -8,6 +8,7 @@ import { LANGUAGES } from '../../../../messages/generated/languages.js';
 import { MAX_MAIL_TEXT_CHARS, readMailTexts, writeMailTexts } from '../../mail/texts.js';
 
 const MAX_CHARS = 254;
+const MAX_URL_CHARS = 2000;
 const MAX_PORT = 65_535;
 
 const text = z.string().max(MAX_MAIL_TEXT_CHARS).default('');
@@ -40,6 +41,15 @@ export const mailRoutes = {
         .optional()
         .describe('Left out, the stored one stays unless the host or the user changes.'),
       from: address,
+      treasurer: z
+        .union([address, z.literal('')])
+        .optional()
+        .describe('Where Busbar reports what needs the treasurer; empty for nowhere.'),
+      consoleUrl: z
+        .url({ protocol: /^https?$/ })
+        .max(MAX_URL_CHARS)
+        .optional()
+        .describe('The address of the console in those mails, while the pages are not published.'),
     }),
     needsPassword: true,
     describe: ({ host, port }) => `${host}:${port}`,
@@ -77,7 +87,8 @@ export const mailRoutes = {
     run: async ({ register }) => ({ to: await sendTestMail(register) }),
   }),
   mail_send: defineAction({
-    summary: 'Mails the documents of a run that have not been sent yet.',
+    summary:
+      'Mails the documents of a run that have not been sent yet; deferred ones follow later.',
     scope: 'billing',
     isStable: true,
     params: z.strictObject({

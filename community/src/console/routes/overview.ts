@@ -8,6 +8,7 @@ import { findOwnKey } from '../../neighbours/invitations.js';
 import { readCommunity } from '../../register/community.js';
 import { countMembers } from '../../register/members.js';
 import { listAttention } from '../attention.js';
+import { listFailingJobs } from '../background/table.js';
 import { defineQuery } from '../route.js';
 
 export const overviewRoutes = {
@@ -44,6 +45,6 @@ export const overviewRoutes = {
     summary: "Lists what needs the operator's attention.",
     scope: 'read',
     params: z.strictObject({}),
-    run: listAttention,
+    run: (office) => listAttention(office, listFailingJobs(office)),
   }),
 };

@@ -33,7 +33,7 @@ import { setUpSharing } from '../../sharing/setUp.js';
 import { readTariffFile, tariffForm } from '../../../../formats/src/prices/tariffFile.js';
 import { type Actor, finalTime, submitTx } from '../../../../operator/src/signing/submit.js';
 import { defineAction, defineQuery, type OperatorContext } from '../route.js';
-import { CHAIN_PRICE, SHARING_PRICE, TARIFF_UNITS, uploadId } from './fields.js';
+import { indexName, CHAIN_PRICE, SHARING_PRICE, TARIFF_UNITS, uploadId } from './fields.js';
 import type { Office } from '../../register/office.js';
 import { ExplainedError, explainError } from '../../../../messages/src/explainedError.js';
 import { type Explanation, explain } from '../../../../messages/src/explanation.js';
@@ -65,10 +65,7 @@ async function readTariff(context: OperatorContext, source: z.output<typeof tari
 
 const choice = z.string().max(200).optional();
 const indexSource = z.strictObject({
-  name: z
-    .string()
-    .regex(/^[\w.-]{1,32}$/)
-    .describe('The name by which tariffs refer to the series.'),
+  name: indexName,
   upload: uploadId,
   sheet: choice,
   column: choice.describe('The price column: its number from 1, or a part of its title.'),

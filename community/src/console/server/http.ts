@@ -4,7 +4,6 @@ import type { FastifyInstance, FastifyRequest } from 'fastify';
 import { ProtocolError } from '../../../../core/src/errors.js';
 import { EVCC_TARIFFS } from '../../../../home/src/signal/evcc.js';
 import { loadOptions } from '../../../../node/src/config.js';
-import { pruneCalls } from '../../access/apiCalls.js';
 import { isApiSecret } from '../../access/apiTokens.js';
 import { MemberSignal } from '../../memberPage/signal.js';
 import type { Office } from '../../register/office.js';
@@ -22,10 +21,11 @@ import { Calls } from './calls.js';
 import { checkUpload, Grants } from './grants.js';
 import { Jobs } from './jobs.js';
 import * as limits from './limits.js';
-import { type ConsoleSetup, UPKEEP } from './messages.js';
-import { describeFailure, openConsoleOffice, perform } from './perform.js';
+import type { ConsoleSetup } from './messages.js';
+import { openConsoleOffice, perform } from './perform.js';
 import { type Handler, Requests } from './requests.js';
 import { addRpc, allowOrigins } from './rpcHttp.js';
+import { startScheduler } from './scheduler.js';
 import { startSources } from './sources.js';
 import { checkUploadSize, clearUploads, saveUpload } from './uploads.js';
 
@@ -96,29 +96,12 @@ function addApi(app: FastifyInstance, { office, requests, grants, log }: Parts):
   );
 }
 
-/** After a failure, the next upkeep tries again. */
-const pruneWhenFree = ({ register }: Office): Promise<unknown> =>
-  perform(() => register.waitUntilFree().then(() => pruneCalls(register)));
-
 /** A full disk must not stop the console. */
 async function offerLocalAccess({ grants, log }: Parts, url: string): Promise<void> {
   const outcome = await perform(() => grants.offerLocalAccess(url));
   if (outcome.kind !== 'failure') return;
   const fields = { code: outcome.code, error: outcome.message };
   log({ level: 'error', fields, message: 'until a restart, scripts on this machine need a token' });
-}
-
-async function runUpkeep(jobs: Jobs, { office, log }: Parts): Promise<void> {
-  await pruneWhenFree(office);
-  const start = async () => jobs.start({ name: UPKEEP, params: {}, operator: '' }).outcome;
-  const outcome = await start().catch(describeFailure);
-  if (outcome.kind !== 'failure') return;
-  const fields = { code: outcome.code, error: outcome.stack ?? outcome.message };
-  log({
-    level: 'error',
-    fields,
-    message: 'the backup or the release of old blocks failed and will be tried again',
-  });
 }
 
 /** Throws CONFIG if the port is taken, and as `openRegister`. */
@@ -145,8 +128,7 @@ export async function startConsoleServer(
   });
   clearUploads(office.register);
   await offerLocalAccess(parts, `${url}/`);
-  void pruneWhenFree(office);
-  const upkeep = setInterval(() => void runUpkeep(jobs, parts), limits.UPKEEP_EVERY_MS);
+  const stopScheduler = startScheduler({ office, jobs, log: options.log });
   options.log({
     level: 'info',
     fields: { url: `${url}/console/` },
@@ -155,7 +137,7 @@ export async function startConsoleServer(
   return {
     url: `${url}/`,
     async close() {
-      clearInterval(upkeep);
+      stopScheduler();
       await app.close();
       await jobs.close();
       office.register.close();

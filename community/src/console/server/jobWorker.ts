@@ -2,8 +2,9 @@
 import { type MessagePort, parentPort, workerData } from 'node:worker_threads';
 import { present } from '../../../../core/src/assert.js';
 import { openCrypto } from '../../../../platform/src/crypto/backend.js';
+import { runNamedJob } from '../background/schedule.js';
 import { prepareViews } from '../prepareViews.js';
-import { type ConsoleSetup, type JobMessage, type JobRequest, UPKEEP } from './messages.js';
+import { BACKGROUND, type ConsoleSetup, type JobMessage, type JobRequest } from './messages.js';
 import {
   type ConsoleOffice,
   createOperatorContext,
@@ -12,7 +13,6 @@ import {
   perform,
 } from './perform.js';
 import { runAndSeal } from './sealing.js';
-import { keepUp } from '../../billing/runs.js';
 
 const PROGRESS_EVERY_MS = 100;
 
@@ -29,18 +29,15 @@ function serveJobs(port: MessagePort, setup: ConsoleSetup): void {
     const { name, params } = request;
     // Opened here, a locked or damaged register is the job's coded failure and not a crash.
     office ??= Object.assign(openConsoleOffice(setup), { onProgress });
-    if (name === UPKEEP) {
-      return keepUp({ ...office, ...office.forOperator });
-    }
+    if (name === BACKGROUND)
+      return runNamedJob({ ...office, ...office.forOperator }, String(params));
     const route = present(findRoute(name), 'the server has found this route');
     return runAndSeal(route, createOperatorContext(office, request), params);
   };
   const answer = async (request: JobRequest): Promise<void> => {
     const outcome = await perform(() => run(request));
     const register = office?.register;
-    // The upkeep catches up with all other changes, such as edits and erasures by retention.
-    const prepares = request.name === UPKEEP || findRoute(request.name)?.changesValues;
-    if (register && outcome.kind !== 'failure' && prepares) {
+    if (register && outcome.kind !== 'failure' && findRoute(request.name)?.changesValues) {
       // The work is done, whatever fails here. A view that meets the same fault reports it.
       await perform(() => prepareViews(register));
     }

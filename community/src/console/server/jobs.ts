@@ -13,6 +13,7 @@ import {
   MAX_WAITING_JOBS,
 } from './limits.js';
 import {
+  BACKGROUND,
   type ConsoleSetup,
   type JobMessage,
   type JobRequest,
@@ -125,6 +126,8 @@ export class Jobs {
   async #run(request: JobRequest, job: Job): Promise<Outcome> {
     job.isRunning = true;
     clearTimeout(this.#idle);
+    // An idle node does not keep a thread that only a background job has needed.
+    const isPassing = request.name === BACKGROUND && this.#thread === undefined;
     this.#thread ??= this.#startThread();
     const thread = this.#thread;
     let stopListening = (): void => {};
@@ -141,7 +144,8 @@ export class Jobs {
       });
       // Large work leaves fonts and garbage behind that later work would pile onto.
       const grownBytes = process.memoryUsage.rss() - this.#bytesBefore;
-      if (outcome.kind === 'stream' || grownBytes > MAX_JOB_THREAD_BYTES) this.#release();
+      const isLarge = outcome.kind === 'stream' || grownBytes > MAX_JOB_THREAD_BYTES;
+      if (isLarge || (isPassing && this.#waiting === 1)) this.#release();
       return outcome;
     } finally {
       stopListening();

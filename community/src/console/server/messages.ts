@@ -21,8 +21,8 @@ export interface LogEntry {
   readonly message: string;
 }
 
-/** The console's own periodic work, which no request can name. */
-export const UPKEEP = 'console upkeep';
+/** Stands for a background job, whose name is the parameter. No request can name it. */
+export const BACKGROUND = 'background job';
 
 export interface JobRequest {
   readonly name: string;

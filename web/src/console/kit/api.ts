@@ -109,15 +109,26 @@ export async function callInBackground<Name extends RouteName>(
   return readTaggedJson(await response.text()) as ResultOf<Name>;
 }
 
-/** Saves the file that a route returns as a `Download`. Throws Failure. */
+/** The file that a route returns as a `Download`. Throws Failure. */
+export async function fetchFile<Name extends RouteName>(
+  name: Name,
+  params: ParamsOf<Name>,
+  onProgress?: OnProgress,
+): Promise<File> {
+  const response = await request(name, params, onProgress);
+  const fileName = decodeURIComponent(response.headers.get('x-file-name') ?? name);
+  const type = response.headers.get('content-type') ?? '';
+  return new File([await response.blob()], fileName, { type });
+}
+
+/** Saves that file. Throws Failure. */
 export async function download<Name extends RouteName>(
   name: Name,
   params: ParamsOf<Name>,
   onProgress?: OnProgress,
 ): Promise<void> {
-  const response = await request(name, params, onProgress);
-  const fileName = decodeURIComponent(response.headers.get('x-file-name') ?? name);
-  saveFile(fileName, response.headers.get('content-type') ?? '', await response.blob());
+  const file = await fetchFile(name, params, onProgress);
+  saveFile(file.name, file.type, file);
 }
 
 /** Throws Failure. */

@@ -10,6 +10,7 @@ import { SHORT_PAGE_ROWS, usePagedQuery } from '../../kit/paging.js';
 import { joinNames } from '../billing/preview.js';
 import { Gaps } from './balances.js';
 import { Collect } from './collect.js';
+import { MailedStatements } from './mailed.js';
 import { formatBalance, type Member, MemberSheet } from './memberSheet.js';
 import { MissingOrders } from './orders.js';
 import { Decision, Loading } from './parts.js';
@@ -78,6 +79,7 @@ export function Decisions(): JSX.Element {
       <Gaps />
       <Unmatched />
       <RuleOffers />
+      <MailedStatements />
       <Topups />
       <MissingOrders />
       <Returns />

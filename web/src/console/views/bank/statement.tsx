@@ -1,6 +1,7 @@
 // The Bank view's one drop area, what came of its files, and the points for top-ups.
+import { signal } from '@preact/signals';
 import type { JSX } from 'preact';
-import { useState } from 'preact/hooks';
+import { useEffect, useState } from 'preact/hooks';
 import { consolePart } from '../../../../../messages/generated/console.js';
 import { selectWords } from '../../../show/language.js';
 import { call, type ResultOf } from '../../kit/api.js';
@@ -20,6 +21,9 @@ import {
 import { Button, Decision, type Work } from './parts.js';
 
 const words = selectWords(consolePart, 'bankStatement');
+
+/** A file of the inbox, which the view reads as soon as it opens. */
+export const handedStatement = signal<File | undefined>(undefined);
 
 interface Outcome {
   readonly name: string;
@@ -63,6 +67,10 @@ export function Statement(): JSX.Element {
       }
       setDropped(previews);
     });
+  useEffect(() => {
+    if (handedStatement.value !== undefined) read([handedStatement.value]);
+    handedStatement.value = undefined;
+  }, []);
   const importAll = (files: readonly Dropped[]): void =>
     void action.run(async (show) => {
       let hasTopups = false;

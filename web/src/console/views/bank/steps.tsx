@@ -5,6 +5,7 @@ import { selectWords } from '../../../show/language.js';
 import { hrefOf } from '../../../source/route.js';
 import { Balances, Gaps } from './balances.js';
 import { Collect } from './collect.js';
+import { MailedStatements } from './mailed.js';
 import { Statement, Topups } from './statement.js';
 import { Unmatched } from './unmatched.js';
 
@@ -25,6 +26,7 @@ export const MatchStep = (): JSX.Element => (
     <Statement />
     <Balances />
     <Gaps />
+    <MailedStatements />
     <Topups />
     <Unmatched />
   </div>

@@ -1,6 +1,6 @@
 // The billing run as a checklist: the open month up to its close, or a closed month up to payment.
 import type { JSX } from 'preact';
-import { useState } from 'preact/hooks';
+import { useEffect, useState } from 'preact/hooks';
 import { hrefOf, route } from '../../../source/route.js';
 import { call } from '../../kit/api.js';
 import { Form, Heading } from '../../kit/controls.js';
@@ -21,110 +21,34 @@ import {
 } from './checklist.js';
 import { Documents } from './documents.js';
 import { HeldDocuments } from './heldDocuments.js';
-import { type Preview, PreviewPart } from './preview.js';
+import { type Approval, ApprovalProgress } from './approval.js';
+import { ClosePart } from './close.js';
+import { PreviewPart } from './preview.js';
 import { words } from './words.js';
 import { type Explanation, explain } from '../../../../../messages/src/explanation.js';
 import { AbandonPart, AdoptedRun, RunsOnChain } from './runsOnChain.js';
 import { SendPart } from './send.js';
 
 const OPEN = 'open';
-
-/** Undefined for an obstacle that the operator may accept. */
-function explainWait(
-  obstacle: Preview['obstacles'][number],
-  status: Status,
-): Explanation | undefined {
-  if (obstacle === 'gap' || obstacle === 'provisional' || obstacle === 'difference')
-    return undefined;
-  if (obstacle !== 'notOver') return explain(`errors.billing.waits.${obstacle}`);
-  return explain('errors.billing.waits.notOver', { day: status.next?.to ?? '' });
-}
-
-interface CloseProps {
-  readonly preview: Preview;
-  readonly status: Status;
-  /** Offered while the period cannot be closed, and once the preview is outdated. */
-  readonly checkAgain: JSX.Element;
-}
-
-function ClosePart({ preview, status, checkAgain }: CloseProps): JSX.Element {
-  const action = useAction();
-  const { obstacles } = preview;
-  const waits = obstacles.flatMap((obstacle) => explainWait(obstacle, status) ?? []);
-  const close = (values: Readonly<Record<string, string>>) =>
-    action.run(async (onProgress) => {
-      const allowed = {
-        allowGaps: 'gap' in values,
-        allowProvisional: 'provisional' in values,
-        allowDifferences: 'difference' in values,
-      };
-      const closed = await call(
-        'billing_close',
-        {
-          to: status.next?.to,
-          date: values.date || undefined,
-          previewHash: preview.hash,
-          ...allowed,
-        },
-        onProgress,
-      );
-      if (route.value.view === 'billing') location.hash = hrefOf('billing', [String(closed.run)]);
-    });
-  const consents = {
-    gap: words().allowGaps,
-    provisional: words().allowProvisional,
-    difference: words().allowDifferences,
-  };
-  return (
-    <Form onSubmit={close}>
-      {Object.entries(consents)
-        .filter(([kind]) => obstacles.some((one) => one === kind))
-        .map(([kind, text]) => (
-          <label class="switch" key={kind}>
-            <input type="checkbox" name={kind} required />
-            {text}
-          </label>
-        ))}
-      {preview.questions.map(({ text }) => (
-        <label class="switch" key={JSON.stringify(text)}>
-          <input type="checkbox" required />
-          <span>
-            <Explained text={text} />
-            <small class="quiet below">{words().closeAnyway}</small>
-          </span>
-        </label>
-      ))}
-      <div class="invoice-date">
-        <Input label={words().date} hint={words().dateHint} name="date" type="date" />
-      </div>
-      {waits.map((wait) => (
-        <p class="note" role="status" key={wait.reason}>
-          <Explained text={wait} />
-        </p>
-      ))}
-      {(waits.length > 0 || action.failure?.code === 'CONFLICT') && checkAgain}
-      <div class="actions">
-        <button type="submit" disabled={action.isBusy || waits.length > 0}>
-          {words().close({ month: nameMonth(status, undefined) })}
-        </button>
-      </div>
-      <Notice of={action} />
-    </Form>
-  );
-}
+/** The address in the treasurer's mail, which opens with the preview. */
+const APPROVE = 'approve';
 
 function OpenMonth({ status }: { readonly status: Status }): JSX.Element {
   const steps = useSteps(status, undefined);
   const action = useAction();
-  const [preview, setPreview] = useState<Preview>();
+  const [approval, setApproval] = useState<Approval>();
+  const preview = approval?.billing;
   // The import's result and the payments to assign stay in view once the step is done.
   const [wasDue, setDue] = useState(false);
   if (!wasDue && steps.statement.state === 'now') setDue(true);
   const { next } = status;
   const load = () =>
     action.run(async (onProgress) =>
-      setPreview(await call('billing_preview', { to: next?.to }, onProgress)),
+      setApproval(await call('approval_preview', { to: next?.to ?? '' }, onProgress)),
     );
+  useEffect(() => {
+    if (route.value.rest[0] === APPROVE && next?.isOver) void load();
+  }, []);
   const renderLoader = (label: JSX.Element | string): JSX.Element => (
     <>
       <div class="actions">
@@ -150,10 +74,10 @@ function OpenMonth({ status }: { readonly status: Status }): JSX.Element {
       ) : (
         next && renderLoader(words().showPreview)
       ),
-    close: next?.isOver && preview && (
+    close: next?.isOver && approval && (
       <ClosePart
-        key={preview.hash}
-        preview={preview}
+        key={approval.hash}
+        approval={approval}
         status={status}
         checkAgain={renderLoader(<Explained text={explain('errors.billing.waits.checkAgain')} />)}
       />
@@ -253,7 +177,8 @@ function Month({ status: known }: { readonly status: Status }): JSX.Element {
   const status = { ...known, next };
   // The month that the view opened with stays, also when its last step is done.
   const [first] = useState(() => String(selectCurrentRun(status)?.run ?? OPEN));
-  const [asked = first] = route.value.rest;
+  const [named = first] = route.value.rest;
+  const asked = named === APPROVE && !known.next?.isOver ? first : named;
   const unfinished = status.runs.find(({ stage }) => stage === 'frozen');
   const run = status.runs.find((one) => String(one.run) === asked) ?? unfinished;
   return (
@@ -278,6 +203,7 @@ function Month({ status: known }: { readonly status: Status }): JSX.Element {
           </select>
         )}
       </Heading>
+      <ApprovalProgress />
       <RunsOnChain status={status} />
       {run === undefined ? (
         <>

@@ -22,7 +22,7 @@ export const StatementNote = (statement: Statement): JSX.Element => (
 );
 
 /** `price` is in hundredths of a cent. */
-const formatPrice = (price: number): string =>
+export const formatPrice = (price: number): string =>
   new Intl.NumberFormat(language.value, {
     style: 'currency',
     currency: unit.value.currency,

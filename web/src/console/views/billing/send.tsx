@@ -5,6 +5,7 @@ import { hrefOf } from '../../../source/route.js';
 import { call, download, type ResultOf } from '../../kit/api.js';
 import { type Action, useAction, useQuery } from '../../kit/hooks.js';
 import { Notice } from '../../kit/notice.js';
+import { approvalWords } from './approval.js';
 import type { Run } from './checklist.js';
 import { words } from './words.js';
 import { MailTexts } from './mailTexts.js';
@@ -18,12 +19,16 @@ export function SendReport({
   readonly report: Report | undefined;
 }): JSX.Element | null {
   if (report === undefined) return null;
-  const missed = report.failed + report.uncertain + report.left;
+  const missed = report.failed + report.uncertain;
   return (
-    <p class={missed > 0 || report.error ? 'note alarm' : 'note'} role="status">
+    <p
+      class={missed > 0 || (report.error && report.left === 0) ? 'note alarm' : 'note'}
+      role="status"
+    >
       {words().mailed({ count: report.mailed })}{' '}
       {missed > 0 && `${words().notMailed({ count: missed })} ${report.error}`}
-      {missed === 0 && report.error && `${words().addressRefused} ${report.error}`}
+      {report.left > 0 && ` ${approvalWords().queued({ count: report.left })}`}
+      {missed + report.left === 0 && report.error && `${words().addressRefused} ${report.error}`}
     </p>
   );
 }

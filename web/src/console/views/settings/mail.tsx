@@ -6,17 +6,19 @@ import { call, type ParamsOf } from '../../kit/api.js';
 import { Field } from '../../kit/controls.js';
 import { useAction, useQuery } from '../../kit/hooks.js';
 import { Notice } from '../../kit/notice.js';
+import { shareLink } from '../../kit/ownLink.js';
 import { hasUnsavedInput, SaveForm } from './saveForm.js';
 import { words } from './words.js';
 
 const SUBMISSION_PORT = 587;
 
-const save = (values: Readonly<Record<string, string>>): Promise<unknown> =>
+const save = async (values: Readonly<Record<string, string>>): Promise<unknown> =>
   call('mail_setSettings', {
     ...(values as unknown as ParamsOf<'mail_setSettings'>),
     port: Number(values.port),
     allowSelfSigned: 'allowSelfSigned' in values,
     password: values.password || undefined,
+    consoleUrl: (await shareLink(location.origin + location.pathname)).url,
   });
 
 function TestMail(): JSX.Element {
@@ -48,7 +50,7 @@ export function MailServer(): JSX.Element | null {
   return (
     <Section title={words().mailServer}>
       <p class="quiet">
-        {words().mailHint} {words().microsoftHint}
+        {words().mailHint} {words().appPasswordHint} {words().microsoftHint}
       </p>
       <SaveForm save={save}>
         <Field label={fields.host}>
@@ -82,6 +84,9 @@ export function MailServer(): JSX.Element | null {
           hint={settings?.hasPassword ? words().passwordKept : undefined}
         >
           <input name="password" type="password" autocomplete="new-password" />
+        </Field>
+        <Field label={fields.treasurer} hint={words().treasurerHint}>
+          <input name="treasurer" type="email" defaultValue={settings?.treasurer} />
         </Field>
         <label class="switch field">
           <input

@@ -16,6 +16,7 @@ import { Notice } from '../../kit/notice.js';
 import { Misplaced } from '../../kit/misplaced.js';
 import { formatRate } from './tariffTable.js';
 import { Doubts } from './warnings.js';
+import { PriceSource } from './priceSource.js';
 
 const words = selectWords(consolePart, 'tariffsIndex');
 const tariffWords = selectWords(consolePart, 'newTariff');
@@ -297,6 +298,7 @@ export function IndexPrices({ name, untilMs, corrections = [] }: Index): JSX.Ele
           {words().corrected({ span: formatSpan(one), time: formatTime(one.atMs) })}
         </p>
       ))}
+      <PriceSource index={name} />
     </Section>
   );
 }

@@ -1,0 +1,197 @@
+// One approval publishes a run's prices, closes it, mails its letters and prepares its bank files.
+// Each step can be repeated, so a background job finishes what a limit or a crash has left
+// (docs/operators/month.md).
+import { z } from 'zod';
+import { findDayStart } from '../../../bills/src/calendar.js';
+import { findLocalDay, parseDay } from '../../../bills/src/sharing/calendar.js';
+import { DAY_MS, HOUR_MS } from '../../../core/src/time.js';
+import { ExplainedError } from '../../../messages/src/explainedError.js';
+import { explain } from '../../../messages/src/explanation.js';
+import { type Batch, listBatches } from '../bank/batches.js';
+import { approveStatements } from '../bank/mailedStatements.js';
+import type { BatchKind } from '../bank/pain.js';
+import { issueDueTopups } from '../bank/prepaid.js';
+import { createDebitFile, createPayoutFile, planFile } from '../bank/sepa.js';
+import type { CloseObstacle } from '../billing/preview.js';
+import { type ClosedRun, closeBilling } from '../billing/runs.js';
+import { APPROVAL_META, type Approval } from '../invoices/approvalState.js';
+import { clearQueue, countQueued, queueMail } from '../invoices/mailQueue.js';
+import { listDocumentRows } from '../invoices/overview.js';
+import { type DocumentRun, listDocumentRuns } from '../invoices/runTable.js';
+import type { CloseWish } from '../kinds/kind.js';
+import { listLetterMails, markSent } from '../mail/send.js';
+import { readCommunity } from '../register/community.js';
+import { defineMeta, type Register } from '../register/database.js';
+import { showMailSettings } from '../register/mailSettings.js';
+import type { Office } from '../register/office.js';
+import { checkDate } from '../register/trustedDate.js';
+import { forgetFetched } from '../sharing/fetchedPrices.js';
+import { publishIndex } from '../sharing/publishPrices.js';
+import { type ApprovalPreview, rehearseApproval } from './preview.js';
+
+export interface ApprovalWish
+  extends Pick<CloseWish, 'date' | 'allowGaps' | 'allowProvisional' | 'allowDifferences'> {
+  readonly to: string;
+  /** Of the preview that was shown. */
+  readonly hash: string;
+  readonly postsLetters?: boolean | undefined;
+}
+
+/** Small providers take 50 mails an hour. A slower one is known from the run before. */
+const USUAL_MS_PER_MAIL = HOUR_MS / 50;
+const PACE_META = defineMeta('msPerMail', z.number());
+/** The bank files that approvals have made. */
+const FILES_META = defineMeta('approvedFiles', z.array(z.number()));
+/** Later, the books may hold much that the treasurer has not seen. */
+const APPROVAL_LIFE_MS = 14 * DAY_MS;
+
+const findRun = (register: Register, { lastDay }: Approval): DocumentRun | undefined =>
+  listDocumentRuns(register).find((run) => run.lastDay === lastDay);
+
+function estimateMailDay(register: Register, mails: number): number {
+  const msPerMail = Math.max(USUAL_MS_PER_MAIL, register.readMeta(PACE_META) ?? 0);
+  const sendingMs = Math.min(APPROVAL_LIFE_MS, mails * msPerMail);
+  return findLocalDay(readCommunity(register).zone, register.now() + sendingMs);
+}
+
+/** Nothing may be published for a close that would be refused. Throws CONFLICT, CHECK_FAILED. */
+function checkWish(register: Register, preview: ApprovalPreview, wish: ApprovalWish): void {
+  if (preview.hash !== wish.hash)
+    throw new ExplainedError('CONFLICT', explain('errors.invoices.previewOutdated'));
+  if (register.readMeta(APPROVAL_META)?.stage === 'mailing')
+    throw new ExplainedError('CONFLICT', explain('errors.approval.unfinished'));
+  const accepted: Partial<Record<CloseObstacle, boolean | undefined>> = {
+    gap: wish.allowGaps,
+    provisional: wish.allowProvisional,
+    difference: wish.allowDifferences,
+  };
+  const obstacle = preview.billing.obstacles.find((one) => accepted[one] !== true);
+  if (obstacle !== undefined)
+    throw new ExplainedError('CHECK_FAILED', explain('errors.approval.obstacle', { obstacle }));
+}
+
+/** Closes the run. `continueApproval` does the rest. Throws as `closeBilling`. */
+export async function approveRun(office: Office, wish: ApprovalWish): Promise<ClosedRun> {
+  const { register } = office;
+  await checkDate(office);
+  const { preview, unpublished } = await rehearseApproval(office, wish.to);
+  checkWish(register, preview, wish);
+  for (const parts of Map.groupBy(unpublished, ({ name }) => name).values())
+    await publishIndex(register, await office.openCentre(), parts);
+  const approval: Approval = {
+    lastDay: parseDay(wish.to),
+    approvedMs: register.now(),
+    stage: 'closing',
+    mailDay: estimateMailDay(register, preview.mails),
+    mails: preview.mails,
+    postsLetters: wish.postsLetters === true,
+    lastFile: listBatches(register)[0]?.id ?? 0,
+  };
+  register.transact(() => {
+    register.writeMeta(APPROVAL_META, approval);
+    approveStatements(
+      register,
+      preview.statements.map(({ id }) => id),
+    );
+  });
+  try {
+    const consent = { allowNoAddress: true, allowUnusualPrices: true };
+    return await closeBilling(office, { ...wish, ...consent, previewHash: preview.billing.hash });
+  } finally {
+    if (findRun(register, approval) === undefined) endApproval(register);
+  }
+}
+
+function endApproval(register: Register): void {
+  register.transact(() => register.writeMeta(APPROVAL_META, null));
+}
+
+function queueLetters(register: Register, approval: Approval, run: number): void {
+  register.transact(() => {
+    const canMail = showMailSettings(register) !== undefined;
+    if (canMail) for (const mail of listLetterMails(register, { run })) queueMail(register, mail);
+    const printed = listDocumentRows(register, { run })
+      .filter(({ mail }) => mail === 'print' || (mail === 'waiting' && !canMail))
+      .map(({ number }) => number);
+    if (approval.postsLetters) markSent(register, printed);
+    forgetFetched(register, findDayStart(readCommunity(register).zone, approval.lastDay + 1));
+    register.writeMeta(APPROVAL_META, { ...approval, stage: 'mailing' });
+  });
+}
+
+/** Makes none if nothing is due, or one of that kind was made since the approval. */
+function prepareFile(register: Register, kind: BatchKind, approval: Approval, run: number): void {
+  register.transact(() => {
+    const isMade = listBatches(register, run).some(
+      (batch) => batch.kind === kind && batch.id > approval.lastFile,
+    );
+    const options = { run, waitsForNotice: true };
+    if (isMade || planFile(register, kind, options).items.length === 0) return;
+    const { id } = (kind === 'debit' ? createDebitFile : createPayoutFile)(register, options);
+    register.writeMeta(FILES_META, [...listDueFiles(register).map((file) => file.id), id]);
+  });
+}
+
+/** Whether `continueApproval` has something to do now. */
+export function isApprovalDue(register: Register): boolean {
+  const approval = register.readMeta(APPROVAL_META);
+  if (approval?.stage !== 'mailing') return approval !== undefined;
+  return countQueued(register, findRun(register, approval)?.run) === 0;
+}
+
+/** Returns the run once a backup holds it; undefined if the close never began. */
+async function finishClose(office: Office, approval: Approval): Promise<number | undefined> {
+  const run = findRun(office.register, approval);
+  if (run === undefined || run.stage === 'released') return run?.run;
+  const { backupError } = await closeBilling(office, {});
+  if (backupError === undefined) return run.run;
+  throw new ExplainedError('BACKUP_FAILING', backupError);
+}
+
+/** Does the steps that are due. Throws as a close and as a bank file's creation do. */
+export async function continueApproval(office: Office): Promise<void> {
+  const { register } = office;
+  const approval = register.readMeta(APPROVAL_META);
+  if (approval === undefined) return;
+  await checkDate(office);
+  const elapsedMs = register.now() - approval.approvedMs;
+  const run = elapsedMs > APPROVAL_LIFE_MS ? undefined : await finishClose(office, approval);
+  if (run === undefined) return endApproval(register);
+  const prepareMoney = async (): Promise<void> => {
+    await issueDueTopups(office);
+    prepareFile(register, 'payout', approval, run);
+  };
+  if (approval.stage === 'closing') {
+    queueLetters(register, approval, run);
+    // The next mailed statement would hold these up until it is approved too.
+    if (countQueued(register, run) > 0) return prepareMoney();
+  }
+  if (countQueued(register, run) > 0) return;
+  const lastMs = register.get<{ ms?: number }>(LAST_MAIL, run)?.ms ?? approval.approvedMs;
+  const msPerMail = (lastMs - approval.approvedMs) / Math.max(1, approval.mails);
+  register.transact(() => register.writeMeta(PACE_META, Math.round(msPerMail)));
+  prepareFile(register, 'debit', approval, run);
+  if (approval.stage === 'closing') await prepareMoney();
+  else prepareFile(register, 'payout', approval, run);
+  endApproval(register);
+}
+
+const LAST_MAIL = `SELECT max(sentMs) AS ms FROM documents JOIN document_mails ON document = number
+  WHERE run = ? AND state = 'mailed'`;
+
+/** Empties the mail queue, and lets no bank file follow. What was issued or has left stays. */
+export function stopSending(register: Register): void {
+  register.transact(() => {
+    clearQueue(register);
+    endApproval(register);
+  });
+}
+
+/** The files that an approval has made, and nobody has downloaded yet. */
+export function listDueFiles(register: Register): Batch[] {
+  const ids = register.readMeta(FILES_META) ?? [];
+  const sql = 'SELECT 1 FROM bank_batches WHERE id = ? AND NOT isBackedUp AND NOT isCancelled';
+  const due = ids.filter((id) => register.get(sql, id));
+  if (due.length === 0) return [];
+  return listBatches(register).filter(({ id, state }) => due.includes(id) && state === 'pending');
+}

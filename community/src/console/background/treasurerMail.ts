@@ -1,0 +1,111 @@
+// Writes to the treasurer at most once a day, and only if something needs them that they have not
+// been told, or were told a week ago (docs/operators/month.md).
+import { z } from 'zod';
+import { parseDay } from '../../../../bills/src/sharing/calendar.js';
+import { ProtocolError } from '../../../../core/src/errors.js';
+import { HOUR_MS } from '../../../../core/src/time.js';
+import { ExplainedError, explainError } from '../../../../messages/src/explainedError.js';
+import { explain } from '../../../../messages/src/explanation.js';
+import { rehearseApproval } from '../../approval/preview.js';
+import { readBillingStatus } from '../../billing/runs.js';
+import type { MonthNews, TreasurerNews } from './treasurerWords.js';
+import { openMailer } from '../../mail/smtp.js';
+import { findToday, readCommunity } from '../../register/community.js';
+import { defineMeta } from '../../register/database.js';
+import { readMailSettings } from '../../register/mailSettings.js';
+import type { Office } from '../../register/office.js';
+import { checkDate } from '../../register/trustedDate.js';
+import { listAttention } from '../attention.js';
+import type { FailingJob } from '../jobStates.js';
+
+const toldSchema = z.object({
+  /** Of the last mail. */
+  day: z.number(),
+  /** How many of each matter it reported. One that has ended is removed. */
+  counts: z.record(z.string(), z.number()),
+});
+const TOLD_META = defineMeta('treasurerMail', toldSchema);
+
+const REPEAT_DAYS = 7;
+/** The last values of a month may take this long to arrive. */
+const PATIENCE_DAYS = 5;
+/** A server that is away for a moment needs nobody. */
+const FAILING_MS = HOUR_MS;
+
+/** The kinds of attention that cannot wait until the treasurer next opens the console. */
+const MATTERS = [
+  ...(['backupFailing', 'oldBackup', 'backupDamage', 'returned', 'endedMandates'] as const),
+  ...(['bankFiles', 'notices', 'mails', 'toIssue', 'inbox', 'silent', 'silentPoints'] as const),
+];
+
+/** Undefined while the open period is not over, or its data may still arrive. */
+async function inspectMonth(office: Office): Promise<MonthNews | undefined> {
+  const { next } = await readBillingStatus(office, { onlyNewest: true });
+  if (!next?.isOver) return undefined;
+  const isLate = findToday(office.register) > parseDay(next.to) + PATIENCE_DAYS;
+  try {
+    const { preview } = await rehearseApproval(office, next.to);
+    const [obstacle] = preview.billing.obstacles;
+    if (obstacle === undefined) return { ...next, preview };
+    const wait = explain('errors.approval.obstacle', { obstacle });
+    return isLate ? { ...next, preview, wait } : undefined;
+  } catch (error) {
+    if (!(error instanceof ProtocolError)) throw error;
+    return isLate ? { ...next, wait: explainError(error) } : undefined;
+  }
+}
+
+async function gatherNews(office: Office, failing: readonly FailingJob[]): Promise<TreasurerNews> {
+  const { register } = office;
+  const matters = (await listAttention(office)).flatMap(({ kind, count, names }) => {
+    const known = MATTERS.find((one) => one === kind);
+    return known === undefined ? [] : [{ kind: known, count, names }];
+  });
+  const failures = failing.filter(
+    ({ kind, sinceMs }) => kind !== 'treasurer' && register.now() - sinceMs >= FAILING_MS,
+  );
+  return { month: await inspectMonth(office), matters, failures };
+}
+
+const countNews = ({ month, matters, failures }: TreasurerNews): Record<string, number> =>
+  Object.fromEntries([
+    ...(month ? [[`${month.wait ? 'late' : 'ready'} ${month.to}`, 1]] : []),
+    ...matters.map(({ kind, count }) => [kind, count]),
+    ...failures.map(({ name }) => [`job ${name}`, 1]),
+  ]);
+
+/** Throws NOT_READY if the mail did not leave. */
+export async function writeToTreasurer(
+  office: Office,
+  failing: readonly FailingJob[],
+): Promise<'sent' | 'sentToday' | 'nothing'> {
+  const { register } = office;
+  const [today, stored] = [findToday(register), register.readMeta(TOLD_META)];
+  const told = stored ?? { day: 0, counts: {} };
+  if (told.day === today) return 'sentToday';
+  await checkDate(office);
+  const news = await gatherNews(office, failing);
+  const counts = countNews(news);
+  const write = (value: typeof told): void =>
+    register.transact(() => register.writeMeta(TOLD_META, value));
+  const isRepeatDue = Math.abs(today - told.day) >= REPEAT_DAYS;
+  if (!Object.entries(counts).some(([key, n]) => isRepeatDue || n > (told.counts[key] ?? 0))) {
+    if (JSON.stringify(counts) !== JSON.stringify(told.counts)) write({ ...told, counts });
+    return 'nothing';
+  }
+  const [settings, community] = [readMailSettings(register), readCommunity(register)];
+  // It loads the catalogues of all languages, which the console's server does not need.
+  const { composeTreasurerMail } = await import('./treasurerWords.js');
+  const mail = composeTreasurerMail(office, news);
+  const mailer = await openMailer(settings, community);
+  try {
+    // The mail counts before it leaves, so that a crash does not repeat it.
+    write({ day: today, counts });
+    const { state, message } = await mailer.send(mail);
+    if (state === 'mailed' || state === 'uncertain') return 'sent';
+    write(told);
+    throw new ExplainedError('NOT_READY', explain('errors.mail.treasurerRefused', { message }));
+  } finally {
+    mailer.close();
+  }
+}

@@ -1,0 +1,83 @@
+// What the sources with a folder share: which of its files are new and complete.
+import { createHash } from 'node:crypto';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { ProtocolError } from '../../../core/src/errors.js';
+import { ExplainedError } from '../../../messages/src/explainedError.js';
+import { explain } from '../../../messages/src/explanation.js';
+import { MAX_FOLDER_ENTRIES, SETTLE_MS } from './limits.js';
+import type { Access, DeliveredFile, Delivery } from './source.js';
+
+export interface FolderFile {
+  readonly path: string;
+  readonly size: number;
+  /** It changes whenever the file does. */
+  readonly stamp: string;
+  /** 0 if the server does not tell. */
+  readonly modifiedMs: number;
+}
+
+export interface Folder {
+  readonly maxBytes: number;
+  list(): Promise<FolderFile[]>;
+  /** Throws FILE_FORMAT, NOT_FOUND or TOO_LARGE for a fault of this file alone. */
+  load(path: string): Promise<Uint8Array>;
+}
+
+/** Names under which browsers, mail and transfer programs write a file before they rename it. */
+export const UNFINISHED = /^[.~]|\.(part|partial|filepart|crdownload|download|tmp)$|^Thumbs\.db$/i;
+
+/** Throws TOO_LARGE. */
+export function checkEntryCount(count: number): void {
+  if (count <= MAX_FOLDER_ENTRIES) return;
+  const why = explain('errors.inbox.tooManyFiles', { max: MAX_FOLDER_ENTRIES });
+  throw new ExplainedError('TOO_LARGE', why);
+}
+
+export const refuseSize = (maxBytes: number): ProtocolError =>
+  new ExplainedError('TOO_LARGE', explain('errors.inbox.tooLarge', { mebibytes: maxBytes >> 20 }));
+
+/** A path may name a member, so the mark has only its hash. */
+const createMark = ({ path, stamp }: FolderFile): Delivery['mark'] => ({
+  key: createHash('sha256').update(path).digest('base64url'),
+  value: stamp,
+});
+
+export const selectUnmarked = (
+  files: readonly FolderFile[],
+  readMark: Access['readMark'],
+): FolderFile[] =>
+  files.filter((file) => file.size > 0 && readMark(createMark(file).key) !== file.stamp);
+
+async function loadFile(folder: Folder, { path: name, size }: FolderFile): Promise<DeliveredFile> {
+  if (size > folder.maxBytes) return { name, error: refuseSize(folder.maxBytes) };
+  try {
+    return { name, bytes: await folder.load(name) };
+  } catch (error) {
+    if (error instanceof ProtocolError) return { name, error };
+    throw error;
+  }
+}
+
+/** Delivers the files that are the same in two listings, oldest first. */
+export async function* deliverSettled(
+  folder: Folder,
+  earlier: readonly FolderFile[],
+  later: readonly FolderFile[],
+): AsyncIterable<Delivery> {
+  const stamps = new Map(earlier.map(({ path, stamp }) => [path, stamp]));
+  const settled = later
+    .filter(({ path, stamp }) => stamps.get(path) === stamp)
+    .sort((a, b) => a.modifiedMs - b.modifiedMs || (a.path < b.path ? -1 : 1));
+  for (const file of settled)
+    yield { files: [await loadFile(folder, file)], mark: createMark(file) };
+}
+
+export async function* deliverFolder(
+  folder: Folder,
+  readMark: Access['readMark'],
+): AsyncIterable<Delivery> {
+  const earlier = selectUnmarked(await folder.list(), readMark);
+  if (earlier.length === 0) return;
+  await sleep(SETTLE_MS);
+  yield* deliverSettled(folder, earlier, selectUnmarked(await folder.list(), readMark));
+}

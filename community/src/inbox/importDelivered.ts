@@ -1,0 +1,152 @@
+// Hands one delivered file to the importer that it is for. Whatever would need an answer, a
+// confirmation or a guess is not imported (docs/operators/inbox.md).
+import { findLocalDay } from '../../../bills/src/sharing/calendar.js';
+import { ProtocolError } from '../../../core/src/errors.js';
+import { MAX_BANK_STATEMENT_BYTES } from '../../../core/src/limits.js';
+import { attempt, omitFileName } from '../../../formats/src/files/fileError.js';
+import type { DataFile } from '../../../formats/src/intervals/read.js';
+import type { SeriesTotal } from '../../../formats/src/intervals/totals.js';
+import { ExplainedError, explainError } from '../../../messages/src/explainedError.js';
+import { type Explanation, explain } from '../../../messages/src/explanation.js';
+import { readLastId } from '../bank/imports.js';
+import { type ImportOptions, recordFile } from '../bank/importStatement.js';
+import { isProposed, openBankFile, readBankFile } from '../bank/statementFile.js';
+import { recogniseBytes } from '../importing/fileKind.js';
+import type { Outcome } from '../importing/importer.js';
+import { readCommunity } from '../register/community.js';
+import type { Register } from '../register/database.js';
+import { hashPoint, type InboxFile } from '../register/inboxTables.js';
+import { refuseSize } from './folderFiles.js';
+
+export interface Result extends Pick<InboxFile, 'state' | 'kind'> {
+  readonly reason?: Explanation;
+  /** Whether a later attempt may get more out of the file. */
+  readonly needsCopy?: boolean;
+  /** An equal file of another name would be about another metering point. */
+  readonly dependsOnName?: boolean;
+  readonly hasErased?: boolean;
+  readonly bankImport?: number;
+}
+
+export interface Readers {
+  /** Undefined in a prepaid community. */
+  readonly readMeters: ((file: DataFile) => Outcome) | undefined;
+  /** Undefined where statements are not to be booked. */
+  readonly chain: Omit<ImportOptions, 'file'> | undefined;
+}
+
+const MAX_NAMED_POINTS = 5;
+/** Covering letters, logos and signatures. */
+const NO_DATA = /\.(pdf|html?|png|jpe?g|gif|svg|p7s|asc|sig|ics|vcf)$/i;
+/** The totals (E31) that accompany the values of Swiss grid operators. */
+const SWISS_TOTALS = /<(\w+:)?AggregatedMeteredData/;
+const START_BYTES = 4096;
+
+const readStart = ({ bytes }: DataFile): string =>
+  Buffer.from(bytes.subarray(0, START_BYTES)).toString('latin1');
+
+const wait = (kind: Result['kind'], reason: Explanation): Result => ({
+  state: 'waiting',
+  kind,
+  reason,
+  needsCopy: true,
+});
+
+/** Throws for whatever the operator should see first; the caller's transaction undoes it. */
+function bookStatement(
+  register: Register,
+  { name, bytes }: DataFile,
+  chain: NonNullable<Readers['chain']>,
+): Result {
+  const refuse = (why: Explanation): ProtocolError => new ExplainedError('CHECK_FAILED', why);
+  if (bytes.length > MAX_BANK_STATEMENT_BYTES) throw refuseSize(MAX_BANK_STATEMENT_BYTES);
+  const opened = openBankFile(register, { file: name }, bytes);
+  if (opened.table !== undefined && isProposed(opened.table))
+    throw refuse(explain('errors.inbox.unknownExport'));
+  if (register.get('SELECT 1 FROM bank_withdrawn WHERE digest = ?', opened.digest))
+    throw refuse(explain('errors.inbox.withdrawn'));
+  const contents = readBankFile(register, opened, chain.currency);
+  if (contents.orderFiles?.length) throw refuse(explain('errors.inbox.orderFile'));
+  if (readCommunity(register).iban === '') throw refuse(explain('errors.inbox.noIban'));
+  const before = readLastId(register, 'bank_imports');
+  const result = recordFile(register, contents, { file: name, ...chain });
+  if (result.otherAccounts.length > 0) throw refuse(explain('errors.inbox.otherAccount'));
+  const { unclear, payeeMismatch } = result.counts;
+  const isInDoubt = unclear + payeeMismatch + result.unbalancedLines.length > 0;
+  if (isInDoubt || result.balanceCheck === 'contradicted')
+    throw refuse(explain('errors.inbox.doubtfulStatement'));
+  const bankImport = readLastId(register, 'bank_imports');
+  return { state: 'imported', kind: 'bank', ...(bankImport > before && { bankImport }) };
+}
+
+function readStatement(register: Register, file: DataFile, { chain }: Readers): Result {
+  if (chain === undefined) return wait('bank', explain('errors.inbox.belongs', { kind: 'bank' }));
+  try {
+    return register.transact(() => bookStatement(register, file, chain));
+  } catch (error) {
+    // The register's own faults, such as a full disk, would meet every file.
+    if (!(error instanceof ProtocolError) || /^(STORE_WRITE|NOT_READY)$/.test(error.code))
+      throw error;
+    return wait('bank', omitFileName(explainError(error)));
+  }
+}
+
+function hasErasedValues(register: Register, totals: readonly SeriesTotal[]): boolean {
+  const { zone } = readCommunity(register);
+  const sql = 'SELECT 1 FROM inbox_erased WHERE point = ? AND day >= ?';
+  return totals.some(({ point, fromMs }) =>
+    register.get(sql, hashPoint(point), findLocalDay(zone, fromMs)),
+  );
+}
+
+function judgeValues(register: Register, outcome: Exclude<Outcome, { error: unknown }>): Result {
+  if ('questions' in outcome) {
+    const { questions, totals } = outcome;
+    const questioned = questions.map(({ why }) => omitFileName(why));
+    if (hasErasedValues(register, totals))
+      return { state: 'waiting', kind: 'meters', reason: ERASED, hasErased: true };
+    const dependsOnName = questions.some(({ kind }) => kind === 'point' || kind === 'pointNumber');
+    return { ...wait('meters', explain('errors.inbox.questioned', { questioned })), dependsOnName };
+  }
+  const { unknown, naming, format, notes, totals } = outcome;
+  const dependsOnName = naming === 'fileName' || format === 'Enedis';
+  const imported = { state: 'imported', kind: 'meters', dependsOnName } as const;
+  const isErased = notes.some(({ reason }) => reason === 'errors.meterImport.erasedValues');
+  if (isErased || (unknown.length > 0 && hasErasedValues(register, totals)))
+    return { ...imported, hasErased: true };
+  const ids = [...new Set(unknown.flatMap(({ id, isOutsideDates }) => (isOutsideDates ? [] : id)))];
+  // Days before a move need no decision, but its date may yet be corrected.
+  if (ids.length === 0) return { ...imported, needsCopy: unknown.length > 0 };
+  const points = ids.slice(0, MAX_NAMED_POINTS).join(', ');
+  const reason = explain('errors.inbox.unknownPoints', { points, count: ids.length });
+  return { ...wait('points', reason), dependsOnName };
+}
+
+const ERASED = explain('errors.inbox.erasedValues');
+
+/** Whether a table has a layout that the operator has confirmed as a bank's. */
+function isKnownExport(register: Register, { name, bytes }: DataFile): boolean {
+  if (bytes.length > MAX_BANK_STATEMENT_BYTES) return false;
+  const opened = attempt(() => openBankFile(register, { file: name }, bytes));
+  return !(opened instanceof ProtocolError) && opened.table?.source === 'remembered';
+}
+
+/** Inside a transaction. Throws only for the register's own faults. */
+export function importDelivered(register: Register, file: DataFile, readers: Readers): Result {
+  const kind = recogniseBytes(file.name, file.bytes);
+  const isXml = /^\W{0,8}<[?!\w]/.test(readStart(file).replace(/^\xef\xbb\xbf/, ''));
+  if (readers.chain && (isXml ? kind === 'bank' : isKnownExport(register, file)))
+    return readStatement(register, file, readers);
+  const outcome = readers.readMeters?.(file);
+  if (outcome !== undefined && !('error' in outcome))
+    if (!('questions' in outcome) || kind === 'meters' || kind === undefined)
+      return judgeValues(register, outcome);
+  if (NO_DATA.test(file.name) || SWISS_TOTALS.test(readStart(file)))
+    return { state: 'ignored', kind: 'other' };
+  if (kind === 'bank') return readStatement(register, file, readers);
+  if (kind === 'prices' || kind === 'members')
+    return wait('other', explain('errors.inbox.belongs', { kind }));
+  if (outcome === undefined || !('error' in outcome))
+    return wait('other', explain('errors.inbox.noStatement'));
+  return wait(outcome.isTable ? 'meters' : 'other', omitFileName(explainError(outcome.error)));
+}

@@ -1,0 +1,22 @@
+// The treasurer's approval of a run, for as long as work follows from it
+// (docs/operators/month.md). `approval/approve.ts` does that work.
+import { z } from 'zod';
+import { defineMeta } from '../register/database.js';
+
+const approvalSchema = z.object({
+  /** Of the run. */
+  lastDay: z.number(),
+  approvedMs: z.number(),
+  /** `closing`: no backup holds the run yet. `mailing`: its letters are queued. */
+  stage: z.enum(['closing', 'mailing']),
+  /** The day on which the last mail is expected to leave. */
+  mailDay: z.number(),
+  mails: z.number(),
+  /** The treasurer posts the letters of members without a mail address today. */
+  postsLetters: z.boolean(),
+  /** The newest bank file from before the approval. */
+  lastFile: z.number(),
+});
+export type Approval = Readonly<z.infer<typeof approvalSchema>>;
+
+export const APPROVAL_META = defineMeta('approval', approvalSchema);
