@@ -9,16 +9,18 @@ import { assertPublishedResult } from './publishedSchemas.js';
 
 const methods = describeMethods();
 
-test("every operator's route is a method, except those that grant access", () => {
+test("every operator's route is a method, except those that grant access or need a person", () => {
   const names = new Set(methods.map(({ name }) => name));
   const missing = Object.entries(ROUTES)
     .filter(([name, { access }]) => (access === 'operator') !== names.has(name))
     .map(([name]) => name);
   assert.deepEqual(missing.sort(), [
+    'approval_give',
     'backups_disks',
     'backups_download',
     'backups_setEncryption',
     'backups_setFolder',
+    'inbox_download',
     'neighbours_testAddress',
     'recovery_newCode',
     'recovery_turnOff',

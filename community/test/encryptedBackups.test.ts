@@ -14,6 +14,7 @@ import { updateClaim } from '../src/backups/claim.js';
 import { parseMounts } from '../src/backups/folder.js';
 import { useRegister } from '../src/office/openRegister.js';
 import { readOptionalCode } from '../src/recovery/code.js';
+import { readMailSettings } from '../src/register/mailSettings.js';
 import { listMembers } from '../src/register/members.js';
 import { startTestConsole } from './console.js';
 import { root, startBusbar, startSetUp } from './setupRun.js';
@@ -33,6 +34,10 @@ async function readNames(source: string, given?: string) {
   return useRegister(dir, (register) => listMembers(register).map(({ name }) => name));
 }
 
+const MAIL = { host: '127.0.0.1', port: 587, security: 'starttls', user: 'office' } as const;
+const readRestoredPassword = () =>
+  useRegister(join(root, 'unpacked'), (register) => readMailSettings(register).password);
+
 test('disks are the mounts of storage outside the system', () => {
   const table = `/dev/mmcblk0p2 / ext4 rw 0 0
 /dev/mmcblk0p1 /boot/firmware vfat rw 0 0
@@ -44,6 +49,7 @@ tmpfs /run tmpfs rw 0 0
 
 test('encryption begins once the code is typed back, and covers earlier points', async () => {
   await addMember('Member 1');
+  await site.call('mail_setSettings', { ...MAIL, password: 'secret', from: 'office@example.org' });
   await assert.rejects(site.call('backups_setFolder', { folder: usb }), { code: 'USAGE' });
   mkdirSync(usb);
   firstPoint = join(usb, (await site.call('backups_setFolder', { folder: usb })).name);
@@ -52,6 +58,7 @@ test('encryption begins once the code is typed back, and covers earlier points',
   await assert.rejects(site.call('backups_setEncryption', replaced), REFUSED);
   await assert.rejects(site.call('backups_download', {}), { code: 'NOT_READY' });
   assert.deepEqual(await readNames(usb), ['Member 1']);
+  assert.equal(await readRestoredPassword(), '', 'an unencrypted backup has no password');
   await site.call('backups_setEncryption', { code });
   const chunks = join(findClaim().repository, 'chunks');
   const names = readdirSync(chunks, { recursive: true, encoding: 'utf8' });
@@ -61,6 +68,8 @@ test('encryption begins once the code is typed back, and covers earlier points',
   await assert.rejects(readNames(usb), REFUSED);
   await assert.rejects(readNames(usb, replaced.code), REFUSED);
   assert.deepEqual(await readNames(firstPoint, code), ['Member 1']);
+  await readNames(usb, code);
+  assert.equal(await readRestoredPassword(), 'secret');
   await assert.rejects(site.call('recovery_turnOff', {}), { code: 'CONFLICT' });
 });
 

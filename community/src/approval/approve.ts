@@ -148,6 +148,13 @@ async function finishClose(office: Office, approval: Approval): Promise<number |
   throw new ExplainedError('BACKUP_FAILING', backupError);
 }
 
+function recordPace(register: Register, { approvedMs, mails }: Approval, run: number): void {
+  const sql = `SELECT max(sentMs) AS ms FROM documents JOIN document_mails ON document = number
+    WHERE run = ? AND state = 'mailed'`;
+  const sendingMs = (register.get<{ ms?: number }>(sql, run)?.ms ?? approvedMs) - approvedMs;
+  register.transact(() => register.writeMeta(PACE_META, Math.round(sendingMs / (mails || 1))));
+}
+
 /** Does the steps that are due. Throws as a close and as a bank file's creation do. */
 export async function continueApproval(office: Office): Promise<void> {
   const { register } = office;
@@ -157,27 +164,20 @@ export async function continueApproval(office: Office): Promise<void> {
   const elapsedMs = register.now() - approval.approvedMs;
   const run = elapsedMs > APPROVAL_LIFE_MS ? undefined : await finishClose(office, approval);
   if (run === undefined) return endApproval(register);
-  const prepareMoney = async (): Promise<void> => {
-    await issueDueTopups(office);
-    prepareFile(register, 'payout', approval, run);
-  };
-  if (approval.stage === 'closing') {
-    queueLetters(register, approval, run);
-    // The next mailed statement would hold these up until it is approved too.
-    if (countQueued(register, run) > 0) return prepareMoney();
+  if (approval.stage === 'closing') queueLetters(register, approval, run);
+  const isMailed = countQueued(register, run) === 0;
+  if (isMailed) {
+    recordPace(register, approval, run);
+    prepareFile(register, 'debit', approval, run);
   }
-  if (countQueued(register, run) > 0) return;
-  const lastMs = register.get<{ ms?: number }>(LAST_MAIL, run)?.ms ?? approval.approvedMs;
-  const msPerMail = (lastMs - approval.approvedMs) / Math.max(1, approval.mails);
-  register.transact(() => register.writeMeta(PACE_META, Math.round(msPerMail)));
-  prepareFile(register, 'debit', approval, run);
-  if (approval.stage === 'closing') await prepareMoney();
-  else prepareFile(register, 'payout', approval, run);
-  endApproval(register);
+  // These do not wait for the mails, because the next mailed statement would hold them up.
+  if (approval.stage === 'closing') await issueDueTopups(office);
+  const awaitsDebits = planFile(register, 'payout', { run }).leftOut.some(
+    ({ hindrance }) => hindrance === 'owes',
+  );
+  if (isMailed || !awaitsDebits) prepareFile(register, 'payout', approval, run);
+  if (isMailed) endApproval(register);
 }
-
-const LAST_MAIL = `SELECT max(sentMs) AS ms FROM documents JOIN document_mails ON document = number
-  WHERE run = ? AND state = 'mailed'`;
 
 /** Empties the mail queue, and lets no bank file follow. What was issued or has left stays. */
 export function stopSending(register: Register): void {

@@ -23,7 +23,9 @@ export function sendQueued(office: Office, hasTime: () => boolean): Promise<Send
 export interface QueueStatus {
   readonly waiting: number;
   /** When the next attempt is made, and why not earlier; undefined while mails are leaving. */
-  readonly pause: { readonly untilMs: number; readonly why: Explanation } | undefined;
+  readonly pause:
+    | { readonly untilMs: number; readonly why: Explanation; readonly isLimit: boolean }
+    | undefined;
   /** Whether the pause is unlikely to end without the operator. */
   readonly isStalled: boolean;
 }
@@ -38,7 +40,11 @@ export function readQueueStatus(register: Register): QueueStatus {
   const { untilMs, count, cause, reply } = pause;
   return {
     waiting,
-    pause: { untilMs, why: explain('errors.mail.paused', { cause, reply }) },
+    pause: {
+      untilMs,
+      why: explain('errors.mail.paused', { cause, reply }),
+      isLimit: cause === 'limit',
+    },
     isStalled: count >= STALLED_PAUSES || (cause === 'server' && count > 1),
   };
 }

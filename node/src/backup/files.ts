@@ -46,7 +46,8 @@ const OF_STORE = new RegExp(`^${STORE}/(CURRENT|MANIFEST-[0-9]{1,20}|[0-9]{1,20}
 /** Whether a file of this name holds blocks. */
 export const isOfStore = (name: string): boolean => OF_STORE.test(name);
 
-const OF_REGISTER = /^register\/(register\.db(-wal)?|erasures\.txt|sources\/[0-9a-f]{64})$/;
+const OF_REGISTER =
+  /^register\/(register\.db(-wal)?|erasures\.txt|passwords\.json|sources\/[0-9a-f]{64})$/;
 
 /** Whether a file of this name belongs to the member register. */
 export const isOfRegister = (name: string): boolean => OF_REGISTER.test(name);

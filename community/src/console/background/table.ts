@@ -7,7 +7,6 @@ import { continueApproval, isApprovalDue } from '../../approval/approve.js';
 import { keepUp } from '../../billing/runs.js';
 import { fetchSource } from '../../inbox/fetch.js';
 import { listSources, type Source } from '../../inbox/sources.js';
-import { countQueued } from '../../invoices/mailQueue.js';
 import { readQueueStatus, sendQueued } from '../../mail/resume.js';
 import { checkNotMoved, requireCentreRole } from '../../neighbours/centreRole.js';
 import { findOwnKey } from '../../neighbours/invitations.js';
@@ -91,7 +90,7 @@ const createSourceJob = (source: Source): BackgroundJob => ({
 const PRICES: BackgroundJob = {
   name: 'prices',
   kind: 'prices',
-  everyMs: 6 * HOUR_MS,
+  everyMs: HOUR_MS,
   retryMs: HOUR_MS,
   async run({ register, client, config }) {
     const source = findPriceSource(config);
@@ -145,14 +144,16 @@ export function listJobs({
   register,
   config,
 }: Pick<Office, 'register' | 'config'>): BackgroundJob[] {
-  const hasMails = countQueued(register) > 0;
+  const { waiting, pause } = readQueueStatus(register);
+  // The provider's limit holds for the treasurer's mail too.
+  const limitMs = pause?.isLimit ? pause.untilMs : undefined;
   return [
     ...listSources(register).map(createSourceJob),
     ...(findSettings(register) && findPriceSource(config) ? [PRICES] : []),
     ...(isApprovalDue(register) ? [APPROVAL] : []),
-    ...(hasMails ? [{ ...MAIL, notBeforeMs: readQueueStatus(register).pause?.untilMs }] : []),
+    ...(waiting > 0 ? [{ ...MAIL, notBeforeMs: pause?.untilMs }] : []),
     UPKEEP,
-    ...(readTreasurerAddress(register) === '' ? [] : [TREASURER]),
+    ...(readTreasurerAddress(register) === '' ? [] : [{ ...TREASURER, notBeforeMs: limitMs }]),
   ];
 }
 

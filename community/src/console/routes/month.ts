@@ -36,8 +36,7 @@ export const monthRoutes = {
     run: (office, { name }) => runNamedJob(office, name),
   }),
   tariffs_priceSource: defineQuery({
-    summary:
-      'Says where index prices are fetched from; `custom` is a source that node.toml defines.',
+    summary: 'Says where index prices are fetched from; `custom` is a source without a preset.',
     scope: 'billing',
     params: noParams,
     run({ config }) {
