@@ -6,6 +6,9 @@ import { parseDay } from '../../bills/src/sharing/calendar.js';
 import { HOUR_MS } from '../../core/src/time.js';
 import { startSourceServer } from '../../home/test/sourceServer.js';
 import { Site, setClock, startSharing } from '../../test/books/site.js';
+import { planFile } from '../src/bank/sepa.js';
+import { APPROVED_FILES_META } from '../src/invoices/approvalState.js';
+import { recordRestore } from '../src/invoices/runTable.js';
 import { listDueJobs, tryJobs } from '../src/console/background/schedule.js';
 import { editNodeFile } from '../src/office/nodeFile.js';
 import { readOrders } from './mockBank.js';
@@ -76,7 +79,8 @@ test('a month that lacks values is reported only once it is late, and only once'
   await site.call('tariffs_publish', { upload: site.upload('tariff.toml', TARIFF) });
   await site.call('mail_setSettings', { ...provider.settings, treasurer: TREASURER });
   editNodeFile(site.office.config, ({ console: options = {} }) => {
-    options.sources = { prices: { preset: 'awattar-at', ...{ url: prices.url } } };
+    const source = { preset: 'awattar-at', url: prices.url };
+    options.sources = { prices: source };
   });
   await site.goToDay(parseDay('2026-04-01'));
   await importDay(NUMBERS.slice(0, -1));
@@ -118,7 +122,7 @@ test('200 members get one mail each at 50 an hour, and the debit is as announced
   const listKinds = async () => (await site.call('bank_files', {})).map(({ kind }) => kind);
   const isDone = async (): Promise<boolean> => {
     const { isUnderWay, queue } = await site.call('approval_status', {});
-    if (queue.waiting > 0) assert.deepEqual(await listKinds(), ['payout']);
+    if (queue.waiting > 0) assert.deepEqual(await listKinds(), []);
     return !isUnderWay;
   };
   const startMs = Date.now();
@@ -128,7 +132,7 @@ test('200 members get one mail each at 50 an hour, and the debit is as announced
   const mails = (await takeMails()).filter(({ to }) => to[0] !== TREASURER);
   const addresses = NUMBERS.map((n) => `m${n}@example.org`);
   assert.deepEqual(mails.flatMap(({ to }) => to).sort(), addresses.sort());
-  const [debit, payout] = (await site.call('approval_status', {})).files;
+  const [payout, debit] = (await site.call('approval_status', {})).files;
   assert.ok(debit && payout);
   const announced = mails.flatMap(({ text }) => readAnnouncements(text));
   const debits = announced.filter(({ kind }) => kind === 'debit');
@@ -154,4 +158,28 @@ test('a bank file that is left lying is reported, and again after a week', async
   const counts = [];
   for (const day of ['09', '10', '16']) counts.push(await countMails(`2026-04-${day}T10:00Z`));
   assert.deepEqual(counts, [1, 0, 1]);
+});
+
+test('a file leaves out a member whose amount has grown since their letter', async () => {
+  const [payout] = await site.call('bank_files', {});
+  await site.call('bank_file_cancel', { id: payout?.id ?? 0 });
+  const plan = (isAsAnnounced: boolean) =>
+    planFile(site.register, 'payout', { run: 1, isAsAnnounced }).items.map(({ cents }) => cents);
+  assert.deepEqual(plan(true), [-19_900n]);
+  await site.call('ledger_addOpening', {
+    member: 1,
+    number: 'old',
+    cents: -500n,
+    date: '2026-01-05',
+  });
+  assert.deepEqual([plan(true), plan(false).length], [[], 2]);
+});
+
+test('a restored register asks for no bank file, because it may be at the bank', async () => {
+  const { id } = await site.call('bank_file_create', { kind: 'payout' });
+  site.register.writeMeta(APPROVED_FILES_META, [id]);
+  const countDue = async () => (await site.call('approval_status', {})).files.length;
+  assert.equal(await countDue(), 1);
+  recordRestore(site.register);
+  assert.equal(await countDue(), 0);
 });

@@ -45,3 +45,8 @@ export const isPruned = (error: unknown): error is ProtocolError =>
 export function ignorePruned(error: unknown): undefined {
   if (!isPruned(error)) throw error;
 }
+
+/** Throws an error without a code again, because that is a bug. */
+export function ignoreRefusal(error: unknown): void {
+  if (!(error instanceof ProtocolError)) throw error;
+}

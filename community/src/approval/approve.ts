@@ -4,6 +4,7 @@
 import { z } from 'zod';
 import { findDayStart } from '../../../bills/src/calendar.js';
 import { findLocalDay, parseDay } from '../../../bills/src/sharing/calendar.js';
+import { ignoreRefusal } from '../../../core/src/errors.js';
 import { DAY_MS, HOUR_MS } from '../../../core/src/time.js';
 import { ExplainedError } from '../../../messages/src/explainedError.js';
 import { explain } from '../../../messages/src/explanation.js';
@@ -14,7 +15,7 @@ import { issueDueTopups } from '../bank/prepaid.js';
 import { createDebitFile, createPayoutFile, planFile } from '../bank/sepa.js';
 import type { CloseObstacle } from '../billing/preview.js';
 import { type ClosedRun, closeBilling } from '../billing/runs.js';
-import { APPROVAL_META, type Approval } from '../invoices/approvalState.js';
+import { APPROVAL_META, APPROVED_FILES_META, type Approval } from '../invoices/approvalState.js';
 import { clearQueue, countQueued, queueMail } from '../invoices/mailQueue.js';
 import { listDocumentRows } from '../invoices/overview.js';
 import { type DocumentRun, listDocumentRuns } from '../invoices/runTable.js';
@@ -39,9 +40,9 @@ export interface ApprovalWish
 
 /** Small providers take 50 mails an hour. A slower one is known from the run before. */
 const USUAL_MS_PER_MAIL = HOUR_MS / 50;
+/** A month that was slower than 100 mails a day had an outage, which will not repeat. */
+const MAX_MS_PER_MAIL = DAY_MS / 100;
 const PACE_META = defineMeta('msPerMail', z.number());
-/** The bank files that approvals have made. */
-const FILES_META = defineMeta('approvedFiles', z.array(z.number()));
 /** Later, the books may hold much that the treasurer has not seen. */
 const APPROVAL_LIFE_MS = 14 * DAY_MS;
 
@@ -49,8 +50,8 @@ const findRun = (register: Register, { lastDay }: Approval): DocumentRun | undef
   listDocumentRuns(register).find((run) => run.lastDay === lastDay);
 
 function estimateMailDay(register: Register, mails: number): number {
-  const msPerMail = Math.max(USUAL_MS_PER_MAIL, register.readMeta(PACE_META) ?? 0);
-  const sendingMs = Math.min(APPROVAL_LIFE_MS, mails * msPerMail);
+  const lastPace = Math.min(MAX_MS_PER_MAIL, register.readMeta(PACE_META) ?? 0);
+  const sendingMs = mails * Math.max(USUAL_MS_PER_MAIL, lastPace);
   return findLocalDay(readCommunity(register).zone, register.now() + sendingMs);
 }
 
@@ -58,7 +59,8 @@ function estimateMailDay(register: Register, mails: number): number {
 function checkWish(register: Register, preview: ApprovalPreview, wish: ApprovalWish): void {
   if (preview.hash !== wish.hash)
     throw new ExplainedError('CONFLICT', explain('errors.invoices.previewOutdated'));
-  if (register.readMeta(APPROVAL_META)?.stage === 'mailing')
+  const earlier = register.readMeta(APPROVAL_META);
+  if (earlier !== undefined && findRun(register, earlier) !== undefined)
     throw new ExplainedError('CONFLICT', explain('errors.approval.unfinished'));
   const accepted: Partial<Record<CloseObstacle, boolean | undefined>> = {
     gap: wish.allowGaps,
@@ -70,7 +72,7 @@ function checkWish(register: Register, preview: ApprovalPreview, wish: ApprovalW
     throw new ExplainedError('CHECK_FAILED', explain('errors.approval.obstacle', { obstacle }));
 }
 
-/** Closes the run. `continueApproval` does the rest. Throws as `closeBilling`. */
+/** Closes the run and credits top-ups; `continueApproval` does the rest. Throws as a close. */
 export async function approveRun(office: Office, wish: ApprovalWish): Promise<ClosedRun> {
   const { register } = office;
   await checkDate(office);
@@ -96,7 +98,11 @@ export async function approveRun(office: Office, wish: ApprovalWish): Promise<Cl
   });
   try {
     const consent = { allowNoAddress: true, allowUnusualPrices: true };
-    return await closeBilling(office, { ...wish, ...consent, previewHash: preview.billing.hash });
+    const previewHash = preview.billing.hash;
+    const closed = await closeBilling(office, { ...wish, ...consent, previewHash });
+    // Later, more may be due than the preview has shown. What fails here stays listed under Bank.
+    if (preview.topups.count > 0) await issueDueTopups(office).catch(ignoreRefusal);
+    return closed;
   } finally {
     if (findRun(register, approval) === undefined) endApproval(register);
   }
@@ -125,10 +131,10 @@ function prepareFile(register: Register, kind: BatchKind, approval: Approval, ru
     const isMade = listBatches(register, run).some(
       (batch) => batch.kind === kind && batch.id > approval.lastFile,
     );
-    const options = { run, waitsForNotice: true };
+    const options = { run, waitsForNotice: true, isAsAnnounced: true };
     if (isMade || planFile(register, kind, options).items.length === 0) return;
     const { id } = (kind === 'debit' ? createDebitFile : createPayoutFile)(register, options);
-    register.writeMeta(FILES_META, [...listDueFiles(register).map((file) => file.id), id]);
+    register.writeMeta(APPROVED_FILES_META, [...listDueFiles(register).map((file) => file.id), id]);
   });
 }
 
@@ -165,18 +171,11 @@ export async function continueApproval(office: Office): Promise<void> {
   const run = elapsedMs > APPROVAL_LIFE_MS ? undefined : await finishClose(office, approval);
   if (run === undefined) return endApproval(register);
   if (approval.stage === 'closing') queueLetters(register, approval, run);
-  const isMailed = countQueued(register, run) === 0;
-  if (isMailed) {
-    recordPace(register, approval, run);
-    prepareFile(register, 'debit', approval, run);
-  }
-  // These do not wait for the mails, because the next mailed statement would hold them up.
-  if (approval.stage === 'closing') await issueDueTopups(office);
-  const awaitsDebits = planFile(register, 'payout', { run }).leftOut.some(
-    ({ hindrance }) => hindrance === 'owes',
-  );
-  if (isMailed || !awaitsDebits) prepareFile(register, 'payout', approval, run);
-  if (isMailed) endApproval(register);
+  if (countQueued(register, run) > 0) return;
+  recordPace(register, approval, run);
+  // A member who is also debited is paid only once the debit file exists.
+  for (const kind of ['debit', 'payout'] as const) prepareFile(register, kind, approval, run);
+  endApproval(register);
 }
 
 /** Empties the mail queue, and lets no bank file follow. What was issued or has left stays. */
@@ -189,7 +188,7 @@ export function stopSending(register: Register): void {
 
 /** The files that an approval has made, and nobody has downloaded yet. */
 export function listDueFiles(register: Register): Batch[] {
-  const ids = register.readMeta(FILES_META) ?? [];
+  const ids = register.readMeta(APPROVED_FILES_META) ?? [];
   const sql = 'SELECT 1 FROM bank_batches WHERE id = ? AND NOT isBackedUp AND NOT isCancelled';
   const due = ids.filter((id) => register.get(sql, id));
   if (due.length === 0) return [];

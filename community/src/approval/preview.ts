@@ -11,6 +11,7 @@ import { previewBilling } from '../billing/runs.js';
 import { findLastEntry } from '../invoices/letterTables.js';
 import type { Reader } from '../kinds/kind.js';
 import { showMailSettings } from '../register/mailSettings.js';
+import { listMembers } from '../register/members.js';
 import { findSettings } from '../register/settings.js';
 import { openBooks } from '../sharing/books.js';
 import { listUnpublished } from '../sharing/fetchedPrices.js';
@@ -54,8 +55,9 @@ export async function rehearseApproval(
     mails,
     printed: billing.rows.length - mails,
   };
-  // The last entry stands for the balances, which the bank files collect and pay out too.
-  const content = writeTaggedJson([billing.hash, billing.obstacles, lastEntry, shown]);
+  // The hash of the documents leaves out balances, bank details and mail addresses.
+  const payees = listMembers(register).map(({ iban, mandate, mail }) => [iban, mandate, mail]);
+  const content = writeTaggedJson([billing.hash, billing.obstacles, lastEntry, payees, shown]);
   const hash = createHash('sha256').update(content).digest('hex').slice(0, HASH_CHARS);
   return { preview: { billing, ...shown, hash }, unpublished };
 }

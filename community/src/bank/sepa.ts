@@ -6,7 +6,8 @@ import { type Explanation, explain } from '../../../messages/src/explanation.js'
 import { formatDay, parseDay } from '../../../bills/src/sharing/calendar.js';
 import { findToday, readCommunity } from '../register/community.js';
 import type { Register } from '../register/database.js';
-import { listAddressees } from '../invoices/letterTables.js';
+import { listAddressees, readAnnounced } from '../invoices/letterTables.js';
+import { groupByMember } from '../register/byMember.js';
 import { findBankDay } from './bankDays.js';
 import { type BankFile, loadBankFile } from './batches.js';
 import { isCreditorId, readIban } from '../../../formats/src/bank/iban.js';
@@ -27,7 +28,7 @@ import { findPayee, isCentreId, type Payee } from './payees.js';
 import { areFilesHeld } from '../register/restoreHold.js';
 import { groupOrders } from './orderParts.js';
 import { composeOrderText } from './orderText.js';
-import { sumCents } from '../../../formats/src/bank/cents.js';
+import { absCents, sumCents } from '../../../formats/src/bank/cents.js';
 
 export interface FileOptions {
   /** Only what the letters of this run announce; otherwise everything that is open. */
@@ -40,6 +41,11 @@ export interface FileOptions {
   readonly includesTransfers?: boolean | undefined;
   /** Leaves out the debits of unsent invoices, which otherwise count as sent today. */
   readonly waitsForNotice?: boolean | undefined;
+  /**
+   * For the approval of `run`: leaves out each member whose amount has grown beyond what their
+   * letter announced. No later statement can then add to a payout, so none needs an approval.
+   */
+  readonly isAsAnnounced?: boolean | undefined;
   /** The operator has read the plan's `obstacles`, and wants the file despite them. */
   readonly acceptsObstacles?: boolean | undefined;
 }
@@ -77,6 +83,12 @@ export function listItemsInScope(register: Register, { run, item }: FileOptions)
   );
 }
 
+function selectAnnounced(items: OpenItem[], announced: ReadonlyMap<number, bigint>): OpenItem[] {
+  const byMember = groupByMember(items);
+  const sumOwn = (member: number): bigint => absCents(sumCents(byMember.get(member) ?? []));
+  return items.filter(({ member }) => sumOwn(member) <= absCents(announced.get(member) ?? 0n));
+}
+
 /** What a new file would hold. */
 export function planFile(register: Register, kind: BatchKind, options: FileOptions = {}): FilePlan {
   const isDebit = kind === 'debit';
@@ -89,7 +101,10 @@ export function planFile(register: Register, kind: BatchKind, options: FileOptio
   const open = inScope
     .filter(({ cents }) => cents > 0n === isDebit)
     .map((item): OpenItem => (lacksNotice(item) ? { ...item, hindrance: 'unsent' } : item));
-  const items = open.filter(isIncluded).map((item) => ({ ...item, cents: item.fileCents }));
+  const due = open.filter(isIncluded).map((item) => ({ ...item, cents: item.fileCents }));
+  const items = options.isAsAnnounced
+    ? selectAnnounced(due, readAnnounced(register, options.run ?? 0, kind))
+    : due;
   const { iban, creditorId } = readCommunity(register);
   const earliest = isDebit
     ? findEarliestDebitDay(register, items)
@@ -199,7 +214,7 @@ function createFile(register: Register, kind: BatchKind, options: FileOptions): 
     const plan = planFile(register, kind, options);
     checkNoLostFile(register);
     checkPlan(plan, kind);
-    if (kind === 'payout') checkStatementsApproved(register);
+    if (kind === 'payout' && !options.isAsAnnounced) checkStatementsApproved(register);
     checkObstacles(plan.obstacles, options.acceptsObstacles);
     const day = chooseDay(plan, options.date);
     // Banks refuse a message id that they know, and a restored register would repeat a counter.

@@ -20,3 +20,5 @@ const approvalSchema = z.object({
 export type Approval = Readonly<z.infer<typeof approvalSchema>>;
 
 export const APPROVAL_META = defineMeta('approval', approvalSchema);
+/** The bank files that approvals have made. */
+export const APPROVED_FILES_META = defineMeta('approvedFiles', z.array(z.number()));

@@ -63,5 +63,21 @@ export function listAddressees(register: Register, run: number): Set<number> {
   return new Set(rows.map(({ member }) => member));
 }
 
+/** What the first letter of each member in that run announces as their debit or payout. */
+export function readAnnounced(
+  register: Register,
+  run: number,
+  kind: PlanPart['kind'],
+): Map<number, bigint> {
+  const sql = `SELECT member, letter.data, min(id) FROM documents
+    JOIN document_letters AS letter ON document = number WHERE run = ? GROUP BY member`;
+  return new Map(
+    register.all<{ member: number; data: string }>(sql, run).map(({ member, data }) => {
+      const { parts } = readTaggedJson(data) as Letter;
+      return [member, parts.find((part) => part.kind === kind)?.cents ?? 0n];
+    }),
+  );
+}
+
 export const findLastEntry = (register: Register): number =>
   register.get<{ id?: number }>('SELECT max(id) AS id FROM ledger_entries')?.id ?? 0;

@@ -71,7 +71,8 @@ async function attempt(
     const delivery: Delivery = isGivenUp ? { ...sent, state: 'failed' } : sent;
     prepared?.end(delivery);
     if (delivery.state === 'deferred') queueMail(register, mail);
-    if (delivery.state === 'mailed') register.writeMeta(PAUSE_META, null);
+    // The next mailbox gets its own two days, so a provider that blocks all refuses nobody else.
+    if (delivery.state === 'mailed' || isGivenUp) register.writeMeta(PAUSE_META, null);
     return delivery;
   });
 }

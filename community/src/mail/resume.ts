@@ -23,9 +23,7 @@ export function sendQueued(office: Office, hasTime: () => boolean): Promise<Send
 export interface QueueStatus {
   readonly waiting: number;
   /** When the next attempt is made, and why not earlier; undefined while mails are leaving. */
-  readonly pause:
-    | { readonly untilMs: number; readonly why: Explanation; readonly isLimit: boolean }
-    | undefined;
+  readonly pause: { readonly untilMs: number; readonly why: Explanation } | undefined;
   /** Whether the pause is unlikely to end without the operator. */
   readonly isStalled: boolean;
 }
@@ -43,7 +41,6 @@ export function readQueueStatus(register: Register): QueueStatus {
     pause: {
       untilMs,
       why: explain('errors.mail.paused', { cause, reply }),
-      isLimit: cause === 'limit',
     },
     isStalled: count >= STALLED_PAUSES || (cause === 'server' && count > 1),
   };

@@ -96,7 +96,8 @@ export function insertRows(register: Register, table: string, json: string): voi
 const PROGRESS = [
   'SELECT max(run) FROM (SELECT run FROM documents UNION ALL SELECT run FROM invoices)',
   `SELECT (SELECT total(count) FROM day_changes)
-     + (SELECT total(seq) FROM ${SEQUENCES} WHERE name != 'audit_log')`,
+     + (SELECT total(seq) FROM ${SEQUENCES}
+       WHERE name NOT IN ('audit_log', 'mail_queue', 'inbox_files'))`,
   'SELECT max(changedMs) FROM members',
   'SELECT max(id) FROM audit_log',
 ];

@@ -28,7 +28,7 @@ const mailSettingsSchema = z.object({
 type StoredSettings = Readonly<z.infer<typeof mailSettingsSchema>>;
 
 export type MailSettings = StoredSettings & { readonly password: string };
-export type ShownMailSettings = StoredSettings & { readonly hasPassword: boolean };
+type ShownMailSettings = StoredSettings & { readonly hasPassword: boolean };
 
 const MAIL_META = defineMeta('mail', mailSettingsSchema);
 const OWNER = 'mail';

@@ -37,7 +37,10 @@ export const listCauses = (explanation: Explanation): Explanation[] => [
 ];
 
 /** The cause alone, for a page that shows the file's name beside it. */
-export const omitFileName = (explanation: Explanation): Explanation =>
-  explanation.reason === 'errors.files.inFile'
-    ? (explanation.values.why as Explanation)
+export function omitFileName(explanation: Explanation): Explanation {
+  const { reason, values } = explanation;
+  if (reason === 'errors.files.inFile') return values.why as Explanation;
+  return reason === 'errors.files.atLine'
+    ? { reason: 'errors.members.inLine', values: { line: values.line ?? 0, why: values.why ?? '' } }
     : explanation;
+}

@@ -1,5 +1,5 @@
 // When each background job is due, by the register's clock, and running one.
-import { ProtocolError } from '../../../../core/src/errors.js';
+import { ignoreRefusal, ProtocolError } from '../../../../core/src/errors.js';
 import { HOUR_MS } from '../../../../core/src/time.js';
 import { ExplainedError, explainError } from '../../../../messages/src/explainedError.js';
 import { type Explanation, explain } from '../../../../messages/src/explanation.js';
@@ -71,7 +71,7 @@ export async function runJob(office: Office, job: BackgroundJob): Promise<void> 
 }
 
 /** As `runJob`. Throws NOT_FOUND for a job that has nothing to do. */
-export function runNamedJob(office: Office, name: string): Promise<void> {
+export async function runNamedJob(office: Office, name: string): Promise<void> {
   const job = listJobs(office).find((one) => one.name === name);
   if (job === undefined) throw new ExplainedError('NOT_FOUND', explain('errors.jobs.unknown'));
   return runJob(office, job);
@@ -79,10 +79,5 @@ export function runNamedJob(office: Office, name: string): Promise<void> {
 
 /** Runs those of the named jobs that have something to do. A failure shows in the job's row. */
 export async function tryJobs(office: Office, names: readonly string[]): Promise<void> {
-  for (const name of names)
-    try {
-      await runNamedJob(office, name);
-    } catch (error) {
-      if (!(error instanceof ProtocolError)) throw error;
-    }
+  for (const name of names) await runNamedJob(office, name).catch(ignoreRefusal);
 }

@@ -145,15 +145,13 @@ export function listJobs({
   config,
 }: Pick<Office, 'register' | 'config'>): BackgroundJob[] {
   const { waiting, pause } = readQueueStatus(register);
-  // The provider's limit holds for the treasurer's mail too.
-  const limitMs = pause?.isLimit ? pause.untilMs : undefined;
   return [
     ...listSources(register).map(createSourceJob),
     ...(findSettings(register) && findPriceSource(config) ? [PRICES] : []),
     ...(isApprovalDue(register) ? [APPROVAL] : []),
     ...(waiting > 0 ? [{ ...MAIL, notBeforeMs: pause?.untilMs }] : []),
     UPKEEP,
-    ...(readTreasurerAddress(register) === '' ? [] : [{ ...TREASURER, notBeforeMs: limitMs }]),
+    ...(readTreasurerAddress(register) === '' ? [] : [TREASURER]),
   ];
 }
 

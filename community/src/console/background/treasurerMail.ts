@@ -10,7 +10,6 @@ import { rehearseApproval } from '../../approval/preview.js';
 import { readBillingStatus } from '../../billing/runs.js';
 import type { MonthNews, TreasurerNews } from './treasurerWords.js';
 import { openMailer } from '../../mail/smtp.js';
-import { APPROVAL_META } from '../../invoices/approvalState.js';
 import { findToday, readCommunity } from '../../register/community.js';
 import { defineMeta } from '../../register/database.js';
 import { readMailSettings } from '../../register/mailSettings.js';
@@ -58,13 +57,9 @@ async function inspectMonth(office: Office): Promise<MonthNews | undefined> {
 
 async function gatherNews(office: Office, failing: readonly FailingJob[]): Promise<TreasurerNews> {
   const { register } = office;
-  // The treasurer goes to the bank once, when the debit file has followed the payout file.
-  const awaitsFile = register.readMeta(APPROVAL_META) !== undefined;
   const matters = (await listAttention(office)).flatMap(({ kind, count, names }) => {
     const known = MATTERS.find((one) => one === kind);
-    return known === undefined || (known === 'bankFiles' && awaitsFile)
-      ? []
-      : [{ kind: known, count, names }];
+    return known === undefined ? [] : [{ kind: known, count, names }];
   });
   const failures = failing.filter(
     ({ kind, sinceMs }) => kind !== 'treasurer' && register.now() - sinceMs >= FAILING_MS,

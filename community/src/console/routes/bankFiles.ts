@@ -5,7 +5,7 @@ import { createDebitFile, createPayoutFile, planFile } from '../../bank/sepa.js'
 import { tally } from '../../bank/summary.js';
 import { handOutBankFile } from '../../billing/handOut.js';
 import { sendNotices } from '../../mail/notices.js';
-import { ProtocolError } from '../../../../core/src/errors.js';
+import { ignoreRefusal } from '../../../../core/src/errors.js';
 import { checkDate } from '../../register/trustedDate.js';
 import { Download, defineAction, defineQuery } from '../route.js';
 import { acceptsObstacles, runFilter } from './fields.js';
@@ -27,10 +27,6 @@ const ofFile = ofRun.extend({
     .optional()
     .describe('Leaves out the debits of unsent invoices, which otherwise count as sent today.'),
 });
-
-function ignoreRefusal(error: unknown): void {
-  if (!(error instanceof ProtocolError)) throw error;
-}
 
 export const bankFileRoutes = {
   bank_plan: defineQuery({

@@ -46,8 +46,9 @@ function OpenMonth({ status }: { readonly status: Status }): JSX.Element {
     action.run(async (onProgress) =>
       setApproval(await call('approval_preview', { to: next?.to ?? '' }, onProgress)),
     );
+  const isFromMail = route.value.rest[0] === APPROVE;
   useEffect(() => {
-    if (route.value.rest[0] === APPROVE && next?.isOver) void load();
+    if (isFromMail && next?.isOver) void load();
   }, []);
   const renderLoader = (label: JSX.Element | string): JSX.Element => (
     <>
@@ -70,7 +71,7 @@ function OpenMonth({ status }: { readonly status: Status }): JSX.Element {
     ),
     preview:
       next && preview ? (
-        <PreviewPart preview={preview} to={next.to} reload={load} />
+        <PreviewPart preview={preview} to={next.to} reload={load} isFolded={isFromMail} />
       ) : (
         next && renderLoader(words().showPreview)
       ),

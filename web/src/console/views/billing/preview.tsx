@@ -121,11 +121,33 @@ function Sums({ sums }: Pick<Preview, 'sums'>): JSX.Element {
   );
 }
 
+function createColumns(preview: Preview, renderPdfs: (row: Row) => JSX.Element[]): Column<Row>[] {
+  const amount = { isNumber: true, isMinor: true };
+  const due = { title: words().due, render: (row: Row) => formatCents(row.dueCents), ...amount };
+  return [
+    {
+      title: words().member,
+      render: ({ member, name, number }) => (
+        <a href={hrefOf('members', [String(member)])}>
+          <bdi>{name || number}</bdi>
+        </a>
+      ),
+    },
+    { title: words().bought, render: (row) => energy(row.boughtWh), ...amount },
+    { title: words().sold, render: (row) => energy(row.soldWh), ...amount },
+    { title: words().total, render: (row) => formatCents(row.totalCents), isNumber: true },
+    ...(preview.sums.prepaidCents === 0n ? [] : [due]),
+    { title: words().pdf, render: (row) => <div class="document-actions">{renderPdfs(row)}</div> },
+  ];
+}
+
 export function PreviewPart(props: {
   readonly preview: Preview;
   /** The last day that was asked for. */
   readonly to: string;
   readonly reload: () => unknown;
+  /** Folds the members away, so that a phone reaches the approval without scrolling past them. */
+  readonly isFolded: boolean;
 }): JSX.Element {
   const { preview, to } = props;
   const action = useAction();
@@ -143,23 +165,20 @@ export function PreviewPart(props: {
         {words().kinds[isCorrection ? (source ? 'feeCorrection' : 'correction') : (source ?? side)]}
       </button>
     ));
-  const amount = { isNumber: true, isMinor: true };
-  const due = { title: words().due, render: (row: Row) => formatCents(row.dueCents), ...amount };
-  const columns: Column<Row>[] = [
-    {
-      title: words().member,
-      render: ({ member, name, number }) => (
-        <a href={hrefOf('members', [String(member)])}>
-          <bdi>{name || number}</bdi>
-        </a>
-      ),
-    },
-    { title: words().bought, render: (row) => energy(row.boughtWh), ...amount },
-    { title: words().sold, render: (row) => energy(row.soldWh), ...amount },
-    { title: words().total, render: (row) => formatCents(row.totalCents), isNumber: true },
-    ...(preview.sums.prepaidCents === 0n ? [] : [due]),
-    { title: words().pdf, render: (row) => <div class="document-actions">{renderPdfs(row)}</div> },
-  ];
+  const columns = createColumns(preview, renderPdfs);
+  const table = (
+    <>
+      {search}
+      <div class="long-table">
+        <Table
+          label={words().showPreview}
+          {...{ rows, columns }}
+          findKey={({ member }) => member}
+          empty={words().nobody}
+        />
+      </div>
+    </>
+  );
   return (
     <>
       <Sums sums={preview.sums} />
@@ -177,15 +196,14 @@ export function PreviewPart(props: {
         names={joinNames(preview.vatQuestions.untaxedProducers)}
         onAnswer={props.reload}
       />
-      {search}
-      <div class="long-table">
-        <Table
-          label={words().showPreview}
-          {...{ rows, columns }}
-          findKey={({ member }) => member}
-          empty={words().nobody}
-        />
-      </div>
+      {props.isFolded ? (
+        <details>
+          <summary>{words().eachMember}</summary>
+          {table}
+        </details>
+      ) : (
+        table
+      )}
       <Notice of={action} />
     </>
   );

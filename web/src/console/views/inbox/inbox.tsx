@@ -6,6 +6,7 @@ import { call, type ResultOf } from '../../kit/api.js';
 import { Heading } from '../../kit/controls.js';
 import { Explained } from '../../kit/explained.js';
 import { formatTime } from '../../kit/format.js';
+import { FormSheet } from '../../kit/formSheet.js';
 import { type Action, useAction, useLiveQuery } from '../../kit/hooks.js';
 import { Notice } from '../../kit/notice.js';
 import { Button } from '../bank/parts.js';
@@ -58,7 +59,8 @@ function JobRow({ job, renderMore }: JobProps): JSX.Element {
 }
 
 function SourceRow(props: { job: Job; source: Source; onEdit: () => void }): JSX.Element {
-  const { id, lacksPassword } = props.source;
+  const { id, label, lacksPassword } = props.source;
+  const [isRemoving, setRemoving] = useState(false);
   const renderMore = (action: Action): JSX.Element => (
     <>
       <button type="button" class={lacksPassword ? undefined : 'soft'} onClick={props.onEdit}>
@@ -69,11 +71,19 @@ function SourceRow(props: { job: Job; source: Source; onEdit: () => void }): JSX
         text={words().reread}
         work={(onProgress) => call('inbox_rereadSource', { id }, onProgress)}
       />
-      <Button
-        action={action}
-        text={words().remove}
-        work={() => call('inbox_removeSource', { id })}
-      />
+      <button type="button" class="soft" onClick={() => setRemoving(true)}>
+        {words().remove}
+      </button>
+      {isRemoving && (
+        <FormSheet
+          title={label}
+          verb={words().remove}
+          onSubmit={() => call('inbox_removeSource', { id })}
+          onClose={() => setRemoving(false)}
+        >
+          <p>{words().removeHint}</p>
+        </FormSheet>
+      )}
     </>
   );
   return <JobRow job={props.job} renderMore={renderMore} />;
