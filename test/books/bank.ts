@@ -76,6 +76,10 @@ export function writeStatement(books: Books, random: Random, given: ReportStyle 
 export async function readStatement(books: Books, statement: Statement): Promise<void> {
   books.site.trace.push(`  statement of ${statement.bookings.map(({ cents }) => cents)}`);
   for (const page of statement.pages) await drop(books, page);
+  noteRead(books, statement);
+}
+
+export function noteRead(books: Books, statement: Statement): void {
   for (const booking of statement.bookings) books.shown.add(booking);
   if (statement.date > books.statementDate) books.statementDate = statement.date;
   books.unread = books.unread.filter((other) => other !== statement);

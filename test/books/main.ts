@@ -51,7 +51,7 @@ openCrypto(() => undefined);
 async function runSeed(seed: number): Promise<boolean> {
   const drawn = values.restores
     ? createRestorePlan(seed)
-    : createPlan(seed, { isWhole: values.whole, isTour: values.tour });
+    : createPlan(seed, { isWhole: values.whole, isTour: values.tour, isSilent: values.silent });
   const plan = { ...drawn, byMember: values['by-member'], isSilent: values.silent };
   const first = await play(plan);
   const outcome = first ? `FAILED: ${first.error.message}` : 'passed';

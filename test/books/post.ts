@@ -1,6 +1,7 @@
 // What the members are told. Mails go through a real SMTP server, and paper is handed over. Their
 // text is compared with the ledger, and with what the bank then takes or pays.
 import assert from 'node:assert/strict';
+import type { ResultOf } from '../../community/src/console/routeTable.js';
 import type { MockBank, MockOrder } from '../../community/test/mockBank.js';
 import {
   type Announced,
@@ -10,6 +11,7 @@ import {
   readPdfText,
 } from '../../community/test/readLetters.js';
 import { mailServer } from '../../home/test/alertServers.js';
+import { MINUTE_MS } from '../../core/src/time.js';
 import { parseDay } from './model.js';
 import { findToday, type Site } from './site.js';
 
@@ -48,9 +50,30 @@ function fits({ kind, cents, date }: Announced, order: { cents: bigint; date: st
   return cents === order.cents && delay <= latest && (delay >= 0 || kind === 'payout');
 }
 
+/** Longer than the queue's first pause, so that some of its attempts come too early. */
+const QUOTA_MS = 2 * MINUTE_MS;
+
+/** Lets so many mails pass, and then none until the clock has moved. */
+class Quota {
+  size = Infinity;
+  left = Infinity;
+  untilMs = 0;
+
+  take(): Error | undefined {
+    if (Date.now() >= this.untilMs) [this.left, this.untilMs] = [this.size, Date.now() + QUOTA_MS];
+    if (this.left-- > 0) return undefined;
+    return Object.assign(new Error('4.7.1 Too many messages'), { responseCode: 450 });
+  }
+}
+
+type MailServer = Awaited<ReturnType<typeof mailServer>>;
+
 export class Post {
   readonly #books: Books;
-  readonly #server: Awaited<ReturnType<typeof mailServer>>;
+  readonly #server: MailServer;
+  readonly #quota: Quota;
+  /** The mails since `limit`, of which none may come again. */
+  #received: Set<string> | undefined;
   /** The debits and payouts that each member still expects. */
   readonly #expected = new Map<number, Announced[]>();
   readonly #compared = new Set<MockOrder>();
@@ -60,15 +83,31 @@ export class Post {
   isByMember = false;
 
   static async open(books: Books): Promise<Post> {
-    const server = await mailServer({ authOptional: true, disableReverseLookup: true });
+    const quota = new Quota();
+    const server = await mailServer({
+      authOptional: true,
+      disableReverseLookup: true,
+      onRcptTo: (_address, _session, done) => done(quota.take()),
+    });
     const port = Number(server.address.split(':')[1]);
     const settings = { host: '127.0.0.1', port, from: 'office@example.org' };
     await books.site.call('mail_setSettings', { ...settings, security: 'none' });
-    return new Post(books, server);
+    return new Post(books, server, quota);
   }
 
-  private constructor(books: Books, server: Awaited<ReturnType<typeof mailServer>>) {
-    [this.#books, this.#server] = [books, server];
+  private constructor(books: Books, server: MailServer, quota: Quota) {
+    [this.#books, this.#server, this.#quota] = [books, server, quota];
+  }
+
+  /** The server takes `left` mails now, and `size` in each later window. */
+  limit(size: number, left = size): void {
+    Object.assign(this.#quota, { size, left, untilMs: Date.now() + QUOTA_MS });
+    this.#received ??= new Set();
+  }
+
+  endLimit(): void {
+    this.limit(Infinity);
+    this.#received = undefined;
   }
 
   stop(): Promise<void> {
@@ -163,6 +202,9 @@ export class Post {
       if (this.isSilent) continue;
       const { to, subject, text, html, pdfs } = await readMail(raw);
       const member = Number(/^m(\d+)@/.exec(to[0] ?? '')?.[1]);
+      const key = `${subject} (${pdfs.map(({ name }) => name)}) to ${member}`;
+      assert.ok(!this.#received?.has(key), `the mail ${key} came twice`);
+      this.#received?.add(key);
       if (/Test mail|eminder/.test(subject)) continue;
       const parts = this.#hear(member, pdfs.length > 0 ? 'mail' : 'notice', text);
       tallies[pdfs.length > 0 ? 'mails' : 'notices']++;
@@ -191,6 +233,22 @@ export class Post {
     }
   }
 
+  /** Reads the mails that `send` causes, and the letters that it marks as posted. */
+  async readSent(send: () => Promise<unknown>): Promise<void> {
+    const listRows = () => this.#books.site.call('billing_documents', {});
+    const old = (await listRows()).flatMap((row) => (row.sentMs === undefined ? [] : row.number));
+    await send();
+    const fresh = (await listRows()).filter(({ number }) => !old.includes(number));
+    const newCents = new Map<number, bigint>();
+    for (const { member, openCents } of fresh)
+      if (openCents > 0n) newCents.set(member, (newCents.get(member) ?? 0n) + openCents);
+    await this.read(newCents);
+    // Members with odd numbers have no mail address.
+    await this.#readLetters(
+      fresh.filter((row) => row.sentMs !== undefined && row.member % 2 === 1),
+    );
+  }
+
   /** A letter may be handed over after the bank has booked the very order that it announces. */
   #dropBooked(member: number): void {
     const booked = this.#sumOrders([...this.#compared]).filter(({ payer }) => payer.id === member);
@@ -199,13 +257,9 @@ export class Post {
     this.#expected.set(member, this.#expected.get(member)?.filter((part) => !isBooked(part)) ?? []);
   }
 
-  /** Reads what is then marked as handed over. */
-  async handOver(numbers: readonly string[]): Promise<void> {
+  async #readLetters(rows: ResultOf<'billing_documents'>): Promise<void> {
     const { site } = this.#books;
-    const due = (await site.call('billing_documents', {})).filter(
-      ({ number, sentMs }) => numbers.includes(number) && sentMs === undefined,
-    );
-    for (const { number, member, shownIn } of due) {
+    for (const { number, member, shownIn } of rows) {
       if (shownIn !== undefined || this.isSilent) continue;
       const { bytes } = await site.call('billing_pdf', { number });
       const plan = await this.#readPdf(member, number, bytes);
@@ -213,6 +267,15 @@ export class Post {
       this.#hear(member, `letter ${number}`, plan);
       this.#dropBooked(member);
     }
+  }
+
+  /** Reads what is then marked as handed over. */
+  async handOver(numbers: readonly string[]): Promise<void> {
+    const { site } = this.#books;
+    const due = (await site.call('billing_documents', {})).filter(
+      ({ number, sentMs }) => numbers.includes(number) && sentMs === undefined,
+    );
+    await this.#readLetters(due);
     if (numbers.length > 0) await site.call('billing_markSent', { numbers: [...numbers] });
   }
 

@@ -70,6 +70,8 @@ export class SharingBooks extends Books<SharingModel> {
   readonly joinedAfter = new Map<string, number>();
   /** The last day for which the DSO has delivered values. */
   delivered = this.model.lastDay;
+  /** Imports the next file in place of an upload, and returns the number of the import. */
+  importNext: ((text: string) => Promise<number | undefined>) | undefined;
   #random = createRandom(0);
 
   get points(): string[] {
@@ -110,6 +112,9 @@ export class SharingBooks extends Books<SharingModel> {
     });
     if (rows.length === 0) return undefined;
     const text = `ts,point,direction,quantity,kwh,version,minutes\n${rows.join('\n')}\n`;
+    const { importNext } = this;
+    this.importNext = undefined;
+    if (importNext !== undefined) return importNext(text);
     const uploads = [this.site.upload('values.csv', text)];
     const [file] = await this.site.call('data_import', { uploads, reading: { accept: ['jump'] } });
     assert.deepEqual(file?.questions, []);

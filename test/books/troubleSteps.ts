@@ -30,11 +30,17 @@ async function charge(
   return number;
 }
 
-async function addDebtor(books: Books, random: Random) {
-  await catchUp(books, random);
-  const payer = await books.addMember(true);
+/** The member has no meter, and pays no fees. */
+export async function addPayer(books: Books, hasMandate: boolean): Promise<Payer> {
+  const payer = await books.addMember(hasMandate);
   payer.since = findToday() + NO_FEES_DAYS;
   await books.site.call('fees_setMembership', { member: payer.id, since: formatDay(payer.since) });
+  return payer;
+}
+
+async function addDebtor(books: Books, random: Random) {
+  await catchUp(books, random);
+  const payer = await addPayer(books, true);
   const cents = 1000 + random.below(9000);
   return { payer, cents, number: await charge(books, payer, cents) };
 }

@@ -21,9 +21,11 @@ import { CHARGE_STEPS } from './chargeSteps.js';
 import { checkAccounts, checkCharges, checkReports, checkStep } from './checks.js';
 import { ERASURE_STEPS } from './erasureSteps.js';
 import { IMPORT_STEPS, RARE_IMPORT_STEPS } from './importSteps.js';
+import { INBOX_STEPS } from './inboxSteps.js';
 import { checkMemberStates } from './memberStates.js';
 import { formatDay, PrepaidModel, parseDay, SharingModel } from './model.js';
 import { MONEY_STEPS, RARE_MONEY_STEPS } from './moneySteps.js';
+import { MONTH_STEPS } from './monthSteps.js';
 import { OFFICE_STEPS, RARE_STEPS, verifyLastFee } from './officeSteps.js';
 import { PAYER_STEPS } from './payerSteps.js';
 import { Post } from './post.js';
@@ -120,6 +122,8 @@ export interface PlanOptions {
   readonly isWhole: boolean;
   /** Plays each step in each quarter, and the rare ones once. */
   readonly isTour: boolean;
+  /** Such a year sends no letter, so it gives no approval. */
+  readonly isSilent: boolean;
 }
 
 function shuffle(names: readonly string[], random: Random): string[] {
@@ -127,8 +131,23 @@ function shuffle(names: readonly string[], random: Random): string[] {
   return drawn.sort((a, b) => a.place - b.place).map(({ name }) => name);
 }
 
+/** They end a tour, so that the known faults are found where they were. */
+const AUTOMATIC_TOURS = {
+  sharing: ['fetchFolder', 'approveLate', 'queueOtherMails', 'fetchPrices'],
+  prepaid: ['approveStatement', 'approveAndStop'],
+};
+
+/** Lets approvals replace some closes, and adds one step with the inbox or the mail queue. */
+function automate(steps: Plan['steps'], random: Random): Plan['steps'] {
+  const changed = steps.map(
+    ([name, seed]) => [name === 'close' && random.chance(0.3) ? 'approve' : name, seed] as const,
+  );
+  const name = random.pick(['fetchFolder', 'approveStatement', 'queueOtherMails']);
+  return changed.toSpliced(random.below(steps.length), 0, [name, random.next()]);
+}
+
 /** Every third seed is a prepaid community. */
-export function createPlan(seed: number, { isWhole, isTour }: PlanOptions): Plan {
+export function createPlan(seed: number, { isWhole, isTour, isSilent }: PlanOptions): Plan {
   const random = createRandom(seed);
   const kind = seed % 3 === 1 ? 'prepaid' : 'sharing';
   const { own, rare } = KINDS[kind];
@@ -164,6 +183,9 @@ export function createPlan(seed: number, { isWhole, isTour }: PlanOptions): Plan
   if (kind === 'sharing' && isTour) steps.push(['raisePrices', random.next()]);
   for (let run = 0; run < (seed % 3 === 0 ? 0 : RUNS - 1); run++)
     steps.splice(random.below(steps.length - 1), 0, ['payAsPeopleDo', random.next()]);
+  if (isSilent) return { seed, kind, steps };
+  if (!isTour) return { seed, kind, steps: automate(steps, random) };
+  for (const name of AUTOMATIC_TOURS[kind]) steps.push([name, random.next()]);
   return { seed, kind, steps };
 }
 
@@ -265,6 +287,8 @@ export async function play(plan: Plan): Promise<Failure | undefined> {
     ...IMPORT_STEPS,
     ...ERASURE_STEPS,
     ...PAYER_STEPS,
+    ...INBOX_STEPS,
+    ...MONTH_STEPS,
     ...own,
     ...rare,
     ...LAST_TOUR_STEPS,
