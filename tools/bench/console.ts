@@ -4,7 +4,7 @@
 // `--against DIR` only compares the idle memory with another built checkout's, at the first size.
 // With `--overview [--rounds 3]`, it compares the first view after a restart or erasure instead.
 import assert from 'node:assert/strict';
-import { readFileSync, writeFileSync } from 'node:fs';
+import { writeFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
 import { pathToFileURL } from 'node:url';
@@ -17,14 +17,13 @@ import type { Route } from '../../community/src/console/route.js';
 import { ROUTES } from '../../community/src/console/routeTable.js';
 import { openBrowser } from '../../test/browser.js';
 import { type ConsolePage, openConsolePage, type View } from './support/consoleViews.js';
-import { compareIdleMemory, readMiB } from './support/idleMemory.js';
+import { compareIdleMemory, MS_PER_TICK, readCpuMs, readMiB } from './support/idleMemory.js';
 import { addYears } from './support/ledgerYears.js';
 import { formatMemberList, formatReport } from './support/consoleFiles.js';
 
 const CLOSED = `${YEAR}-07`;
 const OPEN = `${YEAR}-08`;
 const PDFS = "the run's PDFs";
-const MS_PER_TICK = 10;
 const { values } = parseArgs({
   options: {
     members: { type: 'string', default: '50,500' },
@@ -57,11 +56,6 @@ interface Result {
   readonly ledgerEntries: number;
 }
 
-function readCpuMs({ pid }: TestConsole): number {
-  const [user, system] = readFileSync(`/proc/${pid}/stat`, 'utf8').split(' ').slice(13, 15);
-  return (Number(user) + Number(system)) * MS_PER_TICK;
-}
-
 type Work = () => Promise<unknown>;
 
 const FIRST_YEAR = Number(YEAR) - Number(values.years);
@@ -84,8 +78,8 @@ const IDLE_CPU_MS = 100;
 
 /** A write is followed by a backup, whose time belongs to the step that wrote. */
 async function waitUntilIdle(site: TestConsole): Promise<void> {
-  for (let beforeMs = -Infinity; readCpuMs(site) - beforeMs > IDLE_CPU_MS;) {
-    beforeMs = readCpuMs(site);
+  for (let beforeMs = -Infinity; readCpuMs(site.pid) - beforeMs > IDLE_CPU_MS;) {
+    beforeMs = readCpuMs(site.pid);
     await setTimeout(IDLE_CHECK_MS);
   }
 }
@@ -140,11 +134,11 @@ class Stopwatch {
     const site = this.#site;
     // This resets the peak that Linux reports (proc(5)).
     writeFileSync(`/proc/${site.pid}/clear_refs`, '5');
-    const [startMs, startCpuMs] = [performance.now(), readCpuMs(site)];
+    const [startMs, startCpuMs] = [performance.now(), readCpuMs(site.pid)];
     const value = await work();
     const wallMs = Math.round(performance.now() - startMs);
     if (writes) await waitUntilIdle(site);
-    const cpuMs = readCpuMs(site) - startCpuMs;
+    const cpuMs = readCpuMs(site.pid) - startCpuMs;
     const [residentMb, peakMb] = [readMiB(site.pid, 'VmRSS'), readMiB(site.pid, 'VmHWM')];
     this.steps.push({ name, wallMs, cpuMs, residentMb, peakMb });
     console.error(`${name}: ${cpuMs} ms of CPU, up to ${peakMb} MiB`);

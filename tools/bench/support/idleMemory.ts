@@ -14,10 +14,16 @@ const OWN = resolve(fileURLToPath(new URL('../../../../', import.meta.url)));
 /** By then V8 has collected the garbage of the start, and the backup's thread has ended. */
 const IDLE_MS = 100_000;
 const START_MS = 120_000;
+export const MS_PER_TICK = 10;
 
 export function readMiB(pid: number | undefined, field: 'VmRSS' | 'VmHWM'): number {
   const status = readFileSync(`/proc/${pid}/status`, 'utf8');
   return Math.round(Number(new RegExp(`${field}:\\s*(\\d+)`).exec(status)?.[1]) / 1024);
+}
+
+export function readCpuMs(pid: number | undefined): number {
+  const [user, system] = readFileSync(`/proc/${pid}/stat`, 'utf8').split(' ').slice(13, 15);
+  return (Number(user) + Number(system)) * MS_PER_TICK;
 }
 
 async function measureIdleMiB(build: string, args: readonly string[]): Promise<number> {
