@@ -91,6 +91,8 @@ export abstract class Books<Own extends Model = Model> {
   abstract begin(random: Random): Promise<void>;
   /** Lets time pass until the morning of `day`. */
   protected abstract live(day: number): Promise<void>;
+  /** Lets time pass within the day, at least until `ms`. */
+  abstract waitUntil(ms: number): void;
   /** Lets days pass, and provides their values, until `lastDay` can be closed. */
   abstract prepareClose(lastDay: number): Promise<void>;
 

@@ -8,7 +8,7 @@ import { mailStatement } from './inboxSteps.js';
 import { formatDay } from './model.js';
 import { MONEY_STEPS } from './moneySteps.js';
 import { count } from './restoreSteps.js';
-import { findToday, setClock } from './site.js';
+import { findToday } from './site.js';
 import { addPayer } from './troubleSteps.js';
 
 const MAX_PASSES = 40;
@@ -25,7 +25,7 @@ async function runJobs(books: Books, whileWaiting?: () => Promise<void>): Promis
     if (job.kind === 'mail') await whileWaiting?.();
     for (const { kind } of site.register.all<{ kind: string }>('SELECT kind FROM mail_queue'))
       count(`waits of a queued ${kind}`);
-    setClock(Math.max(Date.now(), job.nextMs));
+    books.waitUntil(job.nextMs);
     await post.readSent(() => site.call('jobs_run', { name: job.name }));
   }
   assert.fail('the mail queue never ends');

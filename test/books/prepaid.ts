@@ -89,6 +89,11 @@ export class PrepaidBooks extends Books<PrepaidModel> {
     }
   }
 
+  /** The clock of this community is that of its chain. */
+  waitUntil(ms: number): void {
+    while (Date.now() < ms) this.grid.passPeriods(1, () => ({ importWh: 0n }));
+  }
+
   prepareClose(lastDay: number): Promise<void> {
     return this.passDays(Math.max(0, lastDay + 1 - findToday()));
   }

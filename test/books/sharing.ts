@@ -19,7 +19,7 @@ import {
   type Tariff,
 } from './model.js';
 import { verifyDocument } from './officeSteps.js';
-import { findToday } from './site.js';
+import { findToday, setClock } from './site.js';
 
 export const HOURS = [12, 13];
 /** With fractions of at most 15 %, these never add up to more than the whole. */
@@ -89,6 +89,10 @@ export class SharingBooks extends Books<SharingModel> {
 
   protected async live(day: number): Promise<void> {
     await this.site.goToDay(day);
+  }
+
+  waitUntil(ms: number): void {
+    setClock(Math.max(Date.now(), ms));
   }
 
   async prepareClose(lastDay: number): Promise<void> {
