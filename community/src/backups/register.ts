@@ -1,7 +1,8 @@
 // The register's part in `busbar backup` and `busbar restore`.
-import { chmodSync, existsSync, rmSync } from 'node:fs';
+import { chmodSync, existsSync, readdirSync, rmSync } from 'node:fs';
 import { join, relative, resolve } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
+import { toHex } from '../../../core/src/bytes.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { DATA } from '../../../node/src/backup/files.js';
 import { findSource, listPointPaths } from '../../../node/src/backup/findSource.js';
@@ -22,7 +23,7 @@ import {
 } from '../register/erasureList.js';
 import { BACKUP_BUSY_MS } from '../register/limits.js';
 import { hasRegister, openRegister, useRegister } from '../office/openRegister.js';
-import { listKeptHashes, locateSource } from '../register/sources.js';
+import { listKeptHashes } from '../register/sources.js';
 
 /** A file of the backup, under its name in the restored folder. */
 interface BackupFile {
@@ -63,11 +64,18 @@ export async function holdLock<Result>(
 
 /** The register's files other than its database. Its passwords go only into an encrypted backup. */
 export function listFilesBeside(register: Register, { dataDir }: NodeOptions): BackupFile[] {
-  const { erasures, passwords } = locateRegister(register.dir);
-  const sources = listKeptHashes(register).map((hash) => locateSource(register, hash));
-  return [erasures, ...(findClosedLock(dataDir) === undefined ? [] : [passwords]), ...sources]
-    .filter((path) => existsSync(path))
-    .map((path) => ({ name: relative(register.dir, path), from: { path } }));
+  const { erasures, passwords, sources } = locateRegister(register.dir);
+  const own = [erasures, ...(findClosedLock(dataDir) === undefined ? [] : [passwords])];
+  // An inbox brings tens of thousands of files, and every save lists them.
+  const names = listKeptHashes(register).map((hash) => toHex(hash));
+  const present = new Set(existsSync(sources) ? readdirSync(sources) : []);
+  const [kept, folder] = [names.filter((name) => present.has(name)), relative(register.dir, sources)];
+  return [
+    ...own
+      .filter((path) => existsSync(path))
+      .map((path) => ({ name: relative(register.dir, path), from: { path } })),
+    ...kept.map((name) => ({ name: `${folder}/${name}`, from: { path: `${sources}/${name}` } })),
+  ];
 }
 
 /** Calls `save` with a consistent copy of the node's register, or with no files if it has none. */

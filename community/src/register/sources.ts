@@ -101,8 +101,9 @@ export const findKeptHash = ({ isStored, hash, extract }: Source): Uint8Array | 
 
 /** Two sources may have the same extract. */
 export function listKeptHashes(register: Register): Uint8Array[] {
-  const hashes = listSources(register).flatMap((source) => findKeptHash(source) ?? []);
-  return [...new Map(hashes.map((hash) => [Buffer.from(hash).toString('hex'), hash])).values()];
+  const sql = `SELECT iif(isStored, hash, extract) AS kept FROM sources WHERE kept IS NOT NULL
+    GROUP BY kept ORDER BY min(id)`;
+  return register.all<{ kept: Uint8Array }>(sql).map(({ kept }) => kept);
 }
 
 /** Call it inside the transaction that records the file, so that no sweep runs in between. */
