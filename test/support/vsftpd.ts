@@ -5,14 +5,12 @@ import { spawnSync } from 'node:child_process';
 import { randomUUID } from 'node:crypto';
 import { connect } from 'node:net';
 import { reservePort } from '../../operator/src/connection/tcpPorts.js';
-import { ServerFolder } from './dovecot.js';
+import { HOST, ServerFolder } from './serverFolder.js';
 
 const PROGRAM = ['vsftpd', '/usr/sbin/vsftpd'].find(
   (name) => spawnSync(name, ['-v']).error === undefined,
 );
 export const VSFTPD_SKIP: string | false = PROGRAM === undefined && 'vsftpd is not installed';
-
-const HOST = '127.0.0.1';
 
 export interface Vsftpd {
   readonly host: string;
