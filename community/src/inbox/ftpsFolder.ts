@@ -79,7 +79,8 @@ async function* useFolder<Item>(
   work: (folder: Folder) => AsyncIterable<Item>,
 ): AsyncIterable<Item> {
   const { host, port, user, directory } = settings;
-  const { Client } = await import('basic-ftp');
+  // In the bundled program, a CommonJS library has only its default export.
+  const { Client } = (await import('basic-ftp')).default;
   // A server must not send the data connection to another host.
   const client = new Client(SERVER_TIMEOUT_MS, { allowSeparateTransferHost: false });
   try {
