@@ -27,12 +27,16 @@ function splitResults(header: string): string[][] {
   let [depth, isQuoted] = [0, false];
   for (const [char] of header.toLowerCase().matchAll(/\\?./gs)) {
     let text = '';
-    if (isQuoted) {
-      isQuoted = char !== '"';
-      text = isQuoted ? char.replace(/[\s=@]/, '_') : '';
-    } else if (char === '(') depth++;
+    if (char === '"') isQuoted = !isQuoted;
+    else if (isQuoted && depth > 0) {
+      // Servers repeat the envelope's address in a comment, where its brackets would end that.
+      // Such a header keeps only the server's name.
+      if (char !== '(' && char !== ')') continue;
+      parts.length = 1;
+      break;
+    } else if (isQuoted) text = char.replace(/[\s=]/, '_');
+    else if (char === '(') depth++;
     else if (depth > 0) [depth, text] = [depth - Number(char === ')'), ' '];
-    else if (char === '"') isQuoted = true;
     else if (char === ';') parts.push('');
     else text = char;
     parts[parts.length - 1] += text;
