@@ -1,11 +1,13 @@
 // Hands one delivered file to the importer that it is for. Whatever would need an answer, a
 // confirmation or a guess is not imported (docs/operators/inbox.md).
+import { basename } from 'node:path';
 import { findLocalDay } from '../../../bills/src/sharing/calendar.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { MAX_BANK_STATEMENT_BYTES } from '../../../core/src/limits.js';
 import { attempt, omitFileName } from '../../../formats/src/files/fileError.js';
 import type { DataFile } from '../../../formats/src/intervals/read.js';
 import type { SeriesTotal } from '../../../formats/src/intervals/totals.js';
+import { findPoint } from '../../../formats/src/portal/points.js';
 import { ExplainedError, explainError } from '../../../messages/src/explainedError.js';
 import { type Explanation, explain } from '../../../messages/src/explanation.js';
 import { readLastId } from '../bank/imports.js';
@@ -15,7 +17,7 @@ import { recogniseBytes } from '../importing/fileKind.js';
 import type { Outcome } from '../importing/importer.js';
 import { readCommunity } from '../register/community.js';
 import type { Register } from '../register/database.js';
-import { hashPoint, type InboxFile } from '../register/inboxTables.js';
+import { hashPoint, type InboxFile, namesErasedPoint } from '../register/inboxTables.js';
 import { refuseSize } from './folderFiles.js';
 
 export interface Result extends Pick<InboxFile, 'state' | 'kind'> {
@@ -51,6 +53,13 @@ const wait = (kind: Result['kind'], reason: Explanation): Result => ({
   reason,
   needsCopy: true,
 });
+
+const ERASED: Result = {
+  state: 'waiting',
+  kind: 'meters',
+  reason: explain('errors.inbox.erasedValues'),
+  hasErased: true,
+};
 
 /** Throws for whatever the operator should see first; the caller's transaction undoes it. */
 function bookStatement(
@@ -100,16 +109,19 @@ function hasErasedValues(register: Register, totals: readonly SeriesTotal[]): bo
 }
 
 function judgeValues(register: Register, outcome: Exclude<Outcome, { error: unknown }>): Result {
+  const isTable = 'questions' in outcome ? outcome.isTable : outcome.naming !== undefined;
+  // A table that states no point gets the one in its name.
+  const namesPoint = isTable && findPoint(basename(outcome.name)) !== undefined;
   if ('questions' in outcome) {
     const { questions, totals } = outcome;
     const questioned = questions.map(({ why }) => omitFileName(why));
-    if (hasErasedValues(register, totals))
-      return { state: 'waiting', kind: 'meters', reason: ERASED, hasErased: true };
-    const dependsOnName = questions.some(({ kind }) => kind === 'point' || kind === 'pointNumber');
+    if (hasErasedValues(register, totals)) return ERASED;
+    const dependsOnName =
+      namesPoint || questions.some(({ kind }) => kind === 'point' || kind === 'pointNumber');
     return { ...wait('meters', explain('errors.inbox.questioned', { questioned })), dependsOnName };
   }
   const { unknown, naming, format, notes, totals } = outcome;
-  const dependsOnName = naming === 'fileName' || format === 'Enedis';
+  const dependsOnName = namesPoint || naming === 'fileName' || format === 'Enedis';
   const imported = { state: 'imported', kind: 'meters', dependsOnName } as const;
   const isErased = notes.some(({ reason }) => reason === 'errors.meterImport.erasedValues');
   if (isErased || (unknown.length > 0 && hasErasedValues(register, totals)))
@@ -121,8 +133,6 @@ function judgeValues(register: Register, outcome: Exclude<Outcome, { error: unkn
   const reason = explain('errors.inbox.unknownPoints', { points, count: ids.length });
   return { ...wait('points', reason), dependsOnName };
 }
-
-const ERASED = explain('errors.inbox.erasedValues');
 
 /** Whether a table has a layout that the operator has confirmed as a bank's. */
 function isKnownExport(register: Register, { name, bytes }: DataFile): boolean {
@@ -144,6 +154,9 @@ export function importDelivered(register: Register, file: DataFile, readers: Rea
   if (NO_DATA.test(file.name) || SWISS_TOTALS.test(readStart(file)))
     return { state: 'ignored', kind: 'other' };
   if (kind === 'bank') return readStatement(register, file, readers);
+  // A register that was restored from before the file's arrival does not know that it was erased.
+  const text = `${file.name} ${Buffer.from(file.bytes).toString('latin1')}`;
+  if (namesErasedPoint(register, text)) return ERASED;
   if (kind === 'prices' || kind === 'members')
     return wait('other', explain('errors.inbox.belongs', { kind }));
   if (outcome === undefined || !('error' in outcome))

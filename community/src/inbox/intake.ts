@@ -18,7 +18,13 @@ import { listOwnIbans } from '../bank/ownAccounts.js';
 import { listSavedProfiles, listSpreadFormats } from '../importing/savedProfiles.js';
 import { findToday } from '../register/community.js';
 import type { Register } from '../register/database.js';
-import { hasCopy, type InboxFile, locateCopy, readCopy } from '../register/inboxTables.js';
+import {
+  hasCopy,
+  type InboxFile,
+  locateCopy,
+  namesErasedPoint,
+  readCopy,
+} from '../register/inboxTables.js';
 import { listPoints } from '../register/points.js';
 import { mapSwitches, readSetting } from '../register/settingTable.js';
 import { MAX_COPIES, MAX_COPIES_BYTES, MAX_STRANGERS } from './limits.js';
@@ -161,8 +167,7 @@ export class Intake {
            WHERE state = 'waiting' AND kind = 'other' AND source = ? AND name = ?`,
           ...[source, name],
         );
-      const file = { digest, hash, copyBytes: keepsCopy ? bytes.length : 0 };
-      this.#save({ ...arrival, ...file, name: result.hasErased ? '' : name }, result);
+      this.#save({ ...arrival, digest, hash, copyBytes: keepsCopy ? bytes.length : 0 }, result);
       if (
         result.state !== known?.state &&
         (result.state === 'imported' || result.state === 'waiting')
@@ -205,8 +210,11 @@ export class Intake {
   }
 
   #save(file: Arrival & Pick<InboxFile, 'digest' | 'hash' | 'copyBytes'>, result: Result): void {
-    const { digest, hash, source, origin, sender, name, receivedMs, copyBytes } = file;
-    const { state, kind, reason, bankImport } = result;
+    const { digest, hash, source, origin, sender, receivedMs, copyBytes } = file;
+    const { state, kind, reason, bankImport, hasErased } = result;
+    // A copy needs its name to be read again.
+    const isErased = hasErased || (copyBytes === 0 && namesErasedPoint(this.#register, file.name));
+    const name = isErased ? '' : file.name;
     this.#register.run(
       `INSERT INTO inbox_files VALUES (NULL, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)
        ON CONFLICT (digest) DO UPDATE SET (origin, sender, name, state, kind, reason, copyBytes,

@@ -8,7 +8,7 @@ import { readBytes } from '../../../formats/src/files/read.js';
 import { findToday } from './community.js';
 import { locateRegister, type Register } from './database.js';
 import type { RegisterExtension } from './extension.js';
-import { listMemberPoints, normalisePoint } from './points.js';
+import { listHolders, listMemberPoints, normalisePoint } from './points.js';
 
 // A mark says what a source has delivered. A file's row stays for good, so that it counts once.
 const FIRST_SCHEMA = `
@@ -67,6 +67,15 @@ const FORGET = `UPDATE inbox_files SET name = '', sender = iif(unapprovedImport,
 /** The number of an erased member's point is not kept as text. */
 export const hashPoint = (id: string): Uint8Array =>
   createHash('sha256').update('busbar erased point').update(normalisePoint(id)).digest();
+
+/** Whether the text has the number of an erased member's point that nobody holds now. */
+export function namesErasedPoint(register: Register, text: string): boolean {
+  if (register.get('SELECT 1 FROM inbox_erased') === undefined) return false;
+  const sql = 'SELECT 1 FROM inbox_erased WHERE point = ?';
+  return [...new Set(text.match(/[0-9a-z]{10,}/gi))].some(
+    (id) => register.get(sql, hashPoint(id)) && listHolders(register, id).length === 0,
+  );
+}
 
 export const INBOX_TABLES: RegisterExtension = {
   name: 'inbox',
