@@ -9,6 +9,7 @@ import { RestorableSite } from '../../test/books/restorableSite.js';
 import { setClock } from '../../test/books/site.js';
 import { DOVECOT_SKIP, startDovecot } from '../../test/support/dovecot.js';
 import { searchFiles } from '../../test/support/searchFiles.js';
+import { listWaiting } from '../src/inbox/waiting.js';
 import { eraseMember } from '../src/office/erase.js';
 import { locateRegister } from '../src/register/database.js';
 import { addMember } from '../src/register/members.js';
@@ -106,6 +107,8 @@ test('erased members stay erased, also after a restore', { skip: DOVECOT_SKIP },
       (one) => !/^Billed.* table (invoices|documents)/.test(one),
     );
     assert.deepEqual([found, countDays(), readdirSync(inbox).length], [[], others, 1], when);
+    const told = listWaiting(site.register).map(({ kind, reason }) => `${kind} ${reason?.reason}`);
+    assert.ok(told.includes('points errors.inbox.erasedValues'), `the stranger's values, ${when}`);
   }
   assertErased('at once');
   await site.call('inbox_rereadSource', { id });

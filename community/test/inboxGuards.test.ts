@@ -11,7 +11,7 @@ import { DOVECOT_SKIP, startDovecot } from '../../test/support/dovecot.js';
 import { startVsftpd, VSFTPD_SKIP } from '../../test/support/vsftpd.js';
 import { UNPACKED_LIMITS } from '../src/inbox/limits.js';
 import { listSources, probeSource, saveSource, sourceSettings } from '../src/inbox/sources.js';
-import { type InboxRow, readInbox } from '../src/inbox/waiting.js';
+import { dismissFiles, type InboxRow, readInbox } from '../src/inbox/waiting.js';
 import type { Register } from '../src/register/database.js';
 import {
   AUTH_SERVER,
@@ -70,6 +70,10 @@ test('forged mails are not read, and a sender can be allowed later', { skip }, a
     `${SENDER}, a@other.example stranger`,
     'new@other.example stranger',
   ]);
+
+  for (const row of waiting) dismissFiles(register, row.id, true);
+  mail({ 'forged.csv': formatJune(10) }, { headers: [] });
+  assert.deepEqual(await fetchNew(), [0, 1], 'a dismissal hides no later mail');
 
   const senders = [SENDER, 'new@other.example'];
   const settings = sourceSettings.parse({ ...describeMailbox(server), senders });

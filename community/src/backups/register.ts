@@ -69,7 +69,10 @@ export function listFilesBeside(register: Register, { dataDir }: NodeOptions): B
   // An inbox brings tens of thousands of files, and every save lists them.
   const names = listKeptHashes(register).map((hash) => toHex(hash));
   const present = new Set(existsSync(sources) ? readdirSync(sources) : []);
-  const [kept, folder] = [names.filter((name) => present.has(name)), relative(register.dir, sources)];
+  const [kept, folder] = [
+    names.filter((name) => present.has(name)),
+    relative(register.dir, sources),
+  ];
   return [
     ...own
       .filter((path) => existsSync(path))

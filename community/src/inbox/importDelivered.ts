@@ -124,9 +124,12 @@ function judgeValues(register: Register, outcome: Exclude<Outcome, { error: unkn
   const dependsOnName = namesPoint || naming === 'fileName' || format === 'Enedis';
   const imported = { state: 'imported', kind: 'meters', dependsOnName } as const;
   const isErased = notes.some(({ reason }) => reason === 'errors.meterImport.erasedValues');
-  if (isErased || (unknown.length > 0 && hasErasedValues(register, totals)))
-    return { ...imported, hasErased: true };
   const ids = [...new Set(unknown.flatMap(({ id, isOutsideDates }) => (isOutsideDates ? [] : id)))];
+  if (isErased || (unknown.length > 0 && hasErasedValues(register, totals))) {
+    const isNew = (id: string): boolean =>
+      register.get('SELECT 1 FROM inbox_erased WHERE point = ?', hashPoint(id)) === undefined;
+    return ids.some(isNew) ? { ...ERASED, kind: 'points' } : { ...imported, hasErased: true };
+  }
   // Days before a move need no decision, but its date may yet be corrected.
   if (ids.length === 0) return { ...imported, needsCopy: unknown.length > 0 };
   const points = ids.slice(0, MAX_NAMED_POINTS).join(', ');

@@ -16,7 +16,6 @@ import { makeDirectory, syncDirectory } from '../../../platform/src/directory.js
 import { listMappings } from '../bank/imports.js';
 import { listOwnIbans } from '../bank/ownAccounts.js';
 import { listSavedProfiles, listSpreadFormats } from '../importing/savedProfiles.js';
-import { findToday } from '../register/community.js';
 import type { Register } from '../register/database.js';
 import {
   hasCopy,
@@ -74,8 +73,7 @@ export class Intake {
   constructor(register: Register, options: IntakeOptions) {
     this.#register = register;
     this.#options = options;
-    // On another day, values from the future may have stopped being so, or a peak be usual.
-    this.#answers = `${hashAnswers(register)} ${findToday(register)}`;
+    this.#answers = hashAnswers(register);
     this.#copies = register.get(
       'SELECT count(*) AS count, total(copyBytes) AS bytes FROM inbox_files WHERE copyBytes > 0',
     ) as { count: number; bytes: number };
@@ -130,20 +128,25 @@ export class Intake {
       'SELECT * FROM inbox_files WHERE digest IN (?, ?)',
       ...[hash, computeHash(hash, basename(arrival.name))],
     );
-    const wantsCopy = known?.state === 'waiting' || (known?.copyBytes ?? 0) > 0;
-    const lacksCopy = known !== undefined && wantsCopy && !hasCopy(this.#register, known);
-    const isRepeated = lacksCopy || this.#options.onIncomplete !== undefined;
-    if (known === undefined || (isRepeated && known.state !== 'dismissed'))
+    // A restore leaves a waiting file without its copy. An erasure also takes its name, for good.
+    const lacksCopy =
+      known !== undefined &&
+      known.name !== '' &&
+      (known.state === 'waiting' || (known.state === 'imported' && known.copyBytes > 0)) &&
+      !hasCopy(this.#register, known);
+    if (known === undefined || lacksCopy || this.#options.onIncomplete !== undefined)
       this.#read(arrival, bytes, known);
   }
 
-  /** A bug in a reader must not keep the other files of a source waiting. */
+  /** A bug in a reader must not keep a source's other files waiting. A command reports it. */
   #attempt(file: DataFile): Result {
     try {
       return this.#register.transact(() => importDelivered(this.#register, file, this.#options));
     } catch (error) {
-      if (error instanceof ProtocolError) throw error;
-      const reason = explain('errors.inbox.readerFailed');
+      if (error instanceof ProtocolError || this.#options.onIncomplete) throw error;
+      // The error's message may quote the file.
+      const where = /^\s+at (\S+)/m.exec((error as Error).stack ?? '')?.[1] ?? '';
+      const reason = explain('errors.inbox.readerFailed', { where: basename(where) });
       return { state: 'waiting', kind: 'other', reason, needsCopy: true };
     }
   }
@@ -193,12 +196,14 @@ export class Intake {
     return true;
   }
 
-  /** Lists what was not loaded, once for each name and reason. */
+  /** Lists what was not loaded, once for each name and reason, and again after a dismissal. */
   #list(arrival: Arrival, result: Result & { readonly reason: Explanation }): void {
     const register = this.#register;
     const digest = computeHash(JSON.stringify([arrival.source, arrival.name, result.reason]));
-    if (register.get('SELECT 1 FROM inbox_files WHERE digest = ?', digest) !== undefined) return;
+    const sql = "SELECT 1 FROM inbox_files WHERE digest = ? AND state != 'dismissed'";
+    if (register.get(sql, digest) !== undefined) return;
     register.transact(() => {
+      register.run('DELETE FROM inbox_files WHERE digest = ?', digest);
       this.#save({ ...arrival, digest, hash: undefined, copyBytes: 0 }, result);
       register.run(
         `DELETE FROM inbox_files WHERE id IN (SELECT id FROM inbox_files

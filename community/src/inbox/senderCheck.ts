@@ -44,9 +44,9 @@ function splitResults(header: string): string[][] {
   return parts.map((part) => part.replace(/\s+/g, ' ').replace(/ ?= ?/g, '=').trim().split(' '));
 }
 
-/** The server that has written the header; empty without one. */
+/** The server that has written the header; empty without one. OpenDMARC adds `/JOBID`. */
 export const readAuthServer = ({ results = '' }: MailOrigin): string =>
-  splitResults(results)[0]?.[0] ?? '';
+  splitResults(results)[0]?.[0]?.split('/')[0] ?? '';
 
 const findDomain = (address: string): string => address.slice(address.lastIndexOf('@') + 1);
 

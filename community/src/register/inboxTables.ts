@@ -5,6 +5,7 @@ import { existsSync, readdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { MAX_INTERVAL_FILE_BYTES } from '../../../core/src/limits.js';
 import { readBytes } from '../../../formats/src/files/read.js';
+import { explain } from '../../../messages/src/explanation.js';
 import { findToday } from './community.js';
 import { locateRegister, type Register } from './database.js';
 import type { RegisterExtension } from './extension.js';
@@ -44,7 +45,7 @@ export interface InboxFile {
   /** Empty after an erasure, and once the row has expired. */
   readonly name: string;
   readonly receivedMs: number;
-  /** `ignored`: it needs no decision. `dismissed`: by the operator, or by an erasure. */
+  /** `ignored`: it needs no decision. `dismissed`: by the operator, or by a later version. */
   readonly state: 'imported' | 'waiting' | 'ignored' | 'dismissed';
   /** `points`: imported, except for points that nobody holds. `sender`: mail that was not read. */
   readonly kind: 'meters' | 'points' | 'bank' | 'other' | 'sender';
@@ -59,10 +60,10 @@ export interface InboxFile {
 }
 
 /** A copy and a file's name are kept for this many whole months after the one of its arrival. */
-export const INBOX_MONTHS = 3;
+const INBOX_MONTHS = 3;
 
-const FORGET = `UPDATE inbox_files SET name = '', sender = iif(unapprovedImport, sender, ''),
-  reason = NULL, copyBytes = 0, state = iif(state = 'waiting', 'dismissed', state)`;
+const FORGET = `UPDATE inbox_files
+  SET name = '', sender = iif(unapprovedImport, sender, ''), reason = NULL, copyBytes = 0`;
 
 /** The number of an erased member's point is not kept as text. */
 export const hashPoint = (id: string): Uint8Array =>
@@ -112,11 +113,20 @@ export const readCopy = (register: Register, file: InboxFile): Uint8Array =>
  * that `isConcerned`. The copies go in `sweepCopies`.
  */
 export function forgetFiles(register: Register, isConcerned: (file: InboxFile) => boolean): void {
+  const why = JSON.stringify(explain('errors.inbox.erasedValues'));
   const isOpen = "(state = 'waiting' OR copyBytes > 0)";
   register.run("DELETE FROM inbox_files WHERE kind = 'sender' AND state != 'waiting'");
   register.run(`${FORGET} WHERE name != '' AND NOT ${isOpen}`);
   for (const file of register.all<InboxFile>(`SELECT * FROM inbox_files WHERE ${isOpen}`))
-    if (isConcerned(file)) register.run(`${FORGET} WHERE id = ?`, file.id);
+    if (isConcerned(file)) {
+      register.run(`${FORGET} WHERE id = ?`, file.id);
+      // The operator must learn that the other members' data in it no longer wait here.
+      register.run(
+        "UPDATE inbox_files SET reason = ? WHERE id = ? AND state = 'waiting'",
+        why,
+        file.id,
+      );
+    }
 }
 
 /** Deletes the copies that were dropped, or that an interruption left behind. */

@@ -54,9 +54,14 @@ export async function runJob(office: Office, job: BackgroundJob): Promise<void> 
   const [before, lastMs] = [readJobStates(register)[name], register.now()];
   // A job that crashes its thread is not repeated at once.
   writeJobState(register, name, { ...before, nextMs: lastMs + job.retryMs });
-  const endMs = performance.now() + SLICE_MS;
+  // The slice begins with the first step, because listing a large folder can take a whole one.
+  let endMs: number | undefined;
+  const hasTime = (): boolean => {
+    endMs ??= performance.now() + SLICE_MS;
+    return performance.now() < endMs;
+  };
   try {
-    const { text, hasMore } = await job.run(office, () => performance.now() < endMs);
+    const { text, hasMore } = await job.run(office, hasTime);
     const nextMs = register.now() + (hasMore ? 0 : job.everyMs);
     writeJobState(register, name, { lastMs, result: text, nextMs });
   } catch (error) {
