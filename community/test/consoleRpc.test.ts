@@ -299,8 +299,9 @@ test("no token reaches members' routes, operators, tokens or the page's own API"
   const ofOperators = ALL.filter(([, { access }]) => access === 'operator');
   const closed = ofOperators.filter(([, { scope }]) => scope === 'page').map(([name]) => name);
   assert.deepEqual(closed.sort(), [
+    'approval_give',
     ...['backups_disks', 'backups_download', 'backups_setEncryption', 'backups_setFolder'],
-    'neighbours_testAddress',
+    ...['inbox_download', 'neighbours_testAddress'],
     ...['recovery_newCode', 'recovery_turnOff', 'settings_invite', 'settings_removeOperator'],
     'settings_setPublicUrl',
     ...['settings_withdrawInvitations', 'tokens_create', 'tokens_list', 'tokens_revoke'],

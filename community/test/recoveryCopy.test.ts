@@ -1,6 +1,14 @@
 // The register's recovery copy between a centre and a neighbour, with real registers and files.
 import assert from 'node:assert/strict';
-import { cpSync, mkdirSync, promises, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import {
+  cpSync,
+  mkdirSync,
+  promises,
+  readdirSync,
+  readFileSync,
+  writeFileSync,
+  copyFileSync,
+} from 'node:fs';
 import { syncBuiltinESMExports } from 'node:module';
 import { join } from 'node:path';
 import { after, test } from 'node:test';
@@ -23,7 +31,7 @@ import { LOCAL_TABLES, readSchema } from '../src/recovery/contents.js';
 import { fetchPieces, findCopies, openPiece } from '../src/recovery/findCopies.js';
 import { installCopy } from '../src/recovery/install.js';
 import { updateCopy } from '../src/recovery/update.js';
-import type { Register } from '../src/register/database.js';
+import { locateRegister, type Register } from '../src/register/database.js';
 import { addMember, listMembers } from '../src/register/members.js';
 import { locateSource, storeSourceFile } from '../src/register/sources.js';
 
@@ -182,7 +190,10 @@ test('the code brings back every row and file, and the copy has no password', as
     assert.deepEqual(readMailSettings(recovered), { ...MAIL, ...secured, password: '' });
     assert.deepEqual(listOperators(recovered), []);
   });
-  await useRegister(await neighbour.recover(code, centre.backUp()), (restored) => {
+  // An encrypted backup has the file of passwords.
+  const backup = centre.backUp();
+  copyFileSync(locateRegister(register.dir).passwords, locateRegister(backup).passwords);
+  await useRegister(await neighbour.recover(code, backup), (restored) => {
     assert.deepEqual(readRows(restored), readRows(register));
     assert.equal(readMailSettings(restored).password, 'mail secret');
     assert.deepEqual(listOperators(restored), ['operator 7']);

@@ -4,6 +4,7 @@ import assert from 'node:assert/strict';
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { after, before } from 'node:test';
+import { unzipSync } from 'fflate';
 import type { Browser, Download } from 'playwright-core';
 import { startTestConsole, type TestConsole } from '../../community/test/console.js';
 import * as files from '../../community/test/monthFiles.js';
@@ -62,12 +63,20 @@ step('a source is tested and saved, and a file that waits opens in its view', as
   await goTo('Meter data', 'Inbox');
   await press('Dismiss: account.csv');
   await see('No file waits for you.');
+  const rows = `${YEAR}-04-30T10:00Z,NEWCOMER,consumption,1,15\n`;
+  writeFileSync(join(folder, 'new.csv'), `ts,point,direction,kwh,minutes\n${rows}`);
+  await press('Fetch now');
+  await press('Open: new.csv');
+  await ui.page.getByRole('button', { name: 'Assign', exact: true }).waitFor();
+  await goTo('Meter data', 'Inbox');
+  await press('Dismiss: new.csv');
 });
 
 step('the second month takes four clicks on a phone', async () => {
   await site.call('billing_close', { month: `${YEAR}-04` });
   const numbers = (await site.call('billing_documents', {})).map(({ number }) => number);
   await site.call('billing_markSent', { numbers });
+  await site.call('members_save', { id: 7, details: { mail: '' } });
   writeFileSync(join(folder, 'may.csv'), files.formatReport(`${YEAR}-05-01`, 31));
   await press('Fetch now');
   await see('may.csv');
@@ -89,10 +98,13 @@ step('the second month takes four clicks on a phone', async () => {
   ui.page = await ui.open(browser, /http\S+/.exec(text)?.[0] ?? assert.fail(text));
   await ui.page.setViewportSize({ width: 390, height: 800 });
   await signIn();
-  await see(`emails ${MEMBERS} letters`);
+  await see(`emails ${MEMBERS - 1} letters`);
+  // The box keeps its state from month to month.
+  await ui.page.getByLabel('I print and post the letter to Member 07').check();
   await checkFit('the approval');
   await ui.page.setViewportSize({ width: 390, height: 800 });
-  await press(`Approve May ${YEAR}`);
+  const printed = unzipSync(await ui.save(`Approve May ${YEAR}`));
+  assert.match(Object.keys(printed).join(), /^[^,]*7\.pdf$/);
   const saved: Download[] = [];
   ui.page.on('download', (file) => saved.push(file));
   await see(/^Debit file for/);
@@ -106,6 +118,7 @@ step('the second month takes four clicks on a phone', async () => {
   const last = orders.find(({ iban }) => iban === files.createIban(MEMBERS));
   const cents = files.computeCents(MEMBERS, 31) + files.computeCents(MEMBERS, 1);
   assert.equal(last?.amount, (cents / 100).toFixed(2));
-  assert.deepEqual([provider.got.length, ui.faults], [MEMBERS, []]);
+  assert.deepEqual([provider.got.length, ui.faults], [MEMBERS - 1, []]);
+  assert.doesNotMatch(site.log, /"level":"error"/);
   await ui.page.locator('.approval-progress').waitFor({ state: 'detached' });
 });

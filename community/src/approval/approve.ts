@@ -15,7 +15,12 @@ import { issueDueTopups } from '../bank/prepaid.js';
 import { createDebitFile, createPayoutFile, planFile } from '../bank/sepa.js';
 import type { CloseObstacle } from '../billing/preview.js';
 import { type ClosedRun, closeBilling } from '../billing/runs.js';
-import { APPROVAL_META, APPROVED_FILES_META, type Approval } from '../invoices/approvalState.js';
+import {
+  APPROVAL_META,
+  APPROVED_FILES_META,
+  POSTS_LETTERS_META,
+  type Approval,
+} from '../invoices/approvalState.js';
 import { clearQueue, countQueued, queueMail } from '../invoices/mailQueue.js';
 import { listDocumentRows } from '../invoices/overview.js';
 import { type DocumentRun, listDocumentRuns } from '../invoices/runTable.js';
@@ -91,6 +96,7 @@ export async function approveRun(office: Office, wish: ApprovalWish): Promise<Cl
   };
   register.transact(() => {
     register.writeMeta(APPROVAL_META, approval);
+    register.writeMeta(POSTS_LETTERS_META, approval.postsLetters);
     approveStatements(
       register,
       preview.statements.map(({ id }) => id),

@@ -8,6 +8,7 @@ import { listUnapproved, type MailedStatement } from '../bank/mailedStatements.j
 import { summariseBank, type Tally } from '../bank/summary.js';
 import type { BillingPreview } from '../billing/preview.js';
 import { previewBilling } from '../billing/runs.js';
+import { POSTS_LETTERS_META } from '../invoices/approvalState.js';
 import { findLastEntry } from '../invoices/letterTables.js';
 import type { Reader } from '../kinds/kind.js';
 import { showMailSettings } from '../register/mailSettings.js';
@@ -26,9 +27,12 @@ export interface ApprovalPreview {
   readonly statements: readonly MailedStatement[];
   /** The top-ups whose points it issues. */
   readonly topups: Tally;
-  /** Members who get their letter by mail, and those who need it on paper. */
+  /** How many members get their letter by mail. */
   readonly mails: number;
-  readonly printed: number;
+  /** The names of those who need it on paper. */
+  readonly printed: readonly string[];
+  /** Whether the treasurer posted such letters on the day of the last approval. */
+  readonly postsLetters: boolean;
   readonly hash: string;
 }
 
@@ -47,13 +51,14 @@ export async function rehearseApproval(
     ? await listUnpublished(await openBooks(register, client), parseDay(to))
     : [];
   const canMail = showMailSettings(register) !== undefined;
-  const mails = billing.rows.filter(({ hasMail }) => hasMail && canMail).length;
+  const printed = billing.rows.filter(({ hasMail }) => !(hasMail && canMail));
   const shown = {
     prices: summarisePrices(listSlots(unpublished)),
     statements,
     topups: summariseBank(register).toIssue,
-    mails,
-    printed: billing.rows.length - mails,
+    mails: billing.rows.length - printed.length,
+    printed: printed.map(({ name, number }) => name || number),
+    postsLetters: register.readMeta(POSTS_LETTERS_META) === true,
   };
   // The hash of the documents leaves out balances, bank details and mail addresses.
   const payees = listMembers(register).map(({ iban, mandate, mail }) => [iban, mandate, mail]);

@@ -78,9 +78,10 @@ export function explainServerFailure(
   const { text, isLogin } = read(error as Error);
   const isUntrusted = /certificate|altnames/i.test(text);
   const cause = isLogin ? 'login' : isUntrusted ? 'certificate' : 'other';
-  const reply = cleanReply(text, password);
+  // Node.js appends advice about its own flags.
+  const reply = cleanReply(text.replace(/; if the root CA.*/s, ''), password);
   return new ExplainedError(
-    'NOT_READY',
+    cause === 'other' ? 'NOT_READY' : 'USAGE',
     explain('errors.inbox.serverUnusable', { host, port: String(port), cause, reply }),
   );
 }

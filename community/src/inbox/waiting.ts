@@ -6,7 +6,10 @@ import type { Register } from '../register/database.js';
 import { hasCopy, type InboxFile, readCopy } from '../register/inboxTables.js';
 
 export interface InboxRow
-  extends Pick<InboxFile, 'id' | 'name' | 'origin' | 'sender' | 'receivedMs' | 'state' | 'kind'> {
+  extends Pick<
+    InboxFile,
+    'id' | 'source' | 'name' | 'origin' | 'sender' | 'receivedMs' | 'state' | 'kind'
+  > {
   readonly reason: Explanation | undefined;
   readonly hasCopy: boolean;
   /** Files with one reason are one row, which names the newest. */
@@ -24,6 +27,7 @@ const IS_DISMISSED = "state = 'dismissed' AND reason IS NOT NULL";
 
 const createRow = (register: Register, file: InboxFile & { count?: number }): InboxRow => ({
   id: file.id,
+  source: file.source,
   name: posix.basename(file.name),
   origin: file.origin,
   sender: file.sender,

@@ -22,3 +22,5 @@ export type Approval = Readonly<z.infer<typeof approvalSchema>>;
 export const APPROVAL_META = defineMeta('approval', approvalSchema);
 /** The bank files that approvals have made. */
 export const APPROVED_FILES_META = defineMeta('approvedFiles', z.array(z.number()));
+/** The last approval's answer, which the next one proposes. */
+export const POSTS_LETTERS_META = defineMeta('postsLetters', z.boolean());

@@ -49,7 +49,7 @@ export function planFirstUpkeep({ register }: Place): void {
 }
 
 /** Records the job's result, and throws its failure. */
-export async function runJob(office: Office, job: BackgroundJob): Promise<void> {
+async function runJob(office: Office, job: BackgroundJob): Promise<void> {
   const [{ register }, { name }] = [office, job];
   const [before, lastMs] = [readJobStates(register)[name], register.now()];
   // A job that crashes its thread is not repeated at once.
@@ -82,7 +82,13 @@ export async function runNamedJob(office: Office, name: string): Promise<void> {
   return runJob(office, job);
 }
 
+/** For the schedule: the job may have waited behind an operator's step that has done its work. */
+export async function runIfListed(office: Office, name: string): Promise<void> {
+  const job = listJobs(office).find((one) => one.name === name);
+  if (job !== undefined) await runJob(office, job);
+}
+
 /** Runs those of the named jobs that have something to do. A failure shows in the job's row. */
 export async function tryJobs(office: Office, names: readonly string[]): Promise<void> {
-  for (const name of names) await runNamedJob(office, name).catch(ignoreRefusal);
+  for (const name of names) await runIfListed(office, name).catch(ignoreRefusal);
 }

@@ -64,7 +64,14 @@ async function gatherNews(office: Office, failing: readonly FailingJob[]): Promi
   const failures = failing.filter(
     ({ kind, sinceMs }) => kind !== 'treasurer' && register.now() - sinceMs >= FAILING_MS,
   );
-  return { month: await inspectMonth(office), matters, failures };
+  const month = await inspectMonth(office);
+  // The letters of a month that is ready tell members their payment anyway.
+  const isReady = month !== undefined && month.wait === undefined;
+  return {
+    month,
+    matters: matters.filter(({ kind }) => !(isReady && kind === 'notices')),
+    failures,
+  };
 }
 
 const countNews = ({ month, matters, failures }: TreasurerNews): Record<string, number> =>

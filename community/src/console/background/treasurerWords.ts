@@ -70,6 +70,9 @@ function listFindings(billing: BillingPreview, language: Language): string[] {
     ...billing.rows.flatMap(({ name, number, warnings }) =>
       warnings.map((warning) => `${name || number}: ${words.warnings[warning]}`),
     ),
+    ...(billing.vatQuestions.untaxedProducers.length > 0 || billing.vatQuestions.asksSmallBusiness
+      ? [words.vatQuestion]
+      : []),
     ...(billing.differences.length > 0 ? [words.differences] : []),
     ...(billing.statement.isDue ? [words.statementDue] : []),
   ];

@@ -183,6 +183,10 @@ export const billingRoutes = {
         .boolean()
         .optional()
         .describe('Only the documents of members without a mail address.'),
+      handedOver: z
+        .boolean()
+        .optional()
+        .describe('With `toPrint`: also those that are marked as handed over.'),
       asLetters: z
         .boolean()
         .optional()
@@ -190,9 +194,9 @@ export const billingRoutes = {
     }),
     isLong: true,
     describe: ({ run }) => `run ${run}`,
-    async run(office, { run, toPrint, asLetters }) {
+    async run(office, { run, toPrint, handedOver, asLetters }) {
       const rows = listDocumentRows(office.register, { run }).filter(
-        ({ mail }) => mail === 'print',
+        ({ mail }) => mail === 'print' || (mail === 'handedOver' && handedOver === true),
       );
       const numbers = toPrint === true ? new Set(rows.map(({ number }) => number)) : undefined;
       const path = await zipRun(office, { run, numbers, asLetters });

@@ -2,7 +2,7 @@
 import { type MessagePort, parentPort, workerData } from 'node:worker_threads';
 import { present } from '../../../../core/src/assert.js';
 import { openCrypto } from '../../../../platform/src/crypto/backend.js';
-import { runNamedJob } from '../background/schedule.js';
+import { runIfListed } from '../background/schedule.js';
 import { prepareViews } from '../prepareViews.js';
 import { BACKGROUND, type ConsoleSetup, type JobMessage, type JobRequest } from './messages.js';
 import {
@@ -30,7 +30,7 @@ function serveJobs(port: MessagePort, setup: ConsoleSetup): void {
     // Opened here, a locked or damaged register is the job's coded failure and not a crash.
     office ??= Object.assign(openConsoleOffice(setup), { onProgress });
     if (name === BACKGROUND)
-      return runNamedJob({ ...office, ...office.forOperator }, String(params));
+      return runIfListed({ ...office, ...office.forOperator }, String(params));
     const route = present(findRoute(name), 'the server has found this route');
     return runAndSeal(route, createOperatorContext(office, request), params);
   };

@@ -10,6 +10,7 @@ import { Notice } from '../../kit/notice.js';
 import { StatementSources } from '../bank/mailed.js';
 import { Button, type Work } from '../bank/parts.js';
 import { formatPrice } from './comparison.js';
+import { joinNames } from './preview.js';
 
 export const approvalWords = selectWords(consolePart, 'approval');
 
@@ -42,11 +43,11 @@ export function ApprovalEffects({ approval }: { readonly approval: Approval }): 
       {topups.count > 0 && (
         <p>{words.topups({ count: topups.count, amount: formatCents(topups.cents) })}</p>
       )}
-      {printed > 0 && (
+      {printed.length > 0 && (
         <label class="switch">
-          <input type="checkbox" name="postsLetters" />
+          <input type="checkbox" name="postsLetters" defaultChecked={approval.postsLetters} />
           <span>
-            {words.posts({ count: printed })}
+            {words.posts({ count: printed.length, names: joinNames(printed) })}
             <small class="quiet below">{words.postsHint}</small>
           </span>
         </label>

@@ -3,7 +3,7 @@ import type { JSX } from 'preact';
 import { useRef } from 'preact/hooks';
 import { type Explanation, explain } from '../../../../../messages/src/explanation.js';
 import { hrefOf, route } from '../../../source/route.js';
-import { call } from '../../kit/api.js';
+import { call, download } from '../../kit/api.js';
 import { Form } from '../../kit/controls.js';
 import { Explained } from '../../kit/explained.js';
 import { Input, type Values } from '../../kit/formSheet.js';
@@ -47,6 +47,9 @@ const submit =
     const { run } = values.only
       ? await call('billing_close', { ...wish, previewHash: approval.billing.hash }, onProgress)
       : await call('approval_give', { ...wish, hash: approval.hash, postsLetters }, onProgress);
+    // The letters count as posted from now on, so the treasurer must have them.
+    if (postsLetters && !values.only)
+      await download('billing_zip', { run, toPrint: true, handedOver: true, asLetters: true });
     if (route.value.view === 'billing') location.hash = hrefOf('billing', [String(run)]);
   };
 

@@ -9,7 +9,8 @@ import { useAction } from '../../kit/hooks.js';
 import { Notice } from '../../kit/notice.js';
 import { Button, type Work } from '../bank/parts.js';
 import { handedStatement } from '../bank/statement.js';
-import { previewDropped } from '../data/outcomes.js';
+import { importReady, previewDropped } from '../data/outcomes.js';
+import type { Source } from './sourceSheet.js';
 import { words } from './words.js';
 
 type Row = ResultOf<'inbox_get'>['waiting'][number];
@@ -21,6 +22,8 @@ const open =
     const file = await fetchFile('inbox_download', { id });
     if (kind === 'bank') handedStatement.value = file;
     else await previewDropped([file], onProgress);
+    // Its other values are imported already, and only an import offers to assign the points.
+    if (kind === 'points') await importReady(onProgress);
     location.hash = hrefOf(kind === 'bank' ? 'bank' : 'data');
   };
 
@@ -51,7 +54,35 @@ function Controls({ row }: { readonly row: Row }): JSX.Element {
   );
 }
 
-export const FileRows = ({ rows }: { readonly rows: readonly Row[] }): JSX.Element => (
+function AllowSender({
+  row,
+  sources,
+}: {
+  readonly row: Row;
+  readonly sources: readonly Source[];
+}): JSX.Element | null {
+  const action = useAction();
+  const { id, settings } = sources.find((one) => one.id === row.source) ?? {};
+  // A mail with no sender, or with several, names nobody who could be allowed.
+  if (settings?.kind !== 'mailbox' || !/^[^\s@]+@[^\s@]+$/.test(row.sender)) return null;
+  const senders = [...settings.senders, row.sender];
+  const allow: Work = (onProgress) =>
+    call('inbox_saveSource', { id, settings: { ...settings, senders } }, onProgress);
+  return (
+    <>
+      <Button action={action} name={row.sender} text={words().allow} work={allow} />
+      <Notice of={action} />
+    </>
+  );
+}
+
+export const FileRows = ({
+  rows,
+  sources = [],
+}: {
+  readonly rows: readonly Row[];
+  readonly sources?: readonly Source[];
+}): JSX.Element => (
   <ul class="rows inbox-rows">
     {rows.map((row) => (
       <li key={row.id}>
@@ -76,6 +107,9 @@ export const FileRows = ({ rows }: { readonly rows: readonly Row[] }): JSX.Eleme
           </small>
         </div>
         {(row.state === 'waiting' || row.state === 'dismissed') && <Controls row={row} />}
+        {row.state === 'ignored' && row.kind === 'sender' && (
+          <AllowSender row={row} sources={sources} />
+        )}
       </li>
     ))}
   </ul>

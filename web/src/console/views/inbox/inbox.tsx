@@ -122,12 +122,12 @@ export function InboxView(): JSX.Element {
               })}
             </ul>
           </Section>
-          {(['recent', 'strangers', 'dismissed'] as const)
+          {(['strangers', 'recent', 'dismissed'] as const)
             .filter((list) => data[list].length > 0)
             .map((list) => (
-              <details key={list} class="section" open={list === 'recent'}>
+              <details key={list} class="section" open={list !== 'dismissed'}>
                 <summary>{words()[list]}</summary>
-                <FileRows rows={data[list]} />
+                <FileRows rows={data[list]} sources={data.sources} />
               </details>
             ))}
         </>
