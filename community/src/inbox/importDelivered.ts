@@ -4,13 +4,14 @@ import { basename } from 'node:path';
 import { findLocalDay } from '../../../bills/src/sharing/calendar.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { MAX_BANK_STATEMENT_BYTES } from '../../../core/src/limits.js';
+import { hasRememberedLayout } from '../../../formats/src/bank/openExport.js';
 import { attempt, omitFileName } from '../../../formats/src/files/fileError.js';
 import type { DataFile } from '../../../formats/src/intervals/read.js';
 import type { SeriesTotal } from '../../../formats/src/intervals/totals.js';
 import { findPoint } from '../../../formats/src/portal/points.js';
 import { ExplainedError, explainError } from '../../../messages/src/explainedError.js';
 import { type Explanation, explain } from '../../../messages/src/explanation.js';
-import { readLastId } from '../bank/imports.js';
+import { listMappings, readLastId } from '../bank/imports.js';
 import { type ImportOptions, recordFile } from '../bank/importStatement.js';
 import { isProposed, openBankFile, readBankFile } from '../bank/statementFile.js';
 import { recogniseBytes } from '../importing/fileKind.js';
@@ -140,8 +141,7 @@ function judgeValues(register: Register, outcome: Exclude<Outcome, { error: unkn
 /** Whether a table has a layout that the operator has confirmed as a bank's. */
 function isKnownExport(register: Register, { name, bytes }: DataFile): boolean {
   if (bytes.length > MAX_BANK_STATEMENT_BYTES) return false;
-  const opened = attempt(() => openBankFile(register, { file: name }, bytes));
-  return !(opened instanceof ProtocolError) && opened.table?.source === 'remembered';
+  return attempt(() => hasRememberedLayout(name, bytes, listMappings(register))) === true;
 }
 
 /** Inside a transaction. Throws only for the register's own faults. */

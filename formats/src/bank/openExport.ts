@@ -177,11 +177,24 @@ function findReading(found: BankRows, match: Match, options: ExportOptions): Rea
   return addSummaryRows(reading, found.rows, !given?.columns);
 }
 
+function openTables(file: string, bytes: Uint8Array): Table[] {
+  refuseOtherFormats(file, bytes);
+  return listTables(file, bytes).filter(({ head }) => head.length > 0);
+}
+
+/** Proposes no mapping, which takes long for a wide table. Throws FILE_FORMAT, TOO_LARGE. */
+export const hasRememberedLayout = (
+  file: string,
+  bytes: Uint8Array,
+  remembered: ReadonlyMap<string, BankMapping>,
+): boolean =>
+  remembered.size > 0 &&
+  findMatch(openTables(file, bytes), { remembered })?.source === 'remembered';
+
 /** Throws FILE_FORMAT, TOO_LARGE. */
 export function openExport(file: string, bytes: Uint8Array, options: ExportOptions): BankExport {
-  refuseOtherFormats(file, bytes);
   const given = options.mapping;
-  const all = listTables(file, bytes).filter(({ head }) => head.length > 0);
+  const all = openTables(file, bytes);
   const tables = all.filter(({ sheet, separator }) =>
     sheet === undefined
       ? (given?.separator ?? separator) === separator
