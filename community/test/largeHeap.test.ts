@@ -40,7 +40,7 @@ test('start and run give only a large community the larger heap', { skip }, asyn
 
 const EXHAUST_JOB_THREAD = `setImmediate(() => {
   if (process.argv[1]?.endsWith('jobWorker.js'))
-    for (const kept = []; ; ) kept.push(new Array(1000).fill(0));
+    for (const kept = []; ; ) kept.push(new Array(100_000).fill(0));
 });`;
 
 test('a job that runs out of memory fails, and the node continues', async (t) => {

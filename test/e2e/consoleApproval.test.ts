@@ -23,7 +23,9 @@ const { checkFit, fill, findDialog, goTo, press, see, signIn, step } = ui;
 
 before(async () => {
   if (noBrowser) return;
-  [site, browser] = await Promise.all([startTestConsole({ price: '0.12' }), openBrowser()]);
+  // Hours give the same sums as quarters of an hour, with a quarter of the work.
+  const community = { price: '0.12', intervalMinutes: 60 };
+  [site, browser] = await Promise.all([startTestConsole(community), openBrowser()]);
   folder = join(site.dir, '..', 'incoming');
   mkdirSync(folder);
   await site.call('settings_save', files.COMMUNITY);
