@@ -54,9 +54,12 @@ export interface DroppedFile {
   readonly hasChoice: boolean;
 }
 
-/** The page shows the file's name above the cause. */
+/** The page shows the file's name above the cause. A line keeps it, as in the released results. */
 const omitFile = (upload: Upload, explanation: Explanation): Explanation =>
-  hideFolder(upload, omitFileName(explanation));
+  hideFolder(
+    upload,
+    explanation.reason === 'errors.files.atLine' ? explanation : omitFileName(explanation),
+  );
 
 function describeUpload(
   { imports, refused, questioned }: ReturnType<typeof importFiles>,
