@@ -82,7 +82,7 @@ test('the page says what a close waits for after an outage', { skip: noBrowser }
   const step = page.locator('[data-step=close]');
   assert.ok(await step.getByRole('button', { name: /^Close / }).isDisabled());
   await step.getByText(/Busbar is still settling the days up to \w/).waitFor();
-  const asked = page.waitForRequest('**/api/billing_preview');
+  const asked = page.waitForRequest('**/api/approval_preview');
   await step.getByRole('button', { name: 'Check again' }).click();
   await asked;
 });

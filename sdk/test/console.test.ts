@@ -121,7 +121,10 @@ test('an abort ends the repetitions', async () => {
 });
 
 async function runRpc(...args: readonly string[]) {
-  const { stdout } = await promisify(execFile)(process.execPath, [PROGRAM, 'rpc', ...args]);
+  // The console's OpenRPC document exceeds the default buffer of 1 MiB.
+  const options = { maxBuffer: 1 << 24 };
+  const line = [PROGRAM, 'rpc', ...args];
+  const { stdout } = await promisify(execFile)(process.execPath, line, options);
   return JSON.parse(stdout);
 }
 
