@@ -19,6 +19,7 @@ import { listDocuments, saveDocuments } from '../src/invoices/documents.js';
 import { releaseHeld } from '../src/invoices/held.js';
 import { completeDrafts, saveRunDocuments } from '../src/invoices/issue.js';
 import { listDocumentRows, summariseRuns } from '../src/invoices/overview.js';
+import { addOpeningItem } from '../src/ledger/opening.js';
 import { printReminders, recordPrinted, sendReminders } from '../src/mail/reminders.js';
 import { markSent } from '../src/mail/send.js';
 import { writeMailSettings } from '../src/register/mailSettings.js';
@@ -188,6 +189,17 @@ test('what the community owes is set off against a debt that is overdue', (t) =>
   );
   assert.equal(createPayoutFile(register).cents, 400n);
   assert.deepEqual(describeItems(register), ['-400 inFile']);
+});
+
+test('a debit is as foreseen when a set-off meets an older debt from former books', (t) => {
+  const { register } = new BankAccount(t);
+  const member = addPayer(register, 1);
+  const day = parseDay('2025-01-10');
+  addOpeningItem(register, { member: member.id, label: 'old', cents: 600n, day });
+  close(register, 1, [[member, 500n, -200n]]);
+  sendAll(register);
+  assert.deepEqual(describeItems(register), ['500 ready', '0 netted', '400 transfer']);
+  assert.equal(createDebitFile(register).cents, 500n);
 });
 
 test('a netted prosumer has one transaction, which the documents announce', async (t) => {

@@ -94,7 +94,15 @@ function findReminderLevels(register: Register): Map<string, number> {
   return new Map(rows.map(({ item, level }) => [item, level]));
 }
 
-/** `items` are all that are open, oldest first. */
+/** In the order in which `settleAccount` sets them off: by day, whatever their kind. */
+function sortAsLedger(register: Register, items: readonly Item[]): Item[] {
+  const sql = `SELECT key FROM json_each(?) LEFT JOIN ledger_items ON item = value
+    ORDER BY day, ledger_items.rowid`;
+  const numbers = JSON.stringify(items.map(({ number }) => number));
+  return register.all<{ key: number }>(sql, numbers).flatMap(({ key }) => items[key] ?? []);
+}
+
+/** `items` are all that are open. */
 export function applyHolds<Open extends Item>(
   register: Register,
   items: readonly Open[],
@@ -102,7 +110,7 @@ export function applyHolds<Open extends Item>(
   const [held, levels] = [findHeldMembers(register), findReminderLevels(register)];
   const [today, netsAll] = [formatDay(findToday(register)), readSetting(register, 'netsDocuments')];
   const free = new Map<number, Item[]>();
-  for (const item of items)
+  for (const item of sortAsLedger(register, items))
     if (item.state !== 'inFile' && !held.has(item.member))
       free.set(item.member, [...(free.get(item.member) ?? []), item]);
   const readWrittenOff = (item: Item): bigint =>
