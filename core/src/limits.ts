@@ -229,7 +229,7 @@ export const SYNC_MAX_BYTES = 4 * MIB;
 export const SNAPSHOT_PIECE_BYTES = 1 * MIB;
 /** Size of the register's recovery copy, compressed and encrypted. */
 export const MAX_COPY_BYTES = 2048 * MIB;
-/** Pieces of a recovery copy: one for 256 rows of a table, or for a megabyte of a source file. */
+/** Pieces of a recovery copy: one for 256 rows of a table, or for a megabyte of imported files. */
 export const MAX_COPY_PIECES = 65_536;
 /** Erased members that a recovery copy lists. */
 export const MAX_COPY_ERASURES = 262_144;

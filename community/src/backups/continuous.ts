@@ -1,11 +1,12 @@
 // Saves a community into its repository of continuous backups (docs/operators/backup.md). The node
 // logs its blocks there itself; this adds the register, the node's files and copies of the store.
 import { existsSync, rmSync } from 'node:fs';
-import { basename, join } from 'node:path';
+import { basename, join, relative } from 'node:path';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { DAY_MS } from '../../../core/src/time.js';
 import { ExplainedError } from '../../../messages/src/explainedError.js';
 import { type Explanation, explain } from '../../../messages/src/explanation.js';
+import { GROUP } from '../../../node/src/backup/fileGroup.js';
 import { listPointPaths } from '../../../node/src/backup/findSource.js';
 import { findManifest, type Manifest, type StoredFile } from '../../../node/src/backup/manifest.js';
 import { LATEST, POINT } from '../../../node/src/backup/repository.js';
@@ -30,6 +31,7 @@ import { findInvitationMs } from '../neighbours/invitations.js';
 import { locateRegister, type Register } from '../register/database.js';
 import { locateBackupErasures } from '../register/erasureList.js';
 import type { Office } from '../register/office.js';
+import { listKeptGroups } from '../register/sources.js';
 import { isDateTrusted } from '../register/trustedDate.js';
 import { isContinuous, isRestoreUnfinished, locateRepository, updateClaim } from './claim.js';
 import { shortenLog, storeDatabase } from './database.js';
@@ -84,6 +86,18 @@ function checkRegister({ office: { register, onProgress }, claim }: Session): vo
   onProgress?.('backup', 0, 1);
 }
 
+/** Stores the full groups of imported files, and returns the hashes of the other files too. */
+function storeGroups({ office: { register }, saving }: Session) {
+  const earlier = new Map(saving.latest?.files.map((file) => [file.name, file]));
+  const [groups, singles]: [StoredFile[], string[]] = [[], []];
+  for (const group of listKeptGroups(register)) {
+    const name = `${relative(register.dir, group.folder)}/${group.index}${GROUP}`;
+    if (group.isFull) groups.push(saving.chunks.storeGroup(name, group, earlier.get(name)));
+    else singles.push(...group.hashes);
+  }
+  return { groups, singles };
+}
+
 /** With `earlier`, it may store only the register's log. */
 function storeFiles(session: Session, earlier: readonly StoredFile[] = []) {
   const { office, options, saving } = session;
@@ -92,8 +106,9 @@ function storeFiles(session: Session, earlier: readonly StoredFile[] = []) {
   const check = (): void => checkRegister(session);
   const { files, isLogOnly } = storeDatabase(register, { chunks: saving.chunks, earlier, check });
   // The imported files come second, so that none is missing which the database names.
-  const others = saving.storeFiles([...own, ...listFilesBeside(register, options)]);
-  return { manifest: { ...others, files: [...others.files, ...files] }, isLogOnly };
+  const { groups, singles } = storeGroups(session);
+  const others = saving.storeFiles([...own, ...listFilesBeside(register, options, singles)]);
+  return { manifest: { ...others, files: [...others.files, ...groups, ...files] }, isLogOnly };
 }
 
 /** Returns whether it stored only the register's log, which leaves little to sweep. */

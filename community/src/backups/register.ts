@@ -1,8 +1,7 @@
 // The register's part in `busbar backup` and `busbar restore`.
-import { chmodSync, existsSync, readdirSync, rmSync } from 'node:fs';
+import { chmodSync, existsSync, rmSync } from 'node:fs';
 import { join, relative, resolve } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
-import { toHex } from '../../../core/src/bytes.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { DATA } from '../../../node/src/backup/files.js';
 import { findSource, listPointPaths } from '../../../node/src/backup/findSource.js';
@@ -62,23 +61,21 @@ export async function holdLock<Result>(
   }
 }
 
-/** The register's files other than its database. Its passwords go only into an encrypted backup. */
-export function listFilesBeside(register: Register, { dataDir }: NodeOptions): BackupFile[] {
+/**
+ * The register's files other than its database, with the imported ones of these `hashes`. Its
+ * passwords go only into an encrypted backup.
+ */
+export function listFilesBeside(
+  register: Register,
+  { dataDir }: NodeOptions,
+  hashes: Iterable<string>,
+): BackupFile[] {
   const { erasures, passwords, sources } = locateRegister(register.dir);
   const own = [erasures, ...(findClosedLock(dataDir) === undefined ? [] : [passwords])];
-  // An inbox brings tens of thousands of files, and every save lists them.
-  const names = listKeptHashes(register).map((hash) => toHex(hash));
-  const present = new Set(existsSync(sources) ? readdirSync(sources) : []);
-  const [kept, folder] = [
-    names.filter((name) => present.has(name)),
-    relative(register.dir, sources),
-  ];
   return [
-    ...own
-      .filter((path) => existsSync(path))
-      .map((path) => ({ name: relative(register.dir, path), from: { path } })),
-    ...kept.map((name) => ({ name: `${folder}/${name}`, from: { path: `${sources}/${name}` } })),
-  ];
+    ...own.filter((path) => existsSync(path)),
+    ...Array.from(hashes, (hash) => join(sources, hash)),
+  ].map((path) => ({ name: relative(register.dir, path), from: { path } }));
 }
 
 /** Calls `save` with a consistent copy of the node's register, or with no files if it has none. */
@@ -106,7 +103,7 @@ export async function backUpRegister<Result>(
       chmodSync(copy, 0o600);
       const result = await save([
         { name: relative(dir, database), from: { path: copy } },
-        ...listFilesBeside(register, loadOptions(config)),
+        ...listFilesBeside(register, loadOptions(config), listKeptHashes(register)),
       ]);
       if (from.releases !== false) releaseHeld(register, held);
       return result;

@@ -3,7 +3,7 @@
 // a change to one row changes one piece.
 import type { Register } from '../register/database.js';
 
-export const COPY_FORMAT = 1;
+export const COPY_FORMAT = 2;
 
 /** The copy's last piece. */
 export interface CopySummary {
@@ -28,6 +28,8 @@ export interface CopyIndex {
   readonly schema: readonly SchemaEntry[];
   readonly rows: readonly { readonly table: string; readonly pieces: readonly string[] }[];
   readonly sources: readonly { readonly hash: string; readonly pieces: readonly string[] }[];
+  /** Of further imported files (`fileGroup.ts`). A copy of format 1 has none. */
+  readonly groups?: readonly (readonly string[])[];
   readonly erasures: readonly string[];
 }
 

@@ -3,6 +3,7 @@
 import { join } from 'node:path';
 import { fromHex } from '../../../core/src/bytes.js';
 import { ProtocolError } from '../../../core/src/errors.js';
+import { separateGroup } from '../../../node/src/backup/fileGroup.js';
 import type { PieceFolder } from '../../../node/src/registerCopy/files.js';
 import { computePieceName, ERASURE_PREFIX_BYTES } from '../../../node/src/registerCopy/format.js';
 import type { RecoveryKeys } from '../../../node/src/registerCopy/sealing.js';
@@ -74,13 +75,18 @@ function listErasedMarks(register: Register, prefixes: readonly string[]): strin
 /** Creates the register if there is none. Its operators and its passwords stay. */
 export async function installCopy(dir: string, fetched: FetchedCopy): Promise<void> {
   const index = JSON.parse(readContent(fetched, fetched.copy.summary.index).toString());
-  const { sources, erasures } = index as CopyIndex;
+  const { sources, groups = [], erasures } = index as CopyIndex;
   const replace = (register: Register): void => {
     register.exec('PRAGMA foreign_keys = OFF');
     register.transact(() => {
       replaceRows(register, index, fetched);
       for (const { hash, pieces } of sources)
         storeSourceFile(register, fromHex(hash) as Uint8Array, readContent(fetched, pieces));
+      for (const pieces of groups) {
+        const content = pieces.values().map((piece) => readContent(fetched, [piece]));
+        for (const { hash, bytes } of separateGroup(content))
+          storeSourceFile(register, fromHex(hash) as Uint8Array, bytes);
+      }
       recordRestore(register);
       clearCalls(register);
       // This removes the source files that only the replaced register had.

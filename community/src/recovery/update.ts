@@ -1,19 +1,20 @@
 // Brings the centre's own recovery copy up to date, from which the neighbours fetch theirs. It
 // reads the register batch by batch, and encrypts only the batches that have changed.
 import { createHash } from 'node:crypto';
-import { existsSync } from 'node:fs';
+import { join } from 'node:path';
 import { deflateRawSync } from 'node:zlib';
 import { equalBytes, fromHex, toHex } from '../../../core/src/bytes.js';
 import { encode } from '../../../core/src/codec/codec.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { COPY_RESERVE_BYTES, MAX_COPY_BYTES, MAX_COPY_PIECES } from '../../../core/src/limits.js';
+import { joinGroup } from '../../../node/src/backup/fileGroup.js';
 import { type CopyFiles, measureFreeBytes } from '../../../node/src/registerCopy/files.js';
 import { ERASURE_PREFIX_BYTES, manifestField } from '../../../node/src/registerCopy/format.js';
 import { seal } from '../../../node/src/registerCopy/sealing.js';
 import { readBoundedFile } from '../../../platform/src/textFile.js';
 import { locateRegister, type Register } from '../register/database.js';
 import { computeErasureMark, findErasures } from '../register/erasureList.js';
-import { listKeptHashes, locateSource } from '../register/sources.js';
+import { listKeptGroups } from '../register/sources.js';
 import { findRecoveryKey } from './code.js';
 import {
   COPY_FORMAT,
@@ -57,7 +58,10 @@ class Sealer {
   }
 
   /** Returns the names of the pieces. With `read`, `text` only identifies the content. */
-  async add(text: string, read = (): Uint8Array => Buffer.from(text)): Promise<string[]> {
+  async add(
+    text: string,
+    read = (): Iterable<Uint8Array> => [Buffer.from(text)],
+  ): Promise<string[]> {
     const key = createHash('sha256').update(this.#publicKey).update(text).digest('hex');
     const before = this.#before[key];
     const isKept = before?.every(([name]) => this.#present.has(name)) === true;
@@ -70,16 +74,31 @@ class Sealer {
     return pieces.map(([name]) => name);
   }
 
-  async #seal(content: Uint8Array): Promise<Piece[]> {
+  async #seal(blocks: Iterable<Uint8Array>): Promise<Piece[]> {
     const pieces: Piece[] = [];
-    for (let at = 0; at < content.length; at += PIECE_BYTES) {
-      if ((await measureFreeBytes(this.#files.dataDir)) < COPY_RESERVE_BYTES)
-        throw new ProtocolError('STORE_WRITE', 'the disk has no room for the recovery copy');
-      const piece = seal(deflateRawSync(content.subarray(at, at + PIECE_BYTES)), this.#publicKey);
-      pieces.push([await this.#files.ownPieces.add(piece), piece.length]);
-    }
+    for (const block of blocks)
+      for (let at = 0; at < block.length; at += PIECE_BYTES) {
+        if ((await measureFreeBytes(this.#files.dataDir)) < COPY_RESERVE_BYTES)
+          throw new ProtocolError('STORE_WRITE', 'the disk has no room for the recovery copy');
+        const piece = seal(deflateRawSync(block.subarray(at, at + PIECE_BYTES)), this.#publicKey);
+        pieces.push([await this.#files.ownPieces.add(piece), piece.length]);
+      }
     return pieces;
   }
+}
+
+async function sealSources(register: Register, sealer: Sealer) {
+  const [sources, groups]: [CopyIndex['sources'][number][], string[][]] = [[], []];
+  for (const group of listKeptGroups(register)) {
+    if (group.isFull)
+      groups.push(await sealer.add(`group ${group.hashes}`, () => joinGroup(group)));
+    else
+      for (const hash of group.hashes) {
+        const read = (): Uint8Array[] => [readBoundedFile(join(group.folder, hash))];
+        sources.push({ hash, pieces: await sealer.add(`source ${hash}`, read) });
+      }
+  }
+  return { sources, groups };
 }
 
 /** The summary is sealed last. */
@@ -90,17 +109,9 @@ async function sealRegister(register: Register, sealer: Sealer, community: Commu
   for (const table of [...tables.filter((name) => !LOCAL_TABLES.includes(name)), SEQUENCES])
     for (const json of dumpRows(register, table))
       rows.push({ table, pieces: await sealer.add(json) });
-  const sources: CopyIndex['sources'][number][] = [];
-  for (const kept of listKeptHashes(register)) {
-    const [hash, path] = [toHex(kept), locateSource(register, kept)];
-    if (existsSync(path))
-      sources.push({
-        hash,
-        pieces: await sealer.add(`source ${hash}`, () => readBoundedFile(path)),
-      });
-  }
+  const imported = await sealSources(register, sealer);
   const erasures = findErasures(locateRegister(register.dir).erasures);
-  const index: CopyIndex = { schema, rows, sources, erasures };
+  const index: CopyIndex = { schema, rows, ...imported, erasures };
   const summary: CopySummary = {
     format: COPY_FORMAT,
     ...community,

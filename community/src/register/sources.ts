@@ -3,6 +3,7 @@
 // extract takes the place of the copy (extracts.ts).
 import { existsSync, readdirSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import type { FileGroup } from '../../../node/src/backup/fileGroup.js';
 import { makeDirectory, syncDirectory } from '../../../platform/src/directory.js';
 import type { Mapping } from '../../../formats/src/portal/mapping.js';
 import type { DataOptions } from '../../../formats/src/portal/options.js';
@@ -99,12 +100,31 @@ export const locateSource = (register: Register, hash: Uint8Array): string =>
 export const findKeptHash = ({ isStored, hash, extract }: Source): Uint8Array | undefined =>
   isStored === 1 ? hash : extract;
 
-/** Two sources may have the same extract. */
-export function listKeptHashes(register: Register): Uint8Array[] {
-  const sql = `SELECT iif(isStored, hash, extract) AS kept FROM sources WHERE kept IS NOT NULL
-    GROUP BY kept ORDER BY min(id)`;
-  return register.all<{ kept: Uint8Array }>(sql).map(({ kept }) => kept);
+const GROUP_SOURCES = 512;
+
+/** The kept files of sources with neighbouring ids. */
+export interface KeptGroup extends FileGroup {
+  readonly index: number;
+  /** No further import joins it, so backups store it as one content. */
+  readonly isFull: boolean;
 }
+
+/** Leaves out missing files. Two sources may keep the same file, also in different groups. */
+export function* listKeptGroups(register: Register): Generator<KeptGroup> {
+  const folder = locateRegister(register.dir).sources;
+  const lastId = register.get<{ id?: number }>('SELECT max(id) AS id FROM sources')?.id ?? 0;
+  const sql = `SELECT DISTINCT lower(hex(iif(isStored, hash, extract))) AS kept FROM sources
+    WHERE id >= ? AND id < ? AND kept != '' ORDER BY id`;
+  for (let index = 0; index * GROUP_SOURCES <= lastId; index++) {
+    const endId = (index + 1) * GROUP_SOURCES;
+    const rows = register.all<{ kept: string }>(sql, endId - GROUP_SOURCES, endId);
+    const hashes = rows.map(({ kept }) => kept).filter((name) => existsSync(`${folder}/${name}`));
+    if (hashes.length > 0) yield { folder, hashes, index, isFull: endId <= lastId };
+  }
+}
+
+export const listKeptHashes = (register: Register): Set<string> =>
+  new Set(listKeptGroups(register).flatMap(({ hashes }) => hashes));
 
 /** Call it inside the transaction that records the file, so that no sweep runs in between. */
 export function storeSourceFile(register: Register, hash: Uint8Array, bytes: Uint8Array): void {
@@ -129,9 +149,9 @@ export function sweepSourceFiles(register: Register): void {
   const { sources } = locateRegister(register.dir);
   if (!existsSync(sources)) return;
   register.transact(() => {
-    const kept = new Set(listKeptHashes(register).map((hash) => locateSource(register, hash)));
+    const kept = listKeptHashes(register);
     for (const name of readdirSync(sources))
-      if (!kept.has(join(sources, name))) rmSync(join(sources, name), { force: true });
+      if (!kept.has(name)) rmSync(join(sources, name), { force: true });
     syncDirectory(sources);
   });
 }

@@ -4,6 +4,7 @@ import { dirname, join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { makeDirectory } from '../../../platform/src/directory.js';
 import { type BackupKey, encrypt } from './encryption.js';
+import { type FileGroup, joinGroup } from './fileGroup.js';
 import { CHUNKS, findChunk, hashChunk, locateChunk, type StoredFile } from './manifest.js';
 import type { PackedFile } from './pack.js';
 import { inheritOwner, PART, replaceShared } from './replaceShared.js';
@@ -58,6 +59,13 @@ export class Chunks {
         if ('path' in from) closeSync(descriptor);
       }
     });
+  }
+
+  /** As `store`, but reads the files only if their list has changed. */
+  storeGroup(name: string, group: FileGroup, earlier: StoredFile | undefined): StoredFile {
+    const stamp = hashChunk(Buffer.from(group.hashes.join()));
+    if (earlier?.stamp === stamp && this.hasAll([earlier])) return earlier;
+    return { ...this.storeChunks(name, joinGroup(group).flatMap(splitBytes)), stamp };
   }
 
   /** For a file that the caller has cut. */

@@ -1,12 +1,13 @@
 // A manifest lists files by their chunks. Manifests and chunks are gzip files, and a chunk is named
 // for the SHA-256 of its content. Only chunks are encrypted.
 import { createHash } from 'node:crypto';
-import { join } from 'node:path';
+import { join, posix } from 'node:path';
 import { constants, gunzipSync, gzipSync } from 'node:zlib';
 import { z } from 'zod';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { readBoundedFile } from '../../../platform/src/textFile.js';
 import { type BackupKey, decrypt } from './encryption.js';
+import { GROUP, separateGroup } from './fileGroup.js';
 import type { TakeFile } from './pack.js';
 import { replaceShared } from './replaceShared.js';
 import { MAX_CHUNK_BYTES } from './split.js';
@@ -73,13 +74,17 @@ export function findChunk({ repository, key }: Unlocked, hash: string): Buffer |
   return bytes !== undefined && hashChunk(bytes) === hash ? bytes : undefined;
 }
 
-/** Throws FILE_FORMAT, and what `take` throws. */
+async function* toAsync(parts: Iterable<Uint8Array>): AsyncGenerator<Uint8Array> {
+  yield* parts;
+}
+
+/** A group arrives as its files. Throws FILE_FORMAT, and what `take` throws. */
 export async function readFiles(
   from: Unlocked,
   files: readonly StoredFile[],
   take: TakeFile,
 ): Promise<void> {
-  async function* readContent({ name, chunks }: StoredFile): AsyncGenerator<Uint8Array> {
+  function* readContent({ name, chunks }: StoredFile): Generator<Uint8Array> {
     for (const hash of chunks) {
       const bytes = findChunk(from, hash);
       if (bytes === undefined)
@@ -87,5 +92,15 @@ export async function readFiles(
       yield bytes;
     }
   }
-  for (const file of files) await take(file, readContent(file));
+  // A file that was imported twice may be in two groups, or in a group and beside it.
+  const taken = new Set(files.map(({ name }) => name));
+  for (const file of files) {
+    if (!file.name.endsWith(GROUP)) await take(file, toAsync(readContent(file)));
+    else
+      for (const { hash, bytes } of separateGroup(readContent(file))) {
+        const name = `${posix.dirname(file.name)}/${hash}`;
+        if (taken.size < taken.add(name).size)
+          await take({ name, size: bytes.length }, toAsync([bytes]));
+      }
+  }
 }

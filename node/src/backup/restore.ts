@@ -20,7 +20,7 @@ import { completeFile, type Recovered, recoverFromRepository } from './recover.j
 /** Of everything but snapshot, register and blocks: a genesis file may have thousands of homes. */
 const MAX_FILE_BYTES = 64 << 20;
 /** The register has one for each file that was imported. */
-const MAX_FILES = 1_000_000;
+const MAX_FILES = 10_000_000;
 
 export interface Restored<State> {
   /** Where the password is, if the backup has one. */
