@@ -1,6 +1,6 @@
 // Files that wait in the inbox, what ends their wait, and the approval of mailed statements.
 import assert from 'node:assert/strict';
-import { readdirSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readdirSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { type TestContext, test } from 'node:test';
 import { referenceOf } from '../../bills/src/payment/reference.js';
@@ -168,4 +168,29 @@ test('only a mailed statement needs approval for top-ups and payouts', { skip },
   await site.call('inbox_approveStatements', { ids: statements.map(({ id }) => id) });
   assert.equal(await site.call('bank_topups_issue', {}), 1);
   await site.call('bank_file_create', payout);
+});
+
+test("a local folder reaches none of Busbar's own files, also not by a link", async (t) => {
+  const site = await PrepaidSite.start({ day: '2025-05-20' });
+  t.after(() => site.stop());
+  const [{ register }, path] = [site.office, createTempFolder('incoming')];
+  const save = (folder: string) =>
+    site.call('inbox_saveSource', { settings: { kind: 'folder', path: folder } });
+  const keys = join(register.dir, 'keys');
+  mkdirSync(keys, { recursive: true });
+  writeFileSync(join(keys, 'secret.json'), 'a secret');
+  await assert.rejects(save(keys), /Busbar’s own/);
+  writeFileSync(join(path, '.hidden'), 'no known format');
+  symlinkSync(join(path, '.hidden'), join(path, 'inside.csv'));
+  symlinkSync(join(keys, 'secret.json'), join(path, 'file.csv'));
+  symlinkSync(keys, join(path, 'folder'));
+  await save(path);
+  const links = listWaiting(register).filter(({ reason }) =>
+    reason?.reason.endsWith('linkOutside'),
+  );
+  assert.equal(
+    links.reduce((sum, { count }) => sum + count, 0),
+    2,
+  );
+  assert.equal(countCopies(register), 1, 'only the link within the folder is read');
 });

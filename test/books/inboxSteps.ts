@@ -4,13 +4,14 @@ import { once } from 'node:events';
 import { writeFileSync } from 'node:fs';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
-import { dirname, join } from 'node:path';
+import { join } from 'node:path';
 import { readChainFacts } from '../../community/src/bank/prepaid.js';
 import { Intake } from '../../community/src/inbox/intake.js';
 import { editNodeFile } from '../../community/src/office/nodeFile.js';
 import { findPriceSource } from '../../community/src/sharing/fetchedPrices.js';
 import { HOUR_MS } from '../../core/src/time.js';
 import type { Random } from '../../state/test/whole/random.js';
+import { createTempFolder } from '../support/tempFolder.js';
 import { assignAll, catchUp, drop, noteRead, submitFiles, writeStatement } from './bank.js';
 import { type Books, readText, type Statement, type Step } from './books.js';
 import { checkAccounts, checkStep } from './checks.js';
@@ -89,8 +90,8 @@ async function dismissNote(books: Books): Promise<void> {
 /** Each fetch of new files waits two seconds, so one folder brings all kinds of them. */
 async function fetchFolder(books: Books, random: Random): Promise<void> {
   const { site, model } = books;
-  const upload = site.upload('note.txt', `${NOTE} ${++books.serial}`);
-  const settings = { kind: 'folder', path: dirname(site.office.findUpload(upload).path) } as const;
+  const settings = { kind: 'folder', path: createTempFolder('incoming') } as const;
+  writeFileSync(join(settings.path, 'note.txt'), `${NOTE} ${++books.serial}`);
   let id = 0;
   async function fetchFiles(): Promise<void> {
     const statement = await writeNextStatement(books, random);

@@ -49,7 +49,7 @@ const USUAL_MS_PER_MAIL = HOUR_MS / 50;
 const MAX_MS_PER_MAIL = DAY_MS / 100;
 const PACE_META = defineMeta('msPerMail', z.number());
 /** Later, the books may hold much that the treasurer has not seen. */
-const APPROVAL_LIFE_MS = 14 * DAY_MS;
+const APPROVAL_DAYS = 14;
 
 const findRun = (register: Register, { lastDay }: Approval): DocumentRun | undefined =>
   listDocumentRuns(register).find((run) => run.lastDay === lastDay);
@@ -151,13 +151,10 @@ export function isApprovalDue(register: Register): boolean {
   return countQueued(register, findRun(register, approval)?.run) === 0;
 }
 
-/** Returns the run once a backup holds it; undefined if the close never began. */
-async function finishClose(office: Office, approval: Approval): Promise<number | undefined> {
-  const run = findRun(office.register, approval);
-  if (run === undefined || run.stage === 'released') return run?.run;
+/** Returns once a backup holds the run. */
+async function finishClose(office: Office): Promise<void> {
   const { backupError } = await closeBilling(office, {});
-  if (backupError === undefined) return run.run;
-  throw new ExplainedError('BACKUP_FAILING', backupError);
+  if (backupError !== undefined) throw new ExplainedError('BACKUP_FAILING', backupError);
 }
 
 function recordPace(register: Register, { approvedMs, mails }: Approval, run: number): void {
@@ -173,9 +170,17 @@ export async function continueApproval(office: Office): Promise<void> {
   const approval = register.readMeta(APPROVAL_META);
   if (approval === undefined) return;
   await checkDate(office);
-  const elapsedMs = register.now() - approval.approvedMs;
-  const run = elapsedMs > APPROVAL_LIFE_MS ? undefined : await finishClose(office, approval);
-  if (run === undefined) return endApproval(register);
+  const found = findRun(register, approval);
+  // A crash came before the close.
+  if (found === undefined) return endApproval(register);
+  // Its letters may have announced a debit, so only the treasurer ends it.
+  if (register.now() - approval.approvedMs > APPROVAL_DAYS * DAY_MS)
+    throw new ExplainedError(
+      'NOT_READY',
+      explain('errors.approval.tooOld', { days: APPROVAL_DAYS }),
+    );
+  const { run, stage } = found;
+  if (stage !== 'released') await finishClose(office);
   if (approval.stage === 'closing') queueLetters(register, approval, run);
   if (countQueued(register, run) > 0) return;
   recordPace(register, approval, run);

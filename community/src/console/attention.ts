@@ -27,10 +27,10 @@ import type { Office } from '../register/office.js';
 import { isWaitingForDate } from '../register/trustedDate.js';
 import { listDueFiles } from '../approval/approve.js';
 import { listSilentPoints } from '../inbox/silentPoints.js';
-import { lacksPassword, listSources } from '../inbox/sources.js';
+import { lacksPassword, listSources, nameSource } from '../inbox/sources.js';
 import { listWaiting } from '../inbox/waiting.js';
 import { showMailSettings } from '../register/mailSettings.js';
-import { type FailingJob, nameSourceJob } from './jobStates.js';
+import type { FailingJob } from './jobStates.js';
 import { listTroubledTies } from './tieOverview.js';
 import { findExpiryDelay } from './retention.js';
 
@@ -156,7 +156,7 @@ function inspectAutomation(register: Office['register'], failing: readonly Faili
   const mail = showMailSettings(register);
   const locked = listSources(register).filter((source) => lacksPassword(register, source));
   const isExplained = ({ name }: FailingJob): boolean =>
-    locked.some(({ id }) => nameSourceJob(id) === name);
+    locked.some(({ id }) => nameSource(id) === name);
   return {
     mailPassword: mail !== undefined && mail.user !== '' && !mail.hasPassword,
     sourcePasswords: locked.map(({ label }) => ({ name: label })),

@@ -7,8 +7,6 @@ import { locateRegister, type Register } from '../register/database.js';
 
 export type JobKind = 'source' | 'prices' | 'approval' | 'mail' | 'upkeep' | 'treasurer';
 
-export const nameSourceJob = (id: number): string => `source ${id}`;
-
 export interface JobState {
   readonly nextMs: number;
   /** When the last attempt began. */

@@ -1,12 +1,11 @@
 // A folder on this machine as a source. It is polled, because file events do not work on network
 // shares.
-import { existsSync, readdirSync, realpathSync, statSync } from 'node:fs';
+import { existsSync, lstatSync, readdirSync, realpathSync, statSync } from 'node:fs';
 import { isAbsolute, join, sep } from 'node:path';
 import { z } from 'zod';
 import { readBytes } from '../../../formats/src/files/read.js';
 import { ExplainedError } from '../../../messages/src/explainedError.js';
 import { explain } from '../../../messages/src/explanation.js';
-import { locateRegister } from '../register/database.js';
 import {
   checkEntryCount,
   deliverFolder,
@@ -23,8 +22,15 @@ export const localFolderSettings = z.strictObject({
 });
 type Settings = z.output<typeof localFolderSettings>;
 
-/** Throws NOT_FOUND if the folder itself cannot be read. A subfolder such as lost+found may not. */
-function listFiles(root: string): FolderFile[] {
+/** Ends with a separator, so that it begins the paths within it and no others. */
+const resolveLinks = (path: string): string =>
+  join(existsSync(path) ? realpathSync(path) : path, sep);
+
+/**
+ * A path that `mayFollow` refuses is listed as a file, so that its refusal is reported. Throws
+ * NOT_FOUND if the folder itself cannot be read. A subfolder such as lost+found may not.
+ */
+function listFiles(root: string, mayFollow: (path: string) => boolean): FolderFile[] {
   const [files, folders, seen]: [FolderFile[], string[], Set<string>] = [[], [root], new Set()];
   for (const folder of folders) {
     try {
@@ -32,9 +38,11 @@ function listFiles(root: string): FolderFile[] {
       if (seen.size === seen.add(realpathSync(folder)).size) continue;
       for (const name of readdirSync(folder).filter((one) => !UNFINISHED.test(one))) {
         const path = join(folder, name);
-        const stats = statSync(path, { throwIfNoEntry: false });
+        const own = lstatSync(path, { throwIfNoEntry: false });
+        const isFollowed = own?.isSymbolicLink() === true && mayFollow(path);
+        const stats = isFollowed ? statSync(path, { throwIfNoEntry: false }) : own;
         if (stats?.isDirectory()) folders.push(path);
-        if (!stats?.isFile()) continue;
+        if (!stats?.isFile() && !stats?.isSymbolicLink()) continue;
         const { size, ctimeMs, mtimeMs } = stats;
         files.push({ path, size, stamp: `${size} ${ctimeMs}`, modifiedMs: mtimeMs });
       }
@@ -48,21 +56,29 @@ function listFiles(root: string): FolderFile[] {
   return files;
 }
 
-export const openLocalFolder = (root: string, maxBytes: number): Folder => ({
+export const openLocalFolder = (
+  root: string,
+  maxBytes: number,
+  mayFollow: (path: string) => boolean = () => true,
+): Folder => ({
   maxBytes,
-  list: async () => listFiles(root),
-  load: async (path) => readBytes(path, maxBytes),
+  list: async () => listFiles(root, mayFollow),
+  async load(path) {
+    if (mayFollow(path)) return readBytes(path, maxBytes);
+    throw new ExplainedError('NOT_FOUND', explain('errors.inbox.linkOutside'));
+  },
 });
 
-/** The inbox must not take in the community's keys or its own copies. Throws USAGE. */
+/**
+ * The inbox must not take in the community's keys or its own copies, and whoever may write into
+ * the folder must not bring other files of this machine onto the page. Throws USAGE.
+ */
 function openChecked({ path }: Settings, { dir }: Access): Folder {
   if (!isAbsolute(path)) throw new ExplainedError('USAGE', explain('errors.inbox.relativePath'));
-  const [given = '', own = ''] = [path, locateRegister(dir).folder].map((one) =>
-    join(existsSync(one) ? realpathSync(one) : one, sep),
-  );
+  const [given, own] = [resolveLinks(path), resolveLinks(dir)];
   if (given.startsWith(own) || own.startsWith(given))
     throw new ExplainedError('USAGE', explain('errors.inbox.ownFolder'));
-  return openLocalFolder(path, MAX_DELIVERY_BYTES);
+  return openLocalFolder(path, MAX_DELIVERY_BYTES, (one) => resolveLinks(one).startsWith(given));
 }
 
 export const LOCAL_FOLDER: SourceKind<Settings> = {

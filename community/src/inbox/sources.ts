@@ -43,10 +43,11 @@ function requireSource(register: Register, id: number): Source {
   throw new ExplainedError('NOT_FOUND', explain('errors.inbox.noSource'));
 }
 
-const nameOwner = (id: number): string => `source ${id}`;
+/** Names its background job, and the owner of its password. */
+export const nameSource = (id: number): string => `source ${id}`;
 
 const readPassword = (register: Register, { id, settings }: Omit<Source, 'label'>): string =>
-  'user' in settings ? findPassword(register, nameOwner(id), settings) : '';
+  'user' in settings ? findPassword(register, nameSource(id), settings) : '';
 
 /** As after the restore of a backup that was not encrypted. */
 export const lacksPassword = (register: Register, source: Source): boolean =>
@@ -100,7 +101,7 @@ export async function saveSource(register: Register, form: SourceForm): Promise<
     }
     const password = form.password ?? readPassword(register, { id, settings });
     const login = 'user' in settings ? { ...settings, password } : NO_LOGIN;
-    storePassword(register, nameOwner(id), login);
+    storePassword(register, nameSource(id), login);
     return id;
   });
 }
@@ -120,7 +121,7 @@ export function removeSource(register: Register, id: number): void {
   register.transact(() => {
     rewindSource(register, id);
     register.run('DELETE FROM inbox_sources WHERE id = ?', id);
-    storePassword(register, nameOwner(id), NO_LOGIN);
+    storePassword(register, nameSource(id), NO_LOGIN);
   });
 }
 

@@ -6,7 +6,7 @@ import { type Explanation, explain } from '../../../../messages/src/explanation.
 import { continueApproval, isApprovalDue } from '../../approval/approve.js';
 import { keepUp } from '../../billing/runs.js';
 import { fetchSource } from '../../inbox/fetch.js';
-import { listSources, type Source } from '../../inbox/sources.js';
+import { listSources, type Source, nameSource } from '../../inbox/sources.js';
 import { readQueueStatus, sendQueued } from '../../mail/resume.js';
 import { checkNotMoved, requireCentreRole } from '../../neighbours/centreRole.js';
 import { findOwnKey } from '../../neighbours/invitations.js';
@@ -18,7 +18,7 @@ import { checkDate } from '../../register/trustedDate.js';
 import { openBooks } from '../../sharing/books.js';
 import { fetchMissingPrices, findPriceSource } from '../../sharing/fetchedPrices.js';
 import { prepareViews } from '../prepareViews.js';
-import { type FailingJob, type JobKind, listFailing, nameSourceJob } from '../jobStates.js';
+import { type FailingJob, type JobKind, listFailing } from '../jobStates.js';
 import { writeToTreasurer } from './treasurerMail.js';
 
 export interface JobResult {
@@ -74,7 +74,7 @@ export const UPKEEP: BackgroundJob = {
 };
 
 const createSourceJob = (source: Source): BackgroundJob => ({
-  name: nameSourceJob(source.id),
+  name: nameSource(source.id),
   kind: 'source',
   label: source.label,
   everyMs: 15 * MINUTE_MS,

@@ -1,5 +1,6 @@
 // Writes to the treasurer at most once a day, and only if something needs them that they have not
 // been told, or were told a week ago (docs/operators/month.md).
+import { createHash } from 'node:crypto';
 import { z } from 'zod';
 import { parseDay } from '../../../../bills/src/sharing/calendar.js';
 import { ProtocolError } from '../../../../core/src/errors.js';
@@ -74,10 +75,15 @@ async function gatherNews(office: Office, failing: readonly FailingJob[]): Promi
   };
 }
 
+/** The register must keep no name of a member whom it has erased. */
+const hashName = (name: string): string =>
+  createHash('sha256').update(name).digest('hex').slice(0, 4);
+
 const countNews = ({ month, matters, failures }: TreasurerNews): Record<string, number> =>
   Object.fromEntries([
     ...(month ? [[`${month.wait ? 'late' : 'ready'} ${month.to}`, 1]] : []),
     ...matters.map(({ kind, count }) => [kind, count]),
+    ...matters.flatMap(({ kind, names }) => names.map((name) => [`${kind} ${hashName(name)}`, 1])),
     ...failures.map(({ name }) => [`job ${name}`, 1]),
   ]);
 
@@ -89,16 +95,21 @@ export async function writeToTreasurer(
   const { register } = office;
   const [today, stored] = [findToday(register), register.readMeta(TOLD_META)];
   const told = stored ?? { day: 0, counts: {} };
-  if (told.day === today) return 'sentToday';
   await checkDate(office);
   const news = await gatherNews(office, failing);
   const counts = countNews(news);
   const write = (value: typeof told): void =>
     register.transact(() => register.writeMeta(TOLD_META, value));
   const isRepeatDue = Math.abs(today - told.day) >= REPEAT_DAYS;
-  if (!Object.entries(counts).some(([key, n]) => isRepeatDue || n > (told.counts[key] ?? 0))) {
-    if (JSON.stringify(counts) !== JSON.stringify(told.counts)) write({ ...told, counts });
-    return 'nothing';
+  const isNew = ([key, n]: [string, number]): boolean => isRepeatDue || n > (told.counts[key] ?? 0);
+  if (told.day === today || !Object.entries(counts).some(isNew)) {
+    // What has ended is forgotten, also on the day of a mail, so that the next of its kind is new.
+    const left = Object.entries(told.counts).flatMap(([key, n]) =>
+      key in counts ? [[key, Math.min(n, counts[key] ?? 0)]] : [],
+    );
+    const next = { ...told, counts: Object.fromEntries(left) };
+    if (JSON.stringify(next.counts) !== JSON.stringify(told.counts)) write(next);
+    return told.day === today ? 'sentToday' : 'nothing';
   }
   const [settings, community] = [readMailSettings(register), readCommunity(register)];
   // It loads the catalogues of all languages, which the console's server does not need.

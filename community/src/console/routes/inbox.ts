@@ -11,10 +11,10 @@ import {
   rewindSource,
   saveSource,
   sourceSettings,
+  nameSource,
 } from '../../inbox/sources.js';
 import { dismissFiles, loadCopy, readInbox } from '../../inbox/waiting.js';
 import { tryJobs } from '../background/schedule.js';
-import { nameSourceJob } from '../jobStates.js';
 import { Download, defineAction, defineQuery } from '../route.js';
 
 const MAX_STATEMENTS = 10_000;
@@ -44,7 +44,7 @@ export const inboxRoutes = {
       kinds: listSourceFields(),
       sources: listSources(register).map((source) => ({
         ...source,
-        job: nameSourceJob(source.id),
+        job: nameSource(source.id),
         lacksPassword: lacksPassword(register, source),
       })),
       ...readInbox(register),
@@ -68,7 +68,7 @@ export const inboxRoutes = {
     describe: describeForm,
     async run(office, given) {
       const saved = await saveSource(office.register, given);
-      await tryJobs(office, [nameSourceJob(saved)]);
+      await tryJobs(office, [nameSource(saved)]);
       return { id: saved };
     },
   }),
@@ -80,7 +80,7 @@ export const inboxRoutes = {
     describe: (params) => `source ${params.id}`,
     async run(office, params) {
       rewindSource(office.register, params.id);
-      await tryJobs(office, [nameSourceJob(params.id)]);
+      await tryJobs(office, [nameSource(params.id)]);
     },
   }),
   inbox_removeSource: defineAction({

@@ -75,7 +75,7 @@ export function ApprovalProgress(): JSX.Element | null {
           {words.resumes({ time: formatTime(queue.pause.untilMs) })}
         </p>
       )}
-      {isUnderWay && <p>{words.fileFollows}</p>}
+      {isUnderWay && failures.length === 0 && <p>{words.fileFollows}</p>}
       {failures.map((why) => (
         <p key={why.reason} class="alarm">
           <Explained text={why} />
