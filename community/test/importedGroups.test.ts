@@ -87,10 +87,16 @@ test('grouped files come back: large, empty, imported twice, and beside a lost o
   await checkCopy('first copy');
 });
 
-test('a file that the register has dropped leaves its group', async () => {
+test('a dropped file leaves its group, and a repaired one is stored again', async () => {
+  const damaged = locateSource(register, createHash('sha256').update('file 550').digest());
+  writeFileSync(damaged, 'damaged');
+  register.transact(() => register.run('UPDATE sources SET isStored = 0 WHERE id = 555'));
+  await saveContinuous({ config, register }, { what: 'point' });
+  await updateCopy(register, openCopyFiles(dir), {});
+  writeFileSync(damaged, 'file 550');
   register.transact(() => register.run('UPDATE sources SET isStored = 0 WHERE id = 3'));
   sweepSourceFiles(register);
-  assert.equal(listFiles(dir).length, 601);
+  assert.equal(listFiles(dir).length, 600);
   await checkBackup('second');
   await checkCopy('second copy');
 });

@@ -20,6 +20,7 @@ import { releaseHeld } from '../src/invoices/held.js';
 import { completeDrafts, saveRunDocuments } from '../src/invoices/issue.js';
 import { listDocumentRows, summariseRuns } from '../src/invoices/overview.js';
 import { addOpeningItem } from '../src/ledger/opening.js';
+import { openPlans } from '../src/letters/plans.js';
 import { printReminders, recordPrinted, sendReminders } from '../src/mail/reminders.js';
 import { markSent } from '../src/mail/send.js';
 import { writeMailSettings } from '../src/register/mailSettings.js';
@@ -263,6 +264,18 @@ function reissueInFile(t: TestContext) {
     assert.throws(() => create(register), { code: 'NOT_FOUND' });
   return { bank, register, id };
 }
+
+test('beside an outdated file, a plan also sets off the debt from former books first', (t) => {
+  const { register } = reissueInFile(t);
+  addOpeningItem(register, { member: 1, label: 'old', cents: 4000n, day: parseDay('2025-01-10') });
+  close(register, 2, [[listMembers(register)[0] as Member, 2000n, -3000n]]);
+  const { parts } = openPlans(register)(1);
+  assert.deepEqual(Object.fromEntries(parts.map(({ kind, cents }) => [kind, cents])), {
+    orderedDebit: 3000n,
+    difference: 2000n,
+    requestedTransfer: 500n,
+  });
+});
 
 test('a document that is cancelled in a pending file ends right, whatever the bank does', (t) => {
   const executed = reissueInFile(t);

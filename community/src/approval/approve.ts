@@ -54,6 +54,9 @@ const APPROVAL_DAYS = 14;
 const findRun = (register: Register, { lastDay }: Approval): DocumentRun | undefined =>
   listDocumentRuns(register).find((run) => run.lastDay === lastDay);
 
+const isTooOld = (register: Register, { approvedMs }: Approval): boolean =>
+  register.now() - approvedMs > APPROVAL_DAYS * DAY_MS;
+
 function estimateMailDay(register: Register, mails: number): number {
   const lastPace = Math.min(MAX_MS_PER_MAIL, register.readMeta(PACE_META) ?? 0);
   const sendingMs = mails * Math.max(USUAL_MS_PER_MAIL, lastPace);
@@ -148,7 +151,9 @@ function prepareFile(register: Register, kind: BatchKind, approval: Approval, ru
 export function isApprovalDue(register: Register): boolean {
   const approval = register.readMeta(APPROVAL_META);
   if (approval?.stage !== 'mailing') return approval !== undefined;
-  return countQueued(register, findRun(register, approval)?.run) === 0;
+  return (
+    isTooOld(register, approval) || countQueued(register, findRun(register, approval)?.run) === 0
+  );
 }
 
 /** Returns once a backup holds the run. */
@@ -174,7 +179,7 @@ export async function continueApproval(office: Office): Promise<void> {
   // A crash came before the close.
   if (found === undefined) return endApproval(register);
   // Its letters may have announced a debit, so only the treasurer ends it.
-  if (register.now() - approval.approvedMs > APPROVAL_DAYS * DAY_MS)
+  if (isTooOld(register, approval))
     throw new ExplainedError(
       'NOT_READY',
       explain('errors.approval.tooOld', { days: APPROVAL_DAYS }),

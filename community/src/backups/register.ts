@@ -22,7 +22,7 @@ import {
 } from '../register/erasureList.js';
 import { BACKUP_BUSY_MS } from '../register/limits.js';
 import { hasRegister, openRegister, useRegister } from '../office/openRegister.js';
-import { listKeptHashes } from '../register/sources.js';
+import { listKeptGroups } from '../register/sources.js';
 
 /** A file of the backup, under its name in the restored folder. */
 interface BackupFile {
@@ -101,9 +101,10 @@ export async function backUpRegister<Result>(
       register.checkIntegrity();
       register.run('VACUUM INTO ?', copy);
       chmodSync(copy, 0o600);
+      const imported = new Set(listKeptGroups(register).flatMap(({ hashes }) => hashes));
       const result = await save([
         { name: relative(dir, database), from: { path: copy } },
-        ...listFilesBeside(register, loadOptions(config), listKeptHashes(register)),
+        ...listFilesBeside(register, loadOptions(config), imported),
       ]);
       if (from.releases !== false) releaseHeld(register, held);
       return result;

@@ -95,7 +95,10 @@ function findReminderLevels(register: Register): Map<string, number> {
 }
 
 /** In the order in which `settleAccount` sets them off: by day, whatever their kind. */
-function sortAsLedger(register: Register, items: readonly Item[]): Item[] {
+export function sortAsLedger<Open extends Item>(
+  register: Register,
+  items: readonly Open[],
+): Open[] {
   const sql = `SELECT key FROM json_each(?) LEFT JOIN ledger_items ON item = value
     ORDER BY day, ledger_items.rowid`;
   const numbers = JSON.stringify(items.map(({ number }) => number));

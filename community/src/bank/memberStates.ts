@@ -29,7 +29,7 @@ interface StateCause {
   readonly item?: OpenItem | undefined;
 }
 
-/** `items` are all that one member has open, oldest first. */
+/** `items` are all that one member has open, in the order of `listOpenItems`. */
 function findState(items: readonly OpenItem[], today: string): StateCause {
   const free = items.filter(({ state }) => state !== 'inFile');
   const [balance, rest] = [sumCents(items), sumCents(free)];

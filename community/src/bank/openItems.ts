@@ -192,6 +192,6 @@ export const listComingItems = (register: Register): readonly OpenItem[] =>
 
 const recallOpenItems = recallUntilChange(computeOpenItems);
 
-/** Oldest first. */
+/** Documents come before the other items, and each kind oldest first. */
 export const listOpenItems = (register: Register, run?: number): OpenItem[] =>
   recallOpenItems(register).filter((item) => run === undefined || item.run === run);

@@ -171,6 +171,7 @@ function inspectAutomation(register: Office['register'], failing: readonly Faili
 export async function listAttention(
   office: Office,
   failing: readonly FailingJob[] = [],
+  maxNames = MAX_NAMES,
 ): Promise<Attention[]> {
   const unsent = listUnsent(office.register);
   const fault = await findNodeFault(office);
@@ -183,7 +184,7 @@ export async function listAttention(
     const found = findings[kind] ?? 0;
     const isList = typeof found === 'object';
     const count = isList ? found.length : Number(found);
-    const names = isList ? found.slice(0, MAX_NAMES).map(({ name }) => name) : [];
+    const names = isList ? found.slice(0, maxNames).map(({ name }) => name) : [];
     const oldest = kind === 'unsent' && unsent[0];
     const details = {
       ...(oldest && { run: oldest.run }),

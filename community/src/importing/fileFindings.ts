@@ -15,7 +15,7 @@ import type { DayDelivery, Selecting } from './importPlan.js';
 import { type Finding, type ImportAnswers, shouldAsk } from './importQuestions.js';
 import { listSavedProfiles } from './savedProfiles.js';
 import { readSettings } from '../register/settings.js';
-import { listSources, parseReading, type Source } from '../register/sources.js';
+import { findSource, parseReading, type Source } from '../register/sources.js';
 import { listDeliveries, readQuality, readSlotNumber, SLOT_BYTES } from '../register/values.js';
 import { readSetting } from '../register/settingTable.js';
 
@@ -75,15 +75,12 @@ export function listOverlaps(
   deliveries: readonly DayDelivery[],
   known: Source | undefined,
 ): Finding[] {
-  const assigned = new Map(
-    listSources(register)
-      .filter((source) => source.id !== known?.id && parseReading(source).point !== undefined)
-      .map(({ id, name }) => [id, basename(name)]),
-  );
   for (const delivery of deliveries)
     for (const { source, data } of listDeliveries(register, delivery)) {
-      const other = assigned.get(source);
-      if (other === undefined || !hasOtherValue(data, delivery.data)) continue;
+      const found = source === known?.id ? undefined : findSource(register, source);
+      if (found === undefined || parseReading(found).point === undefined) continue;
+      if (!hasOtherValue(data, delivery.data)) continue;
+      const other = basename(found.name);
       const why = explain('errors.meterImport.overlap', { other, point: delivery.id });
       return [{ kind: 'point', why, options: ['--point NUMBER'], asks: 'always' }];
     }

@@ -13,6 +13,7 @@ import { sumCents } from '../../../formats/src/bank/cents.js';
 import { findBankDay } from '../bank/bankDays.js';
 import { listBankObstacles } from '../bank/doubts.js';
 import { computeDebitDay, openDebitDays, openNoticeDays } from '../bank/fileDates.js';
+import { sortAsLedger } from '../bank/holds.js';
 import { listOpenItems, type OpenItem } from '../bank/openItems.js';
 import { listOrders, type Order } from '../bank/orders.js';
 import { findStatementDay, MAX_STATEMENT_AGE_DAYS } from '../bank/statementAge.js';
@@ -95,7 +96,7 @@ function divideDifference(
   let rest = sumCents(items) - sumCents(orders);
   const pieces: Piece[] = [];
   // Credit is set off against the oldest debts, so the newest ones remain.
-  for (const item of [...items].reverse()) {
+  for (const item of sortAsLedger(register, items).reverse()) {
     const cents = item.state === 'inFile' ? 0n : least(rest, item.cents);
     if (cents <= 0n) continue;
     const piece = createPiece(books, item, cents);

@@ -90,8 +90,7 @@ class Sealer {
 async function sealSources(register: Register, sealer: Sealer) {
   const [sources, groups]: [CopyIndex['sources'][number][], string[][]] = [[], []];
   for (const group of listKeptGroups(register)) {
-    if (group.isFull)
-      groups.push(await sealer.add(`group ${group.hashes}`, () => joinGroup(group)));
+    if (group.isFull) groups.push(await sealer.add(`group ${group.stamp}`, () => joinGroup(group)));
     else
       for (const hash of group.hashes) {
         const read = (): Uint8Array[] => [readBoundedFile(join(group.folder, hash))];

@@ -3,7 +3,7 @@
 // extract takes the place of the copy (extracts.ts).
 import { existsSync, readdirSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { FileGroup } from '../../../node/src/backup/fileGroup.js';
+import { type FileGroup, inspectGroup } from '../../../node/src/backup/fileGroup.js';
 import { makeDirectory, syncDirectory } from '../../../platform/src/directory.js';
 import type { Mapping } from '../../../formats/src/portal/mapping.js';
 import type { DataOptions } from '../../../formats/src/portal/options.js';
@@ -90,6 +90,9 @@ export const DROP_SOURCES = `UPDATE sources
 export const listSourcesOfHash = (register: Register, hash: Uint8Array): Source[] =>
   register.all<Source>('SELECT * FROM sources WHERE hash = ? ORDER BY id', hash);
 
+export const findSource = (register: Register, id: number): Source | undefined =>
+  register.get<Source>('SELECT * FROM sources WHERE id = ?', id);
+
 export const listSources = (register: Register): Source[] =>
   register.all<Source>('SELECT * FROM sources ORDER BY id');
 
@@ -109,22 +112,25 @@ export interface KeptGroup extends FileGroup {
   readonly isFull: boolean;
 }
 
-/** Leaves out missing files. Two sources may keep the same file, also in different groups. */
-export function* listKeptGroups(register: Register): Generator<KeptGroup> {
-  const folder = locateRegister(register.dir).sources;
-  const lastId = register.get<{ id?: number }>('SELECT max(id) AS id FROM sources')?.id ?? 0;
+/** The names of the files that the sources with these ids keep. */
+function listKeptHashes(register: Register, firstId = 0, endId = Number.MAX_SAFE_INTEGER) {
   const sql = `SELECT DISTINCT lower(hex(iif(isStored, hash, extract))) AS kept FROM sources
     WHERE id >= ? AND id < ? AND kept != '' ORDER BY id`;
-  for (let index = 0; index * GROUP_SOURCES <= lastId; index++) {
-    const endId = (index + 1) * GROUP_SOURCES;
-    const rows = register.all<{ kept: string }>(sql, endId - GROUP_SOURCES, endId);
-    const hashes = rows.map(({ kept }) => kept).filter((name) => existsSync(`${folder}/${name}`));
-    if (hashes.length > 0) yield { folder, hashes, index, isFull: endId <= lastId };
-  }
+  return register.all<{ kept: string }>(sql, firstId, endId).map(({ kept }) => kept);
 }
 
-export const listKeptHashes = (register: Register): Set<string> =>
-  new Set(listKeptGroups(register).flatMap(({ hashes }) => hashes));
+export const findLastSource = (register: Register): number =>
+  register.get<{ id?: number }>('SELECT max(id) AS id FROM sources')?.id ?? 0;
+
+/** Leaves out missing files. Two sources may keep the same file, also in different groups. */
+export function* listKeptGroups(register: Register): Generator<KeptGroup> {
+  const [folder, lastId] = [locateRegister(register.dir).sources, findLastSource(register)];
+  for (let index = 0; index * GROUP_SOURCES <= lastId; index++) {
+    const endId = (index + 1) * GROUP_SOURCES;
+    const group = inspectGroup(folder, listKeptHashes(register, endId - GROUP_SOURCES, endId));
+    if (group.hashes.length > 0) yield { ...group, index, isFull: endId <= lastId };
+  }
+}
 
 /** Call it inside the transaction that records the file, so that no sweep runs in between. */
 export function storeSourceFile(register: Register, hash: Uint8Array, bytes: Uint8Array): void {
@@ -149,7 +155,7 @@ export function sweepSourceFiles(register: Register): void {
   const { sources } = locateRegister(register.dir);
   if (!existsSync(sources)) return;
   register.transact(() => {
-    const kept = listKeptHashes(register);
+    const kept = new Set(listKeptHashes(register));
     for (const name of readdirSync(sources))
       if (!kept.has(name)) rmSync(join(sources, name), { force: true });
     syncDirectory(sources);

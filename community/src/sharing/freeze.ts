@@ -32,7 +32,7 @@ import {
   type Settings,
   selectDayKey,
 } from '../register/settings.js';
-import { listSources } from '../register/sources.js';
+import { findLastSource, findSource } from '../register/sources.js';
 import { readDay } from '../register/values.js';
 import {
   billMember,
@@ -353,7 +353,6 @@ export function freezeRun(register: Register, plan: RunPlan): RunFindings {
   }
   const found = { findings: freezing.findings.list(), differences: freezing.comparison.list() };
   plan.checkFindings(found);
-  const sources = listSources(register);
   const run: Run = {
     run: plan.run,
     firstDay: plan.firstDay,
@@ -362,13 +361,15 @@ export function freezeRun(register: Register, plan: RunPlan): RunFindings {
     tariffs,
     // The audit takes later files for corrections that are still due.
     lastSource:
-      (plan.skipsCorrections ? listRuns(register).at(-1)?.lastSource : sources.at(-1)?.id) ?? 0,
+      (plan.skipsCorrections ? listRuns(register).at(-1)?.lastSource : findLastSource(register)) ??
+      0,
     firstCorrectedDay: listCorrectedRuns(register, plan.run)[0]?.firstDay ?? plan.firstDay,
     isClosed: false,
   };
   saveRun(register, run);
-  const hashes = sources
-    .filter((source) => freezing.sources.has(source.id))
+  const hashes = [...freezing.sources]
+    .sort((a, b) => a - b)
+    .flatMap((id) => findSource(register, id) ?? [])
     .map(({ id, salt, hash }) => ({ source: id, hash: hashSalted(salt, hash) }))
     .concat(plan.skipsCorrections ? [] : listUnsentMarks(register, run.run));
   checkItemCount(hashes.length, explain('errors.sharing.counted.sources'));

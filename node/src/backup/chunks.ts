@@ -61,9 +61,9 @@ export class Chunks {
     });
   }
 
-  /** As `store`, but reads the files only if their list has changed. */
+  /** Stores the files as one content. `earlier` is this group in the last manifest. */
   storeGroup(name: string, group: FileGroup, earlier: StoredFile | undefined): StoredFile {
-    const stamp = hashChunk(Buffer.from(group.hashes.join()));
+    const { stamp } = group;
     if (earlier?.stamp === stamp && this.hasAll([earlier])) return earlier;
     return { ...this.storeChunks(name, joinGroup(group).flatMap(splitBytes)), stamp };
   }

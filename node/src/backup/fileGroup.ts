@@ -1,7 +1,8 @@
 // Joins imported files into one content, so that a backup lists a few hundred groups and not every
 // file that an inbox has brought (docs/operators/backup.md). Each file follows a header with its
 // SHA-256 (32 bytes) and its length (4 bytes, big-endian).
-import { readFileSync } from 'node:fs';
+import { createHash } from 'node:crypto';
+import { readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { ProtocolError } from '../../../core/src/errors.js';
 
@@ -12,10 +13,23 @@ const HASH_BYTES = 32;
 const HEADER_BYTES = HASH_BYTES + 4;
 const BLOCK_BYTES = 4 << 20;
 
-/** Files that are named for their hash, and therefore never change. */
+/** Files that are named for their hash. */
 export interface FileGroup {
   readonly folder: string;
   readonly hashes: readonly string[];
+  /** While it stays, the files need not be read again. */
+  readonly stamp: string;
+}
+
+/** Leaves out missing files, but throws if the folder cannot be read. */
+export function inspectGroup(folder: string, wanted: readonly string[]): FileGroup {
+  const stamp = createHash('sha256');
+  const hashes = wanted.filter((hash) => {
+    const stats = statSync(`${folder}/${hash}`, { throwIfNoEntry: false });
+    if (stats !== undefined) stamp.update(`${hash} ${stats.size} ${stats.mtimeMs}\n`);
+    return stats !== undefined;
+  });
+  return { folder, hashes, stamp: stamp.digest('hex') };
 }
 
 /** Yields the group's content in blocks of a few megabytes. */

@@ -58,7 +58,8 @@ async function inspectMonth(office: Office): Promise<MonthNews | undefined> {
 
 async function gatherNews(office: Office, failing: readonly FailingJob[]): Promise<TreasurerNews> {
   const { register } = office;
-  const matters = (await listAttention(office)).flatMap(({ kind, count, names }) => {
+  const attention = await listAttention(office, [], Number.POSITIVE_INFINITY);
+  const matters = attention.flatMap(({ kind, count, names }) => {
     const known = MATTERS.find((one) => one === kind);
     return known === undefined ? [] : [{ kind: known, count, names }];
   });
@@ -77,7 +78,7 @@ async function gatherNews(office: Office, failing: readonly FailingJob[]): Promi
 
 /** The register must keep no name of a member whom it has erased. */
 const hashName = (name: string): string =>
-  createHash('sha256').update(name).digest('hex').slice(0, 4);
+  createHash('sha256').update(name).digest('hex').slice(0, 6);
 
 const countNews = ({ month, matters, failures }: TreasurerNews): Record<string, number> =>
   Object.fromEntries([

@@ -46,6 +46,7 @@ export interface TreasurerNews {
 }
 
 const MAX_FINDINGS = 10;
+const MAX_NAMES = 10;
 
 function toSentence(text: Explanation, language: Language): string {
   const sentence = formatExplanation(text, errorsMessages[language], 'page');
@@ -139,7 +140,7 @@ export function composeTreasurerMail(
     ),
     ...matters.map(({ kind, count, names }) => {
       const text = fillMessage(words.matters[kind], { n: count });
-      return names.length > 0 ? `${text} (${names.join(', ')})` : text;
+      return names.length > 0 ? `${text} (${names.slice(0, MAX_NAMES).join(', ')})` : text;
     }),
   ];
   const body = composeBody(language, [
