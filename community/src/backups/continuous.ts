@@ -6,7 +6,7 @@ import { ProtocolError } from '../../../core/src/errors.js';
 import { DAY_MS } from '../../../core/src/time.js';
 import { ExplainedError } from '../../../messages/src/explainedError.js';
 import { type Explanation, explain } from '../../../messages/src/explanation.js';
-import { GROUP } from '../../../node/src/backup/fileGroup.js';
+import { GROUP } from '../../../platform/src/fileGroup.js';
 import { listPointPaths } from '../../../node/src/backup/findSource.js';
 import { findManifest, type Manifest, type StoredFile } from '../../../node/src/backup/manifest.js';
 import { LATEST, POINT } from '../../../node/src/backup/repository.js';

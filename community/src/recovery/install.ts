@@ -3,7 +3,7 @@
 import { join } from 'node:path';
 import { fromHex } from '../../../core/src/bytes.js';
 import { ProtocolError } from '../../../core/src/errors.js';
-import { separateGroup } from '../../../node/src/backup/fileGroup.js';
+import { separateGroup } from '../../../platform/src/fileGroup.js';
 import type { PieceFolder } from '../../../node/src/registerCopy/files.js';
 import { computePieceName, ERASURE_PREFIX_BYTES } from '../../../node/src/registerCopy/format.js';
 import type { RecoveryKeys } from '../../../node/src/registerCopy/sealing.js';

@@ -7,7 +7,7 @@ import { equalBytes, fromHex, toHex } from '../../../core/src/bytes.js';
 import { encode } from '../../../core/src/codec/codec.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { COPY_RESERVE_BYTES, MAX_COPY_BYTES, MAX_COPY_PIECES } from '../../../core/src/limits.js';
-import { joinGroup } from '../../../node/src/backup/fileGroup.js';
+import { joinGroup } from '../../../platform/src/fileGroup.js';
 import { type CopyFiles, measureFreeBytes } from '../../../node/src/registerCopy/files.js';
 import { ERASURE_PREFIX_BYTES, manifestField } from '../../../node/src/registerCopy/format.js';
 import { seal } from '../../../node/src/registerCopy/sealing.js';

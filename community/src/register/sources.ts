@@ -3,7 +3,7 @@
 // extract takes the place of the copy (extracts.ts).
 import { existsSync, readdirSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { type FileGroup, inspectGroup } from '../../../node/src/backup/fileGroup.js';
+import { type FileGroup, inspectGroup } from '../../../platform/src/fileGroup.js';
 import { makeDirectory, syncDirectory } from '../../../platform/src/directory.js';
 import type { Mapping } from '../../../formats/src/portal/mapping.js';
 import type { DataOptions } from '../../../formats/src/portal/options.js';

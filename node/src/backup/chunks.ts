@@ -4,7 +4,7 @@ import { dirname, join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { makeDirectory } from '../../../platform/src/directory.js';
 import { type BackupKey, encrypt } from './encryption.js';
-import { type FileGroup, joinGroup } from './fileGroup.js';
+import { type FileGroup, joinGroup } from '../../../platform/src/fileGroup.js';
 import { CHUNKS, findChunk, hashChunk, locateChunk, type StoredFile } from './manifest.js';
 import type { PackedFile } from './pack.js';
 import { inheritOwner, PART, replaceShared } from './replaceShared.js';

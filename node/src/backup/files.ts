@@ -47,10 +47,12 @@ const OF_STORE = new RegExp(`^${STORE}/(CURRENT|MANIFEST-[0-9]{1,20}|[0-9]{1,20}
 export const isOfStore = (name: string): boolean => OF_STORE.test(name);
 
 const OF_REGISTER =
-  /^register\/(register\.db(-wal)?|erasures\.txt|passwords\.json|sources\/([0-9a-f]{64}|\d+\.group))$/;
+  /^register\/(register\.db(-wal)?|erasures\.txt|passwords\.json|sources\/[0-9a-f]{64})$/;
+const OF_GROUP = /^register\/sources\/[0-9]{1,20}\.group$/;
 
 /** Whether a file of this name belongs to the member register. */
-export const isOfRegister = (name: string): boolean => OF_REGISTER.test(name);
+export const isOfRegister = (name: string): boolean =>
+  OF_REGISTER.test(name) || OF_GROUP.test(name);
 
 const tableOf = (value: unknown): Record<string, unknown> =>
   typeof value === 'object' && value !== null ? (value as Record<string, unknown>) : {};

@@ -7,7 +7,7 @@ import { z } from 'zod';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { readBoundedFile } from '../../../platform/src/textFile.js';
 import { type BackupKey, decrypt } from './encryption.js';
-import { GROUP, separateGroup } from './fileGroup.js';
+import { GROUP, separateGroup } from '../../../platform/src/fileGroup.js';
 import type { TakeFile } from './pack.js';
 import { replaceShared } from './replaceShared.js';
 import { MAX_CHUNK_BYTES } from './split.js';

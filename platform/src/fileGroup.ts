@@ -2,9 +2,10 @@
 // file that an inbox has brought (docs/operators/backup.md). Each file follows a header with its
 // SHA-256 (32 bytes) and its length (4 bytes, big-endian).
 import { createHash } from 'node:crypto';
-import { readFileSync, statSync } from 'node:fs';
+import { statSync } from 'node:fs';
 import { join } from 'node:path';
-import { ProtocolError } from '../../../core/src/errors.js';
+import { ProtocolError } from '../../core/src/errors.js';
+import { readBoundedFile } from './textFile.js';
 
 /** The ending of a group's name in a manifest. */
 export const GROUP = '.group';
@@ -36,7 +37,7 @@ export function inspectGroup(folder: string, wanted: readonly string[]): FileGro
 export function* joinGroup({ folder, hashes }: FileGroup): Generator<Uint8Array> {
   let [parts, size]: [Buffer[], number] = [[], 0];
   for (const hash of hashes) {
-    const [header, bytes] = [Buffer.alloc(HEADER_BYTES), readFileSync(join(folder, hash))];
+    const [header, bytes] = [Buffer.alloc(HEADER_BYTES), readBoundedFile(join(folder, hash))];
     header.write(hash, 'hex');
     header.writeUInt32BE(bytes.length, HASH_BYTES);
     parts.push(header, bytes);
