@@ -110,6 +110,7 @@ step('the second month takes four clicks on a phone', async () => {
   const saved: Download[] = [];
   ui.page.on('download', (file) => saved.push(file));
   await see(/^Debit file for/);
+  await see('Bank files to download and take to the bank: 2');
   await checkFit('the bank files of an approval');
   await findBarriers(ui.page, 'the bank files of an approval');
   await press('Download the bank files');
@@ -123,4 +124,5 @@ step('the second month takes four clicks on a phone', async () => {
   assert.deepEqual([provider.got.length, ui.faults], [MEMBERS - 1, []]);
   assert.doesNotMatch(site.log, /"level":"error"/);
   await ui.page.locator('.approval-progress').waitFor({ state: 'detached' });
+  await see('Nothing is waiting for a bank file.');
 });

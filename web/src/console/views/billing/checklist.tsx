@@ -128,7 +128,12 @@ export function useSteps(status: Status, run: Run | undefined): Steps {
   const accounts = useQuery('bank_balances', run ? undefined : {}).data ?? [];
   const data = useDataStep(status, run === undefined);
   const rows = useQuery('billing_documents', run && { run: run.run }).data ?? [];
-  if (run !== undefined) return describeRun(run, rows, bank.data);
+  const isNewest = run !== undefined && run.run === status.runs[0]?.run;
+  const n = useQuery('approval_status', isNewest ? {} : undefined).data?.files.length ?? 0;
+  if (run !== undefined) {
+    const steps = describeRun(run, rows, bank.data);
+    return n === 0 ? steps : { ...steps, collect: createStep(false, words().bankFiles({ n })) };
+  }
   const { next } = status;
   const isWaiting = next !== undefined && !next.isOver;
   const statement = bank.data?.statement;
