@@ -2,11 +2,9 @@
 // household's claim until its finding has been repeated here.
 import { join } from 'node:path';
 import { type Difference, SUBJECTS, type Subject } from '../../../client/src/audit/difference.js';
-import {
-  type FindingVerdict,
-  judgeFinding,
-  type ShownDifferences,
-  showDifferences,
+import type {
+  FindingVerdict,
+  ShownDifferences,
 } from '../../../client/src/verify/findingVerdict.js';
 import { loadOptions } from '../../../node/src/config.js';
 import { readGenesisJson } from '../../../operator/src/genesis/genesisFile.js';
@@ -65,6 +63,9 @@ const readDifferences = ({ differences }: Report): Difference[] =>
       ...(startMs !== undefined && { startMs: BigInt(startMs) }),
     }));
 
+/** It brings every RPC method and market with it, which an idle console should not hold. */
+const loadVerdicts = () => import('../../../client/src/verify/findingVerdict.js');
+
 /** A home must not pass a neighbour's finding off as its own. */
 async function judgeReport(
   client: RpcClient,
@@ -72,6 +73,7 @@ async function judgeReport(
   genesis: Genesis,
 ): Promise<FindingVerdict | undefined> {
   const text = await fetchFinding(client, account);
+  const { judgeFinding } = await loadVerdicts();
   const verdict = text === undefined ? undefined : await judgeFinding(text, genesis);
   const isOthers = verdict !== undefined && 'height' in verdict && verdict.account !== account;
   return isOthers ? { status: 'notRepeated' } : verdict;
@@ -85,6 +87,7 @@ export async function checkAlarms(
   const alarms: HomeAlarm[] = [];
   for (const report of await listAlarmReports(office)) {
     const { account, member, name } = report;
+    const { showDifferences } = await loadVerdicts();
     alarms.push({
       account,
       member,
