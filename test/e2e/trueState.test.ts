@@ -185,16 +185,20 @@ const totals = new Map<string, number>();
 
 async function checkAmounts(home: HomeViews): Promise<void> {
   let amounts = await home.readAmounts();
-  const agrees = () => Object.values(amounts).every((texts) => new Set(texts).size === 1);
+  const before = totals.get(home.name) ?? 0;
+  // Until the home has fetched the newest settlement, its views agree on the total before it.
+  const agrees = () =>
+    Number(amounts.total[0]) > before &&
+    Object.values(amounts).every((texts) => new Set(texts).size === 1);
   await until(
-    () => `the amounts of the ${home.name} agree: ${JSON.stringify(amounts)}`,
+    () =>
+      `the amounts of the ${home.name} agree on more than ${before}: ${JSON.stringify(amounts)}`,
     async () => {
       if (!agrees()) amounts = await home.readAmounts();
       return agrees();
     },
   );
   assert.ok(Number(amounts.saved[0]) > 0, 'the homes have traded');
-  assert.ok(Number(amounts.total[0]) > (totals.get(home.name) ?? 0), 'new periods are settled');
   totals.set(home.name, Number(amounts.total[0]));
 }
 
