@@ -184,6 +184,8 @@ test("a local folder reaches none of Busbar's own files, also not by a link", as
   symlinkSync(join(path, '.hidden'), join(path, 'inside.csv'));
   symlinkSync(join(keys, 'secret.json'), join(path, 'file.csv'));
   symlinkSync(keys, join(path, 'folder'));
+  // A link to itself cannot be resolved, and must not hide the files after it.
+  symlinkSync('circle.csv', join(path, 'circle.csv'));
   await save(path);
   const links = listWaiting(register).filter(({ reason }) =>
     reason?.reason.endsWith('linkOutside'),

@@ -1,6 +1,6 @@
 // A folder on this machine as a source. It is polled, because file events do not work on network
 // shares.
-import { existsSync, lstatSync, readdirSync, realpathSync, statSync } from 'node:fs';
+import { existsSync, lstatSync, readdirSync, realpathSync, type Stats, statSync } from 'node:fs';
 import { isAbsolute, join, sep } from 'node:path';
 import { z } from 'zod';
 import { readBytes } from '../../../formats/src/files/read.js';
@@ -26,6 +26,16 @@ type Settings = z.output<typeof localFolderSettings>;
 const resolveLinks = (path: string): string =>
   join(existsSync(path) ? realpathSync(path) : path, sep);
 
+/** Undefined for an entry that has gone, and for a link that leads nowhere or to itself. */
+function inspectEntry(path: string, mayFollow: (path: string) => boolean): Stats | undefined {
+  try {
+    const own = lstatSync(path);
+    return own.isSymbolicLink() && mayFollow(path) ? statSync(path) : own;
+  } catch {
+    return undefined;
+  }
+}
+
 /**
  * A path that `mayFollow` refuses is listed as a file, so that its refusal is reported. Throws
  * NOT_FOUND if the folder itself cannot be read. A subfolder such as lost+found may not.
@@ -38,9 +48,7 @@ function listFiles(root: string, mayFollow: (path: string) => boolean): FolderFi
       if (seen.size === seen.add(realpathSync(folder)).size) continue;
       for (const name of readdirSync(folder).filter((one) => !UNFINISHED.test(one))) {
         const path = join(folder, name);
-        const own = lstatSync(path, { throwIfNoEntry: false });
-        const isFollowed = own?.isSymbolicLink() === true && mayFollow(path);
-        const stats = isFollowed ? statSync(path, { throwIfNoEntry: false }) : own;
+        const stats = inspectEntry(path, mayFollow);
         if (stats?.isDirectory()) folders.push(path);
         if (!stats?.isFile() && !stats?.isSymbolicLink()) continue;
         const { size, ctimeMs, mtimeMs } = stats;

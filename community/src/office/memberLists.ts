@@ -20,6 +20,7 @@ import {
 } from '../register/members.js';
 import { normaliseName } from '../register/normaliseName.js';
 import { listMemberPoints, type Point, savePoint } from '../register/points.js';
+import { findLastSource } from '../register/sources.js';
 
 const NO_HOLDER: Holder = { name: '', street: '', postcode: '', town: '', country: '', bic: '' };
 
@@ -99,7 +100,7 @@ export function applyList(register: Register, list: MemberList): MemberImport {
   const last: LastList = {
     importedMs: register.now(),
     closedDay: findLastClosedDay(register),
-    lastSource: register.get<{ id?: number }>('SELECT max(id) AS id FROM sources')?.id ?? 0,
+    lastSource: findLastSource(register),
     changes,
   };
   if (changes.length > 0) register.writeMeta(LAST_LIST_META, last);

@@ -8,7 +8,7 @@ import { describeImport, type ImportEntry, listSourceDays } from '../importing/i
 import { listPoints, normalisePoint, type PointName } from '../register/points.js';
 import { removeValues } from '../importing/removeValues.js';
 import { listSavedProfiles } from '../importing/savedProfiles.js';
-import { type Source, sweepSourceFiles } from '../register/sources.js';
+import { findSource, type Source, sweepSourceFiles } from '../register/sources.js';
 import {
   chooseDelivery,
   type Delivery,
@@ -53,7 +53,7 @@ export interface Withdrawal {
 
 function selectSources(register: Register, ids: readonly number[]): Source[] {
   return [...new Set(ids)].map((id) => {
-    const source = register.get<Source>('SELECT * FROM sources WHERE id = ?', id);
+    const source = findSource(register, id);
     if (source !== undefined) return source;
     throw new ExplainedError(
       'NOT_FOUND',
