@@ -133,7 +133,7 @@ test('only the listed actions work without the password', () => {
     bank_split bank_undo
     billing_markSent billing_pdf billing_previewPdf billing_zip clock_confirm
     data_deleteProfile data_downloadProfile data_import data_withdraw
-    fees_setMembership fees_withdrawLine
+    eda_dismiss eda_requestList fees_setMembership fees_withdrawLine
     inbox_dismiss inbox_download inbox_removeSource inbox_rereadSource jobs_run
     mail_resend mail_send mail_stop mail_test members_exportList members_invite
     members_issueLink members_revokeLink members_setSupplier members_withdrawInvitation

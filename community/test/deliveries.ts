@@ -27,6 +27,10 @@ export interface ConsumptionRecordOptions extends Delivery {
   readonly point: string;
   /** Such as 2026-04-01. */
   readonly day: string;
+  /** Further series by their meter codes, such as the shares. */
+  readonly others?: Readonly<Record<string, readonly number[]>>;
+  /** L1 by default. */
+  readonly quality?: string;
 }
 
 export interface SdatE31Options extends Delivery {
@@ -58,7 +62,7 @@ function formatVersion(createdMs: number): string {
   return formatUtc(createdMs);
 }
 
-function formatViennaTime(ms: number): string {
+export function formatViennaTime(ms: number): string {
   const clockMs = readClock(VIENNA, ms);
   return formatUtc(clockMs).replace('Z', `+0${(clockMs - ms) / (60 * MINUTE_MS)}:00`);
 }
@@ -74,11 +78,14 @@ export function createConsumptionRecord(options: ConsumptionRecordOptions): Buff
   const times = Array.from({ length: values.length + 1 }, (_, index) =>
     formatViennaTime(startMs + index * intervalMinutes * MINUTE_MS),
   );
-  const positions = values.map(
-    (wh, index) =>
-      `<cr:EP><cr:DTF>${times[index]}</cr:DTF><cr:DTT>${times[index + 1]}</cr:DTT>` +
-      `<cr:MM>L1</cr:MM><cr:BQ>${formatKwh(wh)}</cr:BQ></cr:EP>`,
-  );
+  const formatSeries = ([code, series]: readonly [string, Delivery['values']]): string => {
+    const positions = series.map(
+      (wh, index) =>
+        `<cr:EP><cr:DTF>${times[index]}</cr:DTF><cr:DTT>${times[index + 1]}</cr:DTT>` +
+        `<cr:MM>${options.quality ?? 'L1'}</cr:MM><cr:BQ>${formatKwh(wh)}</cr:BQ></cr:EP>`,
+    );
+    return `<cr:EnergyData MeterCode="${code}" UOM="KWH">\n${positions.join('\n')}\n</cr:EnergyData>`;
+  };
   const code = direction === 'consumption' ? '1-1:1.9.0 G.01' : '1-1:2.9.0 G.01';
   const id = computeId(point, direction, day, createdMs, values);
   return Buffer.from(`${XML_DECLARATION}
@@ -104,9 +111,9 @@ export function createConsumptionRecord(options: ConsumptionRecordOptions): Buff
 <cr:MeteringPeriodEnd>${times.at(-1)}</cr:MeteringPeriodEnd>
 <cr:MeteringIntervall>${interval}</cr:MeteringIntervall>
 <cr:NumberOfMeteringIntervall>${values.length}</cr:NumberOfMeteringIntervall>
-<cr:EnergyData MeterCode="${code}" UOM="KWH">
-${positions.join('\n')}
-</cr:EnergyData>
+${Object.entries({ [code]: values, ...options.others })
+  .map(formatSeries)
+  .join('\n')}
 </cr:Energy>
 </cr:ProcessDirectory>
 </cr:ConsumptionRecord>

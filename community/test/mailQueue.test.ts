@@ -32,7 +32,12 @@ async function start(t: TestContext) {
   const listMailed = (): string => `${provider.accepted.map(({ address }) => address[1]).sort()}`;
   const readPause = (): string =>
     formatEnglish(readQueueStatus(register).pause?.why ?? assert.fail());
-  const resume = () => sendQueued(office, () => true);
+  const resume = () =>
+    sendQueued(
+      office,
+      () => true,
+      async () => undefined,
+    );
   return { register, office, provider, listStates, listMailed, readPause, resume };
 }
 

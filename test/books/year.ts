@@ -19,6 +19,7 @@ import type { Books, Step } from './books.js';
 import { CHAIN_STEPS, RARE_CHAIN_STEPS } from './chainSteps.js';
 import { CHARGE_STEPS } from './chargeSteps.js';
 import { checkAccounts, checkCharges, checkReports, checkStep } from './checks.js';
+import { talkToGrid } from './edaSteps.js';
 import { ERASURE_STEPS } from './erasureSteps.js';
 import { IMPORT_STEPS, RARE_IMPORT_STEPS } from './importSteps.js';
 import { INBOX_STEPS } from './inboxSteps.js';
@@ -133,7 +134,7 @@ function shuffle(names: readonly string[], random: Random): string[] {
 
 /** They end a tour, so that the known faults are found where they were. */
 const AUTOMATIC_TOURS = {
-  sharing: ['fetchFolder', 'approveLate', 'queueOtherMails', 'fetchPrices'],
+  sharing: ['fetchFolder', 'approveLate', 'queueOtherMails', 'fetchPrices', 'talkToGrid'],
   prepaid: ['approveStatement', 'approveAndStop'],
 };
 
@@ -289,6 +290,7 @@ export async function play(plan: Plan): Promise<Failure | undefined> {
     ...PAYER_STEPS,
     ...INBOX_STEPS,
     ...MONTH_STEPS,
+    talkToGrid,
     ...own,
     ...rare,
     ...LAST_TOUR_STEPS,

@@ -29,7 +29,7 @@ export const CLOSED_MONTH: readonly View[] = [
   describeConsole('accounts', '.asset-change', { hasNoPicture: true }),
   describeConsole('members', '.roster'),
   describeConsole('members/1', '.facts', { name: 'console-member' }),
-  describeConsole('inbox', '.inbox-rows', { hasNoPicture: true }),
+  describeConsole('inbox', '.action-rows', { hasNoPicture: true }),
   describeConsole('tariffs', '.tariffs .section'),
   describeConsole('billing', '.closed-run .list'),
   describeConsole('bank', '.bank .list'),

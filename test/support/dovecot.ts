@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';
 import { randomUUID } from 'node:crypto';
-import { readdirSync, rmSync, utimesSync } from 'node:fs';
+import { readdirSync, readFileSync, rmSync, utimesSync } from 'node:fs';
 import { join } from 'node:path';
 import { connect } from 'node:tls';
 import { reservePort } from '../../operator/src/connection/tcpPorts.js';
@@ -30,6 +30,8 @@ export interface Dovecot {
   readonly password: string;
   /** PEM, self-signed for 127.0.0.1 and localhost. */
   readonly certificate: string;
+  /** PEM, for another server of the same provider. */
+  readonly key: string;
   deliver(raw: string | Uint8Array): void;
   /** Resolves when the server accepts it, which can take a second. Open sessions continue. */
   setPassword(next: string): Promise<void>;
@@ -173,6 +175,7 @@ export async function startDovecot(): Promise<Dovecot> {
       return password;
     },
     certificate,
+    key: readFileSync(join(folder.path, 'key.pem'), 'utf8'),
     ...maildir,
     async setPassword(next) {
       writePassword(next);

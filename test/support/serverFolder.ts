@@ -56,7 +56,9 @@ export class ServerFolder {
 
   /** Writes key.pem and certificate.pem, and returns the certificate. */
   async createCertificate(): Promise<string> {
-    const options = { names: [HOST, 'localhost'], nowMs: Date.now() };
+    // TLS checks it by the real time, whatever a test has done to `Date.now`.
+    const nowMs = Math.round(performance.timeOrigin + performance.now());
+    const options = { names: [HOST, 'localhost'], nowMs };
     const { key, cert } = await identityFor(join(this.path, 'identity.pem'), options);
     this.write('key.pem', key);
     this.write('certificate.pem', cert);

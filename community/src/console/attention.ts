@@ -26,6 +26,7 @@ import { findSettings } from '../register/settings.js';
 import type { Office } from '../register/office.js';
 import { isWaitingForDate } from '../register/trustedDate.js';
 import { listDueFiles } from '../approval/approve.js';
+import { inspectEda } from '../eda/overview.js';
 import { listSilentPoints } from '../inbox/silentPoints.js';
 import { lacksPassword, listSources, nameSource } from '../inbox/sources.js';
 import { listWaiting } from '../inbox/waiting.js';
@@ -44,7 +45,7 @@ const ATTENTION_KINDS = [
   ...(['suspended', 'unsent', 'retention'] as const),
   ...(['arrears', 'lowBalance', 'points'] as const),
   ...(['ties', 'noDetails', 'noMembers', 'joinRequests', 'votes', 'silent', 'gaps'] as const),
-  ...(['inbox', 'silentPoints'] as const),
+  ...(['inbox', 'edaRequests', 'edaPoints', 'edaRevoked', 'silentPoints'] as const),
   ...(['unmatched', 'toIssue', 'overdue', 'corrections', 'sameDisk'] as const),
 ];
 export type AttentionKind = (typeof ATTENTION_KINDS)[number];
@@ -164,6 +165,7 @@ function inspectAutomation(register: Office['register'], failing: readonly Faili
     bankFiles: listDueFiles(register).length,
     inbox: listWaiting(register).length,
     silentPoints: listSilentPoints(register),
+    ...inspectEda(register),
   };
 }
 

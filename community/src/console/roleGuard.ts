@@ -8,6 +8,7 @@ const ALWAYS_ALLOWED: ReadonlySet<string> = new Set([
   'backups_create',
   'bank_journal',
   'clock_confirm',
+  'eda_turnOff',
   'inbox_removeSource',
   'mail_stop',
   'members_erase',

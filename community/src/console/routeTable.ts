@@ -10,6 +10,7 @@ import { bankStatementRoutes } from './routes/bankStatements.js';
 import { billingRoutes } from './routes/billing.js';
 import { clockRoutes } from './routes/clock.js';
 import { dataRoutes } from './routes/data.js';
+import { edaRoutes } from './routes/eda.js';
 import { explorerRoutes } from './routes/explorer.js';
 import { feesRoutes } from './routes/fees.js';
 import { inboxRoutes } from './routes/inbox.js';
@@ -47,6 +48,7 @@ export const ROUTES = {
   ...billingRoutes,
   ...clockRoutes,
   ...dataRoutes,
+  ...edaRoutes,
   ...explorerRoutes,
   ...feesRoutes,
   ...inboxRoutes,

@@ -3,6 +3,7 @@ import { readChainFacts } from '../bank/prepaid.js';
 import { Importer } from '../importing/importer.js';
 import type { Office } from '../register/office.js';
 import { findSettings } from '../register/settings.js';
+import type { MessageReader } from './importDelivered.js';
 import { Intake } from './intake.js';
 import { UNPACKED_LIMITS } from './limits.js';
 import { openDeliveries, type Source } from './sources.js';
@@ -19,6 +20,7 @@ export async function fetchSource(
   { register, client, onProgress }: Pick<Office, 'register' | 'client' | 'onProgress'>,
   source: Source,
   hasTime: () => boolean,
+  messages?: MessageReader,
 ): Promise<Fetched> {
   const importer =
     findSettings(register) && new Importer(register, [], { isWatched: true, alwaysAsks: true });
@@ -26,6 +28,7 @@ export async function fetchSource(
     source: source.id,
     origin: source.label,
     limits: UNPACKED_LIMITS,
+    messages,
     readMeters: importer && ((file) => importer.attempt(file)),
     chain: await readChainFacts(client),
   });

@@ -31,7 +31,18 @@ export interface Result extends Pick<InboxFile, 'state' | 'kind'> {
   readonly bankImport?: number;
 }
 
+/** Reads the messages of a grid operator with which the community is in conversation. */
+export interface MessageReader {
+  /** The id of the only source whose files it reads. */
+  readonly source: number;
+  /** Changes with all that can change how it reads a file. */
+  readonly stamp: string;
+  /** Undefined for a file that is no such message. Throws a coded error for one that must wait. */
+  read(file: DataFile): 'imported' | 'ignored' | undefined;
+}
+
 export interface Readers {
+  readonly messages?: MessageReader | undefined;
   /** Undefined in a prepaid community. */
   readonly readMeters: ((file: DataFile) => Outcome) | undefined;
   /** Undefined where statements are not to be booked. */
@@ -89,16 +100,41 @@ function bookStatement(
   return { state: 'imported', kind: 'bank', ...(bankImport > before && { bankImport }) };
 }
 
-function readStatement(register: Register, file: DataFile, { chain }: Readers): Result {
-  if (chain === undefined) return wait('bank', explain('errors.inbox.belongs', { kind: 'bank' }));
+/** Undoes `work` if it refuses the file, which then waits. */
+function tryReading<Read extends Result | undefined>(
+  register: Register,
+  kind: Result['kind'],
+  work: () => Read,
+): Read | Result {
   try {
-    return register.transact(() => bookStatement(register, file, chain));
+    return register.transact(work);
   } catch (error) {
     // The register's own faults, such as a full disk, would meet every file.
     if (!(error instanceof ProtocolError) || /^(STORE_WRITE|NOT_READY)$/.test(error.code))
       throw error;
-    return wait('bank', omitFileName(explainError(error)));
+    return wait(kind, omitFileName(explainError(error)));
   }
+}
+
+function readStatement(register: Register, file: DataFile, { chain }: Readers): Result {
+  if (chain === undefined) return wait('bank', explain('errors.inbox.belongs', { kind: 'bank' }));
+  return tryReading(register, 'bank', () => bookStatement(register, file, chain));
+}
+
+/** A register that was restored from before the file's arrival does not know that it was erased. */
+const mentionsErased = (register: Register, { name, bytes }: DataFile): boolean =>
+  namesErasedPoint(register, `${name} ${Buffer.from(bytes).toString('latin1')}`);
+
+function readMessage(
+  register: Register,
+  file: DataFile,
+  reader: MessageReader,
+): Result | undefined {
+  const result = tryReading(register, 'other', (): Result | undefined => {
+    const state = reader.read(file);
+    return state && { state, kind: 'other' };
+  });
+  return result?.needsCopy && mentionsErased(register, file) ? ERASED : result;
 }
 
 function hasErasedValues(register: Register, totals: readonly SeriesTotal[]): boolean {
@@ -146,6 +182,8 @@ function isKnownExport(register: Register, { name, bytes }: DataFile): boolean {
 
 /** Inside a transaction. Throws only for the register's own faults. */
 export function importDelivered(register: Register, file: DataFile, readers: Readers): Result {
+  const message = readers.messages && readMessage(register, file, readers.messages);
+  if (message !== undefined) return message;
   const kind = recogniseBytes(file.name, file.bytes);
   const isXml = /^\W{0,8}<[?!\w]/.test(readStart(file).replace(/^\xef\xbb\xbf/, ''));
   if (readers.chain && (isXml ? kind === 'bank' : isKnownExport(register, file)))
@@ -157,9 +195,7 @@ export function importDelivered(register: Register, file: DataFile, readers: Rea
   if (NO_DATA.test(file.name) || SWISS_TOTALS.test(readStart(file)))
     return { state: 'ignored', kind: 'other' };
   if (kind === 'bank') return readStatement(register, file, readers);
-  // A register that was restored from before the file's arrival does not know that it was erased.
-  const text = `${file.name} ${Buffer.from(file.bytes).toString('latin1')}`;
-  if (namesErasedPoint(register, text)) return ERASED;
+  if (mentionsErased(register, file)) return ERASED;
   if (kind === 'prices' || kind === 'members')
     return wait('other', explain('errors.inbox.belongs', { kind }));
   if (outcome === undefined || !('error' in outcome))

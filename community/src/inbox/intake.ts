@@ -53,8 +53,9 @@ function computeHash(...parts: readonly (Uint8Array | string)[]): Buffer {
 const cleanName = (name: string): string => name.replace(/\p{Cc}/gu, '_').slice(-MAX_NAME_CHARS);
 
 /** All that can change how a file is read. */
-export function hashAnswers(register: Register): string {
+export function hashAnswers(register: Register, stamp = ''): string {
   const answers = [
+    stamp,
     listPoints(register).map((one) => [one.id, one.direction, one.firstDay, one.lastDay]),
     [listSavedProfiles(register), listSpreadFormats(register)],
     [[...listMappings(register)], listOwnIbans(register)],
@@ -73,7 +74,7 @@ export class Intake {
   constructor(register: Register, options: IntakeOptions) {
     this.#register = register;
     this.#options = options;
-    this.#answers = hashAnswers(register);
+    this.#answers = hashAnswers(register, options.messages?.stamp);
     this.#copies = register.get(
       'SELECT count(*) AS count, total(copyBytes) AS bytes FROM inbox_files WHERE copyBytes > 0',
     ) as { count: number; bytes: number };
@@ -139,9 +140,11 @@ export class Intake {
   }
 
   /** A bug in a reader must not keep a source's other files waiting. A command reports it. */
-  #attempt(file: DataFile): Result {
+  #attempt(file: DataFile, source: number): Result {
+    const { messages, ...others } = this.#options;
+    const readers = messages?.source === source ? this.#options : others;
     try {
-      return this.#register.transact(() => importDelivered(this.#register, file, this.#options));
+      return this.#register.transact(() => importDelivered(this.#register, file, readers));
     } catch (error) {
       if (error instanceof ProtocolError || this.#options.onIncomplete) throw error;
       // The error's message may quote the file.
@@ -158,7 +161,7 @@ export class Intake {
       arrival,
     ];
     const isKept = register.transact(() => {
-      const result = this.#attempt({ name, bytes });
+      const result = this.#attempt({ name, bytes }, source);
       const ownDigest = result.dependsOnName ? computeHash(hash, basename(name)) : hash;
       const digest = known?.digest ?? ownDigest;
       const hadCopy = known !== undefined && hasCopy(register, known);

@@ -49,6 +49,16 @@ export const nameSource = (id: number): string => `source ${id}`;
 const readPassword = (register: Register, { id, settings }: Omit<Source, 'label'>): string =>
   'user' in settings ? findPassword(register, nameSource(id), settings) : '';
 
+/** For sending through a mailbox. Throws NOT_FOUND, and NOT_READY without the password. */
+export function readLogin(
+  register: Register,
+  id: number,
+): Readonly<Record<'user' | 'password' | 'certificate', string>> {
+  const source = requireSource(register, id);
+  const { user = '', certificate = '' } = 'user' in source.settings ? source.settings : {};
+  return { user, certificate, password: openAccess(register, source).password };
+}
+
 /** As after the restore of a backup that was not encrypted. */
 export const lacksPassword = (register: Register, source: Source): boolean =>
   'user' in source.settings && readPassword(register, source) === '';

@@ -5,6 +5,7 @@ import { revokeAllTokens } from '../access/apiTokens.js';
 import { holdFiles } from '../register/restoreHold.js';
 import { defineMeta, type Register } from '../register/database.js';
 import { releaseHeld } from './held.js';
+import { holdRequests } from '../register/edaTables.js';
 import { rewindSources } from '../register/inboxTables.js';
 import { APPROVAL_META, APPROVED_FILES_META } from './approvalState.js';
 import { clearQueue } from './mailQueue.js';
@@ -89,6 +90,7 @@ export function recordRestore(register: Register): void {
     // The lost register may have handed them out.
     register.writeMeta(APPROVED_FILES_META, null);
     rewindSources(register);
+    holdRequests(register);
     addRestorePoint(register);
     holdFiles(register);
     revokeAllTokens(register);

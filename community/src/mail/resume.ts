@@ -8,14 +8,19 @@ import { type PrepareMail, resumeQueue, type SendReport } from './queue.js';
 import { openReminders } from './reminders.js';
 import { openLetters } from './send.js';
 
-/** Throws NOT_READY. */
-export function sendQueued(office: Office, hasTime: () => boolean): Promise<SendReport> {
+/** `consent` comes from the conversation with the grid operator. Throws NOT_READY. */
+export function sendQueued(
+  office: Office,
+  hasTime: () => boolean,
+  consent: PrepareMail,
+): Promise<SendReport> {
   const letters = openLetters(office);
   const kinds: Readonly<Record<NewMail['kind'], PrepareMail>> = {
     letter: letters,
     document: letters,
     notice: openNotices(office.register),
     reminder: openReminders(office.register),
+    consent,
   };
   return resumeQueue(office, { prepare: (mail) => kinds[mail.kind](mail), hasTime });
 }

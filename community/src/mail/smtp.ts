@@ -17,6 +17,7 @@ export interface Mail {
   readonly text: string;
   readonly html?: string;
   readonly pdfs: readonly { readonly name: string; readonly bytes: Uint8Array }[];
+  readonly xml?: { readonly name: string; readonly text: string };
 }
 
 export interface Delivery {
@@ -44,6 +45,9 @@ interface SmtpError extends NodeJS.ErrnoException {
   readonly response?: string;
 }
 
+/** With `certificate`, that one is trusted in place of the system's authorities, unless empty. */
+type Server = MailSettings & { readonly certificate?: string };
+type Sender = Pick<Community, 'name' | 'mail'>;
 type Refusal = Omit<SmtpError, 'name'>;
 
 const CONNECT_MS = 30_000;
@@ -96,16 +100,16 @@ function runCommand<Result>(
 }
 
 /** Nodemailer's pool is not used, because it signs in again after every refused address. */
-async function signIn(settings: MailSettings): Promise<SMTPConnection> {
+async function signIn(settings: Server): Promise<SMTPConnection> {
   const { default: Connection } = await import('nodemailer/lib/smtp-connection');
-  const { host, port, security, user, password } = settings;
+  const { host, port, security, user, password, certificate: ca } = settings;
   const connection = new Connection({
     host,
     port,
     secure: security === 'tls',
     requireTLS: security === 'starttls',
     ignoreTLS: security === 'none',
-    tls: { rejectUnauthorized: !settings.allowSelfSigned },
+    tls: { rejectUnauthorized: !settings.allowSelfSigned, ...(ca && { ca }) },
     connectionTimeout: CONNECT_MS,
     greetingTimeout: CONNECT_MS,
     socketTimeout: ANSWER_MS,
@@ -123,9 +127,9 @@ async function signIn(settings: MailSettings): Promise<SMTPConnection> {
   }
 }
 
-async function composeMessage(mail: Mail, from: string, community: Community) {
+async function composeMessage(mail: Mail, from: string, community: Sender) {
   const { default: MailComposer } = await import('nodemailer/lib/mail-composer');
-  const { to, subject, text, html, pdfs } = mail;
+  const { to, subject, text, html, pdfs, xml } = mail;
   const message = new MailComposer({
     from: { name: toOneLine(community.name), address: from },
     to: listMailAddresses({ mail: to.address }).map((address, i) => ({
@@ -137,11 +141,23 @@ async function composeMessage(mail: Mail, from: string, community: Community) {
     text,
     ...(html !== undefined && { html }),
     headers: { 'Auto-Submitted': 'auto-generated' },
-    attachments: pdfs.map(({ name, bytes }) => ({
-      filename: name,
-      content: Buffer.from(bytes),
-      contentType: 'application/pdf',
-    })),
+    attachments: [
+      ...pdfs.map(({ name, bytes }) => ({
+        filename: name,
+        content: Buffer.from(bytes),
+        contentType: 'application/pdf',
+      })),
+      ...(xml
+        ? [
+            {
+              filename: xml.name,
+              content: xml.text,
+              contentType: 'text/xml',
+              contentTransferEncoding: 'base64' as const,
+            },
+          ]
+        : []),
+    ],
     disableFileAccess: true,
     disableUrlAccess: true,
   }).compile();
@@ -157,7 +173,7 @@ async function composeMessage(mail: Mail, from: string, community: Community) {
  * Connects and signs in, so that wrong settings show before any mail. If the server refuses that
  * only for now, the mailer defers every mail. Throws NOT_READY.
  */
-export async function openMailer(settings: MailSettings, community: Community): Promise<Mailer> {
+export async function openMailer(settings: Server, community: Sender): Promise<Mailer> {
   const { host, port, user, password } = settings;
   const describe = (error: SmtpError, isHandedOver = false): Delivery => ({
     ...judgeFailure(error, isHandedOver),
@@ -173,7 +189,8 @@ export async function openMailer(settings: MailSettings, community: Community): 
     if (delivery.cause === 'limit') return { send: async () => delivery, close: () => undefined };
     const { message } = delivery;
     // Nodemailer replaces the code of a TLS error, so only its words identify it.
-    const isUntrusted = /certificate/.test(message) && !settings.allowSelfSigned;
+    const hasSwitch = !settings.allowSelfSigned && settings.certificate === undefined;
+    const isUntrusted = /certificate/.test(message) && hasSwitch;
     throw new ExplainedError(
       'NOT_READY',
       explain('errors.mail.serverUnusable', { host, port, message, isUntrusted }),

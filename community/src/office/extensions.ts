@@ -22,6 +22,7 @@ import { POINT_NAMES } from '../register/pointNames.js';
 import { PROOF_TABLES } from '../invoices/proofTables.js';
 import { LETTER_TABLES } from '../invoices/letterTables.js';
 import { MAIL_QUEUE } from '../invoices/mailQueue.js';
+import { EDA_TABLES } from '../register/edaTables.js';
 import { INBOX_TABLES } from '../register/inboxTables.js';
 import { MAIL_PASSWORD } from '../register/mailSettings.js';
 import { FETCHED_PRICES } from '../sharing/fetchedPrices.js';
@@ -52,4 +53,5 @@ export const EXTENSIONS: readonly RegisterExtension[] = [
   MAIL_QUEUE,
   INBOX_TABLES,
   FETCHED_PRICES,
+  EDA_TABLES,
 ];

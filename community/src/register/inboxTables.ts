@@ -69,6 +69,11 @@ const FORGET = `UPDATE inbox_files
 export const hashPoint = (id: string): Uint8Array =>
   createHash('sha256').update('busbar erased point').update(normalisePoint(id)).digest();
 
+/** Inside the transaction of an erasure. */
+export function recordErasedPoint(register: Register, id: string, lastDay: number): void {
+  register.run('INSERT OR REPLACE INTO inbox_erased VALUES (?, ?)', hashPoint(id), lastDay);
+}
+
 /** Whether the text has the number of an erased member's point that nobody holds now. */
 export function namesErasedPoint(register: Register, text: string): boolean {
   if (register.get('SELECT 1 FROM inbox_erased') === undefined) return false;
@@ -82,9 +87,8 @@ export const INBOX_TABLES: RegisterExtension = {
   name: 'inbox',
   migrations: [FIRST_SCHEMA],
   eraseMember(register, member) {
-    const sql = 'INSERT OR REPLACE INTO inbox_erased VALUES (?, ?)';
     for (const { id, lastDay = findToday(register) } of listMemberPoints(register, member.id))
-      register.run(sql, hashPoint(id), lastDay);
+      recordErasedPoint(register, id, lastDay);
     return [];
   },
   applyRetention(register, { valuesBeforeDay }) {

@@ -89,6 +89,11 @@ const DATED_META = defineMeta('pointsDatedFrom', z.number());
 export const findFirstDatedDay = (register: Register): number | undefined =>
   register.readMeta(DATED_META);
 
+/** Inside a transaction. Call it when a hold is divided at `day` because its settings change. */
+export function markDated(register: Register, day: number): void {
+  register.writeMeta(DATED_META, Math.min(day, findFirstDatedDay(register) ?? day));
+}
+
 /**
  * Saves a changed hold. Its days before `since` keep their factor, fraction and rank
  * as a hold of their own. Inside a transaction. Throws as `savePoint`.
@@ -100,7 +105,7 @@ export function changeHold(register: Register, old: Point, point: NewPoint, sinc
   }
   if (since > (point.lastDay ?? Infinity))
     throw new ExplainedError('USAGE', explain('errors.register.changeAfterEnd', { id: point.id }));
-  register.writeMeta(DATED_META, Math.min(since, findFirstDatedDay(register) ?? since));
+  markDated(register, since);
   const { row: _, ...later } = point;
   const hasEarlierDays = since > (point.firstDay ?? -Infinity);
   if (hasEarlierDays) savePoint(register, { ...old, firstDay: point.firstDay, lastDay: since - 1 });

@@ -20,6 +20,7 @@ const VIEWS: Readonly<Record<ViewName, () => Promise<ComponentType>>> = {
   members: async () => (await import('./views/members/members.js')).MembersView,
   data: async () => (await import('./views/data/data.js')).MeterDataView,
   inbox: async () => (await import('./views/inbox/inbox.js')).InboxView,
+  eda: async () => (await import('./views/eda/eda.js')).EdaView,
   tariffs: async () => (await import('./views/tariffs/tariffs.js')).TariffsView,
   billing: async () => (await import('./views/billing/billing.js')).BillingView,
   bank: async () => (await import('./views/bank/bank.js')).BankView,

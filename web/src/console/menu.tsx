@@ -11,7 +11,7 @@ import { session } from './kit/session.js';
 const JOBS = [
   { Icon: House, tabs: ['overview', 'energy', 'accounts'] },
   { Icon: UsersRound, tabs: ['members'] },
-  { Icon: CalendarDays, tabs: ['data', 'inbox'] },
+  { Icon: CalendarDays, tabs: ['data', 'inbox', 'eda'] },
   { Icon: Tag, tabs: ['tariffs'] },
   { Icon: ReceiptText, tabs: ['billing'] },
   { Icon: Landmark, tabs: ['bank', 'points', 'ties'] },
@@ -26,6 +26,7 @@ const words = selectWords(consolePart, 'frame');
 
 export const isOffered = (view: ViewName): boolean =>
   (view !== 'ties' || session.value?.hasTies === true) &&
+  (view !== 'eda' || session.value?.offersEda === true) &&
   (view !== 'points' || session.value?.isSharing === false);
 
 function findTab(view: ViewName): Tab {

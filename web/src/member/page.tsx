@@ -3,6 +3,7 @@ import type { JSX } from 'preact';
 import { useEffect, useMemo } from 'preact/hooks';
 import { Sun } from 'lucide-preact';
 import { memberPart } from '../../../messages/generated/member.js';
+import { Explained } from '../console/kit/explained.js';
 import { formatDate } from '../console/kit/format.js';
 import { useQuery } from '../console/kit/hooks.js';
 import { Notice } from '../console/kit/notice.js';
@@ -41,6 +42,24 @@ function SpareHint(): JSX.Element | null {
         <small class="quiet below">{words().advice({ date: formatDate(hint.lastDay) })}</small>
       </p>
     </section>
+  );
+}
+
+function ConsentRequests(): JSX.Element {
+  const consents = useQuery('member_consents', {}).data?.consents ?? [];
+  return (
+    <>
+      {consents.map(({ point, text, url }) => (
+        <p key={point} class="note">
+          <Explained text={text} />{' '}
+          {url && (
+            <a href={url} rel="noreferrer">
+              {words().consentLink}
+            </a>
+          )}
+        </p>
+      ))}
+    </>
   );
 }
 
@@ -93,6 +112,7 @@ function Content({ home }: { readonly home: Home }): JSX.Element {
         <div class="alerts">
           <Findings home={home} />
           <CheckFailure />
+          {home.isSharing && <ConsentRequests />}
           {[...new Set(silent.map(({ number }) => number))].map((number) => (
             <p key={number} class="note">
               {words().silent({ meter: `${words().meter} ${number}` })}

@@ -5,12 +5,17 @@ import { ExplainedError } from '../../../../messages/src/explainedError.js';
 import { type Explanation, explain } from '../../../../messages/src/explanation.js';
 import { continueApproval, isApprovalDue } from '../../approval/approve.js';
 import { keepUp } from '../../billing/runs.js';
+import { openConsentMails } from '../../eda/consentMail.js';
+import { planRequests } from '../../eda/plan.js';
+import { openMessageReader } from '../../eda/receive.js';
+import { sendRequests } from '../../eda/send.js';
 import { fetchSource } from '../../inbox/fetch.js';
 import { listSources, type Source, nameSource } from '../../inbox/sources.js';
 import { readQueueStatus, sendQueued } from '../../mail/resume.js';
 import { checkNotMoved, requireCentreRole } from '../../neighbours/centreRole.js';
 import { findOwnKey } from '../../neighbours/invitations.js';
 import type { Register } from '../../register/database.js';
+import { findEdaSettings } from '../../register/edaTables.js';
 import { readTreasurerAddress } from '../../register/mailSettings.js';
 import type { Office } from '../../register/office.js';
 import { findSettings } from '../../register/settings.js';
@@ -73,6 +78,15 @@ export const UPKEEP: BackgroundJob = {
   },
 };
 
+/** After EDA's mailbox has been read, so that no request asks for what has arrived. */
+async function sendToGridOperator(office: Office, { id }: Source): Promise<number> {
+  const settings = findEdaSettings(office.register);
+  if (settings?.source !== id) return 0;
+  await checkMayAct(office);
+  planRequests(office.register, settings);
+  return sendRequests(office.register, settings);
+}
+
 const createSourceJob = (source: Source): BackgroundJob => ({
   name: nameSource(source.id),
   kind: 'source',
@@ -81,9 +95,11 @@ const createSourceJob = (source: Source): BackgroundJob => ({
   retryMs: RETRY_MS,
   async run(office, hasTime) {
     await checkNotMoved(office.client, findOwnKey(office.config));
-    const { hasMore, ...counts } = await fetchSource(office, source, hasTime);
+    const messages = openMessageReader(office.register);
+    const { hasMore, ...counts } = await fetchSource(office, source, hasTime, messages);
     if (counts.imported + counts.waiting > 0 && !hasMore) tryToPrepareViews(office.register);
-    return { text: explain('errors.jobs.fetched', { ...counts, hasMore }), hasMore };
+    const sent = hasMore ? 0 : await sendToGridOperator(office, source);
+    return { text: explain('errors.jobs.fetched', { ...counts, sent, hasMore }), hasMore };
   },
 });
 
@@ -108,7 +124,7 @@ const MAIL: BackgroundJob = {
   retryMs: RETRY_MS,
   async run(office, hasTime) {
     await checkMayAct(office);
-    const { mailed, left } = await sendQueued(office, hasTime);
+    const { mailed, left } = await sendQueued(office, hasTime, openConsentMails(office.register));
     const { pause, isStalled } = readQueueStatus(office.register);
     if (pause && isStalled) throw new ExplainedError('NOT_READY', pause.why);
     return { text: pause?.why ?? explain('errors.jobs.mailed', { mailed, left }) };

@@ -1,5 +1,7 @@
 // The inbox: its sources, the files that wait, and the approval of mailed bank statements.
 import { z } from 'zod';
+import { ExplainedError } from '../../../../messages/src/explainedError.js';
+import { explain } from '../../../../messages/src/explanation.js';
 import { approveStatements, listUnapproved } from '../../bank/mailedStatements.js';
 import { MAX_SETTING_CHARS } from '../../inbox/source.js';
 import {
@@ -14,6 +16,7 @@ import {
   nameSource,
 } from '../../inbox/sources.js';
 import { dismissFiles, loadCopy, readInbox } from '../../inbox/waiting.js';
+import { findEdaSettings } from '../../register/edaTables.js';
 import { tryJobs } from '../background/schedule.js';
 import { Download, defineAction, defineQuery } from '../route.js';
 
@@ -88,7 +91,11 @@ export const inboxRoutes = {
     scope: 'settings',
     params: ofSource,
     describe: (params) => `source ${params.id}`,
-    run: ({ register }, params) => removeSource(register, params.id),
+    run({ register }, params) {
+      if (findEdaSettings(register)?.source === params.id)
+        throw new ExplainedError('CONFLICT', explain('errors.eda.mailboxInUse'));
+      removeSource(register, params.id);
+    },
   }),
   inbox_download: defineAction({
     summary: 'Returns the copy of a file that waits.',

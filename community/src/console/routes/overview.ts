@@ -6,7 +6,9 @@ import { findLocalDay, formatDay } from '../../../../bills/src/sharing/calendar.
 import { findSuccessor } from '../../neighbours/centreRole.js';
 import { findOwnKey } from '../../neighbours/invitations.js';
 import { readCommunity } from '../../register/community.js';
+import { findEdaSettings } from '../../register/edaTables.js';
 import { countMembers } from '../../register/members.js';
+import { findSettings } from '../../register/settings.js';
 import { listAttention } from '../attention.js';
 import { listFailingJobs } from '../background/table.js';
 import { defineQuery } from '../route.js';
@@ -37,6 +39,10 @@ export const overviewRoutes = {
         isSharing: (await chooseKind({ register, client })).isSharing,
         /** The present centre, if the validators have moved this machine's role. */
         movedTo: await findSuccessor(client, findOwnKey(config)),
+        /** Whether it can talk to its grid operator over Austria's EDA. */
+        offersEda:
+          findEdaSettings(register) !== undefined ||
+          (findSettings(register) !== undefined && readCommunity(register).country === 'AT'),
         hasTies: (await client.call('tie_list', {})).ties.length > 0,
       };
     },

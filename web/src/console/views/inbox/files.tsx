@@ -83,7 +83,7 @@ export const FileRows = ({
   readonly rows: readonly Row[];
   readonly sources?: readonly Source[];
 }): JSX.Element => (
-  <ul class="rows inbox-rows">
+  <ul class="rows action-rows">
     {rows.map((row) => (
       <li key={row.id}>
         <div>

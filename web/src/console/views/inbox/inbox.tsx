@@ -113,7 +113,7 @@ export function InboxView(): JSX.Element {
             </Section>
           )}
           <Section title={words().jobs}>
-            <ul class="rows inbox-rows">
+            <ul class="rows action-rows">
               {jobs.map((job) => {
                 const source = data.sources.find((one) => one.job === job.name);
                 if (source === undefined) return <JobRow key={job.name} job={job} />;

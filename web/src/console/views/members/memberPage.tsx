@@ -16,6 +16,8 @@ import { LinkReach } from '../../kit/linkReach.js';
 import { type SharedLink, shareLink } from '../../kit/ownLink.js';
 import { Notice } from '../../kit/notice.js';
 import { session } from '../../kit/session.js';
+import { PointList, splitByNeed } from '../eda/points.js';
+import { words as edaWords } from '../eda/words.js';
 import { FreeLines } from '../fees/freeLines.js';
 import { Membership } from '../fees/membership.js';
 import { MemberEnergy } from '../energy/memberEnergy.js';
@@ -256,6 +258,8 @@ export function MemberPage({ id }: { readonly id: number }): JSX.Element {
   const [sheet, open] = useState<keyof typeof SHEETS>();
   const page = query.data;
   const Dialog = sheet && SHEETS[sheet];
+  const atOperator = useQuery('eda_points', session.value?.offersEda ? { member: id } : undefined);
+  const [due, others] = splitByNeed(atOperator.data?.points);
   return (
     <div class="member-page">
       <a class="with-icon quiet" href={hrefOf('members')}>
@@ -267,10 +271,12 @@ export function MemberPage({ id }: { readonly id: number }): JSX.Element {
       ) : (
         <>
           <Header page={page} open={open} />
+          <PointList title={edaWords().atOperator} rows={due} />
           <div class="columns">
             <div>
               <Details page={page} open={open} />
               {session.value?.isSharing && <Points points={page.points} />}
+              <PointList title={edaWords().atOperator} rows={others} />
               <MemberFacts page={page} />
               {page.hasExcessFractions && <p class="note alarm">{words().excess}</p>}
               <Membership member={id} />

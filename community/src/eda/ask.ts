@@ -1,0 +1,127 @@
+// Queues the operator's requests about metering points. What a request asks for leaves the register
+// until the grid operator has accepted it, because only its answer says from which day it holds.
+import { formatDay, parseDay } from '../../../bills/src/sharing/calendar.js';
+import type { Request } from '../../../formats/src/eda/requests.js';
+import { ExplainedError } from '../../../messages/src/explainedError.js';
+import { type Explanation, explain } from '../../../messages/src/explanation.js';
+import type { Register } from '../register/database.js';
+import { type EdaSettings, readLists } from '../register/edaTables.js';
+import type { Period } from './facts.js';
+import { type Hold, setAside, writeHolds } from './holds.js';
+import { MAX_REQUESTED_DAYS } from './limits.js';
+import { findUnregistered, listOffers, type Offer } from './offers.js';
+import { findOperator, queueRequest } from './requestTable.js';
+import { BEGINNING, clip, covers, END, PPM_PER_PERCENT } from './spans.js';
+import { openSurveys, type PointSurvey, readEdaSettings } from './survey.js';
+
+export interface RequestForm {
+  readonly point: string;
+  readonly kind: Offer['kind'];
+  /** As in `Offer`, written as 2026-04-01. Left out, it and the percentage are the offer's. */
+  readonly day?: string | undefined;
+  readonly percent?: number | undefined;
+}
+
+interface Asking {
+  readonly register: Register;
+  readonly settings: EdaSettings;
+  readonly survey: PointSurvey;
+}
+
+const AUSTRIAN_POINT = /^AT\d{6}[0-9A-Z]{25}$/;
+
+const refuse = (why: Explanation): ExplainedError => new ExplainedError('USAGE', why);
+
+function askRegistration({ register, settings, survey }: Asking, { day, percent }: Offer): Request {
+  const { point, holds } = survey;
+  if (!AUSTRIAN_POINT.test(point)) throw refuse(explain('errors.eda.badPoint', { point }));
+  const tenure = findUnregistered(survey);
+  const hold = (tenure?.holds[0] ?? holds.at(-1)) as Hold;
+  const again = { ...hold, first: day, last: END, isPending: true };
+  writeHolds(register, point, tenure ? setAside(holds, tenure) : [...holds, again]);
+  const isStatic = readLists(register)[findOperator(settings, point)]?.model === 'S';
+  const { direction, fractionPpm } = hold;
+  const sharePpm = isStatic && direction === 'consumption' ? fractionPpm : undefined;
+  return { kind: 'register', point, day, percent, direction, sharePpm };
+}
+
+/** The open days that the operator has given the new factor get the grid operator's back. */
+function withdrawFactor({ register, survey }: Asking, factorPpm: number): void {
+  const { point, holds, periods, fromDay } = survey;
+  const restored = holds.flatMap((hold) => {
+    const shared = clip(periods, Math.max(fromDay, hold.first), hold.last);
+    const [head, tail] = [shared[0], shared.at(-1)];
+    if (hold.isPending || hold.factorPpm !== factorPpm || !head || !tail) return hold;
+    return [
+      ...clip([hold], BEGINNING, head.first - 1),
+      ...shared.map((one) => ({
+        ...hold,
+        first: one.first,
+        last: one.last,
+        factorPpm: one.factorPpm,
+      })),
+      ...clip([hold], tail.last + 1, END),
+    ];
+  });
+  writeHolds(register, point, restored);
+}
+
+function findPeriod({ point, periods }: PointSurvey, day: number): Period {
+  const period = periods.find((one) => covers(one, day));
+  if (period !== undefined) return period;
+  throw refuse(explain('errors.eda.notActive', { point, day: formatDay(day) }));
+}
+
+function askValues({ survey }: Asking, firstDay: number): Request {
+  const { point, periods, today } = survey;
+  const { activeDay } = findPeriod(survey, firstDay);
+  const { last = END } = periods.findLast((one) => one.activeDay === activeDay) ?? {};
+  const day = Math.min(firstDay + MAX_REQUESTED_DAYS - 1, last, today - 1);
+  return { kind: 'values', point, firstDay, day };
+}
+
+function createRequest(asking: Asking, form: RequestForm): Request {
+  const { point, today } = asking.survey;
+  const offer = listOffers(asking.survey).find(({ kind }) => kind === form.kind);
+  if (offer === undefined)
+    throw new ExplainedError('CONFLICT', explain('errors.eda.notOffered', { point }));
+  const { kind, percent = offer.percent } = form;
+  const day = form.day === undefined ? offer.day : parseDay(form.day);
+  if (kind === 'values' ? day >= today : day <= today)
+    throw refuse(explain('errors.eda.badDay', { kind }));
+  if (kind === 'values') return askValues(asking, day);
+  if (kind !== 'end' && !(Number.isInteger(percent) && percent >= 1 && percent <= 100))
+    throw refuse(explain('errors.eda.badFactor', { point }));
+  if (kind === 'register') return askRegistration(asking, { ...offer, day, percent });
+  const { consent, direction, activeDay, factorPpm } = findPeriod(asking.survey, day);
+  if (kind === 'end' && consent === undefined)
+    throw new ExplainedError('NOT_READY', explain('errors.eda.noConsent', { point }));
+  if (kind === 'end') return { kind, point, day, consent: consent ?? '' };
+  if (factorPpm === percent * PPM_PER_PERCENT)
+    throw refuse(explain('errors.eda.sameFactor', { point }));
+  if (offer.isDue) withdrawFactor(asking, Math.round(offer.percent * PPM_PER_PERCENT));
+  return { kind, point, day, percent, direction, activeDay };
+}
+
+/** Throws USAGE, CONFLICT, NOT_FOUND, NOT_READY, and then queues none. */
+export function queueRequests(register: Register, forms: readonly RequestForm[]): void {
+  register.transact(() => {
+    const [settings, takeSurvey] = [readEdaSettings(register), openSurveys(register)];
+    for (const form of forms) {
+      const request = createRequest({ register, settings, survey: takeSurvey(form.point) }, form);
+      queueRequest(register, settings, request);
+    }
+  });
+}
+
+/** Forgets a point that waits for its registration. Throws NOT_FOUND. */
+export function removePending(register: Register, id: string): void {
+  register.transact(() => {
+    const { point, requests } = openSurveys(register)(id);
+    if (register.run('DELETE FROM eda_pending WHERE point = ?', point).changes === 0)
+      throw new ExplainedError('NOT_FOUND', explain('errors.eda.noPoint', { point }));
+    for (const { id: row, request, state } of requests)
+      if (request.kind === 'register' && state === 'queued')
+        register.run('DELETE FROM eda_requests WHERE id = ?', row);
+  });
+}

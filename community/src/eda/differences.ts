@@ -1,0 +1,131 @@
+// Where the register and the grid operator differ on days that are not billed yet, and how the
+// register takes over the grid operator's dates and factors.
+import { isDeepStrictEqual } from 'node:util';
+import { formatDay } from '../../../bills/src/sharing/calendar.js';
+import { ExplainedError } from '../../../messages/src/explainedError.js';
+import { type Explanation, explain } from '../../../messages/src/explanation.js';
+import { editMember } from '../office/editMember.js';
+import { requireMember } from '../office/memberForm.js';
+import type { Register } from '../register/database.js';
+import { findLastClosedDay } from '../register/memberFacts.js';
+import { type Hold, listTenures, writeHolds } from './holds.js';
+import { BEGINNING, clip, END, mergeSpans, PPM_PER_PERCENT, type Span } from './spans.js';
+import { openSurveys, type PointSurvey } from './survey.js';
+
+export interface Difference {
+  readonly text: Explanation;
+  /** Whether the grid operator has days that no member holds. */
+  readonly needsMember: boolean;
+}
+
+const listPlain = (spans: readonly Span[]): Span[] =>
+  mergeSpans(
+    spans.map(({ first, last, direction, factorPpm }) => ({ first, last, direction, factorPpm })),
+  );
+
+function describeSpans(spans: readonly Span[], fromDay: number): Explanation[] {
+  const shown = listPlain(spans).filter(({ last }) => last >= fromDay);
+  if (shown.length === 0) return [explain('errors.eda.noSpan')];
+  return shown.map(({ first, last, direction, factorPpm }) =>
+    explain('errors.eda.span', {
+      direction,
+      percent: String(factorPpm / PPM_PER_PERCENT),
+      from: first === BEGINNING ? 'none' : formatDay(first),
+      to: last === END ? 'none' : formatDay(last),
+    }),
+  );
+}
+
+/** The parts of a period that none of the holds covers. */
+const listGaps = (period: Span, holds: readonly Hold[]): Span[] =>
+  holds.reduce(
+    (gaps, { first, last }) => [...clip(gaps, BEGINNING, first - 1), ...clip(gaps, last + 1, END)],
+    [period],
+  );
+
+const listBilled = ({ holds }: PointSurvey): Hold[] => holds.filter((hold) => !hold.isPending);
+
+const selectDirection = (holds: readonly Hold[], { direction }: Span): Hold[] =>
+  holds.filter((hold) => hold.direction === direction);
+
+export function findDifference(survey: PointSurvey): Difference | undefined {
+  const { periods, fromDay, isKnown } = survey;
+  const holds = listBilled(survey);
+  const [own, other] = [holds, periods].map((spans) => listPlain(clip<Span>(spans, fromDay, END)));
+  if (!isKnown || isDeepStrictEqual(own, other)) return undefined;
+  return {
+    text: explain('errors.eda.differs', {
+      own: describeSpans(holds, fromDay),
+      other: describeSpans(periods, fromDay),
+    }),
+    needsMember: (other ?? []).some((one) => listGaps(one, selectDirection(holds, one)).length > 0),
+  };
+}
+
+export interface AdoptionForm {
+  readonly point: string;
+  /** Who gets the days that nobody holds: a member's `id`, or the name of a new member. */
+  readonly member?: number | string | undefined;
+}
+
+/** Its days, direction and factor are to be set. */
+function createTemplate(register: Register, survey: PointSurvey, { member }: AdoptionForm): Hold {
+  const { point, holds } = survey;
+  const given = member ?? holds.at(-1)?.member;
+  if (given === undefined)
+    throw new ExplainedError('USAGE', explain('errors.eda.needsMember', { point }));
+  const { id } =
+    typeof given === 'number'
+      ? requireMember(register, given)
+      : editMember(register, { member: undefined, pairs: [`name=${given}`] });
+  const blank = { member: id, id: point, rank: 0, fractionPpm: 0 } as Hold;
+  return { ...(holds.findLast((hold) => hold.member === id) ?? blank), isPending: false };
+}
+
+/** A member's days that the grid operator lacks altogether wait for their registration. */
+function adoptPeriods(register: Register, survey: PointSurvey, form: AdoptionForm): Hold[] {
+  const { point, periods, fromDay, hasValues } = survey;
+  const hasPast =
+    findLastClosedDay(register) !== undefined || hasValues({ first: BEGINNING, last: fromDay - 1 });
+  const [firstDay, holds] = [hasPast ? fromDay : BEGINNING, listBilled(survey)];
+  const needsMember = findDifference(survey)?.needsMember === true;
+  const template = needsMember ? createTemplate(register, survey, form) : undefined;
+  const adopted = clip(periods, firstDay, END).flatMap((period) => {
+    const own = selectDirection(holds, period);
+    const held = clip(own, period.first, period.last);
+    const filled = template
+      ? listGaps(period, own).map(({ first, last, direction }) => ({
+          ...template,
+          first,
+          last,
+          direction,
+        }))
+      : [];
+    return [...held, ...filled].map((hold) => ({ ...hold, factorPpm: period.factorPpm }));
+  });
+  const kept = [...clip(holds, BEGINNING, firstDay - 1), ...adopted];
+  const unplaced = listTenures(survey.holds).filter(
+    ({ member, direction, isPending }) =>
+      !(isPending ? adopted : kept).some(
+        (hold) => hold.member === member && (isPending || hold.direction === direction),
+      ),
+  );
+  if (unplaced.some((tenure) => !tenure.isPending && hasValues(tenure)))
+    throw new ExplainedError('CONFLICT', explain('errors.eda.hasValues', { point }));
+  const waiting = unplaced
+    .filter(({ member }) => !adopted.some((hold) => hold.member === member))
+    .flatMap((tenure) => tenure.holds.map((hold) => ({ ...hold, isPending: true })));
+  return [...kept, ...waiting];
+}
+
+/** Throws USAGE, CONFLICT, NOT_FOUND, and then changes nothing. */
+export function adoptPoints(register: Register, forms: readonly AdoptionForm[]): void {
+  register.transact(() => {
+    const takeSurvey = openSurveys(register);
+    for (const form of forms) {
+      const survey = takeSurvey(form.point);
+      if (findDifference(survey) === undefined) continue;
+      writeHolds(register, survey.point, adoptPeriods(register, survey, form));
+    }
+  });
+}

@@ -1,0 +1,83 @@
+// Which requests a metering point allows, and which one a change in the register calls for.
+import type { Request } from '../../../formats/src/eda/requests.js';
+import type { Period } from './facts.js';
+import { listTenures, type Tenure } from './holds.js';
+import { isOpen } from './requestTable.js';
+import { BEGINNING, clip, covers, END, PPM_PER_PERCENT } from './spans.js';
+import { findStage, isStalled } from './stage.js';
+import type { PointSurvey } from './survey.js';
+
+export interface Offer {
+  readonly kind: Exclude<Request['kind'], 'list'>;
+  /** The first day of a registration, a factor or values; the last day of a participation. */
+  readonly day: number;
+  readonly percent: number;
+  /** Whether the register has a change that the grid operator has not been told. */
+  readonly isDue: boolean;
+}
+
+/** The tenure that waits for a registration, or that no period of the grid operator touches. */
+export function findUnregistered(survey: PointSurvey): Tenure | undefined {
+  const { holds, periods, today, hasValues } = survey;
+  const tenures = listTenures(holds).filter(({ last }) => last > today);
+  const isNew = (one: Tenure): boolean =>
+    clip(periods, one.first, one.last).length === 0 && !hasValues(one);
+  return tenures.find((one) => one.isPending) ?? tenures.findLast(isNew);
+}
+
+function offerRegistration(survey: PointSurvey): Offer[] {
+  const { holds, periods, today, isKnown } = survey;
+  const stage = findStage(survey);
+  const isUnderWay = stage.name === 'waiting' || stage.name === 'consented';
+  const tenure = findUnregistered(survey);
+  const hold = tenure?.holds[0] ?? (isKnown ? holds.at(-1) : undefined);
+  const lastDay = Math.max(today, periods.at(-1)?.last ?? today);
+  if (hold === undefined || lastDay === END || (isUnderWay && !isStalled(survey))) return [];
+  const day = Math.max(lastDay + 1, hold.first);
+  const isDue = tenure !== undefined && !isUnderWay;
+  return [{ kind: 'register', day, percent: hold.factorPpm / PPM_PER_PERCENT, isDue }];
+}
+
+function offerFactor({ holds, periods, today }: PointSurvey, current: Period): Offer {
+  const changed = clip(holds, today + 1, END).find(
+    ({ first, factorPpm, isPending }) =>
+      !isPending && periods.some((one) => covers(one, first) && one.factorPpm !== factorPpm),
+  );
+  const percent = (changed ?? current).factorPpm / PPM_PER_PERCENT;
+  const day = changed?.first ?? Math.max(today + 1, current.first);
+  return { kind: 'factor', day, percent, isDue: changed !== undefined };
+}
+
+/** A consent is one member's, so it ends with their days even if a successor follows. */
+function offerEnd({ holds, today, fromDay }: PointSurvey, current: Period): Offer {
+  const tenures = listTenures(holds).filter((one) => !one.isPending);
+  const own = tenures.find(
+    (one) => one.last >= current.activeDay && (one.last >= fromDay - 1 || one === tenures.at(-1)),
+  );
+  const lastDay = Math.max(today + 1, own?.last ?? today);
+  const isDue = own !== undefined && lastDay < current.last;
+  const percent = current.factorPpm / PPM_PER_PERCENT;
+  return { kind: 'end', day: isDue ? lastDay : today + 1, percent, isDue };
+}
+
+function offerValues({ periods, today, fromDay }: PointSurvey): Offer[] {
+  const past = clip(periods, BEGINNING, today - 1).at(-1);
+  if (past === undefined) return [];
+  const day = Math.max(past.activeDay, Math.min(fromDay, past.last));
+  return [{ kind: 'values', day, percent: 0, isDue: false }];
+}
+
+/** Those that are due come first. While a request waits for its answer, only values are offered. */
+export function listOffers(survey: PointSurvey): Offer[] {
+  const { periods, requests, today, nowMs } = survey;
+  const values = offerValues(survey);
+  if (requests.some((one) => isOpen(one, nowMs))) return values;
+  const current = periods.findLast(({ last }) => last > today + 1);
+  const offers = [
+    ...offerRegistration(survey),
+    ...(current ? [offerEnd(survey, current), offerFactor(survey, current)] : []),
+    ...values,
+  ];
+  const rank = ({ isDue, kind }: Offer): number => (isDue ? 0 : kind === 'end' ? 2 : 1);
+  return offers.sort((a, b) => rank(a) - rank(b));
+}

@@ -1,0 +1,87 @@
+// Gathers, for each metering point, what the register holds and what the grid operator has said.
+import { ExplainedError } from '../../../messages/src/explainedError.js';
+import { explain } from '../../../messages/src/explanation.js';
+import { findToday } from '../register/community.js';
+import type { Register } from '../register/database.js';
+import { computeTag, type EdaSettings, findEdaSettings, readLists } from '../register/edaTables.js';
+import { normalisePoint } from '../register/points.js';
+import { findFirstOpenDay } from '../sharing/tables.js';
+import { listFacts } from './applyAnswers.js';
+import { computePeriods, createPeriod, type Fact, type Period } from './facts.js';
+import { type HasValues, type Hold, openValues, readHolds } from './holds.js';
+import { HISTORY_DAYS } from './limits.js';
+import { findOperator, listRequests, type StoredRequest } from './requestTable.js';
+
+export interface PointSurvey {
+  /** In normal form. */
+  readonly point: string;
+  readonly holds: readonly Hold[];
+  readonly periods: readonly Period[];
+  /** Whether a list or an answer says when the point takes part. */
+  readonly isKnown: boolean;
+  /** The first day that is compared: one that is not billed yet, and that the list covers. */
+  readonly fromDay: number;
+  readonly facts: readonly Fact[];
+  /** Without those for values. */
+  readonly requests: readonly StoredRequest[];
+  readonly hasValues: HasValues;
+  readonly today: number;
+  readonly nowMs: number;
+}
+
+/** Throws NOT_READY. */
+export function readEdaSettings(register: Register): EdaSettings {
+  const settings = findEdaSettings(register);
+  if (settings !== undefined) return settings;
+  throw new ExplainedError('NOT_READY', explain('errors.eda.notSetUp'));
+}
+
+const KNOWN_POINTS = `SELECT point FROM points UNION SELECT point FROM eda_pending
+  UNION SELECT fact ->> 'point' FROM eda_answers WHERE fact ->> 'point' IS NOT NULL`;
+
+/** Of all points that either side knows, sorted; or of those that a member holds or waits for. */
+export function surveyPoints(register: Register, member?: number): PointSurvey[] {
+  const settings = findEdaSettings(register);
+  if (settings === undefined) return [];
+  const [lists, today, nowMs] = [readLists(register), findToday(register), register.now()];
+  const listed = Map.groupBy(
+    Object.values(lists).flatMap((list) => list.points.map((named) => ({ ...named, list }))),
+    ({ point }) => normalisePoint(point),
+  );
+  const requests = Map.groupBy(
+    listRequests(register).filter(({ request }) => request.kind !== 'values'),
+    ({ tag }) => tag,
+  );
+  const openDay = findFirstOpenDay(register) ?? today;
+  const held = register.all<{ point: string }>(KNOWN_POINTS).map(({ point }) => point);
+  return [...new Set([...held, ...listed.keys()])].sort().flatMap((point) => {
+    const [holds, tag] = [readHolds(register, point), computeTag(point)];
+    if (member !== undefined && !holds.some((hold) => hold.member === member)) return [];
+    const [entries = [], facts] = [listed.get(point), listFacts(register, tag)];
+    const list = entries[0]?.list ?? lists[findOperator(settings, point)];
+    const periods = entries.flatMap((one) => one.periods.map((p) => createPeriod(p, one.consent)));
+    return {
+      point,
+      holds,
+      periods: computePeriods(periods, list, facts),
+      isKnown: list !== undefined || facts.some(({ type }) => type === 'registered'),
+      fromDay: Math.max(openDay, (list?.day ?? today) - HISTORY_DAYS),
+      facts,
+      requests: requests.get(tag) ?? [],
+      hasValues: openValues(register, point),
+      today,
+      nowMs,
+    };
+  });
+}
+
+/** Returns a look-up that throws NOT_FOUND. */
+export function openSurveys(register: Register): (point: string) => PointSurvey {
+  const surveys = new Map(surveyPoints(register).map((one) => [one.point, one]));
+  return (point) => {
+    const survey = surveys.get(normalisePoint(point));
+    // A survey is stale once it has been acted on.
+    if (survey !== undefined && surveys.delete(survey.point)) return survey;
+    throw new ExplainedError('NOT_FOUND', explain('errors.eda.noPoint', { point }));
+  };
+}
