@@ -1,4 +1,4 @@
-// Checks Busbar and the mock grid operator against EDA's published schemas, which may not be part of
+// Checks Busbar and the mock grid operator against EDA's published schemas, which are not part of
 // this project, and reads sample answers (docs/developers/testing.md). It needs xmllint.
 //
 //   node dist/community/test/checkEdaSchemas.js SCHEMAS [SAMPLES]

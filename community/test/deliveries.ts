@@ -84,7 +84,9 @@ export function createConsumptionRecord(options: ConsumptionRecordOptions): Buff
         `<cr:EP><cr:DTF>${times[index]}</cr:DTF><cr:DTT>${times[index + 1]}</cr:DTT>` +
         `<cr:MM>${options.quality ?? 'L1'}</cr:MM><cr:BQ>${formatKwh(wh)}</cr:BQ></cr:EP>`,
     );
-    return `<cr:EnergyData MeterCode="${code}" UOM="KWH">\n${positions.join('\n')}\n</cr:EnergyData>`;
+    return `<cr:EnergyData MeterCode="${code}" UOM="KWH">
+${positions.join('\n')}
+</cr:EnergyData>`;
   };
   const code = direction === 'consumption' ? '1-1:1.9.0 G.01' : '1-1:2.9.0 G.01';
   const id = computeId(point, direction, day, createdMs, values);

@@ -21,7 +21,10 @@ export async function startEda(now: () => number = () => Date.now()) {
     deliver(message);
   }, now);
   const smtp = await mailServer({
-    ...{ key: imap.key, cert: imap.certificate, disableReverseLookup: true, logger: false },
+    key: imap.key,
+    cert: imap.certificate,
+    disableReverseLookup: true,
+    logger: false,
     onAuth: ({ username, password }, _, done) =>
       done(password === imap.password ? null : refuse(535, 'wrong password'), { user: username }),
     onMailFrom: ({ address }, _, done) =>
@@ -47,9 +50,13 @@ export async function startEda(now: () => number = () => Date.now()) {
   const form = {
     ...IDS,
     domain: DOMAIN,
-    ...{ user: imap.user, password: imap.password, certificate: imap.certificate },
-    ...{ imapHost: imap.host, imapPort: imap.starttlsPort },
-    ...{ smtpHost: imap.host, smtpPort: Number(smtp.address.split(':')[1]) },
+    user: imap.user,
+    password: imap.password,
+    certificate: imap.certificate,
+    imapHost: imap.host,
+    imapPort: imap.starttlsPort,
+    smtpHost: imap.host,
+    smtpPort: Number(smtp.address.split(':')[1]),
   };
   const stop = () => Promise.all([imap.stop(), smtp.stop()]);
   return Object.assign(state, { grid, form, deliver, answer, stop });

@@ -171,7 +171,7 @@ class History {
 }
 
 for (const { seed: first, count, isFixed } of listRuns(6))
-  test(`the register follows the grid operator in ${count} histories from seed ${first}`, async () => {
+  test(`the register is right in ${count} histories from seed ${first}`, async () => {
     for (let seed = first; seed < first + count; seed++) {
       const results = [];
       for (const mode of ['ordered', 'shuffled', 'lost'] as const) {

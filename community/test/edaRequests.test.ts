@@ -4,12 +4,13 @@ import { test } from 'node:test';
 import { formatDay } from '../../bills/src/sharing/calendar.js';
 import { formatEnglish } from '../../messages/src/explainedError.js';
 import { searchFiles } from '../../test/support/searchFiles.js';
-import { queueRequests } from '../src/eda/ask.js';
+import { queueRequests, removePending } from '../src/eda/ask.js';
 import { adoptPoints } from '../src/eda/differences.js';
 import { inspectEda, listRequestRows } from '../src/eda/overview.js';
 import { planRequests, queueListRequests } from '../src/eda/plan.js';
 import { dismissRequest } from '../src/eda/requestTable.js';
 import { readEdaSettings } from '../src/eda/survey.js';
+import { readMemberDays, recordMembers } from '../src/fees/memberDays.js';
 import { listWaiting } from '../src/inbox/waiting.js';
 import { recordRestore } from '../src/invoices/runTable.js';
 import { eraseMember } from '../src/office/erase.js';
@@ -41,7 +42,7 @@ async function admit(site: EdaRegister, count = 1): Promise<void> {
   await requestList(site);
 }
 
-test('a request that a crash interrupts is not repeated, and is reported without an answer', async () => {
+test('a request is not repeated after a crash, and a missing answer is reported', async () => {
   using site = new EdaRegister();
   site.addPoint(point);
   queueRequests(site.register, [{ point, kind: 'register' }]);
@@ -93,12 +94,10 @@ test('refusals by the mail server, by EDA and by the grid operator are reported'
   ask();
   site.grid.refusals.set(point, 0);
   await site.send();
-  const subject = `[EC_PRTFACT_CHANGE MessageId=${listRequestRows(site.register)[0]?.conversation.toLowerCase()}]`;
-  site.read([
-    {
-      xml: `<EDASendError><MailSubject>${subject}</MailSubject><ReasonText>No\n schema</ReasonText></EDASendError>`,
-    },
-  ]);
+  const id = listRequestRows(site.register)[0]?.conversation.toLowerCase();
+  const subject = `<MailSubject>[EC_PRTFACT_CHANGE MessageId=${id}]</MailSubject>`;
+  const text = '<ReasonText>No\n schema</ReasonText>';
+  site.read([{ xml: `<EDASendError>${subject}${text}</EDASendError>` }]);
   for (const code of [188, 777]) {
     ask();
     site.grid.refusals.set(point, code);
@@ -188,7 +187,7 @@ test('the list shows where the register differs, and is taken over on request', 
   assert.deepEqual([isPending, offers[0]?.kind, offers[0]?.isDue], [true, 'register', true]);
 });
 
-test('after a move, each member sees their own state, and the successor consents anew', async () => {
+test('after a move, each member has their own state, and the successor consents', async () => {
   using site = new EdaRegister();
   await admit(site);
   moveOut(site.register, { id: 1, day: formatDay(START + 5), successor: 'Successor' });
@@ -288,4 +287,16 @@ test("a member's export has the messages, and an erasure leaves none", async () 
   site.grid.consent(point);
   site.read([...site.mails, { xml: site.mails[0]?.xml.replace('"01.20"', '"01.30"') ?? '' }]);
   assert.deepEqual(search(), []);
+});
+
+test('a member who waits for their only point owes no fee yet', async () => {
+  using site = new EdaRegister();
+  const member = requireMember(site.register, site.addPoint(point, START + 9));
+  const findFirstDay = (openDay: number) =>
+    readMemberDays(site.register, member, openDay).membership?.firstDay;
+  queueRequests(site.register, [{ point, kind: 'register' }]);
+  recordMembers(site.register, START - 30);
+  assert.equal(findFirstDay(START), undefined);
+  removePending(site.register, point);
+  assert.equal(findFirstDay(START), START, 'as any member without a meter');
 });

@@ -240,7 +240,11 @@ export class MockGrid {
             '1-1:2.9.0 P.01T': part.map((wh, i) => wh - (shared[i] ?? 0)),
           };
     const xml = createConsumptionRecord({
-      ...{ point, direction, day: formatDay(day), values: metered, others },
+      point,
+      direction,
+      day: formatDay(day),
+      values: metered,
+      others,
       createdMs: Math.floor(this.#now() / 1000) * 1000,
       intervalMinutes: this.intervalMinutes,
       quality: isProvisional ? 'L3' : 'L1',

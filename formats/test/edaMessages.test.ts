@@ -58,13 +58,12 @@ test('a head is read behind a byte order mark, and other files have none', () =>
   const { xml } = writeRequest({ ...request, sharePpm: 123_450 }, ENVELOPE);
   assert.match(xml, /<ECShare>12\.345</);
   assert.deepEqual(readHead(Buffer.from(`\uFEFF\r\n${xml}`)), {
-    ...{
-      schema: 'CMRequest 01.30',
-      code: 'ANFORDERUNG_ECON',
-      sender: 'RC999999',
-      receiver: 'AT009999',
-    },
-    ...{ createdMs: ENVELOPE.nowMs - 500, isTest: false },
+    schema: 'CMRequest 01.30',
+    code: 'ANFORDERUNG_ECON',
+    sender: 'RC999999',
+    receiver: 'AT009999',
+    createdMs: ENVELOPE.nowMs - 500,
+    isTest: false,
   });
   for (const text of ['', 'a;b\n1;2', '<Document SchemaVersion="1"/>', '%PDF\0\xff'])
     assert.equal(readHead(Buffer.from(text)), undefined);

@@ -103,7 +103,12 @@ function adoptPeriods(register: Register, survey: PointSurvey, form: AdoptionFor
       : [];
     return [...held, ...filled].map((hold) => ({ ...hold, factorPpm: period.factorPpm }));
   });
-  const kept = [...clip(holds, BEGINNING, firstDay - 1), ...adopted];
+  // A point that was entered without a first day has no past to keep.
+  const past = listTenures(holds).filter(
+    (one) =>
+      one.last < firstDay || hasValues(one) || clip(periods, one.first, firstDay - 1).length > 0,
+  );
+  const kept = [...past.flatMap((one) => clip(one.holds, BEGINNING, firstDay - 1)), ...adopted];
   const unplaced = listTenures(survey.holds).filter(
     ({ member, direction, isPending }) =>
       !(isPending ? adopted : kept).some(

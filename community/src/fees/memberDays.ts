@@ -18,7 +18,7 @@ export interface Membership {
 }
 
 export interface MemberDays {
-  /** Undefined for a home of a prepaid market that has not begun to trade. */
+  /** Undefined for a home that has not begun to trade, and while a first point is registered. */
   readonly membership: DaySpan | undefined;
   /** The days of each metering point, in order. A prepaid home's one meter has no name. */
   readonly points: ReadonlyMap<string, readonly DaySpan[]>;
@@ -99,6 +99,10 @@ function listGroupDays(register: Register, member: Member, openDay: number): Mem
     });
 }
 
+/** The membership of one who waits for a registration begins with their point, like any other. */
+const awaitsPoint = (register: Register, member: number): boolean =>
+  register.get('SELECT 1 FROM eda_pending WHERE member = ?', member) !== undefined;
+
 /** `openDay` is the first day that no run has billed. */
 export function readMemberDays(register: Register, member: Member, openDay: number): MemberDays {
   const points =
@@ -106,7 +110,8 @@ export function readMemberDays(register: Register, member: Member, openDay: numb
       ? listHomeDays(register, member)
       : listPointDays(register, member.id, openDay);
   const held = joinSpans([...points.values()].flat());
-  const start = points.size === 0 ? (findStart(register, member.id, '') ?? openDay) : undefined;
+  const hasNoMeter = points.size === 0 && !awaitsPoint(register, member.id);
+  const start = hasNoMeter ? (findStart(register, member.id, '') ?? openDay) : undefined;
   const { firstDay = held[0]?.firstDay ?? start, lastDay = held.at(-1)?.lastDay ?? NO_END } =
     readMembership(register, member.id);
   return {
@@ -126,6 +131,7 @@ export function recordHomeDays(register: Register, member: number, days: readonl
 export function recordMembers(register: Register, day: number): void {
   register.run(
     `INSERT OR IGNORE INTO fee_starts SELECT id, '', ?1 FROM members
+     WHERE id NOT IN (SELECT member FROM eda_pending)
      UNION SELECT member, point, ?1 FROM points`,
     day,
   );

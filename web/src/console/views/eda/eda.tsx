@@ -61,7 +61,7 @@ function Conversation({ data }: { readonly data: ResultOf<'eda_get'> }): JSX.Ele
           <Explained text={job.result} />
         </p>
       )}
-      <p class="intro">
+      <p class="quiet eda-list">
         {data.listMs ? words().listed({ time: formatTime(data.listMs) }) : words().noList}
       </p>
       {query.data === undefined && <Notice of={query} />}

@@ -260,6 +260,8 @@ export function MemberPage({ id }: { readonly id: number }): JSX.Element {
   const Dialog = sheet && SHEETS[sheet];
   const atOperator = useQuery('eda_points', session.value?.offersEda ? { member: id } : undefined);
   const [due, others] = splitByNeed(atOperator.data?.points);
+  // Their only points wait for a registration, so they must not be told to add one.
+  const isWaiting = page?.points.length === 0 && due.length + others.length > 0;
   return (
     <div class="member-page">
       <a class="with-icon quiet" href={hrefOf('members')}>
@@ -275,7 +277,7 @@ export function MemberPage({ id }: { readonly id: number }): JSX.Element {
           <div class="columns">
             <div>
               <Details page={page} open={open} />
-              {session.value?.isSharing && <Points points={page.points} />}
+              {session.value?.isSharing && !isWaiting && <Points points={page.points} />}
               <PointList title={edaWords().atOperator} rows={others} />
               <MemberFacts page={page} />
               {page.hasExcessFractions && <p class="note alarm">{words().excess}</p>}
