@@ -31,7 +31,8 @@ const env = {
   ...process.env,
   PATH: `${dir}${delimiter}${process.env.PATH}`,
   BUSBAR_PASSWORD_FILE: password,
-  BUSBAR_RPC_PORT: '0',
+  BUSBAR_RPC_PORT: '9200',
+  BUSBAR_CURRENCY: 'CHF',
 };
 
 /** Starts a node; gives its client once it says where it answers. */
@@ -63,22 +64,22 @@ async function refusedBy(more: Readonly<Record<string, string>>): Promise<string
 }
 
 test('a community on loopback has a port for each node, and its currency', async () => {
-  const own = join(dir, 'ports');
-  const settings = { ...env, BUSBAR_RPC_PORT: '9200', BUSBAR_CURRENCY: 'CHF' };
-  await promisify(execFile)('deploy/community.sh', [own, '127.84.1'], { env: settings });
+  assert.match(await refusedBy({ PATH: '/usr/bin:/bin' }), /^community.sh: .* install it first/);
+  await promisify(execFile)('deploy/community.sh', [dir, '127.84.0'], { env });
+  assert.match(await refusedBy({}), /already has nodes: start them with start.sh/);
   const ports = NAMES.map((name) =>
-    /^port = ([0-9]+)$/m.exec(readFileSync(join(own, name, 'node.toml'), 'utf8'))?.at(1),
+    /^port = ([0-9]+)$/m.exec(readFileSync(join(dir, name, 'node.toml'), 'utf8'))?.at(1),
   );
   assert.deepEqual(ports, ['9200', '9201', '9202', '9203', '9204', '9205']);
-  assert.match(readFileSync(join(own, 'genesis.json'), 'utf8'), /"currency": *"CHF"/);
+  assert.match(readFileSync(join(dir, 'genesis.json'), 'utf8'), /"currency": *"CHF"/);
 });
 
 test('a community made by the script is run by the script', {
   skip: process.platform === 'linux' ? false : 'only Linux has addresses 127.84.0.11 to 16',
 }, async () => {
-  assert.match(await refusedBy({ PATH: '/usr/bin:/bin' }), /^community.sh: .* install it first/);
-  await promisify(execFile)('deploy/community.sh', [dir, '127.84.0'], { env });
-  assert.match(await refusedBy({}), /already has nodes: start them with start.sh/);
+  // Creating a second community would cost seven keys. Other programs may be using these ports.
+  for (const file of NAMES.map((name) => join(dir, name, 'node.toml')))
+    writeFileSync(file, readFileSync(file, 'utf8').replace(/^port = 920\d$/m, 'port = 0'));
   const clients = await Promise.all(NAMES.map(start));
   for (const client of clients)
     await until('a final block', async () => {
