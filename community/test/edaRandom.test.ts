@@ -131,6 +131,7 @@ class History {
 
   async play(): Promise<unknown> {
     const [{ site }, random] = [this, this.#random];
+    await site.requestList();
     for (let day = START; day < START + DAYS + 2; day++) {
       site.goTo(day);
       if (random.chance(0.15)) queueListRequests(site.register, readEdaSettings(site.register));

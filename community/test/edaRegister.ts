@@ -5,6 +5,7 @@ import { parseDay } from '../../bills/src/sharing/calendar.js';
 import { HOUR_MS, MINUTE_MS } from '../../core/src/time.js';
 import { createScratchFolder } from '../../platform/src/scratch.js';
 import { listPointRows } from '../src/eda/overview.js';
+import { queueListRequests } from '../src/eda/plan.js';
 import { openMessageReader } from '../src/eda/receive.js';
 import { sendRequests } from '../src/eda/send.js';
 import { readEdaSettings } from '../src/eda/survey.js';
@@ -15,7 +16,7 @@ import { EDA_META } from '../src/register/edaTables.js';
 import { addMember } from '../src/register/members.js';
 import { listPoints, savePoint } from '../src/register/points.js';
 import { writeSettings } from '../src/register/settings.js';
-import { IDS, type Message, MockGrid } from './mockGrid.js';
+import { IDS, type Message, MockGrid, namePoint } from './mockGrid.js';
 
 export const START = parseDay('2027-03-15');
 const MAILBOX = 1;
@@ -90,6 +91,20 @@ export class EdaRegister {
   async exchange(): Promise<void> {
     await this.send();
     this.read();
+  }
+
+  async requestList(): Promise<void> {
+    queueListRequests(this.register, readEdaSettings(this.register));
+    await this.exchange();
+  }
+
+  /** Adds points that have taken part since long before the set-up. */
+  async admit(count = 1): Promise<void> {
+    for (let n = 1; n <= count; n++) {
+      this.addPoint(namePoint(n), START - 100);
+      this.grid.admit(namePoint(n), { direction: 'consumption', first: START - 100, percent: 100 });
+    }
+    await this.requestList();
   }
 
   findRow(point: string, member?: number) {

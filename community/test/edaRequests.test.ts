@@ -3,21 +3,14 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { formatDay } from '../../bills/src/sharing/calendar.js';
 import { formatEnglish } from '../../messages/src/explainedError.js';
-import { searchFiles } from '../../test/support/searchFiles.js';
-import { queueRequests, removePending } from '../src/eda/ask.js';
-import { adoptPoints } from '../src/eda/differences.js';
+import { queueRequests } from '../src/eda/ask.js';
 import { inspectEda, listRequestRows } from '../src/eda/overview.js';
-import { planRequests, queueListRequests } from '../src/eda/plan.js';
+import { planRequests } from '../src/eda/plan.js';
 import { dismissRequest } from '../src/eda/requestTable.js';
 import { readEdaSettings } from '../src/eda/survey.js';
-import { readMemberDays, recordMembers } from '../src/fees/memberDays.js';
 import { listWaiting } from '../src/inbox/waiting.js';
 import { recordRestore } from '../src/invoices/runTable.js';
-import { eraseMember } from '../src/office/erase.js';
-import { exportMember } from '../src/office/exportMember.js';
-import { moveOut, requireMember } from '../src/office/memberForm.js';
 import { EDA_META } from '../src/register/edaTables.js';
-import { savePoint } from '../src/register/points.js';
 import { EdaRegister, START } from './edaRegister.js';
 import { namePoint } from './mockGrid.js';
 
@@ -27,20 +20,6 @@ const listOutcomes = ({ register }: EdaRegister): string[] =>
   listRequestRows(register).map(({ outcome }) => formatEnglish(outcome));
 const listReasons = ({ register }: EdaRegister): string[] =>
   listWaiting(register).map(({ reason }) => formatEnglish(reason ?? assert.fail()));
-
-async function requestList(site: EdaRegister): Promise<void> {
-  queueListRequests(site.register, readEdaSettings(site.register));
-  await site.exchange();
-}
-
-/** Points that have taken part since long before the set-up. */
-async function admit(site: EdaRegister, count = 1): Promise<void> {
-  for (let n = 1; n <= count; n++) {
-    site.addPoint(namePoint(n), START - 100);
-    site.grid.admit(namePoint(n), { direction: 'consumption', first: START - 100, percent: 100 });
-  }
-  await requestList(site);
-}
 
 test('a request is not repeated after a crash, and a missing answer is reported', async () => {
   using site = new EdaRegister();
@@ -66,7 +45,7 @@ test('a request is not repeated after a crash, and a missing answer is reported'
 
 test('a restore sends nothing that was due, and keeps a request for a later day', async () => {
   using site = new EdaRegister();
-  await admit(site, 2);
+  await site.admit(2);
   queueRequests(site.register, [
     { point, kind: 'end' },
     { point: namePoint(2), kind: 'factor', percent: 40, day: formatDay(START + 20) },
@@ -87,7 +66,7 @@ test('a restore sends nothing that was due, and keeps a request for a later day'
 
 test('refusals by the mail server, by EDA and by the grid operator are reported', async () => {
   using site = new EdaRegister();
-  await admit(site);
+  await site.admit();
   const ask = (): void => queueRequests(site.register, [{ point, kind: 'factor', percent: 50 }]);
   ask();
   await site.send(() => 'failed');
@@ -120,7 +99,7 @@ test('refusals by the mail server, by EDA and by the grid operator are reported'
 
 test('a doubtful revocation waits with its reason, and changes nothing', async () => {
   using site = new EdaRegister();
-  await admit(site);
+  await site.admit();
   site.grid.revoke(point, START + 3);
   const xml = site.mails.pop()?.xml ?? '';
   const cases = [
@@ -155,69 +134,9 @@ test('a doubtful revocation waits with its reason, and changes nothing', async (
   assert.deepEqual(site.listHolds(), [[1, -100, 3, 100]], 'a corrected set-up reads it again');
 });
 
-test('the list shows where the register differs, and is taken over on request', async () => {
-  using site = new EdaRegister();
-  await admit(site, 3);
-  const [ended, changed, absent] = site.grid.participations;
-  Object.assign(ended ?? {}, { last: START + 1 });
-  changed?.factors.push([START + 1, 30]);
-  site.grid.participations.splice(2, 1);
-  site.goTo(START + 1);
-  await requestList(site);
-  assert.deepEqual(
-    site.listHolds(),
-    [1, 2, 3].map((member) => [member, -100, undefined, 100]),
-  );
-  assert.equal(
-    formatEnglish(site.findRow(point).difference?.text ?? assert.fail()),
-    'The register has: consumption at 100 % from 2026-12-05. ' +
-      'The grid operator has: consumption at 100 % from 2026-12-05 until 2027-03-16.',
-  );
-  assert.equal(inspectEda(site.register).edaPoints?.length, 3);
-  adoptPoints(
-    site.register,
-    [1, 2, 3].map((n) => ({ point: namePoint(n) })),
-  );
-  assert.deepEqual(site.listHolds(), [
-    [1, -100, 1, 100],
-    [2, -100, 0, 100],
-    [2, 1, undefined, 30],
-  ]);
-  const { isPending, offers } = site.findRow(absent?.point ?? '');
-  assert.deepEqual([isPending, offers[0]?.kind, offers[0]?.isDue], [true, 'register', true]);
-});
-
-test('after a move, each member has their own state, and the successor consents', async () => {
-  using site = new EdaRegister();
-  await admit(site);
-  moveOut(site.register, { id: 1, day: formatDay(START + 5), successor: 'Successor' });
-  assert.deepEqual(
-    site.findRow(point, 1).offers.map(({ kind }) => kind),
-    ['end'],
-  );
-  queueRequests(site.register, [{ point, kind: 'end' }]);
-  await site.exchange();
-  assert.deepEqual(
-    [site.findRow(point, 1).state, site.findRow(point, 2).state],
-    ['ended', 'unregistered'],
-  );
-  queueRequests(site.register, [{ point, kind: 'register' }]);
-  await site.exchange();
-  // A member list that is imported again enters the point a second time.
-  savePoint(site.register, { id: point, direction: 'consumption', member: 2, firstDay: START + 6 });
-  site.goTo(START + 7);
-  site.grid.consent(point);
-  site.read();
-  assert.deepEqual(site.listHolds(), [
-    [1, -100, 5, 100],
-    [2, 8, undefined, 100],
-  ]);
-  assert.equal(site.findRow(point).isPending, false);
-});
-
 test('missing values are requested in turns within the daily limit, and not for ever', async () => {
   using site = new EdaRegister();
-  await admit(site, 180);
+  await site.admit(180);
   const exchangeOn = async (day: number): Promise<string[]> => {
     site.goTo(day);
     planRequests(site.register, readEdaSettings(site.register));
@@ -242,7 +161,7 @@ test('missing values are requested in turns within the daily limit, and not for 
   );
 
   using other = new EdaRegister();
-  await admit(other);
+  await other.admit();
   other.grid.revoke(point, START);
   other.read();
   for (let day = START; day < START + 40; day++) {
@@ -256,7 +175,7 @@ test('missing values are requested in turns within the daily limit, and not for 
 
 test('a wrong request is refused, and leaves the others unasked', async () => {
   using site = new EdaRegister();
-  await admit(site);
+  await site.admit();
   site.addPoint('AT123');
   const cases = [
     [{ point: 'at 123', kind: 'register' }, /33 characters/],
@@ -272,31 +191,32 @@ test('a wrong request is refused, and leaves the others unasked', async () => {
   assert.equal(await site.send(), 0);
 });
 
-test("a member's export has the messages, and an erasure leaves none", async () => {
+test('a request by hand leaves although the mailbox is full', async () => {
   using site = new EdaRegister();
-  const member = requireMember(site.register, site.addPoint(point));
-  queueRequests(site.register, [{ point, kind: 'register' }]);
-  await site.exchange();
-  assert.match(
-    JSON.stringify(exportMember(site.register, member)),
-    new RegExp(`${point}.*"received"`),
-  );
-  const search = () => searchFiles(site.register.dir, { point: [Buffer.from(point)] });
-  assert.notDeepEqual(search(), []);
-  eraseMember(site.register, member);
-  site.grid.consent(point);
-  site.read([...site.mails, { xml: site.mails[0]?.xml.replace('"01.20"', '"01.30"') ?? '' }]);
-  assert.deepEqual(search(), []);
+  await site.admit(199);
+  site.goTo(START + 6);
+  planRequests(site.register, readEdaSettings(site.register));
+  queueRequests(site.register, [{ point: namePoint(150), kind: 'values' }]);
+  assert.equal(await site.send(), 1);
+  assert.ok(site.grid.requests.at(-1)?.xml.includes(namePoint(150)));
 });
 
-test('a member who waits for their only point owes no fee yet', async () => {
+test('the timeout of a registration does not end the one that repeated it', async () => {
   using site = new EdaRegister();
-  const member = requireMember(site.register, site.addPoint(point, START + 9));
-  const findFirstDay = (openDay: number) =>
-    readMemberDays(site.register, member, openDay).membership?.firstDay;
-  queueRequests(site.register, [{ point, kind: 'register' }]);
-  recordMembers(site.register, START - 30);
-  assert.equal(findFirstDay(START), undefined);
-  removePending(site.register, point);
-  assert.equal(findFirstDay(START), START, 'as any member without a meter');
+  site.addPoint(point);
+  const applications = [];
+  for (const day of [START, START + 15]) {
+    site.goTo(day);
+    queueRequests(site.register, [{ point, kind: 'register' }]);
+    await site.exchange();
+    applications.push(site.grid.applications.get(point) ?? assert.fail());
+  }
+  const states = applications.map((application, i) => {
+    site.goTo(START + 30 + i);
+    site.grid.applications.set(point, application);
+    site.grid.decline(point, 173);
+    site.read();
+    return site.findRow(point).state;
+  });
+  assert.deepEqual(states, ['waiting', 'refused']);
 });

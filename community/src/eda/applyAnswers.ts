@@ -16,6 +16,7 @@ import {
   setAside,
   writeHolds,
 } from './holds.js';
+import { HISTORY_DAYS } from './limits.js';
 import { isAlreadyRegistered } from './refusals.js';
 import { BEGINNING, changeFactor, clip, covers, END } from './spans.js';
 
@@ -33,9 +34,7 @@ function beginPeriod(holds: readonly Hold[], period: Period, hasValues: HasValue
   const goesOn = current !== undefined && current.last > period.first;
   const own = goesOn ? current : (tenures.find((one) => one.isPending) ?? tenures[0]);
   if (own === undefined) return [...holds];
-  const others = omitTenure(holds, own).filter(
-    (one) => !one.isPending || one.member !== own.member,
-  );
+  const others = omitTenure(holds, own);
   const isUsed = !own.isPending && hasValues({ first: own.first, last: period.first - 1 });
   const first = current && current !== own ? current.last + 1 : period.first;
   const next = others.filter((one) => !one.isPending && one.first > first).map((one) => one.first);
@@ -46,11 +45,23 @@ function beginPeriod(holds: readonly Hold[], period: Period, hasValues: HasValue
   return [...others, ...active.map((hold) => ({ ...hold, isPending: false }))];
 }
 
-/** A successor needs a consent of their own, so their days wait for a registration. */
-function endPeriod(holds: readonly Hold[], lastDay: number, hasValues: HasValues): Hold[] {
+/**
+ * A successor needs a consent of their own, so their days after the end wait for a registration.
+ * They may have moved in before it, because a grid operator ends nothing for the past.
+ */
+function endPeriod(
+  holds: readonly Hold[],
+  { lastDay, joinedDay }: Readonly<Record<'lastDay' | 'joinedDay', number>>,
+  hasValues: HasValues,
+): Hold[] {
   return listTenures(holds).flatMap((tenure) => {
-    if (tenure.first <= lastDay && !tenure.isPending) return clip(tenure.holds, BEGINNING, lastDay);
-    return tenure.isPending || hasValues(tenure) ? tenure.holds : setAside(tenure.holds, tenure);
+    const { first, member, isPending } = tenure;
+    if (isPending || (first > lastDay && hasValues(tenure))) return tenure.holds;
+    const follows = holds.some((one) => one.member !== member && one.last + 1 === first);
+    const isSuccessor = follows && first > Math.max(joinedDay, lastDay - HISTORY_DAYS);
+    const later = first > lastDay || isSuccessor ? clip(tenure.holds, lastDay + 1, END) : [];
+    const pending = later.map((hold) => ({ ...hold, isPending: true }));
+    return [...clip(tenure.holds, BEGINNING, lastDay), ...pending];
   });
 }
 
@@ -63,13 +74,14 @@ function replayFacts(
   const applyFact = (holds: readonly Hold[], fact: Fact, index: number): readonly Hold[] => {
     if (index < start) return holds;
     if (fact.type === 'registered') return beginPeriod(holds, fact.period, hasValues);
-    if (fact.type === 'ended') return endPeriod(holds, fact.day, hasValues);
+    const last = facts.slice(0, index).findLast(({ type }) => /^(registered|ended)$/.test(type));
+    const joinedDay = last?.type === 'registered' ? last.period.first : BEGINNING;
+    if (fact.type === 'ended') return endPeriod(holds, { lastDay: fact.day, joinedDay }, hasValues);
     if (fact.type === 'factor') {
       const active = holds.filter((hold) => !hold.isPending);
       const pending = holds.filter((hold) => hold.isPending);
       return [...changeFactor(active, fact.day, fact.factorPpm), ...pending];
     }
-    const last = facts.slice(0, index).findLast(({ type }) => /^(registered|ended)$/.test(type));
     if (last?.type === 'registered' || isAlreadyRegistered(fact.codes)) return holds;
     return awaitRegistration(holds, Math.floor(fact.createdMs / DAY_MS), hasValues);
   };
@@ -88,14 +100,14 @@ function findHeldPoint(register: Register, tag: string): string | undefined {
   return register.all<{ point: string }>(sql).find(({ point }) => computeTag(point) === tag)?.point;
 }
 
-/** Inside a transaction. False for an answer that is known. Throws CONFLICT. */
-export function recordFact(register: Register, tag: string, fact: Fact): boolean {
+/** Inside a transaction. Returns the point if the answer is new and somebody holds it. */
+export function recordFact(register: Register, tag: string, fact: Fact): string | undefined {
   const { changes, id } = register.run(
     'INSERT OR IGNORE INTO eda_answers VALUES (NULL, ?, ?, ?, ?)',
     ...[tag, fact.message, fact.createdMs, JSON.stringify(fact)],
   );
-  const point = findHeldPoint(register, tag);
-  if (changes === 0 || point === undefined) return changes > 0;
+  const point = changes === 0 ? undefined : findHeldPoint(register, tag);
+  if (point === undefined) return undefined;
   const current = readHolds(register, point);
   const sql = 'SELECT * FROM eda_replays WHERE tag = ?';
   const stored = register.get<{ base: string; result: string; firstAnswer: number }>(sql, tag);
@@ -110,5 +122,5 @@ export function recordFact(register: Register, tag: string, fact: Fact): boolean
     'INSERT OR REPLACE INTO eda_replays VALUES (?, ?, ?, ?)',
     ...[tag, JSON.stringify(base), JSON.stringify(readHolds(register, point)), firstAnswer],
   );
-  return true;
+  return point;
 }

@@ -5,7 +5,8 @@ import type { Request } from '../../../formats/src/eda/requests.js';
 import { ExplainedError } from '../../../messages/src/explainedError.js';
 import { type Explanation, explain } from '../../../messages/src/explanation.js';
 import type { Register } from '../register/database.js';
-import { type EdaSettings, readLists } from '../register/edaTables.js';
+import { computeTag, type EdaSettings, forgetMessages, readLists } from '../register/edaTables.js';
+import { listHolders, normalisePoint } from '../register/points.js';
 import type { Period } from './facts.js';
 import { type Hold, setAside, writeHolds } from './holds.js';
 import { MAX_REQUESTED_DAYS } from './limits.js';
@@ -117,11 +118,12 @@ export function queueRequests(register: Register, forms: readonly RequestForm[])
 /** Forgets a point that waits for its registration. Throws NOT_FOUND. */
 export function removePending(register: Register, id: string): void {
   register.transact(() => {
-    const { point, requests } = openSurveys(register)(id);
+    const point = normalisePoint(id);
     if (register.run('DELETE FROM eda_pending WHERE point = ?', point).changes === 0)
       throw new ExplainedError('NOT_FOUND', explain('errors.eda.noPoint', { point }));
-    for (const { id: row, request, state } of requests)
-      if (request.kind === 'register' && state === 'queued')
-        register.run('DELETE FROM eda_requests WHERE id = ?', row);
+    const sql = "DELETE FROM eda_requests WHERE tag = ? AND kind = 'register' AND state = 'queued'";
+    register.run(sql, computeTag(point));
+    // Nobody's erasure would find the messages about a point that nobody holds.
+    if (listHolders(register, point).length === 0) forgetMessages(register, point);
   });
 }

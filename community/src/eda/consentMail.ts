@@ -7,9 +7,10 @@ import type { PrepareMail } from '../mail/queue.js';
 import { fillMailTexts } from '../mail/texts.js';
 import { readCommunity } from '../register/community.js';
 import type { Register } from '../register/database.js';
-import { computeTag, findEdaSettings } from '../register/edaTables.js';
+import { findEdaSettings } from '../register/edaTables.js';
 import { showMailSettings } from '../register/mailSettings.js';
 import { findMember } from '../register/members.js';
+import { findHolder, readHolds } from './holds.js';
 import { findOpenStep, findStage } from './stage.js';
 import { type PointSurvey, surveyPoints } from './survey.js';
 
@@ -24,14 +25,10 @@ export interface ConsentHelp {
 export function findConsentHelp(
   register: Register,
   survey: PointSurvey,
-  member: number,
+  member: number | undefined,
 ): ConsentHelp | undefined {
-  const { point, holds } = survey;
-  const [step, holder] = [
-    findOpenStep(survey),
-    holds.find((hold) => hold.isPending) ?? holds.at(-1),
-  ];
-  if (findStage(survey).name !== 'waiting' || holder?.member !== member) return undefined;
+  const [{ point, holds }, step] = [survey, findOpenStep(survey)];
+  if (findStage(survey).name !== 'waiting' || findHolder(holds) !== member) return undefined;
   const { partnerId = '' } = findEdaSettings(register) ?? {};
   const values = { point, partnerId, request: step?.requestId ?? 'none' };
   return { point, text: explain('errors.eda.howToConsent', values), url: step?.portalUrl };
@@ -41,13 +38,10 @@ export const listConsentHelp = (register: Register, member: number): ConsentHelp
   surveyPoints(register, member).flatMap((one) => findConsentHelp(register, one, member) ?? []);
 
 /** Inside a transaction. Without a mail server, the operator passes the text on. */
-export function queueConsentMail(register: Register, tag: string): void {
-  if (showMailSettings(register) === undefined) return;
-  const rows = register.all<{ member: number; point: string }>(
-    'SELECT member, point FROM eda_pending',
-  );
-  for (const { member } of rows.filter(({ point }) => computeTag(point) === tag))
-    queueMail(register, { kind: 'consent', member, item: tag, isForced: 0 });
+export function queueConsentMail(register: Register, point: string): void {
+  const member = findHolder(readHolds(register, point));
+  if (member !== undefined && showMailSettings(register) !== undefined)
+    queueMail(register, { kind: 'consent', member, item: point, isForced: 0 });
 }
 
 /** Prepares queued mails. One is dropped if the member has consented meanwhile. */
@@ -55,7 +49,7 @@ export const openConsentMails =
   (register: Register): PrepareMail =>
   async ({ member: id, item }) => {
     const [member, community] = [findMember(register, id), readCommunity(register)];
-    const help = listConsentHelp(register, id).find(({ point }) => computeTag(point) === item);
+    const help = listConsentHelp(register, id).find(({ point }) => point === item);
     if (!member?.mail || help === undefined) return undefined;
     // The console's server does not need the catalogues of all languages.
     const { errorsMessages } = await import('../../../messages/generated/all/errors.js');

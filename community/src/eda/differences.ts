@@ -16,6 +16,8 @@ export interface Difference {
   readonly text: Explanation;
   /** Whether the grid operator has days that no member holds. */
   readonly needsMember: boolean;
+  /** The `id` of the member whose consent probably covers those days. */
+  readonly member: number | undefined;
 }
 
 const listPlain = (spans: readonly Span[]): Span[] =>
@@ -53,12 +55,16 @@ export function findDifference(survey: PointSurvey): Difference | undefined {
   const holds = listBilled(survey);
   const [own, other] = [holds, periods].map((spans) => listPlain(clip<Span>(spans, fromDay, END)));
   if (!isKnown || isDeepStrictEqual(own, other)) return undefined;
+  const period = clip(periods, fromDay, END).find(
+    (one) => listGaps(one, selectDirection(holds, one)).length > 0,
+  );
   return {
     text: explain('errors.eda.differs', {
       own: describeSpans(holds, fromDay),
       other: describeSpans(periods, fromDay),
     }),
-    needsMember: (other ?? []).some((one) => listGaps(one, selectDirection(holds, one)).length > 0),
+    needsMember: period !== undefined,
+    member: period && clip(survey.holds, period.activeDay, period.last)[0]?.member,
   };
 }
 
@@ -71,13 +77,12 @@ export interface AdoptionForm {
 /** Its days, direction and factor are to be set. */
 function createTemplate(register: Register, survey: PointSurvey, { member }: AdoptionForm): Hold {
   const { point, holds } = survey;
-  const given = member ?? holds.at(-1)?.member;
-  if (given === undefined)
+  if (member === undefined)
     throw new ExplainedError('USAGE', explain('errors.eda.needsMember', { point }));
   const { id } =
-    typeof given === 'number'
-      ? requireMember(register, given)
-      : editMember(register, { member: undefined, pairs: [`name=${given}`] });
+    typeof member === 'number'
+      ? requireMember(register, member)
+      : editMember(register, { member: undefined, pairs: [`name=${member}`] });
   const blank = { member: id, id: point, rank: 0, fractionPpm: 0 } as Hold;
   return { ...(holds.findLast((hold) => hold.member === id) ?? blank), isPending: false };
 }
@@ -111,14 +116,12 @@ function adoptPeriods(register: Register, survey: PointSurvey, form: AdoptionFor
   const kept = [...past.flatMap((one) => clip(one.holds, BEGINNING, firstDay - 1)), ...adopted];
   const unplaced = listTenures(survey.holds).filter(
     ({ member, direction, isPending }) =>
-      !(isPending ? adopted : kept).some(
-        (hold) => hold.member === member && (isPending || hold.direction === direction),
-      ),
+      isPending || !kept.some((hold) => hold.member === member && hold.direction === direction),
   );
   if (unplaced.some((tenure) => !tenure.isPending && hasValues(tenure)))
     throw new ExplainedError('CONFLICT', explain('errors.eda.hasValues', { point }));
   const waiting = unplaced
-    .filter(({ member }) => !adopted.some((hold) => hold.member === member))
+    .filter(({ first, last }) => clip(adopted, first, last).length === 0)
     .flatMap((tenure) => tenure.holds.map((hold) => ({ ...hold, isPending: true })));
   return [...kept, ...waiting];
 }

@@ -2,13 +2,7 @@
 // pending ones, which wait outside it for their registration so that nobody expects their values.
 import type { Register } from '../register/database.js';
 import { findLastClosedDay } from '../register/memberFacts.js';
-import {
-  listHolders,
-  markDated,
-  normalisePoint,
-  type Point,
-  savePoint,
-} from '../register/points.js';
+import { listHolders, markDated, type Point, savePoint } from '../register/points.js';
 import { BEGINNING, END, mergeSpans, type Span } from './spans.js';
 
 export interface Hold extends Span, Pick<Point, 'member' | 'id' | 'rank'> {
@@ -54,6 +48,10 @@ export function listTenures(holds: readonly Hold[]): Tenure[] {
   }));
 }
 
+/** The `id` of the member who waits for the point, or else holds it last. */
+export const findHolder = (holds: readonly Hold[]): number | undefined =>
+  (holds.find((hold) => hold.isPending) ?? holds.at(-1))?.member;
+
 export const omitTenure = (holds: readonly Hold[], tenure: Tenure): Hold[] =>
   holds.filter((hold) => !tenure.holds.includes(hold));
 
@@ -88,12 +86,8 @@ export function writeHolds(register: Register, point: string, holds: readonly Ho
       register.run('DELETE FROM points WHERE row = ?', stored.row);
   register.run('DELETE FROM eda_pending WHERE point = ?', point);
   const closedDay = findLastClosedDay(register) ?? BEGINNING;
-  for (const [json, hold] of wanted) {
-    const { first, last, member, id } = hold;
-    if (hold.isPending) {
-      register.run('INSERT INTO eda_pending VALUES (?, ?, ?)', member, normalisePoint(id), json);
-      continue;
-    }
+  for (const hold of wanted.values().filter((one) => !one.isPending)) {
+    const { first, last, member } = hold;
     const isContinued = holds.some((one) => one.member === member && one.last + 1 === first);
     if (isContinued && first > closedDay) markDated(register, first);
     savePoint(register, {
@@ -104,4 +98,6 @@ export function writeHolds(register: Register, point: string, holds: readonly Ho
       fractionPpm: BigInt(hold.fractionPpm),
     });
   }
+  for (const [json, { member, isPending }] of wanted)
+    if (isPending) register.run('INSERT INTO eda_pending VALUES (?, ?, ?)', member, point, json);
 }

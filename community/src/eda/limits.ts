@@ -5,7 +5,7 @@ export const MAX_GRID_OPERATORS = 20;
 export const MAILBOX_MESSAGES = 200;
 /** A request, and at most three messages in reply. */
 export const MESSAGES_PER_REQUEST = 4;
-/** So many requests other than for values leave each day, even if the mailbox is full. */
+/** So many requests leave each day even if the mailbox is full, but no automatic one for values. */
 export const GUARANTEED_REQUESTS = 2;
 
 /** A request without an answer is reported after this. */

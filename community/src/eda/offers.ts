@@ -2,6 +2,7 @@
 import type { Request } from '../../../formats/src/eda/requests.js';
 import type { Period } from './facts.js';
 import { listTenures, type Tenure } from './holds.js';
+import { HISTORY_DAYS } from './limits.js';
 import { isOpen } from './requestTable.js';
 import { BEGINNING, clip, covers, END, PPM_PER_PERCENT } from './spans.js';
 import { findStage, isStalled } from './stage.js';
@@ -34,7 +35,7 @@ function offerRegistration(survey: PointSurvey): Offer[] {
   const lastDay = Math.max(today, periods.at(-1)?.last ?? today);
   if (hold === undefined || lastDay === END || (isUnderWay && !isStalled(survey))) return [];
   const day = Math.max(lastDay + 1, hold.first);
-  const isDue = tenure !== undefined && !isUnderWay;
+  const isDue = tenure !== undefined && !isUnderWay && stage.name !== 'unknown';
   return [{ kind: 'register', day, percent: hold.factorPpm / PPM_PER_PERCENT, isDue }];
 }
 
@@ -48,11 +49,15 @@ function offerFactor({ holds, periods, today }: PointSurvey, current: Period): O
   return { kind: 'factor', day, percent, isDue: changed !== undefined };
 }
 
-/** A consent is one member's, so it ends with their days even if a successor follows. */
-function offerEnd({ holds, today, fromDay }: PointSurvey, current: Period): Offer {
+/**
+ * A consent is one member's, so it ends with their days even if a successor follows. That offer
+ * lapses, because the successor may have taken over the member's contract with the grid operator.
+ */
+function offerEnd({ holds, today }: PointSurvey, current: Period): Offer {
   const tenures = listTenures(holds).filter((one) => !one.isPending);
   const own = tenures.find(
-    (one) => one.last >= current.activeDay && (one.last >= fromDay - 1 || one === tenures.at(-1)),
+    (one) =>
+      one.last >= current.activeDay && (one.last >= today - HISTORY_DAYS || one === tenures.at(-1)),
   );
   const lastDay = Math.max(today + 1, own?.last ?? today);
   const isDue = own !== undefined && lastDay < current.last;
@@ -67,11 +72,15 @@ function offerValues({ periods, today, fromDay }: PointSurvey): Offer[] {
   return [{ kind: 'values', day, percent: 0, isDue: false }];
 }
 
+/** Whether a request is about to leave or has left, so that another would compete with it. */
+export const isBusy = ({ requests, today, nowMs }: PointSurvey): boolean =>
+  requests.some((one) => isOpen(one, nowMs) && one.dueDay <= today);
+
 /** Those that are due come first. While a request waits for its answer, only values are offered. */
 export function listOffers(survey: PointSurvey): Offer[] {
   const { periods, requests, today, nowMs } = survey;
   const values = offerValues(survey);
-  if (requests.some((one) => isOpen(one, nowMs))) return values;
+  if (isBusy(survey)) return values;
   const current = periods.findLast(({ last }) => last > today + 1);
   const offers = [
     ...offerRegistration(survey),
@@ -79,5 +88,6 @@ export function listOffers(survey: PointSurvey): Offer[] {
     ...values,
   ];
   const rank = ({ isDue, kind }: Offer): number => (isDue ? 0 : kind === 'end' ? 2 : 1);
-  return offers.sort((a, b) => rank(a) - rank(b));
+  const planned = requests.filter((one) => isOpen(one, nowMs)).map(({ request }) => request.kind);
+  return offers.filter(({ kind }) => !planned.includes(kind)).sort((a, b) => rank(a) - rank(b));
 }

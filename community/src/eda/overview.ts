@@ -9,8 +9,9 @@ import { findEdaSettings } from '../register/edaTables.js';
 import { findMember } from '../register/members.js';
 import { type ConsentHelp, findConsentHelp } from './consentMail.js';
 import { type Difference, findDifference } from './differences.js';
+import { findHolder } from './holds.js';
 import { ANSWER_DAYS, REVOCATION_DAYS } from './limits.js';
-import { listOffers, type Offer } from './offers.js';
+import { isBusy, listOffers, type Offer } from './offers.js';
 import {
   isOpen,
   isOverdue,
@@ -19,6 +20,7 @@ import {
   type StoredRequest,
 } from './requestTable.js';
 import { isDue } from './send.js';
+import { END } from './spans.js';
 import { describeEnd, findStage, isStalled, type Stage } from './stage.js';
 import { type PointSurvey, surveyPoints } from './survey.js';
 
@@ -91,8 +93,7 @@ function describeRequest(
 
 function describePoint(register: Register, survey: PointSurvey, viewer?: number): PointRow {
   const { point, holds, nowMs } = survey;
-  const pending = holds.find((hold) => hold.isPending);
-  const member = (pending ?? holds.at(-1))?.member;
+  const member = findHolder(holds);
   const open = survey.requests.filter((one) => isOpen(one, nowMs));
   const troubled = listTroubled(survey.requests, nowMs);
   const requests = [...open, ...troubled].map((one) =>
@@ -100,7 +101,7 @@ function describePoint(register: Register, survey: PointSurvey, viewer?: number)
   );
   const { name: state, text } = findStage(survey);
   const offers = listOffers(survey).map((offer) => ({ ...offer, day: formatDay(offer.day) }));
-  const difference = open.length > 0 ? undefined : findDifference(survey);
+  const difference = isBusy(survey) ? undefined : findDifference(survey);
   const needsOperator =
     offers.some((one) => one.isDue) || difference !== undefined || isStalled(survey);
   const row = {
@@ -109,17 +110,19 @@ function describePoint(register: Register, survey: PointSurvey, viewer?: number)
     name: (member !== undefined && findMember(register, member)?.name) || '',
     state,
     text,
-    isPending: pending !== undefined,
-    consentHelp: member === undefined ? undefined : findConsentHelp(register, survey, member),
+    isPending: holds.some((hold) => hold.isPending),
+    consentHelp: findConsentHelp(register, survey, member),
     requests,
     offers,
     difference,
-    needsOperator: needsOperator && open.length === 0,
+    needsOperator: needsOperator && !isBusy(survey),
   };
   const own = holds.findLast((hold) => hold.member === viewer);
   if (own === undefined || viewer === member) return row;
   // The state and the registration are the successor's, and only the end is this member's.
-  const { name, text: ended } = describeEnd(own.last);
+  const period = survey.periods.findLast(({ activeDay }) => activeDay <= own.last);
+  const lastDay = Math.max(own.last, period?.last ?? own.last);
+  const stage = lastDay === END ? { name: state, text } : describeEnd(lastDay);
   const [isEnd, rest] = [
     ({ kind }: Pick<RequestRow, 'kind'>): boolean => kind === 'end',
     { isPending: false, consentHelp: undefined, difference: undefined },
@@ -128,22 +131,24 @@ function describePoint(register: Register, survey: PointSurvey, viewer?: number)
   return {
     ...row,
     ...rest,
-    state: name,
-    text: ended,
+    state: stage.name,
+    text: stage.text,
     requests: requests.filter(isEnd),
     offers: ends,
     needsOperator: ends.length > 0,
   };
 }
 
-/** Of all points, or of one member's. A point that nobody holds is listed while it takes part. */
+/** A point that nobody holds is shown while it takes part. */
+const surveyShown = (register: Register, member?: number): PointSurvey[] =>
+  surveyPoints(register, member).filter(
+    ({ holds, periods, fromDay }) =>
+      holds.length > 0 || periods.some(({ last }) => last >= fromDay),
+  );
+
+/** Of all points, or of one member's. */
 export const listPointRows = (register: Register, member?: number): PointRow[] =>
-  surveyPoints(register, member)
-    .filter(
-      ({ holds, periods, fromDay }) =>
-        holds.length > 0 || periods.some(({ last }) => last >= fromDay),
-    )
-    .map((survey) => describePoint(register, survey, member));
+  surveyShown(register, member).map((survey) => describePoint(register, survey, member));
 
 /** Those that wait or have gone wrong, and the newest others; the newest first. */
 export function listRequestRows(register: Register): RequestRow[] {
@@ -162,7 +167,7 @@ export function inspectEda(
   register: Register,
 ): Partial<Record<'edaPoints' | 'edaRevoked', Names>> & { edaRequests?: number } {
   if (findEdaSettings(register) === undefined) return {};
-  const surveys = surveyPoints(register);
+  const surveys = surveyShown(register);
   const listNames = (chosen: readonly PointSurvey[], isWanted: (row: PointRow) => boolean): Names =>
     chosen
       .map((one) => describePoint(register, one))

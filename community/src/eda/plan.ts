@@ -37,7 +37,7 @@ export function queueListRequests(
       register,
       settings,
       { kind: 'list', point: '', firstDay: day - HISTORY_DAYS, day },
-      operator,
+      { operator },
     );
   }
 }
@@ -92,6 +92,8 @@ export function planRequests(register: Register, settings: EdaSettings): void {
   const gaps = findGaps(register, settings);
   register.transact(() => {
     register.writeMeta(PLANNED_META, today);
+    // Those that the daily limit has held back are planned anew, as their values may have come.
+    register.run("DELETE FROM eda_requests WHERE state = 'queued' AND isAutomatic");
     const requests = listRequests(register);
     const hasRecentList = (operator: string): boolean =>
       requests.some(
@@ -118,6 +120,6 @@ export function planRequests(register: Register, settings: EdaSettings): void {
     });
     // Where the limit is tight, the points take turns.
     for (const { request } of wanted.sort((a, b) => a.asked - b.asked))
-      queueRequest(register, settings, { kind: 'values', ...request });
+      queueRequest(register, settings, { kind: 'values', ...request }, { isAutomatic: true });
   });
 }

@@ -94,9 +94,10 @@ function recordAnswer(
     const tag = named ? computeTag(named.point) : asked?.tag;
     const fact = createFact(answer, named, asked);
     if (tag === undefined || fact === undefined) continue;
-    if (named && isErased(register, named.point)) continue;
-    if (recordFact(register, tag, fact) && fact.type === 'received')
-      queueConsentMail(register, tag);
+    // An erased member's point may still have to be ended, and that fact does not hold its number.
+    if (named && fact.type !== 'ended' && isErased(register, named.point)) continue;
+    const point = recordFact(register, tag, fact);
+    if (point !== undefined && fact.type === 'received') queueConsentMail(register, point);
   }
 }
 

@@ -26,6 +26,8 @@ export interface StoredRequest {
   readonly reason: Explanation | undefined;
   /** 1 once the operator has put it away. */
   readonly isDismissed: number;
+  /** 1 for values that Busbar requests by itself. */
+  readonly isAutomatic: number;
 }
 
 /**
@@ -68,20 +70,27 @@ export function queueRequest(
   register: Register,
   settings: EdaSettings,
   request: Request,
-  operator = findOperator(settings, request.point),
+  { operator = findOperator(settings, request.point), isAutomatic = false } = {},
 ): void {
   register.run(
-    "INSERT INTO eda_requests VALUES (NULL, ?, ?, ?, ?, ?, 'queued', ?, ?, NULL, NULL, 0)",
+    "INSERT INTO eda_requests VALUES (NULL, ?, ?, ?, ?, ?, 'queued', ?, ?, NULL, NULL, 0, ?)",
     ...[createConversationId(settings.partnerId, request), computeTag(request.point), request.kind],
-    ...[operator, JSON.stringify(request), findDueDay(request), register.now()],
+    ...[
+      operator,
+      JSON.stringify(request),
+      findDueDay(request),
+      register.now(),
+      Number(isAutomatic),
+    ],
   );
 }
 
 /** The oldest first. */
-export const listRequests = (register: Register): StoredRequest[] =>
+export const listRequests = (register: Register, { withValues = true } = {}): StoredRequest[] =>
   register
     .all<Omit<StoredRequest, 'request' | 'reason'> & { request: string; reason?: string }>(
-      'SELECT * FROM eda_requests ORDER BY id',
+      "SELECT * FROM eda_requests WHERE ? OR kind != 'values' ORDER BY id",
+      Number(withValues),
     )
     .map((row) => ({
       ...row,
@@ -120,9 +129,12 @@ export function findConversation(
 export const isOverdue = ({ state, sentMs = 0 }: StoredRequest, nowMs: number): boolean =>
   (state === 'sent' || state === 'uncertain') && nowMs > sentMs + ANSWER_DAYS * DAY_MS;
 
-/** Whether its answer is still to come, so that another request would compete with it. */
+export const isUnanswered = ({ state, isDismissed }: StoredRequest): boolean =>
+  /^(queued|sent|uncertain)$/.test(state) && isDismissed === 0;
+
+/** Whether its answer is still expected. */
 export const isOpen = (one: StoredRequest, nowMs: number): boolean =>
-  /^(queued|sent|uncertain)$/.test(one.state) && one.isDismissed === 0 && !isOverdue(one, nowMs);
+  isUnanswered(one) && !isOverdue(one, nowMs);
 
 /** The requests that have gone wrong, unless the operator has repeated or dismissed them. */
 export function listTroubled(requests: readonly StoredRequest[], nowMs: number): StoredRequest[] {

@@ -65,10 +65,9 @@ function selectWithinLimit(register: Register, { source }: EdaSettings): StoredR
   const room = Math.floor(
     (MAILBOX_MESSAGES - Math.max(active.length, received)) / MESSAGES_PER_REQUEST,
   );
-  const isForValues = ({ request }: StoredRequest): boolean => request.kind === 'values';
   return due
-    .sort((a, b) => Number(isForValues(a)) - Number(isForValues(b)))
-    .filter((one, i) => sent + i < (isForValues(one) ? room : Math.max(room, GUARANTEED_REQUESTS)));
+    .sort((a, b) => a.isAutomatic - b.isAutomatic)
+    .filter((one, i) => sent + i < (one.isAutomatic ? room : Math.max(room, GUARANTEED_REQUESTS)));
 }
 
 /** A request that leaves later than planned asks for the first day that is still possible. */

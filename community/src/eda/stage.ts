@@ -5,6 +5,7 @@ import { type Explanation, explain } from '../../../messages/src/explanation.js'
 import type { Fact } from './facts.js';
 import { CONSENT_DAYS } from './limits.js';
 import { explainRefusal } from './refusals.js';
+import { isUnanswered } from './requestTable.js';
 import { END } from './spans.js';
 import type { PointSurvey } from './survey.js';
 
@@ -27,7 +28,13 @@ export function findOpenStep({
   facts,
   periods,
 }: PointSurvey): Extract<Fact, { codes: unknown }> | undefined {
-  const last = facts.findLast(({ type }) => type !== 'factor');
+  const received = facts.flatMap((fact) => (fact.type === 'received' ? [fact.requestId] : []));
+  // The refusal of a request that was repeated says nothing about the repetition.
+  const isOutdated = (fact: Fact): boolean =>
+    fact.type === 'refused' &&
+    received.includes(fact.requestId) &&
+    received.at(-1) !== fact.requestId;
+  const last = facts.findLast((fact) => fact.type !== 'factor' && !isOutdated(fact));
   return last && 'codes' in last && periods.at(-1)?.last !== END ? last : undefined;
 }
 
@@ -42,7 +49,7 @@ export const describeEnd = (lastDay: number, isRevoked = false): Stage => ({
   text: explain('errors.eda.ended', { day: formatDay(lastDay), isRevoked }),
 });
 
-function describePeriods({ periods, facts, holds, today, isKnown, hasValues }: PointSurvey): Stage {
+function describePeriods({ periods, facts, holds, today, isKnown }: PointSurvey): Stage {
   const [period, end] = [periods.at(-1), facts.findLast(({ type }) => type !== 'factor')];
   const unregistered = { name: 'unregistered', text: explain('errors.eda.unregistered') } as const;
   // The periods so far are a predecessor's.
@@ -58,7 +65,7 @@ function describePeriods({ periods, facts, holds, today, isKnown, hasValues }: P
   }
   const lastDay = period?.last ?? (end?.type === 'ended' ? end.day : undefined);
   if (lastDay !== undefined) return describeEnd(lastDay, isRevoked);
-  return isKnown || !holds.some(hasValues)
+  return isKnown || holds.some((hold) => hold.isPending)
     ? unregistered
     : { name: 'unknown', text: explain('errors.eda.unknownState') };
 }
@@ -66,9 +73,7 @@ function describePeriods({ periods, facts, holds, today, isKnown, hasValues }: P
 export function findStage(survey: PointSurvey): Stage {
   const step = findOpenStep(survey);
   const request = survey.requests.findLast((one) => one.request.kind === 'register');
-  const isUnanswered =
-    request?.isDismissed === 0 && /^(queued|sent|uncertain)$/.test(request.state);
-  if (isUnanswered && survey.periods.at(-1)?.last !== END)
+  if (request && isUnanswered(request) && survey.periods.at(-1)?.last !== END)
     return { name: 'requested', text: explain('errors.eda.requested') };
   if (step === undefined) return describePeriods(survey);
   if (step.type === 'refused') return { name: 'refused', text: explainRefusal(step.codes) };

@@ -4,7 +4,7 @@ import { explain } from '../../../messages/src/explanation.js';
 import { findToday } from '../register/community.js';
 import type { Register } from '../register/database.js';
 import { computeTag, type EdaSettings, findEdaSettings, readLists } from '../register/edaTables.js';
-import { normalisePoint } from '../register/points.js';
+import { listPointIds, normalisePoint } from '../register/points.js';
 import { findFirstOpenDay } from '../sharing/tables.js';
 import { listFacts } from './applyAnswers.js';
 import { computePeriods, createPeriod, type Fact, type Period } from './facts.js';
@@ -48,15 +48,17 @@ export function surveyPoints(register: Register, member?: number): PointSurvey[]
     Object.values(lists).flatMap((list) => list.points.map((named) => ({ ...named, list }))),
     ({ point }) => normalisePoint(point),
   );
-  const requests = Map.groupBy(
-    listRequests(register).filter(({ request }) => request.kind !== 'values'),
-    ({ tag }) => tag,
-  );
+  const requests = Map.groupBy(listRequests(register, { withValues: false }), ({ tag }) => tag);
   const openDay = findFirstOpenDay(register) ?? today;
-  const held = register.all<{ point: string }>(KNOWN_POINTS).map(({ point }) => point);
-  return [...new Set([...held, ...listed.keys()])].sort().flatMap((point) => {
+  const points =
+    member === undefined
+      ? [
+          ...register.all<{ point: string }>(KNOWN_POINTS).map(({ point }) => point),
+          ...listed.keys(),
+        ]
+      : listPointIds(register, member).map(normalisePoint);
+  return [...new Set(points)].sort().map((point) => {
     const [holds, tag] = [readHolds(register, point), computeTag(point)];
-    if (member !== undefined && !holds.some((hold) => hold.member === member)) return [];
     const [entries = [], facts] = [listed.get(point), listFacts(register, tag)];
     const list = entries[0]?.list ?? lists[findOperator(settings, point)];
     const periods = entries.flatMap((one) => one.periods.map((p) => createPeriod(p, one.consent)));

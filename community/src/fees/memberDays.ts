@@ -7,7 +7,7 @@ import { explain } from '../../../messages/src/explanation.js';
 import type { Register } from '../register/database.js';
 import { describeFacts, openMemberFacts } from '../register/memberFacts.js';
 import { listMembers, type Member } from '../register/members.js';
-import { listMemberPoints, normalisePoint } from '../register/points.js';
+import { listMemberPoints, listPendingPoints, normalisePoint } from '../register/points.js';
 import { findSettings } from '../register/settings.js';
 import { NO_END } from './list.js';
 
@@ -99,10 +99,6 @@ function listGroupDays(register: Register, member: Member, openDay: number): Mem
     });
 }
 
-/** The membership of one who waits for a registration begins with their point, like any other. */
-const awaitsPoint = (register: Register, member: number): boolean =>
-  register.get('SELECT 1 FROM eda_pending WHERE member = ?', member) !== undefined;
-
 /** `openDay` is the first day that no run has billed. */
 export function readMemberDays(register: Register, member: Member, openDay: number): MemberDays {
   const points =
@@ -110,7 +106,8 @@ export function readMemberDays(register: Register, member: Member, openDay: numb
       ? listHomeDays(register, member)
       : listPointDays(register, member.id, openDay);
   const held = joinSpans([...points.values()].flat());
-  const hasNoMeter = points.size === 0 && !awaitsPoint(register, member.id);
+  // The membership of one who waits for a registration begins with their point, like any other.
+  const hasNoMeter = points.size === 0 && listPendingPoints(register, member.id).length === 0;
   const start = hasNoMeter ? (findStart(register, member.id, '') ?? openDay) : undefined;
   const { firstDay = held[0]?.firstDay ?? start, lastDay = held.at(-1)?.lastDay ?? NO_END } =
     readMembership(register, member.id);

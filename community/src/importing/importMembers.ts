@@ -28,6 +28,7 @@ import {
   type Point,
   savePoint,
   WHOLE_PPM,
+  listPendingPoints,
 } from '../register/points.js';
 
 export interface MemberChange {
@@ -179,7 +180,9 @@ function selectHolds(
 function planPoints(register: Register, person: Person, member: number): PointPlan[] {
   const held = groupBy(listMemberPoints(register, member), identifyPoint);
   const rows = groupBy(person.points, identifyPoint);
+  const pending = listPendingPoints(register, member);
   return person.points.flatMap((row): PointPlan[] => {
+    if (pending.includes(normalisePoint(row.id))) return [];
     const { line, ...listed } = row;
     const same = held.get(identifyPoint(row));
     if (same === undefined) return [{ line, point: { ...listed, member } }];

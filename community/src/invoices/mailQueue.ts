@@ -9,7 +9,7 @@ export interface NewMail {
   /** `letter`: a member's unsent documents of a run. `document`: one that is sent again. */
   readonly kind: 'letter' | 'document' | 'notice' | 'reminder' | 'consent';
   readonly member: number;
-  /** The number of the run or document, or the tag of a metering point; otherwise empty. */
+  /** The number of the run, document or metering point; otherwise empty. */
   readonly item: string;
   /** 1 if the operator wants it despite a mail that may have arrived, or the bank's obstacles. */
   readonly isForced: number;

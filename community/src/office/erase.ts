@@ -19,7 +19,7 @@ import { NEEDS_SCRUB_META } from '../register/settings.js';
 import { EXTENSIONS } from './extensions.js';
 import { listRefundObstacles } from './refundPeriod.js';
 import { listMailAddresses, listMembers, type Member } from '../register/members.js';
-import { listMemberPoints, normalisePoint } from '../register/points.js';
+import { listMemberPoints, listPointIds, normalisePoint } from '../register/points.js';
 import { listSavedProfiles } from '../importing/savedProfiles.js';
 import {
   DROP_SOURCES,
@@ -102,7 +102,7 @@ function listTraces(register: Register, member: Member): string[] {
       'SELECT 1 FROM points WHERE point = ? AND member != ?',
       ...[normalisePoint(id), member.id],
     ) === undefined;
-  const ids = listMemberPoints(register, member.id).map(({ id }) => id);
+  const ids = listPointIds(register, member.id);
   return [member.name, member.iban, ...listMailAddresses(member), ...ids.filter(isOwn)].filter(
     (text) => text.length >= MIN_SEARCH_CHARS,
   );
@@ -112,7 +112,7 @@ function listTraces(register: Register, member: Member): string[] {
 function forgetInboxFiles(register: Register, member: Member): void {
   const texts = listTraces(register, member);
   // A successor's point is searched too, because its waiting values may be the member's.
-  const ids = listMemberPoints(register, member.id).map(({ id }) => id);
+  const ids = listPointIds(register, member.id);
   const all = [...texts, ...ids.filter((id) => id.length >= MIN_SEARCH_CHARS)];
   const sql = `SELECT 1 FROM sources WHERE hash = ?2 AND id IN (SELECT source FROM ${OF_MEMBER})`;
   forgetFiles(register, (file) => {

@@ -3,11 +3,12 @@ import { createHash } from 'node:crypto';
 import { z } from 'zod';
 import { DAY_MS } from '../../../core/src/time.js';
 import type { NamedPoint } from '../../../formats/src/eda/answers.js';
+import { explain } from '../../../messages/src/explanation.js';
 import { findToday } from './community.js';
 import { defineMeta, type Register } from './database.js';
 import type { RegisterExtension } from './extension.js';
 import { recordErasedPoint } from './inboxTables.js';
-import { normalisePoint } from './points.js';
+import { listPointIds, normalisePoint } from './points.js';
 
 // `eda_pending` has the holds that wait for their registration, and so are not billed.
 // `eda_replays` has what `eda/applyAnswers.ts` needs to apply a point's answers in their order.
@@ -16,7 +17,7 @@ CREATE TABLE eda_requests (
   id INTEGER PRIMARY KEY AUTOINCREMENT, conversation TEXT NOT NULL UNIQUE, tag TEXT NOT NULL,
   kind TEXT NOT NULL, operator TEXT NOT NULL, request TEXT NOT NULL, state TEXT NOT NULL,
   dueDay INTEGER NOT NULL, changedMs INTEGER NOT NULL, sentMs INTEGER, reason TEXT,
-  isDismissed INTEGER NOT NULL
+  isDismissed INTEGER NOT NULL, isAutomatic INTEGER NOT NULL
 ) STRICT;
 CREATE TABLE eda_answers (
   id INTEGER PRIMARY KEY AUTOINCREMENT, tag TEXT NOT NULL, message TEXT NOT NULL,
@@ -82,14 +83,15 @@ export const computeTag = (point: string): string =>
 /** Settled requests are listed for this long. */
 const REQUEST_DAYS = 180;
 
-const listOwnPoints = (register: Register, member: number): string[] =>
-  register
-    .all<{ point: string }>(
-      `SELECT point FROM points WHERE member = ?1
-       UNION SELECT point FROM eda_pending WHERE member = ?1`,
-      member,
-    )
-    .map(({ point }) => point);
+const listOwnPoints = (register: Register, member: number): string[] => [
+  ...new Set(listPointIds(register, member).map(normalisePoint)),
+];
+
+/** Inside a transaction. */
+export function forgetMessages(register: Register, point: string): void {
+  for (const table of ['eda_requests', 'eda_answers', 'eda_replays'])
+    register.run(`DELETE FROM ${table} WHERE tag = ?`, computeTag(point));
+}
 
 function isShared(register: Register, point: string, member: number): boolean {
   const sql = `SELECT 1 FROM points WHERE point = ?1 AND member != ?2
@@ -99,11 +101,9 @@ function isShared(register: Register, point: string, member: number): boolean {
 
 /** The messages about a point that others hold too stay, because they name nobody. */
 function forgetPoint(register: Register, point: string, member: number): void {
-  const tag = computeTag(point);
-  register.run('DELETE FROM eda_replays WHERE tag = ?', tag);
+  register.run('DELETE FROM eda_replays WHERE tag = ?', computeTag(point));
   if (isShared(register, point, member)) return;
-  register.run('DELETE FROM eda_requests WHERE tag = ?', tag);
-  register.run('DELETE FROM eda_answers WHERE tag = ?', tag);
+  forgetMessages(register, point);
   const lists = Object.entries(readLists(register)).map(([operator, list]) => [
     operator,
     { ...list, points: list.points.filter((one) => one.point !== point) },
@@ -114,6 +114,13 @@ function forgetPoint(register: Register, point: string, member: number): void {
 export const EDA_TABLES: RegisterExtension = {
   name: 'eda',
   migrations: [FIRST_SCHEMA],
+  listObstacles(register, { id }) {
+    const sql = `SELECT 1 FROM eda_requests WHERE tag = ? AND kind = 'end' AND isDismissed = 0
+      AND state IN ('queued', 'sent', 'uncertain')`;
+    return listOwnPoints(register, id)
+      .filter((point) => register.get(sql, computeTag(point)))
+      .map((point) => ({ reason: explain('errors.eda.endOpen', { point }), canForce: true }));
+  },
   eraseMember(register, { id }) {
     const sql = 'SELECT point FROM eda_pending WHERE member = ?1 EXCEPT SELECT point FROM points';
     for (const { point } of register.all<{ point: string }>(sql, id))
@@ -141,7 +148,10 @@ export const EDA_TABLES: RegisterExtension = {
     // Whole months expire at once, because each deletion rewrites the database.
     const beforeMs = Date.UTC(now.getUTCFullYear(), now.getUTCMonth());
     register.run("DELETE FROM eda_requests WHERE state != 'queued' AND changedMs < ?", beforeMs);
-    register.run('DELETE FROM eda_answers WHERE createdMs < ?', valuesBeforeDay * DAY_MS);
+    const [expired, expiryMs] = ['FROM eda_answers WHERE createdMs < ?', valuesBeforeDay * DAY_MS];
+    // A replay without its first answers would undo them.
+    register.run(`DELETE FROM eda_replays WHERE tag IN (SELECT tag ${expired})`, expiryMs);
+    register.run(`DELETE ${expired}`, expiryMs);
   },
 };
 

@@ -61,6 +61,28 @@ export const listMemberPoints = (register: Register, member: number): Point[] =>
 export const listHolders = (register: Register, id: string): Point[] =>
   selectPoints(register, 'point = ?', normalisePoint(id));
 
+/**
+ * In normal form, the points that wait outside this table for their registration at the grid
+ * operator (docs/operators/eda.md).
+ */
+export const listPendingPoints = (register: Register, member: number): string[] =>
+  register
+    .all<{ point: string }>('SELECT DISTINCT point FROM eda_pending WHERE member = ?', member)
+    .map(({ point }) => point);
+
+/** Held or pending. */
+export const listPointIds = (register: Register, member: number): string[] => [
+  ...listMemberPoints(register, member).map(({ id }) => id),
+  ...listPendingPoints(register, member),
+];
+
+function overlapsPending(register: Register, { id, firstDay, lastDay }: NewPoint): boolean {
+  const sql = `SELECT 1 FROM eda_pending WHERE point = ?1
+    AND hold ->> 'last' >= coalesce(?2, hold ->> 'last')
+    AND hold ->> 'first' <= coalesce(?3, hold ->> 'first')`;
+  return register.get(sql, normalisePoint(id), firstDay, lastDay) !== undefined;
+}
+
 const overlaps = (a: NewPoint, b: Point): boolean =>
   (a.firstDay ?? -Infinity) <= (b.lastDay ?? Infinity) &&
   (b.firstDay ?? -Infinity) <= (a.lastDay ?? Infinity);
@@ -74,6 +96,8 @@ export function savePoint(register: Register, point: NewPoint): void {
     const others = listHolders(register, id).filter(({ row }) => row !== point.row);
     if (others.some((other) => other.direction === direction && overlaps(point, other)))
       throw new ExplainedError('CONFLICT', explain('errors.register.pointHeld', { id, direction }));
+    if (overlapsPending(register, point))
+      throw new ExplainedError('CONFLICT', explain('errors.eda.pending', { id }));
     register.run(
       'INSERT OR REPLACE INTO points VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?)',
       ...[point.row, point.member, id, normalisePoint(id), direction, firstDay, lastDay],

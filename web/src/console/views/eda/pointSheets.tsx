@@ -53,7 +53,7 @@ export function RequestSheet({ row: { point, offers }, onClose }: Props): JSX.El
   );
 }
 
-export function AdoptSheet({ row: { point, member, difference }, onClose }: Props): JSX.Element {
+export function AdoptSheet({ row: { point, difference }, onClose }: Props): JSX.Element {
   const members = useQuery('members_list', difference?.needsMember ? {} : undefined).data;
   const [choice, choose] = useState<string>();
   const adopt = ({ member: id, name }: Values): Promise<void> =>
@@ -71,7 +71,7 @@ export function AdoptSheet({ row: { point, member, difference }, onClose }: Prop
         <Select
           label={words().member}
           name="member"
-          value={choice ?? `+${member}`}
+          value={choice ?? `+${difference?.member}`}
           options={options}
           onChange={choose}
           isRequired
