@@ -85,7 +85,7 @@ test('set-up ends with the list, which proposes the point from the portal', { sk
     at(-40);
   await assert.rejects(
     site.call('eda_setUp', { ...eda.form, password: 'wrong' }),
-    /cannot be used/,
+    /has refused the user name or password/,
   );
   assert.deepEqual((await site.call('inbox_get', {})).sources, []);
   await site.call('eda_setUp', { ...eda.form, partnerId: ' rc 999999' });
@@ -176,13 +176,13 @@ test('a new factor waits for the morning, and holds from the day after', { skip 
   const points = [{ ...form, from: '2027-03-01', to: '', factor: '50', fraction: '', rank: '' }];
   await site.call('members_save', { id: HALVED, since: '2027-03-01', points });
   const [offer] = (await findRow(HALVED)).offers;
-  assert.deepEqual(offer, { kind: 'factor', day: '2027-03-10', percent: 50, isDue: true });
+  assert.deepEqual(offer, { kind: 'factor', day: '2027-03-11', percent: 50, isDue: true });
   await site.call('eda_request', { requests: [{ point: form.id, kind: 'factor' }] });
   await exchange();
   assert.deepEqual(listRequests('ANFORDERUNG_CPF'), []);
   assert.match(
     formatEnglish((await findRow(HALVED)).requests[0]?.outcome ?? assert.fail()),
-    /9:00 to 17:00/,
+    /sent on 2027-03-10/,
   );
   await passDays(at(11));
   const holds = readRegister().filter(({ member }) => member === HALVED);
@@ -282,14 +282,13 @@ test('March is billed by the delivered shares, to the cent', { skip }, async () 
   assert.deepEqual([await readState(REFUSED), await readState(SILENT)], ['refused', 'waiting']);
 });
 
-test('going back to the portal returns the points that wait', { skip }, async () => {
-  await site.call('eda_removePoint', { point: namePoint(REFUSED) });
+test('going back to the portal returns the point that waits', { skip }, async () => {
   const before = readRegister();
   await site.call('eda_turnOff', {});
   const returned = readRegister().filter(({ id }) => !before.some((one) => one.id === id));
   assert.deepEqual(
     returned.map(({ member, firstDay }) => [member, firstDay]),
-    [[SILENT, MARCH]],
+    [[SILENT, day + 1]],
   );
   assert.deepEqual(await listMatters(), []);
   await site.call('inbox_removeSource', { id: 1 });

@@ -29,8 +29,8 @@ async function ask(site: EdaRegister, kind: 'register' | 'end'): Promise<void> {
   await site.exchange();
 }
 
-const listDue = (site: EdaRegister): string[] =>
-  site.findRow(point).offers.flatMap(({ kind, isDue }) => (isDue ? kind : []));
+const listDue = (site: EdaRegister, id = point): string[] =>
+  site.findRow(id).offers.flatMap(({ kind, isDue }) => (isDue ? kind : []));
 
 test('the list shows where the register differs, and is taken over on request', async () => {
   using site = new EdaRegister();
@@ -47,10 +47,11 @@ test('the list shows where the register differs, and is taken over on request', 
   );
   assert.equal(
     formatEnglish(site.findRow(point).difference?.text ?? assert.fail()),
-    'The register has: consumption at 100 % from 2026-12-05. ' +
-      'The grid operator has: consumption at 100 % from 2026-12-05 until 2027-03-16.',
+    'In the register: consumption at 100 % from 2026-12-05. ' +
+      'At the grid operator: consumption at 100 % from 2026-12-05 until 2027-03-16.',
   );
   assert.equal(inspectEda(site.register).edaPoints?.length, 3);
+  assert.deepEqual(listDue(site, namePoint(2)), [], 'nobody has chosen its 100 %');
   adoptPoints(
     site.register,
     [1, 2, 3].map((n) => ({ point: namePoint(n) })),
@@ -73,11 +74,12 @@ test('after a move, each member has their own state, and the successor consents'
     ['end'],
   );
   assert.equal(site.findRow(point, 1).state, 'active', 'the grid operator has not been told');
+  assert.match(formatEnglish(site.findRow(point, 2).text), /previous member’s consent/);
   queueRequests(site.register, [{ point, kind: 'end' }]);
   await site.exchange();
   assert.deepEqual(
     [site.findRow(point, 1).state, site.findRow(point, 2).state],
-    ['ended', 'unregistered'],
+    ['active', 'unregistered'],
   );
   queueRequests(site.register, [{ point, kind: 'register' }]);
   await site.exchange();

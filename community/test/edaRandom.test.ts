@@ -9,6 +9,7 @@ import { listRuns } from '../../test/seed.js';
 import { queueRequests, type RequestForm } from '../src/eda/ask.js';
 import { listPointRows } from '../src/eda/overview.js';
 import { queueListRequests } from '../src/eda/plan.js';
+import { readHour } from '../src/eda/requestTable.js';
 import { readEdaSettings } from '../src/eda/survey.js';
 import { listWaiting } from '../src/inbox/waiting.js';
 import { moveOut } from '../src/office/memberForm.js';
@@ -86,7 +87,7 @@ class History {
 
   async changeFactor(point: string): Promise<void> {
     const [{ grid, register }, random] = [this.site, this.#random];
-    const day = grid.today + 1;
+    const day = grid.today + (readHour(this.site.nowMs) > 17 ? 2 : 1);
     const percent = random.pick(
       [25, 50, 100].filter((one) => one !== grid.findPercent(point, day)),
     );

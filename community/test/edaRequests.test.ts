@@ -11,6 +11,7 @@ import { readEdaSettings } from '../src/eda/survey.js';
 import { listWaiting } from '../src/inbox/waiting.js';
 import { recordRestore } from '../src/invoices/runTable.js';
 import { EDA_META } from '../src/register/edaTables.js';
+import { changeSettings } from '../src/register/settingTable.js';
 import { EdaRegister, START } from './edaRegister.js';
 import { namePoint } from './mockGrid.js';
 
@@ -54,6 +55,7 @@ test('a restore sends nothing that was due, and keeps a request for a later day'
   assert.equal(await site.send(), 0);
   site.goTo(START + 19, 7);
   assert.equal(await site.send(), 0);
+  assert.match(listOutcomes(site)[0] ?? '', /9:00 to 17:00/);
   site.goTo(START + 19, 9);
   await site.exchange();
   assert.deepEqual(site.listHolds(), [
@@ -219,4 +221,14 @@ test('the timeout of a registration does not end the one that repeated it', asyn
     return site.findRow(point).state;
   });
   assert.deepEqual(states, ['waiting', 'refused']);
+});
+
+test('a gap that shows later in the day is requested on that day', async () => {
+  using site = new EdaRegister();
+  await site.admit();
+  const settings = readEdaSettings(site.register);
+  planRequests(site.register, settings);
+  changeSettings(site.register, { firstDay: START - 20 });
+  planRequests(site.register, settings, true);
+  assert.equal(await site.send(), 1);
 });

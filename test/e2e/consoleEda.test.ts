@@ -29,7 +29,7 @@ test('a treasurer sets EDA up, takes a point over and registers one', {
     /No real grid operator has exchanged these messages with Busbar yet.*back to its portal/,
   );
   await press('Set up');
-  await ui.page.getByText('Ports and certificate').click();
+  await ui.page.getByText('Ports, domain and certificate').click();
   await fill({
     'Market partner ID': form.partnerId,
     'Community ID': 'AT123',

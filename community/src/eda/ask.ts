@@ -10,7 +10,7 @@ import { listHolders, normalisePoint } from '../register/points.js';
 import type { Period } from './facts.js';
 import { type Hold, setAside, writeHolds } from './holds.js';
 import { MAX_REQUESTED_DAYS } from './limits.js';
-import { findUnregistered, listOffers, type Offer } from './offers.js';
+import { findFirstFactorDay, findUnregistered, listOffers, type Offer } from './offers.js';
 import { findOperator, queueRequest } from './requestTable.js';
 import { BEGINNING, clip, covers, END, PPM_PER_PERCENT } from './spans.js';
 import { openSurveys, type PointSurvey, readEdaSettings } from './survey.js';
@@ -100,8 +100,9 @@ function createRequest(asking: Asking, form: RequestForm): Request {
   if (kind === 'end') return { kind, point, day, consent: consent ?? '' };
   if (factorPpm === percent * PPM_PER_PERCENT)
     throw refuse(explain('errors.eda.sameFactor', { point }));
-  if (offer.isDue) withdrawFactor(asking, Math.round(offer.percent * PPM_PER_PERCENT));
-  return { kind, point, day, percent, direction, activeDay };
+  withdrawFactor(asking, Math.round(offer.percent * PPM_PER_PERCENT));
+  const firstDay = Math.max(day, findFirstFactorDay(asking.survey));
+  return { kind, point, day: firstDay, percent, direction, activeDay };
 }
 
 /** Throws USAGE, CONFLICT, NOT_FOUND, NOT_READY, and then queues none. */

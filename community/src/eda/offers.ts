@@ -2,10 +2,10 @@
 import type { Request } from '../../../formats/src/eda/requests.js';
 import type { Period } from './facts.js';
 import { listTenures, type Tenure } from './holds.js';
-import { HISTORY_DAYS } from './limits.js';
-import { isOpen } from './requestTable.js';
+import { FACTOR_HOURS } from './limits.js';
+import { isOpen, readHour } from './requestTable.js';
 import { BEGINNING, clip, covers, END, PPM_PER_PERCENT } from './spans.js';
-import { findStage, isStalled } from './stage.js';
+import { findOwner, findStage, isStalled } from './stage.js';
 import type { PointSurvey } from './survey.js';
 
 export interface Offer {
@@ -39,26 +39,26 @@ function offerRegistration(survey: PointSurvey): Offer[] {
   return [{ kind: 'register', day, percent: hold.factorPpm / PPM_PER_PERCENT, isDue }];
 }
 
-function offerFactor({ holds, periods, today }: PointSurvey, current: Period): Offer {
+/** A factor holds from the day after its request, which may have to wait for the next morning. */
+export const findFirstFactorDay = ({ today, nowMs }: PointSurvey): number =>
+  today + (readHour(nowMs) < FACTOR_HOURS.until ? 1 : 2);
+
+function offerFactor(survey: PointSurvey, current: Period): Offer {
+  const { holds, periods, today } = survey;
   const changed = clip(holds, today + 1, END).find(
     ({ first, factorPpm, isPending }) =>
       !isPending && periods.some((one) => covers(one, first) && one.factorPpm !== factorPpm),
   );
   const percent = (changed ?? current).factorPpm / PPM_PER_PERCENT;
-  const day = changed?.first ?? Math.max(today + 1, current.first);
-  return { kind: 'factor', day, percent, isDue: changed !== undefined };
+  const day = Math.max(findFirstFactorDay(survey), (changed ?? current).first);
+  // A member list without factors gives every point 100 %, which nobody has chosen.
+  const isChosen = holds.some(({ factorPpm }) => factorPpm !== 100 * PPM_PER_PERCENT);
+  return { kind: 'factor', day, percent, isDue: changed !== undefined && isChosen };
 }
 
-/**
- * A consent is one member's, so it ends with their days even if a successor follows. That offer
- * lapses, because the successor may have taken over the member's contract with the grid operator.
- */
-function offerEnd({ holds, today }: PointSurvey, current: Period): Offer {
-  const tenures = listTenures(holds).filter((one) => !one.isPending);
-  const own = tenures.find(
-    (one) =>
-      one.last >= current.activeDay && (one.last >= today - HISTORY_DAYS || one === tenures.at(-1)),
-  );
+/** A consent is one member's, so it ends with their days even if a successor follows. */
+function offerEnd(survey: PointSurvey, current: Period): Offer {
+  const [{ today }, own] = [survey, findOwner(survey, current)];
   const lastDay = Math.max(today + 1, own?.last ?? today);
   const isDue = own !== undefined && lastDay < current.last;
   const percent = current.factorPpm / PPM_PER_PERCENT;
@@ -87,7 +87,8 @@ export function listOffers(survey: PointSurvey): Offer[] {
     ...(current ? [offerEnd(survey, current), offerFactor(survey, current)] : []),
     ...values,
   ];
-  const rank = ({ isDue, kind }: Offer): number => (isDue ? 0 : kind === 'end' ? 2 : 1);
+  const rank = ({ isDue, kind }: Offer): number =>
+    isDue ? -1 : ['factor', 'values', 'register', 'end'].indexOf(kind);
   const planned = requests.filter((one) => isOpen(one, nowMs)).map(({ request }) => request.kind);
   return offers.filter(({ kind }) => !planned.includes(kind)).sort((a, b) => rank(a) - rank(b));
 }

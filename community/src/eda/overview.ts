@@ -13,15 +13,14 @@ import { findHolder } from './holds.js';
 import { ANSWER_DAYS, REVOCATION_DAYS } from './limits.js';
 import { isBusy, listOffers, type Offer } from './offers.js';
 import {
+  isDue,
   isOpen,
   isOverdue,
   listRequests,
   listTroubled,
   type StoredRequest,
 } from './requestTable.js';
-import { isDue } from './send.js';
-import { END } from './spans.js';
-import { describeEnd, findStage, isStalled, type Stage } from './stage.js';
+import { describeEnd, describePeriod, findStage, isStalled, type Stage } from './stage.js';
 import { type PointSurvey, surveyPoints } from './survey.js';
 
 export interface RequestRow
@@ -54,11 +53,11 @@ export interface PointRow {
 const RECENT_REQUESTS = 50;
 
 function describeOutcome(stored: StoredRequest, register: Register): Explanation {
-  const { state, reason, dueDay } = stored;
+  const { state, reason, dueDay, request } = stored;
   if (reason !== undefined) return reason;
   if (isOverdue(stored, register.now()))
     return explain('errors.eda.unanswered', { days: ANSWER_DAYS });
-  if (state !== 'queued') return explain('errors.eda.outcome', { state });
+  if (state !== 'queued') return explain('errors.eda.outcome', { state, kind: request.kind });
   const isEarly = dueDay > findToday(register);
   const cause = isEarly ? 'day' : isDue(stored, register.now()) ? 'next' : 'hours';
   return explain('errors.eda.queued', { cause, day: formatDay(Math.max(0, dueDay)) });
@@ -101,7 +100,10 @@ function describePoint(register: Register, survey: PointSurvey, viewer?: number)
   );
   const { name: state, text } = findStage(survey);
   const offers = listOffers(survey).map((offer) => ({ ...offer, day: formatDay(offer.day) }));
-  const difference = isBusy(survey) ? undefined : findDifference(survey);
+  const found = isBusy(survey) ? undefined : findDifference(survey);
+  // That a new point is not registered is its state, and no difference to take over.
+  const isNew = offers.some((one) => one.isDue && one.kind === 'register') && !found?.needsMember;
+  const difference = isNew ? undefined : found;
   const needsOperator =
     offers.some((one) => one.isDue) || difference !== undefined || isStalled(survey);
   const row = {
@@ -121,8 +123,7 @@ function describePoint(register: Register, survey: PointSurvey, viewer?: number)
   if (own === undefined || viewer === member) return row;
   // The state and the registration are the successor's, and only the end is this member's.
   const period = survey.periods.findLast(({ activeDay }) => activeDay <= own.last);
-  const lastDay = Math.max(own.last, period?.last ?? own.last);
-  const stage = lastDay === END ? { name: state, text } : describeEnd(lastDay);
+  const stage = period ? describePeriod(period, survey.today) : describeEnd(own.last);
   const [isEnd, rest] = [
     ({ kind }: Pick<RequestRow, 'kind'>): boolean => kind === 'end',
     { isPending: false, consentHelp: undefined, difference: undefined },

@@ -1,4 +1,4 @@
-// The requests that Busbar makes by itself, once a day: the list of points, and missing values.
+// The requests that Busbar makes by itself: the list of points, and missing values.
 import { formatDay } from '../../../bills/src/sharing/calendar.js';
 import { findLocalDay } from '../../../bills/src/calendar.js';
 import { EDA_ZONE } from '../../../formats/src/eda/versions.js';
@@ -85,10 +85,13 @@ function selectDays(
   );
 }
 
-/** Call it when the mailbox has just been read, so that nothing is requested that has arrived. */
-export function planRequests(register: Register, settings: EdaSettings): void {
+/**
+ * Call it when the mailbox has just been read, so that nothing is requested that has arrived. It
+ * plans once a day, and again if `hasNews`, because new values can reveal a gap before them.
+ */
+export function planRequests(register: Register, settings: EdaSettings, hasNews = false): void {
   const today = findToday(register);
-  if (register.readMeta(PLANNED_META) === today) return;
+  if (!hasNews && register.readMeta(PLANNED_META) === today) return;
   const gaps = findGaps(register, settings);
   register.transact(() => {
     register.writeMeta(PLANNED_META, today);

@@ -1,14 +1,16 @@
 // The community's requests, from the queue to their answers.
 import { randomBytes } from 'node:crypto';
+import { findLocalDay, readClock } from '../../../bills/src/calendar.js';
 import { formatDay, parseDay } from '../../../bills/src/sharing/calendar.js';
-import { DAY_MS } from '../../../core/src/time.js';
+import { DAY_MS, HOUR_MS } from '../../../core/src/time.js';
 import type { Answer } from '../../../formats/src/eda/answers.js';
 import type { Request } from '../../../formats/src/eda/requests.js';
+import { EDA_ZONE } from '../../../formats/src/eda/versions.js';
 import { ExplainedError } from '../../../messages/src/explainedError.js';
 import { type Explanation, explain } from '../../../messages/src/explanation.js';
 import type { Register } from '../register/database.js';
 import { computeTag, type EdaSettings, TAG_CHARS } from '../register/edaTables.js';
-import { ANSWER_DAYS, REGISTRATION_LEAD_DAYS } from './limits.js';
+import { ANSWER_DAYS, FACTOR_HOURS, REGISTRATION_LEAD_DAYS } from './limits.js';
 
 export interface StoredRequest {
   readonly id: number;
@@ -58,6 +60,17 @@ export function parseConversationId(
 /** A point's number begins with the id of its grid operator. */
 export const findOperator = ({ gridOperators }: EdaSettings, point: string): string =>
   gridOperators.find((id) => point.startsWith(id)) ?? gridOperators[0] ?? '';
+
+/** The time of day in Austria, in hours. */
+export const readHour = (ms: number): number => (readClock(EDA_ZONE, ms) % DAY_MS) / HOUR_MS;
+
+/** Whether the grid operator takes the request now. */
+export function isDue({ state, dueDay, request }: StoredRequest, nowMs: number): boolean {
+  const hour = readHour(nowMs);
+  const isInHours =
+    request.kind !== 'factor' || (hour >= FACTOR_HOURS.from && hour < FACTOR_HOURS.until);
+  return state === 'queued' && dueDay <= findLocalDay(EDA_ZONE, nowMs) && isInHours;
+}
 
 /** A factor holds from the day after its request, and a registration may not be asked far ahead. */
 function findDueDay({ kind, day }: Request): number {

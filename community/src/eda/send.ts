@@ -1,7 +1,6 @@
 // Mails the requests that are due. Each is recorded as uncertain before it leaves, so a crash never
 // repeats one, and its answer or the lack of one then shows what became of it.
-import { findDayStart, readClock } from '../../../bills/src/calendar.js';
-import { DAY_MS, HOUR_MS } from '../../../core/src/time.js';
+import { findDayStart } from '../../../bills/src/calendar.js';
 import type { Request } from '../../../formats/src/eda/requests.js';
 import { EDA_ZONE } from '../../../formats/src/eda/versions.js';
 import { ExplainedError } from '../../../messages/src/explainedError.js';
@@ -11,14 +10,10 @@ import { type Mailer, openMailer } from '../mail/smtp.js';
 import { findToday } from '../register/community.js';
 import type { Register } from '../register/database.js';
 import { type EdaSettings, readLists } from '../register/edaTables.js';
-import {
-  FACTOR_HOURS,
-  GUARANTEED_REQUESTS,
-  MAILBOX_MESSAGES,
-  MESSAGES_PER_REQUEST,
-} from './limits.js';
+import { GUARANTEED_REQUESTS, MAILBOX_MESSAGES, MESSAGES_PER_REQUEST } from './limits.js';
 import {
   createConversationId,
+  isDue,
   listRequests,
   settleRequest,
   type StoredRequest,
@@ -39,15 +34,6 @@ export function connectToEda(
   const from = `${partnerId}@${domain}`;
   const server = { host, port, security, allowSelfSigned: false, from } as const;
   return openMailer({ ...server, ...login }, { name: '', mail: '' });
-}
-
-/** Whether the grid operator takes the request now. */
-export function isDue({ state, dueDay, request }: StoredRequest, nowMs: number): boolean {
-  const clockMs = readClock(EDA_ZONE, nowMs);
-  const hour = (clockMs % DAY_MS) / HOUR_MS;
-  const isInHours =
-    request.kind !== 'factor' || (hour >= FACTOR_HOURS.from && hour < FACTOR_HOURS.until);
-  return state === 'queued' && dueDay <= Math.floor(clockMs / DAY_MS) && isInHours;
 }
 
 /** The limit leaves room for each active point's daily values, or for more if more have come. */

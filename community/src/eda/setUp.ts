@@ -5,7 +5,7 @@ import { ExplainedError } from '../../../messages/src/explainedError.js';
 import { explain } from '../../../messages/src/explanation.js';
 import { mailboxSettings } from '../inbox/mailbox.js';
 import { createServerFields, MAX_SETTING_CHARS } from '../inbox/source.js';
-import { listSources, readLogin, saveSource } from '../inbox/sources.js';
+import { listSources, probeSource, readLogin, saveSource } from '../inbox/sources.js';
 import type { Register } from '../register/database.js';
 import { EDA_META, findEdaSettings, LISTS_META, PLANNED_META } from '../register/edaTables.js';
 import { readSettings } from '../register/settings.js';
@@ -13,7 +13,8 @@ import { writeHolds } from './holds.js';
 import { MAX_GRID_OPERATORS } from './limits.js';
 import { queueListRequests } from './plan.js';
 import { connectToEda } from './send.js';
-import { clip } from './spans.js';
+import { clip, END } from './spans.js';
+import { findStage } from './stage.js';
 import { surveyPoints } from './survey.js';
 
 const [IMAPS_PORT, SUBMISSION_PORT] = [993, 587];
@@ -80,7 +81,6 @@ export async function setUpEda(register: Register, form: Form): Promise<void> {
   const { partnerId, communityId, domain, smtpHost, smtpPort, imapHost, imapPort } = form;
   const [before, password] = [findEdaSettings(register), selectPassword(register, form)];
   const login = { user: form.user, certificate: form.certificate };
-  (await connectToEda(form, { ...login, password })).close();
   const known = listSources(register).find(({ id, settings: one }) =>
     before
       ? id === before.source
@@ -96,6 +96,9 @@ export async function setUpEda(register: Register, form: Form): Promise<void> {
     senders: [`@${domain}`],
     isClosed: true,
   });
+  // The mailbox is tested first, because its errors say more about a password or a certificate.
+  await probeSource(register, { settings: mailbox, password });
+  (await connectToEda(form, { ...login, password })).close();
   const source = await saveSource(register, { id: known?.id, settings: mailbox, password });
   const gridOperators = [...new Set(form.gridOperators)];
   const ids = { partnerId, communityId, gridOperators };
@@ -118,15 +121,23 @@ export async function setUpEda(register: Register, form: Form): Promise<void> {
   });
 }
 
-/** Pending points return to the register as they were entered. The mailbox stays a source. */
+/**
+ * Pending points that were not refused return to the register, from tomorrow on so that they hold
+ * up no month. The mailbox stays a source.
+ */
 export function turnOffEda(register: Register): void {
   register.transact(() => {
-    for (const { point, holds } of surveyPoints(register)) {
-      const restored = holds.filter((hold) => !hold.isPending);
-      for (const hold of holds.filter((one) => one.isPending))
-        if (clip(restored, hold.first, hold.last).length === 0)
-          restored.push({ ...hold, isPending: false });
-      if (holds.some((hold) => hold.isPending)) writeHolds(register, point, restored);
+    for (const survey of surveyPoints(register)) {
+      const { point, holds, today } = survey;
+      const pending = holds.filter((hold) => hold.isPending);
+      if (pending.length === 0) continue;
+      const billed = holds.filter((hold) => !hold.isPending);
+      const returning = findStage(survey).name === 'refused' ? [] : clip(pending, today + 1, END);
+      const free = returning.filter(({ first, last }) => clip(billed, first, last).length === 0);
+      writeHolds(register, point, [
+        ...billed,
+        ...free.map((one) => ({ ...one, isPending: false })),
+      ]);
     }
     for (const table of ['eda_requests', 'eda_answers', 'eda_replays'])
       register.run(`DELETE FROM ${table}`);

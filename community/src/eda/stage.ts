@@ -2,8 +2,9 @@
 import { formatDay } from '../../../bills/src/sharing/calendar.js';
 import { DAY_MS } from '../../../core/src/time.js';
 import { type Explanation, explain } from '../../../messages/src/explanation.js';
-import type { Fact } from './facts.js';
-import { CONSENT_DAYS } from './limits.js';
+import type { Fact, Period } from './facts.js';
+import { findHolder, listTenures, type Tenure } from './holds.js';
+import { CONSENT_DAYS, HISTORY_DAYS } from './limits.js';
 import { explainRefusal } from './refusals.js';
 import { isUnanswered } from './requestTable.js';
 import { END } from './spans.js';
@@ -44,30 +45,51 @@ export function isStalled(survey: PointSurvey): boolean {
   return survey.nowMs > step.createdMs + CONSENT_DAYS * DAY_MS;
 }
 
+/**
+ * The tenure whose consent a period rests on. After a while the successor counts as its owner,
+ * because they may have taken over the member's contract with the grid operator.
+ */
+export function findOwner({ holds, today }: PointSurvey, period: Period): Tenure | undefined {
+  const tenures = listTenures(holds).filter((one) => !one.isPending);
+  return tenures.find(
+    (one) =>
+      one.last >= period.activeDay && (one.last >= today - HISTORY_DAYS || one === tenures.at(-1)),
+  );
+}
+
 export const describeEnd = (lastDay: number, isRevoked = false): Stage => ({
   name: 'ended',
   text: explain('errors.eda.ended', { day: formatDay(lastDay), isRevoked }),
 });
 
-function describePeriods({ periods, facts, holds, today, isKnown }: PointSurvey): Stage {
+export function describePeriod(
+  { activeDay, last }: Period,
+  today: number,
+  isRevoked = false,
+): Stage {
+  if (last < today) return describeEnd(last, isRevoked);
+  const [from, to] = [formatDay(activeDay), last < END ? formatDay(last) : 'none'];
+  return { name: 'active', text: explain('errors.eda.active', { from, to, isRevoked }) };
+}
+
+/** For a point without a registration under way. */
+function findSettledStage(survey: PointSurvey): Stage {
+  const { periods, facts, holds, today, isKnown } = survey;
   const [period, end] = [periods.at(-1), facts.findLast(({ type }) => type !== 'factor')];
-  const unregistered = { name: 'unregistered', text: explain('errors.eda.unregistered') } as const;
-  // The periods so far are a predecessor's.
-  if (holds.some((hold) => hold.isPending && hold.first > (period?.last ?? END)))
-    return unregistered;
   const isRevoked = end?.type === 'ended' && end.isRevoked;
-  if (period !== undefined && period.last >= today) {
-    const [from, to] = [
-      formatDay(period.activeDay),
-      period.last < END ? formatDay(period.last) : 'none',
-    ];
-    return { name: 'active', text: explain('errors.eda.active', { from, to, isRevoked }) };
+  const pending = holds.find((hold) => hold.isPending);
+  const unregistered = { name: 'unregistered', text: explain('errors.eda.unregistered') } as const;
+  if (period === undefined) {
+    if (end?.type === 'ended' && !pending) return describeEnd(end.day, isRevoked);
+    return isKnown || pending
+      ? unregistered
+      : { name: 'unknown', text: explain('errors.eda.unknownState') };
   }
-  const lastDay = period?.last ?? (end?.type === 'ended' ? end.day : undefined);
-  if (lastDay !== undefined) return describeEnd(lastDay, isRevoked);
-  return isKnown || holds.some((hold) => hold.isPending)
-    ? unregistered
-    : { name: 'unknown', text: explain('errors.eda.unknownState') };
+  if (pending && pending.first > period.last) return unregistered;
+  const { member = findHolder(holds) } = findOwner(survey, period) ?? {};
+  if (period.last === END && member !== findHolder(holds))
+    return { ...unregistered, text: explain('errors.eda.predecessor') };
+  return describePeriod(period, today, isRevoked);
 }
 
 export function findStage(survey: PointSurvey): Stage {
@@ -75,7 +97,7 @@ export function findStage(survey: PointSurvey): Stage {
   const request = survey.requests.findLast((one) => one.request.kind === 'register');
   if (request && isUnanswered(request) && survey.periods.at(-1)?.last !== END)
     return { name: 'requested', text: explain('errors.eda.requested') };
-  if (step === undefined) return describePeriods(survey);
+  if (step === undefined) return findSettledStage(survey);
   if (step.type === 'refused') return { name: 'refused', text: explainRefusal(step.codes) };
   const name = step.type === 'received' ? 'waiting' : 'consented';
   const day = formatDay(Math.floor(step.createdMs / DAY_MS));

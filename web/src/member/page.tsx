@@ -3,6 +3,7 @@ import type { JSX } from 'preact';
 import { useEffect, useMemo } from 'preact/hooks';
 import { Sun } from 'lucide-preact';
 import { memberPart } from '../../../messages/generated/member.js';
+import type { ResultOf } from '../console/kit/api.js';
 import { Explained } from '../console/kit/explained.js';
 import { formatDate } from '../console/kit/format.js';
 import { useQuery } from '../console/kit/hooks.js';
@@ -45,8 +46,7 @@ function SpareHint(): JSX.Element | null {
   );
 }
 
-function ConsentRequests(): JSX.Element {
-  const consents = useQuery('member_consents', {}).data?.consents ?? [];
+function ConsentRequests({ consents }: ResultOf<'member_consents'>): JSX.Element {
   return (
     <>
       {consents.map(({ point, text, url }) => (
@@ -95,6 +95,8 @@ function Content({ home }: { readonly home: Home }): JSX.Element {
     startCheck(home);
     return stopCheck;
   }, [home, community.name]);
+  const consents =
+    useQuery('member_consents', home.isSharing ? {} : undefined).data?.consents ?? [];
   const silent = meters.filter(({ lastDay }) => lastDay === undefined);
   return (
     <div class="personal">
@@ -112,7 +114,7 @@ function Content({ home }: { readonly home: Home }): JSX.Element {
         <div class="alerts">
           <Findings home={home} />
           <CheckFailure />
-          {home.isSharing && <ConsentRequests />}
+          <ConsentRequests consents={consents} />
           {[...new Set(silent.map(({ number }) => number))].map((number) => (
             <p key={number} class="note">
               {words().silent({ meter: `${words().meter} ${number}` })}
@@ -138,7 +140,7 @@ function Content({ home }: { readonly home: Home }): JSX.Element {
           <EvccSettings home={home} />
         </div>
         <div class="beneath">
-          <Meters home={home} />
+          {(meters.length > 0 || consents.length === 0) && <Meters home={home} />}
           <Checks home={home} />
         </div>
       </main>

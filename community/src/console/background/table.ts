@@ -79,11 +79,15 @@ export const UPKEEP: BackgroundJob = {
 };
 
 /** After EDA's mailbox has been read, so that no request asks for what has arrived. */
-async function sendToGridOperator(office: Office, { id }: Source): Promise<number> {
+async function sendToGridOperator(
+  office: Office,
+  { id }: Source,
+  hasNews: boolean,
+): Promise<number> {
   const settings = findEdaSettings(office.register);
   if (settings?.source !== id) return 0;
   await checkMayAct(office);
-  planRequests(office.register, settings);
+  planRequests(office.register, settings, hasNews);
   return sendRequests(office.register, settings);
 }
 
@@ -98,7 +102,7 @@ const createSourceJob = (source: Source): BackgroundJob => ({
     const messages = openMessageReader(office.register);
     const { hasMore, ...counts } = await fetchSource(office, source, hasTime, messages);
     if (counts.imported + counts.waiting > 0 && !hasMore) tryToPrepareViews(office.register);
-    const sent = hasMore ? 0 : await sendToGridOperator(office, source);
+    const sent = hasMore ? 0 : await sendToGridOperator(office, source, counts.imported > 0);
     return { text: explain('errors.jobs.fetched', { ...counts, sent, hasMore }), hasMore };
   },
 });

@@ -79,7 +79,8 @@ export const edaRoutes = {
     },
   }),
   eda_turnOff: defineAction({
-    summary: 'Ends the conversation over EDA; points that wait return to the register.',
+    summary:
+      'Ends the conversation over EDA; points that wait return to the register from tomorrow.',
     scope: 'settings',
     params: noParams,
     needsPassword: true,

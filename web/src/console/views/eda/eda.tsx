@@ -6,13 +6,12 @@ import { call, type ResultOf } from '../../kit/api.js';
 import { Heading } from '../../kit/controls.js';
 import { Explained } from '../../kit/explained.js';
 import { formatTime } from '../../kit/format.js';
-import { FormSheet } from '../../kit/formSheet.js';
 import { useAction, useLiveQuery } from '../../kit/hooks.js';
 import { Notice } from '../../kit/notice.js';
 import { Button, PagedRows } from '../bank/parts.js';
 import { PointList, RequestLine, splitByNeed } from './points.js';
 import type { Row } from './pointSheets.js';
-import { SetUpSheet } from './setUpSheet.js';
+import { SetUpSheet, TurnOffSheet } from './setUpSheet.js';
 import { words } from './words.js';
 
 function BulkActions({ rows }: { readonly rows: readonly Row[] }): JSX.Element {
@@ -52,6 +51,7 @@ function BulkActions({ rows }: { readonly rows: readonly Row[] }): JSX.Element {
 function Conversation({ data }: { readonly data: ResultOf<'eda_get'> }): JSX.Element {
   const [query, jobs] = [useLiveQuery('eda_points', {}), useLiveQuery('jobs_list', {}).data?.jobs];
   const [due, others] = splitByNeed(query.data?.points);
+  const names = new Map(query.data?.points.map(({ point, name }) => [point, name]));
   const job = jobs?.find(({ name }) => name === data.job);
   const requests = data.requests.toSorted((a, b) => Number(b.isTroubled) - Number(a.isTroubled));
   return (
@@ -74,7 +74,9 @@ function Conversation({ data }: { readonly data: ResultOf<'eda_get'> }): JSX.Ele
           {(row) => (
             <li key={row.id}>
               <div class="eda-entry">
-                <small class="quiet wraps">{row.point}</small>
+                <small class="quiet wraps">
+                  {names.get(row.point)} {row.point}
+                </small>
                 <RequestLine row={row} />
               </div>
             </li>
@@ -122,16 +124,7 @@ export function EdaView(): JSX.Element {
         </>
       )}
       {sheet === 'setUp' && <SetUpSheet settings={data?.settings} onClose={close} />}
-      {sheet === 'turnOff' && (
-        <FormSheet
-          title={words().turnOff}
-          verb={words().turnOff}
-          onSubmit={() => call('eda_turnOff', {})}
-          onClose={close}
-        >
-          <p>{words().turnOffHint}</p>
-        </FormSheet>
-      )}
+      {sheet === 'turnOff' && <TurnOffSheet onClose={close} />}
     </>
   );
 }

@@ -33,7 +33,7 @@ export function RequestSheet({ row: { point, offers }, onClose }: Props): JSX.El
   };
   const options = Object.fromEntries(offers.map((one) => [one.kind, words().kinds[one.kind]]));
   return (
-    <FormSheet title={words().title} verb={words().send} onSubmit={send} onClose={onClose}>
+    <FormSheet title={words().kinds[kind]} verb={words().send} onSubmit={send} onClose={onClose}>
       <p class="wraps">{point}</p>
       <Select label={words().kind} name="kind" value={kind} options={options} onChange={choose} />
       <div key={kind} class="fields">

@@ -1,8 +1,9 @@
-// The form with the community's EDA identifiers and its mailbox.
+// The dialogs that set EDA up, and that turn it off.
 import type { JSX } from 'preact';
 import { call, type ResultOf } from '../../kit/api.js';
 import { Field } from '../../kit/controls.js';
 import { FormSheet, Input, type Values } from '../../kit/formSheet.js';
+import { useQuery } from '../../kit/hooks.js';
 import { words as inboxWords } from '../inbox/words.js';
 import { words } from './words.js';
 
@@ -60,6 +61,28 @@ export function SetUpSheet({ settings, onClose }: Props): JSX.Element {
           <textarea name="certificate" rows={2} defaultValue={settings?.certificate ?? ''} />
         </Field>
       </details>
+    </FormSheet>
+  );
+}
+
+export function TurnOffSheet({ onClose }: Pick<Props, 'onClose'>): JSX.Element {
+  const pending = useQuery('eda_points', {}).data?.points.filter((row) => row.isPending) ?? [];
+  const { turnOff, turnOffHint, states } = words();
+  return (
+    <FormSheet
+      title={turnOff}
+      verb={turnOff}
+      onSubmit={() => call('eda_turnOff', {})}
+      onClose={onClose}
+    >
+      <p>{turnOffHint}</p>
+      <ul>
+        {pending.map(({ point, name, state }) => (
+          <li key={point} class="wraps">
+            {name}, {point}: {states[state]}
+          </li>
+        ))}
+      </ul>
     </FormSheet>
   );
 }
