@@ -1,7 +1,7 @@
 // Checks Busbar and the mock grid operator against EDA's published schemas, which are not part of
 // this project, and reads sample answers (docs/developers/testing.md). It needs xmllint.
 //
-//   node dist/community/test/checkEdaSchemas.js SCHEMAS [SAMPLES]
+//   npm run check:eda -- SCHEMAS [SAMPLES]
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
 import { globSync, readFileSync } from 'node:fs';

@@ -157,7 +157,7 @@ test('the weekly list brings the roof, whose waiting values follow', { skip }, a
   ]);
   const point = namePoint(ROOF);
   await assert.rejects(site.call('eda_adopt', { points: [{ point }] }), /choose the member/);
-  await site.call('eda_adopt', { points: [{ point, member: 'Roof' }] });
+  await site.call('eda_adopt', { points: [{ point, memberName: 'Roof' }] });
   await site.call('members_save', { id: ROOF, details: { address: 'Road 2\nTown' } });
   await exchange();
   assert.deepEqual(await listMatters(), ['edaPoints Member 2,Member 3']);

@@ -70,19 +70,20 @@ export function findDifference(survey: PointSurvey): Difference | undefined {
 
 export interface AdoptionForm {
   readonly point: string;
-  /** Who gets the days that nobody holds: a member's `id`, or the name of a new member. */
-  readonly member?: number | string | undefined;
+  /** Who gets the days that nobody holds: a member's `id`, or else the name of a new member. */
+  readonly member?: number | undefined;
+  readonly memberName?: string | undefined;
 }
 
 /** Its days, direction and factor are to be set. */
-function createTemplate(register: Register, survey: PointSurvey, { member }: AdoptionForm): Hold {
-  const { point, holds } = survey;
-  if (member === undefined)
+function createTemplate(register: Register, survey: PointSurvey, form: AdoptionForm): Hold {
+  const [{ point, holds }, { member, memberName }] = [survey, form];
+  if ((member ?? memberName) === undefined)
     throw new ExplainedError('USAGE', explain('errors.eda.needsMember', { point }));
   const { id } =
-    typeof member === 'number'
+    member !== undefined
       ? requireMember(register, member)
-      : editMember(register, { member: undefined, pairs: [`name=${member}`] });
+      : editMember(register, { member: undefined, pairs: [`name=${memberName}`] });
   const blank = { member: id, id: point, rank: 0, fractionPpm: 0 } as Hold;
   return { ...(holds.findLast((hold) => hold.member === id) ?? blank), isPending: false };
 }

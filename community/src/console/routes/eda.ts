@@ -26,14 +26,18 @@ const requestForm = z.strictObject({
     .date()
     .optional()
     .describe('The first day; for `end`, the last. Left out, it is that of the offer.'),
-  percent: z.number().optional().describe('The participation factor, a whole number.'),
+  percent: z.number().optional().describe('The participation factor, in whole percent.'),
 });
 const adoptionForm = z.strictObject({
   point,
-  member: z
-    .union([memberId, z.string().max(MAX_FIELD_CHARS)])
+  member: memberId
     .optional()
-    .describe("Who gets the days that nobody holds: a member's `id`, or a new member's name."),
+    .describe('The `id` of the member who gets the days that nobody holds.'),
+  memberName: z
+    .string()
+    .max(MAX_FIELD_CHARS)
+    .optional()
+    .describe('Without `member`, adds a member of this name, who gets those days.'),
 });
 
 /** The mailbox's job reads the answers, and then sends what is due. */

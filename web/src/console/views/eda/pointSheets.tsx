@@ -57,7 +57,7 @@ export function AdoptSheet({ row: { point, difference }, onClose }: Props): JSX.
   const members = useQuery('members_list', difference?.needsMember ? {} : undefined).data;
   const [choice, choose] = useState<string>();
   const adopt = ({ member: id, name }: Values): Promise<void> =>
-    call('eda_adopt', { points: [{ point, member: name ?? (id ? Number(id) : undefined) }] });
+    call('eda_adopt', { points: [{ point, member: Number(id) || undefined, memberName: name }] });
   // A prefix keeps the members in their order, which keys that are numbers would lose.
   const options = Object.fromEntries([
     ['new', words().newMember],
