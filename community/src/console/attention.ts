@@ -26,7 +26,8 @@ import { findSettings } from '../register/settings.js';
 import type { Office } from '../register/office.js';
 import { isWaitingForDate } from '../register/trustedDate.js';
 import { listDueFiles } from '../approval/approve.js';
-import { inspectEda } from '../eda/overview.js';
+import { loadEda } from '../eda/load.js';
+import { findEdaSettings } from '../register/edaTables.js';
 import { listSilentPoints } from '../inbox/silentPoints.js';
 import { lacksPassword, listSources, nameSource } from '../inbox/sources.js';
 import { listWaiting } from '../inbox/waiting.js';
@@ -165,7 +166,6 @@ function inspectAutomation(register: Office['register'], failing: readonly Faili
     bankFiles: listDueFiles(register).length,
     inbox: listWaiting(register).length,
     silentPoints: listSilentPoints(register),
-    ...inspectEda(register),
   };
 }
 
@@ -180,6 +180,7 @@ export async function listAttention(
   const findings = {
     ...inspectRegister(office, unsent),
     ...inspectAutomation(office.register, failing),
+    ...(findEdaSettings(office.register) && (await loadEda()).inspectEda(office.register)),
     ...(await inspectChain(office, fault)),
   };
   return ATTENTION_KINDS.flatMap((kind) => {

@@ -1,9 +1,9 @@
 // Tells a member how to give their consent, by mail and on their personal page.
 import { type Explanation, explain, formatExplanation } from '../../../messages/src/explanation.js';
 import { selectLanguage } from '../invoices/issue.js';
-import { queueMail } from '../invoices/mailQueue.js';
+import { type NewMail, queueMail } from '../invoices/mailQueue.js';
 import { composeBody } from '../mail/body.js';
-import type { PrepareMail } from '../mail/queue.js';
+import type { Attempt } from '../mail/queue.js';
 import { fillMailTexts } from '../mail/texts.js';
 import { readCommunity } from '../register/community.js';
 import type { Register } from '../register/database.js';
@@ -44,28 +44,26 @@ export function queueConsentMail(register: Register, point: string): void {
     queueMail(register, { kind: 'consent', member, item: point, isForced: 0 });
 }
 
-/** Prepares queued mails. One is dropped if the member has consented meanwhile. */
-export const openConsentMails =
-  (register: Register): PrepareMail =>
-  async ({ member: id, item }) => {
-    const [member, community] = [findMember(register, id), readCommunity(register)];
-    const help = listConsentHelp(register, id).find(({ point }) => point === item);
-    if (!member?.mail || help === undefined) return undefined;
-    // The console's server does not need the catalogues of all languages.
-    const { errorsMessages } = await import('../../../messages/generated/all/errors.js');
-    const { mailMessages } = await import('../../../messages/generated/all/mail.js');
-    const [language, { name }] = [selectLanguage(community, member), member];
-    const [words, values] = [
-      mailMessages[language],
-      { name, community: community.name, period: '' },
-    ];
-    const body = composeBody(language, [
-      words.greeting({ name }),
-      formatExplanation(help.text, errorsMessages[language], 'page'),
-      help.url === undefined ? '' : { text: words.consentLink, link: help.url },
-      fillMailTexts(register, language, values).closing,
-    ]);
-    const to = { name, address: member.mail };
-    const mail = { to, subject: words.consentSubject(values), pdfs: [], ...body };
-    return { begin: () => mail, end: () => undefined };
-  };
+/** Undefined if the member has consented meanwhile. */
+export async function prepareConsentMail(
+  register: Register,
+  { member: id, item }: NewMail,
+): Promise<Attempt | undefined> {
+  const [member, community] = [findMember(register, id), readCommunity(register)];
+  const help = listConsentHelp(register, id).find(({ point }) => point === item);
+  if (!member?.mail || help === undefined) return undefined;
+  // The console's server does not need the catalogues of all languages.
+  const { errorsMessages } = await import('../../../messages/generated/all/errors.js');
+  const { mailMessages } = await import('../../../messages/generated/all/mail.js');
+  const [language, { name }] = [selectLanguage(community, member), member];
+  const [words, values] = [mailMessages[language], { name, community: community.name, period: '' }];
+  const body = composeBody(language, [
+    words.greeting({ name }),
+    formatExplanation(help.text, errorsMessages[language], 'page'),
+    help.url === undefined ? '' : { text: words.consentLink, link: help.url },
+    fillMailTexts(register, language, values).closing,
+  ]);
+  const to = { name, address: member.mail };
+  const mail = { to, subject: words.consentSubject(values), pdfs: [], ...body };
+  return { begin: () => mail, end: () => undefined };
+}

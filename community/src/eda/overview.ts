@@ -5,7 +5,6 @@ import type { Request } from '../../../formats/src/eda/requests.js';
 import { type Explanation, explain } from '../../../messages/src/explanation.js';
 import { findToday } from '../register/community.js';
 import type { Register } from '../register/database.js';
-import { findEdaSettings } from '../register/edaTables.js';
 import { findMember } from '../register/members.js';
 import { type ConsentHelp, findConsentHelp } from './consentMail.js';
 import { type Difference, findDifference } from './differences.js';
@@ -166,8 +165,7 @@ type Names = readonly { readonly name: string }[];
 /** What needs the operator, for the overview and the treasurer's mail. */
 export function inspectEda(
   register: Register,
-): Partial<Record<'edaPoints' | 'edaRevoked', Names>> & { edaRequests?: number } {
-  if (findEdaSettings(register) === undefined) return {};
+): Record<'edaPoints' | 'edaRevoked', Names> & { edaRequests: number } {
   const surveys = surveyShown(register);
   const listNames = (chosen: readonly PointSurvey[], isWanted: (row: PointRow) => boolean): Names =>
     chosen

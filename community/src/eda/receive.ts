@@ -15,13 +15,7 @@ import { ExplainedError } from '../../../messages/src/explainedError.js';
 import { type Explanation, explain } from '../../../messages/src/explanation.js';
 import type { MessageReader } from '../inbox/importDelivered.js';
 import type { Register } from '../register/database.js';
-import {
-  computeTag,
-  type EdaSettings,
-  findEdaSettings,
-  LISTS_META,
-  readLists,
-} from '../register/edaTables.js';
+import { computeTag, type EdaSettings, LISTS_META, readLists } from '../register/edaTables.js';
 import { namesErasedPoint } from '../register/inboxTables.js';
 import { recordFact } from './applyAnswers.js';
 import { queueConsentMail } from './consentMail.js';
@@ -30,6 +24,7 @@ import { readHolds } from './holds.js';
 import { explainRefusal } from './refusals.js';
 import { findConversation, parseConversationId, settleRequest } from './requestTable.js';
 import { PPM_PER_PERCENT } from './spans.js';
+import { readEdaSettings } from './survey.js';
 
 type Asked = ReturnType<typeof parseConversationId>;
 type Received = Answer & { readonly createdMs: number };
@@ -136,10 +131,9 @@ function readDocument(
   return 'imported';
 }
 
-/** Undefined unless EDA is set up. Only its own mailbox may change the register's points. */
-export function openMessageReader(register: Register): MessageReader | undefined {
-  const settings = findEdaSettings(register);
-  if (settings === undefined) return undefined;
+/** Only EDA's own mailbox may change the register's points. */
+export function openMessageReader(register: Register): MessageReader {
+  const settings = readEdaSettings(register);
   return {
     source: settings.source,
     stamp: JSON.stringify([settings, VERSIONS]),

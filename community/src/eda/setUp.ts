@@ -1,58 +1,18 @@
 // Connects the community with EDA's mailbox, and disconnects it again.
-import { z } from 'zod';
-import { createIssue } from '../../../formats/src/files/schemaIssue.js';
 import { ExplainedError } from '../../../messages/src/explainedError.js';
 import { explain } from '../../../messages/src/explanation.js';
 import { mailboxSettings } from '../inbox/mailbox.js';
-import { createServerFields, MAX_SETTING_CHARS } from '../inbox/source.js';
 import { listSources, probeSource, readLogin, saveSource } from '../inbox/sources.js';
 import type { Register } from '../register/database.js';
 import { EDA_META, findEdaSettings, LISTS_META, PLANNED_META } from '../register/edaTables.js';
 import { readSettings } from '../register/settings.js';
 import { writeHolds } from './holds.js';
-import { MAX_GRID_OPERATORS } from './limits.js';
 import { queueListRequests } from './plan.js';
 import { connectToEda } from './send.js';
+import { type Form, IMAPS_PORT } from './setUpForm.js';
 import { clip, END } from './spans.js';
 import { findStage } from './stage.js';
 import { surveyPoints } from './survey.js';
-
-const [IMAPS_PORT, SUBMISSION_PORT] = [993, 587];
-
-/** People copy identifiers with spaces, and in either case. */
-const defineId = (form: RegExp, field: 'partner' | 'community' | 'operator') =>
-  z
-    .string()
-    .max(MAX_SETTING_CHARS)
-    .overwrite((text) => text.replace(/\s/g, '').toUpperCase())
-    .refine((text) => form.test(text), createIssue(explain('errors.eda.badId', { field })));
-
-const { host, port, user, certificate } = createServerFields(IMAPS_PORT);
-
-export const setUpForm = z.strictObject({
-  partnerId: defineId(/^[A-Z]{2}\d{6}$/, 'partner').describe('Such as RC100001.'),
-  communityId: defineId(/^AT[0-9A-Z]{31}$/, 'community').describe('It has 33 characters.'),
-  gridOperators: z
-    .array(defineId(/^AT\d{6}$/, 'operator'))
-    .min(1)
-    .max(MAX_GRID_OPERATORS)
-    .describe('Such as AT001000.'),
-  domain: host.default('edanet.at').describe('Of the mail addresses within EDA.'),
-  user,
-  password: z
-    .string()
-    .max(MAX_SETTING_CHARS)
-    .optional()
-    .describe('Left out, the stored one stays unless a server or the user changes.'),
-  imapHost: host,
-  imapPort: port.describe('993 uses TLS, and any other STARTTLS.'),
-  smtpHost: host,
-  smtpPort: createServerFields(SUBMISSION_PORT).port.describe(
-    '465 uses TLS, and any other STARTTLS.',
-  ),
-  certificate,
-});
-type Form = z.output<typeof setUpForm>;
 
 /** The form as it was saved, without the password. */
 export function showSetUp(register: Register): Omit<Form, 'password'> | undefined {

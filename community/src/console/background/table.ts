@@ -5,12 +5,10 @@ import { ExplainedError } from '../../../../messages/src/explainedError.js';
 import { type Explanation, explain } from '../../../../messages/src/explanation.js';
 import { continueApproval, isApprovalDue } from '../../approval/approve.js';
 import { keepUp } from '../../billing/runs.js';
-import { openConsentMails } from '../../eda/consentMail.js';
-import { planRequests } from '../../eda/plan.js';
-import { openMessageReader } from '../../eda/receive.js';
-import { sendRequests } from '../../eda/send.js';
+import { loadEda } from '../../eda/load.js';
 import { fetchSource } from '../../inbox/fetch.js';
 import { listSources, type Source, nameSource } from '../../inbox/sources.js';
+import type { PrepareMail } from '../../mail/queue.js';
 import { readQueueStatus, sendQueued } from '../../mail/resume.js';
 import { checkNotMoved, requireCentreRole } from '../../neighbours/centreRole.js';
 import { findOwnKey } from '../../neighbours/invitations.js';
@@ -87,6 +85,7 @@ async function sendToGridOperator(
   const settings = findEdaSettings(office.register);
   if (settings?.source !== id) return 0;
   await checkMayAct(office);
+  const { planRequests, sendRequests } = await loadEda();
   planRequests(office.register, settings, hasNews);
   return sendRequests(office.register, settings);
 }
@@ -99,7 +98,8 @@ const createSourceJob = (source: Source): BackgroundJob => ({
   retryMs: RETRY_MS,
   async run(office, hasTime) {
     await checkNotMoved(office.client, findOwnKey(office.config));
-    const messages = openMessageReader(office.register);
+    const eda = findEdaSettings(office.register) && (await loadEda());
+    const messages = eda?.openMessageReader(office.register);
     const { hasMore, ...counts } = await fetchSource(office, source, hasTime, messages);
     if (counts.imported + counts.waiting > 0 && !hasMore) tryToPrepareViews(office.register);
     const sent = hasMore ? 0 : await sendToGridOperator(office, source, counts.imported > 0);
@@ -128,7 +128,9 @@ const MAIL: BackgroundJob = {
   retryMs: RETRY_MS,
   async run(office, hasTime) {
     await checkMayAct(office);
-    const { mailed, left } = await sendQueued(office, hasTime, openConsentMails(office.register));
+    const prepareConsent: PrepareMail = async (mail) =>
+      (await loadEda()).prepareConsentMail(office.register, mail);
+    const { mailed, left } = await sendQueued(office, hasTime, prepareConsent);
     const { pause, isStalled } = readQueueStatus(office.register);
     if (pause && isStalled) throw new ExplainedError('NOT_READY', pause.why);
     return { text: pause?.why ?? explain('errors.jobs.mailed', { mailed, left }) };

@@ -1,12 +1,7 @@
 // The view "Grid operator": the conversation with Austrian grid operators over EDA's mailbox.
 import { z } from 'zod';
-import { queueRequests, removePending } from '../../eda/ask.js';
-import { adoptPoints } from '../../eda/differences.js';
-import { listPointRows, listRequestRows } from '../../eda/overview.js';
-import { queueListRequests } from '../../eda/plan.js';
-import { dismissRequest } from '../../eda/requestTable.js';
-import { setUpEda, setUpForm, showSetUp, turnOffEda } from '../../eda/setUp.js';
-import { readEdaSettings } from '../../eda/survey.js';
+import { loadEda } from '../../eda/load.js';
+import { setUpForm } from '../../eda/setUpForm.js';
 import { nameSource } from '../../inbox/sources.js';
 import { findEdaSettings, readLists } from '../../register/edaTables.js';
 import { MAX_FIELD_CHARS } from '../../register/limits.js';
@@ -41,15 +36,18 @@ const adoptionForm = z.strictObject({
 });
 
 /** The mailbox's job reads the answers, and then sends what is due. */
-const exchangeMail = (office: Office): Promise<void> =>
-  tryJobs(office, [nameSource(readEdaSettings(office.register).source)]);
+async function exchangeMail(office: Office): Promise<void> {
+  const { source } = (await loadEda()).readEdaSettings(office.register);
+  await tryJobs(office, [nameSource(source)]);
+}
 
 export const edaRoutes = {
   eda_get: defineQuery({
     summary: 'Returns the set-up of EDA without its password, and the requests.',
     scope: 'data',
     params: noParams,
-    run({ register }) {
+    async run({ register }) {
+      const { listRequestRows, showSetUp } = await loadEda();
       const source = findEdaSettings(register)?.source;
       const times = Object.values(readLists(register)).map(({ createdMs }) => createdMs);
       return {
@@ -66,8 +64,10 @@ export const edaRoutes = {
     summary: "Lists each point's state at the grid operator, its offers, and any difference.",
     scope: 'members',
     params: z.strictObject({ member: memberId.optional() }),
-    run: ({ register }, { member }) =>
-      register.read(() => ({ points: listPointRows(register, member) })),
+    async run({ register }, { member }) {
+      const eda = findEdaSettings(register) && (await loadEda());
+      return { points: register.read(() => eda?.listPointRows(register, member) ?? []) };
+    },
   }),
   eda_setUp: defineAction({
     summary:
@@ -78,7 +78,7 @@ export const edaRoutes = {
     needsPassword: true,
     describe: ({ imapHost, smtpHost }) => `${imapHost} ${smtpHost}`,
     async run(office, form) {
-      await setUpEda(office.register, form);
+      await (await loadEda()).setUpEda(office.register, form);
       await exchangeMail(office);
     },
   }),
@@ -89,7 +89,7 @@ export const edaRoutes = {
     params: noParams,
     needsPassword: true,
     describe: () => '',
-    run: ({ register }) => turnOffEda(register),
+    run: async ({ register }) => (await loadEda()).turnOffEda(register),
   }),
   eda_requestList: defineAction({
     summary: "Requests the list of the community's points from each grid operator.",
@@ -98,7 +98,7 @@ export const edaRoutes = {
     isLong: true,
     describe: () => '',
     async run(office) {
-      const { register } = office;
+      const [{ register }, { queueListRequests, readEdaSettings }] = [office, await loadEda()];
       register.transact(() => queueListRequests(register, readEdaSettings(register)));
       await exchangeMail(office);
     },
@@ -112,7 +112,7 @@ export const edaRoutes = {
     needsPassword: ({ requests }) => requests.some(({ kind }) => kind !== 'values'),
     describe: ({ requests }) => `requests: ${requests.length}`,
     async run(office, { requests }) {
-      queueRequests(office.register, requests);
+      (await loadEda()).queueRequests(office.register, requests);
       await exchangeMail(office);
     },
   }),
@@ -121,7 +121,7 @@ export const edaRoutes = {
     scope: 'members',
     params: z.strictObject({ id: z.int().positive().describe('From `eda_get`.') }),
     describe: ({ id }) => `request ${id}`,
-    run: ({ register }, { id }) => dismissRequest(register, id),
+    run: async ({ register }, { id }) => (await loadEda()).dismissRequest(register, id),
   }),
   eda_adopt: defineAction({
     summary: "Takes the grid operator's dates and factors of points into the register.",
@@ -131,7 +131,7 @@ export const edaRoutes = {
     changesValues: true,
     needsPassword: true,
     describe: ({ points }) => `points: ${points.length}`,
-    run: ({ register }, { points }) => adoptPoints(register, points),
+    run: async ({ register }, { points }) => (await loadEda()).adoptPoints(register, points),
   }),
   eda_removePoint: defineAction({
     summary: 'Removes a point that waits for its registration, or was refused.',
@@ -139,6 +139,6 @@ export const edaRoutes = {
     params: z.strictObject({ point }),
     needsPassword: true,
     describe: () => '',
-    run: ({ register }, params) => removePending(register, params.point),
+    run: async ({ register }, params) => (await loadEda()).removePending(register, params.point),
   }),
 };

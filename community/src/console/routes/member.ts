@@ -7,7 +7,8 @@ import { explain } from '../../../../messages/src/explanation.js';
 import { createIssue } from '../../../../formats/src/files/schemaIssue.js';
 import { formatEvccSettings } from '../../../../home/src/signal/evcc.js';
 import { nameEnding } from '../../billing/write.js';
-import { listConsentHelp } from '../../eda/consentMail.js';
+import { loadEda } from '../../eda/load.js';
+import { findEdaSettings } from '../../register/edaTables.js';
 import { renderPdf } from '../../invoicePdf/render.js';
 import { fetchAncestor, fetchHops } from '../../memberPage/headers.js';
 import { loadOwnInvoice } from '../../memberPage/invoices.js';
@@ -41,7 +42,10 @@ export const memberRoutes = {
   member_home: defineMemberQuery({ params: NOTHING, run: readHome }),
   member_consents: defineMemberQuery({
     params: NOTHING,
-    run: ({ register, member }) => ({ consents: listConsentHelp(register, member.id) }),
+    async run({ register, member }) {
+      const eda = findEdaSettings(register) && (await loadEda());
+      return { consents: eda?.listConsentHelp(register, member.id) ?? [] };
+    },
   }),
   member_energy: defineMemberQuery({ params: SPAN, run: readEnergy }),
   member_spare: defineMemberQuery({
