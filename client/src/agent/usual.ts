@@ -45,17 +45,31 @@ export function differencesOf(asked: ForecastQuery, ahead: number): Differences 
   const usual = usualOf(net, Math.floor(SMOOTHED_MS / periodMs));
   const expected = usual[0]?.[place] ?? Number.NaN;
   if (Number.isNaN(expected)) return undefined;
-  const off = net.map((row, day) => row.map((wh, i) => wh - (usual[day]?.[i] as number)));
+  const off = createRows(net);
+  for (const [day, row] of off.entries()) {
+    const [own, others] = [net[day] as Float64Array, usual[day] as Float64Array];
+    for (let i = 0; i < row.length; i++) row[i] = (own[i] as number) - (others[i] as number);
+  }
   const fading = RECENT_FADING ** (periodMs / QUARTER_MS);
   const weights = Array.from({ length: recent }, (_, back) => fading ** back);
+  const lately = createRows(off);
+  for (const [day, row] of lately.entries())
+    for (let i = 0; i < row.length; i++) row[i] = meanBefore(off[day] as Float64Array, i, weights);
   return {
     usual: expected,
     count: net.filter((row) => !Number.isNaN(row[place] as number)).length,
     place,
     around,
     off,
-    lately: off.map((row) => row.map((_, i) => meanBefore(row, i, weights))),
+    lately,
   };
+}
+
+/** Rows of zeros in the shape of `rows`. They share a buffer, because allocating one is slow. */
+function createRows(rows: readonly Float64Array[]): Float64Array[] {
+  const slots = rows[0]?.length ?? 0;
+  const all = new Float64Array(rows.length * slots);
+  return rows.map((_, day) => all.subarray(day * slots, (day + 1) * slots));
 }
 
 /** Mean of the value at a place and those before it; the first weight is its own. */
@@ -90,8 +104,9 @@ function rowsOf({ startMs, periodMs, past }: ForecastQuery, before: number, slot
 function usualOf(rows: readonly Float64Array[], near: number): readonly Float64Array[] {
   const slots = rows[0]?.length ?? 0;
   const [sums, weights] = [new Float64Array(slots), new Float64Array(slots)];
+  const [ownSums, ownWeights] = [createRows(rows), createRows(rows)];
   const days = rows.map((row, day) => {
-    const own = { sums: new Float64Array(slots), weights: new Float64Array(slots) };
+    const own = { sums: ownSums[day] as Float64Array, weights: ownWeights[day] as Float64Array };
     const fading = FADING ** day;
     for (let slot = 0; slot < slots; slot++) {
       let sum = 0;
@@ -112,12 +127,14 @@ function usualOf(rows: readonly Float64Array[], near: number): readonly Float64A
     }
     return own;
   });
-  return days.map((own) =>
-    sums.map((sum, slot) => {
+  return days.map((own) => {
+    for (let slot = 0; slot < slots; slot++) {
       const weight = (weights[slot] as number) - (own.weights[slot] as number);
-      return weight < 1e-9 ? Number.NaN : (sum - (own.sums[slot] as number)) / weight;
-    }),
-  );
+      const sum = (sums[slot] as number) - (own.sums[slot] as number);
+      own.sums[slot] = weight < 1e-9 ? Number.NaN : sum / weight;
+    }
+    return own.sums;
+  });
 }
 
 export interface Sample {
