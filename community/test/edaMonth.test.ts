@@ -63,6 +63,13 @@ async function passDays(until: number): Promise<void> {
   }
 }
 
+/** For days on which nothing is due: their values are fetched together. */
+async function skipDays(until: number): Promise<void> {
+  await site.goToDay(until - 1);
+  while (day < until - 1) eda.grid.sendDay(day++);
+  await passDays(until);
+}
+
 async function findRow(n: number) {
   const { points } = await site.call('eda_points', { member: n });
   return points[0] ?? assert.fail(`member ${n} has no point`);
@@ -148,8 +155,10 @@ test('the weekly list brings the roof, whose waiting values follow', { skip }, a
     for (const point of [GAPPED, ROOF])
       eda.grid.faults.set(`${namePoint(point)} ${at(n)}`, 'missing');
   eda.grid.faults.set(`${namePoint(ESTIMATED)} ${at(28)}`, 'provisional');
-  await passDays(at(4));
+  await skipDays(at(1));
+  await skipDays(at(4));
   eda.grid.consent(namePoint(LATE));
+  await skipDays(at(8));
   await passDays(at(9));
   assert.deepEqual(await listMatters(), [
     'inbox 1',
@@ -242,7 +251,8 @@ test('moving out offers the end, which a refusing mail server only delays', { sk
 });
 
 test('March is billed by the delivered shares, to the cent', { skip }, async () => {
-  await passDays(at(36));
+  await skipDays(at(34));
+  await passDays(at(35));
   const { obstacles, rows } = await site.call('billing_preview', { month: '2027-03' });
   assert.deepEqual(obstacles, []);
   const computeCents = (n: number): bigint => {

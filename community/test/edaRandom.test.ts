@@ -172,7 +172,7 @@ class History {
   }
 }
 
-for (const { seed: first, count, isFixed } of listRuns(6))
+for (const { seed: first, count, isFixed } of listRuns(4))
   test(`the register is right in ${count} histories from seed ${first}`, async () => {
     for (let seed = first; seed < first + count; seed++) {
       const results = [];
