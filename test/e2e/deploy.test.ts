@@ -27,9 +27,13 @@ after(async () => {
 const password = join(dir, 'password');
 writeFileSync(password, 'a long password\n');
 symlinkSync(PROGRAM, join(dir, 'busbar'));
+// A node's start would derive the same hash as its creation did, which takes seconds.
+const hashes = import.meta.resolve('../support/passwordHashes.js');
+const preload = `(await import("${hashes}")).rememberPasswordHashes(${JSON.stringify(dir)})`;
 const env = {
   ...process.env,
   PATH: `${dir}${delimiter}${process.env.PATH}`,
+  NODE_OPTIONS: `--import=data:text/javascript,${encodeURIComponent(preload)}`,
   BUSBAR_PASSWORD_FILE: password,
   BUSBAR_RPC_PORT: '9200',
   BUSBAR_CURRENCY: 'CHF',

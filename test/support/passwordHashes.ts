@@ -16,21 +16,33 @@ function ignoreFileError<Result>(work: () => Result): Result | undefined {
   }
 }
 
-/** Makes `crypto.scrypt` keep its results in `folder`, by all of its arguments. */
+type Inputs = [string | Uint8Array, Uint8Array, number, ScryptOptions];
+
+/** Makes `crypto.scrypt` and `scryptSync` keep their results in `folder`, by all arguments. */
 export function rememberPasswordHashes(folder: string): void {
-  const compute = crypto.scrypt;
-  function recall(...args: [string, Uint8Array, number, ScryptOptions, Done]): void {
-    const [password, salt, bytes, cost, done] = args;
-    const inputs = JSON.stringify([password, [...salt], bytes, cost]);
+  const { scrypt: compute, scryptSync: computeSync } = crypto;
+  function openEntry(...[password, salt, bytes, cost]: Inputs) {
+    const inputs = JSON.stringify([[...Buffer.from(password)], [...salt], bytes, cost]);
     const file = join(folder, `scrypt-${crypto.createHash('sha256').update(inputs).digest('hex')}`);
-    const known = ignoreFileError(() => readFileSync(file));
-    if (known?.length === bytes) setImmediate(done, null, known);
+    const stored = ignoreFileError(() => readFileSync(file));
+    const save = (hash: Buffer) => ignoreFileError(() => writeFileSync(file, hash));
+    return { known: stored?.length === bytes ? stored : undefined, save };
+  }
+  function scrypt(...[password, salt, bytes, cost, done]: [...Inputs, Done]): void {
+    const { known, save } = openEntry(password, salt, bytes, cost);
+    if (known !== undefined) setImmediate(done, null, known);
     else
       compute(password, salt, bytes, cost, (error, hash) => {
-        if (error === null) ignoreFileError(() => writeFileSync(file, hash));
+        if (error === null) save(hash);
         done(error, hash);
       });
   }
-  Object.assign(crypto, { scrypt: recall });
+  function scryptSync(...inputs: Inputs): Buffer {
+    const { known, save } = openEntry(...inputs);
+    const hash = known ?? computeSync(...inputs);
+    if (known === undefined) save(hash);
+    return hash;
+  }
+  Object.assign(crypto, { scrypt, scryptSync });
   syncBuiltinESMExports();
 }
