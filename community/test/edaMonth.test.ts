@@ -155,11 +155,11 @@ test('the weekly list brings the roof, whose waiting values follow', { skip }, a
     for (const point of [GAPPED, ROOF])
       eda.grid.faults.set(`${namePoint(point)} ${at(n)}`, 'missing');
   eda.grid.faults.set(`${namePoint(ESTIMATED)} ${at(28)}`, 'provisional');
-  await skipDays(at(1));
+  await skipDays(at(2));
   await skipDays(at(4));
   eda.grid.consent(namePoint(LATE));
-  await skipDays(at(8));
-  await passDays(at(9));
+  await passDays(at(5));
+  await skipDays(at(9));
   assert.deepEqual(await listMatters(), [
     'inbox 1',
     `edaPoints Member 2,Member 3,${namePoint(ROOF)}`,
@@ -205,9 +205,10 @@ test('a new factor waits for the morning, and holds from the day after', { skip 
 });
 
 test('a revocation ends a point on its day, and the treasurer is told', { skip }, async () => {
+  for (const n of [14, 18]) await skipDays(at(n));
   await passDays(at(19));
   eda.grid.revoke(namePoint(REVOKING), at(20));
-  await passDays(at(21));
+  await skipDays(at(21));
   assert.match(formatEnglish((await findRow(REVOKING)).text), /last day is 2027-03-20.*revoked/);
   await site.call('jobs_run', { name: 'treasurer' });
   const { text } = await readMail(provider.got.pop() ?? '');
