@@ -11,6 +11,7 @@ import { queueRequests, removePending } from '../src/eda/ask.js';
 import { adoptPoints } from '../src/eda/differences.js';
 import { inspectEda } from '../src/eda/overview.js';
 import { readMemberDays, recordMembers } from '../src/fees/memberDays.js';
+import { listWaiting } from '../src/inbox/waiting.js';
 import { eraseMember } from '../src/office/erase.js';
 import { exportMember } from '../src/office/exportMember.js';
 import { importList } from '../src/office/listUploads.js';
@@ -141,7 +142,11 @@ test('a point that waits is not entered a second time', async () => {
     );
   importMembers();
   await ask(site, 'register');
-  importMembers();
+  assert.match(
+    JSON.stringify(importMembers()),
+    /errors\.eda\.pendingRow/,
+    'the import says that it has left the row out',
+  );
   assert.throws(() => site.addPoint(point), /waits for its registration/);
   assert.deepEqual(site.listHolds(), []);
 });
@@ -214,4 +219,48 @@ test('an erasure waits for an end, and a point that it leaves behind can be ende
   await site.requestList();
   await ask(site, 'end');
   assert.match(formatEnglish(site.findRow(point).text), /until 2027-03-17/);
+});
+
+test('a revocation with an implausible day waits in the inbox', async () => {
+  using site = new EdaRegister();
+  await site.admit();
+  for (const day of [0, START + 9000]) site.grid.revoke(point, day);
+  site.read();
+  assert.deepEqual(site.listHolds(), [[1, -100, undefined, 100]]);
+  assert.equal(listWaiting(site.register).length, 2);
+  assert.match(JSON.stringify(listWaiting(site.register)), /ConsentEnd.*1970-01-01/);
+});
+
+test('the revocation of another consent does not end the point, in any order', async () => {
+  for (const source of ['list', 'answer', 'later answer']) {
+    using site = new EdaRegister();
+    if (source === 'list') await site.admit();
+    else {
+      site.addPoint(point);
+      await ask(site, 'register');
+      site.grid.consent(point);
+    }
+    site.goTo(START + 2);
+    site.grid.revoke(point, START + 3);
+    const xml = site.mails.pop()?.xml.replace(/(ConsentId>)\w+/, '$1OTHER') ?? assert.fail();
+    site.read(source === 'later answer' ? [{ xml }, ...site.mails] : [...site.mails, { xml }]);
+    assert.equal(site.listHolds()[0]?.[2], undefined, source);
+    assert.match(formatEnglish(site.findRow(point).text), /^Active from [\d-]+\.$/);
+    site.grid.revoke(point, START + 5);
+    site.read();
+    assert.equal(site.listHolds()[0]?.[2], 5, source);
+  }
+});
+
+test('an end more than a year ahead is neither due nor sent', async () => {
+  using site = new EdaRegister();
+  await site.admit();
+  assert.throws(
+    () => queueRequests(site.register, [{ point, kind: 'end', day: '2207-03-20' }]),
+    /check the year/,
+  );
+  moveOut(site.register, { id: 1, day: formatDay(START + 400) });
+  assert.deepEqual(listDue(site), []);
+  site.goTo(START + 40);
+  assert.deepEqual(listDue(site), ['end']);
 });

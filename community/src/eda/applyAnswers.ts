@@ -4,8 +4,8 @@
 import { isDeepStrictEqual } from 'node:util';
 import { DAY_MS } from '../../../core/src/time.js';
 import type { Register } from '../register/database.js';
-import { computeTag } from '../register/edaTables.js';
-import { type Fact, type Period, sortFacts } from './facts.js';
+import { computeTag, readLists } from '../register/edaTables.js';
+import { createPeriods, type Fact, omitOtherConsents, type Period, sortFacts } from './facts.js';
 import {
   type HasValues,
   type Hold,
@@ -88,11 +88,16 @@ function replayFacts(
   return facts.reduce(applyFact, base);
 }
 
-/** Sorted. */
-export function listFacts(register: Register, tag: string): (Fact & { readonly id: number })[] {
+/** Sorted. `listed` are the point's periods in the grid operator's list. */
+export function listFacts(
+  register: Register,
+  tag: string,
+  listed: readonly Period[],
+): (Fact & { readonly id: number })[] {
   const sql = 'SELECT id, fact FROM eda_answers WHERE tag = ?';
   const rows = register.all<{ id: number; fact: string }>(sql, tag);
-  return sortFacts(rows.map(({ id, fact }) => ({ ...JSON.parse(fact), id })));
+  const facts = rows.map(({ id, fact }) => ({ ...JSON.parse(fact), id }));
+  return sortFacts(omitOtherConsents(facts, listed));
 }
 
 function findHeldPoint(register: Register, tag: string): string | undefined {
@@ -115,8 +120,14 @@ export function recordFact(register: Register, tag: string, fact: Fact): string 
   const [base, firstAnswer] = isUnedited
     ? [JSON.parse(stored.base) as Hold[], stored.firstAnswer]
     : [current, id];
-  const facts = listFacts(register, tag);
-  const start = facts.findIndex((one) => one.id >= firstAnswer);
+  const entries = Object.values(readLists(register)).flatMap(({ points }) => points);
+  const facts = listFacts(
+    register,
+    tag,
+    createPeriods(entries.filter((one) => one.point === point)),
+  );
+  const found = facts.findIndex((one) => one.id >= firstAnswer);
+  const start = found < 0 ? facts.length : found;
   writeHolds(register, point, replayFacts(base, { facts, start }, openValues(register, point)));
   register.run(
     'INSERT OR REPLACE INTO eda_replays VALUES (?, ?, ?, ?)',

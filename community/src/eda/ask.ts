@@ -9,7 +9,7 @@ import { computeTag, type EdaSettings, forgetMessages, readLists } from '../regi
 import { listHolders, normalisePoint } from '../register/points.js';
 import type { Period } from './facts.js';
 import { type Hold, setAside, writeHolds } from './holds.js';
-import { MAX_REQUESTED_DAYS } from './limits.js';
+import { MAX_END_DAYS, MAX_REQUESTED_DAYS } from './limits.js';
 import { findFirstFactorDay, findUnregistered, listOffers, type Offer } from './offers.js';
 import { findOperator, queueRequest } from './requestTable.js';
 import { BEGINNING, clip, covers, END, PPM_PER_PERCENT } from './spans.js';
@@ -90,6 +90,8 @@ function createRequest(asking: Asking, form: RequestForm): Request {
   const day = form.day === undefined ? offer.day : parseDay(form.day);
   if (kind === 'values' ? day >= today : day <= today)
     throw refuse(explain('errors.eda.badDay', { kind }));
+  if (kind === 'end' && day > today + MAX_END_DAYS)
+    throw refuse(explain('errors.eda.farEnd', { day: formatDay(day) }));
   if (kind === 'values') return askValues(asking, day);
   if (kind !== 'end' && !(Number.isInteger(percent) && percent >= 1 && percent <= 100))
     throw refuse(explain('errors.eda.badFactor', { point }));

@@ -1,5 +1,5 @@
 // What a grid operator has said about one metering point, and the periods that follow from it.
-import type { Answer, ListedPeriod } from '../../../formats/src/eda/answers.js';
+import type { Answer, ListedPeriod, NamedPoint } from '../../../formats/src/eda/answers.js';
 import type { PointList } from '../register/edaTables.js';
 import { BEGINNING, changeFactor, clip, END, PPM_PER_PERCENT, type Span } from './spans.js';
 
@@ -38,6 +38,26 @@ export const createPeriod = (listed: ListedPeriod, consent: string | undefined):
   activeDay: listed.activeDay,
   consent,
 });
+
+export const createPeriods = (entries: readonly NamedPoint[]): Period[] =>
+  entries.flatMap(({ periods, consent }) => periods.map((one) => createPeriod(one, consent)));
+
+/** Leaves out each revocation of a consent on which the point's later days do not rest. */
+export function omitOtherConsents<One extends Fact>(
+  facts: readonly One[],
+  listed: readonly Period[],
+): One[] {
+  const registered = facts.flatMap((fact: Fact) => (fact.type === 'registered' ? fact.period : []));
+  const periods = [...listed, ...registered];
+  return facts.filter((fact: Fact) => {
+    if (fact.type !== 'ended' || !fact.isRevoked || fact.consent === undefined) return true;
+    const starts = periods.flatMap(({ first }) => (first <= fact.day ? first : []));
+    const affected = periods.filter(({ first }) => first >= Math.max(...starts));
+    return (
+      starts.length === 0 || affected.some((one) => (one.consent ?? fact.consent) === fact.consent)
+    );
+  });
+}
 
 /** The end of an earlier consent belongs before the next registration, even if it is told later. */
 function findTime(fact: Fact, all: readonly Fact[]): number {

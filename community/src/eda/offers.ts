@@ -2,7 +2,7 @@
 import type { Request } from '../../../formats/src/eda/requests.js';
 import type { Period } from './facts.js';
 import { listTenures, type Tenure } from './holds.js';
-import { FACTOR_HOURS } from './limits.js';
+import { FACTOR_HOURS, MAX_END_DAYS } from './limits.js';
 import { isOpen, readHour } from './requestTable.js';
 import { BEGINNING, clip, covers, END, PPM_PER_PERCENT } from './spans.js';
 import { findOwner, findStage, isStalled } from './stage.js';
@@ -60,7 +60,7 @@ function offerFactor(survey: PointSurvey, current: Period): Offer {
 function offerEnd(survey: PointSurvey, current: Period): Offer {
   const [{ today }, own] = [survey, findOwner(survey, current)];
   const lastDay = Math.max(today + 1, own?.last ?? today);
-  const isDue = own !== undefined && lastDay < current.last;
+  const isDue = own !== undefined && lastDay < current.last && lastDay <= today + MAX_END_DAYS;
   const percent = current.factorPpm / PPM_PER_PERCENT;
   return { kind: 'end', day: isDue ? lastDay : today + 1, percent, isDue };
 }

@@ -1,5 +1,6 @@
 // Takes a grid operator's messages from the inbox, and matches them with requests and points.
 import { findLocalDay } from '../../../bills/src/calendar.js';
+import { formatDay } from '../../../bills/src/sharing/calendar.js';
 import { DAY_MS } from '../../../core/src/time.js';
 import {
   type Answer,
@@ -21,6 +22,7 @@ import { recordFact } from './applyAnswers.js';
 import { queueConsentMail } from './consentMail.js';
 import { createPeriod, type Fact } from './facts.js';
 import { readHolds } from './holds.js';
+import { MAX_END_DAYS } from './limits.js';
 import { explainRefusal } from './refusals.js';
 import { findConversation, parseConversationId, settleRequest } from './requestTable.js';
 import { PPM_PER_PERCENT } from './spans.js';
@@ -118,6 +120,9 @@ function readDocument(
   if (answer === undefined) return 'ignored';
   if (createdMs === undefined)
     throw refuse(explain('errors.eda.badField', { field: 'DocumentCreationDateTime', text: '' }));
+  const { lastDay } = answer;
+  if (lastDay !== undefined && Math.abs(lastDay - createdMs / DAY_MS) > MAX_END_DAYS)
+    throw refuse(explain('errors.eda.badField', { field: 'ConsentEnd', text: formatDay(lastDay) }));
   const { partnerId, communityId } = settings;
   if (receiver !== partnerId || (answer.communityId ?? communityId) !== communityId) {
     const id = (receiver === partnerId && answer.communityId) || receiver;

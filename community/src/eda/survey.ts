@@ -7,7 +7,7 @@ import { computeTag, type EdaSettings, findEdaSettings, readLists } from '../reg
 import { listPointIds, normalisePoint } from '../register/points.js';
 import { findFirstOpenDay } from '../sharing/tables.js';
 import { listFacts } from './applyAnswers.js';
-import { computePeriods, createPeriod, type Fact, type Period } from './facts.js';
+import { computePeriods, createPeriods, type Fact, type Period } from './facts.js';
 import { type HasValues, type Hold, openValues, readHolds } from './holds.js';
 import { HISTORY_DAYS } from './limits.js';
 import { findOperator, listRequests, type StoredRequest } from './requestTable.js';
@@ -59,9 +59,10 @@ export function surveyPoints(register: Register, member?: number): PointSurvey[]
       : listPointIds(register, member).map(normalisePoint);
   return [...new Set(points)].sort().map((point) => {
     const [holds, tag] = [readHolds(register, point), computeTag(point)];
-    const [entries = [], facts] = [listed.get(point), listFacts(register, tag)];
+    const entries = listed.get(point) ?? [];
     const list = entries[0]?.list ?? lists[findOperator(settings, point)];
-    const periods = entries.flatMap((one) => one.periods.map((p) => createPeriod(p, one.consent)));
+    const periods = createPeriods(entries);
+    const facts = listFacts(register, tag, periods);
     return {
       point,
       holds,

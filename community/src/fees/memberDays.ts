@@ -126,13 +126,10 @@ export function recordHomeDays(register: Register, member: number, days: readonl
 
 /** Inside the transaction of a close that begins on `day`. */
 export function recordMembers(register: Register, day: number): void {
-  register.run(
-    `INSERT OR IGNORE INTO fee_starts SELECT id, '', ?1 FROM members
-     WHERE id NOT IN (SELECT member FROM eda_pending)
-     UNION SELECT member, point, ?1 FROM points`,
-    day,
-  );
+  register.run('INSERT OR IGNORE INTO fee_starts SELECT member, point, ? FROM points', day);
   for (const member of listMembers(register)) {
+    if (listPendingPoints(register, member.id).length === 0)
+      register.run("INSERT OR IGNORE INTO fee_starts VALUES (?, '', ?)", member.id, day);
     const { group } = openMemberFacts(register, member).findOn(0);
     if (listBilledGroups(register, member.id).at(-1)?.name !== group)
       register.run('INSERT OR REPLACE INTO billed_groups VALUES (?, ?, ?)', member.id, day, group);

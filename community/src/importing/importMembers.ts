@@ -177,13 +177,21 @@ function selectHolds(
   return holds.length === same.length ? holds : [];
 }
 
-function planPoints(register: Register, person: Person, member: number): PointPlan[] {
+function planPoints(
+  register: Register,
+  person: Person,
+  member: number,
+  notes: Explanation[],
+): PointPlan[] {
   const held = groupBy(listMemberPoints(register, member), identifyPoint);
   const rows = groupBy(person.points, identifyPoint);
   const pending = listPendingPoints(register, member);
   return person.points.flatMap((row): PointPlan[] => {
-    if (pending.includes(normalisePoint(row.id))) return [];
     const { line, ...listed } = row;
+    if (pending.includes(normalisePoint(row.id))) {
+      notes.push(explainInLine(line, explain('errors.eda.pendingRow', { id: row.id })));
+      return [];
+    }
     const same = held.get(identifyPoint(row));
     if (same === undefined) return [{ line, point: { ...listed, member } }];
     const others = rows.get(identifyPoint(row))?.filter((other) => other !== row) ?? [];
@@ -271,6 +279,7 @@ export function mergeMembers(
   const byName = groupBy(unlisted, ({ name }) => normaliseName(name));
   const plans: PointPlan[] = [];
   const questions: Explanation[] = [];
+  const notes = [...list.notes];
   const merge = (person: Person): MemberChange => {
     const { line, details } = person;
     const key = normaliseName(details.name);
@@ -293,7 +302,7 @@ export function mergeMembers(
     const member = old ? { ...old, ...details } : addMember(register, { name: '', ...details });
     const fields = DETAIL_NAMES.filter((name) => old !== undefined && old[name] !== member[name]);
     if (fields.length > 0) updateMember(register, member);
-    const points = planPoints(register, person, member.id);
+    const points = planPoints(register, person, member.id, notes);
     for (const plan of points) plans.push(plan);
     const changes: string[] = old && points.length > 0 ? [...fields, 'points'] : fields;
     const holder = changeHolder?.(member, person.holder);
@@ -308,7 +317,7 @@ export function mergeMembers(
   const whole = checkRegister(register);
   return {
     members,
-    notes: [...list.notes, ...omissions.list().map(explainOmission)],
+    notes: [...notes, ...omissions.list().map(explainOmission)],
     questions,
     omitted: [...list.omitted, ...omissions.list()],
     warnings: [...warnings, ...whole.warnings],
