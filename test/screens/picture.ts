@@ -1,6 +1,6 @@
 // Compares screenshots, and stores them as small PNG files with a palette.
 import { crc32, deflateSync } from 'node:zlib';
-import type { PNG } from 'pngjs';
+import type { PNGWithMetadata } from 'pngjs';
 
 /** By so many of 255 levels may a stored colour differ from the drawn one. */
 const PALETTE_ERROR = 8;
@@ -11,7 +11,7 @@ const EDGE_TOLERANCE = 0.25;
 const MAX_COLOURS = 256;
 
 /** Whether the channel at `offset` of `one` lies outside what `other` has within one pixel. */
-function isForeign(one: PNG, other: PNG, offset: number): boolean {
+function isForeign(one: PNGWithMetadata, other: PNGWithMetadata, offset: number): boolean {
   const value = one.data[offset] ?? 0;
   let [low, high] = [255, 0];
   for (let y = -1; y <= 1; y++)
@@ -24,7 +24,10 @@ function isForeign(one: PNG, other: PNG, offset: number): boolean {
 }
 
 /** Returns undefined if the two differ only as the smoothing of edges does. */
-export function describeDifference(stored: PNG, drawn: PNG): string | undefined {
+export function describeDifference(
+  stored: PNGWithMetadata,
+  drawn: PNGWithMetadata,
+): string | undefined {
   const { width, height, data } = drawn;
   if (stored.width !== width || stored.height !== height)
     return `its size is ${width} x ${height}, not ${stored.width} x ${stored.height}`;
@@ -39,7 +42,10 @@ export function describeDifference(stored: PNG, drawn: PNG): string | undefined 
 const splitColour = (colour: number): number[] => [colour >> 16, (colour >> 8) & 255, colour & 255];
 
 /** Colours that fill an area stay exact; those of edges share an entry with similar ones. */
-function createPalette({ data }: PNG): { palette: number[][]; indexes: Map<number, number> } {
+function createPalette({ data }: PNGWithMetadata): {
+  palette: number[][];
+  indexes: Map<number, number>;
+} {
   const counts = new Map<number, number>();
   for (let offset = 0; offset < data.length; offset += 4) {
     const colour = data.readUIntBE(offset, 3);
@@ -67,7 +73,7 @@ function encodeChunk(type: string, body: Buffer): Buffer {
 }
 
 /** Encodes the top `height` rows. pngjs reads files with a palette, but cannot write them. */
-export function encodePicture(picture: PNG, height: number = picture.height): Buffer {
+export function encodePicture(picture: PNGWithMetadata, height: number = picture.height): Buffer {
   const { width, data } = picture;
   const { palette, indexes } = createPalette(picture);
   // Each row begins with its filter type, which stays 0.

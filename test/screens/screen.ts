@@ -4,7 +4,7 @@ import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Browser, Page, Request } from 'playwright-core';
-import { PNG } from 'pngjs';
+import { PNG, type PNGWithMetadata } from 'pngjs';
 import { GENEROUS_MS } from '../support/until.js';
 import { describeDifference, encodePicture } from './picture.js';
 
@@ -167,7 +167,7 @@ export class Screen {
     }
   }
 
-  async #draw({ substitutes = [] }: View, restMs: number): Promise<PNG> {
+  async #draw({ substitutes = [] }: View, restMs: number): Promise<PNGWithMetadata> {
     const { page } = this;
     const width = this.#width;
     await page.setViewportSize({ width, height: HEIGHT });
