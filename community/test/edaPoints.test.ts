@@ -7,11 +7,13 @@ import { test } from 'node:test';
 import { formatDay } from '../../bills/src/sharing/calendar.js';
 import { formatEnglish } from '../../messages/src/explainedError.js';
 import { searchFiles } from '../../test/support/searchFiles.js';
+import { listRoster } from '../src/console/roster.js';
 import { queueRequests, removePending } from '../src/eda/ask.js';
 import { adoptPoints } from '../src/eda/differences.js';
 import { inspectEda } from '../src/eda/overview.js';
 import { readMemberDays, recordMembers } from '../src/fees/memberDays.js';
 import { listWaiting } from '../src/inbox/waiting.js';
+import { readSharingCoverage } from '../src/memberData/sharingEnergy.js';
 import { eraseMember } from '../src/office/erase.js';
 import { exportMember } from '../src/office/exportMember.js';
 import { importList } from '../src/office/listUploads.js';
@@ -263,4 +265,19 @@ test('an end more than a year ahead is neither due nor sent', async () => {
   assert.deepEqual(listDue(site), []);
   site.goTo(START + 40);
   assert.deepEqual(listDue(site), ['end']);
+});
+
+test('before its first day, a point is neither missing nor silent', async () => {
+  using site = new EdaRegister();
+  const { register } = site;
+  site.addPoint(point, START + 3);
+  await ask(site, 'register');
+  const [entry] = await listRoster({ register } as Parameters<typeof listRoster>[0]);
+  assert.deepEqual([entry?.state, entry?.meters], ['notJoined', [point]]);
+  site.grid.consent(point);
+  site.read();
+  const listStarts = () => readSharingCoverage(register, 1).meters.map((one) => one.startsOn);
+  assert.deepEqual(listStarts(), [formatDay(START + 3)]);
+  site.goTo(START + 4);
+  assert.deepEqual(listStarts(), [undefined]);
 });

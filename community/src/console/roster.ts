@@ -8,6 +8,7 @@ import { computeBalance } from '../prepaid/balances.js';
 import { readCommunity } from '../register/community.js';
 import type { Register } from '../register/database.js';
 import { listMembers, type Member } from '../register/members.js';
+import { listPendingPoints } from '../register/points.js';
 import { chooseKind } from '../kinds/choose.js';
 
 export type MemberState =
@@ -117,11 +118,16 @@ export async function listRoster(
   };
   const today = findLocalDay(readCommunity(register).zone, register.now());
   const [holds, bills] = [readHolds(register), readBills(register)];
-  const describeHolder = (own: readonly Hold[] = []) => ({
-    state: computeSharingState(own, today),
-    points: undefined,
-    meters: [...new Set(own.map(({ id }) => id))],
-  });
+  const describeHolder = (member: number) => {
+    const [own = [], pending] = [holds.get(member), listPendingPoints(register, member)];
+    const state = computeSharingState(own, today);
+    const isWaiting = pending.length > 0 && (state === 'noMeter' || state === 'movedOut');
+    return {
+      state: isWaiting ? ('notJoined' as const) : state,
+      points: undefined,
+      meters: [...new Set([...own.map(({ id }) => id), ...pending])],
+    };
+  };
   const members = listMembers(register).map(({ id, number, name, mail, account }) => ({
     id,
     number,
@@ -129,7 +135,7 @@ export async function listRoster(
     mail,
     account,
     ...(bills.get(id) ?? NO_BILLS),
-    ...(isSharing ? describeHolder(holds.get(id)) : describeHome(account)),
+    ...(isSharing ? describeHolder(id) : describeHome(account)),
   }));
   const known = new Set(members.map(({ account }) => account));
   const others = chainAccounts

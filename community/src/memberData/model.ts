@@ -35,6 +35,8 @@ export interface Meter {
   readonly direction?: Direction;
   /** The last day with a value; undefined if it never reported. */
   readonly lastDay: string | undefined;
+  /** Its first day, until that day is over; no value can be expected before. */
+  readonly startsOn?: string;
 }
 
 /** A member's meters, and the time for which they have values. */

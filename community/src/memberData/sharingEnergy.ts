@@ -125,13 +125,23 @@ export function readSharingCoverage(register: Register, member: number): Coverag
     ...findValueDays(register, point),
   }));
   const findName = openPointNames(register, member);
+  const today = findLocalDay(zone, register.now());
   const byMeter = new Map<string, Coverage['meters'][number]>();
   for (const { point, lastDay } of all) {
     const { id: number, direction } = point;
     const name = `${direction} ${normalisePoint(number)}`;
     const last = lastDay === undefined ? byMeter.get(name)?.lastDay : formatDay(lastDay);
     const own = findName(number);
-    byMeter.set(name, { number, direction, lastDay: last, ...(own && { name: own }) });
+    const { firstDay = 0 } = point;
+    const start = !byMeter.has(name) && firstDay >= today && { startsOn: formatDay(firstDay) };
+    byMeter.set(name, {
+      ...byMeter.get(name),
+      number,
+      direction,
+      lastDay: last,
+      ...(own && { name: own }),
+      ...start,
+    });
   }
   const days = all.flatMap(({ firstDay, lastDay }) => [firstDay ?? [], lastDay ?? []].flat());
   const meters = [...byMeter.values()];

@@ -63,6 +63,14 @@ function ConsentRequests({ consents }: ResultOf<'member_consents'>): JSX.Element
   );
 }
 
+function describeDays({
+  lastDay,
+  startsOn,
+}: Pick<Home['meters'][number], 'lastDay' | 'startsOn'>): string {
+  if (lastDay !== undefined) return words().until({ date: formatDate(lastDay) });
+  return startsOn ? words().startsOn({ date: formatDate(startsOn) }) : words().never;
+}
+
 function Meters({ home }: { readonly home: Home }): JSX.Element {
   return (
     <section class="section meters">
@@ -71,15 +79,13 @@ function Meters({ home }: { readonly home: Home }): JSX.Element {
       </header>
       {home.meters.length === 0 && <p class="quiet">{words().noMeter}</p>}
       <ul class="rows">
-        {home.meters.map(({ number, name, direction, lastDay }) => (
+        {home.meters.map(({ number, name, direction, ...days }) => (
           <li key={`${number} ${direction}`}>
             <span>
               {name && `${name} · `}
               {words()[direction ?? 'meter']}
             </span>
-            <small class="quiet">
-              {lastDay === undefined ? words().never : words().until({ date: formatDate(lastDay) })}
-            </small>
+            <small class="quiet">{describeDays(days)}</small>
             <small class="quiet number">{number}</small>
           </li>
         ))}
@@ -97,7 +103,7 @@ function Content({ home }: { readonly home: Home }): JSX.Element {
   }, [home, community.name]);
   const consents =
     useQuery('member_consents', home.isSharing ? {} : undefined).data?.consents ?? [];
-  const silent = meters.filter(({ lastDay }) => lastDay === undefined);
+  const silent = meters.filter(({ lastDay, startsOn }) => lastDay === undefined && !startsOn);
   return (
     <div class="personal">
       <header class="letterhead">
