@@ -1,5 +1,5 @@
-// The routine of docs/operators/month.md in a browser: a source is set up, a file that waits is
-// answered, and the second month takes four clicks on a phone.
+// The routine of docs/operators/monthly-approval.md in a browser: a source is set up, a file that
+// waits is answered, and the second month takes four clicks on a phone.
 import assert from 'node:assert/strict';
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';

@@ -32,7 +32,7 @@ const NOT_RUN: Exceptions = [
   [/^statement: .*--countersigned/, "needs a week of neighbours' signatures"],
   [/^importing: .*--watch/, 'waits 30 seconds for each file'],
   [/^meters: busbar meter gateway/, 'needs a meter on a serial port'],
-  [/^grid: busbar grid run/, "needs the DSO's measurements and a trading reputation market"],
+  [/^dso-program: busbar grid run/, "needs the DSO's measurements and a trading reputation market"],
 ];
 
 const onLinux = { skip: noOtherMachine };

@@ -143,7 +143,7 @@ async function checkSideBySide(machine: Container, options: string): Promise<voi
 
 /** Follows the manual, with the link that `npm install -g` would make. */
 async function checkUserUnit(machine: Container): Promise<void> {
-  const manual = readFileSync(shipped('docs/operators/deploy.md'), 'utf8');
+  const manual = readFileSync(shipped('docs/operators/stop-and-restart.md'), 'utf8');
   const steps = present(/^mkdir -p ~.*?enable --now busbar$/ms.exec(manual)?.[0], 'the unit');
   // logind needs its caller in one of the machine's control groups, where systemd-run puts it.
   await machine.shell(`systemctl stop busbar; useradd --uid 1000 --create-home volunteer
@@ -216,5 +216,7 @@ export async function checkDebian(): Promise<void> {
   assert.ok((await readHeight(centre)) >= height);
   report('remove and purge change no file in /var/lib/busbar; a new installation runs it again');
   await checkUserUnit(first);
-  report('the user unit of docs/operators/deploy.md runs Busbar while nobody is logged in');
+  report(
+    'the user unit of docs/operators/stop-and-restart.md runs Busbar while nobody is logged in',
+  );
 }

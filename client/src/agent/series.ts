@@ -1,5 +1,5 @@
 // Values over time that come from outside the community: irradiance and day-ahead prices
-// (docs/households/sources.md). They feed forecasts only, so they are floating point.
+// (docs/households/weather-and-prices.md). They feed forecasts only, so they are floating point.
 
 export interface SeriesValue {
   readonly startMs: number;

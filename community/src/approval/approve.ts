@@ -1,6 +1,6 @@
 // One approval publishes a run's prices, closes it, mails its letters and prepares its bank files.
 // Each step can be repeated, so a background job finishes what a limit or a crash has left
-// (docs/operators/month.md).
+// (docs/operators/monthly-approval.md).
 import { z } from 'zod';
 import { findDayStart } from '../../../bills/src/calendar.js';
 import { findLocalDay, parseDay } from '../../../bills/src/sharing/calendar.js';

@@ -1,5 +1,5 @@
 // All that the approval of a run would do, and the hash that binds an approval to it
-// (docs/operators/month.md).
+// (docs/operators/monthly-approval.md).
 import { createHash } from 'node:crypto';
 import { parseDay } from '../../../bills/src/sharing/calendar.js';
 import type { IndexPart } from '../../../market/src/sharing/invoice.js';

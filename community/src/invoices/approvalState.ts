@@ -1,5 +1,5 @@
 // The treasurer's approval of a run, for as long as work follows from it
-// (docs/operators/month.md). `approval/approve.ts` does that work.
+// (docs/operators/monthly-approval.md). `approval/approve.ts` does that work.
 import { z } from 'zod';
 import { defineMeta } from '../register/database.js';
 

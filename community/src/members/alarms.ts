@@ -1,5 +1,5 @@
-// The alarms that homes have reported to the centre (docs/operators/alarms.md). A report is only a
-// household's claim until its finding has been repeated here.
+// The alarms that homes have reported to the centre (docs/operators/disputed-bill.md). A report is
+// only a household's claim until its finding has been repeated here.
 import { join } from 'node:path';
 import { type Difference, SUBJECTS, type Subject } from '../../../client/src/audit/difference.js';
 import type {

@@ -1,5 +1,5 @@
 // The register's side of meters: whose they are, and which printed number a reference on the chain
-// stands for (docs/operators/members.md).
+// stands for (docs/operators/households-and-meters.md).
 import { existsSync } from 'node:fs';
 import { ProtocolError } from '../../../core/src/errors.js';
 import {

@@ -1,5 +1,6 @@
 // Binds, replaces and ends a household's meter, for `busbar meter` and the console alike
-// (docs/operators/members.md). The caller says how a transaction is sent, and reported.
+// (docs/operators/households-and-meters.md). The caller says how a transaction is sent, and
+// reported.
 import type { ChainMs } from '../../../core/src/amount.js';
 import { printMinimal } from '../../../core/src/decimal.js';
 import { ProtocolError } from '../../../core/src/errors.js';

@@ -1,5 +1,5 @@
 // Turns the settings of a source into what to request and how to read it. A preset is a generic
-// source whose address and paths are known (docs/households/sources.md).
+// source whose address and paths are known (docs/households/weather-and-prices.md).
 import { DAY_MS } from '../../../core/src/time.js';
 import type { Layout } from './read.js';
 import type { PricesSettings, WeatherSettings } from './settings.js';

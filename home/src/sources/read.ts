@@ -1,4 +1,5 @@
-// Reads a series from the JSON of a weather or price source (docs/households/sources.md).
+// Reads a series from the JSON of a weather or price source
+// (docs/households/weather-and-prices.md).
 import { ProtocolError } from '../../../core/src/errors.js';
 import { HOUR_MS } from '../../../core/src/time.js';
 import type { Series, SeriesValue } from '../../../client/src/agent/series.js';

@@ -1,5 +1,5 @@
 // The settings of the weather and price sources, in home.json and in node.toml alike
-// (docs/households/sources.md).
+// (docs/households/weather-and-prices.md).
 import { z } from 'zod';
 
 const path = z.string().max(200);

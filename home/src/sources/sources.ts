@@ -1,5 +1,5 @@
 // Keeps the values of the weather and price sources fresh, for a home and for the members' pages
-// (docs/households/sources.md). No forecast waits for a source, or fails with it.
+// (docs/households/weather-and-prices.md). No forecast waits for a source, or fails with it.
 import { resolve } from 'node:path';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { DAY_MS, HOUR_MS } from '../../../core/src/time.js';

@@ -52,7 +52,7 @@ export async function addValidators(centre: Computer): Promise<Neighbours> {
   await oak.type('backup: rm -r', /^$/, { cwd: 'busbar' });
   await oak.start();
   await waitForBlocks(centre, [oak]);
-  await oak.type('alarms: account balances', /balances.json/);
+  await oak.type('disputed-bill: account balances', /balances.json/);
   const [elm, ash] = [await joinMachine(centre, 'elm'), await joinMachine(centre, 'ash')];
   const fir = await joinMachine(centre, 'fir');
   await waitForBlocks(centre, [oak, elm, ash]);

@@ -37,7 +37,7 @@ export async function foundWithBug(): Promise<Computer> {
 
 async function askToJoin(centre: Computer, name: string): Promise<[Computer, string]> {
   centre.write('members.csv', 'name,max import,max export,money\nOak,17,10,100\n');
-  await centre.type('members: invite --csv', /invitation/, { add: '--again' });
+  await centre.type('households-and-meters: invite --csv', /invitation/, { add: '--again' });
   const file = readdirSync(join(centre.home, 'invitations'))
     .filter((one) => one.endsWith('.txt'))
     .sort()
@@ -49,7 +49,7 @@ async function askToJoin(centre: Computer, name: string): Promise<[Computer, str
     'the request',
     async () => (await centre.site.call('members_invitations', {})).requests[0],
   );
-  await centre.type('members: admit --requests', /Oak/);
+  await centre.type('households-and-meters: admit --requests', /Oak/);
   return [home, String(number)];
 }
 
@@ -119,15 +119,17 @@ export async function keepBooks(centre: Computer): Promise<void> {
   const month = { fill: { '2026-12': new Date(MONTH_END_MS - 1).toISOString().slice(0, 7) } };
   centre.write('company.csv', `meter,import kWh,export kWh\n${METER.number},0,0\n`);
   centre.write('invoice.toml', readFileSync('examples/books/invoice.toml'));
-  await centre.type('members: meter describe', /final/);
-  await centre.type('members: meter gaps', /periods? measured/);
+  await centre.type('households-and-meters: meter describe', /final/);
+  await centre.type('households-and-meters: meter gaps', /periods? measured/);
   await centre.type('prepaid: meter compare', /1 of 1 meter agrees/, month);
   await centre.type('prepaid: books invoices', /invoice/, month);
   await centre.type('prepaid: books export', /all homes/, month);
   assert.match(centre.read('books.csv'), /Oak/);
   await centre.type('export: --parquet', /[1-9]\d* bills/);
   const [home, request] = await askToJoin(centre, 'household-without-key');
-  await centre.type('members: --account Oak', /new key was announced/, { fill: { 7: request } });
+  await centre.type('households-and-meters: --account Oak', /new key was announced/, {
+    fill: { 7: request },
+  });
   await home.stop();
 }
 
@@ -164,9 +166,9 @@ export async function changeMarkets(centre: Computer): Promise<void> {
     ...PASSWORD,
     fill: { regulator: 'grid' },
   });
-  await propose(centre, 'grid: appoint grid');
-  await propose(centre, 'grid: grid feeder');
-  await propose(centre, 'grid: market propose', { street: 'hill' });
+  await propose(centre, 'dso-program: appoint grid');
+  await propose(centre, 'dso-program: grid feeder');
+  await propose(centre, 'dso-program: market propose', { street: 'hill' });
   // A new community has the newest rules and layout, so both proposals are refused.
   await centre.type('upgrade: upgrade propose', /the newest/, { status: 2 });
   await centre.type('upgrade: upgrade layout', /already/, { status: 1 });

@@ -1,5 +1,5 @@
-// The background jobs of a running console (docs/operators/month.md). A job is listed only while
-// the community has a use for it.
+// The background jobs of a running console (docs/operators/monthly-approval.md). A job is listed
+// only while the community has a use for it.
 import { HOUR_MS, MINUTE_MS } from '../../../../core/src/time.js';
 import { ExplainedError } from '../../../../messages/src/explainedError.js';
 import { type Explanation, explain } from '../../../../messages/src/explanation.js';

@@ -1,5 +1,5 @@
 // Writes to the treasurer at most once a day, and only if something needs them that they have not
-// been told, or were told a week ago (docs/operators/month.md).
+// been told, or were told a week ago (docs/operators/monthly-approval.md).
 import { createHash } from 'node:crypto';
 import { z } from 'zod';
 import { parseDay } from '../../../../bills/src/sharing/calendar.js';

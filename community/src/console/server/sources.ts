@@ -1,5 +1,5 @@
 // Runs the weather and price sources of node.toml for the members' price signal
-// (docs/households/sources.md).
+// (docs/households/weather-and-prices.md).
 import { dirname } from 'node:path';
 import { MINUTE_MS } from '../../../../core/src/time.js';
 import { sourcesForm } from '../../../../home/src/sources/settings.js';

@@ -1,4 +1,5 @@
-// Inviting a home, and admitting it once its six digits match (docs/operators/members.md).
+// Inviting a home, and admitting it once its six digits match
+// (docs/operators/households-and-meters.md).
 import type { JSX } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import { consolePart } from '../../../../../messages/generated/console.js';
