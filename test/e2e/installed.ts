@@ -17,6 +17,7 @@ interface Locked {
   readonly dev?: true;
   readonly version: string;
   readonly dependencies?: Readonly<Record<string, string>>;
+  readonly optionalDependencies?: Readonly<Record<string, string>>;
   readonly bin?: Readonly<Record<string, string>>;
 }
 interface Lock {
@@ -31,12 +32,18 @@ function lockFor(file: string): object {
   const { packages } = JSON.parse(readFileSync('package-lock.json', 'utf8')) as Lock;
   const { '': own, ...others } = packages;
   const needed = Object.entries(others).filter(([, { dev }]) => dev !== true);
-  const { version, dependencies, bin } = own as Locked;
+  const { version, dependencies, optionalDependencies, bin } = own as Locked;
   return {
     lockfileVersion: 3,
     packages: {
       '': { dependencies: { busbar: `file:${file}` } },
-      'node_modules/busbar': { version, resolved: `file:${file}`, dependencies, bin },
+      'node_modules/busbar': {
+        version,
+        resolved: `file:${file}`,
+        dependencies,
+        optionalDependencies,
+        bin,
+      },
       ...Object.fromEntries(needed),
     },
   };

@@ -43,7 +43,8 @@ function write(path: string, text: string, mode = 0o644): void {
 function installNativeLibraries(folder: string, { node }: Target): void {
   const [manifest, lock] = [join(folder, 'package.json'), join(folder, 'package-lock.json')];
   const original = readFileSync(manifest, 'utf8');
-  const { dependencies: all } = JSON.parse(original) as { dependencies: Record<string, string> };
+  const declared = JSON.parse(original) as Record<string, Record<string, string>>;
+  const all = { ...declared.dependencies, ...declared.optionalDependencies };
   const dependencies = Object.fromEntries(NATIVE_LIBRARIES.map((name) => [name, all[name]]));
   writeFileSync(manifest, JSON.stringify({ name: 'busbar', dependencies }));
   copyFileSync(shipped('package-lock.json'), lock);
