@@ -171,9 +171,9 @@ test('the console adopts a run that only the chain has', { skip: noBrowser }, as
   await page.goto(`${site.url}console/#/billing`);
   await page.getByLabel('Date of its invoices').fill(DAY_2);
   await page.getByRole('button', { name: 'Close run 1 again' }).click();
-  await page.getByText(/choose “Adopt from the records”/).waitFor();
+  await page.getByText(/choose “Mark as closed”/).waitFor();
   await page.getByLabel('Did the members get the invoices?').selectOption('none');
-  const adopt = page.getByRole('button', { name: 'Adopt from the records' });
+  const adopt = page.getByRole('button', { name: 'Mark as closed' });
   await adopt.click();
   await adopt.waitFor({ state: 'detached' });
   await page.goto(`${site.url}console/#/billing/1`);

@@ -176,8 +176,8 @@ test('ties 6.1: an interrupted squaring is redeemed, paid and issued once', asyn
   const [paid, received] = await Promise.all(
     [town, village].map((site) => site.download('bank_journal', span)),
   );
-  assert.match(String(paid), /Squaring of a tie.*Village Energy.*-90\.12/);
-  assert.match(String(received), /Squaring of a tie.*,90\.12/);
+  assert.match(String(paid), /Payment of a tie’s balance.*Village Energy.*-90\.12/);
+  assert.match(String(received), /Payment of a tie’s balance.*,90\.12/);
 
   const refund = { id: 'A2', text, endToEndId, amount: '90.12', returnCode: 'AC04' };
   assert.equal((await readStatement(town, TOWN_IBAN, refund)).returned, 1);

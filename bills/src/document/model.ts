@@ -76,7 +76,7 @@ export interface BillingDocument {
   readonly run: number;
   /** `charges`: the community sells. `credits`: the member sells; the community bills itself. */
   readonly side: 'charges' | 'credits';
-  /** `fees`: it has only listed fees and free lines, and neither a bill nor a statement. */
+  /** `fees`: it has only listed fees and manual items, and neither a bill nor a statement. */
   readonly source?: 'fees' | undefined;
   /** The documents that this one corrects; empty for an original. */
   readonly corrects: readonly { readonly number: string; readonly date: string }[];

@@ -40,7 +40,7 @@ export function addReissue(books: Command): void {
     .option('--run <n>', 'the documents for the days of this run')
     .option('--all', 'also those of the run on which nothing changes')
     .option('--reason <text>', 'why; it is printed on the new documents')
-    .option('--no-reissue', 'only cancel; for a document of fees or free lines')
+    .option('--no-reissue', 'only cancel; for a document of fees or manual items')
     .option('--allow-gaps', 'count missing values of changed days as 0')
     .option('--allow-provisional', 'bill provisional values of changed days')
     .option('--dry-run', 'show the amounts; store nothing')

@@ -10,7 +10,7 @@ import { withKey } from '../options/signing.js';
 const CLOSE_HELP = `
 A closed run never changes; facts changed later become corrections in the
 next run. After an interruption, repeat the command. After a restore, --from
-with the day after the chain's last run also adopts the missing runs.
+with the day after the chain's last run also marks the missing runs as closed.
 
 Examples:
   $ busbar sharing close --month 2026-04 --dry-run --dir ./net
@@ -120,7 +120,7 @@ export function register(program: Command): void {
     .option('--preview-hash <hash>', 'close only if the result is that of this dry run')
     .addHelpText('after', CLOSE_HELP)
     .action(run.runClose);
-  withReading(add('adopt', 'after a restore, take over runs that only the chain has', 'adopt'))
+  withReading(add('adopt', 'after a restore, mark runs as closed that only the chain has', 'adopt'))
     .option('--unsent <run>', 'first run whose invoices members never got, or none')
     .option('--replace', "delete the register's runs that the chain has with another last day")
     .addHelpText('after', ADOPT_HELP)

@@ -137,8 +137,8 @@ export async function runSupplier(who: string, file: string, options: Options): 
 
 const STATES = {
   own: 'closed',
-  lost: 'adopted; its documents are lost',
-  unsent: 'adopted; billed by correction',
+  lost: 'marked as closed; its documents are lost',
+  unsent: 'marked as closed; billed by correction',
   abandoned: 'abandoned; billed by correction',
 };
 

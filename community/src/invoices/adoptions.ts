@@ -15,7 +15,7 @@ const adoptionSchema = z.object({
   bills: z.number(),
   /** Whether the register knows what each member was billed, from which a correction starts. */
   isCorrectable: z.boolean(),
-  /** The ledger has what it billed. Releases up to 0.8.0 posted no adopted run. */
+  /** The ledger has what it billed. Releases up to 0.8.0 posted no such run. */
   isPosted: z.boolean().optional(),
   /** It corrected earlier runs in an unknown way, so those cannot be corrected any more. */
   hasUnknownCorrections: z.boolean(),

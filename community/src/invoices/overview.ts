@@ -171,7 +171,7 @@ export interface RunSummary {
   readonly stage: RunStage;
   /** Present if it was taken from the chain, without documents. */
   readonly adoption: Adoption | undefined;
-  /** What the adoption means for the operator. */
+  /** What marking it as closed means for the operator. */
   readonly notes: readonly Explanation[];
   readonly documents: number;
   readonly states: Readonly<Record<RowState, number>>;

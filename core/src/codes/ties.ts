@@ -31,7 +31,7 @@ export const TIE_CODES = {
   TIE_OFFER_USED: code('The offer has less energy left than the contract asks for.', 'sender'),
   TIE_CAPACITY: code('The tie is full in this direction for the delivery period.', 'sender'),
   TIE_LIMIT: code(
-    "The tie's balance would pass its limit; the centres must square it through the bank.",
+    "The tie's balance would pass its limit; the centres must settle it through the bank.",
     'operator',
   ),
 } as const satisfies Record<string, CodeEntry>;

@@ -118,7 +118,7 @@ export const billingRoutes = {
     },
   }),
   billing_adopt: defineAction({
-    summary: 'Adopts the closed runs that the chain has and a restored register lacks.',
+    summary: 'Marks as closed the runs that the chain has and a restored register lacks.',
     scope: 'billing',
     params: z.strictObject({
       unsentFrom: z

@@ -184,7 +184,7 @@ export const feesRoutes = {
       }),
   }),
   fees_lines: defineQuery({
-    summary: 'Lists the free lines that wait for an invoice, and recently billed ones.',
+    summary: 'Lists the manual items that wait for an invoice, and recently billed ones.',
     scope: 'billing',
     params: z.strictObject({ member: memberId.optional() }),
     run({ register }, { member }) {
@@ -234,7 +234,7 @@ export const feesRoutes = {
     },
   }),
   fees_withdrawLine: defineAction({
-    summary: 'Withdraws a free line that has not been billed.',
+    summary: 'Withdraws a manual item that has not been billed.',
     scope: 'billing',
     isStable: true,
     params: z.strictObject({ id }),

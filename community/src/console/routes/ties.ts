@@ -40,7 +40,7 @@ export const tiesRoutes = {
     run: saveCentre,
   }),
   ties_square: defineAction({
-    summary: 'Squares what this community owes on a tie, which becomes an open item.',
+    summary: 'Settles what this community owes on a tie, which becomes an open item.',
     scope: 'bank',
     params: ofTie,
     describe: ({ account }) => account,
