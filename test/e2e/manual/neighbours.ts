@@ -85,8 +85,8 @@ export async function loseCentre(centre: Computer, [heir, ...voters]: Neighbours
   });
   await centre.launcher.stop('SIGKILL');
   const add = `--recovery-code ${code}`;
-  await heir.type('backup: recover --out', /register is in/, { add });
-  const recovery = heir.begin('backup: busbar recover', { add: `${add} --yes ${ON_LOOPBACK}` });
+  await heir.type('restore: recover --out', /register is in/, { add });
+  const recovery = heir.begin('restore: busbar recover', { add: `${add} --yes ${ON_LOOPBACK}` });
   const [, id = ''] = await recovery.waitFor(/busbar approve (\w+)/);
   await approve(id, voters);
   assert.match((await recovery.waitFor(/^Now .*/m))[0], /restart Busbar/);
