@@ -43,6 +43,10 @@ export class MemoryKv implements Kv {
 
   async compact(): Promise<void> {}
 
+  async waitForReaders(): Promise<boolean> {
+    return true;
+  }
+
   size(): number {
     let bytes = 0;
     for (const [hex, value] of this.#values) bytes += hex.length / 2 + value.length;

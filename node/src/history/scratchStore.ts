@@ -67,6 +67,7 @@ const overlay = (disk: Kv, { values }: Unsaved): Kv => ({
   write: (writes, sync) => disk.write(writes, sync),
   pages: (range) => disk.pages(range),
   compact: (range) => disk.compact(range),
+  waitForReaders: () => disk.waitForReaders(),
   size: () => disk.size(),
   close: () => disk.close(),
 });

@@ -83,6 +83,10 @@ export class DeferringKv implements Kv {
     return this.#kv.compact(range);
   }
 
+  waitForReaders(): Promise<boolean> {
+    return this.#kv.waitForReaders();
+  }
+
   size(): number {
     return this.#kv.size();
   }

@@ -40,6 +40,11 @@ export interface Kv {
   pages(range: KvRange): AsyncIterable<readonly KvEntry[]>;
   /** Gives back the space of what was deleted in a range. */
   compact(range: Pick<KvRange, 'from' | 'to'>): Promise<void>;
+  /**
+   * Waits some seconds for the `pages` that are being read now, and returns whether they ended.
+   * While one is open, a compaction keeps the records and the files that it can see.
+   */
+  waitForReaders(): Promise<boolean>;
   /** Bytes on the disk, or in memory. */
   size(): number;
   close(): Promise<void>;

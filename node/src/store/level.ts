@@ -11,6 +11,7 @@ import { syncDirectory } from '../../../platform/src/directory.js';
 import { needsSync } from '../../../platform/src/scratch.js';
 import { refusedBy, writeFailed } from '../../../platform/src/trouble.js';
 import type { Kv, KvEntry, KvRange, KvWrite } from './kv.js';
+import { Readers } from './readers.js';
 
 type Bytes = Uint8Array;
 type Db = Level<Bytes, Bytes>;
@@ -114,6 +115,7 @@ export async function openLevel(path: string, slice = Number.POSITIVE_INFINITY):
     return openDb(path);
   });
   const names = namesOf(path);
+  const readers = new Readers();
   // What is read from here on is believed, and has to stay.
   names.sync();
   syncDirectory(dirname(path));
@@ -134,7 +136,7 @@ export async function openLevel(path: string, slice = Number.POSITIVE_INFINITY):
         throw writeFailed(path, cause);
       }
     },
-    pages: (range) => pages(db, range),
+    pages: (range) => pages(db, range, readers),
     async compact({ from, to }) {
       try {
         await (db as unknown as Compacting).compactRange(from, to);
@@ -142,6 +144,7 @@ export async function openLevel(path: string, slice = Number.POSITIVE_INFINITY):
         throw writeFailed(path, cause);
       }
     },
+    waitForReaders: () => readers.waitForOpen(),
     size: () => directorySize(path),
     close: () => db.close(),
   };
@@ -162,9 +165,14 @@ async function writeBatch(
   await batch.write({ sync });
 }
 
-async function* pages(db: Db, range: KvRange): AsyncGenerator<readonly KvEntry[]> {
+async function* pages(
+  db: Db,
+  range: KvRange,
+  readers: Readers,
+): AsyncGenerator<readonly KvEntry[]> {
   const { from, to, reverse = false, limit = -1, keysOnly = false } = range;
   const iterator = db.iterator({ gte: from, lt: to, reverse, limit, values: !keysOnly });
+  const markClosed = readers.add();
   try {
     for (;;) {
       const page = await iterator.nextv(PAGE).catch((cause: unknown) => {
@@ -174,7 +182,7 @@ async function* pages(db: Db, range: KvRange): AsyncGenerator<readonly KvEntry[]
       yield keysOnly ? page.map(([key]) => [key, new Uint8Array(0)] as const) : page;
     }
   } finally {
-    await iterator.close();
+    await iterator.close().finally(markClosed);
   }
 }
 

@@ -57,7 +57,10 @@ export class Scrubber {
     return mark ? readU64be(mark.payload) : 0n;
   }
 
-  /** Rewrites all files outside the archive, and the bundles that have expired since last time. */
+  /**
+   * Rewrites all files outside the archive, and the bundles that have expired since last time. If
+   * a reader stays open, the mark does not move, so the rewrite remains due.
+   */
   async rewriteFiles(firstKept: bigint, nowMs: bigint): Promise<void> {
     const before = readSealed(this.#kv, MARK_KEY)?.height ?? 1n;
     const bundles = rangeOf(SPACE.bundle);
@@ -69,14 +72,22 @@ export class Scrubber {
       { from: locate(before), to: locate(firstKept) },
       { from: bundles.to, to: Uint8Array.of(0xff) },
     ];
-    // Any compaction begins by turning the log into a table.
-    await this.#kv.compact({ from: Uint8Array.of(0xff), to: Uint8Array.of(0xff) });
+    if (!(await this.#flushAfterReaders())) return;
     for (const range of ranges) {
       // LevelDB rewrites a table of its last level only if a newer table overlaps it.
       await this.#write([{ key: range.from }, { key: range.to }], { sync: false });
       await this.#kv.compact(range);
     }
+    // A reader that began meanwhile holds on to the replaced files.
+    if (!(await this.#flushAfterReaders())) return;
     await this.#write([seal(MARK_KEY, firstKept, u64be(nowMs))], { sync: false });
+  }
+
+  /** Any compaction turns the log into a table, and deletes the files that nobody reads. */
+  async #flushAfterReaders(): Promise<boolean> {
+    if (!(await this.#kv.waitForReaders())) return false;
+    await this.#kv.compact({ from: Uint8Array.of(0xff), to: Uint8Array.of(0xff) });
+    return true;
   }
 
   async #listKeys(range: KvRange): Promise<Uint8Array[]> {
