@@ -205,6 +205,9 @@ test('a check finds damage, reports it and writes the backup again', async () =>
   const files = findManifest(join(repository, 'latest'))?.files ?? [];
   const [hash = ''] = files.find(({ name }) => name === 'genesis.json')?.chunks ?? [];
   writeFileSync(locateChunk(repository, hash), 'rotten');
+  // macOS leaves such files on exFAT, and they are no damage.
+  for (const name of [...readdirSync(repository), `chunks/${hash.charAt(0)}/${hash}`])
+    writeFileSync(join(repository, name.replace(/[^/]+$/, '._$&')), 'attributes');
   await assert.rejects(inspect(usb), { code: 'FILE_FORMAT', message: /damaged/ });
   const options = loadOptions(site.dir);
   const config = join(site.dir, 'node.toml');

@@ -20,9 +20,10 @@ export const listRepositories = (folder: string): string[] =>
     .map((name) => join(folder, name))
     .filter(isRepository);
 
+/** macOS keeps a file's attributes in a hidden file beside it, `._NAME`, on exFAT and on shares. */
 export const listPointPaths = (repository: string): string[] =>
   readdirSync(repository)
-    .filter((name) => name.endsWith(POINT))
+    .filter((name) => name.endsWith(POINT) && !name.startsWith('.'))
     .map((name) => join(repository, name));
 
 /** Throws NOT_FOUND, FILE_FORMAT, USAGE. */

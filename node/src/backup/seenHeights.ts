@@ -35,7 +35,7 @@ export function readSeenHeights(dataDir: string): Map<string, SeenHeight> {
   const names = existsSync(folder) ? readdirSync(folder) : [];
   return new Map(
     names
-      .filter((name) => name.endsWith('.json'))
+      .filter((name) => name.endsWith('.json') && !name.startsWith('.'))
       .map((name) => [
         name.slice(0, -'.json'.length),
         JSON.parse(readTextFile(join(folder, name))),
