@@ -124,10 +124,11 @@ export class Register {
         explain('errors.register.unwritable', { path, message }),
       );
     }
-    // Temporary files would put personal data outside the register's folder.
+    // Temporary files would put personal data outside the register's folder. On macOS, only
+    // `fullfsync` empties the drive's own cache.
     this.exec(`PRAGMA busy_timeout = ${REGISTER_BUSY_MS}; PRAGMA journal_mode = WAL;
       PRAGMA synchronous = FULL; PRAGMA secure_delete = ON; PRAGMA foreign_keys = ON;
-      PRAGMA temp_store = MEMORY; PRAGMA journal_size_limit = 0`);
+      PRAGMA temp_store = MEMORY; PRAGMA journal_size_limit = 0; PRAGMA fullfsync = ON`);
   }
 
   all<Row>(sql: string, ...values: readonly SqlValue[]): Row[] {
