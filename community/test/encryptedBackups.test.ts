@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict';
 import { cpSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
+import { DatabaseSync } from 'node:sqlite';
 import { after, test } from 'node:test';
 import { isEncrypted } from '../../node/src/backup/encryption.js';
 import { findClosedLock } from '../../node/src/backup/lock.js';
@@ -17,6 +18,8 @@ import { readOptionalCode } from '../src/recovery/code.js';
 import { readMailSettings } from '../src/register/mailSettings.js';
 import { listMembers } from '../src/register/members.js';
 import { startTestConsole } from './console.js';
+import { mountStick, noStick, readManualOptions } from './exfatStick.js';
+import { openFile, openFolder } from './openBackup.js';
 import { root, startBusbar, startSetUp } from './setupRun.js';
 
 const [usb, file, fresh] = [join(root, 'usb'), join(root, 'download.backup'), join(root, 'new')];
@@ -83,6 +86,26 @@ test('a download needs the code, and any damage to it is noticed', async () => {
   writeFileSync(file, bytes);
   await assert.rejects(readNames(file), REFUSED);
   assert.deepEqual(await readNames(file, code), ['Member 1']);
+});
+
+test('a program that follows the specification opens a download and a folder', () => {
+  openFile(file, code, join(root, 'ofFile'));
+  openFolder(findClaim().repository, code, join(root, 'ofFolder'));
+  for (const dir of [join(root, 'ofFile'), join(root, 'ofFolder')]) {
+    using register = new DatabaseSync(join(dir, 'register', 'register.db'));
+    assert.equal(register.prepare('SELECT name FROM members').get()?.name, 'Member 1');
+    assert.match(readFileSync(join(dir, 'register', 'passwords.json'), 'utf8'), /secret/);
+    for (const name of ['genesis.json', 'password', 'tokens.json'])
+      assert.deepEqual(readFileSync(join(dir, name)), readFileSync(join(site.dir, name)));
+  }
+});
+
+test('a stick with exFAT takes a backup, and gives it back', { skip: noStick }, async () => {
+  const stick = join(root, 'stick');
+  using _stick = mountStick(stick, readManualOptions());
+  await site.call('backups_setFolder', { folder: stick });
+  assert.deepEqual(await readNames(stick, code), ['Member 1']);
+  await site.call('backups_setFolder', { folder: usb });
 });
 
 test('a new code opens older points, as does the old until the new is typed back', async () => {

@@ -6,6 +6,7 @@ import { ProtocolError } from '../../../core/src/errors.js';
 import { DAY_MS } from '../../../core/src/time.js';
 import { ExplainedError } from '../../../messages/src/explainedError.js';
 import { type Explanation, explain } from '../../../messages/src/explanation.js';
+import { isInContainer } from '../../../platform/src/container.js';
 import { GROUP } from '../../../platform/src/fileGroup.js';
 import { listPointPaths } from '../../../node/src/backup/findSource.js';
 import { findManifest, type Manifest, type StoredFile } from '../../../node/src/backup/manifest.js';
@@ -65,7 +66,9 @@ const CHECK_EVERY_MS = 7 * DAY_MS;
 export const KEEP_REPLACED_MS = 90 * DAY_MS;
 
 export const explainProblem = (folder: string, { kind }: BackupProblem): Explanation =>
-  explain(`errors.backup.${kind}`, { folder });
+  kind === 'missing' && isInContainer()
+    ? explain('errors.backup.missingInContainer', { folder })
+    : explain(`errors.backup.${kind}`, { folder });
 
 interface Session {
   readonly office: BackupOffice;

@@ -1,12 +1,11 @@
 // Where backups can go: the disks of this machine, and the choice of a folder.
-import { accessSync, constants, statSync } from 'node:fs';
+import { constants, statSync } from 'node:fs';
 import { access, readdir, readFile, stat, statfs } from 'node:fs/promises';
-import { isAbsolute, join, resolve } from 'node:path';
+import { join, resolve } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
-import { ExplainedError } from '../../../messages/src/explainedError.js';
-import { explain } from '../../../messages/src/explanation.js';
 import { editNodeFile } from '../office/nodeFile.js';
 import { acceptFolder } from './claim.js';
+import { MOUNT_TABLE, parseMountTable } from './mounts.js';
 
 export interface Disk {
   readonly folder: string;
@@ -18,20 +17,15 @@ const SYSTEM_FOLDER = /^\/($|(boot|efi|etc|usr|tmp|var\/tmp|snap)(\/|$))/;
 /** A network disk may not answer at all. */
 const MAX_WAIT_MS = 2000;
 
-/** The mount points of storage in a table like /proc/self/mounts, which escapes spaces in octal. */
+/** The mount points of storage in a table of mounts. */
 export const parseMounts = (table: string): string[] =>
-  table.split('\n').flatMap((line) => {
-    const [source = '', folder = '', type = ''] = line.split(' ');
-    const isStorage = source.startsWith('/dev/') || TYPES_WITHOUT_DEVICE.includes(type);
-    if (!isStorage || SYSTEM_FOLDER.test(folder)) return [];
-    return folder.replace(/\\([0-7]{3})/g, (_, code) =>
-      String.fromCharCode(Number.parseInt(code, 8)),
-    );
-  });
+  parseMountTable(table)
+    .filter(({ source, type }) => source.startsWith('/dev/') || TYPES_WITHOUT_DEVICE.includes(type))
+    .map(({ folder }) => folder)
+    .filter((folder) => !SYSTEM_FOLDER.test(folder));
 
 async function listMountPoints(): Promise<string[]> {
-  if (process.platform !== 'darwin')
-    return parseMounts(await readFile('/proc/self/mounts', 'utf8'));
+  if (process.platform !== 'darwin') return parseMounts(await readFile(MOUNT_TABLE, 'utf8'));
   return (await readdir('/Volumes')).map((name) => join('/Volumes', name));
 }
 
@@ -64,17 +58,6 @@ export async function listDisks(dir: string): Promise<Disk[]> {
     disks.push(...found);
   }
   return disks;
-}
-
-/** Throws USAGE. */
-export function checkBackupFolder(folder: string): void {
-  try {
-    accessSync(folder, constants.W_OK);
-    if (isAbsolute(folder) && statSync(folder).isDirectory()) return;
-  } catch {
-    // It is missing or protected, which the refusal covers.
-  }
-  throw new ExplainedError('USAGE', explain('errors.firstStart.backupFolder', { folder }));
 }
 
 /** A running community follows within seconds. The backups in the old folder stay there. */

@@ -8,7 +8,7 @@ import { explain } from '../../../messages/src/explanation.js';
 import { loadOptions } from '../../../node/src/config.js';
 import { backUpIfDue } from '../../../community/src/backups/backUp.js';
 import { acceptFolder } from '../../../community/src/backups/claim.js';
-import { checkBackupFolder } from '../../../community/src/backups/folder.js';
+import { checkBackupFolder } from '../../../community/src/backups/folderAccess.js';
 import type { Launcher, StepContext } from '../server/steps.js';
 import { openOffice } from '../../../community/src/office/open.js';
 import { useRegister } from '../../../community/src/office/openRegister.js';

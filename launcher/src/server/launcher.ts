@@ -1,5 +1,4 @@
 // `busbar run` (docs/first-start.md): one address for the first start and, later, for the role.
-import { existsSync } from 'node:fs';
 import { createServer } from 'node:http';
 import { isIPv6 } from 'node:net';
 import { hostname } from 'node:os';
@@ -21,6 +20,7 @@ import {
 import { hold } from '../../../home/src/serve/door.js';
 import { explain } from '../../../messages/src/explanation.js';
 import { untilSignal } from '../../../operator/src/signals.js';
+import { isInContainer } from '../../../platform/src/container.js';
 import { Browsers } from './browsers.js';
 import { isKnownHost } from './caller.js';
 import { type Folders, findFolders, findRole } from './folders.js';
@@ -51,12 +51,8 @@ export interface LauncherOptions {
 const INGRESS_GATEWAY = '172.30.32.2';
 const ALL_IPV4 = '0.0.0.0';
 const ALL = '::';
-/** Files of Docker and Podman. */
-const CONTAINER_MARKS = ['/.dockerenv', '/run/.containerenv'];
 /** Home Assistant's own name in the home network, unless its owner has changed it. */
 const HOME_ASSISTANT = 'homeassistant.local';
-
-const isInContainer = (): boolean => CONTAINER_MARKS.some((path) => existsSync(path));
 
 const formatOrigin = (name: string, port: number): string =>
   `https://${isIPv6(name) ? `[${name}]` : name}:${port}`;

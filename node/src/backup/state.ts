@@ -5,6 +5,7 @@ import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { z } from 'zod';
 import { ProtocolError } from '../../../core/src/errors.js';
+import { isInContainer } from '../../../platform/src/container.js';
 import { readTextFile } from '../../../platform/src/textFile.js';
 import { replaceShared } from './replaceShared.js';
 
@@ -145,6 +146,8 @@ export const needsRetry = (dataDir: string): boolean =>
 
 const OTHER_DISK = 'choose a folder in the console under Settings, Backups';
 const RESTORE = 'restore the backup (docs/operators/backup.md#a-damaged-store)';
+/** A bind mount is private by default, so a container keeps the empty mount point. */
+const RESTART_CONTAINER = '. Restart the container after you have mounted the disk';
 
 const REMEDIES: Readonly<Record<BackupProblem['kind'], string>> = {
   missing: `is missing: connect and mount its disk, or, for a new disk, ${OTHER_DISK}`,
@@ -167,8 +170,11 @@ const REMEDIES: Readonly<Record<BackupProblem['kind'], string>> = {
     `disk, and ${RESTORE}`,
 };
 
-export const describeBackupProblem = (folder: string, { kind, cause }: BackupProblem): string =>
-  `the backup in ${folder}${cause === undefined ? '' : ` (${cause})`} ${REMEDIES[kind]}`;
+export function describeBackupProblem(folder: string, { kind, cause }: BackupProblem): string {
+  const restart = kind === 'missing' && isInContainer() ? RESTART_CONTAINER : '';
+  const code = cause === undefined ? '' : ` (${cause})`;
+  return `the backup in ${folder}${code} ${REMEDIES[kind]}${restart}`;
+}
 
 export class BackupError extends ProtocolError {
   readonly problem: BackupProblem;
