@@ -1,4 +1,4 @@
-// Runs seeds of the randomised test of the whole state machine. CONTRIBUTING.md has the options.
+// Runs seeds of the randomised test of the whole state machine (docs/developers/testing.md).
 import { parseArgs } from 'node:util';
 import { isVersion } from '../../../core/src/rules.js';
 import { Coverage } from './coverage.js';
