@@ -1,5 +1,5 @@
 // The manual's links resolve, the program names only pages that exist, every page is reachable from
-// the index, and the README and the glossary stay short.
+// the index, and the README, the guides and the glossary stay short.
 import assert from 'node:assert/strict';
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { posix } from 'node:path';
@@ -10,6 +10,7 @@ import { listAnchors, listCodeSpans, listLinks, type Page, readPages } from './m
 const PAGES = readPages();
 const INDEX = 'docs/README.md';
 const MAX_README_WORDS = 700;
+const MAX_GUIDE_WORDS = 75_000;
 const MAX_GLOSSARY_TERMS = 60;
 
 const EXTERNAL_LINK = /^[a-z]+:/;
@@ -108,6 +109,14 @@ test('every source path in ARCHITECTURE.md and the READMEs of packages exists', 
 test(`the README has at most ${MAX_README_WORDS} words`, () => {
   const words = readFileSync('README.md', 'utf8').trim().split(/\s+/).length;
   assert.ok(words <= MAX_README_WORDS, `README.md has ${words} words; move details to docs/`);
+});
+
+test(`the English guides have at most ${MAX_GUIDE_WORDS} words`, () => {
+  const guides = PAGES.filter(({ path }) =>
+    /^docs\/(?!de\/|decisions|figures|reference|spec)/.test(path),
+  );
+  const words = guides.reduce((sum, { text }) => sum + text.trim().split(/\s+/).length, 0);
+  assert.ok(guides.length > 50 && words <= MAX_GUIDE_WORDS, `they have ${words} words; say less`);
 });
 
 test(`the glossary has at most ${MAX_GLOSSARY_TERMS} terms`, () => {
