@@ -10,9 +10,19 @@ const { engines } = JSON.parse(readFileSync(new URL('../package.json', import.me
 const needed = Number(engines.node.replace('>=', ''));
 if (Number.parseInt(process.versions.node, 10) < needed) {
   const cause = `this is Node.js ${process.versions.node}, but Busbar needs ${needed} or later`;
-  console.error(`busbar: CONFIG: ${cause}. Install it, and run the command again.`);
+  const advice =
+    process.arch === 'arm'
+      ? 'It has no official build for 32-bit ARM: install a 64-bit system, or compile Node.js'
+      : 'Install it, and run the command again';
+  console.error(`busbar: CONFIG: ${cause}. ${advice}.`);
   process.exit(1);
 }
+
+// Windows cannot sync a directory, so whatever stores data fails there with a bare EPERM.
+if (process.platform === 'win32')
+  process.once('exit', (status) => {
+    if (status !== 0) console.error('busbar: Windows itself is not supported: run Busbar in WSL.');
+  });
 
 const DIST = new URL('../dist/', import.meta.url);
 const BUNDLE = new URL('bundle/cli/main.js', DIST);

@@ -190,6 +190,12 @@ test('an older Node.js than the package needs is refused by name', () => {
   assert.match(stderr, /^busbar: CONFIG: this is Node\.js 24\.21\.0, but Busbar needs 26 or later/);
 });
 
+test('on Windows, a command that fails names WSL', () => {
+  const preload = "Object.defineProperty(process,'platform',{value:'win32'})";
+  const env = { NODE_OPTIONS: `--import=data:text/javascript,${preload}` };
+  assert.match(runBusbar(['--no-such-option'], env).stderr, /run Busbar in WSL\.\n$/);
+});
+
 test('of commands that overlap, the main help lists one, and the others lead to it', () => {
   const listed = findListedCommands(readHelp('--help'));
   for (const { lead, others } of OVERLAPS) {

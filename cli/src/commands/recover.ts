@@ -1,5 +1,6 @@
 // `busbar recover` and `busbar recovery-code`: the neighbours' encrypted copy of the register.
 import { type Command, Option } from 'commander';
+import { check64Bits } from '../../../community/src/register/machine.js';
 import { wholeOption } from '../../../operator/src/arguments.js';
 import type { CodeOptions } from '../recovery/code.js';
 import type { RecoverOptions } from '../recovery/command.js';
@@ -46,6 +47,7 @@ export function register(program: Command): void {
     .option('--json', 'one JSON document on stdout, once the community runs')
     .addHelpText('after', RECOVER_HELP)
     .action(async (options: RecoverOptions) => {
+      check64Bits();
       const { runRecover } = await import('../recovery/command.js');
       await runRecover(options);
     });

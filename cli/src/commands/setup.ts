@@ -1,5 +1,6 @@
 // `busbar setup`: a community on this one machine, from a few answers to its console.
 import { type Command, Option } from 'commander';
+import { check64Bits } from '../../../community/src/register/machine.js';
 import { LANGUAGES } from '../../../messages/generated/languages.js';
 import { wholeOption } from '../../../operator/src/arguments.js';
 import { MARKETS } from '../../../launcher/src/setup/answers.js';
@@ -82,6 +83,7 @@ export function register(program: Command): void {
         const { runSetAddress } = await import('../neighbours/address.js');
         return runSetAddress(options);
       }
+      check64Bits();
       const { runSetUp } = await import('../setup/command.js');
       await runSetUp(options);
     });

@@ -10,6 +10,7 @@ import { ExplainedError } from '../../../messages/src/explainedError.js';
 import { explain } from '../../../messages/src/explanation.js';
 import { giveTo, ownerOf } from '../../../node/src/process/owner.js';
 import { REGISTER_BUSY_MS } from './limits.js';
+import { check64Bits } from './machine.js';
 import { writtenDirs } from './written.js';
 
 const CHECKPOINT_AGAIN_MS = 20;
@@ -72,6 +73,7 @@ function convertRow(stored: Record<string, unknown>): unknown {
 
 /** Throws CONFIG where the package has no binary. */
 export function loadSqlite(): typeof Sqlite {
+  check64Bits();
   try {
     return createRequire(import.meta.url)('@photostructure/sqlite') as typeof Sqlite;
   } catch (cause) {

@@ -7,6 +7,7 @@ import { createRecoveryFile } from '../../../home/src/recovery/save.js';
 import { ExplainedError } from '../../../messages/src/explainedError.js';
 import { explain } from '../../../messages/src/explanation.js';
 import { isRestoreUnfinished } from '../../../community/src/backups/claim.js';
+import { check64Bits } from '../../../community/src/register/machine.js';
 import { putBackNewest, renameUnused } from '../server/setAside.js';
 import type { FirstStart, Launcher, Step, StepContext } from '../server/steps.js';
 import { type Draft, findDraft, removeDraft, writeDraft } from './draft.js';
@@ -202,6 +203,7 @@ const steps = {
     run: async (context) => (await loadFounding()).listFoundingDefaults(context),
   }),
   found: defineChoice(foundingAnswers, async (context, answers) => {
+    check64Bits();
     const { createFolder } = await loadFounding();
     checkEmpty(context);
     writeDraft(context.folders, { task: 'found' });
@@ -247,6 +249,7 @@ const steps = {
     isUpload: true,
   },
   restoreCommunity: defineChoice(restoreAnswers, async (context, answers) => {
+    check64Bits();
     const { draftRestore } = await loadRestoring();
     checkEmpty(context);
     const { recoveryCode } = answers;

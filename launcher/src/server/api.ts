@@ -19,6 +19,8 @@ export interface LauncherState {
   /** Why the role is not running. Without it, a finished role that is not running is starting. */
   readonly problem?: Problem;
   readonly canSetAside?: true;
+  /** No community can be founded or restored here. */
+  readonly is32Bit?: true;
   /** The newest folder that was set aside, while there is no role. */
   readonly setAside?: SetAside;
 }

@@ -12,6 +12,7 @@ import { explain } from '../../../messages/src/explanation.js';
 import { readTaggedJson } from '../../../rpc/src/protocol/taggedJson.js';
 import { isJson } from '../../../rpc/src/server/guard.js';
 import { parseParams } from '../../../community/src/console/server/params.js';
+import { is32Bit } from '../../../community/src/register/machine.js';
 import type { LauncherApi, LauncherState } from './api.js';
 import type { Browser, Browsers, Credential } from './browsers.js';
 import { type Caller, isKnownHost } from './caller.js';
@@ -74,6 +75,7 @@ function describeState({ launcher, runner }: Parts): LauncherState {
     isUnfinished: existsSync(launcher.folders.draft),
     ...(runner.problem !== undefined && { problem: runner.problem }),
     ...(runner.canSetAside && { canSetAside: true }),
+    ...(is32Bit() && { is32Bit: true }),
     ...(setAside !== undefined && { setAside }),
   };
 }

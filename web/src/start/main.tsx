@@ -4,6 +4,7 @@ import { effect, signal } from '@preact/signals';
 import { type JSX, render } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import type { LauncherState } from '../../../launcher/src/server/api.js';
+import { explain } from '../../../messages/src/explanation.js';
 import { connection, Failure } from '../console/kit/api.js';
 import { toFailure, useAction } from '../console/kit/hooks.js';
 import { LanguageChoice } from '../kit/languageChoice.js';
@@ -90,6 +91,17 @@ function Role({ state }: { readonly state: LauncherState }): JSX.Element {
   );
 }
 
+function Needs64Bits(): JSX.Element {
+  const isFounding = hash.value === '#found';
+  const title = isFounding ? words().choice.found : words().restore.community;
+  const failure = new Failure('CONFIG', explain('errors.setup.needs64Bits'));
+  return (
+    <Screen title={title} back={isFounding ? '#' : '#restore'}>
+      <Outcome of={{ isBusy: false, failure }} />
+    </Screen>
+  );
+}
+
 function Content(): JSX.Element | null {
   if (installation.value === undefined) return null;
   const { state, progress } = installation.value;
@@ -100,6 +112,7 @@ function Content(): JSX.Element | null {
     return <NewPassword />;
   if (progress === null && state.role !== null) return <Role state={state} />;
   const Form = FORMS[hash.value] ?? Choice;
+  if (state.is32Bit && (Form === Found || Form === RestoreCommunity)) return <Needs64Bits />;
   // The form stays, so that a choice that is taken back keeps its answers.
   return (
     <>
