@@ -79,6 +79,13 @@ install_programs() {
     declare_missing hledger "hledger could not be installed: its test is skipped"
 }
 
+# The long tests run the image in Podman, and the program on ARM under qemu.
+install_emulators() {
+  { install_packages podman runc iptables iproute2 mmdebstrap qemu-user-static &&
+    unshare --mount --net --pid --fork --mount-proc true; } ||
+    declare_missing roots "no Podman and qemu, or no namespaces: their tests are skipped"
+}
+
 # Installs Python packages into .cache/NAME. Python compiles only the modules that a test loads.
 install_python() {
   local name=$1
@@ -98,7 +105,10 @@ install_references() {
 }
 
 # The installations mostly wait for the network, so they run beside the build.
-install_programs &
+{
+  install_programs
+  [ -z "${needs_roots:-}" ] || install_emulators
+} &
 install_references &
 npm ci --ignore-scripts --no-audit --no-fund
 npm run -s build
@@ -109,6 +119,10 @@ else
 fi
 wait
 
+if [ -n "${needs_roots:-}" ] && is_present roots; then
+  node dist/test/release/prepare.js ||
+    declare_missing roots "the Debian roots could not be made: Podman and qemu are not tested"
+fi
 cargo -V >/dev/null 2>&1 || declare_missing rust "no Rust: the tests of the native module are skipped"
 command -v systemd-analyze >/dev/null || declare_missing systemd "no systemd: unit files are not verified"
 unshare --mount --net ip link add hub type bridge 2>/dev/null ||

@@ -31,6 +31,7 @@ const EXPECTED_SKIPS: readonly ExpectedSkip[] = [
   expectWithout('prometheus', /^prometheus is not installed/),
   expectWithout('hledger', /^hledger is not installed/),
   expectWithout('systemd', /^systemd-analyze is not installed/),
+  expectWithout('roots', /^(Podman|qemu) is not prepared/),
   expectWithout('rust', /native module/),
   expectWithout('python', /^python3 makes no pseudo-terminal|^no Python that makes a virtual/),
   expectWithout('cryptography', /^python3 -c .*cryptography/),

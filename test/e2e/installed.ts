@@ -49,6 +49,15 @@ function lockFor(file: string): object {
   };
 }
 
+async function installLocked(dir: string, more: NodeJS.ProcessEnv = {}): Promise<void> {
+  const env = {
+    NODE_EXTRA_CA_CERTS: process.env.BUSBAR_REGISTRY_CA_CERTS,
+    ...process.env,
+    ...more,
+  };
+  await run('npm', ['ci', '--prefer-offline', ...QUIET], { cwd: dir, env });
+}
+
 async function installInto(root: string): Promise<void> {
   const dir = join(root, FOLDER);
   mkdirSync(dir);
@@ -57,8 +66,7 @@ async function installInto(root: string): Promise<void> {
   writeFileSync(join(dir, 'package-lock.json'), JSON.stringify(lockFor(filename)));
   const dependencies = { busbar: `file:${filename}` };
   writeFileSync(join(dir, 'package.json'), JSON.stringify({ dependencies }));
-  const env = { NODE_EXTRA_CA_CERTS: process.env.BUSBAR_REGISTRY_CA_CERTS, ...process.env };
-  await run('npm', ['ci', '--prefer-offline', ...QUIET], { cwd: dir, env });
+  await installLocked(dir);
 }
 
 export class Installed {
@@ -70,6 +78,11 @@ export class Installed {
 
   install(): Promise<void> {
     return copyFixture('installed', this.#root, installInto);
+  }
+
+  /** Lets npm install everything again, with further variables. */
+  reinstall(env: NodeJS.ProcessEnv): Promise<void> {
+    return installLocked(this.dir, env);
   }
 
   write(name: string, json: object): void {

@@ -7,8 +7,7 @@ import { MONTH, writeMonthFiles } from '../../lab/src/demo/sharingMonth/files.js
 import { PROGRAM, shipped } from '../../operator/src/installation.js';
 import { NAMES, RELEASE } from '../../tools/release/files.js';
 import { NATIVE_LIBRARIES } from '../../tools/release/targets.js';
-import { downloadArm64Node } from './nodejs.js';
-import { copyRoot, report, run, WORK } from './roots.js';
+import { copyRoot, report, run } from './roots.js';
 
 const NODE = '/usr/bin/node';
 const TESTS = ['native', 'commitments'];
@@ -97,17 +96,12 @@ async function checkMonth(root: string): Promise<void> {
   report('arm64: its invoices verify on x64 without the module');
 }
 
-export async function buildArm64Root(): Promise<void> {
-  await downloadArm64Node(join(await copyRoot('arm64', 'arm64'), 'usr'));
-}
-
 export async function checkArm64(): Promise<void> {
-  const root = join(WORK, 'arm64');
+  const root = await copyRoot('arm64', 'arm64');
   // The maintainer scripts are those of amd64, which the other part runs.
   await run('dpkg-deb', '--extract', join(RELEASE, NAMES.debian('arm64')), root);
   for (const folder of ['mnt', 'proc', 'dev', 'srv', 'tmp'])
     mkdirSync(join(root, folder), { recursive: true });
-  await run('ln', '-s', 'usr/bin', 'usr/lib', root);
   const libraries = NATIVE_LIBRARIES.map((name) => `await import('${name}');`).join('');
   const script = `${libraries} console.log(process.arch, process.version)`;
   const about = await emulate(

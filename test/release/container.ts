@@ -8,19 +8,18 @@ import { join } from 'node:path';
 import { until } from '../support/until.js';
 import { run } from './roots.js';
 
-/** This process's address in the home network, as Home Assistant's gateway, and in compose.yaml. */
-export const OWN_ADDRESSES = { home: '10.84.0.1', gateway: '172.30.32.2', compose: '172.30.84.1' };
-export const PATH = '/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin';
+/** This process's address in the machines' network. */
+export const OWN_ADDRESS = '10.84.0.1';
+const PATH = '/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin';
 /** Without it, systemd-nspawn would hide the root's /tmp. */
-export const NSPAWN = ['env', 'SYSTEMD_NSPAWN_TMPFS_TMP=0', 'systemd-nspawn'].concat(
+const NSPAWN = ['env', 'SYSTEMD_NSPAWN_TMPFS_TMP=0', 'systemd-nspawn'].concat(
   ['--quiet', '--register=no', '--keep-unit', '--console=pipe'],
   ['--link-journal=no', '--timezone=off'],
 );
 
 export async function createBridge(): Promise<void> {
-  const addresses = Object.values(OWN_ADDRESSES).map((ip) => `ip addr add ${ip}/23 dev hub`);
   const steps = ['ip link set lo up', 'ip link add hub type bridge', 'ip link set hub up'];
-  await run('sh', '-ec', [...steps, ...addresses].join('\n'));
+  await run('sh', '-ec', [...steps, `ip addr add ${OWN_ADDRESS}/23 dev hub`].join('\n'));
 }
 
 let started = 0;
@@ -40,7 +39,7 @@ function createControlGroups(): readonly string[] {
 }
 
 /** Starts systemd-nspawn. `ended` gives its exit status, once its control groups are removed. */
-export function spawnContainer(args: readonly string[]): {
+function spawnContainer(args: readonly string[]): {
   readonly child: ChildProcess;
   readonly ended: Promise<number>;
   readonly readLog: () => string;
@@ -97,10 +96,6 @@ function findLeader({ pid }: ChildProcess, root: string): number | undefined {
 
 export interface Container {
   readonly ip: string;
-  /** Gives the exit status of process 1. */
-  readonly ended: Promise<number>;
-  /** What process 1 has printed. */
-  readLog(): string;
   /** Runs a command inside, as root. */
   exec(...command: readonly string[]): Promise<string>;
   shell(script: string): Promise<string>;
@@ -130,8 +125,6 @@ export async function startContainer(
   const enter = ['nsenter', `--target=${leader}`, '--all', 'env', '-i', `PATH=${PATH}`];
   const container: Container = {
     ip,
-    ended,
-    readLog,
     exec: (...command) => run(...enter, ...command),
     shell: async (script) => (await run(...enter, 'sh', '-ec', script)).trim(),
     stop(signal = 'SIGTERM') {

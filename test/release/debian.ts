@@ -1,14 +1,14 @@
 // Installs the amd64 package on three clean machines with systemd, plays the first start in a
 // browser, and then updates, removes and purges the package.
 import assert from 'node:assert/strict';
-import { readFileSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { present } from '../../core/src/assert.js';
 import { shipped } from '../../operator/src/installation.js';
 import { NAMES, RELEASE } from '../../tools/release/files.js';
 import { type Installation, playFirstStart } from '../e2e/firstStartScenario.js';
-import { type Container, OWN_ADDRESSES, startContainer } from './container.js';
-import { buildNodePackage } from './nodejs.js';
+import { type Container, OWN_ADDRESS, startContainer } from './container.js';
+import { copyOwnNode } from './nodejs.js';
 import { copyRoot, report, run, WORK } from './roots.js';
 import { waitFor, waitForHealth } from './waiting.js';
 
@@ -166,6 +166,25 @@ async function createUpdate(): Promise<void> {
   await run('dpkg-deb', '-Znone', '--build', content, join(WORK, 'updates/busbar.deb'));
 }
 
+/** The package stands in for NodeSource's `nodejs`. */
+async function buildNodePackage(file: string): Promise<void> {
+  const content = join(WORK, 'nodejs');
+  copyOwnNode(join(content, 'usr'));
+  const control = [
+    'Package: nodejs',
+    `Version: ${process.versions.node}`,
+    'Architecture: amd64',
+    'Maintainer: The Busbar authors',
+    'Depends: libatomic1, libstdc++6',
+    'Description: Node.js for the check of a release',
+  ];
+  mkdirSync(join(content, 'DEBIAN'));
+  writeFileSync(join(content, 'DEBIAN/control'), `${control.join('\n')}\n`);
+  // Modes must not depend on the umask.
+  await run('chmod', '--recursive', 'u=rwX,go=rX', content);
+  await run('dpkg-deb', '--root-owner-group', '-Znone', '--build', content, file);
+}
+
 export async function checkDebian(): Promise<void> {
   await createUpdate();
   await buildNodePackage(join(WORK, 'updates/nodejs.deb'));
@@ -187,7 +206,7 @@ export async function checkDebian(): Promise<void> {
   await playFirstStart({
     centre: describe(centre),
     homes: [describe(first), describe(second)],
-    meterHost: OWN_ADDRESSES.home,
+    meterHost: OWN_ADDRESS,
     backupDir: BACKUP_DIR,
   });
   report(

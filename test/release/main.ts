@@ -6,10 +6,10 @@ import { existsSync, mkdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { RELEASE, runTool } from '../../tools/release/files.js';
-import { buildArm64Root, checkArm64 } from './arm64.js';
+import { checkArm64 } from './arm64.js';
 import { createBridge, stopContainers } from './container.js';
 import { checkDebian } from './debian.js';
-import { buildAddOn, buildFromRelease, buildFromSource, checkAddOn, checkImage } from './images.js';
+import { buildFromRelease, buildFromSource, checkImage } from './images.js';
 import { prepareRoot, type RootKind, report, WORK } from './roots.js';
 
 interface Part {
@@ -22,13 +22,13 @@ interface Part {
 
 const PARTS: Readonly<Record<string, Part>> = {
   debian: { roots: ['systemd'], check: checkDebian },
-  arm64: { roots: ['arm64'], build: buildArm64Root, check: checkArm64 },
+  arm64: { roots: ['arm64'], check: checkArm64 },
   image: { roots: ['slim'], build: buildFromRelease, check: checkImage },
-  'add-on': { roots: ['slim'], build: buildAddOn, check: checkAddOn },
   source: { roots: ['slim', 'compiler'], build: buildFromSource, check: checkImage },
 };
 const ISOLATED = '--isolated';
-const TOOLS = 'mmdebstrap systemd-container qemu-user-static iproute2 unzip curl chromium';
+const TOOLS =
+  'mmdebstrap systemd-container qemu-user-static iproute2 podman runc iptables chromium';
 
 function findObstacle(names: readonly string[]): string | undefined {
   if (!names.every((name) => Object.hasOwn(PARTS, name)))
@@ -75,7 +75,7 @@ async function checkRelease(names: readonly string[]): Promise<boolean> {
   for (const [name, part] of Object.entries(PARTS))
     if ((names.length === 0 || names.includes(name)) && !(await checkPart(name, part)))
       return false;
-  console.log('\nNot run: a Raspberry Pi, a container engine, and a real Home Assistant.');
+  console.log('\nNot run: a Raspberry Pi, Docker, and a real Home Assistant.');
   return true;
 }
 

@@ -1,4 +1,4 @@
-// Waits for the machines of `npm run release:check`, which are asked by slow commands.
+// Waits for machines and containers, which are asked by slow commands.
 import assert from 'node:assert/strict';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { until } from '../support/until.js';

@@ -186,7 +186,10 @@ test("the add-on's files agree with Home Assistant's schema, and wrap the one Do
 
   const dockerfile = read('Dockerfile');
   assert.ok(dockerfile.startsWith(formatReleaseDockerfile()));
-  assert.deepEqual(dockerfile.match(/^FROM \S+/gm), ['FROM scratch', 'FROM node:26-slim']);
+  assert.deepEqual(dockerfile.match(/^FROM \S+/gm), [
+    'FROM scratch',
+    'FROM docker.io/library/node:26-slim',
+  ]);
   for (const [, source = ''] of dockerfile.matchAll(/^COPY ([^-]\S*)/gm)) assert.ok(read(source));
   for (const name of Object.keys(config.ports))
     assert.match(dockerfile, new RegExp(`^EXPOSE .*${name.replace('/tcp', '')}`, 'm'));
