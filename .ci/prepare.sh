@@ -120,7 +120,7 @@ fi
 wait
 
 if [ -n "${needs_roots:-}" ] && is_present roots; then
-  node dist/test/release/prepare.js ||
+  npm run -s test:prepare ||
     declare_missing roots "the Debian roots could not be made: Podman and qemu are not tested"
 fi
 cargo -V >/dev/null 2>&1 || declare_missing rust "no Rust: the tests of the native module are skipped"

@@ -11,8 +11,7 @@ import { waitFor } from '../release/waiting.js';
 import { Installed } from './installed.js';
 import { TestLauncher } from './launcher.js';
 
-const skip =
-  !existsSync(findCached('armhf')) && 'qemu is not prepared: node dist/test/release/prepare.js';
+const skip = !existsSync(findCached('armhf')) && 'qemu is not prepared: npm run test:prepare';
 const installed = new Installed();
 const NEEDS_64_BITS = /community needs a 64-bit system/;
 

@@ -37,7 +37,10 @@ async function importRust(machine: PodmanMachine): Promise<void> {
   const home = (await run('rustup', 'show', 'home')).trim();
   const proxies = dirname((await run('sh', '-c', 'command -v rustup')).trim());
   mkdirSync(join(root, 'usr/local/cargo'), { recursive: true });
-  await run('cp', '--archive', '--reflink=auto', home, join(root, 'usr/local/rustup'));
+  const toolchain = (await run('rustc', '--print', 'sysroot')).trim();
+  mkdirSync(join(root, 'usr/local/rustup/toolchains'), { recursive: true });
+  await run('cp', join(home, 'settings.toml'), join(root, 'usr/local/rustup'));
+  await run('cp', '--archive', toolchain, join(root, 'usr/local/rustup/toolchains'));
   await run('cp', '--archive', '--reflink=auto', proxies, join(root, 'usr/local/cargo/bin'));
   await machine.importImage(root, 'docker.io/library/rust:1.100-slim');
 }

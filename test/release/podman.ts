@@ -11,7 +11,7 @@ export const BASE = 'docker.io/library/node:26-slim';
 /** The machine's address in its own network. */
 export const ADDRESS = '10.84.0.1';
 export const noPodman =
-  !existsSync(findCached('slim')) && 'Podman is not prepared: node dist/test/release/prepare.js';
+  !existsSync(findCached('slim')) && 'Podman is not prepared: npm run test:prepare';
 
 const PATH = '/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin';
 const CERTIFICATES = '/etc/ssl/certs/ca-certificates.crt';
